@@ -51,15 +51,12 @@ bench: ## the benchmarks of the simulator and the coordinate update, with their 
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/sim ./internal/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
 
-PROFILED = $(GO) test -trimpath -run '^$$' -benchtime 5s
-
 # The compiler goes by cmd/repro/default.pgo when it builds repro. It says where the time
 # went, and changes no result: make it anew after the simulator has changed much.
 profile: ## profile the simulator for the compiler, on a machine that is otherwise idle
 	@mkdir -p .repro/profile
-	$(PROFILED) -bench 'Interval/(swim|lifeguard)$$|LossyGroup' -cpuprofile .repro/profile/sim -o .repro/profile/sim.test ./internal/sim
-	$(PROFILED) -bench Trial -cpuprofile .repro/profile/coordinates -o .repro/profile/coordinates.test ./internal/coordinates
-	$(GO) tool pprof -proto -output cmd/repro/default.pgo .repro/profile/sim .repro/profile/coordinates
+	$(GO) test -trimpath -pgo=off -run '^$$' -bench PartOfAllTrials -benchtime 1x -cpuprofile .repro/profile/cpu -o .repro/profile/repro.test ./cmd/repro
+	$(GO) tool pprof -proto -output cmd/repro/default.pgo .repro/profile/cpu
 
 lint: ## formatting and vet
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || (echo "run gofmt -w on the files above" >&2; exit 1)

@@ -105,29 +105,27 @@ func (g *gossip) take(out *Output, room packetBudget, limit int, balanced bool, 
 		leader = g.queue[at]
 		g.remove(at)
 	}
-	live, gone := room.updates, room.updates // how many of each kind may be taken
-	if balanced && room.updates > 1 {        // one place cannot be halved: it goes to whatever is first
-		live, gone = g.shares(room.updates)
+	balanced = balanced && room.updates > 1 // one place cannot be halved: it goes to whatever is first
+	var left shares
+	if balanced {
+		left = g.shares(room.updates)
 	}
-	out.again = out.again[:0]
+	queue, updates, again := g.queue, out.updates, out.again[:0]
 	passed, next := 0, 0 // queue[:passed] was passed over, queue[next:] not looked at
-	for ; next < len(g.queue) && room.updates > 0 && room.bytes >= g.least; next++ {
-		r := &g.queue[next]
-		share := &live
-		if !r.update.State.InGroup() {
-			share = &gone
-		}
-		if *share == 0 || !room.take(1, int(r.size)) {
-			g.queue[passed] = *r
+	for ; next < len(queue) && room.updates > 0 && room.bytes >= g.least; next++ {
+		r := &queue[next]
+		if int(r.size) > room.bytes || balanced && !left.take(r.update.State) {
+			queue[passed] = *r
 			passed++
 			continue
 		}
-		*share--
-		out.updates = append(out.updates, r.update)
-		if r.key += onceMore; r.sent() < limit {
-			out.again = append(out.again, *r)
+		room.updates, room.bytes = room.updates-1, room.bytes-int(r.size)
+		updates = append(updates, r.update)
+		if r.sent()+1 < limit {
+			again = append(again, rumor{r.key + onceMore, r.update, r.size})
 		}
 	}
+	out.updates, out.again = updates, again
 	if g.lossy && passed == 0 && next == len(g.queue) {
 		g.sequence = 0
 	}
@@ -140,35 +138,49 @@ func (g *gossip) take(out *Output, room packetBudget, limit int, balanced bool, 
 // merge has some come again, among queue[:passed] and queue[next:], in one pass and
 // without moving more than it must: a storm's simulation spends its time here.
 func (g *gossip) merge(again []rumor, passed, next int) {
-	rest, to := next-passed, 0
-	copy(g.queue[rest:], g.queue[:passed])
-	for _, r := range again {
-		for ; rest < len(g.queue) && g.queue[rest].key < r.key; rest++ {
-			g.queue[to] = g.queue[rest]
-			to++
+	queue, rest, to := g.queue, next-passed, 0
+	copy(queue[rest:], queue[:passed])
+	for ; len(again) > 0 && rest < len(queue); to++ {
+		if queue[rest].key < again[0].key {
+			queue[to] = queue[rest]
+			rest++
+			continue
 		}
-		if rest < len(g.queue) && g.queue[rest].key == r.key {
-			g.lose(&g.queue[rest])
+		if queue[rest].key == again[0].key {
+			g.lose(&queue[rest])
 			rest++
 		}
-		g.queue[to] = r
-		to++
+		queue[to], again = again[0], again[1:]
 	}
-	if to < rest {
-		g.queue = append(g.queue[:to], g.queue[rest:]...)
+	if to += copy(queue[to:], again); to < rest {
+		g.queue = append(queue[:to], queue[rest:]...)
 	}
 }
 
-// shares divides the room of one message equally between updates about live members
-// and about failed ones; what one kind cannot fill goes to the other.
-func (g *gossip) shares(room int) (live, gone int) {
-	for i := range g.queue {
-		if !g.queue[i].update.State.InGroup() {
+// shares are how many more updates about live members a message may carry, and about failed ones.
+type shares struct{ live, gone int }
+
+// shares divides the room of one message equally; what one kind cannot fill goes to the other.
+func (g *gossip) shares(room int) shares {
+	live, gone := 0, 0
+	for i := 0; i < len(g.queue) && min(live, gone) < room; i++ {
+		if g.queue[i].update.State.InGroup() {
+			live++
+		} else {
 			gone++
 		}
 	}
-	live = min(len(g.queue)-gone, room-min(gone, room/2))
-	return live, min(gone, room-live)
+	live = min(live, room-min(gone, room/2))
+	return shares{live, min(gone, room-live)}
+}
+
+func (s *shares) take(about State) bool {
+	share := &s.gone
+	if about.InGroup() {
+		share = &s.live
+	}
+	*share--
+	return *share >= 0
 }
 
 // maxUpdates bounds Config.MaxUpdates: more than fit a datagram would be no piggyback.
@@ -176,13 +188,3 @@ const maxUpdates = 64
 
 // packetBudget is what one message still has room for. Without a Sizer, updates take no bytes.
 type packetBudget struct{ updates, bytes int }
-
-// take uses room for so many updates of so many bytes together, and says whether there was any.
-func (b *packetBudget) take(updates, bytes int) bool {
-	if updates > b.updates || bytes > b.bytes {
-		return false
-	}
-	b.updates -= updates
-	b.bytes -= bytes
-	return true
-}

@@ -18,12 +18,17 @@ func (o *Output) Reset() {
 	o.Sends, o.Events, o.updates = o.Sends[:0], o.Events[:0], o.updates[:0]
 }
 
-func (o *Output) send(to ID, m Message) { o.Sends = append(o.Sends, Send{To: to, Message: m}) }
+// send copies field by field: a processor stalls when it reads as a whole what was just written in parts.
+func (o *Output) send(to ID, m *Message, updates []Update) {
+	o.Sends = append(o.Sends, Send{})
+	s := &o.Sends[len(o.Sends)-1]
+	s.To, s.Message.Kind, s.Message.Seq, s.Message.Target = to, m.Kind, m.Seq, m.Target
+	s.Message.Nack, s.Message.Stream, s.Message.Updates = m.Nack, m.Stream, updates
+}
 
 // sendFrom sends a message with the updates from first on on board.
 func (o *Output) sendFrom(first int, to ID, m Message) {
-	m.Updates = o.updates[first:len(o.updates):len(o.updates)]
-	o.send(to, m)
+	o.send(to, &m, o.updates[first:len(o.updates):len(o.updates)])
 }
 
 func (o *Output) event(e Event) { o.Events = append(o.Events, e) }

@@ -126,7 +126,8 @@ func (n *Node) tellSuspect(ping Message, out *Output) bool {
 		return false
 	}
 	first, room, told, suspicion := len(out.updates), n.packetBudget(Ping), Nobody, n.row(ping.Target, e)
-	if room.take(1, n.size(suspicion)) {
+	if size := n.size(suspicion); room.updates > 0 && size <= room.bytes {
+		room.updates, room.bytes = room.updates-1, room.bytes-size
 		out.updates = append(out.updates, suspicion)
 		told = ping.Target
 	}

@@ -44,7 +44,7 @@ func (n *Node) hearsay(u Update, now time.Duration, out *Output) {
 		return
 	}
 	d.pinged = now
-	out.send(u.Member, Message{Kind: Ping, Target: u.Member})
+	out.send(u.Member, &Message{Kind: Ping, Target: u.Member}, nil)
 }
 
 // answered takes back a member that has acked the ping of hearsay.

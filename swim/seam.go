@@ -155,7 +155,7 @@ func (n *Node) incarnationAccused(p *probe, e Entry) uint32 {
 // pingOverStream is called when helpers have been asked.
 func (n *Node) pingOverStream(out *Output) {
 	if n.cfg.StreamFallback {
-		out.send(n.probe.target, Message{Kind: Ping, Seq: n.probe.seq, Target: n.probe.target, Stream: true})
+		n.send(n.probe.target, Message{Kind: Ping, Seq: n.probe.seq, Target: n.probe.target, Stream: true}, out)
 	}
 }
 

@@ -20,7 +20,7 @@ func (n *Node) send(to ID, m Message, out *Output) {
 		n.gossip.take(out, n.packetBudget(m.Kind), n.retransmitLimit(), n.cfg.Balanced, Nobody)
 		m.Updates = out.updates[first:len(out.updates):len(out.updates)]
 	}
-	out.send(to, m)
+	out.send(to, &m, m.Updates)
 }
 
 func (n *Node) retransmitLimit() int {

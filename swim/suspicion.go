@@ -29,7 +29,11 @@ func (s suspicions) next() time.Duration {
 
 // find returns the place of a member's suspicion; -1 if there is none.
 func (s suspicions) find(member ID) int {
-	return slices.IndexFunc(s, func(x suspicion) bool { return x.member == member })
+	at := len(s) - 1 // updates are mostly about the latest
+	for at >= 0 && s[at].member != member {
+		at--
+	}
+	return at
 }
 
 func (s *suspicions) remove(member ID) {

@@ -28,7 +28,10 @@ type Coordinate struct {
 // Distance is the predicted round-trip time between the nodes at c and d, to the
 // nanosecond: ‖c−d‖ and both adjustments, unless those leave nothing over zero. The two are meant
 // to be of one space; a component that one of them lacks counts as zero.
-func (c Coordinate) Distance(d Coordinate) time.Duration {
+func (c Coordinate) Distance(d Coordinate) time.Duration { return c.distance(&d) }
+
+// distance spares the copies, which cost more than the arithmetic.
+func (c *Coordinate) distance(d *Coordinate) time.Duration {
 	n := max(len(c.point()), len(d.point()))
 	var across float64
 	if c.Radius != 0 {
@@ -79,9 +82,12 @@ func seconds(d time.Duration) float64 { return float64(d) / 1e9 }
 // duration is s seconds to the nearest nanosecond. What no Duration can hold,
 // and what is no number, counts as infinitely far.
 func duration(s float64) time.Duration {
-	ns := math.Round(s * 1e9)
+	ns := float64(s * 1e9)
+	if ns >= 1 && ns < 1<<51 { // where adding a half rounds as math.Round does, and faster
+		return time.Duration(ns + 0.5)
+	}
 	if !(ns < math.MaxInt64) {
 		return math.MaxInt64
 	}
-	return time.Duration(ns)
+	return time.Duration(math.Round(ns))
 }

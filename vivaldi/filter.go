@@ -94,11 +94,8 @@ func (f *latencyFilter[ID]) add(now time.Duration, peer ID, rtt time.Duration) t
 	var sorted [MaxFilterWindow]time.Duration
 	n := int(w.length)
 	for i, sample := range ring[:n] {
-		j := i
-		for ; j > 0 && sorted[j-1] > sample; j-- {
-			sorted[j] = sorted[j-1]
-		}
-		sorted[j] = sample
+		sorted[i] = sample
+		settle(sorted[:i+1], i)
 	}
 	rank := int(math.Ceil(float64(n) * f.config.Percentile / 100))
 	return sorted[max(rank, 1)-1]

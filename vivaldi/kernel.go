@@ -60,11 +60,11 @@ func (k *kernel) weigh(e, f, dist, rtt float64) (w, estimate float64) {
 	// Relative error of this sample (2), and its moving average (3).
 	sampleError := math.Abs(dist-rtt) / rtt
 	alpha := float64(k.ce * w)
-	return w, min(float64(sampleError*alpha)+float64(e*(1-alpha)), k.errorCap)
+	return w, clamp(float64(sampleError*alpha)+float64(e*(1-alpha)), 0, k.errorCap)
 }
 
 func (k *kernel) balance(e, f float64) float64 {
-	if sum := e + max(f, k.peerFloor); sum > 0 {
+	if sum := e + clamp(f, k.peerFloor, maxEstimate); sum > 0 {
 		return e / sum
 	}
 	return 0.5
@@ -76,7 +76,7 @@ func (k *kernel) step(w float64) float64 { return k.delta + float64(k.cc*w) }
 // move lets a force push a node at [x, h] away from [y, g], or pull it there if
 // it is negative: (4) of figure 3. It moves x in place and returns the height.
 func (k *kernel) move(x []float64, h float64, y []float64, across, heights, force float64) float64 {
-	force = min(max(force, -k.maxStep), k.maxStep)
+	force = clamp(force, -k.maxStep, k.maxStep)
 	if across < coincident {
 		if force < 0 && float64(k.inNorm*heights) > 0 {
 			// The difference [0, h+g] points up: the heights take the whole pull.
@@ -101,7 +101,19 @@ func (k *kernel) move(x []float64, h float64, y []float64, across, heights, forc
 	// The floor is the paper's; the top is ours. With [EuclideanNorm] a tiny span
 	// in the plane flings the height to any value, from which every later sample
 	// would be refused as too distant.
-	return min(max(h+float64(scale*heights), k.heightFloor), k.heightTop)
+	return clamp(h+float64(scale*heights), k.heightFloor, k.heightTop)
+}
+
+// clamp is min(max(x, low), high). Bounds are rarely reached, so the processor can go on with x
+// at once; the built-in functions make it wait for a dozen instructions.
+func clamp(x, low, high float64) float64 {
+	if x < low {
+		x = low
+	}
+	if x > high {
+		return high
+	}
+	return x
 }
 
 // admit says whether a coordinate from outside fits the space.

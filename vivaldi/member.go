@@ -114,9 +114,12 @@ func (m *Member[ID]) Update(now time.Duration, from ID, place *Coordinate, estim
 		m.pullBy(&sample)
 	}
 
-	across, heights, _ := m.measure(&sample)
+	var across, heights float64
+	if m.config.Adjustment.Window > 0 || m.config.Updates.Rule == Relative {
+		across, heights, _ = m.measure(&sample)
+	}
 	if m.config.Adjustment.Window > 0 {
-		n.place.Adjustment = min(max(m.adjustment.add(sample.rtt-(across+heights)), -k.heightTop), k.heightTop)
+		n.place.Adjustment = clamp(m.adjustment.add(sample.rtt-(across+heights)), -k.heightTop, k.heightTop)
 	}
 	m.gravitate()
 	m.noteNearest(from, place, across+heights)
@@ -246,7 +249,7 @@ func (m *Member[ID]) Refusals() Refusals { return m.node.refusals }
 
 // Distance is the predicted round-trip time to a member at peer, adjustments
 // included.
-func (m *Member[ID]) Distance(peer *Coordinate) time.Duration { return m.node.place.Distance(*peer) }
+func (m *Member[ID]) Distance(peer *Coordinate) time.Duration { return m.node.place.distance(peer) }
 
 // Config is what the member runs with.
 func (m *Member[ID]) Config() MemberConfig { return m.config }

@@ -31,7 +31,7 @@ func Distance(a, b *Coordinate) time.Duration {
 	if !a.Known() || a.Dimensions != b.Dimensions || a.Radius != b.Radius {
 		return Unknown
 	}
-	return a.Distance(*b)
+	return a.distance(b)
 }
 
 // Rank sorts members by their predicted distance from a place, nearest first.

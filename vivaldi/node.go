@@ -78,7 +78,7 @@ func (n *Node) Coordinate() Coordinate { return n.place }
 func (n *Node) ErrorEstimate() float64 { return n.estimate }
 
 // Distance is the predicted round-trip time to a node at peer.
-func (n *Node) Distance(peer *Coordinate) time.Duration { return n.place.Distance(*peer) }
+func (n *Node) Distance(peer *Coordinate) time.Duration { return n.place.distance(peer) }
 
 // Restore puts the node where it was before a restart. Heights and estimates are
 // brought within the node's own bounds; what no node can have been at is refused

@@ -67,19 +67,29 @@ func newOutliers(config OutlierConfig) outliers {
 // isOutlier says whether a spring that is off by so much is an outlier, and
 // remembers it.
 func (o *outliers) isOutlier(off time.Duration) bool {
-	out := false
 	if len(o.off) < o.config.Window {
-		o.off = append(o.off, off)
-	} else {
-		out = float64(off) > o.config.Multiple*float64(o.sorted[len(o.sorted)/2])
-		at, _ := slices.BinarySearch(o.sorted, o.off[o.next])
-		o.sorted = slices.Delete(o.sorted, at, at+1)
-		o.off[o.next] = off
-		o.next = (o.next + 1) % o.config.Window
+		o.off, o.sorted = append(o.off, off), append(o.sorted, off)
+		settle(o.sorted, len(o.sorted)-1)
+		return false
 	}
-	at, _ := slices.BinarySearch(o.sorted, off)
-	o.sorted = slices.Insert(o.sorted, at, off)
+	out := float64(off) > o.config.Multiple*float64(o.sorted[len(o.sorted)/2])
+	at := slices.Index(o.sorted, o.off[o.next])
+	o.off[o.next], o.sorted[at] = off, off
+	settle(o.sorted, at)
+	o.next = (o.next + 1) % o.config.Window
 	return out
+}
+
+// settle sorts a list in which one value is out of its place.
+func settle(list []time.Duration, at int) {
+	value := list[at]
+	for ; at > 0 && list[at-1] > value; at-- {
+		list[at] = list[at-1]
+	}
+	for ; at+1 < len(list) && list[at+1] < value; at++ {
+		list[at] = list[at+1]
+	}
+	list[at] = value
 }
 
 // reset forgets all springs, as when the member is put somewhere else.

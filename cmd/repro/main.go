@@ -22,17 +22,21 @@ import (
 )
 
 func main() {
-	// Trials make garbage and leave little behind. Collecting it less often saves a tenth of a
-	// run. The collector takes the reserve, which is never written to and so costs no memory, for
-	// live data, and waits for five times as much: 640 MB.
-	var reserve []byte
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(400)
-		reserve = make([]byte, 128<<20)
-	}
+	reserve := collectRarely()
 	code := execute(os.Args[1:], os.Stdout, os.Stderr, allWorlds, sources())
 	runtime.KeepAlive(reserve)
 	os.Exit(code)
+}
+
+// collectRarely saves a tenth of a run: trials make garbage and leave little behind. The collector
+// takes the reserve, which is never written to and so costs no memory, for live data, and waits for
+// five times as much: 640 MB.
+func collectRarely() (reserve []byte) {
+	if os.Getenv("GOGC") != "" {
+		return nil
+	}
+	debug.SetGCPercent(400)
+	return make([]byte, 128<<20)
 }
 
 // allWorlds are those that definitions may name, with the datasets of store.

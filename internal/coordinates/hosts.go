@@ -70,6 +70,7 @@ func (h *hosts) matrix() []time.Duration {
 // peers lists whom a node can sample. In a stream that is everybody, for a pair
 // that one slice did not measure another may have.
 func (h *hosts) peers(i int, into []neighbour) []neighbour {
+	into = slices.Grow(into, h.n)
 	for j := range h.n {
 		if rtt := h.at(i, j); rtt != 0 || h.now != nil && i != j {
 			into = append(into, neighbour{int32(j), rtt})
@@ -157,7 +158,7 @@ func (p *plan) load(open trial.Open) (*hosts, error) {
 		return nil, &trial.KeyError{Key: "faults", Err: fmt.Errorf("%d nodes join", come), Want: fmt.Sprintf("at most %d: two of the %d of %s are there before", h.n-2, h.n, name)}
 	}
 	for i := range h.n {
-		if len(h.peers(i, nil)) == 0 {
+		if h.now == nil && !slices.ContainsFunc(h.rtt[i*h.n:][:h.n], func(rtt time.Duration) bool { return rtt != 0 }) {
 			return nil, &trial.KeyError{Key: key, Err: fmt.Errorf("node %d of %s has no measured peer", i, name), Want: "at least one"}
 		}
 	}

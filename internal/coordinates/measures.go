@@ -135,7 +135,7 @@ var ofUse = []measure{
 var ofAttacks = []measure{
 	value("honest_error", "1", ofSamples, "Median relative error over the pairs of honest nodes, after the last sample.", (*view).honestError),
 	value("honest_error_p95", "1", ofSamples, "95th percentile of the relative error over the pairs of honest nodes, after the last sample.", func(v *view) float64 {
-		return quantile.Of(slices.Sorted(slices.Values(v.relativeErrors(v.judged, nil))), 0.95)
+		return quantile.Find(v.relativeErrors(v.judged, nil), 0.95)
 	}),
 	curve("honest_error_over_time", "1", ofSamples, "Median relative error over the pairs of honest nodes, as error_over_time; in an attack at twenty points.", (*view).honestError),
 	value("honest_error_ms", "ms", ofSamples, "Median over honest nodes of the node's median absolute error to honest peers, after the last sample.", func(v *view) float64 { return v.nodeError(v.judged, v.judged) }),

@@ -140,6 +140,8 @@ func (o objective) value(x, grad []float64) (sum float64) {
 		at := x[last*o.nodes:]
 		here := at[a]
 		at = at[:len(squares)]
+		// The last dimension is done in this loop, while the processor waits for roots and quotients.
+		before, along := grad[last*o.nodes:][:len(squares)], 0.0
 		rtts, weights, pulls := o.rtts[a][:len(squares)], o.weights[a][:len(squares)], pulls[:len(squares)]
 		for b, square := range squares {
 			across := math.Sqrt(square + float64((here-at[b])*(here-at[b])))
@@ -153,15 +155,19 @@ func (o objective) value(x, grad []float64) (sum float64) {
 				all += pull
 				slopes[b] += float64(2 * pull * roots[b])
 			}
-			pulls[b] = 0
 			if across > 0 {
-				pulls[b] = pull / across
+				pull /= across
+			} else {
+				pull = 0
 			}
+			force := float64(pull * (here - at[b]))
+			pulls[b], along, before[b] = pull, along+force, before[b]-force
 		}
+		grad[last*o.nodes+a] += along
 		if o.height {
 			grad[o.dims*o.nodes+a] += float64(2 * all * x[o.dims*o.nodes+a])
 		}
-		for d := range o.dims {
+		for d := range last {
 			at, to := x[d*o.nodes:], grad[d*o.nodes:]
 			here, all := at[a], 0.0
 			at, before := at[:len(pulls)], to[:len(pulls)]

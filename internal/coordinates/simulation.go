@@ -91,6 +91,7 @@ type simulation struct {
 	before []vivaldi.Coordinate
 
 	table    []time.Duration // of a view's predictions
+	errors   []float64       // of a view's pairs
 	turn     int             // turns that are over
 	taken    uint64          // samples
 	inTurn   int             // of them, those of the turn under way
@@ -273,9 +274,8 @@ func (s *simulation) remember() {
 // sample lets node i ask a peer where it is, and measure the round trip.
 func (s *simulation) sample(i int, peer neighbour) {
 	s.inTurn++
-	var before vivaldi.Coordinate
 	if s.moves.on {
-		before = s.place(i)
+		s.moves.from = s.place(i)
 	}
 	if s.population != nil {
 		s.taken++
@@ -286,7 +286,7 @@ func (s *simulation) sample(i int, peer neighbour) {
 		s.ask(i, int(peer.node), peer.rtt)
 	}
 	if s.moves.on {
-		s.moves.sum += shift(before, s.place(i))
+		s.moves.sum += shift(s.moves.from, s.place(i))
 		s.moves.count++
 	}
 }
@@ -304,7 +304,8 @@ func (s *simulation) ask(i, j int, rtt time.Duration) {
 	}
 	s.taken++
 	node, peer := s.members[i], s.members[j]
-	r := reply{peer.Coordinate(), peer.ErrorEstimate(), rtt}
+	r := reply{estimate: peer.ErrorEstimate(), rtt: rtt}
+	r.place = peer.Coordinate()
 	if s.attacked && s.liars.is[j] {
 		r = s.liars.lie(j, i, node.Coordinate(), node.ErrorEstimate(), r)
 	}

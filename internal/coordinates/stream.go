@@ -2,7 +2,6 @@ package coordinates
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/quantile"
@@ -70,8 +69,7 @@ func (t *stream) errorAt(q float64) []float64 {
 	if len(t.errors) == 0 {
 		return []float64{}
 	}
-	slices.Sort(t.errors)
-	return []float64{quantile.Of(t.errors, q)}
+	return []float64{quantile.Find(t.errors, q)}
 }
 
 // perFrame is the mean of a sum over nodes and the frames of the second half.
@@ -83,7 +81,8 @@ func (v *view) perFrame(sum float64) []float64 {
 // moves is how far samples move nodes in the last tenth of a trial.
 type moves struct {
 	wanted, on bool
-	sum        float64 // seconds
+	from       vivaldi.Coordinate // of the node that samples now
+	sum        float64            // seconds
 	count      int
 }
 

@@ -34,7 +34,7 @@ func (s *simulation) view(e embedding) *view {
 	return v
 }
 
-// predict fills the table of predictions, in which every measure looks.
+// predict fills the table of predictions, for measures that look at a pair more than once.
 func (v *view) predict() {
 	if v.predicted != nil {
 		return
@@ -54,19 +54,20 @@ func (v *view) predict() {
 
 // missedBy is |predicted−measured|.
 func (v *view) missedBy(i, j int, rtt time.Duration) time.Duration {
-	return (v.predicted[i*v.hosts.n+j] - rtt).Abs()
+	miss := v.predicted[i*v.hosts.n+j] - rtt
+	return max(miss, -miss) // Abs has a branch, which is taken half of the time
 }
 
 // relativeErrors are |predicted−measured|/measured of the measured pairs of some
-// nodes, and of them only those to keep, unless keep is nil.
+// nodes, and of them only those to keep, unless keep is nil. The next call overwrites them.
 func (v *view) relativeErrors(of []bool, keep func(i, j int) bool) []float64 {
-	v.predict()
-	errs := make([]float64, 0, v.hosts.n*v.hosts.n/2)
+	errs := slices.Grow(v.errors[:0], v.hosts.n*v.hosts.n/2)
 	v.hosts.pairs(of, func(i, j int, rtt time.Duration) {
 		if keep == nil || keep(i, j) {
-			errs = append(errs, float64(v.missedBy(i, j, rtt))/float64(rtt))
+			errs = append(errs, math.Abs(float64(v.Distance(i, j)-rtt))/float64(rtt))
 		}
 	})
+	v.errors = errs
 	return errs
 }
 
@@ -81,7 +82,7 @@ func (v *view) honestError() float64 { return quantile.Median(v.relativeErrors(v
 
 func (v *view) sortedErrors() []float64 {
 	if v.sorted == nil {
-		v.sorted = v.relativeErrors(v.joined, nil)
+		v.sorted = slices.Clone(v.relativeErrors(v.joined, nil))
 		slices.Sort(v.sorted)
 	}
 	return v.sorted

@@ -1,7 +1,6 @@
 package measure
 
 import (
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/scenario"
@@ -12,13 +11,13 @@ import (
 var detection = []Measure{
 	{
 		Name: "first_detection", Unit: "periods", Doc: "From a crash to the end of the first protocol period in which a probe of the member failed.",
-		Of: ofCrashes(func(s *Source, d *departure) (float64, bool) {
+		Of: ofCrashes(detections, func(s *Source, d *departure) (float64, bool) {
 			return s.periods(float64(d.detected - d.crashed)), d.detected != scenario.Never
 		}),
 	},
 	{
 		Name: "first_detection_s", Unit: "s", Doc: "Seconds from a crash to the end of the first protocol period in which a probe of the member failed.",
-		Of: ofCrashes(func(s *Source, d *departure) (float64, bool) {
+		Of: ofCrashes(detections, func(s *Source, d *departure) (float64, bool) {
 			return float64(d.detected-d.crashed) / 1e9, d.detected != scenario.Never
 		}),
 	},
@@ -32,7 +31,7 @@ var detection = []Measure{
 	},
 	{
 		Name: "removal", Unit: "periods", Doc: "From a crash until no running member lists the crashed one any more; only for crashes that all learn of.",
-		Of: ofCrashes(func(s *Source, d *departure) (float64, bool) {
+		Of: ofCrashes(removals, func(s *Source, d *departure) (float64, bool) {
 			last := d.lastRemoval(s)
 			return s.periods(float64(last - d.crashed)), last != scenario.Never && d.detected != scenario.Never
 		}),
@@ -40,7 +39,7 @@ var detection = []Measure{
 	{
 		Name: "undetected", Unit: "1", Doc: "Crashes that nobody has noticed by the end of the trial; no value without a crash.",
 		Of: func(s *Source) func() []float64 {
-			d := share(s, watchDepartures)
+			d := detections(s)
 			return func() []float64 {
 				if len(d.crashes) == 0 {
 					return nil
@@ -58,9 +57,9 @@ var detection = []Measure{
 }
 
 // ofCrashes is a measure that has one value for each crash, or none.
-func ofCrashes(value func(*Source, *departure) (float64, bool)) func(*Source) func() []float64 {
+func ofCrashes(watch func(*Source) *departures, value func(*Source, *departure) (float64, bool)) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
-		d := share(s, watchDepartures)
+		d := watch(s)
 		return func() (values []float64) {
 			for _, crash := range d.crashes {
 				if x, is := value(s, crash); is {
@@ -123,6 +122,19 @@ type departures struct {
 	of      map[uint32]*departure
 	crashes []*departure // in the order of the crashes
 	news    []*departure // in the order in which the first member knew
+	// ofLists: what each member has heard of them is wanted, too.
+	ofLists bool
+}
+
+// detections follow departures until somebody notices, which costs nothing in a large group.
+func detections(s *Source) *departures { return share(s, watchDepartures) }
+
+// removals follow them to every member's list.
+func removals(s *Source) *departures {
+	d := detections(s)
+	d.ofLists = true
+	s.Keep(changesLists)
+	return d
 }
 
 type departure struct {
@@ -138,6 +150,8 @@ type departure struct {
 	// last is what members last concluded about it. Founders list each other without a
 	// conclusion.
 	last map[uint32]scenario.Kind
+	// laggard is the member that was last found to list it still. The next search begins there.
+	laggard int
 }
 
 // changesLists are the conclusions after which one member's entry of another is a new one.
@@ -145,7 +159,6 @@ var changesLists = scenario.Of(scenario.Joined, scenario.Suspected, scenario.Cle
 
 func watchDepartures(s *Source) *departures {
 	d := &departures{of: map[uint32]*departure{}}
-	s.Keep(changesLists)
 	begin := func(id uint32) *departure {
 		if d.of[id] == nil {
 			gone := &departure{
@@ -173,8 +186,12 @@ func watchDepartures(s *Source) *departures {
 			gone := begin(e.Subject)
 			gone.since, gone.heard[e.Subject] = e.At, e.At
 			d.news = append(d.news, gone)
+		case scenario.ProbeFailed:
+			if gone := d.of[e.Subject]; gone != nil && e.At >= gone.crashed {
+				gone.detected = min(gone.detected, e.At)
+			}
 		default:
-			if gone := d.of[e.Subject]; gone != nil && gone.hears(e) {
+			if gone := d.of[e.Subject]; d.ofLists && gone != nil && gone.hears(e) {
 				d.news = append(d.news, gone)
 			}
 		}
@@ -190,8 +207,6 @@ func (d *departure) hears(e *scenario.Event) (first bool) {
 	}
 	crashed := e.At >= d.crashed
 	switch {
-	case e.Kind == scenario.ProbeFailed && crashed:
-		d.detected = min(d.detected, e.At)
 	case e.Kind == scenario.Faulty && crashed:
 		d.removed[e.Observer] = e.At
 	case e.Kind == scenario.Joined:
@@ -223,13 +238,16 @@ func (d *departure) listedBy(id uint32, h scenario.History) (listed, alive bool)
 // not. Those that joined later and never had it on theirs have nothing to take off.
 func (d *departure) lastRemoval(s *Source) time.Duration {
 	last := d.crashed
-	for id, h := range s.Histories {
+	for i := range s.Histories {
+		id := (d.laggard + i) % len(s.Histories)
+		h := s.Histories[id]
 		if !h.Running() {
 			continue
 		}
 		if at, has := d.removed[uint32(id)]; has {
 			last = max(last, at)
 		} else if listed, _ := d.listedBy(uint32(id), h); listed {
+			d.laggard = id
 			return scenario.Never
 		}
 	}
@@ -239,16 +257,22 @@ func (d *departure) lastRemoval(s *Source) time.Duration {
 // stopWhen calls stop once every crash of the schedule has happened and is detected, or
 // removed by all.
 func (s *Source) stopWhen(schedule *scenario.Schedule, stop func()) {
-	d := share(s, watchDepartures)
+	d, untilRemoved := detections(s), schedule.Run.StopWhen == "removed"
+	if untilRemoved {
+		d = removals(s)
+	}
+	open := 0 // the crash that kept the trial going last time, and most likely still does
 	ends := scenario.Of(scenario.ProbeFailed, scenario.Faulty, scenario.Stopped)
 	s.Listen(func(e *scenario.Event) {
 		if !ends.Has(e.Kind) || schedule.CrashesToCome > 0 || len(d.crashes) == 0 {
 			return
 		}
-		if !slices.ContainsFunc(d.crashes, func(crash *departure) bool {
-			return crash.detected == scenario.Never || schedule.Run.StopWhen == "removed" && crash.lastRemoval(s) == scenario.Never
-		}) {
-			stop()
+		for range d.crashes {
+			if crash := d.crashes[open]; crash.detected == scenario.Never || untilRemoved && crash.lastRemoval(s) == scenario.Never {
+				return
+			}
+			open = (open + 1) % len(d.crashes)
 		}
+		stop()
 	})
 }

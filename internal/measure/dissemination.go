@@ -59,7 +59,7 @@ var dissemination = []Measure{
 // ofNews is a measure of each update.
 func ofNews(values func(*Source, *departure) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
-		d := share(s, watchDepartures)
+		d := removals(s)
 		return func() (all []float64) {
 			for _, news := range d.news {
 				all = append(all, values(s, news)...)
@@ -98,7 +98,7 @@ func (d *departure) latencies() []time.Duration {
 const infectionGrid, infectionStep = 12.0, 0.25
 
 func infected(s *Source) func() trial.Series {
-	d := share(s, watchDepartures)
+	d := removals(s)
 	return func() trial.Series {
 		curve := trial.Series{X: []float64{}, Y: []float64{}}
 		stories := float64(len(d.news))

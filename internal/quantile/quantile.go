@@ -10,7 +10,7 @@ type number interface{ ~int64 | ~float32 | ~float64 }
 func Of[T number](sorted []T, q float64) T {
 	at := float64(float64(len(sorted)-1) * q)
 	low := int(at)
-	if low+1 == len(sorted) {
+	if float64(low) == at {
 		return sorted[low]
 	}
 	return sorted[low] + T((at-float64(low))*float64(sorted[low+1]-sorted[low]))
@@ -18,49 +18,52 @@ func Of[T number](sorted []T, q float64) T {
 
 // Median is the median of values, not empty: the mean of the two in the middle of
 // an even number. It takes linear time, and changes their order.
-func Median[T number](values []T) T {
-	middle := len(values) / 2
-	upper := Select(values, middle)
-	if len(values)%2 == 1 {
-		return upper
+func Median[T number](values []T) T { return Find(values, 0.5) }
+
+// Find is [Of] for values that are not sorted. It takes linear time, and changes their order.
+func Find[T number](values []T, q float64) T {
+	low := int(float64(len(values)-1) * q)
+	Select(values, low)
+	for i := low + 2; i < len(values); i++ {
+		if values[i] < values[low+1] {
+			values[i], values[low+1] = values[low+1], values[i]
+		}
 	}
-	lower := values[0]
-	for _, v := range values[1:middle] {
-		lower = max(lower, v)
-	}
-	return lower + T(0.5*float64(upper-lower))
+	return Of(values, q)
 }
 
 // Select puts the k-th smallest value, counted from 0, at k, none larger before it
 // and none smaller after it (Hoare's FIND), and returns it.
 func Select[T number](values []T, k int) T {
-	low, high := 0, len(values)-1
-	for low < high {
-		pivot := middleOf(values[low], values[low+(high-low)/2], values[high])
-		i, j := low, high
-		for i <= j {
-			for values[i] < pivot {
-				i++
-			}
-			for pivot < values[j] {
-				j--
-			}
-			if i <= j {
-				values[i], values[j] = values[j], values[i]
-				i++
-				j--
+	for len(values) > 1 {
+		pivot := middleOf(values[0], values[len(values)/2], values[len(values)-1])
+		front := partition(values, func(v T) bool { return v < pivot })
+		if front == 0 { // the pivot is the least, and there may be many of it
+			if front = partition(values, func(v T) bool { return !(v > pivot) }); k < front {
+				break
 			}
 		}
-		switch {
-		case k <= j:
-			high = j
-		case k >= i:
-			low = i
-		default:
-			return values[k]
+		if k < front {
+			values = values[:front]
+		} else {
+			values, k = values[front:], k-front
 		}
 	}
 	return values[k]
+}
+
+// partition moves some values to the front and counts them. It swaps every value, because a branch
+// that the processor guesses wrongly half of the time costs more.
+func partition[T number](values []T, first func(T) bool) (front int) {
+	for i, v := range values {
+		values[i], values[front] = values[front], v
+		step := 0
+		if first(v) {
+			step = 1
+		}
+		front += step
+	}
+	return front
 }
 
 // middleOf keeps sorted input, the usual worst case, from being one.

@@ -75,7 +75,7 @@ func (d Distribution) Sample(rng *rand.Rand) time.Duration {
 	case constant:
 		return time.Duration(d.a)
 	case uniform:
-		x = d.a + float64(rng.Float64()*(d.b-d.a))
+		return min(time.Duration(d.a+float64(rng.Float64()*(d.b-d.a))), longest)
 	case exponential:
 		x = rng.ExpFloat64() * d.a
 	case normal:

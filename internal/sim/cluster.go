@@ -30,8 +30,8 @@ type Cluster struct {
 	freeCalls []uint32 // places in calls not in use
 	out       scenario.Output
 	events    uint64
-	seen      time.Duration // means nothing: without it the compiler would leave out readAhead
-	over      bool          // a stop condition has ended the trial early
+	seen      byte // means nothing: without it the compiler would leave out readAhead
+	over      bool // a stop condition has ended the trial early
 
 	moved       map[uint32]*move
 	faultySince map[[2]uint32]time.Duration // by reader and subject; nil if nobody moves
@@ -106,15 +106,17 @@ func newCluster(s *scenario.Scenario, detector scenario.Detector, rtts *recordin
 		scenario: s,
 		config:   s.System.Config(),
 		detector: detector,
-		members:  make([]member, capacity),
+		members:  inLargePages[member](capacity),
 		links:    newLinks(s, rtts),
 	}
 	c.faults = scenario.NewSchedule(s, environment{c}, stream(s.Seed, scheduleStream), nil)
 	c.log = c.faults.Log
 	// A member's period is a ping and an ack delivered, a timer and one more
 	// that a timely ack made void.
-	c.queue = newQueue(4 * float64(capacity) / c.config.ProtocolPeriod.Seconds())
-	if capacity >= crowd {
+	if rate := 4 * float64(capacity) / c.config.ProtocolPeriod.Seconds(); capacity < crowd {
+		c.queue = newQueue(rate / eventsPerBucket)
+	} else {
+		c.queue = newQueue(rate / crowdEventsPerBucket)
 		c.queue.opened = c.readAhead
 	}
 	phases := stream(s.Seed, phaseStream)

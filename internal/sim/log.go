@@ -27,14 +27,17 @@ func (c *Cluster) conclude(by uint32, e swim.Event) {
 // pass tells those who follow messages that one has come to a station; why fits behind
 // "was", if it is lost.
 func (c *Cluster) pass(at scenario.Station, to uint32, s *slot, why string) {
-	if !c.log.Follows(at) {
-		return
+	if c.log.Follows(at) {
+		c.describe(at, to, s, why)
 	}
+}
+
+// describe is apart from pass, so that a station which nobody follows costs no call.
+func (c *Cluster) describe(at scenario.Station, to uint32, s *slot, why string) {
 	m := &c.passing
-	*m = scenario.Message{
-		Serial: s.serial, From: s.from, To: to, Written: s.written, BeginsProbe: s.beginsProbe(),
-		Multicast: s.message.Kind == swim.Gossip && c.config.Dissemination == swim.Multicast, Content: s.content(), Bytes: s.bytes, Why: why,
-	}
+	m.Serial, m.From, m.To, m.Written, m.Why = s.serial, s.from, to, s.written, why
+	m.Content, m.Bytes, m.Multicast = s.content(), s.bytes, c.config.Dissemination == swim.Multicast && s.message.Kind == swim.Gossip
+	m.Probe, m.BeginsProbe = scenario.Probe{}, s.beginsProbe()
 	if s.probe != noProbe {
 		m.Probe = scenario.Probe{Prober: s.probe.prober, Number: s.probe.seq}
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/bits"
 	"slices"
+	"sort"
 	"time"
 )
 
@@ -104,10 +105,10 @@ func (w *wheel) next(i int64) (int64, bool) {
 	return i&^wheelMask + wheelSize | at, ok
 }
 
-// newQueue returns an empty queue for about rate events a second of virtual
-// time: its buckets then hold about eight each. A wrong guess costs time only.
+// newQueue returns an empty queue with one to two times rate buckets a second of virtual
+// time. A bad choice costs time only.
 func newQueue(rate float64) *queue {
-	width := 8e9 / max(rate, 1)
+	width := 1e9 / max(rate, 0.1)
 	return &queue{shift: uint(min(max(bits.Len64(uint64(width))-1, 10), 34)), horizon: wheelSize}
 }
 
@@ -131,17 +132,20 @@ func (q *queue) place(e event) {
 	}
 }
 
-// insert puts an event into its place among those due.
+// insert puts an event into its place among those due. Most are messages that arrive soon: the few
+// events before them move up into the room of those that have happened.
 func (q *queue) insert(e event) {
-	lo, hi := q.next, len(q.due)
-	for lo < hi {
-		if mid := (lo + hi) / 2; q.due[mid].at <= e.at {
-			lo = mid + 1
-		} else {
-			hi = mid
+	const few = 16
+	if i, due := q.next, q.due; i > 0 && (i+few >= len(due) || e.at < due[i+few].at) {
+		for ; i < len(due) && due[i].at <= e.at; i++ {
+			due[i-1] = due[i]
 		}
+		due[i-1] = e
+		q.next--
+		return
 	}
-	q.due = slices.Insert(q.due, lo, e)
+	coming := q.due[q.next:]
+	q.due = slices.Insert(q.due, q.next+sort.Search(len(coming), func(i int) bool { return coming[i].at > e.at }), e)
 }
 
 // pop removes the next event; false if there is none at or before limit.
@@ -227,7 +231,7 @@ func (q *queue) window(e event) int64 { return int64(e.at) >> q.shift >> wheelBi
 
 // sortEvents sorts a bucket by time. Most are short and nearly in order.
 func sortEvents(es []event) {
-	if len(es) > 64 {
+	if len(es) > 128 {
 		slices.SortStableFunc(es, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 		return
 	}

@@ -65,7 +65,7 @@ func BenchmarkQueueHold(b *testing.B) {
 		delay := func(rng *rand.Rand) time.Duration { return time.Duration(rng.Int64N(int64(2 * time.Second))) }
 		b.Run(fmt.Sprintf("wheel/pending=%d", pending), func(b *testing.B) {
 			rng := rand.New(rand.NewPCG(1, 2))
-			q := newQueue(float64(pending))
+			q := newQueue(float64(pending) / eventsPerBucket)
 			for range pending {
 				q.push(delay(rng), 0, 0)
 			}

@@ -19,26 +19,6 @@ const (
 	kindMask     = 3 << 30
 )
 
-// crowd is from how many members on they do not all fit a processor's cache.
-const crowd = 4096
-
-// readAhead looks at the members whose turn comes next, and remembers nothing of it. In a large
-// group each is far away in memory: the processor fetches several in the time of one.
-func (c *Cluster) readAhead(next []event) {
-	for _, e := range next {
-		c.seen += c.members[e.node].deadline
-	}
-	for _, e := range next {
-		m := &c.members[e.node]
-		if m.deadline > e.at && e.what&kindMask == timerEvent {
-			continue // the timer was moved: the protocol is not called
-		}
-		if node := m.swim(); node != nil {
-			c.seen += node.Deadline() + time.Duration(node.Lookup(0).State)
-		}
-	}
-}
-
 // at has f called at an instant.
 func (c *Cluster) at(t time.Duration, f func()) {
 	var i uint32

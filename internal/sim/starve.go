@@ -124,7 +124,7 @@ func (c *Cluster) work(id uint32) {
 		}
 		l.left, l.done = 0, never
 		slot := m.inbox[0]
-		m.inbox = slices.Delete(m.inbox, 0, 1)
+		m.inbox = m.inbox[1:]
 		c.handle(id, slot)
 		c.work(id)
 	})

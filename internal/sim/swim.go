@@ -17,6 +17,8 @@ type swimProtocol struct {
 	*scenario.System
 	config swim.Config
 	roster *roster.Roster // nil if every member has a list of its own
+	// founders are the members on the roster, in their first lives.
+	founders []rosterMember
 }
 
 func newSWIM(s *scenario.System) *swimProtocol {
@@ -25,11 +27,19 @@ func newSWIM(s *scenario.System) *swimProtocol {
 
 // NewMember implements [scenario.Detector].
 func (p *swimProtocol) NewMember(id uint32, rng *rand.Rand) scenario.Member {
-	return p.newMember(id, rng, p.table(swim.ID(id), rng))
+	if p.roster == nil && p.SharesRoster() {
+		p.roster, p.founders = roster.New(p.Members), inLargePages[rosterMember](p.Members)
+	}
+	if int(id) < len(p.founders) {
+		m := &p.founders[id]
+		m.list = *roster.NewTable(swim.ID(id), p.roster, rng)
+		return p.setUp(&m.swimMember, id, rng, &m.list)
+	}
+	return p.setUp(&swimMember{}, id, rng, p.table(swim.ID(id), rng))
 }
 
-func (p *swimProtocol) newMember(id uint32, rng *rand.Rand, list swim.Table) *swimMember {
-	m := &swimMember{Node: *swim.NewNode(swim.ID(id), &p.config, list, rng)}
+func (p *swimProtocol) setUp(m *swimMember, id uint32, rng *rand.Rand, list swim.Table) *swimMember {
+	*m = swimMember{Node: *swim.NewNode(swim.ID(id), &p.config, list, rng)}
 	var policies []swim.Policy
 	if p.Lifeguard.On() {
 		m.lifeguard = lifeguard.New(p.config, p.Lifeguard.Config())
@@ -42,18 +52,12 @@ func (p *swimProtocol) newMember(id uint32, rng *rand.Rand, list swim.Table) *sw
 	return m
 }
 
-// table is a member's list.
+// table is the list of a member that is not on a roster.
 func (p *swimProtocol) table(id swim.ID, rng *rand.Rand) swim.Table {
-	joins := int(id) >= p.Members
-	if p.roster == nil && p.SharesRoster() {
-		p.roster = roster.New(p.Members)
-	}
 	switch {
-	case p.roster != nil && joins:
-		return roster.NewTableOfNewcomer(id, p.roster, rng)
 	case p.roster != nil:
-		return roster.NewTable(id, p.roster, rng)
-	case joins:
+		return roster.NewTableOfNewcomer(id, p.roster, rng)
+	case int(id) >= p.Members:
 		return &swim.DenseTable{}
 	}
 	return swim.NewDenseTableOf(id, p.Members, rng)

@@ -22,8 +22,8 @@ const (
 )
 
 func (p *packer) pack(plain []byte) {
-	// A sequence is added for each byte at most, and half of the places stay free.
-	codes := p.codes[:min(len(p.codes), 2<<bits.Len(uint(len(plain))))]
+	// A sequence is added for each byte at most, and few places are taken: collisions cost more than clearing.
+	codes := p.codes[:min(len(p.codes), 4<<bits.Len(uint(len(plain))))]
 	clear(codes)
 	out := bitWriter{out: p.out[:0]}
 	width, last := literalWidth+1, uint32(endCode) // of the code last given
