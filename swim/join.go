@@ -29,23 +29,23 @@ func (n *Node) askToJoin(now time.Duration, contact ID, out *Output) {
 
 // welcome answers a joining member with the list. Its request has already been taken in
 // like any other update. One that was declared faulty before, or left, is told just that.
-func (n *Node) welcome(now time.Duration, newcomer ID, out *Output) {
+func (n *Node) welcome(now time.Duration, joiner ID, out *Output) {
 	if !n.confirmsAreFinal() {
-		n.sendList(now, newcomer, Welcome, n.joinsOverStream(), out)
+		n.sendList(now, joiner, Welcome, n.joinsOverStream(), out)
 		return
 	}
 	first := len(out.updates)
-	if e := n.table.Lookup(newcomer); !e.State.InGroup() {
-		out.updates = append(out.updates, n.row(newcomer, e))
+	if e := n.table.Lookup(joiner); !e.State.InGroup() {
+		out.updates = append(out.updates, n.row(joiner, e))
 	} else {
 		out.updates = append(out.updates, n.row(n.id, n.Lookup(n.id))) // Left, if it is about to go
 		n.table.Each(func(id ID, e Entry) {
-			if id != newcomer || e != (Entry{State: Alive}) { // it refutes what it was suspected of
+			if id != joiner || e != (Entry{State: Alive}) { // it refutes what it was suspected of
 				out.updates = append(out.updates, n.row(id, e))
 			}
 		})
 	}
-	out.sendFrom(first, newcomer, Message{Kind: Welcome, Target: newcomer, Stream: n.joinsOverStream()})
+	out.sendFrom(first, joiner, Message{Kind: Welcome, Target: joiner, Stream: n.joinsOverStream()})
 }
 
 // row is an entry of the list as it goes to others, told by this member.

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
@@ -74,29 +75,24 @@ compared with it.`,
 	return s.heeds(cmd, "profile set format root results")
 }
 
-// printRun prints the results. Of one experiment that is its tables and what became of
-// each claim, of several how many claims have which verdict.
+// screenful is how many claims of several experiments are listed; more are counted.
+const screenful = 50
+
+// printRun prints the results. Of one experiment that is its tables and what became of each claim. Of
+// one paper's it is a line for each claim, and of more how many claims have which verdict.
 func (s *session) printRun(w io.Writer, l *lab.Lab, plans []*run.Plan, claims []judge.Claim) error {
-	if s.format != "text" {
+	if s.format == "json" {
 		return s.printClaims(w, claims, true)
 	}
-	if len(plans) > 1 {
-		if err := printTable(w, publish.Counts(claims), s.format); err != nil {
-			return err
+	for _, p := range plans {
+		if len(plans) == 1 || len(p.Definition.Claims) == 0 && len(claims) <= screenful {
+			if err := s.printTables(w, l, p); err != nil {
+				return err
+			}
 		}
-		fmt.Fprintln(w, "`repro claims` lists them, `repro claims EXPERIMENT` says why")
-		return nil
 	}
-	tables, err := publish.Tables(l, plans[0])
-	if err != nil {
-		return err
-	}
-	for _, t := range tables {
-		shown, err := t.TextIn(columns(w))
-		if err != nil {
-			return err
-		}
-		fmt.Fprintln(w, shown)
+	if len(plans) > 1 || s.format != "text" {
+		return s.printVerdicts(w, claims)
 	}
 	if plans[0].Overridden {
 		maps, err := publish.Maps(l, plans[0])
@@ -120,6 +116,49 @@ func (s *session) printRun(w io.Writer, l *lab.Lab, plans []*run.Plan, claims []
 		return nil
 	}
 	return s.printClaims(w, claims, true)
+}
+
+func (s *session) printTables(w io.Writer, l *lab.Lab, p *run.Plan) error {
+	tables, err := publish.Tables(l, p)
+	if err != nil {
+		return err
+	}
+	for _, t := range tables {
+		shown, err := t.TextIn(columns(w))
+		if s.format == "markdown" {
+			shown, err = t.Markdown()
+		}
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(w, shown)
+	}
+	return nil
+}
+
+// printVerdicts lists the claims of one paper, if they are few, and counts all.
+func (s *session) printVerdicts(w io.Writer, claims []judge.Claim) error {
+	if len(claims) == 0 {
+		return nil
+	}
+	if s.format != "text" {
+		return s.printClaims(w, claims, true)
+	}
+	if len(claims) <= screenful && path.Dir(claims[0].ID) == path.Dir(claims[len(claims)-1].ID) {
+		t := table.New("claims", "verdict", "claim", "where", "measured")
+		for _, c := range claims {
+			_, measured := c.Texts()
+			t.Add(c.Verdict.Words(), path.Base(c.ID), c.Spec.Location, measured)
+		}
+		if err := printTable(w, t, s.format); err != nil {
+			return err
+		}
+	}
+	if err := printTable(w, publish.Counts(claims), s.format); err != nil {
+		return err
+	}
+	fmt.Fprintln(w, "`repro claims` lists them, `repro claims EXPERIMENT` says why")
+	return nil
 }
 
 // printClaims prints claims in a line each, or with all that is said of them.

@@ -21,8 +21,8 @@ func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
 	lit := `[...document.querySelectorAll("svg .paper.on")].map(p => p.dataset.paper).sort().join(" ")`
 	assert.Equal(t, "currey2019 lifeguard2018 swim2002", value[string](b, lit))
 
-	b.do(chromedp.Click(`.answer:not([hidden]) a[href="#lifeguard2018"]`, chromedp.ByQuery))
-	b.until(`location.hash === "#lifeguard2018"`)
+	b.do(chromedp.Click(`.answer:not([hidden]) a[href$="/lifeguard2018"]`, chromedp.ByQuery))
+	b.until(`location.hash === "#slow-member/lifeguard2018"`)
 	assert.Contains(t, b.text(".answers article:not([hidden])"), "repro run lifeguard2018/...")
 	assert.Contains(t, value[string](b, lit), "chen2000", "what it cites is lit, too")
 
@@ -32,9 +32,9 @@ func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
 	b.do(chromedp.NavigateBack())
 	b.until(`!document.getElementById("lifeguard2018").hidden`)
 	assert.Empty(t, value[string](b, `[...document.querySelectorAll("a[href*='github.com/swimlab']")].join(" ")`), "nothing of ours needs a connection")
-	b.do(chromedp.Click(`#lifeguard2018 a[href="#open"]`, chromedp.ByQuery))
-	b.until(`!document.getElementById("open").hidden`)
-	b.do(chromedp.Click(`#open a[href$="EXTENDING.md"]`, chromedp.ByQuery), chromedp.WaitReady(".document h1", chromedp.ByQuery))
+	b.do(chromedp.Click(`#lifeguard2018 a[href="#researchers"]`, chromedp.ByQuery))
+	b.until(`!document.getElementById("researchers").hidden`)
+	b.do(chromedp.Click(`#researchers a[href$="EXTENDING.md"]`, chromedp.ByQuery), chromedp.WaitReady(".document h1", chromedp.ByQuery))
 	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // to look at them
 		for name, size := range map[string][2]int64{"literature-wide": {1400, 860}, "literature-phone": {420, 800}} {
 			for _, at := range []string{"", "#vivaldi2004"} {
@@ -45,4 +45,18 @@ func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
 		}
 	}
 	b.stayedHome()
+}
+
+func TestAnOperatorFollowsTheReadingPathInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/literature.html#operators")
+	b.do(chromedp.Click(`#operators ol a`, chromedp.ByQuery))
+	for _, paper := range []string{"lifeguard2018", "serf", "demers1987"} {
+		b.until(`!document.getElementById("` + paper + `").hidden`)
+		b.do(chromedp.KeyEvent(kb.Enter))
+	}
+	b.until(`location.hash === "#operators/grayfailure2017"`)
+	b.do(chromedp.Reload(), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Contains(t, b.text(".trail"), "For operators · 4 of 4")
+	assert.Equal(t, "For operators", b.text(".questions [aria-current=true]"))
 }

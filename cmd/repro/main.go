@@ -146,9 +146,12 @@ found a difference, or a trial failed; 2 the input is wrong; 130 interrupted.`,
 	}
 }
 
-// version is the commit that this program was built from, where the build knows
+// release is the version that CHANGELOG.md and CITATION.cff name.
+const release = "0.1.0"
+
+// version is the release, the commit that this program was built from, where the build knows
 // ("go run" does not), and Go's version.
 func version() string {
 	build, _ := debug.ReadBuildInfo()
-	return build.Main.Version + ", " + runtime.Version()
+	return release + " " + build.Main.Version + ", " + runtime.Version()
 }

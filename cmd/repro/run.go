@@ -65,7 +65,7 @@ them: --accept takes in one that it does not.
 
 A folder's experiments together are swim2002/... , and an older version of a
 definition is addressed with @: swim2002/fig3a@1.
-Of one experiment you see the tables and verdicts, of several the counts.
+Of one experiment you see the tables and verdicts, of a folder the verdicts, of many the counts.
 
 What was measured in real time, or otherwise cannot be repeated, is drawn from its
 recording in experiments/<paper>/recorded, and never run unasked. --rerecord measures

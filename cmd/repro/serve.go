@@ -116,19 +116,17 @@ func (s *session) literature() (template.HTML, error) {
 		return "", err
 	}
 	return library.Page(literature.Links{Source: "source", Report: "report", Verdicts: func(experiment string) string {
-		reproduced, all := 0, 0
+		count, all := map[judge.Verdict]int{}, 0
 		for claim, verdict := range lock.Verdicts() {
 			if strings.HasPrefix(claim, experiment+"/") || strings.HasPrefix(claim, experiment+".") {
 				all++
-				if verdict == judge.Reproduced {
-					reproduced++
-				}
+				count[verdict]++
 			}
 		}
 		if all == 0 {
 			return ""
 		}
-		return fmt.Sprintf("%d of %d published values reproduce", reproduced, all)
+		return fmt.Sprintf("claims: %d reproduced, %d not, %d undecided", count[judge.Reproduced], count[judge.NotReproduced], count[judge.Undecided])
 	}})
 }
 

@@ -31,6 +31,7 @@ Go builds it for that, which takes a minute the first time.`,
 			if err != nil {
 				return err
 			}
+			fmt.Fprintln(cmd.ErrOrStderr(), "compiling the simulator for browsers: a minute or two the first time")
 			if err := serve.WriteSite(cmd.Context(), args[0], s.root, sourceAddress, pages); err != nil {
 				return failure{err}
 			}

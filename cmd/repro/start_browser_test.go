@@ -30,12 +30,15 @@ func TestTheStartPageAnswersItsReader(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/")
 	const attack = "#attack [data-says=wrong]"
-	assert.Regexp(t, `^are declared failed \d\d+ times, `, b.says(attack))
+	assert.Regexp(t, `^are declared failed \d\d+ times in all`, b.says(attack))
 	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // README.md's first picture
 		var png []byte
 		b.do(chromedp.EmulateViewport(1400, 900, chromedp.EmulateScale(2)), chromedp.Sleep(0), chromedp.Screenshot("#attack canvas", &png, chromedp.ByQuery))
 		require.NoError(t, os.WriteFile(filepath.Join(folder, "attack.png"), png, 0o644))
 	}
+	b.do(chromedp.EmulateViewport(420, 800))
+	b.until(`[...document.querySelectorAll("html, main")].every(e => e.scrollWidth <= 420)`)
+	b.do(chromedp.EmulateViewport(1400, 900))
 	b.change("#attack [name=cell]", "lifeguard=all", attack)
 	assert.Regexp(t, `never|once|twice`, b.says(attack))
 

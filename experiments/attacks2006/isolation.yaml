@@ -27,6 +27,7 @@ sweep:
 trials: {smoke: 1, standard: 6, full: 50}
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], system.attack.share: [0, 0.2], guards: [none, all]}, set: {run.samples: 200, run.attack_after: 100}}
+  standard: {sweep: {guards: [none, serf, outlier, all]}} # lure has the other two
 measure: [honest_error, victim_stretch, victim_displacement_ms, refused_honest]
 figures:
   - name: isolation

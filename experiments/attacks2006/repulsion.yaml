@@ -25,6 +25,7 @@ sweep:
 trials: {smoke: 1, standard: 4, full: 50}
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], system.attack.share: [0, 0.2], guards: [none, all]}, set: {run.samples: 200, run.attack_after: 100}}
+  standard: {sweep: {guards: [none, serf, outlier, all]}} # lure has the other two
 measure: [honest_error, honest_error_p95, honest_error_ms, honest_error_over_time, displacement_ms, refused_honest, refused_lies]
 figures:
   - name: repulsion

@@ -29,9 +29,9 @@ tables:
       - {label: False positives, value: mean(false_positives), unit: a trial, digits: 0}
 claims:
   - id: converges
-    statement: In a group of 10,000, every member lists the joining member and removes the crashed one
+    statement: In a group of 10,000 or more, every member lists the joining member and removes the crashed one
     location: transcript, on SWIM
     published: views converge
     known: read
-    measured: 'max(where(join_missed, {members: 10000})) == 0 and max(where(removal, {members: 10000})) < 60 and max(where(false_positives, {members: 10000})) == 0'
+    measured: 'max(join_missed) == 0 and count(removal) == count(false_positives) and max(removal) < 60 and max(false_positives) == 0'
     kind: order

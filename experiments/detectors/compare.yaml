@@ -56,8 +56,8 @@ tables:
     caption: >-
       False positives count each member that declares a healthy one faulty. The optimum is the fewest messages with which any detector
       could be as fast and make as few mistakes at 10 % loss (Gupta, Chandra and Goldszmidt, PODC 2001). Where no trial has a mistake,
-      one is counted, so that the detector is nearer to the optimum than it seems. φ accrual declares all members faulty, which
-      leaves nothing to compare.
+      one is counted, so that the detector is nearer to the optimum than it seems. φ accrual is wrong about every member at some
+      time, which leaves nothing to compare.
     rows: [detector]
     columns:
       - {label: Three members overloaded, value: 'mean(where(false_positives, {situation: overload}))', unit: a trial, digits: 1, interval: true}

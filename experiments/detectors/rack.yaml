@@ -21,7 +21,7 @@ sweep:
     - {name: ring, label: ring, style: ring, set: {system.protocol: heartbeat, system.monitors.next: 3}}
     - {name: tree, label: tree, style: tree, set: {system.protocol: heartbeat, system.monitors.tree: 2}}
     - {name: monitors, label: random monitors, style: monitors, set: {system.protocol: heartbeat, system.monitors.random: 3}}
-trials: {smoke: 2, standard: 10, full: 500}
+trials: {smoke: 2, standard: 40, full: 500}
 measure: [undetected]
 figures:
   - name: rack
@@ -29,5 +29,14 @@ figures:
     x: members
     y: [undetected]
     series: [detector]
+    show: [interval]
     x_axis: {label: Neighbours that die together, unit: members, min: 0, max: 9}
     y_axis: {label: Never noticed, unit: members, min: 0}
+claims:
+  - id: random-monitors
+    statement: Even monitors that were chosen at random sometimes die with the rack of the member that they watch; SWIM misses no death
+    location: transcript, on fixed monitors, rings and trees
+    published: some deaths stay unnoticed, none
+    known: read
+    measured: 'sum(where(undetected, {detector: monitors})) > 0 and max(where(undetected, {detector: swim})) == 0'
+    kind: order

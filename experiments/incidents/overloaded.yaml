@@ -20,7 +20,7 @@ trials: {smoke: 1, standard: 20, full: 200}
 measure: [flaps, false_positives]
 tables:
   - name: overloaded
-    title: In ten minutes
+    title: In ten minutes, by the number of overloaded members
     columns:
       - {label: Flaps, value: mean(flaps), digits: 0}
       - {label: Verdicts on healthy members, value: mean(false_positives), digits: 1}

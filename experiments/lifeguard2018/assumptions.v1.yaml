@@ -1,8 +1,9 @@
+# Superseded. It was written before we knew the paper's set-up; assumptions.yaml has that.
 id: lifeguard2018/assumptions
 version: 1
 title: How much the assumed parameters matter
 source: {paper: lifeguard2018, table: IV}
-question: Parameters of the interval experiment that the paper does not confirm, or that we only remember. Does the result hang on them?
+question: Parameters of the interval experiment that the paper does not confirm, or that this version guesses. Does the result hang on them?
 method: |
   SWIM and Lifeguard under 24 slow members, one assumption changed at a time: the size of members' metadata, which decides how much
   news fits a datagram, the latency of the network, how long the anomaly lasts, the size of the group, whether the retry over a stream is on,

@@ -5,7 +5,7 @@ source: {paper: lifeguard2018, table: "VI"}
 question: Agents compress what they send. What does that change in the bytes of Table VI, and how much do they hang on what the messages contain?
 method: |
   A part of the interval experiment's grid, with messages that have contents and are encoded. memberlist packs a datagram, makes a
-  compress message of it (LZW) and sends the shorter of the two; an exchange of lists it compresses always. Its default is on, and
+  compress message of it (LZW) and sends the shorter of the two; it always compresses a push/pull. Its default is on, and
   Consul left it so. What fits a datagram is planned before compression, so that it changes bytes and nothing else: with and
   without it, trials are the same but for their bytes. The LZW is really run; sizes are exactly those of unmodified memberlist.
   The paper's agents were Consul's, of an unknown version. The contents tried: Consul 0.8, whose metadata are seven tags,

@@ -1,3 +1,4 @@
+# Superseded. It was written before we knew the paper's set-up; fig1.yaml has that.
 id: lifeguard2018/fig1
 version: 1
 title: False positives from CPU exhaustion
@@ -5,7 +6,7 @@ source: {paper: lifeguard2018, figure: 1}
 question: How many healthy members are declared failed because a few others are short of processor time?
 method: |
   100 members run HashiCorp's SWIM with α = 5; after 15 s, some of them are short of processor time for 5 minutes. The paper starved
-  single-processor machines with the stress tool, whose settings and duration are only remembered. Here a distressed member's
+  single-processor machines with the stress tool, whose settings and duration are guessed in this version. Here a distressed member's
   process runs for 50 ms on average and stalls for 200 ms on average, and while it runs it handles a message in 10 ms, from a
   socket buffer that holds 256; when it runs again, timers that came due fire before what has arrived is read. These numbers
   are assumptions: of four settings tried, from a member that can barely keep up to one that is hopelessly behind, this is the

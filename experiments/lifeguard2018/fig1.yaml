@@ -9,6 +9,7 @@ method: |
   member runs for 50 ms on average and stalls for 200 ms; while it runs it handles a message in 10 ms, from a socket buffer that holds 256. This one of four models was chosen in
   version 1 after seeing the results of all, and claims are judged with it. The last two are made from the set-up alone: with 128 others, a process that has used up its time slice, the 4 ms of one tick, runs
   again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Only the shape is judged.
+  The standard profile runs the first model; `--set distress=slices_1ms` runs another, and the full profile all four.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [200us, 1ms]}}
@@ -27,7 +28,7 @@ sweep:
 trials: {smoke: 1, standard: 12, full: 40}
 profiles:
   smoke: {sweep: {faults.0.cpu_exhaustion.members: [4], distress: [barely]}}
-  standard: {sweep: {distress: [barely, slices_1ms]}}
+  standard: {sweep: {distress: [barely]}}
 measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: fig1
@@ -82,7 +83,7 @@ claims:
     unit: events
     finding: >-
       At this depth of overload a single member keeps up with its messages most of the time; from two on, and at any greater depth from
-      one on, SWIM has false positives (table fig1).
+      one on, SWIM has false positives (table fig1 of the full profile).
   - id: rises
     statement: SWIM's false positives rise with the number of overloaded members
     location: figure 1
@@ -122,7 +123,7 @@ claims:
     tolerance: [19, 60]
     unit: "% of SWIM"
     finding: >-
-      No depth of overload that we tried makes Lifeguard fail so often (table fig1).
+      No depth of overload that we tried makes Lifeguard fail so often (table fig1 of the full profile).
   - id: healthy-ratio-32
     statement: With 32 overloaded members, Lifeguard has 8.7 % of SWIM's false positives at healthy members
     location: figure 1
@@ -133,4 +134,4 @@ claims:
     tolerance: [4.3, 20]
     unit: "% of SWIM"
     finding: >-
-      With a slice of 4 ms in 516 ms it has 4.5 % (table fig1).
+      With a slice of 4 ms in 516 ms it has 4.5 % (`--set distress=slices_1ms`).

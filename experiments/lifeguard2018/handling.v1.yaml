@@ -1,3 +1,4 @@
+# Superseded. It was written before we knew the paper's set-up; handling.yaml has that.
 id: lifeguard2018/handling
 version: 1
 title: What it does that reading a message takes time
@@ -6,7 +7,7 @@ question: A slow member that is let through for a moment does not get to read al
 method: |
   A part of the interval experiment's grid, with 4 and with 32 slow members that take 0, 20, 100 or 300 µs to handle a message, one
   after the other, while their timers go on. In lifeguard2018/interval handling takes no time. The published agents were 128
-  Consul agents on one machine, as far as remembered; what a message took them is not known. Unmodified memberlist in virtual
+  Consul agents on one machine; what a message took them is not known. Unmodified memberlist in virtual
   time (internal/peer), where handling takes no time either, grows as the first row does. Full runs four seeds, enough for the
   question: a growth that halves or does not, in sums over twelve cells.
 worlds: [simulation]

@@ -1,3 +1,4 @@
+# Superseded. It was written before we knew the paper's set-up; handling.yaml has that.
 id: lifeguard2018/handling
 version: 2
 title: What it does that reading a message takes time
@@ -5,11 +6,11 @@ source: {paper: lifeguard2018, table: "IV, figure 2"}
 question: A slow member that is let through for a moment does not get to read all that waits. Is that why the published false positives grow more slowly with the number of slow members than ours, and is there one time to read at which all published shares come out together?
 method: |
   Like lifeguard2018/interval, except that a slow member takes a time to handle each message, one after the other, while its timers go on:
-  none, 0.02 or 0.1 ms; full has 0.05, 0.5 and 2 ms, too. The grid is every second value of D and of I as remembered, beginning with the shortest, and
+  none, 0.02 or 0.1 ms; full has 0.05, 0.5 and 2 ms, too. The grid is every second value of D and of I as this version guesses, beginning with the shortest, and
   of C the two between which the published growth is judged, 4 and 32; full adds 16. What is asked at each time are the published values with the
   tolerances of lifeguard2018/interval, which were set before; what version 1 had found of the growth was known. That there is a time at which one of
   them comes out is a claim, the easier the more times there are; that there is one for all of them is the last, and decides. No time is chosen as the
-  right one: the published agents were 128 of Consul's on one machine, as far as remembered, and what a message took them is not known. One seed, and so
+  right one: the published agents were 128 of Consul's on one machine, and what a message took them is not known. One seed, and so
   no intervals: an avalanche of a hundred in one trial moves a small share. Members that are not slow read at once. None and a time differ in one thing
   more: at once means that a backlog is read before the suspicions that it confirms end, and any time, however short, that each message is wholly
   handled before the next. Version 1 had three of D's values, four of I's and three of the configurations.
@@ -37,7 +38,7 @@ measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: handling
     title: False positives by the time that reading a message takes
-    caption: A trial's mean over D and I, with 4 or with 32 slow members. Published are sums over the paper's grid, divided by 720, its number of trials for each C as remembered; what a message took is not known, so they are in the table only.
+    caption: A trial's mean over D and I, with 4 or with 32 slow members. Published are sums over the paper's grid, divided by 720, its number of trials for each C as this version guesses; what a message took is not known, so they are in the table only.
     x: per_message
     y: false_positives
     series: [config]
@@ -195,14 +196,14 @@ claims:
     unit: of the times
   - id: total
     statement: At one of these times at least, SWIM has half to twice the published false positives a trial, with 4 slow members (8.2) and with 32 (114)
-    location: figure 2, for 720 trials for each C as remembered
+    location: figure 2, for 720 trials for each C as this version guesses
     published: 1
     known: derived
     measured: 'sum(within(mean(by(where(false_positives, {config: swim, members: 4}), "per_message")), 4.1, 16.4) * within(mean(by(where(false_positives, {config: swim, members: 32}), "per_message")), 57, 228))'
     kind: at_least
     unit: of the times
   - id: together
-    statement: At one of these times all ten published values come out together, the totals left out, as they rest on a remembered number of trials
+    statement: At one of these times all ten published values come out together, the totals left out, as they rest on a guessed number of trials
     location: table IV and figure 2
     published: 10
     known: derived

@@ -1,3 +1,4 @@
+# Superseded. It was written before we knew the paper's set-up; interval.yaml has that.
 id: lifeguard2018/interval
 version: 1
 title: False positives and message load under slow members
@@ -9,7 +10,7 @@ method: |
   blocked for D and let through for I, by turns. What such a member wants to send waits, and with it the task that sends it; what
   it is sent waits too; its time-outs go on. A false positive is a Confirm of a member that is not slow (FP: at any member; FP−:
   at one that is not slow either). Numbers are sums over the whole grid C × D × I, and are judged as shares of plain SWIM's.
-  Only C is confirmed from the paper; D, I, the 120 s, the 15 s, the 128 members and the 10 repetitions are remembered. The standard
+  Only C is confirmed from the paper; D, I, the 120 s, the 15 s, the 128 members and the 10 repetitions are guessed in this version. The standard
   profile takes 4 of 9 values of D and 4 of 8 of I, full takes all. Sizes of names, metadata and coordinates are assumed
   (8, 150 and 130 bytes); lifeguard2018/assumptions says what they matter. Bytes are counted before compression, which
   agents have on; lifeguard2018/compression says what that changes.
@@ -42,7 +43,7 @@ measure: [false_positives, false_positives_at_healthy, messages_sent, bytes_sent
 figures:
   - name: fig2
     title: False positives by number of slow members
-    caption: A trial's mean over D and I; published are sums over the paper's grid, divided by 720, its number of trials for each C as remembered.
+    caption: A trial's mean over D and I; published are sums over the paper's grid, divided by 720, its number of trials for each C as this version guesses.
     x: members
     y: [false_positives]
     series: [config]
@@ -129,7 +130,7 @@ claims:
       Nearly all of what remains comes from suspicions that push/pull launders into confirmations: without that, and
       nothing else changed, a few in 10,000 of SWIM's false positives remain (lifeguard2018/laundering,
       lifeguard2018/assumptions). The published runs had the same code path; how often it was taken depends on the
-      grid, of which we know only C, and on how exchanges with a slow member time out. Over the whole grid as remembered (profile full,
+      grid, of which we know only C, and on how exchanges with a slow member time out. Over the whole grid as this version guesses (profile full,
       32,400 trials) the share is 1.01 %: Lifeguard has 6,597 false positives where the paper has 5,193, and SWIM 656,000 where it has 339,002.
   - id: fp-lha-suspicion
     statement: LHA-Suspicion alone has 3.00 %
@@ -141,7 +142,7 @@ claims:
     tolerance: [1.5, 6]
     unit: "% of SWIM"
     finding: >-
-      Over the whole grid as remembered (profile full) it is 1.31 %, below the range: LHA-Suspicion has 8,605 false positives (published 10,174), a
+      Over the whole grid as this version guesses (profile full) it is 1.31 %, below the range: LHA-Suspicion has 8,605 false positives (published 10,174), a
       sixth fewer, but SWIM twice as many, 98 % of them with blocks of 16 and 33 s.
   - id: fp-lha-probe
     statement: LHA-Probe alone has 67.72 %

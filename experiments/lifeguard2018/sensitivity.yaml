@@ -5,6 +5,7 @@ source: {paper: lifeguard2018, section: VII}
 question: The authors call S, K and the scores heuristically determined. How much do they matter?
 method: |
   Full Lifeguard, one parameter changed at a time, under 24 slow members; false positives per trial. Nobody has published numbers on this.
+  Only the full profile has the values in between, and changes the scores one by one.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true, k_from_alpha: false}}
 network: {latency: {uniform: [100us, 500us]}}
@@ -34,6 +35,7 @@ sweep:
 trials: {smoke: 1, standard: 3, full: 20}
 profiles:
   smoke: {sweep: {setting: [base, s0, k1], anomaly: [short]}}
+  standard: {sweep: {setting: [base, s0, s15, k1, k2, k8, paper]}}
 measure: [false_positives, false_positives_at_healthy]
 tables:
   - name: sensitivity

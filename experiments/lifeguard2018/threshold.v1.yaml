@@ -1,3 +1,4 @@
+# Superseded. It was written before we knew the paper's set-up; threshold.yaml has that.
 id: lifeguard2018/threshold
 version: 1
 title: Detection and dissemination latency of real failures
@@ -6,8 +7,8 @@ question: Does Lifeguard notice members that have really stopped as fast as SWIM
 method: |
   128 members run HashiCorp's SWIM with α = 5 and β = 6. After 15 s, C of them have their messages blocked once, for D, which is longer than
   a suspicion lasts. Time is taken from the beginning of the block to the first Confirm of each such member at a member that is
-  not blocked, and to the last one's. D and C are remembered; the percentiles of the paper's table V were not obtained, and its medians
-  are only remembered.
+  not blocked, and to the last one's. D and C are guessed in this version; the percentiles of the paper's table V were not obtained, and its medians
+  are guessed in this version.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
@@ -39,11 +40,11 @@ tables:
     rows: [config]
     columns:
       - {label: First (median), value: median(anomaly_detection), digits: 2, interval: true}
-      - {label: First (median), published: [[swim, 12.44]], known: remembered, digits: 2}
+      - {label: First (median), published: [[swim, 12.44]], known: second-hand, digits: 2}
       - {label: First (99 %), value: 'quantile(anomaly_detection, 0.99)', digits: 2}
       - {label: First (99.9 %), value: 'quantile(anomaly_detection, 0.999)', digits: 2}
       - {label: Full (median), value: median(anomaly_dissemination), digits: 2, interval: true}
-      - {label: Full (median), published: [[swim, 12.90]], known: remembered, digits: 2}
+      - {label: Full (median), published: [[swim, 12.90]], known: second-hand, digits: 2}
       - {label: Full (99 %), value: 'quantile(anomaly_dissemination, 0.99)', digits: 2}
       - {label: Full (99.9 %), value: 'quantile(anomaly_dissemination, 0.999)', digits: 2}
       - {label: Detected, value: mean(anomaly_detected), digits: 3}
@@ -59,7 +60,7 @@ claims:
     unit: "% of SWIM"
   - id: median-first
     statement: SWIM's median first detection is the suspicion time-out of 10.5 s and about 1.9 s for the probe
-    location: derived from the formula, part of table V as remembered
+    location: derived from the formula, part of table V as this version guesses
     published: 12.4
     known: derived
     measured: 'median(where(anomaly_detection, {config: swim}))'

@@ -17,7 +17,7 @@ trials: {smoke: 1, standard: 10, full: 10}
 profiles:
   smoke: {sweep: {members: [1000]}}
   full: {sweep: {members: [1000, 10000, 100000, 1000000]}}
-measure: [first_detection, undetected]
+measure: [first_detection, undetected, sent_mean]
 figures:
   - name: detection
     title: Time from a crash to its first detection
@@ -33,6 +33,7 @@ tables:
     columns:
       - {label: Mean, value: mean(first_detection), digits: 2, interval: true}
       - {label: Maximum, value: max(first_detection), digits: 1}
+      - {label: Sent by a member in a period, value: mean(sent_mean), unit: messages, digits: 3}
 claims:
   - id: flat
     statement: The mean time to first detection differs by at most half a period between groups of all sizes

@@ -13,7 +13,7 @@ faults: [{at: 4s, crash: {members: 10}}]
 run: {warmup: 4s, duration: 400s, stop_when: removed}
 sweep:
   faults.0.crash.members: [1, 10, 100]
-trials: {smoke: 1, standard: 1, full: 5}
+trials: {smoke: 1, standard: 5, full: 5}
 profiles:
   smoke: {sweep: {faults.0.crash.members: [10]}}
   full: {set: {system.members: 10000, run.duration: 4000s}, sweep: {faults.0.crash.members: [1, 10, 100, 1000]}}
@@ -31,7 +31,7 @@ tables:
     title: The death of a rack
     rows: [members]
     columns:
-      - {label: "Last member knows, mean", value: mean(removal), unit: periods, digits: 1}
+      - {label: "Last member knows, mean", value: mean(removal), unit: periods, digits: 1, interval: true}
       - {label: "The last of all", value: max(removal), unit: periods, digits: 1}
       - {label: Sent by a member in a period, value: mean(sent_mean), unit: messages, digits: 2}
       - {label: Wrong verdicts, value: sum(wrong_verdicts), digits: 0}

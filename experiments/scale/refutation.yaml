@@ -10,14 +10,14 @@ worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1000, stop_when_excluded: false}
 network: {latency: {uniform: [200us, 800us]}}
 faults: [{at: 2s, pause: {members: 10, for: 5s}}]
-run: {duration: 64s}
+run: {duration: 80s}
 sweep:
   members: [1000, 5000]
   suspicion_mult: [1, 2, 3]
-trials: {smoke: 1, standard: 1, full: 5}
+trials: {smoke: 1, standard: 2, full: 2}
 profiles:
   smoke: {sweep: {members: [1000], suspicion_mult: [3]}}
-  full: {set: {run.duration: 90s}, sweep: {members: [1000, 10000, 100000], suspicion_mult: [1, 2, 3]}}
+  full: {set: {run.duration: 120s}, sweep: {members: [1000, 10000, 100000, 1000000], suspicion_mult: [1, 2, 3]}}
 measure: [wrong_verdicts, refutations]
 figures:
   - name: refutation

@@ -74,7 +74,7 @@ tables:
     columns:
       - {label: Rounds, value: 'mean(where(first_detection, {timing: rounds}))', digits: 3, interval: true}
       - {label: Elapsed, value: 'mean(where(first_detection, {timing: elapsed}))', digits: 3, interval: true}
-      - {label: Elapsed (min), value: 'min(where(first_detection, {timing: elapsed}))', digits: 2}
+      - {label: "Elapsed, shortest", value: 'min(where(first_detection, {timing: elapsed}))', digits: 2}
 values:
   - {id: elapsed-min, value: 'min(where(first_detection, {timing: elapsed}))', unit: periods, digits: 2}
 claims:

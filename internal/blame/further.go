@@ -22,7 +22,7 @@ func atOnce(all []*accusation) (largest burst) {
 			if a.at.Sub(first.at) > inFlight/2 {
 				break
 			}
-			if a.by != first.by || a.by == somebody || a.others || a.fate == restarted {
+			if a.by != first.by || a.by == somebody || a.others || a.outcome == restarted {
 				continue
 			}
 			b.wrong = b.wrong || a.wrong
@@ -51,7 +51,7 @@ func further(events []Event, all []*accusation, tells map[string]bool) string {
 	times, latest := map[string]int{}, map[string]*accusation{}
 	most := ""
 	for _, a := range all {
-		if tells[a.of] || a.fate == restarted {
+		if tells[a.of] || a.outcome == restarted {
 			continue
 		}
 		times[a.of]++

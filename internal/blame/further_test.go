@@ -1,6 +1,7 @@
 package blame_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -70,4 +71,29 @@ func TestAVersionWithoutLifeguardIsSaidToBe(t *testing.T) {
 	assert.NotContains(t, strings.Join(read(t, map[string]string{"ada.log": lines}, "").Notes, " "), "Lifeguard")
 	lines = strings.ReplaceAll(lines, " (0 peer confirmations)", "")
 	assert.Contains(t, strings.Join(read(t, map[string]string{"ada.log": lines}, "").Notes, " "), "This version has no Lifeguard")
+}
+
+func TestLinesThatAccuseNobodyAreExplained(t *testing.T) {
+	for line, want := range map[string]string{
+		"[ERR] memberlist: failed to receive: No installed keys could decrypt the message from=10.0.0.2:4000": "same key",
+		"* Failed to join 10.0.0.2: No installed keys could decrypt the message":                              "same key",
+		"[ERR] memberlist: failed to receive: Encryption is configured but remote state is not encrypted":     "metrics scraper",
+		`[ERR] memberlist: discarding stream with unacceptable label "blue": from=10.0.0.2:4000`:              "another label",
+		"[WARN] memberlist: Was able to connect to bert but other probes failed":                              "Open UDP",
+	} {
+		r := read(t, map[string]string{"ada.log": line + "\n" + line}, "")
+		assert.Contains(t, r.Verdict, "Logged 2 times", line)
+		assert.Contains(t, r.Verdict, want, line)
+	}
+}
+
+func TestManyMembersThatFlapOnceEachAreNotToBlame(t *testing.T) {
+	text := ""
+	for i, name := range []string{"bert", "cleo", "dora"} {
+		text += fmt.Sprintf("2026/12/18 12:0%d:00 [INFO] consul: member '%s' failed, marking health critical\n", 2*i, name)
+		text += fmt.Sprintf("2026/12/18 12:0%d:%d1 [INFO] consul: member '%s' joined, marking health alive\n", 2*i, i, name)
+	}
+	r := read(t, map[string]string{"ada.log": text}, "")
+	assert.Empty(t, r.Culprits)
+	assert.Contains(t, r.Verdict, "3 different members were declared failed")
 }

@@ -24,18 +24,18 @@ type accusation struct {
 	// alone says that nobody else accused it in all the time before it was declared failed, and
 	// others that somebody did.
 	alone, others bool
-	atOnce        bool   // it denied its death when it was declared, which a restart hardly hits
-	denied        Kind   // Refuted or RefutedDeath, if the accused's own log has that
-	surely        bool   // the accused's own log shows that it ran
-	fate          fate   // what had become of the accused, if it was not wrong
-	words         string // for that, behind the accused's name
+	atOnce        bool    // it denied its death when it was declared, which a restart hardly hits
+	denied        Kind    // Refuted or RefutedDeath, if the accused's own log has that
+	surely        bool    // the accused's own log shows that it ran
+	outcome       outcome // what had become of the accused, if it was not wrong
+	words         string  // for that, behind the accused's name
 }
 
-// fate is what had become of a member that was not accused wrongly.
-type fate int
+// outcome is what had become of a member that was not accused wrongly.
+type outcome int
 
 const (
-	gone fate = iota
+	gone outcome = iota
 	restarted
 	away
 	silent
@@ -124,7 +124,7 @@ func settle(events []Event) []*accusation {
 		l.explain(a)
 	}
 	// Where nobody is known to have accused, a member may just have left.
-	return slices.DeleteFunc(l.all, func(a *accusation) bool { return a.by == somebody && !a.wrong && a.fate == gone })
+	return slices.DeleteFunc(l.all, func(a *accusation) bool { return a.by == somebody && !a.wrong && a.outcome == gone })
 }
 
 func (l *ledger) take(e Event) {
@@ -366,7 +366,7 @@ func (l *ledger) explain(a *accusation) {
 	switch {
 	case a.wrong:
 	case again:
-		a.fate, a.words = restarted, cmp.Or(start.Words, "was started again")
+		a.outcome, a.words = restarted, cmp.Or(start.Words, "was started again")
 	case a.until.IsZero():
 		a.words = "had not come back by the end"
 		if !a.declared {
@@ -376,8 +376,8 @@ func (l *ledger) explain(a *accusation) {
 			a.words += ", and others got no answer either"
 		}
 	case a.declared:
-		a.fate, a.words = away, fmt.Sprintf("was away for %v", a.until.Sub(a.at).Round(time.Second))
+		a.outcome, a.words = away, fmt.Sprintf("was away for %v", a.until.Sub(a.at).Round(time.Second))
 	default:
-		a.fate, a.words = silent, "missed a probe"
+		a.outcome, a.words = silent, "missed a probe"
 	}
 }

@@ -11,11 +11,8 @@ import (
 	"net/netip"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
-
-	"github.com/swimlab/swimlab/internal/draw/number"
 )
 
 // Logs reads agents' logs: in any order, several agents in one or one in several, whatever
@@ -24,15 +21,16 @@ type Logs struct {
 	// Name is whose log it is, if the lines do not tell and the file's name does not, either.
 	Name string
 
-	events  []logged
-	agents  map[[2]string]*agent
-	files   int
-	lines   int // read
-	known   int // of them in [Lines]
-	foreign int // of memberlist or Serf, and not in it
-	example string
-	undated int  // of them before any that has a time
-	old     bool // an agent is older than Lifeguard
+	events   []logged
+	agents   map[[2]string]*agent
+	warnings []warning
+	files    int
+	lines    int // read
+	known    int // of them in [Lines]
+	foreign  int // of memberlist or Serf, and not in it
+	example  string
+	undated  int  // of them before any that has a time
+	old      bool // an agent is older than Lifeguard
 	// called is how people call members whose names mean nothing to them: by an address.
 	called map[string]string
 }
@@ -154,6 +152,9 @@ func (l *Logs) line(file, text string) (mixed string) {
 	switch {
 	case found != nil:
 		l.known++
+		if found.kind == 0 {
+			l.warn(found, text)
+		}
 		if found.kind == 0 && name == "" {
 			return ""
 		}
@@ -170,6 +171,9 @@ func (l *Logs) line(file, text string) (mixed string) {
 	}
 	if a.now.IsZero() && found != nil {
 		l.undated++
+		if found.kind >= OnlyStreams && found.kind != Retried { // these tell something without a time
+			l.warn(found, text)
+		}
 		return ""
 	}
 	if found == nil {
@@ -380,114 +384,4 @@ func stem(file string) string {
 		return name[:at]
 	}
 	return strings.TrimSuffix(strings.TrimSuffix(name, ".gz"), ".txt")
-}
-
-// Report says who is to blame, as far as the logs tell, and [Judge] has the story's member.
-func (l *Logs) Report(about string) (Report, error) {
-	if l.known == 0 {
-		return Report{}, fmt.Errorf("%s, and none about members; want the log of an agent: Consul, Serf and Nomad write such lines at level INFO, Alertmanager with --log.level=debug", number.Counted(l.lines, "line"))
-	}
-	if l.undated == l.known {
-		return Report{}, fmt.Errorf("%s about members, and none has a time; want the lines as the agent wrote them", number.Counted(l.known, "line"))
-	}
-	events := l.resolve()
-	if about != "" && !slices.ContainsFunc(events, func(e Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {
-		return Report{}, fmt.Errorf("no line is about or by a member %q", about)
-	}
-	r := Judge(events, about)
-	for _, name := range r.Culprits {
-		if l.fileOnly(name) {
-			r.Verdict += fmt.Sprintf(" No line mentions %s: that is the file's name.", name)
-		}
-	}
-	if l.old {
-		r.Notes = append(r.Notes, "This version has no Lifeguard, with which slow members accuse few others. Consul has it since version 0.7, of 2016: upgrade.")
-	}
-	r.Notes = append(r.Notes, l.coverage())
-	return r, nil
-}
-
-// fileOnly says whether a member is called so by the name of its log's file alone.
-func (l *Logs) fileOnly(name string) bool {
-	file := false
-	for _, a := range l.agents {
-		file = file || !a.marked && a.name == "" && a.label == name && name != l.Name && name != thisAgent
-	}
-	return file && !slices.ContainsFunc(l.events, func(e logged) bool {
-		return bare(e.Subject) == bare(name) || bare(e.Source) == bare(name)
-	})
-}
-
-// resolve gives the events their observers' names, in the order of time.
-func (l *Logs) resolve() []Event {
-	names := map[string]bool{}
-	for i := range l.events {
-		e := &l.events[i]
-		for _, name := range []*string{&e.Subject, &e.Source, &e.by.name} {
-			*name = cmp.Or(l.called[*name], *name)
-		}
-		names[e.by.called()], names[e.Subject] = true, true
-	}
-	known := func(name string) string {
-		if m := suffixed.FindStringSubmatch(name); m != nil && names[m[1]] {
-			return m[1]
-		}
-		return name
-	}
-	events := make([]Event, len(l.events))
-	for i, e := range l.events {
-		e.Observer, e.Source = known(e.by.called()), known(e.Source)
-		if e.Kind != Misdirected { // which may be for the name before its last start
-			e.Subject = known(e.Subject)
-		}
-		if e.own {
-			e.Source = e.Observer
-		}
-		if e.Subject == "" {
-			e.Subject = e.Observer
-		}
-		// Consul's servers have the data centre's name behind their own in the WAN's group.
-		if at := strings.LastIndexByte(e.Subject, '.'); at > 0 && names[e.Subject[:at]] {
-			e.Subject, e.Pool = e.Subject[:at], wan
-		}
-		if e.Kind == Returned && e.Subject == e.Observer { // an agent lists itself when it starts
-			e.Kind = Started
-		}
-		events[i] = e.Event
-	}
-	datesOf(events)
-	slices.SortStableFunc(events, func(a, b Event) int { return a.At.Compare(b.At) })
-	return events
-}
-
-// assumed is the files in which nothing tells that one agent alone has written them.
-func (l *Logs) assumed() string {
-	var files []string
-	for key, a := range l.agents {
-		if !a.marked && a.name == "" && a.label != l.Name {
-			files = append(files, cmp.Or(key[0], "the input"))
-		}
-	}
-	slices.Sort(files)
-	if len(files) > 2 {
-		return number.Counted(len(files), "file")
-	}
-	return strings.Join(files, " and ")
-}
-
-func (a *agent) called() string { return cmp.Or(a.name, a.label) }
-
-// coverage says what was read, and what of it was not understood.
-func (l *Logs) coverage() string {
-	text := fmt.Sprintf("Read %s of %s, %d of them about members.", number.Counted(l.lines, "line"), number.Counted(max(len(l.agents), 1), "agent"), l.known)
-	if assumed := l.assumed(); assumed != "" {
-		text += fmt.Sprintf(" The lines of %s do not say whose they are, and are taken for one agent's.", assumed)
-	}
-	if l.undated > 0 {
-		text += fmt.Sprintf(" Left out: %d that come before any time.", l.undated)
-	}
-	if l.foreign > 0 {
-		text += fmt.Sprintf(" Not understood: %d more of memberlist or Serf, such as %q.", l.foreign, l.example)
-	}
-	return text
 }

@@ -29,10 +29,10 @@ func circumstances(events []Event, accusations int, culprits []string) (leading 
 		tally(events, Unreachable, address, "SUBJECT did not answer CONNECTIONS: it is behind a firewall or gone, or its agent advertises an address that others cannot reach."),
 		tally(events, Unresolved, address, "The name service did not know SUBJECT, TIMES. In Kubernetes that is normal while pods start. If it goes on, correct the name, or set publishNotReadyAddresses in the headless service."),
 		tally(events, Late, both, "SUBJECT did not answer REQUESTS of OBSERVER in time that are no gossip: look there for a lack of processor time."),
+		tally(events, Misdirected, both, "OBSERVER got pings for SUBJECT, TIMES: others list that name at its address. If it had the name before its last start, this ends within minutes. If not, correct the address that SUBJECT advertises."),
 	)
 	notes = slices.Concat(strong, streams, retries(events),
 		tally(events, Refused, address, "SUBJECT refused CONNECTIONS: no agent listens there, or a firewall rejects it."),
-		tally(events, Misdirected, both, "OBSERVER got pings for SUBJECT, TIMES: others list that name at its address. If it had the name before its last start, this ends within minutes. If not, correct the address that SUBJECT advertises."),
 		shared, moved,
 		tally(events, Overwhelmed, observer, "OBSERVER did not keep up with its messages, and logged so TIMES: it lacks processor time."),
 	)

@@ -35,9 +35,10 @@ type finding struct {
 	side      []string // of a cut in the network
 	explained int      // wrong accusations by the worst or of them
 	author    string   // whose accusations are known, if nobody else's are
-	fates     string   // what had become of those who were accused rightly
+	outcomes  string   // what had become of those who were accused rightly
 	most      suspect  // whoever has most of them
 	accusers  []string // of the only log's author, where they may be all others there are
+	brief     []string // who were declared failed and soon back, where no accuser is known
 	deaf      burst    // a member that got no answer from several at once
 }
 
@@ -51,6 +52,8 @@ type Row struct {
 	Declared    int      `json:"declared"`
 }
 
+const nobodyAccused = "Nobody was accused."
+
 // A longer list of culprits shares its rows, and so do the last accusations.
 const (
 	mostCulprits = 6
@@ -63,7 +66,7 @@ func Judge(events []Event, about string) Report {
 	all := settle(events)
 	g := graphOf(events, all)
 	r := Report{Culprits: []string{}, Rows: []Row{}, known: slices.ContainsFunc(events, func(e Event) bool { return e.Running })}
-	f := finding{side: g.cut(), deaf: atOnce(all), author: g.author(), fates: fates(all)}
+	f := finding{side: g.cut(), deaf: atOnce(all), author: g.author(), outcomes: outcomes(all), brief: brieflyAway(all)}
 	f.most, _ = g.worst()
 	if f.side == nil {
 		f.worst = g.culprits()
@@ -139,13 +142,13 @@ func (r Report) verdict(f finding) string {
 	}
 	switch n := len(f.worst); {
 	case sum.Accusations == 0:
-		return "Nobody was accused."
+		return nobodyAccused
 	case f.deaf.by != "":
 		return f.deaf.String()
 	case sum.Wrong == 0 && r.known:
-		return "Nobody was accused wrongly: " + f.fates
+		return "Nobody was accused wrongly: " + f.outcomes
 	case sum.Wrong == 0:
-		return "Nobody is known to have been accused wrongly: " + f.fates
+		return "Nobody is known to have been accused wrongly: " + f.outcomes
 	case f.side != nil:
 		return fmt.Sprintf("The network was cut: %s accused the others and were accused by them, but never each other.", list(f.side))
 	case n > 0:
@@ -155,14 +158,19 @@ func (r Report) verdict(f finding) string {
 			verdict = fmt.Sprintf("%s is the likely culprit: %s.", f.worst[0].name, f.worst[0].evidence())
 			they = "It explains"
 		}
+		if r.known { // and so is the cause
+			look = ""
+		}
 		if n > mostCulprits {
 			look = "They are slow, or the network is cut between them and the others."
 		}
 		if f.author != "" {
 			return verdict + " " + look + " Logs of other members would make that surer."
 		}
-		return fmt.Sprintf("%s %s %d of %d wrong accusations. %s", verdict, they, f.explained, sum.Wrong, look)
-	case sum.Wrong > 0 && unnamed == sum.Wrong:
+		return strings.TrimSpace(fmt.Sprintf("%s %s %d of %d wrong accusations. %s", verdict, they, f.explained, sum.Wrong, look))
+	case unnamed == sum.Wrong && len(f.brief) >= fewest:
+		return fmt.Sprintf("%d different members were declared failed, and each was back within a minute. Unless they were restarted, the cause is hardly theirs: a slow or half-connected member accuses them. It has `Marking NAME as failed` in its log, with many names.", len(f.brief))
+	case unnamed == sum.Wrong:
 		return fmt.Sprintf("%s declared failed wrongly, and nothing here tells by whom. Look for `Marking NAME as failed` in the logs of other members.", were(accused))
 	case f.accusers != nil:
 		return fmt.Sprintf("Only %s accused %s, %s in all. If the group has more members, look there: others would have accused a slow one, too. If it has not, either may be slow.", list(f.accusers), f.author, number.Counted(sum.Wrong, "time"))
@@ -178,23 +186,34 @@ func (r Report) verdict(f finding) string {
 	if f.author != "" {
 		return "Members accused each other wrongly, and one log alone does not tell whose fault it is: add those of other members."
 	}
-	return "Members accused each other wrongly, and none of them stands out: look at the network between them before the hosts."
+	return "Members accused each other wrongly, and none of them stands out: look at the network between them, or for pauses that all of them have."
 }
 
-// fates tells what had become of those who were accused, and not wrongly.
-func fates(all []*accusation) string {
+// brieflyAway lists the members that somebody unknown declared failed, and that were soon back.
+func brieflyAway(all []*accusation) (names []string) {
+	for _, a := range all {
+		if a.by == somebody && a.declared && a.outcome != restarted && !a.until.IsZero() && a.until.Sub(a.at) <= absence {
+			names = append(names, a.of)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// outcomes tells what had become of those who were accused, and not wrongly.
+func outcomes(all []*accusation) string {
 	of := map[string]*accusation{}
 	for _, a := range all {
-		if was := of[a.of]; !a.wrong && (was == nil || a.fate != gone || was.fate == gone && a.declared) {
+		if was := of[a.of]; !a.wrong && (was == nil || a.outcome != gone || was.outcome == gone && a.declared) {
 			of[a.of] = a
 		}
 	}
 	with := map[string][]string{}
-	many := map[fate]int{}
+	many := map[outcome]int{}
 	for _, name := range slices.Sorted(maps.Keys(of)) {
 		a := of[name]
 		with[a.words] = append(with[a.words], name)
-		many[a.fate]++
+		many[a.outcome]++
 	}
 	var each []string
 	for _, words := range slices.Sorted(maps.Keys(with)) {
@@ -207,7 +226,7 @@ func fates(all []*accusation) string {
 	if len(each) > 2 {
 		each = nil
 		for f, text := range []string{gone: "had not come back by the end", restarted: "had been started again", away: "had been away once", silent: "missed a probe once"} {
-			if n := many[fate(f)]; n > 0 {
+			if n := many[outcome(f)]; n > 0 {
 				each = append(each, number.Counted(n, "member")+" "+text)
 			}
 		}
@@ -263,7 +282,7 @@ func (r Report) Table() table.Table {
 	for _, row := range r.Rows {
 		t.Add(some(row.Accusers), some(row.Accused), row.Accusations, row.Wrong, row.Refuted)
 	}
-	t.Notes = []string{"wrong: the accused was back, and no restart is known. refuted in time: nobody here declared it failed."}
+	t.Notes = []string{"wrong: the accused was back, and a restart does not explain it. refuted in time: nobody here declared it failed."}
 	if r.known {
 		t.Notes = []string{"wrong: the accused was running. refuted in time: the accuser cleared it before it declared it failed."}
 	}

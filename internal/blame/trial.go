@@ -23,11 +23,13 @@ type Trial struct {
 	// then, others may write to an address at which they no longer are.
 	restarted map[uint32]time.Duration
 	relisted  map[[2]uint32]time.Duration
+	// faults are whom the schedule has done something to, by its words for that.
+	faults map[string][]string
 }
 
 // Watch follows a trial that is yet to run.
 func Watch(log *scenario.Log) *Trial {
-	t := &Trial{accused: map[[2]uint32]bool{}, restarted: map[uint32]time.Duration{}, relisted: map[[2]uint32]time.Duration{}}
+	t := &Trial{faults: map[string][]string{}, accused: map[[2]uint32]bool{}, restarted: map[uint32]time.Duration{}, relisted: map[[2]uint32]time.Duration{}}
 	for id, h := range log.Histories {
 		if h.Running() {
 			t.add(0, Known, uint32(id), uint32(id)).Running = true
@@ -50,6 +52,14 @@ func (t *Trial) hear(e *scenario.Event) {
 		t.relisted[pair] = e.At
 	}
 	switch {
+	case e.Kind == scenario.FaultBegan, e.Kind == scenario.Crashed:
+		who := nameOf(e.Subject)
+		if e.Subject == scenario.Nobody {
+			who = "the group"
+		}
+		if !slices.Contains(t.faults[e.Words], who) {
+			t.faults[e.Words] = append(t.faults[e.Words], who)
+		}
 	case e.Kind == scenario.Started:
 		t.restarted[e.Subject] = e.At
 		t.add(e.At, Started, e.Subject, e.Subject).Words = e.Words
@@ -81,8 +91,21 @@ func (t *Trial) misses(e *scenario.Event) bool {
 	return is && e.At-at <= longest && t.relisted[[2]uint32{e.Observer, e.Subject}] <= at
 }
 
-// Report says who is to blame.
-func (t *Trial) Report() Report { return Judge(t.events, "") }
+// Report says who is to blame by the accusations alone, and then what the schedule really did.
+func (t *Trial) Report() Report {
+	r := Judge(t.events, "")
+	if len(r.Rows) == 0 {
+		return r
+	}
+	for _, words := range slices.Sorted(maps.Keys(t.faults)) {
+		who := list(t.faults[words])
+		if len(t.faults[words]) > 1 {
+			who = "each of " + who
+		}
+		r.Verdict += fmt.Sprintf(" By the schedule, %s %s.", who, words)
+	}
+	return r
+}
 
 // Summary runs a trial and writes who is to blame, and then how it came about: all
 // accusations of or by the members asked for, or else one of the worst culprit's.

@@ -154,6 +154,8 @@ func (p *plan) load(open trial.Open) (*hosts, error) {
 		return nil, &trial.KeyError{Key: "system.services", Got: p.Services, Most: h.n - 1, Want: fmt.Sprintf("at most %d, %s", h.n-1, others)}
 	case p.Method == "landmarks" && p.Landmarks >= h.n:
 		return nil, &trial.KeyError{Key: "system.landmarks", Got: p.Landmarks, Most: h.n - 1, Want: fmt.Sprintf("fewer than the %d nodes of %s", h.n, name)}
+	case p.Attack.Kind != "none" && p.Attack.Share > 0 && p.Attack.Share*float64(h.n) < 0.5:
+		return nil, &trial.KeyError{Key: "system.attack.share", Got: p.Attack.Share, Want: fmt.Sprintf("0, or enough for one liar among the %d nodes of %s", h.n, name)}
 	case come > h.n-2:
 		return nil, &trial.KeyError{Key: "faults", Err: fmt.Errorf("%d nodes join", come), Want: fmt.Sprintf("at most %d: two of the %d of %s are there before", h.n-2, h.n, name)}
 	}

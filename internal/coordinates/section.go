@@ -39,7 +39,7 @@ type use struct {
 	// Services is how many instances of a service a client chooses between;
 	// Requests is how often each node does, each time between others.
 	Services int `key:"services"`
-	Requests int `key:"requests"`
+	Requests int `key:"requests" when:"services"`
 	// DataCentres, over 0, has so many hosts of the dataset be data centres with
 	// so many Servers each, and the servers be the nodes.
 	DataCentres int `key:"data_centres"`

@@ -8,12 +8,14 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+const latest = 100
+
 // With a threshold of φ, a heartbeat is later than the time-out with probability 10^-φ, if
 // gaps are as they were assumed to be.
 func TestPhiIsThePowerOfTenOfAMistake(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for phi, tolerance := range map[float64]float64{1: 0.05, 2: 0.2, 3: 0.6} { // the window's own error counts more far out
-		rule, p := timeout{z: standardDeviations(phi), fixed: time.Hour}, peer{last: 1}
+		rule, p := timeout{z: standardDeviations(phi), fixed: time.Hour, latest: latest}, peer{last: 1}
 		now, mistakes := time.Duration(1), 0
 		const heartbeats = 400_000
 		due := time.Duration(0)
@@ -36,7 +38,7 @@ func TestChensMistakesComeAsOftenAsTheirClosedFormSays(t *testing.T) {
 	for bound, want := range map[time.Duration]float64{1500 * time.Millisecond: 101, 2500 * time.Millisecond: 10_100} {
 		random := rand.New(rand.NewPCG(2, 2))
 		const mean = 20 * time.Millisecond
-		rule := timeout{margin: bound - time.Second - mean, period: time.Second, fixed: time.Hour}
+		rule := timeout{margin: bound - time.Second - mean, period: time.Second, fixed: time.Hour, latest: latest}
 		var p peer
 		due := time.Hour
 		mistakes, seconds := 0, 2_000_000

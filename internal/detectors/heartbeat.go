@@ -24,14 +24,15 @@ type Heartbeat struct {
 	// lost. With a half, no heartbeat arrives at the very instant of the time-out.
 	TimeoutMult float64 `key:"timeout_mult"`
 	// Phi, unless 0, is the threshold of the φ accrual detector, and Margin the safety margin
-	// α of Chen's. Both learn from the latest 100 heartbeats, and have the fixed time-out
+	// α of Chen's. Both learn from the latest Window heartbeats, and have the fixed time-out
 	// before the 20th.
 	Phi    float64       `key:"phi"`
 	Margin time.Duration `key:"margin"`
+	Window int           `key:"window"`
 }
 
 func init() {
-	All["heartbeat"] = func() scenario.Detector { return &Heartbeat{Group: scenario.NewGroup(), TimeoutMult: 4.5} }
+	All["heartbeat"] = func() scenario.Detector { return &Heartbeat{Group: scenario.NewGroup(), TimeoutMult: 4.5, Window: 100} }
 }
 
 // Read implements [scenario.Settings].
@@ -46,6 +47,10 @@ func (h *Heartbeat) Read(section map[string]any) error {
 		return &trial.KeyError{Key: "system.phi", Got: h.Phi, Want: "a threshold up to 16, such as 8"}
 	case h.Margin < 0 || h.Margin > 0 && h.Phi > 0:
 		return &trial.KeyError{Key: "system.margin", Got: h.Margin, Want: "a time above 0, or phi instead of it"}
+	case h.Window < few || h.Window > 10_000:
+		return &trial.KeyError{Key: "system.window", Got: h.Window, Want: "20 to 10000 heartbeats"}
+	case section["window"] != nil && h.Phi == 0 && h.Margin == 0:
+		return &trial.KeyError{Key: "system.window", Got: h.Window, Want: "phi or margin beside it: a fixed time-out has no window"}
 	case !h.Monitors.valid():
 		return &trial.KeyError{Key: "system.monitors", Got: h.Monitors, Want: "next, tree or random, such as {random: 3}"}
 	}
@@ -55,7 +60,7 @@ func (h *Heartbeat) Read(section map[string]any) error {
 // NewMember implements [scenario.Detector].
 func (h *Heartbeat) NewMember(id uint32, random *rand.Rand) scenario.Member {
 	m := &heartbeatMember{period: h.ProtocolPeriod, monitors: h.Monitors, random: random}
-	m.timeout = timeout{fixed: time.Duration(h.TimeoutMult * float64(h.ProtocolPeriod)), margin: h.Margin, period: h.ProtocolPeriod}
+	m.timeout = timeout{fixed: time.Duration(h.TimeoutMult * float64(h.ProtocolPeriod)), margin: h.Margin, period: h.ProtocolPeriod, latest: h.Window}
 	if h.Phi > 0 {
 		m.timeout.z = standardDeviations(h.Phi)
 	}
@@ -136,7 +141,7 @@ func (m *heartbeatMember) Tick(now time.Duration, out *scenario.Output) {
 		out.Send(m.contact, listRequest{}, packetBytes)
 	}
 	if !m.fewWatch() {
-		m.sendAll(heartbeat(m.sent), packetBytes, out)
+		m.sendEvenToRemoved(heartbeat(m.sent), out)
 		return
 	}
 	before := m.watched
@@ -173,7 +178,7 @@ func (m *heartbeatMember) Handle(now time.Duration, from uint32, content any, ou
 		out.Conclude(swim.Departed, m.id, from)
 	case verdict:
 		if id := uint32(said); id == m.id {
-			m.deny(out)
+			m.sendEvenToRemoved(alive{}, out)
 		} else if m.lists(id) {
 			m.remove(id, out)
 		}
@@ -218,12 +223,12 @@ func (m *heartbeatMember) Deadline() time.Duration {
 
 func (m *heartbeatMember) Stopped() bool { return m.stopped }
 
-// deny tells all others that this member lives, those that it has removed itself included:
-// each of two may have been told that the other is faulty.
-func (m *heartbeatMember) deny(out *scenario.Output) {
+// sendEvenToRemoved tells all others that this member lives. If it left out those that it has
+// removed, they would remove it in turn, and one mistake would part the two for good.
+func (m *heartbeatMember) sendEvenToRemoved(content any, out *scenario.Output) {
 	for id, due := range m.due {
 		if uint32(id) != m.id && due != left {
-			out.Send(uint32(id), alive{}, packetBytes)
+			out.Send(uint32(id), content, packetBytes)
 		}
 	}
 }

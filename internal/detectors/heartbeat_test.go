@@ -82,10 +82,9 @@ func TestMembersComeAndGo(t *testing.T) {
 	assert.Zero(t, seen["false_positives"][0])
 }
 
-// Members send heartbeats to those on their lists only: a partition longer than the
-// time-out divides the group for good.
-func TestALongPartitionNeverHeals(t *testing.T) {
-	for lasts, size := range map[string]float64{"3s": 10, "10s": (4*4 + 6*6) / 10.0} {
+// Members go on sending heartbeats to those that they have removed.
+func TestAPartitionHeals(t *testing.T) {
+	for lasts, size := range map[string]float64{"3s": 10, "10s": 10, "1h": (4*4 + 6*6) / 10.0} {
 		seen := run(t, 1, 10, lan, faults{section{"at": "20s", "partition": section{"members": 4, "for": lasts}}}, "group_size_end")
 		assert.Equal(t, size, seen["group_size_end"][0], lasts)
 	}
@@ -102,5 +101,5 @@ func TestATimeoutMustLeaveTimeForAHeartbeat(t *testing.T) {
 	err := NewWorld("heartbeat", nil).Check(trial.Spec{System: section{"protocol": "heartbeat", "members": 3, "timeout_mult": 1}})
 	assert.EqualError(t, err, "system.timeout_mult: 1 is not valid; want more than 1 protocol period and at most 1000, such as 4.5")
 	err = NewWorld("heartbeat", nil).Check(trial.Spec{System: section{"protocol": "heartbeat", "members": 3, "suspicion_mult": 4}})
-	assert.EqualError(t, err, "system.suspicion_mult: unknown key; want one of margin, members, monitors, phases, phi, protocol, protocol_period, timeout_mult")
+	assert.EqualError(t, err, "system.suspicion_mult: unknown key; want one of margin, members, monitors, phases, phi, protocol, protocol_period, timeout_mult, window")
 }

@@ -200,8 +200,8 @@ func (m *rapidMember) learn(said *state, out *scenario.Output) {
 	if said == m.state || said.view != m.state.view || !said.view.lists(m.id) {
 		return
 	}
-	news := false
-	if m.state, news = m.state.with(said); !news {
+	changed := false
+	if m.state, changed = m.state.with(said); !changed {
 		return
 	}
 	if lead := m.state.poll(m.id); !lead.voted && m.state.round > 1 {

@@ -15,6 +15,7 @@ type timeout struct {
 	z      float64       // φ accrual: so many standard deviations above the mean gap; 0 is off
 	margin time.Duration // Chen: α, added to the expected arrival; 0 is off
 	period time.Duration
+	latest int // so many heartbeats are remembered
 }
 
 // learns says whether the time-out is an adaptive one.
@@ -28,7 +29,7 @@ func standardDeviations(phi float64) float64 {
 }
 
 // The adaptive time-outs go by the latest heartbeats. While there are few, the fixed one holds.
-const latest, few = 100, 20
+const few = 20
 
 // peer is what the adaptive time-outs remember of one other member.
 type peer struct {
@@ -43,15 +44,16 @@ func (t timeout) after(now time.Duration, number int, p *peer) time.Duration {
 	switch {
 	case t.z > 0:
 		if p.last > 0 {
-			p.add(now - p.last)
+			p.add(now-p.last, t.latest)
 		}
 		if mean, deviation := p.moments(); len(p.values) >= few {
-			due = now + time.Duration(mean+float64(t.z*deviation))*time.Microsecond
+			// If all gaps are equal, the time-out must still end after the next heartbeat.
+			due = now + time.Duration(mean+max(t.z*deviation, 1))*time.Microsecond
 		}
 	case t.margin > 0:
 		// NFD-E: the expected arrival of the next one is the mean of past arrivals, each
 		// moved by its number of periods (Chen, Toueg, Aguilera 2002, §6.3).
-		p.add(now - time.Duration(number)*t.period)
+		p.add(now-time.Duration(number)*t.period, t.latest)
 		if mean, _ := p.moments(); len(p.values) >= few {
 			due = time.Duration(mean)*time.Microsecond + time.Duration(number+1)*t.period + t.margin
 		}
@@ -67,7 +69,7 @@ type window struct {
 	sum, squares int64
 }
 
-func (w *window) add(v time.Duration) {
+func (w *window) add(v time.Duration, latest int) {
 	us := v.Microseconds()
 	if len(w.values) < latest {
 		w.values = append(w.values, us)

@@ -22,11 +22,20 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if fits := p.Fits(); fits != "" {
 		notes = append(notes, fits)
 	}
+	if slices.ContainsFunc(p.Cells, instantaneous) {
+		notes = append(notes, "Messages take no time, because network has neither latency nor dataset.")
+	}
 	for _, at := range v.Idle {
 		axis := p.Axes[at]
 		notes = append(notes, fmt.Sprintf("%s had no effect on what is measured: from %s to %s every trial was the same.", axis.Name, axis.Levels[0].Name, axis.Levels[len(axis.Levels)-1].Name))
 	}
 	return notes, nil
+}
+
+// instantaneous says whether a simulated group's definition has left out how long messages take.
+func instantaneous(c run.Cell) bool {
+	n := c.Spec.Network
+	return c.Spec.World == "simulation" && c.Spec.System["members"] != nil && n["latency"] == nil && n["dataset"] == nil && n["jitter"] == nil
 }
 
 // estimated says of each dataset whose gaps the network filled how many pairs of hosts that
@@ -53,15 +62,15 @@ func estimated(r *run.Results) []string {
 	return append(notes, leftOut(r)...)
 }
 
-// leftOut says of measures that leave out whom a fault has touched where that is everybody.
+// leftOut says of measures that leave out whom a fault has touched where that is most members.
 func leftOut(r *run.Results) (notes []string) {
 	for _, name := range r.Plan.Definition.Measure {
 		if !slices.Contains(measure.OfUntouched, name) {
 			continue
 		}
 		for _, trials := range r.Trials {
-			if len(trials) > 0 && !slices.ContainsFunc(trials, func(seen trial.Observations) bool { return len(seen.Samples[name]) > 0 }) {
-				notes = append(notes, name+" leaves out members that a fault has touched. Where that is all of them, it is –, and not 0; flaps and off_lists count everybody.")
+			if slices.ContainsFunc(trials, func(seen trial.Observations) bool { return seen.MostTouched }) {
+				notes = append(notes, name+" leaves out members that a fault has touched: here more than half. Where that is all of them, it is –, and not 0; flaps and off_lists count everybody.")
 				break
 			}
 		}

@@ -70,7 +70,7 @@ func TestAKeyThatNoTrialReadsIsAnError(t *testing.T) {
 // Where no suspicion runs out, K has nothing to do, although it is read.
 func TestAnAxisWithoutEffectIsReported(t *testing.T) {
 	quiet := strings.NewReplacer("faults: [{at: 5s, slow: {members: 4, blocked: 16s, normal: 1s, for: 40s}}]\n", "", "{uniform: [100us, 500us]}}", "{uniform: [100us, 500us]}, loss: 0.02}",
-		"preset: deployed", "preset: paper", "duration: 50s", "duration: 20s").Replace(slowMembers)
+		"preset: deployed", "preset: paper", "duration: 50s", "duration: 20s", "[false_suspicions]", "[false_suspicions, messages_sent]").Replace(slowMembers)
 	l := simulating(t, quiet)
 	p, err := planned(t, l)
 	require.NoError(t, err)

@@ -56,11 +56,17 @@ type Question struct {
 	Run      string   `yaml:"run,omitempty"` // a command that shows it
 }
 
+// Path is a section of RESEARCH.md that leads one kind of reader through some notes.
+type Path struct {
+	ID, Title string
+	Text      string // Markdown
+}
+
 // Library is all notes, by year and name, and the questions in their order.
 type Library struct {
 	Papers    []Paper
 	Questions []Question
-	Open      string // what RESEARCH.md lists for researchers, in Markdown
+	Paths     []Path
 
 	rfcs map[string]string // anchors in RFC.md, by number
 }
@@ -92,11 +98,15 @@ func Read(root string) (*Library, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, open, found := strings.Cut(string(research), "\n### For researchers\n")
-	if !found {
-		return nil, fmt.Errorf("%s: has no open questions; want them below ### For researchers", filepath.Join(root, "RESEARCH.md"))
+	for _, id := range []string{"operators", "newcomers", "researchers"} {
+		title := "For " + id
+		_, section, found := strings.Cut(string(research), "\n### "+title+"\n")
+		if !found {
+			return nil, fmt.Errorf("%s: has no reading path for %s; want it below ### %s", filepath.Join(root, "RESEARCH.md"), id, title)
+		}
+		section, _, _ = strings.Cut(section, "\n#")
+		l.Paths = append(l.Paths, Path{id, title, section})
 	}
-	l.Open, _, _ = strings.Cut(open, "\n#")
 	return l, l.check(root)
 }
 
@@ -196,6 +206,15 @@ func (l *Library) Paper(key string) *Paper {
 	return &l.Papers[at]
 }
 
+// Experiments lists those that repeat some papers.
+func (l *Library) Experiments(keys []string) (all []string) {
+	for _, key := range keys {
+		all = append(all, l.Paper(key).Experiments...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 // CitedBy lists the notes that cite a paper.
 func (l *Library) CitedBy(key string) []string {
 	var by []string
@@ -221,7 +240,7 @@ func (p Paper) Effect() string {
 			}
 		}
 		if on != nil {
-			clauses = append(clauses, effects[sign]+" "+strings.Join(on, " and "))
+			clauses = append(clauses, strings.Replace(effects[sign], "helps and hurts", "has both gains and costs in", 1)+" "+strings.Join(on, " and "))
 		}
 	}
 	return strings.Join(clauses, ", and ")

@@ -64,7 +64,7 @@ func TestEveryLinkOfTheMapLeadsSomewhere(t *testing.T) {
 	}
 	assert.Contains(t, text, "3 of 4")
 	assert.Contains(t, text, "the idea helps robustness and scalability, and hurts simplicity.")
-	_, open, _ := strings.Cut(text, `id="open"`)
+	_, open, _ := strings.Cut(text, `id="researchers"`)
 	open, _, _ = strings.Cut(open, "</article>")
 	assert.Contains(t, open, "<code>lifeguard2018/interval</code>")
 	assert.Contains(t, open, `href="#lifeguard2018"`)
@@ -80,7 +80,7 @@ func TestWhatRefersToNothingIsRefused(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	}
 	put("RFC.md", "## RFC-1: One\n")
-	put("RESEARCH.md", "# Notes\n\n### For researchers\nWhy?\n")
+	put("RESEARCH.md", "# Notes\n\n### For operators\n\n### For newcomers\n\n### For researchers\nWhy?\n")
 	put("experiments/mine/a.yaml", "")
 	put(Dir+"/questions.yaml", "- {id: q, question: 'Why?', answer: 'So.', papers: [a]}\n")
 	note := func(more string) string {

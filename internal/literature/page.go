@@ -19,7 +19,7 @@ import (
 type Links struct {
 	Source string // where the repository's files are, for notes that point to them
 	Report string // folder of the report, for experiments; "" if there is none
-	// Verdicts counts an experiment's or a folder's claims: "12 of 15 published values reproduce".
+	// Verdicts counts an experiment's or a folder's claims: "15 claims: 12 reproduced, …".
 	Verdicts func(experiment string) string
 }
 
@@ -95,7 +95,9 @@ func (l *Library) layout() (nodes []node, bands []band, ticks []tick, edges []ed
 		height += 16 + len(ends)*laneHeight
 	}
 	for year := (first + 4) / 5 * 5; year <= last; year += 5 {
-		ticks = append(ticks, tick{x(year), year})
+		if len(ticks) == 0 || x(year)-ticks[len(ticks)-1].X > 40 { // or the numbers would touch
+			ticks = append(ticks, tick{x(year), year})
+		}
 	}
 	for _, n := range nodes {
 		for _, key := range n.Cites {
@@ -141,8 +143,8 @@ func (links Links) html(folder, text string) (template.HTML, error) {
 		if key, is := strings.CutSuffix(to, ".md"); is && path.Dir(key) == Dir {
 			return `href="#` + path.Base(key) + `"`
 		}
-		if to == "RESEARCH.md#for-researchers" {
-			return `href="#open"`
+		if readers, is := strings.CutPrefix(to, "RESEARCH.md#for-"); is {
+			return `href="#` + readers + `"`
 		}
 		return `href="` + links.Source + "/" + to + `"`
 	})), nil
@@ -159,13 +161,13 @@ func (l *Library) Page(links Links) (template.HTML, error) {
 		return out
 	}
 	t, err := template.New("").Funcs(template.FuncMap{
-		"note":  func(text string) template.HTML { return html(Dir, text) },
-		"open":  func() template.HTML { return html("", l.Open) },
-		"paper": l.Paper, "citedBy": l.CitedBy, "verdicts": links.Verdicts,
+		"note":     func(text string) template.HTML { return html(Dir, text) },
+		"research": func(text string) template.HTML { return html("", text) },
+		"paper":    l.Paper, "citedBy": l.CitedBy, "verdicts": links.Verdicts,
 		"rfc": func(number int) string { return links.Source + "/RFC.md#" + l.rfcs[strconv.Itoa(number)] },
 		"experiment": func(e string) string {
 			if !strings.Contains(e, "/") {
-				return links.Report + "/index.html"
+				return links.Report + "/index.html#" + e
 			}
 			return links.Report + "/" + e + ".html"
 		},

@@ -17,7 +17,7 @@
 //
 // # Faults
 //
-// They are the simulator's, by the same keys, except per_message, backlog, clock and suspend:
+// They are the simulator's, by the same keys, except per_message, per_send, per_core, backlog, clock and suspend:
 //
 //	crash             SIGKILL
 //	restart, join     a new process, under a new name or, with same_name, the old one

@@ -21,7 +21,7 @@ var accuracy = []Measure{
 	},
 	{
 		Name: "wrong_verdicts", Unit: "events", Doc: "Times after the warm-up that a member which no fault has touched listed a running member as faulty, whether or not a fault has touched that one.",
-		Of: count(func(s *Source, e *scenario.Event) bool {
+		Of: countHealthy(func(s *Source, e *scenario.Event) bool {
 			return e.Kind == scenario.Faulty && e.SubjectRunning && e.ObserverHealthy && e.At >= s.Warmup
 		}),
 	},
@@ -66,22 +66,35 @@ var accuracy = []Measure{
 	},
 }
 
-// OfUntouched are the measures made by countHealthy.
-var OfUntouched = []string{"false_positives", "false_positives_at_healthy", "false_suspicions", "probe_failures", "probe_failures_at_healthy"}
+// OfUntouched are the measures that have no value where faults have touched everybody.
+var OfUntouched = []string{"false_positives", "false_positives_at_healthy", "false_suspicions", "probe_failures", "probe_failures_at_healthy", "wrong_verdicts", "flaps_of_healthy"}
 
 // countHealthy counts events that concern members which no fault has touched. Where the faults have
 // touched everybody by the end, nothing counted is no value, and not 0: nobody was left to count.
 func countHealthy(counts func(s *Source, e *scenario.Event) bool) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
 		n := count(counts)(s)
-		return func() []float64 {
-			values := n()
-			if values[0] == 0 && !slices.ContainsFunc(s.Histories, scenario.History.Healthy) {
-				return nil
-			}
-			return values
+		return func() []float64 { return s.ofUntouched(n()[0]) }
+	}
+}
+
+// mostTouched says whether faults have touched more than half of the members.
+func (s *Source) mostTouched() bool {
+	touched := 0
+	for _, h := range s.Histories {
+		if h.Touched != scenario.Never {
+			touched++
 		}
 	}
+	return 2*touched > len(s.Histories)
+}
+
+// ofUntouched is a count of something that concerns untouched members; nothing if there are none.
+func (s *Source) ofUntouched(count float64) []float64 {
+	if count == 0 && !slices.ContainsFunc(s.Histories, scenario.History.Healthy) {
+		return nil
+	}
+	return one(count)
 }
 
 // falseDetections counts failed probes by the protocol periods of those probed.

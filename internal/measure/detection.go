@@ -121,7 +121,7 @@ func watchVerdicts(s *Source) *verdicts {
 type departures struct {
 	of      map[uint32]*departure
 	crashes []*departure // in the order of the crashes
-	news    []*departure // in the order in which the first member knew
+	updates []*departure // in the order in which the first member knew
 	// ofLists: what each member has heard of them is wanted, too.
 	ofLists bool
 }
@@ -185,14 +185,14 @@ func watchDepartures(s *Source) *departures {
 		case scenario.Leaving:
 			gone := begin(e.Subject)
 			gone.since, gone.heard[e.Subject] = e.At, e.At
-			d.news = append(d.news, gone)
+			d.updates = append(d.updates, gone)
 		case scenario.ProbeFailed:
 			if gone := d.of[e.Subject]; gone != nil && e.At >= gone.crashed {
 				gone.detected = min(gone.detected, e.At)
 			}
 		default:
 			if gone := d.of[e.Subject]; d.ofLists && gone != nil && gone.hears(e) {
-				d.news = append(d.news, gone)
+				d.updates = append(d.updates, gone)
 			}
 		}
 	})

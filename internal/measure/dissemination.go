@@ -14,7 +14,7 @@ import (
 var dissemination = []Measure{
 	{
 		Name: "infection_latency", Unit: "periods", Doc: "From the first member that knows an update until another one does, for each update and each member that stays.",
-		Of: ofNews(func(s *Source, d *departure) (values []float64) {
+		Of: ofUpdates(func(s *Source, d *departure) (values []float64) {
 			for _, latency := range d.latencies() {
 				values = append(values, s.periods(float64(latency)))
 			}
@@ -23,7 +23,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_median", Unit: "periods", Doc: "Median of infection_latency over the members: a value for each update.",
-		Of: ofNews(func(s *Source, d *departure) []float64 {
+		Of: ofUpdates(func(s *Source, d *departure) []float64 {
 			all := d.latencies()
 			if len(all) == 0 {
 				return nil
@@ -38,7 +38,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_max", Unit: "periods", Doc: "Largest infection_latency: a value for each update that reaches everybody.",
-		Of: ofNews(func(s *Source, d *departure) []float64 {
+		Of: ofUpdates(func(s *Source, d *departure) []float64 {
 			all := d.latencies()
 			if len(all) == 0 || d.unheard(s) > 0 {
 				return nil
@@ -48,7 +48,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_missed", Unit: "1", Doc: "Members that an update never reaches: a value for each update.",
-		Of: ofNews(func(s *Source, d *departure) []float64 { return one(d.unheard(s)) }),
+		Of: ofUpdates(func(s *Source, d *departure) []float64 { return one(d.unheard(s)) }),
 	},
 	{
 		Name: "infected", Unit: "members", Doc: "Members that know an update, over protocol periods since the first one did: the mean over the trial's updates.",
@@ -56,13 +56,13 @@ var dissemination = []Measure{
 	},
 }
 
-// ofNews is a measure of each update.
-func ofNews(values func(*Source, *departure) []float64) func(*Source) func() []float64 {
+// ofUpdates is a measure of each update.
+func ofUpdates(values func(*Source, *departure) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
 		d := removals(s)
 		return func() (all []float64) {
-			for _, news := range d.news {
-				all = append(all, values(s, news)...)
+			for _, update := range d.updates {
+				all = append(all, values(s, update)...)
 			}
 			return all
 		}
@@ -101,10 +101,10 @@ func infected(s *Source) func() trial.Series {
 	d := removals(s)
 	return func() trial.Series {
 		curve := trial.Series{X: []float64{}, Y: []float64{}}
-		stories := float64(len(d.news))
+		stories := float64(len(d.updates))
 		var all []time.Duration
-		for _, news := range d.news {
-			all = append(all, news.latencies()...)
+		for _, update := range d.updates {
+			all = append(all, update.latencies()...)
 		}
 		slices.Sort(all)
 		heard := 0

@@ -55,13 +55,14 @@ type Source struct {
 	// Sizes returns what tells a message's size in bytes; nil if the world cannot.
 	Sizes func() func(*scenario.Message) int
 
-	shared []any
+	schedule *scenario.Schedule // nil if the log is all there is
+	shared   []any
 }
 
 // Of is a trial with a schedule of faults. stop is to end it; it is called as soon as there
 // is what run.stop_when waits for.
 func Of(schedule *scenario.Schedule, stop func()) *Source {
-	s := &Source{Log: schedule.Log, Duration: schedule.Run.Duration, Now: schedule.Environment.Now, At: schedule.At}
+	s := &Source{Log: schedule.Log, Duration: schedule.Run.Duration, Now: schedule.Environment.Now, At: schedule.At, schedule: schedule}
 	if schedule.Run.StopWhen != "" {
 		s.stopWhen(schedule, stop)
 	}
@@ -157,6 +158,10 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 		o.Series = map[string]trial.Series{}
 		for _, f := range write {
 			f(o)
+		}
+		o.MostTouched = slices.ContainsFunc(wanted, func(name string) bool { return slices.Contains(OfUntouched, name) }) && s.mostTouched()
+		if s.schedule != nil {
+			o.Unmet = s.schedule.Unmet()
 		}
 	}
 }

@@ -183,3 +183,14 @@ func TestWhatOperatorsSee(t *testing.T) {
 	assert.Equal(t, []float64{4}, x["agreement"])
 	assert.Equal(t, []float64{3}, x["flaps"], "that one is dead")
 }
+
+// Member 0 never takes 2 back, while member 1 sees it fail three times.
+func TestAListThatLagsHidesNoFlaps(t *testing.T) {
+	events := []scenario.Event{event(s, 0, scenario.Faulty, 2)}
+	for i := range time.Duration(3) {
+		failed := event((10*i+2)*s, 1, scenario.Faulty, 2)
+		failed.Incarnation = uint32(i)
+		events = append(events, failed, event((10*i+5)*s, 1, scenario.Joined, 2))
+	}
+	assert.Equal(t, []float64{2}, observe(t, 3, 3, events, "flaps")["flaps"], "the third is not over")
+}

@@ -11,7 +11,7 @@ import (
 // members have of one another.
 var operators = []Measure{
 	{
-		Name: "flaps", Unit: "events", Doc: "How often a running member was declared faulty and came back: times that some running member had it off its list and later all had it on theirs again. Members that a fault has touched count, too.",
+		Name: "flaps", Unit: "events", Doc: "How often a running member was declared faulty and came back: times that some running member had it off its list and later all had it on theirs again, or it was declared faulty in a new incarnation. Members that a fault has touched count, too.",
 		Of: func(s *Source) func() []float64 {
 			v := share(s, watchViews)
 			return func() []float64 { return one(v.flaps) }
@@ -21,7 +21,7 @@ var operators = []Measure{
 		Name: "flaps_of_healthy", Unit: "events", Doc: "Those flaps that happened to members which no fault has touched.",
 		Of: func(s *Source) func() []float64 {
 			v := share(s, watchViews)
-			return func() []float64 { return one(v.flapsOfHealthy) }
+			return func() []float64 { return s.ofUntouched(v.flapsOfHealthy) }
 		},
 	},
 	{
@@ -42,7 +42,7 @@ var operators = []Measure{
 		Of: func(s *Source) func() []float64 {
 			v := share(s, watchViews)
 			return func() []float64 {
-				if v.wrong > 0 {
+				if v.wrong > 0 || v.up == 0 {
 					return nil
 				}
 				return one(max(v.agreed-v.disturbed, 0).Seconds())
@@ -95,7 +95,8 @@ type views struct {
 	wrong                 int   // pairs of running members of which one is off the other's list, and of running members that list one that is gone
 	apartNow              float64
 	flaps, flapsOfHealthy float64
-	away                  []bool // it was off a list and is not yet back on all
+	away                  []bool   // it was off a list and is not yet back on all
+	declared              []uint32 // in which incarnation
 	last                  time.Duration
 	apart                 float64 // seconds times pairs
 	pairs                 float64
@@ -117,7 +118,7 @@ func (b bits) set(id uint32, is bool) {
 
 func watchViews(s *Source) *views {
 	n := len(s.Histories)
-	v := &views{Source: s, lists: make([]bits, n), running: make(bits, (n+63)/64), missing: make([]int, n), away: make([]bool, n)}
+	v := &views{Source: s, lists: make([]bits, n), running: make(bits, (n+63)/64), missing: make([]int, n), away: make([]bool, n), declared: make([]uint32, n)}
 	for id, h := range s.Histories {
 		v.lists[id] = make(bits, (n+63)/64)
 		v.lists[id].set(uint32(id), true)
@@ -158,7 +159,9 @@ func (v *views) hear(e *scenario.Event) {
 			v.lists[e.Observer].set(e.Subject, e.Kind == scenario.Joined)
 		}
 		v.entry(e.Observer, e.Subject, 1)
-		v.away[e.Subject] = v.away[e.Subject] || e.Kind == scenario.Faulty && v.running.has(e.Subject) && v.running.has(e.Observer)
+		if e.Kind == scenario.Faulty && v.running.has(e.Subject) && v.running.has(e.Observer) {
+			v.declare(e.Subject, e.Incarnation)
+		}
 		v.settle(e.Subject)
 	}
 	switch e.Kind {
@@ -180,16 +183,32 @@ func (v *views) entry(observer, subject uint32, by int) {
 	}
 }
 
+// declare takes in a verdict on a running member. One in a later incarnation shows that the member
+// has been back, although in a large group some list may have lacked it all the time.
+func (v *views) declare(id, incarnation uint32) {
+	if v.away[id] && incarnation <= v.declared[id] {
+		return
+	}
+	if v.away[id] {
+		v.flap(id)
+	}
+	v.away[id], v.declared[id] = true, incarnation
+}
+
+func (v *views) flap(id uint32) {
+	if v.running.has(id) {
+		v.flaps++
+	}
+	if v.Histories[id].Healthy() {
+		v.flapsOfHealthy++
+	}
+}
+
 // settle looks at what has become of a member now that a list has changed.
 func (v *views) settle(id uint32) {
 	if v.away[id] && v.missing[id] == 0 {
 		v.away[id] = false
-		if v.running.has(id) {
-			v.flaps++
-		}
-		if v.Histories[id].Healthy() {
-			v.flapsOfHealthy++
-		}
+		v.flap(id)
 	}
 	if v.wrong > 0 {
 		v.agreed = scenario.Never

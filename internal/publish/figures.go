@@ -143,7 +143,8 @@ type sketch struct {
 	cells  []int
 	series []figure.Series
 	// interval says what the measured series' bounds are.
-	interval string
+	cellsAPoint int // most cells that one point takes together
+	interval    string
 }
 
 func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[figure.Figure], error) {
@@ -178,7 +179,7 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 		}
 		return Drawing[figure.Figure]{}, errors.New(why)
 	}
-	return s.finish(figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: s.interval}, facet)
+	return s.finish(figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}, facet)
 }
 
 // finish gives a figure its name, its words and where it comes from.
@@ -226,14 +227,16 @@ func (s *sketch) caption() string {
 		runs = "Places of the first trial"
 	case spec.Kind == "cdf" || spec.Kind == "histogram": // which draw every value
 		runs += " in each cell"
+	case s.cellsAPoint > 1:
+		runs += fmt.Sprintf(" of each of the %d combinations at a point", s.cellsAPoint)
 	default:
 		runs += " at each point"
 	}
 	if s.interval != "" {
 		runs += ", with the " + s.interval
 	}
-	if spec.Shows("band") && spec.Kind == "curve" {
-		runs += fmt.Sprintf("; the band holds the trials from quantile %s to %s", number.Measured(spec.Band[0], nil), number.Measured(spec.Band[1], nil))
+	if band := s.band(); band != "" {
+		runs += "; the band holds " + band
 	}
 	parts = append(parts, runs+".")
 	for _, recording := range r.Plan.Recordings() {
@@ -249,6 +252,14 @@ func (s *sketch) caption() string {
 		parts = append(parts, p.Label+": "+source+".")
 	}
 	return strings.Join(parts, " ")
+}
+
+// band says what the band around a curve holds; nothing without one.
+func (s *sketch) band() string {
+	if !s.spec.Shows("band") || s.spec.Kind != "curve" {
+		return ""
+	}
+	return fmt.Sprintf("the trials from quantile %s to %s", number.Measured(s.spec.Band[0], nil), number.Measured(s.spec.Band[1], nil))
 }
 
 // lineCells is one drawn series: its cells, its legend and its style.

@@ -57,7 +57,7 @@ func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Ta
 	protocol, _ := p.Definition.System["protocol"].(string)
 	for _, m := range p.World.Measures(protocol) {
 		observed := slices.ContainsFunc(cells, func(i int) bool {
-			return slices.ContainsFunc(r.Trials[i], func(seen trial.Observations) bool { return len(seen.Samples[m.Name]) > 0 })
+			return slices.ContainsFunc(r.Trials[i], func(seen trial.Observations) bool { _, is := seen.Samples[m.Name]; return is })
 		})
 		if observed && slices.Contains(p.Definition.Measure, m.Name) {
 			columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})

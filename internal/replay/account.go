@@ -40,6 +40,9 @@ func (t *Incidents) Tell(ctx context.Context, w World, spec trial.Spec, members 
 			fmt.Fprintf(out, "   %s\n", line)
 		}
 	}
+	if t.baseline != nil {
+		fmt.Fprintf(out, "\nFalse positives in the whole trial: %d. With all of Lifeguard on: %d.\n", *t.falsePositives, *t.ofBaseline)
+	}
 	switch {
 	case len(told) < all && len(members) == 1:
 		fmt.Fprintf(out, "\n%d more incidents with member %d: --member %[2]d tells them all.\n", all-len(told), members[0])
@@ -284,28 +287,28 @@ func (t *Incidents) timeout(s *suspicion, confirmations int) time.Duration {
 // tell says what a message of the probe was and what became of it.
 func (f failedProbe) tell(m *scenario.MessageRecord) string {
 	is := m.Content.(messageKind)
-	fate := "had not arrived when the trial ended"
+	outcome := "had not arrived when the trial ended"
 	switch {
 	case m.Read != never:
-		fate = "read at " + seconds(m.Read)
+		outcome = "read at " + seconds(m.Read)
 		if m.Arrived < m.Read {
-			fate = "arrived at " + seconds(m.Arrived) + ", but not read before " + seconds(m.Read)
+			outcome = "arrived at " + seconds(m.Arrived) + ", but not read before " + seconds(m.Read)
 		}
 		if is.Kind == swim.Ack && m.To == f.by && m.Read >= f.at {
-			fate += ", too late"
+			outcome += ", too late"
 		}
 	case m.Lost != never:
-		fate = m.Why
+		outcome = m.Why
 	case m.Arrived != never:
-		fate = "arrived at " + seconds(m.Arrived) + ", but not read before the trial ended"
+		outcome = "arrived at " + seconds(m.Arrived) + ", but not read before the trial ended"
 	}
 	if m.Sent != m.Written {
-		fate = "held back by its sender; " + fate
+		outcome = "held back by its sender; " + outcome
 	}
 	if is.stream {
-		fate = "over a stream; " + fate
+		outcome = "over a stream; " + outcome
 	}
-	return fmt.Sprintf("%s  %d %s %d  %-8v  %s", seconds(m.Written), m.From, sends, m.To, is.Kind, fate)
+	return fmt.Sprintf("%s  %d %s %d  %-8v  %s", seconds(m.Written), m.From, sends, m.To, is.Kind, outcome)
 }
 
 // tell says who came to the conclusion; nothing if nobody did.

@@ -36,9 +36,20 @@ func (t *Incidents) compare(ctx context.Context, w World, spec trial.Spec, told 
 		return fmt.Errorf("with all of Lifeguard on: %w", err)
 	}
 	s.Log.Keep(scenario.Of(scenario.Faulty))
-	t.baseline = s.Log
+	t.baseline, t.ofBaseline = s.Log, countFalsePositives(s.Log)
 	_, err = s.Run(ctx)
 	return err
+}
+
+// countFalsePositives counts, while a trial runs, how often a member lists a healthy one as faulty.
+func countFalsePositives(log *scenario.Log) *int {
+	count := 0
+	log.Listen(func(e *scenario.Event) {
+		if e.Kind == scenario.Faulty && e.SubjectHealthy {
+			count++
+		}
+	})
+	return &count
 }
 
 // withLifeguard tells what became of a declaration in the trial with all of Lifeguard on.

@@ -24,6 +24,8 @@ type Incidents struct {
 	last   map[uint32]*incident // the latest about each member
 	// baseline is the log of the same trial with all of Lifeguard on; nil if it was not run.
 	baseline *scenario.Log
+	// falsePositives of the trial, and of the baseline.
+	falsePositives, ofBaseline *int
 	// faults is what the schedule did to each member, in order.
 	faults map[uint32][]scenario.Event
 	// stalled is since when those members have read and sent nothing that do not now.
@@ -130,6 +132,7 @@ func Follow(s *scenario.Session) *Incidents {
 		}
 	}
 	s.Log.Listen(t.event)
+	t.falsePositives = countFalsePositives(s.Log)
 	s.Log.Record(t.keep)
 	return t
 }

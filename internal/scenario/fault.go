@@ -114,6 +114,13 @@ type SlowFault struct {
 	// PerMessage is how long such a member takes to handle one message, so that
 	// a short pause between two blocks is over before all is read that waits.
 	PerMessage time.Duration `key:"per_message"`
+	// PerSend is how long it takes to send one. Where both wait, it reads and sends by turns.
+	PerSend time.Duration `key:"per_send" when:"per_message"`
+	// PerCore members with successive numbers share a core: each message takes as many times as
+	// long as there are slow members at work on it. 0 gives each a core.
+	PerCore int `key:"per_core" when:"per_message"`
+	// Backlog is how many messages may wait to be read; further datagrams are lost. 0 is any number.
+	Backlog int `key:"backlog"`
 }
 
 // complete makes For the time to the end of the last block, with WholeBlocks.
@@ -179,8 +186,8 @@ type LossFault struct {
 	For       time.Duration `key:"for"`
 }
 
-// Newcomers is how many handles the fault adds to those there have ever been.
-func (f Fault) Newcomers() int {
+// Joiners is how many handles the fault adds to those there have ever been.
+func (f Fault) Joiners() int {
 	switch {
 	case f.Join != nil:
 		return f.Join.Members

@@ -148,7 +148,7 @@ func (s *Scenario) checkSupply() error {
 	var before []string
 	for _, i := range order {
 		f := &s.Faults[i]
-		there += f.Newcomers()
+		there += f.Joiners()
 		name, t := f.target()
 		if t == nil {
 			continue
@@ -234,12 +234,20 @@ func (j JoinFault) check(key string) error {
 }
 
 func (f SlowFault) checkCycle(key string, s *Scenario) error {
-	return firstError(f.check(key, s), above0(key+".blocked", f.Blocked), above0(key+".normal", f.Normal), above0(key+".for", f.For), perMessage(key, f.PerMessage))
+	return firstError(f.check(key, s), above0(key+".blocked", f.Blocked), above0(key+".normal", f.Normal), above0(key+".for", f.For),
+		perMessage(key+".per_message", f.PerMessage), perMessage(key+".per_send", f.PerSend), limit(key+".per_core", f.PerCore), limit(key+".backlog", f.Backlog))
+}
+
+func limit(key string, n int) error {
+	if n < 0 {
+		return &trial.KeyError{Key: key, Got: n, Want: "0 for no limit, or a whole number above 0"}
+	}
+	return nil
 }
 
 func perMessage(key string, d time.Duration) error {
 	if d < 0 || d > longest {
-		return &trial.KeyError{Key: key + ".per_message", Got: d, Want: `0 for no time, or a time, such as "5ms"`}
+		return &trial.KeyError{Key: key, Got: d, Want: `0 for no time, or a time, such as "5ms"`}
 	}
 	return nil
 }
@@ -254,10 +262,7 @@ func (c CPUFault) checkTimes(key string, s *Scenario) error {
 	if _, is := shortages[c.Preset]; c.Preset != "" && !is {
 		return &trial.KeyError{Key: key + ".preset", Got: quoted(c.Preset), Want: "one of " + strings.Join(slices.Sorted(maps.Keys(shortages)), ", ")}
 	}
-	if c.Backlog < 0 {
-		return &trial.KeyError{Key: key + ".backlog", Got: c.Backlog, Want: "0 for any number of messages, or a whole number above 0"}
-	}
-	return firstError(c.check(key, s), perMessage(key, c.PerMessage), given("run", c.Run), given("stall", c.Stall), above0(key+".for", c.For))
+	return firstError(c.check(key, s), limit(key+".backlog", c.Backlog), perMessage(key+".per_message", c.PerMessage), given("run", c.Run), given("stall", c.Stall), above0(key+".for", c.For))
 }
 
 func (l LossFault) checkRate(key string, s *Scenario) error {

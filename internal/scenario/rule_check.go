@@ -111,6 +111,8 @@ func (f *RuleFault) check(key string, s *Scenario) error {
 		return &trial.KeyError{Key: key + ".larger_than", Got: e.LargerThan, Want: "a number of bytes, beside block: datagrams or lose"}
 	case e.LargerThan > 0 && s.System.Protocol == "swim" && s.System.Wire.Codec != "memberlist":
 		return &trial.KeyError{Key: key + ".larger_than", Err: errors.New("messages have no sizes without a codec"), Want: "system.wire, such as {codec: memberlist, name_bytes: 12}"}
+	case f.Links > 0 && float64(f.Links)*float64(s.Capacity())*float64(s.Capacity()-1) < 0.1:
+		return &trial.KeyError{Key: key + ".links", Err: fmt.Errorf("among %d members, %.3g %% are hardly ever one link", s.Capacity(), 100*float64(f.Links)), Want: "a larger share"}
 	case e.Reorder > 0 && e.ReorderDelay.Zero():
 		return &trial.KeyError{Key: key + ".reorder_delay", Want: "how long reordered messages are held back"}
 	}

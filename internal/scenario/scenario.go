@@ -72,7 +72,7 @@ type System struct {
 
 	// StreamTimeout is how long an exchange over a stream may take; one that
 	// waits longer, at a slow or paused member, fails. memberlist's TCPTimeout.
-	StreamTimeout time.Duration `key:"stream_timeout"`
+	StreamTimeout time.Duration `key:"stream_timeout" when:"push_pull_interval or stream_fallback or reconnect_interval"`
 
 	// Wire is how messages are encoded, for their sizes.
 	Wire wiresize.Wire `key:"wire"`
@@ -294,7 +294,7 @@ func (s System) SharesRoster() bool {
 func (s *Scenario) Capacity() int {
 	n := s.System.Members
 	for _, f := range s.Faults {
-		n += f.Newcomers()
+		n += f.Joiners()
 	}
 	return n
 }
@@ -324,7 +324,7 @@ func (s *Scenario) PlaceOnHosts(hosts int, rng *rand.Rand) []int {
 		if f.Join != nil {
 			place(f.Join.Members)
 		} else {
-			placed = append(placed, make([]int, f.Newcomers())...)
+			placed = append(placed, make([]int, f.Joiners())...)
 		}
 	}
 	return placed

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 )
@@ -50,6 +51,9 @@ type Schedule struct {
 	// CrashesToCome counts the crash faults that have yet to happen.
 	CrashesToCome int
 	inForce       []*Rule
+	toCome        []int  // of each fault, how many of its steps
+	current       string // key of the fault or rule that is being done
+	unmet         string // the first that could not be
 }
 
 // NewSchedule returns the schedule of a scenario, with the log of its group. The other
@@ -68,13 +72,15 @@ func (s *Schedule) Begin() (first time.Duration) {
 	first = Never
 	s.rule(s.Network.distances(len(s.Log.Histories)), nil)
 	for i := range s.Network.Rules {
+		s.current = fmt.Sprintf("network.rules.%d", i)
 		_, rules := s.Network.Rules[i].rules(len(s.Log.Histories), s.choose, s.draw, "lost on the way")
 		s.rule(rules, nil)
 	}
-	newcomer := uint32(s.System.Members) // the next free number
+	s.toCome = make([]int, len(s.Faults))
+	joiner := uint32(s.System.Members) // the next free number
 	for i := range s.Faults {
 		f := &s.Faults[i]
-		id := newcomer
+		id := joiner
 		var at time.Duration
 		s.locked(func() {
 			at = f.At.Sample(s.Rng)
@@ -83,19 +89,53 @@ func (s *Schedule) Begin() (first time.Duration) {
 			}
 		})
 		first = min(first, at)
-		newcomer += uint32(f.Newcomers())
+		joiner += uint32(f.Joiners())
 		switch {
 		case f.Join != nil:
 			for k := range f.Join.Members {
-				s.Environment.At(at+time.Duration(k)*f.Join.Every, func() { s.join(id+uint32(k), Nobody, f.Join.Via, nil) })
+				s.step(i, at+time.Duration(k)*f.Join.Every, func() { s.join(id+uint32(k), Nobody, f.Join.Via, nil) })
 			}
 		case f.Restart != nil:
-			s.Environment.At(at, func() { s.restart(f.Restart, id) })
+			s.step(i, at, func() { s.restart(f.Restart, id) })
 		default:
-			s.Environment.At(at, func() { s.happen(f) })
+			s.step(i, at, func() { s.happen(f) })
 		}
 	}
 	return first
+}
+
+// step has a fault, or one of its joins, happen at an instant.
+func (s *Schedule) step(fault int, at time.Duration, do func()) {
+	s.locked(func() { s.toCome[fault]++ })
+	s.Environment.At(at, func() {
+		s.locked(func() {
+			s.toCome[fault]--
+			s.current = "faults." + strconv.Itoa(fault)
+		})
+		do()
+	})
+}
+
+// Unmet says what a trial that is over has left undone of its definition; nothing if it did all.
+func (s *Schedule) Unmet() string {
+	end := s.Environment.Now()
+	late := slices.IndexFunc(s.toCome, func(steps int) bool { return steps > 0 })
+	switch {
+	case s.unmet != "":
+		return s.unmet
+	case late >= 0:
+		return fmt.Sprintf("faults.%d: the trial ended at %v, before this had happened; want it earlier, a longer run.duration, or no run.stop_when", late, end.Round(time.Millisecond))
+	case end < s.Run.Warmup:
+		return fmt.Sprintf("run.warmup: the trial ended at %v, before counting began; want a shorter one, or no run.stop_when", end.Round(time.Millisecond))
+	}
+	return ""
+}
+
+// found notes if the present fault has fewer members than it wants. The log must be locked.
+func (s *Schedule) found(members, wanted int, want string) {
+	if members < wanted && s.unmet == "" {
+		s.unmet = fmt.Sprintf("%s: at %v it finds %d members, and needs %d; want %s", s.current, s.Environment.Now().Round(time.Millisecond), members, wanted, want)
+	}
 }
 
 func (s *Schedule) locked(f func()) {
@@ -112,7 +152,11 @@ func (s *Schedule) Tell(id uint32, what Kind, words string) {
 }
 
 func (s *Schedule) choose(t Target) (who []uint32) {
-	s.locked(func() { who = s.Log.Choose(s.Environment.Now(), t, s.Rng) })
+	s.locked(func() {
+		var wanted int
+		who, wanted = s.Log.Choose(s.Environment.Now(), t, s.Rng)
+		s.found(len(who), wanted, "members that still run, or a fraction that comes to at least one")
+	})
 	return who
 }
 
@@ -215,6 +259,9 @@ func (s *Schedule) block(environment Blocker, who []uint32, f *SlowFault) {
 func (s *Schedule) interfere(f *Fault) {
 	begins, ends, lasts := f.Words()
 	who, rules := f.Rules(len(s.Log.Histories), s.choose, s.draw)
+	if f.Partition != nil {
+		s.locked(func() { s.found(len(s.Log.Histories)-len(who), 1, "somebody on the other side of the partition") })
+	}
 	if f.Rule != nil && f.Rule.From == nil && f.Rule.To == nil {
 		who = []uint32{Nobody} // it is about the network, and touches no member
 	}
@@ -246,7 +293,10 @@ func (s *Schedule) restart(f *RestartFault, first uint32) {
 		}
 	}
 	if f.Down == 0 {
-		s.locked(func() { back = s.Log.Restart(f.Target) })
+		s.locked(func() {
+			back = s.Log.Restart(f.Target)
+			s.found(len(back), max(f.Members, len(f.IDs)), "members that have crashed by then, or down: 3s to end running ones first")
+		})
 		again()
 		return
 	}

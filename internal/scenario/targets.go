@@ -46,8 +46,9 @@ func (f *Fault) Words() (begins, ends string, lasts time.Duration) {
 
 // Choose draws the members that a fault is about, in the order of their numbers: those
 // named that are running, or so many of the healthy at random, or of all if they may overlap.
-func (l *Log) Choose(now time.Duration, t Target, rng *rand.Rand) []uint32 {
-	var able []uint32
+// wanted is how many it asks for; a share above 0 asks for one at least.
+func (l *Log) Choose(now time.Duration, t Target, rng *rand.Rand) (able []uint32, wanted int) {
+	wanted = len(t.IDs)
 	for _, id := range t.IDs {
 		if l.Histories[id].Running() {
 			able = append(able, uint32(id))
@@ -67,9 +68,15 @@ func (l *Log) Choose(now time.Duration, t Target, rng *rand.Rand) []uint32 {
 		}
 		rng.Shuffle(len(able), func(i, j int) { able[i], able[j] = able[j], able[i] })
 		able = able[:min(t.Count(up), len(able))]
+		if wanted = t.Count(up); t.Fraction > 0 {
+			wanted = max(wanted, 1)
+		}
+	}
+	if t.Site != "" { // whoever runs there
+		wanted = 1
 	}
 	slices.Sort(able)
-	return able
+	return able, wanted
 }
 
 // Restart finds the members that a restart brings back: those named, or the first so

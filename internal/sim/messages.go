@@ -81,8 +81,9 @@ func (c *Cluster) post(from uint32, m *scenario.Outgoing) {
 func (c *Cluster) dispatch(slot, to uint32) {
 	s := &c.slots[slot]
 	c.pass(scenario.Written, to, s, "")
-	if m := &c.members[s.from]; m.blocked > 0 {
+	if m := &c.members[s.from]; m.blocked > 0 || m.load().perSend > 0 {
 		m.outbox = append(m.outbox, held{to, slot})
+		c.work(s.from)
 		return
 	}
 	c.transmit(slot, to)

@@ -105,7 +105,7 @@ func (c *Cluster) deliver(id, slot uint32) {
 	case !m.up:
 		c.pass(scenario.Lost, id, &c.slots[slot], "not read: nobody is there")
 		c.release(slot)
-	case m.heldBack() || m.perMessage() > 0:
+	case m.heldBack() || m.load().perMessage > 0:
 		c.queueUp(id, slot)
 	default:
 		c.handle(id, slot)

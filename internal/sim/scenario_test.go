@@ -99,7 +99,7 @@ func TestBadSections(t *testing.T) {
 		{`faults: [{at: 5s, cpu_exhaustion: {members: 1, stall: 1s, for: 9s}}]`, `faults.0.cpu_exhaustion.run: missing, or always 0; want a time above 0, such as "50ms" or {exponential: 50ms}`},
 		{`faults: [{at: 5s, cpu_exhaustion: {members: 1, run: 1s, stall: {uniform: [0s, 0s]}, for: 9s}}]`, `faults.0.cpu_exhaustion.stall: missing, or always 0; want a time above 0, such as "50ms" or {exponential: 50ms}`},
 		{`faults: [{at: 5s, cpu_exhaustion: {members: 1, run: 1s, stall: 1s, for: 9s, per_message: -1ms}}]`, `faults.0.cpu_exhaustion.per_message: -1ms is not valid; want 0 for no time, or a time, such as "5ms"`},
-		{`faults: [{at: 5s, cpu_exhaustion: {members: 1, run: 1s, stall: 1s, for: 9s, backlog: -1}}]`, `faults.0.cpu_exhaustion.backlog: -1 is not valid; want 0 for any number of messages, or a whole number above 0`},
+		{`faults: [{at: 5s, cpu_exhaustion: {members: 1, run: 1s, stall: 1s, for: 9s, backlog: -1}}]`, `faults.0.cpu_exhaustion.backlog: -1 is not valid; want 0 for no limit, or a whole number above 0`},
 		{`faults: [{at: 5s, partition: {members: 1, for: -1s}}]`, `faults.0.partition.for: -1s is not valid; want 0 for good, or a time, such as "10s"`},
 		{`faults: [{at: 5s, one_way: {from: {members: 1}}}]`, `faults.0.one_way.to: no members are given; want one of members, fraction, ids, site`},
 		{`faults: [{at: 5s, one_way: {from: {members: 1}, to: {ids: [77]}}}]`, `faults.0.one_way.to.ids.0: 77 is not valid; want a member from 0 to 7`},

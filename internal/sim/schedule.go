@@ -88,8 +88,8 @@ func (c *Cluster) impair(id uint32, f *scenario.Fault) (relieve func()) {
 		return func() { c.resume(id) }
 	case f.CPU != nil:
 		return c.starve(id, f.CPU)
-	case f.Slow.PerMessage > 0:
-		return c.occupy(id, f.Slow.PerMessage, 0)
+	case f.Slow.PerMessage > 0 || f.Slow.Backlog > 0:
+		return c.occupy(id, &load{f.Slow.PerMessage, f.Slow.PerSend, f.Slow.PerCore, f.Slow.Backlog})
 	}
 	return func() {}
 }

@@ -93,7 +93,7 @@ func (m *member) heldBack() bool { return m.paused > 0 || m.blocked > 0 }
 // sendOutbox sends what waited, in the order in which it was written.
 func (c *Cluster) sendOutbox(id uint32) {
 	m := &c.members[id]
-	if m.heldBack() {
+	if m.heldBack() || m.load().perSend > 0 { // which makes it work like reading
 		return
 	}
 	for _, h := range m.outbox {
@@ -115,7 +115,7 @@ func (c *Cluster) readInbox(id uint32) {
 	switch {
 	case m.heldBack():
 		return
-	case m.perMessage() > 0:
+	case m.load().perMessage > 0:
 		c.work(id)
 		return
 	}

@@ -12,29 +12,32 @@ import (
 type cpuBacklog struct {
 	// loads are those that it carries now. The hardest of them counts.
 	loads []*load
-	// left is what the first message of the inbox still takes; 0 before work
+	// left is what the message at hand still takes; 0 before work
 	// on it has begun.
 	left time.Duration
+	// sending: that message, or else the last, is one of the outbox.
+	sending bool
 	// done is when it will be handled; never while nobody works on it.
 	done time.Duration
 }
 
 // load is what a fault makes of the handling of messages.
 type load struct {
-	perMessage time.Duration
-	backlog    int // datagrams that may wait; 0 for any number
+	perMessage, perSend time.Duration // to read one and to send one; 0 for no time
+	perCore             int           // members that share a core
+	backlog             int           // datagrams that may wait; 0 for any number
 }
 
-// perMessage is the time that handling one message takes; 0 for none.
-func (m *member) perMessage() time.Duration {
-	if m.cpuBacklog == nil {
-		return 0
+// load is the one under which reading takes longest; the zero load if the member has none.
+func (m *member) load() (hardest load) {
+	if m.cpuBacklog != nil {
+		for _, l := range m.cpuBacklog.loads {
+			if l.perMessage > hardest.perMessage {
+				hardest = *l
+			}
+		}
 	}
-	var d time.Duration
-	for _, l := range m.cpuBacklog.loads {
-		d = max(d, l.perMessage)
-	}
-	return d
+	return hardest
 }
 
 // isFull says whether the member's inbox has no room for another datagram.
@@ -50,7 +53,7 @@ func (m *member) isFull() bool {
 // starve lets a process stall and run by turns, and handle messages slowly while
 // it runs. idle ends the latter.
 func (c *Cluster) starve(id uint32, f *scenario.CPUFault) (idle func()) {
-	idle = c.occupy(id, f.PerMessage, f.Backlog)
+	idle = c.occupy(id, &load{perMessage: f.PerMessage, backlog: f.Backlog})
 	end := c.now + f.For
 	// However short the times drawn, virtual time must pass.
 	draw := func(d scenario.Distribution) time.Duration { return max(d.Sample(c.faults.Rng), 1) }
@@ -71,13 +74,12 @@ func (c *Cluster) starve(id uint32, f *scenario.CPUFault) (idle func()) {
 
 // occupy has a member take time over each message. idle ends that: what is left in
 // the inbox then takes no time.
-func (c *Cluster) occupy(id uint32, perMessage time.Duration, backlog int) (idle func()) {
+func (c *Cluster) occupy(id uint32, mine *load) (idle func()) {
 	m := &c.members[id]
 	if m.cpuBacklog == nil {
 		m.cpuBacklog = &cpuBacklog{done: never}
 	}
 	m.makeRoom()
-	mine := &load{perMessage, backlog}
 	m.cpuBacklog.loads = append(m.cpuBacklog.loads, mine)
 	return func() {
 		if !m.up {
@@ -87,6 +89,7 @@ func (c *Cluster) occupy(id uint32, perMessage time.Duration, backlog int) (idle
 		if len(m.cpuBacklog.loads) == 0 {
 			m.cpuBacklog = nil
 		}
+		c.sendOutbox(id)
 		c.readInbox(id)
 	}
 }
@@ -105,16 +108,20 @@ func (c *Cluster) queueUp(id, slot uint32) {
 	c.work(id)
 }
 
-// work begins or goes on with the first message of the inbox, if the member can
+// work begins or goes on with the first message of the inbox or outbox, if the member can
 // and has not begun already.
 func (c *Cluster) work(id uint32) {
 	m := &c.members[id]
-	l := m.cpuBacklog
-	if m.perMessage() == 0 || m.heldBack() || l.done != never || len(m.inbox) == 0 {
+	l, cost := m.cpuBacklog, m.load()
+	if cost.perMessage == 0 || m.heldBack() || l.done != never || len(m.inbox)+len(m.outbox) == 0 {
 		return
 	}
 	if l.left == 0 {
-		l.left = m.perMessage()
+		l.left = cost.perMessage
+		if l.sending = len(m.outbox) > 0 && (len(m.inbox) == 0 || !l.sending); l.sending {
+			l.left = cost.perSend
+		}
+		l.left *= time.Duration(1 + c.atWorkBeside(id, cost.perCore))
 	}
 	done := c.now + l.left
 	l.done = done
@@ -123,11 +130,32 @@ func (c *Cluster) work(id uint32) {
 			return // it was interrupted
 		}
 		l.left, l.done = 0, never
-		slot := m.inbox[0]
-		m.inbox = m.inbox[1:]
-		c.handle(id, slot)
+		switch { // the box is empty if the load under which this began has ended
+		case l.sending && len(m.outbox) > 0:
+			h := m.outbox[0]
+			m.outbox = m.outbox[1:]
+			c.transmit(h.slot, h.to)
+		case !l.sending && len(m.inbox) > 0:
+			slot := m.inbox[0]
+			m.inbox = m.inbox[1:]
+			c.handle(id, slot)
+		}
 		c.work(id)
 	})
+}
+
+// atWorkBeside counts the members on the same core that are in the midst of a message.
+func (c *Cluster) atWorkBeside(id uint32, perCore int) (n int) {
+	if perCore == 0 {
+		return 0
+	}
+	first := int(id) / perCore * perCore
+	for i := first; i < min(first+perCore, len(c.members)); i++ {
+		if l := c.members[i].cpuBacklog; l != nil && l.done != never {
+			n++
+		}
+	}
+	return n
 }
 
 // rest interrupts the work on a message; work goes on with what is left of it.

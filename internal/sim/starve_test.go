@@ -111,7 +111,7 @@ faults:
   - {at: 6s, cpu_exhaustion: {ids: [1], run: 9s, stall: 1ns, for: 2s, per_message: 30ms}}`))
 	var cost []time.Duration
 	for _, at := range []time.Duration{4, 5, 6, 8, 13} {
-		k.at(at*time.Second+time.Millisecond, func() { cost = append(cost, k.members[1].perMessage()) })
+		k.at(at*time.Second+time.Millisecond, func() { cost = append(cost, k.members[1].load().perMessage) })
 	}
 	require.NoError(t, k.run(t.Context()))
 	assert.Equal(t, []time.Duration{0, 5e6, 30e6, 5e6, 0}, cost)
@@ -124,4 +124,29 @@ faults:
   - {at: 8s, crash: {ids: [1]}}`))
 	assert.Positive(t, k.count("not read before the crash"))
 	assert.Equal(t, []string{"5s: 1 is short of processor time", "8s: 1 crashes"}, k.faults)
+}
+
+// Members 1 and 2 wake up at 15 s, with far more than 20 ms of work waiting.
+func TestWhatASlowMemberGetsDoneInAPause(t *testing.T) {
+	for costs, want := range map[string][2]int{
+		"per_message: 1ms":                {20, 20},
+		"per_message: 1ms, per_core: 2":   {20, 20}, // 0 and 1 share one, and 2 and 3
+		"per_message: 1ms, per_core: 4":   {10, 11},
+		"per_message: 1ms, per_send: 3ms": {5, 8},
+		"backlog: 7":                      {7, 12},
+	} {
+		k := newChronicle(t, specOf(t, 1, lan, `
+system: {members: 20, protocol_period: 80ms, ping_timeout: 20ms, suspicion_mult: 1000}
+run: {duration: 16s}
+faults: [{at: 5s, slow: {ids: [1, 2], blocked: 10s, normal: 20500us, for: 20s, `+costs+`}}]`))
+		read := 0
+		k.log.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
+			if m.To == 1 && now >= 15*time.Second {
+				read++
+			}
+		})
+		require.NoError(t, k.run(t.Context()))
+		assert.GreaterOrEqual(t, read, want[0], costs)
+		assert.LessOrEqual(t, read, want[1], costs)
+	}
 }

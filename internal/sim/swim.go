@@ -56,7 +56,7 @@ func (p *swimProtocol) setUp(m *swimMember, id uint32, rng *rand.Rand, list swim
 func (p *swimProtocol) table(id swim.ID, rng *rand.Rand) swim.Table {
 	switch {
 	case p.roster != nil:
-		return roster.NewTableOfNewcomer(id, p.roster, rng)
+		return roster.NewTableOfJoiner(id, p.roster, rng)
 	case int(id) >= p.Members:
 		return &swim.DenseTable{}
 	}

@@ -95,6 +95,11 @@ type Observations struct {
 	// Unmeasured is the share of the pairs of hosts in use whose latency the dataset lacks,
 	// so that the network estimated it.
 	Unmeasured float64 `json:"unmeasured,omitempty"`
+	// MostTouched says that a measure which leaves out whom faults have touched left out more than half.
+	MostTouched bool `json:"most_touched,omitempty"`
+	// Unmet says what of its definition the trial did not do, such as a fault that found
+	// nobody. Its values would mislead: the run ends with an error.
+	Unmet string `json:"unmet,omitempty"`
 	// Virtual is how much of the world's time the trial covered, Events how
 	// many events the world handled; both for throughput, neither for science.
 	Virtual time.Duration `json:"virtual_ns,omitempty"`

@@ -30,7 +30,7 @@ func (u Unread) Has(key string) bool {
 //	when:"suspicion"                           suspicion is neither false, 0 nor empty
 //	when:"method=landmarks|direct"             method is one of the two
 //	when:"lha_suspicion,k_from_alpha!=true"    both hold
-//
+//	when:"stream_fallback or push_pull_interval"   one of them holds
 //	when:"method?=vivaldi"                     the same where there is such a key, and else nothing
 //
 // A name is that of a key beside the field, or else of one in a section around it.
@@ -92,6 +92,12 @@ func collect(into map[string]field, place, when string, section reflect.Value) {
 
 // unmet says why a key is not read, if a condition does not hold.
 func unmet(fields map[string]field, key, condition string) *KeyError {
+	if first, rest, either := strings.Cut(condition, " or "); either {
+		if unmet(fields, key, rest) == nil {
+			return nil
+		}
+		condition = first
+	}
 	name, list, isList := strings.Cut(condition, "=")
 	name, not := strings.CutSuffix(name, "!")
 	name, maybe := strings.CutSuffix(name, "?")

@@ -6,7 +6,7 @@
     It reads acks too late, so its probes of healthy members fail, and it accuses them. They refute it at once, but it reads the
     refutation too late, too. With Lifeguard, a member that misses answers doubts itself first.
   papers: [lifeguard2018, swim2002, currey2019]
-  run: repro trace lifeguard2018/interval --profile smoke --set config=swim --set members=1 --summary
+  run: repro trace currey2019/attack --summary
 - id: why-random
   question: Why probe at random, and not a fixed neighbour?
   answer: >-
@@ -17,7 +17,7 @@
 - id: how-fast
   question: How long until a crash is noticed?
   answer: >-
-    The first failed probe comes within two protocol periods on average, however large the group is. The verdict comes when
+    The first failed probe comes after two protocol periods on average, however large the group is. In Consul a period is a second. The verdict comes when
     the suspicion times out, which takes longer in larger groups.
   papers: [swim2002, lifeguard2018, memberlist]
   run: repro expect --members 3000

@@ -77,7 +77,7 @@ type Member struct {
 	shareUntil time.Duration
 	joinEcho   bool          // it repeats the asker's Join
 	disputed   []swim.Update // whose end the asker has not heard of
-	news       [1]swim.Update
+	update     [1]swim.Update
 	inbound    inbound
 
 	claims    []claim // a ring

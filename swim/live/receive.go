@@ -296,8 +296,8 @@ func (m *Member) flightOf(seq uint32) *flight {
 
 // handle gives the core one update.
 func (m *Member) handle(kind swim.Kind, u swim.Update, now time.Duration) {
-	m.news[0] = u
-	m.node.Handle(now, stranger, &swim.Message{Kind: kind, Updates: m.news[:]}, &m.out)
+	m.update[0] = u
+	m.node.Handle(now, stranger, &swim.Message{Kind: kind, Updates: m.update[:]}, &m.out)
 }
 
 // accusation takes in an update that a member is suspected, faulty, or has left. A

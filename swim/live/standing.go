@@ -151,7 +151,7 @@ func (m *Member) keepApart(p *wire.PushPull, now time.Duration) error {
 		if rows++; rows == atATime {
 			break
 		}
-		if first.Name == nil && string(row.Name) != m.cfg.Name {
+		if (first.Name == nil || unmap(first.Addr) == m.Addr()) && string(row.Name) != m.cfg.Name { // rather not who had this address before
 			first = row
 		}
 	}

@@ -291,7 +291,7 @@ func (m *Member) exchangeWith(id swim.ID, updates []swim.Update) {
 			return
 		}
 		if err := m.exchange(ctx, to, list, false); err != nil {
-			m.log.Debug("exchange of lists", "with", to, "error", err)
+			m.log.Debug("push/pull", "with", to, "error", err)
 		}
 	})
 }

@@ -78,11 +78,16 @@ func (t Table) TextIn(width int) (string, error) {
 		b.WriteString(t.Title + "\n")
 	}
 	w := t.writer(shown, verbatim)
-	if width > 0 {
+	if width > 0 && text.LongestLineLen(w.Render()) > width {
+		t = t.together()
+		w = t.writer(shown, verbatim)
 		t.narrow(w, width)
 	}
 	b.WriteString(w.Render() + "\n")
 	for _, p := range t.paragraphs() {
+		if width > 0 {
+			p = Wrap(p, width)
+		}
 		b.WriteString(p + "\n")
 	}
 	if line := t.Provenance.Line(); line != "" {
@@ -129,6 +134,33 @@ func EscapeMarkdown(s string) string {
 
 func escapeMarkdownPipes(s string) string {
 	return strings.ReplaceAll(EscapeMarkdown(s), "|", `\|`)
+}
+
+// together is the table with each interval below its value, which takes less room. A single column
+// of intervals stays.
+func (t Table) together() Table {
+	columns, rows, intervals := t.Columns, t.Rows, 0
+	merged := t
+	merged.Columns, merged.Rows = nil, make([][]Cell, len(rows))
+	for k, c := range columns {
+		if !c.Interval {
+			merged.Columns = append(merged.Columns, c)
+			for i, row := range rows {
+				merged.Rows[i] = append(merged.Rows[i], row[k])
+			}
+			continue
+		}
+		intervals++
+		last := len(merged.Columns) - 1
+		merged.Columns[last] = Column{Name: columns[k-1].Title() + "\n[" + c.Name + "]", Align: Right}
+		for i, row := range rows {
+			merged.Rows[i][last].shown = strings.TrimSpace(row[k-1].shown + "\n" + row[k].shown)
+		}
+	}
+	if intervals < 2 {
+		return t
+	}
+	return merged
 }
 
 // apart is the table with the bounds of each interval in columns of their own.

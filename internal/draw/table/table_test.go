@@ -166,3 +166,12 @@ func TestLongWordsBreakAfterASign(t *testing.T) {
 	assert.Equal(t, "abcdef\nghij", table.Wrap("abcdefghij", 6))
 	assert.Equal(t, "short", table.Wrap("short", 6))
 }
+
+func TestANarrowTerminalHasIntervalsBelowTheirValues(t *testing.T) {
+	interval := table.Column{Name: "95 % interval", Interval: true}
+	wide := table.Table{ID: "wide", Columns: []table.Column{{Name: "Sent"}, interval, {Name: "Received"}, interval}}
+	wide.Add(2, table.Interval(table.Number(1.5), table.Number(2.5)), 3, table.Cell{})
+	got, err := wide.TextIn(40)
+	require.NoError(t, err)
+	assert.Contains(t, got, "│               2 │               3 │\n│      [1.5, 2.5] │                 │")
+}

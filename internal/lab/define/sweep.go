@@ -129,6 +129,11 @@ func (d *Definition) readSweep() (Axes, error) {
 			if other.Name == axis.Name {
 				return nil, d.Blame(axis.Path, "two axes are called %s", axis.Name)
 			}
+			for _, level := range axis.Levels {
+				if _, sets := level.Set[other.Key]; sets {
+					return nil, d.Blame(level.Path, "%s sets %s, so that the axis %s would show values that were not used; want one of the two", level.Name, other.Key, other.Name)
+				}
+			}
 		}
 		axes = append(axes, axis)
 	}

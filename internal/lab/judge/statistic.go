@@ -89,18 +89,18 @@ func deviation(s *sample, _ []float64) (float64, error) {
 
 func total(s *sample, _ []float64) (float64, error) {
 	n, sum, _, centre, err := tally(s)
-	if n == 0 {
-		return 0, err
+	if err == nil && n == 0 {
+		err = never(s)
 	}
 	return float64(n*centre) + sum, err
 }
 
 // count is the number of values; of a condition, the number that fulfil it.
 func count(s *sample, _ []float64) (float64, error) {
-	if s.isTruth() {
-		return total(s, nil)
+	n, sum, _, centre, err := tally(s)
+	if s.isTruth() && n > 0 {
+		return float64(n*centre) + sum, err
 	}
-	n, _, _, _, err := tally(s)
 	return n, err
 }
 

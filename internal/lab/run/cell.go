@@ -55,7 +55,7 @@ func Seed(number int) uint64 {
 // trial is the trial with the given number, from 1.
 func (c Cell) trial(number int) trial.Spec {
 	spec := c.Spec
-	spec.Seed, spec.Decoded = Seed(number), c.decoded
+	spec.Seed = Seed(number)
 	return spec
 }
 

@@ -22,7 +22,7 @@ func (r *Results) Idle() []int {
 			others[at].Name = ""
 			rest := (&Plan{Axes: r.Plan.Axes}).Name(Cell{Levels: others})
 			if before, is := first[rest]; is {
-				compared, same = true, same && reflect.DeepEqual(before, r.Trials[i])
+				compared, same = true, same && slices.EqualFunc(before, r.Trials[i], measuredAlike)
 			} else {
 				first[rest] = r.Trials[i]
 			}
@@ -32,4 +32,10 @@ func (r *Results) Idle() []int {
 		}
 	}
 	return idle
+}
+
+// measuredAlike leaves out how much work the two trials were.
+func measuredAlike(a, b trial.Observations) bool {
+	a.Events, a.Virtual = b.Events, b.Virtual
+	return reflect.DeepEqual(a, b)
 }

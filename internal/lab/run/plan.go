@@ -161,7 +161,7 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 		}
 		at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Name == o.Key || a.Key == o.Key })
 		if at >= 0 {
-			axis, err := o.Narrow(p.Axes[at])
+			axis, err := o.Narrow(p.Definition.EveryLevel(p.Axes[at]))
 			if err != nil {
 				return nil, err
 			}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -207,7 +208,9 @@ func (l *Runner) runOne(ctx context.Context, j job) (trial.Observations, error) 
 		l.machine.RLock()
 		defer l.machine.RUnlock()
 	}
-	seen, err := runTrial(ctx, cell.World, cell.trial(j.number))
+	spec := cell.trial(j.number)
+	spec.Decoded = cell.decoded // only here: a trace changes its trial, to compare
+	seen, err := runTrial(ctx, cell.World, spec)
 	if err == nil {
 		err = checkObservations(cell.Spec.Measure, j.plan.Curves, seen)
 	}
@@ -232,6 +235,9 @@ func runTrial(ctx context.Context, world trial.World, spec trial.Spec) (seen tri
 
 // checkObservations holds a world to its promises before a result is kept.
 func checkObservations(measures []string, curves map[string]bool, seen trial.Observations) error {
+	if seen.Unmet != "" {
+		return errors.New(seen.Unmet)
+	}
 	for _, name := range measures {
 		places, isMap := seen.Maps[name]
 		values, isSample := seen.Samples[name]

@@ -128,6 +128,9 @@ var limits = scenario.Limits{
 		"faults.pause":                    scenario.Any,
 		"faults.pause.suspend":            scenario.Unread,
 		"faults.slow":                     scenario.Any,
+		"faults.slow.backlog":             scenario.Unread,
+		"faults.slow.per_core":            scenario.Unread,
+		"faults.slow.per_send":            scenario.Unread,
 		"faults.slow.per_message":         scenario.Unread, // system.peer.read_time holds for all members
 		"faults.rule":                     scenario.Any,
 		"faults.partition":                scenario.Any,

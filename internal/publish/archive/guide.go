@@ -29,7 +29,7 @@ type Experiment struct {
 	Claims            []Claim
 }
 
-// Claim is a published value and what came out.
+// Claim is a published value and the measured one.
 type Claim struct {
 	Number                                            int // over all experiments: C1, C2 …
 	Statement, Location, Published, Measured, Verdict string

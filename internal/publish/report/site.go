@@ -221,6 +221,12 @@ type paper struct {
 	Pages []Page
 }
 
+// Anchor is the folder of its experiments, by which other pages link to it.
+func (p paper) Anchor() string {
+	folder, _, _ := strings.Cut(p.Pages[0].ID, "/")
+	return folder
+}
+
 func (p paper) Tally() tally { return Site{Pages: p.Pages}.Tally() }
 
 // Tally counts the verdicts of all claims.

@@ -106,8 +106,8 @@ func TestTheOverviewCountsVerdictsAndListsEveryClaim(t *testing.T) {
 		assert.Contains(t, index, text)
 	}
 	assert.Equal(t, 1, strings.Count(index, ">SWIM (DSN 2002)</h2>"), "a paper is one group")
-	assert.Contains(t, index, `<a href="#paper-1">Vivaldi (SIGCOMM 2004)</a>`)
-	assert.Contains(t, index, `<h2 id="paper-1">Vivaldi (SIGCOMM 2004)</h2>`)
+	assert.Contains(t, index, `<a href="#vivaldi2004">Vivaldi (SIGCOMM 2004)</a>`)
+	assert.Contains(t, index, `<h2 id="vivaldi2004">Vivaldi (SIGCOMM 2004)</h2>`)
 }
 
 func TestAPageStandsWithoutScript(t *testing.T) {

@@ -79,7 +79,7 @@ func TestRosterTableAgreesWithPlainTable(t *testing.T) {
 		group, plain := roster.New(n), swimtest.NewPlainTable()
 		var table *roster.Table
 		if rapid.Bool().Draw(t, "newcomer") {
-			table = roster.NewTableOfNewcomer(owner, group, rng)
+			table = roster.NewTableOfJoiner(owner, group, rng)
 		} else {
 			table = roster.NewTable(owner, group, rng)
 			for id := range swim.ID(n) {
@@ -321,7 +321,7 @@ func TestPickIsUniform(t *testing.T) {
 func TestTheTableOfANewcomer(t *testing.T) {
 	rng := rand.New(rand.NewPCG(7, 7))
 	const n = 100
-	table := roster.NewTableOfNewcomer(n, roster.New(n), rng)
+	table := roster.NewTableOfJoiner(n, roster.New(n), rng)
 	_, ok := table.Next(rng)
 	assert.False(t, ok, "it knows nobody yet")
 	assert.Equal(t, swim.Entry{}, table.Lookup(3))

@@ -72,9 +72,9 @@ func NewTable(owner swim.ID, roster *Roster, rng *rand.Rand) *Table {
 	return t
 }
 
-// NewTableOfNewcomer returns the empty table of a member that is about to
+// NewTableOfJoiner returns the empty table of a member that is about to
 // join a group most of which is the roster.
-func NewTableOfNewcomer(owner swim.ID, roster *Roster, rng *rand.Rand) *Table {
+func NewTableOfJoiner(owner swim.ID, roster *Roster, rng *rand.Rand) *Table {
 	t := NewTable(owner, roster, rng)
 	t.live, t.unheard = 0, uint32(t.live)
 	if t.unheard > 0 {

@@ -76,7 +76,7 @@ func (m *Member) same(o *Member) bool {
 	return m.Addr == o.Addr && m.Status == o.Status && maps.Equal(m.Tags, o.Tags)
 }
 
-// follows says whether m is later news than o by the members' own order.
+// follows says whether m is newer than o by the members' own order.
 func (m *Member) follows(o *Member) bool {
 	return m.Incarnation > o.Incarnation || m.Incarnation == o.Incarnation && m.isGone() && !o.isGone()
 }

@@ -18,7 +18,7 @@ const (
 //
 //	w.Reset()
 //	w.Add(ping.Append(buf[:0]))
-//	for more && w.Add(news.Append(buf[:0])) { … }
+//	for more && w.Add(update.Append(buf[:0])) { … }
 //	packet, err := w.Seal(false)
 type PacketWriter struct {
 	env    *Envelope

@@ -1,5 +1,5 @@
 // Text to explore: the reader changes a number in a paragraph, the simulator runs, and the
-// paragraph and the picture below it tell what came out.
+// paragraph and the picture below it show the result.
 import { decode, mark } from "./replay.js";
 import { catalogue, make } from "./lab.js";
 import { Group, kind, stateAfter, state } from "./group.js";
@@ -46,7 +46,7 @@ class Members {
 
   legend() {
     const wrong = Math.max(...this.group.curveFalse) > 0;
-    return [...marks(this.replay), ...wrong ? [line("faulty", "arrow: who declares a healthy member failed")] : []];
+    return [...marks(this.replay), line("suspect", "thin line: a message that spreads a suspicion (yellow) or a verdict (red)"), ...wrong ? [line("faulty", "arrow: who declares a healthy member failed")] : []];
   }
 
   says() {
@@ -58,7 +58,7 @@ class Members {
     const noticed = fails && all.find((k) => f.op_kind[k] === kind.probeFailed && f.op_about[k] === fails.id && f.op_at[k] > fails.at);
     const removed = fails && to(state.faulty, (k) => f.op_about[k] === fails.id)[f.founders - 2];
     return {
-      wrong: wrong.length ? `are declared failed ${times(wrong.length)}, counted at every member` : "are never declared failed",
+      wrong: wrong.length ? `are declared failed ${times(wrong.length)} in all, by one member or another` : "are never declared failed",
       victims: about(wrong),
       suspected: about(to(state.suspect, (k) => f.op_healthy[k])),
       noticed: noticed === undefined ? "too late for this picture" : after(noticed),
@@ -118,10 +118,12 @@ class Idea {
     this.under?.abort();
     this.under = new AbortController();
     mark("loading");
+    this.form.ariaBusy = "true";
     const query = new URLSearchParams(new FormData(this.form));
     this.closer = `${this.page}?${query}`;
     try {
       const replay = decode(await make(this.kind, query, this.under.signal));
+      this.form.ariaBusy = null;
       this.stop();
       const opens = this.picture.load(replay), says = this.picture.says();
       for (const out of this.form.querySelectorAll("output[data-says]")) out.textContent = says[out.dataset.says];
@@ -135,6 +137,7 @@ class Idea {
       mark("ready");
     } catch (e) {
       if (e.name === "AbortError") return;
+      this.form.ariaBusy = null;
       for (const out of this.form.querySelectorAll("output[data-says]")) out.textContent = "…"; // what it says of other numbers is wrong now
       this.notice.hidden = false;
       this.notice.classList.add("wrong");

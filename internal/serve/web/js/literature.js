@@ -4,14 +4,35 @@ const entries = [...document.querySelectorAll(".answers article")];
 const papers = [...document.querySelectorAll("svg .paper")];
 const edges = [...document.querySelectorAll("svg .edge")];
 const links = [...document.querySelectorAll(".questions a")];
+const trail = document.querySelector(".trail");
+
+// The papers of each question and path, in their order. Links to them keep the way back: #operators/serf.
+const steps = new Map();
+for (const entry of entries.filter((e) => e.classList.contains("answer"))) {
+  const own = [...entry.querySelectorAll("a[href^='#']")].filter((a) => papers.some((p) => `#${p.dataset.paper}` === a.hash));
+  steps.set(entry.id, [...new Set(own.map((a) => a.hash.slice(1)))]);
+  for (const a of own) a.setAttribute("href", `#${entry.id}/${a.hash.slice(1)}`);
+}
+
+// showTrail says where a paper stands among those of a question or path, and leads on.
+function showTrail(way, paper) {
+  const all = steps.get(way) ?? [], at = all.indexOf(paper);
+  trail.hidden = at < 0;
+  if (trail.hidden) return;
+  const link = (to, textContent, rel = "") => Object.assign(document.createElement("a"), { href: `#${to}`, textContent, rel });
+  const step = (key, words, rel) => key ? [" · ", link(`${way}/${key}`, `${words}: ${papers.find((p) => p.dataset.paper === key).querySelector("text").textContent}`, rel)] : [];
+  trail.replaceChildren(link(way, document.getElementById(way).querySelector("h2").textContent), ` · ${at + 1} of ${all.length}`, ...step(all[at - 1], "Back", "prev"), ...step(all[at + 1], "Next", "next"));
+  trail.lastElementChild.focus({ preventScroll: true }); // the link that led here is gone
+}
 
 function show() {
-  const id = decodeURIComponent(location.hash.slice(1)) || links[0].hash.slice(1);
+  const [way, id = way] = decodeURIComponent((location.hash || links[0].hash).slice(1)).split("/");
   const shown = entries.find((e) => e.id === id) ?? entries[0];
   for (const e of entries) e.hidden = e !== shown;
-  for (const a of links) a.toggleAttribute("aria-current", a.hash.slice(1) === shown.id);
+  for (const a of links) a.ariaCurrent = a.hash.slice(1) === way ? "true" : null;
+  showTrail(way, id);
   const isPaper = shown.classList.contains("card");
-  const meant = new Set(isPaper ? [shown.id] : [...shown.querySelectorAll("a[href^='#']")].map((a) => a.hash.slice(1)));
+  const meant = new Set(isPaper ? [shown.id] : steps.get(shown.id));
   for (const e of edges) {
     const on = isPaper ? e.dataset.from === shown.id || e.dataset.to === shown.id : meant.has(e.dataset.from) && meant.has(e.dataset.to);
     e.classList.toggle("on", on);
@@ -19,15 +40,15 @@ function show() {
   }
   for (const p of papers) {
     p.classList.toggle("on", meant.has(p.dataset.paper));
-    p.toggleAttribute("aria-current", p.dataset.paper === shown.id);
+    p.ariaCurrent = p.dataset.paper === shown.id ? "true" : null;
   }
   // A narrow screen shows a part of the map: the one with what is meant.
   const box = document.querySelector(".map"), first = papers.find((p) => isPaper ? p.dataset.paper === shown.id : meant.has(p.dataset.paper));
   const from = box.getBoundingClientRect(), to = first?.getBoundingClientRect();
   if (to && (to.left < from.left || to.right > from.right)) box.scrollLeft += to.left - from.left - 40;
   document.documentElement.dataset.state = "ready";
-  // The browser scrolls to what the address names. Beside the questions it is in sight already.
-  if (matchMedia("(min-width: 861px)").matches) requestAnimationFrame(() => { for (const box of document.querySelectorAll("main, .answers")) box.scrollTop = 0; });
+  // The answer stands beside the questions, or on a narrow screen below them.
+  if (location.hash) requestAnimationFrame(() => document.querySelector(".answers").scrollIntoView());
 }
 
 addEventListener("hashchange", show);

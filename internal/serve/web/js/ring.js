@@ -111,7 +111,7 @@ export class Ring {
     return f.msg_worst[k] >= state.suspect;
   }
 
-  // style of a message is that of the gravest news it bears, else of its kind.
+  // style of a message is that of the gravest update that it carries, else of its kind.
   style(k) {
     const f = this.replay;
     switch (f.msg_worst[k]) {

@@ -1,0 +1,28 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestATrialSaysWhatItLeftUndone(t *testing.T) {
+	const group = `
+system: {protocol: swim, members: 12}
+network: {latency: 1ms}
+run: {duration: 60s}
+measure: [false_positives]`
+	const crash = `{at: 10s, crash: {ids: [3]}}`
+	for text, want := range map[string]string{
+		`faults: [` + crash + `]`:                                                               `^$`,
+		`faults: [{at: 10s, crash: {fraction: 1%}}]`:                                            `^faults.0: at 10s it finds 0 members, and needs 1`,
+		`faults: [` + crash + `, {at: 20s, pause: {ids: [3], for: 5s}}]`:                        `^faults.1: at 20s it finds 0 members`,
+		`faults: [` + crash + `, {at: 5s, restart: {ids: [3]}}]`:                                `^faults.1: .*have crashed by then`,
+		`faults: [{at: 10s, partition: {fraction: 100%}}]`:                                      `other side`,
+		`faults: [{at: 50s, join: {members: 10, every: 5s}}]`:                                   `^faults.0: the trial ended at 1m0s`,
+		`{run: {stop_when: detected}, faults: [` + crash + `, {at: 55s, leave: {members: 1}}]}`: `^faults.1: the trial ended`,
+		`{run: {stop_when: detected, warmup: 55s}, faults: [` + crash + `]}`:                    `^run.warmup: `,
+	} {
+		assert.Regexp(t, want, mustRun(t, specOf(t, 1, group, text)).Unmet, text)
+	}
+}
