@@ -47,7 +47,12 @@ func search(queue []rumor, key uint64) int {
 
 // find returns the place of the update about a member; -1 if none waits.
 func (g *gossip) find(id ID) int {
-	return slices.IndexFunc(g.queue, func(r rumor) bool { return r.update.Member == id })
+	for i := range g.queue {
+		if g.queue[i].update.Member == id {
+			return i
+		}
+	}
+	return -1
 }
 
 // put adds an update of a size, in place of an older one about the same member.

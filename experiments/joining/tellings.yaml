@@ -20,6 +20,7 @@ sweep:
 trials: {smoke: 10, standard: 1200, full: 6000}
 profiles:
   smoke: {sweep: {retransmit_mult: [2, 4, 6]}}
+  standard: {sweep: {retransmit_mult: [2, 3, 4, 6]}}
 measure: [join_complete, join_missed, messages_sent]
 figures:
   - name: tellings

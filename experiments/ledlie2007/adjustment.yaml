@@ -26,6 +26,7 @@ sweep:
 trials: {smoke: 1, standard: 6, full: 30}
 profiles:
   smoke: {sweep: {network.dataset: [wondernetwork242]}, set: {run.duration: 640s}}
+  standard: {sweep: {space: [2d, 2d_adjusted, 7d, 2d_height]}}
 measure: [median_relative_error]
 tables:
   - name: adjustment

@@ -39,6 +39,7 @@ sweep:
 trials: {smoke: 1, standard: 5, full: 30}
 profiles:
   smoke: {sweep: {variant: [raw, mp4_25, energy_8]}, set: {network.frames: 100}}
+  standard: {sweep: {variant: [raw, median3, median5, mp4_50, mp4_25, mp8_25, mp16_25, relative_03, energy_8]}}
 measure: [median_sample_error, p95_sample_error, instability_ms, frame_movement_ms, changes, refused, sample_error_over_time]
 figures:
   - name: error-over-time

@@ -28,6 +28,7 @@ sweep:
 trials: {smoke: 1, standard: 3, full: 30}
 profiles:
   smoke: {sweep: {stream: [seattle99], system.guards.outlier: [0, 5]}, set: {network.frames: 100}}
+  standard: {sweep: {system.guards.outlier: [0, 10, 5]}}
 measure: [median_sample_error, p95_sample_error, instability_ms, refused]
 tables:
   - name: outliers

@@ -38,6 +38,7 @@ sweep:
 trials: {smoke: 1, standard: 4, full: 8}
 profiles:
   smoke: {sweep: {assumption: [base, meta0], anomaly: [short]}}
+  standard: {sweep: {assumption: [base, meta0, meta300, latency10, own_probes, memberlist]}}
 measure: [false_positives, false_positives_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: assumptions

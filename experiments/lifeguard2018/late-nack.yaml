@@ -23,6 +23,7 @@ sweep:
 trials: {smoke: 1, standard: 10, full: 100}
 profiles:
   smoke: {sweep: {system.lifeguard.nack_share: [0.8, 1.0], anomaly: [crash]}}
+  standard: {sweep: {anomaly: [crash, long]}}
 measure: [health_score, false_positives, false_positives_at_healthy, first_detection_s]
 figures:
   - name: late-nack

@@ -25,6 +25,7 @@ sweep:
 trials: {smoke: 1, standard: 4, full: 12}
 profiles:
   smoke: {sweep: {push_pull_interval: [5s], anomaly: [short]}}
+  standard: {sweep: {config: [lha_suspicion]}}
 measure: [false_positives, false_positives_at_healthy]
 tables:
   - name: laundering

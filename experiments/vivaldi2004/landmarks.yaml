@@ -33,6 +33,7 @@ sweep:
 trials: {smoke: 1, standard: 3, full: 20}
 profiles:
   smoke: {sweep: {method: [vivaldi, gnp], network.dataset: [synthetic-internet]}, set: {run.rounds: 50, system.starts: 1}}
+  standard: {sweep: {network.dataset: [planetlab490, wondernetwork242, king1740]}}
 measure: [median_relative_error, p90_relative_error, p95_relative_error, rms_error_ms, median_absolute_error_ms, node_median_absolute_error_ms, relative_error_cdf]
 figures:
   - name: cdf

@@ -20,6 +20,7 @@ sweep:
 trials: {smoke: 1, standard: 6, full: 30}
 profiles:
   smoke: {sweep: {neighbours: [4, 32], network.dataset: [synthetic-internet]}, set: {run.samples: 1600}}
+  standard: {sweep: {network.dataset: [synthetic-internet, planetlab490, king1740]}}
 measure: [median_relative_error, p95_relative_error, node_median_absolute_error_ms]
 figures:
   - name: neighbours

@@ -32,6 +32,7 @@ sweep:
 trials: {smoke: 1, standard: 4, full: 30}
 profiles:
   smoke: {sweep: {step: [constant_0.01, adaptive_0.25], network.dataset: [synthetic-internet]}, set: {run.duration: 120s}}
+  standard: {sweep: {network.dataset: [planetlab490, king1740]}}
 measure: [error_over_time_ms, error_over_time, node_median_absolute_error_ms, median_relative_error, movement_ms]
 figures:
   - name: constant

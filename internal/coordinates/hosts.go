@@ -55,6 +55,26 @@ func (h *hosts) inSlice(i, j int) time.Duration {
 	return 0
 }
 
+// row is the round trips that hold now from one node to all.
+func (h *hosts) row(i int) []time.Duration {
+	if h.now == nil {
+		return h.rtt[i*h.n:][:h.n]
+	}
+	row := make([]time.Duration, h.n)
+	for j := range row {
+		row[j] = h.inSlice(i, j)
+	}
+	return row
+}
+
+// firstPartner is where a node's pairs begin, if each pair is to count once.
+func (h *hosts) firstPartner(i int) int {
+	if h.directed {
+		return 0
+	}
+	return i + 1
+}
+
 // matrix is every round trip that holds now, from i to j at i·n+j.
 func (h *hosts) matrix() []time.Duration {
 	if h.now == nil {
@@ -71,8 +91,8 @@ func (h *hosts) matrix() []time.Duration {
 // that one slice did not measure another may have.
 func (h *hosts) peers(i int, into []neighbour) []neighbour {
 	into = slices.Grow(into, h.n)
-	for j := range h.n {
-		if rtt := h.at(i, j); rtt != 0 || h.now != nil && i != j {
+	for j, rtt := range h.row(i) {
+		if rtt != 0 || h.now != nil && i != j {
 			into = append(into, neighbour{int32(j), rtt})
 		}
 	}
@@ -86,11 +106,7 @@ func (h *hosts) pairs(keep []bool, f func(i, j int, rtt time.Duration)) {
 		if keep != nil && !keep[i] {
 			continue
 		}
-		first := i + 1
-		if h.directed {
-			first = 0
-		}
-		for j := first; j < h.n; j++ {
+		for j := h.firstPartner(i); j < h.n; j++ {
 			if keep != nil && !keep[j] {
 				continue
 			}
@@ -124,8 +140,8 @@ func (p *plan) load(open trial.Open) (*hosts, error) {
 		return nil, &trial.KeyError{Key: key, Err: fmt.Errorf("%s has %d nodes", name, h.n), Want: "a dataset of at least 2"}
 	}
 	for i := range h.n {
-		for j := range h.n {
-			if rtt := h.at(i, j); i != j && (rtt < 0 || rtt > longestRTT) {
+		for j, rtt := range h.row(i) {
+			if i != j && (rtt < 0 || rtt > longestRTT) {
 				return nil, &trial.KeyError{Key: key,
 					Err:  fmt.Errorf("%s has a round trip of %v from node %d to node %d", name, rtt, i, j),
 					Want: fmt.Sprintf("more than 0s and at most %v, or a missing cell", longestRTT)}
@@ -160,7 +176,7 @@ func (p *plan) load(open trial.Open) (*hosts, error) {
 		return nil, &trial.KeyError{Key: "faults", Err: fmt.Errorf("%d nodes join", come), Want: fmt.Sprintf("at most %d: two of the %d of %s are there before", h.n-2, h.n, name)}
 	}
 	for i := range h.n {
-		if h.now == nil && !slices.ContainsFunc(h.rtt[i*h.n:][:h.n], func(rtt time.Duration) bool { return rtt != 0 }) {
+		if h.now == nil && !slices.ContainsFunc(h.row(i), func(rtt time.Duration) bool { return rtt != 0 }) {
 			return nil, &trial.KeyError{Key: key, Err: fmt.Errorf("node %d of %s has no measured peer", i, name), Want: "at least one"}
 		}
 	}

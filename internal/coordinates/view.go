@@ -62,11 +62,24 @@ func (v *view) missedBy(i, j int, rtt time.Duration) time.Duration {
 // nodes, and of them only those to keep, unless keep is nil. The next call overwrites them.
 func (v *view) relativeErrors(of []bool, keep func(i, j int) bool) []float64 {
 	errs := slices.Grow(v.errors[:0], v.hosts.n*v.hosts.n/2)
-	v.hosts.pairs(of, func(i, j int, rtt time.Duration) {
-		if keep == nil || keep(i, j) {
-			errs = append(errs, math.Abs(float64(v.Distance(i, j)-rtt))/float64(rtt))
+	for i := range v.hosts.n {
+		if of != nil && !of[i] {
+			continue
 		}
-	})
+		rtts := v.hosts.row(i)
+		for j := v.hosts.firstPartner(i); j < len(rtts); j++ {
+			if rtts[j] == 0 || of != nil && !of[j] || keep != nil && !keep(i, j) {
+				continue
+			}
+			var predicted time.Duration
+			if v.predicted != nil {
+				predicted = v.predicted[i*len(rtts)+j]
+			} else {
+				predicted = v.Distance(i, j)
+			}
+			errs = append(errs, math.Abs(float64(predicted-rtts[j]))/float64(rtts[j]))
+		}
+	}
 	v.errors = errs
 	return errs
 }
@@ -128,19 +141,20 @@ func (v *view) rmsError() float64 {
 func (v *view) nodeError(of, to []bool) float64 {
 	v.predict()
 	var medians []float64
-	errs := make([]float64, 0, v.hosts.n)
+	errs := make([]time.Duration, 0, v.hosts.n)
 	for i := range v.hosts.n {
 		if of != nil && !of[i] {
 			continue
 		}
 		errs = errs[:0]
-		for j := range v.hosts.n {
-			if rtt := v.hosts.at(i, j); rtt != 0 && (to == nil || to[j]) {
-				errs = append(errs, inMs(v.missedBy(i, j, rtt)))
+		for j, rtt := range v.hosts.row(i) {
+			if rtt != 0 && (to == nil || to[j]) {
+				errs = append(errs, v.missedBy(i, j, rtt))
 			}
 		}
 		if len(errs) > 0 {
-			medians = append(medians, quantile.Median(errs))
+			quantile.Median(errs) // which leaves the two in the middle in their places
+			medians = append(medians, quantile.Of([]float64{inMs(errs[(len(errs)-1)/2]), inMs(errs[len(errs)/2])}, 0.5))
 		}
 	}
 	if len(medians) == 0 {

@@ -27,6 +27,7 @@ type Log struct {
 	kept      Kinds
 	listeners []func(*Event)
 	heard     Event // what the listeners are being told of
+	telling   int   // calls of Add under way
 	followers [stations][]func(now time.Duration, m *Message)
 }
 
@@ -157,10 +158,17 @@ func (l *Log) Listen(f func(*Event)) { l.listeners = append(l.listeners, f) }
 
 // Add takes in an event. Real processes tell of theirs a little late: whether somebody was
 // healthy goes by the event's time.
-func (l *Log) Add(e Event) {
+func (l *Log) Add(added Event) {
+	// Listeners get a place of the log's own: a copy on the heap for every event would
+	// take a tenth of a trial's time. One of them may add an event itself.
+	e := &l.heard
+	if l.telling++; l.telling > 1 {
+		e = new(Event)
+	}
+	*e = added
 	if e.Subject < uint32(len(l.Histories)) {
 		h := &l.Histories[e.Subject]
-		h.change(&e)
+		h.change(e)
 		e.SubjectRunning = h.runningAt(e.At)
 		e.SubjectHealthy = e.SubjectRunning && e.At < h.Touched
 	}
@@ -169,16 +177,12 @@ func (l *Log) Add(e Event) {
 		e.ObserverHealthy = h.runningAt(e.At) && e.At < h.Touched
 	}
 	if l.kept.Has(e.Kind) {
-		l.Events = append(l.Events, e)
+		l.Events = append(l.Events, *e)
 	}
-	// Listeners get a place of the log's own: a copy on the heap for every event would
-	// take a tenth of a trial's time. One of them may add an event itself.
-	outer := l.heard
-	l.heard = e
 	for _, f := range l.listeners {
-		f(&l.heard)
+		f(e)
 	}
-	l.heard = outer
+	l.telling--
 }
 
 // change writes an event into its subject's history.

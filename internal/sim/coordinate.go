@@ -122,13 +122,15 @@ func (s *tracker) probeAnsweredBy(m *scenario.Message) *directProbe {
 // over members of a member's median absolute error in ms.
 func (c *Cluster) errorsOf(nodes []*vivaldi.Member[uint32]) (relative, absoluteMs float64) {
 	ids := c.running()
-	var all []float64
+	all := make([]float64, 0, len(ids)*len(ids)/2)
 	own := make([][]float64, len(ids))
 	for a, i := range ids {
+		own[a] = make([]float64, 0, len(ids))
+		place := nodes[i].Coordinate()
 		for b, j := range ids[:a] {
 			rtt := c.links.roundTrip(i, j)
-			place := nodes[j].Coordinate()
-			off := (nodes[i].Distance(&place) - rtt).Abs()
+			off := nodes[j].Distance(&place) - rtt
+			off = max(off, -off)
 			all = append(all, float64(off)/float64(rtt))
 			ms := float64(off) / float64(time.Millisecond)
 			own[a], own[b] = append(own[a], ms), append(own[b], ms)

@@ -111,8 +111,8 @@ func (c *Cluster) arrive(slot, to uint32, delay time.Duration) {
 }
 
 // maxKept is how many updates' room a slot not in use keeps: enough for what is
-// piggybacked, and not the whole list that a Welcome carries.
-const maxKept = 64
+// piggybacked and for the list of a small group, and not for that of a large one.
+const maxKept = 256
 
 // hold copies a message into a free slot.
 func (c *Cluster) hold(from uint32, m *swim.Message, probe probeID) uint32 {

@@ -130,10 +130,11 @@ func beyondOne(n uint32) int {
 
 // update is the size of an update as a message of its own.
 func (s *Sizes) update(u *swim.Update) int {
+	size, alive := s.other, s.alive // chosen without a branch
 	if u.State == swim.Alive {
-		return s.alive + beyondOne(u.Incarnation)
+		size = alive
 	}
-	return s.other + beyondOne(u.Incarnation)
+	return size + beyondOne(u.Incarnation)
 }
 
 // MessageBytes implements [swim.Sizer].
