@@ -161,7 +161,7 @@ counts for SWIM are nearest to the published ones, after seeing several. With it
 
 *Push/pull weakens Lifeguard.* Now and then, two members of memberlist exchange their whole lists. A member that finds a suspicion in the other's
 list adopts and gossips it. To Lifeguard this looks like an independent confirmation, although the member has probed nobody. A few such exchanges among slow
-members cut a long time-out to its minimum. If push/pull does not confirm suspicions, the false positives that Lifeguard leaves all but disappear
+members cut a long time-out to its minimum. If push/pull does not confirm suspicions, the false positives that LHA-Suspicion leaves all but disappear
 (`lifeguard2018/laundering`).
 
 *Some joins stay incomplete.* Members gossip each update a fixed number of times, and nobody checks that all have heard it. When a ninth member joins, gossip
@@ -211,6 +211,20 @@ lowers the error where nobody lies.
 
 #plot("attacks2006-lure-wondernetwork242", [Error of honest hosts by share of liars, with different guards.]) <fig:lure>
 
+= Why probe at random? <sec:others>
+
+The talk @currey argues that the alternatives to SWIM are costly or brittle. We gave them the same faults. Heartbeats to everybody cost each of 64 members
+#v("detectors/crash.heartbeat-load") messages a period, and SWIM #v("detectors/crash.swim-load") (@fig:load). Adaptive time-outs @phi do not change that.
+
+#plot("detectors-crash-load", [Messages that one member sends in a period, on a logarithmic scale.]) <fig:load>
+
+A few fixed monitors cost as little as SWIM. But they can die together with the member that they watch, and then nobody notices (@fig:rack).
+
+#plot("detectors-rack", [Deaths that nobody notices when a rack loses power. Its members are neighbours on the ring and in the tree.]) <fig:rack>
+
+Rapid @rapid pays more messages for a list that changes in few steps. While 300 processes start, its members see #v("detectors/forming.rapid") different group sizes.
+Those of memberlist see #v("detectors/forming.memberlist-share") % of all possible sizes.
+
 = Can the simulation be trusted? <sec:trust>
 
 Every result above runs our own code, so a mistake there would be everywhere. We therefore ran the same definitions in two other worlds. One is
@@ -224,8 +238,8 @@ healthy members may then declare that member faulty.
 
 = What does not reproduce <sec:differ>
 
-@tab:verdicts counts the claims, and @sec:claims lists all of them. A claim can fail narrowly. For Lifeguard we judge every value of its tables, and ours
-must be as near as a second run by its authors would be. Many are not, though they lead to the same conclusions. Differences that need an explanation fall into four groups.
+@tab:verdicts counts the claims, and @sec:claims lists all of them. A claim can fail narrowly. For Lifeguard we judge every value of its tables.
+Many differ, though they lead to the same conclusions. Differences that need an explanation fall into four groups.
 
 #tally(
   caption: [Claims by source. _Open_ means undecided: other seeds could turn the verdict.],
@@ -233,7 +247,9 @@ must be as near as a second run by its authors would be. Many are not, though th
   ("Lifeguard", "lifeguard2018"),
   ("Vivaldi", "vivaldi2004"),
   ("Vivaldi's refinements", "ledlie2007"),
-  ("Our own questions", "currey2019", "attacks2006", "joining", "detectors"),
+  ("Currey's talk", "currey2019"),
+  ("Other detectors", "detectors"),
+  ("Our own questions", "attacks2006", "joining", "scale", "incidents"),
   ("Agreement", "agreement"),
 ) <tab:verdicts>
 
@@ -245,8 +261,8 @@ must be as near as a second run by its authors would be. Many are not, though th
 
 = Limits
 
-The simulator loses packets independently, and all clocks run at the same speed. Slow members slow down together, as in Lifeguard's experiment; real overload is less regular. For several parameters the papers give no
-value. The definitions mark these, and `lifeguard2018/assumptions` varies them. We have not measured groups of more than a few thousand members.
+In these experiments packets are lost independently, and all clocks run at the same speed. Slow members slow down together, as in Lifeguard's experiment; real overload is less regular. For several parameters the papers give no
+value. The definitions mark these, and `lifeguard2018/assumptions` varies them. Groups of more than 10,000 members run only in the full profile (`experiments/scale`).
 
 = Related work
 
@@ -289,6 +305,8 @@ the source itself: #box[_d_ digitised,] #box[_c_ computed from other values,] #b
   ("Currey's talk, 2019", "currey2019"),
   ("Attacks on Vivaldi", "attacks2006"),
   ("Joining members", "joining"),
-  ("Heartbeats", "detectors"),
+  ("Other failure detectors", "detectors"),
+  ("Large groups", "scale"),
+  ("Incidents", "incidents"),
   ("Agreement with memberlist and real processes", "agreement"),
 )

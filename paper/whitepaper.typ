@@ -80,9 +80,9 @@ it on. Two cases remain:
 
 *What to do.* Find the accuser, not the accused. Count who accuses over the logs of all agents:
 
-#block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("grep -ho 'Refuting a suspect message (from: [^)]*)' agents/*.log | sort | uniq -c | sort -rn")))
+#block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("go run ./cmd/repro blame agents/*.log")))
 
-If one name leads the list, that machine is slow. Look for processor quotas, throttling, noisy neighbours and long garbage collections. If you cannot repair it,
+It names the machine that most wrong accusations have in common. Look for processor quotas, throttling, noisy neighbours and long garbage collections. If you cannot repair it,
 raise the suspicion multiplier, and accept that every crash is declared later.
 
 #block(sticky: true)[Other symptoms have other causes:]
@@ -90,7 +90,7 @@ raise the suspicion multiplier, and accept that every crash is declared later.
 #advice(
   ([You see], [Usual cause], [What to do]),
   columns: (27%, 1fr, 1fr),
-  ([many machines flap], [One overloaded machine accuses them.], [Find the accuser, as above.]),
+  ([many machines flap], [Overloaded machines accuse them.], [Find the accuser, as above.]),
   ([one machine flaps], [It is overloaded, or its network path is bad.], [Compare its load and packet loss with others.]),
   ([a new machine is missing from some lists], [Gossip missed a member.], [Wait until lists are compared: 30 s in small groups, 90 s among 100.]),
   ([members disagree for minutes], [The network was cut, or keys and versions differ.], [Check firewalls and keys, then join again.]),

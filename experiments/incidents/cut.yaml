@@ -4,7 +4,8 @@ source: {paper: hashicorp-memberlist, section: "state.go, deadNode"}
 question: How long after a cut is the group whole again?
 method: |
   The group is cut in two, three members in eight on one side. Agents try members that have failed again: those of Serf
-  and Consul every 30 s one of them, those of Alertmanager every 10 s all. memberlist itself does not.
+  and Consul every 30 s one of them, those of Alertmanager every 10 s all. memberlist itself does not, but gossips to
+  them for 30 s. The claims were written after the table was known.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: deployed, members: 8, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network: {latency: {uniform: [200us, 1ms]}}
@@ -27,3 +28,28 @@ tables:
       - {label: Whole again, value: 100 * count(agreement) / count(group_size_end), unit: "% of cuts", digits: 0}
       - {label: After (median), value: median(agreement), unit: s, digits: 1}
       - {label: Longest, value: max(agreement), unit: s, digits: 1}
+claims:
+  - id: serf
+    statement: With Serf's constants, eight members are whole again within 26 s of a cut of a minute, on average
+    location: two real Serf agents, cut for 45 to 60 s
+    published: 15 to 26 s
+    known: derived
+    expect: 26
+    measured: 'mean(where(agreement, {members: 8, for: 60s, program: serf}))'
+    kind: at_most
+    unit: s
+  - id: any-cut
+    statement: With Serf's constants, up to 64 members are whole again within three tries, 90 s, after a cut of 20 to 300 s
+    location: our question
+    known: derived
+    published: always
+    measured: 'count(where(agreement, {program: serf}) <= 90) == count(where(group_size_end, {program: serf}))'
+    kind: order
+  - id: never
+    statement: memberlist by itself never heals a cut of a minute or more
+    location: state.go, deadNode
+    known: derived
+    expect: '0'
+    measured: 'count(where(agreement, {program: memberlist, for: [60s, 300s]}))'
+    kind: exact
+    unit: cuts
