@@ -45,7 +45,7 @@ check: ## its quick part, for people who work on the code: no real agents, brows
 
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours: an hour or two of one processor
-	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/chaos -histories 500000
+	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/chaos -histories 520000
 
 bench: ## the benchmarks of the simulator and the coordinate update, with their alternatives
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/sim ./internal/coordinates

@@ -55,3 +55,11 @@ func TestChensMistakesComeAsOftenAsTheirClosedFormSays(t *testing.T) {
 		assert.InEpsilon(t, want, float64(seconds)/float64(mistakes), 0.15, "%v", bound)
 	}
 }
+
+func TestPhiAccusesNobodyWhoseHeartbeatsAreExact(t *testing.T) {
+	rule, p := timeout{z: standardDeviations(8), fixed: time.Hour, latest: latest}, peer{}
+	for i := 1; i < 2*few; i++ {
+		now := time.Duration(i) * time.Second
+		assert.Greater(t, rule.after(now, i, &p), now+time.Second)
+	}
+}

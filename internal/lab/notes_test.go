@@ -95,3 +95,40 @@ func planned(t *testing.T, l *Lab) (*run.Plan, error) {
 	require.NoError(t, err)
 	return l.Plan(definitions[0])
 }
+
+// ranWith runs slowMembers with some of its text replaced.
+func ranWith(t *testing.T, oldNew ...string) (*Lab, *run.Plan, error) {
+	t.Helper()
+	l := simulating(t, strings.NewReplacer(append(oldNew, "preset: deployed", "preset: paper")...).Replace(slowMembers))
+	p, err := planned(t, l)
+	require.NoError(t, err)
+	return l, p, l.Run(t.Context(), []*run.Plan{p}, &toy.Progress{})
+}
+
+func TestAFaultThatFindsNobodyEndsTheRun(t *testing.T) {
+	_, _, err := ranWith(t, "members: 4", "fraction: 1%")
+	assert.ErrorContains(t, err, "faults.0: at 5s it finds 0 members")
+}
+
+func TestNoClaimHoldsByTheSumOfNothing(t *testing.T) {
+	l, p, err := ranWith(t, "members: 4", "members: 16", "[false_suspicions]", `[false_suspicions]
+claims: [{id: none, statement: None, location: here, known: derived, expect: "0", measured: sum(false_suspicions), kind: exact}]`)
+	require.NoError(t, err)
+	claims, err := l.Judge([]*run.Plan{p})
+	require.NoError(t, err)
+	assert.Contains(t, claims[0].Reason, "false_suspicions was never observed")
+}
+
+func TestNotesSayWhatWasLeftOut(t *testing.T) {
+	l, p, err := ranWith(t, "members: 4", "members: 15", "latency: {uniform: [100us, 500us]}", "loss: 0")
+	require.NoError(t, err)
+	notes, err := l.Notes(p)
+	require.NoError(t, err)
+	assert.Contains(t, notes[0], "here more than half")
+	assert.Contains(t, notes[1], "Messages take no time")
+}
+
+func TestAVariantMayNotOverruleAnAxis(t *testing.T) {
+	_, err := simulating(t, strings.Replace(slowMembers, "[1s, 2s]", "[1s, 2s], pace: [{name: slow, set: {system.protocol_period: 5s}}]", 1)).Discover()
+	assert.ErrorContains(t, err, "the axis protocol_period would show values that were not used")
+}

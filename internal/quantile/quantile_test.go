@@ -22,6 +22,8 @@ func TestTheMedianIsTheMiddleQuantile(t *testing.T) {
 		values := rapid.SliceOfN(rapid.OneOf(rapid.Float64Range(0, 3), rapid.SampledFrom([]float64{0, 1, 2})), 1, 200).Draw(t, "values")
 		sorted := slices.Sorted(slices.Values(values))
 		require.Equal(t, Of(sorted, 0.5), Median(values))
+		q := rapid.Float64Range(0, 1).Draw(t, "q")
+		require.Equal(t, Of(sorted, q), Find(values, q))
 		slices.Sort(values)
 		require.Equal(t, sorted, values, "nothing lost")
 	})
