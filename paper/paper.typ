@@ -281,7 +281,6 @@ Such details are cheap to record when an experiment is a file. A reader who doub
 
 #bibliography("refs.bib")
 
-#colbreak(weak: true)
 #show: appendix
 
 = Run it yourself

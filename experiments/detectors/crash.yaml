@@ -30,7 +30,7 @@ sweep:
     - {name: monitors, label: random monitors, style: monitors, set: {system.protocol: heartbeat, system.monitors.random: 3}}
     - {name: gossip, label: gossiped counters, style: gossip, set: {system.protocol: gossip, system.timeout_mult: 20}}
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
-trials: {smoke: 4, standard: 20, full: 1000}
+trials: {smoke: 4, standard: 50, full: 1000}
 measure: [sent_mean, first_detection, removal, false_positives]
 figures:
   - name: load

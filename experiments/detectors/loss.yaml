@@ -1,6 +1,6 @@
 id: detectors/loss
 version: 1
-title: False positives under packet loss as a group grows
+title: False positives of SWIM and all-to-all heartbeats under packet loss
 source: {paper: swim2002, section: 1}
 question: How many healthy members are declared faulty when packets are lost?
 method: |
@@ -11,47 +11,32 @@ method: |
   can end in 100 of the 104 periods.
 
   With SWIM, a probe fails if neither the direct ping nor an indirect one is answered. The suspected member can refute
-  the suspicion until the time-out ends. memberlist has its own protocol period of 1 s, all others 2 s.
+  the suspicion until the time-out ends.
 worlds: [simulation]
-system: {protocol: swim}
+system: {protocol: swim, members: 32}
 network: {latency: {uniform: [200us, 800us]}, loss: 10%}
 run: {duration: 208s}
 sweep:
-  members: [8, 16, 32, 64]
   detector:
     - {name: swim, label: SWIM, style: swim}
-    - {name: memberlist, label: memberlist with Lifeguard, style: lifeguard, set: {system.preset: deployed, system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
-    - {name: heartbeat, label: heartbeats to all, style: heartbeat, set: {system.protocol: heartbeat}}
-    - {name: ring, label: ring of monitors, style: ring, set: {system.protocol: heartbeat, system.monitors.next: 3}}
-    - {name: tree, label: tree of monitors, style: tree, set: {system.protocol: heartbeat, system.monitors.tree: 2}}
-    - {name: monitors, label: random monitors, style: monitors, set: {system.protocol: heartbeat, system.monitors.random: 3}}
-    - {name: gossip, label: gossiped counters, style: gossip, set: {system.protocol: gossip, system.timeout_mult: 20}}
-    - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
-trials: {smoke: 4, standard: 15, full: 1000}
-measure: [false_positives, standing_end]
-figures:
-  - name: loss
-    title: Healthy members that somebody declares faulty at 10 % packet loss
-    x: members
-    y: [{value: '100 * (1 - mean(standing_end) / members)'}]
-    series: [detector]
-    x_axis: {label: Group size, unit: members, min: 0, max: 70}
-    y_axis: {label: Declared faulty within 208 s, unit: "%", min: 0, max: 100}
+    - {name: heartbeat, label: all-to-all heartbeat, style: heartbeat, set: {system.protocol: heartbeat}}
+trials: {smoke: 4, standard: 100, full: 1000}
+measure: [false_positives, sent_mean]
 tables:
   - name: loss
     title: Healthy members declared faulty at 10 % packet loss
-    rows: [members, detector]
+    rows: [detector]
     columns:
-      - {label: Declared faulty, value: '100 * (1 - mean(standing_end) / members)', unit: "%", digits: 0}
-      - {label: False positives, value: mean(false_positives), unit: a trial, digits: 1, interval: true}
+      - {label: False positives, value: mean(false_positives), unit: a trial, digits: 2, interval: true}
+      - {label: Messages sent, value: mean(sent_mean), unit: messages a period, digits: 2}
 claims:
   - id: heartbeat
     statement: With heartbeats, each member has a false positive about each other one with probability (1 − q)q⁴ per period
     location: derived from the time-out (timeout_mult)
     known: derived
-    expect: "(8 * 7 + 16 * 15 + 32 * 31 + 64 * 63) * 100 * 0.9 * 0.1^4"
-    measured: '4 * mean(where(false_positives, {detector: heartbeat}))'
+    expect: "32 * 31 * 100 * 0.9 * 0.1^4"
+    measured: 'mean(where(false_positives, {detector: heartbeat}))'
     kind: relative
-    tolerance: 20%
+    tolerance: 10%
     unit: false positives
-    digits: 1
+    digits: 2

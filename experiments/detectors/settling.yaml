@@ -28,7 +28,7 @@ sweep:
   detector:
     - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: lan}}
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
-trials: {smoke: 1, standard: 2, full: 20}
+trials: {smoke: 1, standard: 4, full: 20}
 measure: [group_size_first, group_size_first_end, flaps]
 figures:
   - name: settling

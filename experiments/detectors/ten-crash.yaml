@@ -18,7 +18,7 @@ sweep:
   detector:
     - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: lan, system.wire: {codec: memberlist, contents: memberlist, compress: true}}}
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
-trials: {smoke: 1, standard: 3, full: 20}
+trials: {smoke: 1, standard: 4, full: 20}
 measure: [group_size_first, verdict_s, sent_bytes_mean, sent_bytes_p99, sent_bytes_max, received_bytes_mean, received_bytes_p99, received_bytes_max]
 figures:
   - name: ten-crash

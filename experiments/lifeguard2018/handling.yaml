@@ -7,8 +7,8 @@ method: |
   As lifeguard2018/interval, except that a slow member takes a time to handle each message, one after the other, while its timers go on. Time to send is not counted. The grid is every second pause, the blocks
   of 2, 8 and 33 s (shorter ones cause no false positive), and of C the two between which the published growth is judged, 4 and 32; full adds 16 and more times. What is asked at each
   time are the published values, with the tolerances that version 2 had from before any of its runs. That one of them reproduces at some time is a claim, the easier the more times there are; the
-  last claim asks for all of them at one time, and decides. The paper does not say what a message took its agents; eight of them shared a processor of 2.4 GHz and wrote debug logs. One seed, and so
-  no intervals. Members that are not slow read at once. A time of none differs in one thing more: a backlog is read before the suspicions that it confirms end.
+  last claim asks for all of them at one time, and decides. The paper does not say what a message took its agents; eight of them shared a processor of 2.4 GHz and wrote debug logs. One seed; the four
+  claims whose verdicts differed among five seeds say how much they scatter. Members that are not slow read at once. A time of none differs in one thing more: a backlog is read before the suspicions that it confirms end.
 worlds: [simulation]
 system:
   protocol: swim
@@ -138,6 +138,7 @@ claims:
     kind: at_least
     unit: of the times
   - id: fp-buddy
+    scatter: 100%
     statement: With some time to read a message, the Buddy System alone leaves 94.08 ± 8 %
     location: table IV
     published: 1
@@ -164,6 +165,7 @@ claims:
     kind: at_least
     unit: of the times
   - id: fpm-lha-probe
+    scatter: 45%
     statement: With some time to read a message, LHA-Probe alone leaves 32.88 ± 12 % of SWIM's false positives at healthy members
     location: table IV
     published: 1
@@ -174,6 +176,7 @@ claims:
     finding: >-
       False positives at healthy members come from storms, in which refutations no longer fit the datagrams. Their number depends on the assumed size of the metadata (lifeguard2018/assumptions).
   - id: fpm-lha-suspicion
+    scatter: 84%
     statement: With some time to read a message, LHA-Suspicion alone leaves 3 to 12 % at healthy members (published 6.71)
     location: table IV
     published: 1
@@ -182,6 +185,7 @@ claims:
     kind: at_least
     unit: of the times
   - id: fpm-buddy
+    scatter: 45%
     statement: With some time to read a message, the Buddy System alone leaves 44.57 ± 15 % at healthy members
     location: table IV
     published: 1

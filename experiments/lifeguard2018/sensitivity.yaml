@@ -35,7 +35,7 @@ sweep:
 trials: {smoke: 1, standard: 3, full: 20}
 profiles:
   smoke: {sweep: {setting: [base, s0, k1], anomaly: [short]}}
-  standard: {sweep: {setting: [base, s0, s15, k1, k2, k8, paper]}}
+  standard: {sweep: {setting: [base, s0, s15, k1, k8]}}
 measure: [false_positives, false_positives_at_healthy]
 tables:
   - name: sensitivity

@@ -6,7 +6,7 @@ question: How much of Lifeguard's accuracy can be spent on faster detection?
 method: |
   The last two columns of table VII: lifeguard2018/interval with Lifeguard at nine settings of α and β, in percent of SWIM with α = 5 and a fixed time-out. K stays 3 at every α, as the published
   latencies at α = 2 imply; the deployed code takes K = α − 2. The standard profile takes a part of the grid: every second pause, 8 and 24 slow members, and no blocks of half a second and less, which cause no false positive. Full takes all of it ten times, as the
-  paper did. Tolerances as there. The latencies of the same settings are lifeguard2018/tuning-latency.
+  paper did. Tolerances as there. How much single runs scatter comes from five runs, made with --set trials=5. The latencies of the same settings are lifeguard2018/tuning-latency.
 worlds: [simulation]
 system:
   protocol: swim
@@ -54,11 +54,25 @@ claims:
     each: setting
     statement: "Lifeguard with {}: false positives, as a share of SWIM's"
     location: table VII
-    published: {l2b2: 98.37, l2b4: 43.64, l2b6: 24.16, l4b2: 37.72, l4b4: 8.04, l4b6: 3.18, l5b2: 26.61, l5b4: 5.43, l5b6: 1.53}
+    published: {l2b2: 98.37, l2b4: 43.64, l2b6: 24.16, l4b2: 37.72, l4b4: 8.04, l5b2: 26.61}
     known: second-hand
     measured: '100 * sum(where(false_positives, {setting: {}})) / sum(where(false_positives, {setting: swim}))'
     kind: relative
     tolerance: 30%
+    scatter: 5%
+    unit: "% of SWIM"
+    finding: >-
+      The share is of SWIM's false positives, of which there are more with many slow members than published (lifeguard2018/interval).
+  - id: fp
+    each: setting
+    statement: "Lifeguard with {}: false positives, as a share of SWIM's"
+    location: table VII
+    published: {l4b6: 3.18, l5b4: 5.43, l5b6: 1.53}
+    known: second-hand
+    measured: '100 * sum(where(false_positives, {setting: {}})) / sum(where(false_positives, {setting: swim}))'
+    kind: relative
+    tolerance: 30%
+    scatter: 33%
     unit: "% of SWIM"
     finding: >-
       The share is of SWIM's false positives, of which there are more with many slow members than published (lifeguard2018/interval).
@@ -66,11 +80,25 @@ claims:
     each: setting
     statement: "Lifeguard with {}: false positives at healthy members, as a share of SWIM's"
     location: table VII
-    published: {l2b2: 31.15, l2b4: 22.47, l2b6: 13.65, l4b2: 20.29, l4b4: 9.50, l4b6: 4.83, l5b2: 15.38, l5b4: 5.05, l5b6: 1.89}
+    published: {l2b2: 31.15, l2b4: 22.47, l4b2: 20.29, l5b2: 15.38}
     known: second-hand
     measured: '100 * sum(where(false_positives_at_healthy, {setting: {}})) / sum(where(false_positives_at_healthy, {setting: swim}))'
     kind: relative
     tolerance: 30%
+    scatter: 54%
+    unit: "% of SWIM"
+    finding: >-
+      False positives at healthy members come from storms, whose number depends on the assumed size of the metadata (lifeguard2018/assumptions).
+  - id: fpm
+    each: setting
+    statement: "Lifeguard with {}: false positives at healthy members, as a share of SWIM's"
+    location: table VII
+    published: {l2b6: 13.65, l4b4: 9.50, l4b6: 4.83, l5b4: 5.05, l5b6: 1.89}
+    known: second-hand
+    measured: '100 * sum(where(false_positives_at_healthy, {setting: {}})) / sum(where(false_positives_at_healthy, {setting: swim}))'
+    kind: relative
+    tolerance: 30%
+    scatter: 100%
     unit: "% of SWIM"
     finding: >-
       False positives at healthy members come from storms, whose number depends on the assumed size of the metadata (lifeguard2018/assumptions).

@@ -10,13 +10,17 @@ import (
 
 	"github.com/swimlab/swimlab/internal/portable"
 	"github.com/swimlab/swimlab/internal/quantile"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // fit embeds the network by direct optimisation with all round trips at hand: of
 // every pair at once, or of the landmarks first and then of each other node
-// against them.
-func (p *plan) fit(ctx context.Context, h *hosts) (places, error) {
+// against them. shared is that of the trials which differ from this one in their seeds alone.
+func (p *plan) fit(ctx context.Context, h *hosts, shared *trial.Decoded) (places, error) {
 	f, rng := newFitting(p, h), p.draws(streamStarts)
+	if p.Method == "direct" && p.Dataset != "" && p.DataCentres == 0 {
+		f.first = shared
+	}
 	if p.Method == "direct" {
 		everyone := make([]int, h.n)
 		for i := range everyone {
@@ -51,7 +55,8 @@ type fitting struct {
 	relative bool
 	typical  float64 // the median round trip, for random starts
 	start    [][]float64
-	at       [][]float64 // found so far: components and then, if there is one, the height, in seconds
+	first    *trial.Decoded // keeps where the first start leads, if no seed changes that
+	at       [][]float64    // found so far: components and then, if there is one, the height, in seconds
 }
 
 func newFitting(p *plan, h *hosts) *fitting {
@@ -111,7 +116,7 @@ func (f *fitting) place(ctx context.Context, nodes, anchors []int, starts int, r
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		x, value := o.minimise(f.guess(anchors, nodes, try, rng))
+		x, value := f.search(o, f.guess(anchors, nodes, try, rng), try)
 		if value >= best {
 			continue
 		}
@@ -128,6 +133,22 @@ func (f *fitting) place(ctx context.Context, nodes, anchors []int, starts int, r
 		}
 	}
 	return nil
+}
+
+// search finds the minimum that a start leads to.
+func (f *fitting) search(o objective, start []float64, try int) ([]float64, float64) {
+	if try > 0 {
+		return o.minimise(start)
+	}
+	type minimum struct {
+		x     []float64
+		value float64
+	}
+	m := f.first.Get(func() any {
+		x, value := o.minimise(start)
+		return minimum{x, value}
+	}).(minimum)
+	return m.x, m.value
 }
 
 // guess is where a search starts: from classical scaling, and after that from

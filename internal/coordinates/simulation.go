@@ -57,7 +57,7 @@ func (runs World) Run(ctx context.Context, spec trial.Spec) (trial.Observations,
 		return trial.Observations{}, err
 	}
 	if p.Method != "vivaldi" {
-		placed, err := p.fit(ctx, s.hosts)
+		placed, err := p.fit(ctx, s.hosts, spec.Decoded)
 		if err != nil {
 			return trial.Observations{}, err
 		}

@@ -36,7 +36,7 @@ type Spec struct {
 	Decoded *Decoded `json:"-"`
 }
 
-// Decoded keeps what a world has read of a Spec, for the other trials with the same sections:
+// Decoded keeps what a world has made of a Spec, for the other trials with the same sections:
 // reading them takes longer than a short trial does.
 type Decoded struct {
 	once  sync.Once

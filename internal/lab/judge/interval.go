@@ -189,10 +189,10 @@ func student(value float64, drawn []float64, seeds int) *Interval {
 }
 
 // scattered is the interval of a value that was measured once, if single runs are known to scatter by
-// so much. That share comes from at least five runs, which gives Student's t with four degrees of freedom.
-func scattered(value, share float64) *Interval {
+// so much. That deviation comes from at least five runs, which gives Student's t with four degrees of freedom.
+func scattered(value, deviation float64) *Interval {
 	const t = 2.776
-	width := math.Abs(float64(t * share * value))
+	width := math.Abs(float64(t * deviation))
 	low := value - width
 	if value >= 0 {
 		low = max(low, 0)

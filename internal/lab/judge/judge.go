@@ -62,7 +62,11 @@ func (r *Evidence) judge(at int) (Claim, error) {
 	}
 	if r.Plan.Trials == 1 && spec.Scatter.Given {
 		for i := range estimates {
-			estimates[i].Interval = scattered(estimates[i].Value, spec.Scatter.Value)
+			size := estimates[i].Value
+			if size == 0 && i < len(expected.values) { // a run without any event is no surer than others
+				size = expected.values[i]
+			}
+			estimates[i].Interval = scattered(estimates[i].Value, spec.Scatter.Value*size)
 		}
 	}
 	c.show(estimates)
