@@ -116,14 +116,13 @@ func (s *session) literature() (template.HTML, error) {
 		return "", err
 	}
 	return library.Page(literature.Links{Source: "source", Report: "report", Verdicts: func(experiment string) string {
-		count, all := map[judge.Verdict]int{}, 0
+		count := map[judge.Verdict]int{}
 		for claim, verdict := range lock.Verdicts() {
 			if strings.HasPrefix(claim, experiment+"/") || strings.HasPrefix(claim, experiment+".") {
-				all++
 				count[verdict]++
 			}
 		}
-		if all == 0 {
+		if len(count) == 0 {
 			return ""
 		}
 		return fmt.Sprintf("claims: %d reproduced, %d not, %d undecided", count[judge.Reproduced], count[judge.NotReproduced], count[judge.Undecided])

@@ -19,7 +19,7 @@ import (
 type Links struct {
 	Source string // where the repository's files are, for notes that point to them
 	Report string // folder of the report, for experiments; "" if there is none
-	// Verdicts counts an experiment's or a folder's claims: "15 claims: 12 reproduced, …".
+	// Verdicts counts an experiment's or a folder's claims: "claims: 12 reproduced, 2 not, 1 undecided".
 	Verdicts func(experiment string) string
 }
 

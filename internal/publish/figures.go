@@ -143,8 +143,8 @@ type sketch struct {
 	cells  []int
 	series []figure.Series
 	// interval says what the measured series' bounds are.
-	cellsAPoint int // most cells that one point takes together
 	interval    string
+	cellsAPoint int // most cells that one point takes together
 }
 
 func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[figure.Figure], error) {
