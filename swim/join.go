@@ -6,7 +6,8 @@ import (
 )
 
 // Join begins the protocol of a member that knows one other, the contact, and asks it for the
-// list, every protocol period until it is answered. Whom it has heard of meanwhile it probes.
+// list, every protocol period until it is answered. It probes and asks those it hears of meanwhile.
+// If one of them answers first, only a ReconnectInterval keeps it trying the contact.
 func (n *Node) Join(now time.Duration, contact ID, out *Output) {
 	n.lifecycle, n.contact = joining, contact
 	n.askToJoin(now, contact, out)

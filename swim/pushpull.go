@@ -134,6 +134,9 @@ func (n *Node) Reap(id ID) bool {
 	n.isBack(id)
 	n.relays = slices.DeleteFunc(n.relays, func(r relay) bool { return r.origin == id || r.target == id })
 	n.gossip.forget(id)
+	if id == n.contact && n.lifecycle != joining {
+		n.contact = Nobody
+	}
 	if b := n.blocked; b != nil {
 		for _, task := range []*blockedTask{&b.probe, &b.gossip} {
 			task.to = slices.DeleteFunc(task.to, func(other ID) bool { return other == id })

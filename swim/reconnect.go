@@ -19,6 +19,9 @@ func (n *Node) reconnect(now time.Duration, out *Output) {
 			faulty = append(faulty, d.id)
 		}
 	}
+	if n.missesContact() {
+		faulty = append(faulty, n.contact)
+	}
 	out.chosen = faulty
 	if !n.cfg.ReconnectAll && len(faulty) > 0 {
 		if n.rng.IntN(n.GroupSize()) >= len(faulty) {
@@ -30,6 +33,15 @@ func (n *Node) reconnect(now time.Duration, out *Output) {
 	for _, id := range faulty {
 		n.sendList(now, id, PushPull, true, out)
 	}
+}
+
+// missesContact says whether the member has yet to hear of its contact. It may have been welcomed by
+// a member that joined through it meanwhile, and the two would stay a group of their own.
+func (n *Node) missesContact() bool {
+	if n.contact != Nobody && n.table.Lookup(n.contact).State != Unknown {
+		n.contact = Nobody
+	}
+	return n.contact != Nobody
 }
 
 // hearsay takes in that somebody calls a member alive in the very incarnation in which it was

@@ -203,14 +203,14 @@ var rules = []rule{
 type group struct {
 	*scenario.Log
 	config   swim.Config
-	final    bool          // nothing overrides a Confirm
-	lists    [][]bool      // lists[i][j]: i has j on its list
-	known    [][]bool      // known[i][j]: i has had j on its list, at the address that j has now
-	moved    []bool        // who was started again at another address
-	suspects [][]bool      // suspects[i][j]: i suspects j
-	own      []uint32      // incarnations, as far as their owners have raised them
-	troubled time.Duration // when the schedule last did something
-	calm     time.Duration // for which it must be left alone after that
+	final    bool            // nothing overrides a Confirm
+	lists    [][]bool        // lists[i][j]: i has j on its list
+	known    [][]bool        // known[i][j]: i has had j on its list, or was to join through it, at the address that j has now
+	moved    []time.Duration // when each was last started at another address; 0: never
+	suspects [][]bool        // suspects[i][j]: i suspects j
+	own      []uint32        // incarnations, as far as their owners have raised them
+	troubled time.Duration   // when the schedule last did something
+	calm     time.Duration   // for which it must be left alone after that
 	ends     []func(uint32)
 	first    *violation
 	stop     func() // ends the trial
@@ -224,7 +224,7 @@ type watcher struct {
 
 // watch has all rules watch over a trial that is yet to run.
 func watch(l *scenario.Log, founders int, config swim.Config, stop func()) *group {
-	g := &group{Log: l, config: config, final: config.Precedence == swim.PaperPrecedence, own: make([]uint32, len(l.Histories)), moved: make([]bool, len(l.Histories)), calm: calm(len(l.Histories)), stop: stop}
+	g := &group{Log: l, config: config, final: config.Precedence == swim.PaperPrecedence, own: make([]uint32, len(l.Histories)), moved: make([]time.Duration, len(l.Histories)), calm: calm(len(l.Histories)), stop: stop}
 	for i := range l.Histories {
 		list := make([]bool, len(l.Histories))
 		for j := range founders {
@@ -232,21 +232,23 @@ func watch(l *scenario.Log, founders int, config swim.Config, stop func()) *grou
 		}
 		g.lists, g.known, g.suspects = append(g.lists, list), append(g.known, slices.Clone(list)), append(g.suspects, make([]bool, len(list)))
 	}
+	started := make([]time.Duration, len(l.Histories))
 	l.Listen(func(e *scenario.Event) {
 		switch by, of := e.Observer, e.Subject; e.Kind {
 		case scenario.Started: // perhaps again
+			started[of] = e.At
 			clear(g.lists[of])
 			clear(g.known[of])
 			clear(g.suspects[of])
 			if strings.Contains(e.Words, "new address") { // where nobody finds it
-				g.moved[of] = true
+				g.moved[of] = e.At
 				for id := range g.known {
 					g.known[id][of] = false
 				}
 			}
 		case scenario.Joined:
 			g.lists[by][of] = true
-			g.known[by][of] = g.known[by][of] || !g.moved[of] // others may have told of the old address
+			g.known[by][of] = g.known[by][of] || g.moved[of] == 0 // others may have told of the old address
 		case scenario.Suspected:
 			g.suspects[by][of] = true
 		case scenario.Cleared:
@@ -266,8 +268,14 @@ func watch(l *scenario.Log, founders int, config swim.Config, stop func()) *grou
 		}
 	})
 	g.OnMessage(scenario.Read, func(_ time.Duration, m *scenario.Message) {
-		if g.moved[m.From] && g.lists[m.To][m.From] {
+		// What the former process wrote may be read long after it has gone.
+		if at := g.moved[m.From]; at > 0 && m.Written >= at && g.lists[m.To][m.From] {
 			g.known[m.To][m.From] = true
+		}
+	})
+	g.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
+		if said(m).Kind == swim.Join && now == started[m.From] {
+			g.known[m.From][m.To] = true
 		}
 	})
 	for _, r := range rules {

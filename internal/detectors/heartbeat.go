@@ -28,7 +28,7 @@ type Heartbeat struct {
 	// before the 20th.
 	Phi    float64       `key:"phi"`
 	Margin time.Duration `key:"margin"`
-	Window int           `key:"window"`
+	Window int           `key:"window" when:"phi or margin"`
 }
 
 func init() {
@@ -49,8 +49,6 @@ func (h *Heartbeat) Read(section map[string]any) error {
 		return &trial.KeyError{Key: "system.margin", Got: h.Margin, Want: "a time above 0, or phi instead of it"}
 	case h.Window < few || h.Window > 10_000:
 		return &trial.KeyError{Key: "system.window", Got: h.Window, Want: "20 to 10000 heartbeats"}
-	case section["window"] != nil && h.Phi == 0 && h.Margin == 0:
-		return &trial.KeyError{Key: "system.window", Got: h.Window, Want: "phi or margin beside it: a fixed time-out has no window"}
 	case !h.Monitors.valid():
 		return &trial.KeyError{Key: "system.monitors", Got: h.Monitors, Want: "next, tree or random, such as {random: 3}"}
 	}

@@ -17,7 +17,7 @@ func Of[T number](sorted []T, q float64) T {
 }
 
 // Median is the median of values, not empty: the mean of the two in the middle of
-// an even number. It takes linear time, and changes their order.
+// an even number. It takes linear time, and changes their order: those in the middle end up there.
 func Median[T number](values []T) T { return Find(values, 0.5) }
 
 // Find is [Of] for values that are not sorted. It takes linear time, and changes their order.

@@ -33,6 +33,7 @@ type Cluster struct {
 	seen      byte // means nothing: without it the compiler would leave out readAhead
 	over      bool // a stop condition has ended the trial early
 
+	answering   time.Duration // the age of the exchange whose message is being handled; else 0
 	moved       map[uint32]*move
 	faultySince map[[2]uint32]time.Duration // by reader and subject; nil if nobody moves
 

@@ -26,6 +26,7 @@ type slot struct {
 	copies  int32
 	serial  uint64        // of the message, from the trial's beginning
 	written time.Duration // when its sender wanted it sent
+	asked   time.Duration // when the message was written that began its exchange
 	// probe says which probe the message belongs to: the member that
 	// pinged first, and its sequence number. See scenario.Message.
 	probe probeID
@@ -126,7 +127,7 @@ func (c *Cluster) hold(from uint32, m *swim.Message, probe probeID) uint32 {
 	s := &c.slots[i]
 	c.written++
 	s.from, s.probe, s.copies, s.serial, s.written = from, probe, 1, c.written, c.now
-	s.message = *m
+	s.message, s.asked = *m, c.now-c.answering
 	if len(m.Updates) > 0 {
 		s.updates = append(s.updates[:0], m.Updates...)
 		s.message.Updates = s.updates

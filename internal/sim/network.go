@@ -39,7 +39,7 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 	c.pass(scenario.Sent, to, &c.slots[slot], "")
 	delay, again, lost := time.Duration(0), never, ""
 	if m := &c.slots[slot].message; c.misses(&c.slots[slot], to) {
-		lost = "sent to its former address"
+		lost = toFormerAddress
 	} else if m.Stream {
 		delay, lost = c.links.stream(from, to, m.Kind)
 	} else {

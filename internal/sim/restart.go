@@ -27,14 +27,23 @@ func (c *Cluster) restart(id uint32, how *scenario.RestartFault) {
 		if c.moved == nil {
 			c.moved = map[uint32]*move{}
 		}
-		c.moved[id] = &move{after: had, known: map[uint32]bool{id: true}}
+		c.moved[id] = &move{at: c.now, after: had, known: map[uint32]bool{id: true}}
 	}
 }
 
 // move is a member's new address.
 type move struct {
+	at    time.Duration
 	after uint32          // what is told of later incarnations names the new address
 	known map[uint32]bool // who has taken it in
+}
+
+const toFormerAddress = "sent to its former address"
+
+// outdated says whether a message was on its way when its receiver moved, or answers one that was.
+func (c *Cluster) outdated(s *slot, to uint32) bool {
+	moved := c.moved[to]
+	return moved != nil && s.asked < moved.at
 }
 
 // misses says whether a message goes to an address at which its receiver is no longer.

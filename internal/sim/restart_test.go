@@ -96,3 +96,19 @@ func TestAClockGoesWrong(t *testing.T) {
 	assert.InDelta(t, 60, probes("speed: 0.2, for: 50s"), 1)
 	assert.InDelta(t, 100, probes("jump: 30s"), 2)
 }
+
+// What is on its way to the old address, or answers the process that was there, does not reach the new one.
+func TestAMovedMemberGetsNoMailOfTheOldAddress(t *testing.T) {
+	for moves, gets := range map[string]bool{"true": false, "false": true} {
+		k := newChronicle(t, specOf(t, 1, lan, deployed, `run: {duration: 14s}`,
+			`faults: [{at: 1s, rule: {delay: 2s}}, {at: 10s, restart: {ids: [3], down: 100ms, same_name: true, new_address: `+moves+`}}]`))
+		read := 0 // before an answer to its own join can be back
+		k.log.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
+			if m.To == 3 && now > 10*time.Second {
+				read++
+			}
+		})
+		require.NoError(t, k.run(t.Context()))
+		assert.Equal(t, gets, read > 0, "new_address: %s: %d messages", moves, read)
+	}
+}

@@ -105,6 +105,9 @@ func (c *Cluster) deliver(id, slot uint32) {
 	case !m.up:
 		c.pass(scenario.Lost, id, &c.slots[slot], "not read: nobody is there")
 		c.release(slot)
+	case c.moved != nil && c.outdated(&c.slots[slot], id):
+		c.pass(scenario.Lost, id, &c.slots[slot], toFormerAddress)
+		c.release(slot)
 	case m.heldBack() || m.load().perMessage > 0:
 		c.queueUp(id, slot)
 	default:
@@ -130,8 +133,10 @@ func (c *Cluster) handle(id, slot uint32) {
 	if late {
 		c.out.Sends = unanswered(c.out.Sends)
 	}
+	c.answering = c.now - s.asked
 	c.release(slot)
 	c.flush(id, probe)
+	c.answering = 0
 }
 
 // flush does what a member wants done. probe is the probe that the message it
