@@ -13,7 +13,7 @@ import (
 )
 
 // steady is one member in the steady state of a deployed group with all of
-// Lifeguard: news that never ends, every probe acked, and helpers' work for others.
+// Lifeguard: updates that never end, every probe acked, and helpers' work for others.
 // Lists are exchanged apart.
 type steady struct {
 	*swim.Node
@@ -31,12 +31,12 @@ func newSteady(n, rumors int) *steady {
 	s := &steady{Node: swim.NewNode(0, &cfg, swim.NewDenseTableOf(0, n, rng), rng), sent: map[swim.Kind]int{}}
 	_ = s.SetPolicy(lifeguard.New(cfg, lifeguard.Deployed()).Policy)
 	s.Start(0)
-	var news []swim.Update
+	var updates []swim.Update
 	for id := range swim.ID(rumors) {
-		news = append(news, swim.Update{Member: id + 1, Incarnation: 1, From: id + 1, State: swim.Alive})
+		updates = append(updates, swim.Update{Member: id + 1, Incarnation: 1, From: id + 1, State: swim.Alive})
 	}
-	s.Handle(0, 1, &swim.Message{Kind: swim.Gossip, Updates: news}, &s.out)
-	s.list = swim.Message{Kind: swim.PushPull, Stream: true, Updates: news}
+	s.Handle(0, 1, &swim.Message{Kind: swim.Gossip, Updates: updates}, &s.out)
+	s.list = swim.Message{Kind: swim.PushPull, Stream: true, Updates: updates}
 	return s
 }
 

@@ -166,7 +166,7 @@ func TestBuddyAloneChangesPingsOfSuspects(t *testing.T) {
 	assert.Greater(t, told, often(100), "the schedules bring about what they are for")
 }
 
-// suspicionOf is the news that a member's ping of a suspect leads with.
+// suspicionOf is the update that a member's ping of a suspect leads with.
 func suspicionOf(id swim.ID, by *swim.Node) swim.Update {
 	return swim.Update{Member: id, Incarnation: by.Lookup(id).Incarnation, From: by.ID(), State: swim.Suspect}
 }
@@ -177,8 +177,8 @@ func TestLHAProbeWithoutDoubtAddsNacksAlone(t *testing.T) {
 	nacks := 0
 	rapid.Check(t, func(t *rapid.T) {
 		cfg, c := drawGroup(t), drawLifeguard(t)
-		// A nack carries news, which then counts as told: without gossip by itself, how
-		// often news was told changes nothing but what is on board.
+		// A nack carries updates, which then count as told: without gossip by itself, how
+		// often an update was told changes nothing but what is on board.
 		cfg.GossipInterval = 0
 		c.LHAProbe, c.S = true, 0
 		w, live := drawTwins(t, cfg, c)

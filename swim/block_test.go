@@ -72,7 +72,7 @@ func TestHeldBeyondThePeriod(t *testing.T) {
 }
 
 // A call for help waits at its first helper, and the others are asked at the
-// release, with the news of then; with it waits the judgement.
+// release, with the updates of that moment; with it waits the judgement.
 func TestHeldCallForHelp(t *testing.T) {
 	for _, release := range []time.Duration{T / 2, T, 3 * T} {
 		cfg := paper(selfOnly, func(c *swim.Config) { c.PingReqMembers, c.StreamFallback = 3, true })
@@ -85,7 +85,7 @@ func TestHeldCallForHelp(t *testing.T) {
 		require.Empty(t, held.Sends[0].Message.Updates)
 		require.Empty(t, s.tick(release))
 		other := 1 + ping.To%5
-		s.news(release, other, suspect(other%5+1, 0))
+		s.learn(release, other, suspect(other%5+1, 0))
 
 		out := s.release(release)
 
@@ -139,8 +139,8 @@ func TestHeldPushPullAndNack(t *testing.T) {
 	assert.Empty(t, sends(out, swim.Nack))
 }
 
-// A round of gossip waits at its first message, which carries the news of when it
-// was written. At the release it is finished with the news of then, and a round
+// A round of gossip waits at its first message, which carries the updates of when it
+// was written. At the release it is finished with the updates of that moment, and a round
 // that came due meanwhile follows at once: one, however many were due. The rounds
 // after it are in step with those before the hold.
 // Reference: memberlist state.go, gossip and triggerFunc; a Go ticker keeps one tick.
@@ -156,7 +156,7 @@ func TestHeldGossip(t *testing.T) {
 	} {
 		s := newSubject(t, 9, paper(forever, selfOnly, gossips(3), func(c *swim.Config) { c.GossipInterval = due }))
 		s.ack(0, s.period(0))
-		s.news(0, 1, suspect(3, 0))
+		s.learn(0, 1, suspect(3, 0))
 		phase := s.Deadline()
 		require.Less(t, phase, due)
 		s.BlockSends()
@@ -165,13 +165,13 @@ func TestHeldGossip(t *testing.T) {
 		require.Equal(t, swim.Gossip, held.Sends[0].Message.Kind)
 		require.Len(t, held.Sends[0].Message.Updates, 1)
 		require.Empty(t, sends(s.tick(phase+c.release), swim.Gossip), "nothing goes on meanwhile")
-		s.news(phase+c.release, 1, suspect(4, 0))
+		s.learn(phase+c.release, 1, suspect(4, 0))
 
 		out := s.release(phase + c.release)
 
-		news := sends(out, swim.Gossip)
-		require.Len(t, news, c.told)
-		for i, m := range news {
+		updates := sends(out, swim.Gossip)
+		require.Len(t, updates, c.told)
+		for i, m := range updates {
 			require.Len(t, m.Message.Updates, 2)
 			if i < 2 {
 				assert.NotEqual(t, held.Sends[0].To, m.To, "a round tells nobody twice")
@@ -183,13 +183,13 @@ func TestHeldGossip(t *testing.T) {
 	}
 }
 
-// Without news gossip has nothing to wait with.
-func TestHeldGossipWithoutNews(t *testing.T) {
+// Without updates gossip has nothing to wait with.
+func TestHeldGossipWithoutUpdates(t *testing.T) {
 	s := newSubject(t, 9, paper(forever, selfOnly, gossips(3)))
 	s.ack(0, s.period(0))
 	s.BlockSends()
 	require.Empty(t, s.tick(T/2))
-	s.news(T/2, 1, suspect(3, 0))
+	s.learn(T/2, 1, suspect(3, 0))
 
 	assert.Empty(t, s.release(T/2))
 }
@@ -204,9 +204,9 @@ func TestHeldTasksGoOnInTheirOrder(t *testing.T) {
 		if probeFirst {
 			s.BlockSends()
 			s.tick(rtt)
-			s.news(rtt, other, suspect(other%8+1, 0))
+			s.learn(rtt, other, suspect(other%8+1, 0))
 		} else {
-			s.news(0, other, suspect(other%8+1, 0))
+			s.learn(0, other, suspect(other%8+1, 0))
 			s.BlockSends()
 			s.tick(rtt - 1)
 		}
@@ -232,7 +232,7 @@ func TestHeldSuspicionsEnd(t *testing.T) {
 		p.suspicion = []time.Duration{expiry}
 		s := newAdapted(t, 5, paper(selfOnly), p)
 		ping := s.period(0)
-		s.news(0, ping.To, suspect(3-ping.To%3, 0))
+		s.learn(0, ping.To, suspect(3-ping.To%3, 0))
 		s.BlockSends()
 
 		out := s.tick(expiry)
@@ -270,12 +270,12 @@ func TestHoldsDoNotNest(t *testing.T) {
 func TestHeldGossipAtTheInstantOfAPeriod(t *testing.T) {
 	cfg := paper(forever, gossips(2))
 	probe := newSubject(t, 5, cfg)
-	probe.news(0, 1, suspect(3, 0))
+	probe.learn(0, 1, suspect(3, 0))
 	phase := ofKind(probe.live(T), swim.Gossip)[0].at
 	p := atEase()
 	p.period, p.timeout = phase, phase/2
 	s := newAdapted(t, 5, cfg, p)
-	s.news(0, 1, suspect(3, 0))
+	s.learn(0, 1, suspect(3, 0))
 	s.ack(0, s.period(0))
 	s.BlockSends()
 

@@ -36,7 +36,7 @@ func TestPushPullScales(t *testing.T) {
 // oneself, the living, and those that have gone and are still gossiped to.
 func TestPushPullBearsTheWholeList(t *testing.T) {
 	s := newSubject(t, 6, paper(pushPull, gossips(1), selfOnly, func(c *swim.Config) { c.GossipToTheDead, c.SuspicionMult = 30*T, 30 }))
-	s.news(0, 1, suspect(2, 0), faulty(3, 0), left(4, 0), suspect(0, 0))
+	s.learn(0, 1, suspect(2, 0), faulty(3, 0), left(4, 0), suspect(0, 0))
 
 	sync := ofKind(s.live(20*T), swim.PushPull)[0]
 
@@ -70,7 +70,7 @@ func TestPushPullIsAnsweredWithTheListBefore(t *testing.T) {
 // forgotten it, because only the receiver can put it right.
 func TestPushPullTellsTheReceiverOfItself(t *testing.T) {
 	s := newSubject(t, 3, paper(comesBack))
-	s.news(0, 1, faulty(2, 0))
+	s.learn(0, 1, faulty(2, 0))
 
 	out := s.hear(99*T, 2, swim.Message{Kind: swim.PushPull, Target: 0, Stream: true, Updates: []swim.Update{alive(2, 0)}})
 
@@ -136,7 +136,7 @@ func TestLaundering(t *testing.T) {
 		p := atEase()
 		p.suspicion = []time.Duration{9 * T, 6 * T, 3 * T}
 		s := newAdapted(t, 6, paper(comesBack, selfOnly, func(c *swim.Config) { c.PushPullConfirms = launder }), p)
-		s.news(0, 1, swim.Update{Member: 3, From: 1, State: swim.Suspect})
+		s.learn(0, 1, swim.Update{Member: 3, From: 1, State: swim.Suspect})
 		list := swim.Message{Kind: swim.PushPullReply, Target: 0, Stream: true, Updates: []swim.Update{{Member: 3, From: 2, State: swim.Suspect}}}
 
 		out := s.hear(T/2, 2, list)
@@ -146,7 +146,7 @@ func TestLaundering(t *testing.T) {
 		if launder {
 			expiry = 6 * T
 			assert.Equal(t, []swim.Event{{Kind: swim.Confirmation, Member: 3, By: 0}}, out.Events)
-			assert.Contains(t, s.news(T/2, 2).Sends[0].Message.Updates, swim.Update{Member: 3, From: 0, State: swim.Suspect}, "and is told on as such")
+			assert.Contains(t, s.learn(T/2, 2).Sends[0].Message.Updates, swim.Update{Member: 3, From: 0, State: swim.Suspect}, "and is told on as such")
 		} else {
 			assert.Empty(t, out.Events)
 		}
@@ -169,7 +169,7 @@ func TestSuspicionWithoutAName(t *testing.T) {
 
 	var confirmed []swim.Event
 	for _, by := range []swim.ID{1, 1, swim.Nobody, 2, 2} {
-		out := s.news(0, by, swim.Update{Member: 3, From: by, State: swim.Suspect})
+		out := s.learn(0, by, swim.Update{Member: 3, From: by, State: swim.Suspect})
 		confirmed = append(confirmed, out.Events...)
 	}
 
@@ -186,7 +186,7 @@ func TestSuspicionWithoutAName(t *testing.T) {
 // helpers; its ack, over the stream too, is as good as any.
 func TestStreamFallback(t *testing.T) {
 	s := newSubject(t, 5, paper(func(c *swim.Config) { c.StreamFallback = true }))
-	s.news(0, 1, suspect(4, 0))
+	s.learn(0, 1, suspect(4, 0))
 	ping := s.period(0)
 
 	out := s.tick(rtt)
@@ -195,14 +195,14 @@ func TestStreamFallback(t *testing.T) {
 	fallback := sends(out, swim.Ping)
 	require.Len(t, fallback, 1)
 	assert.Equal(t, swim.Send{To: ping.To, Message: swim.Message{Kind: swim.Ping, Seq: ping.Message.Seq, Target: ping.To, Stream: true}},
-		fallback[0], "a stream bears no news")
+		fallback[0], "a stream bears no updates")
 	s.hear(T-1, ping.To, swim.Message{Kind: swim.Ack, Seq: ping.Message.Seq, Target: ping.To, Stream: true})
 	assert.Empty(t, s.tick(T).Events)
 }
 
 func TestStreamPingIsAnsweredOverTheStream(t *testing.T) {
 	s := newSubject(t, 5, paper())
-	s.news(0, 1, suspect(4, 0))
+	s.learn(0, 1, suspect(4, 0))
 
 	out := s.hear(0, 2, swim.Message{Kind: swim.Ping, Seq: 7, Target: 0, Stream: true})
 
@@ -285,7 +285,7 @@ func TestKeepPaceAlone(t *testing.T) {
 
 // ---- AnswerFirst
 
-// The news that comes with a ping, a call for help or a relayed ack is not yet known
+// An update that comes with a ping, a call for help or a relayed ack is not yet known
 // when the answer is written, and is taken in all the same.
 // Reference: memberlist net.go, handleCompound and handleCommand, which answer a part of a
 // packet when they come to it and hand suspicions to another goroutine.
@@ -326,7 +326,7 @@ func TestLoneSuspicion(t *testing.T) {
 		cfg := paper(selfOnly, func(cfg *swim.Config) { cfg.SuspicionWithoutGossip = lone })
 		s := newAdapted(t, 4, cfg, p)
 		s.hear(0, 1, swim.Message{Kind: swim.Gossip, Updates: []swim.Update{alive(1, 1), suspect(3, 0)}})
-		borne := map[swim.ID]int{} // how many pings bore the other news, by target
+		borne := map[swim.ID]int{} // how many pings bore the other updates, by target
 		for period := range time.Duration(15) {
 			ping := s.period(period * T)
 			s.ack(period*T, ping)
@@ -363,7 +363,7 @@ func TestLargestFirst(t *testing.T) {
 			cfg.LargestFirst, cfg.Balanced = largest, false
 			cfg.PacketBytes, cfg.Sizer = 5000+10+int(swim.Ack)+62, scale{large}
 		}))
-		news := []swim.Update{alive(1, 1), alive(2, 1), suspect(3, 0), suspect(4, 0), suspect(5, 0), suspect(6, 0)}
+		updates := []swim.Update{alive(1, 1), alive(2, 1), suspect(3, 0), suspect(4, 0), suspect(5, 0), suspect(6, 0)}
 		want := [][]swim.Update{
 			{suspect(6, 0), suspect(5, 0), suspect(4, 0), suspect(3, 0)},
 			{alive(2, 1), suspect(6, 0), suspect(5, 0)},
@@ -374,7 +374,7 @@ func TestLargestFirst(t *testing.T) {
 				{alive(1, 1), suspect(6, 0), suspect(4, 0)},
 			}
 		}
-		s.hear(0, 1, swim.Message{Kind: swim.Gossip, Updates: news})
+		s.hear(0, 1, swim.Message{Kind: swim.Gossip, Updates: updates})
 		for i := range want {
 			out := s.hear(0, 1, swim.Message{Kind: swim.Ping})
 			assert.Equal(t, want[i], out.Sends[0].Message.Updates, "%v, message %d", largest, i)
@@ -391,7 +391,7 @@ func TestAccusePinged(t *testing.T) {
 	for _, pinged := range []bool{false, true} {
 		s := newSubject(t, 5, paper(func(cfg *swim.Config) { cfg.AccusePinged = pinged }))
 		ping := s.period(0)
-		s.news(rtt/2, 1+(ping.To%4), alive(ping.To, 1))
+		s.learn(rtt/2, 1+(ping.To%4), alive(ping.To, 1))
 		s.tick(rtt)
 
 		out := s.tick(T)

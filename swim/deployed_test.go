@@ -24,8 +24,8 @@ import (
 func TestDeployedOrder(t *testing.T) {
 	const U, A, S, F, L = swim.Unknown, swim.Alive, swim.Suspect, swim.Faulty, swim.Left
 	for _, c := range []struct {
-		news, held         swim.State
-		older, same, newer bool // news of an older, the same, a newer incarnation overrides
+		update, held       swim.State
+		older, same, newer bool // an update of an older, the same, a newer incarnation overrides
 	}{
 		{A, A, false, false, true},
 		{A, S, false, false, true},
@@ -57,7 +57,7 @@ func TestDeployedOrder(t *testing.T) {
 		{L + 1, A, false, false, false},
 	} {
 		for i, want := range []bool{c.older, c.same, c.newer} {
-			news := swim.Update{Member: 1, Incarnation: uint32(4 + i), From: 2, State: c.news}
+			update := swim.Update{Member: 1, Incarnation: uint32(4 + i), From: 2, State: c.update}
 			held := swim.Entry{Incarnation: 5, State: c.held}
 			if c.held == U {
 				held = swim.Entry{}
@@ -68,13 +68,13 @@ func TestDeployedOrder(t *testing.T) {
 			s := subject{swim.NewNode(0, new(paper(func(c *swim.Config) { c.Precedence = swim.DeployedPrecedence })), table, rng), t}
 			s.Start(0)
 
-			s.news(0, 2, news)
+			s.learn(0, 2, update)
 
 			after := held
 			if want {
-				after = swim.Entry{Incarnation: news.Incarnation, State: news.State}
+				after = swim.Entry{Incarnation: update.Incarnation, State: update.State}
 			}
-			assert.Equal(t, after, s.Lookup(1), "%v over %v %d", news, held.State, held.Incarnation)
+			assert.Equal(t, after, s.Lookup(1), "%v over %v %d", update, held.State, held.Incarnation)
 		}
 	}
 }
@@ -85,11 +85,11 @@ func comesBack(c *swim.Config) { c.Precedence, c.StopWhenExcluded = swim.Deploye
 func selfOnly(c *swim.Config) { c.PingerClears = false }
 
 // A member that hears it was declared faulty, or that it left, refutes it as it
-// would a suspicion; so it does news of an incarnation that it has not had itself,
+// would a suspicion; so it does an update of an incarnation that it has not had itself,
 // which is a former life's.
 func TestRefutingAConfirm(t *testing.T) {
 	for _, c := range []struct {
-		news        swim.Update
+		update      swim.Update
 		incarnation uint32 // after it, from 1
 	}{
 		{suspect(0, 1), 2},
@@ -105,14 +105,14 @@ func TestRefutingAConfirm(t *testing.T) {
 	} {
 		p := atEase()
 		s := newAdapted(t, 5, paper(comesBack), p)
-		s.news(0, 1, suspect(0, 0))
+		s.learn(0, 1, suspect(0, 0))
 		require.Equal(t, uint32(1), s.Incarnation())
 		require.Equal(t, 1, p.refuted)
 
-		out := s.news(0, 1, c.news)
+		out := s.learn(0, 1, c.update)
 
-		assert.Equal(t, c.incarnation, s.Incarnation(), "%v", c.news)
-		assert.Equal(t, c.incarnation > 1, p.refuted > 1, "%v: the policy is told", c.news)
+		assert.Equal(t, c.incarnation, s.Incarnation(), "%v", c.update)
+		assert.Equal(t, c.incarnation > 1, p.refuted > 1, "%v: the policy is told", c.update)
 		assert.False(t, s.Stopped())
 		require.Len(t, out.Sends, 1)
 		assert.Contains(t, out.Sends[0].Message.Updates, alive(0, c.incarnation))
@@ -125,7 +125,7 @@ func TestLeaverRefutesNothing(t *testing.T) {
 	var out swim.Output
 	s.Leave(0, &out)
 
-	s.news(0, 1, left(0, 0), faulty(0, 0), suspect(0, 0))
+	s.learn(0, 1, left(0, 0), faulty(0, 0), suspect(0, 0))
 
 	assert.Zero(t, s.Incarnation())
 }
@@ -139,7 +139,7 @@ func TestRestartUnderTheSameIdentity(t *testing.T) {
 				c.GossipToTheDead, c.GossipInterval, c.GossipNodes, c.PushPullInterval = 2*T, T/5, 1, pushPull
 			})
 			contact := newSubject(t, 5, cfg)
-			contact.news(0, 1, alive(3, 4), former)
+			contact.learn(0, 1, alive(3, 4), former)
 			contact.live(10 * T) // forgotten by gossip, but not on the list
 			require.False(t, contact.state(3).InGroup())
 			rng := rand.New(rand.NewPCG(2, 2))
@@ -195,27 +195,27 @@ func TestCommonLog(t *testing.T) {
 
 // ---- GossipInterval, GossipNodes
 
-// forever keeps news from ever having been told often enough.
+// forever keeps updates from ever having been told often enough.
 func forever(c *swim.Config) { c.RetransmitMult = 1e6 }
 
 func gossips(nodes int) func(*swim.Config) {
 	return func(c *swim.Config) { c.GossipInterval, c.GossipNodes = T/5, nodes }
 }
 
-// Every GossipInterval news is sent by itself to GossipNodes different members.
+// Every GossipInterval updates are sent by themselves to GossipNodes different members.
 func TestGossipHasItsOwnTick(t *testing.T) {
 	s := newSubject(t, 10, paper(gossips(3), forever))
-	s.news(0, 1, suspect(5, 0))
+	s.learn(0, 1, suspect(5, 0))
 
-	news := ofKind(s.live(4*T), swim.Gossip)
+	updates := ofKind(s.live(4*T), swim.Gossip)
 
-	require.Len(t, news, 20*3)
-	require.Less(t, news[0].at, T/5, "the first at a random phase")
-	for i := 0; i < len(news); i += 3 {
-		round := news[i : i+3]
+	require.Len(t, updates, 20*3)
+	require.Less(t, updates[0].at, T/5, "the first at a random phase")
+	for i := 0; i < len(updates); i += 3 {
+		round := updates[i : i+3]
 		to := map[swim.ID]bool{}
 		for _, m := range round {
-			assert.Equal(t, news[0].at+time.Duration(i/3)*T/5, m.at)
+			assert.Equal(t, updates[0].at+time.Duration(i/3)*T/5, m.at)
 			assert.Equal(t, []swim.Update{suspect(5, 0)}, m.Message.Updates)
 			assert.False(t, m.Message.Stream)
 			to[m.To] = true
@@ -225,7 +225,7 @@ func TestGossipHasItsOwnTick(t *testing.T) {
 	}
 }
 
-func TestWithoutNewsNoGossip(t *testing.T) {
+func TestWithoutUpdatesNoGossip(t *testing.T) {
 	s := newSubject(t, 10, paper(gossips(3)))
 	assert.Empty(t, ofKind(s.live(4*T), swim.Gossip))
 }
@@ -233,7 +233,7 @@ func TestWithoutNewsNoGossip(t *testing.T) {
 // What is gossiped counts towards the limit as what is piggybacked does.
 func TestGossipCountsTowardsTheLimit(t *testing.T) {
 	s := newSubject(t, 10, paper(gossips(3)))
-	borne := len(s.news(0, 1, suspect(5, 0)).Sends[0].Message.Updates) // on the ack
+	borne := len(s.learn(0, 1, suspect(5, 0)).Sends[0].Message.Updates) // on the ack
 
 	for _, m := range s.live(8 * T) {
 		borne += len(m.Message.Updates)
@@ -251,7 +251,7 @@ func TestGossipToTheDead(t *testing.T) {
 		last time.Duration // until when 2 is gossiped to
 	}{{0, 0}, {3 * T, 3 * T}} {
 		s := newSubject(t, 3, paper(gossips(2), forever, func(cfg *swim.Config) { cfg.GossipToTheDead = c.keep }))
-		s.news(0, 1, faulty(2, 0))
+		s.learn(0, 1, faulty(2, 0))
 
 		rounds := map[time.Duration][]swim.ID{}
 		for _, m := range ofKind(s.live(6*T), swim.Gossip) {
@@ -272,21 +272,21 @@ func TestGossipToTheDead(t *testing.T) {
 // Even one that believes itself alone tells the others, who may believe the same.
 func TestGossipToTheDeadByTheLast(t *testing.T) {
 	s := newSubject(t, 2, paper(gossips(3), func(c *swim.Config) { c.GossipToTheDead = 30 * T }))
-	s.news(0, 1, faulty(1, 0))
+	s.learn(0, 1, faulty(1, 0))
 	require.Equal(t, 1, s.GroupSize())
 
-	news := ofKind(s.live(T), swim.Gossip)
+	updates := ofKind(s.live(T), swim.Gossip)
 
-	require.NotEmpty(t, news)
-	assert.Equal(t, swim.ID(1), news[0].To)
+	require.NotEmpty(t, updates)
+	assert.Equal(t, swim.ID(1), updates[0].To)
 }
 
 // The living and the dead are drawn alike, and nobody twice in a round. One that
 // came back and went again counts once.
 func TestGossipDrawsLivingAndDeadAlike(t *testing.T) {
 	s := newSubject(t, 12, paper(gossips(3), forever, comesBack, func(c *swim.Config) { c.GossipToTheDead = 1e6 * T }))
-	s.news(0, 1, faulty(2, 0), faulty(3, 0), faulty(4, 0), faulty(5, 0))
-	s.news(0, 1, alive(5, 1), faulty(5, 1), alive(4, 1))
+	s.learn(0, 1, faulty(2, 0), faulty(3, 0), faulty(4, 0), faulty(5, 0))
+	s.learn(0, 1, alive(5, 1), faulty(5, 1), alive(4, 1))
 
 	times, rounds := map[swim.ID]int{}, map[string]bool{}
 	for _, m := range ofKind(s.live(600*T), swim.Gossip) {

@@ -99,7 +99,7 @@ func TestGossipAgreesWithPlainGossip(t *testing.T) {
 					room.bytes = rapid.IntRange(-5, 150).Draw(t, "bytes")
 				}
 				limit := rapid.IntRange(1, 5).Draw(t, "limit")  // it falls as the group shrinks
-				led := ID(rapid.IntRange(0, 40).Draw(t, "led")) // mostly nobody of whom there is news
+				led := ID(rapid.IntRange(0, 40).Draw(t, "led")) // mostly nobody of whom there is an update
 				got := buffer.taken(room, limit, balanced, led)
 				require.Equal(t, plain.take(room, limit, balanced, led), got)
 			},

@@ -14,10 +14,10 @@ import (
 )
 
 // The tests of this file are about agreement: what members hold that have heard the
-// same news, each in an order of its own.
+// same updates, each in an order of its own.
 
-// anyNews is news about member 3, such as a group may spread.
-var anyNews = rapid.Custom(func(t *rapid.T) swim.Update {
+// aboutThree is an update about member 3, such as a group may spread.
+var aboutThree = rapid.Custom(func(t *rapid.T) swim.Update {
 	return swim.Update{
 		Member:      3,
 		From:        swim.ID(rapid.IntRange(1, 4).Draw(t, "from")),
@@ -26,9 +26,9 @@ var anyNews = rapid.Custom(func(t *rapid.T) swim.Update {
 	}
 })
 
-// heard is what a member of a group holds of member 3 after news, one message each.
+// heard is what a member of a group holds of member 3 after updates, one message each.
 // At its beginning it may know of it or not.
-func heard(t require.TestingT, order swim.Precedence, known bool, news []swim.Update) swim.Entry {
+func heard(t require.TestingT, order swim.Precedence, known bool, updates []swim.Update) swim.Entry {
 	rng := rand.New(rand.NewPCG(1, 1))
 	table := swim.NewDenseTableOf(0, 5, rng)
 	if !known {
@@ -36,35 +36,35 @@ func heard(t require.TestingT, order swim.Precedence, known bool, news []swim.Up
 	}
 	s := subject{swim.NewNode(0, new(paper(func(c *swim.Config) { c.Precedence = order })), table, rng), t}
 	s.Start(time.Hour)
-	for _, u := range news {
-		s.news(0, 1, u)
+	for _, u := range updates {
+		s.learn(0, 1, u)
 	}
 	return s.Lookup(3)
 }
 
-// reordered is the same news in another order, some of it twice.
-func reordered(t *rapid.T, news []swim.Update) []swim.Update {
-	again := rapid.Permutation(news).Draw(t, "order")
-	if len(news) == 0 {
+// reordered is the same updates in another order, some of them twice.
+func reordered(t *rapid.T, updates []swim.Update) []swim.Update {
+	again := rapid.Permutation(updates).Draw(t, "order")
+	if len(updates) == 0 {
 		return again
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "times heard again") {
-		u := rapid.SampledFrom(news).Draw(t, "heard again")
+		u := rapid.SampledFrom(updates).Draw(t, "heard again")
 		again = slices.Insert(again, rapid.IntRange(0, len(again)).Draw(t, "place"), u)
 	}
 	return again
 }
 
-// The order of §4.2 is a join-semilattice: who has heard the same news holds the same,
+// The order of §4.2 is a join-semilattice: who has heard the same updates holds the same,
 // in whatever order it came and however often. Of one that has gone it is the same
 // that it has gone.
 func TestWhoHeardTheSameHoldsTheSame(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		news := rapid.SliceOfN(anyNews, 0, 8).Draw(t, "news")
+		updates := rapid.SliceOfN(aboutThree, 0, 8).Draw(t, "updates")
 		known := rapid.Bool().Draw(t, "known")
 
-		one := heard(t, swim.PaperPrecedence, known, news)
-		other := heard(t, swim.PaperPrecedence, known, reordered(t, news))
+		one := heard(t, swim.PaperPrecedence, known, updates)
+		other := heard(t, swim.PaperPrecedence, known, reordered(t, updates))
 
 		if gone := one.State == swim.Faulty || one.State == swim.Left; gone {
 			require.Contains(t, []swim.State{swim.Faulty, swim.Left}, other.State)
@@ -77,9 +77,9 @@ func TestWhoHeardTheSameHoldsTheSame(t *testing.T) {
 // What two members have heard apart, each may as well be told by the other: lists can
 // be merged in any grouping.
 func TestMergedListsHoldWhatWasHeardByEither(t *testing.T) {
-	inGroup := anyNews.Filter(func(u swim.Update) bool { return u.State.InGroup() })
+	inGroup := aboutThree.Filter(func(u swim.Update) bool { return u.State.InGroup() })
 	rapid.Check(t, func(t *rapid.T) {
-		one := rapid.SliceOfN(inGroup, 0, 6).Draw(t, "one's news")
+		one := rapid.SliceOfN(inGroup, 0, 6).Draw(t, "one's updates")
 		other := rapid.SliceOfN(inGroup, 0, 6).Draw(t, "the other's")
 		row := func(e swim.Entry) swim.Update {
 			return swim.Update{Member: 3, From: 1, Incarnation: e.Incarnation, State: e.State}
@@ -108,12 +108,12 @@ func TestARefutationWinsInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		order := rapid.SampledFrom([]swim.Precedence{swim.PaperPrecedence, swim.DeployedPrecedence}).Draw(t, "order")
 		refutation := alive(3, rapid.Uint32Range(1, 5).Draw(t, "refuted with"))
-		older := anyNews.Filter(func(u swim.Update) bool {
+		older := aboutThree.Filter(func(u swim.Update) bool {
 			return u.Incarnation < refutation.Incarnation && (u.State.InGroup() || order == swim.DeployedPrecedence)
 		})
-		news := append(rapid.SliceOfN(older, 0, 8).Draw(t, "older news"), refutation)
+		updates := append(rapid.SliceOfN(older, 0, 8).Draw(t, "older updates"), refutation)
 
-		got := heard(t, order, rapid.Bool().Draw(t, "known"), reordered(t, news))
+		got := heard(t, order, rapid.Bool().Draw(t, "known"), reordered(t, updates))
 
 		require.Equal(t, swim.Entry{State: swim.Alive, Incarnation: refutation.Incarnation}, got)
 	})

@@ -24,7 +24,7 @@ func (s scale) message(m swim.Message) (bytes int) {
 	return bytes
 }
 
-// A datagram takes as much news as fits PacketBytes, and never more, the news that
+// A datagram takes as many updates as fit PacketBytes, and never more, the update that
 // a ping leads with included. MaxUpdates does not count.
 func TestDatagramsKeepToTheirBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -40,7 +40,7 @@ func TestDatagramsKeepToTheirBytes(t *testing.T) {
 		})
 		s := newAdapted(t, 40, cfg, p)
 		for id := range rumors {
-			s.news(0, 1, suspect(swim.ID(id+1), 0))
+			s.learn(0, 1, suspect(swim.ID(id+1), 0))
 		}
 		largest := base + 6
 
@@ -63,7 +63,7 @@ func TestPacketBytesReplaceMaxUpdates(t *testing.T) {
 	})
 	s := newSubject(t, 60, cfg)
 	for id := swim.ID(1); id < 60; id++ {
-		s.news(0, 1, suspect(id, 0))
+		s.learn(0, 1, suspect(id, 0))
 	}
 
 	assert.Len(t, s.period(0).Message.Updates, (1400-11)/30)

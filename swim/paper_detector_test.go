@@ -259,11 +259,11 @@ func TestFailureIsMulticast(t *testing.T) {
 		ping := s.period(0)
 		s.tick(rtt)
 
-		news := sends(s.tick(T), swim.Gossip)
+		updates := sends(s.tick(T), swim.Gossip)
 
-		require.Len(t, news, 1)
-		assert.Equal(t, swim.Nobody, news[0].To, "to everybody")
-		assert.Equal(t, []swim.Update{{Member: ping.To, From: 0, State: swim.Faulty}}, news[0].Message.Updates)
+		require.Len(t, updates, 1)
+		assert.Equal(t, swim.Nobody, updates[0].To, "to everybody")
+		assert.Equal(t, []swim.Update{{Member: ping.To, From: 0, State: swim.Faulty}}, updates[0].Message.Updates)
 	})
 	t.Run("heeded and not passed on", func(t *testing.T) {
 		s := newSubject(t, 5, basic)
@@ -286,9 +286,9 @@ func TestFailureIsMulticast(t *testing.T) {
 
 // News rides on ping, ping-req and ack messages alike; there are no others.
 // Reference: section 4.1.
-func TestNewsIsPiggybackedOnEveryKindOfMessage(t *testing.T) {
+func TestAnUpdateIsPiggybackedOnEveryKindOfMessage(t *testing.T) {
 	s := newSubject(t, 5, paper())
-	out := s.news(0, 1, faulty(4, 0))
+	out := s.learn(0, 1, faulty(4, 0))
 
 	want := []swim.Update{faulty(4, 0)}
 	assert.Equal(t, want, sends(out, swim.Ack)[0].Message.Updates)
@@ -308,7 +308,7 @@ func TestUpdateIsPiggybackedLambdaLogNTimes(t *testing.T) {
 
 			borne := 0
 			for range 3 * c.times {
-				out := s.news(0, 1, suspicion) // hearing it again does not start it anew
+				out := s.learn(0, 1, suspicion) // hearing it again does not start it anew
 				borne += len(out.Sends[0].Message.Updates)
 			}
 
@@ -317,12 +317,12 @@ func TestUpdateIsPiggybackedLambdaLogNTimes(t *testing.T) {
 	}
 }
 
-// Where there is more news than room, what was gossiped fewer times is preferred;
-// of news gossiped as often, ours takes the newest.
+// Where there are more updates than room, what was gossiped fewer times is preferred;
+// of updates gossiped as often, ours takes the newest.
 // Reference: section 4.1.
 func TestFewestSentGoFirst(t *testing.T) {
 	s := newSubject(t, 20, paper(func(c *swim.Config) { c.MaxUpdates, c.Balanced = 2, false }))
-	s.news(0, 1, suspect(5, 0), suspect(6, 0)) // the ack carries both
+	s.learn(0, 1, suspect(5, 0), suspect(6, 0)) // the ack carries both
 	s.hear(0, 1, swim.Message{Kind: swim.Gossip, Updates: []swim.Update{suspect(7, 0), suspect(8, 0), suspect(9, 0)}})
 
 	for _, c := range []struct {
@@ -335,7 +335,7 @@ func TestFewestSentGoFirst(t *testing.T) {
 		{[2]swim.ID{6, 5}, "1 1 2 2 2"},
 		{[2]swim.ID{9, 8}, "2 2 2 2 2"},
 	} {
-		updates := s.news(0, 1).Sends[0].Message.Updates
+		updates := s.learn(0, 1).Sends[0].Message.Updates
 		require.Len(t, updates, 2)
 		assert.Equal(t, c.bears, [2]swim.ID{updates[0].Member, updates[1].Member}, "sent %s times", c.sent)
 	}
@@ -350,7 +350,7 @@ func TestAtMostMUpdatesAMessage(t *testing.T) {
 		many = append(many, suspect(id, 0))
 	}
 
-	out := s.news(0, 1, many...)
+	out := s.learn(0, 1, many...)
 
 	assert.Len(t, out.Sends[0].Message.Updates, 6)
 }
@@ -376,7 +376,7 @@ func TestUpdatesComeFromBothListsEqually(t *testing.T) {
 		}
 
 		live, failed := 0, 0
-		for _, u := range s.news(0, 1, mixed...).Sends[0].Message.Updates {
+		for _, u := range s.learn(0, 1, mixed...).Sends[0].Message.Updates {
 			if u.State.InGroup() {
 				live++
 			} else {
@@ -388,16 +388,16 @@ func TestUpdatesComeFromBothListsEqually(t *testing.T) {
 	}
 }
 
-// Who hears news takes it in and spreads it in turn; old news is not spread again.
+// A member that hears an update takes it in and spreads it in turn; an old update is not spread again.
 // Reference: section 4.1.
-func TestNewsInfectsTheHearerOnce(t *testing.T) {
+func TestAnUpdateInfectsTheHearerOnce(t *testing.T) {
 	s := newSubject(t, 5, paper())
 
-	out := s.news(0, 1, faulty(4, 0))
+	out := s.learn(0, 1, faulty(4, 0))
 	assert.Equal(t, []swim.EventKind{swim.DeclaredFaulty}, kinds(out))
 	assert.Equal(t, swim.ID(99), out.Events[0].By, "the first to say so")
 	assert.Equal(t, swim.Faulty, s.state(4))
 
-	out = s.news(0, 2, faulty(4, 0))
+	out = s.learn(0, 2, faulty(4, 0))
 	assert.Empty(t, out.Events)
 }

@@ -35,7 +35,7 @@ func TestFailedProbeSuspects(t *testing.T) {
 
 func TestSuspectsAreStillProbed(t *testing.T) {
 	s := newSubject(t, 4, paper())
-	s.news(0, 1, suspect(2, 0))
+	s.learn(0, 1, suspect(2, 0))
 
 	probed := map[swim.ID]bool{}
 	for period := range time.Duration(3) {
@@ -53,7 +53,7 @@ func TestSuspectsAreStillAskedForHelp(t *testing.T) {
 	s := newSubject(t, 3, paper())
 	ping := s.period(0)
 	other := 3 - ping.To
-	s.news(0, ping.To, suspect(other, 0))
+	s.learn(0, ping.To, suspect(other, 0))
 
 	req := sends(s.tick(rtt), swim.PingReq)
 
@@ -65,7 +65,7 @@ func TestSuspectsAreStillAskedForHelp(t *testing.T) {
 // Reference: section 4.2.
 func TestSuccessfulPingClearsSuspect(t *testing.T) {
 	s := newSubject(t, 2, paper())
-	s.news(0, 1, suspect(1, 0))
+	s.learn(0, 1, suspect(1, 0))
 	ping := s.period(0)
 	require.Equal(t, swim.Suspect, s.state(1))
 
@@ -83,7 +83,7 @@ func TestSuccessfulPingClearsSuspect(t *testing.T) {
 
 func TestHelpersPingClearsSuspectToo(t *testing.T) {
 	s := newSubject(t, 4, paper())
-	s.news(0, 1, suspect(3, 0))
+	s.learn(0, 1, suspect(3, 0))
 	ping := s.hear(rtt, 2, swim.Message{Kind: swim.PingReq, Seq: 42, Target: 3}).Sends[0]
 
 	out := s.ack(rtt+rtt/2, ping)
@@ -95,12 +95,12 @@ func TestHelpersPingClearsSuspectToo(t *testing.T) {
 
 func TestOnlyRefutationClearsWithoutPingerClears(t *testing.T) {
 	s := newSubject(t, 2, paper(func(c *swim.Config) { c.PingerClears = false }))
-	s.news(0, 1, suspect(1, 0))
+	s.learn(0, 1, suspect(1, 0))
 
 	s.ack(rtt/2, s.period(0))
 	assert.Equal(t, swim.Suspect, s.state(1))
 
-	s.news(rtt, 1, alive(1, 1))
+	s.learn(rtt, 1, alive(1, 1))
 	assert.Equal(t, swim.Entry{State: swim.Alive, Incarnation: 1}, s.Lookup(1))
 }
 
@@ -111,16 +111,16 @@ func TestSuspectRefutesWithHigherIncarnation(t *testing.T) {
 	s := newSubject(t, 5, paper())
 	require.Zero(t, s.Incarnation(), "zero when it joins")
 
-	out := s.news(0, 1, suspect(0, 0))
+	out := s.learn(0, 1, suspect(0, 0))
 	assert.Equal(t, []swim.EventKind{swim.Refuted}, kinds(out))
 	assert.Equal(t, uint32(1), s.Incarnation())
 	assert.Contains(t, out.Sends[0].Message.Updates, alive(0, 1), "the answer is on the next message")
 
-	out = s.news(0, 2, suspect(0, 0))
+	out = s.learn(0, 2, suspect(0, 0))
 	assert.Empty(t, out.Events, "an old suspicion is refuted already")
 	assert.Equal(t, uint32(1), s.Incarnation())
 
-	s.news(0, 2, suspect(0, 1))
+	s.learn(0, 2, suspect(0, 1))
 	assert.Equal(t, uint32(2), s.Incarnation())
 }
 
@@ -130,7 +130,7 @@ func TestIncarnationDoesNotWrap(t *testing.T) {
 	s := newSubject(t, 3, paper())
 	s.Restore(math.MaxUint32)
 
-	out := s.news(0, 1, suspect(0, math.MaxUint32))
+	out := s.learn(0, 1, suspect(0, math.MaxUint32))
 
 	assert.Equal(t, uint32(math.MaxUint32), s.Incarnation())
 	assert.Empty(t, out.Events)
@@ -141,8 +141,8 @@ func TestIncarnationDoesNotWrap(t *testing.T) {
 func TestPrecedence(t *testing.T) {
 	const U, A, S, F, L = swim.Unknown, swim.Alive, swim.Suspect, swim.Faulty, swim.Left
 	for _, c := range []struct {
-		news, held         swim.State
-		older, same, newer bool // news of an older, the same, a newer incarnation overrides
+		update, held       swim.State
+		older, same, newer bool // an update of an older, the same, a newer incarnation overrides
 	}{
 		{A, A, false, false, true},
 		{A, S, false, false, true},
@@ -160,7 +160,7 @@ func TestPrecedence(t *testing.T) {
 		{L, S, true, true, true},
 		{L, F, false, false, false},
 		{L, L, false, false, false},
-		// Of a member never heard of, whatever says something is news;
+		// Of a member never heard of, whatever says something is new;
 		{A, U, true, true, true},
 		{S, U, true, true, true},
 		{F, U, true, true, true},
@@ -175,9 +175,9 @@ func TestPrecedence(t *testing.T) {
 		{L + 1, A, false, false, false},
 	} {
 		for i, want := range []bool{c.older, c.same, c.newer} {
-			news := swim.Update{Member: 1, Incarnation: uint32(4 + i), State: c.news}
+			update := swim.Update{Member: 1, Incarnation: uint32(4 + i), State: c.update}
 			held := swim.Entry{Incarnation: 5, State: c.held}
-			assert.Equal(t, want, swim.PaperPrecedence.Overrides(news, held), "%v %d over %v %d", news.State, news.Incarnation, held.State, held.Incarnation)
+			assert.Equal(t, want, swim.PaperPrecedence.Overrides(update, held), "%v %d over %v %d", update.State, update.Incarnation, held.State, held.Incarnation)
 		}
 	}
 }
@@ -201,7 +201,7 @@ func TestListFollowsPrecedence(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newSubject(t, 5, paper())
-			s.news(0, 1, c.heard...)
+			s.learn(0, 1, c.heard...)
 			assert.Equal(t, c.want, s.Lookup(3))
 		})
 	}
@@ -219,7 +219,7 @@ func TestSuspicionTimeout(t *testing.T) {
 			require.Equal(t, expiry-rtt/2, paper().SuspicionTimeout(c.n))
 			ping := s.period(0)
 			s.ack(0, ping)
-			s.news(rtt/2, ping.To, suspect(1, 0))
+			s.learn(rtt/2, ping.To, suspect(1, 0))
 			for period := time.Duration(1); period <= time.Duration(c.periods); period++ {
 				ping := s.period(period * T)
 				if ping.To == 1 { // nothing of it; the others answer
@@ -235,7 +235,7 @@ func TestSuspicionTimeout(t *testing.T) {
 			assert.Equal(t, []swim.EventKind{swim.DeclaredFaulty}, kinds(out))
 			assert.Equal(t, swim.Faulty, s.state(1))
 			assert.Equal(t, c.n-1, s.GroupSize())
-			assert.Contains(t, s.news(expiry, 2).Sends[0].Message.Updates, swim.Update{Member: 1, From: 0, State: swim.Faulty})
+			assert.Contains(t, s.learn(expiry, 2).Sends[0].Message.Updates, swim.Update{Member: 1, From: 0, State: swim.Faulty})
 		})
 	}
 }
@@ -253,8 +253,8 @@ func TestNewSuspicionHasItsOwnTime(t *testing.T) {
 		{suspect(2, 1), timeout + T/2},
 	} {
 		s := newSubject(t, 3, paper(func(c *swim.Config) { c.PingerClears = false }))
-		s.news(0, 1, suspect(2, 0))
-		s.news(T/2, 1, c.second)
+		s.learn(0, 1, suspect(2, 0))
+		s.learn(T/2, 1, c.second)
 
 		s.tick(c.expiry - 1)
 		require.Equal(t, swim.Suspect, s.state(2), "%v", c.second)
@@ -271,20 +271,20 @@ func TestMemberDeclaredFaulty(t *testing.T) {
 		s := newSubject(t, 5, paper())
 		s.period(0)
 
-		out := s.news(rtt/2, 1, faulty(0, 0), suspect(3, 0))
+		out := s.learn(rtt/2, 1, faulty(0, 0), suspect(3, 0))
 
 		assert.Equal(t, []swim.EventKind{swim.Excluded, swim.Stopped}, kinds(out))
 		assert.Empty(t, out.Sends, "not even an ack")
 		assert.True(t, s.Stopped())
 		assert.Equal(t, time.Duration(math.MaxInt64), s.Deadline(), "and nothing is due any more")
 		assert.Empty(t, s.tick(100*T).Sends)
-		assert.Empty(t, s.news(100*T, 1).Sends)
+		assert.Empty(t, s.learn(100*T, 1).Sends)
 	})
 	t.Run("goes on if told so", func(t *testing.T) {
 		s := newSubject(t, 5, paper(func(c *swim.Config) { c.StopWhenExcluded = false }))
 		s.period(0)
 
-		out := s.news(rtt/2, 1, faulty(0, 0))
+		out := s.learn(rtt/2, 1, faulty(0, 0))
 
 		assert.Equal(t, []swim.EventKind{swim.Excluded}, kinds(out))
 		assert.Len(t, out.Sends, 1)

@@ -138,7 +138,7 @@ func TestProbeResult(t *testing.T) {
 			require.Equal(t, c.want.Acked, len(p.ended) == 1)
 
 			if c.want.Acked {
-				s.ack(3*rtt, ping) // a second time, which is no news
+				s.ack(3*rtt, ping) // a second time, which changes nothing
 			}
 			s.tick(T)
 
@@ -151,7 +151,7 @@ func TestProbeResult(t *testing.T) {
 func TestNoHelpWithTheConfirmed(t *testing.T) {
 	s := newSubject(t, 5, paper(func(c *swim.Config) { c.StreamFallback = true }))
 	ping := s.period(0)
-	s.news(rtt/2, ping.To%4+1, faulty(ping.To, 0))
+	s.learn(rtt/2, ping.To%4+1, faulty(ping.To, 0))
 
 	assert.Empty(t, s.tick(rtt).Sends)
 	assert.Empty(t, s.tick(T).Events)
@@ -169,15 +169,15 @@ func TestConfirmations(t *testing.T) {
 	for _, c := range []struct {
 		by        swim.ID
 		confirmed bool
-		news      swim.ID // who is said to suspect, in what is told on
+		update    swim.ID // who is said to suspect, in what is told on
 	}{{1, false, 1}, {1, false, 1}, {2, true, 2}, {2, false, 2}, {1, false, 2}, {4, true, 4}, {5, false, 4}} {
-		out := s.news(0, 6, says(c.by))
+		out := s.learn(0, 6, says(c.by))
 		if c.confirmed {
 			assert.Equal(t, []swim.Event{{Kind: swim.Confirmation, Member: 3, By: c.by}}, out.Events)
 		} else {
 			assert.NotContains(t, kinds(out), swim.Confirmation)
 		}
-		assert.Equal(t, []swim.Update{says(c.news)}, sends(out, swim.Ack)[0].Message.Updates)
+		assert.Equal(t, []swim.Update{says(c.update)}, sends(out, swim.Ack)[0].Message.Updates)
 	}
 	s.live(5*T - 1)
 	require.Equal(t, swim.Suspect, s.state(3))
@@ -194,9 +194,9 @@ func TestAStaleSuspicionConfirmsNothing(t *testing.T) {
 	says := func(by swim.ID, incarnation uint32) swim.Update {
 		return swim.Update{Member: 3, Incarnation: incarnation, From: by, State: swim.Suspect}
 	}
-	s.news(0, 6, says(1, 2))
+	s.learn(0, 6, says(1, 2))
 
-	out := s.news(0, 6, says(2, 1))
+	out := s.learn(0, 6, says(2, 1))
 
 	assert.NotContains(t, kinds(out), swim.Confirmation)
 	assert.Equal(t, []swim.Update{says(1, 2)}, sends(out, swim.Ack)[0].Message.Updates, "nor is it told on")
@@ -218,11 +218,11 @@ func TestAConfirmedSuspicionIsOfTheGroupInWhichItBegan(t *testing.T) {
 	}))
 	s.Start(0)
 	says := func(by swim.ID) swim.Update { return swim.Update{Member: 3, From: by, State: swim.Suspect} }
-	s.news(0, 6, says(1))
-	s.news(0, 6, left(7, 0), left(5, 0))
+	s.learn(0, 6, says(1))
+	s.learn(0, 6, left(7, 0), left(5, 0))
 	require.Equal(t, 6, s.GroupSize())
 
-	out := s.news(0, 6, says(2))
+	out := s.learn(0, 6, says(2))
 
 	require.Contains(t, kinds(out), swim.Confirmation)
 	s.live(7*T - 1)
@@ -237,7 +237,7 @@ func TestOwnFailedProbeConfirms(t *testing.T) {
 	p.suspicion = []time.Duration{9 * T, 7 * T}
 	s := newAdapted(t, 5, paper(selfOnly), p)
 	ping := s.period(0)
-	s.news(0, ping.To%4+1, suspect(ping.To, 0))
+	s.learn(0, ping.To%4+1, suspect(ping.To, 0))
 	s.tick(rtt)
 
 	out := s.tick(T)
@@ -251,10 +251,10 @@ func TestConfirmationThatEndsASuspicion(t *testing.T) {
 	p := atEase()
 	p.suspicion = []time.Duration{9 * T, T}
 	s := newAdapted(t, 5, paper(selfOnly), p)
-	s.news(0, 1, suspect(3, 0))
+	s.learn(0, 1, suspect(3, 0))
 	s.live(5 * T)
 
-	s.news(5*T+rtt, 1, swim.Update{Member: 3, From: 2, State: swim.Suspect})
+	s.learn(5*T+rtt, 1, swim.Update{Member: 3, From: 2, State: swim.Suspect})
 
 	assert.LessOrEqual(t, s.Deadline(), 5*T+rtt)
 	assert.Contains(t, kinds(s.tick(5*T+rtt)), swim.DeclaredFaulty)
@@ -265,9 +265,9 @@ func TestConfirmationIsNotMulticastAgain(t *testing.T) {
 	p := atEase()
 	p.suspicion = []time.Duration{9 * T, T}
 	s := newAdapted(t, 5, paper(func(c *swim.Config) { c.Dissemination = swim.Multicast }), p)
-	s.news(0, 1, suspect(3, 0))
+	s.learn(0, 1, suspect(3, 0))
 
-	out := s.news(0, 1, swim.Update{Member: 3, From: 2, State: swim.Suspect})
+	out := s.learn(0, 1, swim.Update{Member: 3, From: 2, State: swim.Suspect})
 
 	assert.Contains(t, kinds(out), swim.Confirmation)
 	assert.Empty(t, sends(out, swim.Gossip))
@@ -282,7 +282,7 @@ func TestPingTellsSuspect(t *testing.T) {
 		p := atEase()
 		p.tell = tell
 		s := newAdapted(t, 4, paper(selfOnly, forever), p)
-		s.news(0, 1, alive(1, 1), suspect(3, 0))
+		s.learn(0, 1, alive(1, 1), suspect(3, 0))
 		for period := range time.Duration(6) {
 			ping := s.period(period * T)
 			s.ack(period*T, ping)
@@ -321,7 +321,7 @@ func TestSuspicionThatTheTableForgot(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 1))
 	s := subject{swim.NewNode(0, new(paper()), forgetful{swim.NewDenseTableOf(0, 5, rng)}, rng), t}
 	s.Start(0)
-	s.news(0, 1, suspect(3, 0))
+	s.learn(0, 1, suspect(3, 0))
 
 	s.live(20 * T)
 

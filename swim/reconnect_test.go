@@ -72,7 +72,7 @@ func TestHowOftenAFaultyMemberIsTried(t *testing.T) {
 			for range id { // each at other moments
 				s.live(T)
 			}
-			s.news(0, 1, faulty(7, 0))
+			s.learn(0, 1, faulty(7, 0))
 			for _, m := range ofKind(s.live(intervals*30*T), swim.PushPull) {
 				assert.EqualValues(t, 7, m.To)
 				tries++
@@ -90,6 +90,6 @@ func TestHowOftenAFaultyMemberIsTried(t *testing.T) {
 // nothing to wake up for.
 func TestNobodyIsTriedWhoLeft(t *testing.T) {
 	s := newSubject(t, 2, paper(comesBack, reconnecting))
-	s.news(0, 1, left(1, 0))
+	s.learn(0, 1, left(1, 0))
 	assert.Empty(t, ofKind(s.live(300*T), swim.PushPull))
 }

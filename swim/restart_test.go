@@ -21,7 +21,7 @@ func process(id swim.ID, cfg swim.Config) *swim.Node {
 // joins by, and refutes: under the paper's order nothing would bring it back later.
 func TestAMemberRestartedWhileSuspectedRefutes(t *testing.T) {
 	contact := newSubject(t, 5, paper())
-	contact.news(0, 1, suspect(3, 0))
+	contact.learn(0, 1, suspect(3, 0))
 	again := process(3, paper())
 	var asks, refutes swim.Output
 	again.Join(time.Millisecond, 0, &asks)
@@ -32,7 +32,7 @@ func TestAMemberRestartedWhileSuspectedRefutes(t *testing.T) {
 	require.Equal(t, swim.Welcome, welcome.Kind)
 	assert.Contains(t, kinds(refutes), swim.Refuted)
 	assert.EqualValues(t, 1, again.Incarnation())
-	contact.news(3*time.Millisecond, 3, alive(3, again.Incarnation()))
+	contact.learn(3*time.Millisecond, 3, alive(3, again.Incarnation()))
 	assert.Equal(t, swim.Alive, contact.state(3))
 }
 

@@ -177,7 +177,7 @@ func (c *chaos) do(i int, act func(*swim.Node, *swim.Output)) {
 	c.observe(i)
 }
 
-// checkMessage: a member sends to others only, and at most as much news as it may.
+// checkMessage: a member sends to others only, and at most as many updates as it may.
 func (c *chaos) checkMessage(f swimtest.Flight) {
 	require.NotEqual(c.t, f.From, f.To)
 	if f.Message.Kind != swim.Welcome && f.Message.Kind != swim.PushPull && f.Message.Kind != swim.PushPullReply {

@@ -280,7 +280,7 @@ func TestTrimTakesNothingThatIsStillNeeded(t *testing.T) {
 	n, out := deployedNode(3)
 	assert.False(t, n.Compact(), "nothing has been taken")
 	n.Handle(0, 2, &swim.Message{Kind: swim.Gossip, Updates: []swim.Update{{Member: 1, State: swim.Suspect, From: 2}}}, out)
-	assert.False(t, n.Compact(), "the news is not out, and the suspicion not at its end")
+	assert.False(t, n.Compact(), "the update is not out, and the suspicion not at its end")
 	for n.Lookup(1).State != swim.Faulty {
 		n.Tick(n.Deadline(), out)
 	}
@@ -299,14 +299,14 @@ func TestTrimTakesNothingThatIsStillNeeded(t *testing.T) {
 	assert.Equal(t, swim.Alive, n.Lookup(1).State)
 }
 
-// bulky is a Sizer to whom a member's news is as large as its handle.
+// bulky is a Sizer to whom a member's update is as large as its handle.
 type bulky struct{}
 
 func (bulky) MessageBytes(swim.Kind) int    { return 1 }
 func (bulky) UpdateBytes(u swim.Update) int { return int(u.Member) }
 
 // What is sent first is the same before and after a Compact.
-func TestTrimKeepsTheOrderOfNews(t *testing.T) {
+func TestTrimKeepsTheOrderOfUpdates(t *testing.T) {
 	cfg := swim.Deployed()
 	cfg.Sizer, cfg.PacketBytes = bulky{}, 1000
 	rng := rand.New(rand.NewPCG(1, 1))

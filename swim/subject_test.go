@@ -70,8 +70,8 @@ func (s subject) hear(at time.Duration, from swim.ID, m swim.Message) swim.Outpu
 	return out
 }
 
-// news hands the member updates on a ping.
-func (s subject) news(at time.Duration, from swim.ID, updates ...swim.Update) swim.Output {
+// learn hands the member updates on a ping.
+func (s subject) learn(at time.Duration, from swim.ID, updates ...swim.Update) swim.Output {
 	return s.hear(at, from, swim.Message{Kind: swim.Ping, Target: 0, Updates: updates})
 }
 

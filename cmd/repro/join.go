@@ -390,7 +390,7 @@ func tagFilters(texts []string) (map[string]string, error) {
 // ask asks once the group has heard of the member, and gives what has come when the
 // question's time is over.
 func ask(ctx context.Context, out io.Writer, m *live.Member, q serf.Question) (*asked, error) {
-	t := time.NewTimer(m.NewsTime())
+	t := time.NewTimer(m.RetransmitTime())
 	defer t.Stop()
 	select {
 	case <-t.C:

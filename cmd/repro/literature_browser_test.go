@@ -10,6 +10,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/judge"
 )
 
 // A reader begins with a question, goes to a paper and on to one that it cites, by mouse and
@@ -45,6 +47,28 @@ func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
 		}
 	}
 	b.stayedHome()
+}
+
+func TestTheMapOfCitationsHasAnAddressInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/report/literature.html#swim2002")
+	b.do(chromedp.Focus(".map select", chromedp.ByQuery), chromedp.KeyEvent(kb.ArrowDown))
+	b.until(`location.href.endsWith("/literature.html?map=citations#swim2002")`)
+	b.do(chromedp.Reload(), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Equal(t, "citations", value[string](b, `document.querySelector("svg:not([hidden]):has(.edge.on)").dataset.map`))
+}
+
+func TestTheReportsLiteratureWorksFromADiskInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	page, err := (&session{root: "../..", report: "../../report"}).literatureOfReport([]judge.Claim{{ID: "swim2002/fig3a.rounds", Verdict: judge.Reproduced}})
+	require.NoError(t, err)
+	assert.Contains(t, page, `href="../RFC.md#`)
+	file := filepath.Join(t.TempDir(), "literature.html")
+	require.NoError(t, os.WriteFile(file, []byte(page), 0o644))
+	b.do(chromedp.Navigate("file://"+file+"#swim2002"), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Contains(t, b.text(".answers article:not([hidden])"), "1 reproduced, 0 not")
+	assert.Equal(t, "literature.html index.html", value[string](b, `[...document.querySelectorAll("header a")].map(a => a.getAttribute("href")).join(" ")`))
+	assert.Equal(t, "grid", value[string](b, `getComputedStyle(document.querySelector("main")).display`))
 }
 
 func TestAnOperatorFollowsTheReadingPathInABrowser(t *testing.T) {

@@ -193,6 +193,13 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	}
 	report, _ := filepath.Abs(s.report)
 	done := []string{fmt.Sprintf("%s run in %s", number.Counted(ran, "trial"), time.Since(began).Round(100*time.Millisecond)), "report: " + filepath.Join(report, "index.html")}
+	if len(plans) == 1 {
+		page := filepath.Join(report, publish.PageID(plans[0].Definition))
+		done = append(done, "its page: "+page+".html")
+		if drawn, _ := os.ReadDir(page); len(drawn) > 0 {
+			done = append(done, "its figures and tables: "+page+string(filepath.Separator))
+		}
+	}
 	for _, line := range left {
 		done = append(done, "not in the report: "+line)
 	}
@@ -259,6 +266,9 @@ func (s *session) writeReport(l *lab.Lab, definitions []*define.Definition, plan
 	site := publish.Site(l, slices.Concat(plans, looked), slices.Concat(claims, judged), evaluate)
 	for i, page := range site.Pages {
 		site.Pages[i].Aside = slices.ContainsFunc(others, func(d *define.Definition) bool { return d.ID == page.ID })
+	}
+	if site.Literature, err = s.literatureOfReport(slices.Concat(claims, judged)); err != nil { // nor does the draft of a note
+		left = append(left, "the literature: "+err.Error())
 	}
 	return left, site.Write(s.report, report.Options{AssetsDir: s.assets()})
 }

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -90,7 +91,14 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 				pages.Cells[d.ID] = append(pages.Cells[d.ID], serve.NamedCell{Name: p.Name(c), Spec: c.Spec})
 			}
 		}
-		pages.Literature, pages.Sources = s.literature, os.DirFS(s.root)
+		pages.Sources = os.DirFS(s.root)
+		pages.Literature = func() (template.HTML, error) {
+			lock, err := lab.ReadLock(s.root)
+			if err != nil {
+				return "", err
+			}
+			return s.literature("source", "report", lock.Verdicts())
+		}
 		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
 			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
 				return publish.Try(ctx, l.Config, definitions, query)
@@ -105,19 +113,16 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 	return pages, nil
 }
 
-// literature is the map of papers, with what became of their claims.
-func (s *session) literature() (template.HTML, error) {
+// literature is the map of papers, with what became of their claims. Its links lead to the
+// repository at source and to the report.
+func (s *session) literature(source, report string, verdicts map[string]judge.Verdict) (template.HTML, error) {
 	library, err := literature.Read(s.root)
 	if err != nil {
 		return "", err
 	}
-	lock, err := lab.ReadLock(s.root)
-	if err != nil {
-		return "", err
-	}
-	return library.Page(literature.Links{Source: "source", Report: "report", Verdicts: func(experiment string) string {
+	return library.Page(literature.Links{Source: source, Report: report, Verdicts: func(experiment string) string {
 		count := map[judge.Verdict]int{}
-		for claim, verdict := range lock.Verdicts() {
+		for claim, verdict := range verdicts {
 			if strings.HasPrefix(claim, experiment+"/") || strings.HasPrefix(claim, experiment+".") {
 				count[verdict]++
 			}
@@ -127,6 +132,26 @@ func (s *session) literature() (template.HTML, error) {
 		}
 		return fmt.Sprintf("claims: %d reproduced, %d not, %d undecided", count[judge.Reproduced], count[judge.NotReproduced], count[judge.Undecided])
 	}})
+}
+
+// literatureOfReport is the report's page of papers; empty in a repository without notes on any.
+func (s *session) literatureOfReport(claims []judge.Claim) (string, error) {
+	if _, err := os.Stat(filepath.Join(s.root, literature.Dir)); errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	source := sourceAddress
+	if within, err := filepath.Rel(s.root, s.report); err == nil && filepath.IsLocal(within) {
+		source = ".." + strings.Repeat("/..", strings.Count(filepath.ToSlash(within), "/"))
+	}
+	verdicts := map[string]judge.Verdict{}
+	for _, c := range claims {
+		verdicts[c.ID] = c.Verdict
+	}
+	papers, err := s.literature(source, ".", verdicts)
+	if err != nil {
+		return "", err
+	}
+	return serve.LiteratureOfReport(papers)
 }
 
 func environment(store *datasets.Store, cells serve.Cells) serve.Environment {

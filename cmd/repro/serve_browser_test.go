@@ -183,7 +183,7 @@ func TestAnEmbeddingPlaysPausesAndScrubsInABrowser(t *testing.T) {
 func TestAGroupOpensAtItsFirstFalsePositiveAndNamesTheCauseInABrowser(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership")
-	slow := value[int](b, `live.ring.replay.deeds.find(d => d.what === "becomes slow").id`)
+	slow := value[int](b, `live.ring.replay.faultEvents.find(d => d.what === "becomes slow").id`)
 	accused := value[int](b, `live.ring.replay.cases.filter(c => c.false_positive).sort((a, b) => a.declared - b.declared)[0].member`)
 	assert.Equal(t, fmt.Sprintf("Member %d is overloaded. It missed the answer of member %d and declares it failed, although it runs.", slow, accused), b.text("#headline"))
 	assert.Contains(t, b.text("#cases [aria-pressed=true]"), fmt.Sprintf("%d declares healthy %d failed", slow, accused))
@@ -236,7 +236,7 @@ func TestAnAddressShowsAgainWhatItsPageShowed(t *testing.T) {
 func TestAnAddressAddsNothingOfItsOwn(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?crash=1")
-	assert.Equal(t, []string{"crashes"}, value[[]string](b, `live.ring.replay.deeds.map(d => d.what)`))
+	assert.Equal(t, []string{"crashes"}, value[[]string](b, `live.ring.replay.faultEvents.map(d => d.what)`))
 }
 
 func TestAPageSaysWhatIsWrongWithItsAddress(t *testing.T) {

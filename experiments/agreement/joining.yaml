@@ -46,9 +46,9 @@ tables:
     rows: [members, retransmit_mult, world]
     columns:
       - {label: Members missed, value: mean(join_missed), digits: 3, interval: true}
-      - {label: Closed form, value: "news_missed(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", digits: 3}
+      - {label: Closed form, value: "update_missed(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", digits: 3}
       - {label: Joins that miss a member, value: "100 * fraction(join_missed > 0)", unit: "%", digits: 1, interval: true}
-      - {label: Closed form, value: "100 * news_incomplete(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", unit: "%", digits: 1}
+      - {label: Closed form, value: "100 * update_incomplete(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", unit: "%", digits: 1}
       - {label: Time until a member knows (median), value: median(join_latency), unit: s, digits: 3, interval: true}
 claims:
   - id: one-8

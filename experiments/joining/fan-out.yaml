@@ -24,7 +24,7 @@ tables:
     rows: [members, gossip_nodes]
     columns:
       - {label: Joins that miss a member, value: 100 * fraction(join_missed > 0), unit: "%", digits: 2, interval: true}
-      - {label: Closed form, value: "100 * news_incomplete(members + 1, 2, retransmit_limit(members + 1, 4), gossip_nodes)", unit: "%", digits: 2}
+      - {label: Closed form, value: "100 * update_incomplete(members + 1, 2, retransmit_limit(members + 1, 4), gossip_nodes)", unit: "%", digits: 2}
       - {label: Time until all know (median), value: median(join_complete), unit: s, digits: 2}
 claims:
   - id: wider

@@ -38,7 +38,7 @@ figures:
     x_axis: {label: Members before the join, scale: log, min: 2, max: 200}
     y_axis: {label: Joins that miss a member, unit: "%", scale: log, min: 0.01, max: 10}
     reference:
-      - {label: closed form, y: "100 * news_incomplete(floor(x) + 1, 2, retransmit_limit(floor(x) + 1, 4), 3)", style: analytic}
+      - {label: closed form, y: "100 * update_incomplete(floor(x) + 1, 2, retransmit_limit(floor(x) + 1, 4), 3)", style: analytic}
 tables:
   - name: missed
     title: Joins announced by gossip alone
@@ -46,7 +46,7 @@ tables:
     columns:
       - {label: Sent by each member, value: "retransmit_limit(members + 1, 4)", unit: times, digits: 0}
       - {label: Joins that miss a member, value: 100 * fraction(join_missed > 0), unit: "%", digits: 2, interval: true}
-      - {label: Closed form, value: "100 * news_incomplete(members + 1, 2, retransmit_limit(members + 1, 4), 3)", unit: "%", digits: 2}
+      - {label: Closed form, value: "100 * update_incomplete(members + 1, 2, retransmit_limit(members + 1, 4), 3)", unit: "%", digits: 2}
       - {label: Time until all know (median), value: median(join_complete), unit: s, digits: 2}
       - {label: Time until all know (99th percentile), value: "quantile(join_complete, 0.99)", unit: s, digits: 2}
     notes: [Times cover only the joins that miss no member. The group size leaves out the joining member.]
@@ -59,7 +59,7 @@ claims:
     statement: In a group of 9, including the joining member, gossip alone misses a member in 5.6 % of joins
     location: closed form, 2 initial members that each send the update 4 times
     known: analytic
-    expect: 100 * news_incomplete(9, 2, 4, 3)
+    expect: 100 * update_incomplete(9, 2, 4, 3)
     measured: '100 * fraction(where(join_missed, {members: 8}) > 0)'
     kind: absolute
     tolerance: 1.8
@@ -69,7 +69,7 @@ claims:
     statement: In a group of 99, including the joining member, gossip alone misses a member in 2.9 % of joins
     location: closed form, 2 initial members that each send the update 8 times
     known: analytic
-    expect: 100 * news_incomplete(99, 2, 8, 3)
+    expect: 100 * update_incomplete(99, 2, 8, 3)
     measured: '100 * fraction(where(join_missed, {members: 98}) > 0)'
     kind: absolute
     tolerance: 1.3

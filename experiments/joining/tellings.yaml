@@ -36,9 +36,9 @@ figures:
     x_axis: {label: Retransmit multiplier, min: 1, max: 6}
     y_axis: {label: Joins that miss a member, unit: "%", scale: log, min: 0.03, max: 100}
     reference:
-      - {label: "closed form, 9", y: "100 * news_incomplete(9, 2, retransmit_limit(9, x), 3)", style: level-1, draw: points}
-      - {label: "closed form, 33", y: "100 * news_incomplete(33, 2, retransmit_limit(33, x), 3)", style: level-3, draw: points}
-      - {label: "closed form, 99", y: "100 * news_incomplete(99, 2, retransmit_limit(99, x), 3)", style: level-5, draw: points}
+      - {label: "closed form, 9", y: "100 * update_incomplete(9, 2, retransmit_limit(9, x), 3)", style: level-1, draw: points}
+      - {label: "closed form, 33", y: "100 * update_incomplete(33, 2, retransmit_limit(33, x), 3)", style: level-3, draw: points}
+      - {label: "closed form, 99", y: "100 * update_incomplete(99, 2, retransmit_limit(99, x), 3)", style: level-5, draw: points}
 tables:
   - name: tellings
     title: Benefit and cost of a larger retransmit multiplier
@@ -46,16 +46,16 @@ tables:
     columns:
       - {label: Sent by each member, value: "retransmit_limit(members + 1, retransmit_mult)", unit: times, digits: 0}
       - {label: Joins that miss a member, value: 100 * fraction(join_missed > 0), unit: "%", digits: 1, interval: true}
-      - {label: Closed form, value: "100 * news_incomplete(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", unit: "%", digits: 2}
+      - {label: Closed form, value: "100 * update_incomplete(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", unit: "%", digits: 2}
       - {label: Members missed, value: mean(join_missed), digits: 3, interval: true}
-      - {label: Closed form, value: "news_missed(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", digits: 3}
+      - {label: Closed form, value: "update_missed(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", digits: 3}
       - {label: Messages per member, value: mean(messages_sent) / (members + 1), digits: 1}
 claims:
   - id: two
     statement: With a retransmit multiplier of 2, gossip misses as many members as the closed form predicts, in groups of 9, 33 and 99
     location: closed form, 2 initial members that each send the update 2⌈log10(n+1)⌉ times
     known: analytic
-    expect: "[news_missed(9, 2, 2, 3), news_missed(33, 2, 4, 3), news_missed(99, 2, 4, 3)]"
+    expect: "[update_missed(9, 2, 2, 3), update_missed(33, 2, 4, 3), update_missed(99, 2, 4, 3)]"
     measured: 'mean(by(where(join_missed, {retransmit_mult: 2}), "members"))'
     kind: relative
     tolerance: 22%

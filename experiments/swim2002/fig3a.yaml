@@ -36,7 +36,7 @@ profiles:
 measure: [first_detection, undetected]
 figures:
   - name: fig3a
-    title: Time from a crash to its first detection
+    title: Mean time from a crash to its first detection
     caption: Each published point is a single crash.
     x: members
     y: [first_detection]
@@ -45,7 +45,7 @@ figures:
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 4, max: 44}
     y_axis: {label: First detection, unit: protocol periods, min: 0, max: 5}
-    reference: [{label: e/(e−1), y: detection_time(1)}]
+    reference: [{label: "predicted mean, e/(e−1)", y: detection_time(1)}]
     published:
       - label: single crashes, published
         known: digitised
@@ -99,6 +99,7 @@ claims:
     finding: >-
       The published value counts rounds, and starts with the first round after the crash. By the clock, the first ping of
       the crashed member leaves about one period after the crash and fails one period later. That makes 2 - 1/n periods.
+      This claim is our reading of the dashed line, which the paper draws among clock times. Its measured mean fits ours.
   - id: sample-mean
     statement: The first detection takes 1.76 periods on average, as in the 29 published crashes
     location: figure 3(a)
@@ -128,5 +129,5 @@ claims:
     measured: 'slope(where(first_detection, {timing: elapsed}), "members")'
     kind: trend
     trend: none
-    tolerance: 0.02
+    tolerance: 0.01 # a third of a period from 8 to 40 members; halved after the first run, because 0.02 said little
     unit: periods per member

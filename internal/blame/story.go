@@ -27,11 +27,11 @@ func story(events []Event, all []*accusation, about string) []string {
 		return nil
 	}
 	told := slices.MaxFunc(concerned, func(a, b *accusation) int { return cmp.Compare(weight(a), weight(b)) })
-	type deed struct {
+	type step struct {
 		first, last Event
 		by          map[string]bool
 	}
-	var deeds []*deed
+	var steps []*step
 	for _, e := range events {
 		if e.Subject != told.of || e.Pool != told.pool || e.Kind > Started || e.At.Before(told.at) {
 			continue
@@ -43,16 +43,16 @@ func story(events []Event, all []*accusation, about string) []string {
 		if e.Kind == Accused {
 			who = e.Source
 		}
-		at := slices.IndexFunc(deeds, func(d *deed) bool { return d.first.Kind == e.Kind })
+		at := slices.IndexFunc(steps, func(d *step) bool { return d.first.Kind == e.Kind })
 		if at < 0 {
-			at, deeds = len(deeds), append(deeds, &deed{first: e, by: map[string]bool{}})
+			at, steps = len(steps), append(steps, &step{first: e, by: map[string]bool{}})
 		}
-		deeds[at].last, deeds[at].by[who] = e, true
-		deeds[at].first.Words = cmp.Or(deeds[at].first.Words, e.Words)
+		steps[at].last, steps[at].by[who] = e, true
+		steps[at].first.Words = cmp.Or(steps[at].first.Words, e.Words)
 	}
 	at := clock(events)
-	lines := make([]string, len(deeds))
-	for i, d := range deeds {
+	lines := make([]string, len(steps))
+	for i, d := range steps {
 		lines[i] = at(d.first) + "  " + d.first.tell()
 		switch n, last := len(d.by)-1, at(d.last); {
 		case d.first.Kind == Started:

@@ -95,8 +95,8 @@ func hypergeometric(all, marked, drawn, k int) float64 {
 	return p
 }
 
-// NewsMissed is the expected number of members that [Unreached] is about.
-func NewsMissed(n, sources, tellings, fanout float64) float64 {
+// UpdateMissed is the expected number of members that [Unreached] is about.
+func UpdateMissed(n, sources, tellings, fanout float64) float64 {
 	mean := 0.0
 	for k, p := range unreachedOf(n, sources, tellings, fanout) {
 		mean += float64(float64(k) * p)
@@ -104,9 +104,9 @@ func NewsMissed(n, sources, tellings, fanout float64) float64 {
 	return mean
 }
 
-// NewsIncomplete is the probability that the update of [Unreached] does not reach
+// UpdateIncomplete is the probability that the update of [Unreached] does not reach
 // everybody.
-func NewsIncomplete(n, sources, tellings, fanout float64) float64 {
+func UpdateIncomplete(n, sources, tellings, fanout float64) float64 {
 	some := 0.0
 	for k, p := range unreachedOf(n, sources, tellings, fanout) {
 		if k > 0 {

@@ -16,7 +16,7 @@ func TestResidueSolvesItsEquation(t *testing.T) {
 		assert.InEpsilon(t, share, s, 5e-4, "t = %v", tellings)
 		assert.InEpsilon(t, math.Exp(-tellings*(1-s)), s, 1e-9, "t = %v", tellings)
 	}
-	assert.Equal(t, 1.0, closedform.Residue(1), "told once, news does not spread in a large group")
+	assert.Equal(t, 1.0, closedform.Residue(1), "told once, an update does not spread in a large group")
 }
 
 func TestRetransmitLimitStepsAt10And100(t *testing.T) {
@@ -103,18 +103,18 @@ func tellInStep(n, sources, tellings, fanout int, rng *rand.Rand) (unreached int
 }
 
 // In a large group the share missed is that of the equation, whatever the fan-out.
-func TestNewsMissedOfALargeGroupIsTheResidue(t *testing.T) {
+func TestUpdateMissedOfALargeGroupIsTheResidue(t *testing.T) {
 	for _, fanout := range []float64{1, 3} {
-		assert.InEpsilon(t, closedform.Residue(4), closedform.NewsMissed(400, 2, 4, fanout)/400, 0.02, "fan-out %v", fanout)
+		assert.InEpsilon(t, closedform.Residue(4), closedform.UpdateMissed(400, 2, 4, fanout)/400, 0.02, "fan-out %v", fanout)
 	}
 }
 
-func TestNewsIsIncompleteWhereSomebodyIsMissed(t *testing.T) {
+func TestAnUpdateIsIncompleteWhereSomebodyIsMissed(t *testing.T) {
 	p := closedform.Unreached(9, 2, 4, 3)
-	assert.InDelta(t, 1-p[0], closedform.NewsIncomplete(9, 2, 4, 3), 1e-12)
-	assert.InDelta(t, 0.0558, closedform.NewsIncomplete(9, 2, 4, 3), 5e-5)
+	assert.InDelta(t, 1-p[0], closedform.UpdateIncomplete(9, 2, 4, 3), 1e-12)
+	assert.InDelta(t, 0.0558, closedform.UpdateIncomplete(9, 2, 4, 3), 5e-5)
 	for _, args := range [][4]float64{{0, 2, 4, 3}, {9, 0, 4, 3}, {9, 2, -1, 3}, {9, 2, 4, 0}, {5000, 2, 4, 3}, {math.NaN(), 2, 4, 3}} {
-		assert.True(t, math.IsNaN(closedform.NewsIncomplete(args[0], args[1], args[2], args[3])), "%v", args)
-		assert.True(t, math.IsNaN(closedform.NewsMissed(args[0], args[1], args[2], args[3])), "%v", args)
+		assert.True(t, math.IsNaN(closedform.UpdateIncomplete(args[0], args[1], args[2], args[3])), "%v", args)
+		assert.True(t, math.IsNaN(closedform.UpdateMissed(args[0], args[1], args[2], args[3])), "%v", args)
 	}
 }

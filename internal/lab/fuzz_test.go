@@ -24,7 +24,7 @@ func FuzzDefinition(f *testing.F) {
 	for _, name := range []string{"swim2002/fig3a", "vivaldi2004/contact", "detectors/crash", "incidents/firewall", "incidents/restart", "agreement/loopback"} {
 		text, err := os.ReadFile(filepath.Join("../../experiments", name+".yaml"))
 		require.NoError(f, err)
-		f.Add(string(text), "news_missed(8, 2, 3, 1) + quantile(first_detection, 0.5)")
+		f.Add(string(text), "update_missed(8, 2, 3, 1) + quantile(first_detection, 0.5)")
 	}
 	f.Add(slowMembers, `slope(by(false_suspicions, "k"), "k") > 3 ? 1 : exp(-2)`)
 	store := datasets.NewStore("")

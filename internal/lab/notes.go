@@ -25,6 +25,9 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if slices.ContainsFunc(p.Cells, instantaneous) {
 		notes = append(notes, "Messages take no time, because network has neither latency nor dataset.")
 	}
+	if !slices.ContainsFunc(p.Cells, reconnects) && slices.ContainsFunc(p.Cells, cutEnds) {
+		notes = append(notes, "A long partition never heals here, as in bare memberlist: nobody tries a failed member again. Serf and Consul do: --set system.reconnect_interval=30s.")
+	}
 	for _, at := range v.Idle {
 		axis := p.Axes[at]
 		notes = append(notes, fmt.Sprintf("%s had no effect on what is measured: from %s to %s every trial was the same.", axis.Name, axis.Levels[0].Name, axis.Levels[len(axis.Levels)-1].Name))
@@ -37,6 +40,18 @@ func instantaneous(c run.Cell) bool {
 	n := c.Spec.Network
 	return c.Spec.World == "simulation" && c.Spec.System["members"] != nil && n["latency"] == nil && n["dataset"] == nil && n["jitter"] == nil
 }
+
+// cutEnds says whether a group with memberlist's settings has a partition that ends.
+func cutEnds(c run.Cell) bool {
+	return c.Spec.System["preset"] == "deployed" && slices.ContainsFunc(c.Spec.Faults, func(fault any) bool {
+		keys, _ := fault.(map[string]any)
+		partition, _ := keys["partition"].(map[string]any)
+		return partition["for"] != nil
+	})
+}
+
+// reconnects says whether a definition has chosen how often failed members are tried again.
+func reconnects(c run.Cell) bool { return c.Spec.System["reconnect_interval"] != nil }
 
 // estimated says of each dataset whose gaps the network filled how many pairs of hosts that
 // concerns.

@@ -128,6 +128,16 @@ func TestNotesSayWhatWasLeftOut(t *testing.T) {
 	assert.Contains(t, notes[1], "Messages take no time")
 }
 
+func TestNotesSayWhyACutDoesNotHeal(t *testing.T) {
+	for preset, said := range map[string]bool{"deployed": true, "deployed, reconnect_interval: 30s": false} {
+		l, p, err := ranWith(t, "slow: {members: 4, blocked: 16s, normal: 1s,", "partition: {members: 4,", "preset: deployed", "preset: "+preset, "lha_suspicion: true", "lha_suspicion: true, k_from_alpha: false")
+		require.NoError(t, err)
+		notes, err := l.Notes(p)
+		require.NoError(t, err)
+		assert.Equal(t, said, strings.Contains(strings.Join(notes, " "), "reconnect_interval=30s"), preset)
+	}
+}
+
 func TestAVariantMayNotOverruleAnAxis(t *testing.T) {
 	_, err := simulating(t, strings.Replace(slowMembers, "[1s, 2s]", "[1s, 2s], pace: [{name: slow, set: {system.protocol_period: 5s}}]", 1)).Discover()
 	assert.ErrorContains(t, err, "the axis protocol_period would show values that were not used")

@@ -2,6 +2,7 @@ package literature
 
 import (
 	"flag"
+	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -101,4 +102,25 @@ func TestWhatRefersToNothingIsRefused(t *testing.T) {
 		_, err := Read(dir)
 		assert.ErrorContains(t, err, message)
 	}
+}
+
+func TestMapsShowEveryPaperLegibly(t *testing.T) {
+	l, err := Read(root)
+	require.NoError(t, err)
+	assert.Equal(t, l.byCitation(), l.byCitation())
+	var lengths [2]float64
+	for i, d := range []drawing{l.byYear(), l.byCitation()} {
+		require.Len(t, d.Nodes, len(l.Papers))
+		for k, n := range d.Nodes {
+			assert.True(t, n.X > 0 && n.right() <= mapWidth && n.Y > 0 && n.Y < d.Height, "%s: %s is cut off", d.ID, n.Key)
+			for _, other := range d.Nodes[:k] {
+				assert.False(t, n.Y == other.Y && n.X < other.right() && other.X < n.right(), "%s: %s covers %s", d.ID, n.Key, other.Key)
+			}
+		}
+		for _, e := range d.Edges() {
+			lengths[i] += math.Hypot(float64(e.X1-e.X2), float64(e.Y1-e.Y2))
+		}
+	}
+	assert.Less(t, lengths[1], lengths[0]*2/3, "springs keep papers near those that they cite")
+	assert.Len(t, (&Library{Papers: l.Papers[:1]}).byCitation().Nodes, 1)
 }

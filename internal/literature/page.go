@@ -6,7 +6,6 @@ import (
 	"html/template"
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -21,91 +20,6 @@ type Links struct {
 	Report string // folder of the report, for experiments; "" if there is none
 	// Verdicts counts an experiment's or a folder's claims: "claims: 12 reproduced, 2 not, 1 undecided".
 	Verdicts func(experiment string) string
-}
-
-// The map's sizes, in pixels: a year is narrower than a name, so that names take lanes.
-const (
-	mapWidth   = 1260
-	mapLeft    = 130
-	mapRight   = 150
-	laneHeight = 26
-	letter     = 6.6 // mean width of a letter
-)
-
-// node is a paper's place on the map.
-type node struct {
-	*Paper
-	X, Y int
-}
-
-// band is a topic's row.
-type band struct {
-	Name        string
-	Top, Height int
-}
-
-type tick struct{ X, Year int }
-
-type edge struct {
-	From, To       string
-	X1, Y1, X2, Y2 int
-}
-
-// layout places papers by year from left to right and by topic from top to bottom; what
-// would cover another name goes one lane down.
-func (l *Library) layout() (nodes []node, bands []band, ticks []tick, edges []edge, height int) {
-	first, last := l.Papers[0].Year, l.Papers[len(l.Papers)-1].Year
-	// A year without papers is narrower: most are of the same ten years.
-	const full, empty = 10, 2
-	years := make([]int, last-first+1)
-	for i := 1; i < len(years); i++ {
-		width := empty
-		if slices.ContainsFunc(l.Papers, func(p Paper) bool { return p.Year == first+i }) {
-			width = full
-		}
-		years[i] = years[i-1] + width
-	}
-	x := func(year int) int {
-		return mapLeft + years[year-first]*(mapWidth-mapLeft-mapRight)/max(years[last-first], 1)
-	}
-	height = 30
-	at := map[string]node{}
-	for _, topic := range Topics {
-		var ends []int // where the last name of each lane ends
-		top := height
-		for i := range l.Papers {
-			p := &l.Papers[i]
-			if p.Topic != topic {
-				continue
-			}
-			lane := slices.IndexFunc(ends, func(end int) bool { return end < x(p.Year)-8 })
-			if lane < 0 {
-				ends = append(ends, 0)
-				lane = len(ends) - 1
-			}
-			ends[lane] = x(p.Year) + 14 + int(letter*float64(len([]rune(p.Short))))
-			n := node{p, x(p.Year), top + 8 + lane*laneHeight + laneHeight/2}
-			nodes = append(nodes, n)
-			at[p.Key] = n
-		}
-		if len(ends) == 0 {
-			continue
-		}
-		bands = append(bands, band{topic, top, 16 + len(ends)*laneHeight})
-		height += 16 + len(ends)*laneHeight
-	}
-	for year := (first + 4) / 5 * 5; year <= last; year += 5 {
-		if len(ticks) == 0 || x(year)-ticks[len(ticks)-1].X > 40 { // or the numbers would touch
-			ticks = append(ticks, tick{x(year), year})
-		}
-	}
-	for _, n := range nodes {
-		for _, key := range n.Cites {
-			to := at[key]
-			edges = append(edges, edge{n.Key, key, n.X, n.Y, to.X, to.Y})
-		}
-	}
-	return nodes, bands, ticks, edges, height + 6
 }
 
 //go:embed page.html.tmpl
@@ -183,10 +97,9 @@ func (l *Library) Page(links Links) (template.HTML, error) {
 	if err != nil {
 		return "", err
 	}
-	nodes, bands, ticks, edges, height := l.layout()
 	var out strings.Builder
 	err = t.Execute(&out, map[string]any{
-		"Library": l, "Nodes": nodes, "Bands": bands, "Ticks": ticks, "Edges": edges, "Width": mapWidth, "Height": height, "Links": links,
+		"Library": l, "Maps": []drawing{l.byYear(), l.byCitation()}, "Width": mapWidth, "Links": links,
 	})
 	if err == nil {
 		err = wrong

@@ -207,7 +207,7 @@ func (s *storm) invent(rng *rand.Rand) (what string, b []byte) {
 		return "forged intents", wire.AppendUser(nil, serf.Encode(&serf.Leave{LTime: uint64(rng.IntN(1 << 20)), Node: string(name)}))
 	case 11:
 		if rng.IntN(8) > 0 {
-			return "old news", (&wire.Alive{Incarnation: 1, Node: name, Addr: elsewhere, Vsn: wire.SerfVersions.Bytes()}).Append(nil)
+			return "old updates", (&wire.Alive{Incarnation: 1, Node: name, Addr: elsewhere, Vsn: wire.SerfVersions.Bytes()}).Append(nil)
 		}
 		return s.newcomer(rng)
 	default:
@@ -333,7 +333,7 @@ func (s *storm) verdict() {
 	assert.Equal(s.t, before["lured heard"], counts["lured heard"], "nobody is said to be there any more")
 	s.t.Logf("storm in all: %v", counts)
 	// Three or four datagrams for each claim were seen; one by each member is the bound.
-	claims := counts["made-up members"] + counts["forged lives"] + counts["old news"]
+	claims := counts["made-up members"] + counts["forged lives"] + counts["old updates"]
 	assert.LessOrEqual(s.t, counts["lured heard"], soakMembers*claims, "datagrams to where %d claims said a member is", claims)
 	assert.Zero(s.t, counts["bystander heard"], "datagrams to somebody whose address merely stood in packets")
 	sent := 0

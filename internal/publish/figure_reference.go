@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -109,6 +110,9 @@ func (s *sketch) drawPublished() error {
 			continue
 		}
 		series := figure.Series{Name: p.Label, Key: p.Style, Role: figure.Published, Kind: figure.Points}
+		if p.Known != "read" && !strings.Contains(p.Label, p.Known) { // a figure travels without its caption
+			series.Name += " (" + p.Known + ")"
+		}
 		if p.Draw != "" {
 			series.Kind = figure.Kind(p.Draw)
 			series.Cumulative = s.spec.Kind == "cdf" && series.Kind == figure.Step

@@ -38,7 +38,7 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 	})
 	for _, p := range ordered {
 		d, page := p.Definition, report.Page{Paper: folderTitle(l.Root, folderOf(p.Definition))}
-		page.ID, page.Title, page.Question = strings.ReplaceAll(d.Address(), "@", "-v"), d.Title, provenance.OneLine(d.Question)
+		page.ID, page.Title, page.Question = PageID(d), d.Title, provenance.OneLine(d.Question)
 		if p.Overridden {
 			page.Changed = changes(l)
 		}
@@ -69,6 +69,9 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 	}
 	return s
 }
+
+// PageID is the address of an experiment's page in the report, without .html, and the folder of its files.
+func PageID(d *define.Definition) string { return strings.ReplaceAll(d.Address(), "@", "-v") }
 
 // changes are what the user changed for this call, as it was asked for.
 func changes(l *lab.Lab) string {

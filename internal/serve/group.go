@@ -121,23 +121,23 @@ func check(spec trial.Spec) (*scenario.Scenario, error) {
 
 // groupHead is the header of a group's replay. Times are seconds.
 type groupHead struct {
-	Kind      string            `json:"kind"`
-	Options   GroupOptions      `json:"options"`
-	Title     string            `json:"title"`
-	Founders  int               `json:"founders"` // who are there at time 0
-	Members   int               `json:"members"`  // that there ever are
-	Period    float64           `json:"period"`
-	End       float64           `json:"end"`
-	OneIn     int               `json:"one_in"` // how many messages there were for each that is shown
-	Lifeguard bool              `json:"lifeguard"`
-	Suspicion bool              `json:"suspicion"`
-	Sites     []site            `json:"sites,omitempty"`
-	Places    []Place           `json:"places,omitempty"`
-	X         []float64         `json:"x,omitempty"`
-	Y         []float64         `json:"y,omitempty"`
-	Deeds     []deed            `json:"deeds"`
-	Cases     []replay.Incident `json:"cases"`
-	Blame     blame.Report      `json:"blame"`
+	Kind        string            `json:"kind"`
+	Options     GroupOptions      `json:"options"`
+	Title       string            `json:"title"`
+	Founders    int               `json:"founders"` // who are there at time 0
+	Members     int               `json:"members"`  // that there ever are
+	Period      float64           `json:"period"`
+	End         float64           `json:"end"`
+	OneIn       int               `json:"one_in"` // how many messages there were for each that is shown
+	Lifeguard   bool              `json:"lifeguard"`
+	Suspicion   bool              `json:"suspicion"`
+	Sites       []site            `json:"sites,omitempty"`
+	Places      []Place           `json:"places,omitempty"`
+	X           []float64         `json:"x,omitempty"`
+	Y           []float64         `json:"y,omitempty"`
+	FaultEvents []faultEvent      `json:"faultEvents"`
+	Cases       []replay.Incident `json:"cases"`
+	Blame       blame.Report      `json:"blame"`
 }
 
 // site is where so many founders are: the first ones at the first site, and so on.
@@ -146,8 +146,8 @@ type site struct {
 	Members int    `json:"members"`
 }
 
-// deed is something that the schedule did to a member.
-type deed struct {
+// faultEvent is something that the schedule did to a member.
+type faultEvent struct {
 	At      float64 `json:"at"`
 	ID      uint32  `json:"id"`
 	What    string  `json:"what"`
@@ -182,7 +182,7 @@ func (e Environment) Group(ctx context.Context, o GroupOptions) ([]byte, error) 
 		Kind: "cluster", Options: o, Title: titleOf(o.Experiment, o.Cell), Founders: r.founders, Members: len(s.Log.Histories),
 		Period: s.Log.Period.Seconds(), End: s.Log.End.Seconds(), OneIn: r.oneIn,
 		Suspicion: given.System.Suspicion, Lifeguard: given.System.Lifeguard.On(),
-		Deeds: append([]deed{}, r.deeds...), Cases: incidents.List(), Blame: accusations.Report(),
+		FaultEvents: append([]faultEvent{}, r.faultEvents...), Cases: incidents.List(), Blame: accusations.Report(),
 	}
 	for _, at := range given.Network.Sites {
 		h.Sites = append(h.Sites, site(at))

@@ -40,7 +40,7 @@ type groupReplay struct {
 		Founders, Members int
 		Places            []serve.Place
 		X                 []float64
-		Deeds             []struct {
+		FaultEvents       []struct {
 			At   float64
 			What string
 		}
@@ -103,7 +103,7 @@ func TestCircumstancesHappen(t *testing.T) {
 		r, err := group(t, "members=12&duration=30s&"+query)
 		require.NoError(t, err)
 		n := 0
-		for _, d := range r.Replay.Deeds {
+		for _, d := range r.Replay.FaultEvents {
 			if d.What == what {
 				n++
 				assert.Equal(t, 10.0, d.At)
@@ -114,7 +114,7 @@ func TestCircumstancesHappen(t *testing.T) {
 	}
 	r, err := group(t, "members=12&loss=0.5&duration=30s&preset=paper") // nothing of it over streams, which lose nothing
 	require.NoError(t, err)
-	fates := r.bytes(t, "msg_fate")
+	fates := r.bytes(t, "msg_outcome")
 	assert.InDelta(t, 0.5, float64(bytes.Count(fates, []byte{2}))/float64(len(fates)), 0.05)
 }
 

@@ -13,9 +13,9 @@ import (
 
 // recorder keeps of a trial's log what the page of a group shows.
 type recorder struct {
-	log      *scenario.Log
-	founders int
-	deeds    []deed
+	log         *scenario.Log
+	founders    int
+	faultEvents []faultEvent
 	// conclusions are the members': what, who, about whom, who said so first, and
 	// whether the one that it is about was healthy.
 	conclusions struct {
@@ -74,7 +74,7 @@ func (r *recorder) event(e *scenario.Event) {
 		return // about the network as a whole
 	}
 	if e.Words != "" {
-		r.deeds = append(r.deeds, deed{e.At.Seconds(), e.Subject, e.Words, r.log.Histories[e.Subject].Touched <= e.At})
+		r.faultEvents = append(r.faultEvents, faultEvent{e.At.Seconds(), e.Subject, e.Words, r.log.Histories[e.Subject].Touched <= e.At})
 	}
 	switch e.Kind {
 	case scenario.Started:
@@ -123,22 +123,22 @@ func (r *recorder) tracks() []track {
 	n := len(r.messages)
 	left, ended := make([]float32, n), make([]float32, n)
 	from, to := make([]uint16, n), make([]uint16, n)
-	kind, fate, worst := make([]uint8, n), make([]uint8, n), make([]uint8, n)
+	kind, outcome, worst := make([]uint8, n), make([]uint8, n), make([]uint8, n)
 	for i, m := range r.messages {
 		about := m.Content.(content)
 		from[i], to[i], kind[i], worst[i] = handle(m.From), handle(m.To), uint8(about.kind), uint8(about.worst)
 		left[i], ended[i] = float32(m.Written.Seconds()), float32(min(m.Read, m.Lost, r.log.End).Seconds())
 		switch { // 0: still on its way when the trial ended
 		case m.Read != scenario.Never:
-			fate[i] = 1
+			outcome[i] = 1
 		case m.Lost != scenario.Never:
-			fate[i] = 2
+			outcome[i] = 2
 		}
 	}
 	c := r.conclusions
 	return slices.Concat([]track{
 		{"op_at", c.at}, {"op_by", c.by}, {"op_about", c.about}, {"op_author", c.source}, {"op_kind", c.kind}, {"op_healthy", c.healthy},
-		{"msg_left", left}, {"msg_ended", ended}, {"msg_from", from}, {"msg_to", to}, {"msg_kind", kind}, {"msg_fate", fate}, {"msg_worst", worst},
+		{"msg_left", left}, {"msg_ended", ended}, {"msg_from", from}, {"msg_to", to}, {"msg_kind", kind}, {"msg_outcome", outcome}, {"msg_worst", worst},
 	}, r.lives.tracks("life"), r.stalls.tracks("stall"), r.health.tracks("health"))
 }
 

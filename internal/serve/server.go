@@ -67,6 +67,12 @@ func Handler(c Config) http.Handler {
 		w.Header().Set("Content-Type", "text/javascript")
 		_, _ = io.WriteString(w, `swimlab.simulator = import("/js/lab.js");`)
 	})
+	for _, name := range overReport {
+		mux.HandleFunc("GET /report/"+name, func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Content-Security-Policy", reportPolicy)
+			http.ServeFileFS(w, r, static, "static/"+name)
+		})
+	}
 	mux.Handle("GET /source/", http.StripPrefix("/source/", sources(c.Sources)))
 	mux.HandleFunc("GET /api/catalogue", func(w http.ResponseWriter, r *http.Request) {
 		list, err := c.Catalogue()
@@ -116,6 +122,11 @@ func pages(files fs.FS) http.Handler {
 	})
 }
 
+// overReport are files of static/ that take the place of the report's own, and tie it to the live pages.
+var overReport = []string{"site.js", "literature.html"}
+
+const reportPolicy = "default-src 'self' data: 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"
+
 // report serves the report's folder. Its pages carry styles and chart options of
 // their own; that nothing is loaded from another host holds for them too.
 func report(dir string) http.Handler {
@@ -132,7 +143,7 @@ func report(dir string) http.Handler {
 			_, _ = w.Write(page)
 			return
 		}
-		w.Header().Set("Content-Security-Policy", "default-src 'self' data: 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'")
+		w.Header().Set("Content-Security-Policy", reportPolicy)
 		http.StripPrefix("/report/", http.FileServerFS(root.FS())).ServeHTTP(w, r)
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"html/template"
 	"io/fs"
 	"maps"
 	"os"
@@ -86,7 +87,33 @@ func WriteSite(ctx context.Context, dir, root, sources string, c Config) error {
 	if err := os.CopyFS(report, os.DirFS(c.Report)); err != nil {
 		return err
 	}
+	for _, name := range overReport {
+		text, err := static.ReadFile("static/" + name)
+		if err == nil {
+			err = os.WriteFile(filepath.Join(report, name), text, 0o644)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	return writeSimulator(ctx, filepath.Join(report, "simulator.js"), root, "figures", c.Definitions, nil)
+}
+
+// LiteratureOfReport is the page around a map of papers for a report without live pages: one file
+// that needs no other.
+func LiteratureOfReport(papers template.HTML) (string, error) {
+	frame, err := web.ReadFile("web/literature.html")
+	if err != nil {
+		return "", err
+	}
+	style, err := web.ReadFile("web/style.css")
+	if err != nil {
+		return "", err
+	}
+	page, err := standalone(aLivePage.ReplaceAllString(string(frame), ""), "")
+	return strings.NewReplacer(
+		`<link rel="stylesheet" href="style.css">`, "<style>"+string(style)+"</style>", `href="report/`, `href="`, literatureMark, string(papers),
+	).Replace(page), err
 }
 
 // writeSimulator writes a script with all that static/lab.js needs, and with that itself for
@@ -158,9 +185,10 @@ func moduleAddress(script []byte) string {
 }
 
 var (
-	aModule  = regexp.MustCompile(`(?:<script type="module" src="(?:\.\./)?js/\w+\.js"></script>\s*)+`)
-	itsName  = regexp.MustCompile(`js/(\w+)\.js`)
-	anImport = regexp.MustCompile(`from "\./(\w+)\.js"`)
+	aModule   = regexp.MustCompile(`(?:<script type="module" src="(?:\.\./)?js/\w+\.js"></script>\s*)+`)
+	aLivePage = regexp.MustCompile(`<a href="(\./|coordinates\.html|membership\.html)">\w+</a>`)
+	itsName   = regexp.MustCompile(`js/(\w+)\.js`)
+	anImport  = regexp.MustCompile(`from "\./(\w+)\.js"`)
 )
 
 // standalone puts a page's modules into the page, because a browser loads none from a

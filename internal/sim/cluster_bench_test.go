@@ -63,7 +63,7 @@ func heapInUse() uint64 {
 }
 
 // A group with work to do: a tenth of the messages is lost, so that there are
-// ping-reqs, suspicions, refutations and news on most messages.
+// ping-reqs, suspicions, refutations and updates on most messages.
 func BenchmarkLossyGroup(b *testing.B) {
 	c, err := NewWorld(nil).cluster(trial.Spec{
 		System:  map[string]any{"protocol": "swim", "members": 128, "protocol_period": "1s", "ping_req_members": 3, "suspicion_mult": 8},

@@ -16,10 +16,10 @@ const exchanging = `
 system: {preset: deployed, push_pull_interval: 1h}
 run: {duration: 30s}`
 
-// tell has a member hear news at an instant.
-func (k *chronicle) tell(at time.Duration, member uint32, from swim.ID, news ...swim.Update) {
+// tell has a member hear updates at an instant.
+func (k *chronicle) tell(at time.Duration, member uint32, from swim.ID, updates ...swim.Update) {
 	k.at(at, func() {
-		k.arrive(k.hold(uint32(from), &swim.Message{Kind: swim.Gossip, Updates: news}, noProbe), member, 0)
+		k.arrive(k.hold(uint32(from), &swim.Message{Kind: swim.Gossip, Updates: updates}, noProbe), member, 0)
 	})
 }
 
@@ -41,7 +41,7 @@ func TestAListIsWrittenWhenItsStreamStands(t *testing.T) {
 	require.NoError(t, k.run(t.Context()))
 
 	assert.Equal(t, 5002*time.Millisecond, sent[swim.PushPull])
-	assert.True(t, told, "news that came while the stream was being opened")
+	assert.True(t, told, "updates that came while the stream was being opened")
 	assert.Equal(t, 5003*time.Millisecond, read[swim.PushPull])
 	assert.Equal(t, 5003*time.Millisecond, sent[swim.PushPullReply])
 	assert.Equal(t, 5004*time.Millisecond, read[swim.PushPullReply])

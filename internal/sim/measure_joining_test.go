@@ -54,7 +54,7 @@ faults:
 	assert.Empty(t, none.Series["joins_open"].X)
 }
 
-// memberlist has news of itself to tell from the start; by the paper the contact
+// memberlist has an update about itself to tell from the start; by the paper the contact
 // alone makes a joining member known.
 func TestANewcomerOfTheDeployedProtocolTellsOfItself(t *testing.T) {
 	for preset, incarnation := range map[string]uint32{"deployed": 1, "paper": 0} {
@@ -66,7 +66,7 @@ func TestANewcomerOfTheDeployedProtocolTellsOfItself(t *testing.T) {
 	}
 }
 
-// With nothing but gossip to carry news, the closed form is exact; with probes, which
+// With nothing but gossip to carry updates, the closed form is exact; with probes, which
 // carry it too, it is still near.
 func TestGossipMissesWhomTheClosedFormSays(t *testing.T) {
 	trials := uint64(3000)
@@ -112,5 +112,5 @@ run: {duration: 191s}`))
 			waited++
 		}
 	}
-	assert.InDelta(t, trials*closedform.NewsIncomplete(9, 2, 2, 3), waited, 4*math.Sqrt(trials)/2)
+	assert.InDelta(t, trials*closedform.UpdateIncomplete(9, 2, 2, 3), waited, 4*math.Sqrt(trials)/2)
 }

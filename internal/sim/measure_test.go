@@ -188,7 +188,7 @@ measure: [removal, infection_missed, infection_max]`))
 	assert.Len(t, o.Samples["infection_max"], 1)
 }
 
-func TestNewsThatHasNotReachedEverybodyHasNoLastOne(t *testing.T) {
+func TestAnUpdateThatHasNotReachedEverybodyHasNoLastOne(t *testing.T) {
 	o := mustRun(t, specOf(t, 1, lan, `
 run: {duration: 6s}
 faults: [{at: 5500ms, leave: {members: 1}}]
@@ -216,7 +216,7 @@ func TestATrialStopsOnceWhatItWaitsForHasCome(t *testing.T) {
 
 // News of a leave spreads as Bailey's epidemic does (§4.1), of which the paper
 // takes β = 2 − 1/n contacts a period: one ping sent and one received.
-func TestNewsSpreadsLikeAnEpidemic(t *testing.T) {
+func TestAnUpdateSpreadsLikeAnEpidemic(t *testing.T) {
 	const n, trials = 64, 60
 	curve := make([]float64, 13)
 	for seed := range uint64(trials) {

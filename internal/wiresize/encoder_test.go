@@ -31,7 +31,7 @@ func someMessage(t *rapid.T, members int) (from uint32, m swim.Message) {
 		most, m.Stream = members, true
 	}
 	if m.Stream && !isList(m.Kind) {
-		return uint32(id("from")), m // without news
+		return uint32(id("from")), m // without updates
 	}
 	least := 0
 	if m.Kind == swim.Gossip {

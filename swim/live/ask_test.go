@@ -65,7 +65,7 @@ func answering(c *live.Config) {
 func TestAMemberAsksAllOrSome(t *testing.T) {
 	inWorld(t, 4, answering, func(w *world) {
 		m := w.members[0]
-		time.Sleep(m.NewsTime())
+		time.Sleep(m.RetransmitTime())
 		everybody := []string{"m0", "m1", "m2", "m3"}
 		for _, c := range []struct {
 			what    string
@@ -106,7 +106,7 @@ func TestAMemberAsksAllOrSome(t *testing.T) {
 func TestAQuestionEnds(t *testing.T) {
 	inWorld(t, 3, answering, func(w *world) {
 		m := w.members[0]
-		time.Sleep(m.NewsTime())
+		time.Sleep(m.RetransmitTime())
 		h := asksOf(t, w.Context(), m, serf.Question{Name: "slow", Timeout: time.Second})
 		assert.Len(w, h.acks, 3)
 		assert.Empty(w, h.answers, "what comes too late is none")

@@ -81,7 +81,7 @@ func (m *Member) proves(seq uint32, now time.Duration) bool {
 			var a wire.Alive
 			if a.Decode(c.alive[1:]) == nil { // it was written here
 				m.proven = true
-				m.aliveNews(c.kind, &a, now)
+				m.handleAlive(c.kind, &a, now)
 				m.proven = false
 				if id, known := m.dir.find(a.Node); known {
 					m.dir.at(id).heard = now

@@ -135,7 +135,7 @@ func TestAMemberThatHadNothingLeftToDoAfterReadingNoticesThatItIsLateAgain(t *te
 		say((&wire.Alive{Incarnation: 1, Node: []byte("peer"), Addr: peer.Addr(), Vsn: wire.SerfVersions.Bytes()}).Append(nil))
 		ack(<-pings)
 
-		second := <-pings // all news has been told by now: there is nothing to do but to judge the probe
+		second := <-pings // all updates have been told by now: there is nothing to do but to judge the probe
 		oversleep(cfg.Protocol.PingTimeout + cfg.Lateness.After + time.Millisecond)
 		assert.Equal(t, uint64(1), m.Status().Late, "the call for help was due")
 		ack(second)

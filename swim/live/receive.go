@@ -164,7 +164,7 @@ func (m *Member) message(t wire.Type, body []byte) {
 		}
 	case wire.TypeAlive:
 		if err = in.alive.Decode(body); err == nil {
-			m.aliveNews(swim.Gossip, &in.alive, in.now)
+			m.handleAlive(swim.Gossip, &in.alive, in.now)
 		}
 	case wire.TypeUser:
 		m.userMessage(body, in.now)
@@ -319,8 +319,8 @@ func (m *Member) accusation(kind swim.Kind, node, from []byte, incarnation uint3
 	m.handle(kind, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
 }
 
-// aliveNews takes in an update that a member is alive, and where, and with what metadata.
-func (m *Member) aliveNews(kind swim.Kind, a *wire.Alive, now time.Duration) {
+// handleAlive takes in an update that a member is alive, and where, and with what metadata.
+func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
 	addr, vsn := unmap(a.Addr), wire.ParseVersions(a.Vsn)
 	switch {
 	case len(a.Node) == 0 || len(a.Node) > MaxName || len(a.Meta) > wire.MaxMeta,

@@ -19,7 +19,7 @@ import (
 //
 // Members hear of the question by gossip: most within a few rounds, some perhaps never. A
 // [Member] answers only members that it has heard of, so one that has just joined should
-// first wait for [Member.NewsTime].
+// first wait for [Member.RetransmitTime].
 func (m *Member) Ask(ctx context.Context, q serf.Question) (<-chan serf.Answer, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
@@ -38,9 +38,9 @@ func (m *Member) Ask(ctx context.Context, q serf.Question) (<-chan serf.Answer, 
 	return answers, err
 }
 
-// NewsTime is how long this member goes on repeating an update in a group as large as now:
+// RetransmitTime is how long this member goes on repeating an update in a group as large as now:
 // after that long nearly all have heard of a member that has just joined.
-func (m *Member) NewsTime() time.Duration {
+func (m *Member) RetransmitTime() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return time.Duration(m.cfg.Protocol.RetransmitLimit(m.node.GroupSize())) * m.cfg.Protocol.GossipInterval

@@ -11,7 +11,7 @@ import (
 
 // All members of a group start and join the first at the same moment, in one
 // process: the worst there is to be had on one machine. memberlist's storm of
-// false suspicions feeds on itself there, since every suspicion is news for all, and
+// false suspicions feeds on itself there, since every suspicion is an update for all, and
 // to pass it on makes everybody later still.
 func TestManyJoinAtOnceAndNobodyIsSuspectedFalsely(t *testing.T) {
 	if testing.Short() {

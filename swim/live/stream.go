@@ -246,7 +246,7 @@ func (m *Member) merge(p *wire.PushPull, vouched bool, now time.Duration) error 
 		switch row.State {
 		case wire.StateAlive:
 			m.vouched = vouched
-			m.aliveNews(swim.PushPullReply, &wire.Alive{Incarnation: row.Incarnation, Node: row.Name, Addr: row.Addr, Meta: row.Meta, Vsn: row.Vsn}, now)
+			m.handleAlive(swim.PushPullReply, &wire.Alive{Incarnation: row.Incarnation, Node: row.Name, Addr: row.Addr, Meta: row.Meta, Vsn: row.Vsn}, now)
 			m.vouched = false
 		case wire.StateSuspect, wire.StateDead:
 			m.accusation(swim.PushPullReply, row.Name, nil, row.Incarnation, swim.Suspect, now)

@@ -93,6 +93,9 @@ func layOut(f Figure) page {
 	p := page{fig: f, looks: f.looks()}
 	p.title = wrapTo(f.Title, titleStyle, pageWidth-2*pageMargin)
 	p.print = wrapTo(f.Provenance.Line(), printStyle, pageWidth-2*pageMargin)
+	if f.Interval != "" {
+		p.print = append(wrapTo("Bars and bands: "+f.Interval, printStyle, pageWidth-2*pageMargin), p.print...)
+	}
 	p.layOutLegend()
 	p.plotHeight = plotHeight
 	if f.Map != nil {

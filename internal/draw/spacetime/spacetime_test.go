@@ -26,7 +26,7 @@ var refuted = trial.SpaceTime{
 		{From: 0, To: 1, Label: "ping", Written: 0, Left: 0, Arrived: 1 * ms, Read: 2 * time.Second, LostAt: trial.Never},
 		{From: 1, To: 0, Label: "ack", Written: 2 * time.Second, Left: 2 * time.Second, Arrived: 2001 * ms, Read: 2001 * ms, LostAt: trial.Never},
 		{From: 0, To: 1, Label: "gone", Written: 3 * time.Second, Left: 3 * time.Second, Arrived: trial.Never, Read: trial.Never, Lost: "lost on the way", LostAt: 3 * time.Second},
-		{From: 7, To: 0, Label: "news", Written: 4 * time.Second, Left: 4 * time.Second, Arrived: 4001 * ms, Read: 4001 * ms, LostAt: trial.Never},
+		{From: 7, To: 0, Label: "gossip", Written: 4 * time.Second, Left: 4 * time.Second, Arrived: 4001 * ms, Read: 4001 * ms, LostAt: trial.Never},
 		{From: 1, To: 0, Label: "late", Written: 4 * time.Second, Left: trial.Never, Arrived: trial.Never, Read: trial.Never, LostAt: trial.Never},
 	},
 	Spans: []trial.SpaceTimeSpan{
@@ -101,7 +101,7 @@ func TestTheDrawingIsWellFormedAndTellsAll(t *testing.T) {
 	}
 	for _, text := range []string{
 		"0 accuses 1 <which is running>", "0", "1", "accuser", "accused", "ping", "ack", "gone, lost on the way",
-		"news, from 7", "late (held back)", "probe failed", "suspects", "2.001000",
+		"gossip, from 7", "late (held back)", "probe failed", "suspects", "2.001000",
 	} {
 		assert.Contains(t, texts, text)
 	}

@@ -36,7 +36,7 @@ func TestEveryExpressionHasACostThatIsKnown(t *testing.T) {
 	assert.EqualError(t, err, "an expression of 1000001 bytes is not valid; want at most 4096")
 
 	for _, long := range [][]float64{{1024, 512, 1024, 1}, {1, 1, 1e9, 1}, {1e9, 1, 1, 1}} {
-		assert.True(t, math.IsNaN(closedform.NewsIncomplete(long[0], long[1], long[2], long[3])), "%v takes too many steps", long)
+		assert.True(t, math.IsNaN(closedform.UpdateIncomplete(long[0], long[1], long[2], long[3])), "%v takes too many steps", long)
 	}
-	assert.InDelta(t, 0.00485, closedform.NewsIncomplete(800, 2, 12, 1), 1e-5, "nearly as many as there may be")
+	assert.InDelta(t, 0.00485, closedform.UpdateIncomplete(800, 2, 12, 1), 1e-5, "nearly as many as there may be")
 }

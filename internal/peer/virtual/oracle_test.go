@@ -154,11 +154,11 @@ func TestAGoodbyeReachesEverybodyBeforeItsSenderStops(t *testing.T) {
 	assert.Equal(t, []float64{0}, seen.Samples["false_positives"], "a goodbye is no Confirm")
 }
 
-// A joining member's news told often reaches all 16; told twice by each that has it, it
+// A joining member's update told often reaches all 16; told twice by each that has it, it
 // misses one in seven, and nothing repairs that before lists are exchanged. How many
 // it misses varies from trial to trial (2.4 ± 1.8, none in a tenth of them), and
 // memberlist has no seed: twenty trials miss 47 ± 8, far from both bounds.
-func TestNewsOfANewcomerThatIsToldTooSeldomMissesSomebody(t *testing.T) {
+func TestAnUpdateOfANewcomerThatIsToldTooSeldomMissesSomebody(t *testing.T) {
 	spec := aCrash(1)
 	spec.System["push_pull_interval"] = "1h"
 	spec.Faults = []any{map[string]any{"at": "20s", "join": map[string]any{"members": 1}}}

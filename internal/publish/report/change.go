@@ -2,7 +2,10 @@ package report
 
 import (
 	"encoding/base64"
+	"fmt"
 	"html/template"
+	"strconv"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/draw/table"
@@ -18,6 +21,20 @@ type Change struct {
 	Seconds float64
 	TooLong bool
 }
+
+// parameter is a key in words: "faults.0.at" is "fault 1: when". The form's command shows the key itself.
+func parameter(key string) string {
+	if parts := strings.SplitN(key, ".", 3); len(parts) == 3 && parts[0] == "faults" {
+		number, _ := strconv.Atoi(parts[1])
+		key = fmt.Sprintf("fault %d.%s", number+1, parts[2])
+		if before, is := strings.CutSuffix(key, ".at"); is {
+			key = before + ".when"
+		}
+	}
+	return inWords.Replace(key)
+}
+
+var inWords = strings.NewReplacer("system.", "", "ping_req_members", "helpers of an indirect probe", "_multiplier", " multiplier", "_mult", " multiplier", "push_pull", "push/pull", "_", " ", ".", ": ")
 
 // Tried is what came of it.
 type Tried struct {

@@ -39,6 +39,8 @@ type Site struct {
 	Intro []string
 	// Pages are shown in this order, grouped by paper.
 	Pages []Page
+	// Literature is the whole page with the map of papers; empty if the report has none.
+	Literature string
 	// Provenance says how the report was made: profile, commit, command.
 	Provenance []provenance.Field
 }

@@ -35,16 +35,19 @@ var (
 )
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
-	"value":   valueText,
-	"typeset": typeset,
-	"line":    provenance.OneLine,
-	"count":   number.Counted,
-	"alt":     alt,
-	"image":   image,
-	"base":    path.Base,
-	"script":  func(s string) template.JS { return template.JS(s) },
-	"markup":  func(s string) template.HTML { return template.HTML(s) },
+	"value":     valueText,
+	"typeset":   typeset,
+	"line":      provenance.OneLine,
+	"count":     number.Counted,
+	"alt":       alt,
+	"image":     image,
+	"parameter": parameter,
+	"base":      path.Base,
+	"script":    func(s string) template.JS { return template.JS(s) },
+	"markup":    func(s string) template.HTML { return template.HTML(s) },
 }).ParseFS(web, "web/*.gohtml"))
+
+const noSite = "// `repro serve` and `repro site` put a script here that links to their other pages.\n"
 
 // Options say how a report is written.
 type Options struct {
@@ -99,7 +102,7 @@ func (s Site) findKept(earlier map[string]pageMark, localScript bool) {
 			continue
 		}
 		h := sha256.New()
-		fmt.Fprintln(h, p.MadeOf, s.Title, localScript)
+		fmt.Fprintln(h, p.MadeOf, s.Title, localScript, s.Literature != "")
 		for _, neighbour := range s.Pages[max(i-1, 0):min(i+2, len(s.Pages))] {
 			fmt.Fprintln(h, neighbour.ID, neighbour.Title)
 		}
@@ -117,7 +120,8 @@ func (s Site) isShown(f folder) (bool, error) {
 	}
 	html, err := render("index.gohtml", s.overview())
 	shown, _ := os.ReadFile(filepath.Join(f.place, "index.html"))
-	return bytes.Equal(html, shown), err
+	literature, _ := os.ReadFile(filepath.Join(f.place, "literature.html"))
+	return bytes.Equal(html, shown) && string(literature) == s.Literature, err
 }
 
 func (s Site) build(f folder, script []byte) error {
@@ -148,7 +152,10 @@ func (s Site) build(f folder, script []byte) error {
 	if err != nil {
 		return err
 	}
-	files := []file{{"style.css", style}, {"charts.js", append([]byte(figure.ChartScript), charts...)}, {"change.js", change}, {"index.html", html}, {markFile, append([]byte(mark), pages...)}}
+	files := []file{{"style.css", style}, {"charts.js", append([]byte(figure.ChartScript), charts...)}, {"change.js", change}, {"site.js", []byte(noSite)}, {"index.html", html}, {markFile, append([]byte(mark), pages...)}}
+	if s.Literature != "" {
+		files = append(files, file{"literature.html", []byte(s.Literature)})
+	}
 	if script != nil {
 		files = append(files, file{"assets/" + ScriptName, script})
 	}

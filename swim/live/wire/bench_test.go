@@ -84,7 +84,7 @@ func BenchmarkDecode(b *testing.B) {
 	}
 }
 
-// A datagram with a ping and five pieces of news: written and read, with its layers.
+// A datagram with a ping and five updates: written and read, with its layers.
 func BenchmarkPacket(b *testing.B) {
 	for _, variant := range []struct {
 		name    string

@@ -21,14 +21,14 @@ class Members {
 
   constructor(canvas) {
     this.ring = new Ring(canvas);
-    this.ring.messages = "news";
+    this.ring.messages = "updates";
     this.ring.accusers = true;
   }
 
   // load takes a replay, and returns the instant to open at: halfway to its worst.
   load(replay) {
     this.replay = replay;
-    replay.deeds = lasting(replay);
+    replay.faultEvents = lasting(replay);
     this.group = new Group(replay);
     this.ring.load(replay, this.group);
     const wrong = this.group.curveFalse, worst = Math.max(...wrong), c = replay.cases[opening(replay)];
@@ -50,7 +50,7 @@ class Members {
   }
 
   says() {
-    const f = this.replay, all = [...f.op_at.keys()], fails = f.deeds.find((d) => d.what === "crashes");
+    const f = this.replay, all = [...f.op_at.keys()], fails = f.faultEvents.find((d) => d.what === "crashes");
     const to = (becomes, more) => all.filter((k) => stateAfter(f.op_kind[k]) === becomes && more(k));
     const wrong = to(state.faulty, (k) => f.op_healthy[k]);
     const about = (list) => new Set(list.map((k) => f.op_about[k])).size;

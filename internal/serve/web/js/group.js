@@ -30,7 +30,7 @@ export class Group {
   begin() {
     const { n, replay: f } = this;
     this.at = 0;
-    this.op = this.lifeAt = this.stallAt = this.healthAt = this.deedAt = 0;
+    this.op = this.lifeAt = this.stallAt = this.healthAt = this.faultEventAt = 0;
     this.views.fill(0);
     for (let i = 0; i < f.founders; i++) this.views.fill(state.alive, i * n, i * n + f.founders);
     for (const a of [this.life, this.stalled, this.health, this.touched, this.suspects, this.faulties]) a.fill(0);
@@ -52,7 +52,7 @@ export class Group {
 
   lives(t) {
     const f = this.replay;
-    for (; this.deedAt < f.deeds.length && f.deeds[this.deedAt].at <= t; this.deedAt++) if (f.deeds[this.deedAt].touched) this.touch(f.deeds[this.deedAt].id);
+    for (; this.faultEventAt < f.faultEvents.length && f.faultEvents[this.faultEventAt].at <= t; this.faultEventAt++) if (f.faultEvents[this.faultEventAt].touched) this.touch(f.faultEvents[this.faultEventAt].id);
     for (; this.lifeAt < f.life_at.length && f.life_at[this.lifeAt] <= t; this.lifeAt++) this.live(f.life_id[this.lifeAt], f.life_value[this.lifeAt]);
   }
 

@@ -1,8 +1,8 @@
-// The map of papers. The address names the question or the paper that is shown; without
+// The map of papers. The address names the question or the paper that is shown, and the map; without
 // scripts all of them stand on the page, and links lead from one to the other.
 const entries = [...document.querySelectorAll(".answers article")];
-const papers = [...document.querySelectorAll("svg .paper")];
-const edges = [...document.querySelectorAll("svg .edge")];
+const maps = [...document.querySelectorAll(".map svg")], choice = document.querySelector(".map select");
+let papers = [...maps[0].querySelectorAll(".paper")];
 const links = [...document.querySelectorAll(".questions a")];
 const trail = document.querySelector(".trail");
 
@@ -26,6 +26,10 @@ function showTrail(way, paper) {
 }
 
 function show() {
+  const map = maps.find((m) => m.dataset.map === new URLSearchParams(location.search).get("map")) ?? maps[0];
+  for (const m of maps) m.toggleAttribute("hidden", m !== map);
+  choice.value = map.dataset.map;
+  papers = [...map.querySelectorAll(".paper")];
   const [way, id = way] = decodeURIComponent((location.hash || links[0].hash).slice(1)).split("/");
   const shown = entries.find((e) => e.id === id) ?? entries[0];
   for (const e of entries) e.hidden = e !== shown;
@@ -33,7 +37,7 @@ function show() {
   showTrail(way, id);
   const isPaper = shown.classList.contains("card");
   const meant = new Set(isPaper ? [shown.id] : steps.get(shown.id));
-  for (const e of edges) {
+  for (const e of map.querySelectorAll(".edge")) {
     const on = isPaper ? e.dataset.from === shown.id || e.dataset.to === shown.id : meant.has(e.dataset.from) && meant.has(e.dataset.to);
     e.classList.toggle("on", on);
     if (isPaper && on) meant.add(e.dataset.from).add(e.dataset.to);
@@ -47,9 +51,20 @@ function show() {
   const from = box.getBoundingClientRect(), to = first?.getBoundingClientRect();
   if (to && (to.left < from.left || to.right > from.right)) box.scrollLeft += to.left - from.left - 40;
   document.documentElement.dataset.state = "ready";
-  // The answer stands beside the questions, or on a narrow screen below them.
+}
+
+// The answer stands beside the questions, or on a narrow screen below them.
+function go() {
+  show();
   if (location.hash) requestAnimationFrame(() => document.querySelector(".answers").scrollIntoView());
 }
 
-addEventListener("hashchange", show);
-show();
+choice.parentElement.hidden = false;
+choice.addEventListener("change", () => {
+  const address = new URL(location);
+  address.searchParams.set("map", choice.value);
+  history.replaceState(null, "", address);
+  show();
+});
+addEventListener("hashchange", go);
+go();

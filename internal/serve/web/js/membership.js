@@ -71,8 +71,8 @@ function ticker(t) {
     if (f.op_kind[k] === kind.excluded) text = `${by} hears that it was declared failed`;
     if (text) lines.push({ at: f.op_at[k], text, kind: f.op_kind[k] === kind.faulty && f.op_healthy[k] ? "bad" : "" });
   }
-  const recent = f.deeds.filter((d) => d.at <= t && t - d.at < 8);
-  for (const d of recent.slice(-3)) lines.push({ at: d.at, text: `${d.id} ${d.what.replace("slow", "overloaded")}`, kind: "deed" });
+  const recent = f.faultEvents.filter((d) => d.at <= t && t - d.at < 8);
+  for (const d of recent.slice(-3)) lines.push({ at: d.at, text: `${d.id} ${d.what.replace("slow", "overloaded")}`, kind: "faultEvent" });
   lines.sort((a, b) => a.at - b.at);
   $("ticker").replaceChildren(...lines.slice(-6).map((l) => {
     const p = document.createElement("p");
@@ -198,7 +198,7 @@ function run(first) {
 
 function show(got, first) {
   replay = got;
-  replay.deeds = lasting(replay);
+  replay.faultEvents = lasting(replay);
   group = new Group(replay);
   told = toldAt = ring.chosen = ring.hovered = ring.observer = -1;
   ring.load(replay, group);

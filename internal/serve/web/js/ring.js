@@ -7,7 +7,7 @@ import { Tiers } from "./tiers.js";
 
 const shownFor = 0.38; // seconds on the screen that a message can be seen, at least
 const most = 1500; // messages drawn at once
-const message = { ping: 1, pingReq: 2, ack: 3, news: 4, nack: 7 };
+const message = { ping: 1, pingReq: 2, ack: 3, gossip: 4, nack: 7 };
 
 export class Ring {
   constructor(canvas) {
@@ -90,7 +90,7 @@ export class Ring {
       g.strokeStyle = ink(colour);
       g.globalAlpha = alpha * (1 - 0.6 * p) * this.dim(k);
       g.lineWidth = width;
-      const lost = f.msg_fate[k] === 2, end = lost ? Math.min(p, 0.55) : Math.min(p * 1.25, 1);
+      const lost = f.msg_outcome[k] === 2, end = lost ? Math.min(p, 0.55) : Math.min(p * 1.25, 1);
       this.curve(g, f.msg_from[k], f.msg_to[k], Math.max(0, end - 0.55), end);
       if (lost && p > 0.5) {
         const [x, y] = this.along(f.msg_from[k], f.msg_to[k], end);

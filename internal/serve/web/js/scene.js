@@ -321,11 +321,12 @@ export class Scene {
     const taken = [];
     const write = (i, strong) => {
       if (!strong && !this.on(i, true) || !this.moment.there(i)) return;
-      const name = this.replay.places[i].city || this.replay.places[i].name, x = this.sx[i] + 9, y = this.sy[i], width = name.length * 6.6;
-      if (!strong && taken.some((b) => x < b[2] && x + width > b[0] && y - 7 < b[3] && y + 7 > b[1])) return;
-      if (x < 0 || x > w - 20 || y < 8 || y > h - 8) return;
-      taken.push([x, y - 7, x + width, y + 7]);
       g.font = font(strong ? 13.5 : 12, strong ? "600" : "");
+      const name = this.replay.places[i].city || this.replay.places[i].name, width = g.measureText(name).width;
+      const x = this.sx[i] + 9 + width < w ? this.sx[i] + 9 : this.sx[i] - 9 - width, y = this.sy[i];
+      if (!strong && taken.some((b) => x < b[2] && x + width > b[0] && y - 7 < b[3] && y + 7 > b[1])) return;
+      if (x < 0 || x + width > w || y < 8 || y > h - 8) return;
+      taken.push([x - 14, y - 15, x + width + 14, y + 15]); // with room to tell which dot is meant
       g.strokeStyle = ink("halo"); g.lineWidth = 3.5; g.globalAlpha = strong ? 1 : focus >= 0 ? 0.45 : 0.9;
       g.strokeText(name, x, y);
       g.fillStyle = ink(strong ? "ink" : "soft");

@@ -22,8 +22,8 @@ export class Timeline {
     this.replay = replay;
     this.group = group;
     this.marks = replay.cases.map((c, k) => ({ at: c.declared ?? c.began, case: k, fp: c.false_positive, declared: c.declared !== undefined }));
-    // The schedule does the same to many at once: one tick for each instant and deed.
-    this.deeds = [...new Map(replay.deeds.map((d) => [`${d.at.toFixed(1)} ${d.what}`, d])).values()];
+    // The schedule does the same to many at once: one tick for each instant and event.
+    this.faultEvents = [...new Map(replay.faultEvents.map((d) => [`${d.at.toFixed(1)} ${d.what}`, d])).values()];
   }
 
   X(t) { return this.left + t / this.replay.end * this.width; }
@@ -54,7 +54,7 @@ export class Timeline {
     this.area(g, G.curveSuspicions, "suspect", Y, lower);
     this.area(g, G.curveFalse, "faulty", Y, lower);
     g.textAlign = "left";
-    for (const d of this.deeds) {
+    for (const d of this.faultEvents) {
       const x = this.X(d.at);
       g.fillStyle = ink("slow");
       g.beginPath(); g.moveTo(x - 4, upper - 9); g.lineTo(x + 4, upper - 9); g.lineTo(x, upper - 1); g.fill();

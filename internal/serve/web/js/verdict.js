@@ -21,22 +21,22 @@ const late = ["overloaded", "paused"]; // such a member misses answers that did 
 // troublesAt is what is wrong with each member at an instant, by its number.
 export function troublesAt(replay, t) {
   const now = new Map();
-  for (const d of replay.deeds) {
+  for (const d of replay.faultEvents) {
     if (d.at > t) break;
     if (troubles[d.what]) now.set(d.id, troubles[d.what]); else if (troubles[d.what] === null) now.delete(d.id);
   }
   return now;
 }
 
-// lasting are the deeds of a schedule without those that end a fault as the trial ends:
+// lasting are the events of a schedule without those that end a fault as the trial ends:
 // such a fault lasts to the end.
-export const lasting = (replay) => replay.deeds.filter((d) => troubles[d.what] !== null || d.at < replay.end - 1e-3);
+export const lasting = (replay) => replay.faultEvents.filter((d) => troubles[d.what] !== null || d.at < replay.end - 1e-3);
 
 // recover says whether members of a replay ever get over a fault.
-export const recover = (replay) => replay.deeds.some((d) => troubles[d.what] === null);
+export const recover = (replay) => replay.faultEvents.some((d) => troubles[d.what] === null);
 
 // labels are the troubles that members of a replay ever have.
-export const labels = (replay) => [...new Set(replay.deeds.map((d) => troubles[d.what]?.[0]).filter(Boolean))];
+export const labels = (replay) => [...new Set(replay.faultEvents.map((d) => troubles[d.what]?.[0]).filter(Boolean))];
 
 // brief is an accusation in a line of a list, and when it was made.
 export function brief(c) {
@@ -57,7 +57,7 @@ const begin = (text) => text[0].toUpperCase() + text.slice(1);
 export function sentence(replay, c) {
   const by = who(replay, c.accuser), of = who(replay, c.member);
   const at = c.declared ?? c.began, now = troublesAt(replay, at), cause = now.get(c.accuser), own = now.get(c.member);
-  const crashed = replay.deeds.some((d) => d.id === c.member && d.at <= at && d.what === "crashes");
+  const crashed = replay.faultEvents.some((d) => d.id === c.member && d.at <= at && d.what === "crashes");
   const accuser = cause ? `${begin(by)} is ${cause[1]}. It` : begin(by);
   const missed = cause && late.includes(cause[0]) ? `missed the answer of ${of}` : `got no answer from ${of} in time`;
   if (c.declared === undefined) return `${accuser} ${missed}. Nobody declared ${of} failed.`;
