@@ -72,6 +72,7 @@ const absence = time.Minute
 type view struct {
 	open     []*accusation // neither cleared nor declared yet
 	declared []*accusation // declared failed, and not listed again yet
+	ended    []*accusation // declared failed until back
 	failed   time.Time     // when it was
 	back     time.Time     // when it was last listed again
 	patience time.Duration
@@ -183,7 +184,11 @@ func (l *ledger) refute(e Event) {
 	passed := l.tells(e.Source, e.At)
 	var denied *accusation
 	for _, v := range l.about[e.Subject] {
-		for _, a := range slices.Concat(v.open, v.declared) {
+		standing := slices.Concat(v.open, v.declared)
+		if e.At.Sub(v.back) <= settling { // a log may have the return before the denial that caused it
+			standing = slices.Concat(v.ended, standing)
+		}
+		for _, a := range standing {
 			a.surely = true
 			named := a.by == e.Source
 			if a.pool == e.Pool && a.denied < e.Kind && (named || denied == nil && (passed || a.by == somebody)) {
@@ -300,7 +305,7 @@ func (v *view) listed(at time.Time) {
 	for _, a := range v.declared {
 		a.until, a.atOnce = at, at.Sub(v.failed) <= 2*time.Second
 	}
-	v.declared, v.failed, v.back = nil, time.Time{}, at
+	v.ended, v.declared, v.failed, v.back = v.declared, nil, time.Time{}, at
 }
 
 // doubt takes back that accusations were wrong where a single restart of the accused explains them as

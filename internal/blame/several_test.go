@@ -102,3 +102,12 @@ func TestWhoGotNoAnswerIsCountedAsInTheTable(t *testing.T) {
 	assert.Len(t, r.Rows[i].Accusers, 3)
 	assert.Contains(t, r.Verdict, "app-17 is the likely culprit: 3 members got no answer from it")
 }
+
+// Logs count in seconds, so that a return may stand before the denial that caused it.
+func TestADenialBesideTheReturnIsNoFurtherAccusation(t *testing.T) {
+	r := read(t, map[string]string{
+		"ada.log": log(t, "09:14:04 suspect zoe,09:14:09 fail zoe,09:14:13 join zoe"),
+		"zoe.log": log(t, "09:14:13 refute ada"),
+	}, "")
+	assert.Equal(t, []blame.Row{{Accusers: []string{"ada"}, Accused: []string{"zoe"}, Accusations: 1, Wrong: 1, Declared: 1}}, r.Rows)
+}
