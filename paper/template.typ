@@ -164,7 +164,7 @@
         mark.at(e.verdict),
       )),
     )),
-    columns: (1fr, 17%, 18%, 17%, auto),
+    columns: (1fr, 15%, 16%, 17%, auto),
     align: (left, left, left, left, center),
     inset: (x: 2pt, y: 1.8pt),
   )

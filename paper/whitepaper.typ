@@ -136,7 +136,7 @@ If you halve the probe interval, halve `probe_timeout` too. Consul takes these k
 
 We implemented the protocols from their papers and compared #str(claims().len()) published or derived values with ours. #counted("reproduced") hold and
 #counted("not_reproduced") do not; #counted("undecided") are undecided, #counted("not_run") not run. None of the differences changes this advice. Most
-results come from simulation. Unmodified memberlist and real processes agree with it where we compared them. We have not measured your network: try the settings there first.
+results come from simulation. Unmodified memberlist and real processes give similar results, although many of these comparisons have too few runs to be decided. We have not measured your network: try the settings there first.
 
 The repository has two commands for you. `go run ./cmd/repro serve` shows an overloaded machine that accuses its neighbours.
 `go run ./cmd/repro blame agents/*.log` finds such a machine in your own logs. The guide `swim/live/OPERATING.md` leads from symptoms to settings.

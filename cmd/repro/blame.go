@@ -83,8 +83,9 @@ func (s *session) printBlame(w io.Writer, r blame.Report) error {
 // witness remembers what a live member hears of accusations: its own, and by gossip
 // everybody's.
 type witness struct {
-	self   string
-	events []blame.Event
+	self    string
+	events  []blame.Event
+	foreign string // a member of another group that has made contact
 }
 
 // mostHeard is how many events a witness remembers; then it forgets the older half.
@@ -113,6 +114,8 @@ func (w *witness) hear(e live.Event) {
 		if e.By != "" && e.By != w.self { // its own began with a failed probe
 			w.add(blame.Accused, e.Member, e.By)
 		}
+	case live.OtherGroup:
+		w.foreign = printable(fmt.Sprintf("%s at %v", e.Member, e.Addr))
 	case live.Cleared:
 		w.add(blame.Cleared, e.Member, "")
 	case live.Failed:
@@ -134,5 +137,9 @@ func (w *witness) hear(e live.Event) {
 
 // report writes who is to blame for what was heard.
 func (w *witness) report(out io.Writer) error {
-	return blame.Judge(w.events, "").Write(out, columns(out))
+	r := blame.Judge(w.events, "")
+	if w.foreign != "" {
+		r.Notes = append(r.Notes, "Another group, with "+w.foreign+", made contact. It probably still lists a failed member at this address: force-leave that one there, or give each group a label.")
+	}
+	return r.Write(out, columns(out))
 }

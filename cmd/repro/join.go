@@ -208,7 +208,7 @@ It acks Serf's queries ("serf reachability") and, where the group encrypts (--ke
 --keyring-file), changes its keys with the others ("serf keys").
 
 It says when the others list it and, if they do not, why. If they do not in the end, the
-exit status is 1.`,
+exit status is 1. Its goodbye also marks a failed member of the same --name as left.`,
 		Example: `  repro join 127.0.0.1:7946
   repro join 127.0.0.1:9094 --family plain --for 1m
   REPRO_KEY="$(cat office.key)" repro join 127.0.0.1:7946`,

@@ -56,6 +56,8 @@ func TestTheMapOfCitationsHasAnAddressInABrowser(t *testing.T) {
 	b.until(`location.href.endsWith("/literature.html?map=citations#swim2002")`)
 	b.do(chromedp.Reload(), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
 	assert.Equal(t, "citations", value[string](b, `document.querySelector("svg:not([hidden]):has(.edge.on)").dataset.map`))
+	b.do(chromedp.KeyEvent(kb.Escape))
+	b.until(`document.activeElement.dataset.paper === "swim2002"`)
 }
 
 func TestTheReportsLiteratureWorksFromADiskInABrowser(t *testing.T) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -74,7 +75,7 @@ answer is the same each time, and comes from the cache when asked again.`,
 // question is what the flags ask.
 func (g *subject) question(s *session, deadline time.Duration, slow string) (*tune.Question, error) {
 	if deadline <= 0 {
-		return nil, fmt.Errorf("--verdict-within %v is not valid; want how soon a crash has to be declared, such as 10s", deadline)
+		return nil, errors.New("--verdict-within is missing or not above 0; want how soon a crash has to be declared, such as 10s")
 	}
 	loss, err := share("loss", g.loss)
 	if err != nil {
@@ -213,9 +214,9 @@ func mistakes(f tune.False) string {
 	case f.Hour < 1:
 		return "less than one running member an hour is declared failed"
 	case f.Healthy < 0.01:
-		return falseVerdicts(f) + " running members an hour are declared failed, nearly all of them the slow hosts"
+		return "running members are declared failed " + falseVerdicts(f) + " times an hour, nearly all of them the slow hosts"
 	}
-	return fmt.Sprintf("%s running members an hour are declared failed, up to %.0f %% of them healthy and the others slow hosts", falseVerdicts(f), 100*f.Healthy)
+	return fmt.Sprintf("running members are declared failed %s times an hour, up to %.0f %% of them healthy and the others slow hosts", falseVerdicts(f), 100*f.Healthy)
 }
 
 // inConfigurations says what to write where.

@@ -19,7 +19,7 @@ trials: {smoke: 1, standard: 10, full: 100}
 measure: [flaps, off_lists, refutations]
 tables:
   - name: segments
-    title: In an hour
+    title: In an hour, by the number of members on the far side
     columns:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Time off lists, value: 100 * mean(off_lists), unit: "%", digits: 1}

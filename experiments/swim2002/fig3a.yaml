@@ -13,7 +13,7 @@ method: |
   "Elapsed" follows the implementation. Members start their periods at independent times and choose targets round-robin
   (section 4.3), the crash happens at any time, and the result is clock time.
 
-  What the 29 published crashes show is uncertain, too: their mean and their share may be off by two standard errors.
+  The 29 published crashes are a small sample. Claims about them allow two standard errors.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
 network: {latency: {uniform: [200us, 800us]}}
@@ -89,7 +89,7 @@ claims:
     unit: periods
   - id: elapsed
     statement: Measured by the clock, the first detection of a crash takes e/(e-1) = 1.58 periods on average
-    location: section 5, figure 3(a), dashed line
+    location: figure 3(a), our reading of the dashed line
     published: 1.582
     known: analytic
     measured: 'mean(where(first_detection, {timing: elapsed}))'

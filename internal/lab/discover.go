@@ -86,6 +86,9 @@ func Find(definitions []*define.Definition, address string) (*define.Definition,
 		}
 		known = append(known, d.Address())
 	}
+	if strings.HasSuffix(address, ".yaml") && !strings.Contains(address, "experiments/") {
+		return nil, fmt.Errorf("%s is a file, not an experiment's name; save it as experiments/FOLDER/NAME.yaml and run FOLDER/NAME", address)
+	}
 	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meantAddress(address, known) + "; `repro list` names them all")
 }
 

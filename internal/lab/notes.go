@@ -28,6 +28,11 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if !slices.ContainsFunc(p.Cells, reconnects) && slices.ContainsFunc(p.Cells, cutEnds) {
 		notes = append(notes, "A long partition never heals here, as in bare memberlist: nobody tries a failed member again. Serf and Consul do: --set system.reconnect_interval=30s.")
 	}
+	for _, a := range p.Axes {
+		if a.Name == "members" && a.Key != "" && a.Key != "system.members" && p.Chosen(a) {
+			notes = append(notes, "Here members is "+a.Key+", not the size of the group.")
+		}
+	}
 	for _, at := range v.Idle {
 		axis := p.Axes[at]
 		notes = append(notes, fmt.Sprintf("%s had no effect on what is measured: from %s to %s every trial was the same.", axis.Name, axis.Levels[0].Name, axis.Levels[len(axis.Levels)-1].Name))
@@ -85,7 +90,7 @@ func leftOut(r *run.Results) (notes []string) {
 		}
 		for _, trials := range r.Trials {
 			if slices.ContainsFunc(trials, func(seen trial.Observations) bool { return seen.MostTouched }) {
-				notes = append(notes, name+" leaves out members that a fault has touched: here more than half. Where that is all of them, it is –, and not 0; flaps and off_lists count everybody.")
+				notes = append(notes, name+" leaves out members that a fault has touched: here more than half. So 0 does not mean a quiet group, and – means that nobody is left. To count everybody, add flaps and off_lists to the definition's measure.")
 				break
 			}
 		}

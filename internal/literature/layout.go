@@ -19,7 +19,7 @@ const (
 	mapLeft    = 130
 	mapRight   = 150
 	laneHeight = 26
-	gap        = 8   // between a name and the next dot
+	gap        = 16  // between a name and the next dot
 	letter     = 6.6 // mean width of a letter
 )
 
@@ -123,7 +123,7 @@ func (l *Library) byYear() drawing {
 			ticks = append(ticks, tick{x(year), year})
 		}
 	}
-	return drawing{"years", "by year and topic", nodes, bands, ticks, height + 6}
+	return drawing{"years", "by topic and year (not to scale)", nodes, bands, ticks, height + 6}
 }
 
 // byCitation places papers near those that they cite, as springs would (Eades, 1984). Papers

@@ -249,7 +249,7 @@ func (s *sketch) caption() string {
 		if p.Source != "" {
 			source += ", " + provenance.OneLine(p.Source)
 		}
-		parts = append(parts, p.Label+": "+source+".")
+		parts = append(parts, upperFirst(p.Label)+": "+source+".")
 	}
 	return strings.Join(parts, " ")
 }

@@ -37,6 +37,11 @@ func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error)
 	if !found || !closed {
 		return nil, false, nil
 	}
+	return fmt.Appendf(nil, "%s%s\n%s [Each one](paper/claims.md) has both values, and the reason if they differ.\n%s%s", before, claimsBegin, byOrigin(claims, "**"), claimsEnd, after), true, nil
+}
+
+// byOrigin counts the published claims, between marks of emphasis, apart from our own.
+func byOrigin(claims []judge.Claim, emphasis string) string {
 	var published, own []judge.Claim
 	for _, c := range claims {
 		if c.Expected() || c.Known == "derived" {
@@ -46,12 +51,8 @@ func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error)
 		}
 	}
 	n := judge.Count(published)
-	var b bytes.Buffer
-	b.Write(before)
-	fmt.Fprintf(&b, "%s\n**Of %d published claims, %d reproduce, %d do not, %d are undecided, and %d not run.** Of %d claims that we added, %d hold. [Each one](paper/claims.md) has both values, and the reason if they differ.\n%s",
-		claimsBegin, len(published), n[judge.Reproduced], n[judge.NotReproduced], n[judge.Undecided], n[judge.NotRunVerdict], len(own), judge.Count(own)[judge.Reproduced], claimsEnd)
-	b.Write(after)
-	return b.Bytes(), true, nil
+	return fmt.Sprintf("%sOf %d published claims, %d reproduce, %d do not, %d are undecided, and %d not run.%s Of %d claims that we added, %d hold.",
+		emphasis, len(published), n[judge.Reproduced], n[judge.NotReproduced], n[judge.Undecided], n[judge.NotRunVerdict], emphasis, len(own), judge.Count(own)[judge.Reproduced])
 }
 
 // Counts counts the verdicts of the claims in each folder of experiments, or in each
@@ -97,6 +98,7 @@ func claimsFile(claims []judge.Claim) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	b.WriteString("# Every claim and its verdict\n\nWritten by `repro` after a run of the standard profile; do not edit.\n\n")
+	b.WriteString(byOrigin(claims, "") + " The table counts both kinds. A claim is undecided if other seeds could change its verdict.\n\n")
 	b.WriteString(strings.TrimSpace(papers) + "\n\n")
 	b.WriteString(strings.TrimSpace(markdown) + "\n")
 	for _, part := range []struct {

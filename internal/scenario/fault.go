@@ -71,7 +71,8 @@ type JoinFault struct {
 }
 
 // RestartFault brings crashed processes back, the first ones first; with Down it ends running
-// ones, as kill -9 does, and starts them again after so long. They are new members, and nothing
+// ones, as kill -9 does, and starts them again after so long: at once, if the schedule has no
+// crash and Down is left out. They are new members, and nothing
 // overrides the Confirm of their old identity, unless they keep their name.
 type RestartFault struct {
 	Target `key:",squash"`

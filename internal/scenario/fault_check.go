@@ -175,6 +175,18 @@ func (s *Scenario) checkSupply() error {
 	return nil
 }
 
+// restartAtOnce has restarts end running processes in a schedule that crashes none.
+func (s *Scenario) restartAtOnce() {
+	if slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.Crash != nil }) {
+		return
+	}
+	for _, f := range s.Faults {
+		if f.Restart != nil && f.Restart.Down == 0 {
+			f.Restart.Down = time.Millisecond // so that the log has the end before the start
+		}
+	}
+}
+
 // checkRestarts refuses to bring back more processes than the schedule crashes. Of
 // crashes of a share or of certain members the number is not known before.
 func (s *Scenario) checkRestarts(key string, at int) error {

@@ -173,6 +173,7 @@ func (s *Scenario) read(spec trial.Spec, settings Settings) error {
 	if _, given := spec.Run["duration"]; !given {
 		s.Run.Duration = s.lastFaultEnds()
 	}
+	s.restartAtOnce()
 	return s.check()
 }
 

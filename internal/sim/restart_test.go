@@ -39,6 +39,9 @@ func TestAProcessIsStartedAgainUnderItsName(t *testing.T) {
 	whole, declared := back(t, `down: 500ms, same_name: true`)
 	assert.Zero(t, declared)
 	assert.Less(t, whole, 2*time.Second)
+	whole, declared = back(t, `same_name: true`)
+	assert.Zero(t, declared)
+	assert.Less(t, whole, 2*time.Second)
 	whole, declared = back(t, `down: 30s, same_name: true`)
 	assert.Equal(t, 7, declared)
 	assert.Greater(t, whole, 30*time.Second)
@@ -111,4 +114,10 @@ func TestAMovedMemberGetsNoMailOfTheOldAddress(t *testing.T) {
 		require.NoError(t, k.run(t.Context()))
 		assert.Equal(t, gets, read > 0, "new_address: %s: %d messages", moves, read)
 	}
+}
+
+func TestARestartWithoutACrashEndsARunningProcess(t *testing.T) {
+	k := play(t, specOf(t, 1, lan, deployed, `run: {duration: 9s}`, `faults: [{at: 5s, restart: {ids: [3], same_name: true}}]`))
+	require.Len(t, k.faults, 2)
+	assert.Contains(t, k.faults[1], "5.001s: 3 is restarted under its name")
 }

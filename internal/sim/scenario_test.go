@@ -71,7 +71,6 @@ func TestBadSections(t *testing.T) {
 		{`faults: [{at: 30s, crash: {members: 1}}]`, `faults.0.at: 30s is when the trial is over; want less than run.duration, 30s`},
 		{`faults: [{at: {uniform: [31s, 40s]}, join: {members: 1}}]`, `faults.0.at: 31s is when the trial is over; want less than run.duration, 30s`},
 		{`faults: [{at: 1s, crash: {members: 1}}, {at: 2s, restart: {members: 3}}]`, `faults.1.restart.members: 3 is not valid; want at most 1, as many as the faults crash, or down: 3s to end running ones first`},
-		{`faults: [{at: 2s, restart: {members: 1}}]`, `faults.0.restart.members: 1 is not valid; want at most 0, as many as the faults crash, or down: 3s to end running ones first`},
 		{`faults: [{at: 5s}]`, `faults.0: 0 faults in one entry; want a time (at) and exactly one fault`},
 		{`faults: [{at: 5s, crash: {members: 1}, leave: {members: 1}}]`, `faults.0: 2 faults in one entry; want a time (at) and exactly one fault`},
 		{`faults: [{at: 5s, crsh: {members: 1}}]`, `faults.0.crsh: unknown key; want one of at, clock, cpu_exhaustion, crash, join, leave, loss, one_way, partition, pause, restart, rule, slow`},

@@ -135,7 +135,7 @@ func (e Event) String() string {
 	case e.Kind == Unreached:
 		s += fmt.Sprintf(": others answer it, and none has pinged it at %v for %v; can they reach it there, over UDP?", e.Addr, e.Delay.Round(time.Second))
 	case e.Kind == OtherGroup:
-		s += fmt.Sprintf(" at %v: its list shares nobody with this one's", e.Addr)
+		s += fmt.Sprintf(" at %v and others: one of them sent a list that shares nobody with ours", e.Addr)
 	case e.FalsePositive:
 		s += ": had been declared faulty"
 	case e.Kind == Failed && e.Delay > 0:

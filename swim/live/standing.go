@@ -74,6 +74,7 @@ func (m *Member) listedBy(to netip.AddrPort, own *wire.Row, now time.Duration) {
 	case unmap(own.Addr) != m.advertise:
 		x.Addr, x.Incarnation, x.State = unmap(own.Addr), own.Incarnation, own.State.Of()
 		s.retell = now + retellEvery
+		p.told = false // it refused; once it has forgotten the old row, it has to be told again
 	default:
 		s.missing = 0
 		if own.State == wire.StateAlive {

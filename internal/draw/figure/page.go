@@ -94,7 +94,7 @@ func layOut(f Figure) page {
 	p.title = wrapTo(f.Title, titleStyle, pageWidth-2*pageMargin)
 	p.print = wrapTo(f.Provenance.Line(), printStyle, pageWidth-2*pageMargin)
 	if f.Interval != "" {
-		p.print = append(wrapTo("Bars and bands: "+f.Interval, printStyle, pageWidth-2*pageMargin), p.print...)
+		p.print = append(wrapTo("Error bars or bands: "+f.Interval, printStyle, pageWidth-2*pageMargin), p.print...)
 	}
 	p.layOutLegend()
 	p.plotHeight = plotHeight

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -192,7 +193,7 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 				known = append(known, a.Name)
 			}
 			return nil, errors.New(fmt.Sprintf("--set %s: %s has no such axis", o.Key, p.Definition.ID) + define.DidYouMean(o.Key, known) +
-				"; want one of " + strings.Join(known, ", ") + ", or a path such as system.protocol")
+				"; want one of " + strings.Join(known, ", ") + ", or a path such as system." + cmp.Or(o.Key[strings.LastIndex(o.Key, ".")+1:], "protocol"))
 		}
 		p.Changes = append(p.Changes, o)
 		sets = append(sets, pathValue{o.Key, value})

@@ -84,6 +84,9 @@ func TestNoLinkLeadsNowhere(t *testing.T) {
 		for _, match := range links.FindAllStringSubmatch(content, -1) {
 			address, err := url.Parse(match[1])
 			require.NoError(t, err)
+			if address.Scheme == "data" {
+				continue
+			}
 			if address.Scheme != "" {
 				assert.Equal(t, report.ScriptURL, match[1], "the report links to the network for the chart script alone")
 				continue

@@ -26,7 +26,7 @@
       var script = document.createElement("script");
       script.src = folder + "simulator.js";
       script.onload = function () { resolve(swimlab.simulator); };
-      script.onerror = function () { reject(new Error("There is no simulator beside this report. `repro serve` has one; or run the command.")); };
+      script.onerror = function () { reject(new Error("The simulator could not be loaded.")); };
       document.head.append(script);
     });
     simulator = function () { return loaded; };
@@ -38,6 +38,7 @@
   form.addEventListener("submit", function (event) {
     event.preventDefault();
     field.run.disabled = true;
+    answer.className = "";
     answer.textContent = "Loading the simulator …";
     simulator().then(function (lab) {
       answer.textContent = "Running …";
@@ -47,8 +48,14 @@
     }).then(function (html) {
       answer.innerHTML = new TextDecoder().decode(html);
     }, function (error) {
+      answer.className = "wrong";
       answer.textContent = error.message;
     }).then(function () { field.run.disabled = false; });
   });
+  field.trials.value = Math.min(field.trials.max, Math.max(3, Math.floor(5 / form.dataset.seconds))); // what five seconds allow
+  if (!globalThis.swimlabSite) {
+    field.run.disabled = true;
+    answer.textContent = "Run the command. To run it on this page, open the report with: go run ./cmd/repro serve";
+  }
   choose();
 })();

@@ -143,7 +143,7 @@ function show(got, first) {
   const shown = replay.shares.slice(0, 3).reduce((a, b) => a + b, 0);
   if (replay.dimensions > 3) notes.push(`Of ${replay.dimensions} dimensions the picture shows the three that the nodes differ in most, ${percent(shown)} of the variance; all numbers are of the whole space.`);
   if (replay.radius) notes.push(`A sphere of ${+replay.radius.toFixed(3)} ms a radian, seen from afar: springs are great circles, dimmed behind the rim.`);
-  if (replay.oriented) notes.push("Turned, and mirrored if need be, to lie as on a map as well as can be; Vivaldi itself knows no north.");
+  if (replay.oriented) notes.push("Turned to resemble a map. Distances follow the cables, not geography: Vivaldi knows no north.");
   if (replay.refused) notes.push(`${replay.refused} round trips over 10 s were left out.`);
   $("note").textContent = notes.join(" ");
   const wanted = first ? address.get("t") : null;

@@ -62,7 +62,7 @@ class Members {
       victims: about(wrong),
       suspected: about(to(state.suspect, (k) => f.op_healthy[k])),
       noticed: noticed === undefined ? "too late for this picture" : after(noticed),
-      removed: removed === undefined ? "Some still list it at the end" : `Nobody lists it any more ${after(removed)}`,
+      removed: removed === undefined ? "Some still list it at the end" : `Nobody lists it any more ${after(removed)}, counted from the crash at ${seconds(fails.at)}`,
     };
   }
 }

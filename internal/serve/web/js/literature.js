@@ -22,7 +22,6 @@ function showTrail(way, paper) {
   const link = (to, textContent, rel = "") => Object.assign(document.createElement("a"), { href: `#${to}`, textContent, rel });
   const step = (key, words, rel) => key ? [" · ", link(`${way}/${key}`, `${words}: ${papers.find((p) => p.dataset.paper === key).querySelector("text").textContent}`, rel)] : [];
   trail.replaceChildren(link(way, document.getElementById(way).querySelector("h2").textContent), ` · ${at + 1} of ${all.length}`, ...step(all[at - 1], "Back", "prev"), ...step(all[at + 1], "Next", "next"));
-  trail.lastElementChild.focus({ preventScroll: true }); // the link that led here is gone
 }
 
 function show() {
@@ -56,10 +55,21 @@ function show() {
 // The answer stands beside the questions, or on a narrow screen below them.
 function go() {
   show();
+  if (!trail.hidden) trail.lastElementChild.focus({ preventScroll: true }); // the link that led here is gone
   if (location.hash) requestAnimationFrame(() => document.querySelector(".answers").scrollIntoView());
 }
 
-choice.parentElement.hidden = false;
+// A card may push its paper off the screen.
+function locate() {
+  const paper = papers.find((p) => p.ariaCurrent) ?? papers.find((p) => p.classList.contains("on"));
+  paper?.focus({ preventScroll: true });
+  paper?.scrollIntoView({ block: "center", inline: "center" });
+}
+
+const button = document.getElementById("locate");
+button.addEventListener("click", locate);
+addEventListener("keydown", (event) => { if (event.key === "Escape") locate(); });
+button.hidden = choice.parentElement.hidden = false;
 choice.addEventListener("change", () => {
   const address = new URL(location);
   address.searchParams.set("map", choice.value);

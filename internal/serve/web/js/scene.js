@@ -318,7 +318,7 @@ export class Scene {
     g.font = font(12);
     g.textBaseline = "middle"; g.textAlign = "left";
     g.lineJoin = "round";
-    const taken = [];
+    const taken = [[0, 0, 400, 64]]; // the page writes its headline there
     const write = (i, strong) => {
       if (!strong && !this.on(i, true) || !this.moment.there(i)) return;
       g.font = font(strong ? 13.5 : 12, strong ? "600" : "");

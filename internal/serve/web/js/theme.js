@@ -1,7 +1,12 @@
 // Light or dark: the system's choice unless the address or the button says otherwise.
 const root = document.documentElement;
-const asked = new URLSearchParams(location.search).get("theme");
+const asked = new URLSearchParams(location.search).get("theme") ?? stored((s) => s.getItem("theme"));
 if (asked === "light" || asked === "dark") root.dataset.theme = asked;
+
+// stored uses the storage that carries the choice to the next page, where the browser allows that.
+function stored(use) {
+  try { return use(sessionStorage); } catch { return null; }
+}
 
 const system = matchMedia("(prefers-color-scheme: dark)");
 export const isDark = () => root.dataset.theme ? root.dataset.theme === "dark" : system.matches;
@@ -22,6 +27,7 @@ system.addEventListener("change", tell);
 addEventListener("DOMContentLoaded", () => {
   document.getElementById("theme")?.addEventListener("click", () => {
     root.dataset.theme = isDark() ? "light" : "dark";
+    stored((s) => s.setItem("theme", root.dataset.theme));
     tell();
   });
 });
