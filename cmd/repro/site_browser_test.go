@@ -18,7 +18,7 @@ func (b *browser) tries(parameter, value string) string {
 	b.Helper()
 	b.do(chromedp.Navigate(b.base + "/report/swim2002/fig3a.html"))
 	b.do(chromedp.Evaluate(fmt.Sprintf(`{ const f = document.querySelector("form.change").elements;
-		f.key.value = %q; f.key.dispatchEvent(new Event("change")); f.value.value = %q; f.run.click(); }`, parameter, value), nil))
+		f.key.value = %q; f.key.dispatchEvent(new Event("change")); f.value.value = %q; f.trials.value = 3; f.run.click(); }`, parameter, value), nil))
 	b.until(`!document.querySelector("form.change [name=run]").disabled`)
 	var html string
 	b.do(chromedp.InnerHTML("form.change output", &html, chromedp.ByQuery))

@@ -45,6 +45,7 @@ func (m *Member) isListed(by swim.ID, now time.Duration) {
 	}
 	if s.disputed > 0 {
 		x.Delay = now - s.disputed
+		s.pinged = now // until now nobody had a reason to ping it
 	}
 	*s = standing{listed: true, pinged: s.pinged, answered: s.answered}
 	m.log.Info("listed", "by", x.By)
