@@ -38,9 +38,8 @@ in which overloaded load balancers declare healthy servers failed, and on text w
 numbers you can change: the simulator answers at once. Two more pages replay any group of
 members, any network coordinates, and any trial of a committed definition.
 
-Pages and replays are made here, by the code that the experiments run. Only the report's
-interactive charts use a script from another host, unless "make assets" has fetched it.
-All that a page shows stands in its address, so that it can
+Pages and replays are made here, by the code that the experiments run; no other host
+is asked for anything. All that a page shows stands in its address, so that it can
 be shared and drawn again. Ctrl-C ends it.`,
 		Example: `  repro serve
   repro serve --addr 127.0.0.1:0

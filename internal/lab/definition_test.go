@@ -264,6 +264,10 @@ func TestDefinitionsAreFoundByTheirFolder(t *testing.T) {
 	assert.EqualError(t, err, "experiment \"dice/weit\" is not known (did you mean dice/wait?); `repro list` names them all")
 	_, err = Find(definitions, "draw")
 	assert.ErrorContains(t, err, "did you mean cards/draw?")
+	_, err = Find(definitions, "dice/wait.yaml")
+	assert.ErrorContains(t, err, "did you mean dice/wait?")
+	_, err = Find(definitions, "elsewhere/incident.yaml")
+	assert.ErrorContains(t, err, "save it as experiments/")
 
 	for name, want := range map[string][]string{
 		"dice/...": {"dice/wait"}, "...": {"cards/draw", "dice/wait"}, "dice/wait@1": {"dice/wait@1"},

@@ -86,10 +86,11 @@ func Find(definitions []*define.Definition, address string) (*define.Definition,
 		}
 		known = append(known, d.Address())
 	}
-	if strings.HasSuffix(address, ".yaml") && !strings.Contains(address, "experiments/") {
+	meant := meantAddress(address, known)
+	if meant == "" && strings.HasSuffix(address, ".yaml") && !strings.Contains(address, "experiments/") {
 		return nil, fmt.Errorf("%s is a file, not an experiment's name; save it as experiments/FOLDER/NAME.yaml and run FOLDER/NAME", address)
 	}
-	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meantAddress(address, known) + "; `repro list` names them all")
+	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meant + "; `repro list` names them all")
 }
 
 // meantAddress guesses the address that somebody meant who mistyped it, or who
