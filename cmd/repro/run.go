@@ -263,11 +263,12 @@ func (s *session) writeReport(l *lab.Lab, definitions []*define.Definition, plan
 		}
 		lock.Fill(judged)
 	}
-	site := publish.Site(l, slices.Concat(plans, looked), slices.Concat(claims, judged), evaluate)
+	claims = slices.Concat(claims, judged)
+	site := publish.Site(l, slices.Concat(plans, looked), claims, evaluate)
 	for i, page := range site.Pages {
 		site.Pages[i].Aside = slices.ContainsFunc(others, func(d *define.Definition) bool { return d.ID == page.ID })
 	}
-	if site.Literature, err = s.literatureOfReport(slices.Concat(claims, judged)); err != nil { // nor does the draft of a note
+	if site.Literature, err = s.literatureOfReport(claims); err != nil { // a broken note does not stop the report
 		left = append(left, "the literature: "+err.Error())
 	}
 	return left, site.Write(s.report, report.Options{AssetsDir: s.assets()})

@@ -72,9 +72,9 @@ const absence = time.Minute
 type view struct {
 	open     []*accusation // neither cleared nor declared yet
 	declared []*accusation // declared failed, and not listed again yet
-	ended    []*accusation // declared failed until back
 	failed   time.Time     // when it was
 	back     time.Time     // when it was last listed again
+	ended    []*accusation // by that return
 	patience time.Duration
 }
 

@@ -232,11 +232,9 @@ func watch(l *scenario.Log, founders int, config swim.Config, stop func()) *grou
 		}
 		g.lists, g.known, g.suspects = append(g.lists, list), append(g.known, slices.Clone(list)), append(g.suspects, make([]bool, len(list)))
 	}
-	started := make([]time.Duration, len(l.Histories))
 	l.Listen(func(e *scenario.Event) {
 		switch by, of := e.Observer, e.Subject; e.Kind {
 		case scenario.Started: // perhaps again
-			started[of] = e.At
 			clear(g.lists[of])
 			clear(g.known[of])
 			clear(g.suspects[of])
@@ -274,7 +272,7 @@ func watch(l *scenario.Log, founders int, config swim.Config, stop func()) *grou
 		}
 	})
 	g.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
-		if said(m).Kind == swim.Join && now == started[m.From] {
+		if said(m).Kind == swim.Join && now == g.Histories[m.From].Started {
 			g.known[m.From][m.To] = true
 		}
 	})

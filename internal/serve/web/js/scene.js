@@ -315,7 +315,6 @@ export class Scene {
 
   names(g, w, h, focus) {
     this.labels ||= this.chooseLabels(w, h);
-    g.font = font(12);
     g.textBaseline = "middle"; g.textAlign = "left";
     g.lineJoin = "round";
     const taken = [[0, 0, 400, 64]]; // the page writes its headline there
