@@ -135,7 +135,7 @@ func (n *Node) Reap(id ID) bool {
 	n.relays = slices.DeleteFunc(n.relays, func(r relay) bool { return r.origin == id || r.target == id })
 	n.gossip.forget(id)
 	if id == n.contact && n.lifecycle != joining {
-		n.contact = Nobody
+		n.contact = Nobody // or it would count as never heard of
 	}
 	if b := n.blocked; b != nil {
 		for _, task := range []*blockedTask{&b.probe, &b.gossip} {

@@ -38,10 +38,7 @@ func (n *Node) reconnect(now time.Duration, out *Output) {
 // missesContact says whether the member has yet to hear of its contact. It may have been welcomed by
 // a member that joined through it meanwhile, and the two would stay a group of their own.
 func (n *Node) missesContact() bool {
-	if n.contact != Nobody && n.table.Lookup(n.contact).State != Unknown {
-		n.contact = Nobody
-	}
-	return n.contact != Nobody
+	return n.contact != Nobody && n.table.Lookup(n.contact).State == Unknown
 }
 
 // hearsay takes in that somebody calls a member alive in the very incarnation in which it was

@@ -8,8 +8,8 @@ method: |
   HashiCorp's SWIM with α = 5, and after 15 s some are short of processor time for 5 minutes. How Linux shared out the time is not published. With the first model, an overloaded
   member runs for 50 ms on average and stalls for 200 ms; while it runs it handles a message in 10 ms, from a socket buffer that holds 256. This one of four models was chosen in
   version 1 after seeing the results of all, and claims are judged with it. The last two are made from the set-up alone: with 128 others, a process that has used up its time slice, the 4 ms of one tick, runs
-  again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Only the shape is judged.
-  The standard profile runs the first model; `--set distress=slices_1ms` runs another, and the full profile all four.
+  again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Claims judge the shape and rough ratios.
+  The standard profile runs the first model; `--set distress=slices_1ms` gives the table of another, without figures, and the full profile all four.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [200us, 1ms]}}
@@ -32,7 +32,7 @@ profiles:
 measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: fig1
-    title: False positives from CPU exhaustion, at any member
+    title: Mean false positives at any member; simulated overload chosen to fit
     x: members
     y: [false_positives]
     series: [config]
@@ -45,7 +45,7 @@ figures:
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
   - name: fig1-healthy
-    title: False positives from CPU exhaustion, at healthy members
+    title: Mean false positives at healthy members; simulated overload chosen to fit
     x: members
     y: [false_positives_at_healthy]
     series: [config]
@@ -71,6 +71,9 @@ tables:
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 1, interval: true}
+    notes:
+      - Members are the overloaded ones. FP counts false positives at any member, FP− at healthy ones.
+      - The model of overload that claims use was chosen after seeing the results. Other models give other verdicts.
 claims:
   - id: one-is-enough
     statement: For SWIM, even a single overloaded member causes some false positives
@@ -94,7 +97,7 @@ claims:
     order: rising
     unit: events
   - id: lifeguard-none-up-to-8
-    statement: With up to 8 overloaded members, Lifeguard has no false positives
+    statement: With up to 8 overloaded members, Lifeguard has no false positives (in the chosen model of overload; not with time slices)
     location: figure 1
     published: 0
     known: digitised
