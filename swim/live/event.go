@@ -251,14 +251,12 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 			m.stats.falsePositives++
 		}
 		p.since, p.failed = now, false
-		if m.node.GroupSize() == 2 { // nobody could ping this one before
-			m.standing.pinged = now
-		}
 		m.serf.Settled(e.Member)
 	case swim.Refuted:
 		x.Kind = Refuted
 		m.stats.refutations++
 		m.announce = now
+		m.standing.expectPing(now)
 	case swim.Reaped:
 		m.forget(e.Member)
 		return

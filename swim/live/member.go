@@ -344,7 +344,6 @@ const jitter = 5 * time.Millisecond
 // a probe whose time is over may lie unread. A longer delay is evidence of bad local health.
 func (m *Member) late(now, by time.Duration) {
 	drain := min(by, m.cfg.Lateness.Drain)
-	m.standing.pinged = now // or nobody knows
 	if by > m.cfg.Lateness.After {
 		drain = m.cfg.Lateness.Drain
 		m.stats.late++

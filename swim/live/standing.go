@@ -19,6 +19,7 @@ type standing struct {
 	listed   bool
 	pinged   time.Duration // when a member last pinged this one, by datagram
 	answered time.Duration // when one last answered it
+	expects  time.Duration // since when it has had reason to expect a ping, and got none; 0: it has none
 	cutOff   bool          // Unreached was said, and none has pinged it since
 	disputed time.Duration // since when lists have it otherwise; 0: they do not
 	missing  int           // lists in a row that it was not on
@@ -45,9 +46,9 @@ func (m *Member) isListed(by swim.ID, now time.Duration) {
 	}
 	if s.disputed > 0 {
 		x.Delay = now - s.disputed
-		s.pinged = now // until now nobody had a reason to ping it
+		s.expects = now // until now nobody had a reason to ping it
 	}
-	*s = standing{listed: true, pinged: s.pinged, answered: s.answered}
+	*s = standing{listed: true, pinged: s.pinged, answered: s.answered, expects: s.expects}
 	m.log.Info("listed", "by", x.By)
 	m.publish(x, now)
 }
@@ -64,6 +65,8 @@ func (m *Member) listedBy(to netip.AddrPort, own *wire.Row, now time.Duration) {
 		return
 	}
 	p, s := m.dir.at(id), &m.standing
+	s.wasAnswered(now, m.cfg.Protocol.ProtocolPeriod)
+	s.expectPing(now)
 	told := p.told
 	p.told = true
 	x := Event{Kind: Unlisted, Member: m.cfg.Name, By: string(p.name())}
@@ -106,19 +109,36 @@ func (m *Member) askForPlace(now time.Duration) {
 
 // wasPinged takes in a member's ping.
 func (m *Member) wasPinged(by swim.ID, now time.Duration) {
-	m.standing.pinged, m.standing.cutOff = now, false
+	s := &m.standing
+	s.pinged, s.cutOff = now, false
 	m.isListed(by, now)
+	s.expects = 0
+}
+
+// expectPing takes in a sign that others list this member or are about to: it has exchanged lists, has
+// refuted, or was pinged over a stream. Silence says nothing about the network without such a sign,
+// since others answer a member that they hold for failed, and do not ping it.
+func (s *standing) expectPing(now time.Duration) {
+	if s.expects == 0 {
+		s.expects = now
+	}
+}
+
+// wasAnswered takes in an answer. If it is the first for long, the member was cut off or paused, and
+// may have been declared failed since the last sign that it is listed.
+func (s *standing) wasAnswered(now, period time.Duration) {
+	if now-s.answered > unreachedAfter/2*period {
+		s.expects = 0
+	}
+	s.answered = now
 }
 
 // reaches is called when a member has answered this one, and says so if none pings it.
 func (m *Member) reaches(now time.Duration) {
 	s := &m.standing
-	if now-s.answered > unreachedAfter/2*m.cfg.Protocol.ProtocolPeriod {
-		s.pinged = now // it was cut off in both directions
-	}
-	s.answered = now
-	quiet := now - s.pinged
-	if s.cutOff || s.disputed > 0 || quiet < unreachedAfter*m.cfg.Protocol.ProtocolPeriod {
+	s.wasAnswered(now, m.cfg.Protocol.ProtocolPeriod)
+	quiet := now - s.expects
+	if s.expects == 0 || s.cutOff || s.disputed > 0 || quiet < unreachedAfter*m.cfg.Protocol.ProtocolPeriod {
 		return
 	}
 	s.cutOff, s.listed = true, false

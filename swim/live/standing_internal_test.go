@@ -21,7 +21,7 @@ func TestTheTimeOfARefusalDoesNotCountAsUnreached(t *testing.T) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 
-	m.standing = standing{disputed: time.Second, answered: 40 * time.Second}
+	m.standing = standing{disputed: time.Second, expects: time.Second, answered: 40 * time.Second}
 	m.isListed(self, 41*time.Second)
 	m.reaches(42 * time.Second)
 	assert.True(t, m.standing.listed)

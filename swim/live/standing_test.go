@@ -184,19 +184,40 @@ func TestAMemberThatNobodyReachesIsTold(t *testing.T) {
 	})
 }
 
-// Who was cut off in both directions, and is back, is well.
+// After a cut the others hold a member for failed: they answer it and do not ping it, until lists are
+// exchanged. That is no fault of its address, however long it takes.
 func TestAMemberThatWasCutOffIsReached(t *testing.T) {
 	inWorld(t, 30, nil, func(w *world) {
 		time.Sleep(time.Minute)
 		events := w.members[0].Subscribe(1000)
 		w.cut(func(i int) int { return min(i, 1) })
 		time.Sleep(25 * time.Second)
+
+		for _, m := range w.members {
+			m.SetFaults(live.Faults{CutStreams: func(netip.AddrPort) bool { return true }})
+		}
+		time.Sleep(time.Minute)
 		require.Greater(w, w.members[0].GroupSize(), 1)
+
 		w.cut(nil)
+		w.believes(w.members[1], "m0", "alive", 5*time.Minute)
 		time.Sleep(time.Minute)
 		for e := range drain(events) {
 			assert.NotEqual(w, live.Unreached, e.Kind, "%v", e)
 		}
+	})
+}
+
+// A firewall begins to drop the datagrams for a member that has long been in the group.
+func TestAMemberThatIsNoLongerReachedIsTold(t *testing.T) {
+	inWorld(t, 8, nil, func(w *world) {
+		time.Sleep(time.Minute)
+		events := w.members[0].Subscribe(1000)
+		w.members[0].SetFaults(live.Faults{LossIn: 1})
+		w.first(events, live.Unreached, 45*time.Second)
+
+		w.members[0].SetFaults(live.Faults{})
+		w.first(events, live.Listed, 20*time.Second)
 	})
 }
 
