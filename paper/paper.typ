@@ -10,7 +10,7 @@
     their papers, wrote each experiment down as a definition that a computer can run, and compared the published values with
     ours. The main results hold. SWIM detects a crash equally fast in small and large groups. Lifeguard avoids nearly all
     false positives that slow members cause. SWIM's own probes are enough to learn Vivaldi's coordinates. Of
-    #str(claims().len()) claims, #counted("reproduced") reproduce and #counted("not_reproduced") do not; #counted("undecided") are undecided, #counted("not_run") not run. Most
+    #str(claims().len()) claims, theirs and our own, #counted("reproduced") reproduce and #counted("not_reproduced") do not; #counted("undecided") are undecided, #counted("not_run") not run. Most
     differences leave the conclusions as they are, and for many we can name the cause. We also measured two effects in deployed code that the papers do not have. One command
     regenerates every figure and every measured number in this paper.
   ],
@@ -294,7 +294,7 @@ example `repro run swim2002/fig3a`. One claim needs a dataset that you must impo
 = All claims <sec:claims>
 
 Each row gives a claim, its place in the source, the published value and ours with its interval. A letter says how we know a published value that we did not read in
-the source itself: #box[_d_ digitised,] #box[_c_ computed from other values,] #box[_a_ analytic,] #box[_s_ second-hand,] #box[_m_ from memory.] The repository's `paper/claims.md` adds the reason for each difference.
+the source itself: #box[_d_ digitised,] #box[_c_ computed from other values,] #box[_a_ analytic,] #box[_s_ second-hand,] #box[_m_ from memory.] An _e_ marks our own expectation, which nobody published. The repository's `paper/claims.md` adds the reason for each difference.
 
 #every-claim(
   ("SWIM, 2002", "swim2002"),

@@ -144,7 +144,7 @@
 
 // every-claim sets all claims as one table that runs over pages; see grouped.
 #let every-claim(..groups) = {
-  let known = (digitised: [ _d_], derived: [ _c_], analytic: [ _a_], remembered: [ _m_], "second-hand": [ _s_])
+  let known = (digitised: [ _d_], derived: [ _c_], analytic: [ _a_], remembered: [ _m_], expected: [ _e_], "second-hand": [ _s_])
   // Several numbers stand without their intervals, which claims.md has.
   let ours(e) = {
     typeset(get(e, "measured", otherwise: "–"))

@@ -134,7 +134,7 @@ If you halve the probe interval, halve `probe_timeout` too. Consul takes these k
 
 = How sure we are
 
-We implemented the protocols from their papers and compared #str(claims().len()) published or derived values with ours. #counted("reproduced") hold and
+We implemented the protocols from their papers and tested #str(claims().len()) claims, theirs and our own. #counted("reproduced") hold and
 #counted("not_reproduced") do not; #counted("undecided") are undecided, #counted("not_run") not run. None of the differences changes this advice. Most
 results come from simulation. Unmodified memberlist and real processes give similar results, although many of these comparisons have too few runs to be decided. We have not measured your network: try the settings there first.
 

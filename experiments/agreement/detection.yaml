@@ -58,7 +58,7 @@ claims:
   - id: first-detection
     statement: memberlist detects a crash as fast as the simulation, in groups of 8, 32 and 128
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(first_detection, {world: simulation}), "members"))'
     measured: 'mean(by(where(first_detection, {world: memberlist}), "members"))'
     kind: absolute
@@ -67,7 +67,7 @@ claims:
   - id: removal
     statement: All members remove a crashed one as fast in memberlist as in the simulation, in groups of 8, 32 and 128
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(removal, {world: simulation}), "members"))'
     measured: 'mean(by(where(removal, {world: memberlist}), "members"))'
     kind: absolute
@@ -76,7 +76,7 @@ claims:
   - id: undetected
     statement: memberlist detects every crash
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'sum(where(undetected, {world: simulation}))'
     measured: 'sum(where(undetected, {world: memberlist}))'
     kind: exact

@@ -47,7 +47,7 @@ claims:
   - id: half
     statement: Half of the members learn of a leave as fast in memberlist as in the simulation, in groups of 8, 32 and 128
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(infection_median, {world: simulation}), "members"))'
     measured: 'mean(by(where(infection_median, {world: memberlist}), "members"))'
     kind: absolute

@@ -44,7 +44,7 @@ claims:
   - id: incomplete
     statement: Five seconds after the last join, as many groups of eight are incomplete in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: '100 * mean(by(where(group_incomplete, {world: simulation}), "every"))'
     measured: '100 * mean(by(where(group_incomplete, {world: memberlist}), "every"))'
     kind: absolute

@@ -54,7 +54,7 @@ claims:
   - id: one-8
     statement: With a retransmit multiplier of 1, gossip misses as many of 8 members in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(join_missed, {world: simulation, members: 8, retransmit_mult: 1}))'
     measured: 'mean(where(join_missed, {world: memberlist, members: 8, retransmit_mult: 1}))'
     kind: absolute
@@ -64,7 +64,7 @@ claims:
   - id: one-32
     statement: With a retransmit multiplier of 1, gossip misses as many of 32 members in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(join_missed, {world: simulation, members: 32, retransmit_mult: 1}))'
     measured: 'mean(where(join_missed, {world: memberlist, members: 32, retransmit_mult: 1}))'
     kind: absolute
@@ -74,7 +74,7 @@ claims:
   - id: two-8
     statement: With a retransmit multiplier of 2, gossip misses as many of 8 members in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(join_missed, {world: simulation, members: 8, retransmit_mult: 2}))'
     measured: 'mean(where(join_missed, {world: memberlist, members: 8, retransmit_mult: 2}))'
     kind: absolute
@@ -84,7 +84,7 @@ claims:
   - id: two-32
     statement: With a retransmit multiplier of 2, gossip misses as many of 32 members in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(join_missed, {world: simulation, members: 32, retransmit_mult: 2}))'
     measured: 'mean(where(join_missed, {world: memberlist, members: 32, retransmit_mult: 2}))'
     kind: absolute
@@ -94,7 +94,7 @@ claims:
   - id: four-8
     statement: With a retransmit multiplier of 4, gossip misses as many of 8 members in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(join_missed, {world: simulation, members: 8, retransmit_mult: 4}))'
     measured: 'mean(where(join_missed, {world: memberlist, members: 8, retransmit_mult: 4}))'
     kind: absolute
@@ -104,7 +104,7 @@ claims:
   - id: time
     statement: Half of the members learn of a join as fast in memberlist as in the simulation, in groups of 8 and 32
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'median(by(where(join_latency, {world: simulation, retransmit_mult: 4}), "members"))'
     measured: 'median(by(where(join_latency, {world: memberlist, retransmit_mult: 4}), "members"))'
     kind: absolute

@@ -44,7 +44,7 @@ claims:
   - id: messages
     statement: In quiet groups of 8, 32 and 128, a member sends as many messages in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(sent_mean, {world: simulation}), "members"))'
     measured: 'mean(by(where(sent_mean, {world: memberlist}), "members"))'
     kind: relative
@@ -53,7 +53,7 @@ claims:
   - id: bytes
     statement: In quiet groups of 8, 32 and 128, a member sends as many bytes in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(bytes_sent, {world: simulation}), "members"))'
     measured: 'mean(by(where(bytes_sent, {world: memberlist}), "members"))'
     kind: relative

@@ -54,7 +54,7 @@ claims:
   - id: half
     statement: Half of the real processes learn of a leave as fast as in the simulation, in groups of 8 and 32
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(by(where(infection_median, {world: simulation}), "members"))'
     measured: 'mean(by(where(infection_median, {world: loopback}), "members"))'
     kind: absolute
@@ -63,7 +63,7 @@ claims:
   - id: memberlist-half
     statement: Half of memberlist's members learn of a leave as fast as in the simulation, in groups of 8 and 32
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(infection_median, {world: simulation}), "members"))'
     measured: 'mean(by(where(infection_median, {world: memberlist}), "members"))'
     kind: absolute

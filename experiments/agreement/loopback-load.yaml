@@ -52,7 +52,7 @@ claims:
   - id: messages
     statement: In quiet groups of 8 and 32, a real process sends as many messages as a simulated member
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(by(where(sent_mean, {world: simulation}), "members"))'
     measured: 'mean(by(where(sent_mean, {world: loopback}), "members"))'
     kind: relative
@@ -61,7 +61,7 @@ claims:
   - id: bytes
     statement: In quiet groups of 8 and 32, a real process sends as many bytes as a simulated member
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(by(where(bytes_sent, {world: simulation}), "members"))'
     measured: 'mean(by(where(bytes_sent, {world: loopback}), "members"))'
     kind: relative
@@ -70,7 +70,7 @@ claims:
   - id: memberlist-messages
     statement: In quiet groups of 8 and 32, a member sends as many messages in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(sent_mean, {world: simulation}), "members"))'
     measured: 'mean(by(where(sent_mean, {world: memberlist}), "members"))'
     kind: relative

@@ -70,7 +70,7 @@ claims:
   - id: fp
     statement: With 8 of 32 members slow, real processes without Lifeguard have as many false positives as the simulation
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(where(false_positives, {world: simulation, variant: plain}))'
     measured: 'mean(where(false_positives, {world: loopback, variant: plain}))'
     kind: relative
@@ -79,7 +79,7 @@ claims:
   - id: memberlist-fp
     statement: With 8 of 32 members slow, memberlist without Lifeguard has as many false positives as the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(false_positives, {world: simulation, variant: plain}))'
     measured: 'mean(where(false_positives, {world: memberlist, variant: plain}))'
     kind: relative
@@ -88,7 +88,7 @@ claims:
   - id: probe-failures
     statement: With 8 of 32 members slow, as many probes of healthy members fail among real processes as in the simulation
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(where(probe_failures, {world: simulation, variant: plain}))'
     measured: 'mean(where(probe_failures, {world: loopback, variant: plain}))'
     kind: relative
@@ -97,7 +97,7 @@ claims:
   - id: lifeguard-helps
     statement: With 8 of 32 members slow, Lifeguard prevents at least 95 % of the false positives among real processes
     location: this repository
-    known: derived
+    known: expected
     published: 5
     measured: '100 * mean(where(false_positives, {variant: lifeguard, world: loopback})) / mean(where(false_positives, {variant: plain, world: loopback}))'
     kind: at_most

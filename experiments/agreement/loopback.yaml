@@ -54,7 +54,7 @@ claims:
   - id: first-detection
     statement: Real processes detect a crash as fast as the simulation, in groups of 8 and 16
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(by(where(first_detection, {world: simulation}), "members"))'
     measured: 'mean(by(where(first_detection, {world: loopback}), "members"))'
     kind: absolute
@@ -63,7 +63,7 @@ claims:
   - id: removal
     statement: All real processes remove a crashed one as fast as the simulation's members, in groups of 8 and 16
     location: this repository
-    known: derived
+    known: expected
     expect: 'mean(by(where(removal, {world: simulation}), "members"))'
     measured: 'mean(by(where(removal, {world: loopback}), "members"))'
     kind: absolute
@@ -72,7 +72,7 @@ claims:
   - id: memberlist-removal
     statement: All members of memberlist remove a crashed one as fast as real processes, in groups of 8 and 16
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(removal, {world: loopback}), "members"))'
     measured: 'mean(by(where(removal, {world: memberlist}), "members"))'
     kind: absolute
@@ -81,7 +81,7 @@ claims:
   - id: undetected
     statement: Real processes detect every crash
     location: this repository
-    known: derived
+    known: expected
     expect: 'sum(where(undetected, {world: simulation}))'
     measured: 'sum(where(undetected, {world: loopback}))'
     kind: exact

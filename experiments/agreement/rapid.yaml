@@ -47,7 +47,7 @@ claims:
   - id: forming
     statement: While a group forms, memberlist's members see as many different sizes as simulated ones
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(group_sizes, {situation: forming, world: simulation}))'
     measured: 'mean(where(group_sizes, {situation: forming, world: memberlist}))'
     kind: relative
@@ -56,7 +56,7 @@ claims:
   - id: crash
     statement: Half of the group has removed five crashed members as soon in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(verdict_s, {situation: crash, world: simulation}))'
     measured: 'mean(where(verdict_s, {situation: crash, world: memberlist}))'
     kind: relative
@@ -65,7 +65,7 @@ claims:
   - id: deaf
     statement: Members that receive nothing half of the time flap as often in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(flaps, {situation: deaf, world: simulation}))'
     measured: 'mean(where(flaps, {situation: deaf, world: memberlist}))'
     kind: relative
@@ -74,7 +74,7 @@ claims:
   - id: loss
     statement: memberlist keeps members that lose 80 % of their packets, as the simulation does
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(group_size_first_end, {situation: loss, world: simulation}))'
     measured: 'mean(where(group_size_first_end, {situation: loss, world: memberlist}))'
     kind: absolute

@@ -63,7 +63,7 @@ claims:
   - id: probe-failures
     statement: As many probes of healthy members fail in memberlist as in the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(probe_failures, {world: simulation, variant: plain}))'
     measured: 'mean(where(probe_failures, {world: memberlist, variant: plain}))'
     kind: relative
@@ -72,7 +72,7 @@ claims:
   - id: fp
     statement: With 16 members blocked for 32.8 s, memberlist without Lifeguard has as many false positives at slow members as the simulation
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(where(false_positives, {world: simulation, variant: plain, members: 16, blocked: 32768ms})) - mean(where(false_positives_at_healthy, {world: simulation, variant: plain, members: 16, blocked: 32768ms}))'
     measured: 'mean(where(false_positives, {world: memberlist, variant: plain, members: 16, blocked: 32768ms})) - mean(where(false_positives_at_healthy, {world: memberlist, variant: plain, members: 16, blocked: 32768ms}))'
     kind: relative
@@ -85,7 +85,7 @@ claims:
   - id: lifeguard-helps
     statement: In memberlist, Lifeguard prevents at least 95 % of the false positives with 16 members blocked for 32.8 s
     location: the library at v0.7.0
-    known: derived
+    known: expected
     published: 5
     measured: '100 * mean(where(false_positives, {variant: lifeguard, members: 16, blocked: 32768ms, world: memberlist})) / mean(where(false_positives, {variant: plain, members: 16, blocked: 32768ms, world: memberlist}))'
     kind: at_most
@@ -93,7 +93,7 @@ claims:
   - id: messages
     statement: memberlist sends as many messages as the simulation, with and without Lifeguard
     location: the library at v0.7.0
-    known: derived
+    known: expected
     expect: 'mean(by(where(messages_sent, {world: simulation}), "variant"))'
     measured: 'mean(by(where(messages_sent, {world: memberlist}), "variant"))'
     kind: relative

@@ -62,7 +62,7 @@ claims:
     statement: Without guards, the predicted distance from the victim to honest hosts grows with the share of colluding hosts, on the synthetic Internet
     location: our question; the abstracts say that a target can be isolated
     published: rising
-    known: derived
+    known: expected
     measured: '[mean(where(victim_stretch, {dataset: synthetic-internet, guards: none, share: 0.1})), mean(where(victim_stretch, {dataset: synthetic-internet, guards: none, share: 0.2})), mean(where(victim_stretch, {dataset: synthetic-internet, guards: none, share: 0.3})), mean(where(victim_stretch, {dataset: synthetic-internet, guards: none, share: 0.5}))]'
     kind: order
     order: rising
@@ -70,7 +70,7 @@ claims:
     statement: With 50 % colluding hosts and no guards, the error of the other honest hosts rises by less than 10 %, on the synthetic Internet
     location: our question
     published: less than 1.1
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0.5})) / mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0}))'
     kind: at_most
     expect: "1.1"
@@ -79,7 +79,7 @@ claims:
     statement: With 20 % colluding hosts and the combined guards, the victim's predicted distances stay within 10 % of the true ones, on the synthetic Internet
     location: our question
     published: 0.9 to 1.1
-    known: derived
+    known: expected
     measured: 'mean(where(victim_stretch, {dataset: synthetic-internet, guards: all, share: 0.2}))'
     kind: range
     tolerance: [0.9, 1.1]
@@ -88,7 +88,7 @@ claims:
     statement: Without guards, the predicted distance from the victim to honest hosts grows with the share of colluding hosts, on WonderNetwork-242
     location: our question; the abstracts say that a target can be isolated
     published: rising
-    known: derived
+    known: expected
     measured: '[mean(where(victim_stretch, {dataset: wondernetwork242, guards: none, share: 0.1})), mean(where(victim_stretch, {dataset: wondernetwork242, guards: none, share: 0.2})), mean(where(victim_stretch, {dataset: wondernetwork242, guards: none, share: 0.3})), mean(where(victim_stretch, {dataset: wondernetwork242, guards: none, share: 0.5}))]'
     kind: order
     order: rising
@@ -96,7 +96,7 @@ claims:
     statement: With 50 % colluding hosts and no guards, the error of the other honest hosts rises by less than 10 %, on WonderNetwork-242
     location: our question
     published: less than 1.1
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0.5})) / mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0}))'
     kind: at_most
     expect: "1.1"
@@ -105,7 +105,7 @@ claims:
     statement: With 20 % colluding hosts and the combined guards, the victim's predicted distances stay within 10 % of the true ones, on WonderNetwork-242
     location: our question
     published: 0.9 to 1.1
-    known: derived
+    known: expected
     measured: 'mean(where(victim_stretch, {dataset: wondernetwork242, guards: all, share: 0.2}))'
     kind: range
     tolerance: [0.9, 1.1]

@@ -75,7 +75,7 @@ claims:
     statement: Without guards, 5 % liars at least double the error of honest hosts, on the synthetic Internet
     location: our question; the abstracts say that Vivaldi is susceptible
     published: at least 2
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0.05})) / mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0}))'
     kind: at_least
     expect: "2"
@@ -84,7 +84,7 @@ claims:
     statement: With the combined guards, 20 % liars raise the error of honest hosts by less than 50 %, on the synthetic Internet
     location: our question
     published: less than 1.5
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0.2})) / mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0}))'
     kind: at_most
     expect: "1.5"
@@ -93,7 +93,7 @@ claims:
     statement: Without liars, the combined guards do not raise the error, on the synthetic Internet
     location: our question
     published: 1 or less
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0})) / mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0}))'
     kind: at_most
     expect: "1"
@@ -103,7 +103,7 @@ claims:
     statement: The combined guards reduce the harm of 50 % liars, but not to that of 20 % liars, on the synthetic Internet
     location: our question
     published: a fifth < half < half, unguarded
-    known: derived
+    known: expected
     measured: '[mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0.2})), mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0.5})), mean(where(honest_error, {dataset: synthetic-internet, guards: none, share: 0.5}))]'
     kind: order
     order: rising
@@ -111,7 +111,7 @@ claims:
     statement: Without guards, 5 % liars at least double the error of honest hosts, on WonderNetwork-242
     location: our question; the abstracts say that Vivaldi is susceptible
     published: at least 2
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0.05})) / mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0}))'
     kind: at_least
     expect: "2"
@@ -120,7 +120,7 @@ claims:
     statement: With the combined guards, 20 % liars raise the error of honest hosts by less than 50 %, on WonderNetwork-242
     location: our question
     published: less than 1.5
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: wondernetwork242, guards: all, share: 0.2})) / mean(where(honest_error, {dataset: wondernetwork242, guards: all, share: 0}))'
     kind: at_most
     expect: "1.5"
@@ -129,7 +129,7 @@ claims:
     statement: Without liars, the combined guards do not raise the error, on WonderNetwork-242
     location: our question
     published: 1 or less
-    known: derived
+    known: expected
     measured: 'mean(where(honest_error, {dataset: wondernetwork242, guards: all, share: 0})) / mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0}))'
     kind: at_most
     expect: "1"
@@ -139,7 +139,7 @@ claims:
     statement: The combined guards reduce the harm of 50 % liars, but not to that of 20 % liars, on WonderNetwork-242
     location: our question
     published: a fifth < half < half, unguarded
-    known: derived
+    known: expected
     measured: '[mean(where(honest_error, {dataset: wondernetwork242, guards: all, share: 0.2})), mean(where(honest_error, {dataset: wondernetwork242, guards: all, share: 0.5})), mean(where(honest_error, {dataset: wondernetwork242, guards: none, share: 0.5}))]'
     kind: order
     order: rising

@@ -91,7 +91,7 @@ claims:
       adds, on the synthetic Internet
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([mean(where(failover_regret_ms, {dataset: synthetic-internet, data_centres: 16})) / mean(where(failover_regret_random_ms, {dataset: synthetic-internet, data_centres: 16})), mean(where(failover_regret_ms, {dataset: synthetic-internet, data_centres: 16})) / mean(where(failover_regret_static_ms, {dataset: synthetic-internet, data_centres: 16}))])'
     kind: at_most
     expect: "0.2"
@@ -100,7 +100,7 @@ claims:
     statement: Coordinates put at least 90 % of pairs of data centres in the right order (Kendall's tau 0.8), among 16 on the synthetic Internet
     location: our question
     published: 0.8
-    known: derived
+    known: expected
     measured: 'mean(where(rank_agreement, {dataset: synthetic-internet, data_centres: 16}))'
     kind: at_least
     expect: "0.8"
@@ -110,7 +110,7 @@ claims:
     statement: Among 16 data centres, a choice by coordinates adds at most 20 % of the latency that a random choice or a static list adds, on WonderNetwork-242
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([mean(where(failover_regret_ms, {dataset: wondernetwork242, data_centres: 16})) / mean(where(failover_regret_random_ms, {dataset: wondernetwork242, data_centres: 16})), mean(where(failover_regret_ms, {dataset: wondernetwork242, data_centres: 16})) / mean(where(failover_regret_static_ms, {dataset: wondernetwork242, data_centres: 16}))])'
     kind: at_most
     expect: "0.2"
@@ -119,7 +119,7 @@ claims:
     statement: Coordinates put at least 90 % of pairs of data centres in the right order (Kendall's tau 0.8), among 16 on WonderNetwork-242
     location: our question
     published: 0.8
-    known: derived
+    known: expected
     measured: 'mean(where(rank_agreement, {dataset: wondernetwork242, data_centres: 16}))'
     kind: at_least
     expect: "0.8"
@@ -129,7 +129,7 @@ claims:
     statement: Among 16 data centres, a choice by coordinates adds at most 20 % of the latency that a random choice or a static list adds, on AWS-2025
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([mean(where(failover_regret_ms, {dataset: aws2025, data_centres: 16})) / mean(where(failover_regret_random_ms, {dataset: aws2025, data_centres: 16})), mean(where(failover_regret_ms, {dataset: aws2025, data_centres: 16})) / mean(where(failover_regret_static_ms, {dataset: aws2025, data_centres: 16}))])'
     kind: at_most
     expect: "0.2"
@@ -138,7 +138,7 @@ claims:
     statement: Coordinates put at least 90 % of pairs of data centres in the right order (Kendall's tau 0.8), among 16 on AWS-2025
     location: our question
     published: 0.8
-    known: derived
+    known: expected
     measured: 'mean(where(rank_agreement, {dataset: aws2025, data_centres: 16}))'
     kind: at_least
     expect: "0.8"

@@ -100,7 +100,7 @@ claims:
     statement: SWIM sends no extra messages when its members keep coordinates, on the synthetic Internet
     location: our question
     published: 0
-    known: derived
+    known: expected
     measured: 'mean(where(messages_sent, {dataset: synthetic-internet, variant: round_robin})) - mean(where(messages_sent, {dataset: synthetic-internet, variant: none}))'
     kind: exact
     expect: "0"
@@ -109,7 +109,7 @@ claims:
     statement: After 600 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on the synthetic Internet
     location: our question
     published: as well
-    known: derived
+    known: expected
     measured: 'mean(where(coordinate_error, {dataset: synthetic-internet, variant: round_robin}))'
     kind: at_most
     expect: 'mean(where(dedicated_error, {dataset: synthetic-internet, variant: round_robin}))'
@@ -117,7 +117,7 @@ claims:
   - id: as-soon-synthetic
     statement: After 100 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on the synthetic Internet
     location: our question
-    known: derived
+    known: expected
     measured: 'mean(at(where(coordinate_error_over_time, {dataset: synthetic-internet, variant: round_robin}), 100))'
     kind: at_most
     expect: 'mean(at(where(dedicated_error_over_time, {dataset: synthetic-internet, variant: round_robin}), 100))'
@@ -126,7 +126,7 @@ claims:
     statement: SWIM sends no extra messages when its members keep coordinates, on PlanetLab-490
     location: our question
     published: 0
-    known: derived
+    known: expected
     measured: 'mean(where(messages_sent, {dataset: planetlab490, variant: round_robin})) - mean(where(messages_sent, {dataset: planetlab490, variant: none}))'
     kind: exact
     expect: "0"
@@ -135,7 +135,7 @@ claims:
     statement: After 600 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on PlanetLab-490
     location: our question
     published: as well
-    known: derived
+    known: expected
     measured: 'mean(where(coordinate_error, {dataset: planetlab490, variant: round_robin}))'
     kind: at_most
     expect: 'mean(where(dedicated_error, {dataset: planetlab490, variant: round_robin}))'
@@ -143,7 +143,7 @@ claims:
   - id: as-soon-planetlab
     statement: After 100 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on PlanetLab-490
     location: our question
-    known: derived
+    known: expected
     measured: 'mean(at(where(coordinate_error_over_time, {dataset: planetlab490, variant: round_robin}), 100))'
     kind: at_most
     expect: 'mean(at(where(dedicated_error_over_time, {dataset: planetlab490, variant: round_robin}), 100))'
@@ -152,7 +152,7 @@ claims:
     statement: SWIM sends no extra messages when its members keep coordinates, on WonderNetwork-242
     location: our question
     published: 0
-    known: derived
+    known: expected
     measured: 'mean(where(messages_sent, {dataset: wondernetwork242, variant: round_robin})) - mean(where(messages_sent, {dataset: wondernetwork242, variant: none}))'
     kind: exact
     expect: "0"
@@ -161,7 +161,7 @@ claims:
     statement: After 600 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on WonderNetwork-242
     location: our question
     published: as well
-    known: derived
+    known: expected
     measured: 'mean(where(coordinate_error, {dataset: wondernetwork242, variant: round_robin}))'
     kind: at_most
     expect: 'mean(where(dedicated_error, {dataset: wondernetwork242, variant: round_robin}))'
@@ -169,7 +169,7 @@ claims:
   - id: as-soon-wondernetwork
     statement: After 100 periods, coordinates from SWIM's probes are as accurate as a dedicated Vivaldi's, on WonderNetwork-242
     location: our question
-    known: derived
+    known: expected
     measured: 'mean(at(where(coordinate_error_over_time, {dataset: wondernetwork242, variant: round_robin}), 100))'
     kind: at_most
     expect: 'mean(at(where(dedicated_error_over_time, {dataset: wondernetwork242, variant: round_robin}), 100))'

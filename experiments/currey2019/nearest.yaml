@@ -90,7 +90,7 @@ claims:
       adds, on the synthetic Internet
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([max(mean(by(where(regret_ms, {dataset: synthetic-internet}), "services")) / mean(by(where(regret_random_ms, {dataset: synthetic-internet}), "services"))), max(mean(by(where(regret_ms, {dataset: synthetic-internet}), "services")) / mean(by(where(regret_round_robin_ms, {dataset: synthetic-internet}), "services")))])'
     kind: at_most
     expect: "0.2"
@@ -99,7 +99,7 @@ claims:
     statement: Coordinates find the nearest of 16 services in more than half of the requests, on the synthetic Internet
     location: our question
     published: more than half
-    known: derived
+    known: expected
     measured: 'mean(where(nearest_found, {dataset: synthetic-internet, services: 16}))'
     kind: at_least
     expect: "0.5"
@@ -108,7 +108,7 @@ claims:
     statement: With 2 to 64 services, a choice by coordinates adds at most 20 % of the latency that a random or round-robin choice adds, on PlanetLab-490
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([max(mean(by(where(regret_ms, {dataset: planetlab490}), "services")) / mean(by(where(regret_random_ms, {dataset: planetlab490}), "services"))), max(mean(by(where(regret_ms, {dataset: planetlab490}), "services")) / mean(by(where(regret_round_robin_ms, {dataset: planetlab490}), "services")))])'
     kind: at_most
     expect: "0.2"
@@ -117,7 +117,7 @@ claims:
     statement: Coordinates find the nearest of 16 services in more than half of the requests, on PlanetLab-490
     location: our question
     published: more than half
-    known: derived
+    known: expected
     measured: 'mean(where(nearest_found, {dataset: planetlab490, services: 16}))'
     kind: at_least
     expect: "0.5"
@@ -126,7 +126,7 @@ claims:
     statement: With 2 to 64 services, a choice by coordinates adds at most 20 % of the latency that a random or round-robin choice adds, on WonderNetwork-242
     location: our question
     published: 0.2 or less
-    known: derived
+    known: expected
     measured: 'max([max(mean(by(where(regret_ms, {dataset: wondernetwork242}), "services")) / mean(by(where(regret_random_ms, {dataset: wondernetwork242}), "services"))), max(mean(by(where(regret_ms, {dataset: wondernetwork242}), "services")) / mean(by(where(regret_round_robin_ms, {dataset: wondernetwork242}), "services")))])'
     kind: at_most
     expect: "0.2"
@@ -135,7 +135,7 @@ claims:
     statement: Coordinates find the nearest of 16 services in more than half of the requests, on WonderNetwork-242
     location: our question
     published: more than half
-    known: derived
+    known: expected
     measured: 'mean(where(nearest_found, {dataset: wondernetwork242, services: 16}))'
     kind: at_least
     expect: "0.5"

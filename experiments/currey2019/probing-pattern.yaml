@@ -91,7 +91,7 @@ claims:
     statement: Probes to all hosts in one fixed circle give coordinates as accurate as random probes, on the synthetic Internet
     location: our question
     published: 1
-    known: derived
+    known: expected
     measured: '[mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: sweep}), 100)) / mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: random}), 100)), mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: sweep}), 600)) / mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: random}), 600))]'
     kind: range
     tolerance: [0.8, 1.25]
@@ -99,7 +99,7 @@ claims:
     statement: Two random neighbours give coordinates no more accurate than the two neighbours on a ring, on the synthetic Internet
     location: our question
     published: 1 or more
-    known: derived
+    known: expected
     measured: 'mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: fixed2}), 600)) / mean(at(where(error_over_time, {dataset: synthetic-internet, pattern: ring}), 600))'
     kind: at_least
     expect: "1"
@@ -116,7 +116,7 @@ claims:
     statement: Probes to all hosts in one fixed circle give coordinates as accurate as random probes, on PlanetLab-490
     location: our question
     published: 1
-    known: derived
+    known: expected
     measured: '[mean(at(where(error_over_time, {dataset: planetlab490, pattern: sweep}), 100)) / mean(at(where(error_over_time, {dataset: planetlab490, pattern: random}), 100)), mean(at(where(error_over_time, {dataset: planetlab490, pattern: sweep}), 600)) / mean(at(where(error_over_time, {dataset: planetlab490, pattern: random}), 600))]'
     kind: range
     tolerance: [0.8, 1.25]
@@ -124,7 +124,7 @@ claims:
     statement: Two random neighbours give coordinates no more accurate than the two neighbours on a ring, on PlanetLab-490
     location: our question
     published: 1 or more
-    known: derived
+    known: expected
     measured: 'mean(at(where(error_over_time, {dataset: planetlab490, pattern: fixed2}), 600)) / mean(at(where(error_over_time, {dataset: planetlab490, pattern: ring}), 600))'
     kind: at_least
     expect: "1"
@@ -141,7 +141,7 @@ claims:
     statement: Probes to all hosts in one fixed circle give coordinates as accurate as random probes, on WonderNetwork-242
     location: our question
     published: 1
-    known: derived
+    known: expected
     measured: '[mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: sweep}), 100)) / mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: random}), 100)), mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: sweep}), 600)) / mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: random}), 600))]'
     kind: range
     tolerance: [0.8, 1.25]
@@ -149,7 +149,7 @@ claims:
     statement: Two random neighbours give coordinates no more accurate than the two neighbours on a ring, on WonderNetwork-242
     location: our question
     published: 1 or more
-    known: derived
+    known: expected
     measured: 'mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: fixed2}), 600)) / mean(at(where(error_over_time, {dataset: wondernetwork242, pattern: ring}), 600))'
     kind: at_least
     expect: "1"

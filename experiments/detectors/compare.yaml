@@ -74,7 +74,7 @@ claims:
   - id: heartbeats-square
     statement: With heartbeats to all, each member sends n − 1 messages a period, so that all together send about n²
     location: transcript, on heartbeats
-    known: derived
+    known: expected
     expect: "32 - 1"
     measured: 'mean(where(sent_mean, {situation: crash, detector: heartbeat}))'
     kind: relative

@@ -87,7 +87,7 @@ claims:
   - id: heartbeat-load
     statement: With heartbeats, a member of a group of 64 sends n − 1 = 63 messages per period
     location: section 1
-    known: derived
+    known: expected
     expect: "64 - 1"
     measured: 'mean(where(sent_mean, {members: 64, detector: heartbeat}))'
     kind: relative
@@ -96,7 +96,7 @@ claims:
   - id: swim-load
     statement: With SWIM, a member of a group of 64 sends as many messages as a member of a group of 8
     location: section 1
-    known: derived
+    known: expected
     expect: 'mean(where(sent_mean, {members: 8, detector: swim}))'
     measured: 'mean(where(sent_mean, {members: 64, detector: swim}))'
     kind: relative
@@ -106,7 +106,7 @@ claims:
   - id: heartbeat-detection
     statement: With heartbeats, a crash is detected half a period before the time-out of 4.5 periods has passed, on average
     location: derived from the time-out (timeout_mult)
-    known: derived
+    known: expected
     expect: "4.5 - 0.5"
     measured: 'mean(where(first_detection, {detector: heartbeat}))'
     kind: relative

@@ -33,7 +33,7 @@ claims:
   - id: heartbeat
     statement: With heartbeats, each member has a false positive about each other one with probability (1 − q)q⁴ per period
     location: derived from the time-out (timeout_mult)
-    known: derived
+    known: expected
     expect: "32 * 31 * 100 * 0.9 * 0.1^4"
     measured: 'mean(where(false_positives, {detector: heartbeat}))'
     kind: relative

@@ -127,7 +127,7 @@ claims:
   - id: slower
     statement: With watermarks 6 and 4, groups take longer to remove the crashed than with the paper's 9 and 3
     location: derived from figure 11
-    known: derived
+    known: expected
     published: longer
     measured: 'mean(where(removal, {high: 6, low: 4})) > mean(where(removal, {high: 9, low: 3}))'
     kind: order

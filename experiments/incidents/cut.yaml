@@ -33,7 +33,7 @@ claims:
     statement: With Serf's constants, eight members are whole again within 26 s of a cut of a minute, on average
     location: two real Serf agents, cut for 45 to 60 s
     published: 15 to 26 s
-    known: derived
+    known: expected
     expect: 26
     measured: 'mean(where(agreement, {members: 8, for: 60s, program: serf}))'
     kind: at_most
@@ -41,14 +41,14 @@ claims:
   - id: any-cut
     statement: With Serf's constants, up to 64 members are whole again within three tries, 90 s, after a cut of 20 to 300 s
     location: our question
-    known: derived
+    known: expected
     published: always
     measured: 'count(where(agreement, {program: serf}) <= 90) == count(where(group_size_end, {program: serf}))'
     kind: order
   - id: never
     statement: memberlist by itself never heals a cut of a minute or more
     location: state.go, deadNode
-    known: derived
+    known: expected
     expect: '0'
     measured: 'count(where(agreement, {program: memberlist, for: [60s, 300s]}))'
     kind: exact

@@ -31,7 +31,7 @@ claims:
     statement: In a group of 9, gossip rounds to 1, 3 and 8 members leave fewer and fewer joins incomplete
     location: the closed form has 9.7 %, 5.6 % and 2.7 %
     published: 1 > 3 > 8
-    known: analytic
+    known: expected
     measured: 'fraction(by(where(join_missed, {members: 8, gossip_nodes: [1, 3, 8]}) > 0, "gossip_nodes"))'
     kind: order
     order: falling

@@ -58,7 +58,7 @@ claims:
   - id: eight
     statement: In a group of 9, including the joining member, gossip alone misses a member in 5.6 % of joins
     location: closed form, 2 initial members that each send the update 4 times
-    known: analytic
+    known: expected
     expect: 100 * update_incomplete(9, 2, 4, 3)
     measured: '100 * fraction(where(join_missed, {members: 8}) > 0)'
     kind: absolute
@@ -68,7 +68,7 @@ claims:
   - id: ninety-eight
     statement: In a group of 99, including the joining member, gossip alone misses a member in 2.9 % of joins
     location: closed form, 2 initial members that each send the update 8 times
-    known: analytic
+    known: expected
     expect: 100 * update_incomplete(99, 2, 8, 3)
     measured: '100 * fraction(where(join_missed, {members: 98}) > 0)'
     kind: absolute
@@ -79,7 +79,7 @@ claims:
     statement: Groups of 10 and 100 have at most a tenth as many incomplete joins as groups of 9 and 99
     location: util.go, retransmitLimit
     published: "9 < 8 / 10, 99 < 98 / 10"
-    known: derived
+    known: expected
     measured: >-
       10 * fraction(where(join_missed, {members: 9}) > 0) <= fraction(where(join_missed, {members: 8}) > 0)
       and 10 * fraction(where(join_missed, {members: 99}) > 0) <= fraction(where(join_missed, {members: 98}) > 0)
@@ -88,7 +88,7 @@ claims:
     statement: In groups of 3 and 4 members, gossip alone reaches every member
     location: closed form, one gossip round reaches all other members
     published: 0
-    known: analytic
+    known: expected
     measured: 'sum(where(join_missed, {members: [2, 3]}))'
     kind: exact
     unit: members

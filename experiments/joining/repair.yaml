@@ -55,7 +55,7 @@ claims:
     statement: In a group of 9, every member knows of 99 % of joins after 19.4 s
     location: derived in the method
     published: 19.4
-    known: derived
+    known: expected
     measured: 'quantile(where(join_complete, {group: nine}), 0.99)'
     kind: absolute
     tolerance: 9.4
@@ -65,7 +65,7 @@ claims:
     statement: A member that gossip missed learns of the join within one push/pull interval, 30 s in a group of 9 and 90 s in a group of 99
     location: util.go, pushPullScale
     published: [30, 90]
-    known: derived
+    known: expected
     measured: '[max(where(join_complete, {group: nine})), max(where(join_complete, {group: ninety-nine}))]'
     kind: at_most
     unit: s
@@ -74,7 +74,7 @@ claims:
     statement: With push/pull, every member learns of every join
     location: state.go, pushPull
     published: 0
-    known: derived
+    known: expected
     measured: 'sum(where(join_missed, {group: [nine, ninety-nine]}))'
     kind: exact
     unit: members

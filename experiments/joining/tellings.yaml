@@ -54,7 +54,7 @@ claims:
   - id: two
     statement: With a retransmit multiplier of 2, gossip misses as many members as the closed form predicts, in groups of 9, 33 and 99
     location: closed form, 2 initial members that each send the update 2⌈log10(n+1)⌉ times
-    known: analytic
+    known: expected
     expect: "[update_missed(9, 2, 2, 3), update_missed(33, 2, 4, 3), update_missed(99, 2, 4, 3)]"
     measured: 'mean(by(where(join_missed, {retransmit_mult: 2}), "members"))'
     kind: relative
@@ -65,7 +65,7 @@ claims:
     statement: With a retransmit multiplier of 6, gossip misses a member in less than 1 % of joins, in groups of 9, 33 and 99
     location: the closed form has at most 0.4 %
     published: less than 1
-    known: analytic
+    known: expected
     expect: 1
     measured: 'max(100 * fraction(by(where(join_missed, {retransmit_mult: 6}) > 0, "members")))'
     kind: at_most

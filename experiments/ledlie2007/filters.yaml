@@ -90,7 +90,7 @@ claims:
     statement: The latency filter reduces the 95th percentile of errors by at least 50 %
     location: our reading of the abstract
     published: 0.5
-    known: derived
+    known: expected
     measured: '1 - mean(where(p95_sample_error, {variant: mp4_25})) / mean(where(p95_sample_error, {variant: raw}))'
     kind: at_least
   - id: short-low
@@ -113,7 +113,7 @@ claims:
     statement: Without filters, the median error is 0.63, as in an independent implementation
     location: independent implementation
     published: 0.629
-    known: derived
+    known: expected
     measured: 'mean(where(median_sample_error, {variant: raw}))'
     kind: relative
     tolerance: 10%
@@ -121,7 +121,7 @@ claims:
     statement: With latency filters, the median errors match those of an independent implementation
     location: independent implementation
     published: [0.598, 0.570, 0.536, 0.467, 0.442, 0.424]
-    known: derived
+    known: expected
     measured: 'mean(by(where(median_sample_error, {variant: [median3, median5, mp4_50, mp4_25, mp8_25, mp16_25]}), "variant"))'
     kind: relative
     tolerance: 5%

@@ -46,21 +46,21 @@ claims:
     statement: With a limit of five times the median, the outlier filter raises the median error by at most 2 %, on Seattle-99
     location: our reading of attacks2006
     published: 1.02
-    known: derived
+    known: expected
     measured: 'mean(where(median_sample_error, {stream: seattle99, filter: mp4_25, outlier: 5})) / mean(where(median_sample_error, {stream: seattle99, filter: mp4_25, outlier: 0}))'
     kind: at_most
   - id: free-planetlab
     statement: With a limit of five times the median, the outlier filter raises the median error by at most 2 %, on PlanetLab-490
     location: our reading of attacks2006
     published: 1.02
-    known: derived
+    known: expected
     measured: 'mean(where(median_sample_error, {stream: planetlab490, filter: mp4_25, outlier: 5})) / mean(where(median_sample_error, {stream: planetlab490, filter: mp4_25, outlier: 0}))'
     kind: at_most
   - id: rare
     statement: The outlier filter refuses at most 20 % of honest samples
     location: our reading of attacks2006
     published: 20
-    known: derived
+    known: expected
     measured: '[100 * mean(where(refused, {stream: seattle99, filter: mp4_25, outlier: 5})), 100 * mean(where(refused, {stream: planetlab490, filter: mp4_25, outlier: 5}))]'
     kind: at_most
     expect: '[20, 20]'

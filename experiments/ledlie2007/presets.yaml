@@ -42,20 +42,20 @@ claims:
     statement: Recommended is at least as accurate as the paper's and Serf's presets, on Seattle-99
     location: package vivaldi, Recommended
     published: no worse
-    known: derived
+    known: expected
     measured: 'mean(where(median_sample_error, {stream: seattle99, preset: recommended})) <= min([mean(where(median_sample_error, {stream: seattle99, preset: paper})), mean(where(median_sample_error, {stream: seattle99, preset: serf}))])'
     kind: order
   - id: steady-seattle
     statement: Recommended's application coordinates move less than 10 % as much as those of the paper's and Serf's presets, on Seattle-99
     location: package vivaldi, Recommended
     published: less than a tenth
-    known: derived
+    known: expected
     measured: '10 * mean(where(instability_ms, {stream: seattle99, preset: recommended})) < min([mean(where(instability_ms, {stream: seattle99, preset: paper})), mean(where(instability_ms, {stream: seattle99, preset: serf}))])'
     kind: order
   - id: accurate-planetlab
     statement: Recommended is at least as accurate as the paper's and Serf's presets, on PlanetLab-490
     location: package vivaldi, Recommended
     published: no worse
-    known: derived
+    known: expected
     measured: 'mean(where(median_sample_error, {stream: planetlab490, preset: recommended})) <= min([mean(where(median_sample_error, {stream: planetlab490, preset: paper})), mean(where(median_sample_error, {stream: planetlab490, preset: serf}))])'
     kind: order

@@ -49,7 +49,7 @@ claims:
     statement: Under each of these assumptions Lifeguard avoids at least nine in ten false positives of SWIM
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(where(false_positives, {config: lifeguard, assumption: base})) / sum(where(false_positives, {config: swim, assumption: base})), 100 * sum(where(false_positives, {config: lifeguard, assumption: meta0})) / sum(where(false_positives, {config: swim, assumption: meta0})), 100 * sum(where(false_positives, {config: lifeguard, assumption: meta300})) / sum(where(false_positives, {config: swim, assumption: meta300})), 100 * sum(where(false_positives, {config: lifeguard, assumption: latency10})) / sum(where(false_positives, {config: swim, assumption: latency10})), 100 * sum(where(false_positives, {config: lifeguard, assumption: paper_lifeguard})) / sum(where(false_positives, {config: swim, assumption: paper_lifeguard})))'
     kind: at_most
     unit: "% of SWIM"

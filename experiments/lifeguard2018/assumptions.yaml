@@ -54,7 +54,7 @@ claims:
     statement: Whatever the paper leaves open, Lifeguard prevents at least 90 % of SWIM's false positives
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(where(false_positives, {config: lifeguard, assumption: base})) / sum(where(false_positives, {config: swim, assumption: base})), 100 * sum(where(false_positives, {config: lifeguard, assumption: meta0})) / sum(where(false_positives, {config: swim, assumption: meta0})), 100 * sum(where(false_positives, {config: lifeguard, assumption: meta300})) / sum(where(false_positives, {config: swim, assumption: meta300})), 100 * sum(where(false_positives, {config: lifeguard, assumption: latency10})) / sum(where(false_positives, {config: swim, assumption: latency10})), 100 * sum(where(false_positives, {config: lifeguard, assumption: memberlist})) / sum(where(false_positives, {config: swim, assumption: memberlist})))'
     kind: at_most
     unit: "% of SWIM"

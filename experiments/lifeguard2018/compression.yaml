@@ -82,7 +82,7 @@ claims:
     statement: With and without compression the same number of messages is sent
     location: derived from memberlist's code
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(where(messages_sent, {wire: consul_08})) / sum(where(messages_sent, {wire: plain}))'
     kind: exact
     unit: times

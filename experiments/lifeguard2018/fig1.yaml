@@ -9,7 +9,7 @@ method: |
   member runs for 50 ms on average and stalls for 200 ms; while it runs it handles a message in 10 ms, from a socket buffer that holds 256. This one of four models was chosen in
   version 1 after seeing the results of all, and claims are judged with it. The last two are made from the set-up alone: with 128 others, a process that has used up its time slice, the 4 ms of one tick, runs
   again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Claims judge the shape and rough ratios.
-  The standard profile runs the first model; `--set distress=slices_1ms` gives the table of another, without figures, and the full profile all four.
+  The standard profile runs the first model; `--set distress=slices_1ms` runs another, and the full profile all four.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [200us, 1ms]}}
@@ -76,7 +76,7 @@ tables:
       - The model of overload that claims use was chosen after seeing the results. Other models give other verdicts.
 claims:
   - id: one-is-enough
-    statement: For SWIM, even a single overloaded member causes some false positives
+    statement: For SWIM, even a single overloaded member causes false positives, one in every second run or more
     location: section II
     published: 8
     known: digitised
@@ -85,7 +85,7 @@ claims:
     tolerance: [0.5, 100]
     unit: events
     finding: >-
-      At this depth of overload a single member keeps up with its messages most of the time; from two on, and at any greater depth from
+      At this depth of overload a single member keeps up with its messages most of the time; from two on, and in the two deeper models from
       one on, SWIM has false positives (table fig1 of the full profile).
   - id: rises
     statement: SWIM's false positives rise with the number of overloaded members
@@ -96,8 +96,19 @@ claims:
     kind: order
     order: rising
     unit: events
+  - id: healthy-4
+    statement: With 4 overloaded members, SWIM has 215 false positives at healthy members, within a factor of two
+    location: figure 1
+    published: 215
+    known: digitised
+    measured: 'mean(where(false_positives_at_healthy, {config: swim, members: 4, distress: barely}))'
+    kind: range
+    tolerance: [107, 430]
+    unit: events
+    finding: >-
+      This claim was added after the figure showed the gap. The other three models have at most 34, and we have not found the cause.
   - id: lifeguard-none-up-to-8
-    statement: With up to 8 overloaded members, Lifeguard has no false positives (in the chosen model of overload; not with time slices)
+    statement: With up to 8 overloaded members, Lifeguard has no false positives (in the chosen model of overload; not in the two deeper ones)
     location: figure 1
     published: 0
     known: digitised
@@ -115,7 +126,7 @@ claims:
     tolerance: [2.6, 10]
     unit: "% of SWIM"
     finding: >-
-      Lifeguard removes nearly all of them at this depth of overload. With a slice of 4 ms in 516 ms it leaves 3.7 %, and SWIM then has twice the published number.
+      Lifeguard removes nearly all of them at this depth of overload. With a slice of 4 ms in 516 ms and 1 ms a message it leaves 3.7 %, and SWIM then has twice the published number.
   - id: ratio-32
     statement: With 32 overloaded members, Lifeguard has 38 % of SWIM's false positives
     location: figure 1
@@ -137,4 +148,4 @@ claims:
     tolerance: [4.3, 20]
     unit: "% of SWIM"
     finding: >-
-      With a slice of 4 ms in 516 ms it has 4.5 % (`--set distress=slices_1ms`).
+      With a slice of 4 ms in 516 ms and 1 ms a message it has 4.5 % (`--set distress=slices_1ms`).

@@ -45,7 +45,7 @@ claims:
     statement: At 128 and 256 members, with one in eight slow, Lifeguard has at most 10 % of SWIM's false positives
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(where(false_positives, {config: lifeguard, fraction: 0.125, members: 128})) / sum(where(false_positives, {config: swim, fraction: 0.125, members: 128})), 100 * sum(where(false_positives, {config: lifeguard, fraction: 0.125, members: 256})) / sum(where(false_positives, {config: swim, fraction: 0.125, members: 256})))'
     kind: at_most
     unit: "% of SWIM"
@@ -53,6 +53,6 @@ claims:
     statement: SWIM's false positives grow faster than the group, with the same share of slow members
     location: extends table IV
     published: more per member at 256 than at 128
-    known: derived
+    known: expected
     measured: 'mean(where(false_positives, {config: swim, fraction: 0.25, members: 256})) / 256 > mean(where(false_positives, {config: swim, fraction: 0.25, members: 128})) / 128'
     kind: order

@@ -43,7 +43,7 @@ claims:
     statement: With 100 µs a message, SWIM's false positives grow less than half as much from 4 to 32 slow members as with none, towards the 13.9 published
     location: extends figure 2
     published: 50
-    known: derived
+    known: expected
     measured: '100 * (sum(where(false_positives, {config: swim, per_message: 100us, members: 32})) / max(1, sum(where(false_positives, {config: swim, per_message: 100us, members: 4})))) / (sum(where(false_positives, {config: swim, per_message: 0s, members: 32})) / max(1, sum(where(false_positives, {config: swim, per_message: 0s, members: 4}))))'
     kind: at_most
     unit: "% of the growth without"
@@ -51,7 +51,7 @@ claims:
     statement: Lifeguard avoids at least nine in ten of SWIM's false positives however long a message takes
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(where(false_positives, {config: lifeguard, per_message: 0s})) / sum(where(false_positives, {config: swim, per_message: 0s})), 100 * sum(where(false_positives, {config: lifeguard, per_message: 100us})) / sum(where(false_positives, {config: swim, per_message: 100us})), 100 * sum(where(false_positives, {config: lifeguard, per_message: 300us})) / sum(where(false_positives, {config: swim, per_message: 300us})))'
     kind: at_most
     unit: "% of SWIM"

@@ -93,7 +93,7 @@ claims:
     statement: With 100 µs a message, SWIM's false positives grow less than half as much from 4 to 32 slow members as with none, towards the 13.9 published
     location: extends figure 2
     published: 50
-    known: derived
+    known: expected
     measured: '100 * (sum(where(false_positives, {config: swim, per_message: 100us, members: 32})) / max(1, sum(where(false_positives, {config: swim, per_message: 100us, members: 4})))) / (sum(where(false_positives, {config: swim, per_message: 0s, members: 32})) / max(1, sum(where(false_positives, {config: swim, per_message: 0s, members: 4}))))'
     kind: at_most
     unit: "% of the growth without"
@@ -101,7 +101,7 @@ claims:
     statement: Lifeguard avoids at least nine in ten of SWIM's false positives however long a message takes
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(by(where(false_positives, {config: lifeguard}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")))'
     kind: at_most
     unit: "% of SWIM"
@@ -109,7 +109,7 @@ claims:
     statement: At one of these times at least, SWIM's false positives with 32 slow members are 8 to 25 times those with 4 (published 13.9)
     location: figure 2
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(sum(by(where(false_positives, {config: swim, members: 32}), "per_message")) / sum(by(where(false_positives, {config: swim, members: 4}), "per_message")), 8, 25))'
     kind: at_least
     unit: of the times
@@ -117,7 +117,7 @@ claims:
     statement: At one of these times at least, LHA-Probe alone leaves 67.72 ± 15 % of SWIM's false positives
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lha_probe}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 52.72, 82.72))'
     kind: at_least
     unit: of the times
@@ -125,7 +125,7 @@ claims:
     statement: At one of these times at least, LHA-Suspicion alone leaves 1.5 to 6 % (published 3.00)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lha_suspicion}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 1.5, 6))'
     kind: at_least
     unit: of the times
@@ -133,7 +133,7 @@ claims:
     statement: At one of these times at least, the Buddy System alone leaves 94.08 ± 8 %
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: buddy}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 86.08, 102.08))'
     kind: at_least
     unit: of the times
@@ -141,7 +141,7 @@ claims:
     statement: At one of these times at least, Lifeguard leaves 0.75 to 3 % (published 1.53)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lifeguard}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 0.75, 3))'
     kind: at_least
     unit: of the times
@@ -149,7 +149,7 @@ claims:
     statement: At one of these times at least, 0.1 to 2 % of SWIM's false positives are raised at healthy members (published 0.39)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 0.1, 2))'
     kind: at_least
     unit: of the times
@@ -160,7 +160,7 @@ claims:
     statement: At one of these times at least, LHA-Probe alone leaves 32.88 ± 12 % of SWIM's false positives at healthy members
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lha_probe}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 20.88, 44.88))'
     kind: at_least
     unit: of the times
@@ -171,7 +171,7 @@ claims:
     statement: At one of these times at least, LHA-Suspicion alone leaves 3 to 12 % at healthy members (published 6.71)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lha_suspicion}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 3, 12))'
     kind: at_least
     unit: of the times
@@ -179,7 +179,7 @@ claims:
     statement: At one of these times at least, the Buddy System alone leaves 44.57 ± 15 % at healthy members
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: buddy}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 29.57, 59.57))'
     kind: at_least
     unit: of the times
@@ -190,7 +190,7 @@ claims:
     statement: At one of these times at least, Lifeguard leaves 0.5 to 4 % at healthy members (published 1.89)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lifeguard}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 0.5, 4))'
     kind: at_least
     unit: of the times
@@ -198,7 +198,7 @@ claims:
     statement: At one of these times at least, SWIM has half to twice the published false positives a trial, with 4 slow members (8.2) and with 32 (114)
     location: figure 2, for 720 trials for each C as this version guesses
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(mean(by(where(false_positives, {config: swim, members: 4}), "per_message")), 4.1, 16.4) * within(mean(by(where(false_positives, {config: swim, members: 32}), "per_message")), 57, 228))'
     kind: at_least
     unit: of the times
@@ -206,7 +206,7 @@ claims:
     statement: At one of these times all ten published values come out together, the totals left out, as they rest on a guessed number of trials
     location: table IV and figure 2
     published: 10
-    known: derived
+    known: expected
     measured: 'max(within(sum(by(where(false_positives, {config: swim, members: 32}), "per_message")) / sum(by(where(false_positives, {config: swim, members: 4}), "per_message")), 8, 25) + within(100 * sum(by(where(false_positives, {config: lha_probe}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 52.72, 82.72) + within(100 * sum(by(where(false_positives, {config: lha_suspicion}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 1.5, 6) + within(100 * sum(by(where(false_positives, {config: buddy}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 86.08, 102.08) + within(100 * sum(by(where(false_positives, {config: lifeguard}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 0.75, 3) + within(100 * sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")) / sum(by(where(false_positives, {config: swim}), "per_message")), 0.1, 2) + within(100 * sum(by(where(false_positives_at_healthy, {config: lha_probe}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 20.88, 44.88) + within(100 * sum(by(where(false_positives_at_healthy, {config: lha_suspicion}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 3, 12) + within(100 * sum(by(where(false_positives_at_healthy, {config: buddy}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 29.57, 59.57) + within(100 * sum(by(where(false_positives_at_healthy, {config: lifeguard}), "per_message")) / sum(by(where(false_positives_at_healthy, {config: swim}), "per_message")), 0.5, 4))'
     kind: at_least
     unit: of 10

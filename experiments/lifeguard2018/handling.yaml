@@ -101,7 +101,7 @@ claims:
     statement: With 100 µs a message, SWIM's false positives grow less than half as much from 4 to 32 slow members as with none, towards the 13.9 published
     location: extends figure 2
     published: 50
-    known: derived
+    known: expected
     measured: '100 * (sum(where(false_positives, {config: swim, reading: us100, members: 32})) / max(1, sum(where(false_positives, {config: swim, reading: us100, members: 4})))) / (sum(where(false_positives, {config: swim, reading: none, members: 32})) / max(1, sum(where(false_positives, {config: swim, reading: none, members: 4}))))'
     kind: at_most
     unit: "% of the growth without"
@@ -109,7 +109,7 @@ claims:
     statement: Lifeguard prevents at least 90 % of SWIM's false positives, however long a message takes
     location: extends table IV
     published: 10
-    known: derived
+    known: expected
     measured: 'max(100 * sum(by(where(false_positives, {config: lifeguard}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")))'
     kind: at_most
     unit: "% of SWIM"
@@ -117,7 +117,7 @@ claims:
     statement: With some time to read a message, SWIM's false positives with 32 slow members are 8 to 25 times those with 4 (published 13.9)
     location: figure 2
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(sum(by(where(false_positives, {config: swim, members: 32}), "reading")) / sum(by(where(false_positives, {config: swim, members: 4}), "reading")), 8, 25))'
     kind: at_least
     unit: of the times
@@ -125,7 +125,7 @@ claims:
     statement: With some time to read a message, LHA-Probe alone leaves 67.72 ± 15 % of SWIM's false positives
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lha_probe}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 52.72, 82.72))'
     kind: at_least
     unit: of the times
@@ -133,7 +133,7 @@ claims:
     statement: With some time to read a message, LHA-Suspicion alone leaves 1.5 to 6 % (published 3.00)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lha_suspicion}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 1.5, 6))'
     kind: at_least
     unit: of the times
@@ -142,7 +142,7 @@ claims:
     statement: With some time to read a message, the Buddy System alone leaves 94.08 ± 8 %
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: buddy}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 86.08, 102.08))'
     kind: at_least
     unit: of the times
@@ -152,7 +152,7 @@ claims:
     statement: With some time to read a message, Lifeguard leaves 0.75 to 3 % (published 1.53)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives, {config: lifeguard}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 0.75, 3))'
     kind: at_least
     unit: of the times
@@ -160,7 +160,7 @@ claims:
     statement: With some time to read a message, 0.1 to 2 % of SWIM's false positives are raised at healthy members (published 0.39)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: swim}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 0.1, 2))'
     kind: at_least
     unit: of the times
@@ -169,7 +169,7 @@ claims:
     statement: With some time to read a message, LHA-Probe alone leaves 32.88 ± 12 % of SWIM's false positives at healthy members
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lha_probe}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 20.88, 44.88))'
     kind: at_least
     unit: of the times
@@ -180,7 +180,7 @@ claims:
     statement: With some time to read a message, LHA-Suspicion alone leaves 3 to 12 % at healthy members (published 6.71)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lha_suspicion}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 3, 12))'
     kind: at_least
     unit: of the times
@@ -189,7 +189,7 @@ claims:
     statement: With some time to read a message, the Buddy System alone leaves 44.57 ± 15 % at healthy members
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: buddy}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 29.57, 59.57))'
     kind: at_least
     unit: of the times
@@ -199,7 +199,7 @@ claims:
     statement: With some time to read a message, Lifeguard leaves 0.5 to 4 % at healthy members (published 1.89)
     location: table IV
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(100 * sum(by(where(false_positives_at_healthy, {config: lifeguard}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 0.5, 4))'
     kind: at_least
     unit: of the times
@@ -207,7 +207,7 @@ claims:
     statement: With some time to read a message, SWIM has half to twice the published false positives a trial, with 4 slow members (12.3) and with 32 (171)
     location: figure 2
     published: 1
-    known: derived
+    known: expected
     measured: 'sum(within(mean(by(where(false_positives, {config: swim, members: 4}), "reading")), 6.15, 24.6) * within(mean(by(where(false_positives, {config: swim, members: 32}), "reading")), 85.5, 342))'
     kind: at_least
     unit: of the times
@@ -215,7 +215,7 @@ claims:
     statement: With one time to read a message, all ten published shares reproduce together
     location: table IV and figure 2
     published: 10
-    known: derived
+    known: expected
     measured: 'max(within(sum(by(where(false_positives, {config: swim, members: 32}), "reading")) / sum(by(where(false_positives, {config: swim, members: 4}), "reading")), 8, 25) + within(100 * sum(by(where(false_positives, {config: lha_probe}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 52.72, 82.72) + within(100 * sum(by(where(false_positives, {config: lha_suspicion}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 1.5, 6) + within(100 * sum(by(where(false_positives, {config: buddy}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 86.08, 102.08) + within(100 * sum(by(where(false_positives, {config: lifeguard}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 0.75, 3) + within(100 * sum(by(where(false_positives_at_healthy, {config: swim}), "reading")) / sum(by(where(false_positives, {config: swim}), "reading")), 0.1, 2) + within(100 * sum(by(where(false_positives_at_healthy, {config: lha_probe}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 20.88, 44.88) + within(100 * sum(by(where(false_positives_at_healthy, {config: lha_suspicion}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 3, 12) + within(100 * sum(by(where(false_positives_at_healthy, {config: buddy}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 29.57, 59.57) + within(100 * sum(by(where(false_positives_at_healthy, {config: lifeguard}), "reading")) / sum(by(where(false_positives_at_healthy, {config: swim}), "reading")), 0.5, 4))'
     kind: at_least
     unit: of 10

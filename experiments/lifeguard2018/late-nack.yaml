@@ -48,7 +48,7 @@ claims:
     statement: A nack after the whole time-out makes healthy members doubt themselves after one crash, and a nack at 80 % does not
     location: derived from the protocol and memberlist's code
     published: late > early
-    known: derived
+    known: expected
     measured: '[mean(where(health_score, {anomaly: crash, nack_share: 0.8})), mean(where(health_score, {anomaly: crash, nack_share: 1.0}))]'
     kind: order
     order: rising

@@ -39,6 +39,6 @@ claims:
     statement: Laundered confirmations cause false positives that LHA-Suspicion would have avoided, with a push/pull every 5 s
     location: derived from memberlist's code
     published: more with laundering
-    known: derived
+    known: expected
     measured: 'sum(where(false_positives, {config: lha_suspicion, push_pull_interval: 5s, push_pull_confirms: true})) > sum(where(false_positives, {config: lha_suspicion, push_pull_interval: 5s, push_pull_confirms: false}))'
     kind: order

@@ -35,7 +35,7 @@ claims:
   - id: fewer-false-positives
     statement: With slow members, the recommended configuration has fewer false positives than memberlist's own
     location: the library at v0.7.0
-    known: derived
+    known: expected
     published: 100
     measured: '100 * mean(where(false_positives, {preset: recommended, trouble: slow})) / mean(where(false_positives, {preset: deployed, trouble: slow}))'
     kind: at_most
@@ -43,7 +43,7 @@ claims:
   - id: as-fast
     statement: It removes a crashed member everywhere in at most a quarter more time, with a quarter of the datagrams lost
     location: the library at v0.7.0
-    known: derived
+    known: expected
     published: 125
     measured: '100 * median(where(removal, {preset: recommended, trouble: loss})) / median(where(removal, {preset: deployed, trouble: loss}))'
     kind: at_most

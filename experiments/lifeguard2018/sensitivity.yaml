@@ -51,6 +51,6 @@ claims:
     statement: With K = 1, one further suspicion ends the wait, and false positives rise
     location: derived from the time-out's formula
     published: K = 1 > K = 3
-    known: derived
+    known: expected
     measured: 'sum(where(false_positives, {setting: k1})) > sum(where(false_positives, {setting: base}))'
     kind: order

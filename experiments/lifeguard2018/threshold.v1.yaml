@@ -62,7 +62,7 @@ claims:
     statement: SWIM's median first detection is the suspicion time-out of 10.5 s and about 1.9 s for the probe
     location: derived from the formula, part of table V as this version guesses
     published: 12.4
-    known: derived
+    known: expected
     measured: 'median(where(anomaly_detection, {config: swim}))'
     kind: absolute
     tolerance: 0.8

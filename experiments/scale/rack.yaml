@@ -39,7 +39,7 @@ claims:
   - id: everybody
     statement: The update about a crash reaches every member
     location: our question
-    known: derived
+    known: expected
     expect: '0'
     measured: max(infection_missed)
     kind: at_most
@@ -47,7 +47,7 @@ claims:
   - id: no-wrong-verdict
     statement: The death of a rack has nobody declare a running member faulty
     location: our question
-    known: derived
+    known: expected
     expect: '0'
     measured: max(wrong_verdicts)
     kind: at_most

@@ -39,7 +39,7 @@ claims:
   - id: in-time
     statement: With the paper's time-out of 3 ln n periods, nobody declares a paused member faulty, however large the group
     location: section 4.2
-    known: derived
+    known: expected
     expect: '0'
     measured: 'max(where(wrong_verdicts, {suspicion_mult: 3}))'
     kind: at_most

@@ -58,7 +58,7 @@ claims:
   - id: expected-number
     statement: At 10 % loss and with one helper, a healthy member has (1-q²)(1-q⁴)^k = 0.065 failed probes per period
     location: derived from section 3.1
-    known: derived
+    known: expected
     expect: (1-0.9^2)*(1-0.9^4)
     measured: 'mean(where(false_detections, {loss: 0.1, ping_req_members: 1}))'
     kind: relative

@@ -78,7 +78,7 @@ claims:
   - id: periodic
     statement: With pings at fixed intervals, half of a group of 512 has an update after ln(n-1)/1.63 = 3.83 periods
     location: derived from the protocol
-    known: derived
+    known: expected
     expect: infection_time_periodic(512)
     measured: 'mean(where(infection_median, {members: 512}))'
     kind: relative

@@ -50,7 +50,7 @@ claims:
     statement: With half of the group down and three helpers, a running member sends 1 + u + (1-u)k(1+u) = 3.75 messages per period
     location: derived from section 3.1
     published: 3.75
-    known: derived
+    known: expected
     measured: 'mean(where(sent_mean, {fraction: 0.5, ping_req_members: 3, loss: 0}))'
     kind: relative
     tolerance: 3%

@@ -58,7 +58,7 @@ claims:
     statement: With a constant time step of 0.05, the error also recovers within 100 s after both changes
     location: our question
     published: quickly recovers
-    known: derived
+    known: expected
     measured: 'mean(at(where(error_over_time_ms, {step: constant}), 410)) > mean(at(where(error_over_time_ms, {step: constant}), 400)) and mean(at(where(error_over_time_ms, {step: constant}), 500)) < 1.25 * mean(at(where(error_over_time_ms, {step: constant}), 400)) and mean(at(where(error_over_time_ms, {step: constant}), 700)) < 1.25 * mean(at(where(error_over_time_ms, {step: constant}), 400))'
     kind: order
 

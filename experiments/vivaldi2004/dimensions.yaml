@@ -96,7 +96,7 @@ claims:
     statement: Two dimensions with a height have a median relative error of 8.1 %, on PlanetLab-490
     location: an independent implementation
     published: 0.081
-    known: derived
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, space: 2d_height}))'
     kind: absolute
     tolerance: 0.01
@@ -104,7 +104,7 @@ claims:
     statement: Two dimensions with a height have a median relative error of 8.7 %, on WonderNetwork-242
     location: an independent implementation
     published: 0.087
-    known: derived
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: wondernetwork242, space: 2d_height}))'
     kind: absolute
     tolerance: 0.01

@@ -77,6 +77,6 @@ claims:
     statement: No other method has a smaller sum of squared errors than the search over all pairs
     location: our check of the search
     published: none
-    known: derived
+    known: expected
     measured: 'max(where(rms_error_ms, {dataset: planetlab490, method: best})) < min(where(rms_error_ms, {dataset: planetlab490, method: [vivaldi, gnp, gnp_random, best_relative]})) and max(where(rms_error_ms, {dataset: wondernetwork242, method: best})) < min(where(rms_error_ms, {dataset: wondernetwork242, method: [vivaldi, gnp, gnp_random, best_relative]}))'
     kind: order

@@ -65,7 +65,7 @@ func (r *drawer) figures() (drawn []Drawing[figure.Figure], err error) {
 	return drawn, nil
 }
 
-// ofChosen is a figure of one level of a plain axis, such as a dataset, when the user
+// ofChosen is a figure of one level of an axis, such as a dataset, when the user
 // chose others for this call: one for each of those. Words and published points of the
 // definition's level do not hold for them.
 func (r *drawer) ofChosen(spec define.FigureSpec) (define.FigureSpec, bool) {

@@ -267,3 +267,22 @@ func TestWhatRanIsShownWhereTheDefinitionNamesOtherLevels(t *testing.T) {
 		"dice-wait-waits-3: How long until the highest face shows, 3",
 	}, drawn, "and one figure of what the definition draws of each of its levels")
 }
+
+func TestAFigureOfANamedLevelIsDrawnForTheChosenOne(t *testing.T) {
+	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition}), func(c *run.Config) {
+		c.Overrides = []define.Override{{Key: "variant", Value: "loaded"}}
+	})
+	definitions, err := l.Discover()
+	require.NoError(t, err)
+	p, err := l.Plan(definitions[0])
+	require.NoError(t, err)
+	runAll(t, l, p)
+
+	o, err := Evaluator(l)(p)
+	require.NoError(t, err)
+	var drawn []string
+	for _, f := range o.Figures {
+		drawn = append(drawn, f.Name)
+	}
+	assert.Contains(t, drawn, "dice-wait-waits-loaded")
+}

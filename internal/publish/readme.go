@@ -44,7 +44,7 @@ func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error)
 func byOrigin(claims []judge.Claim, emphasis string) string {
 	var published, own []judge.Claim
 	for _, c := range claims {
-		if c.Expected() || c.Known == "derived" {
+		if c.Expected() {
 			own = append(own, c)
 		} else {
 			published = append(published, c)

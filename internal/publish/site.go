@@ -29,7 +29,7 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 		Intro: []string{
 			"Each experiment repeats a figure, a table or a formula of the literature, or asks what it leaves open. Its page shows the question, how it was answered, the figures with the published points beside ours, and a verdict on every claim.",
 			byOrigin(claims, "") + " The counts below include both kinds.",
-			"Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where its interval lies on both sides of what is claimed, so that other seeds could say otherwise. A published value was read in the work itself, unless a word beside it says how else it is known: second-hand, digitised, derived, analytic or remembered.",
+			"Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where its interval lies on both sides of what is claimed, so that other seeds could say otherwise. A published value was read in the work itself, unless a word beside it says how else it is known: second-hand, digitised, derived, analytic or remembered. A value marked as expected is our own; nobody published it.",
 		},
 		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
 	}

@@ -32,7 +32,7 @@ func valueOf(c judge.Claim) Value {
 	text := func(v any) string { return judge.ValueText(v, c.Spec.Digits) }
 	return Value{
 		ID: c.ID, Measured: text(c.Measured), Low: text(c.Low), High: text(c.High), Bounds: c.Bounds, Published: text(c.Published),
-		Unit: c.Spec.Unit, Known: c.Known, Verdict: string(c.Verdict),
+		Unit: c.Spec.Unit, Known: c.Source(), Verdict: string(c.Verdict),
 		Statement: c.Statement, Location: c.Location, Reason: c.Reason,
 	}
 }

@@ -200,7 +200,7 @@ type ClaimSpec struct {
 	Statement string    `key:"statement" need:"what the source claims"`
 	Location  string    `key:"location" need:"the place in the source, such as section 5, figure 3(a)"`
 	Published Published `key:"published"`
-	Known     string    `key:"known" need:"how the published value is known" one:"read second-hand digitised derived analytic remembered"`
+	Known     string    `key:"known" need:"how the published value is known" one:"read second-hand digitised derived analytic remembered expected"`
 	Expect    string    `key:"expect"` // an expression to judge against instead of Published
 	Measured  string    `key:"measured" need:"an expression"`
 	Kind      string    `key:"kind" need:"how measured and expected are compared" one:"exact relative absolute range at_most at_least order trend"`

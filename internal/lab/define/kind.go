@@ -185,7 +185,7 @@ func (c ClaimSpec) CheckKind() (key string, err error) {
 	if c.Published.IsZero() && c.Expect == "" {
 		return "published", errors.New("missing; want the published number, list or text")
 	}
-	if c.Published.IsZero() && c.Known != "analytic" && c.Known != "derived" {
+	if c.Published.IsZero() && c.Known != "analytic" && c.Known != "derived" && c.Known != "expected" {
 		return "published", fmt.Errorf("missing; a value known as %s must be given", c.Known)
 	}
 	if c.Known == "remembered" && needsNumber && c.Expect == "" {

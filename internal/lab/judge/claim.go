@@ -37,7 +37,7 @@ type Claim struct {
 	Statement  string `json:"statement"`
 	Location   string `json:"location"`
 	// Known says how the published value is known: read, second-hand, digitised, derived,
-	// analytic or remembered.
+	// analytic or remembered; or that nobody published it, and it is expected.
 	Known     string `json:"known"`
 	Published any    `json:"published"` // number, list of numbers, text or null
 	Measured  any    `json:"measured"`  // number, list of numbers, bool or null
@@ -121,7 +121,7 @@ func CountText(claims []Claim) string {
 
 // Expected says that Published is what the definition expects, which nobody published.
 func (c Claim) Expected() bool {
-	return c.Spec.Expect != "" && c.Spec.Published.IsZero() && c.Known != "analytic"
+	return c.Known == "expected" || c.Spec.Expect != "" && c.Spec.Published.IsZero() && c.Known != "analytic"
 }
 
 // Source is how the published value is known, or "expected".

@@ -38,6 +38,8 @@ type Plan struct {
 	refused    *trial.KeyError       // why a world refuses a cell
 	recordings map[string]*Recording // by world
 	measured   map[string]bool       // worlds with a protocol that observe what is asked
+
+	chosen []string // names of axes; see [Plan.Chosen]
 }
 
 // Missing names the datasets that keep cells from running.
@@ -138,10 +140,8 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	return p, l.placeCells(p)
 }
 
-// Chosen says whether the user chose the values of a plain axis for this call.
-func (p *Plan) Chosen(axis define.Axis) bool {
-	return axis.Key != "" && slices.ContainsFunc(p.Changes, func(o define.Override) bool { return o.Key == axis.Key })
-}
+// Chosen says whether the user chose the levels of an axis for this call.
+func (p *Plan) Chosen(axis define.Axis) bool { return slices.Contains(p.chosen, axis.Name) }
 
 type pathValue struct {
 	path  string
@@ -167,6 +167,7 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 				return nil, err
 			}
 			p.Axes[at] = axis
+			p.chosen = append(p.chosen, axis.Name)
 			if axis.Key != "" {
 				p.Changes = append(p.Changes, define.Override{Key: axis.Key, Value: o.Value})
 			}
