@@ -188,7 +188,7 @@ func (j *joining) join(cmd *cobra.Command, address string, do func(context.Conte
 // standing says whether the member is one.
 func standing(m *live.Member) string {
 	if !m.Status().Listed {
-		return fmt.Sprintf("%s at %v is not a member yet: nobody lists it", printable(m.Name()), m.Addr())
+		return fmt.Sprintf("%s at %v is not known to be a member yet: nobody has shown that it lists it", printable(m.Name()), m.Addr())
 	}
 	return fmt.Sprintf("%s is a member at %v, of %d", printable(m.Name()), m.Addr(), m.GroupSize())
 }
@@ -208,7 +208,8 @@ It acks Serf's queries ("serf reachability") and, where the group encrypts (--ke
 --keyring-file), changes its keys with the others ("serf keys").
 
 It says when the others list it and, if they do not, why. If they do not in the end, the
-exit status is 1. Its goodbye also marks a failed member of the same --name as left.`,
+exit status is 1; it takes at least 20 s to notice that they no longer reach it.
+Its goodbye also marks a failed member of the same --name as left.`,
 		Example: `  repro join 127.0.0.1:7946
   repro join 127.0.0.1:9094 --family plain --for 1m
   REPRO_KEY="$(cat office.key)" repro join 127.0.0.1:7946`,
@@ -244,8 +245,10 @@ exit status is 1. Its goodbye also marks a failed member of the same --name as l
 	return cmd
 }
 
-// watch prints the events, with the time of each.
+// watch prints the events, with the time of each. Behind a firewall every probe is answered over TCP
+// only, which would hide all else: that is printed once for each member, and counted at the end.
 func (j *joining) watch(ctx context.Context, out io.Writer, events *live.Subscription, w *witness) {
+	overTCP := map[string]bool{}
 	for {
 		select {
 		case <-ctx.Done():
@@ -254,14 +257,21 @@ func (j *joining) watch(ctx context.Context, out io.Writer, events *live.Subscri
 			if !more {
 				return
 			}
+			w.hear(e)
 			text := e.String()
+			if e.Kind == live.StreamAcked {
+				if overTCP[e.Member] {
+					continue
+				}
+				overTCP[e.Member] = true
+				text += " (repeats are counted at the end)"
+			}
 			if e.Kind == live.OtherGroup && j.merge {
 				text += "; the two become one"
 			} else if e.Kind == live.OtherGroup {
 				text += "; it was refused, or the two would become one (--merge)"
 			}
 			fmt.Fprintf(out, "%s  %s\n", j.started.Add(e.At).Format("15:04:05.000"), printable(text))
-			w.hear(e)
 		}
 	}
 }

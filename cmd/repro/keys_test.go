@@ -136,7 +136,7 @@ func TestAMemberThatIsNeverListedEndsInFailure(t *testing.T) {
 
 	code, out, problems := repro("join", host.Addr().String(), "--name", "guest", "--for", "100ms")
 	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, out, "is not a member yet")
+	assert.Contains(t, out, "is not known to be a member yet")
 	assert.Contains(t, out, "unlisted guest by host, who still has it at "+old.Addr().String())
 	assert.Contains(t, problems, "guest was not a member in the end")
 }

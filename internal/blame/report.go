@@ -52,7 +52,10 @@ type Row struct {
 	Declared    int      `json:"declared"`
 }
 
-const nobodyAccused = "Nobody was accused."
+const (
+	nobodyAccused = "Nobody was accused."
+	onlyDenied    = "No accusation was seen, but "
+)
 
 // A longer list of culprits shares its rows, and so do the last accusations.
 const (
@@ -105,6 +108,9 @@ func Judge(events []Event, about string) Report {
 	r.Rows = append(r.Rows, g.take(func(pair) bool { return true }))
 	r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Accusations == 0 })
 	r.Verdict = sentence(r.verdict(f))
+	if i := slices.IndexFunc(events, func(e Event) bool { return e.Kind == Refuted || e.Kind == RefutedDeath }); i >= 0 && len(all) == 0 {
+		r.Verdict = onlyDenied + events[i].Subject + " had to deny one: it may have been paused, cut off or restarted."
+	}
 	leading, notes := circumstances(events, len(all), slices.Concat(r.Culprits, f.side))
 	if r.Notes = notes; leading != "" {
 		if len(all) > 0 {

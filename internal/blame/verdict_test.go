@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/blame"
 )
 
 // log writes lines of an agent of Serf: "12:00:05 suspect bert", one behind the other.
@@ -138,4 +140,10 @@ func TestAHostThatCannotSendIsNamed(t *testing.T) {
 func TestAnAddressWithoutAnAgentIsNamed(t *testing.T) {
 	r := read(t, map[string]string{"ada.log": log(t, "12:00:05 refused 10.0.0.7,12:00:15 refused 10.0.0.7")}, "")
 	assert.Equal(t, "10.0.0.7 refused 2 connections: no agent listens there, or a firewall rejects it.", r.Verdict)
+}
+
+// A member that was paused finds itself failed on another's list, which names no accuser.
+func TestADenialWithoutAnAccuserIsTold(t *testing.T) {
+	r := blame.Judge([]blame.Event{{Kind: blame.Refuted, Observer: "ada", Subject: "ada"}}, "")
+	assert.Contains(t, r.Verdict, "ada had to deny one")
 }

@@ -58,7 +58,8 @@ const (
 	// StreamAcked: Member answered a probe over TCP and not over UDP, which is lost or filtered.
 	StreamAcked
 	// Unreached: members answer this one, and for Delay none has pinged it at its address, Addr: that is
-	// not where they can reach it, or their datagrams are filtered. They will declare it faulty.
+	// not where they can reach it, or their datagrams are filtered. They will declare it faulty,
+	// unless their pings over TCP arrive.
 	Unreached
 	// OtherGroup: a list came that shares nobody with this member's own. Member, at Addr, is on it.
 	// Unless Config.RefuseMerge is set, the two groups become one now.
@@ -134,6 +135,12 @@ func (e Event) String() string {
 		}
 	case e.Kind == Unreached:
 		s += fmt.Sprintf(": others answer it, and none has pinged it at %v for %v; can they reach it there, over UDP?", e.Addr, e.Delay.Round(time.Second))
+	case e.Kind == Late:
+		s += fmt.Sprintf(": this process stood still for %v", e.Delay.Round(time.Millisecond))
+	case e.Kind == Refuted:
+		s += ": it was held for suspect or failed, and says that it is alive"
+	case e.Kind == StreamAcked:
+		s += ": UDP is lost on the way there or back"
 	case e.Kind == OtherGroup:
 		s += fmt.Sprintf(" at %v and others: one of them sent a list that shares nobody with ours", e.Addr)
 	case e.FalsePositive:
@@ -214,6 +221,7 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		x.Kind = ProbeFailed
 		x.Cause = m.cause()
 		m.stats.probesFailed++
+		m.standing.mayHaveBeenAway()
 	case swim.Suspected:
 		x.Kind = Suspected
 		if e.By == self {

@@ -18,6 +18,7 @@ import (
 type standing struct {
 	listed   bool
 	pinged   time.Duration // when a member last pinged this one, by datagram
+	streamed time.Duration // and over a stream; 0: never
 	answered time.Duration // when one last answered it
 	expects  time.Duration // since when it has had reason to expect a ping, and got none; 0: it has none
 	cutOff   bool          // Unreached was said, and none has pinged it since
@@ -48,7 +49,7 @@ func (m *Member) isListed(by swim.ID, now time.Duration) {
 		x.Delay = now - s.disputed
 		s.expects = now // until now nobody had a reason to ping it
 	}
-	*s = standing{listed: true, pinged: s.pinged, answered: s.answered, expects: s.expects}
+	s.listed, s.disputed, s.missing, s.retell = true, 0, 0, 0
 	m.log.Info("listed", "by", x.By)
 	m.publish(x, now)
 }
@@ -110,9 +111,18 @@ func (m *Member) askForPlace(now time.Duration) {
 // wasPinged takes in a member's ping.
 func (m *Member) wasPinged(by swim.ID, now time.Duration) {
 	s := &m.standing
-	s.pinged, s.cutOff = now, false
+	if s.cutOff {
+		s.listed = false // so that the end of it is told
+	}
+	s.pinged, s.expects, s.cutOff = now, now, false
 	m.isListed(by, now)
-	s.expects = 0
+}
+
+// wasPingedOverStream takes in the ping that members try after a datagram went unanswered.
+func (m *Member) wasPingedOverStream(now time.Duration) {
+	m.standing.streamed = now
+	m.standing.expectPing(now)
+	m.isListed(self, now)
 }
 
 // expectPing takes in a sign that others list this member or are about to: it has exchanged lists, has
@@ -124,11 +134,13 @@ func (s *standing) expectPing(now time.Duration) {
 	}
 }
 
-// wasAnswered takes in an answer. If it is the first for long, the member was cut off or paused, and
-// may have been declared failed since the last sign that it is listed.
+// mayHaveBeenAway forgets those signs: the member may have been declared failed since, unheard.
+func (s *standing) mayHaveBeenAway() { s.expects = 0 }
+
+// wasAnswered takes in an answer. If it is the first for long, the member was paused or cut off.
 func (s *standing) wasAnswered(now, period time.Duration) {
 	if now-s.answered > unreachedAfter/2*period {
-		s.expects = 0
+		s.mayHaveBeenAway()
 	}
 	s.answered = now
 }
@@ -137,11 +149,15 @@ func (s *standing) wasAnswered(now, period time.Duration) {
 func (m *Member) reaches(now time.Duration) {
 	s := &m.standing
 	s.wasAnswered(now, m.cfg.Protocol.ProtocolPeriod)
-	quiet := now - s.expects
-	if s.expects == 0 || s.cutOff || s.disputed > 0 || quiet < unreachedAfter*m.cfg.Protocol.ProtocolPeriod {
+	quiet, limit := now-s.expects, unreachedAfter*m.cfg.Protocol.ProtocolPeriod
+	if s.expects == 0 || s.disputed > 0 || quiet < limit {
 		return
 	}
-	s.cutOff, s.listed = true, false
+	s.listed = s.streamed > 0 && now-s.streamed < limit
+	if s.cutOff {
+		return
+	}
+	s.cutOff = true
 	m.log.Warn("no member's ping arrives, though they answer this one", "address", m.advertise)
 	m.publish(Event{Kind: Unreached, Member: m.cfg.Name, Addr: m.advertise, Delay: quiet}, now)
 }

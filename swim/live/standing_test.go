@@ -208,17 +208,27 @@ func TestAMemberThatWasCutOffIsReached(t *testing.T) {
 	})
 }
 
-// A firewall begins to drop the datagrams for a member that has long been in the group.
+// A firewall begins to drop what comes for a member that has long been in the group. If it passes
+// streams, the member stays one.
 func TestAMemberThatIsNoLongerReachedIsTold(t *testing.T) {
-	inWorld(t, 8, nil, func(w *world) {
-		time.Sleep(time.Minute)
-		events := w.members[0].Subscribe(1000)
-		w.members[0].SetFaults(live.Faults{LossIn: 1})
-		w.first(events, live.Unreached, 45*time.Second)
+	for _, passesStreams := range []bool{true, false} {
+		inWorld(t, 8, nil, func(w *world) {
+			time.Sleep(time.Minute)
+			m := w.members[0]
+			events := m.Subscribe(1000)
+			for _, other := range w.members[1:] {
+				other.SetFaults(live.Faults{
+					Cut:        func(to netip.AddrPort) bool { return to == m.Addr() },
+					CutStreams: func(to netip.AddrPort) bool { return to == m.Addr() && !passesStreams },
+				})
+			}
+			w.first(events, live.Unreached, 25*time.Second)
+			assert.Equal(w, passesStreams, m.Status().Listed)
 
-		w.members[0].SetFaults(live.Faults{})
-		w.first(events, live.Listed, 20*time.Second)
-	})
+			w.cut(nil)
+			w.first(events, live.Listed, 2*time.Minute)
+		})
+	}
 }
 
 // A machine is taken from one group without a goodbye, and put into another at its old address. The

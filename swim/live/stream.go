@@ -127,7 +127,7 @@ func (m *Member) answerStream(in *wire.Incoming, l *link) []byte {
 			m.refuse(guard.NotForUs)
 			return nil
 		}
-		m.standing.expectPing(now)
+		m.wasPingedOverStream(now)
 		return (&wire.Ack{SeqNo: in.Ping.SeqNo}).Append(nil)
 	case wire.TypePushPull:
 		m.allow(l.got)
