@@ -135,7 +135,7 @@ claims:
     statement: "{}: false positives in a run"
     location: table IV
     published: {swim: 78.47, lha_probe: 53.14, buddy: 73.83}
-    known: read
+    known: derived
     measured: 'mean(where(false_positives, {config: {}}))'
     kind: relative
     tolerance: 15%
@@ -148,7 +148,7 @@ claims:
     statement: "{}: false positives in a run"
     location: table IV
     published: {lha_suspicion: 2.355, lifeguard: 1.202}
-    known: read
+    known: derived
     measured: 'mean(where(false_positives, {config: {}}))'
     kind: relative
     tolerance: 30%
@@ -213,7 +213,7 @@ claims:
     statement: "{}: false positives at healthy members in a run"
     location: table IV
     published: {swim: 0.3069, lha_probe: 0.1009, buddy: 0.1368}
-    known: read
+    known: derived
     measured: 'mean(where(false_positives_at_healthy, {config: {}}))'
     kind: relative
     tolerance: 15%
@@ -226,7 +226,7 @@ claims:
     statement: "{}: false positives at healthy members in a run"
     location: table IV
     published: {lha_suspicion: 0.0206, lifeguard: 0.0058}
-    known: read
+    known: derived
     measured: 'mean(where(false_positives_at_healthy, {config: {}}))'
     kind: relative
     tolerance: 30%
@@ -291,7 +291,7 @@ claims:
     statement: "{}: messages sent in a run"
     location: table VI
     published: {swim: 100771, lha_probe: 99218, lha_suspicion: 112164, buddy: 100838, lifeguard: 111440}
-    known: read
+    known: derived
     measured: 'mean(where(messages_sent, {config: {}}))'
     kind: relative
     tolerance: 2%
@@ -343,7 +343,7 @@ claims:
     statement: "{}: bytes sent in a run"
     location: table VI
     published: {swim: 37071000, lha_probe: 33375000, lha_suspicion: 39487000, buddy: 36703000, lifeguard: 36320000}
-    known: read
+    known: derived
     measured: 'mean(where(bytes_sent, {config: {}}))'
     kind: relative
     tolerance: 2%

@@ -40,6 +40,10 @@ func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error)
 	return fmt.Appendf(nil, "%s%s\n%s [Each one](paper/claims.md) has both values, and the reason if they differ.\n%s%s", before, claimsBegin, byOrigin(claims, "**"), claimsEnd, after), true, nil
 }
 
+// howKnown explains the words that stand beside published values.
+const howKnown = "A published value was read in the work itself, unless a word beside it says how else it is known: second-hand, digitised, derived, analytic or remembered. " +
+	"A remembered claim is judged against a threshold of ours. A value marked as expected is our own; nobody published it."
+
 // byOrigin counts the published claims, between marks of emphasis, apart from our own.
 func byOrigin(claims []judge.Claim, emphasis string) string {
 	var published, own []judge.Claim
@@ -98,7 +102,7 @@ func claimsFile(claims []judge.Claim) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	b.WriteString("# Every claim and its verdict\n\nWritten by `repro` after a run of the standard profile; do not edit.\n\n")
-	b.WriteString(byOrigin(claims, "") + " The table counts both kinds. A claim is undecided if other seeds could change its verdict.\n\n")
+	b.WriteString(byOrigin(claims, "") + " The table counts both kinds. A claim is undecided if other seeds could change its verdict. " + howKnown + "\n\n")
 	b.WriteString(strings.TrimSpace(papers) + "\n\n")
 	b.WriteString(strings.TrimSpace(markdown) + "\n")
 	for _, part := range []struct {

@@ -29,7 +29,7 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 		Intro: []string{
 			"Each experiment repeats a figure, a table or a formula of the literature, or asks what it leaves open. Its page shows the question, how it was answered, the figures with the published points beside ours, and a verdict on every claim.",
 			byOrigin(claims, "") + " The counts below include both kinds.",
-			"Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where its interval lies on both sides of what is claimed, so that other seeds could say otherwise. A published value was read in the work itself, unless a word beside it says how else it is known: second-hand, digitised, derived, analytic or remembered. A value marked as expected is our own; nobody published it.",
+			"Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where its interval lies on both sides of what is claimed, so that other seeds could say otherwise. " + howKnown,
 		},
 		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
 	}
@@ -137,7 +137,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	d, p := o.Plan.Definition, o.Plan
 	page.Method, page.Warnings, page.Definition = paragraphs(d.Method), o.warnings(), d.Text()
 	page.Provenance = []provenance.Field{
-		{Name: "repeats", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
+		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "world", Value: strings.Join(p.Worlds(), ", ")},
 		{Name: "cells", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per cell", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},

@@ -290,6 +290,9 @@ func (d *document) checkNode(n *yaml.Node, t reflect.Type, path string) error {
 		}
 		for i := range t.NumField() {
 			if need, name := t.Field(i).Tag.Get("need"), t.Field(i).Tag.Get("key"); need != "" && !given[name] {
+				if choices := strings.Fields(t.Field(i).Tag.Get("one")); len(choices) > 0 {
+					need += ": one of " + strings.Join(choices, ", ")
+				}
 				return d.blame(&trial.KeyError{Key: joinKey(path, name), Err: errors.New("missing; want " + need)})
 			}
 		}
