@@ -248,6 +248,7 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		p.since = now
 		m.serf.Settled(e.Member)
 		p.failed = true
+		p.told = false // beyond a cut it gives this member up, too
 	case swim.Departed:
 		x.Kind = Left
 		m.stats.left++

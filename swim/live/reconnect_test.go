@@ -57,20 +57,34 @@ func TestAGroupIsWholeAgainAfterACut(t *testing.T) {
 	}
 }
 
-// Nobody who stayed is suspected because somebody was away who held them all for failed.
+// Nobody who stayed is suspected, or thinks itself ignored, because somebody was away who held them all
+// for failed. Only the member that it contacts hears of that, and refutes. The seed decides who contacts whom.
 func TestWhoComesBackAccusesNobody(t *testing.T) {
-	inWorld(t, 8, nil, func(w *world) {
-		time.Sleep(time.Minute)
-		w.cut(func(i int) int { return min(i, 1) })
-		time.Sleep(5 * time.Minute)
-		events := w.members[3].Subscribe(1000)
-		w.cut(nil)
-		time.Sleep(5 * time.Minute)
-		require.Equal(w, 8, w.members[0].GroupSize())
-		for e := range drain(events) {
-			assert.Equal(w, "m0", e.Member, "%v", e)
-		}
-	})
+	for seed := range uint64(8) {
+		inWorld(t, 8, func(c *live.Config) { c.Seed += 100 * seed }, func(w *world) {
+			time.Sleep(time.Minute)
+			w.cut(func(i int) int { return min(i, 1) })
+			time.Sleep(5 * time.Minute)
+			var stayed []*live.Subscription
+			for _, m := range w.members[1:] {
+				stayed = append(stayed, m.Subscribe(1000))
+			}
+			w.cut(nil)
+			time.Sleep(5 * time.Minute)
+			require.Equal(w, 8, w.members[0].GroupSize())
+			refutations := 0
+			for _, events := range stayed {
+				for e := range drain(events) {
+					if e.Kind == live.Refuted {
+						refutations++
+					} else {
+						assert.Equal(w, "m0", e.Member, "%v", e)
+					}
+				}
+			}
+			assert.LessOrEqual(w, refutations, 1)
+		})
+	}
 }
 
 // A list names a third party's address, and that member is never there. It is declared failed, and
