@@ -28,7 +28,7 @@ func (l *Logs) Report(about string) (Report, error) {
 		}
 	}
 	warned := l.warned()
-	if (r.Verdict == nobodyAccused || strings.HasPrefix(r.Verdict, onlyDenied)) && len(warned) > 0 {
+	if r.quiet && len(warned) > 0 {
 		r.Verdict, warned = warned[0], warned[1:]
 	}
 	r.Notes = append(r.Notes, warned...)

@@ -27,6 +27,7 @@ type Report struct {
 	Notes []string `json:"notes,omitempty"`
 
 	known bool // who ran
+	quiet bool // the verdict tells of no accusation and no cause, so a warning may take its place
 }
 
 // finding is what the verdict rests on.
@@ -40,6 +41,7 @@ type finding struct {
 	accusers  []string // of the only log's author, where they may be all others there are
 	brief     []string // who were declared failed and soon back, where no accuser is known
 	deaf      burst    // a member that got no answer from several at once
+	denier    string   // who denied an accusation, where none was seen
 }
 
 // Row sums up accusations that have one member in common, or the last ones.
@@ -51,11 +53,6 @@ type Row struct {
 	Refuted     int      `json:"refuted"` // it was cleared before it was declared failed
 	Declared    int      `json:"declared"`
 }
-
-const (
-	nobodyAccused = "Nobody was accused."
-	onlyDenied    = "No accusation was seen, but "
-)
 
 // A longer list of culprits shares its rows, and so do the last accusations.
 const (
@@ -107,11 +104,12 @@ func Judge(events []Event, about string) Report {
 	}
 	r.Rows = append(r.Rows, g.take(func(pair) bool { return true }))
 	r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Accusations == 0 })
-	r.Verdict = sentence(r.verdict(f))
-	if i := slices.IndexFunc(events, func(e Event) bool { return e.Kind == Refuted || e.Kind == RefutedDeath }); i >= 0 && len(all) == 0 {
-		r.Verdict = onlyDenied + events[i].Subject + " had to deny one: it may have been paused, cut off or restarted."
+	if len(all) == 0 {
+		f.denier = firstDenier(events)
 	}
+	r.Verdict = sentence(r.verdict(f))
 	leading, notes := circumstances(events, len(all), slices.Concat(r.Culprits, f.side))
+	r.quiet = len(r.Rows) == 0 && leading == ""
 	if r.Notes = notes; leading != "" {
 		if len(all) > 0 {
 			r.Notes = append(notes, r.Verdict)
@@ -125,6 +123,16 @@ func Judge(events []Event, about string) Report {
 	}
 	r.Story = story(events, all, about)
 	return r
+}
+
+// firstDenier is the first member that refuted; empty if none did.
+func firstDenier(events []Event) string {
+	for _, e := range events {
+		if e.Kind == Refuted || e.Kind == RefutedDeath {
+			return e.Subject
+		}
+	}
+	return ""
 }
 
 // verdict says in a sentence or two who is to blame.
@@ -147,8 +155,10 @@ func (r Report) verdict(f finding) string {
 		}
 	}
 	switch n := len(f.worst); {
+	case f.denier != "":
+		return "No accusation was seen, but " + f.denier + " had to deny one: it may have been paused, cut off or restarted."
 	case sum.Accusations == 0:
-		return nobodyAccused
+		return "Nobody was accused."
 	case f.deaf.by != "":
 		return f.deaf.String()
 	case sum.Wrong == 0 && r.known:

@@ -269,13 +269,7 @@ func TestWhatRanIsShownWhereTheDefinitionNamesOtherLevels(t *testing.T) {
 }
 
 func TestAFigureOfANamedLevelIsDrawnForTheChosenOne(t *testing.T) {
-	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition}), func(c *run.Config) {
-		c.Overrides = []define.Override{{Key: "variant", Value: "loaded"}}
-	})
-	definitions, err := l.Discover()
-	require.NoError(t, err)
-	p, err := l.Plan(definitions[0])
-	require.NoError(t, err)
+	l, p := diceLab(t, func(c *run.Config) { c.Overrides = []define.Override{{Key: "variant", Value: "loaded"}} })
 	runAll(t, l, p)
 
 	o, err := Evaluator(l)(p)

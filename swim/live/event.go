@@ -138,7 +138,7 @@ func (e Event) String() string {
 	case e.Kind == Late:
 		s += fmt.Sprintf(": this process stood still for %v", e.Delay.Round(time.Millisecond))
 	case e.Kind == Refuted:
-		s += ": it was held for suspect or failed, and says that it is alive"
+		s += ": it was suspected or declared failed, and says that it is alive"
 	case e.Kind == StreamAcked:
 		s += ": UDP is lost on the way there or back"
 	case e.Kind == OtherGroup:

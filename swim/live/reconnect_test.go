@@ -57,8 +57,8 @@ func TestAGroupIsWholeAgainAfterACut(t *testing.T) {
 	}
 }
 
-// Nobody who stayed is suspected, or thinks itself ignored, because somebody was away who held them all
-// for failed. Only the member that it contacts hears of that, and refutes. The seed decides who contacts whom.
+// Nobody who stayed is suspected, or thinks itself ignored, because somebody was away who declared them all
+// failed. Only the member that it contacts hears of that, and refutes. The seed decides who contacts whom.
 func TestWhoComesBackAccusesNobody(t *testing.T) {
 	for seed := range uint64(8) {
 		inWorld(t, 8, func(c *live.Config) { c.Seed += 100 * seed }, func(w *world) {

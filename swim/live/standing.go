@@ -127,7 +127,7 @@ func (m *Member) wasPingedOverStream(now time.Duration) {
 
 // expectPing takes in a sign that others list this member or are about to: it has exchanged lists, has
 // refuted, or was pinged over a stream. Silence says nothing about the network without such a sign,
-// since others answer a member that they hold for failed, and do not ping it.
+// since others answer a member that they have declared failed, and do not ping it.
 func (s *standing) expectPing(now time.Duration) {
 	if s.expects == 0 {
 		s.expects = now

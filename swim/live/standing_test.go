@@ -184,7 +184,7 @@ func TestAMemberThatNobodyReachesIsTold(t *testing.T) {
 	})
 }
 
-// After a cut the others hold a member for failed: they answer it and do not ping it, until lists are
+// After a cut the others list a member as failed: they answer it and do not ping it, until lists are
 // exchanged. That is no fault of its address, however long it takes.
 func TestAMemberThatWasCutOffIsReached(t *testing.T) {
 	inWorld(t, 30, nil, func(w *world) {
