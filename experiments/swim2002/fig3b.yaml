@@ -27,8 +27,8 @@ profiles:
 measure: [infection_median, infection_max, infection_missed]
 figures:
   - name: fig3b
-    title: Median time until members learn of a crash
-    caption: Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the group.
+    title: Median time from first detection until members know; mean of runs
+    caption: The two lines for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the group.
     x: members
     y: [infection_median]
     series: [update]
@@ -43,7 +43,8 @@ figures:
         source: figure 3(b)
         points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
   - name: fig3b-last
-    title: Time until the last member learns of a crash
+    title: Time from first detection until the last member knows; mean of runs
+    caption: The two lines for crashes nearly coincide. All eight published points lie above them.
     x: members
     y: [infection_max]
     series: [update]
@@ -87,10 +88,10 @@ claims:
       source takes about as long as the published crashes (claim single-source). The paper does not say what kept its
       members from detecting the crash themselves.
   - id: single-source
-    statement: The median latency of an update from a single source, averaged over the eight group sizes, is 2.07 periods
-    location: figure 3(b)
+    statement: The median latency of a leave, which has a single source, is as long as that of the published crashes, averaged over the eight group sizes
+    location: our explanation of figure 3(b)
     published: 2.07
-    known: derived
+    known: expected
     measured: 'mean(where(infection_median, {update: goodbye}))'
     kind: absolute
     tolerance: 0.6
@@ -105,7 +106,7 @@ claims:
     trend: rising
     unit: periods per member
   - id: largest
-    statement: At every group size, the last member learns of a crash at most 5.53 periods after the first on average
+    statement: At every group size, the last member learns of a crash at most 5.53 periods after the first on average (only a bound; every published value is above our mean)
     location: figure 3(b)
     published: 5.53
     known: digitised

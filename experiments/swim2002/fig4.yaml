@@ -79,7 +79,7 @@ claims:
     kind: order
     share: 90%
   - id: suspicion-holds
-    statement: With suspicion, at least 9 of the 17 processes stay in the group
+    statement: With suspicion, at least 9 of the 17 processes stay in the group (our bound; the published 12 is judged apart)
     location: section 5, figure 4
     published: 12
     known: read
