@@ -45,17 +45,17 @@ check: ## its quick part, for people who work on the code: no real agents, brows
 
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours: an hour or two of one processor
-	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/chaos -histories 520000
+	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/checks/chaos -histories 520000
 
 bench: ## the benchmarks of the simulator and the coordinate update, with their alternatives
-	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/sim ./internal/coordinates
+	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
 
 # The compiler goes by cmd/repro/default.pgo when it builds repro. It says where the time
 # went, and changes no result: make it anew after the simulator has changed much.
 profile: ## profile the simulator for the compiler, on a machine that is otherwise idle
 	@mkdir -p .repro/profile
-	$(GO) test -trimpath -pgo=off -run '^$$' -bench PartOfAllTrials -benchtime 1x -cpuprofile .repro/profile/cpu -o .repro/profile/repro.test ./cmd/repro
+	$(GO) test -trimpath -pgo=off -run '^$$' -bench PartOfAllTrials -benchtime 1x -cpuprofile .repro/profile/cpu -o .repro/profile/repro.test ./internal/cli
 	$(GO) tool pprof -proto -output cmd/repro/default.pgo .repro/profile/cpu
 
 lint: ## formatting and vet

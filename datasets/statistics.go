@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/swimlab/swimlab/internal/quantile"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 // Statistics summarises a matrix. The same matrix always gives the same numbers.

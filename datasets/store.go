@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/swimlab/swimlab/internal/quantile"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 // Store finds sets by name. A name may carry options after colons:

@@ -14,7 +14,7 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-//go:embed trial/*.go measure/*.go replay/*.go scenario/*.go wiresize/*.go sim/*.go sim/*/*.go detectors/*.go quantile/*.go portable/*.go coordinates/*.go coordinates/*/*.go
+//go:embed trial/*.go trial/*/*.go worlds/sim/*.go worlds/sim/*/*.go worlds/detectors/*.go worlds/coordinates/*.go worlds/coordinates/*/*.go
 var own embed.FS
 
 // Tree is source code by the folder at the top of the repository that it lies in.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/swimlab/swimlab/internal/swimtest"
+	"github.com/swimlab/swimlab/internal/checks/swimtest"
 	"github.com/swimlab/swimlab/lifeguard"
 	"github.com/swimlab/swimlab/swim"
 )

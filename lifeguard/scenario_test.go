@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/swimlab/swimlab/internal/swimtest"
+	"github.com/swimlab/swimlab/internal/checks/swimtest"
 	"github.com/swimlab/swimlab/lifeguard"
 	"github.com/swimlab/swimlab/swim"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/notebook"
+	"github.com/swimlab/swimlab/internal/publish/notebook"
 )
 
 // TestNotebooksShowWhatIsRecorded fails when a cell fails, or prints or draws

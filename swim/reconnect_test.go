@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/swimtest"
+	"github.com/swimlab/swimlab/internal/checks/swimtest"
 	"github.com/swimlab/swimlab/swim"
 )
 

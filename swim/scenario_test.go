@@ -3,7 +3,7 @@ package swim_test
 import (
 	"testing"
 
-	"github.com/swimlab/swimlab/internal/swimtest"
+	"github.com/swimlab/swimlab/internal/checks/swimtest"
 )
 
 // The stories in testdata; their vocabulary is that of [swimtest.Play].

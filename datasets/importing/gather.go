@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/quantile"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 // maxNodes bounds a set: its matrix has a cell for every two nodes.

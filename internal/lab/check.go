@@ -83,7 +83,7 @@ func (l *Lab) checkStyle(c *define.Checker, key, style string) {
 	letters := func(s string) string { return strings.Trim(s, "0123456789") }
 	for _, k := range l.styles {
 		c.Want(define.EditDistance(style, k) != 1 || letters(style) == letters(k), key,
-			"%q is not registered (did you mean %s?); want one of internal/draw/figure/styles.go, or a name farther from it", style, k)
+			"%q is not registered (did you mean %s?); want one of internal/publish/draw/figure/styles.go, or a name farther from it", style, k)
 	}
 }
 

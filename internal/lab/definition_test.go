@@ -15,8 +15,8 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
-	"github.com/swimlab/swimlab/internal/scenario"
-	"github.com/swimlab/swimlab/internal/wiresize"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/trial/wiresize"
 )
 
 var diceCurves = map[string]bool{"total": true}

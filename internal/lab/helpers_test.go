@@ -3,10 +3,10 @@ package lab
 import (
 	"testing"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 

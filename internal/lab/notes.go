@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/measure"
-	"github.com/swimlab/swimlab/internal/scenario"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // Notes say what a reader must know of how the results of a plan came about.

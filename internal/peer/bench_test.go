@@ -10,9 +10,9 @@ import (
 
 	"github.com/hashicorp/serf/coordinate"
 
-	"github.com/swimlab/swimlab/internal/coordinates"
-	"github.com/swimlab/swimlab/internal/quantile"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates"
 	"github.com/swimlab/swimlab/vivaldi"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/portable"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 	"gonum.org/v1/gonum/stat"
 )
 

@@ -3,8 +3,8 @@ package publish
 import (
 	"math"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
 // fewPlaces can all have their names on a map of one's own dataset, whose names no definition knows.

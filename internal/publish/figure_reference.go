@@ -6,10 +6,10 @@ import (
 	"math"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/portable"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // referencePoints is how finely a closed form is drawn.

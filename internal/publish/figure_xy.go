@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
 // shownTrials is how many trials at one point are drawn as points of their own:

@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
-	"github.com/swimlab/swimlab/internal/draw/number"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 )
 
 // drawer turns the results of one experiment into figures and tables.

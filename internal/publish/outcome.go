@@ -3,13 +3,13 @@ package publish
 import (
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
-	"github.com/swimlab/swimlab/internal/draw/table"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
 )
 
 // Outcome is everything that follows from the results of one experiment.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
 )
 
 // Since says, a sentence each, in what claims differ from what the lock has of them.

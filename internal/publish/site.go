@@ -11,12 +11,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 

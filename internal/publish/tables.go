@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
-	"github.com/swimlab/swimlab/internal/draw/table"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 

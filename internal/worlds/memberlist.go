@@ -3,9 +3,9 @@ package worlds
 import (
 	"path/filepath"
 
-	"github.com/swimlab/swimlab/internal/external"
-	"github.com/swimlab/swimlab/internal/measure"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/worlds/external"
 )
 
 // MemberlistVersion is that of the library, as internal/peer requires it.

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/blame"
-	"github.com/swimlab/swimlab/internal/coordinates"
-	"github.com/swimlab/swimlab/internal/detectors"
-	"github.com/swimlab/swimlab/internal/replay"
-	"github.com/swimlab/swimlab/internal/scenario"
-	"github.com/swimlab/swimlab/internal/sim"
+	"github.com/swimlab/swimlab/internal/operate/blame"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/replay"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates"
+	"github.com/swimlab/swimlab/internal/worlds/detectors"
+	"github.com/swimlab/swimlab/internal/worlds/sim"
 )
 
 // simulator runs the trials of one protocol.

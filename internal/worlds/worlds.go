@@ -2,8 +2,8 @@
 package worlds
 
 import (
-	"github.com/swimlab/swimlab/internal/loopback"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/loopback"
 )
 
 // All are the worlds that definitions of the repository at root may name, with recorded

@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/process"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // agent is a real program that runs in the test: Serf's, or Alertmanager.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/process"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 	"github.com/swimlab/swimlab/swim/live"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/swimlab/swimlab/internal/process"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // All members of a group start and join the first at the same moment, in one

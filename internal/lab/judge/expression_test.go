@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/swimlab/swimlab/internal/closedform"
+	"github.com/swimlab/swimlab/internal/lab/closedform"
 )
 
 func TestLevelsAreWrittenBare(t *testing.T) {

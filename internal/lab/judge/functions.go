@@ -9,7 +9,7 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/closedform"
+	"github.com/swimlab/swimlab/internal/lab/closedform"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"gonum.org/v1/gonum/stat/distuv"
 )
 

@@ -13,10 +13,10 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
-	"github.com/swimlab/swimlab/internal/draw/number"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 )
 
 // judge weighs one claim. An error means that the definition is wrong; what

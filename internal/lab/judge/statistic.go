@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/portable"
-	quantiles "github.com/swimlab/swimlab/internal/quantile"
+	"github.com/swimlab/swimlab/internal/trial/portable"
+	quantiles "github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 // A statistic reduces a sample to one number under the evaluation's weights:

@@ -12,7 +12,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/portable"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // Answer is what the trials say.

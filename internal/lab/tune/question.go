@@ -20,10 +20,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/swimlab/swimlab/internal/closedform"
+	"github.com/swimlab/swimlab/internal/lab/closedform"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/scenario"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard"
 )
 

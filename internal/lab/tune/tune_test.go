@@ -10,8 +10,8 @@ import (
 
 	"github.com/swimlab/swimlab/internal"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/scenario"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds"
 	"github.com/swimlab/swimlab/lifeguard"
 )

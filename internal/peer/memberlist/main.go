@@ -10,9 +10,9 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/swimlab/swimlab/internal/external"
 	"github.com/swimlab/swimlab/internal/peer/virtual"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/external"
 )
 
 // Virtual time is to be had only within a test, so the program is a test of its

@@ -30,7 +30,7 @@ import (
 	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/swimlab/swimlab/internal/process"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // figures are what is measured of one group. Times are in seconds.

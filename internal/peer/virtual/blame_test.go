@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 

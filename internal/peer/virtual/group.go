@@ -14,9 +14,9 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/swimlab/swimlab/internal/measure"
-	"github.com/swimlab/swimlab/internal/scenario"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // group is the members of a trial.

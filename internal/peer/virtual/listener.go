@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/swimlab/swimlab/internal/scenario"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // listener is the library's ear at one member. memberlist has no hook for a failed

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/scenario"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // pair is a network of two within virtual time.

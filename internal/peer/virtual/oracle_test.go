@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/measure"
 	"github.com/swimlab/swimlab/internal/peer/virtual"
-	"github.com/swimlab/swimlab/internal/sim"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/worlds"
+	"github.com/swimlab/swimlab/internal/worlds/sim"
 )
 
 // aCrash is a group of 16 of which one member crashes, with Lifeguard as

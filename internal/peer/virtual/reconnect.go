@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/swimlab/swimlab/internal/scenario"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // reconnect tries members that this one has lost, as the programs do that are built on the library:

@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/swimlab/swimlab/internal/scenario"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
 

@@ -3,7 +3,7 @@ package virtual
 import (
 	"time"
 
-	"github.com/swimlab/swimlab/internal/scenario"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // A group is the [scenario.Environment] of its schedule, and a [scenario.Blocker].

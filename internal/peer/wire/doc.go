@@ -11,7 +11,7 @@
 //	go test ./wire -run TestMemberlistSpeaks -golden
 //
 // In one of the groups, consul-compressed, the members say what the simulator's contents
-// consul-0.8 are, and internal/sim holds its sizes against theirs.
+// consul-0.8 are, and internal/worlds/sim holds its sizes against theirs.
 //
 // Serf does the same as four members that ask and answer queries, through relays and by
 // themselves, change their keys, tell events and leave, over IPv4 and IPv6. Its messages are

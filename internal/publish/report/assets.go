@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/google/renameio/v2/maybe"
-	"github.com/swimlab/swimlab/internal/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
 // ScriptName is the chart script's file name in an assets folder.

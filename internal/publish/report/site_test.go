@@ -3,11 +3,11 @@ package report_test
 import (
 	"math"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
-	"github.com/swimlab/swimlab/internal/draw/table"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 

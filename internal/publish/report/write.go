@@ -17,9 +17,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/draw/figure"
-	"github.com/swimlab/swimlab/internal/draw/number"
-	"github.com/swimlab/swimlab/internal/draw/provenance"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 	"golang.org/x/sync/errgroup"
 )
 

@@ -1,0 +1,136 @@
+// Package chaos has random groups live through random faults in virtual time, and checks rules that
+// must hold whatever happens. Of a history that breaks one it makes the shortest that still does, and
+// prints it as a definition that `repro trace` runs.
+//
+//	history_test.go   groups, and what happens to them
+//	rules_test.go     what must hold
+//	shrink_test.go    shorter histories, and their definitions
+//	planted_test.go   faults of the protocol that the rules must find
+//	testdata/         histories that once broke a rule
+package chaos
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/sim"
+)
+
+var (
+	first     = flag.Int("first", 1, "number of the first history")
+	histories = flag.Int("histories", 5000, "how many histories are tried; a tenth of them with -short")
+	only      = flag.String("rule", "", "check only the rules that begin so")
+	shorten   = flag.Bool("shrink", true, "look for the shortest history that breaks the same rule")
+)
+
+// violation is a rule that a history breaks, and how.
+type violation struct {
+	history   int
+	rule, how string
+}
+
+func (v *violation) Error() string {
+	return fmt.Sprintf("history %d breaks a rule: %s: %s", v.history, v.rule, v.how)
+}
+
+// live has a group live through a history under the rules' eyes. hours are the member-hours
+// that it took.
+func live(h trial.Spec) (hours float64, err error) {
+	s, err := scenario.Decode(h)
+	if err != nil {
+		return 0, err
+	}
+	session, err := sim.NewWorld(nil).Session(h)
+	if err != nil {
+		return 0, err
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	g := watch(session.Log, s.System.Members, s.System.Config(), stop)
+	if _, err := session.Run(ctx); err != nil && g.first == nil {
+		return 0, err
+	}
+	for _, m := range g.Histories {
+		if m.Started != scenario.Never {
+			hours += (min(m.Gone, g.End) - m.Started).Hours()
+		}
+	}
+	return hours, g.judge()
+}
+
+func TestNoRuleIsBroken(t *testing.T) {
+	count := *histories
+	if testing.Short() {
+		count /= 10
+	}
+	began, total := time.Now(), atomic.Int64{} // seconds
+	all, ctx := errgroup.WithContext(t.Context())
+	all.SetLimit(runtime.GOMAXPROCS(0))
+	for number := *first; number < *first+count && ctx.Err() == nil; number++ {
+		all.Go(func() error {
+			hours, err := live(history(number))
+			total.Add(int64(hours * 3600))
+			if broken, is := errors.AsType[*violation](err); is {
+				broken.history = number
+			}
+			return err
+		})
+	}
+	err := all.Wait()
+	t.Logf("%d member-hours in %.1f minutes on %d processors", total.Load()/3600, time.Since(began).Minutes(), runtime.GOMAXPROCS(0))
+	if broken, is := errors.AsType[*violation](err); is && *shorten {
+		t.Fatal(explain(broken))
+	}
+	require.NoError(t, err)
+}
+
+// What once broke a rule breaks none any more, with whatever luck.
+func TestOldHistories(t *testing.T) {
+	files, err := filepath.Glob("testdata/*.yaml")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		d, err := define.Parse(file, text)
+		require.NoError(t, err)
+		for seed := range 50 {
+			_, err := live(trial.Spec{System: d.System, Network: d.Network, Faults: d.Faults, Run: d.Run, Seed: run.Seed(seed + 1)})
+			require.NoError(t, err, "%s, seed %d", file, seed+1)
+		}
+	}
+}
+
+// explain makes the shortest history of a violation, and says how to see what happens.
+func explain(found *violation) string {
+	const trials = 30 // with less happening, other luck may be needed
+	seed, how := 1, found.how
+	h := shrink(history(found.history), func(h trial.Spec) bool {
+		for i := range trials {
+			h.Seed = run.Seed(i + 1)
+			_, err := live(h)
+			if broken, is := errors.AsType[*violation](err); is && broken.rule == found.rule {
+				seed, how = i+1, broken.how
+				return true
+			}
+		}
+		return false
+	})
+	return fmt.Sprintf("%v.\n\nThe shortest history that breaks it (%s): save this as experiments/chaos/found.yaml and run\n\n    go run ./cmd/repro trace chaos/found --seed %d --summary\n\n%s",
+		found, how, seed, definition(h, found.rule))
+}

@@ -1,0 +1,216 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/jedib0t/go-pretty/v6/text"
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/atlas"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+func newClaimsCommand(s *session) *cobra.Command {
+	var verdict string
+	cmd := &cobra.Command{
+		Use:   "claims [EXPERIMENT...]",
+		Short: "Judge claims from cached results",
+		Long: `Judge the claims of all experiments, or of those named, from the cached results
+of the profile. Nothing runs: of a claim whose trials are not all there you see what
+paper/repro.lock has of it, and if it has nothing, the claim is not run.
+
+All claims stand in a line each. Of named experiments you see what each claim states,
+and why its verdict is what it is.
+
+The exit status is 1 when a claim that paper/repro.lock has as reproduced no
+longer is. The lock is the standard profile's: other profiles' verdicts are not
+compared with it.`,
+		Example: `  repro claims
+  repro claims --verdict not_reproduced
+  repro claims swim2002/fig3a --format json`,
+		ValidArgsFunction: s.experimentNames,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if verdict != "" && !slices.Contains(judge.Verdicts, judge.Verdict(verdict)) {
+				var known []string
+				for _, v := range judge.Verdicts {
+					known = append(known, string(v))
+				}
+				return fmt.Errorf("--verdict %q is not known%s; want one of %s", verdict, define.DidYouMean(verdict, known), strings.Join(known, ", "))
+			}
+			l, _, plans, err := s.planned(args, (*lab.Lab).Lookup)
+			if err != nil {
+				return err
+			}
+			claims, err := l.Judge(plans)
+			if err != nil {
+				return err
+			}
+			lock, err := l.Lock()
+			if err != nil {
+				return err
+			}
+			if s.publishes() {
+				lock.Fill(claims)
+			}
+			lost, since := s.lost(claims, lock), s.since(claims, lock)
+			claims = slices.DeleteFunc(claims, func(c judge.Claim) bool { return verdict != "" && c.Verdict != judge.Verdict(verdict) })
+			if err := s.printClaims(cmd.OutOrStdout(), claims, len(args) > 0); err != nil {
+				return err
+			}
+			writeNotes(cmd.ErrOrStderr(), since)
+			return lost
+		},
+	}
+	cmd.Flags().StringVar(&verdict, "verdict", "", "show only claims with this verdict, such as not_reproduced")
+	return s.heeds(cmd, "profile set format root results")
+}
+
+// screenful is how many claims of several experiments are listed; more are counted.
+const screenful = 50
+
+// printRun prints the results. Of one experiment that is its tables and what became of each claim. Of
+// one paper's it is a line for each claim, and of more how many claims have which verdict.
+func (s *session) printRun(w io.Writer, l *lab.Lab, plans []*run.Plan, claims []judge.Claim) error {
+	if s.format == "json" {
+		return s.printClaims(w, claims, true)
+	}
+	for _, p := range plans {
+		if len(plans) == 1 || len(p.Definition.Claims) == 0 && len(claims) <= screenful {
+			if err := s.printTables(w, l, p); err != nil {
+				return err
+			}
+		}
+	}
+	if len(plans) > 1 || s.format != "text" {
+		return s.printVerdicts(w, claims)
+	}
+	if plans[0].Overridden {
+		maps, err := publish.Maps(l, plans[0])
+		if err != nil {
+			return err
+		}
+		for _, m := range maps {
+			for _, panel := range m.Map.Panels {
+				fmt.Fprintf(w, "%s\n%s\n", strings.TrimSpace(m.Title+" "+panel.Title), atlas.Text(panel.Places, columns(w)))
+			}
+		}
+		all := len(claims)
+		claims = slices.DeleteFunc(slices.Clone(claims), func(c judge.Claim) bool {
+			return c.Verdict == judge.NotRunVerdict && strings.HasPrefix(c.Reason, "this call,")
+		})
+		if all > len(claims) {
+			fmt.Fprintf(w, "%s not judged: --set or --world leaves out what they are about\n", number.Counted(all-len(claims), "claim"))
+		}
+	}
+	if len(claims) == 0 {
+		return nil
+	}
+	return s.printClaims(w, claims, true)
+}
+
+func (s *session) printTables(w io.Writer, l *lab.Lab, p *run.Plan) error {
+	tables, err := publish.Tables(l, p)
+	if err != nil {
+		return err
+	}
+	for _, t := range tables {
+		shown, err := t.TextIn(columns(w))
+		if s.format == "markdown" {
+			shown, err = t.Markdown()
+		}
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(w, shown)
+	}
+	return nil
+}
+
+// printVerdicts lists the claims of one paper, if they are few, and counts all.
+func (s *session) printVerdicts(w io.Writer, claims []judge.Claim) error {
+	if len(claims) == 0 {
+		return nil
+	}
+	if s.format != "text" {
+		return s.printClaims(w, claims, true)
+	}
+	if len(claims) <= screenful && path.Dir(claims[0].ID) == path.Dir(claims[len(claims)-1].ID) {
+		t := table.New("claims", "verdict", "claim", "where", "measured")
+		for _, c := range claims {
+			_, measured := c.Texts()
+			t.Add(c.Verdict.Words(), path.Base(c.ID), c.Spec.Location, measured)
+		}
+		if err := printTable(w, t, s.format); err != nil {
+			return err
+		}
+	}
+	if err := printTable(w, publish.Counts(claims), s.format); err != nil {
+		return err
+	}
+	fmt.Fprintln(w, "`repro claims` lists them, `repro claims EXPERIMENT` says why")
+	return nil
+}
+
+// printClaims prints claims in a line each, or with all that is said of them.
+func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) error {
+	if s.format != "text" {
+		return s.print(w, append([]judge.Claim{}, claims...), publish.ClaimsTable(claims))
+	}
+	t := table.New("claims", "verdict", "claim", "published", "measured")
+	locked := 0
+	var rows [][]any
+	for _, c := range claims {
+		if c.Locked {
+			locked++
+		}
+		published, measured := c.Texts()
+		t.Add(c.Verdict.Words(), c.ID, published, measured)
+		lines := []string{c.ID, c.Statement}
+		if c.Expected() && published != "" {
+			lines = append(lines, "expected "+judge.Short(c.Published, c.Spec))
+		} else if published != "" {
+			lines = append(lines, "published "+published)
+		}
+		if c.Verdict == judge.Reproduced {
+			if allowed := c.Allowed(); allowed != "" {
+				measured += "; this claim allows " + allowed
+			}
+			lines = append(lines, "measured "+measured)
+		} else { // the reason has the numbers
+			lines = append(lines, c.Reason)
+		}
+		rows = append(rows, []any{c.Verdict.Words(), strings.Join(lines, "\n")})
+	}
+	shown, err := t.TextIn(terminalWidth(w))
+	if whole {
+		shown = table.Stacked([]string{"verdict", "claim"}, rows, columns(w))
+	}
+	if err != nil {
+		return err
+	}
+	if isTerminal(w) {
+		shown = verdictColors.Replace(shown)
+	}
+	fmt.Fprintf(w, "%s%s: %s\n", shown, number.Counted(len(claims), "claim"), judge.CountText(claims))
+	if locked > 0 {
+		fmt.Fprintf(w, "%d as paper/repro.lock has them, since their trials are not in the cache; `repro run` runs those\n", locked)
+	}
+	return nil
+}
+
+var verdictColors = strings.NewReplacer(
+	"│ reproduced ", "│ "+text.FgGreen.Sprint("reproduced")+" ",
+	"│ not reproduced ", "│ "+text.FgRed.Sprint("not reproduced")+" ",
+	"│ undecided ", "│ "+text.FgYellow.Sprint("undecided")+" ",
+	"│ not run ", "│ "+text.FgYellow.Sprint("not run")+" ",
+)

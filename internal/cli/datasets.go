@@ -1,0 +1,215 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+// newDatasetsCommand makes "repro datasets". open gives the store to work on.
+func newDatasetsCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "datasets",
+		Short: "List, show, import and ask recorded round-trip times",
+		Long: `Experiments run on recorded round-trip times where they can. All sets but
+king1740 are built in. Your own are found in the user's cache, where import
+writes, and in the directories of REPRO_DATASETS. datasets/README.md describes
+their files.`,
+		Example: `  repro datasets list
+  repro datasets show planetlab490
+  repro datasets import office latencies.json`,
+		Args: knownCommand,
+		RunE: func(cmd *cobra.Command, args []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(
+		s.heeds(newDatasetsListCommand(s, open), "format"),
+		s.heeds(newDatasetsShowCommand(s, open), "format"),
+		s.heeds(newDatasetsNearestCommand(s, open), "format"),
+		newDatasetsImportCommand(open),
+		renamed("datasets verify", "datasets show"),
+		renamed("datasets fetch", "datasets list"),
+	)
+	return cmd
+}
+
+type listedDataset struct {
+	Name      string          `json:"name"`
+	Title     string          `json:"title"`
+	Kind      datasets.Kind   `json:"kind"`
+	Nodes     int             `json:"nodes"`
+	Slices    int             `json:"slices,omitempty"`
+	Origin    datasets.Origin `json:"origin"`
+	Citation  string          `json:"citation,omitempty"`
+	Licence   string          `json:"licence"`
+	Measured  string          `json:"measured,omitempty"`
+	Traps     []string        `json:"traps,omitempty"`
+	Available bool            `json:"available"`
+	Reason    string          `json:"reason,omitempty"` // why it is not available
+}
+
+func describedDataset(store *datasets.Store, name string, d datasets.Dataset) listedDataset {
+	available, why := store.Available(name)
+	return listedDataset{
+		Name: name, Title: d.Title, Kind: d.Kind, Nodes: d.Shape.Nodes, Slices: d.Shape.Frames, Origin: d.Origin, Citation: d.Citation,
+		Licence: d.Licence, Measured: d.Measured, Traps: d.Traps, Available: available, Reason: why,
+	}
+}
+
+func newDatasetsListCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
+	return &cobra.Command{
+		Use:   "list",
+		Short: "List the datasets and whether they are on this machine",
+		Example: `  repro datasets list
+  repro datasets list --format json`,
+		Args: wants(0, 0, "no arguments (`repro datasets show NAME` tells more of a dataset)"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			store, err := open()
+			if err != nil {
+				return err
+			}
+			sets, err := store.Sets()
+			if err != nil {
+				return err
+			}
+			all := make([]listedDataset, len(sets))
+			t := table.New("datasets/list", "dataset", "kind", "nodes", "slices", "here", "what it is")
+			for i, set := range sets {
+				d := describedDataset(store, set.Name, set)
+				all[i] = d
+				here, slices := "yes", table.Cell{}
+				if !d.Available {
+					here = "no"
+					t.Notes = append(t.Notes, d.Reason)
+				}
+				if d.Slices > 0 {
+					slices = table.Number(float64(d.Slices))
+				}
+				t.Add(d.Name, d.Kind, d.Nodes, slices, here, d.Title)
+			}
+			return s.print(cmd.OutOrStdout(), all, t)
+		},
+	}
+}
+
+func (d listedDataset) describe(w io.Writer, sum string) {
+	slices, here := "", "yes"
+	if d.Slices > 0 {
+		slices = fmt.Sprint(d.Slices)
+	}
+	if !d.Available {
+		here = "no: " + d.Reason
+	}
+	lines := [][2]string{
+		{"dataset", d.Name}, {"what", d.Title}, {"kind", string(d.Kind)}, {"nodes", fmt.Sprint(d.Nodes)}, {"slices", slices},
+		{"measured", d.Measured}, {"origin", d.Origin.Repository + d.Origin.Page}, {"commit", d.Origin.Commit},
+		{"files", d.Origin.Files}, {"citation", d.Citation}, {"licence", d.Licence}, {"sha256", sum},
+	}
+	for _, trap := range d.Traps {
+		lines = append(lines, [2]string{"trap", trap})
+	}
+	for _, line := range append(lines, [2]string{"here", here}) {
+		if line[1] != "" {
+			fmt.Fprintf(w, "%-9s %s\n", line[0], line[1])
+		}
+	}
+	fmt.Fprintln(w)
+}
+
+type shownDataset struct {
+	listedDataset
+	SHA256     string               `json:"sha256,omitempty"` // of the values, as definitions and paper/repro.lock have it
+	Statistics *datasets.Statistics `json:"statistics,omitempty"`
+}
+
+func newDatasetsShowCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
+	var picture string
+	cmd := &cobra.Command{
+		Use:   "show [NAME...]",
+		Short: "Show what is known of datasets, and their statistics",
+		Long: `Show where the named sets come from, how they were measured, what has fooled
+people about them, and the statistics of their round-trip times. Without names,
+the statistics of all sets that are on this machine. A name may carry options:
+synthetic-internet:512:7 has 512 hosts and seed 7, seattle99:1 is one slice.
+
+One set alone is also drawn as a map, on which nodes are as far apart as their round
+trips say; --map writes it as a picture.`,
+		Example: `  repro datasets show
+  repro datasets show aws2025 --map aws.svg
+  repro datasets show seattle99 seattle99:1
+  repro datasets show --format markdown`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			store, err := open()
+			if err != nil {
+				return err
+			}
+			names := args
+			if len(names) == 0 {
+				sets, err := store.Sets()
+				if err != nil {
+					return err
+				}
+				for _, d := range sets {
+					if ok, _ := store.Available(d.Name); ok {
+						names = append(names, d.Name)
+					}
+				}
+			}
+			var shown []shownDataset
+			for _, name := range names {
+				if err := store.Check(name); err != nil {
+					return err
+				}
+				set, err := store.Dataset(name)
+				if err != nil {
+					return err
+				}
+				d := shownDataset{listedDataset: describedDataset(store, name, set)}
+				if d.Available {
+					m, err := store.Open(name)
+					if err != nil {
+						return err
+					}
+					summary := datasets.Summarize(m)
+					d.Nodes, d.Statistics = m.Len(), &summary
+					if d.SHA256, err = store.Digest(name); err != nil {
+						return err
+					}
+				}
+				shown = append(shown, d)
+				if len(args) > 0 && s.format == "text" {
+					d.describe(cmd.OutOrStdout(), d.SHA256)
+				}
+				if len(args) == 1 && d.Available {
+					if err := s.mapped(cmd, store, name, picture); err != nil {
+						return err
+					}
+				}
+			}
+			return s.print(cmd.OutOrStdout(), shown, statisticsTable(shown))
+		},
+	}
+	cmd.Flags().StringVar(&picture, "map", "", "write the map of one set to this file, .svg or .pdf")
+	return cmd
+}
+
+func statisticsTable(shown []shownDataset) table.Table {
+	t := table.New("datasets/show", "dataset", "nodes", "missing (%)", "min (ms)", "5 % (ms)", "median (ms)", "mean (ms)", "95 % (ms)", "max (ms)",
+		"asymmetric (%)", "TIV (%)", "detour (%)")
+	t.Title = "Round-trip times over ordered pairs, triangles over pairs"
+	t.Caption = "Asymmetric: pairs whose directions differ by more than 10 % of their mean. TIV: triples that violate the triangle inequality. Detour: pairs with a quicker way through a third node."
+	percent := func(share float64) table.Cell { return table.Fixed(100*share, 1) }
+	for _, d := range shown {
+		s := d.Statistics
+		if s == nil {
+			t.Notes = append(t.Notes, d.Reason)
+			continue
+		}
+		t.Add(d.Name, s.Nodes, percent(s.MissingDirected), milliseconds(s.Min), milliseconds(s.P05), milliseconds(s.Median), milliseconds(s.Mean), milliseconds(s.P95), milliseconds(s.Max),
+			percent(s.AsymmetryOver10Perc), percent(s.TIV), percent(s.ShorterDetour))
+	}
+	return t
+}

@@ -1,0 +1,145 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/publish/atlas"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+// mapped draws a dataset's map: as text to the terminal, and to a file if one is named.
+func (s *session) mapped(cmd *cobra.Command, store *datasets.Store, name, file string) error {
+	if s.format != "text" && file == "" {
+		return nil
+	}
+	m, err := store.Open(name)
+	if err != nil {
+		return err
+	}
+	a, err := atlas.Embed(cmd.Context(), m, atlas.Flat)
+	if err != nil {
+		return fmt.Errorf("dataset %s has no map: %w", name, err)
+	}
+	places := a.Map()
+	width := min(columns(cmd.OutOrStdout()), 120)
+	if s.format == "text" {
+		fmt.Fprintf(cmd.OutOrStdout(), "%s\nmap by network coordinates; their median error is %s %%\n", atlas.Text(places, width), number.Rounded(100*a.Error(), 2))
+		for _, d := range atlas.Detours(m, 3) {
+			fmt.Fprintf(cmd.OutOrStdout(), "quicker by a detour: %s to %s takes %.4g ms, through %s %.4g ms\n", d.From, d.To, inMS(d.Direct), d.Via, inMS(d.By))
+		}
+		fmt.Fprintln(cmd.OutOrStdout())
+	}
+	if file == "" {
+		return nil
+	}
+	drawing := figure.Figure{ID: "datasets/" + fileName(name), Title: "Map of " + name + " from its round trips", Map: &figure.Map{Unit: "ms", Columns: 1, Panels: []figure.Panel{{Places: places}}}}
+	write := map[string]func() ([]byte, error){".svg": drawing.SVG, ".pdf": drawing.PDF}[filepath.Ext(file)]
+	if write == nil {
+		return fmt.Errorf("--map %q is not valid; want a file that ends in .svg or .pdf", file)
+	}
+	picture, err := write()
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, picture, 0o644)
+}
+
+// fileName is a dataset's name without the colons of its options.
+func fileName(name string) string { return strings.ReplaceAll(name, ":", "-") }
+
+func newDatasetsNearestCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
+	var k int
+	cmd := &cobra.Command{
+		Use:   "nearest DATASET NODE",
+		Short: "Show who is nearest to a node, by coordinates and as measured",
+		Long: `List the nodes with the shortest round trips to a node, as network coordinates predict
+them and as they were measured, side by side. A node's name may be cut short.`,
+		Example: `  repro datasets nearest wondernetwork242 london
+  repro datasets nearest office berlin --k 3`,
+		Args: wants(2, 2, "a dataset and one of its nodes, such as wondernetwork242 london"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if k < 1 {
+				return fmt.Errorf("--k %d is not valid; want 1 or more", k)
+			}
+			store, err := open()
+			if err != nil {
+				return err
+			}
+			m, err := store.Open(args[0])
+			if err != nil {
+				return err
+			}
+			node, err := nodeOf(m, args[0], args[1])
+			if err != nil {
+				return err
+			}
+			a, err := atlas.Embed(cmd.Context(), m, atlas.Recommended)
+			if err != nil {
+				return fmt.Errorf("dataset %s has no coordinates: %w", args[0], err)
+			}
+			predicted, measured := a.Nearest(node, k)
+			t := table.New("datasets/nearest", "", "by coordinates", "predicted (ms)", "measured (ms)", "as measured", "measured (ms)")
+			t.Title = "Nearest to " + m.Name(node)
+			found := 0
+			for i, near := range predicted {
+				row := []any{i + 1, near.Node, milliseconds(near.Predicted), milliseconds(near.Measured), table.Cell{}, table.Cell{}}
+				if i < len(measured) {
+					row[4], row[5] = measured[i].Node, milliseconds(measured[i].Measured)
+				}
+				if slices.ContainsFunc(measured, func(m atlas.Near) bool { return m.Node == near.Node }) {
+					found++
+				}
+				t.Add(row...)
+			}
+			t.Notes = []string{fmt.Sprintf("Coordinates find %d of the %d nearest. Their median error in this dataset is %s %%.", found, len(measured), number.Rounded(100*a.Error(), 2))}
+			return s.print(cmd.OutOrStdout(), map[string]any{"node": m.Name(node), "by_coordinates": predicted, "as_measured": measured}, t)
+		},
+	}
+	cmd.Flags().IntVar(&k, "k", 5, "how many to list")
+	return cmd
+}
+
+func milliseconds(d time.Duration) table.Cell {
+	if d <= 0 {
+		return table.Cell{}
+	}
+	return table.Rounded(inMS(d), 4)
+}
+
+func inMS(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
+
+// nodeOf finds a node by its name, or by a part that only one name has.
+func nodeOf(m *datasets.Matrix, dataset, name string) (int, error) {
+	names := make([]string, m.Len())
+	for i := range names {
+		names[i] = m.Name(i)
+	}
+	for _, fits := range []func(known string) bool{
+		func(known string) bool { return known == name },
+		func(known string) bool { return strings.EqualFold(known, name) },
+		func(known string) bool { return strings.HasPrefix(strings.ToLower(known), strings.ToLower(name)) },
+		func(known string) bool { return strings.Contains(strings.ToLower(known), strings.ToLower(name)) },
+	} {
+		at := slices.IndexFunc(names, fits)
+		if at < 0 {
+			continue
+		}
+		if another := slices.IndexFunc(names[at+1:], fits); another >= 0 {
+			return 0, fmt.Errorf("%q may be %s or %s of %s; want one", name, names[at], names[at+1+another], dataset)
+		}
+		return at, nil
+	}
+	return 0, errors.New(fmt.Sprintf("%s has no node %q", dataset, name) + define.DidYouMean(name, names) + "; want one of " + strings.Join(names[:min(len(names), 12)], ", "))
+}

@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab/closedform"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// subject is the group that a command is to say something of.
+type subject struct {
+	members int
+	preset  string
+	loss    string
+}
+
+func (g *subject) addFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.IntVar(&g.members, "members", 128, "how many members, n")
+	flags.StringVar(&g.preset, "preset", "lan", "what they run: lan, wan or local (the profiles of Consul and Serf), or another preset of experiments/README.md")
+	flags.StringVar(&g.loss, "loss", "0%", "share of datagrams that are lost")
+}
+
+func newExpectCommand(s *session) *cobra.Command {
+	var g subject
+	cmd := &cobra.Command{
+		Use:   "expect",
+		Short: "Predict detection time, load and false positives from formulas",
+		Long: `Print what can be said of a group beforehand: how soon a crash is noticed and
+declared, how soon an update is known, what a member sends, and how often loss alone makes
+pings of healthy members fail. Time-outs and limits come from the protocol's own code. With
+--format json each value also names the experiment that holds its formula against measurements.
+
+--set changes any key of a definition's system section (experiments/README.md), and knows the
+names that memberlist, Consul and Alertmanager have for them: probe_interval, ProbeInterval.
+
+The values are means in a group without slow members. What those do no formula tells:
+"repro run lifeguard2018/interval" measures it.`,
+		Example: `  repro expect --members 3000
+  repro expect --members 20 --preset wan --loss 2%
+  repro expect --members 5000 --set probe_interval=500ms --set probe_timeout=250ms --set suspicion_mult=6`,
+		Args: wants(0, 0, "no arguments"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			group, err := g.group(s)
+			if err != nil {
+				return err
+			}
+			all := group.Expect()
+			t := table.New("expectations", "quantity", "value", "formula")
+			t.Columns[1].Align = table.Right
+			for _, e := range all {
+				value := number.Grouped(number.Rounded(e.Value, 4))
+				if e.Unit == "at most" {
+					value = "at most " + value
+				} else {
+					value += " " + e.Unit
+				}
+				t.Add(e.Quantity, value, e.Formula)
+			}
+			t.Notes = group.Symbols()
+			return s.print(cmd.OutOrStdout(), all, t)
+		},
+	}
+	g.addFlags(cmd)
+	return s.heeds(cmd, "set format")
+}
+
+func (g *subject) group(s *session) (*closedform.Group, error) {
+	spec := trial.Spec{System: map[string]any{"protocol": "swim", "preset": g.preset, "members": g.members}}
+	loss, err := share("loss", g.loss)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range s.overrides {
+		if section, _, dotted := strings.Cut(o.Key, "."); dotted && section != "system" {
+			return nil, fmt.Errorf("--set %s does nothing here; want a key of system, such as suspicion_mult=6 or system.lifeguard.beta=8", o.Key)
+		}
+	}
+	if err := run.Set(&spec, s.overrides); err != nil {
+		return nil, err
+	}
+	return closedform.NewGroup(spec.System, loss)
+}
+
+// share reads "1%" or "0.01", as a definition's key does.
+func share(flag, text string) (float64, error) {
+	var value any = text
+	if number, err := strconv.ParseFloat(text, 64); err == nil {
+		value = number
+	}
+	var f scenario.Fraction
+	if err := f.UnmarshalKey(value); err != nil {
+		return 0, fmt.Errorf("--%s: %w", flag, err)
+	}
+	return float64(f), nil
+}

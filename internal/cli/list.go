@@ -1,0 +1,178 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+type listed struct {
+	ID       string   `json:"id"`
+	Version  int      `json:"version"`
+	Title    string   `json:"title"`
+	Source   string   `json:"source"`
+	Question string   `json:"question"`
+	File     string   `json:"file"`
+	Cells    int      `json:"cells"`
+	Trials   int      `json:"trials"`  // in all cells, in this profile
+	Pending  int      `json:"pending"` // of these, how many are not cached
+	Claims   int      `json:"claims"`
+	Missing  []string `json:"missing"` // why cells cannot run here
+}
+
+func newListCommand(s *session) *cobra.Command {
+	return s.heeds(&cobra.Command{
+		Use:   "list",
+		Short: "List the experiments",
+		Long:  "List every experiment with its size in the profile and how many of its trials are not cached yet.",
+		Example: `  repro list
+  repro list --profile full --format json`,
+		Args: wants(0, 0, "no arguments"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			l, definitions, err := s.open()
+			if err != nil {
+				return err
+			}
+			plans, err := run.Each(definitions, l.Lookup)
+			if err != nil {
+				return err
+			}
+			all := []listed{}
+			t := table.New("experiments", "experiment", "title", "cells", "trials", "to run", "claims")
+			t.Columns[4].Align = table.Right
+			for _, p := range plans {
+				pending, err := l.Pending(p)
+				if err != nil {
+					return err
+				}
+				d := p.Definition
+				e := listed{d.Address(), d.Version, d.Title, d.Source.String(), d.Question, d.File(),
+					len(p.Cells), len(p.Cells) * p.Trials, pending, len(d.Claims), append([]string{}, p.Missing()...)}
+				all = append(all, e)
+				toRun := fmt.Sprint(e.Pending)
+				if !p.Runs() {
+					toRun = "no data"
+				} else if len(e.Missing) > 0 {
+					toRun += ", some lack data"
+				}
+				t.Add(e.ID, e.Title, e.Cells, e.Trials, toRun, e.Claims)
+			}
+			return s.print(cmd.OutOrStdout(), all, t)
+		},
+	}, "profile set format root results")
+}
+
+type observable struct {
+	Protocol string   `json:"protocol"`
+	Name     string   `json:"name"`
+	Unit     string   `json:"unit"`
+	Kind     string   `json:"kind"` // values, curve or map
+	Doc      string   `json:"doc"`
+	Worlds   []string `json:"worlds"` // that observe it
+}
+
+func newMeasuresCommand(s *session) *cobra.Command {
+	return s.heeds(&cobra.Command{
+		Use:   "measures [PROTOCOL]",
+		Short: "List the measures that experiments can observe",
+		Long: `List what can be measured of a protocol, or of all: the name that definitions use,
+the unit, what is counted, and the worlds that observe it.`,
+		Example: `  repro measures swim
+  repro measures vivaldi --format json`,
+		Args: wants(0, 1, "a protocol, such as swim"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			store, err := s.store()
+			if err != nil {
+				return err
+			}
+			protocols, all := observables(s.worlds(s.root, store))
+			if len(args) == 1 {
+				if !slices.Contains(protocols, args[0]) {
+					return fmt.Errorf("protocol %q is not known%s; want one of %s", args[0], define.DidYouMean(args[0], protocols), strings.Join(protocols, ", "))
+				}
+				all = slices.DeleteFunc(all, func(o observable) bool { return o.Protocol != args[0] })
+			}
+			t := table.New("measures", "protocol", "measure", "unit", "kind", "what", "worlds")
+			for _, o := range all {
+				t.Add(o.Protocol, o.Name, o.Unit, o.Kind, o.Doc, strings.Join(o.Worlds, ", "))
+			}
+			return s.print(cmd.OutOrStdout(), all, t)
+		},
+	}, "root format")
+}
+
+// observables lists every protocol, and every measure by protocol and name.
+func observables(worlds []trial.World) (protocols []string, all []observable) {
+	for _, w := range worlds {
+		for _, protocol := range w.Protocols() {
+			if !slices.Contains(protocols, protocol) {
+				protocols = append(protocols, protocol)
+			}
+			for _, m := range w.Measures(protocol) {
+				at := slices.IndexFunc(all, func(o observable) bool { return o.Protocol == protocol && o.Name == m.Name })
+				if at < 0 {
+					kind := "values"
+					if m.Series {
+						kind = "curve"
+					} else if m.Map {
+						kind = "map"
+					}
+					at = len(all)
+					all = append(all, observable{Protocol: protocol, Name: m.Name, Unit: m.Unit, Kind: kind, Doc: m.Doc})
+				}
+				all[at].Worlds = append(all[at].Worlds, w.Name())
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b observable) int {
+		if a.Protocol != b.Protocol {
+			return slices.Index(protocols, a.Protocol) - slices.Index(protocols, b.Protocol)
+		}
+		return strings.Compare(a.Name, b.Name)
+	})
+	return protocols, all
+}
+
+func newWhyCommand(s *session) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "why EXPERIMENT|FIGURE",
+		Short: "Explain which trials would run, and why",
+		Long: `Say of each cell of an experiment whether its trials are cached, and if not, why
+they would run: never run, changed code, a changed dataset, a new version of the
+definition. A figure or table is named by its file: swim2002-fig3a.`,
+		Example: `  repro why swim2002/fig3a
+  repro why swim2002-fig3a.svg
+  repro why vivaldi2004/dimensions --format json`,
+		Args:              wants(1, 1, "one experiment, figure or table, such as swim2002/fig3a"),
+		ValidArgsFunction: s.experimentNames,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			l, p, err := s.one(args[0])
+			if err != nil {
+				return err
+			}
+			lock, err := l.Lock()
+			if err != nil {
+				return err
+			}
+			why, err := l.Why(p, lock)
+			if err != nil {
+				return err
+			}
+			t := table.New("why", "cell", "cached", "to run", "why")
+			for _, c := range why.Cells {
+				t.Add(c.Cell, c.Cached, c.Pending, c.Reason)
+			}
+			t.Caption = fmt.Sprintf("%s version %d: %s would run", why.Experiment, why.Version, number.Counted(why.Pending(), "trial"))
+			return s.print(cmd.OutOrStdout(), why, t)
+		},
+	}
+	return s.heeds(cmd, "profile set world format root results")
+}

@@ -1,0 +1,88 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/judge"
+)
+
+// A reader begins with a question, goes to a paper and on to one that it cites, by mouse and
+// by keyboard. Each step has an address.
+func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/literature.html")
+	assert.Equal(t, "How does one slow member hurt the others?", b.text(".answers article:not([hidden]) h2"))
+	lit := `[...document.querySelectorAll("svg .paper.on")].map(p => p.dataset.paper).sort().join(" ")`
+	assert.Equal(t, "currey2019 lifeguard2018 swim2002", value[string](b, lit))
+
+	b.do(chromedp.Click(`.answer:not([hidden]) a[href$="/lifeguard2018"]`, chromedp.ByQuery))
+	b.until(`location.hash === "#slow-member/lifeguard2018"`)
+	assert.Contains(t, b.text(".answers article:not([hidden])"), "repro run lifeguard2018/...")
+	assert.Contains(t, value[string](b, lit), "chen2000", "what it cites is lit, too")
+
+	b.do(chromedp.Evaluate(`document.querySelector('svg [data-paper="swim2002"]').focus()`, nil), chromedp.KeyEvent(kb.Enter))
+	b.until(`location.hash === "#swim2002"`)
+	assert.Contains(t, b.text(".answers article:not([hidden]) h2"), "SWIM")
+	b.do(chromedp.NavigateBack())
+	b.until(`!document.getElementById("lifeguard2018").hidden`)
+	assert.Empty(t, value[string](b, `[...document.querySelectorAll("a[href*='github.com/swimlab']")].join(" ")`), "nothing of ours needs a connection")
+	b.do(chromedp.Click(`#lifeguard2018 a[href="#researchers"]`, chromedp.ByQuery))
+	b.until(`!document.getElementById("researchers").hidden`)
+	b.do(chromedp.Click(`#researchers a[href$="EXTENDING.md"]`, chromedp.ByQuery), chromedp.WaitReady(".document h1", chromedp.ByQuery))
+	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // to look at them
+		for name, size := range map[string][2]int64{"literature-wide": {1400, 860}, "literature-phone": {420, 800}} {
+			for _, at := range []string{"", "#vivaldi2004"} {
+				var png []byte
+				b.do(chromedp.EmulateViewport(size[0], size[1]), chromedp.Navigate("about:blank"), chromedp.Navigate(b.base+"/literature.html"+at), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery), chromedp.CaptureScreenshot(&png))
+				require.NoError(t, os.WriteFile(filepath.Join(folder, name+strings.Trim(at, "#")+".png"), png, 0o644))
+			}
+		}
+	}
+	b.stayedHome()
+}
+
+func TestTheMapOfCitationsHasAnAddressInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/report/literature.html#swim2002")
+	b.do(chromedp.Focus(".map select", chromedp.ByQuery), chromedp.KeyEvent(kb.ArrowDown))
+	b.until(`location.href.endsWith("/literature.html?map=citations#swim2002")`)
+	b.do(chromedp.Reload(), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Equal(t, "citations", value[string](b, `document.querySelector("svg:not([hidden]):has(.edge.on)").dataset.map`))
+	b.do(chromedp.KeyEvent(kb.Escape))
+	b.until(`document.activeElement.dataset.paper === "swim2002"`)
+}
+
+func TestTheReportsLiteratureWorksFromADiskInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	page, err := (&session{root: "../..", report: "../../report"}).literatureOfReport([]judge.Claim{{ID: "swim2002/fig3a.rounds", Verdict: judge.Reproduced}})
+	require.NoError(t, err)
+	assert.Contains(t, page, `href="../RFC.md#`)
+	file := filepath.Join(t.TempDir(), "literature.html")
+	require.NoError(t, os.WriteFile(file, []byte(page), 0o644))
+	b.do(chromedp.Navigate("file://"+file+"#swim2002"), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Contains(t, b.text(".answers article:not([hidden])"), "1 reproduced, 0 not")
+	assert.Equal(t, "literature.html index.html", value[string](b, `[...document.querySelectorAll("header a")].map(a => a.getAttribute("href")).join(" ")`))
+	assert.Equal(t, "grid", value[string](b, `getComputedStyle(document.querySelector("main")).display`))
+}
+
+func TestAnOperatorFollowsTheReadingPathInABrowser(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/literature.html#operators")
+	b.do(chromedp.Click(`#operators ol a`, chromedp.ByQuery))
+	for _, paper := range []string{"lifeguard2018", "serf", "demers1987"} {
+		b.until(`!document.getElementById("` + paper + `").hidden`)
+		b.do(chromedp.KeyEvent(kb.Enter))
+	}
+	b.until(`location.hash === "#operators/grayfailure2017"`)
+	b.do(chromedp.Reload(), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	assert.Contains(t, b.text(".trail"), "For operators · 4 of 4")
+	assert.Equal(t, "For operators", b.text(".questions [aria-current=true]"))
+}

@@ -1,0 +1,157 @@
+// Package cli is repro's command line. It parses, calls internal/lab, and prints.
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"syscall"
+
+	"github.com/spf13/cobra"
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
+)
+
+// Main runs repro with the program's arguments, and exits.
+func Main() {
+	reserve := collectRarely()
+	code := execute(os.Args[1:], os.Stdout, os.Stderr, allWorlds, sources())
+	runtime.KeepAlive(reserve)
+	os.Exit(code)
+}
+
+// collectRarely saves a tenth of a run: trials make garbage and leave little behind. The collector
+// takes the reserve, which is never written to and so costs no memory, for live data, and waits for
+// five times as much: 640 MB.
+func collectRarely() (reserve []byte) {
+	if os.Getenv("GOGC") != "" {
+		return nil
+	}
+	debug.SetGCPercent(400)
+	return make([]byte, 128<<20)
+}
+
+// allWorlds are those that definitions may name, with the datasets of store.
+func allWorlds(root string, store *datasets.Store) []trial.World {
+	return worlds.All(root, func(name string) (trial.RTTs, error) { return store.Open(name) })
+}
+
+// worldsOf makes the worlds of the repository at root, with the datasets of store.
+type worldsOf func(root string, store *datasets.Store) []trial.World
+
+// The exit codes.
+const (
+	exitOK          = 0
+	exitFailed      = 1 // a claim is lost, verify or diff found a difference, a trial failed
+	exitBadInput    = 2 // a definition, dataset, flag or argument is wrong
+	exitInterrupted = 130
+)
+
+// failure is an error that is not the caller's: it gives exitFailed.
+type failure struct{ error }
+
+func (f failure) Unwrap() error { return f.error }
+
+// execute is repro with its arguments; it returns the exit code.
+func execute(args []string, out, problems io.Writer, worlds worldsOf, code run.Sources) int {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	root := newRootCommand(&session{worlds: worlds, code: code})
+	root.SetArgs(args)
+	root.SetOut(out)
+	root.SetErr(problems)
+	cmd, err := root.ExecuteContextC(ctx)
+	var failed failure
+	switch {
+	case err == nil:
+		return exitOK
+	case ctx.Err() != nil && slices.Contains([]string{"all", "run", "verify"}, cmd.Name()):
+		fmt.Fprintln(problems, "repro: interrupted; finished trials are kept, and the same command goes on from there")
+		return exitInterrupted
+	case ctx.Err() != nil:
+		fmt.Fprintln(problems, "repro: interrupted")
+		return exitInterrupted
+	case errors.As(err, &failed):
+		fmt.Fprintln(problems, "repro:", err)
+		return exitFailed
+	}
+	fmt.Fprintln(problems, "repro:", err)
+	return exitBadInput
+}
+
+func newRootCommand(s *session) *cobra.Command {
+	s.flags = sharedFlags()
+	root := &cobra.Command{
+		Use:   "repro",
+		Short: "Reproduce the experiments of SWIM, Lifeguard and Vivaldi, and watch live clusters",
+		Example: `  repro run swim2002/fig3a
+  repro run swim2002/fig3a --set members=8,16 --set trials=20
+  repro cluster --members 8`,
+		Version:           version(),
+		SilenceErrors:     true,
+		SilenceUsage:      true,
+		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true},
+		Args:              knownCommand,
+		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+		PersistentPreRunE: func(*cobra.Command, []string) error { return s.configure() },
+	}
+	root.SetFlagErrorFunc(s.explainFlag)
+	cobra.EnableCommandSorting = false // each group begins with what is asked first
+	group := func(title string, commands ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+		for _, c := range commands {
+			c.GroupID = title
+			root.AddCommand(c)
+		}
+	}
+	group("Experiments",
+		newAllCommand(s), newRunCommand(s), newListCommand(s), newClaimsCommand(s), newVerifyCommand(s), newWhyCommand(s), newDiffCommand(s))
+	group("A closer look", newTraceCommand(s), newServeCommand(s), newSiteCommand(s), newExpectCommand(s), newTuneCommand(s), newMeasuresCommand(s), newNotebooksCommand(s))
+	group("Live clusters", newClusterCommand(), newJoinCommand(), newBlameCommand(s), newCaptureCommand(), newQueryCommand(s))
+	group("Data and settings", newDatasetsCommand(s, datasets.Default), newExportCommand(s), newMergeCommand(s), newPackCommand(s), newUnpackCommand(), newAssetsCommand(s), newSettingsCommand())
+	root.SetHelpCommandGroupID("Data and settings")
+	root.AddCommand(newMemberCommand(), renamed("record", "capture"))
+	return root
+}
+
+func newSettingsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "settings",
+		Short: "Explain environment variables, repro.yaml and exit statuses",
+		Long: `Settings come from flags, from environment variables and from repro.yaml at the root
+of the repository, in this order:
+
+  flag        environment      repro.yaml
+  --profile   REPRO_PROFILE    profile
+  --workers   REPRO_WORKERS    workers
+  --format    REPRO_FORMAT     format
+  --results   REPRO_RESULTS    results
+  --report    REPRO_REPORT     report
+
+REPRO_DATASETS names folders with datasets of your own, such as repro capture writes.
+
+Exit status: 0 all is well; 1 a claim that was reproduced no longer is, verify or diff
+found a difference, or a trial failed; 2 the input is wrong; 130 interrupted.`,
+		Example: "  REPRO_PROFILE=smoke repro all\n  source <(repro completion bash)",
+		Args:    wants(0, 0, "no arguments"),
+		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+}
+
+// release is the version that CHANGELOG.md and CITATION.cff name.
+const release = "0.1.0"
+
+// version is the release, the commit that this program was built from, where the build knows
+// ("go run" does not), and Go's version.
+func version() string {
+	build, _ := debug.ReadBuildInfo()
+	return release + " " + build.Main.Version + ", " + runtime.Version()
+}

@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+// five has less nodes than most experiments want neighbours.
+const five = "0,34,31,123,113\n34,0,19,93,82\n31,19,0,91,75\n123,93,91,0,13\n113,82,75,13,0\n"
+
+// Only what the experiment is about may keep it from running on somebody's own round trips.
+func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("HOME", t.TempDir())
+	file := filepath.Join(t.TempDir(), "five.csv")
+	require.NoError(t, os.WriteFile(file, []byte(five), 0o644))
+	root, err := filepath.Abs("../..")
+	require.NoError(t, err)
+	code := run.Sources{Module: "github.com/swimlab/swimlab", Trees: internal.Sources}
+	var out strings.Builder
+	require.Equal(t, exitOK, execute([]string{"datasets", "import", "five", file, "--unit", "ms"}, &out, &out, allWorlds, code), &out)
+
+	s := &session{root: root, results: t.TempDir(), worlds: allWorlds, code: code, profile: define.Smoke, overrides: []define.Override{{Key: "dataset", Value: "five"}}}
+	l, definitions, err := s.open()
+	require.NoError(t, err)
+	fits := map[string]string{}
+	for _, d := range lab.Current(definitions) {
+		if d.System["protocol"] != "vivaldi" && d.ID != "currey2019/free-coordinates" {
+			continue
+		}
+		p, err := l.Plan(d)
+		if err != nil {
+			assert.Regexp(t, "whose axis stream sets it|without slices of time|no stub domains|near_within|nodes join", err.Error(), d.ID)
+			continue
+		}
+		fits[d.ID] = p.Fits()
+	}
+	assert.Greater(t, len(fits), 12)
+	const ran = "the dataset has fewer nodes than the experiment asks for; it ran as with --set "
+	assert.Equal(t, ran+"system.neighbours=4", fits["vivaldi2004/placements"])
+	assert.Equal(t, ran+"system.members=5", fits["currey2019/free-coordinates"])
+	assert.Equal(t, ran+"services=2", fits["currey2019/nearest"])
+	assert.Empty(t, fits["vivaldi2004/triangle-inequality"])
+}

@@ -1,0 +1,259 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"html/template"
+	"maps"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/literature"
+	"github.com/swimlab/swimlab/internal/publish/report"
+	"github.com/swimlab/swimlab/internal/publish/serve"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/sim"
+)
+
+func newServeCommand(s *session) *cobra.Command {
+	var addr string
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Serve the report and animated simulations to browsers on this machine",
+		Long: `Serve the report and the live pages to browsers on this machine. They open on an attack
+in which overloaded load balancers declare healthy servers failed, and on text whose
+numbers you can change: the simulator answers at once. Two more pages replay any group of
+members, any network coordinates, and any trial of a committed definition.
+
+Pages and replays are made here, by the code that the experiments run; no other host
+is asked for anything. All that a page shows stands in its address, so that it can
+be shared and drawn again. Ctrl-C ends it.`,
+		Example: `  repro serve
+  repro serve --addr 127.0.0.1:0
+  chromium --headless --window-size=1400,860 --virtual-time-budget=20000 --screenshot=live.png \
+    'http://127.0.0.1:8080/coordinates?dataset=wondernetwork242&space=sphere&t=end&theme=light'`,
+		Args: wants(0, 0, "no arguments"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			store, err := datasets.Default()
+			if err != nil {
+				return err
+			}
+			listener, err := serve.Listen(addr)
+			if err != nil {
+				return err
+			}
+			pages, err := s.livePages(store)
+			if err != nil {
+				return errors.Join(err, listener.Close())
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "http://%s/ has the live pages; Ctrl-C ends them\n", listener.Addr())
+			return serve.Serve(cmd.Context(), listener, serve.Handler(pages))
+		},
+	}
+	cmd.Flags().StringVar(&addr, "addr", "127.0.0.1:8080", "loopback address and port to listen on; port 0 takes any that is free")
+	return s.heeds(cmd, "profile set root results report")
+}
+
+// livePages are the pages with the datasets of store. Outside the repository there are no
+// definitions, and they do without.
+func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
+	pages := serve.Config{Report: s.report, Sources: internal.Sources, Cells: serve.Cells{}, Definitions: map[string]string{}}
+	var sweeps []*run.Plan
+	if s.root != "" {
+		l, definitions, err := s.open()
+		if err != nil {
+			return pages, err
+		}
+		for _, d := range lab.Current(definitions) {
+			if !slices.Contains(d.Worlds, "simulation") {
+				continue
+			}
+			p, err := l.Outline(d)
+			if err != nil {
+				return pages, err
+			}
+			sweeps = append(sweeps, p)
+			pages.Definitions[d.File()] = d.Text()
+			for _, c := range p.Cells {
+				pages.Cells[d.ID] = append(pages.Cells[d.ID], serve.NamedCell{Name: p.Name(c), Spec: c.Spec})
+			}
+		}
+		pages.Sources = os.DirFS(s.root)
+		pages.Literature = func() (template.HTML, error) {
+			lock, err := lab.ReadLock(s.root)
+			if err != nil {
+				return "", err
+			}
+			return s.literature("source", "report", lock.Verdicts())
+		}
+		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
+			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
+				return publish.Try(ctx, l.Config, definitions, query)
+			},
+		}
+	}
+	groups, embeddings := entries(store, sweeps)
+	pages.Catalogue = func() (any, error) { return serve.NewCatalogue(store, groups, embeddings) }
+	replays := environment(store, pages.Cells).Replays()
+	maps.Copy(replays, pages.Replays)
+	pages.Replays = replays
+	return pages, nil
+}
+
+// literature is the map of papers, with what became of their claims. Its links lead to the
+// repository at source and to the report.
+func (s *session) literature(source, report string, verdicts map[string]judge.Verdict) (template.HTML, error) {
+	library, err := literature.Read(s.root)
+	if err != nil {
+		return "", err
+	}
+	return library.Page(literature.Links{Source: source, Report: report, Verdicts: func(experiment string) string {
+		count := map[judge.Verdict]int{}
+		for claim, verdict := range verdicts {
+			if strings.HasPrefix(claim, experiment+"/") || strings.HasPrefix(claim, experiment+".") {
+				count[verdict]++
+			}
+		}
+		if len(count) == 0 {
+			return ""
+		}
+		return fmt.Sprintf("claims: %d reproduced, %d not, %d undecided", count[judge.Reproduced], count[judge.NotReproduced], count[judge.Undecided])
+	}})
+}
+
+// literatureOfReport is the report's page of papers; empty in a repository without notes on any.
+func (s *session) literatureOfReport(claims []judge.Claim) (string, error) {
+	if _, err := os.Stat(filepath.Join(s.root, literature.Dir)); errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	source := sourceAddress
+	if within, err := filepath.Rel(s.root, s.report); err == nil && filepath.IsLocal(within) {
+		source = ".." + strings.Repeat("/..", strings.Count(filepath.ToSlash(within), "/"))
+	}
+	verdicts := map[string]judge.Verdict{}
+	for _, c := range claims {
+		verdicts[c.ID] = c.Verdict
+	}
+	papers, err := s.literature(source, ".", verdicts)
+	if err != nil {
+		return "", err
+	}
+	return serve.LiteratureOfReport(papers)
+}
+
+func environment(store *datasets.Store, cells serve.Cells) serve.Environment {
+	return serve.Environment{
+		World:   sim.NewWorld(func(name string) (trial.RTTs, error) { return store.Open(name) }),
+		Open:    store.Open,
+		Seed:    run.Seed,
+		Resolve: cells.Resolver(run.Seed),
+	}
+}
+
+// entries lists the sweeps for the two pages. A definition of groups stands among
+// those of embeddings, too, where its members keep coordinates, to say which page
+// has its replays.
+func entries(store *datasets.Store, sweeps []*run.Plan) (groups, embeddings []serve.ExperimentEntry) {
+	for _, p := range sweeps {
+		switch p.Definition.System["protocol"] {
+		case "swim":
+			groups = append(groups, entry(p, func(spec trial.Spec) error { return atHand(store, spec) }))
+			if !slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return c.Spec.System["coordinates"] != nil }) {
+				continue
+			}
+		case "vivaldi":
+		default: // other detectors have no page
+			continue
+		}
+		embeddings = append(embeddings, entry(p, func(spec trial.Spec) error { return cmp.Or(serve.CheckEmbedding(spec), atHand(store, spec)) }))
+	}
+	return groups, embeddings
+}
+
+// atHand says whether a trial's dataset is here.
+func atHand(store *datasets.Store, spec trial.Spec) error {
+	name, _ := spec.Network["dataset"].(string)
+	if name == "" {
+		return nil
+	}
+	if ok, why := store.Available(name); !ok {
+		return errors.New(why)
+	}
+	return nil
+}
+
+// entry lists a sweep. A level, or all of it, cannot be replayed if none of its cells
+// can.
+func entry(p *run.Plan, check func(trial.Spec) error) serve.ExperimentEntry {
+	e := serve.ExperimentEntry{ID: p.Definition.ID, Title: p.Definition.Title}
+	why := make([]error, len(p.Cells))
+	for i, c := range p.Cells {
+		why[i] = check(c.Spec)
+	}
+	// none is why no cell of some can be replayed; "" if one can.
+	none := func(of func(c run.Cell) bool) string {
+		reason := ""
+		for i, c := range p.Cells {
+			switch {
+			case !of(c):
+			case why[i] == nil:
+				return ""
+			case reason == "":
+				reason = why[i].Error()
+			}
+		}
+		return reason
+	}
+	e.Cannot = none(func(run.Cell) bool { return true })
+	for a, axis := range p.Axes {
+		entry := serve.AxisEntry{Name: axis.Name, Cannot: map[string]string{}}
+		for _, l := range axis.Levels {
+			entry.Levels = append(entry.Levels, l.Name)
+			if reason := none(func(c run.Cell) bool { return c.Levels[a].Name == l.Name }); reason != "" {
+				entry.Cannot[l.Name] = reason
+			}
+		}
+		e.Axes = append(e.Axes, entry)
+	}
+	return e
+}
+
+func newAssetsCommand(s *session) *cobra.Command {
+	return s.heeds(&cobra.Command{
+		Use:   "assets [FILE]",
+		Short: "Install ECharts, so that reports are interactive offline",
+		Long: `Put the chart script of the report's interactive figures into .repro/assets, from
+a file (dist/echarts.min.js of the npm package echarts) or from its public
+address. Reports written afterwards carry it along. Its checksum must fit.`,
+		Example: `  repro assets
+  repro assets node_modules/echarts/dist/echarts.min.js`,
+		Args: wants(0, 1, "one file at most"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if _, _, err := s.open(); err != nil {
+				return err
+			}
+			if len(args) == 0 {
+				if err := report.InstallAssets(cmd.Context(), report.ScriptURL, s.assets()); err != nil {
+					return failure{fmt.Errorf("%w; the script can be given as a file instead", err)}
+				}
+			} else if err := report.InstallAssets(cmd.Context(), args[0], s.assets()); err != nil {
+				return err
+			}
+			fmt.Fprintln(cmd.OutOrStdout(), "the next report carries the chart script from", s.assets())
+			return nil
+		},
+	}, "root")
+}

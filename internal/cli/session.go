@@ -1,0 +1,276 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"github.com/spf13/viper"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+)
+
+// session is one call of repro: its settings and the lab they give.
+type session struct {
+	flags  *pflag.FlagSet // see [sharedFlags]
+	worlds worldsOf
+	code   run.Sources // that their trials run
+
+	root      string
+	results   string
+	report    string
+	profile   define.Profile
+	workers   int
+	world     string // where experiments run; empty for the first that each lists
+	rerecord  bool
+	share     run.Share // of the trials, for this machine
+	format    string
+	overrides []define.Override
+}
+
+// settings are the keys that flags, environment and repro.yaml share.
+var settings = []string{"profile", "workers", "format", "results", "report"}
+
+// configure reads the settings: flags over environment over repro.yaml.
+func (s *session) configure() error {
+	v := viper.New()
+	v.SetEnvPrefix("repro")
+	v.AutomaticEnv()
+	if err := v.BindPFlags(s.flags); err != nil {
+		return err
+	}
+	s.root, _ = s.flags.GetString("root")
+	s.world, _ = s.flags.GetString("world")
+	// Commands that do without the repository run anywhere, so its absence is an error only in open.
+	root, err := lab.FindRoot(cmp.Or(s.root, "."))
+	if err != nil && s.root != "" {
+		return err
+	}
+	s.root = root
+	if err := readConfig(v, filepath.Join(s.root, "repro.yaml")); err != nil {
+		return err
+	}
+	if s.profile, err = define.ParseProfile(v.GetString("profile")); err != nil {
+		return err
+	}
+	if s.workers, err = strconv.Atoi(v.GetString("workers")); err != nil || s.workers < 0 {
+		return fmt.Errorf("workers %s is not valid; want 0 (one a core) or more", v.GetString("workers"))
+	}
+	formats := []string{"text", "json", "markdown"}
+	if s.format = v.GetString("format"); !slices.Contains(formats, s.format) {
+		return fmt.Errorf("format %q is not known%s; want text, json or markdown", s.format, define.DidYouMean(s.format, formats))
+	}
+	s.results = cmp.Or(v.GetString("results"), filepath.Join(s.root, ".repro", "results"))
+	s.report = cmp.Or(v.GetString("report"), filepath.Join(s.root, "report"))
+	sets, _ := s.flags.GetStringArray("set")
+	for _, text := range sets {
+		o, err := define.ParseOverride(text)
+		if err != nil {
+			return err
+		}
+		s.overrides = append(s.overrides, o)
+	}
+	return nil
+}
+
+// readConfig reads repro.yaml, which need not exist, and refuses unknown keys.
+func readConfig(v *viper.Viper, path string) error {
+	if _, err := os.Stat(path); err != nil {
+		return nil
+	}
+	file := viper.New()
+	file.SetConfigFile(path)
+	if err := file.ReadInConfig(); err != nil {
+		return fmt.Errorf("%s: %s", path, strings.ReplaceAll(err.Error(), "\n", " "))
+	}
+	for _, key := range file.AllKeys() {
+		if !slices.Contains(settings, key) {
+			return fmt.Errorf("%s: key %s is not known%s; want one of %s", path, key, define.DidYouMean(key, settings), strings.Join(settings, ", "))
+		}
+	}
+	return v.MergeConfigMap(file.AllSettings())
+}
+
+// sources are the code that trials run, as this very program was built from it.
+func sources() run.Sources {
+	s := run.Sources{Trees: internal.Sources, Versions: map[string]string{}, Built: true}
+	if info, ok := debug.ReadBuildInfo(); ok {
+		s.Module = info.Main.Path
+		for _, m := range info.Deps {
+			s.Versions[m.Path] = m.Version
+		}
+	}
+	return s
+}
+
+// store has the datasets, and an error outside the repository.
+func (s *session) store() (*datasets.Store, error) {
+	if s.root == "" {
+		_, err := lab.FindRoot(".")
+		return nil, err
+	}
+	return datasets.Default()
+}
+
+// open sets up the lab and reads every definition.
+func (s *session) open() (*lab.Lab, []*define.Definition, error) {
+	store, err := s.store()
+	if err != nil {
+		return nil, nil, err
+	}
+	l := lab.New(run.Config{
+		Root: s.root, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
+		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,
+		World: s.world, Rerecord: s.rerecord, Share: s.share,
+	}, figure.Keys())
+	definitions, err := l.Discover()
+	return l, definitions, err
+}
+
+// planned sets up the lab and plans the named experiments, or all current ones: how is the
+// lab's Plan or Lookup.
+func (s *session) planned(names []string, how func(*lab.Lab, *define.Definition) (*run.Plan, error)) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
+	l, definitions, err := s.open()
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	wanted := lab.Current(definitions)
+	if len(names) > 0 {
+		wanted = nil
+	}
+	for _, name := range names {
+		meant, err := lab.Match(definitions, name)
+		if err != nil {
+			return nil, nil, nil, err
+		}
+		wanted = append(wanted, slices.DeleteFunc(meant, func(d *define.Definition) bool { return slices.Contains(wanted, d) })...)
+	}
+	plans, err := run.Each(wanted, func(d *define.Definition) (*run.Plan, error) { return how(l, d) })
+	return l, definitions, plans, err
+}
+
+// one plans the experiment with an address, or the one that a figure or table is of.
+func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
+	l, definitions, err := s.open()
+	if err != nil {
+		return nil, nil, err
+	}
+	d, err := lab.Find(definitions, name)
+	if err != nil {
+		var found bool
+		if d, found = publish.FindArtifact(definitions, name); !found {
+			return nil, nil, err
+		}
+	}
+	p, err := l.Plan(d)
+	return l, p, err
+}
+
+// publishes says whether this call may write paper/.
+func (s *session) publishes() bool {
+	return s.profile == define.Standard && len(s.overrides) == 0 && s.world == ""
+}
+
+// experimentNames completes the first arguments of commands that take them.
+func (s *session) experimentNames(_ *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+	var names []string
+	if s.configure() == nil {
+		_, definitions, _ := s.open()
+		for _, d := range definitions {
+			names = append(names, d.Address()+"\t"+d.Title)
+		}
+	}
+	return names, cobra.ShellCompDirectiveNoFileComp
+}
+
+// sharedFlags are those that several commands heed; [session.heeds] gives them to each.
+func sharedFlags() *pflag.FlagSet {
+	flags := pflag.NewFlagSet("shared", pflag.ContinueOnError)
+	flags.String("profile", string(define.Standard), "how much to run: smoke (seconds), standard (minutes) or full (the published repetitions)")
+	flags.Int("workers", 0, "trials to run at a time; 0 is one a core")
+	flags.StringArray("set", nil, "change a parameter for this call: an axis (members=8,16), trials=20, or a path (system.suspicion=false; null takes a key away)")
+	flags.String("format", "text", "how to print: text, json or markdown")
+	flags.String("root", "", "the repository (default: found from the current folder upwards)")
+	flags.String("results", "", "folder of the results (default: .repro/results in the repository)")
+	flags.String("report", "", "folder of the report (default: report in the repository)")
+	flags.String("world", "", "run in this world, which the definition must list, instead of the first one; a world that cannot be repeated then runs what is not recorded")
+	return flags
+}
+
+// heeds gives a command the shared flags that it heeds, by their names.
+func (s *session) heeds(cmd *cobra.Command, names string) *cobra.Command {
+	for _, name := range strings.Fields(names) {
+		cmd.Flags().AddFlag(s.flags.Lookup(name))
+	}
+	return cmd
+}
+
+// explainFlag says of a flag that a command does not have which one may be meant.
+func (s *session) explainFlag(cmd *cobra.Command, err error) error {
+	name, unknown := strings.CutPrefix(err.Error(), "unknown flag: --")
+	if !unknown {
+		return err
+	}
+	if s.flags.Lookup(name) != nil {
+		return fmt.Errorf("flag --%s does nothing in `%s`; `%[2]s --help` names those that do", name, cmd.CommandPath())
+	}
+	if name == "record" && cmd.Flags().Lookup("rerecord") != nil {
+		return errors.New("flag --record is now --rerecord")
+	}
+	if key := map[string]string{"alpha": "suspicion_mult", "beta": "system.lifeguard.beta", "period": "protocol_period", "helpers": "ping_req_members"}[name]; key != "" && cmd.Name() == "expect" {
+		return fmt.Errorf("flag --%s is now --set %s=VALUE", name, key)
+	}
+	var names []string
+	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	return fmt.Errorf("flag --%s is not known%s; `%s --help` names them all", name, define.DidYouMean(name, names), cmd.CommandPath())
+}
+
+// wants checks a command's arguments by their number, and says what they are. Without an
+// upper limit, high is negative.
+func wants(low, high int, what string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		switch {
+		case len(args) < low:
+			return fmt.Errorf("`%s` wants %s", cmd.CommandPath(), what)
+		case high >= 0 && len(args) > high:
+			return fmt.Errorf("`%s` wants %s, and not %s as well", cmd.CommandPath(), what, strings.Join(args[high:], " "))
+		}
+		return nil
+	}
+}
+
+// knownCommand refuses words that are no command, with the nearest that is.
+func knownCommand(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	var names []string
+	for _, c := range cmd.Commands() {
+		names = append(names, c.Name())
+	}
+	return fmt.Errorf("command %q is not known%s; `%s --help` names them all", args[0], define.DidYouMean(args[0], names), cmd.CommandPath())
+}
+
+// renamed answers to a command's old name with the new one.
+func renamed(old, now string) *cobra.Command {
+	return &cobra.Command{
+		Use: old[strings.LastIndexByte(old, ' ')+1:], Hidden: true, DisableFlagParsing: true,
+		RunE: func(*cobra.Command, []string) error {
+			return errors.New("`repro " + old + "` is now `repro " + now + "`")
+		},
+	}
+}

@@ -1,0 +1,66 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// tries changes a parameter below a figure of the report, and returns what then stands there.
+func (b *browser) tries(parameter, value string) string {
+	b.Helper()
+	b.do(chromedp.Navigate(b.base + "/report/swim2002/fig3a.html"))
+	b.do(chromedp.Evaluate(fmt.Sprintf(`{ const f = document.querySelector("form.change").elements;
+		f.key.value = %q; f.key.dispatchEvent(new Event("change")); f.value.value = %q; f.trials.value = 3; f.run.click(); }`, parameter, value), nil))
+	b.until(`!document.querySelector("form.change [name=run]").disabled`)
+	var html string
+	b.do(chromedp.InnerHTML("form.change output", &html, chromedp.ByQuery))
+	return html
+}
+
+// Somebody who has installed nothing opens the site from a folder, and a group runs: the
+// same one that the server would send. So do trials with other parameters, below a figure.
+func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
+	b := newBrowser(t)
+	var said bytes.Buffer
+	require.Zero(t, execute([]string{"run", "swim2002/fig3a", "--profile", "smoke", "--root", "../..", "--report", b.report, "--results", t.TempDir()}, &said, &said, allWorlds, sources()), &said)
+	tried := b.tries("members", "8,64")
+	assert.Contains(t, tried, "Your 3 trials with members = 8,64, not part of the results")
+	assert.Equal(t, 2, strings.Count(tried, "<img"))
+	assert.Equal(t, "--set system.members=eight: swim2002/fig3a: system.members: eight is not valid; want a whole number", b.tries("members", "eight"))
+
+	b.open("/membership?members=24&slow=1&blocked=16s")
+	served := b.text("#headline")
+	b.open("/")
+	told := b.says("#attack [data-says=wrong]")
+
+	dir := t.TempDir()
+	require.Zero(t, execute([]string{"site", dir, "--root", "../..", "--report", b.report}, &said, &said, allWorlds, sources()), &said)
+	b.base = "file://" + dir
+	assert.Equal(t, tried, b.tries("members", "8,64"), "byte for byte")
+	b.open("/membership.html?members=24&slow=1&blocked=16s")
+	assert.Equal(t, served, b.text("#headline"))
+	b.open("/index.html")
+	assert.Equal(t, told, b.says("#attack [data-says=wrong]"))
+	b.open("/membership.html")
+
+	b.do(chromedp.Click(`nav a[href="coordinates.html"]`, chromedp.ByQuery), chromedp.WaitReady(`html[data-state="ready"] #w-pull`, chromedp.ByQuery))
+	b.scrub("s.max")
+	assert.Less(t, b.medianError(), 20.0)
+
+	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // to look at them
+		for name, size := range map[string][2]int64{"wide": {1400, 860}, "phone": {420, 800}} {
+			var png []byte
+			b.do(chromedp.EmulateViewport(size[0], size[1]), chromedp.Navigate(b.base+"/membership.html"), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery), chromedp.FullScreenshot(&png, 100))
+			require.NoError(t, os.WriteFile(filepath.Join(folder, name+".png"), png, 0o644))
+		}
+	}
+	assert.Empty(t, b.problems)
+}

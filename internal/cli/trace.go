@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+func newTraceCommand(s *session) *cobra.Command {
+	var options trial.TraceOptions
+	var seed int
+	var picture string
+	cmd := &cobra.Command{
+		Use:   "trace EXPERIMENT",
+		Short: "Log what happened in one trial, or draw it",
+		Long: `Run one trial again and write down what happened: who pinged whom, who was
+suspected, by whom and why, and how it ended. --set chooses the cell of the sweep
+(default: the first), --seed the trial. The trace is of the very trial that the
+experiment ran: same seed, same events.
+
+With --summary, name instead the members that are to blame for wrong accusations, count
+who accused whom, and tell how one of these accusations came about; with --member, all
+that the member had a part in.
+
+With --picture, draw one accusation of the trial as a space-time diagram instead:
+the members that had a part in it side by side, time downwards, and the messages
+between them. It is the trial's first false positive; failing that, the first
+member declared faulty, or else suspected.`,
+		Example: `  repro trace swim2002/fig3a --set members=8 --seed 3 --summary
+  repro trace swim2002/fig4 --set variant=basic --member 4 --messages
+  repro trace lifeguard2018/interval --set config=swim --picture false-positive.svg`,
+		Args:              wants(1, 1, "one experiment, such as swim2002/fig3a"),
+		ValidArgsFunction: s.experimentNames,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if seed < 1 {
+				return fmt.Errorf("seed %d is not valid; want a number from 1", seed)
+			}
+			l, p, err := s.one(args[0])
+			if err != nil {
+				return err
+			}
+			if cmd.Flags().Changed("picture") {
+				return drawAccusation(cmd, l, p, seed, options.Members, picture)
+			}
+			var out bytes.Buffer
+			cell, err := l.Trace(cmd.Context(), p, seed, options, &out)
+			if err != nil {
+				return err
+			}
+			told := somethingTold.Match(out.Bytes())
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s, %s, seed %d%s\n", p.Definition.Address(), cell, seed, choice(p))
+			if _, err := out.WriteTo(cmd.OutOrStdout()); err != nil {
+				return err
+			}
+			if len(options.Members) > 0 && !told {
+				fmt.Fprintf(cmd.ErrOrStderr(), "nothing in this trial concerns --member %s; members are numbered from 0\n", strings.Trim(fmt.Sprint(options.Members), "[]"))
+			}
+			return nil
+		},
+	}
+	cmd.Flags().IntVar(&seed, "seed", 1, "number of the trial, from 1")
+	cmd.Flags().IntSliceVar(&options.Members, "member", nil, "show only what concerns these members")
+	cmd.Flags().BoolVar(&options.Messages, "messages", false, "show every message")
+	cmd.Flags().BoolVar(&options.Summary, "summary", false, "tell who is to blame for wrong accusations, and why, instead of all that happened")
+	cmd.Flags().StringVar(&picture, "picture", "", "draw one accusation into this file instead, .svg or .pdf")
+	cmd.MarkFlagsMutuallyExclusive("picture", "messages")
+	cmd.MarkFlagsMutuallyExclusive("picture", "summary")
+	cmd.MarkFlagsMutuallyExclusive("messages", "summary")
+	return s.heeds(cmd, "profile set world root results")
+}
+
+// choice says how to trace another variant, where there are several.
+func choice(p *run.Plan) string {
+	var axes []string
+	for _, axis := range p.Axes {
+		names := make([]string, len(axis.Levels))
+		for i, level := range axis.Levels {
+			names[i] = level.Name
+		}
+		if len(names) > 1 {
+			axes = append(axes, fmt.Sprintf("--set %s=%s", axis.Name, strings.Join(names, "|")))
+		}
+	}
+	if axes == nil {
+		return ""
+	}
+	return fmt.Sprintf(". This is the first of %d variants; choose another by %s", len(p.Cells), strings.Join(axes, " "))
+}
+
+// somethingTold finds a line about a member; those about the trial as a whole begin with #.
+var somethingTold = regexp.MustCompile(`(?m)^[^#\n]`)
+
+// drawAccusation draws a space-time diagram into a file and says what it shows.
+func drawAccusation(cmd *cobra.Command, l *lab.Lab, p *run.Plan, seed int, members []int, file string) error {
+	if ending := filepath.Ext(file); ending != ".svg" && ending != ".pdf" {
+		return fmt.Errorf("--picture %q is not valid; want a file that ends in .svg or .pdf", file)
+	}
+	cell, title, err := publish.DrawAccusation(cmd.Context(), l, p, seed, members, file)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s, %s, seed %d: %s. Drawn in %s.\n", p.Definition.Address(), cell, seed, title, file)
+	return err
+}

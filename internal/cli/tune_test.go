@@ -1,0 +1,36 @@
+package cli
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/tune"
+)
+
+// Where every setting in time is dangerous, tune says so, says whom it hits, and tells nobody to set
+// any. Its lines fit a page.
+func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
+	now := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, ProbeTimeout: time.Second / 2, SuspicionMult: 4}, Crashes: 100, Late: 18.5, Slow: tune.False{Hour: 90}}
+	fast := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second / 2, ProbeTimeout: time.Second / 4, SuspicionMult: 3}, Crashes: 100, InTime: 99, Late: 7.9, Slow: tune.False{Hour: 19936}}
+	a := &tune.Answer{Members: 3000, Slow: 60, Deadline: 8 * time.Second, Settings: []tune.Outcome{fast, now}, Now: now, Repaired: &fast, Counted: 1000, CountedSlow: 20}
+	var out bytes.Buffer
+	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, "lan"))
+	text := strings.Join(strings.Fields(out.String()), " ")
+	assert.Contains(t, text, "Keep the present settings, although they take 18.5 s.")
+	assert.Contains(t, text, "running members are declared failed 20,000 times an hour, nearly all of them the slow hosts")
+	assert.NotContains(t, text, "advised")
+	assert.NotContains(t, text, "gossip_lan")
+	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
+
+	a.Advice = &fast
+	out.Reset()
+	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, "lan"))
+	assert.Contains(t, out.String(), `probe_interval = "500ms"`)
+	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
+	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4")
+}

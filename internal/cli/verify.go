@@ -1,0 +1,218 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+func newVerifyCommand(s *session) *cobra.Command {
+	everything := false
+	cmd := &cobra.Command{
+		Use:   "verify [EXPERIMENT...]",
+		Short: "Check the committed figures, tables and verdicts against the definitions",
+		Long: `Run what is missing of the standard profile. Then run a few trials of each experiment
+again, another choice each time, or all with --all, and compare what they measure with
+the results. Then redraw what is committed of them in paper/ and README.md, and compare
+it byte by byte. What needs a dataset that is not here is named and skipped; its files
+are held against the checksums in paper/repro.lock. Nothing is written except results.
+
+Without arguments these are all experiments that paper/repro.lock names.`,
+		Example:           "  repro verify\n  repro verify swim2002/... --all",
+		ValidArgsFunction: s.experimentNames,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !s.publishes() {
+				return fmt.Errorf("verify is about the standard profile, and the profile is set to %s", s.profile)
+			}
+			l, definitions, plans, err := s.planned(args, (*lab.Lab).Plan)
+			if err != nil {
+				return err
+			}
+			lock, err := l.Lock()
+			if err != nil {
+				return err
+			}
+			published := publishedOf(lock, plans)
+			if len(args) == 0 {
+				plans = published
+			}
+			if err := announceMissing(cmd, l, plans, len(args) == 0); err != nil {
+				return err
+			}
+			if _, err := watched(cmd, l, plans, l.Run); err != nil {
+				return err
+			}
+			sample := 2 // of each experiment
+			if everything {
+				sample = 0
+			}
+			if err := s.repeat(cmd, l, plans, sample); err != nil {
+				return err
+			}
+			if len(published) == 0 {
+				return nil
+			}
+			found, err := verified(l, definitions, published)
+			if err != nil {
+				return err
+			}
+			return s.printVerification(cmd.OutOrStdout(), found)
+		},
+	}
+	cmd.Flags().BoolVar(&everything, "all", false, "run all trials again, not some")
+	return s.heeds(cmd, "workers format root results")
+}
+
+// announceMissing says how much is to run before anything can be compared: in a fresh clone,
+// everything.
+func announceMissing(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, all bool) error {
+	missing := 0
+	for _, p := range plans {
+		pending, err := l.Pending(p)
+		if err != nil {
+			return err
+		}
+		missing += pending
+	}
+	if missing == 0 {
+		return nil
+	}
+	note := fmt.Sprintf("verify compares what is committed with results, and %s must run first to have them.", number.Counted(missing, "trial"))
+	if all {
+		note += " All experiments together take some 8 minutes on two cores; `repro verify swim2002/fig3a` checks one, in seconds."
+	}
+	writeNotes(cmd.ErrOrStderr(), []string{note + " What has run is kept if you stop it."})
+	return nil
+}
+
+// publishedOf are the plans whose figures and verdicts paper/ has.
+func publishedOf(lock *lab.Lock, plans []*run.Plan) []*run.Plan {
+	return slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return !belongs(lock, p) || p.Definition.Superseded() })
+}
+
+// verified compares what is committed of experiments with what their results give.
+func verified(l *lab.Lab, definitions []*define.Definition, published []*run.Plan) (*publish.Verification, error) {
+	outcomes, err := run.Each(published, publish.Evaluator(l))
+	if err != nil {
+		return nil, err
+	}
+	return publish.Verify(l, lab.Current(definitions), outcomes)
+}
+
+// repeat runs so many trials of each experiment again, all of them if that is 0. It is an
+// error if they measure anything else.
+func (s *session) repeat(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, sample int) error {
+	_, err := watched(cmd, l, plans, func(ctx context.Context, plans []*run.Plan, progress run.Progress) error {
+		repeated, differ, err := l.Repeat(ctx, plans, sample, progress)
+		if err == nil && len(differ) == 0 {
+			fmt.Fprintf(cmd.ErrOrStderr(), "\nrun again, %s gave the same results\n", number.Counted(repeated, "trial"))
+		}
+		if err == nil && len(differ) > 0 {
+			err = fmt.Errorf("run again, %d of %s gave other results:\n%s\ndelete %s and run repro again",
+				len(differ), number.Counted(repeated, "trial"), strings.Join(differ, "\n"), s.results)
+		}
+		return err
+	})
+	return err
+}
+
+func (s *session) printVerification(w io.Writer, v *publish.Verification) error {
+	if s.format == "json" {
+		if err := printJSON(w, v); err != nil {
+			return err
+		}
+	} else {
+		for _, p := range v.Skipped {
+			fmt.Fprintf(w, "skipped    %s: %s\n", p.Name, p.Problem)
+		}
+		for _, p := range v.Different {
+			fmt.Fprintf(w, "different  %s %s\n", p.Name, p.Problem)
+		}
+		fmt.Fprintf(w, "files as the definitions give them: %d; different: %d; not checked here: %d\n", len(v.Same), len(v.Different), len(v.Skipped))
+	}
+	if len(v.Different) > 0 {
+		return failure{fmt.Errorf("committed files that differ from what the definitions give: %d; `repro all` writes them", len(v.Different))}
+	}
+	return nil
+}
+
+func newDiffCommand(s *session) *cobra.Command {
+	var failOnChange, everything bool
+	cmd := &cobra.Command{
+		Use:   "diff A B",
+		Short: "Compare the measured numbers of two commits",
+		Long: `Compare every claim and value that two locks record. A and B are git revisions
+whose paper/repro.lock is read, folders that hold one, or lock files. A number
+has moved when its two intervals do not meet. Where the cache holds the trials of
+both sides, a Mann-Whitney rank test over seeds stands beside it.`,
+		Example: `  repro diff HEAD~1 HEAD
+  repro diff main . --fail-on-change
+  repro diff v1.0 paper/repro.lock --format json`,
+		Args: wants(2, 2, "the two to compare, such as HEAD~1 HEAD"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			l, definitions, err := s.open()
+			if err != nil {
+				return err
+			}
+			a, err := publish.LockAt(s.root, args[0])
+			if err != nil {
+				return err
+			}
+			b, err := publish.LockAt(s.root, args[1])
+			if err != nil {
+				return err
+			}
+			changes := publish.Diff(l, a, b, definitions)
+			moved := 0
+			t := table.New("diff", "number", "A", "B", "B/A", "p", "note")
+			for _, c := range changes {
+				if c.Moved {
+					moved++
+				}
+				if everything || c.Moved || c.Note != "" {
+					note := c.Note
+					if c.Moved {
+						note = cmp.Or(note, "moved")
+					}
+					t.Add(c.ID, c.A.Text(), c.B.Text(), optional(c.Ratio, "%.3f"), optional(c.P, "%.3g"), note)
+				}
+			}
+			out := cmd.OutOrStdout()
+			summary := fmt.Errorf("%d of %d numbers moved beyond their intervals", moved, len(changes))
+			if s.format == "json" || len(t.Rows) > 0 {
+				if err := s.print(out, append([]publish.Change{}, changes...), t); err != nil {
+					return err
+				}
+			}
+			if s.format != "json" {
+				fmt.Fprintln(out, summary)
+			}
+			if failOnChange && moved > 0 {
+				return failure{summary}
+			}
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&failOnChange, "fail-on-change", false, "exit with 1 when a number moved beyond its interval")
+	cmd.Flags().BoolVar(&everything, "all", false, "show numbers that did not move, too")
+	return s.heeds(cmd, "format root results")
+}
+
+func optional(v *float64, format string) string {
+	if v == nil {
+		return ""
+	}
+	return fmt.Sprintf(format, *v)
+}

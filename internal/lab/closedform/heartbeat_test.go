@@ -1,0 +1,28 @@
+package closedform_test
+
+import (
+	"math"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/lab/closedform"
+)
+
+// The published plots, as a reader of the paper noted them: seconds until a crash is
+// detected, where each member may send 250 bytes a second and a counter has 8 bytes.
+func TestGossipedHeartbeatsTakeAsLongAsPublished(t *testing.T) {
+	for _, c := range []struct{ n, failed, arrival, mistake, seconds float64 }{
+		{200, 0, 1, 1e-9, 250}, {200, 0, 1, 1e-6, 210}, {200, 0, 1, 1e-3, 150}, {150, 0, 1, 1e-10, 200}, {150, 0, 1, 1e-1, 95},
+		{100, 0, 1, 1e-10, 130}, {100, 0, 1, 1e-1, 60}, {50, 0, 1, 1e-10, 60}, {50, 0, 1, 1e-1, 25},
+	} {
+		got := closedform.GossipHeartbeatRounds(c.n, c.failed, c.arrival, c.mistake) * 8 * c.n / 250
+		assert.InEpsilon(t, c.seconds, got, 0.1, "%v", c)
+	}
+	whole := closedform.GossipHeartbeatRounds(150, 0, 1, 1e-9)
+	assert.Less(t, closedform.GossipHeartbeatRounds(150, 75, 1, 1e-9)/whole, 2.0, "with half of them failed, less than twice as long")
+	assert.Less(t, closedform.GossipHeartbeatRounds(150, 0, 0.9, 1e-9)/whole, 1.15, "10 % loss has a small price")
+	for _, bad := range [][4]float64{{1, 0, 1, 0.1}, {1e6, 0, 1, 0.1}, {50, 49, 1, 0.1}, {50, 0, 0, 0.1}, {50, 0, 1, 0}, {math.NaN(), 0, 1, 0.1}} {
+		assert.True(t, math.IsNaN(closedform.GossipHeartbeatRounds(bad[0], bad[1], bad[2], bad[3])), "%v", bad)
+	}
+}

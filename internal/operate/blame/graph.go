@@ -1,0 +1,327 @@
+package blame
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+)
+
+// fewest is how many wrong accusations it takes to name a culprit.
+const fewest = 3
+
+type pair struct{ by, of string }
+
+// graph is who accused whom, and how often.
+type graph struct {
+	pairs map[pair]*Row
+	// members is all that are known of, and tells those whose own accusations are; all
+	// do if somebody heard others' accusations.
+	members, tells map[string]bool
+	allTell        bool
+}
+
+func graphOf(events []Event, all []*accusation) *graph {
+	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}}
+	for _, e := range events {
+		g.members[e.Observer], g.tells[e.Observer] = true, true
+		if e.Kind < Refused {
+			g.members[e.Subject] = true
+		}
+		g.allTell = g.allTell || e.Kind == Accused && e.Source != e.Observer
+	}
+	for _, a := range all {
+		g.members[a.by] = true
+		p := pair{a.by, a.of}
+		row := g.pairs[p]
+		if row == nil {
+			row = &Row{}
+			g.pairs[p] = row
+		}
+		row.Accusations++
+		if a.wrong {
+			row.Wrong++
+		}
+		if a.refuted {
+			row.Refuted++
+		}
+		if a.declared {
+			row.Declared++
+		}
+	}
+	return g
+}
+
+// suspect is a member and how much speaks against it.
+type suspect struct {
+	name string
+	// accused and accusers are how many others it accused wrongly, and was by.
+	accused, accusers int
+	// unanswered is how many got no answer from it, wrong or not, and asked how often.
+	unanswered, asked int
+	// score is the larger of the two, as a share of what could be known.
+	score     float64
+	others    int // with whom it shares any accusation
+	wrong     int // accusations by it and of it
+	by        int // it alone
+	next      int // of the member that has most after it
+	standsOut bool
+}
+
+// evidence is what speaks against it.
+func (s suspect) evidence() string {
+	var parts []string
+	tell := func(text string, members, times int) {
+		if members == 0 {
+			return
+		}
+		text = fmt.Sprintf(text, number.Counted(members, "member"))
+		if times > members {
+			text += fmt.Sprintf(", %d times in all", times)
+		}
+		parts = append(parts, text)
+	}
+	switch {
+	case s.accusers == 0:
+	case s.unanswered == 0:
+		parts = append(parts, fmt.Sprintf("it was declared failed %s", number.Counted(s.asked, "time")))
+	default:
+		tell("%s got no answer from it", s.unanswered, s.asked)
+	}
+	tell("it accused %s wrongly", s.accused, s.by)
+	return strings.Join(parts, ", and ")
+}
+
+// worst is the member against whom most speaks of what is left. A slow member accuses many,
+// or is accused by many; those at the other end have few accusations each. Where both ends
+// have as many, as after a cut in the network, nobody stands out.
+func (g *graph) worst() (suspect, bool) {
+	at := map[string]*suspect{}
+	of := func(name string) *suspect {
+		if at[name] == nil {
+			at[name] = &suspect{name: name}
+		}
+		return at[name]
+	}
+	for p, row := range g.pairs {
+		by, accused := of(p.by), of(p.of)
+		by.others++
+		accused.others++
+		if accused.asked += row.Accusations; p.by != somebody {
+			accused.unanswered++
+		}
+		if row.Wrong > 0 {
+			by.accused++
+			accused.accusers++
+			by.wrong += row.Wrong
+			by.by += row.Wrong
+			accused.wrong += row.Wrong
+		}
+	}
+	delete(at, somebody)
+	sum := 0
+	for _, row := range g.pairs {
+		sum += row.Wrong
+	}
+	if len(at) == 0 {
+		return suspect{}, false
+	}
+	for _, s := range at {
+		// Its own log would tell of all others; those of others, of these alone. Two more
+		// than those keep a single accusation from weighing as much as many.
+		known := len(g.members)
+		if !g.tells[s.name] && !g.allTell {
+			known = len(g.tells) + 2
+		}
+		s.score = float64(max(s.accused, s.accusers)) / float64(known)
+	}
+	worst := slices.MaxFunc(slices.Collect(maps.Values(at)), func(a, b *suspect) int {
+		return cmp.Or(cmp.Compare(a.score, b.score), cmp.Compare(a.wrong, b.wrong), cmp.Compare(a.others, b.others), cmp.Compare(b.name, a.name))
+	})
+	ends, scores := 0, 0.0
+	for _, name := range slices.Sorted(maps.Keys(at)) {
+		forth, back := g.pairs[pair{worst.name, name}], g.pairs[pair{name, worst.name}]
+		if forth != nil && forth.Wrong > 0 || back != nil && back.Wrong > 0 {
+			ends++
+			scores += at[name].score
+		}
+		if name != worst.name {
+			worst.next = max(worst.next, at[name].wrong)
+		}
+	}
+	// In a small group everybody soon has accused everybody, and counts say more than names.
+	often := 2*worst.wrong >= sum && 10*worst.wrong >= 13*worst.next
+	// Whoever accused one member alone may be right that it is slow. And whoever writes the only log has a
+	// part in every accusation.
+	parts := worst.accusers > 0 || worst.accused > 1
+	if author := g.author(); author != "" {
+		few, unclear := g.fewAccuse(author)
+		if worst.name == author {
+			parts = max(worst.accusers, worst.accused) > 1 && few == nil
+		} else {
+			parts = parts || few != nil && !unclear
+		}
+	}
+	worst.standsOut = worst.wrong >= fewest && parts && (often || worst.score >= 1.3*scores/float64(ends))
+	return *worst, true
+}
+
+// author is whose log is the only one.
+func (g *graph) author() string {
+	if len(g.tells) == 1 && !g.allTell {
+		for name := range g.tells {
+			return name
+		}
+	}
+	return ""
+}
+
+// fewAccuse names those who accused a member wrongly, if they are fewer than would if it were slow: then all others come
+// upon it alike. Its log has all that did. It is unclear if that names nobody else, so that the group may have no more.
+func (g *graph) fewAccuse(name string) (accusers []string, unclear bool) {
+	times, others := 0, 0
+	for _, member := range slices.Sorted(maps.Keys(g.members)) {
+		if member == name || member == somebody {
+			continue
+		}
+		others++
+		if row := g.pairs[pair{member, name}]; row != nil && row.Wrong > 0 {
+			accusers = append(accusers, member)
+			times += row.Wrong
+		}
+	}
+	// The chance that so few would do all of it, if each accusation were by any. They can be chosen in so many ways.
+	chance := math.Pow(float64(len(accusers))/float64(others), float64(times))
+	for i := range accusers {
+		chance *= float64(others-i) / float64(i+1)
+	}
+	unclear = len(accusers) == others
+	if times < fewest || times < 2*len(accusers) || !unclear && chance > 0.05 {
+		return nil, false
+	}
+	return accusers, unclear
+}
+
+// take sums up and removes the accusations of some pairs.
+func (g *graph) take(wanted func(pair) bool) Row {
+	var sum Row
+	for p, row := range g.pairs {
+		if !wanted(p) {
+			continue
+		}
+		sum.Accusers, sum.Accused = append(sum.Accusers, p.by), append(sum.Accused, p.of)
+		sum.Accusations += row.Accusations
+		sum.Wrong += row.Wrong
+		sum.Refuted += row.Refuted
+		sum.Declared += row.Declared
+		delete(g.pairs, p)
+	}
+	for _, names := range []*[]string{&sum.Accusers, &sum.Accused} {
+		slices.Sort(*names)
+		*names = slices.Compact(*names)
+	}
+	return sum
+}
+
+// takeOf is the accusations by some members and those of them, the more wrong ones first.
+func (g *graph) takeOf(names ...string) []Row {
+	rows := []Row{
+		g.take(func(p pair) bool { return slices.Contains(names, p.by) }),
+		g.take(func(p pair) bool { return slices.Contains(names, p.of) }),
+	}
+	slices.SortStableFunc(rows, func(a, b Row) int { return b.Wrong - a.Wrong })
+	return rows
+}
+
+// culprits are the members that most wrong accusations have in common, the worst first.
+func (g *graph) culprits() []suspect {
+	left := *g
+	left.pairs = maps.Clone(g.pairs)
+	var worst []suspect
+	for {
+		s, found := left.worst()
+		if !found || !s.standsOut || len(worst) > 0 && (4*s.score < worst[0].score || 4*s.wrong < worst[0].wrong) {
+			break
+		}
+		worst = append(worst, s)
+		left.takeOf(s.name)
+	}
+	// Whoever shares most of its wrong accusations with other culprits is their victim.
+	for i := len(worst) - 1; i >= 0; i-- {
+		others := slices.Delete(slices.Clone(worst), i, i+1)
+		is := func(name string) bool {
+			return slices.ContainsFunc(others, func(s suspect) bool { return s.name == name })
+		}
+		balance := 0
+		for p, row := range g.pairs {
+			switch {
+			case row.Wrong == 0 || p.by != worst[i].name && p.of != worst[i].name:
+			case is(p.by) || is(p.of):
+				balance++
+			default:
+				balance--
+			}
+		}
+		if balance > 0 {
+			worst = others
+		}
+	}
+	return worst
+}
+
+// cut is one side of a cut in the network, the smaller one; nil if there was none. Then the
+// members fall into two sides, and each accused the other but never itself.
+func (g *graph) cut() []string {
+	near := map[string][]string{}
+	for p, row := range g.pairs {
+		if row.Wrong > 0 {
+			near[p.by], near[p.of] = append(near[p.by], p.of), append(near[p.of], p.by)
+		}
+	}
+	var side []string
+	of := map[string]int{} // 1 or 2
+	for _, start := range slices.Sorted(maps.Keys(near)) {
+		if of[start] != 0 {
+			continue
+		}
+		sides := [3][]string{1: {start}}
+		of[start] = 1
+		for queue := []string{start}; len(queue) > 0; queue = queue[1:] {
+			here := of[queue[0]]
+			for _, other := range near[queue[0]] {
+				switch of[other] {
+				case here:
+					return nil
+				case 0:
+					of[other] = 3 - here
+					sides[3-here], queue = append(sides[3-here], other), append(queue, other)
+				}
+			}
+		}
+		if len(sides[1]) > len(sides[2]) {
+			sides[1] = sides[2]
+		}
+		side = append(side, sides[1]...)
+	}
+	// Slow members accuse anybody. If that were it, some accusations would have fallen
+	// within the side: with five expected, there is none in 0.7 % of all cases.
+	forth, back := 0, 0
+	for p, row := range g.pairs {
+		switch {
+		case row.Wrong == 0:
+		case !slices.Contains(side, p.by):
+			back++
+		case g.allTell || g.tells[p.by]:
+			forth++
+		}
+	}
+	if min(forth, back)*(len(side)-1) < 5*(len(g.members)-1) {
+		return nil
+	}
+	slices.Sort(side)
+	return side
+}

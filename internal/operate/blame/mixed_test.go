@@ -1,0 +1,78 @@
+package blame_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+)
+
+// A file in which several members' lines lack the host's name is nobody's log, and the error says why.
+func TestAFileOfSeveralMembersIsNobodysLog(t *testing.T) {
+	consul := func(role, text string) string {
+		return "2026-12-22T09:14:02.113Z [INFO]  agent." + role + ".memberlist.lan: memberlist: " + text + "\n"
+	}
+	const own = "2026/12/22 09:14:02 [WARN] memberlist: Refuting an alive message for 'NAME' (10.0.0.1:7946)\n"
+	const suspect = "Suspect app-17 has failed, no acks received"
+	for what, c := range map[string]struct{ text, says string }{
+		"it suspects itself":          {log(t, "09:14:02 suspect app-17,09:14:05 suspect all"), "line 2 accuses all, whose log this would be"},
+		"it suspects its own name":    {"Node name: 'ada'\n" + log(t, "09:14:02 suspect ada"), "line 2 accuses ada, whose log this would be"},
+		"it has two names":            {strings.ReplaceAll(own, "NAME", "ada") + strings.ReplaceAll(own, "NAME", "bert"), "line 2 is by bert, and those before by ada"},
+		"servers and clients":         {consul("server", suspect) + consul("client", suspect) + consul("server", suspect), "line 3 is by a server, and the one before by a client"},
+		"two probe at once":           {log(t, "09:14:02 suspect app-17,09:14:02 suspect db-02"), "line 2 accuses db-02 0s after app-17, and an agent probes one member a second"},
+		"one behind the other":        {log(t, "09:14:02 join app-17,09:20:00 join db-02") + log(t, "09:14:12 join app-17"), "line 3 goes back to 09:14:12, which lines before it have passed"},
+		"sorted by time":              {log(t, "09:14:02 suspect ada,09:14:05 fail ada,09:14:05 fail ada,09:14:07 join ada,09:14:07 join ada,09:15:02 suspect ada,09:15:05 fail ada,09:15:05 fail ada,09:16:02 suspect ada"), "line 9 comes after others that are there twice"},
+		"two list the same as failed": {log(t, "09:14:02 fail app-17,09:14:03 fail app-17"), "line 2 lists app-17 as failed again"},
+	} {
+		t.Run(what, func(t *testing.T) {
+			var logs blame.Logs
+			err := logs.Read("all.log", strings.NewReader(c.text))
+			assert.ErrorContains(t, err, c.says)
+			assert.ErrorContains(t, err, "several members wrote this file; want a file a member, or host names before the lines, as journalctl prints them")
+		})
+	}
+	marked := strings.ReplaceAll(consul("server", suspect), "2026-12-22T", "Dec 22 09:14:02 srv-1 consul[7]: 2026-12-22T") +
+		strings.ReplaceAll(consul("client", suspect), "2026-12-22T", "Dec 22 09:14:02 web-3 consul[7]: 2026-12-22T")
+	assert.Equal(t, []string{"srv-1", "web-3"}, read(t, map[string]string{"all.log": marked + marked}, "").Rows[0].Accusers)
+}
+
+// A server probes the LAN's members and the WAN's at the same time, and a collector may write many lines at once.
+func TestAServersLogIsOfOneMember(t *testing.T) {
+	read(t, map[string]string{"srv-1.log": log(t, "09:14:02 suspect srv-2,09:14:02 suspect srv-2.dc1,09:14:03 fail srv-2,09:14:03 fail srv-2.dc1,09:14:04 join srv-2,09:14:05 fail srv-2")}, "")
+	late := ""
+	for _, name := range []string{"ada", "bert"} {
+		late += `{"log":"2026/12/22 09:14:02 [INFO] memberlist: Suspect ` + name + ` has failed, no acks received\n","time":"2026-12-22T09:14:09.1Z"}` + "\n"
+	}
+	read(t, map[string]string{"srv-1.log": late}, "")
+}
+
+// Logs that were put one behind the other are each of the agent that starts there.
+func TestEachStartTellsWhoseTheLinesAfterItAre(t *testing.T) {
+	text := ""
+	for _, name := range []string{"ada", "bert"} {
+		text += "    2026/12/18 12:00:00 [INFO] agent: Serf agent starting\n" + log(t, "12:00:00 join "+name+",12:00:05 suspect cleo")
+	}
+	assert.Equal(t, []string{"ada", "bert"}, read(t, map[string]string{"all.log": text}, "").Rows[0].Accusers)
+}
+
+// A culprit that nobody but its file names may be called otherwise.
+func TestACulpritThatIsAFilesNameIsSaidToBe(t *testing.T) {
+	accused := "12:00:05 suspect bert,12:00:09 mark bert,12:00:09 fail bert,12:00:10 join bert,12:01:05 suspect cleo,12:01:09 mark cleo,12:01:09 fail cleo,12:01:10 join cleo," +
+		"12:02:05 suspect dora,12:02:09 mark dora,12:02:09 fail dora,12:02:10 join dora"
+	const says = "No line mentions incident: that is the file's name."
+	r := read(t, map[string]string{"incident.log": log(t, accused)}, "")
+	require.Equal(t, []string{"incident"}, r.Culprits)
+	assert.Contains(t, r.Verdict, says)
+	r = read(t, map[string]string{"incident.log": log(t, accused), "bert.log": log(t, "12:00:00 join incident")}, "")
+	require.Equal(t, []string{"incident"}, r.Culprits)
+	assert.NotContains(t, r.Verdict, "file's name")
+	named := blame.Logs{Name: "incident"}
+	require.NoError(t, named.Read("x.log", strings.NewReader(log(t, accused))))
+	r, err := named.Report("")
+	require.NoError(t, err)
+	assert.Contains(t, r.Verdict, "incident is the likely culprit")
+	assert.NotContains(t, r.Verdict, "file's name", "the user says so")
+}

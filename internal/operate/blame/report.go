@@ -1,0 +1,338 @@
+package blame
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+// Report says who is to blame.
+type Report struct {
+	// Verdict names the likely culprits and why.
+	Verdict string `json:"verdict"`
+	// Culprits are the members that explain most wrong accusations, the worst first.
+	Culprits []string `json:"culprits"`
+	// Rows hold each accusation once.
+	Rows []Row `json:"rows"`
+	// Next says which further log would tell more, and what to look for there.
+	Next string `json:"next,omitempty"`
+	// Story tells one accusation, a line an event.
+	Story []string `json:"story,omitempty"`
+	// Notes say what else the events show.
+	Notes []string `json:"notes,omitempty"`
+
+	known bool // who ran
+	quiet bool // the verdict tells of no accusation and no cause, so a warning may take its place
+}
+
+// finding is what the verdict rests on.
+type finding struct {
+	worst     []suspect
+	side      []string // of a cut in the network
+	explained int      // wrong accusations by the worst or of them
+	author    string   // whose accusations are known, if nobody else's are
+	outcomes  string   // what had become of those who were accused rightly
+	most      suspect  // whoever has most of them
+	accusers  []string // of the only log's author, where they may be all others there are
+	brief     []string // who were declared failed and soon back, where no accuser is known
+	deaf      burst    // a member that got no answer from several at once
+	denier    string   // who denied an accusation, where none was seen
+}
+
+// Row sums up accusations that have one member in common, or the last ones.
+type Row struct {
+	Accusers    []string `json:"accusers"`
+	Accused     []string `json:"accused"`
+	Accusations int      `json:"accusations"`
+	Wrong       int      `json:"wrong"`   // the accused was running, as far as is known
+	Refuted     int      `json:"refuted"` // it was cleared before it was declared failed
+	Declared    int      `json:"declared"`
+}
+
+// A longer list of culprits shares its rows, and so do the last accusations.
+const (
+	mostCulprits = 6
+	mostRows     = 12
+)
+
+// Judge finds out who is to blame for what the events tell, which are in the order of time.
+// The story is about a member, or if that is empty, about the worst culprit.
+func Judge(events []Event, about string) Report {
+	all := settle(events)
+	g := graphOf(events, all)
+	r := Report{Culprits: []string{}, Rows: []Row{}, known: slices.ContainsFunc(events, func(e Event) bool { return e.Running })}
+	f := finding{side: g.cut(), deaf: atOnce(all), author: g.author(), outcomes: outcomes(all), brief: brieflyAway(all)}
+	f.most, _ = g.worst()
+	if f.side == nil {
+		f.worst = g.culprits()
+	}
+	if accusers, unclear := g.fewAccuse(f.author); unclear && len(f.worst) == 0 {
+		f.accusers = accusers
+	}
+	for _, s := range f.worst {
+		r.Culprits = append(r.Culprits, s.name)
+	}
+	if len(f.worst) > 0 || f.side != nil || r.known {
+		f.deaf = burst{}
+	} else if f.deaf.wrong {
+		r.Culprits = append(r.Culprits, f.deaf.by)
+	}
+	switch {
+	case f.side != nil:
+		r.Rows = g.takeOf(f.side...)
+	case len(f.worst) > mostCulprits:
+		r.Rows = g.takeOf(r.Culprits...)
+	default:
+		for _, name := range r.Culprits {
+			r.Rows = append(r.Rows, g.takeOf(name)...)
+		}
+	}
+	for _, row := range r.Rows {
+		f.explained += row.Wrong
+	}
+	for len(r.Rows) < mostRows {
+		s, found := g.worst()
+		if !found {
+			break
+		}
+		r.Rows = append(r.Rows, g.takeOf(s.name)...)
+	}
+	r.Rows = append(r.Rows, g.take(func(pair) bool { return true }))
+	r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Accusations == 0 })
+	if len(all) == 0 {
+		f.denier = firstDenier(events)
+	}
+	r.Verdict = sentence(r.verdict(f))
+	leading, notes := circumstances(events, len(all), slices.Concat(r.Culprits, f.side))
+	r.quiet = len(r.Rows) == 0 && leading == ""
+	if r.Notes = notes; leading != "" {
+		if len(all) > 0 {
+			r.Notes = append(notes, r.Verdict)
+		}
+		r.Verdict = leading
+	} else if len(r.Culprits) == 0 && f.side == nil && !r.known && !g.allTell {
+		r.Next = further(events, all, g.tells)
+	}
+	if about == "" && len(r.Culprits) > 0 {
+		about = r.Culprits[0]
+	}
+	r.Story = story(events, all, about)
+	return r
+}
+
+// firstDenier is the first member that refuted; empty if none did.
+func firstDenier(events []Event) string {
+	for _, e := range events {
+		if e.Kind == Refuted || e.Kind == RefutedDeath {
+			return e.Subject
+		}
+	}
+	return ""
+}
+
+// verdict says in a sentence or two who is to blame.
+func (r Report) verdict(f finding) string {
+	var sum Row
+	names := map[string]bool{}
+	unnamed, accused := 0, []string(nil) // by somebody alone
+	for _, row := range r.Rows {
+		if slices.Equal(row.Accusers, []string{somebody}) {
+			unnamed += row.Wrong
+			if row.Wrong > 0 {
+				accused = append(accused, row.Accused...)
+			}
+		}
+		sum.Accusations += row.Accusations
+		sum.Wrong += row.Wrong
+		sum.Declared += row.Declared
+		for _, name := range slices.Concat(row.Accusers, row.Accused) {
+			names[name] = true
+		}
+	}
+	switch n := len(f.worst); {
+	case f.denier != "":
+		return "No accusation was seen, but " + f.denier + " had to deny one: it may have been paused, cut off or restarted."
+	case sum.Accusations == 0:
+		return "Nobody was accused."
+	case f.deaf.by != "":
+		return f.deaf.String()
+	case sum.Wrong == 0 && r.known:
+		return "Nobody was accused wrongly: " + f.outcomes
+	case sum.Wrong == 0:
+		return "Nobody is known to have been accused wrongly: " + f.outcomes
+	case f.side != nil:
+		return fmt.Sprintf("The network was cut: %s accused the others and were accused by them, but never each other.", list(f.side))
+	case n > 0:
+		verdict := fmt.Sprintf("%s are the likely culprits.", list(r.Culprits))
+		they, look := "They explain", "Look there for a lack of processor time, long pauses, lost packets and restarts."
+		if n == 1 {
+			verdict = fmt.Sprintf("%s is the likely culprit: %s.", f.worst[0].name, f.worst[0].evidence())
+			they = "It explains"
+		}
+		if r.known { // and so is the cause
+			look = ""
+		}
+		if n > mostCulprits {
+			look = "They are slow, or the network is cut between them and the others."
+		}
+		if f.author != "" {
+			return verdict + " " + look + " Logs of other members would make that surer."
+		}
+		return strings.TrimSpace(fmt.Sprintf("%s %s %d of %d wrong accusations. %s", verdict, they, f.explained, sum.Wrong, look))
+	case unnamed == sum.Wrong && len(f.brief) >= fewest:
+		return fmt.Sprintf("%d different members were declared failed, and each was back within a minute. Unless they were restarted, the cause is hardly theirs: a slow or half-connected member accuses them. It has `Marking NAME as failed` in its log, with many names.", len(f.brief))
+	case unnamed == sum.Wrong:
+		return fmt.Sprintf("%s declared failed wrongly, and nothing here tells by whom. Look for `Marking NAME as failed` in the logs of other members.", were(accused))
+	case f.accusers != nil:
+		return fmt.Sprintf("Only %s accused %s, %s in all. If the group has more members, look there: others would have accused a slow one, too. If it has not, either may be slow.", list(f.accusers), f.author, number.Counted(sum.Wrong, "time"))
+	case len(names) == 2 && sum.Wrong >= fewest:
+		return fmt.Sprintf("%s: one of them is slow, or the path between them. A third member's log would tell.", list(slices.Sorted(maps.Keys(names))))
+	case sum.Wrong < 3*fewest:
+		most := ""
+		if f.author == "" && f.most.wrong > f.most.next {
+			most = fmt.Sprintf(", %d of them by or of %s", f.most.wrong, f.most.name)
+		}
+		return fmt.Sprintf("Too little to name a culprit: %s%s.", number.Counted(sum.Wrong, "wrong accusation"), most)
+	}
+	if f.author != "" {
+		return "Members accused each other wrongly, and one log alone does not tell whose fault it is: add those of other members."
+	}
+	return "Members accused each other wrongly, and none of them stands out: look at the network between them, or for pauses that all of them have."
+}
+
+// brieflyAway lists the members that somebody unknown declared failed, and that were soon back.
+func brieflyAway(all []*accusation) (names []string) {
+	for _, a := range all {
+		if a.by == somebody && a.declared && a.outcome != restarted && !a.until.IsZero() && a.until.Sub(a.at) <= absence {
+			names = append(names, a.of)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// outcomes tells what had become of those who were accused, and not wrongly.
+func outcomes(all []*accusation) string {
+	of := map[string]*accusation{}
+	for _, a := range all {
+		if was := of[a.of]; !a.wrong && (was == nil || a.outcome != gone || was.outcome == gone && a.declared) {
+			of[a.of] = a
+		}
+	}
+	with := map[string][]string{}
+	many := map[outcome]int{}
+	for _, name := range slices.Sorted(maps.Keys(of)) {
+		a := of[name]
+		with[a.words] = append(with[a.words], name)
+		many[a.outcome]++
+	}
+	var each []string
+	for _, words := range slices.Sorted(maps.Keys(with)) {
+		names := with[words]
+		if len(names) > 1 {
+			words = strings.Replace(words, "was ", "were ", 1)
+		}
+		each = append(each, some(names)+" "+words)
+	}
+	if len(each) > 2 {
+		each = nil
+		for f, text := range []string{gone: "had not come back by the end", restarted: "had been started again", away: "had been away once", silent: "missed a probe once"} {
+			if n := many[outcome(f)]; n > 0 {
+				each = append(each, number.Counted(n, "member")+" "+text)
+			}
+		}
+	}
+	text := strings.Join(each, "; ") + "."
+	if many[away]+many[silent] > 0 {
+		text += " If that was no restart, look there for long pauses and lost packets."
+	}
+	return text
+}
+
+// sentence begins with a capital, unless it begins with a member's own name.
+func sentence(s string) string {
+	for _, ours := range []string{thisAgent, "member ", "members "} {
+		if strings.HasPrefix(s, ours) {
+			return strings.ToUpper(s[:1]) + s[1:]
+		}
+	}
+	return s
+}
+
+// Write writes the report for people, in lines of a width: the verdict, who accused whom, and
+// how one accusation went.
+func (r Report) Write(w io.Writer, width int) error {
+	var b strings.Builder
+	fmt.Fprintln(&b, table.Wrap(r.Verdict, width))
+	if r.Next != "" {
+		fmt.Fprintln(&b, table.Wrap(r.Next, width))
+	}
+	if len(r.Rows) > 0 {
+		t := r.Table()
+		words := t.Notes[0]
+		t.Notes = nil
+		text, err := t.TextIn(width)
+		if err != nil {
+			return err
+		}
+		b.WriteString(text + table.Wrap(words, width) + "\n")
+	}
+	if len(r.Story) > 0 {
+		fmt.Fprintf(&b, "\nHow one accusation went:\n  %s\n", strings.Join(r.Story, "\n  "))
+	}
+	if len(r.Notes) > 0 {
+		fmt.Fprintf(&b, "\n%s\n", table.Wrap(strings.Join(r.Notes, "\n"), width))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// Table is who accused whom.
+func (r Report) Table() table.Table {
+	t := table.New("accusations", "accuser", "accused", "accusations", "wrong", "refuted in time")
+	for _, row := range r.Rows {
+		t.Add(some(row.Accusers), some(row.Accused), row.Accusations, row.Wrong, row.Refuted)
+	}
+	t.Notes = []string{"wrong: the accused was back, and a restart does not explain it. refuted in time: nobody here declared it failed."}
+	if r.known {
+		t.Notes = []string{"wrong: the accused was running. refuted in time: the accuser cleared it before it declared it failed."}
+	}
+	return t
+}
+
+// were is the beginning of a sentence about what was done to members.
+func were(names []string) string {
+	if len(names) == 1 {
+		return names[0] + " was"
+	}
+	return some(names) + " were"
+}
+
+// some names one or two members, and counts more.
+func some(names []string) string {
+	if text := strings.Join(names, " and "); len(names) == 1 || len(names) == 2 && len(text) <= 48 {
+		return text
+	}
+	return number.Counted(len(names), "member")
+}
+
+// list names members: "a, b and c". Of many it names the first.
+func list(names []string) string {
+	if len(names) == 1 {
+		return names[0]
+	}
+	if text := strings.ReplaceAll(strings.Join(names, "\n"), "member ", ""); strings.HasPrefix(names[0], "member ") {
+		names = strings.Split(text, "\n")
+		names[0] = "members " + names[0]
+	}
+	first, last := names[:len(names)-1], names[len(names)-1]
+	if len(names) > mostCulprits {
+		first, last = names[:mostCulprits-1], fmt.Sprintf("%d more", len(names)-mostCulprits+1)
+	}
+	return strings.Join(first, ", ") + " and " + last
+}

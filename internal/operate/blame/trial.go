@@ -1,0 +1,160 @@
+package blame
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/replay"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Trial is the events of a simulated group, which tells whether the accused ran.
+type Trial struct {
+	events []Event
+	// accused are the pairs of which the outcome matters.
+	accused map[[2]uint32]bool
+	// restarted is when members were started again, and relisted who has listed them since: until
+	// then, others may write to an address at which they no longer are.
+	restarted map[uint32]time.Duration
+	relisted  map[[2]uint32]time.Duration
+	// faults are whom the schedule has done something to, by its words for that.
+	faults map[string][]string
+}
+
+// Watch follows a trial that is yet to run.
+func Watch(log *scenario.Log) *Trial {
+	t := &Trial{faults: map[string][]string{}, accused: map[[2]uint32]bool{}, restarted: map[uint32]time.Duration{}, relisted: map[[2]uint32]time.Duration{}}
+	for id, h := range log.Histories {
+		if h.Running() {
+			t.add(0, Known, uint32(id), uint32(id)).Running = true
+		}
+	}
+	log.Listen(t.hear)
+	return t
+}
+
+func (t *Trial) add(at time.Duration, kind Kind, observer, subject uint32) *Event {
+	t.events = append(t.events, Event{At: time.Time{}.Add(at), Kind: kind, Observer: nameOf(observer), Subject: nameOf(subject)})
+	return &t.events[len(t.events)-1]
+}
+
+func nameOf(id uint32) string { return fmt.Sprintf("member %d", id) }
+
+func (t *Trial) hear(e *scenario.Event) {
+	pair := [2]uint32{e.Observer, e.Subject}
+	if e.Kind == scenario.Joined || e.Kind == scenario.Cleared {
+		t.relisted[pair] = e.At
+	}
+	switch {
+	case e.Kind == scenario.FaultBegan, e.Kind == scenario.Crashed:
+		who := nameOf(e.Subject)
+		if e.Subject == scenario.Nobody {
+			who = "the group"
+		}
+		if !slices.Contains(t.faults[e.Words], who) {
+			t.faults[e.Words] = append(t.faults[e.Words], who)
+		}
+	case e.Kind == scenario.Started:
+		t.restarted[e.Subject] = e.At
+		t.add(e.At, Started, e.Subject, e.Subject).Words = e.Words
+	case e.Kind == scenario.StreamAcked:
+		t.add(e.At, OnlyStreams, e.Observer, e.Subject)
+	case e.Kind == scenario.ProbeFailed, e.Kind == scenario.Faulty && e.Source == e.Observer:
+		kind := Accused
+		if e.Kind == scenario.Faulty {
+			kind = Failed
+		}
+		t.accused[pair] = true
+		own := t.add(e.At, kind, e.Observer, e.Subject)
+		own.Source, own.Running = own.Observer, e.SubjectRunning && !t.misses(e)
+	case e.Kind == scenario.Refuted:
+		t.add(e.At, Refuted, e.Observer, e.Subject)
+	case !t.accused[pair]:
+	case e.Kind == scenario.Faulty:
+		t.add(e.At, Failed, e.Observer, e.Subject)
+	case e.Kind == scenario.Cleared:
+		t.add(e.At, Cleared, e.Observer, e.Subject)
+	case e.Kind == scenario.Joined:
+		t.add(e.At, Returned, e.Observer, e.Subject)
+	}
+}
+
+// misses says whether the observer of a member that was started again has yet to list it.
+func (t *Trial) misses(e *scenario.Event) bool {
+	at, is := t.restarted[e.Subject]
+	return is && e.At-at <= longest && t.relisted[[2]uint32{e.Observer, e.Subject}] <= at
+}
+
+// Report says who is to blame by the accusations alone, and then what the schedule really did.
+func (t *Trial) Report() Report {
+	r := Judge(t.events, "")
+	if len(r.Rows) == 0 {
+		return r
+	}
+	for _, words := range slices.Sorted(maps.Keys(t.faults)) {
+		who := list(t.faults[words])
+		if len(t.faults[words]) > 1 {
+			who = "each of " + who
+		}
+		r.Verdict += fmt.Sprintf(" By the schedule, %s %s.", who, words)
+	}
+	return r
+}
+
+// Summary runs a trial and writes who is to blame, and then how it came about: all
+// accusations of or by the members asked for, or else one of the worst culprit's.
+func Summary(ctx context.Context, w replay.World, spec trial.Spec, members []int, out io.Writer) error {
+	s, err := w.Session(spec)
+	if err != nil {
+		return err
+	}
+	t, incidents, lost := Watch(s.Log), replay.Follow(s), watchLosses(s.Log)
+	if _, err := s.Run(ctx); err != nil {
+		return err
+	}
+	r := t.Report()
+	r.Story = nil // the incidents tell more
+	r.Notes = append(r.Notes, lost()...)
+	if err := r.Write(out, 100); err != nil {
+		return err
+	}
+	most := 0
+	if members == nil {
+		most = 1
+		var id int
+		if len(r.Culprits) > 0 {
+			_, err = fmt.Sscanf(r.Culprits[0], "member %d", &id)
+			members = []int{id}
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return incidents.Tell(ctx, w, spec, members, most, out)
+}
+
+// watchLosses counts the messages of a trial that are not read, and says why.
+func watchLosses(log *scenario.Log) (tell func() []string) {
+	sent, lost := 0, map[string]map[pair]int{}
+	log.OnMessage(scenario.Read, func(time.Duration, *scenario.Message) { sent++ })
+	log.OnMessage(scenario.Lost, func(_ time.Duration, m *scenario.Message) {
+		sent++
+		if lost[m.Why] == nil {
+			lost[m.Why] = map[pair]int{}
+		}
+		lost[m.Why][pair{nameOf(m.From), nameOf(m.To)}]++
+	})
+	return func() (lines []string) {
+		for _, why := range slices.Sorted(maps.Keys(lost)) {
+			between, times := sides(lost[why])
+			lines = append(lines, fmt.Sprintf("%s of %s messages, between %s, were %s.", number.Grouped(fmt.Sprint(times)), number.Grouped(fmt.Sprint(sent)), between, why))
+		}
+		return lines
+	}
+}

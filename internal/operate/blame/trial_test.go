@@ -1,0 +1,62 @@
+package blame_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds"
+)
+
+// In a simulated group the culprits are known: they are those that a fault has touched.
+func TestTheCulpritsOfATrialAreFound(t *testing.T) {
+	fault := func(kind string, keys map[string]any) any { return map[string]any{"at": "10s", kind: keys} }
+	slow := func(members int) any {
+		return fault("slow", map[string]any{"members": members, "blocked": "16s", "normal": "64ms", "for": "70s"})
+	}
+	cut := func(members int) any { return fault("partition", map[string]any{"members": members, "for": "40s"}) }
+	for _, c := range []struct {
+		what    string
+		members int
+		faults  []any
+		says    string // of the verdict
+		named   int    // how many culprits
+	}{
+		{"one overloaded member", 24, []any{slow(1)}, "is the likely culprit", 1},
+		{"eight overloaded members", 64, []any{slow(8)}, "are the likely culprits", 8},
+		{"one member cut off", 30, []any{cut(1)}, "is the likely culprit", 1},
+		{"a quarter cut off", 60, []any{cut(15)}, "The network was cut", 0},
+		{"half cut off", 60, []any{cut(30)}, "The network was cut", 0},
+		{"a quarter cut off, and one overloaded", 60, []any{cut(15), slow(1)}, "the network is cut between them and the others", 16},
+		{"a restart at another address", 8, []any{fault("restart", map[string]any{"members": 1, "same_name": true, "down": "3s", "new_address": true})}, "is restarted under its name at a new address", 0},
+		{"a firewall that passes TCP only", 8, []any{fault("rule", map[string]any{"from": map[string]any{"members": 1}, "both_ways": true, "block": "datagrams"})}, "UDP is blocked or mostly lost between member", 0},
+		{"a crash", 48, []any{fault("crash", map[string]any{"members": 1})}, "Nobody was accused wrongly", 0},
+	} {
+		t.Run(c.what, func(t *testing.T) {
+			s, err := worlds.NewSimulation(nil).Session(trial.Spec{
+				Experiment: "blame", World: "simulation", Seed: 1,
+				System:  map[string]any{"protocol": "swim", "preset": "deployed", "members": c.members},
+				Network: map[string]any{"latency": "300us"}, Run: map[string]any{"duration": "90s"}, Faults: c.faults,
+			})
+			require.NoError(t, err)
+			followed := blame.Watch(s.Log)
+			_, err = s.Run(t.Context())
+			require.NoError(t, err)
+			r := followed.Report()
+			t.Log(r.Verdict)
+			assert.Contains(t, r.Verdict, c.says)
+			assert.Len(t, r.Culprits, c.named)
+			for id, h := range s.Log.Histories {
+				if c.named > 0 {
+					assert.Equal(t, h.Touched != scenario.Never, slices.Contains(r.Culprits, fmt.Sprintf("member %d", id)), id)
+				}
+			}
+		})
+	}
+}

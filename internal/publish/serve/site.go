@@ -1,0 +1,236 @@
+package serve
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+//go:embed static
+var static embed.FS
+
+// WriteSite writes the live pages and the report into a folder that any host for static
+// files can serve, and that works from a disk, too: the simulator runs in the browser. It
+// builds that with Go, in the repository at root. sources is the address of the code that
+// the pages speak of.
+//
+//	index.html, coordinates.html, membership.html   with their scripts within
+//	data.js                                         the simulator, what there is to choose from
+//	report/                                         with a simulator.js that draws figures, too
+func WriteSite(ctx context.Context, dir, root, sources string, c Config) error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	list, err := c.Catalogue()
+	if err != nil {
+		return err
+	}
+	if err := writeSimulator(ctx, filepath.Join(dir, "data.js"), root, "", c.Cells, list); err != nil {
+		return err
+	}
+	pages, err := fs.Glob(web, "web/*.html")
+	if err != nil {
+		return err
+	}
+	for _, name := range pages {
+		page, err := fs.ReadFile(web, name)
+		if filepath.Base(name) == "literature.html" {
+			var filled string
+			filled, err = literaturePage(c)
+			page = []byte(filled)
+		}
+		if err != nil {
+			return err
+		}
+		text, err := standalone(string(page), sources)
+		if err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		to := filepath.Join(dir, filepath.Base(name))
+		if filepath.Base(name) == "noreport.html" {
+			to = filepath.Join(dir, "report", "index.html") // until there is one
+			if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
+				return err
+			}
+		}
+		if err := os.WriteFile(to, []byte(text), 0o644); err != nil {
+			return err
+		}
+	}
+	style, err := fs.ReadFile(web, "web/style.css")
+	if err == nil {
+		err = os.WriteFile(filepath.Join(dir, "style.css"), style, 0o644)
+	}
+	if err != nil {
+		return err
+	}
+	if _, err := os.Stat(filepath.Join(c.Report, "index.html")); err != nil {
+		return nil
+	}
+	report := filepath.Join(dir, "report")
+	if err := os.RemoveAll(report); err != nil {
+		return err
+	}
+	if err := os.CopyFS(report, os.DirFS(c.Report)); err != nil {
+		return err
+	}
+	for _, name := range overReport {
+		text, err := static.ReadFile("static/" + name)
+		if err == nil {
+			err = os.WriteFile(filepath.Join(report, name), text, 0o644)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return writeSimulator(ctx, filepath.Join(report, "simulator.js"), root, "figures", c.Definitions, nil)
+}
+
+// LiteratureOfReport is the page around a map of papers for a report without live pages: one file
+// that needs no other.
+func LiteratureOfReport(papers template.HTML) (string, error) {
+	frame, err := web.ReadFile("web/literature.html")
+	if err != nil {
+		return "", err
+	}
+	style, err := web.ReadFile("web/style.css")
+	if err != nil {
+		return "", err
+	}
+	page, err := standalone(aLivePage.ReplaceAllString(string(frame), ""), "")
+	return strings.NewReplacer(
+		`<link rel="stylesheet" href="style.css">`, "<style>"+string(style)+"</style>", `href="report/`, `href="`, literatureMark, string(papers),
+	).Replace(page), err
+}
+
+// writeSimulator writes a script with all that static/lab.js needs, and with that itself for
+// pages that have no modules. tags are for building lab, given is for the running one.
+func writeSimulator(ctx context.Context, file, root, tags string, given, list any) error {
+	data, err := json.Marshal(given)
+	if err != nil {
+		return err
+	}
+	wasm, err := buildLab(ctx, root, tags)
+	if err != nil {
+		return err
+	}
+	goroot, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
+	if err != nil {
+		return fmt.Errorf("go env GOROOT: %w", err)
+	}
+	runtime, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "wasm_exec.js"))
+	if err != nil {
+		return err
+	}
+	worker, err := static.ReadFile("static/worker.js")
+	if err != nil {
+		return err
+	}
+	lab, err := static.ReadFile("static/lab.js")
+	if err != nil {
+		return err
+	}
+	text, err := json.Marshal(map[string]any{
+		"list": list, "exec": string(runtime), "worker": string(worker), "wasm": packed(wasm), "given": packed(data),
+	})
+	if err != nil {
+		return err
+	}
+	script := fmt.Sprintf("globalThis.swimlab = Object.assign(globalThis.swimlab ?? {}, %s);\n", text)
+	if tags != "" {
+		script += fmt.Sprintf("swimlab.simulator = import(%q);\n", moduleAddress(lab))
+	}
+	return os.WriteFile(file, []byte(script), 0o644)
+}
+
+func buildLab(ctx context.Context, root, tags string) ([]byte, error) {
+	dir, err := os.MkdirTemp("", "repro-site-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	file := filepath.Join(dir, "lab.wasm")
+	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-pgo=off", "-ldflags=-s -w", "-tags", tags, "-o", file, "./internal/publish/serve/lab")
+	build.Dir, build.Env = root, append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	if said, err := build.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("go build for the browser: %w\n%s", err, said)
+	}
+	return os.ReadFile(file)
+}
+
+func packed(data []byte) string {
+	var out bytes.Buffer
+	z, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // the level is one that there is
+	_, _ = z.Write(data)                                    // a buffer takes all
+	_ = z.Close()
+	return base64.StdEncoding.EncodeToString(out.Bytes())
+}
+
+// moduleAddress is an address that a script can be imported from, wherever its page lies.
+func moduleAddress(script []byte) string {
+	return "data:text/javascript;base64," + base64.StdEncoding.EncodeToString(script)
+}
+
+var (
+	aModule   = regexp.MustCompile(`(?:<script type="module" src="(?:\.\./)?js/\w+\.js"></script>\s*)+`)
+	aLivePage = regexp.MustCompile(`<a href="(\./|coordinates\.html|membership\.html)">\w+</a>`)
+	itsName   = regexp.MustCompile(`js/(\w+)\.js`)
+	anImport  = regexp.MustCompile(`from "\./(\w+)\.js"`)
+)
+
+// standalone puts a page's modules into the page, because a browser loads none from a
+// folder: an import map has each under a name of its own.
+func standalone(page, sources string) (string, error) {
+	scripts := aModule.FindString(page)
+	modules := map[string]string{}
+	var add func(name string) error
+	add = func(name string) error {
+		if _, known := modules["lab/"+name]; known {
+			return nil
+		}
+		text, err := fs.ReadFile(web, "web/js/"+name+".js")
+		if name == "lab" {
+			text, err = static.ReadFile("static/lab.js")
+		}
+		if err != nil {
+			return err
+		}
+		modules["lab/"+name] = moduleAddress(anImport.ReplaceAll(text, []byte(`from "lab/$1"`)))
+		for _, found := range anImport.FindAllSubmatch(text, -1) {
+			if err := add(string(found[1])); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	var begin strings.Builder
+	for _, found := range itsName.FindAllStringSubmatch(scripts, -1) {
+		if err := add(found[1]); err != nil {
+			return "", err
+		}
+		fmt.Fprintf(&begin, "import \"lab/%s\";\n", found[1])
+	}
+	imports, err := json.Marshal(map[string]any{"imports": modules})
+	if err != nil {
+		return "", err
+	}
+	within := fmt.Sprintf("<script type=\"importmap\">%s</script>\n<script type=\"module\">\n%s</script>\n", imports, begin.String())
+	if slices.Contains(slices.Collect(maps.Keys(modules)), "lab/lab") {
+		within = "<script src=\"data.js\"></script>\n" + within
+	}
+	page = strings.Replace(page, scripts, within, 1)
+	return strings.NewReplacer(`href="source/`, `href="`+sources+"/", `href="../source/`, `href="`+sources+"/", `href="./"`, `href="index.html"`, `href="../"`, `href="../index.html"`).Replace(page), nil
+}

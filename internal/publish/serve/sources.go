@@ -1,0 +1,90 @@
+package serve
+
+import (
+	_ "embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"net/http"
+	"path"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/publish/literature"
+	"github.com/swimlab/swimlab/internal/publish/notebook"
+)
+
+//go:embed document.html.tmpl
+var documentText string
+
+var document = template.Must(template.New("").Parse(documentText))
+
+// book is a notebook as HTML: its text, its code, and what that printed and drew.
+func book(file []byte) (template.HTML, error) {
+	var n notebook.Notebook
+	if err := json.Unmarshal(file, &n); err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	verbatim := func(text notebook.Text) {
+		if text != "" {
+			fmt.Fprintf(&b, "<pre><code>%s</code></pre>\n", template.HTMLEscapeString(string(text)))
+		}
+	}
+	for _, c := range n.Cells {
+		if c.Kind != "code" {
+			text, err := literature.Document([]byte(c.Source))
+			if err != nil {
+				return "", err
+			}
+			b.WriteString(string(text))
+			continue
+		}
+		verbatim(c.Source)
+		for _, o := range c.Outputs {
+			verbatim(o.Text)
+			if picture := o.Data["image/svg+xml"]; picture != "" {
+				fmt.Fprintf(&b, "<p><img alt=\"what this code draws\" src=\"data:image/svg+xml;base64,%s\"></p>\n", base64.StdEncoding.EncodeToString([]byte(picture)))
+			}
+		}
+	}
+	return template.HTML(b.String()), nil
+}
+
+// sources shows documents and notebooks as pages, pictures as they are, and all else as text. Hidden files
+// are nobody's to read.
+func sources(files fs.FS) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		name := path.Clean(r.URL.Path)
+		text, err := fs.ReadFile(files, name)
+		if err != nil || strings.Contains("/"+name, "/.") {
+			http.NotFound(w, r)
+			return
+		}
+		switch path.Ext(name) {
+		case ".md", ".ipynb":
+			if path.Dir(name) == literature.Dir { // the literature page has it, with what belongs to it
+				http.Redirect(w, r, "/literature.html#"+strings.TrimSuffix(path.Base(name), ".md"), http.StatusFound)
+				return
+			}
+			show := literature.Document
+			if path.Ext(name) == ".ipynb" {
+				show = book
+			}
+			page, err := show(text)
+			if err != nil {
+				refuse(w, http.StatusInternalServerError, "", err)
+				return
+			}
+			w.Header().Set("Content-Type", "text/html; charset=utf-8")
+			_ = document.Execute(w, map[string]any{"Name": name, "Text": page})
+			return
+		case ".png":
+			w.Header().Set("Content-Type", "image/png")
+		default:
+			w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+		}
+		_, _ = w.Write(text)
+	})
+}

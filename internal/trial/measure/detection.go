@@ -1,0 +1,278 @@
+package measure
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Detection: how long a crash goes unnoticed, and how long until everybody has acted on
+// it (SWIM §3.1 and §5, Figure 3(a)).
+var detection = []Measure{
+	{
+		Name: "first_detection", Unit: "periods", Doc: "From a crash to the end of the first protocol period in which a probe of the member failed.",
+		Of: ofCrashes(detections, func(s *Source, d *departure) (float64, bool) {
+			return s.periods(float64(d.detected - d.crashed)), d.detected != scenario.Never
+		}),
+	},
+	{
+		Name: "first_detection_s", Unit: "s", Doc: "Seconds from a crash to the end of the first protocol period in which a probe of the member failed.",
+		Of: ofCrashes(detections, func(s *Source, d *departure) (float64, bool) {
+			return float64(d.detected-d.crashed) / 1e9, d.detected != scenario.Never
+		}),
+	},
+	{
+		Name: "first_verdict_s", Unit: "s", Doc: "From a crash until the first member declares the crashed one faulty. If it was suspected before it crashed, that can be at once.",
+		Of: ofVerdicts(func(v *verdict) time.Duration { return v.first }),
+	},
+	{
+		Name: "verdict_s", Unit: "s", Doc: "From a crash until half of the running members list the crashed one as faulty.",
+		Of: ofVerdicts(func(v *verdict) time.Duration { return v.half }),
+	},
+	{
+		Name: "removal", Unit: "periods", Doc: "From a crash until no running member lists the crashed one any more; only for crashes that all learn of.",
+		Of: ofCrashes(removals, func(s *Source, d *departure) (float64, bool) {
+			last := d.lastRemoval(s)
+			return s.periods(float64(last - d.crashed)), last != scenario.Never && d.detected != scenario.Never
+		}),
+	},
+	{
+		Name: "undetected", Unit: "1", Doc: "Crashes that nobody has noticed by the end of the trial; no value without a crash.",
+		Of: func(s *Source) func() []float64 {
+			d := detections(s)
+			return func() []float64 {
+				if len(d.crashes) == 0 {
+					return nil
+				}
+				missed := 0.0
+				for _, crash := range d.crashes {
+					if crash.detected == scenario.Never {
+						missed++
+					}
+				}
+				return one(missed)
+			}
+		},
+	},
+}
+
+// ofCrashes is a measure that has one value for each crash, or none.
+func ofCrashes(watch func(*Source) *departures, value func(*Source, *departure) (float64, bool)) func(*Source) func() []float64 {
+	return func(s *Source) func() []float64 {
+		d := watch(s)
+		return func() (values []float64) {
+			for _, crash := range d.crashes {
+				if x, is := value(s, crash); is {
+					values = append(values, x)
+				}
+			}
+			return values
+		}
+	}
+}
+
+// verdict is what became of a crash. Large groups can afford to remember no more of it.
+type verdict struct {
+	crashed, first, half time.Duration
+	left                 int // how many members have to declare it until half have
+}
+
+func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() []float64 {
+	return func(s *Source) func() []float64 {
+		v := share(s, watchVerdicts)
+		return func() (seconds []float64) {
+			for _, crash := range v.crashes {
+				if declared := at(crash); declared != scenario.Never {
+					seconds = append(seconds, (declared - crash.crashed).Seconds())
+				}
+			}
+			return seconds
+		}
+	}
+}
+
+type verdicts struct {
+	of      map[uint32]*verdict
+	crashes []*verdict
+}
+
+func watchVerdicts(s *Source) *verdicts {
+	v := &verdicts{of: map[uint32]*verdict{}}
+	s.Listen(func(e *scenario.Event) {
+		switch e.Kind {
+		case scenario.Crashed:
+			crash := &verdict{crashed: e.At, first: scenario.Never, half: scenario.Never, left: (len(s.Running()) + 1) / 2}
+			v.of[e.Subject], v.crashes = crash, append(v.crashes, crash)
+		case scenario.Faulty:
+			crash := v.of[e.Subject]
+			if crash == nil || e.At < crash.crashed || crash.half != scenario.Never {
+				return
+			}
+			crash.first = min(crash.first, e.At)
+			if crash.left--; crash.left <= 0 {
+				crash.half = e.At
+			}
+		}
+	})
+	return v
+}
+
+// departures follow every member that crashes or leaves.
+type departures struct {
+	of      map[uint32]*departure
+	crashes []*departure // in the order of the crashes
+	updates []*departure // in the order in which the first member knew
+	// ofLists: what each member has heard of them is wanted, too.
+	ofLists bool
+}
+
+// detections follow departures until somebody notices, which costs nothing in a large group.
+func detections(s *Source) *departures { return share(s, watchDepartures) }
+
+// removals follow them to every member's list.
+func removals(s *Source) *departures {
+	d := detections(s)
+	d.ofLists = true
+	s.Keep(changesLists)
+	return d
+}
+
+type departure struct {
+	subject  uint32
+	founder  bool
+	crashed  time.Duration // Never if it left
+	detected time.Duration // Never until somebody's probe of it failed
+	removed  map[uint32]time.Duration
+	// heard is when members first heard that it is gone, the first of them at since. One
+	// that leaves knows it itself.
+	since time.Duration
+	heard map[uint32]time.Duration
+	// last is what members last concluded about it. Founders list each other without a
+	// conclusion.
+	last map[uint32]scenario.Kind
+	// laggard is the member that was last found to list it still. The next search begins there.
+	laggard int
+}
+
+// changesLists are the conclusions after which one member's entry of another is a new one.
+var changesLists = scenario.Of(scenario.Joined, scenario.Suspected, scenario.Cleared, scenario.Faulty, scenario.Left)
+
+func watchDepartures(s *Source) *departures {
+	d := &departures{of: map[uint32]*departure{}}
+	begin := func(id uint32) *departure {
+		if d.of[id] == nil {
+			gone := &departure{
+				subject: id, founder: s.Histories[id].Started == 0, crashed: scenario.Never, detected: scenario.Never, since: scenario.Never,
+				removed: map[uint32]time.Duration{}, heard: map[uint32]time.Duration{}, last: map[uint32]scenario.Kind{},
+			}
+			for _, e := range s.Events {
+				if e.Subject == id {
+					gone.last[e.Observer] = e.Kind
+				}
+			}
+			d.of[id] = gone
+		}
+		return d.of[id]
+	}
+	s.Listen(func(e *scenario.Event) {
+		switch e.Kind {
+		case scenario.Crashed:
+			gone := begin(e.Subject)
+			gone.crashed = e.At
+			d.crashes = append(d.crashes, gone)
+		case scenario.Started:
+			delete(d.of, e.Subject) // it is back under its name: what comes now is not about its crash
+		case scenario.Leaving:
+			gone := begin(e.Subject)
+			gone.since, gone.heard[e.Subject] = e.At, e.At
+			d.updates = append(d.updates, gone)
+		case scenario.ProbeFailed:
+			if gone := d.of[e.Subject]; gone != nil && e.At >= gone.crashed {
+				gone.detected = min(gone.detected, e.At)
+			}
+		default:
+			if gone := d.of[e.Subject]; d.ofLists && gone != nil && gone.hears(e) {
+				d.updates = append(d.updates, gone)
+			}
+		}
+	})
+	return d
+}
+
+// hears takes in a conclusion about the member that is gone, and says whether it is the
+// first update about that.
+func (d *departure) hears(e *scenario.Event) (first bool) {
+	if changesLists.Has(e.Kind) {
+		d.last[e.Observer] = e.Kind
+	}
+	crashed := e.At >= d.crashed
+	switch {
+	case e.Kind == scenario.Faulty && crashed:
+		d.removed[e.Observer] = e.At
+	case e.Kind == scenario.Joined:
+		delete(d.removed, e.Observer)
+	}
+	if e.Kind == scenario.Left || crashed && (e.Kind == scenario.Suspected || e.Kind == scenario.Faulty) {
+		if first = d.since == scenario.Never; first {
+			d.since = e.At
+		}
+		if _, knows := d.heard[e.Observer]; !knows {
+			d.heard[e.Observer] = e.At
+		}
+	}
+	return first
+}
+
+// listedBy says whether a member has it on its list, and whether as alive.
+func (d *departure) listedBy(id uint32, h scenario.History) (listed, alive bool) {
+	last, concluded := d.last[id]
+	if !concluded {
+		founders := d.founder && h.Started == 0
+		return founders, founders
+	}
+	alive = last == scenario.Joined || last == scenario.Cleared
+	return alive || last == scenario.Suspected, alive
+}
+
+// lastRemoval is when the last running member took it off its list; Never if one has
+// not. Those that joined later and never had it on theirs have nothing to take off.
+func (d *departure) lastRemoval(s *Source) time.Duration {
+	last := d.crashed
+	for i := range s.Histories {
+		id := (d.laggard + i) % len(s.Histories)
+		h := s.Histories[id]
+		if !h.Running() {
+			continue
+		}
+		if at, has := d.removed[uint32(id)]; has {
+			last = max(last, at)
+		} else if listed, _ := d.listedBy(uint32(id), h); listed {
+			d.laggard = id
+			return scenario.Never
+		}
+	}
+	return last
+}
+
+// stopWhen calls stop once every crash of the schedule has happened and is detected, or
+// removed by all.
+func (s *Source) stopWhen(schedule *scenario.Schedule, stop func()) {
+	d, untilRemoved := detections(s), schedule.Run.StopWhen == "removed"
+	if untilRemoved {
+		d = removals(s)
+	}
+	open := 0 // the crash that kept the trial going last time, and most likely still does
+	ends := scenario.Of(scenario.ProbeFailed, scenario.Faulty, scenario.Stopped)
+	s.Listen(func(e *scenario.Event) {
+		if !ends.Has(e.Kind) || schedule.CrashesToCome > 0 || len(d.crashes) == 0 {
+			return
+		}
+		for range d.crashes {
+			if crash := d.crashes[open]; crash.detected == scenario.Never || untilRemoved && crash.lastRemoval(s) == scenario.Never {
+				return
+			}
+			open = (open + 1) % len(d.crashes)
+		}
+		stop()
+	})
+}

@@ -1,0 +1,118 @@
+package measure
+
+import (
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Group size over time (SWIM §5, Figure 4). The paper does not say whose view it plots;
+// these are the three that one could.
+var group = slices.Concat(
+	groupSize("group_size", "Members on the list, the lister included: the mean over running processes.", func(g *groupView) float64 {
+		total, running := 0, g.Running()
+		for _, id := range running {
+			total += g.size[id]
+		}
+		return float64(total) / float64(max(len(running), 1))
+	}),
+	groupSize("group_size_first", "Members on the list of the first process, itself included; 0 once it has stopped.", func(g *groupView) float64 {
+		if !g.Histories[0].Running() {
+			return 0
+		}
+		return float64(g.size[0])
+	}),
+	groupSize("standing", "Running processes that no other has ever declared faulty.", func(g *groupView) float64 {
+		return float64(len(slices.DeleteFunc(g.Running(), func(id uint32) bool { return g.accused[id] })))
+	}),
+	[]Measure{{Name: "group_sizes", Unit: "1", Doc: "How many different group sizes members had on their lists, each of them looking once a second from its start.", Of: differentSizes}},
+)
+
+// differentSizes is what Rapid's paper measures while groups form (table 1): each process logs
+// the size of its list every second.
+func differentSizes(s *Source) func() []float64 {
+	g, seen := share(s, watchGroup), map[int]bool{}
+	var log func(id uint32)
+	log = func(id uint32) {
+		if g.Histories[id].Running() {
+			seen[g.size[id]] = true
+			s.At(s.Now()+groupSizeStep, func() { log(id) })
+		}
+	}
+	for id, h := range s.Histories {
+		if h.Started == 0 {
+			s.At(0, func() { log(uint32(id)) })
+		}
+	}
+	s.Listen(func(e *scenario.Event) {
+		if e.Kind == scenario.Started {
+			log(e.Subject)
+		}
+	})
+	return func() []float64 { return one(float64(len(seen))) }
+}
+
+// groupSizeStep is how often the group is looked at.
+const groupSizeStep = time.Second
+
+// groupSize is a measure of the group at an instant: a curve over seconds, and its value
+// at the end of the trial as name_end.
+func groupSize(name, doc string, size func(*groupView) float64) []Measure {
+	return []Measure{
+		{Name: name, Unit: "members", Doc: doc + " Over seconds.", Curve: func(s *Source) func() trial.Series {
+			g := share(s, watchGroup)
+			var curve trial.Series
+			var look func()
+			look = func() {
+				curve.X, curve.Y = append(curve.X, s.Now().Seconds()), append(curve.Y, size(g))
+				s.At(s.Now()+groupSizeStep, look)
+			}
+			s.At(0, look)
+			return func() trial.Series { return curve }
+		}},
+		{Name: name + "_end", Unit: "members", Doc: doc + " At the end of the trial.", Of: func(s *Source) func() []float64 {
+			g := share(s, watchGroup)
+			return func() []float64 { return one(size(g)) }
+		}},
+	}
+}
+
+// groupView is how large members take the group to be, and whom somebody has declared
+// faulty.
+type groupView struct {
+	*Source
+	size    []int // of each member's list, itself included
+	accused []bool
+}
+
+func watchGroup(s *Source) *groupView {
+	g := &groupView{s, make([]int, len(s.Histories)), make([]bool, len(s.Histories))}
+	founders := 0
+	for _, h := range s.Histories {
+		if h.Started == 0 {
+			founders++
+		}
+	}
+	for id, h := range s.Histories {
+		g.size[id] = 1
+		if h.Started == 0 {
+			g.size[id] = founders
+		}
+	}
+	s.Listen(func(e *scenario.Event) {
+		switch e.Kind {
+		case scenario.Started:
+			g.size[e.Subject] = 1 // also of a process that is started again
+		case scenario.Joined:
+			g.size[e.Observer]++
+		case scenario.Faulty:
+			g.accused[e.Subject] = true
+			g.size[e.Observer]--
+		case scenario.Left:
+			g.size[e.Observer]--
+		}
+	})
+	return g
+}

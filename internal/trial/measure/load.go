@@ -1,0 +1,250 @@
+package measure
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Load: the messages a member sends and receives in one protocol period (SWIM §5,
+// Figure 2), and what the whole group sends (Lifeguard §V, Table VI). A multicast counts
+// once for its sender and once for each receiver.
+var load = append([]Measure{
+	{
+		Name: "sent_mean", Unit: "messages", Doc: "Messages that a running member sends in a protocol period: the mean over members and periods after the warm-up.", Needs: Sending,
+		Of: func(s *Source) func() []float64 { return share(s, watchLoad).sent.result },
+	},
+	{
+		Name: "sent_sd", Unit: "messages", Doc: "Standard deviation of the messages that a running member sends in a protocol period.", Needs: Sending,
+		Of: func(s *Source) func() []float64 { return share(s, watchLoad).sent.sd },
+	},
+	{
+		Name: "sent_below_5", Unit: "1", Doc: "The share of members and periods with fewer than 5 messages sent.", Needs: Sending,
+		Of: func(s *Source) func() []float64 {
+			l := share(s, watchLoad)
+			return func() []float64 {
+				if l.sent.n == 0 {
+					return nil
+				}
+				return one(l.few / l.sent.n)
+			}
+		},
+	},
+	{
+		Name: "received_mean", Unit: "messages", Doc: "Messages that a running member receives in a protocol period: the mean over members and periods after the warm-up.", Needs: Reading,
+		Of: func(s *Source) func() []float64 { return share(s, watchLoad).received.result },
+	},
+	{
+		Name: "received_sd", Unit: "messages", Doc: "Standard deviation of the messages that a running member receives in a protocol period.", Needs: Reading,
+		Of: func(s *Source) func() []float64 { return share(s, watchLoad).received.sd },
+	},
+	{
+		Name: "messages_sent", Unit: "messages", Doc: "Messages that all members sent after the warm-up, datagrams and streams. With a codec, a datagram of several parts counts once.", Needs: Sending,
+		Of: func(s *Source) func() []float64 { return s.sum(func(*scenario.Message) int { return 1 }) },
+	},
+	{
+		Name: "bytes_sent", Unit: "bytes", Doc: "Bytes that all members sent after the warm-up, as the codec of system.wire encodes and compresses them; no value without a codec.", Needs: Sending,
+		Of: func(s *Source) func() []float64 { return s.sum(s.Sizes()) },
+	},
+	{
+		Name: "messages_per_probe", Unit: "messages", Doc: "Messages that one probe causes in the whole group, from the ping to the last relayed ack: the mean over probes after the warm-up.", Needs: Probing,
+		Of: ofProbes(func(total, _, probes float64) float64 { return total / probes }),
+	},
+	{
+		Name: "messages_per_probe_max", Unit: "messages", Doc: "The most messages that one probe caused.", Needs: Probing,
+		Of: ofProbes(func(_, most, _ float64) float64 { return most }),
+	},
+}, byteRates...)
+
+// byteRates are the bytes that a member sends and receives in a second (Rapid, table 2).
+// Published ones were measured on the network, where each message has its headers.
+var byteRates = slices.Concat(
+	byteRate("sent", "sends", Sending, func(r *rates) []float64 { return r.sent }),
+	byteRate("received", "receives", Reading, func(r *rates) []float64 { return r.received }),
+)
+
+func byteRate(name, does string, needs Ability, of func(*rates) []float64) (list []Measure) {
+	for _, m := range []struct {
+		name, doc string
+		of        func([]float64) float64
+	}{
+		{"mean", "the mean over running members and seconds after the warm-up", meanOf},
+		{"p99", "99 % of running members and seconds after the warm-up have fewer", func(all []float64) float64 { return all[len(all)*99/100] }},
+		{"max", "the most of any running member in any second after the warm-up", func(all []float64) float64 { return all[len(all)-1] }},
+	} {
+		list = append(list, Measure{
+			Name: name + "_bytes_" + m.name, Unit: "bytes/s", Needs: needs,
+			Doc: "Bytes that a member " + does + " in a second: " + m.doc + ". Counted as bytes_sent, with 28 more for each message's headers (UDP and IP).",
+			Of: func(s *Source) func() []float64 {
+				r := share(s, watchRates)
+				return func() []float64 {
+					all := slices.Sorted(slices.Values(of(r)))
+					if len(all) == 0 {
+						return nil
+					}
+					return one(m.of(all))
+				}
+			},
+		})
+	}
+	return list
+}
+
+// tally is a running mean and spread (Welford).
+type tally struct{ n, mean, m2 float64 }
+
+func (t *tally) add(x float64) {
+	t.n++
+	d := x - t.mean
+	t.mean += d / t.n
+	t.m2 += float64(d * (x - t.mean))
+}
+
+// result is the mean, or nothing of nothing.
+func (t *tally) result() []float64 {
+	if t.n == 0 {
+		return nil
+	}
+	return one(t.mean)
+}
+
+func (t *tally) sd() []float64 {
+	if t.n == 0 {
+		return nil
+	}
+	return one(math.Sqrt(t.m2 / max(t.n-1, 1)))
+}
+
+// everyPeriod calls f at the end of each whole protocol period from the warm-up on,
+// with the members that ran all through it: a part of a period would count as a quiet
+// one.
+func (s *Source) everyPeriod(f func(ran []uint32)) {
+	var before []uint32
+	s.At(s.Warmup, func() { before = s.Running() })
+	var next func()
+	next = func() {
+		f(slices.DeleteFunc(before, func(id uint32) bool { return !s.Histories[id].Running() }))
+		before = s.Running()
+		s.At(s.Now()+s.Period, next)
+	}
+	s.At(s.Warmup+s.Period, next)
+}
+
+// loads are the messages of each member in each period.
+type loads struct {
+	sent, received tally
+	few            float64 // how often it was fewer than 5 sent
+}
+
+func watchLoad(s *Source) *loads {
+	sent, received := make([]float64, len(s.Histories)), make([]float64, len(s.Histories))
+	s.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
+		if now >= s.Warmup {
+			sent[m.From]++
+		}
+	})
+	s.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
+		if now >= s.Warmup {
+			received[m.To]++
+		}
+	})
+	l := &loads{}
+	s.everyPeriod(func(ran []uint32) {
+		for _, id := range ran {
+			l.sent.add(sent[id])
+			l.received.add(received[id])
+			if sent[id] < 5 {
+				l.few++
+			}
+		}
+		clear(sent)
+		clear(received)
+	})
+	return l
+}
+
+func meanOf(all []float64) float64 {
+	total := 0.0 // of whole numbers
+	for _, x := range all {
+		total += x
+	}
+	return total / float64(len(all))
+}
+
+// rates are the bytes of each member in each second.
+type rates struct{ sent, received []float64 }
+
+const headerBytes = 28
+
+func watchRates(s *Source) *rates {
+	r, size := &rates{}, s.Sizes()
+	if size == nil {
+		return r
+	}
+	sent, received := make([]float64, len(s.Histories)), make([]float64, len(s.Histories))
+	s.OnMessage(scenario.Written, func(_ time.Duration, m *scenario.Message) { sent[m.From] += headerBytes + float64(size(m)) })
+	s.OnMessage(scenario.Read, func(_ time.Duration, m *scenario.Message) { received[m.To] += headerBytes + float64(size(m)) })
+	var next func()
+	next = func() {
+		if s.Now() > s.Warmup {
+			for _, id := range s.Running() {
+				r.sent, r.received = append(r.sent, sent[id]), append(r.received, received[id])
+			}
+		}
+		clear(sent)
+		clear(received)
+		s.At(s.Now()+time.Second, next)
+	}
+	s.At(s.Warmup, next)
+	return r
+}
+
+// sum adds something up over the messages written after the warm-up.
+func (s *Source) sum(of func(*scenario.Message) int) func() []float64 {
+	if of == nil {
+		return func() []float64 { return nil }
+	}
+	total := 0.0
+	s.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
+		if now >= s.Warmup {
+			total += float64(of(m))
+		}
+	})
+	return func() []float64 { return one(total) }
+}
+
+// probeCosts are the messages of each probe.
+type probeCosts struct{ of map[scenario.Probe]float64 }
+
+func watchProbeCosts(s *Source) *probeCosts {
+	costs := map[scenario.Probe]float64{}
+	s.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
+		last := s.Duration - 2*s.Period // let each probe come to its end
+		if _, begun := costs[m.Probe]; begun || m.BeginsProbe && now >= s.Warmup && now <= last {
+			costs[m.Probe]++
+		}
+	})
+	return &probeCosts{costs}
+}
+
+// ofProbes is a measure made of the messages of all probes, the most of one, and the
+// number of probes.
+func ofProbes(value func(total, most, probes float64) float64) func(*Source) func() []float64 {
+	return func(s *Source) func() []float64 {
+		costs := share(s, watchProbeCosts)
+		return func() []float64 {
+			if len(costs.of) == 0 {
+				return nil
+			}
+			// Whole numbers add up to the same sum in any order.
+			total, most := 0.0, 0.0
+			for _, cost := range costs.of {
+				total += cost
+				most = max(most, cost)
+			}
+			return one(value(total, most, float64(len(costs.of))))
+		}
+	}
+}

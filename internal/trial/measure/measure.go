@@ -1,0 +1,183 @@
+// Package measure defines what can be measured of a trial: each measure once, for every
+// world and every failure detector. A measure listens to the trial's [scenario.Log]:
+//
+//	world ──events, messages──▶ scenario.Log ──▶ measure ──▶ trial.Observations
+//
+// A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
+// dissemination.go, group.go, health.go, joining.go, load.go, operators.go, selection.go. A measure
+// that no definition asks for costs nothing.
+package measure
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Measure is one observation of a trial: what it is, and how it is made.
+type Measure struct {
+	Name string // as definitions call it
+	Unit string // see [trial.Measure]
+	Doc  string // what is counted, from when to when, by whom
+	// Needs is what a world must tell for it, beside who declared whom faulty.
+	Needs Ability
+	// Of begins to listen to a trial and returns what gives the values at its end.
+	Of func(*Source) func() []float64
+	// Curve is the same for a measure that is a curve. A measure has one of the two.
+	Curve func(*Source) func() trial.Series
+}
+
+// Ability is what a world can tell, beyond conclusions and its own schedule.
+type Ability uint8
+
+// What some worlds can tell and others cannot.
+const (
+	Suspicions Ability = 1 << iota // who suspects whom
+	Sending                        // every message when it is written
+	Reading                        // every message when it is read
+	Probing                        // which probe a message belongs to
+	Everything = Suspicions | Sending | Reading | Probing
+)
+
+// Source is a trial as measures see it.
+type Source struct {
+	*scenario.Log
+	// Duration is when the trial ends at the latest.
+	Duration time.Duration
+	// Now is the trial's time, and At has f called at an instant of it.
+	Now func() time.Duration
+	At  func(t time.Duration, f func())
+	// Health is a running member's local health score; nil without LHA-Probe.
+	Health func(id uint32) int
+	// Sizes returns what tells a message's size in bytes; nil if the world cannot.
+	Sizes func() func(*scenario.Message) int
+
+	schedule *scenario.Schedule // nil if the log is all there is
+	shared   []any
+}
+
+// Of is a trial with a schedule of faults. stop is to end it; it is called as soon as there
+// is what run.stop_when waits for.
+func Of(schedule *scenario.Schedule, stop func()) *Source {
+	s := &Source{Log: schedule.Log, Duration: schedule.Run.Duration, Now: schedule.Environment.Now, At: schedule.At, schedule: schedule}
+	if schedule.Run.StopWhen != "" {
+		s.stopWhen(schedule, stop)
+	}
+	return s
+}
+
+// share returns what several measures of a trial listen with, which begins to listen
+// when the first of them asks for it.
+func share[T any](s *Source, begin func(*Source) *T) *T {
+	for _, x := range s.shared {
+		if x, is := x.(*T); is {
+			return x
+		}
+	}
+	x := begin(s)
+	s.shared = append(s.shared, x)
+	return x
+}
+
+// periods turns a span of time in nanoseconds into protocol periods.
+func (s *Source) periods(ns float64) float64 { return ns / float64(s.Period) }
+
+// every is all measures, by name.
+var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, group, health, joining, load, operators, selection)),
+	func(a, b Measure) int { return strings.Compare(a.Name, b.Name) })
+
+// List describes the measures that a world with these abilities can make, and those that
+// only it can, by name.
+func List(has Ability, own ...Measure) []trial.Measure {
+	list := make([]trial.Measure, 0, len(every)+len(own)) // every trial asks for it
+	for _, m := range every {
+		if m.Needs&^has == 0 {
+			list = append(list, m.described())
+		}
+	}
+	for _, m := range own {
+		at, _ := slices.BinarySearchFunc(list, m.Name, func(m trial.Measure, name string) int { return strings.Compare(m.Name, name) })
+		list = slices.Insert(list, at, m.described())
+	}
+	return list
+}
+
+func (m *Measure) described() trial.Measure {
+	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil}
+}
+
+// named finds a measure; own come before the common ones.
+func named(name string, own []Measure) *Measure {
+	for _, list := range [][]Measure{own, every} {
+		if i := slices.IndexFunc(list, func(m Measure) bool { return m.Name == name }); i >= 0 {
+			return &list[i]
+		}
+	}
+	return nil
+}
+
+// InOwnWay is a measure that a world makes of what it counts itself, because it cannot
+// tell what the common way listens for.
+func InOwnWay(name string, values func() []float64) Measure {
+	m := *named(name, nil)
+	m.Needs, m.Of = 0, func(*Source) func() []float64 { return values }
+	return m
+}
+
+// Names are those of measures.
+func Names(list []trial.Measure) []string {
+	names := make([]string, len(list))
+	for i, m := range list {
+		names[i] = m.Name
+	}
+	return names
+}
+
+// Observe has the measures wanted listen to a trial. What it returns writes down their
+// results when the trial is over. A world's own way to make a measure comes before the
+// common one.
+func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observations) {
+	var write []func(*trial.Observations)
+	for _, name := range wanted {
+		m := named(name, own)
+		if m.Curve != nil {
+			curve := m.Curve(s)
+			write = append(write, func(o *trial.Observations) { o.Series[name] = curve() })
+			continue
+		}
+		values := m.Of(s)
+		write = append(write, func(o *trial.Observations) {
+			o.Samples[name] = append([]float64{}, values()...) // looked for and not seen is empty, and not absent
+		})
+	}
+	return func(o *trial.Observations) {
+		o.Samples = map[string][]float64{}
+		o.Series = map[string]trial.Series{}
+		for _, f := range write {
+			f(o)
+		}
+		o.MostTouched = slices.ContainsFunc(wanted, func(name string) bool { return slices.Contains(OfUntouched, name) }) && s.mostTouched()
+		if s.schedule != nil {
+			o.Unmet = s.schedule.Unmet()
+		}
+	}
+}
+
+// one is a single value.
+func one(x float64) []float64 { return []float64{x} }
+
+// count is a measure that counts events.
+func count(counts func(s *Source, e *scenario.Event) bool) func(*Source) func() []float64 {
+	return func(s *Source) func() []float64 {
+		n := 0.0
+		s.Listen(func(e *scenario.Event) {
+			if counts(s, e) {
+				n++
+			}
+		})
+		return func() []float64 { return one(n) }
+	}
+}

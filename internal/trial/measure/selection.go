@@ -1,0 +1,90 @@
+package measure
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// Selection: who is picked as a ping target, and how long one has to wait for it (SWIM
+// §3.1 and §4.3).
+var selection = []Measure{
+	{
+		Name: "probe_gap_max", Unit: "periods", Doc: "The most protocol periods between two probes of the same target by one member.", Needs: Probing,
+		Of: func(s *Source) func() []float64 {
+			g := share(s, watchProbeGaps)
+			return func() []float64 { return one(g.most) }
+		},
+	},
+	{
+		Name: "probe_gap_share", Unit: "1", Doc: "The longest gap between two probes of a target as a share of the bound 2n−1, with n the length of the member's list at the second probe.", Needs: Probing,
+		Of: func(s *Source) func() []float64 {
+			g := share(s, watchProbeGaps)
+			return func() []float64 { return one(g.share) }
+		},
+	},
+	{
+		Name: "chosen", Unit: "1", Doc: "Share of members and protocol periods, after the warm-up, in which some member picked the member as its ping target. Crashed members that are still listed count, too.", Needs: Probing,
+		Of: chosen,
+	},
+}
+
+// onProbe calls f when a member begins a probe.
+func (s *Source) onProbe(f func(now time.Duration, prober, target uint32)) {
+	s.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
+		if m.BeginsProbe {
+			f(now, m.From, m.To)
+		}
+	})
+}
+
+type probeGaps struct{ most, share float64 }
+
+func watchProbeGaps(s *Source) *probeGaps {
+	n := len(s.Histories)
+	count := make([]int32, n)  // probes begun by each member
+	last := make([][]int32, n) // the count at the last selection of each target; 0 if none
+	gaps := &probeGaps{}
+	view := share(s, watchGroup)
+	s.onProbe(func(_ time.Duration, prober, target uint32) {
+		count[prober]++
+		if last[prober] == nil {
+			last[prober] = make([]int32, n)
+		}
+		at := &last[prober][target]
+		if *at > 0 {
+			gap, list := float64(count[prober]-*at), float64(view.size[prober]-1)
+			gaps.most, gaps.share = max(gaps.most, gap), max(gaps.share, gap/(2*list-1))
+		}
+		*at = count[prober]
+	})
+	return gaps
+}
+
+func chosen(s *Source) func() []float64 {
+	picked := make([]bool, len(s.Histories))
+	times, memberPeriods := 0.0, 0.0
+	s.onProbe(func(now time.Duration, _, target uint32) {
+		if now >= s.Warmup {
+			picked[target] = true
+		}
+	})
+	s.everyPeriod(func([]uint32) {
+		for id, is := range picked {
+			if s.Histories[id].Started == scenario.Never {
+				continue
+			}
+			memberPeriods++
+			if is {
+				times++
+			}
+		}
+		clear(picked)
+	})
+	return func() []float64 {
+		if memberPeriods == 0 {
+			return nil
+		}
+		return one(times / memberPeriods)
+	}
+}

@@ -1,0 +1,132 @@
+package replay
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// World sets up trials of groups of members, whose logs can be joined before they run.
+type World interface {
+	Session(trial.Spec) (*scenario.Session, error)
+}
+
+// Trace runs a trial and writes down what happened. A line is a time in seconds, a
+// member, and what it did:
+//
+//   - 60.512000      5  crashes
+//     61.204113  3 → 5  ping #31
+//     61.204513  3 ✗ 5  ping #31 was not read: nobody is there
+//     61.304113  3 → 2  ping-req #31 for 5
+//     63.204113      3  probe of 5 failed: no ack by the end of the period
+//     63.204113      3  suspects 5, incarnation 0: its own probe failed
+//
+// What the schedule did is marked with a star.
+func Trace(ctx context.Context, w World, spec trial.Spec, opts trial.TraceOptions, to io.Writer) error {
+	s, err := w.Session(spec)
+	if err != nil {
+		return err
+	}
+	out := bufio.NewWriter(to)
+	t := newTracer(s, opts, out)
+	t.head(spec)
+	steps, err := s.Run(ctx)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "# The trial ended at %.6f s of virtual time, after %d events.\n", s.Log.End.Seconds(), steps)
+	return out.Flush()
+}
+
+// tracer writes a line for everything that happens.
+type tracer struct {
+	out      *bufio.Writer
+	members  []int // whom the reader wants to hear of; nil: everybody
+	period   time.Duration
+	protocol scenario.Protocol
+	digits   int            // of the largest member's number
+	failed   scenario.Event // the latest failed probe
+}
+
+// signs of a line: what a message did between the two members named.
+const (
+	sends     = "→"
+	reads     = "←"
+	loses     = "✗"
+	postpones = "⋯"
+)
+
+func newTracer(s *scenario.Session, opts trial.TraceOptions, out *bufio.Writer) *tracer {
+	t := &tracer{out: out, members: opts.Members, period: s.Log.Period, protocol: s.Protocol, digits: len(fmt.Sprint(len(s.Log.Histories) - 1))}
+	s.Log.Listen(t.event)
+	if !opts.Messages {
+		return t
+	}
+	for station, tell := range map[scenario.Station]func(now time.Duration, m *scenario.Message){
+		scenario.Written: func(now time.Duration, m *scenario.Message) { t.message(now, m.From, sends, m.To, contents(m)) },
+		scenario.Read:    func(now time.Duration, m *scenario.Message) { t.message(now, m.To, reads, m.From, title(m)) },
+		scenario.Waiting: func(now time.Duration, m *scenario.Message) {
+			t.message(now, m.To, postpones, m.From, title(m)+" has arrived, and waits")
+		},
+		scenario.Lost: func(now time.Duration, m *scenario.Message) {
+			t.message(now, m.From, loses, m.To, title(m)+" was "+m.Why)
+		},
+	} {
+		s.Log.OnMessage(station, func(now time.Duration, m *scenario.Message) {
+			if t.wanted(m.From, m.To) {
+				tell(now, m)
+			}
+		})
+	}
+	return t
+}
+
+// head writes what the trial is and how to read what follows.
+func (t *tracer) head(spec trial.Spec) {
+	fmt.Fprintf(t.out, "# %s, seed %d. Protocol period %v", spec.Experiment, spec.Seed, t.period)
+	if t.protocol.Probes {
+		fmt.Fprintf(t.out, ", ping time-out %v, ping-req to %d", t.protocol.PingTimeout, t.protocol.PingReqMembers)
+	}
+	fmt.Fprintln(t.out, ".")
+	fmt.Fprintf(t.out, "# Seconds, member, what it does. * is the schedule's doing. A message: a %s b sends, b %s a reads, b %s a waits unread, a %s b is lost.\n",
+		sends, reads, postpones, loses)
+}
+
+// event writes a line about one member.
+func (t *tracer) event(e *scenario.Event) {
+	if e.Kind == scenario.ProbeFailed {
+		t.failed = *e
+	}
+	mark, member, what := " ", e.Observer, ""
+	switch {
+	case e.Words != "":
+		mark, member, what = "*", e.Subject, e.Words
+	case e.Observer != scenario.Nobody:
+		probed := t.failed.At == e.At && t.failed.Observer == e.Observer && t.failed.Subject == e.Subject
+		what = conclusion(e, probed, t.protocol)
+	}
+	if what != "" && t.wanted(member, e.Subject) {
+		who := strconv.Itoa(int(member))
+		if member == scenario.Nobody {
+			who = "all"
+		}
+		fmt.Fprintf(t.out, "%s %10.6f  %*s  %s\n", mark, e.At.Seconds(), 2*t.digits+3, who, what)
+	}
+}
+
+// message writes a line about a message between two members.
+func (t *tracer) message(now time.Duration, id uint32, sign string, other uint32, what string) {
+	fmt.Fprintf(t.out, "  %10.6f  %*d %s %-*s  %s\n", now.Seconds(), t.digits, id, sign, t.digits, receiver(other), what)
+}
+
+// wanted says whether the reader wants to hear of one of two members.
+func (t *tracer) wanted(a, b uint32) bool {
+	return t.members == nil || slices.Contains(t.members, int(a)) || slices.Contains(t.members, int(b))
+}

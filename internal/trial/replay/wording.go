@@ -1,0 +1,121 @@
+package replay
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// receiver is how the trace calls the receiver of a message.
+func receiver(id uint32) string {
+	if id == scenario.Nobody {
+		return "*" // a multicast
+	}
+	return fmt.Sprint(id)
+}
+
+// title names a message in a few words, and says on whose behalf a helper sends it.
+// A message of another protocol than SWIM is named by its type.
+func title(sent *scenario.Message) string {
+	m, is := sent.Content.(*swim.Message)
+	switch {
+	case !is:
+		return reflect.TypeOf(sent.Content).Name()
+	case m.Kind == swim.Ping && m.Stream:
+		return fmt.Sprintf("ping #%d over a stream", m.Seq)
+	case m.Kind == swim.Ping && !sent.BeginsProbe:
+		return fmt.Sprintf("ping #%d on behalf of %d", m.Seq, sent.Probe.Prober)
+	case m.Kind == swim.Ping:
+		return fmt.Sprintf("ping #%d", m.Seq)
+	case m.Kind == swim.PingReq:
+		return fmt.Sprintf("ping-req #%d for %d", m.Seq, m.Target)
+	case m.Kind == swim.Ack && uint32(m.Target) != sent.From:
+		return fmt.Sprintf("ack #%d passed on from %d", m.Seq, m.Target)
+	case m.Kind == swim.Ack:
+		return fmt.Sprintf("ack #%d", m.Seq)
+	}
+	return m.Kind.String()
+}
+
+// contents tells all that a message says.
+func contents(sent *scenario.Message) string {
+	m, is := sent.Content.(*swim.Message)
+	switch {
+	case !is || len(m.Updates) == 0:
+		return title(sent)
+	case m.Kind == swim.Welcome:
+		return fmt.Sprintf("%s, a list of %d", title(sent), len(m.Updates))
+	}
+	updates := make([]string, len(m.Updates))
+	for i, u := range m.Updates {
+		updates[i] = fmt.Sprintf("%d %v, incarnation %d", u.Member, u.State, u.Incarnation)
+		if u.From != u.Member {
+			updates[i] += fmt.Sprintf(", says %d", u.From)
+		}
+	}
+	return fmt.Sprintf("%s  [%s]", title(sent), strings.Join(updates, "; "))
+}
+
+// conclusion tells what a member concluded, and from what. probed says whether a probe
+// of its own has just failed. A suspicion of its own without that is one that it found
+// on another's list and made its own.
+func conclusion(e *scenario.Event, probed bool, p scenario.Protocol) string {
+	own := e.Source == e.Observer
+	because := func(itself string, hearsay string) string {
+		if own {
+			return itself
+		}
+		return fmt.Sprintf("heard that %d %s", e.Source, hearsay)
+	}
+	ownSuspicion := "so says a list that it was sent"
+	if probed {
+		ownSuspicion = "its own probe failed"
+	}
+	switch e.Kind {
+	case scenario.ProbeFailed:
+		if !p.Probes {
+			return fmt.Sprintf("has heard nothing of %d for too long", e.Subject)
+		}
+		return fmt.Sprintf("probe of %d failed: no ack by the end of the period", e.Subject)
+	case scenario.Suspected:
+		return fmt.Sprintf("suspects %d, incarnation %d: %s", e.Subject, e.Incarnation, because(ownSuspicion, "does"))
+	case scenario.Cleared:
+		if e.Source == e.Subject {
+			return fmt.Sprintf("no longer suspects %d: heard its refutation, incarnation %d", e.Subject, e.Incarnation)
+		}
+		return fmt.Sprintf("no longer suspects %d: %s", e.Subject, because("got an ack of it", "got an ack of it"))
+	case scenario.Faulty:
+		itself := "it has been silent for too long"
+		switch {
+		case p.Suspicion:
+			itself = "the suspicion has run out"
+		case p.Probes:
+			itself = "its own probe failed"
+		}
+		return fmt.Sprintf("lists %d as faulty: %s", e.Subject, because(itself, "declared it so"))
+	case scenario.Confirmation:
+		if own {
+			return fmt.Sprintf("suspects %d more firmly: %s", e.Subject, ownSuspicion)
+		}
+		return fmt.Sprintf("suspects %d more firmly: heard that %d does too", e.Subject, e.Source)
+	case scenario.Joined:
+		if e.Source == e.Subject {
+			return fmt.Sprintf("lists %d, which makes itself known", e.Subject)
+		}
+		return fmt.Sprintf("lists %d, named by %d", e.Subject, e.Source)
+	case scenario.Left:
+		return fmt.Sprintf("removes %d from its list: it has left", e.Subject)
+	case scenario.StreamAcked:
+		return fmt.Sprintf("got the ack of %d over a stream, and none by datagrams", e.Subject)
+	case scenario.Refuted:
+		return fmt.Sprintf("hears that it is accused by %d, and refutes that with incarnation %d", e.Source, e.Incarnation)
+	case scenario.Excluded:
+		return fmt.Sprintf("hears that it was declared faulty by %d", e.Source)
+	case scenario.Stopped:
+		return "ends its protocol"
+	}
+	return ""
+}

@@ -1,0 +1,332 @@
+package scenario
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/wiresize"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates/preset"
+	"github.com/swimlab/swimlab/lifeguard"
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/profile"
+)
+
+// Scenario is a trial's Spec, decoded.
+type Scenario struct {
+	System  System
+	Network Network
+	Faults  []Fault
+	Run     Run
+	Measure []string
+	Seed    uint64
+
+	settings Settings // those of the protocol, System for SWIM
+}
+
+// System is the system under test: the `system` section of a definition whose
+// protocol is swim. What is not given is the preset's.
+type System struct {
+	Group `key:",squash"`
+	// Preset names the configuration to start from, one of presets.
+	Preset string `key:"preset"`
+	// Table is how members keep their lists: dense, roster, or auto. See SharesRoster.
+	Table string `key:"table"`
+
+	PingTimeout      time.Duration `key:"ping_timeout"`
+	PingReqMembers   int           `key:"ping_req_members"`
+	Selection        string        `key:"selection"`
+	Dissemination    string        `key:"dissemination"`
+	Suspicion        bool          `key:"suspicion"`
+	SuspicionMult    float64       `key:"suspicion_mult" when:"suspicion"`
+	RetransmitMult   float64       `key:"retransmit_mult" when:"dissemination=infection"`
+	MaxUpdates       int           `key:"max_updates" when:"dissemination=infection,wire.codec!=memberlist"`
+	Balanced         bool          `key:"balanced" when:"dissemination=infection"`
+	PingerClears     bool          `key:"pinger_clears" when:"suspicion"`
+	StopWhenExcluded bool          `key:"stop_when_excluded"`
+
+	// What deployments added; see swim.Config.
+	Precedence             string        `key:"precedence"`
+	Log10                  bool          `key:"log10"`
+	GossipInterval         time.Duration `key:"gossip_interval"`
+	GossipNodes            int           `key:"gossip_nodes" when:"gossip_interval"`
+	GossipToTheDead        time.Duration `key:"gossip_to_the_dead" when:"gossip_interval"`
+	ReapAfter              time.Duration `key:"reap_after"`
+	PushPullInterval       time.Duration `key:"push_pull_interval"`
+	PushPullConfirms       bool          `key:"push_pull_confirms" when:"push_pull_interval,lifeguard.lha_suspicion"`
+	ReconnectInterval      time.Duration `key:"reconnect_interval"`
+	ReconnectAll           bool          `key:"reconnect_all" when:"reconnect_interval"`
+	StreamFallback         bool          `key:"stream_fallback"`
+	KeepPace               bool          `key:"keep_pace"`
+	AccusePinged           bool          `key:"accuse_pinged"`
+	AnswerFirst            bool          `key:"answer_first"`
+	SuspicionWithoutGossip bool          `key:"suspicion_without_gossip" when:"suspicion"`
+	LargestFirst           bool          `key:"largest_first"`
+	LossyQueue             bool          `key:"lossy_queue" when:"largest_first"`
+
+	// StreamTimeout is how long an exchange over a stream may take; one that
+	// waits longer, at a slow or paused member, fails. memberlist's TCPTimeout.
+	StreamTimeout time.Duration `key:"stream_timeout" when:"push_pull_interval or stream_fallback or reconnect_interval"`
+
+	// Wire is how messages are encoded, for their sizes.
+	Wire wiresize.Wire `key:"wire"`
+	// Lifeguard is local health awareness; all of it is off unless given.
+	Lifeguard Lifeguard `key:"lifeguard"`
+	// Coordinates has members keep network coordinates, learnt from their own
+	// probes and borne by their acks; nil for none.
+	Coordinates *preset.Vivaldi `key:"coordinates"`
+}
+
+// Run is how long a trial lasts: the `run` section.
+type Run struct {
+	// Warmup is how long the group runs before measures that count begin to.
+	Warmup time.Duration `key:"warmup"`
+	// Duration is how long the trial lasts in all; without it, until the last of the
+	// faults is over.
+	Duration time.Duration `key:"duration"`
+	// StopWhen ends the trial as soon as nothing more is to be measured:
+	// detected, every crash noticed by somebody; removed, every crash
+	// confirmed by everybody. Empty runs to Duration.
+	StopWhen string `key:"stop_when"`
+}
+
+var (
+	// presets are configurations by their names: those of package swim, with Lifeguard off until
+	// the definition has it on, and those of package live's members.
+	presets = map[string]profile.Profile{
+		"paper":       off(swim.Paper(), lifeguard.Paper()),
+		"deployed":    off(swim.Deployed(), lifeguard.Deployed()),
+		"recommended": off(swim.Recommended(), lifeguard.Paper()),
+		"lan":         profile.LAN(),
+		"wan":         profile.WAN(),
+		"local":       profile.Local(),
+	}
+	orders         = map[string]swim.Precedence{"paper": swim.PaperPrecedence, "deployed": swim.DeployedPrecedence}
+	selections     = map[string]swim.Selection{"round_robin": swim.RoundRobin, "random": swim.RandomTarget}
+	disseminations = map[string]swim.Dissemination{"infection": swim.Infection, "multicast": swim.Multicast, "none": swim.NoDissemination}
+)
+
+func off(c swim.Config, l lifeguard.Config) profile.Profile {
+	l.LHAProbe, l.LHASuspicion, l.Buddy = false, false, false
+	return profile.Profile{Protocol: c, Lifeguard: l, StreamTimeout: 10 * time.Second}
+}
+
+// maxMembers bounds a group; a definition that asks for more is surely a slip.
+const maxMembers = 2_000_000
+
+// Decode reads and checks the Spec of a group whose protocol is SWIM. What the Scenario points
+// to may be shared with other trials, and nobody changes it.
+func Decode(spec trial.Spec) (*Scenario, error) {
+	type decoded struct {
+		Scenario
+		err error
+	}
+	d := spec.Decoded.Get(func() any {
+		d := &decoded{}
+		d.err = d.read(spec, &d.System)
+		return d
+	}).(*decoded)
+	own := d.Scenario
+	own.Seed, own.settings = spec.Seed, &own.System
+	return &own, d.err
+}
+
+// DecodeGroup reads and checks the Spec of a group with another protocol, whose
+// settings it fills in. The scenario's System has the Group of them.
+func DecodeGroup(spec trial.Spec, settings Settings) (*Scenario, error) {
+	s := &Scenario{}
+	return s, s.read(spec, settings)
+}
+
+func (s *Scenario) read(spec trial.Spec, settings Settings) error {
+	s.Measure, s.Seed, s.settings = spec.Measure, spec.Seed, settings
+	if err := s.readNetwork(spec.Network); err != nil {
+		return err
+	}
+	if _, given := spec.System["members"]; !given && len(s.Network.Sites) > 0 {
+		spec.System = maps.Clone(spec.System)
+		spec.System["members"] = s.Network.founders()
+	}
+	if err := settings.Read(spec.System); err != nil {
+		return err
+	}
+	s.System.Group = *settings.Common()
+	if err := trial.Decode("run", spec.Run, &s.Run); err != nil {
+		return err
+	}
+	for i, section := range spec.Faults {
+		fault, err := newFault(fmt.Sprintf("faults.%d", i), section)
+		if err != nil {
+			return err
+		}
+		s.Faults = append(s.Faults, fault)
+	}
+	if err := s.resolveSites(); err != nil {
+		return err
+	}
+	if _, given := spec.Run["duration"]; !given {
+		s.Run.Duration = s.lastFaultEnds()
+	}
+	s.restartAtOnce()
+	return s.check()
+}
+
+// Read implements [Settings]: the preset's values first, and the section's over them.
+func (s *System) Read(section map[string]any) error {
+	name, _ := section["preset"].(string)
+	if name == "" {
+		name = "paper"
+	}
+	base, ok := presets[name]
+	if !ok {
+		return &trial.KeyError{Key: "system.preset", Got: section["preset"], Want: "one of " + strings.Join(slices.Sorted(maps.Keys(presets)), ", ")}
+	}
+	c := &base.Protocol
+	*s = System{
+		Group: Group{Phases: "uniform"}, Preset: name, Table: "auto", StreamTimeout: base.StreamTimeout,
+		Selection: nameOf(selections, c.Selection), Dissemination: nameOf(disseminations, c.Dissemination), Precedence: nameOf(orders, c.Precedence),
+	}
+	copySame(s, c)
+	copySame(&s.Lifeguard, &base.Lifeguard)
+	if given, is := section["coordinates"].(map[string]any); is {
+		coordinates, err := preset.VivaldiOf("system.coordinates", given)
+		if err != nil {
+			return err
+		}
+		s.Coordinates = &coordinates
+	}
+	if err := trial.Decode("system", section, s); err != nil {
+		return err
+	}
+	return s.check()
+}
+
+// CheckUnread returns the keys of the Spec that nothing reads; see [trial.Unread].
+func (s *Scenario) CheckUnread(spec trial.Spec) error {
+	return trial.CheckUnread(spec, map[string]any{"system": s.settings, "network": s.Network, "run": s.Run, "faults": s.Faults})
+}
+
+// lastFaultEnds is when no fault lasts any more; 0 if that is not known.
+func (s *Scenario) lastFaultEnds() (end time.Duration) {
+	for _, f := range s.Faults {
+		at, width, known := f.At.Span()
+		_, _, lasts := f.Words()
+		if !known || lasts == 0 {
+			return 0
+		}
+		end = max(end, at+width+lasts)
+	}
+	return end
+}
+
+func nameOf[T comparable](names map[string]T, value T) string {
+	for name, v := range names {
+		if v == value {
+			return name
+		}
+	}
+	return ""
+}
+
+// copySame gives a struct's fields the values of another's that have the same name and type: the
+// settings of [System] and of [swim.Config] that are no names.
+func copySame(into, from any) {
+	to, of := reflect.ValueOf(into).Elem(), reflect.ValueOf(from).Elem()
+	types := [2]reflect.Type{to.Type(), of.Type()}
+	same, known := sameFields.Load(types)
+	if !known {
+		var fields [][2][]int
+		for _, f := range reflect.VisibleFields(types[1]) {
+			if own, is := types[0].FieldByName(f.Name); is && own.Type == f.Type {
+				fields = append(fields, [2][]int{own.Index, f.Index})
+			}
+		}
+		same, _ = sameFields.LoadOrStore(types, fields)
+	}
+	for _, field := range same.([][2][]int) {
+		to.FieldByIndex(field[0]).Set(of.FieldByIndex(field[1]))
+	}
+}
+
+// sameFields has the places of the fields that copySame copies, by the two types: a trial asks
+// for them several times.
+var sameFields sync.Map
+
+// Config is the protocol's configuration.
+func (s System) Config() swim.Config {
+	c := swim.Config{Selection: selections[s.Selection], Dissemination: disseminations[s.Dissemination]}
+	copySame(&c, &s)
+	c.Precedence, c.LossyQueue = orders[s.Precedence], s.LossyQueue && s.LargestFirst
+	if sizes := s.Sizes(); sizes != nil {
+		c.Sizer, c.PacketBytes = sizes, s.Wire.Room()
+	}
+	return c
+}
+
+// Sizes measures messages without encoding them; nil without a codec. An ack's payload
+// is the coordinate, if members keep one.
+func (s System) Sizes() *wiresize.Sizes {
+	if s.Coordinates != nil && s.Wire.Contents == "" {
+		s.Wire.PayloadBytes = s.Coordinates.PayloadBytes()
+	}
+	return s.Wire.Sizes()
+}
+
+// rosterFrom is the size from which on the members of a group share a roster
+// unless the definition says otherwise. A list in each of 4,096 members takes
+// 200 MB.
+const rosterFrom = 4096
+
+// SharesRoster says whether the members keep their lists as differences from a
+// roster. Both kinds of table give the same distributions of results, but not the
+// same draws: a trial's bytes depend on the choice.
+func (s System) SharesRoster() bool {
+	return s.Table == "roster" || s.Table == "auto" && s.Members >= rosterFrom
+}
+
+// Capacity is how many handles there will ever have been: those of the members
+// at time 0, and one for every join and restart of the schedule.
+func (s *Scenario) Capacity() int {
+	n := s.System.Members
+	for _, f := range s.Faults {
+		n += f.Joiners()
+	}
+	return n
+}
+
+// hosts is how many machines that takes. A process restarts where it ran.
+func (s *Scenario) hosts() int {
+	n := s.System.Members
+	for _, f := range s.Faults {
+		if f.Join != nil {
+			n += f.Join.Members
+		}
+	}
+	return n
+}
+
+// PlaceOnHosts draws a host of the dataset for each handle, without repetition.
+// Those of restarted processes are left open.
+func (s *Scenario) PlaceOnHosts(hosts int, rng *rand.Rand) []int {
+	free := rng.Perm(hosts)
+	placed := make([]int, 0, s.Capacity())
+	place := func(n int) {
+		placed = append(placed, free[:n]...)
+		free = free[n:]
+	}
+	place(s.System.Members)
+	for _, f := range s.Faults {
+		if f.Join != nil {
+			place(f.Join.Members)
+		} else {
+			placed = append(placed, make([]int, f.Joiners())...)
+		}
+	}
+	return placed
+}

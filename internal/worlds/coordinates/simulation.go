@@ -1,0 +1,368 @@
+package coordinates
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/portable"
+	"github.com/swimlab/swimlab/vivaldi"
+)
+
+// Protocol is how definitions call what this package runs.
+const Protocol = "vivaldi"
+
+// World runs the trials of this package's protocol. It is one of package
+// simulation's.
+type World struct{ Open trial.Open }
+
+// DatasetNames lists the dataset a trial needs, without loading it.
+func (World) DatasetNames(spec trial.Spec) []string {
+	if name, ok := spec.Network["dataset"].(string); ok && name != "" {
+		return []string{name}
+	}
+	return nil
+}
+
+// Check says whether the trial could run: its sections, its measures and its
+// dataset. Its error is a *trial.KeyError.
+func (runs World) Check(spec trial.Spec) error {
+	p, err := decode(spec)
+	if err != nil {
+		return err
+	}
+	if p.Frames > 0 { // the last slice of time is there only if all are
+		if _, err := runs.Open(fmt.Sprintf("%s:%d", p.Dataset, p.Frames)); err != nil {
+			return &trial.KeyError{Key: "network.dataset", Err: err}
+		}
+		p.Frames = 1
+	}
+	if _, err = newSimulation(p, runs.Open); err != nil {
+		return err
+	}
+	return trial.CheckUnread(spec, map[string]any{"system": p.system, "network": p.network, "run": p.run})
+}
+
+// Run runs the trial and measures it. Observations.Events counts the samples.
+func (runs World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
+	p, err := decode(spec)
+	if err != nil {
+		return trial.Observations{}, err
+	}
+	s, err := newSimulation(p, runs.Open)
+	if err != nil {
+		return trial.Observations{}, err
+	}
+	if p.Method != "vivaldi" {
+		placed, err := p.fit(ctx, s.hosts, spec.Decoded)
+		if err != nil {
+			return trial.Observations{}, err
+		}
+		return s.observe(placed), nil
+	}
+	if err := s.run(ctx); err != nil {
+		return trial.Observations{}, err
+	}
+	return s.observe(s.embedding()), nil
+}
+
+// simulation is one trial under way.
+type simulation struct {
+	*plan
+	hosts    *hosts
+	contacts *contacts
+	liars    *liars
+	// The nodes are a population, which is fast, or, where a trial asks for more than
+	// the published algorithm, members.
+	population *vivaldi.Population
+	members    []*vivaldi.Member[int]
+
+	order                         []int // in which the nodes act
+	rng, directions, noise, churn *rand.Rand
+
+	joined, old []bool // who is there, and who was from the start; nil when all are
+	honest      []bool // nil when all are
+	replaced    []bool // since before
+	// before is where everybody was when the joining members came, when the attack began,
+	// or else at half-time; nil until then.
+	before []vivaldi.Coordinate
+
+	table    []time.Duration // of a view's predictions
+	errors   []float64       // of a view's pairs
+	turn     int             // turns that are over
+	taken    uint64          // samples
+	inTurn   int             // of them, those of the turn under way
+	attacked bool
+	curves   curves
+	moves    moves
+	refused  refusals
+	stream   *stream // nil unless a measure asks for it
+	// onSample is called after each sample; nil unless somebody observes.
+	onSample func() error
+}
+
+func newSimulation(p *plan, open trial.Open) (*simulation, error) {
+	h, err := p.load(open)
+	if err != nil {
+		return nil, err
+	}
+	s := &simulation{
+		plan: p, hosts: h, order: make([]int, h.n), replaced: make([]bool, h.n),
+		rng: p.draws(streamOrder), directions: p.draws(streamDirections), noise: p.draws(streamNoise), churn: p.draws(streamChurn),
+	}
+	for i := range s.order {
+		s.order[i] = i
+	}
+	if s.contacts, err = newContacts(p, h, p.draws(streamContacts), s.rng); err != nil {
+		return nil, err
+	}
+	if s.liars = newLiars(p.Attack, p.config.Config, h.n, p.draws(streamLiars)); s.liars.count > 0 {
+		s.honest = make([]bool, h.n)
+		for i, lies := range s.liars.is {
+			s.honest[i] = !lies
+		}
+	}
+	if come := p.newcomers(); come > 0 {
+		s.joined, s.old = make([]bool, h.n), make([]bool, h.n)
+		for _, i := range p.draws(streamNewcomers).Perm(h.n)[come:] {
+			s.joined[i], s.old[i] = true, true
+		}
+	}
+	s.contacts.meet(h, s.joined)
+	s.moves.wanted = p.wants(ofMoves)
+	if p.wants(ofStream) {
+		s.stream = &stream{}
+	}
+	return s, nil
+}
+
+// populate puts the nodes where they start.
+func (s *simulation) populate() (err error) {
+	n := s.hosts.n
+	published := s.config == vivaldi.MemberConfig{Config: s.config.Config}
+	if published && s.Attack.Kind == "none" && s.Frames == 0 && s.Noise == 0 && s.Churn == 0 && s.stream == nil {
+		s.population, err = vivaldi.NewPopulation(s.config.Config, n, s.directions)
+		return err
+	}
+	s.config.Filter.Peers = min(s.config.Filter.Peers, n) // the memory of a filter is reserved
+	s.members = make([]*vivaldi.Member[int], n)
+	for i := range s.members {
+		if err := s.create(i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// create puts a new member in place i.
+func (s *simulation) create(i int) (err error) {
+	s.members[i], err = vivaldi.NewMember[int](s.config, s.directions)
+	return err
+}
+
+func (s *simulation) run(ctx context.Context) error {
+	if err := s.populate(); err != nil {
+		return err
+	}
+	for s.turn < s.turns {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := s.step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// step is one turn: every node that is there acts, in random order.
+func (s *simulation) step() error {
+	if err := s.begin(); err != nil {
+		return err
+	}
+	shuffle(s.rng, s.order)
+	for _, i := range s.order {
+		if s.joined != nil && !s.joined[i] {
+			continue
+		}
+		for _, peer := range s.contacts.next(i) {
+			s.sample(i, peer)
+			if s.onSample != nil {
+				if err := s.onSample(); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	s.turn++
+	s.inTurn = 0
+	if s.stream != nil && s.turn%s.frame == 0 {
+		s.stream.endFrame(s)
+	}
+	s.curves.look(s)
+	return nil
+}
+
+// now is how far the trial is, by its clock.
+func (s *simulation) now() float64 {
+	n := float64(s.hosts.n)
+	if s.inRounds {
+		return float64(s.taken) / n
+	}
+	return (float64(s.turn) + float64(s.inTurn)/n) / float64(s.frame)
+}
+
+// begin is what happens before a turn's samples: the network changes, nodes join or
+// are replaced, an attack begins.
+func (s *simulation) begin() error {
+	s.happen()
+	each := s.turn
+	if s.inRounds {
+		each *= s.Neighbours
+	}
+	s.attacked = each >= s.AttackAfter
+	s.moves.on = s.moves.wanted && 10*(s.turn+1) >= 9*s.turns
+	if s.turn%s.frame != 0 {
+		return nil
+	}
+	done, total := s.turn/s.frame, s.turns/s.frame
+	if s.Frames > 0 {
+		s.hosts.now = s.hosts.slices[done%s.Frames]
+	}
+	late := 2*done >= total || total == 1
+	if begins := late; s.before == nil && s.old == nil {
+		if s.AttackAfter > 0 || s.Attack.Kind != "none" {
+			begins = s.attacked
+		}
+		if begins {
+			s.remember()
+		}
+	}
+	if s.stream != nil && late {
+		s.stream.beginFrame(s)
+	}
+	if s.Churn == 0 || s.turn == 0 {
+		return nil
+	}
+	for i := range s.members {
+		if s.churn.Float64() >= s.Churn {
+			continue
+		}
+		if err := s.create(i); err != nil {
+			return err
+		}
+		for _, m := range s.members {
+			m.Forget(i)
+		}
+		s.replaced[i] = s.before != nil
+	}
+	return nil
+}
+
+// remember notes where everybody is.
+func (s *simulation) remember() {
+	s.before = make([]vivaldi.Coordinate, s.hosts.n)
+	now := s.embedding()
+	for i := range s.before {
+		s.before[i] = now.Coordinate(i)
+	}
+}
+
+// sample lets node i ask a peer where it is, and measure the round trip.
+func (s *simulation) sample(i int, peer neighbour) {
+	s.inTurn++
+	if s.moves.on {
+		s.moves.from = s.place(i)
+	}
+	if s.population != nil {
+		s.taken++
+		if s.population.Update(i, int(peer.node), peer.rtt) != nil {
+			s.refused.all++
+		}
+	} else {
+		s.ask(i, int(peer.node), peer.rtt)
+	}
+	if s.moves.on {
+		s.moves.sum += shift(s.moves.from, s.place(i))
+		s.moves.count++
+	}
+}
+
+// ask is a sample among members: the round trip may be noisy, and the reply a lie.
+func (s *simulation) ask(i, j int, rtt time.Duration) {
+	if s.hosts.now != nil {
+		var measured bool
+		if rtt, measured = s.hosts.now.RTT(i, j); !measured {
+			return
+		}
+	}
+	if s.Noise > 0 {
+		rtt = time.Duration(float64(rtt) * portable.Exp(s.Noise*s.noise.NormFloat64()))
+	}
+	s.taken++
+	node, peer := s.members[i], s.members[j]
+	r := reply{estimate: peer.ErrorEstimate(), rtt: rtt}
+	r.place = peer.Coordinate()
+	if s.attacked && s.liars.is[j] {
+		r = s.liars.lie(j, i, node.Coordinate(), node.ErrorEstimate(), r)
+	}
+	var shown vivaldi.Coordinate
+	var predicted time.Duration
+	if s.stream != nil {
+		there := peer.ApplicationCoordinate()
+		shown = node.ApplicationCoordinate()
+		predicted = vivaldi.Distance(&shown, &there)
+	}
+	// A turn is a second on the nodes' clocks.
+	err := node.Update(time.Duration(s.turn)*time.Second, j, &r.place, r.estimate, r.rtt)
+	s.refused.count(err != nil, s.attacked && !s.liars.is[i], s.liars.is[j])
+	if s.stream != nil && (err == nil || errors.Is(err, vivaldi.ErrOutlier)) {
+		s.stream.sampled(shown, node.ApplicationCoordinate(), predicted, r.rtt)
+	}
+}
+
+// place is a node's system coordinate.
+func (s *simulation) place(i int) vivaldi.Coordinate {
+	if s.population != nil {
+		return s.population.Coordinate(i)
+	}
+	return s.members[i].Coordinate()
+}
+
+// estimate is what a node believes of its error.
+func (s *simulation) estimate(i int) float64 {
+	if s.population != nil {
+		return s.population.ErrorEstimate(i)
+	}
+	return s.members[i].ErrorEstimate()
+}
+
+// embedding is where every node is, as applications are told, and what that
+// predicts.
+type embedding interface {
+	Coordinate(i int) vivaldi.Coordinate
+	Distance(i, j int) time.Duration
+}
+
+// places is an embedding that stands still.
+type places []vivaldi.Coordinate
+
+func (p places) Coordinate(i int) vivaldi.Coordinate { return p[i] }
+
+func (p places) Distance(i, j int) time.Duration { return vivaldi.Distance(&p[i], &p[j]) }
+
+func (s *simulation) embedding() embedding {
+	if s.population != nil {
+		return s.population
+	}
+	now := make(places, len(s.members))
+	for i, m := range s.members {
+		if now[i] = m.ApplicationCoordinate(); !now[i].Known() { // nothing was sampled yet
+			now[i] = m.Coordinate()
+		}
+	}
+	return now
+}

@@ -1,0 +1,133 @@
+package loopback
+
+import (
+	"encoding/json"
+	"math/rand/v2"
+	"net/netip"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim/live"
+)
+
+// Settings is the first line that a member's process reads: the member's configuration, as
+// far as it can be written down, and what else its parent wants.
+type Settings struct {
+	live.Config
+	Network Network
+	// Every is how often it reports its status by itself.
+	Every time.Duration
+}
+
+// Member is a member of this name with the profile of a loopback interface, at any port.
+func Member(name string, every time.Duration) Settings {
+	s := Settings{Config: live.Local(name), Every: every}
+	s.Bind = "127.0.0.1:0"
+	return s
+}
+
+// Network is the network that a member's shell makes of the loopback interface, the same for
+// all members. Members are their addresses, by their numbers in the rules; "" is not there.
+type Network struct {
+	scenario.Links
+	Members []string
+}
+
+// live is the network as one of its members is to have it.
+func (n *Network) live(self netip.AddrPort) live.Faults {
+	if n.Latency.Zero() && n.Jitter.Zero() && n.Loss == 0 && n.Duplicate == 0 && n.Reorder == 0 && len(n.InForce) == 0 {
+		return live.Faults{}
+	}
+	numbers := map[netip.AddrPort]uint32{}
+	for id, address := range n.Members {
+		if a, err := netip.ParseAddrPort(address); err == nil {
+			numbers[a] = uint32(id)
+		}
+	}
+	me, known := numbers[self]
+	if !known {
+		n.InForce = nil // it has yet to join
+	}
+	number := func(a netip.AddrPort) uint32 {
+		if id, is := numbers[a]; is {
+			return id
+		}
+		return me // whoever is not a member is as near as oneself
+	}
+	n.Rng = rand.New(rand.NewPCG(rand.Uint64(), 0))
+	return live.Faults{
+		Network: func(to netip.AddrPort, bytes int) []time.Duration {
+			takes, again, lost := n.Datagram(me, number(to), bytes)
+			switch {
+			case lost != "":
+				return nil
+			case again == scenario.Never:
+				return []time.Duration{takes}
+			}
+			return []time.Duration{takes, again}
+		},
+		Opens: func(to netip.AddrPort) (time.Duration, bool) {
+			other := number(to)
+			return n.Travel(me, other) + n.Travel(other, me), n.Stream(me, other) == ""
+		},
+	}
+}
+
+// Command is every other line that it reads: one of its fields.
+type Command struct {
+	Join    string          `json:",omitempty"` // the address of a member
+	Leave   bool            `json:",omitempty"`
+	Blocks  *Blocks         `json:",omitempty"`
+	Network json.RawMessage `json:",omitempty"` // a [Network]
+	Status  bool            `json:",omitempty"` // report it now
+	Collect bool            `json:",omitempty"` // report it once garbage has been collected
+}
+
+// Blocks has a member's messages be blocked for Blocked and let through for Normal by
+// turns, from an instant of the machine's clock, in nanoseconds, on, for For. The
+// member keeps the time itself: a command would come late on a busy machine.
+type Blocks struct {
+	Start                int64
+	Blocked, Normal, For time.Duration
+}
+
+// Report is a line that a member's process writes: one of its fields.
+type Report struct {
+	Ready  string  `json:",omitempty"` // it listens at this address
+	Error  string  `json:",omitempty"`
+	Event  *Event  `json:",omitempty"`
+	Status *Status `json:",omitempty"`
+	Left   bool    `json:",omitempty"` // it has said goodbye
+}
+
+// Event is a [live.Event] and its instant, in nanoseconds of the machine's clock.
+type Event struct {
+	At         int64
+	Kind       string
+	Member, By string
+	Text       string
+}
+
+// Status is how a member is.
+type Status struct {
+	At              int64 // nanoseconds of the machine's clock
+	Known           int   // members alive or suspected, itself included
+	Health          int
+	Incarnation     uint32
+	Suspected       uint64 // suspicions that it began or heard of
+	FalsePositives  uint64
+	CoordinateError float64
+	RTT             time.Duration // the median of the last round trips to others
+	Messages, Bytes uint64        // sent so far, streams' included
+	Dropped         uint64        // events that it could not report
+	CPU             time.Duration
+	Memory          uint64 // resident bytes of its own; 0 where that is not known
+	Heap            uint64 // bytes in use on the heap, garbage included
+	Routines        int    // goroutines
+	Late            uint64 // wake-ups later than it tolerates
+	Refused         uint64 // messages and streams that came in and were not taken
+	Collected       bool   `json:",omitempty"` // this answers Command.Collect
+	// Changed has the status of those members whose status is another than in the
+	// report before.
+	Changed map[string]string `json:",omitempty"`
+}

@@ -1,0 +1,74 @@
+package loopback
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim/live"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// maxMembers bounds a cluster: each member is a process.
+const maxMembers = 512
+
+// newScenario decodes a Spec and says what of it processes cannot do.
+func newScenario(spec trial.Spec) (*scenario.Scenario, error) {
+	s, err := scenario.Decode(spec)
+	if err != nil {
+		return nil, err
+	}
+	return s, limits.Check(s)
+}
+
+var limits = scenario.Limits{
+	World: "loopback", Members: maxMembers, Measures: measures(),
+	Keys: map[string]scenario.Limit{
+		"system":                            scenario.Any,
+		"system.members":                    scenario.Only(func(n int) bool { return n > 1 }, "2 or more"),
+		"system.table":                      scenario.Unread,
+		"system.precedence":                 scenario.Always("deployed", "memberlist's protocol needs it (as in presets deployed and recommended)"),
+		"system.dissemination":              scenario.Only(func(d string) bool { return d != "multicast" }, "infection or none"),
+		"system.phases":                     scenario.Always("uniform", "processes do not start at one instant"),
+		"system.coordinates":                scenario.Unread,
+		"system.wire.name_bytes":            scenario.Only(func(n int) bool { return n == 0 || n >= 5 && n <= live.MaxName }, fmt.Sprintf("5 to %d, for names that differ", live.MaxName)),
+		"system.wire.meta_bytes":            scenario.Only(func(n int) bool { return n <= wire.MaxMeta }, fmt.Sprintf("at most %d", wire.MaxMeta)),
+		"system.wire.payload_bytes":         scenario.Only(func(n int) bool { return n == 0 || n == wire.CoordinateSize }, fmt.Sprintf("0, for acks as Alertmanager's, or %d, for those of Serf with a coordinate", wire.CoordinateSize)),
+		"system.wire.contents":              scenario.Unread,
+		"system.wire.compress":              scenario.Unread,
+		"system.wire.disable_coordinates":   scenario.Unread,
+		"network":                           scenario.Any,
+		"network.dataset":                   scenario.Unread,
+		"faults":                            scenario.Any,
+		"faults.slow.backlog":               scenario.Unread,
+		"faults.slow.per_core":              scenario.Unread,
+		"faults.slow.per_send":              scenario.Unread,
+		"faults.slow.per_message":           scenario.Unread,
+		"faults.clock":                      scenario.Unread,
+		"faults.pause.suspend":              scenario.Unread,
+		"faults.cpu_exhaustion":             quotaExists,
+		"faults.cpu_exhaustion.per_message": scenario.Unread,
+		"faults.cpu_exhaustion.backlog":     scenario.Unread,
+		"run":                               scenario.Any,
+		"run.duration":                      scenario.Only(func(d time.Duration) bool { return d <= time.Hour }, "at most 1h: time is real here"),
+	},
+}
+
+// measures are what can be observed here.
+func measures() []trial.Measure { return measure.List(measure.Suspicions, ownMeasures(nil)...) }
+
+// quotaExists is the limit of a shortage of processor time.
+func quotaExists(fault any) (want string) {
+	if run, stall, ok := constants(fault.(*scenario.CPUFault)); ok && (run < minQuota || run+stall > maxQuotaPeriod) {
+		return fmt.Sprintf("run of at least %v, and run and stall of at most %v together, which is a quota that there is; or random ones, for which processes are stopped", minQuota, maxQuotaPeriod)
+	}
+	return ""
+}
+
+// A quota of a control group, as Linux has it.
+const (
+	minQuota       = time.Millisecond
+	maxQuotaPeriod = time.Second
+)

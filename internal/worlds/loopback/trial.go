@@ -1,0 +1,276 @@
+package loopback
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim/live"
+)
+
+// group is the members of a trial and what becomes of them.
+type group struct {
+	*scenario.Scenario
+	schedule *scenario.Schedule
+	cluster  *Cluster
+	byName   map[string]int // members of all times, by name
+	over     chan struct{}  // closed when the trial ends
+	ends     sync.Once
+	joining  sync.Mutex
+
+	mu        sync.Mutex // guards what follows
+	began     time.Time  // time 0; zero before
+	log       *scenario.Log
+	observe   func(*trial.Observations)
+	processes []*Process // of the members; nil of those who have yet to come
+	ids       []int      // the member of each of the cluster's processes
+	last      []Status   // of each member
+	base      []Status   // of each member, at the warm-up
+	stops     []int      // how many faults have stopped it now
+	network   Network    // that all members' shells make
+	quotas    []*quota
+	dropped   uint64
+	err       error // of a fault that could not be made
+}
+
+func newGroup(s *scenario.Scenario) *group {
+	n := s.Capacity()
+	g := &group{
+		Scenario: s, network: Network{Links: scenario.Links{Network: s.Network}}, byName: map[string]int{}, over: make(chan struct{}),
+		processes: make([]*Process, n), last: make([]Status, n), base: make([]Status, n), stops: make([]int, n),
+	}
+	g.schedule = scenario.NewSchedule(s, g, rand.New(rand.NewPCG(s.Seed, 1)), &g.mu)
+	g.log = g.schedule.Log
+	for id := range n {
+		if id < s.System.Members {
+			g.ids = append(g.ids, id)
+		}
+		g.byName[g.name(id)] = id
+	}
+	return g
+}
+
+func (g *group) name(id int) string {
+	return fmt.Sprintf("m%0*d", max(g.System.Wire.NameBytes, 5)-1, id)
+}
+
+// settings are those of a member: as published, without doubts of its own health at the start
+// and after waking late.
+func (g *group) settings(id int) Settings {
+	s, w := Member(g.name(id), 500*time.Millisecond), g.System.Wire
+	s.Protocol, s.Lifeguard = g.System.Config(), g.System.Lifeguard.Config()
+	s.Protocol.Sizer, s.Protocol.PacketBytes = nil, 0 // the shell measures its own messages
+	s.PacketBytes, s.StreamTimeout = cmp.Or(w.PacketBytes, s.PacketBytes), g.System.StreamTimeout
+	s.FirstDoubt, s.Lateness, s.Seed = 0, live.Lateness{}, g.Seed*uint64(maxMembers)+uint64(id)+1
+	const around = 8 // the encoding of a tag, without its value
+	switch {
+	case w.PayloadBytes == 0:
+		s.Family, s.Meta = live.Plain, make([]byte, w.MetaBytes)
+	case w.MetaBytes > around:
+		s.Tags = map[string]string{"pad": strings.Repeat("x", w.MetaBytes-around)}
+	}
+	return s
+}
+
+// run forms the group, and lets time pass from there to the trial's end.
+func (g *group) run(ctx context.Context, command []string) (trial.Observations, error) {
+	var err error
+	g.cluster, err = Start(ctx, Options{Members: g.System.Members, Command: command, Settings: g.settings, Hear: g.heard})
+	if err != nil {
+		return trial.Observations{}, err
+	}
+	defer g.cluster.Close()
+	defer g.end()
+	copy(g.processes, g.cluster.Members)
+	if err := g.cluster.Form(ctx, time.Minute+time.Duration(g.System.Members)*time.Second); err != nil {
+		return trial.Observations{}, err
+	}
+	g.tellOfRules()
+	g.begin()
+	select {
+	case <-ctx.Done():
+		return trial.Observations{}, ctx.Err()
+	case <-time.After(g.Run.Duration):
+	case <-g.over:
+	}
+	g.askAll()
+	return g.result()
+}
+
+// begin is time 0: it puts the warm-up's end and the faults on the schedule.
+func (g *group) begin() {
+	g.mu.Lock()
+	g.began = time.Now()
+	source := measure.Of(g.schedule, func() { g.ends.Do(func() { close(g.over) }) })
+	if g.System.Lifeguard.LHAProbe {
+		source.Health = func(id uint32) int { return g.last[id].Health }
+	}
+	g.observe = measure.Observe(source, g.Measure, ownMeasures(g)...)
+	if g.Run.Warmup == 0 {
+		copy(g.base, g.last)
+	} else {
+		g.At(g.Run.Warmup, func() {
+			g.askAll()
+			g.mu.Lock()
+			copy(g.base, g.last)
+			g.mu.Unlock()
+		})
+	}
+	g.mu.Unlock()
+	g.schedule.Begin()
+}
+
+// askAll has every member report, and gives those that can the time to.
+func (g *group) askAll() {
+	for _, p := range g.running() {
+		p.Tell(Command{Status: true})
+	}
+	time.Sleep(100 * time.Millisecond)
+}
+
+// At implements [scenario.Environment].
+func (g *group) At(t time.Duration, f func()) {
+	time.AfterFunc(t-g.Now(), func() {
+		select {
+		case <-g.over:
+		default:
+			f()
+		}
+	})
+}
+
+// Now implements [scenario.Environment].
+func (g *group) Now() time.Duration { return time.Since(g.began) }
+
+// end stops the schedule.
+func (g *group) end() {
+	g.ends.Do(func() { close(g.over) })
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, q := range g.quotas {
+		q.end()
+	}
+}
+
+func (g *group) failed(err error) {
+	if err == nil {
+		return
+	}
+	g.mu.Lock()
+	g.err = err
+	g.mu.Unlock()
+	g.ends.Do(func() { close(g.over) })
+}
+
+var kinds = map[string]scenario.Kind{
+	live.ProbeFailed.String(): scenario.ProbeFailed, live.Suspected.String(): scenario.Suspected, live.Confirmed.String(): scenario.Confirmation,
+	live.Cleared.String(): scenario.Cleared, live.Failed.String(): scenario.Faulty, live.Left.String(): scenario.Left,
+	live.Joined.String(): scenario.Joined, live.Refuted.String(): scenario.Refuted, live.StreamAcked.String(): scenario.StreamAcked,
+}
+
+// heard takes in what a member reports.
+func (g *group) heard(process int, r Report) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	by := g.ids[process]
+	switch {
+	case r.Status != nil:
+		g.dropped += r.Status.Dropped - g.last[by].Dropped
+		g.last[by] = *r.Status
+	case r.Left:
+		g.log.Add(scenario.Event{At: g.Now(), Kind: scenario.Stopped, Observer: uint32(by), Subject: uint32(by), Source: uint32(by)})
+	case r.Event != nil && !g.began.IsZero():
+		about, known := g.byName[r.Event.Member]
+		kind, counts := kinds[r.Event.Kind]
+		at := time.Duration(r.Event.At - g.began.UnixNano())
+		if !known || !counts || at < 0 || about == by && kind != scenario.Refuted {
+			return
+		}
+		source := scenario.Nobody
+		if id, known := g.byName[r.Event.By]; known {
+			source = uint32(id)
+		}
+		g.log.Add(scenario.Event{At: at, Kind: kind, Observer: uint32(by), Subject: uint32(about), Source: source})
+	}
+}
+
+// result is what the trial was asked for.
+func (g *group) result() (trial.Observations, error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	switch {
+	case g.err != nil:
+		return trial.Observations{}, g.err
+	case g.dropped > 0:
+		return trial.Observations{}, fmt.Errorf("%d events were lost on their way to be counted: the machine is too busy for this trial", g.dropped)
+	}
+	for id, p := range g.processes {
+		if p == nil || !g.log.Histories[id].Running() {
+			continue
+		}
+		select {
+		case <-p.Exited():
+			return trial.Observations{}, fmt.Errorf("member %s ended by itself: %v", p.Name, p.cmd.ProcessState)
+		default:
+		}
+	}
+	g.log.End = g.Now()
+	var seen trial.Observations
+	g.observe(&seen)
+	return seen, nil
+}
+
+// ownMeasures are made of the members' reports: they say how much they have sent, and not
+// every message. Without a group they can be listed.
+func ownMeasures(g *group) []measure.Measure {
+	total := func(of func(Status) uint64) func() []float64 {
+		return func() []float64 {
+			sum := 0.0
+			for id := range g.last {
+				sum += float64(of(g.last[id]) - of(g.base[id]))
+			}
+			return []float64{sum}
+		}
+	}
+	return []measure.Measure{
+		measure.InOwnWay("messages_sent", total(func(s Status) uint64 { return s.Messages })),
+		measure.InOwnWay("bytes_sent", total(func(s Status) uint64 { return s.Bytes })),
+		measure.InOwnWay("sent_mean", func() []float64 { return g.sentPerPeriod() }),
+		measure.InOwnWay("busiest_messages", func() []float64 { return g.busiest(func(s Status) uint64 { return s.Messages }) }),
+		measure.InOwnWay("busiest_bytes", func() []float64 { return g.busiest(func(s Status) uint64 { return s.Bytes }) }),
+	}
+}
+
+// busiest is what the member sent in a second that sent most.
+func (g *group) busiest(of func(Status) uint64) []float64 {
+	most := 0.0
+	for id := range g.last {
+		most = max(most, float64(of(g.last[id])-of(g.base[id]))/(g.Now()-g.Run.Warmup).Seconds())
+	}
+	return []float64{most}
+}
+
+// sentPerPeriod is what a member sent in a protocol period, the mean over those that
+// ran from the warm-up to the end. Each is counted between two of its reports.
+func (g *group) sentPerPeriod() []float64 {
+	sum, n := 0.0, 0.0
+	for id, h := range g.log.Histories {
+		from, to := g.base[id], g.last[id]
+		if !h.Running() || h.Started > g.Run.Warmup || to.At <= from.At {
+			continue
+		}
+		sum += float64(to.Messages-from.Messages) * float64(g.System.ProtocolPeriod) / float64(to.At-from.At)
+		n++
+	}
+	if n == 0 {
+		return nil
+	}
+	return []float64{sum / n}
+}

@@ -1,0 +1,207 @@
+package sim
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/quantile"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/vivaldi"
+)
+
+// coordinateStream is of the random numbers that coordinates take. It lies beyond
+// those of the members, so that members with coordinates and without send the same.
+const (
+	coordinateStream uint64 = 1<<63 + iota
+	dedicatedStream
+)
+
+// tracker keeps the members' network coordinates, in the way of HashiCorp's Serf:
+// a member's acks carry its coordinate and error estimate, and a member learns from
+// its own direct probes that are answered within the ping time-out. It sends
+// nothing. An ack passed on by a helper, or sent over a stream, says nothing about
+// the way to the target.
+type tracker struct {
+	cluster *Cluster
+	config  vivaldi.MemberConfig
+	rng     *rand.Rand
+	nodes   []*vivaldi.Member[uint32]
+	probes  []directProbe
+	samples []int
+	doubled *dedicated // nil unless a measure asked for it
+	// onSample are called when a member has learnt from a probe.
+	onSample []func(id uint32)
+}
+
+// directProbe is a member's current probe.
+type directProbe struct {
+	id       scenario.Probe
+	target   uint32
+	sent     time.Duration
+	answered bool
+	place    vivaldi.Coordinate // what the target's ack carries
+	estimate float64
+}
+
+// trackCoordinates has the members keep the coordinates that the scenario asks for.
+func (c *Cluster) trackCoordinates() {
+	c.tracker = c.newTracker(c.scenario.System.Coordinates.Config())
+}
+
+// newTracker has the members keep coordinates.
+func (c *Cluster) newTracker(config vivaldi.MemberConfig) *tracker {
+	s := &tracker{
+		cluster: c,
+		config:  config,
+		rng:     stream(c.scenario.Seed, coordinateStream),
+		nodes:   make([]*vivaldi.Member[uint32], len(c.members)),
+		probes:  make([]directProbe, len(c.members)),
+		samples: make([]int, len(c.members)),
+	}
+	for id := range s.nodes {
+		s.nodes[id] = newVivaldi(s.config, s.rng)
+	}
+	c.log.OnMessage(scenario.Written, s.sent)
+	c.log.OnMessage(scenario.Read, s.received)
+	return s
+}
+
+// newVivaldi cannot fail: the scenario has been checked.
+func newVivaldi(config vivaldi.MemberConfig, rng *rand.Rand) *vivaldi.Member[uint32] {
+	node, err := vivaldi.NewMember[uint32](config, rng)
+	if err != nil {
+		panic(fmt.Sprintf("sim: coordinates that were checked: %v", err))
+	}
+	return node
+}
+
+func (s *tracker) sent(now time.Duration, m *scenario.Message) {
+	if m.BeginsProbe {
+		s.probes[m.From] = directProbe{id: m.Probe, target: m.To, sent: now}
+		return
+	}
+	if p := s.probeAnsweredBy(m); p != nil && !p.answered {
+		p.answered = true
+		p.place, p.estimate = s.nodes[m.From].Coordinate(), s.nodes[m.From].ErrorEstimate()
+	}
+}
+
+func (s *tracker) received(now time.Duration, m *scenario.Message) {
+	p := s.probeAnsweredBy(m)
+	if p == nil {
+		return
+	}
+	p.id = scenario.Probe{} // a second ack is no second sample
+	rtt := now - p.sent
+	if rtt > s.cluster.config.PingTimeout || s.nodes[m.To].Update(now, p.target, &p.place, p.estimate, rtt) != nil {
+		return
+	}
+	s.samples[m.To]++
+	for _, f := range s.onSample {
+		f(m.To)
+	}
+}
+
+// probeAnsweredBy is the receiver's current probe if a message answers it and the
+// target itself sends it.
+func (s *tracker) probeAnsweredBy(m *scenario.Message) *directProbe {
+	if ack := m.Content.(*swim.Message); ack.Kind != swim.Ack || ack.Stream {
+		return nil
+	}
+	p := &s.probes[m.To]
+	if m.Probe != p.id || m.From != p.target {
+		return nil
+	}
+	return p
+}
+
+// errorsOf compares what coordinates predict with the round trips of the network,
+// over the pairs of running members: the median relative error, and the median
+// over members of a member's median absolute error in ms.
+func (c *Cluster) errorsOf(nodes []*vivaldi.Member[uint32]) (relative, absoluteMs float64) {
+	ids := c.running()
+	all := make([]float64, 0, len(ids)*len(ids)/2)
+	own := make([][]float64, len(ids))
+	for a, i := range ids {
+		own[a] = make([]float64, 0, len(ids))
+		place := nodes[i].Coordinate()
+		for b, j := range ids[:a] {
+			rtt := c.links.roundTrip(i, j)
+			off := nodes[j].Distance(&place) - rtt
+			off = max(off, -off)
+			all = append(all, float64(off)/float64(rtt))
+			ms := float64(off) / float64(time.Millisecond)
+			own[a], own[b] = append(own[a], ms), append(own[b], ms)
+		}
+	}
+	if len(all) == 0 {
+		return 0, 0
+	}
+	medians := make([]float64, len(ids))
+	for a := range medians {
+		medians[a] = quantile.Median(own[a])
+	}
+	return quantile.Median(all), quantile.Median(medians)
+}
+
+// dedicated is a Vivaldi of its own beside the members', as the paper's evaluation
+// has it: each member samples fixed neighbours drawn at random. Whenever a member
+// has learnt from a probe, its double here takes one sample too, so both have the
+// same number and meet the same network.
+type dedicated struct {
+	cluster    *Cluster
+	links      links
+	rng        *rand.Rand
+	nodes      []*vivaldi.Member[uint32]
+	neighbours [][]uint32
+	at         []int
+}
+
+// dedicatedNeighbours is where the paper found little gain in more.
+const dedicatedNeighbours = 32
+
+// double is the dedicated Vivaldi, which it starts.
+func (s *tracker) double() *dedicated {
+	if s.doubled != nil {
+		return s.doubled
+	}
+	c := s.cluster
+	d := &dedicated{cluster: c, links: c.links, rng: stream(c.scenario.Seed, dedicatedStream), at: make([]int, len(c.members))}
+	d.links.Rng = d.rng // messages must not notice
+	for id := range c.members {
+		d.nodes = append(d.nodes, newVivaldi(s.config, d.rng))
+		var others []uint32
+		for _, other := range d.rng.Perm(len(c.members)) {
+			if other != id && len(others) < dedicatedNeighbours {
+				others = append(others, uint32(other))
+			}
+		}
+		d.neighbours = append(d.neighbours, others)
+	}
+	s.doubled = d
+	s.onSample = append(s.onSample, d.sample)
+	return d
+}
+
+// sample has a member's double learn from its next neighbour that runs.
+func (d *dedicated) sample(id uint32) {
+	list := d.neighbours[id]
+	for range list {
+		if d.at[id] == len(list) {
+			d.at[id] = 0
+			d.rng.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
+		}
+		peer := list[d.at[id]]
+		d.at[id]++
+		if !d.cluster.isRunning(peer) {
+			continue
+		}
+		place := d.nodes[peer].Coordinate()
+		rtt := d.links.Travel(id, peer) + d.links.Travel(peer, id)
+		// A refused sample is a sample all the same.
+		_ = d.nodes[id].Update(d.cluster.now, peer, &place, d.nodes[peer].ErrorEstimate(), rtt)
+		return
+	}
+}

@@ -1,0 +1,90 @@
+package sim
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// links is the network at work: who can reach whom, and how fast.
+type links struct {
+	scenario.Links
+	rtts *recordings // nil without a dataset
+	host []int       // the dataset's host that each member runs on; nil without a dataset
+}
+
+// newLinks is the network of a scenario.
+func newLinks(s *scenario.Scenario, rtts *recordings) links {
+	l := links{Links: scenario.Links{Network: s.Network, Rng: stream(s.Seed, networkStream)}, rtts: rtts}
+	if rtts != nil {
+		host := s.PlaceOnHosts(rtts.Len(), stream(s.Seed, hostStream))
+		l.host = host
+		l.Way = func(from, to uint32) time.Duration { return rtts.oneWay(host[from], host[to]) }
+		if of, is := rtts.RTTs.(leaky); is {
+			if _, told := of.Loss(0, 0); told {
+				l.Leaks = func(from, to uint32) float64 {
+					share, _ := of.Loss(host[from], host[to])
+					return share
+				}
+			}
+		}
+	}
+	return l
+}
+
+// transmitCopy has the network lose a message, or deliver it, once or twice. What is lost is decided in
+// [scenario.Links], the same for all worlds.
+func (c *Cluster) transmitCopy(slot, to uint32) {
+	from := c.slots[slot].from
+	c.pass(scenario.Sent, to, &c.slots[slot], "")
+	delay, again, lost := time.Duration(0), never, ""
+	if m := &c.slots[slot].message; c.misses(&c.slots[slot], to) {
+		lost = toFormerAddress
+	} else if m.Stream {
+		delay, lost = c.links.stream(from, to, m.Kind)
+	} else {
+		delay, again, lost = c.links.Datagram(from, to, c.weigh(slot))
+	}
+	if lost != "" {
+		c.pass(scenario.Lost, to, &c.slots[slot], lost)
+		return
+	}
+	c.arrive(slot, to, delay)
+	if again != never {
+		c.arrive(slot, to, again)
+	}
+}
+
+// weigh is how many bytes a datagram has, where that matters to the network.
+func (c *Cluster) weigh(slot uint32) int {
+	if !c.links.Weighs() {
+		return 0
+	}
+	s := &c.slots[slot]
+	if s.other != nil {
+		return s.bytes
+	}
+	if c.sizes == nil {
+		c.sizes = c.scenario.System.Sizes()
+	}
+	return c.sizes.Bytes(&s.message)
+}
+
+// leaky is a dataset that may know the loss of each link, as [datasets.Matrix] does.
+type leaky interface {
+	Loss(i, j int) (share float64, told bool)
+}
+
+// oneWay is half the round trip recorded or estimated.
+func (r *recordings) oneWay(i, j int) time.Duration {
+	rtt, ok := r.roundTrip(i, j)
+	if !ok {
+		rtt = r.estimate(i, j)
+	}
+	return rtt / 2
+}
+
+// roundTrip is the recorded way there and back between two members.
+func (l *links) roundTrip(a, b uint32) time.Duration {
+	return l.rtts.oneWay(l.host[a], l.host[b]) + l.rtts.oneWay(l.host[b], l.host[a])
+}

@@ -1,0 +1,106 @@
+package sim
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// environment is the cluster as the schedule of its faults sees it: a [scenario.Environment] and a
+// [scenario.Blocker].
+type environment struct{ *Cluster }
+
+func (c environment) Now() time.Duration { return c.now }
+
+func (c environment) At(t time.Duration, f func()) { c.at(t, f) }
+
+func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool {
+	if id == replaces {
+		c.restart(id, how)
+		return true
+	}
+	if c.links.host != nil && replaces != scenario.Nobody {
+		c.links.host[id] = c.links.host[replaces]
+	}
+	c.members[id] = c.newMember(id)
+	return true
+}
+
+func (c environment) Join(id, contact uint32) {
+	m := &c.members[id]
+	if moved := c.moved[contact]; moved != nil {
+		moved.known[id] = true // it is given the address
+	}
+	m.node.Join(m.time(c.now), contact, &c.out)
+	c.flush(id, noProbe)
+}
+
+func (c environment) Leave(id uint32) {
+	m := &c.members[id]
+	m.node.Leave(m.time(c.now), &c.out)
+	c.flush(id, noProbe)
+}
+
+// Crash ends a process; what it had yet to read or send is gone.
+func (c environment) Crash(id uint32) {
+	m := &c.members[id]
+	m.up = false
+	m.makeRoom()
+	for _, slot := range m.inbox {
+		c.pass(scenario.Lost, id, &c.slots[slot], "not read before the crash")
+		c.release(slot)
+	}
+	for _, h := range m.outbox {
+		c.pass(scenario.Lost, h.to, &c.slots[h.slot], "not sent before the crash")
+		c.release(h.slot)
+	}
+	m.inbox, m.outbox, m.cpuBacklog = nil, nil, nil
+}
+
+func (c environment) Impair(id uint32, f *scenario.Fault) (relieve func()) {
+	return c.inThisLife(id, c.impair(id, f))
+}
+
+// inThisLife returns f, which does nothing once the member's process was started again.
+func (c *Cluster) inThisLife(id uint32, f func()) func() {
+	life := c.members[id].lives
+	return func() {
+		if c.members[id].lives == life {
+			f()
+		}
+	}
+}
+
+func (c *Cluster) impair(id uint32, f *scenario.Fault) (relieve func()) {
+	switch {
+	case f.Clock != nil:
+		speed := f.Clock.Speed
+		if speed == 0 {
+			speed = 1
+		}
+		return c.disturb(id, f.Clock.Jump, speed)
+	case f.Pause != nil && f.Pause.Suspend:
+		c.pause(id)
+		wake := c.disturb(id, 0, 0)
+		return func() { wake(); c.resume(id) }
+	case f.Pause != nil:
+		c.pause(id)
+		return func() { c.resume(id) }
+	case f.CPU != nil:
+		return c.starve(id, f.CPU)
+	case f.Slow.PerMessage > 0 || f.Slow.Backlog > 0:
+		return c.occupy(id, &load{f.Slow.PerMessage, f.Slow.PerSend, f.Slow.PerCore, f.Slow.Backlog})
+	}
+	return func() {}
+}
+
+func (c environment) Rule(begin, end []*scenario.Rule) { c.links.Rule(begin, end) }
+
+// isRunning says whether a member's process is up and its protocol has not ended.
+func (c *Cluster) isRunning(id uint32) bool {
+	m := &c.members[id]
+	return m.up && !m.node.Stopped()
+}
+
+// running lists the members whose protocol is running.
+func (c *Cluster) running() []uint32 { return c.log.Running() }

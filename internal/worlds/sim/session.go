@@ -1,0 +1,57 @@
+package sim
+
+import (
+	"context"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/lifeguard"
+)
+
+// Session sets up a trial whose log can be joined before it runs. The trial takes the
+// same course as in an experiment.
+func (w *World) Session(spec trial.Spec) (*scenario.Session, error) {
+	c, err := w.cluster(spec)
+	if err != nil {
+		return nil, err
+	}
+	s := &scenario.Session{
+		Log: c.log, Hosts: c.links.host,
+		Run: func(ctx context.Context) (uint64, error) { err := c.run(ctx); return c.events, err },
+	}
+	if w.detector != nil {
+		return s, nil
+	}
+	l := c.scenario.System.Lifeguard
+	s.Protocol = scenario.Protocol{
+		Probes: true, PingTimeout: c.config.PingTimeout, PingReqMembers: c.config.PingReqMembers,
+		Suspicion: c.config.Suspicion, Confirmations: l.LHASuspicion,
+		TimeoutAfter: lifeguard.New(c.config, l.Config()).TimeoutAfter,
+	}
+	if l.LHAProbe {
+		s.Health = c.watchHealth
+	}
+	return s, nil
+}
+
+// watchHealth draws no random number, so that a trial takes its course whether it is
+// watched or not.
+func (c *Cluster) watchHealth(every time.Duration, changed func(now time.Duration, id uint32, score int)) {
+	scores := make([]int, len(c.members))
+	var ask func()
+	ask = func() {
+		for id := range c.members {
+			m := &c.members[id]
+			if !m.up || m.swim() == nil {
+				continue
+			}
+			if score := m.swim().HealthScore(); score != scores[id] {
+				scores[id] = score
+				changed(c.now, uint32(id), score)
+			}
+		}
+		c.at(c.now+every, ask)
+	}
+	ask()
+}

@@ -1,0 +1,110 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/sim/roster"
+	"github.com/swimlab/swimlab/lifeguard"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// This file has SWIM's nodes be members as the simulator runs them.
+
+// swimProtocol makes the members of a group that speaks SWIM.
+type swimProtocol struct {
+	*scenario.System
+	config swim.Config
+	roster *roster.Roster // nil if every member has a list of its own
+	// founders are the members on the roster, in their first lives.
+	founders []rosterMember
+}
+
+func newSWIM(s *scenario.System) *swimProtocol {
+	return &swimProtocol{System: s, config: s.Config()}
+}
+
+// NewMember implements [scenario.Detector].
+func (p *swimProtocol) NewMember(id uint32, rng *rand.Rand) scenario.Member {
+	if p.roster == nil && p.SharesRoster() {
+		p.roster, p.founders = roster.New(p.Members), inLargePages[rosterMember](p.Members)
+	}
+	if int(id) < len(p.founders) {
+		m := &p.founders[id]
+		m.list = *roster.NewTable(swim.ID(id), p.roster, rng)
+		return p.setUp(&m.swimMember, id, rng, &m.list)
+	}
+	return p.setUp(&swimMember{}, id, rng, p.table(swim.ID(id), rng))
+}
+
+func (p *swimProtocol) setUp(m *swimMember, id uint32, rng *rand.Rand, list swim.Table) *swimMember {
+	*m = swimMember{Node: *swim.NewNode(swim.ID(id), &p.config, list, rng)}
+	var policies []swim.Policy
+	if p.Lifeguard.On() {
+		m.lifeguard = lifeguard.New(p.config, p.Lifeguard.Config())
+		policies = append(policies, m.lifeguard.Policy)
+	}
+	if err := m.SetPolicy(policies...); err != nil {
+		panic(err) // a slip in the code above: two policies that contradict each other
+	}
+	m.announces = p.config.Precedence == swim.DeployedPrecedence
+	return m
+}
+
+// table is the list of a member that is not on a roster.
+func (p *swimProtocol) table(id swim.ID, rng *rand.Rand) swim.Table {
+	switch {
+	case p.roster != nil:
+		return roster.NewTableOfJoiner(id, p.roster, rng)
+	case int(id) >= p.Members:
+		return &swim.DenseTable{}
+	}
+	return swim.NewDenseTableOf(id, p.Members, rng)
+}
+
+// swimMember is a node as a [scenario.Member], and what only SWIM's members can.
+type swimMember struct {
+	swim.Node                   // and not a pointer: in a large group each step to another place costs a cache miss
+	lifeguard *lifeguard.Policy // nil if Lifeguard is off
+	// announces: a joining member of the deployed protocol tells of itself as soon as it
+	// knows whom to tell (memberlist.go: setAlive); by the paper the contact does.
+	announces bool
+}
+
+func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
+	if m.announces {
+		m.BumpIncarnation(now, &out.Output)
+	}
+	m.Node.Join(now, swim.ID(contact), &out.Output)
+}
+
+func (m *swimMember) Leave(now time.Duration, out *scenario.Output) { m.Node.Leave(now, &out.Output) }
+
+func (m *swimMember) Handle(now time.Duration, from uint32, content any, out *scenario.Output) {
+	m.Node.Handle(now, swim.ID(from), content.(*swim.Message), &out.Output)
+}
+
+func (m *swimMember) Tick(now time.Duration, out *scenario.Output) { m.Node.Tick(now, &out.Output) }
+
+// PushPull implements [pushPuller].
+func (m *swimMember) PushPull(now time.Duration, to uint32, out *scenario.Output) {
+	m.Node.PushPull(now, swim.ID(to), &out.Output)
+}
+
+// swim is the member's node; nil if it speaks another protocol.
+func (m *member) swim() *swimMember {
+	s, _ := m.node.(*swimMember)
+	return s
+}
+
+// BlockSends implements [blocker].
+func (m *swimMember) BlockSends() { m.Node.BlockSends() }
+
+// UnblockSends implements [blocker].
+func (m *swimMember) UnblockSends(now time.Duration, out *scenario.Output) {
+	m.Node.UnblockSends(now, &out.Output)
+}
+
+// HealthScore is 0 in good health (Lifeguard §IV-A). It needs Lifeguard to be on.
+func (m *swimMember) HealthScore() int { return m.lifeguard.Health().Score() }
