@@ -11,7 +11,8 @@ import (
 func All(root string, open trial.Open) []trial.World {
 	return []trial.World{
 		NewSimulation(open),
-		Memberlist(root),
+		Memberlist.In(root),
+		Memberlist2017.In(root),
 		&loopback.World{},
 	}
 }

@@ -1,5 +1,7 @@
-// Command memberlist is the world "memberlist": HashiCorp's library, unmodified, in
-// virtual time. It answers on its standard output the trials it is asked for on its
+// Command memberlist is the world "memberlist" or, built with -modfile=2017.mod,
+// "memberlist-2017": HashiCorp's library, unmodified, in virtual time.
+//
+// It answers on its standard output the trials it is asked for on its
 // standard input, as package external describes.
 package main
 
@@ -8,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"runtime/debug"
 	"testing"
 
 	"github.com/swimlab/swimlab/internal/peer/virtual"
@@ -19,6 +22,8 @@ import (
 // own, with nothing of a test's output.
 func main() {
 	runtime.GOMAXPROCS(1) // the lab runs a trial on each core
+	// The library allocates for every update that it decodes: collect its garbage less often.
+	debug.SetGCPercent(400)
 	in, out := os.Stdin, os.Stdout
 	os.Stdout = os.Stderr
 	os.Args = os.Args[:1]

@@ -65,7 +65,6 @@ var (
 	saysNoAcks      = []byte(" has failed, no acks received")
 	saysRefuting    = []byte("[WARN] memberlist: Refuting ")
 	saysStreamOnly  = []byte("[WARN] memberlist: Was able to connect to ")
-	saysNoDatagrams = []byte(" over TCP but UDP probes failed")
 )
 
 // Write is memberlist's log, a line at a time.
@@ -74,7 +73,7 @@ func (l listener) Write(line []byte) (int, error) {
 		l.g.logged(l.g.members[l.id].name, line)
 	}
 	if rest, ok := bytes.CutPrefix(line, saysStreamOnly); ok {
-		if name, _, ok := bytes.Cut(rest, saysNoDatagrams); ok {
+		if name, _, ok := bytes.Cut(rest, []byte(" ")); ok { // the versions go on in different words
 			l.g.concluded(l.id, scenario.StreamAcked, string(name))
 		}
 	} else if rest, ok := bytes.CutPrefix(line, saysProbeFailed); ok {

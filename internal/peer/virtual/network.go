@@ -100,7 +100,7 @@ type endpoint struct {
 	dropped int                  // datagrams that found no room
 }
 
-var _ memberlist.NodeAwareTransport = (*endpoint)(nil)
+var _ memberlist.Transport = (*endpoint)(nil)
 
 // attach makes the endpoint of the next member.
 func (n *network) attach(p Peer) *endpoint {
@@ -197,11 +197,6 @@ func (e *endpoint) FinalAdvertiseAddr(string, int) (net.IP, int, error) { return
 
 // WriteTo implements [memberlist.Transport].
 func (e *endpoint) WriteTo(b []byte, addr string) (time.Time, error) {
-	return e.WriteToAddress(b, memberlist.Address{Addr: addr})
-}
-
-// WriteToAddress implements [memberlist.NodeAwareTransport].
-func (e *endpoint) WriteToAddress(b []byte, to memberlist.Address) (time.Time, error) {
 	e.count(len(b))
 	wanted := time.Now()
 	if !e.pass() {
@@ -211,7 +206,7 @@ func (e *endpoint) WriteToAddress(b []byte, to memberlist.Address) (time.Time, e
 		time.Sleep(e.peer.ResumeTime)
 	}
 	now := time.Now()
-	there := e.net.at(to.Addr)
+	there := e.net.at(addr)
 	if there == nil {
 		return now, nil
 	}
@@ -296,19 +291,14 @@ func (e *endpoint) PacketCh() <-chan *memberlist.Packet { return e.packets }
 // StreamCh implements [memberlist.Transport].
 func (e *endpoint) StreamCh() <-chan net.Conn { return e.streams }
 
-// DialTimeout implements [memberlist.Transport].
-func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, error) {
-	return e.DialAddressTimeout(memberlist.Address{Addr: addr}, timeout)
-}
-
-// DialAddressTimeout implements [memberlist.NodeAwareTransport]. The kernel of a
+// DialTimeout implements [memberlist.Transport]. The kernel of a
 // member that is held back still takes the connection; that of a crashed one, a
 // machine that is gone, answers nothing.
-func (e *endpoint) DialAddressTimeout(to memberlist.Address, timeout time.Duration) (net.Conn, error) {
+func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, error) {
 	if !e.pass() {
 		return nil, net.ErrClosed
 	}
-	there := e.net.at(to.Addr)
+	there := e.net.at(addr)
 	known := there != nil
 	if !known {
 		there = e // nobody is as far away as oneself

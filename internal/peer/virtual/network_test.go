@@ -9,7 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/hashicorp/memberlist"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -34,7 +33,7 @@ func TestABlockedMembersSocketFillsUp(t *testing.T) {
 	pair(t, Peer{ReceiveBuffer: receiveBuffer}, func(a, b *endpoint) {
 		b.close()
 		for range 1000 {
-			_, err := a.WriteToAddress(make([]byte, 100), memberlist.Address{Addr: b.address()})
+			_, err := a.WriteTo(make([]byte, 100), b.address())
 			require.NoError(t, err)
 		}
 		time.Sleep(time.Second)
@@ -85,7 +84,7 @@ func TestAStreamKeepsItsOrder(t *testing.T) {
 		for range 50 {
 			b.close()
 			time.AfterFunc(2*time.Second, b.open)
-			there, err := a.DialAddressTimeout(memberlist.Address{Addr: b.address()}, time.Second)
+			there, err := a.DialTimeout(b.address(), time.Second)
 			require.NoError(t, err, "the kernel of a blocked member takes the connection")
 			sent := ""
 			for _, word := range []string{"one ", "two ", "three ", "four"} {

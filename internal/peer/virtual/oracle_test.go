@@ -21,9 +21,9 @@ import (
 // memberlist has it.
 func aCrash(seed uint64) trial.Spec {
 	return trial.Spec{
-		World: "memberlist", Seed: seed,
+		World: virtual.Library.World, Seed: seed,
 		System: map[string]any{
-			"protocol": "swim", "preset": "deployed", "members": 16,
+			"protocol": "swim", "preset": virtual.Library.Preset, "members": 16,
 			"lifeguard": map[string]any{"lha_probe": true, "lha_suspicion": true, "buddy": true},
 		},
 		Network: map[string]any{"latency": "300us"},
@@ -226,9 +226,9 @@ func TestTheMainModuleKnowsWhatIsMeasuredHere(t *testing.T) {
 	seen, err := virtual.Run(context.Background(), t, spec)
 	require.NoError(t, err)
 	assert.Equal(t, len(spec.Measure), len(seen.Samples)+len(seen.Series))
-	modules, err := os.ReadFile("../go.mod")
+	modules, err := os.ReadFile("../" + virtual.Library.ModFile)
 	require.NoError(t, err)
-	assert.Contains(t, string(modules), "github.com/hashicorp/memberlist "+worlds.MemberlistVersion+"\n")
+	assert.Contains(t, string(modules), "github.com/hashicorp/memberlist "+virtual.Library.Version+"\n")
 }
 
 // A member that is started again at once under its name is not missed. At another address it is

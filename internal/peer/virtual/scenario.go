@@ -89,9 +89,9 @@ func (s *plan) check() error {
 // limits are those of the library's configuration. What it does not leave open is as in
 // the preset.
 var limits = scenario.Limits{
-	World: "memberlist", Members: 4096, Measures: worlds.MemberlistMeasures(),
+	World: Library.World, Members: 4096, Measures: worlds.MemberlistMeasures(),
 	Keys: map[string]scenario.Limit{
-		"system.preset":                   scenario.Always("deployed", "that is what memberlist is"),
+		"system.preset":                   scenario.Always(Library.Preset, "that is what memberlist "+Library.Version+" is"),
 		"system.protocol":                 scenario.Any,
 		"system.members":                  scenario.Any,
 		"system.protocol_period":          scenario.Any,

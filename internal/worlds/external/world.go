@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
@@ -123,8 +124,8 @@ func firstLines(text string) string {
 
 // GoProgram returns a [World.Program] that is built with the go command when it is
 // first asked for: package pkg of the module in folder module, into the file at
-// path.
-func GoProgram(module, pkg, path string) func(context.Context) (string, error) {
+// path, with any flags of go build.
+func GoProgram(module, pkg, path string, flags ...string) func(context.Context) (string, error) {
 	built := make(chan error, 1)
 	built <- errNotBuilt
 	return func(ctx context.Context) (string, error) {
@@ -133,7 +134,7 @@ func GoProgram(module, pkg, path string) func(context.Context) (string, error) {
 		if !errors.Is(err, errNotBuilt) {
 			return path, err
 		}
-		cmd := exec.CommandContext(ctx, "go", "build", "-o", path, pkg)
+		cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-o", path}, flags, []string{pkg})...)
 		cmd.Dir = module
 		if text, failed := cmd.CombinedOutput(); failed != nil {
 			if ctx.Err() != nil {

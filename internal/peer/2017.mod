@@ -1,0 +1,32 @@
+module github.com/swimlab/swimlab/internal/peer
+
+go 1.26.0
+
+require (
+	github.com/armon/go-metrics v0.4.1
+	github.com/hashicorp/errwrap v1.1.0
+	github.com/hashicorp/go-immutable-radix v1.3.1
+	github.com/hashicorp/go-msgpack v0.5.5
+	github.com/hashicorp/go-multierror v1.1.1
+	github.com/hashicorp/go-sockaddr v1.0.7
+	github.com/hashicorp/golang-lru v1.0.2
+	github.com/hashicorp/memberlist v0.1.0
+	github.com/miekg/dns v1.1.73
+	github.com/sean-/seed v0.0.0-20170313163322-e2103e2c3529
+	github.com/swimlab/swimlab v0.0.0
+)
+
+require (
+	github.com/go-viper/mapstructure/v2 v2.5.0 // indirect
+	github.com/hashicorp/go-msgpack/v2 v2.1.5 // indirect
+	github.com/jedib0t/go-pretty/v6 v6.8.3 // indirect
+	github.com/mattn/go-runewidth v0.0.16 // indirect
+	github.com/rivo/uniseg v0.4.7 // indirect
+	go.yaml.in/yaml/v3 v3.0.6 // indirect
+	golang.org/x/net v0.59.0 // indirect
+	golang.org/x/sys v0.48.0 // indirect
+	golang.org/x/text v0.42.0 // indirect
+	gonum.org/v1/gonum v0.17.0 // indirect
+)
+
+replace github.com/swimlab/swimlab => ../..
