@@ -2,6 +2,6 @@
 // literature claims.
 package main
 
-import "github.com/swimlab/swimlab/internal/cli"
+import "github.com/swimlab/swimlab/experiments"
 
-func main() { cli.Main() }
+func main() { experiments.Main() }

@@ -29,7 +29,8 @@ type listed struct {
 }
 
 func newListCommand(s *session) *cobra.Command {
-	return s.heeds(&cobra.Command{
+	var builtIn bool
+	cmd := &cobra.Command{
 		Use:   "list",
 		Short: "List the experiments",
 		Long:  "List every experiment with its size in the profile and how many of its trials are not cached yet.",
@@ -38,6 +39,11 @@ func newListCommand(s *session) *cobra.Command {
 		Args: wants(0, 0, "no arguments"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			l, definitions, err := s.open()
+			if err == nil && builtIn && l.Swimlab != "" {
+				definitions, err = l.BuiltIn()
+			} else if err == nil && l.Swimlab != "" {
+				defer writeNotes(cmd.ErrOrStderr(), []string{"swimlab's own experiments run here, too: `repro list --built-in` names them"})
+			}
 			if err != nil {
 				return err
 			}
@@ -67,7 +73,9 @@ func newListCommand(s *session) *cobra.Command {
 			}
 			return s.print(cmd.OutOrStdout(), all, t)
 		},
-	}, "profile set format root results")
+	}
+	cmd.Flags().BoolVar(&builtIn, "built-in", false, "in a workspace of your own, list swimlab's experiments")
+	return s.heeds(cmd, "profile set format root results")
 }
 
 type observable struct {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/signal"
 	"runtime"
@@ -15,15 +16,14 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-// Main runs repro with the program's arguments, and exits.
-func Main() {
+// Main runs repro with the program's arguments, and exits. carried are swimlab's own files.
+func Main(carried fs.FS) {
 	reserve := collectRarely()
-	code := execute(os.Args[1:], os.Stdout, os.Stderr, allWorlds, sources())
+	code := (&session{worlds: allWorlds, code: sources(), carried: carried}).execute(os.Args[1:], os.Stdout, os.Stderr)
 	runtime.KeepAlive(reserve)
 	os.Exit(code)
 }
@@ -61,10 +61,10 @@ type failure struct{ error }
 func (f failure) Unwrap() error { return f.error }
 
 // execute is repro with its arguments; it returns the exit code.
-func execute(args []string, out, problems io.Writer, worlds worldsOf, code run.Sources) int {
+func (s *session) execute(args []string, out, problems io.Writer) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	root := newRootCommand(&session{worlds: worlds, code: code})
+	root := newRootCommand(s)
 	root.SetArgs(args)
 	root.SetOut(out)
 	root.SetErr(problems)
@@ -101,7 +101,12 @@ func newRootCommand(s *session) *cobra.Command {
 		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true},
 		Args:              knownCommand,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-		PersistentPreRunE: func(*cobra.Command, []string) error { return s.configure() },
+		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
+			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") == nil {
+				return err
+			}
+			return s.unpack()
+		},
 	}
 	root.SetFlagErrorFunc(s.explainFlag)
 	cobra.EnableCommandSorting = false // each group begins with what is asked first
@@ -127,7 +132,7 @@ func newSettingsCommand() *cobra.Command {
 		Use:   "settings",
 		Short: "Explain environment variables, repro.yaml and exit statuses",
 		Long: `Settings come from flags, from environment variables and from repro.yaml at the root
-of the repository, in this order:
+of the workspace, in this order:
 
   flag        environment      repro.yaml
   --profile   REPRO_PROFILE    profile

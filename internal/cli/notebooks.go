@@ -29,12 +29,19 @@ something else than is recorded; --write records what it shows now.`,
 		Example: `  repro notebooks
   repro notebooks --write notebooks/01-how-long-until-a-crash-is-noticed.ipynb`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			_, err := s.store()
+			err := needsGo("notebooks")
 			if err != nil {
 				return err
 			}
 			if len(args) == 0 {
 				args, _ = filepath.Glob(filepath.Join(s.root, "notebooks", "*.ipynb"))
+			}
+			if len(args) == 0 {
+				return fmt.Errorf("%s has no notebooks/*.ipynb; want the files to execute", s.root)
+			}
+			module := s.root
+			if _, err := os.Stat(filepath.Join(module, "go.mod")); err != nil {
+				module = s.swimlab()
 			}
 			recorded := make([]*notebook.Notebook, len(args))
 			for i, path := range args {
@@ -46,7 +53,7 @@ something else than is recorded; --write records what it shows now.`,
 			wrong := 0
 			for i, path := range args {
 				began := time.Now()
-				state, detail := runNotebook(cmd.Context(), s.root, path, recorded[i], write, timeout)
+				state, detail := runNotebook(cmd.Context(), module, path, recorded[i], write, timeout)
 				if err := cmd.Context().Err(); err != nil {
 					return err
 				}

@@ -22,6 +22,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/archive"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
@@ -44,12 +45,15 @@ claims, and a script that builds and checks all of it without a network.`,
 			if !s.publishes() {
 				return fmt.Errorf("pack is about the standard profile, and the profile is set to %s", s.profile)
 			}
-			if err := s.builtFromRoot(); err != nil {
+			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
 				return err
 			}
 			l, definitions, plans, err := s.planned(args, (*lab.Lab).Plan)
 			if err != nil {
 				return err
+			}
+			if at := slices.IndexFunc(plans, func(p *run.Plan) bool { return p.Definition.Loose() }); at >= 0 {
+				return fmt.Errorf("%s is in no workspace; want it below experiments/FOLDER/ of one, which `repro init` makes", plans[at].Definition.File())
 			}
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
@@ -73,6 +77,14 @@ claims, and a script that builds and checks all of it without a network.`,
 	return s.heeds(cmd, "workers root results")
 }
 
+// packedProgram is the program that a reviewer builds, and where the archive has swimlab's files.
+func (s *session) packedProgram() (program archive.Program, swimlab string) {
+	if s.workspace.Kind == workspace.Own {
+		return archive.Program{Module: s.home, Place: "swimlab", Package: "./cmd/repro"}, "swimlab/"
+	}
+	return archive.Program{Module: s.root, Place: ".", Package: "./cmd/repro"}, ""
+}
+
 // builtFromRoot refuses to pack if this program was built from other source than the archive
 // gets: a reviewer would compute other results.
 func (s *session) builtFromRoot() error {
@@ -87,7 +99,7 @@ func (s *session) builtFromRoot() error {
 				return err
 			}
 			name = path.Join(folder, name)
-			if here, err := os.ReadFile(filepath.Join(s.root, name)); err == nil && !bytes.Equal(here, built) {
+			if here, err := os.ReadFile(filepath.Join(s.swimlab(), name)); err == nil && !bytes.Equal(here, built) {
 				return fmt.Errorf("%s has changed since this program was built; want `go run ./cmd/repro pack`, or a new build", name)
 			}
 			return nil
@@ -122,37 +134,24 @@ func (s *session) pack(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, to *ar
 	if err != nil {
 		return err
 	}
-	oldest := exec.CommandContext(cmd.Context(), "go", "list", "-m", "-f", "{{.GoVersion}}")
-	oldest.Dir = s.root
-	version, err := oldest.Output()
-	if err != nil {
-		return fmt.Errorf("go list in %s: %w; want Go, and the repository's go.mod", s.root, err)
-	}
-	guide := archive.Guide{Commit: run.Commit(s.root), Go: strings.TrimSpace(string(version))}
+	guide := archive.Guide{Commit: run.Commit(s.root)}
 	if guide.Experiments, err = s.described(cmd, l, plans, claims); err != nil {
 		return err
 	}
 	guide.Smallest = slices.MinFunc(guide.Experiments, func(a, b archive.Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
 
-	source, err := exec.CommandContext(cmd.Context(), "git", "-C", s.root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
-	if err != nil {
-		return fmt.Errorf("git ls-files in %s: %w; want a clone of the repository", s.root, err)
+	guide.Program, guide.Swimlab = s.packedProgram()
+	if guide.Go, err = to.AddProgram(cmd.Context(), guide.Program); err != nil {
+		return err
 	}
-	for name := range strings.SplitSeq(strings.TrimSuffix(string(source), "\x00"), "\x00") {
-		if err := to.AddFile(name, filepath.Join(s.root, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
+	if err := to.AddFolder(cmd.Context(), ".", s.root); err != nil {
+		return err
 	}
 	scratch, err := os.MkdirTemp("", "repro-pack-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	vendor := exec.CommandContext(cmd.Context(), "go", "mod", "vendor", "-o", filepath.Join(scratch, "vendor"))
-	vendor.Dir = s.root
-	if said, err := vendor.CombinedOutput(); err != nil {
-		return fmt.Errorf("go mod vendor: %w: %s", err, said)
-	}
 	site := publish.Site(l, plans, claims, publish.Evaluator(l))
 	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: s.assets()}); err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/report"
@@ -55,7 +56,7 @@ func newRunCommand(s *session) *cobra.Command {
 	var accept, rerecord bool
 	var part string
 	cmd := &cobra.Command{
-		Use:   "run EXPERIMENT...",
+		Use:   "run EXPERIMENT|FILE.yaml...",
 		Short: "Run some experiments",
 		Long: `Run the missing trials of the named experiments, judge their claims and write
 the report; the report's other pages show what the cache holds, and those of runs with
@@ -129,6 +130,11 @@ func (s *session) recordAnew(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
+	for _, p := range plans {
+		if d := p.Definition; !s.keeps(l, d) && !d.Loose() {
+			return fmt.Errorf("%s is swimlab's own, and --rerecord replaces its recording; want a checkout of swimlab, or --world to run it without", d.Address())
+		}
+	}
 	if err := l.Recordable(plans); err != nil {
 		return err
 	}
@@ -182,8 +188,9 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	var outside []*run.Plan // of paper/
 	var changed []string
 	if s.publishes() && (lost == nil || accept) {
-		outside = slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return belongs(lock, p) || accept })
-		ours := slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return p.Definition.Superseded() || slices.Contains(outside, p) })
+		kept := slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return !s.keeps(l, p.Definition) })
+		outside = slices.DeleteFunc(slices.Clone(kept), func(p *run.Plan) bool { return belongs(lock, p) || accept || l.Swimlab != "" })
+		ours := slices.DeleteFunc(kept, func(p *run.Plan) bool { return p.Definition.Superseded() || slices.Contains(outside, p) })
 		if len(ours) > 0 {
 			if changed, err = publish.Write(l, lab.Current(definitions), ours, evaluate); err != nil {
 				return failure{err}
@@ -219,6 +226,9 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 		notes = append(notes, "not in paper/, as paper/repro.lock does not name it (--accept adds it): "+publish.InShort(addresses(outside)))
 	}
 	writeNotes(cmd.ErrOrStderr(), notes)
+	if lost != nil && s.workspace.Kind == workspace.Plain {
+		return lost
+	}
 	if lost != nil {
 		return failure{fmt.Errorf("%w; paper/ is as it was, --accept writes it", lost)}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -29,8 +30,16 @@ func TestMain(m *testing.M) {
 	dice := func(string, *datasets.Store) []trial.World { return []trial.World{toy.World{}} }
 	code := run.Sources{Module: "example.org/dice", Trees: map[string]fs.FS{"throws": fstest.MapFS{"throw.go": {Data: []byte("package throws\n")}}}}
 	testscript.Main(withChromium{m}, map[string]func(){
-		"repro": func() { os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr, dice, code)) },
+		"repro": func() {
+			s := &session{worlds: dice, code: code, carried: os.DirFS(os.Getenv("CARRIED"))}
+			os.Exit(s.execute(os.Args[1:], os.Stdout, os.Stderr))
+		},
 	})
+}
+
+// execute is repro in a checkout.
+func execute(args []string, out, problems io.Writer, worlds worldsOf, code run.Sources) int {
+	return (&session{worlds: worlds, code: code}).execute(args, out, problems)
 }
 
 // withChromium ends the browser after the tests.
@@ -46,6 +55,11 @@ func TestScripts(t *testing.T) {
 		Dir: "testdata/script",
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", env.WorkDir)
+			carried, err := filepath.Abs("testdata/repository")
+			if err != nil {
+				return err
+			}
+			env.Setenv("CARRIED", carried)
 			if cache, err := os.UserCacheDir(); err == nil { // programs that scripts build need not begin with Go's library
 				env.Setenv("GOCACHE", cmp.Or(os.Getenv("GOCACHE"), filepath.Join(cache, "go-build")))
 			}

@@ -67,8 +67,7 @@ be shared and drawn again. Ctrl-C ends it.`,
 	return s.heeds(cmd, "profile set root results report")
 }
 
-// livePages are the pages with the datasets of store. Outside the repository there are no
-// definitions, and they do without.
+// livePages are the pages with the datasets of store. Without a root they have no definitions.
 func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 	pages := serve.Config{Report: s.report, Sources: internal.Sources, Cells: serve.Cells{}, Definitions: map[string]string{}}
 	var sweeps []*run.Plan
@@ -91,9 +90,9 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 				pages.Cells[d.ID] = append(pages.Cells[d.ID], serve.NamedCell{Name: p.Name(c), Spec: c.Spec})
 			}
 		}
-		pages.Sources = os.DirFS(s.root)
+		pages.Sources = os.DirFS(s.swimlab())
 		pages.Literature = func() (template.HTML, error) {
-			lock, err := lab.ReadLock(s.root)
+			lock, err := lab.ReadLock(s.swimlab())
 			if err != nil {
 				return "", err
 			}
@@ -116,7 +115,7 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 // literature is the map of papers, with what became of their claims. Its links lead to the
 // repository at source and to the report.
 func (s *session) literature(source, report string, verdicts map[string]judge.Verdict) (template.HTML, error) {
-	library, err := literature.Read(s.root)
+	library, err := literature.Read(s.swimlab())
 	if err != nil {
 		return "", err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -20,6 +21,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
@@ -30,7 +32,11 @@ type session struct {
 	worlds worldsOf
 	code   run.Sources // that their trials run
 
-	root      string
+	carried   fs.FS // swimlab's own files, for use outside a checkout
+	workspace workspace.Workspace
+	home      string // the folder of swimlab's own files; empty in a checkout
+
+	root      string // of the definitions and paper/: the workspace, or home in a plain folder
 	results   string
 	report    string
 	profile   define.Profile
@@ -53,15 +59,14 @@ func (s *session) configure() error {
 	if err := v.BindPFlags(s.flags); err != nil {
 		return err
 	}
-	s.root, _ = s.flags.GetString("root")
+	named, _ := s.flags.GetString("root")
 	s.world, _ = s.flags.GetString("world")
-	// Commands that do without the repository run anywhere, so its absence is an error only in open.
-	root, err := lab.FindRoot(cmp.Or(s.root, "."))
-	if err != nil && s.root != "" {
+	var err error
+	if s.workspace, err = workspace.Find(cmp.Or(named, "."), named != ""); err != nil {
 		return err
 	}
-	s.root = root
-	if err := readConfig(v, filepath.Join(s.root, "repro.yaml")); err != nil {
+	s.root = s.workspace.Dir
+	if err := readConfig(v, filepath.Join(s.root, workspace.Settings)); err != nil {
 		return err
 	}
 	if s.profile, err = define.ParseProfile(v.GetString("profile")); err != nil {
@@ -107,9 +112,8 @@ func readConfig(v *viper.Viper, path string) error {
 
 // sources are the code that trials run, as this very program was built from it.
 func sources() run.Sources {
-	s := run.Sources{Trees: internal.Sources, Versions: map[string]string{}, Built: true}
+	s := run.Sources{Trees: internal.Sources, Versions: map[string]string{}, Built: true, Module: workspace.Module}
 	if info, ok := debug.ReadBuildInfo(); ok {
-		s.Module = info.Main.Path
 		for _, m := range info.Deps {
 			s.Versions[m.Path] = m.Version
 		}
@@ -117,14 +121,8 @@ func sources() run.Sources {
 	return s
 }
 
-// store has the datasets, and an error outside the repository.
-func (s *session) store() (*datasets.Store, error) {
-	if s.root == "" {
-		_, err := lab.FindRoot(".")
-		return nil, err
-	}
-	return datasets.Default()
-}
+// store has the datasets.
+func (s *session) store() (*datasets.Store, error) { return datasets.Default() }
 
 // open sets up the lab and reads every definition.
 func (s *session) open() (*lab.Lab, []*define.Definition, error) {
@@ -137,6 +135,9 @@ func (s *session) open() (*lab.Lab, []*define.Definition, error) {
 		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,
 		World: s.world, Rerecord: s.rerecord, Share: s.share,
 	}, figure.Keys())
+	if s.workspace.Kind == workspace.Own {
+		l.Swimlab = s.home
+	}
 	definitions, err := l.Discover()
 	return l, definitions, err
 }
@@ -148,16 +149,9 @@ func (s *session) planned(names []string, how func(*lab.Lab, *define.Definition)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	wanted := lab.Current(definitions)
-	if len(names) > 0 {
-		wanted = nil
-	}
-	for _, name := range names {
-		meant, err := lab.Match(definitions, name)
-		if err != nil {
-			return nil, nil, nil, err
-		}
-		wanted = append(wanted, slices.DeleteFunc(meant, func(d *define.Definition) bool { return slices.Contains(wanted, d) })...)
+	wanted, err := l.Choose(definitions, names)
+	if err != nil {
+		return nil, nil, nil, err
 	}
 	plans, err := run.Each(wanted, func(d *define.Definition) (*run.Plan, error) { return how(l, d) })
 	return l, definitions, plans, err
@@ -169,8 +163,13 @@ func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	d, err := lab.Find(definitions, name)
-	if err != nil {
+	var d *define.Definition
+	switch meant, err := l.Choose(definitions, []string{name}); {
+	case err == nil && len(meant) == 1:
+		d = meant[0]
+	case err == nil:
+		return nil, nil, fmt.Errorf("%s are %d experiments; want one, such as %s", name, len(meant), meant[0].ID)
+	default:
 		var found bool
 		if d, found = publish.FindArtifact(definitions, name); !found {
 			return nil, nil, err
@@ -180,7 +179,7 @@ func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
 	return l, p, err
 }
 
-// publishes says whether this call may write paper/.
+// publishes says whether this call gives what paper/ is made of.
 func (s *session) publishes() bool {
 	return s.profile == define.Standard && len(s.overrides) == 0 && s.world == ""
 }
@@ -188,7 +187,7 @@ func (s *session) publishes() bool {
 // experimentNames completes the first arguments of commands that take them.
 func (s *session) experimentNames(_ *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
 	var names []string
-	if s.configure() == nil {
+	if s.configure() == nil && s.unpack() == nil {
 		_, definitions, _ := s.open()
 		for _, d := range definitions {
 			names = append(names, d.Address()+"\t"+d.Title)
@@ -204,9 +203,9 @@ func sharedFlags() *pflag.FlagSet {
 	flags.Int("workers", 0, "trials to run at a time; 0 is one a core")
 	flags.StringArray("set", nil, "change a parameter for this call: an axis (members=8,16), trials=20, or a path (system.suspicion=false; null takes a key away)")
 	flags.String("format", "text", "how to print: text, json or markdown")
-	flags.String("root", "", "the repository (default: found from the current folder upwards)")
-	flags.String("results", "", "folder of the results (default: .repro/results in the repository)")
-	flags.String("report", "", "folder of the report (default: report in the repository)")
+	flags.String("root", "", "the workspace (default: found from the current folder upwards, or else that folder)")
+	flags.String("results", "", "folder of the results (default: .repro/results in the workspace)")
+	flags.String("report", "", "folder of the report (default: report in the workspace)")
 	flags.String("world", "", "run in this world, which the definition must list, instead of the first one; a world that cannot be repeated then runs what is not recorded")
 	return flags
 }

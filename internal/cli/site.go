@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 
@@ -24,7 +25,7 @@ Go builds it for that, which takes a minute the first time.`,
 		Args:    wants(1, 1, "a folder to write to"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			store := datasets.NewStore("") // a reader's browser has the built-in sets alone
-			if _, err := s.store(); err != nil {
+			if err := cmp.Or(needsGo("site"), serve.Replaceable(args[0])); err != nil {
 				return err
 			}
 			pages, err := s.livePages(store)
@@ -32,7 +33,7 @@ Go builds it for that, which takes a minute the first time.`,
 				return err
 			}
 			fmt.Fprintln(cmd.ErrOrStderr(), "compiling the simulator for browsers: a minute or two the first time")
-			if err := serve.WriteSite(cmd.Context(), args[0], s.root, sourceAddress, pages); err != nil {
+			if err := serve.WriteSite(cmd.Context(), args[0], s.swimlab(), sourceAddress, pages); err != nil {
 				return failure{err}
 			}
 			fmt.Fprintln(cmd.OutOrStdout(), filepath.Join(args[0], "index.html"))

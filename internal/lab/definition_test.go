@@ -319,15 +319,6 @@ func TestAVersionIsNeverLowered(t *testing.T) {
 	assert.EqualError(t, record("3"), "experiments/dice/wait.yaml:2: version: 1 is lower than the 3 that paper/repro.lock records; want that, or a higher one for a new meaning")
 }
 
-func TestTheRootIsFoundFromBelow(t *testing.T) {
-	root := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition})
-	found, err := FindRoot(root + "/experiments/dice")
-	require.NoError(t, err)
-	assert.Equal(t, root, found)
-	_, err = FindRoot(t.TempDir())
-	assert.ErrorContains(t, err, "is not inside the swimlab repository")
-}
-
 // The figures name the measure rightly; it is not they who are blamed.
 func TestASlipOfAMeasureIsFoundBeforeTheFigures(t *testing.T) {
 	slip := strings.Replace(toy.Definition, "[wait, sixes, total]", "[waits, sixes, total]", 1)

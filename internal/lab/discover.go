@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,45 +13,22 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
-// FindRoot goes up from dir to the folder that holds this repository.
-func FindRoot(dir string) (string, error) {
-	start, err := filepath.Abs(dir)
-	if err != nil {
-		return "", err
-	}
-	for at := start; ; at = filepath.Dir(at) {
-		if isRoot(at) {
-			return at, nil
-		}
-		if filepath.Dir(at) == at {
-			return "", fmt.Errorf("%s is not inside the swimlab repository; go there, or name it with --root", start)
-		}
-	}
-}
-
-func isRoot(dir string) bool {
-	mod, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-	if err != nil {
-		return false
-	}
-	first, _, _ := strings.Cut(string(mod), "\n")
-	return strings.TrimSpace(first) == "module github.com/swimlab/swimlab"
-}
-
 // Discover reads every definition below root: experiments/<paper>/<name>.yaml,
 // and beside it, as <name>.v<version>.yaml, the versions it replaced. They come
 // sorted by id, newest version first. All files that are no definitions are
 // reported, not the first alone. [Lab.Plan] finds what else is wrong with one.
-func (l *Lab) Discover() ([]*define.Definition, error) {
-	files, err := fs.Glob(os.DirFS(l.Root), "experiments/*/*.yaml")
+func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root) }
+
+func (l *Lab) discover(root string) ([]*define.Definition, error) {
+	files, err := fs.Glob(os.DirFS(root), "experiments/*/*.yaml")
 	if err != nil {
 		return nil, err
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("no definition in %s; want experiments/<paper>/<name>.yaml", l.Root)
+		return nil, fmt.Errorf("no definition in %s; want experiments/<paper>/<name>.yaml", root)
 	}
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
-		d, err := define.Read(l.Root, file)
+		d, err := define.Read(root, file)
 		if err != nil && d != nil { // one message has all that is wrong
 			err = errors.Join(err, l.check(d))
 		}
@@ -86,11 +62,7 @@ func Find(definitions []*define.Definition, address string) (*define.Definition,
 		}
 		known = append(known, d.Address())
 	}
-	meant := meantAddress(address, known)
-	if meant == "" && strings.HasSuffix(address, ".yaml") && !strings.Contains(address, "experiments/") {
-		return nil, fmt.Errorf("%s is a file, not an experiment's name; save it as experiments/FOLDER/NAME.yaml and run FOLDER/NAME", address)
-	}
-	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meant + "; `repro list` names them all")
+	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meantAddress(address, known) + "; `repro list` names them all")
 }
 
 // meantAddress guesses the address that somebody meant who mistyped it, or who

@@ -12,7 +12,9 @@ import (
 // Lab is a Runner that finds its definitions, and checks them whole.
 type Lab struct {
 	*run.Runner
-	styles []string
+	// Swimlab is the folder with swimlab's own definitions where Root is a user's workspace.
+	Swimlab string
+	styles  []string
 	// Lock reads what was last published, once.
 	Lock func() (*Lock, error)
 	// curves names every measure of any world, and says which are curves.

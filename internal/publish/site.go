@@ -38,7 +38,7 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 		return cmp.Or(compareFolders(folderOf(a.Definition), folderOf(b.Definition)), strings.Compare(a.Definition.ID, b.Definition.ID), b.Definition.Version-a.Definition.Version)
 	})
 	for _, p := range ordered {
-		d, page := p.Definition, report.Page{Paper: folderTitle(l.Root, folderOf(p.Definition))}
+		d, page := p.Definition, report.Page{Paper: folderTitle(l.RootOf(p.Definition), folderOf(p.Definition))}
 		page.ID, page.Title, page.Question = PageID(d), d.Title, provenance.OneLine(d.Question)
 		if p.Overridden {
 			page.Changed = changes(l)
@@ -126,7 +126,7 @@ func folderTitle(root, folder string) string {
 func Titles(l *lab.Lab, plans []*run.Plan) []string {
 	var titles []string
 	for _, p := range plans {
-		titles = append(titles, folderTitle(l.Root, folderOf(p.Definition)))
+		titles = append(titles, folderTitle(l.RootOf(p.Definition), folderOf(p.Definition)))
 	}
 	slices.Sort(titles)
 	return slices.Compact(titles)

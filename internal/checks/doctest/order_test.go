@@ -32,12 +32,12 @@ var floors = []struct{ what, packages string }{
 	{"the lab as a whole", "internal/lab"},
 	{"drawing, tables, web pages: no science", "internal/publish/draw/figure internal/publish/draw/spacetime internal/publish/report internal/publish/notebook internal/publish/atlas internal/publish/literature"},
 	{"what people read and watch", "internal/publish internal/publish/serve"},
-	{"programs, and checks of the repository", "cmd notebooks internal/cli internal/checks/doctest internal"},
+	{"programs, and checks of the repository", ". experiments cmd notebooks internal/cli internal/checks/doctest internal"},
 }
 
 // floorOf is the floor of the longest name that a package's path begins with.
 func floorOf(of string) int {
-	for at := of; at != "." && (at != "internal" || at == of); at = path.Dir(at) {
+	for at := of; at != "." && at != "internal" || at == of; at = path.Dir(at) {
 		for i, floor := range floors {
 			if slices.Contains(strings.Fields(floor.packages), at) {
 				return i
@@ -86,7 +86,6 @@ func TestImportsRunDownwards(t *testing.T) {
 		if path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 			return nil
 		}
-		assert.False(t, strings.HasPrefix(name, "experiments/"), "%s: experiments/ holds definitions and recordings, no Go", name)
 		floor := floorOf(path.Dir(name))
 		if !assert.GreaterOrEqual(t, floor, 0, "%s: its package has no floor; give it one in this test", name) {
 			return nil

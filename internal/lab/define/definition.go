@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
@@ -53,6 +51,7 @@ type Definition struct {
 
 	doc *document
 	old bool // superseded: found as <name>.v<version>.yaml
+	origin
 }
 
 // Source is the place in the literature that the experiment repeats.
@@ -244,17 +243,7 @@ func (d *Definition) Address() string {
 // worlds, and its expressions, are for those to check who know them. A definition
 // that comes with an error was understood, and makes no sense.
 func Read(root, file string) (*Definition, error) {
-	const largestFile = 1 << 20
-	path := filepath.Join(root, filepath.FromSlash(file))
-	// A pipe or a device may never end.
-	if about, err := os.Stat(path); err == nil && !about.IsDir() && (!about.Mode().IsRegular() || about.Size() > largestFile) {
-		return nil, &FileError{File: file, Err: fmt.Errorf("not a definition; want a file of at most %d kB", largestFile>>10)}
-	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil, &FileError{File: file, Err: errors.Unwrap(err)}
-	}
-	d, err := Parse(file, text)
+	d, err := read(root, file)
 	if d == nil {
 		return nil, err
 	}

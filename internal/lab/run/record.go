@@ -60,7 +60,7 @@ func (l *Runner) recordPlan(ctx context.Context, p *Plan, commit string, progres
 		if err != nil {
 			return err
 		}
-		file := filepath.Join(l.Root, filepath.FromSlash(recordingFile(p.Definition, w.Name())))
+		file := filepath.Join(l.RootOf(p.Definition), filepath.FromSlash(recordingFile(p.Definition, w.Name())))
 		if err := WriteFile(file, data); err != nil {
 			return err
 		}

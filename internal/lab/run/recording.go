@@ -142,7 +142,7 @@ func (l *Runner) readRecordings(p *Plan) error {
 	}
 	p.recordings = map[string]*Recording{}
 	for _, w := range p.recordedWorlds() {
-		r, err := readRecording(l.Root, recordingFile(p.Definition, w.Name()))
+		r, err := readRecording(l.RootOf(p.Definition), recordingFile(p.Definition, w.Name()))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}

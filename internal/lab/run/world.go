@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,9 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
 )
+
+// RootOf is the folder that has a definition's experiments/, with its recordings.
+func (l *Runner) RootOf(d *define.Definition) string { return cmp.Or(d.Root(), l.Root) }
 
 // worldOf picks the world the experiment runs in: the one asked for, or else the
 // first it lists.

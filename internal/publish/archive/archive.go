@@ -102,6 +102,15 @@ func (w *Writer) Close() error {
 
 const sumsFile = "SHA256SUMS"
 
+func isArchive(file string) bool {
+	z, err := zip.OpenReader(file)
+	if err != nil {
+		return false
+	}
+	defer z.Close()
+	return len(z.File) > 0 && path.Base(z.File[len(z.File)-1].Name) == sumsFile
+}
+
 // Extract unpacks an archive into the folder into, which must not exist yet, and holds every
 // file against its checksum. Nothing is left if one differs.
 func Extract(file, into string) (err error) {

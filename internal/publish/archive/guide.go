@@ -12,6 +12,8 @@ import (
 type Guide struct {
 	Title       string // the experiments' papers
 	Commit      string
+	Program     Program
+	Swimlab     string // the folder of swimlab's own files, with a slash; empty for the top
 	Go          string // the oldest version that builds it
 	Disk        int64  // bytes of all files
 	Experiments []Experiment

@@ -22,6 +22,21 @@ import (
 //go:embed static
 var static embed.FS
 
+// Replaceable refuses a folder that has pages which [WriteSite] would replace and did not write.
+func Replaceable(dir string) error {
+	if data, _ := os.ReadFile(filepath.Join(dir, "data.js")); bytes.HasPrefix(data, []byte("globalThis.swimlab")) {
+		return nil
+	}
+	pages, err := fs.Glob(web, "web/*.html")
+	for _, name := range append(pages, "data.js", "style.css", "report") {
+		file := filepath.Join(dir, filepath.Base(name))
+		if _, absent := os.Stat(file); absent == nil {
+			return fmt.Errorf("%s exists, and repro site did not write it; want a new folder", file)
+		}
+	}
+	return err
+}
+
 // WriteSite writes the live pages and the report into a folder that any host for static
 // files can serve, and that works from a disk, too: the simulator runs in the browser. It
 // builds that with Go, in the repository at root. sources is the address of the code that

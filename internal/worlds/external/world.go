@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -132,6 +133,10 @@ func GoProgram(module, pkg, path string, flags ...string) func(context.Context) 
 		err := <-built
 		defer func() { built <- err }()
 		if !errors.Is(err, errNotBuilt) {
+			return path, err
+		}
+		if _, absent := os.Stat(module); absent != nil {
+			err = errors.New("it needs Go and a checkout of swimlab, as `go install` does not fetch its program; run repro in one, or name one with --root")
 			return path, err
 		}
 		cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-o", path}, flags, []string{pkg})...)

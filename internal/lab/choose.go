@@ -1,0 +1,95 @@
+package lab
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// BuiltIn reads swimlab's own definitions from a user's workspace; elsewhere [Lab.Discover] has
+// them, and there are none besides.
+func (l *Lab) BuiltIn() ([]*define.Definition, error) {
+	if l.Swimlab == "" {
+		return nil, nil
+	}
+	return l.discover(l.Swimlab)
+}
+
+// Owns says whether a definition is one of the workspace's own, which its paper/ may hold.
+func (l *Lab) Owns(d *define.Definition) bool {
+	return !d.Loose() && (l.Swimlab == "" || d.Root() != l.Swimlab)
+}
+
+// Choose returns the definitions that names stand for, and all current ones without names. A name
+// is what [Match] takes, among definitions or else among swimlab's own, or a YAML file.
+func (l *Lab) Choose(definitions []*define.Definition, names []string) ([]*define.Definition, error) {
+	if len(names) == 0 {
+		return Current(definitions), nil
+	}
+	var chosen []*define.Definition
+	for _, name := range names {
+		meant, err := l.choose(definitions, name)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range meant {
+			at := slices.IndexFunc(chosen, func(c *define.Definition) bool { return c.Address() == d.Address() })
+			if at < 0 {
+				chosen = append(chosen, d)
+			} else if chosen[at].File() != d.File() {
+				return nil, fmt.Errorf("%s and %s would both be called %s; want files of different names", chosen[at].File(), d.File(), d.ID)
+			}
+		}
+	}
+	return chosen, nil
+}
+
+func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.Definition, error) {
+	isYAML := slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name))
+	if file, err := os.Stat(name); err == nil && isYAML {
+		d, err := l.ofFile(definitions, name, file)
+		return []*define.Definition{d}, err
+	}
+	meant, unknown := Match(definitions, name)
+	if unknown == nil {
+		return meant, nil
+	}
+	builtIn, err := l.BuiltIn()
+	if err != nil {
+		return nil, err
+	}
+	meant, unknown = Match(slices.Concat(definitions, builtIn), name)
+	file := "experiments/" + name + ".yaml"
+	switch _, absent := os.Stat(file); {
+	case unknown == nil:
+		return meant, nil
+	case absent == nil:
+		return nil, fmt.Errorf("experiment %q is not known, as this folder is no workspace; want an empty repro.yaml here, or the file's name, %s", name, file)
+	case isYAML && !strings.Contains(unknown.Error(), "did you mean"):
+		return nil, fmt.Errorf("%s: there is no such file; want a definition, or a name from `repro list`", name)
+	}
+	return nil, unknown
+}
+
+// ofFile is the definition in a file: one of definitions, or a loose one.
+func (l *Lab) ofFile(definitions []*define.Definition, name string, file os.FileInfo) (*define.Definition, error) {
+	for _, d := range definitions {
+		if other, err := os.Stat(filepath.Join(d.Root(), d.File())); err == nil && os.SameFile(file, other) {
+			return d, nil
+		}
+	}
+	root := "."
+	if filepath.IsAbs(name) {
+		root, name = filepath.Split(name)
+	}
+	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)))
+	if err != nil && d != nil {
+		err = errors.Join(err, l.check(d))
+	}
+	return d, err
+}

@@ -1,0 +1,89 @@
+package archive
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// Program is a main package that an archive holds the source of.
+type Program struct {
+	Module  string // the module's folder on this machine
+	Place   string // that folder in the archive: "." or a name
+	Package string // within the module: "./cmd/repro"
+}
+
+// AddProgram writes a program's module with the modules that it needs. It returns the oldest Go
+// that builds it.
+func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, err error) {
+	scratch, err := os.MkdirTemp("", "repro-pack-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(scratch)
+	if _, err := runGo(ctx, p.Module, "mod", "vendor", "-o", filepath.Join(scratch, "vendor")); err != nil {
+		return "", err
+	}
+	if err := errors.Join(w.AddFolder(ctx, p.Place, p.Module), w.AddTree(p.Place, scratch)); err != nil {
+		return "", err
+	}
+	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.GoVersion}}")
+}
+
+func runGo(ctx context.Context, dir string, args ...string) (string, error) {
+	var problems strings.Builder
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir, cmd.Env, cmd.Stderr = dir, append(os.Environ(), "GOWORK=off"), &problems
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go %s %s in %s: %w: %s", args[0], args[1], dir, err, strings.TrimSpace(problems.String()))
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// AddFolder writes a workspace or a module below name: what Git does not ignore there. Without
+// Git it leaves out hidden files, and what repro and Go have generated.
+func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
+	var files []string
+	listed, _ := exec.CommandContext(ctx, "git", "-C", dir, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
+	if len(listed) > 0 {
+		files = strings.Split(strings.TrimSuffix(string(listed), "\x00"), "\x00")
+	} else if err := fs.WalkDir(os.DirFS(dir), ".", func(file string, entry fs.DirEntry, err error) error {
+		switch left := file != "." && strings.HasPrefix(entry.Name(), "."); {
+		case err != nil:
+			return err
+		case left && entry.IsDir():
+			return fs.SkipDir
+		case !left && !entry.IsDir():
+			files = append(files, file)
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	for _, file := range files {
+		top, _, _ := strings.Cut(file, "/")
+		if slices.Contains([]string{".repro", "report", "site", "bin", "vendor"}, top) || path.Ext(top) == ".zip" {
+			continue
+		}
+		if err := w.AddFile(path.Join(name, file), filepath.Join(dir, file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
+}
+
+// Replaceable refuses a file that exists and is no archive of ours.
+func Replaceable(file string) error {
+	if _, err := os.Stat(file); err != nil || isArchive(file) {
+		return nil
+	}
+	return fmt.Errorf("%s exists, and repro pack did not write it; want another name after -o", file)
+}
