@@ -40,6 +40,7 @@ type peer struct {
 	failed  bool  // it was declared faulty and has not come back
 	second  uint8 // in which it was last answered with updates,
 	answers uint8 // and how often
+	long    bool  // its IPv4 address was announced in 16 bytes
 	told    bool  // it has had a list that this member is on, in its present incarnation
 }
 
@@ -70,9 +71,18 @@ func (p *peer) addr() netip.AddrPort {
 	return netip.AddrPortFrom(netip.AddrFrom16(p.ip).Unmap(), p.port)
 }
 
+// announced is the address in the form in which it came, and in which it must be passed on: memberlist
+// compares the bytes, and takes the other form for a second member of that name.
+func (p *peer) announced() netip.AddrPort {
+	if p.long {
+		return netip.AddrPortFrom(netip.AddrFrom16(p.ip), p.port)
+	}
+	return p.addr()
+}
+
 // is sets what a member says of itself.
 func (p *peer) is(addr netip.AddrPort, vsn wire.Versions, meta []byte) {
-	p.ip, p.port, p.vsn = addr.Addr().As16(), addr.Port(), vsn
+	p.ip, p.long, p.port, p.vsn = addr.Addr().As16(), addr.Addr().Is4In6(), addr.Port(), vsn
 	p.setMeta(meta)
 }
 

@@ -75,8 +75,7 @@ type Member struct {
 	list       []byte // this member's part in a push/pull, in the making
 	shared     []byte // the last list that was made for others; it serves all of them until shareUntil
 	shareUntil time.Duration
-	joinEcho   bool          // it repeats the asker's Join
-	disputed   []swim.Update // whose end the asker has not heard of
+	joinEcho   bool // it repeats the asker's Join
 	update     [1]swim.Update
 	inbound    inbound
 

@@ -2,7 +2,6 @@ package live
 
 import (
 	"net/netip"
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
@@ -18,7 +17,7 @@ func (m *Member) send(s *swim.Send, now time.Duration) {
 	msg := &s.Message
 	switch {
 	case msg.Kind == swim.PushPullReply:
-		m.list = m.listOf(m.withDisputes(msg.Updates), m.joinEcho)
+		m.list = m.listOf(msg.Updates, m.joinEcho)
 	case msg.Kind == swim.PushPull && s.To == stranger:
 		m.list = m.listOf(msg.Updates, true)
 	case msg.Kind == swim.PushPull:
@@ -114,7 +113,7 @@ func (m *Member) appendUpdate(b []byte, u swim.Update) []byte {
 }
 
 func alive(p *peer, incarnation uint32, versions []byte) wire.Alive {
-	return wire.Alive{Incarnation: incarnation, Node: p.name(), Addr: p.addr(), Meta: p.meta(), Vsn: versions}
+	return wire.Alive{Incarnation: incarnation, Node: p.name(), Addr: p.announced(), Meta: p.meta(), Vsn: versions}
 }
 
 // versionsOf is a member's Vsn. Nearly all have this member's own.
@@ -183,30 +182,10 @@ func (m *Member) listOf(updates []swim.Update, join bool) []byte {
 			break
 		}
 		n++
-		b = (&wire.Row{Name: p.name(), Addr: p.addr(), Meta: p.meta(), Incarnation: u.Incarnation, State: wire.ListedAs(u.State), Vsn: m.versionsOf(u.Member)}).Append(b)
+		b = (&wire.Row{Name: p.name(), Addr: p.announced(), Meta: p.meta(), Incarnation: u.Incarnation, State: wire.ListedAs(u.State), Vsn: m.versionsOf(u.Member)}).Append(b)
 	}
 	head := (&wire.PushPullHeader{Nodes: n, UserStateLen: len(user), Join: join}).Append(nil)
 	b = b[room-len(head):]
 	copy(b, head)
 	return append(b, user...)
-}
-
-// withDisputes adds to a list what it must say and does not.
-func (m *Member) withDisputes(updates []swim.Update) []swim.Update {
-	if len(m.disputed) == 0 {
-		return updates
-	}
-	is := map[swim.ID]bool{}
-	for _, u := range updates {
-		if !u.State.InGroup() {
-			is[u.Member] = true
-		}
-	}
-	all := slices.Clone(updates)
-	for _, d := range m.disputed {
-		if !is[d.Member] {
-			all = append(all, d)
-		}
-	}
-	return all
 }

@@ -180,7 +180,6 @@ func (m *Member) listFor(theirs *wire.PushPull, now time.Duration) []byte {
 		return m.shared
 	}
 	m.joinEcho = theirs.Join
-	m.disputed = m.disputes(m.disputed[:0], theirs)
 	m.node.Handle(now, stranger, &swim.Message{Kind: swim.PushPull, Stream: true}, &m.out)
 	m.settle(now)
 	list := m.takeList()
@@ -188,32 +187,6 @@ func (m *Member) listFor(theirs *wire.PushPull, now time.Duration) []byte {
 		m.shared, m.shareUntil = list, now+10*(m.now()-now)
 	}
 	return list
-}
-
-// disputes appends what the answer to a list must say beside what every list says: that
-// the asker itself is held for gone, so that it refutes. The core leaves out who has been gone for
-// longer than the dead are told. A list with several such members is another's who was cut off
-// with them, or this member was cut off from all of them: they come back by a ping (mayBePardoned),
-// and nobody has the whole group suspected.
-func (m *Member) disputes(updates []swim.Update, p *wire.PushPull) []swim.Update {
-	var told map[swim.ID]bool // a name may be on a stranger's list any number of times
-	for row := range p.Rows() {
-		id, known := m.dir.find(row.Name)
-		if !known || id == self || row.State != wire.StateAlive && row.State != wire.StateSuspect {
-			continue
-		}
-		if e := m.node.Lookup(id); !e.State.InGroup() && e.Incarnation >= row.Incarnation && !told[id] {
-			if told == nil {
-				told = map[swim.ID]bool{}
-			}
-			told[id] = true
-			if len(told) > 1 {
-				return updates[:0]
-			}
-			updates = append(updates, swim.Update{Member: id, Incarnation: e.Incarnation, From: self, State: e.State})
-		}
-	}
-	return updates
 }
 
 // atATime is how many rows of a list are read until others may have the lock.

@@ -1,0 +1,187 @@
+package live
+
+import (
+	"net/netip"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// handle gives the core one update.
+func (m *Member) handle(kind swim.Kind, u swim.Update, now time.Duration) {
+	m.update[0] = u
+	m.node.Handle(now, stranger, &swim.Message{Kind: kind, Updates: m.update[:]}, &m.out)
+}
+
+// accusation takes in an update that a member is suspected, faulty, or has left. A
+// suspicion counts as one more only if its author is a member: otherwise two
+// made-up names would end it at its shortest time-out.
+func (m *Member) accusation(kind swim.Kind, node, from []byte, incarnation uint32, state swim.State, now time.Duration) {
+	id, ok := m.dir.find(node)
+	if !ok {
+		m.refuse(guard.UnknownMember)
+		return
+	}
+	by := id
+	if state != swim.Left {
+		by = swim.Nobody
+		if author, ok := m.dir.find(from); ok && m.node.Lookup(author).State.InGroup() {
+			by = author
+		}
+	}
+	m.handle(kind, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
+}
+
+// handleAlive takes in an update that a member is alive, and where, and with what metadata.
+func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
+	addr, vsn := unmap(a.Addr), wire.ParseVersions(a.Vsn)
+	switch {
+	case len(a.Node) == 0 || len(a.Node) > MaxName || len(a.Meta) > wire.MaxMeta,
+		!addr.IsValid() || addr.Port() == 0 || !oneHost(addr.Addr()),
+		a.Incarnation == 0:
+		m.refuse(guard.NotValid)
+		return
+	case !vsn.Valid() || !m.understands(vsn):
+		m.refuse(guard.OtherVersions)
+		return
+	}
+	if id, known := m.dir.find(a.Node); known {
+		m.aliveAgain(kind, id, a, addr, vsn, now)
+		return
+	}
+	if m.cfg.RefuseMerge && kind == swim.Gossip && !m.proven {
+		if _, member := m.dir.byAddr(m.inbound.from); !member {
+			m.refuse(guard.OtherGroup)
+			return
+		}
+	}
+	if !m.isProven(kind, a, addr, m.trusts, now) {
+		return
+	}
+	if m.dir.full() {
+		gone := m.node.ReapOldest()
+		if gone == swim.Nobody {
+			m.refuse(guard.Full)
+			return
+		}
+		m.forget(gone)
+	}
+	id := m.dir.add(a.Node)
+	m.dir.at(id).is(a.Addr, vsn, a.Meta)
+	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: id, State: swim.Alive}, now)
+}
+
+// aliveAgain takes in an update about a member that is on the list. Only a new incarnation
+// changes what is known of it; and its address only if it had gone.
+func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
+	e, p := m.node.Lookup(id), m.dir.at(id)
+	if id == self {
+		m.aliveSelf(kind, e, p, a, addr, vsn, now)
+		return
+	}
+	pardoned := a.Incarnation <= e.Incarnation && m.mayBePardoned(kind, e, p, addr, now)
+	if a.Incarnation <= e.Incarnation && !pardoned {
+		return
+	}
+	if addr != p.addr() && !m.mayMove(e, p, now) {
+		m.conflict(p, addr, now)
+		return
+	}
+	if !e.State.InGroup() && !m.isProven(kind, a, addr, m.trusts && !pardoned, now) {
+		return
+	}
+	if pardoned {
+		m.node.Reap(id)
+	}
+	changed := addr != p.addr() || vsn != p.vsn || string(a.Meta) != string(p.meta())
+	if addr != p.addr() {
+		p.heard = 0
+	}
+	announced := a.Addr
+	if e.State.InGroup() {
+		announced = p.announced() // agents keep the form that they have, too
+	}
+	p.is(announced, vsn, a.Meta)
+	p.told = false // it may have been started again
+	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: id, State: swim.Alive}, now)
+	if changed && e.State.InGroup() {
+		m.publish(Event{Kind: Updated, Member: string(p.name()), By: string(p.name()), Incarnation: a.Incarnation}, now)
+	}
+}
+
+// aliveSelf takes in what others say of this member. What it has not said is of a
+// former life, and is refuted: the core does it for a newer incarnation, and here
+// the same incarnation with other metadata is.
+func (m *Member) aliveSelf(kind swim.Kind, e swim.Entry, p *peer, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
+	switch {
+	case addr != p.addr() && !m.proven:
+		m.challenge(kind, a, addr, now) // it may be this member's own, of a former life
+	case addr != p.addr():
+		m.standing.retell = 0
+		m.conflict(p, addr, now)
+	case m.vouched && a.Addr.Addr().Is4In6() && !p.long:
+		// This member replaces an agent that the group still lists in the long form, and in no other.
+		p.long = true
+		m.handle(kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+		m.announceAgain(now)
+	case a.Incarnation == e.Incarnation && (vsn != p.vsn || string(a.Meta) != string(p.meta())):
+		m.announceAgain(now)
+	case a.Incarnation == e.Incarnation:
+		m.echoed(now)
+		if !m.vouched {
+			m.isListed(self, now)
+		}
+	default:
+		m.handle(kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+	}
+}
+
+// mayBePardoned says whether a member that has gone comes back in any incarnation if it acks a ping at addr.
+// memberlist forgets such a member once it gossips to it no more, and takes a permitted move at once. The
+// returning member then has nothing to refute, and its incarnation may be lower than before.
+func (m *Member) mayBePardoned(kind swim.Kind, e swim.Entry, p *peer, addr netip.AddrPort, now time.Duration) bool {
+	forgotten := !e.State.InGroup() && now-p.since >= m.cfg.Protocol.GossipToTheDead
+	if addr == p.addr() {
+		return forgotten
+	}
+	// A member that joins while its end is still gossiped must find that end in the answer, and refute it.
+	return m.mayMove(e, p, now) && (forgotten || kind == swim.Gossip)
+}
+
+func (m *Member) mayMove(e swim.Entry, p *peer, now time.Duration) bool {
+	return e.State == swim.Left ||
+		e.State == swim.Faulty && m.cfg.ReclaimAfter > 0 && now-p.since >= m.cfg.ReclaimAfter
+}
+
+func (m *Member) conflict(p *peer, addr netip.AddrPort, now time.Duration) {
+	m.refuse(guard.Conflict)
+	if !m.limits.conflicts.Take(now) { // others may repeat it as they like
+		return
+	}
+	m.log.Warn("two members have one name", "name", string(p.name()), "at", p.addr(), "and at", addr)
+	m.publish(Event{Kind: NameConflict, Member: string(p.name()), Addr: addr}, now)
+}
+
+// understands says whether a member with these versions and this one can be in
+// one group.
+func (m *Member) understands(v wire.Versions) bool {
+	own := m.dir.peers[self].vsn
+	return v.PCur >= own.PMin && v.PCur <= own.PMax && own.PCur >= v.PMin && own.PCur <= v.PMax &&
+		v.DCur >= own.DMin && v.DCur <= own.DMax && own.DCur >= v.DMin && own.DCur <= v.DMax
+}
+
+// oneHost says whether an address is that of one host, and not of many or none.
+func oneHost(a netip.Addr) bool {
+	return !a.IsUnspecified() && !a.IsMulticast() && a != netip.AddrFrom4([4]byte{255, 255, 255, 255})
+}
+
+// forget frees the handle of a member that the core has reaped.
+func (m *Member) forget(id swim.ID) {
+	m.dir.remove(id)
+	m.serf.Forget(id)
+	if m.vivaldi != nil {
+		m.vivaldi.Forget(id)
+	}
+}
