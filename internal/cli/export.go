@@ -66,7 +66,7 @@ Lines. Trials that have not run yet run first.
 		},
 	}
 	cmd.Flags().StringVar(&format, "format", "csv", "csv or jsonl")
-	return s.heeds(cmd, "profile workers set root results world")
+	return s.heeds(cmd, "profile workers set root results world no-reference")
 }
 
 func newMergeCommand(s *session) *cobra.Command {

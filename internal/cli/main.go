@@ -73,7 +73,7 @@ func (s *session) execute(args []string, out, problems io.Writer) int {
 	switch {
 	case err == nil:
 		return exitOK
-	case ctx.Err() != nil && slices.Contains([]string{"all", "run", "verify"}, cmd.Name()):
+	case ctx.Err() != nil && slices.Contains([]string{"all", "run", "verify", "reference"}, cmd.Name()):
 		fmt.Fprintln(problems, "repro: interrupted; finished trials are kept, and the same command goes on from there")
 		return exitInterrupted
 	case ctx.Err() != nil:
@@ -121,7 +121,7 @@ func newRootCommand(s *session) *cobra.Command {
 		newAllCommand(s), newRunCommand(s), newListCommand(s), newClaimsCommand(s), newVerifyCommand(s), newWhyCommand(s), newDiffCommand(s))
 	group("A closer look", newTraceCommand(s), newServeCommand(s), newSiteCommand(s), newExpectCommand(s), newTuneCommand(s), newMeasuresCommand(s), newNotebooksCommand(s))
 	group("Live clusters", newClusterCommand(), newJoinCommand(), newBlameCommand(s), newCaptureCommand(), newQueryCommand(s))
-	group("Data and settings", newDatasetsCommand(s, datasets.Default), newExportCommand(s), newMergeCommand(s), newPackCommand(s), newUnpackCommand(), newAssetsCommand(s), newSettingsCommand())
+	group("Data and settings", newDatasetsCommand(s, datasets.Default), newExportCommand(s), newReferenceCommand(s), newMergeCommand(s), newPackCommand(s), newUnpackCommand(), newAssetsCommand(s), newSettingsCommand())
 	root.SetHelpCommandGroupID("Data and settings")
 	root.AddCommand(newMemberCommand(), renamed("record", "capture"))
 	return root

@@ -23,9 +23,9 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
-const runFlags = "profile workers set format root results report"
+const runFlags = "profile workers set format root results report no-reference"
 
-const acceptUsage = "write paper/ even if a claim is no longer reproduced, and take in experiments that it does not have"
+const acceptUsage = "write paper/ even if a claim is no longer reproduced, and take in experiments and reference results that it does not have"
 
 func newAllCommand(s *session) *cobra.Command {
 	var accept bool
@@ -166,6 +166,11 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	}
 	if len(names) > 0 && !slices.ContainsFunc(plans, func(p *run.Plan) bool { return p.Runs() }) {
 		return failure{errors.New(strings.Join(l.Missing(plans), "; "))}
+	}
+	if !accept {
+		if err := checkLockedReferences(l, plans); err != nil {
+			return err
+		}
 	}
 	ran, err := watched(cmd, l, plans, l.Run)
 	if err != nil {
@@ -314,7 +319,7 @@ func (s *session) since(claims []judge.Claim, lock *lab.Lock) []string {
 
 // notes say what has changed since the lock, and what was not run or could not.
 func (s *session) notes(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, lock *lab.Lock) ([]string, error) {
-	notes := s.since(claims, lock)
+	notes := append(s.since(claims, lock), s.referenceNotes(plans)...)
 	if !s.profile.Binding() {
 		notes = append(notes, fmt.Sprintf("profile %s: too few seeds for these verdicts to count; the standard profile's do", s.profile))
 	}

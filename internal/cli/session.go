@@ -46,6 +46,8 @@ type session struct {
 	share     run.Share // of the trials, for this machine
 	format    string
 	overrides []define.Override
+
+	noReference bool // every trial is computed here
 }
 
 // settings are the keys that flags, environment and repro.yaml share.
@@ -61,6 +63,7 @@ func (s *session) configure() error {
 	}
 	named, _ := s.flags.GetString("root")
 	s.world, _ = s.flags.GetString("world")
+	s.noReference, _ = s.flags.GetBool("no-reference")
 	var err error
 	if s.workspace, err = workspace.Find(cmp.Or(named, "."), named != ""); err != nil {
 		return err
@@ -133,7 +136,7 @@ func (s *session) open() (*lab.Lab, []*define.Definition, error) {
 	l := lab.New(run.Config{
 		Root: s.root, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
 		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,
-		World: s.world, Rerecord: s.rerecord, Share: s.share,
+		World: s.world, Rerecord: s.rerecord, Share: s.share, NoReference: s.noReference,
 	}, figure.Keys())
 	if s.workspace.Kind == workspace.Own {
 		l.Swimlab = s.home
@@ -181,7 +184,7 @@ func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
 
 // publishes says whether this call gives what paper/ is made of.
 func (s *session) publishes() bool {
-	return s.profile == define.Standard && len(s.overrides) == 0 && s.world == ""
+	return s.profile == define.Standard && len(s.overrides) == 0 && s.world == "" && !s.noReference
 }
 
 // experimentNames completes the first arguments of commands that take them.
@@ -207,6 +210,7 @@ func sharedFlags() *pflag.FlagSet {
 	flags.String("results", "", "folder of the results (default: .repro/results in the workspace)")
 	flags.String("report", "", "folder of the report (default: report in the workspace)")
 	flags.String("world", "", "run in this world, which the definition must list, instead of the first one; a world that cannot be repeated then runs what is not recorded")
+	flags.Bool("no-reference", false, "draw from your own trials alone: compute them all, read no reference results, and leave paper/ as it is")
 	return flags
 }
 

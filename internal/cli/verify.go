@@ -48,6 +48,9 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			if len(args) == 0 {
 				plans = published
 			}
+			if err := checkLockedReferences(l, plans); err != nil {
+				return err
+			}
 			if err := announceMissing(cmd, l, plans, len(args) == 0); err != nil {
 				return err
 			}

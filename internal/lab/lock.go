@@ -34,6 +34,7 @@ type LockedExperiment struct {
 	Version   int               `yaml:"version"`
 	Trials    int               `yaml:"trials"`
 	Datasets  map[string]string `yaml:"datasets,omitempty"`
+	Reference *LockedReference  `yaml:"reference,omitempty"`
 	Cells     []LockedCell      `yaml:"cells"`
 	Artifacts []LockedArtifact  `yaml:"artifacts,omitempty"`
 	Claims    []LockedOutcome   `yaml:"claims,omitempty"`

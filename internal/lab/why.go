@@ -56,7 +56,7 @@ func (l *Lab) Pending(p *run.Plan) (all int, err error) {
 // count is how many trials of a cell are at hand, and how many would run.
 func (l *Lab) count(p *run.Plan, c run.Cell) (cached, pending int, err error) {
 	switch {
-	case len(c.Missing) > 0:
+	case c.Unavailable():
 		return 0, 0, nil
 	case c.IsRecorded() && c.Code != "":
 		return p.Trials, 0, nil
@@ -64,8 +64,8 @@ func (l *Lab) count(p *run.Plan, c run.Cell) (cached, pending int, err error) {
 		return 0, 0, nil
 	}
 	finished, _, err := l.Store.Finished(c)
-	for number := range finished {
-		if number <= p.Trials {
+	for number := 1; number <= p.Trials; number++ {
+		if finished[number] || c.Reads(number) {
 			cached++
 		}
 	}
@@ -92,8 +92,12 @@ func (l *Lab) Why(p *run.Plan, lock *Lock) (Explanation, error) {
 func reason(p *run.Plan, c run.Cell, cached, pending int, entry LockedExperiment, kept func() run.Kept) string {
 	at := slices.IndexFunc(entry.Cells, func(k LockedCell) bool { return k.Cell == p.Name(c) })
 	switch {
-	case len(c.Missing) > 0:
+	case c.Unavailable():
 		return c.WhyMissing()
+	case len(c.Missing) > 0:
+		return "read from " + c.Reference().Path + ", not recomputed: it " + c.WhyMissing()
+	case c.Reference() != nil:
+		return "in " + c.Reference().Path
 	case c.IsRecorded() && c.Code != "":
 		return p.Recording(c.Spec.World).String()
 	case c.IsRecorded() && pending == 0 && cached == 0:

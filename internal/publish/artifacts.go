@@ -239,6 +239,7 @@ func sha(data []byte) string {
 func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition) ([]artifact, error) {
 	claims, values := recorded(lock, definitions)
 	values = append(values, totals(claims, len(lock.Experiments))...)
+	values = append(values, trialCounts(lock)...)
 	text, err := lock.Text()
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"golang.org/x/perf/benchmath"
 )
 
@@ -168,11 +169,13 @@ func recordedResults(l *lab.Lab, d *define.Definition, entry lab.LockedExperimen
 	}
 	p.Trials = entry.Trials
 	for i, c := range p.Cells {
-		p.Cells[i].Key, p.Cells[i].Missing = "", []string{p.Name(c)}
+		p.Cells[i] = run.Cell{Levels: c.Levels, Spec: c.Spec, World: c.World, Missing: []string{p.Name(c)}}
 		for _, k := range entry.Cells {
 			if k.Cell == p.Name(c) && (!c.IsRecorded() || k.Code == c.Code) {
 				p.Cells[i] = l.Store.Recorded(c, k.Key)
-				p.Cells[i].Missing = nil
+				if p.Cells[i].Reference() == nil {
+					p.Cells[i].Missing = nil
+				}
 			}
 		}
 	}

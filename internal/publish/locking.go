@@ -9,6 +9,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 // update replaces an experiment's entry by its outcome. What could not be had
@@ -16,10 +17,10 @@ import (
 func update(l *lab.Lock, o *Outcome, artifacts []lab.LockedArtifact) {
 	d := o.Plan.Definition
 	old, _ := l.Experiment(d.ID)
-	entry := lab.LockedExperiment{ID: d.ID, Version: d.Version, Trials: o.Plan.Trials}
+	entry := lab.LockedExperiment{ID: d.ID, Version: d.Version, Trials: o.Plan.Trials, Reference: lab.LockReference(o.Plan)}
 	for _, c := range o.Plan.Cells {
 		name := o.Plan.Name(c)
-		if len(c.Missing) > 0 || c.IsRecorded() && c.Code == "" {
+		if c.Unavailable() || c.IsRecorded() && c.Code == "" {
 			if at := slices.IndexFunc(old.Cells, func(k lab.LockedCell) bool { return k.Cell == name }); at >= 0 {
 				entry.Cells = append(entry.Cells, old.Cells[at])
 			}
@@ -28,7 +29,7 @@ func update(l *lab.Lock, o *Outcome, artifacts []lab.LockedArtifact) {
 		entry.Cells = append(entry.Cells, lab.LockedCell{Cell: name, Key: c.Key, Code: c.Code})
 		addDatasets(&entry, c.Spec.Datasets)
 	}
-	if len(o.Plan.Missing()) > 0 {
+	if slices.ContainsFunc(o.Plan.Cells, run.Cell.Unavailable) {
 		addDatasets(&entry, old.Datasets)
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)
@@ -100,6 +101,20 @@ func keepOnly(l *lab.Lock, definitions []*define.Definition) {
 	l.Experiments = slices.DeleteFunc(l.Experiments, func(e lab.LockedExperiment) bool {
 		return !slices.ContainsFunc(definitions, func(d *define.Definition) bool { return d.ID == e.ID })
 	})
+}
+
+// trialCounts say for the paper how many trials the figures and tables are drawn from, and how many
+// of them stand in references. Trials that two experiments share count in both.
+func trialCounts(l *lab.Lock) []Value {
+	var all, recomputed, onDatasets, read int
+	for _, e := range l.Experiments {
+		all += e.Trials * len(e.Cells)
+		if r := e.Reference; r != nil {
+			recomputed, onDatasets, read = recomputed+r.Recomputed, onDatasets+r.OnDatasets, read+r.Read
+		}
+	}
+	count := func(id string, n int) Value { return Value{ID: "all." + id, Measured: fmt.Sprint(n)} }
+	return []Value{count("trials", all), count("trials_recomputed", recomputed), count("trials_on_datasets", onDatasets), count("trials_read", read)}
 }
 
 // recorded puts the lock's outcomes into the definitions' claims and values.

@@ -142,6 +142,12 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 		{Name: "cells", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per cell", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
 	}
+	if origins := p.Origins(); origins.Referenced() > 0 {
+		page.Provenance = append(page.Provenance, provenance.Field{Name: "trials", Value: origins.String()})
+	}
+	for _, f := range p.References() {
+		page.Provenance = append(page.Provenance, provenance.Field{Name: "reference", Value: fmt.Sprintf("%s: seeds 1 to %d, computed on %s at commit %s", f.Path, f.Seeds, f.Date, f.Commit)})
+	}
 	for _, r := range p.Recordings() {
 		page.Provenance = append(page.Provenance, provenance.Field{Name: "recorded", Value: r.World + ": " + r.String()})
 	}

@@ -109,18 +109,24 @@ func (o *Outcome) change() *report.Change {
 	if p.Overridden || len(o.Figures) == 0 {
 		return nil
 	}
-	longest := 0.0
+	longest, computed := 0.0, 0.0
 	for i, c := range p.Cells {
 		if c.Spec.World != "simulation" || len(c.Spec.Datasets)+len(c.Missing) > 0 || len(o.results.Trials[i]) == 0 {
 			return nil
 		}
-		events := 0.0
-		for _, seen := range o.results.Trials[i] {
-			events += float64(seen.Events) / float64(len(o.results.Trials[i]))
+		events, own := 0.0, 0.0
+		for t, seen := range o.results.Trials[i] {
+			if !c.Reads(t + 1) { // a reference does not say how much work a trial was
+				events, own = events+float64(seen.Events), own+1
+			}
 		}
-		change.Seconds += events / browserPace
-		longest = max(longest, events/browserPace)
+		if own > 0 {
+			computed++
+			change.Seconds += events / own / browserPace
+			longest = max(longest, events/own/browserPace)
+		}
 	}
+	change.Seconds *= float64(len(p.Cells)) / max(computed, 1)
 	change.TooLong = longest > longestOne || change.Seconds > longestRun
 	for _, a := range p.Axes {
 		var names []string

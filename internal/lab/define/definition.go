@@ -40,6 +40,8 @@ type Definition struct {
 	Profiles map[string]ProfileChange `key:"profiles"`
 	Measure  []string                 `key:"measure" need:"a list of measures"`
 
+	Recompute Recompute `key:"recompute"`
+
 	Figures  []FigureSpec  `key:"figures"`
 	Pictures []PictureSpec `key:"pictures"`
 	Tables   []TableSpec   `key:"tables"`

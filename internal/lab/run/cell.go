@@ -15,10 +15,12 @@ type Cell struct {
 	Spec   trial.Spec     // with Seed 0; see [Plan.Spec]
 	World  trial.World
 	Key    Key
-	// Missing names datasets that are not here; the cell cannot run.
+	// Missing names datasets that are not here; the cell cannot run, but a reference may have it.
 	Missing []string
 	unread  trial.Unread // as its world says, if it was asked
 	decoded *trial.Decoded
+
+	reference *referenced // nil if all its trials are computed here
 
 	// Code is the fingerprint of the code it runs. That of a cell whose world cannot
 	// be repeated is of its recording, and empty without one.
@@ -36,10 +38,14 @@ func keyOf(spec trial.Spec, fingerprint string) (Key, error) {
 	if err != nil {
 		return "", err
 	}
+	return hashKey(canonical, fingerprint), nil
+}
+
+func hashKey(canonical []byte, fingerprint string) Key {
 	h := sha256.New()
 	h.Write(canonical)
 	h.Write([]byte("\n" + fingerprint))
-	return Key(hex.EncodeToString(h.Sum(nil)[:16])), nil
+	return Key(hex.EncodeToString(h.Sum(nil)[:16]))
 }
 
 // Seed turns the number of a trial, from 1, into the seed of its random

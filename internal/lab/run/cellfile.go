@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // cellFile is a file of the store, as far as its lines are whole.
@@ -23,9 +25,9 @@ func readCellFile(path string) (cellFile, error) {
 	}
 	end := bytes.IndexByte(data, '\n') + 1
 	f := cellFile{header: data[:end], lines: map[int][]byte{}, settled: true}
-	last := 0
+	key, last := Key(strings.TrimSuffix(filepath.Base(path), ".jsonl")), 0
 	for line := range bytes.Lines(data[end:]) {
-		number, whole := trialOf(line)
+		number, whole := trialOf(line, key)
 		if !whole {
 			f.torn++
 			continue
@@ -47,8 +49,8 @@ func (f cellFile) bytes() []byte {
 	return data
 }
 
-// trialOf reads the number of the trial that a line holds, if the line is whole.
-func trialOf(line []byte) (number int, whole bool) {
+// trialOf reads the number of the trial that a line holds, if the line is whole and of the cell with the key.
+func trialOf(line []byte, key Key) (number int, whole bool) {
 	line, ended := bytes.CutSuffix(line, []byte("\n"))
 	if !ended || len(line) <= checksumLength || line[checksumLength] != ' ' {
 		return 0, false
@@ -57,5 +59,5 @@ func trialOf(line []byte) (number int, whole bool) {
 	rest, found := bytes.CutPrefix(payload, []byte(`{"trial":`))
 	digits, _, ends := bytes.Cut(rest, []byte(","))
 	number, err := strconv.Atoi(string(digits))
-	return number, found && ends && err == nil && bytes.Equal(checksum(payload), line[:checksumLength])
+	return number, found && ends && err == nil && bytes.Equal(checksum([]byte(key), payload), line[:checksumLength])
 }

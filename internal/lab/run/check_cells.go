@@ -24,7 +24,10 @@ func (l *Runner) finish(p *Plan, check bool) error {
 		if err := l.findDatasets(p, c); err != nil {
 			return err
 		}
-		if len(c.Missing) > 0 {
+		if err := l.findReference(p, c); err != nil {
+			return err
+		}
+		if c.Unavailable() {
 			continue
 		}
 		ranOn := recordedCode
@@ -37,7 +40,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 		if c.Key, err = keyOf(c.Spec, ranOn); err != nil {
 			return p.Definition.Wrap(err)
 		}
-		if !check || c.IsRecorded() && !l.MayRun(*c) || l.Store.has(c.Key) {
+		if !check || c.IsRecorded() && !l.MayRun(*c) || c.reference != nil || l.Store.has(c.Key) {
 			continue
 		}
 		if c.unread, err = inquire(c.World, c.Spec); err != nil {
@@ -45,6 +48,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 			return p.cellError(*c, err)
 		}
 	}
+	p.chooseRecomputed()
 	return nil
 }
 

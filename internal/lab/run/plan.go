@@ -52,9 +52,9 @@ func (p *Plan) Missing() []string {
 	return slices.Compact(names)
 }
 
-// Runs says whether the datasets of some cell are here.
+// Runs says whether some cell can be computed or read here.
 func (p *Plan) Runs() bool {
-	return slices.ContainsFunc(p.Cells, func(c Cell) bool { return len(c.Missing) == 0 })
+	return slices.ContainsFunc(p.Cells, func(c Cell) bool { return !c.Unavailable() })
 }
 
 // Plan resolves a definition for the lab's profile and overrides and checks

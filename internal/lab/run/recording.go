@@ -251,10 +251,14 @@ func changes(was, is map[string]any) []string {
 	return slices.Sorted(maps.Keys(paths))
 }
 
-// stored is what there is of a cell's trials: in its recording, or else in the store.
+// stored is what there is of a cell's trials: in its recording, or else in the store and its reference.
 func (l *Runner) stored(p *Plan, c Cell) (map[int]trial.Observations, error) {
 	if !c.IsRecorded() || c.Code == "" {
-		return l.Store.Load(c)
+		trials, err := l.Store.Load(c)
+		if err != nil {
+			return nil, err
+		}
+		return trials, c.addRead(trials)
 	}
 	found, _ := p.recordings[c.Spec.World].find(p, c)
 	return decodeTrials(p.recordings[c.Spec.World].file, found.lines)
@@ -291,7 +295,10 @@ func readRecording(root, file string) (*Recording, error) {
 			return nil, damaged("a trial before its cell")
 		}
 		cell := &r.cells[len(r.cells)-1]
-		n, whole := trialOf(line)
+		n, whole := trialOf(line, hashKey(cell.spec, recordedCode))
+		if !whole {
+			n, whole = trialOf(line, "") // in older recordings a checksum covers its line alone
+		}
 		if !whole || n != len(cell.lines)+1 {
 			return nil, damaged("the line is torn, altered or out of order")
 		}

@@ -29,12 +29,21 @@ type NotRun struct{ Reason string }
 
 func (e *NotRun) Error() string { return e.Reason }
 
-// Load reads what the store holds of a plan. It runs nothing.
+// Load reads what the store holds of a plan, and its references if the trials that are
+// recomputed confirm them. It runs nothing.
 func (l *Runner) Load(p *Plan) (*Results, error) {
 	r := &Results{Plan: p, Trials: make([][]trial.Observations, len(p.Cells)), Absent: make([]string, len(p.Cells))}
+	unchecked, err := l.whyUnchecked(p)
+	if err != nil {
+		return nil, err
+	}
 	for i, c := range p.Cells {
-		if len(c.Missing) > 0 {
+		if c.Unavailable() {
 			r.Absent[i] = c.WhyMissing()
+			continue
+		}
+		if c.reference != nil && unchecked != "" {
+			r.Absent[i] = unchecked
 			continue
 		}
 		stored, err := l.stored(p, c)
@@ -68,6 +77,9 @@ func (l *Runner) Stamp(p *Plan) string {
 	fmt.Fprintln(h, p.Definition.Text(), p.Profile, p.Trials, p.Changes, p.Overridden)
 	for _, c := range p.Cells {
 		fmt.Fprintln(h, p.Name(c), c.Key, c.Code, c.Missing)
+	}
+	for _, f := range p.References() {
+		fmt.Fprintln(h, f.Stamp())
 	}
 	for _, path := range l.Files(p) {
 		info, err := os.Stat(path)

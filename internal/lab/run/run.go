@@ -49,9 +49,9 @@ type job struct {
 	number int
 }
 
-// Run runs the trials of the plans that the store does not hold, on all the
-// lab's workers. The first failure, or the end of ctx, stops it; what has
-// finished by then is kept.
+// Run runs the trials of the plans that the store does not hold and that are not read from a
+// reference, on all the lab's workers. The first failure, a stale reference, or the end of ctx
+// stops it; what has finished by then is kept.
 func (l *Runner) Run(ctx context.Context, plans []*Plan, progress Progress) error {
 	jobs, left, err := l.pending(ctx, plans, progress)
 	if err != nil {
@@ -61,6 +61,9 @@ func (l *Runner) Run(ctx context.Context, plans []*Plan, progress Progress) erro
 	err = l.each(ctx, jobs, progress, func(ctx context.Context, j job, seen trial.Observations) error {
 		cell := j.plan.Cells[j.cell]
 		if err := l.Store.Append(ctx, cell, j.number, seen); err != nil {
+			return err
+		}
+		if err := j.plan.compare(cell, j.number, seen); err != nil {
 			return err
 		}
 		mu.Lock()
@@ -74,6 +77,9 @@ func (l *Runner) Run(ctx context.Context, plans []*Plan, progress Progress) erro
 	})
 	if err != nil || l.Share.Of > 0 {
 		return err // pictures are for the one who brings the parts together
+	}
+	if _, err := Each(plans, func(p *Plan) (any, error) { return nil, l.checkReferences(p) }); err != nil {
+		return err
 	}
 	return l.runPictures(ctx, plans)
 }
@@ -104,7 +110,7 @@ func (l *Runner) each(ctx context.Context, jobs []job, progress Progress, done f
 	return ctx.Err()
 }
 
-// Repeat runs some of the trials again that the store holds, drawn anew by each call, and
+// Repeat runs some of the trials again that the store or a reference holds, drawn anew by each call, and
 // lists those that now observe something else. It takes so many of each experiment, all of
 // them if that is 0, and none that only a recording has.
 func (l *Runner) Repeat(ctx context.Context, plans []*Plan, of int, progress Progress) (repeated int, differ []string, err error) {
@@ -130,6 +136,9 @@ func (l *Runner) Repeat(ctx context.Context, plans []*Plan, of int, progress Pro
 	var cells Once[map[int]trial.Observations] // a file has thousands of trials
 	err = l.each(ctx, jobs, progress, func(_ context.Context, j job, seen trial.Observations) error {
 		cell := j.plan.Cells[j.cell]
+		if cell.Reads(j.number) {
+			return j.plan.compare(cell, j.number, seen)
+		}
 		kept, err := cells.Get(cell.Key, func() (map[int]trial.Observations, error) { return l.Store.Load(cell) })
 		if err != nil {
 			return err
@@ -161,7 +170,11 @@ func (l *Runner) Repeat(ctx context.Context, plans []*Plan, of int, progress Pro
 func (l *Runner) pending(ctx context.Context, plans []*Plan, progress Progress) ([]job, map[Key]int, error) {
 	var jobs []job
 	left := map[Key]int{}
-	queued := map[Key]int{} // how many trials of a cell an earlier plan asks for
+	type trialID struct {
+		key    Key
+		number int
+	}
+	queued := map[trialID]bool{} // what an earlier cell asks for
 	deal := dealer{share: l.Share}
 	for _, p := range plans {
 		total, cached := 0, 0
@@ -178,7 +191,11 @@ func (l *Runner) pending(ctx context.Context, plans []*Plan, progress Progress) 
 				return nil, nil, err
 			}
 			for number := 1; number <= p.Trials; number++ {
-				before := number <= queued[c.Key]
+				if c.Reads(number) {
+					continue
+				}
+				before := queued[trialID{c.Key, number}]
+				queued[trialID{c.Key, number}] = true
 				if !before && !deal.mine() {
 					continue
 				}
@@ -190,7 +207,6 @@ func (l *Runner) pending(ctx context.Context, plans []*Plan, progress Progress) 
 				own = append(own, job{p, i, number})
 				left[c.Key]++
 			}
-			queued[c.Key] = max(queued[c.Key], p.Trials)
 		}
 		slices.SortStableFunc(own, func(a, b job) int { return cmp.Compare(a.number, b.number) })
 		progress.Begin(p.Definition.Address(), total, cached)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run/reference"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -45,6 +47,8 @@ type Config struct {
 	World string
 	// Rerecord plans for [Runner.Record]: recordings that no longer fit are no error.
 	Rerecord bool
+	// NoReference computes every trial here, as the profiles smoke and full do anyway.
+	NoReference bool
 }
 
 // Runner turns definitions into plans, and plans into results.
@@ -52,6 +56,8 @@ type Runner struct {
 	Config
 	Store *Store
 	code  func() (*Code, error)
+	// references are those of all experiments.
+	references func() ([]*reference.File, error)
 	// fingerprints are by package, sums by dataset; that of one that is not here is empty.
 	fingerprints, sums *Once[string]
 	// machine is held by a trial that needs the machine for itself, and shared by
@@ -69,7 +75,8 @@ func New(c Config) *Runner {
 	if c.Workers <= 0 {
 		c.Workers = runtime.GOMAXPROCS(0)
 	}
-	return &Runner{Config: c, Store: OpenStore(c.Results), code: code, machine: &sync.RWMutex{}, fingerprints: &Once[string]{}, sums: &Once[string]{}}
+	references := sync.OnceValues(func() ([]*reference.File, error) { return reference.OpenAll(os.DirFS(c.Root)) })
+	return &Runner{Config: c, Store: OpenStore(c.Results), code: code, references: references, machine: &sync.RWMutex{}, fingerprints: &Once[string]{}, sums: &Once[string]{}}
 }
 
 // fingerprint is that of the code which trials of a package run; empty without the code, where

@@ -32,8 +32,8 @@ import (
 // A trial is appended in one write when it finishes, so that a killed run
 // loses no finished trial. Several processes may share a store: whoever writes
 // holds the lock of the file .lock in it. Each line
-// begins with a checksum of the rest; a line that is torn or altered does not
-// count and its trial runs again. When a cell is complete its file is replaced
+// begins with a checksum of the cell's key and the rest; a line that is torn, altered or
+// another cell's does not count and its trial runs again. When a cell is complete its file is replaced
 // by one with the lines in the order of trials, which makes the bytes
 // independent of how many workers there were.
 //
@@ -68,9 +68,12 @@ func (s *Store) has(key Key) bool {
 
 const checksumLength = 16
 
-func checksum(payload []byte) []byte {
-	sum := sha256.Sum256(payload)
-	return hex.AppendEncode(nil, sum[:checksumLength/2])
+func checksum(parts ...[]byte) []byte {
+	h := sha256.New()
+	for _, part := range parts {
+		h.Write(part)
+	}
+	return hex.AppendEncode(nil, h.Sum(nil)[:checksumLength/2])
 }
 
 // Load reads the finished trials of a cell, by number. A cell that never ran
@@ -132,7 +135,7 @@ func (s *Store) Append(ctx context.Context, c Cell, number int, seen trial.Obser
 	if err != nil {
 		return err
 	}
-	line := append(append(checksum(payload), ' '), payload...)
+	line := append(append(checksum([]byte(c.Key), payload), ' '), payload...)
 	path := s.path(c.Key)
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
@@ -197,7 +200,9 @@ func startOf(f *os.File, c Cell) ([]byte, error) {
 // Recorded returns the cell with the key and the parameters that its results of another day
 // have, or the cell itself where there are none.
 func (s *Store) Recorded(c Cell, key Key) Cell {
-	c.Key = key
+	if key != c.Key {
+		c.Key, c.reference = key, nil
+	}
 	data, err := os.ReadFile(s.path(key))
 	if err != nil {
 		return c

@@ -1,0 +1,124 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+)
+
+func newReferenceCommand(s *session) *cobra.Command {
+	var commit string
+	cmd := &cobra.Command{
+		Use:   "reference [EXPERIMENT...]",
+		Short: "Compute all trials of experiments and write them as reference results",
+		Long: `Compute every trial of the experiments that the cache lacks, and write them all to
+experiments/<paper>/reference/, with definition, commit and seeds. Commit these files. Later runs
+recompute what the definition's key "recompute" says, require the same results, and read the rest.
+
+Without arguments, these are the experiments with that key of which a trial is in no reference.
+An interrupted run goes on where it stopped. To spread it over machines, first run
+"repro run EXPERIMENT --no-reference --part 2/4" on each.`,
+		Example: `  repro reference lifeguard2018/interval
+  repro reference`,
+		ValidArgsFunction: s.experimentNames,
+		RunE: func(cmd *cobra.Command, names []string) (err error) {
+			if len(names) == 0 {
+				if names, err = s.lackingReference(); err != nil {
+					return err
+				}
+				if len(names) == 0 {
+					fmt.Fprintln(cmd.OutOrStdout(), "every experiment with the key recompute has its reference results; name one to write them again")
+					return nil
+				}
+			}
+			s.noReference = true
+			l, _, plans, err := s.planned(names, (*lab.Lab).Plan)
+			if err != nil {
+				return err
+			}
+			if with := slices.DeleteFunc(slices.Clone(plans), readsNoReference); len(with) > 0 && slices.ContainsFunc(names, isFolder) {
+				plans = with
+			}
+			for _, p := range plans {
+				err = errors.Join(err, l.Referable(p))
+			}
+			if err != nil {
+				return err
+			}
+			commit = cmp.Or(commit, run.Commit(s.root))
+			for _, p := range plans { // one after another, so that an interruption leaves whole references
+				if err := writeReference(cmd, l, p, commit); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&commit, "commit", "", "the commit that this program was built from (default: the repository's)")
+	return s.heeds(cmd, "workers root results")
+}
+
+func readsNoReference(p *run.Plan) bool { return !p.Definition.ReadsReference() }
+
+func isFolder(name string) bool { return strings.HasSuffix(name, "...") }
+
+func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string) error {
+	if _, err := watched(cmd, l, []*run.Plan{p}, l.Run); err != nil {
+		return err
+	}
+	written, err := l.WriteReference(commit, p)
+	if err != nil {
+		return failure{err}
+	}
+	did := "written; `repro all --accept` takes it into " + lab.LockFile
+	if written.Unchanged {
+		did = "unchanged"
+	}
+	fmt.Fprintf(cmd.OutOrStdout(), "%s: %s in %d kB, %s\n", written.Path, number.Counted(written.Trials, "trial"), (written.Bytes+999)/1000, did)
+	return nil
+}
+
+// lackingReference names the current experiments of which a trial should be in a reference and is not.
+func (s *session) lackingReference() ([]string, error) {
+	_, _, plans, err := s.planned(nil, (*lab.Lab).Lookup)
+	return addresses(incomplete(plans)), err
+}
+
+// incomplete are the plans that read reference results and find some of their trials in none.
+func incomplete(plans []*run.Plan) []*run.Plan {
+	return slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool {
+		return readsNoReference(p) || p.Origins().Computed == 0 && !slices.ContainsFunc(p.Cells, run.Cell.Unavailable)
+	})
+}
+
+// referenceNotes say how many trials were computed here and how many were read.
+func (s *session) referenceNotes(plans []*run.Plan) (notes []string) {
+	if origins := run.OriginsOf(plans); origins.Referenced() > 0 {
+		notes = append(notes, "trials: "+origins.String())
+	}
+	if lacking := incomplete(plans); len(lacking) > 0 && s.publishes() {
+		notes = append(notes, "some trials are in no reference (`repro reference` writes them): "+publish.InShort(addresses(lacking)))
+	}
+	return notes
+}
+
+// checkLockedReferences refuses references that are not what the lock records.
+func checkLockedReferences(l *lab.Lab, plans []*run.Plan) error {
+	lock, err := l.Lock()
+	if err != nil {
+		return err
+	}
+	if err := lock.CheckReferences(plans); err != nil {
+		return failure{err}
+	}
+	return nil
+}

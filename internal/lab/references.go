@@ -1,0 +1,59 @@
+package lab
+
+import (
+	"fmt"
+
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+// LockedReference says how much of an experiment comes from reference results. It is the same
+// on every machine, whatever its cache and its datasets hold.
+type LockedReference struct {
+	// Files are the checksums of the references' trials, by the files' paths.
+	Files map[string]string `yaml:"files"`
+	// Recomputed trials are compared with the reference wherever their datasets are at hand; the
+	// Read ones nowhere. OnDatasets of the former need a dataset.
+	Recomputed int `yaml:"recomputed"`
+	OnDatasets int `yaml:"on_datasets,omitempty"`
+	Read       int `yaml:"read"`
+}
+
+// LockReference is what the lock records of a plan's references; nil if it has none.
+func LockReference(p *run.Plan) *LockedReference {
+	files := p.References()
+	if len(files) == 0 {
+		return nil
+	}
+	o := p.Origins()
+	locked := &LockedReference{Files: map[string]string{}, Recomputed: o.Recomputed + o.NoDataset, Read: o.Read}
+	for _, f := range files {
+		locked.Files[f.Path] = f.SHA256
+	}
+	onDatasets := *p
+	onDatasets.Cells = nil
+	for _, c := range p.Cells {
+		if len(c.Spec.Datasets) > 0 {
+			onDatasets.Cells = append(onDatasets.Cells, c)
+		}
+	}
+	o = onDatasets.Origins()
+	locked.OnDatasets = o.Recomputed + o.NoDataset
+	return locked
+}
+
+// CheckReferences refuses a reference whose trials are not those that the lock records for one of the plans.
+func (l *Lock) CheckReferences(plans []*run.Plan) error {
+	for _, p := range plans {
+		entry, _ := l.Experiment(p.Definition.ID)
+		if entry.Reference == nil {
+			continue
+		}
+		for _, f := range p.References() {
+			if sum, known := entry.Reference.Files[f.Path]; known && sum != f.SHA256 {
+				return fmt.Errorf("%s has other trials than %s records; restore it from git, or, if `repro reference` wrote it, take it in with `repro run %s --accept`",
+					f.Path, LockFile, p.Definition.ID)
+			}
+		}
+	}
+	return nil
+}

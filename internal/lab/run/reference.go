@@ -1,0 +1,270 @@
+package run
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run/reference"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// referenced is a cell's part of a reference.
+type referenced struct {
+	file   *reference.File
+	id     reference.ID
+	trials int          // how many of the plan's seeds the file has
+	again  map[int]bool // those of them that are recomputed, where the datasets are at hand
+}
+
+// Reference is the file that trials of the cell are read from, nil if there is none.
+func (c Cell) Reference() *reference.File {
+	if c.reference == nil {
+		return nil
+	}
+	return c.reference.file
+}
+
+// Reads says that a trial is taken from the reference and not computed here.
+func (c Cell) Reads(number int) bool {
+	r := c.reference
+	return r != nil && number <= r.trials && (len(c.Missing) > 0 || !r.again[number])
+}
+
+// Unavailable says that a cell can be neither computed nor read, for lack of a dataset.
+func (c Cell) Unavailable() bool { return len(c.Missing) > 0 && c.reference == nil }
+
+// findReference looks for a cell in the definition's own reference, and then in those of others.
+// A cell that lacks datasets gets their checksums from the reference that has all its trials.
+func (l *Runner) findReference(p *Plan, c *Cell) error {
+	if !p.Definition.ReadsReference() || l.Profile != define.Standard || l.NoReference || c.IsRecorded() {
+		return nil
+	}
+	files, err := l.references()
+	if err != nil || len(files) == 0 {
+		return err
+	}
+	own, spec, least := reference.PathOf(p.Definition.File()), c.Spec, 1
+	if len(c.Missing) > 0 {
+		least = p.Trials
+	}
+	var id reference.ID
+	for _, f := range files {
+		if id == "" || len(c.Missing) > 0 {
+			spec.Datasets = maps.Clone(c.Spec.Datasets)
+			for _, name := range c.Missing {
+				spec.Datasets[name] = f.Datasets[name]
+			}
+			if id, err = reference.IDOf(spec); err != nil {
+				return p.Definition.Wrap(err)
+			}
+		}
+		trials, best := min(f.Trials(id), p.Trials), c.reference
+		if trials >= least && (best == nil || trials > best.trials || trials == best.trials && f.Path == own) {
+			c.Spec, c.reference = spec, &referenced{file: f, id: id, trials: trials, again: map[int]bool{}}
+		}
+	}
+	return nil
+}
+
+// chooseRecomputed marks the trials that check the reference. The choice follows from
+// parameters and seeds alone, so it is the same on every machine.
+func (p *Plan) chooseRecomputed() {
+	type candidate struct {
+		of     *referenced
+		number int
+		rank   uint64
+	}
+	var candidates []candidate
+	wanted := p.Definition.Recompute
+	for _, c := range p.Cells {
+		if c.reference == nil {
+			continue
+		}
+		hash, _ := strconv.ParseUint(string(c.reference.id[:7]), 16, 32) // it is hexadecimal
+		for number := 1; number <= c.reference.trials; number++ {
+			if number <= wanted.Repetitions {
+				c.reference.again[number] = true
+			} else if wanted.Trials > 0 {
+				candidates = append(candidates, candidate{c.reference, number, Seed(int(hash) + number)})
+			}
+		}
+	}
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return cmp.Compare(a.rank, b.rank) })
+	for _, c := range candidates[:min(wanted.Trials, len(candidates))] {
+		c.of.again[c.number] = true
+	}
+}
+
+// References lists the files that the plan reads trials from.
+func (p *Plan) References() []*reference.File {
+	var files []*reference.File
+	for _, c := range p.Cells {
+		if f := c.Reference(); f != nil && !slices.Contains(files, f) {
+			files = append(files, f)
+		}
+	}
+	return files
+}
+
+// Origins counts a plan's trials by where they come from.
+type Origins struct {
+	Computed   int // here, and in no reference
+	Recomputed int // here, and compared with a reference
+	Read       int // from a reference, as the definition says
+	NoDataset  int // read from a reference, though they are recomputed where their dataset is at hand
+	Recorded   int // in worlds that cannot be repeated
+}
+
+// Origins counts the trials that the plan's results are made of. What the store holds does not matter.
+func (p *Plan) Origins() (o Origins) {
+	for _, c := range p.Cells {
+		switch r := c.reference; {
+		case c.Unavailable(), c.IsRecorded() && c.Code == "":
+		case c.IsRecorded():
+			o.Recorded += p.Trials
+		case r == nil:
+			o.Computed += p.Trials
+		case len(c.Missing) > 0:
+			o.NoDataset += len(r.again)
+			o.Read += r.trials - len(r.again)
+		default:
+			o.Computed += p.Trials - r.trials
+			o.Recomputed += len(r.again)
+			o.Read += r.trials - len(r.again)
+		}
+	}
+	return o
+}
+
+// OriginsOf adds up those of several plans.
+func OriginsOf(plans []*Plan) (all Origins) {
+	for _, p := range plans {
+		o := p.Origins()
+		all = Origins{all.Computed + o.Computed, all.Recomputed + o.Recomputed, all.Read + o.Read, all.NoDataset + o.NoDataset, all.Recorded + o.Recorded}
+	}
+	return all
+}
+
+// Referenced is how many of the trials stand in a reference.
+func (o Origins) Referenced() int { return o.Recomputed + o.Read + o.NoDataset }
+
+// String tells a reader how many trials were computed here and how many were read.
+func (o Origins) String() string {
+	parts := []string{fmt.Sprintf("%d computed here", o.Computed+o.Recomputed)}
+	if o.Recomputed > 0 {
+		parts[0] += fmt.Sprintf(" (%d of them compared with reference results)", o.Recomputed)
+	}
+	if read := o.Read + o.NoDataset; read > 0 {
+		parts = append(parts, fmt.Sprintf("%d read from reference results", read))
+	}
+	if o.Recorded > 0 {
+		parts = append(parts, fmt.Sprintf("%d read from recordings", o.Recorded))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// StaleError says that a trial computed here differs from its reference.
+type StaleError struct {
+	Experiment, Cell string
+	Trial            int
+	File             *reference.File
+}
+
+func (e *StaleError) Error() string {
+	return fmt.Sprintf("%s is stale: %s, %s, seed %d gives another result here than at commit %s; "+
+		"if results are meant to change, `repro reference %s` computes and writes it again; --no-reference draws from your own trials alone",
+		e.File.Path, e.Experiment, e.Cell, e.Trial, short12(e.File.Commit), e.File.Experiment)
+}
+
+// compare returns a *StaleError if a trial computed here is not what the cell's reference has.
+func (p *Plan) compare(c Cell, number int, seen trial.Observations) error {
+	if c.reference == nil || number > c.reference.trials {
+		return nil
+	}
+	lines, err := c.reference.file.Lines(c.reference.id)
+	if err != nil {
+		return err
+	}
+	own, err := reference.Line(seen)
+	if err == nil && !bytes.Equal(own, lines[number-1]) {
+		return &StaleError{p.Definition.Address(), p.Name(c), number, c.reference.file}
+	}
+	return err
+}
+
+// checkReferences compares a plan's references with every trial of theirs that the store holds.
+// It returns a *NotRun as long as the store lacks one that is to be recomputed.
+func (l *Runner) checkReferences(p *Plan) error {
+	if len(p.References()) == 0 {
+		return nil
+	}
+	remembered, stamp := "compared/"+strings.ReplaceAll(p.Definition.Address(), "/", "-"), l.Stamp(p)
+	if string(l.Recall(remembered)) == stamp {
+		return nil
+	}
+	for _, c := range p.Cells {
+		if c.reference == nil || len(c.Missing) > 0 {
+			continue
+		}
+		own, err := l.Store.Load(c)
+		if err != nil {
+			return err
+		}
+		for number := 1; number <= c.reference.trials; number++ {
+			if seen, computed := own[number]; computed {
+				if err := p.compare(c, number, seen); err != nil {
+					return err
+				}
+			} else if c.reference.again[number] {
+				return &NotRun{fmt.Sprintf("its reference results have not been checked on this machine; `repro run %s` does", p.asked())}
+			}
+		}
+	}
+	for _, f := range p.References() { // also those of which nothing can be recomputed
+		if _, err := f.Lines(""); err != nil {
+			return err
+		}
+	}
+	l.Remember(remembered, []byte(stamp))
+	return nil
+}
+
+// whyUnchecked says why a plan's references cannot be drawn from; "" if they can.
+func (l *Runner) whyUnchecked(p *Plan) (string, error) {
+	err := l.checkReferences(p)
+	_, stale := errors.AsType[*StaleError](err)
+	if _, notRun := errors.AsType[*NotRun](err); stale || notRun {
+		return err.Error(), nil
+	}
+	return "", err
+}
+
+// addRead adds to a cell's own trials those that are read from its reference.
+func (c Cell) addRead(trials map[int]trial.Observations) error {
+	if c.reference == nil {
+		return nil
+	}
+	lines, err := c.reference.file.Lines(c.reference.id)
+	if err != nil {
+		return err
+	}
+	for i, line := range lines {
+		if !c.Reads(i + 1) {
+			continue
+		}
+		var seen trial.Observations
+		if err := json.Unmarshal(line, &seen); err != nil {
+			return fmt.Errorf("%s: seed %d of cell %s: %w", c.reference.file.Path, i+1, c.reference.id, err)
+		}
+		trials[i+1] = seen
+	}
+	return nil
+}

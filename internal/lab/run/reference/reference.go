@@ -1,0 +1,229 @@
+// Package reference reads and writes reference results: trials that were computed once and
+// committed, because they take too long for every run or need a dataset that may be absent.
+//
+//	experiments/<paper>/reference/<name>.jsonl.gz
+//	  # {"format":1,"experiment":"lifeguard2018/interval","version":3,"seeds":10,"commit":"…",…,"sha256":"…"}
+//	  # [{"id":"3f09c2d41e7ab655","trials":10},…]
+//	  # "members=1 blocked=128ms normal=1ms config=swim"
+//	  {"samples":{…}}
+//	  …
+//
+// The second line lists the cells in the file's order, so that a plan finds them without
+// reading any trial. Each cell has its name, for people, and then one line for each seed
+// from 1. The checksum in the first line covers all other lines, before compression.
+package reference
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"strings"
+	"sync"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// format changes when older readers would misread a file.
+const format = 1
+
+const suffix = ".jsonl.gz"
+
+// Provenance says where reference results come from.
+type Provenance struct {
+	Format     int    `json:"format"`
+	Experiment string `json:"experiment"`
+	Version    int    `json:"version"`
+	Seeds      int    `json:"seeds"` // the trials are those from 1 to this
+	Commit     string `json:"commit"`
+	Date       string `json:"date"`
+	Machine    string `json:"machine"`
+	Go         string `json:"go"`
+	// Datasets are the checksums of those that the trials ran on, by name.
+	Datasets map[string]string `json:"datasets,omitempty"`
+	SHA256   string            `json:"sha256"`
+}
+
+// ID names a cell by its parameters, measures and datasets, and not by the code that ran it.
+type ID string
+
+// IDOf is the ID of a cell's Spec, whose seed is 0.
+func IDOf(spec trial.Spec) (ID, error) {
+	canonical, err := spec.Canonical()
+	sum := sha256.Sum256(canonical)
+	return ID(hex.EncodeToString(sum[:8])), err
+}
+
+// Line is what a file keeps of a trial. It leaves out how much work the trial was, so that a
+// faster simulator with the same results keeps the reference.
+func Line(seen trial.Observations) ([]byte, error) {
+	seen.Events, seen.Virtual = 0, 0
+	return json.Marshal(seen)
+}
+
+// PathOf is where the reference of the definition in a file stands.
+func PathOf(definition string) string {
+	dir, name := path.Split(definition)
+	return dir + "reference/" + strings.TrimSuffix(name, ".yaml") + suffix
+}
+
+// entry is a cell in a file's second line.
+type entry struct {
+	ID     ID  `json:"id"`
+	Trials int `json:"trials"`
+}
+
+// File is the reference results of one experiment. Its trials are read when first asked for.
+type File struct {
+	Provenance
+	Path string // from the repository's root, with slashes
+	// Stamp changes with every byte of the file.
+	Stamp func() string
+
+	trials map[ID]int
+	lines  func() (map[ID][][]byte, error)
+}
+
+// OpenAll opens the references of all experiments below root, in the order of their paths.
+func OpenAll(root fs.FS) ([]*File, error) {
+	paths, err := fs.Glob(root, "experiments/*/reference/*"+suffix)
+	if err != nil {
+		return nil, err
+	}
+	files := make([]*File, len(paths))
+	for i, name := range paths {
+		if files[i], err = Open(root, name); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// Open reads which cells a file has.
+func Open(root fs.FS, name string) (*File, error) {
+	packed, err := fs.ReadFile(root, name)
+	if err != nil {
+		return nil, err
+	}
+	f := &File{Path: name, trials: map[ID]int{}}
+	unpacked, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, f.damaged(err)
+	}
+	text := bufio.NewReader(unpacked)
+	if _, err := readComment(text, &f.Provenance); err != nil {
+		return nil, f.damaged(err)
+	}
+	if f.Format != format {
+		return nil, fmt.Errorf("%s: format %d is not known; want %d, or a newer repro", name, f.Format, format)
+	}
+	var cells []entry
+	index, err := readComment(text, &cells)
+	if err != nil {
+		return nil, f.damaged(err)
+	}
+	for _, c := range cells {
+		f.trials[c.ID] = c.Trials
+	}
+	f.Stamp = sync.OnceValue(func() string { return digest(packed) })
+	f.lines = sync.OnceValues(func() (map[ID][][]byte, error) {
+		lines, err := readTrials(text, index, cells, f.SHA256)
+		if err != nil {
+			return nil, f.damaged(err)
+		}
+		return lines, nil
+	})
+	return f, nil
+}
+
+func (f *File) damaged(why error) error {
+	return fmt.Errorf("%s: edited or damaged (%w); want the file as `repro reference` wrote it: restore it from git, or delete it and write it again", f.Path, why)
+}
+
+// readComment reads a line of JSON behind "# ", and returns the line.
+func readComment(text *bufio.Reader, into any) ([]byte, error) {
+	line, err := text.ReadBytes('\n')
+	if err != nil {
+		return nil, err
+	}
+	return line, json.Unmarshal(bytes.TrimPrefix(line, []byte("# ")), into)
+}
+
+// readTrials reads what follows the index, and checks both against the file's checksum.
+func readTrials(text io.Reader, index []byte, cells []entry, sum string) (map[ID][][]byte, error) {
+	body, err := io.ReadAll(text)
+	if err != nil {
+		return nil, err
+	}
+	if digest(index, body) != sum {
+		return nil, errors.New("its trials do not give the checksum in its first line")
+	}
+	rest := bytes.Split(body, []byte("\n"))
+	lines := make(map[ID][][]byte, len(cells))
+	for _, c := range cells {
+		if c.Trials < 0 || c.Trials >= len(rest) {
+			return nil, errors.New("it has fewer trials than its second line says")
+		}
+		lines[c.ID], rest = rest[1:1+c.Trials], rest[1+c.Trials:]
+	}
+	return lines, nil
+}
+
+func digest(parts ...[]byte) string {
+	h := sha256.New()
+	for _, part := range parts {
+		h.Write(part)
+	}
+	return hex.EncodeToString(h.Sum(nil))
+}
+
+// Trials is how many trials of a cell the file has.
+func (f *File) Trials(cell ID) int { return f.trials[cell] }
+
+// Lines are a cell's trials as [Line] gives them: seed i+1 at place i.
+func (f *File) Lines(cell ID) ([][]byte, error) {
+	lines, err := f.lines()
+	return lines[cell], err
+}
+
+// Cell is the trials of one cell, to be written.
+type Cell struct {
+	ID    ID
+	Name  string
+	Lines [][]byte
+}
+
+// Encode returns the bytes of a file with the cells, and the checksum of their trials.
+func Encode(from Provenance, cells []Cell) (packed []byte, sum string, err error) {
+	comment := func(v any) []byte {
+		text, _ := json.Marshal(v) // strings and whole numbers
+		return fmt.Appendf(nil, "# %s\n", text)
+	}
+	entries := make([]entry, len(cells))
+	var body []byte
+	for i, c := range cells {
+		entries[i] = entry{c.ID, len(c.Lines)}
+		from.Seeds = max(from.Seeds, len(c.Lines))
+		body = append(body, comment(c.Name)...)
+		for _, line := range c.Lines {
+			body = append(append(body, line...), '\n')
+		}
+	}
+	index := comment(entries)
+	from.Format, from.SHA256 = format, digest(index, body)
+	var out bytes.Buffer
+	w, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
+	if err != nil {
+		return nil, "", err
+	}
+	_, err = w.Write(bytes.Join([][]byte{comment(from), index, body}, nil))
+	err = errors.Join(err, w.Close())
+	return out.Bytes(), from.SHA256, err
+}

@@ -1,0 +1,97 @@
+package run
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run/reference"
+)
+
+// WrittenReference is what [Runner.WriteReference] did.
+type WrittenReference struct {
+	Path          string
+	Trials, Bytes int
+	Unchanged     bool // the file had these very trials, and keeps its provenance
+}
+
+// Referable says why no reference can be written of a plan, if none can.
+func (l *Runner) Referable(p *Plan) error {
+	d := p.Definition
+	switch {
+	case !d.ReadsReference():
+		return fmt.Errorf("%s: reads no reference results; want a key such as `recompute: 50 trials` in %s", d.Address(), d.File())
+	case p.Profile != define.Standard || p.Overridden:
+		return fmt.Errorf("%s: reference results are of the definition as it stands; want the profile standard, and no --set", d.Address())
+	case len(p.Missing()) > 0:
+		return errors.New(strings.Join(l.Missing([]*Plan{p}), "; "))
+	}
+	return nil
+}
+
+// WriteReference replaces a definition's reference by the trials that the store holds of its
+// plans: the definition's own first, then any that are derived from it. commit is that of the
+// code which computed them.
+func (l *Runner) WriteReference(commit string, plans ...*Plan) (WrittenReference, error) {
+	d := plans[0].Definition
+	written := WrittenReference{Path: reference.PathOf(d.File())}
+	from := reference.Provenance{
+		Experiment: d.Address(), Version: d.Version, Commit: commit, Datasets: map[string]string{},
+		Date: time.Now().UTC().Format(time.DateOnly), Machine: Machine(), Go: runtime.Version(),
+	}
+	var cells []reference.Cell
+	taken := map[reference.ID]bool{}
+	for _, p := range plans {
+		for _, c := range slices.DeleteFunc(slices.Clone(p.Cells), Cell.IsRecorded) {
+			cell, err := l.referenceCell(p, c)
+			if err != nil {
+				return written, err
+			}
+			if !taken[cell.ID] {
+				taken[cell.ID], cells = true, append(cells, cell)
+				written.Trials += p.Trials
+				maps.Copy(from.Datasets, c.Spec.Datasets)
+			}
+		}
+	}
+	packed, sum, err := reference.Encode(from, cells)
+	if err != nil {
+		return written, err
+	}
+	written.Bytes = len(packed)
+	if old, err := reference.Open(os.DirFS(l.Root), written.Path); err == nil && old.SHA256 == sum && old.Version == d.Version {
+		if _, err := old.Lines(""); err == nil {
+			written.Unchanged = true
+			return written, nil
+		}
+	}
+	return written, WriteFile(filepath.Join(l.Root, filepath.FromSlash(written.Path)), packed)
+}
+
+func (l *Runner) referenceCell(p *Plan, c Cell) (cell reference.Cell, err error) {
+	cell = reference.Cell{Name: p.Name(c), Lines: make([][]byte, p.Trials)}
+	if cell.ID, err = reference.IDOf(c.Spec); err != nil {
+		return cell, err
+	}
+	own, err := l.Store.Load(c)
+	if err != nil {
+		return cell, err
+	}
+	for i := range cell.Lines {
+		seen, computed := own[i+1]
+		if !computed {
+			return cell, fmt.Errorf("%s, %s: seed %d is not in %s", p.Definition.Address(), cell.Name, i+1, l.Results)
+		}
+		if cell.Lines[i], err = reference.Line(seen); err != nil {
+			return cell, err
+		}
+	}
+	return cell, nil
+}
