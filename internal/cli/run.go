@@ -73,8 +73,11 @@ recording in experiments/<paper>/recorded, and never run unasked. --rerecord mea
 it again and replaces the recording; --world runs the experiment in another of its
 worlds, what is not recorded there included, without writing paper/.
 
+A definition with the key "recompute" takes its trials from reference results, recomputes some
+and requires the same results (see "repro reference"); --no-reference computes them all.
+
 --part 2/4 runs the second quarter of the trials and judges nothing: start each part on
-a machine of its own. --part array takes its place from Slurm's job array. Parts of like
+a machine of its own; in a job array of Slurm, --part $SLURM_ARRAY_TASK_ID/64. Parts are of like
 cost, and the same command goes on where a part was killed. When all have run, the
 command without --part judges; "repro merge" brings together what ran without a shared folder.`,
 		Example: `  repro run swim2002/fig3a
@@ -91,6 +94,9 @@ command without --part judges; "repro merge" brings together what ran without a 
 			if s.share, err = run.ParseShare(part, os.Getenv); err != nil {
 				return err
 			}
+			if doubt := run.Doubt(part, os.Getenv); doubt != "" {
+				writeNotes(cmd.ErrOrStderr(), []string{doubt})
+			}
 			if s.share.Of > 0 {
 				return s.runPart(cmd, args)
 			}
@@ -102,7 +108,7 @@ command without --part judges; "repro merge" brings together what ran without a 
 			return s.run(cmd, args, accept)
 		},
 	}
-	cmd.Flags().StringVar(&part, "part", "", "run only this part of the trials: 2/4, or array in a job array of Slurm")
+	cmd.Flags().StringVar(&part, "part", "", "run only this part of the trials: 2/4; array takes both numbers from a job array of Slurm that is submitted whole")
 	cmd.Flags().BoolVar(&rerecord, "rerecord", false, "measure again what cannot be repeated, and replace its recordings")
 	cmd.Flags().BoolVar(&accept, "accept", false, acceptUsage)
 	cmd.MarkFlagsMutuallyExclusive("part", "rerecord")

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A job array of a real Slurm runs an experiment's parts into one folder. One task is
-// cancelled, and the same script is submitted again. The results are the bytes that one
+// A job array of a real Slurm runs an experiment's parts into one folder. The tasks are
+// cancelled, and submitted again as two smaller arrays. The results are the bytes that one
 // machine computes alone.
 func TestAJobArrayOfSlurmGivesTheSameBytes(t *testing.T) {
 	start := filepath.Join(os.Getenv("SWIMLAB_SHARED"), "slurm-here.sh")
@@ -49,7 +49,7 @@ func TestAJobArrayOfSlurmGivesTheSameBytes(t *testing.T) {
 	require.NoError(t, err)
 	run := fmt.Sprintf("%s run swim2002/fig3a --root %s --set trials=60 --workers 1 --report %s", program, root, filepath.Join(dir, "report"))
 	script := filepath.Join(dir, "sweep.sh")
-	require.NoError(t, os.WriteFile(script, fmt.Appendf(nil, "#!/bin/bash\n#SBATCH --array=1-3 --output=%s/%%a.log\n%s --part array --results %s\n", dir, run, filepath.Join(dir, "array")), 0o755))
+	require.NoError(t, os.WriteFile(script, fmt.Appendf(nil, "#!/bin/bash\n#SBATCH --array=1-3 --output=%s/%%a.log\n%s --part $SLURM_ARRAY_TASK_ID/3 --results %s\n", dir, run, filepath.Join(dir, "array")), 0o755))
 	until := func(what string, done func() bool) {
 		t.Helper()
 		for range 3000 {
@@ -68,7 +68,8 @@ func TestAJobArrayOfSlurmGivesTheSameBytes(t *testing.T) {
 	})
 	command("scancel", "--name=sweep.sh")
 	until("cancelled tasks go on", ended)
-	command("sbatch", script)
+	command("sbatch", "--array=2", script)
+	command("sbatch", "--array=1,3", script)
 	until("the tasks have not ended", ended)
 
 	command("bash", "-c", run+" --results "+filepath.Join(dir, "alone"))

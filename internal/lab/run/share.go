@@ -39,9 +39,20 @@ func arrayShare(getenv func(string) string) (Share, error) {
 	}
 	id, first, last, count := place[0], place[1], place[2], place[3]
 	if last-first+1 != count {
-		return Share{}, fmt.Errorf("--part array: the array has %d of the tasks %d to %d, so that nobody knows how many parts there are; want all of them, or --part %d/N with the N of before", count, first, last, id)
+		return Share{}, fmt.Errorf("--part array: the array has %d of the tasks %d to %d, so that nobody knows how many parts there are; want all of them, or --part K/N with this task's part K, from 1, and the N of before", count, first, last)
 	}
 	return Share{id - first + 1, count}, nil
+}
+
+// Doubt says why "array" may give a task another part than it had before; "" if it does not.
+// Slurm tells a task of its own array alone, so tasks that are submitted again share the whole.
+func Doubt(text string, getenv func(string) string) string {
+	first, _ := strconv.Atoi(getenv("SLURM_ARRAY_TASK_MIN"))
+	if text != "array" || first <= 1 {
+		return ""
+	}
+	return fmt.Sprintf("--part array: this array begins at task %d and shares all trials among its own tasks; "+
+		"to run a task of a larger array again, name that array's count, as in --part $SLURM_ARRAY_TASK_ID/64", first)
 }
 
 // dealer gives trials to shares, one after another. Neighbours cost alike, being trials of
