@@ -181,13 +181,16 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 		} else if published != "" {
 			lines = append(lines, "published "+published)
 		}
-		if c.Verdict == judge.Reproduced {
+		if c.Verdict == judge.Reproduced && c.Comparisons == nil {
 			if allowed := c.Allowed(); allowed != "" {
 				measured += "; this claim allows " + allowed
 			}
 			lines = append(lines, "measured "+measured)
 		} else { // the reason has the numbers
 			lines = append(lines, c.Reason)
+		}
+		for _, control := range c.Controls {
+			lines = append(lines, control.String())
 		}
 		rows = append(rows, []any{c.Verdict.Words(), strings.Join(lines, "\n")})
 	}

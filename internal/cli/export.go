@@ -44,6 +44,7 @@ Lines. Trials that have not run yet run first.
 			if err != nil {
 				return err
 			}
+			plans = lab.Experiments(plans)
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
@@ -54,7 +55,7 @@ func newListCommand(s *session) *cobra.Command {
 			all := []listed{}
 			t := table.New("experiments", "experiment", "title", "cells", "trials", "to run", "claims")
 			t.Columns[4].Align = table.Right
-			for _, p := range plans {
+			for _, p := range lab.Experiments(plans) {
 				pending, err := l.Pending(p)
 				if err != nil {
 					return err

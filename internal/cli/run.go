@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -211,7 +212,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	}
 	report, _ := filepath.Abs(s.report)
 	done := []string{fmt.Sprintf("%s run in %s", number.Counted(ran, "trial"), time.Since(began).Round(100*time.Millisecond)), "report: " + filepath.Join(report, "index.html")}
-	if len(plans) == 1 {
+	if len(lab.Experiments(plans)) == 1 {
 		page := filepath.Join(report, publish.PageID(plans[0].Definition))
 		done = append(done, "its page: "+page+".html")
 		if drawn, _ := os.ReadDir(page); len(drawn) > 0 {
@@ -225,7 +226,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 		done = append(done, "changed in the repository: "+publish.InShort(changed))
 	}
 	writeNotes(cmd.ErrOrStderr(), done)
-	if err := s.printRun(cmd.OutOrStdout(), l, plans, claims); err != nil { // last, but for what is to be known of it
+	if err := s.printRun(cmd.OutOrStdout(), l, lab.Experiments(plans), claims); err != nil { // last, but for what is to be known of it
 		return err
 	}
 	notes, err := s.notes(l, plans, claims, lock)
@@ -248,7 +249,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 
 // belongs says whether an experiment is one of those that paper/ is made of.
 func belongs(lock *lab.Lock, p *run.Plan) bool {
-	_, locked := lock.Experiment(p.Definition.ID)
+	_, locked := lock.Experiment(cmp.Or(p.Definition.ControlOf(), p.Definition).ID)
 	return locked || p.Definition.Superseded()
 }
 
@@ -329,9 +330,12 @@ func (s *session) notes(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, loc
 	if !s.profile.Binding() {
 		notes = append(notes, fmt.Sprintf("profile %s: too few seeds for these verdicts to count; the standard profile's do", s.profile))
 	}
+	for _, c := range judge.Survivors(claims) {
+		notes = append(notes, "no evidence: "+c.ID+" also holds under its control")
+	}
 	drawn := map[string][]string{}  // experiments by the world that was recorded
 	warned := map[string][]string{} // and by what is to be known of their results
-	for _, p := range plans {
+	for _, p := range lab.Experiments(plans) {
 		warnings, err := l.Notes(p)
 		if err != nil {
 			return nil, err

@@ -77,7 +77,7 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 			return pages, err
 		}
 		for _, d := range lab.Current(definitions) {
-			if !slices.Contains(d.Worlds, "simulation") {
+			if !slices.Contains(d.Worlds, "simulation") || d.Control() != nil {
 				continue
 			}
 			p, err := l.Outline(d)

@@ -15,7 +15,7 @@ import (
 
 // Discover reads every definition below root: experiments/<paper>/<name>.yaml,
 // and beside it, as <name>.v<version>.yaml, the versions it replaced. They come
-// sorted by id, newest version first. All files that are no definitions are
+// sorted by id, newest version first, each followed by its controls. All files that are no definitions are
 // reported, not the first alone. [Lab.Plan] finds what else is wrong with one.
 func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root) }
 
@@ -43,7 +43,22 @@ func (l *Lab) discover(root string) ([]*define.Definition, error) {
 		}
 		return b.Version - a.Version
 	})
-	return definitions, nil
+	if len(l.Overrides) > 0 || l.World != "" { // a control is of the experiment as it is written
+		return definitions, nil
+	}
+	var all []*define.Definition
+	for _, d := range definitions {
+		all = append(append(all, d), d.ControlDefinitions()...)
+	}
+	return all, nil
+}
+
+// Experiments leaves out the plans of controls, which have no page and no line of their own.
+// A control without its experiment stays.
+func Experiments(plans []*run.Plan) []*run.Plan {
+	return slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool {
+		return slices.ContainsFunc(plans, func(of *run.Plan) bool { return of.Definition == p.Definition.ControlOf() })
+	})
 }
 
 // Current leaves out the superseded versions.
@@ -77,7 +92,7 @@ func meantAddress(address string, known []string) string {
 
 // Match returns the definitions that a name stands for: the current ones of a
 // folder for "swim2002/...", of all folders for "...", and otherwise the one with
-// that address.
+// that address and its controls.
 func Match(definitions []*define.Definition, name string) ([]*define.Definition, error) {
 	prefix, is := strings.CutSuffix(name, "...")
 	current := Current(definitions)
@@ -87,7 +102,7 @@ func Match(definitions []*define.Definition, name string) ([]*define.Definition,
 			return nil, fmt.Errorf("%q is a folder of experiments; want %s... for all of them, or one (`repro list` names them)", name, folder)
 		}
 		d, err := Find(definitions, name)
-		return []*define.Definition{d}, err
+		return slices.DeleteFunc(slices.Clone(definitions), func(c *define.Definition) bool { return err != nil || c != d && c.ControlOf() != d }), err
 	}
 	var found []*define.Definition
 	for _, d := range current {

@@ -67,6 +67,8 @@ type LockedOutcome struct {
 	High      any           `yaml:"high,flow,omitempty"`
 	Bounds    string        `yaml:"bounds,omitempty"` // what the two are
 	Reason    string        `yaml:"reason,omitempty"`
+
+	Comparisons []judge.Comparison `yaml:"comparisons,flow,omitempty"`
 }
 
 // ReadLock reads the repository's lock; without one it is empty.
@@ -163,13 +165,22 @@ func (l *Lock) Verdicts() map[string]judge.Verdict {
 // Fill gives claims that could not be judged here what the lock has of them.
 func (l *Lock) Fill(claims []judge.Claim) {
 	for i := range claims {
-		c := &claims[i]
-		entry, _ := l.Experiment(c.Experiment)
-		for _, o := range entry.Claims {
-			if o.ID == c.Spec.ID && c.Verdict == judge.NotRunVerdict {
-				o.Recall(c)
-				c.Locked = true
-			}
+		l.fill(&claims[i])
+		for k := range claims[i].Controls {
+			control := &claims[i].Controls[k]
+			l.fill(&control.Changed)
+			l.fill(&control.Intact)
+			control.Weigh()
+		}
+	}
+}
+
+func (l *Lock) fill(c *judge.Claim) {
+	entry, _ := l.Experiment(c.Experiment)
+	for _, o := range entry.Claims {
+		if o.ID == c.Spec.ID && c.Verdict == judge.NotRunVerdict {
+			o.Recall(c)
+			c.Locked = true
 		}
 	}
 }
@@ -177,4 +188,5 @@ func (l *Lock) Fill(claims []judge.Claim) {
 // Recall gives a claim what came of it.
 func (o LockedOutcome) Recall(c *judge.Claim) {
 	c.Published, c.Measured, c.Low, c.High, c.Bounds, c.Verdict, c.Reason = o.Published, o.Measured, o.Low, o.High, o.Bounds, o.Verdict, o.Reason
+	c.Comparisons = o.Comparisons
 }

@@ -5,17 +5,37 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
-// Judge judges the claims of plans from what the store holds.
+// Judge judges the claims of plans from what the store holds. Each claim comes with what its
+// controls made of it.
 func (l *Lab) Judge(plans []*run.Plan) ([]judge.Claim, error) {
-	claims, err := run.Each(plans, func(p *run.Plan) ([]judge.Claim, error) {
+	claims, err := run.Each(Experiments(plans), func(p *run.Plan) ([]judge.Claim, error) {
 		v, err := l.Verdicts(p, nil)
-		return v.Claims, err
+		if err != nil || p.Overridden {
+			return v.Claims, err
+		}
+		return v.Claims, l.attachControls(p.Definition, v.Claims)
 	})
 	return slices.Concat(claims...), err
+}
+
+func (l *Lab) attachControls(d *define.Definition, claims []judge.Claim) error {
+	for _, control := range d.ControlDefinitions() {
+		p, err := l.Lookup(control)
+		if err != nil {
+			return err
+		}
+		v, err := l.Verdicts(p, nil)
+		if err != nil {
+			return err
+		}
+		judge.Attach(claims, control, v.Claims)
+	}
+	return nil
 }
 
 // Verdicts are what follows from one experiment's results without drawing anything.

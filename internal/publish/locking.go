@@ -48,7 +48,7 @@ func outcomes(fresh []judge.Claim, old []lab.LockedOutcome) []lab.LockedOutcome 
 		case c.Verdict == judge.NotRunVerdict && at >= 0:
 			all = append(all, old[at])
 		case c.Verdict != judge.NotRunVerdict || c.Kind != "": // a number for prose needs a value
-			all = append(all, lab.LockedOutcome{ID: c.Spec.ID, Verdict: c.Verdict, Published: c.Published, Measured: c.Measured, Low: c.Low, High: c.High, Bounds: c.Bounds, Reason: c.Reason})
+			all = append(all, lab.LockedOutcome{ID: c.Spec.ID, Verdict: c.Verdict, Published: c.Published, Measured: c.Measured, Low: c.Low, High: c.High, Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons})
 		}
 	}
 	return all
@@ -124,6 +124,12 @@ func recorded(l *lab.Lock, definitions []*define.Definition) ([]judge.Claim, []V
 	for _, d := range lab.Current(definitions) {
 		entry, ok := l.Experiment(d.ID)
 		if !ok {
+			continue
+		}
+		if d.Control() != nil {
+			judged := judge.Unjudged(d)
+			l.Fill(judged)
+			judge.Attach(claims, d, judged)
 			continue
 		}
 		recall := func(spec define.ClaimSpec, from []lab.LockedOutcome) {

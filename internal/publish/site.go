@@ -33,7 +33,7 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 		},
 		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
 	}
-	ordered := slices.Clone(plans)
+	ordered := lab.Experiments(plans)
 	slices.SortStableFunc(ordered, func(a, b *run.Plan) int {
 		return cmp.Or(compareFolders(folderOf(a.Definition), folderOf(b.Definition)), strings.Compare(a.Definition.ID, b.Definition.ID), b.Definition.Version-a.Definition.Version)
 	})

@@ -48,12 +48,18 @@ type Definition struct {
 	Values   []ValueSpec   `key:"values"`
 	Claims   []ClaimSpec   `key:"claims"`
 
+	Controls  []ControlSpec `key:"controls"`
+	Scorecard []LineSpec    `key:"scorecard"`
+
 	// Axes are the sweep, as read.
 	Axes Axes `key:"-"`
 
 	doc *document
 	old bool // superseded: found as <name>.v<version>.yaml
 	origin
+
+	controlOf *Definition // see [Definition.ControlDefinitions]
+	control   *ControlSpec
 }
 
 // Source is the place in the literature that the experiment repeats.
@@ -204,7 +210,7 @@ type ClaimSpec struct {
 	Known     string    `key:"known" need:"how the published value is known" one:"read second-hand digitised derived analytic remembered expected"`
 	Expect    string    `key:"expect"` // an expression to judge against instead of Published
 	Measured  string    `key:"measured" need:"an expression"`
-	Kind      string    `key:"kind" need:"how measured and expected are compared" one:"exact relative absolute range at_most at_least order trend"`
+	Kind      string    `key:"kind" need:"how measured and expected are compared" one:"exact relative absolute range at_most at_least order trend agrees"`
 	Tolerance Tolerance `key:"tolerance"`
 	Scatter   Tolerance `key:"scatter"`                         // standard deviation of single runs, as a share; an interval where there is but one run
 	Trend     string    `key:"trend" one:"none rising falling"` // of kind trend
@@ -212,6 +218,10 @@ type ClaimSpec struct {
 	Share     Tolerance `key:"share"`                           // of kind order: the share of seeds that must show it
 	Unit      string    `key:"unit"`
 	Digits    *int      `key:"digits"`
+	// Of kind agrees: how often the paper ran each cell, and by how much its value may have
+	// been misread or rounded.
+	Repetitions  int       `key:"repetitions"`
+	ReadingError Tolerance `key:"reading_error"`
 	// Finding says why the claim does not come out, where that is known. It is
 	// shown unless the claim is reproduced.
 	Finding string `key:"finding"`
@@ -221,6 +231,10 @@ type ClaimSpec struct {
 
 	// Path is the entry's place in the definition, for messages: "claims.3".
 	Path string `key:"-"`
+	// Entry is the id as written, which with Each several claims share.
+	Entry string `key:"-"`
+	// Side is, in a control's definition, the level of [ControlAxis] that the claim is about.
+	Side string `key:"-"`
 }
 
 // File is the definition's path relative to the repository's root.

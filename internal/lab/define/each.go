@@ -17,7 +17,7 @@ import (
 func (d *Definition) eachLevel() error {
 	var claims []ClaimSpec
 	for i, c := range d.Claims {
-		c.Path = fmt.Sprintf("claims.%d", i)
+		c.Path, c.Entry = fmt.Sprintf("claims.%d", i), c.ID
 		if (c.Each == "") != (c.Published.Of == nil) {
 			return d.Blame(c.Path+".published", "each and a number for each level go together; want both or neither")
 		}
@@ -42,7 +42,7 @@ func (d *Definition) eachLevel() error {
 			}
 			one := c
 			one.ID += "-" + strings.ReplaceAll(level.Name, "_", "-")
-			one.Published = Published{Numbers: []float64{published}}
+			one.Published = published
 			one.Statement = strings.ReplaceAll(c.Statement, "{}", level.Label)
 			one.Measured = strings.ReplaceAll(c.Measured, "{}", level.Name)
 			one.Expect = strings.ReplaceAll(c.Expect, "{}", level.Name)

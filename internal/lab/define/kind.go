@@ -14,7 +14,7 @@ type Published struct {
 	Numbers []float64
 	List    bool // was written as a list, even of one
 	Text    string
-	Of      map[string]float64 // by level, of a claim with Each
+	Of      map[string]Published // by level, of a claim with Each
 }
 
 // UnmarshalKey implements trial.Unmarshaler.
@@ -36,13 +36,13 @@ func (p *Published) UnmarshalKey(value any) error {
 			p.Numbers = append(p.Numbers, one.Numbers...)
 		}
 	case map[string]any:
-		p.Of = map[string]float64{}
+		p.Of = map[string]Published{}
 		for level, item := range v {
 			var one Published
-			if err := one.UnmarshalKey(item); err != nil || len(one.Numbers) != 1 || one.List {
-				return fmt.Errorf("%v is not valid at %s; want a number", item, level)
+			if err := one.UnmarshalKey(item); err != nil || len(one.Numbers) == 0 {
+				return fmt.Errorf("%v is not valid at %s; want a number or a list of numbers", item, level)
 			}
-			p.Of[level] = one.Numbers[0]
+			p.Of[level] = one
 		}
 	default:
 		return fmt.Errorf("%v is not valid; want a number, a list of numbers or a text", value)
@@ -128,8 +128,44 @@ func (t Tolerance) Width(expected float64) float64 {
 	return t.Value
 }
 
+// Agrees is the kind of claim that the one rule for agreement judges; see RFC-11.
+const Agrees = "agrees"
+
+// maxRepetitions bounds the work of simulating a paper.
+const maxRepetitions = 10_000
+
+// checkAgrees is [ClaimSpec.CheckKind] for what belongs to the rule for agreement.
+func (c ClaimSpec) checkAgrees() (key string, err error) {
+	if c.Kind != Agrees {
+		if c.Repetitions != 0 || c.ReadingError.Given {
+			return "kind", errors.New("repetitions and reading_error belong to kind agrees")
+		}
+		return "", nil
+	}
+	switch {
+	case c.Tolerance.Given:
+		return "tolerance", errors.New("kind agrees takes no tolerance; give reading_error for a value that was digitised or rounded")
+	case c.Scatter.Given:
+		return "scatter", errors.New("kind agrees measures the scatter; want three trials or more instead")
+	case c.Expect != "":
+		return "expect", errors.New("kind agrees compares with a published number; want kind relative or absolute for an expression")
+	case len(c.Published.Numbers) == 0 || slices.Min(c.Published.Numbers) < 0:
+		return "published", errors.New("kind agrees takes a ratio; want a number or a list of numbers, none below 0")
+	case c.Known == "remembered":
+		return "known", errors.New("a remembered value is not judged against; want another kind, with expect")
+	case c.Repetitions < 0 || c.Repetitions > maxRepetitions || c.Repetitions == 0 && c.Known != "analytic":
+		return "repetitions", fmt.Errorf("want how often the paper ran each cell, from 1 to %d; only a value known as analytic needs none", maxRepetitions)
+	case c.ReadingError.Range != nil || c.Known == "digitised" && !c.ReadingError.Given:
+		return "reading_error", errors.New(`want by how much the value may be misread: a number in its unit, or a share such as "3%"`)
+	}
+	return "", nil
+}
+
 // CheckKind says which of a claim's keys does not fit its kind.
 func (c ClaimSpec) CheckKind() (key string, err error) {
+	if key, err := c.checkAgrees(); err != nil {
+		return key, err
+	}
 	switch c.Kind {
 	case "relative":
 		if !c.Tolerance.Relative {

@@ -64,6 +64,8 @@ type Level struct {
 	Style string         // the drawing style of a bundle, such as "swim-basic"
 	Value any            // the plain value; nil for a bundle
 	Set   map[string]any // what it sets, by dotted path
+	// Only names, by axis, the levels of the cells in which it sets that; nil for all cells.
+	Only map[string][]string
 
 	Path string // its place in the definition, for messages
 }

@@ -21,7 +21,7 @@ const maxTrials = 1_000_000
 func (d *Definition) validate() error {
 	c := &Checker{Definition: d, ids: owners{}}
 	c.Want(c.Version >= 1, "version", "%d is not valid; want 1 or more", c.Version)
-	for _, part := range []func(){c.trials, c.members, c.names, c.profiles, c.figures, c.pictures, c.tables, c.values, c.claims} {
+	for _, part := range []func(){c.trials, c.members, c.names, c.profiles, c.figures, c.pictures, c.tables, c.values, c.claims, c.controls, c.scorecard} {
 		part()
 	}
 	return c.Err()

@@ -50,6 +50,9 @@ type Claim struct {
 	Tolerance string  `json:"tolerance"`
 	Verdict   Verdict `json:"verdict"`
 	Reason    string  `json:"reason"`
+	// Comparisons are those of a claim of kind agrees, one for each published number.
+	Comparisons []Comparison `json:"comparisons,omitempty"`
+	Controls    []Control    `json:"controls,omitempty"`
 	// Locked says that the verdict is the published one, because the trials are not here.
 	Locked bool `json:"locked,omitempty"`
 

@@ -8,7 +8,9 @@
 //	      │ Compile          expression.go functions.go statistic.go     the language of definitions
 //	      │                  interval.go                                 how sure each number is
 //	      ▼
-//	Claim                    claim.go judge.go
+//	Claim                    claim.go judge.go order.go
+//	                         agreement.go papers.go                      the one rule for published numbers (RFC-11)
+//	                         control.go                                  what a negative control shows
 //
 // Two checks need no results: [Rehearse] tries expressions on made-up ones, and
 // [UnitOf] finds expressions that mix units.

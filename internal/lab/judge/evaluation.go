@@ -35,11 +35,13 @@ type Evaluation struct {
 	cells   []int
 	names   map[string]any
 	weights []float64 // how often each seed counts; nil for once each
+	paper   *paper    // in place of weights, while a paper is simulated
 
 	// What evaluating has met: how many values it looked at, for the bootstrap's budget;
 	// a quantile with hardly a value beyond it; something that may be below zero.
 	cost         int
 	edge, signed bool
+	beyond       float64 // the fewest values that lay beyond a quantile
 }
 
 // evaluate restricts results to cells. fixed are the axes that have one level

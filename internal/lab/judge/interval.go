@@ -115,12 +115,7 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 		for t, times := range counts {
 			e.weights[t] = float64(times)
 		}
-		values, err := evaluate()
-		for i, v := range values {
-			if err == nil && i < n && !math.IsNaN(v) && !math.IsInf(v, 0) {
-				found[i] = append(found[i], v)
-			}
-		}
+		collect(found, evaluate)
 	}
 	return found
 }
@@ -181,11 +176,16 @@ func student(value float64, drawn []float64, seeds int) *Interval {
 	if seeds < manySeeds {
 		level = cautious
 	}
-	// Rounded, since its last digits are a processor's own.
-	t := math.Round(1e9*distuv.StudentsT{Sigma: 1, Nu: float64(seeds - 1)}.Quantile((1+level)/2)) / 1e9
+	t := studentsT(level, seeds)
 	lean := cubes / (squares * spread) * (1 + float64(2*t*t)) / 6
 	spread *= math.Sqrt(float64(seeds) / float64(seeds-1))
 	return &Interval{Low: value - float64((t-min(lean, 0))*spread), High: value + float64((t+max(lean, 0))*spread)}
+}
+
+// studentsT is how many standard errors a two-sided interval reaches. It is rounded, since its
+// last digits are a processor's own.
+func studentsT(level float64, seeds int) float64 {
+	return math.Round(1e9*distuv.StudentsT{Sigma: 1, Nu: float64(seeds - 1)}.Quantile((1+level)/2)) / 1e9
 }
 
 // scattered is the interval of a value that was measured once, if single runs are known to scatter by

@@ -1,17 +1,12 @@
 package judge
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"math"
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/parser"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -33,7 +28,7 @@ func (r *Evidence) judge(at int) (Claim, error) {
 	if err != nil {
 		return c, d.Blame(key+"measured", "%v", err)
 	}
-	e := r.Evaluate(r.Plan.All(), nil)
+	e := r.Evaluate(r.cellsOf(spec), nil)
 	expected := list{values: spec.Published.Numbers}
 	var expect *Expression
 	if spec.Expect != "" {
@@ -59,6 +54,10 @@ func (r *Evidence) judge(at int) (Claim, error) {
 	}
 	if err != nil {
 		return c, c.settle(d, key+"measured", err)
+	}
+	if spec.Kind == define.Agrees {
+		c.show(estimates)
+		return c, c.settle(d, key+"measured", c.judgeAgreement(e, measured, estimates))
 	}
 	if r.Plan.Trials == 1 && spec.Scatter.Given {
 		for i := range estimates {
@@ -100,6 +99,9 @@ func (r *Evidence) judge(at int) (Claim, error) {
 			if st.sure = off[i]; st.sure != nil {
 				st.sure.Low, st.sure.High = want(i)+st.sure.Low, want(i)+st.sure.High
 			}
+			if st.empty = m.Value == 0 && want(i) == 0 && e.measures(spec.Expect); st.empty {
+				st.words += nothing
+			}
 		}
 		statements[i] = st
 	}
@@ -121,9 +123,9 @@ func (e *Evaluation) differences(values []float64, of func(i int, v float64) flo
 }
 
 // partial is true of a plan that may have fewer levels than the definition's
-// claims are about: a smoke run's, or one whose parameters were changed.
+// claims are about: a smoke run's, a control's, or one whose parameters were changed.
 func (r *Evidence) partial() bool {
-	return r.Plan.Profile == define.Smoke || r.Plan.Overridden
+	return r.Plan.Profile == define.Smoke || r.Plan.Overridden || r.Plan.Definition.Control() != nil
 }
 
 // cut names an axis whose levels were changed for this call, if the claim is about all of them
@@ -152,6 +154,16 @@ func ClaimOf(d *define.Definition, spec define.ClaimSpec) Claim {
 		Location: spec.Location, Known: spec.Known, Published: spec.Published.JSON(), Kind: spec.Kind,
 		Tolerance: toleranceOf(spec), Spec: spec,
 	}
+}
+
+// Unjudged are a definition's claims as of no trial.
+func Unjudged(d *define.Definition) []Claim {
+	claims := make([]Claim, len(d.Claims))
+	for i, spec := range d.Claims {
+		claims[i] = ClaimOf(d, spec)
+		claims[i].Verdict = NotRunVerdict
+	}
+	return claims
 }
 
 // settle turns the ways in which a value cannot be had into a verdict, and adds
@@ -255,6 +267,16 @@ func (c *Claim) conclude(statements []statement, all string) {
 		}
 		reasons[verdict] = append(reasons[verdict], s.is+s.words)
 	}
+	c.concludeFrom(reasons)
+	if c.Verdict == Undecided && !strings.HasSuffix(c.Reason, nothing) {
+		c.Reason += "; other seeds could say otherwise"
+	} else if c.Verdict == Reproduced && len(statements) > 1 {
+		c.Reason = all
+	}
+}
+
+// concludeFrom gives the claim the worst verdict that has reasons, and the first of those.
+func (c *Claim) concludeFrom(reasons map[Verdict][]string) {
 	for _, c.Verdict = range []Verdict{NotReproduced, Undecided, Reproduced} {
 		if reasons[c.Verdict] != nil {
 			break
@@ -265,11 +287,6 @@ func (c *Claim) conclude(statements []statement, all string) {
 		told = append(told[:3], fmt.Sprintf("and %d more", more))
 	}
 	c.Reason = strings.Join(told, "; ")
-	if c.Verdict == Undecided && !strings.HasSuffix(c.Reason, nothing) {
-		c.Reason += "; other seeds could say otherwise"
-	} else if c.Verdict == Reproduced && len(statements) > 1 {
-		c.Reason = all
-	}
 }
 
 // nothing explains a comparison of 0 with 0.
@@ -325,134 +342,4 @@ func suffix(s define.ClaimSpec) string {
 		return " %"
 	}
 	return " " + s.Unit
-}
-
-// judgeOrder weighs a condition, of everything or seed by seed, or a list that
-// must rise or fall.
-func (c *Claim) judgeOrder(e *Evaluation, x *Expression) error {
-	if c.Spec.Order != "" {
-		return c.judgeList(e, x)
-	}
-	if c.Spec.Share.Given {
-		share, err := e.share(x)
-		if err != nil {
-			return err
-		}
-		c.show([]Estimate{share})
-		percent := define.Tolerance{Relative: true, Value: math.Round(1000*share.Value) / 1000}
-		c.conclude([]statement{{is: fmt.Sprintf("holds in %s of %d seeds, which is ", percent, e.results.Plan.Trials), value: share.Value, sure: share.Interval,
-			bounds: bounds{c.Spec.Share.Value, 1, "the " + c.Spec.Share.String() + " that was asked for"}}}, "")
-		return nil
-	}
-	value, err := e.Run(x)
-	if err != nil {
-		return err
-	}
-	holds, ok := value.(bool)
-	if !ok {
-		return fmt.Errorf("gives %s; want a condition", describe(value))
-	}
-	c.Measured = holds
-	statements, err := e.comparisons(x)
-	c.conclude(statements, "every condition is met: "+x.source)
-	return err
-}
-
-func (c *Claim) judgeList(e *Evaluation, x *Expression) error {
-	estimates, err := e.estimates(x)
-	if err != nil {
-		return err
-	}
-	c.show(estimates)
-	steps := func() ([]float64, error) {
-		l, err := e.numbers(x)
-		return e.differences(l.values[:max(len(l.values)-1, 0)], func(i int, v float64) float64 { return l.values[i+1] - v }), err
-	}
-	found, err := e.intervals(steps)
-	if err != nil {
-		return err
-	}
-	rises, _ := steps()
-	statements := make([]statement, len(found))
-	for i, sure := range found {
-		places := fmt.Sprintf("number %d and %d", i+1, i+2)
-		if estimates[i].label != "" {
-			places = estimates[i].label + " and " + estimates[i+1].label
-		}
-		right := map[string]bounds{"rising": positive, "falling": negative}[c.Spec.Order]
-		right.words += ": " + estimateText(c.Spec, estimates[i]) + ", then " + estimateText(c.Spec, estimates[i+1])
-		statements[i] = statement{is: places + " are ", value: rises[i], sure: sure, bounds: right}
-	}
-	c.conclude(statements, "in the claimed order")
-	return nil
-}
-
-// fulfilling are the differences, right less left, with which a comparison holds.
-var fulfilling = map[string]bounds{
-	"<": positive, ">": negative, "==": {}, "<=": {high: positive.high}, ">=": {low: negative.low},
-}
-
-// comparisons are what a condition states: each comparison that it joins by "and" is about
-// the difference of its sides, which has an interval. Any other condition is as it is.
-func (e *Evaluation) comparisons(x *Expression) ([]statement, error) {
-	tree, err := parser.ParseWithConfig(quoteLevels(x.source), grammar)
-	if err != nil {
-		return nil, err
-	}
-	names := slices.Collect(maps.Keys(e.names))
-	var statements []statement
-	var split func(node ast.Node) error
-	split = func(node ast.Node) error {
-		n, binary := node.(*ast.BinaryNode)
-		if binary && (n.Operator == "and" || n.Operator == "&&") {
-			return cmp.Or(split(n.Left), split(n.Right))
-		}
-		if right, compares := fulfilling[operatorOf(n)]; compares {
-			difference, err := Compile("("+n.Right.String()+") - ("+n.Left.String()+")", names)
-			if err != nil {
-				return err
-			}
-			if estimates, err := e.estimates(difference); err == nil { // no words, which are the same or not
-				for _, d := range estimates {
-					right.words = "met: " + n.String() + "; right less left is " + estimateText(define.ClaimSpec{}, d)
-					s := statement{is: "the condition is ", value: d.Value, sure: d.Interval, bounds: right}
-					if s.empty = e.isZero(n.Left, names) && e.isZero(n.Right, names); s.empty {
-						s.words += nothing
-					}
-					statements = append(statements, s)
-				}
-				return nil
-			}
-		}
-		part, err := Compile(node.String(), names)
-		if err != nil {
-			return err
-		}
-		value, err := e.Run(part)
-		holds, _ := value.(bool)
-		statements = append(statements, statement{is: "the condition is ", value: truth(holds), bounds: bounds{1, 1, "met: " + node.String()}})
-		return err
-	}
-	return statements, split(tree.Node)
-}
-
-// isZero says whether a side of a comparison was measured, and is 0.
-func (e *Evaluation) isZero(side ast.Node, names []string) bool {
-	switch side.(type) {
-	case *ast.IntegerNode, *ast.FloatNode:
-		return false
-	}
-	x, err := Compile(side.String(), names)
-	if err != nil {
-		return false
-	}
-	value, err := e.Run(x)
-	return err == nil && value == 0.0
-}
-
-func operatorOf(n *ast.BinaryNode) string {
-	if n == nil {
-		return ""
-	}
-	return n.Operator
 }

@@ -175,6 +175,7 @@ func (s *sample) moments() (moments, error) {
 type sorted struct {
 	value []float64
 	seed  []int32
+	trial []int32 // by the place of its cell, and then by seed
 }
 
 func (s sorted) Len() int           { return len(s.value) }
@@ -182,14 +183,17 @@ func (s sorted) Less(i, j int) bool { return s.value[i] < s.value[j] }
 func (s sorted) Swap(i, j int) {
 	s.value[i], s.value[j] = s.value[j], s.value[i]
 	s.seed[i], s.seed[j] = s.seed[j], s.seed[i]
+	s.trial[i], s.trial[j] = s.trial[j], s.trial[i]
 }
 
 func (s *sample) sorted() (sorted, error) {
 	return form(s, "sorted", func() sorted {
 		var all sorted
-		for _, c := range s.cells {
-			for t := range s.eval.results.Plan.Trials {
+		seeds := s.eval.results.Plan.Trials
+		for place, c := range s.cells {
+			for t := range seeds {
 				for _, v := range s.values(c, t) {
+					all.trial = append(all.trial, int32(place*seeds+t))
 					all.value = append(all.value, v)
 					all.seed = append(all.seed, int32(t))
 				}
@@ -205,6 +209,9 @@ func (s *sample) sorted() (sorted, error) {
 type products struct{ n, x, y, xx, xy []float64 }
 
 func (s *sample) products(axis string) (products, error) {
+	if s.eval.paper != nil {
+		return s.paperProducts(axis)
+	}
 	return once(s, "products "+axis, func() (products, error) {
 		xs, err := s.abscissas(axis)
 		if err != nil {

@@ -56,6 +56,10 @@ func tally(s *sample) (n, sum, squares, centre float64, err error) {
 	if err != nil {
 		return 0, 0, 0, 0, err
 	}
+	if s.eval.paper != nil {
+		all, err := tallyPaper(s, m.centre)
+		return all.n, all.sum, all.squares, m.centre, err
+	}
 	for t := range m.n {
 		w := s.eval.weight(t)
 		n += float64(w * m.n[t])
@@ -92,16 +96,16 @@ func total(s *sample, _ []float64) (float64, error) {
 	if err == nil && n == 0 {
 		err = never(s)
 	}
-	return float64(n*centre) + sum, err
+	return (float64(n*centre) + sum) * s.eval.scale(), err
 }
 
 // count is the number of values; of a condition, the number that fulfil it.
 func count(s *sample, _ []float64) (float64, error) {
 	n, sum, _, centre, err := tally(s)
 	if s.isTruth() && n > 0 {
-		return float64(n*centre) + sum, err
+		n = float64(n*centre) + sum
 	}
-	return n, err
+	return n * s.eval.scale(), err
 }
 
 func fraction(s *sample, _ []float64) (float64, error) {
@@ -134,23 +138,28 @@ func quantile(s *sample, args []float64) (float64, error) {
 	if len(all.value) == 0 {
 		return 0, never(s)
 	}
-	if s.eval.weights == nil {
+	weights, of := s.eval.weights, all.seed
+	if s.eval.paper != nil {
+		weights, of = s.paperWeights(), all.trial
+	}
+	if weights == nil {
+		s.eval.beyond = min(s.eval.beyond, math.Min(q, 1-q)*float64(len(all.value)))
 		s.eval.cost += len(all.value)
 		s.eval.signed = s.eval.signed || all.value[0] < 0
 		s.eval.edge = s.eval.edge || math.Min(q, 1-q)*float64(len(all.value)) < leastTail
 		return quantiles.Of(all.value, q), nil
 	}
 	n := 0.0
-	for _, t := range all.seed {
-		n += s.eval.weights[t]
+	for _, t := range of {
+		n += weights[t]
 	}
 	if n == 0 {
 		return 0, never(s)
 	}
 	at := float64(q * (n - 1))
 	below, rank := math.NaN(), 0.0
-	for i, t := range all.seed {
-		rank += s.eval.weights[t] // values up to here, the last has rank rank-1
+	for i, t := range of {
+		rank += weights[t] // values up to here, the last has rank rank-1
 		if math.IsNaN(below) && rank > math.Floor(at) {
 			below = all.value[i]
 		}

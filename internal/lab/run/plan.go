@@ -207,6 +207,9 @@ func (p *Plan) multiply(base trial.Spec) error {
 	for _, levels := range p.Axes.Multiply() {
 		spec := base
 		for a, level := range levels {
+			if !level.Changes(p.Axes, levels) {
+				continue
+			}
 			for _, path := range slices.Sorted(maps.Keys(level.Set)) {
 				if err := setPath(&spec, path, level.Set[path]); err != nil {
 					if p.Axes[a].Key == "" {

@@ -1,0 +1,77 @@
+package lab
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+)
+
+const controlled = `controls:
+  - name: loaded
+    change: fair dice are loaded, too
+    set: {system.loaded: true}
+    where: {variant: fair}
+    sweep: {sides: [2, 6]}
+    trials: 30
+    fails: [longer, loaded_never_waits]
+  - {name: one-size, change: more players, set: {system.players: 5}, sweep: {sides: [6]}, trials: 30, fails: longer}
+scorecard:
+  - {item: Figure 1, shows: More sides take longer, effect: longer, setup: same}
+`
+
+func TestAControlIsJudgedOnItsOwnTrials(t *testing.T) {
+	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition + controlled}), nil)
+	definitions, err := l.Discover()
+	require.NoError(t, err)
+	wanted, err := Match(definitions, "dice/wait")
+	require.NoError(t, err)
+	plans, err := run.Each(wanted, l.Plan)
+	require.NoError(t, err)
+	outcomes := func() map[string]judge.Outcome {
+		claims, err := l.Judge(plans)
+		require.NoError(t, err)
+		require.Len(t, claims, 3, "a control adds no claim")
+		found := map[string]judge.Outcome{}
+		for _, c := range claims {
+			for _, control := range c.Controls {
+				found[control.ID+" "+c.Spec.ID] = control.Outcome
+			}
+		}
+		return found
+	}
+	require.NoError(t, l.Run(context.Background(), plans[:1], &toy.Progress{}))
+	assert.Equal(t, judge.ControlNotRun, outcomes()["dice/wait~one-size longer"], "what has not run has not failed")
+
+	progress := &toy.Progress{}
+	require.NoError(t, l.Run(context.Background(), plans[2:], progress))
+	assert.Equal(t, progress.Total/2, progress.Cached, "the intact half is the experiment's own")
+	assert.Equal(t, map[string]judge.Outcome{
+		"dice/wait~loaded longer":             judge.Fails,
+		"dice/wait~loaded loaded_never_waits": judge.Survives,
+		"dice/wait~one-size longer":           judge.Inconclusive, // one size has no slope, changed or not
+	}, outcomes())
+}
+
+func TestMistakesInControlsAndLines(t *testing.T) {
+	for _, c := range []struct{ old, new, message string }{
+		{"fails: longer}", "fails: longr}", "controls.1.fails: no claim has the id longr (did you mean longer?)"},
+		{"sweep: {sides: [6]}", "sweep: {side: [6]}", "the sweep has no axis side (did you mean sides?)"},
+		{"sweep: {sides: [6]}", "sweep: {sides: [8]}", "sides has no level 8"},
+		{"{system.players: 5}", "{players: 5}", "players cannot be set"},
+		{"effect: longer", "effect: mean_of_six", "mean_of_six has no control"},
+		{"effect: longer", "numbers: longer", "longer is of kind trend; want claims of kind agrees"},
+		{", setup: same", "", "scorecard.0.setup: missing"},
+		{"kind: relative", "kind: agrees", "kind agrees takes no tolerance"},
+		{"kind: relative\n    tolerance: 40%", "kind: agrees", "repetitions: want how often the paper ran each cell"},
+	} {
+		_, err := parse(strings.Replace(toy.Definition+controlled, c.old, c.new, 1), map[string]bool{"total": true})
+		assert.ErrorContains(t, err, c.message)
+	}
+}

@@ -1,0 +1,146 @@
+package define
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// ControlSpec is a negative control: a change under which some claims must fail.
+type ControlSpec struct {
+	Name   string         `key:"name" need:"a name, such as no-suspicion"`
+	Change string         `key:"change" need:"what the control changes, in a few words"`
+	Set    map[string]any `key:"set" need:"the parameters that it changes, by their dotted path"`
+	Where  map[string]any `key:"where"` // the cells that it changes; all if not given
+	Sweep  map[string]any `key:"sweep"` // its part of the grid, written as in a profile
+	Trials int            `key:"trials" need:"its number of seeds"`
+	Fails  []string       `key:"fails" need:"the ids of the claims that must fail under it"`
+}
+
+// A control runs its part of the grid twice, along an axis of its own. The intact half shows
+// that it is the change which makes a claim fail, and not the smaller grid. Its trials are
+// usually the experiment's own, and so cost nothing.
+const (
+	ControlAxis = "control"
+	Intact      = "intact"
+	Changed     = "changed"
+)
+
+// controlMark stands between an experiment's id and its control's name.
+const controlMark = "~"
+
+// ControlOf is the experiment that this definition is a control of; nil for an experiment.
+func (d *Definition) ControlOf() *Definition { return d.controlOf }
+
+// Control is what this definition changes; nil for an experiment.
+func (d *Definition) Control() *ControlSpec { return d.control }
+
+// ControlDefinitions are the controls as definitions of their own, such as
+// swim2002/fig4~no-loss. They are planned, run, stored and locked like any other.
+func (d *Definition) ControlDefinitions() []*Definition {
+	if d.old {
+		return nil
+	}
+	all := make([]*Definition, len(d.Controls))
+	for i := range d.Controls {
+		all[i] = d.controlDefinition(i)
+	}
+	return all
+}
+
+func (d *Definition) controlDefinition(at int) *Definition {
+	spec, path := &d.Controls[at], fmt.Sprintf("controls.%d", at)
+	c := *d
+	c.controlOf, c.control = d, spec
+	c.ID, c.Title = d.ID+controlMark+spec.Name, "Control of "+d.ID+": "+spec.Change
+	c.Figures, c.Pictures, c.Tables, c.Values, c.Claims, c.Controls, c.Scorecard = nil, nil, nil, nil, nil, nil, nil
+	only, _ := d.Filter(d.Axes, spec.Where) // validate has blamed what is wrong with it
+	c.Axes = append(slices.Clone(d.Axes), Axis{Name: ControlAxis, Path: path, Levels: []Level{
+		{Name: Intact, Label: Intact, Path: path},
+		{Name: Changed, Label: spec.Change, Set: spec.Set, Only: only, Path: path},
+	}})
+	c.Trials, c.Profiles = map[string]int{}, map[string]ProfileChange{}
+	for _, profile := range Profiles {
+		name := string(profile)
+		c.Trials[name] = spec.Trials
+		if profile == Smoke {
+			c.Trials[name] = min(spec.Trials, d.Trials[name])
+		}
+		change := ProfileChange{Sweep: map[string]any{}, Set: d.Profiles[name].Set}
+		maps.Copy(change.Sweep, d.Profiles[name].Sweep)
+		maps.Copy(change.Sweep, spec.Sweep)
+		c.Profiles[name] = change
+	}
+	for _, claim := range d.ClaimsNamed(spec.Fails) {
+		changed, intact := claim, claim
+		changed.Side, intact.Side, intact.ID = Changed, Intact, claim.ID+controlMark+Intact
+		changed.Finding, intact.Finding = "", ""
+		c.Claims = append(c.Claims, changed, intact)
+	}
+	return &c
+}
+
+// ClaimsNamed lists the claims with one of the ids. The id of an entry with each stands for
+// all its levels.
+func (d *Definition) ClaimsNamed(ids []string) []ClaimSpec {
+	return slices.DeleteFunc(slices.Clone(d.Claims), func(c ClaimSpec) bool {
+		return !slices.Contains(ids, c.ID) && !slices.Contains(ids, c.Entry)
+	})
+}
+
+// Changes says whether the level sets anything in the cell that has these levels.
+func (l Level) Changes(axes Axes, cell []Level) bool {
+	for i, axis := range axes {
+		if wanted, named := l.Only[axis.Name]; named && !slices.Contains(wanted, cell[i].Name) {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *Checker) controls() {
+	names := owners{}
+	for i, control := range c.Controls {
+		at := func(key string) string { return fmt.Sprintf("controls.%d.%s", i, key) }
+		c.id(names, at("name"), control.Name)
+		c.Want(control.Trials >= 1 && control.Trials <= maxTrials, at("trials"), "%d is not valid; want 1 to %d seeds", control.Trials, maxTrials)
+		c.Want(!slices.Contains(c.Names(), ControlAxis), at("name"), "controls need the name %s, which an axis or a measure has; want another name for that", ControlAxis)
+		c.filter(at("where"), control.Where)
+		c.claimIDs(at("fails"), control.Fails)
+		for _, target := range slices.Sorted(maps.Keys(control.Set)) {
+			if err := CheckSectionPath(at("set."+target), target); err != nil {
+				c.keep(at("set."+target), c.Wrap(err))
+			}
+		}
+		for _, written := range slices.Sorted(maps.Keys(control.Sweep)) {
+			c.part(at("sweep."+written), written, control.Sweep[written])
+		}
+	}
+}
+
+// part blames levels that cannot be those of an axis.
+func (c *Checker) part(key, written string, levels any) {
+	known := make([]string, len(c.Axes))
+	for i, axis := range c.Axes {
+		known[i] = strings.TrimPrefix(axis.Path, "sweep.")
+	}
+	at := slices.Index(known, written)
+	list, _ := levels.([]any)
+	c.Want(at >= 0, key, "the sweep has no axis %s%s; want one of %s", written, DidYouMean(written, known), strings.Join(known, ", "))
+	c.Want(len(list) > 0, key, "%s is not valid; want a list of levels", InYAML(levels))
+	if at >= 0 {
+		c.filter(key, map[string]any{c.Axes[at].Name: levels})
+	}
+}
+
+// claimIDs blames an id that no claim has.
+func (c *Checker) claimIDs(key string, ids []string) {
+	var known []string
+	for _, claim := range c.Claims {
+		known = append(known, claim.Entry, claim.ID)
+	}
+	for _, id := range ids {
+		c.Want(slices.Contains(known, id), key, "no claim has the id %s%s; want one of this definition's", id, DidYouMean(id, known))
+	}
+}

@@ -1,0 +1,194 @@
+package judge
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	quantiles "github.com/swimlab/swimlab/internal/trial/quantile"
+)
+
+// The constants of the rule for agreement, as RFC-11 fixes them.
+const (
+	simulatedPapers = 400
+	differsAt       = 0.99 // level of the interval that must miss 1
+	widestAgreement = 1.5  // factor within which an interval must lie to agree
+	leastSeeds      = 3
+	leastBeyond     = 2  // values beyond a quantile
+	beyondChance    = 10 // a published count that differs from none at all
+)
+
+// Comparison is one published number beside ours, under the rule for agreement.
+type Comparison struct {
+	Label     string  `json:"label,omitempty" yaml:"label,omitempty"` // "members=8" where a claim has several
+	Published float64 `json:"published" yaml:"published"`
+	Measured  float64 `json:"measured" yaml:"measured"`
+	// Ratio is measured ÷ published, then the two ends of its 95 % interval. It has no ends
+	// if our trials give no error, and is empty if the published value may be 0.
+	Ratio   []float64 `json:"ratio,omitempty" yaml:"ratio,flow,omitempty"`
+	Verdict Verdict   `json:"verdict" yaml:"verdict"`
+}
+
+// RatioText is "1.13 [0.95, 1.31]".
+func (c Comparison) RatioText() string {
+	switch len(c.Ratio) {
+	case 0:
+		return ""
+	case 1:
+		return RatioText(c.Ratio[0])
+	}
+	return fmt.Sprintf("%s [%s, %s]", RatioText(c.Ratio[0]), RatioText(c.Ratio[1]), RatioText(c.Ratio[2]))
+}
+
+// RatioText prints a ratio, close to 1 with the digit that tells it from 1.
+func RatioText(ratio float64) string {
+	switch {
+	case math.Abs(ratio-1) < 0.03:
+		return fmt.Sprintf("%.3f", ratio)
+	case 0.1 <= ratio && ratio < 10:
+		return fmt.Sprintf("%.2f", ratio)
+	}
+	return number.Rounded(ratio, 2)
+}
+
+// Words are the verdict as the rule calls it.
+func (c Comparison) Words() string {
+	switch c.Verdict {
+	case Reproduced:
+		return "agrees"
+	case NotReproduced:
+		return "differs"
+	}
+	return c.Verdict.Words()
+}
+
+// judgeAgreement applies the rule to each of the estimates that an expression gave.
+func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimate) error {
+	evaluate := func() ([]float64, error) {
+		l, err := e.numbers(x)
+		return l.values, err
+	}
+	e.beyond = math.Inf(1)
+	if _, err := evaluate(); err != nil {
+		return err
+	}
+	seeds, unknown := e.results.Plan.Trials, ""
+	ours, papers := make([][]float64, len(estimates)), make([][]float64, len(estimates))
+	switch {
+	case seeds < leastSeeds:
+		unknown = fmt.Sprintf("the rule needs %d seeds", leastSeeds)
+	case e.beyond < leastBeyond:
+		unknown = "too few values lie beyond the quantile"
+	default:
+		ours = e.under(resamplesOf(seeds, mostResamples), len(estimates), evaluate)
+		if c.Spec.Repetitions > 0 {
+			papers = e.asPapers(c.Spec.Repetitions, len(estimates), evaluate)
+		}
+	}
+	reasons := map[Verdict][]string{}
+	for i, m := range estimates {
+		published := c.Spec.Published.Numbers[min(i, len(c.Spec.Published.Numbers)-1)]
+		one, why := Comparison{Published: published, Measured: m.Value, Verdict: Undecided}, unknown
+		if published > 0 {
+			one.Ratio = []float64{m.Value / published}
+		}
+		if why == "" && (len(ours[i]) < len(resamplesOf(seeds, mostResamples))/2 || c.Spec.Repetitions > 0 && len(papers[i]) < simulatedPapers/2) {
+			why = "too few trials have a value"
+		}
+		if why == "" {
+			why = one.weigh(prediction{m.Value, seeds, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
+		}
+		if len(estimates) > 1 {
+			one.Label = m.label
+		}
+		c.Comparisons = append(c.Comparisons, one)
+		reasons[one.Verdict] = append(reasons[one.Verdict], one.reason(c.Spec, why))
+	}
+	c.concludeFrom(reasons)
+	if c.Verdict == Reproduced && len(estimates) > 1 {
+		c.Reason = fmt.Sprintf("all %d values agree", len(estimates))
+	}
+	return nil
+}
+
+func (c Comparison) reason(spec define.ClaimSpec, why string) string {
+	text := "measured " + Short(c.Measured, spec) + " against " + Short(c.Published, spec)
+	if c.Label != "" {
+		text = "at " + c.Label + " " + text
+	}
+	if c.Ratio != nil {
+		text += ", ratio " + c.RatioText()
+	}
+	return strings.TrimSuffix(text+": "+c.Words()+", as "+why, ", as ")
+}
+
+// weigh gives the verdict and the ratio's interval, and says why it is undecided. The
+// published value may have been misread by so much.
+func (c *Comparison) weigh(p prediction, misread float64) (why string) {
+	const rounding = 1e-9
+	misread += float64(rounding * c.Published)
+	least, most := c.Published-misread, c.Published+misread
+	if c.Measured == 0 {
+		if least < beyondChance*(1-2*rounding) {
+			return "nothing happened in our trials that could be compared"
+		}
+		c.Verdict = NotReproduced
+		return ""
+	}
+	low, high := p.bounds(Confidence)
+	if least > 0 {
+		c.Ratio = append(c.Ratio, low/most, high/least)
+	}
+	farLow, farHigh := p.bounds(differsAt)
+	switch {
+	case most < farLow || farHigh < least:
+		c.Verdict = NotReproduced
+	case least <= 0:
+		return "a published 0 has no ratio"
+	case most < low || high < least:
+		return "1 lies outside the 95 % interval, and inside that of 99 %"
+	case c.Ratio[1] < 1/widestAgreement || c.Ratio[2] > widestAgreement:
+		return "the interval is too wide"
+	default:
+		c.Verdict = Reproduced
+	}
+	return ""
+}
+
+// prediction is what a paper would print if our model were right.
+type prediction struct {
+	value  float64
+	seeds  int
+	ours   []float64 // our value, with our seeds resampled
+	papers []float64 // that of each simulated paper; none if the published value is no sample
+}
+
+// bounds hold the paper's value with a probability.
+func (p prediction) bounds(level float64) (low, high float64) {
+	variance := float64((p.scatter(p.ours) + p.scatter(p.papers)) * float64(p.seeds) / float64(p.seeds-1))
+	width := float64(studentsT(level, p.seeds) * math.Sqrt(variance))
+	low, high = p.value-width, p.value+width
+	if p.value > 0 { // on the square-root scale, where counts are nearly symmetric
+		step := width / (2 * p.value)
+		down, up := max(1-step, 0), 1+step
+		low, high = p.value*down*down, p.value*up*up
+	}
+	if len(p.papers) > 0 {
+		inOrder := slices.Sorted(slices.Values(p.papers))
+		low, high = min(low, quantiles.Of(inOrder, (1-level)/2)), max(high, quantiles.Of(inOrder, (1+level)/2))
+	}
+	return low, high
+}
+
+// scatter is the mean square of the distance from our value. A statistic that a small sample
+// biases, such as a high quantile, so has its bias among its error.
+func (p prediction) scatter(values []float64) float64 {
+	squares := 0.0
+	for _, v := range values {
+		squares += float64((v - p.value) * (v - p.value))
+	}
+	return squares / float64(max(len(values), 1))
+}

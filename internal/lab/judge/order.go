@@ -1,0 +1,159 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/parser"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// judgeOrder weighs a condition, of everything or seed by seed, or a list that
+// must rise or fall.
+func (c *Claim) judgeOrder(e *Evaluation, x *Expression) error {
+	if c.Spec.Order != "" {
+		return c.judgeList(e, x)
+	}
+	if c.Spec.Share.Given {
+		share, err := e.share(x)
+		if err != nil {
+			return err
+		}
+		c.show([]Estimate{share})
+		percent := define.Tolerance{Relative: true, Value: math.Round(1000*share.Value) / 1000}
+		c.conclude([]statement{{is: fmt.Sprintf("holds in %s of %d seeds, which is ", percent, e.results.Plan.Trials), value: share.Value, sure: share.Interval,
+			bounds: bounds{c.Spec.Share.Value, 1, "the " + c.Spec.Share.String() + " that was asked for"}}}, "")
+		pooled, err := e.comparisons(x)
+		if c.Verdict == Reproduced && slices.ContainsFunc(pooled, func(s statement) bool { return s.empty }) {
+			c.Verdict, c.Reason = Undecided, c.Reason+nothing
+		}
+		return err
+	}
+	value, err := e.Run(x)
+	if err != nil {
+		return err
+	}
+	holds, ok := value.(bool)
+	if !ok {
+		return fmt.Errorf("gives %s; want a condition", describe(value))
+	}
+	c.Measured = holds
+	statements, err := e.comparisons(x)
+	c.conclude(statements, "every condition is met: "+x.source)
+	return err
+}
+
+func (c *Claim) judgeList(e *Evaluation, x *Expression) error {
+	estimates, err := e.estimates(x)
+	if err != nil {
+		return err
+	}
+	c.show(estimates)
+	if len(estimates) < 2 {
+		c.Verdict, c.Reason = Undecided, "one number has no order"
+		return nil
+	}
+	steps := func() ([]float64, error) {
+		l, err := e.numbers(x)
+		return e.differences(l.values[:max(len(l.values)-1, 0)], func(i int, v float64) float64 { return l.values[i+1] - v }), err
+	}
+	found, err := e.intervals(steps)
+	if err != nil {
+		return err
+	}
+	rises, _ := steps()
+	statements := make([]statement, len(found))
+	for i, sure := range found {
+		places := fmt.Sprintf("number %d and %d", i+1, i+2)
+		if estimates[i].label != "" {
+			places = estimates[i].label + " and " + estimates[i+1].label
+		}
+		right := map[string]bounds{"rising": positive, "falling": negative}[c.Spec.Order]
+		right.words += ": " + estimateText(c.Spec, estimates[i]) + ", then " + estimateText(c.Spec, estimates[i+1])
+		statements[i] = statement{is: places + " are ", value: rises[i], sure: sure, bounds: right}
+	}
+	c.conclude(statements, "in the claimed order")
+	return nil
+}
+
+// fulfilling are the differences, right less left, with which a comparison holds.
+var fulfilling = map[string]bounds{
+	"<": positive, ">": negative, "==": {}, "<=": {high: positive.high}, ">=": {low: negative.low},
+}
+
+// comparisons are what a condition states: each comparison that it joins by "and" is about
+// the difference of its sides, which has an interval. Any other condition is as it is.
+func (e *Evaluation) comparisons(x *Expression) ([]statement, error) {
+	tree, err := parser.ParseWithConfig(quoteLevels(x.source), grammar)
+	if err != nil {
+		return nil, err
+	}
+	names := slices.Collect(maps.Keys(e.names))
+	var statements []statement
+	var split func(node ast.Node) error
+	split = func(node ast.Node) error {
+		n, binary := node.(*ast.BinaryNode)
+		if binary && (n.Operator == "and" || n.Operator == "&&") {
+			return cmp.Or(split(n.Left), split(n.Right))
+		}
+		if right, compares := fulfilling[operatorOf(n)]; compares {
+			difference, err := Compile("("+n.Right.String()+") - ("+n.Left.String()+")", names)
+			if err != nil {
+				return err
+			}
+			if estimates, err := e.estimates(difference); err == nil { // no words, which are the same or not
+				for i, d := range estimates {
+					right.words = "met: " + n.String() + "; right less left is " + estimateText(define.ClaimSpec{}, d)
+					s := statement{is: "the condition is ", value: d.Value, sure: d.Interval, bounds: right}
+					if s.empty = e.isZero(n.Left, names, i) && e.isZero(n.Right, names, i); s.empty {
+						s.words += nothing
+					}
+					statements = append(statements, s)
+				}
+				return nil
+			}
+		}
+		part, err := Compile(node.String(), names)
+		if err != nil {
+			return err
+		}
+		value, err := e.Run(part)
+		holds, _ := value.(bool)
+		statements = append(statements, statement{is: "the condition is ", value: truth(holds), bounds: bounds{1, 1, "met: " + node.String()}})
+		return err
+	}
+	return statements, split(tree.Node)
+}
+
+// isZero says whether a side of a comparison was measured, and is 0; of a list, at a place.
+func (e *Evaluation) isZero(side ast.Node, names []string, at int) bool {
+	switch side.(type) {
+	case *ast.IntegerNode, *ast.FloatNode:
+		return false
+	}
+	x, err := Compile(side.String(), names)
+	if err != nil {
+		return false
+	}
+	l, err := e.numbers(x)
+	return err == nil && len(l.values) > 0 && l.values[min(at, len(l.values)-1)] == 0
+}
+
+// measures says whether an expression reads a measure.
+func (e *Evaluation) measures(source string) bool {
+	return slices.ContainsFunc(wordForm.FindAllString(source, -1), func(word string) bool {
+		return slices.Contains(e.results.Plan.Definition.Measure, word)
+	})
+}
+
+func operatorOf(n *ast.BinaryNode) string {
+	if n == nil {
+		return ""
+	}
+	return n.Operator
+}

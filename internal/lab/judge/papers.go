@@ -1,0 +1,127 @@
+package judge
+
+import "math"
+
+// paper is one simulated paper: its authors ran every cell so many times. Unlike our trials,
+// their runs shared no random numbers, so each cell draws its seeds by itself.
+type paper struct{ number, repetitions int }
+
+// asPapers evaluates in each simulated paper, and returns for each of n numbers what it came
+// to, as often as it had a value.
+func (e *Evaluation) asPapers(repetitions, n int, evaluate func() ([]float64, error)) [][]float64 {
+	found := make([][]float64, n)
+	defer func() { e.paper = nil }()
+	for number := range simulatedPapers {
+		e.paper = &paper{number, repetitions}
+		collect(found, evaluate)
+	}
+	return found
+}
+
+// collect adds to found those of evaluate's numbers that have a value.
+func collect(found [][]float64, evaluate func() ([]float64, error)) {
+	values, err := evaluate()
+	for i, v := range values {
+		if err == nil && i < len(found) && !math.IsNaN(v) && !math.IsInf(v, 0) {
+			found[i] = append(found[i], v)
+		}
+	}
+}
+
+// drawn visits the trials of the sample that the simulated paper has, each by the place of its
+// cell in the sample and by its seed. The draws are a hash, so that every sample meets the
+// same ones in a cell and none are stored.
+func (s *sample) drawn(visit func(place, seed int)) {
+	p, plan := s.eval.paper, s.eval.results.Plan
+	for place, cell := range s.cells {
+		first := (uint64(p.number)*uint64(len(plan.Cells)) + uint64(cell)) * uint64(p.repetitions)
+		for k := range uint64(p.repetitions) {
+			visit(place, int((mix(first+k+1)>>32)*uint64(plan.Trials)>>32))
+		}
+	}
+}
+
+// mix is SplitMix64's output for a place in its sequence.
+func mix(z uint64) uint64 {
+	z *= 0x9e3779b97f4a7c15
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+// scale keeps sums and counts of a simulated paper at the size of ours.
+func (e *Evaluation) scale() float64 {
+	if e.paper == nil {
+		return 1
+	}
+	return float64(e.results.Plan.Trials) / float64(e.paper.repetitions)
+}
+
+// sums are the moments of one trial's values.
+type sums struct{ n, sum, squares float64 }
+
+// trialSums are about a centre, by the place of the cell and then by seed.
+func (s *sample) trialSums(centre float64) ([]sums, error) {
+	return form(s, "sums by trial", func() []sums {
+		seeds := s.eval.results.Plan.Trials
+		all := make([]sums, len(s.cells)*seeds)
+		for at := range all {
+			for _, v := range s.values(s.cells[at/seeds], at%seeds) {
+				d := v - centre
+				all[at] = sums{all[at].n + 1, all[at].sum + d, all[at].squares + float64(d*d)}
+			}
+		}
+		return all
+	})
+}
+
+// tallyPaper is [tally] in a simulated paper.
+func tallyPaper(s *sample, centre float64) (total sums, err error) {
+	all, err := s.trialSums(centre)
+	if err != nil {
+		return total, err
+	}
+	seeds := s.eval.results.Plan.Trials
+	s.drawn(func(place, seed int) {
+		one := &all[place*seeds+seed]
+		total.n += one.n
+		total.sum += one.sum
+		total.squares += one.squares
+	})
+	return total, nil
+}
+
+// paperWeights say how often each trial counts, by the place of its cell and then by seed.
+func (s *sample) paperWeights() []float64 {
+	seeds := s.eval.results.Plan.Trials
+	weights, _ := once(s, "weights", func() ([]float64, error) { return make([]float64, len(s.cells)*seeds), nil })
+	clear(weights)
+	s.drawn(func(place, seed int) { weights[place*seeds+seed]++ })
+	return weights
+}
+
+// paperProducts is [sample.products] in a simulated paper, as of a single seed.
+func (s *sample) paperProducts(axis string) (products, error) {
+	xs, err := s.abscissas(axis)
+	if err != nil {
+		return products{}, err
+	}
+	m, err := s.moments()
+	if err != nil {
+		return products{}, err
+	}
+	all, err := s.trialSums(m.centre) // a slope is the same about any centre
+	if err != nil {
+		return products{}, err
+	}
+	var n, x, y, xx, xy float64
+	s.drawn(func(place, seed int) {
+		one, at := all[place*s.eval.results.Plan.Trials+seed], xs[place]
+		n += one.n
+		x += float64(one.n * at)
+		y += one.sum
+		xx += float64(one.n * at * at)
+		xy += float64(one.sum * at)
+	})
+	return products{[]float64{n}, []float64{x}, []float64{y}, []float64{xx}, []float64{xy}}, nil
+}
