@@ -1,15 +1,17 @@
 package worlds
 
 import (
+	"context"
 	"path/filepath"
+	"slices"
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/worlds/external"
 )
 
-// Library is a version of HashiCorp's memberlist that runs as a world: unmodified, in
-// virtual time. The program that runs it is built from internal/peer, a module of its own.
+// Library is a version of HashiCorp's memberlist that runs, unmodified, as two worlds: in virtual
+// time and as processes. Their programs are built from internal/peer, a module of its own.
 type Library struct {
 	World   string
 	Version string
@@ -35,6 +37,30 @@ func (l Library) In(root string) trial.World {
 		Called:   l.World,
 		Runs:     "hashicorp/memberlist " + l.Version + ", unmodified, in virtual time",
 		Observes: map[string][]trial.Measure{"swim": MemberlistMeasures()},
-		Program:  external.GoProgram(filepath.Join(root, "internal", "peer"), "./memberlist", filepath.Join(root, ".repro", "bin", l.World), "-modfile="+l.ModFile),
+		Program:  l.program(root, "./memberlist", l.World),
 	}
+}
+
+// ProcessWorld is the name of the world in which each member is a process.
+func (l Library) ProcessWorld() string { return l.World + "-processes" }
+
+// ProcessMeasures are what those processes tell.
+func ProcessMeasures() []trial.Measure {
+	told := []string{"false_positives", "false_positives_at_healthy", "probe_failures", "probe_failures_at_healthy", "refutations"}
+	return slices.DeleteFunc(MemberlistMeasures(), func(m trial.Measure) bool { return !slices.Contains(told, m.Name) })
+}
+
+// ProcessesIn is that world in the repository at root. The processes mostly sleep, so trials may
+// run side by side.
+func (l Library) ProcessesIn(root string) trial.World {
+	return &external.World{
+		Called:   l.ProcessWorld(),
+		Runs:     "hashicorp/memberlist " + l.Version + ", unmodified, a process for each member, on loopback",
+		Observes: map[string][]trial.Measure{"swim": ProcessMeasures()},
+		Program:  l.program(root, "./processes", l.ProcessWorld()),
+	}
+}
+
+func (l Library) program(root, pkg, name string) func(context.Context) (string, error) {
+	return external.GoProgram(filepath.Join(root, "internal", "peer"), pkg, filepath.Join(root, ".repro", "bin", name), "-modfile="+l.ModFile)
 }

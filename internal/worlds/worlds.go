@@ -14,5 +14,7 @@ func All(root string, open trial.Open) []trial.World {
 		Memberlist.In(root),
 		Memberlist2017.In(root),
 		&loopback.World{},
+		Memberlist.ProcessesIn(root),
+		Memberlist2017.ProcessesIn(root),
 	}
 }

@@ -163,7 +163,7 @@ func (g *group) join(m *member) {
 }
 
 func (g *group) start(m *member) {
-	c := g.config()
+	c := Config(g.System)
 	l := listener{g, m.id}
 	c.Name, c.Transport, c.Events, c.Delegate, c.Ping = m.name, m.endpoint, l, l, l
 	c.Logger = log.New(l, "", 0)

@@ -72,16 +72,21 @@ func (l listener) Write(line []byte) (int, error) {
 	if l.g.logged != nil {
 		l.g.logged(l.g.members[l.id].name, line)
 	}
-	if rest, ok := bytes.CutPrefix(line, saysStreamOnly); ok {
-		if name, _, ok := bytes.Cut(rest, []byte(" ")); ok { // the versions go on in different words
-			l.g.concluded(l.id, scenario.StreamAcked, string(name))
-		}
-	} else if rest, ok := bytes.CutPrefix(line, saysProbeFailed); ok {
-		if name, _, ok := bytes.Cut(rest, saysNoAcks); ok {
-			l.g.concluded(l.id, scenario.ProbeFailed, string(name))
-		}
-	} else if bytes.HasPrefix(line, saysRefuting) {
-		l.g.concluded(l.id, scenario.Refuted, l.g.members[l.id].name)
+	if what, about, is := Logged(l.g.members[l.id].name, line); is {
+		l.g.concluded(l.id, what, about)
 	}
 	return len(line), nil
+}
+
+// Logged says what a member has concluded, and about whom, if a line of its log tells of that.
+func Logged(member string, line []byte) (what scenario.Kind, about string, is bool) {
+	if rest, ok := bytes.CutPrefix(line, saysStreamOnly); ok {
+		name, _, _ := bytes.Cut(rest, []byte(" ")) // the versions go on in different words
+		return scenario.StreamAcked, string(name), true
+	}
+	if rest, ok := bytes.CutPrefix(line, saysProbeFailed); ok {
+		name, _, is := bytes.Cut(rest, saysNoAcks)
+		return scenario.ProbeFailed, string(name), is
+	}
+	return scenario.Refuted, member, bytes.HasPrefix(line, saysRefuting)
 }

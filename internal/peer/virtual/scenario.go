@@ -66,7 +66,7 @@ func newScenario(spec trial.Spec) (*plan, error) {
 }
 
 func (s *plan) check() error {
-	if err := limits.Check(s.Scenario); err != nil {
+	if err := Limits.Check(s.Scenario); err != nil {
 		return err
 	}
 	switch {
@@ -86,9 +86,9 @@ func (s *plan) check() error {
 	return nil
 }
 
-// limits are those of the library's configuration. What it does not leave open is as in
+// Limits are those of the library's configuration. What it does not leave open is as in
 // the preset.
-var limits = scenario.Limits{
+var Limits = scenario.Limits{
 	World: Library.World, Members: 4096, Measures: worlds.MemberlistMeasures(),
 	Keys: map[string]scenario.Limit{
 		"system.preset":                   scenario.Always(Library.Preset, "that is what memberlist "+Library.Version+" is"),
@@ -142,11 +142,11 @@ var limits = scenario.Limits{
 
 var whole = scenario.Only(func(x float64) bool { return x == float64(int(x)) }, "a whole number, as in memberlist's configuration")
 
-// config is the configuration of one memberlist. Whatever the definition does not
+// Config is the configuration of one memberlist. Whatever the definition does not
 // say is as in memberlist's LAN profile, except compression: the sizes that the
 // simulator counts are uncompressed.
-func (s *plan) config() *memberlist.Config {
-	y, c := s.System, memberlist.DefaultLANConfig()
+func Config(y scenario.System) *memberlist.Config {
+	c := memberlist.DefaultLANConfig()
 	c.ProbeInterval, c.ProbeTimeout, c.IndirectChecks = y.ProtocolPeriod, y.PingTimeout, y.PingReqMembers
 	c.SuspicionMult, c.RetransmitMult = int(y.SuspicionMult), int(y.RetransmitMult)
 	c.GossipInterval, c.GossipNodes, c.GossipToTheDeadTime = y.GossipInterval, y.GossipNodes, y.GossipToTheDead

@@ -1,0 +1,115 @@
+package main
+
+import (
+	"maps"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/peer/virtual"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds"
+)
+
+// plan is a trial as processes can run it.
+type plan struct {
+	*scenario.Scenario
+	// Peer is the `system.peer` section, which the simulator does not have.
+	Peer struct {
+		// PatientDial gives every dial the whole stream time-out, as v0.1.0 does. In later
+		// versions that undoes the change of November 2017 and nothing else.
+		PatientDial bool `key:"patient_dial"`
+	}
+}
+
+// limits are those of the library's configuration. The network is the machine's.
+var limits = func() scenario.Limits {
+	keys := maps.Clone(virtual.Limits.Keys)
+	maps.DeleteFunc(keys, func(key string, _ scenario.Limit) bool {
+		if strings.HasPrefix(key, "system.") {
+			return strings.HasPrefix(key, "system.reconnect") || key == "system.phases"
+		}
+		return !strings.HasPrefix(key, "faults.slow") && key != "run"
+	})
+	return scenario.Limits{World: virtual.Library.ProcessWorld(), Members: 256, Measures: worlds.ProcessMeasures(), Keys: keys}
+}()
+
+func newPlan(spec trial.Spec) (*plan, error) {
+	p := &plan{}
+	if err := trial.Decode("system.peer", spec.System["peer"], &p.Peer); err != nil {
+		return nil, err
+	}
+	spec.System = maps.Clone(spec.System)
+	delete(spec.System, "peer")
+	var err error
+	if p.Scenario, err = scenario.Decode(spec); err != nil {
+		return nil, err
+	}
+	return p, limits.Check(p.Scenario)
+}
+
+func checkTrial(spec trial.Spec) error {
+	p, err := newPlan(spec)
+	if err != nil {
+		return err
+	}
+	return p.CheckUnread(spec)
+}
+
+// running is a trial, and the [scenario.Blocker] of its schedule. Its time begins when the
+// group has formed.
+type running struct {
+	scenario.Environment // nil: limits let no fault through that needs the other methods
+
+	group    group
+	schedule *scenario.Schedule
+
+	mu    sync.Mutex // guards the log, and began until it is set
+	began time.Time
+}
+
+func runTrial(spec trial.Spec) (seen trial.Observations, err error) {
+	p, err := newPlan(spec)
+	if err != nil {
+		return seen, err
+	}
+	r := &running{}
+	r.schedule = scenario.NewSchedule(p.Scenario, r, rand.New(rand.NewPCG(p.Seed, 1)), &r.mu)
+	if r.group, err = formGroup(p, spec, func(int) []string { return nil }, r.concluded); err != nil {
+		return seen, err
+	}
+	defer r.group.kill()
+	r.mu.Lock()
+	r.began = time.Now()
+	observe := measure.Observe(measure.Of(r.schedule, func() {}), p.Measure)
+	r.mu.Unlock()
+	r.schedule.Begin()
+	time.Sleep(p.Run.Duration)
+	r.mu.Lock()
+	r.schedule.Log.End, seen.Virtual = r.Now(), r.Now()
+	observe(&seen)
+	r.mu.Unlock()
+	_, err = r.group.statuses() // a process that has died would count as a false positive
+	return seen, err
+}
+
+func (r *running) concluded(by, about int, what scenario.Kind) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.began.IsZero() {
+		r.schedule.Log.Add(scenario.Event{At: r.Now(), Kind: what, Observer: uint32(by), Subject: uint32(about), Source: scenario.Nobody})
+	}
+}
+
+func (r *running) Now() time.Duration           { return time.Since(r.began) }
+func (r *running) At(t time.Duration, f func()) { time.AfterFunc(t-r.Now(), f) }
+func (r *running) Block(id uint32)              { r.group[id].send(order{Block: new(true)}) }
+func (r *running) Unblock(id uint32)            { r.group[id].send(order{Block: new(false)}) }
+
+func (r *running) Impair(id uint32, _ *scenario.Fault) (relieve func()) {
+	r.schedule.Tell(id, scenario.Blocked, "")
+	return func() {}
+}
