@@ -78,7 +78,7 @@ func (w *Simulation) Measures(protocol string) []trial.Measure {
 
 // DatasetNames implements [trial.World].
 func (w *Simulation) DatasetNames(spec trial.Spec) []string {
-	s, err := w.simulator(spec)
+	s, spec, _, err := w.prepare(spec)
 	if err != nil {
 		return nil
 	}
@@ -87,7 +87,7 @@ func (w *Simulation) DatasetNames(spec trial.Spec) []string {
 
 // Check implements [trial.World].
 func (w *Simulation) Check(spec trial.Spec) error {
-	s, err := w.simulator(spec)
+	s, spec, _, err := w.prepare(spec)
 	if err != nil {
 		return err
 	}
@@ -96,16 +96,16 @@ func (w *Simulation) Check(spec trial.Spec) error {
 
 // Run implements [trial.World].
 func (w *Simulation) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
-	s, err := w.simulator(spec)
+	s, spec, runs, err := w.prepare(spec)
 	if err != nil {
 		return trial.Observations{}, err
 	}
-	return s.Run(ctx, spec)
+	return runPool(ctx, s, spec, runs)
 }
 
 // Session implements [replay.World], for groups of members.
 func (w *Simulation) Session(spec trial.Spec) (*scenario.Session, error) {
-	s, err := w.simulator(spec)
+	s, spec, _, err := w.prepare(spec)
 	if err != nil {
 		return nil, err
 	}
@@ -130,6 +130,14 @@ func (w *Simulation) SpaceTime(ctx context.Context, spec trial.Spec, members []i
 
 // SpaceTimePackage implements [trial.SpaceTimer].
 func (w *Simulation) SpaceTimePackage() string { return reflect.TypeFor[replay.Incidents]().PkgPath() }
+
+// prepare finds the simulator of a trial, the Spec of one of its runs, and their number.
+func (w *Simulation) prepare(spec trial.Spec) (s simulator, single trial.Spec, runs int, err error) {
+	if s, err = w.simulator(spec); err == nil {
+		single, runs, err = unpool(spec)
+	}
+	return s, single, runs, err
+}
 
 func (w *Simulation) simulator(spec trial.Spec) (simulator, error) {
 	protocol, _ := spec.System["protocol"].(string)
