@@ -49,6 +49,9 @@ An interrupted run goes on where it stopped. To spread it over machines, first r
 				plans = with
 			}
 			for _, p := range plans {
+				if d := p.Definition; !s.keeps(l, d) {
+					return fmt.Errorf("%s is not a definition of this folder, and its reference results stand beside it; want the checkout or workspace that has it", d.Address())
+				}
 				err = errors.Join(err, l.Referable(p))
 			}
 			if err != nil {

@@ -110,6 +110,11 @@ func readConfig(v *viper.Viper, path string) error {
 			return fmt.Errorf("%s: key %s is not known%s; want one of %s", path, key, define.DidYouMean(key, settings), strings.Join(settings, ", "))
 		}
 	}
+	for _, key := range []string{"results", "report"} { // the same folders, wherever in the workspace repro is called
+		if dir := file.GetString(key); dir != "" && !filepath.IsAbs(dir) {
+			file.Set(key, filepath.Join(filepath.Dir(path), dir))
+		}
+	}
 	return v.MergeConfigMap(file.AllSettings())
 }
 
@@ -133,13 +138,17 @@ func (s *session) open() (*lab.Lab, []*define.Definition, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	swimlab := ""
+	if s.workspace.Kind == workspace.Own {
+		swimlab = s.home
+	}
 	l := lab.New(run.Config{
-		Root: s.root, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
+		Root: s.root, Swimlab: swimlab, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
 		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,
 		World: s.world, Rerecord: s.rerecord, Share: s.share, NoReference: s.noReference,
 	}, figure.Keys())
-	if s.workspace.Kind == workspace.Own {
-		l.Swimlab = s.home
+	if swimlab != "" {
+		l.Version = workspace.Version(release, s.home)
 	}
 	definitions, err := l.Discover()
 	return l, definitions, err
@@ -168,10 +177,10 @@ func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
 	}
 	var d *define.Definition
 	switch meant, err := l.Choose(definitions, []string{name}); {
-	case err == nil && len(meant) == 1:
+	case err == nil && !strings.HasSuffix(name, "..."): // its controls follow it
 		d = meant[0]
 	case err == nil:
-		return nil, nil, fmt.Errorf("%s are %d experiments; want one, such as %s", name, len(meant), meant[0].ID)
+		return nil, nil, fmt.Errorf("%s is a folder of experiments; want one, such as %s", name, meant[0].ID)
 	default:
 		var found bool
 		if d, found = publish.FindArtifact(definitions, name); !found {

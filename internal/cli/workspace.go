@@ -3,12 +3,41 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
 	"os/exec"
+
+	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
+
+func newInitCommand(s *session) *cobra.Command {
+	var withGo bool
+	cmd := &cobra.Command{
+		Use:   "init FOLDER",
+		Short: "Begin a paper of your own",
+		Long: `Make a workspace: a definition, a LaTeX paper that uses its figure, table and numbers,
+and a Makefile. With --go it is also a Go module with a policy of its own and a copy of
+swimlab's source; "go run ." there is repro with that policy in it.`,
+		Example: "  repro init mypaper\n  repro init mypaper --go\n  make -C mypaper",
+		Args:    wants(1, 1, "a new folder, such as mypaper"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var source fs.FS
+			if withGo {
+				source = s.carried
+			}
+			if err := workspace.Init(args[0], source); err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "%s is a workspace. `make` there runs its experiment and builds paper/paper.pdf\n", args[0])
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&withGo, "go", false, "also write a Go module, for policies, detectors and measures of your own")
+	return cmd
+}
 
 // unpack gives a call outside a checkout the files that the program carries.
 func (s *session) unpack() (err error) {

@@ -53,7 +53,15 @@ func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.D
 	isYAML := slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name))
 	if file, err := os.Stat(name); err == nil && isYAML {
 		d, err := l.ofFile(definitions, name, file)
-		return []*define.Definition{d}, err
+		switch {
+		case err != nil:
+			return nil, err
+		case !d.Loose():
+			return Match(definitions, d.Address())
+		case len(l.Overrides) > 0 || l.World != "":
+			return []*define.Definition{d}, nil
+		}
+		return append([]*define.Definition{d}, d.ControlDefinitions()...), nil
 	}
 	meant, unknown := Match(definitions, name)
 	if unknown == nil {
@@ -87,7 +95,7 @@ func (l *Lab) ofFile(definitions []*define.Definition, name string, file os.File
 	if filepath.IsAbs(name) {
 		root, name = filepath.Split(name)
 	}
-	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)))
+	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), l.Root, l.Swimlab)
 	if err != nil && d != nil {
 		err = errors.Join(err, l.check(d))
 	}

@@ -266,8 +266,6 @@ func TestDefinitionsAreFoundByTheirFolder(t *testing.T) {
 	assert.ErrorContains(t, err, "did you mean cards/draw?")
 	_, err = Find(definitions, "dice/wait.yaml")
 	assert.ErrorContains(t, err, "did you mean dice/wait?")
-	_, err = Find(definitions, "elsewhere/incident.yaml")
-	assert.ErrorContains(t, err, "save it as experiments/")
 
 	for name, want := range map[string][]string{
 		"dice/...": {"dice/wait"}, "...": {"cards/draw", "dice/wait"}, "dice/wait@1": {"dice/wait@1"},

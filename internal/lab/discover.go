@@ -28,7 +28,7 @@ func (l *Lab) discover(root string) ([]*define.Definition, error) {
 		return nil, fmt.Errorf("no definition in %s; want experiments/<paper>/<name>.yaml", root)
 	}
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
-		d, err := define.Read(root, file)
+		d, err := define.Read(root, file, l.Swimlab)
 		if err != nil && d != nil { // one message has all that is wrong
 			err = errors.Join(err, l.check(d))
 		}

@@ -12,8 +12,8 @@ import (
 // Lab is a Runner that finds its definitions, and checks them whole.
 type Lab struct {
 	*run.Runner
-	// Swimlab is the folder with swimlab's own definitions where Root is a user's workspace.
-	Swimlab string
+	// Version names the swimlab that runs, for the lock of a user's workspace; empty elsewhere.
+	Version string
 	styles  []string
 	// Lock reads what was last published, once.
 	Lock func() (*Lock, error)

@@ -25,6 +25,7 @@ const lockFormat = 1
 // made from. It is written by the standard profile alone.
 type Lock struct {
 	Format      int                `yaml:"format"`
+	Swimlab     string             `yaml:"swimlab,omitempty"` // the version that wrote the lock of a user's workspace
 	Experiments []LockedExperiment `yaml:"experiments"`
 }
 

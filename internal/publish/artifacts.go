@@ -65,15 +65,15 @@ type publication struct {
 }
 
 // publish draws everything. definitions are all current ones; experiments without an
-// outcome keep what is recorded.
-func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) (p publication, err error) {
+// outcome keep what is recorded. version is swimlab's, for the lock.
+func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, version string) (p publication, err error) {
 	if p.used, err = usedFiles(l.Root); err != nil {
 		return p, err
 	}
 	if p.before, err = l.Lock(); err != nil {
 		return p, err
 	}
-	p.after = &lab.Lock{Format: p.before.Format, Experiments: slices.Clone(p.before.Experiments)}
+	p.after = &lab.Lock{Format: p.before.Format, Swimlab: version, Experiments: slices.Clone(p.before.Experiments)}
 	for _, o := range outcomes {
 		if o.Plan.Profile != define.Standard || o.Plan.Overridden || o.Plan.Definition.Superseded() {
 			return p, fmt.Errorf("%s: only the standard profile without --set is published", o.Plan.Definition.Address())
@@ -82,8 +82,12 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) 
 		if err != nil {
 			return p, err
 		}
+		included, err := o.forLaTeX(p.used)
+		if err != nil {
+			return p, err
+		}
 		var locked []lab.LockedArtifact
-		for _, a := range drawn {
+		for _, a := range append(drawn, included...) {
 			locked = append(locked, lab.LockedArtifact{Path: a.path, Keys: a.keys, SHA256: sha(a.data)})
 			if p.used[a.path] {
 				p.files = append(p.files, a)
@@ -94,7 +98,7 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) 
 		update(p.after, o, locked)
 	}
 	keepOnly(p.after, definitions)
-	shared, err := sharedFiles(l, p.after, definitions)
+	shared, err := sharedFiles(l, p.after, definitions, p.used)
 	p.files = append(p.files, shared...)
 	return p, err
 }
@@ -116,7 +120,10 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 	if err != nil {
 		return nil, err
 	}
-	p, err := publish(l, definitions, outcomes)
+	p, err := publish(l, definitions, outcomes, l.Version)
+	if err == nil {
+		err = p.checkReplaceable(l)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +141,7 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 	kept, before := checksums(p.after), checksums(p.before)
 	for _, path := range slices.Sorted(maps.Keys(before)) {
 		if _, drawn := kept[path]; !drawn || !p.used[path] {
-			if os.Remove(filepath.Join(l.Root, filepath.FromSlash(path))) == nil {
+			if removeGenerated(l.Root, path, before[path]) {
 				changed = append(changed, path+" (removed)")
 			}
 		}
@@ -172,7 +179,13 @@ func (s state) of(p *run.Plan) (name string, digest []byte) {
 		data, _ := os.ReadFile(filepath.Join(s.l.Root, filepath.FromSlash(path)))
 		fmt.Fprintln(h, path, sha(data))
 	}
+	for _, path := range slices.Sorted(maps.Keys(s.used)) { // LaTeX's are in the lock only while they are used
+		if ext := filepath.Ext(path); ext == ".pdf" || ext == ".tex" {
+			fmt.Fprintln(h, path)
+		}
+	}
 	if p == nil {
+		file(valuesTeX)
 		for _, d := range s.definitions {
 			fmt.Fprintln(h, d.ID)
 		}
@@ -227,7 +240,7 @@ func usedFiles(root string) (map[string]bool, error) {
 			}
 		}
 	}
-	return used, nil
+	return used, usedByLaTeX(root, used)
 }
 
 func sha(data []byte) string {
@@ -236,7 +249,7 @@ func sha(data []byte) string {
 }
 
 // sharedFiles are those that follow from the lock as a whole.
-func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition) ([]artifact, error) {
+func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition, used map[string]bool) ([]artifact, error) {
 	claims, values := recorded(lock, definitions)
 	values = append(values, totals(claims, len(lock.Experiments))...)
 	values = append(values, trialCounts(lock)...)
@@ -251,6 +264,9 @@ func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition) (
 	files := []artifact{
 		{path: "paper/values.json", data: asJSON},
 		{path: "paper/values.typ", data: valuesTypst(values)},
+	}
+	if used[valuesTeX] {
+		files = append(files, artifact{path: valuesTeX, data: valuesLaTeX(values)})
 	}
 	everyClaim, err := claimsFile(claims)
 	if err != nil {

@@ -37,7 +37,11 @@ type FileProblem struct {
 // Verify redraws everything that outcomes allow and compares it with the files in paper/ and
 // README.md, and what only the report shows with its checksum in the lock. It writes nothing.
 func Verify(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) (*Verification, error) {
-	p, err := publish(l, definitions, outcomes)
+	lock, err := l.Lock()
+	if err != nil {
+		return nil, err
+	}
+	p, err := publish(l, definitions, outcomes, lock.Swimlab) // another build may verify
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +76,7 @@ func Verify(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) (
 			}
 		}
 	}
-	return v, v.checkUsed(l.Root, p, redrawn)
+	return v, v.checkUsed(l, p, redrawn)
 }
 
 func (v *Verification) differs(name, problem string) {
@@ -95,14 +99,16 @@ func (v *Verification) compare(root string, f artifact) error {
 }
 
 // checkUsed holds used files that could not be redrawn against their recorded checksum, and
-// finds files that are not used, and used ones that nothing draws.
-func (v *Verification) checkUsed(root string, p publication, redrawn map[string]bool) error {
-	recorded := checksums(p.after)
+// finds files that are not used, and used ones that nothing draws. A used file that is there and in
+// no lock is a drawing of the author's own; a user's workspace may keep unused ones, too.
+func (v *Verification) checkUsed(l *lab.Lab, p publication, redrawn map[string]bool) error {
+	root, recorded, earlier := l.Root, checksums(p.after), checksums(p.before)
 	for _, path := range slices.Sorted(maps.Keys(p.used)) {
 		sum, known := recorded[path]
-		if !known {
+		_, absent := os.Stat(filepath.Join(root, filepath.FromSlash(path)))
+		if !known && path != valuesTeX && (absent != nil || earlier[path] != "") {
 			v.differs(path, "is used by a document, and no definition draws it")
-		} else if !redrawn[path] {
+		} else if known && !redrawn[path] {
 			data, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(path)))
 			if err != nil || sha(data) != sum {
 				v.differs(path, "is not the file that the lock records")
@@ -115,7 +121,7 @@ func (v *Verification) checkUsed(root string, p publication, redrawn map[string]
 			return err
 		}
 		for _, entry := range entries {
-			if path := folder + "/" + entry.Name(); !p.used[path] && !strings.HasPrefix(entry.Name(), ".") {
+			if path := folder + "/" + entry.Name(); !p.used[path] && !strings.HasPrefix(entry.Name(), ".") && l.Swimlab == "" {
 				v.differs(path, "is used by no paper and no README; the report has every figure and table")
 			}
 		}

@@ -19,7 +19,8 @@ import (
 // key, stands in experiments/README.md. Beside a key's name, need says what is wanted
 // where the key must be given, and one lists the values that it may have.
 type Definition struct {
-	ID       string `key:"id"` // the folder and file it stands in, which it need not repeat: swim2002/fig3a
+	ID       string `key:"id"`      // the folder and file it stands in, which it need not repeat: swim2002/fig3a
+	Extends  string `key:"extends"` // see extends.go
 	Version  int    `key:"version"`
 	Title    string `key:"title" need:"one line"`
 	Source   Source `key:"source" need:"the place in the literature that the experiment repeats"`
@@ -240,7 +241,7 @@ type ClaimSpec struct {
 // File is the definition's path relative to the repository's root.
 func (d *Definition) File() string { return d.doc.file }
 
-// Text is the definition as written.
+// Text is the definition as written, with what it inherits written out.
 func (d *Definition) Text() string { return string(d.doc.text) }
 
 // Superseded says that a newer version of the definition exists.
@@ -258,8 +259,9 @@ func (d *Definition) Address() string {
 // Read reads one definition and checks what it says of itself. What it asks of
 // worlds, and its expressions, are for those to check who know them. A definition
 // that comes with an error was understood, and makes no sense.
-func Read(root, file string) (*Definition, error) {
-	d, err := read(root, file)
+// One that it extends is looked for below root, and then below others.
+func Read(root, file string, others ...string) (*Definition, error) {
+	d, err := read(root, file, append([]string{root}, others...), nil)
 	if d == nil {
 		return nil, err
 	}
@@ -272,7 +274,15 @@ func Parse(file string, text []byte) (*Definition, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &Definition{doc: doc}
+	return definitionOf(doc)
+}
+
+// definitionOf is what a whole document defines.
+func definitionOf(doc *document) (*Definition, error) {
+	d, file := &Definition{doc: doc}, doc.file
+	if err := doc.lint(doc.root, ""); err != nil {
+		return nil, err
+	}
 	if err := doc.checkKeys(reflect.TypeFor[Definition]()); err != nil {
 		return nil, err
 	}

@@ -50,9 +50,7 @@ const largest = 1 << 53
 
 var keyForm = regexp.MustCompile(`^[a-z][a-z0-9_]*(\.[a-z0-9_]+)*$`)
 
-// parseDocument reads one YAML document and refuses what would be lost or
-// changed silently in a map of values: duplicate keys, keys that are not
-// lower_snake, empty values and sections, numbers that are not finite.
+// parseDocument reads one YAML document.
 func parseDocument(file string, text []byte) (*document, error) {
 	d := &document{file: file, text: text}
 	dec := yaml.NewDecoder(bytes.NewReader(text))
@@ -74,7 +72,7 @@ func parseDocument(file string, text []byte) (*document, error) {
 	if d.root.Kind != yaml.MappingNode {
 		return nil, &FileError{File: file, Line: d.root.Line, Err: errors.New("want keys such as id and title at the top")}
 	}
-	return d, d.lint(d.root, "")
+	return d, nil
 }
 
 var yamlLine = regexp.MustCompile(`^yaml: line (\d+): (.*)$`)
@@ -97,6 +95,8 @@ func syntaxError(file string, text []byte, err error) error {
 	return &FileError{File: file, Err: errors.New("not YAML: " + strings.TrimPrefix(err.Error(), "yaml: "))}
 }
 
+// lint refuses what would be lost or changed silently in a map of values: duplicate keys, keys
+// that are not lower_snake, empty values and sections, numbers that are not finite.
 func (d *document) lint(n *yaml.Node, path string) error {
 	blame := func(n *yaml.Node, format string, args ...any) error {
 		err := fmt.Errorf(format, args...)

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -13,6 +14,7 @@ import (
 type origin struct {
 	root  string
 	loose bool
+	base  *Definition
 }
 
 // Root is the folder that [Definition.File] starts from; empty for a text that has no file.
@@ -21,24 +23,49 @@ func (o origin) Root() string { return o.root }
 // Loose says that the definition is a file by itself, in no workspace.
 func (o origin) Loose() bool { return o.loose }
 
+// Base is the definition that this one extends; nil without one.
+func (o origin) Base() *Definition { return o.base }
+
 // ReadLoose is [Read] for a file that stands anywhere. Its id is file/NAME whatever it says
-// itself, so that an edited copy never passes for its original.
-func ReadLoose(root, file string) (*Definition, error) {
-	d, err := read(root, file)
+// itself, so that an edited copy never passes for its original. One that it extends is looked
+// for below roots.
+func ReadLoose(dir, file string, roots ...string) (*Definition, error) {
+	d, err := read(dir, file, roots, nil)
 	if d != nil {
 		d.ID, d.loose = "file/"+strings.TrimSuffix(path.Base(file), path.Ext(file)), true
 	}
 	return d, err
 }
 
-func read(root, file string) (*Definition, error) {
+// ParseAmong is [Parse] for a text that may extend a definition below roots.
+func ParseAmong(file string, text []byte, roots ...string) (*Definition, error) {
+	return parse(file, text, roots, nil)
+}
+
+func read(root, file string, roots, chain []string) (*Definition, error) {
 	text, err := readText(root, file)
 	if err != nil {
 		return nil, err
 	}
-	d, err := Parse(file, text)
+	d, err := parse(file, text, roots, append(chain, filepath.Join(root, file)))
 	if d != nil {
 		d.root = root
+	}
+	return d, err
+}
+
+func parse(file string, text []byte, roots, chain []string) (*Definition, error) {
+	doc, err := parseDocument(file, text)
+	if err != nil {
+		return nil, err
+	}
+	base, err := doc.inherit(slices.DeleteFunc(slices.Clone(roots), func(root string) bool { return root == "" }), chain)
+	if err != nil {
+		return nil, err
+	}
+	d, err := definitionOf(doc)
+	if d != nil {
+		d.base = base
 	}
 	return d, err
 }

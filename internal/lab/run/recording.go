@@ -143,6 +143,9 @@ func (l *Runner) readRecordings(p *Plan) error {
 	p.recordings = map[string]*Recording{}
 	for _, w := range p.recordedWorlds() {
 		r, err := readRecording(l.RootOf(p.Definition), recordingFile(p.Definition, w.Name()))
+		for base := p.Definition.Base(); base != nil && errors.Is(err, fs.ErrNotExist); base = base.Base() {
+			r, err = readRecording(base.Root(), recordingFile(base, w.Name()))
+		}
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}

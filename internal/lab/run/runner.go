@@ -47,6 +47,8 @@ type Config struct {
 	World string
 	// Rerecord plans for [Runner.Record]: recordings that no longer fit are no error.
 	Rerecord bool
+	// Swimlab is the folder of swimlab's own definitions where Root is a user's workspace.
+	Swimlab string
 	// NoReference computes every trial here, as the profiles smoke and full do anyway.
 	NoReference bool
 }
@@ -75,7 +77,14 @@ func New(c Config) *Runner {
 	if c.Workers <= 0 {
 		c.Workers = runtime.GOMAXPROCS(0)
 	}
-	references := sync.OnceValues(func() ([]*reference.File, error) { return reference.OpenAll(os.DirFS(c.Root)) })
+	references := sync.OnceValues(func() ([]*reference.File, error) {
+		own, err := reference.OpenAll(os.DirFS(c.Root))
+		if err != nil || c.Swimlab == "" {
+			return own, err
+		}
+		builtIn, err := reference.OpenAll(os.DirFS(c.Swimlab))
+		return append(own, builtIn...), err
+	})
 	return &Runner{Config: c, Store: OpenStore(c.Results), code: code, references: references, machine: &sync.RWMutex{}, fingerprints: &Once[string]{}, sums: &Once[string]{}}
 }
 

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 )
 
@@ -120,4 +121,30 @@ func whole(source fs.FS, dir string) bool {
 		}
 		return err
 	}) == nil
+}
+
+// Version names the swimlab in this program: the release, the module's version where the build
+// knows it, and the digest of the source, which names the folder that [Workspace.Unpack] returned.
+func Version(release, unpacked string) string {
+	if version := moduleVersion(); version != "" {
+		release += " " + version
+	}
+	return release + ", source " + filepath.Base(unpacked)
+}
+
+// unversioned is what go.mod requires of a swimlab whose version is not known.
+const unversioned = "v0.0.0"
+
+// moduleVersion is swimlab's version in this program; empty if the build does not know it.
+func moduleVersion() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return ""
+	}
+	for _, m := range append(info.Deps, &info.Main) {
+		if m.Path == Module && m.Version != "(devel)" && m.Version != unversioned {
+			return m.Version
+		}
+	}
+	return ""
 }

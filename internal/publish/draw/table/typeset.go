@@ -24,6 +24,9 @@ func (t Table) LaTeX() (string, error) {
 	return b.String(), nil
 }
 
+// EscapeLaTeX is text as LaTeX prints it.
+func EscapeLaTeX(text string) string { return latexEscapes.Replace(text) }
+
 // latexEscapes also protects "[" and "*", which the end of the row before
 // would take as its argument, and spells out what pdfTeX has no letter for.
 var latexEscapes = strings.NewReplacer(
@@ -31,6 +34,7 @@ var latexEscapes = strings.NewReplacer(
 	`^`, `\textasciicircum{}`, `~`, `\textasciitilde{}`, `<`, `\textless{}`, `>`, `\textgreater{}`, `|`, `\textbar{}`, `"`, `{\char34}`,
 	`[`, `{[}`, `*`, `{*}`,
 	`−`, `$-$`, `×`, `$\times$`, `±`, `$\pm$`, `≤`, `$\le$`, `≥`, `$\ge$`, `≈`, `$\approx$`, `√`, `$\surd$`, `∞`, `$\infty$`,
+	`α`, `$\alpha$`, `β`, `$\beta$`, `δ`, `$\delta$`, `σ`, `$\sigma$`, `φ`, `$\varphi$`,
 	`λ`, `$\lambda$`, `µ`, `$\mu$`, `μ`, `$\mu$`, `→`, `$\to$`, `·`, `$\cdot$`,
 )
 

@@ -1,0 +1,87 @@
+package define
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/toy"
+)
+
+const original = `version: 2
+title: Theirs
+source: {paper: theirs}
+question: Why?
+method: So.
+worlds: [toy]
+system: {protocol: dice, players: 4, loaded: true}
+network: {latency: {uniform: [1ms, 2ms]}}
+sweep:
+  sides: [2, 4]
+  variant: [{name: a}, {name: b, set: {system.players: 2}}]
+trials: {smoke: 1, standard: 4, full: 8}
+profiles: {smoke: {sweep: {variant: [a]}}}
+measure: [wait]
+figures: [{name: wait, x: sides, y: wait, where: {sides: 4}}]
+claims: [{id: one, statement: One, location: here, published: 1, known: read, measured: max(wait), kind: exact}]
+`
+
+func extending(t *testing.T, text string) (*Definition, error) {
+	t.Helper()
+	swimlab := toy.Repository(t, map[string]string{"theirs/x.yaml": original})
+	return Read(toy.Repository(t, map[string]string{"mine/x.yaml": text, "mine/loop.yaml": "extends: mine/x\n"}), "experiments/mine/x.yaml", swimlab)
+}
+
+func TestADefinitionExtendsAnother(t *testing.T) {
+	d, err := extending(t, `extends: theirs/x
+title: Mine
+system: {players: 6, loaded: null}
+network: {latency: {exponential: 1ms}}
+sweep:
+  sides: [4, 6]
+  variant: [{name: mine, set: {system.players: 1}}, {name: b, label: other}]
+`)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"mine/x", "Mine", "Why?", "theirs/x"}, []string{d.ID, d.Title, d.Question, d.Base().ID})
+	assert.Equal(t, map[string]any{"protocol": "dice", "players": 6}, d.System)
+	assert.Equal(t, map[string]any{"latency": map[string]any{"exponential": "1ms"}}, d.Network)
+	assert.Equal(t, []string{"4", "6"}, d.Axes[0].names())
+	assert.Equal(t, []string{"a", "b", "mine"}, d.Axes[1].names())
+	assert.Empty(t, d.Axes[1].Levels[1].Set, "a bundle replaces its namesake")
+	smoke, err := d.AxesIn(Smoke)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"a", "mine"}, smoke[1].names())
+	assert.Len(t, d.Figures, 1)
+	assert.Empty(t, d.Claims)
+
+	alone, err := Parse(d.File(), []byte(d.Text()))
+	require.NoError(t, err, "its text is whole")
+	assert.Equal(t, d.Sweep, alone.Sweep)
+}
+
+func TestMistakesInExtendingAreBlamed(t *testing.T) {
+	for text, want := range map[string]string{
+		"extends: theirs/y\n":                              `x.yaml:1: extends: experiment "theirs/y" is not known (did you mean theirs/x?)`,
+		"extends: ../../x\n":                               `x.yaml:1: extends: "../../x" is not valid; want an experiment`,
+		"extends: mine/loop\n":                             "loop.yaml:1: extends: mine/x comes back to this file",
+		"extends: theirs/x\ntitel: Mine\n":                 "x.yaml:2: titel: unknown key (did you mean title?)",
+		"extends: theirs/x\ntitle: A\ntitle: B\n":          `x.yaml:3: key "title" is given twice`,
+		"extends: theirs/x\nsystem:\n":                     "x.yaml:2: system: no value",
+		"extends: theirs/x\nsystem: {player: null}\n":      "x.yaml:2: system.player: no value",
+		"title: A\nextends: theirs/x\nsweep: {sides: [6]}": "x.yaml:2: figures.0.where",
+	} {
+		_, err := extending(t, text)
+		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestALooseFileNeverPassesForItsOriginal(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "copy.yaml"), []byte("id: theirs/x\n"+original), 0o644))
+	d, err := ReadLoose(dir, "copy.yaml")
+	require.NoError(t, err)
+	assert.Equal(t, "file/copy", d.ID)
+}

@@ -1,0 +1,121 @@
+package workspace
+
+import (
+	"bytes"
+	"embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"text/template"
+
+	"golang.org/x/mod/modfile"
+	"golang.org/x/mod/module"
+)
+
+//go:embed template
+var templates embed.FS
+
+// SourceFolder is where a workspace with a Go module has swimlab's source.
+const SourceFolder = "swimlab"
+
+// nameForm is what can name a folder of experiments, a figure's file and a module alike.
+var nameForm = regexp.MustCompile(`^[a-z][a-z0-9]*([-_][a-z0-9]+)*$`)
+
+// Init makes dir, which must be new or empty but for hidden files, a workspace with one
+// experiment and a paper about it. With source, swimlab's, it is also a Go module with a policy.
+func Init(dir string, source fs.FS) error {
+	whole, err := filepath.Abs(dir)
+	if err != nil {
+		return err
+	}
+	name := filepath.Base(whole)
+	if !nameForm.MatchString(name) {
+		return fmt.Errorf("%q cannot name a paper; want small letters, digits and hyphens, such as mypaper or gossip2027", name)
+	}
+	files, err := skeleton(name, source)
+	if err != nil {
+		return err
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%w; want a new or an empty folder", err)
+	}
+	for _, entry := range entries {
+		if !strings.HasPrefix(entry.Name(), ".") || files[entry.Name()] != nil {
+			return fmt.Errorf("%s holds %s already; want a new or an empty folder", dir, entry.Name())
+		}
+	}
+	for file, text := range files {
+		if err := writeFile(dir, file, text); err != nil {
+			return err
+		}
+	}
+	if source == nil {
+		return nil
+	}
+	return WriteSource(source, filepath.Join(dir, SourceFolder))
+}
+
+// skeleton are the files of a new workspace, by their paths.
+func skeleton(name string, source fs.FS) (files map[string][]byte, err error) {
+	from := map[string]string{
+		Settings: "repro.yaml", ".gitignore": "gitignore", "Makefile": "Makefile", "README.md": "README.md",
+		"experiments/" + name + "/accused.yaml": "accused.yaml", "paper/paper.tex": "paper.tex",
+	}
+	files = map[string][]byte{}
+	if source != nil {
+		from["main.go"] = "main.go"
+		if files["go.mod"], err = moduleFile(name, source); err != nil {
+			return nil, err
+		}
+		if files["go.sum"], err = fs.ReadFile(source, "go.sum"); err != nil {
+			return nil, err
+		}
+	}
+	all, err := template.New("").Delims("«", "»").ParseFS(templates, "template/*")
+	if err != nil {
+		return nil, err
+	}
+	for file, called := range from {
+		var text bytes.Buffer
+		if err := all.ExecuteTemplate(&text, called+".tmpl", map[string]any{"Name": name, "Go": source != nil}); err != nil {
+			return nil, err
+		}
+		files[file] = text.Bytes()
+	}
+	return files, nil
+}
+
+// moduleFile is a go.mod that requires what swimlab's does, and swimlab from [SourceFolder]. It
+// builds without a network where swimlab has been built.
+func moduleFile(name string, source fs.FS) ([]byte, error) {
+	text, err := fs.ReadFile(source, "go.mod")
+	if err != nil {
+		return nil, err
+	}
+	ours, err := modfile.Parse("go.mod", text, nil)
+	if err != nil {
+		return nil, err
+	}
+	version := strings.TrimSuffix(moduleVersion(), "+dirty")
+	if module.Check(Module, version) != nil {
+		version = unversioned
+	}
+	required := []*modfile.Require{{Mod: module.Version{Path: Module, Version: version}}}
+	for _, r := range ours.Require {
+		required = append(required, &modfile.Require{Mod: r.Mod, Indirect: true})
+	}
+	var f modfile.File
+	if err := errors.Join(f.AddModuleStmt("example.org/"+name), f.AddGoStmt(ours.Go.Version)); err != nil {
+		return nil, err
+	}
+	f.SetRequireSeparateIndirect(required)
+	if err := f.AddReplace(Module, "", "./"+SourceFolder, ""); err != nil {
+		return nil, err
+	}
+	return f.Format()
+}

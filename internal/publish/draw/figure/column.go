@@ -1,0 +1,43 @@
+package figure
+
+import (
+	"bytes"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+	"gonum.org/v1/plot/vg/vgimg"
+)
+
+// columnWidth is that of a column in ACM's and USENIX's styles, in points: 3.33 inches.
+const columnWidth = 240.0
+
+// ColumnPDF draws the figure for a paper: as wide as a column, and without the title and the
+// small print, which a caption replaces. The PDF's properties keep both.
+func (f Figure) ColumnPDF() ([]byte, error) {
+	if err := f.Validate(); err != nil {
+		return nil, err
+	}
+	p := layOut(f)
+	p.height -= rows(len(p.title), titleSize) + rows(len(p.print), printSize)
+	p.title, p.print = nil, nil
+	const scale = columnWidth / pageWidth
+	return Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, columnWidth, scale * p.height, func(c draw.Canvas) {
+		c.Push()
+		defer c.Pop()
+		c.Scale(scale, scale)
+		c.Max = vg.Point{X: pageWidth, Y: vg.Length(p.height)}
+		p.draw(c)
+	}}.PDF()
+}
+
+// PNG draws the figure at 144 pixels an inch, for readers that refuse SVG. Unlike the other
+// forms, its bytes may differ between processors.
+func (f Figure) PNG() ([]byte, error) {
+	return f.drawn(func(d Drawing) ([]byte, error) {
+		canvas := vgimg.NewWith(vgimg.UseWH(vg.Length(d.Width), vg.Length(d.Height)), vgimg.UseDPI(144))
+		d.Draw(draw.New(canvas))
+		var out bytes.Buffer
+		_, err := vgimg.PngCanvas{Canvas: canvas}.WriteTo(&out)
+		return out.Bytes(), err
+	})
+}
