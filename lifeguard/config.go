@@ -13,6 +13,8 @@ type Config struct {
 	LHASuspicion bool
 	// Buddy has a ping tell a suspect of its suspicion first.
 	Buddy bool
+	// OwnPingsOnly leaves out of Buddy the pings that a member sends as another's helper.
+	OwnPingsOnly bool
 
 	// S is the largest health score, 8 in the paper: intervals and time-outs
 	// grow up to nine-fold. Larger backs off further, and takes longer to recover.
@@ -47,7 +49,7 @@ func Paper() Config {
 // Deployed is Lifeguard as HashiCorp's memberlist has it, all components on: a
 // score of at most 7, a ping time-out that does not scale, every missed nack
 // counted and the failed probe itself not, a nack only after the whole time-out,
-// and K taken from α.
+// K taken from α, and helpers that tell a suspect nothing.
 func Deployed() Config {
 	c := Paper()
 	c.S = 7
@@ -56,6 +58,7 @@ func Deployed() Config {
 	c.NacksExcuse = true
 	c.NackShare = 1
 	c.KFromAlpha = true
+	c.OwnPingsOnly = true
 	return c
 }
 

@@ -21,7 +21,7 @@ type Policy struct {
 // must be valid.
 func New(s swim.Config, cfg Config) *Policy {
 	p := &Policy{swim: s, cfg: cfg}
-	p.Policy = swim.Policy{Name: "lifeguard", TellSuspect: cfg.Buddy}
+	p.Policy = swim.Policy{Name: "lifeguard", TellSuspect: cfg.Buddy, TellSuspectForOthers: cfg.Buddy && !cfg.OwnPingsOnly}
 	if cfg.LHAProbe {
 		p.health = NewHealth(cfg.S)
 		p.Probe, p.ProbeEnded, p.Refuted = p.probe, p.probeEnded, p.refuted

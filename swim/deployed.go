@@ -49,6 +49,10 @@ type Memberlist struct {
 	SuspicionWithoutGossip bool // a ping that tells its target of a suspicion carries no other updates
 	LargestFirst           bool // of the updates sent equally often, the largest goes first
 	LossyQueue             bool // updates are lost as by the queue that sends the largest first
+	CountDead              bool // n in the formulas includes members that have gone, until a pass through the list ends
+	// FallbackDial is how long a probe that is overdue still waits for the connection of its StreamFallback
+	// before it accuses: a round trip until November 2017, and 0 since.
+	FallbackDial time.Duration
 }
 
 // Sizer measures messages as a codec would encode them, in bytes.
@@ -85,8 +89,17 @@ func Deployed() Config {
 	}
 	c.Memberlist = Memberlist{
 		Log10: true, PushPullConfirms: true, KeepPace: true,
-		AnswerFirst: true, SuspicionWithoutGossip: true, LargestFirst: true, LossyQueue: true,
+		AnswerFirst: true, SuspicionWithoutGossip: true, LargestFirst: true, LossyQueue: true, CountDead: true,
 	}
+	return c
+}
+
+// Deployed2017 is memberlist v0.1.0 of April 2017, the time of Lifeguard's experiments, in a LAN
+// with round trips of 600 µs.
+func Deployed2017() Config {
+	c := Deployed()
+	c.SuspicionMult, c.FallbackDial = 5, 600*time.Microsecond
+	c.LargestFirst, c.LossyQueue = false, false
 	return c
 }
 
@@ -103,6 +116,7 @@ func (c *Config) validateDeployment(v *validator) {
 	duration("push/pull interval", c.PushPullInterval)
 	duration("reconnect interval", c.ReconnectInterval)
 	duration("time until members are reaped", c.ReapAfter)
+	duration("time of the fallback's connection", c.FallbackDial)
 	v.refuse(c.Precedence > DeployedPrecedence, "precedence %d is not valid; want PaperPrecedence or DeployedPrecedence", c.Precedence)
 	v.refuse(c.GossipInterval > 0 && c.GossipNodes < 1, "gossip to %d members is not valid; want 1 or more", c.GossipNodes)
 	v.refuse(c.Sizer != nil && c.PacketBytes < 1, "packet size of %d bytes is not valid; want 1 or more", c.PacketBytes)

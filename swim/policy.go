@@ -27,6 +27,8 @@ type Policy struct {
 	Confirmed func(timeout time.Duration, n, confirmations int) time.Duration
 	// TellSuspect has a member's own pings of a suspect lead with its suspicion, to be refuted.
 	TellSuspect bool
+	// TellSuspectForOthers extends TellSuspect to the pings that a member sends as a helper.
+	TellSuspectForOthers bool
 	// ProbeEnded is told how each probe ended, as soon as it is acked or has failed.
 	ProbeEnded func(ProbeResult)
 	// Refuted is told when the member had to refute an update about itself.

@@ -76,7 +76,7 @@ func (n *Node) ask(helpers []ID, now time.Duration, out *Output) {
 			return
 		}
 	}
-	n.pingOverStream(out)
+	n.pingOverStream(now, out)
 }
 
 // pingFor pings a target that another member could not reach.
@@ -92,7 +92,9 @@ func (n *Node) pingFor(now time.Duration, origin ID, m *Message, out *Output) {
 	n.seq++
 	n.relays = append(n.relays, relay{seq: n.seq, origin: origin, originSeq: m.Seq, target: m.Target,
 		expires: now + n.cfg.ProtocolPeriod, nackAt: n.nackAt(m, now)})
-	n.send(m.Target, Message{Kind: Ping, Seq: n.seq, Target: m.Target}, out)
+	if ping := (Message{Kind: Ping, Seq: n.seq, Target: m.Target}); !n.policy.TellSuspectForOthers || !n.tellSuspect(ping, out) {
+		n.send(m.Target, ping, out)
+	}
 }
 
 // acked takes an ack for this period's probe, or passes one on. One of an earlier period is too late.

@@ -87,7 +87,8 @@ type departed struct {
 // remember notes that a member has gone.
 func (n *Node) remember(id ID, now time.Duration) {
 	if n.cfg.ReapAfter == 0 && n.cfg.ReconnectInterval == 0 { // nothing more is to be done about the others
-		n.departed = append(n.departed[:0], n.mourned(now)...)
+		kept := max(len(n.mourned(now)), len(n.counted()))
+		n.departed = slices.Delete(n.departed, 0, len(n.departed)-kept)
 	}
 	n.departed = append(n.departed, departed{id: id, since: now})
 }

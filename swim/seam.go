@@ -13,6 +13,8 @@ type tasks struct {
 	nextReconnect time.Duration
 	nextTick      time.Duration // of the clock of KeepPace
 	blocked       *blocked      // nil unless its sends are
+	dial          dial
+	census        census
 }
 
 // startTasks sets the times of the first round of gossip and of the first try to reconnect, at random
@@ -23,7 +25,7 @@ func (n *Node) startTasks(now time.Duration) {
 		n.nextGossip = now + time.Duration(n.rng.Int64N(int64(n.cfg.GossipInterval)))
 	}
 	if n.cfg.PushPullInterval > 0 {
-		n.nextPushPull = now + time.Duration(n.rng.Int64N(int64(n.cfg.PushPullInterval))) + n.cfg.PushPullEvery(n.GroupSize())
+		n.nextPushPull = now + time.Duration(n.rng.Int64N(int64(n.cfg.PushPullInterval))) + n.cfg.PushPullEvery(n.sizeInFormulas())
 	}
 	if n.cfg.ReconnectInterval > 0 {
 		n.nextReconnect = now + time.Duration(n.rng.Int64N(int64(n.cfg.ReconnectInterval)))
@@ -59,12 +61,14 @@ func (n *Node) doTask(due, now time.Duration, out *Output) bool {
 	case due == n.nextGossip && len(n.gossip.queue) > 0:
 		n.gossipRound(now, out)
 	case due == n.nextPushPull && n.blocked == nil:
-		n.nextPushPull = now + n.cfg.PushPullEvery(n.GroupSize())
+		n.nextPushPull = now + n.cfg.PushPullEvery(n.sizeInFormulas())
 		if to, ok := n.table.Pick(n.rng); ok {
 			n.sendList(now, to, PushPull, true, out)
 		}
 	case due == n.nextReconnect && n.blocked == nil:
 		n.reconnect(now, out)
+	case due == n.nextPeriod && n.dial.is && n.blocked != nil: // the write to the connection waits
+		n.probeBlocked(nil, now)
 	default:
 		return n.sendNack(due, out)
 	}
@@ -113,6 +117,8 @@ func (n *Node) joinsOverStream() bool { return n.cfg.PushPullInterval > 0 }
 // periodBegins is called at the beginning of each protocol period.
 func (n *Node) periodBegins(now time.Duration, out *Output) {
 	n.nextTick = tickAfter(n.nextTick, n.cfg.ProtocolPeriod, now)
+	n.dial.is = false
+	n.countProbe(now)
 	n.reapTheGone(now, out)
 }
 
@@ -153,8 +159,8 @@ func (n *Node) incarnationAccused(p *probe, e Entry) uint32 {
 }
 
 // pingOverStream is called when helpers have been asked.
-func (n *Node) pingOverStream(out *Output) {
-	if n.cfg.StreamFallback {
+func (n *Node) pingOverStream(now time.Duration, out *Output) {
+	if n.cfg.StreamFallback && !n.dialsLate(now) {
 		n.send(n.probe.target, Message{Kind: Ping, Seq: n.probe.seq, Target: n.probe.target, Stream: true}, out)
 	}
 }

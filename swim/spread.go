@@ -24,7 +24,7 @@ func (n *Node) send(to ID, m Message, out *Output) {
 }
 
 func (n *Node) retransmitLimit() int {
-	if size := int32(n.GroupSize()); size != n.limitFor {
+	if size := int32(n.sizeInFormulas()); size != n.limitFor {
 		n.limit, n.limitFor = int32(n.cfg.RetransmitLimit(int(size))), size
 	}
 	return int(n.limit)

@@ -63,7 +63,7 @@ func (n *Node) suspect(member, by ID, now time.Duration) {
 
 // startSuspicion gives a suspect its whole time from now on, in a group of the present size.
 func (n *Node) startSuspicion(x suspicion, now time.Duration) {
-	size := n.GroupSize()
+	size := n.sizeInFormulas()
 	x.began, x.size = now, int32(size)
 	x.deadline = now + n.suspicionTimeout(size, x.confirmations())
 	n.suspicions.put(x)

@@ -130,6 +130,10 @@ var Limits = scenario.Limits{
 		"faults.slow":                     scenario.Any,
 		"faults.slow.backlog":             scenario.Unread,
 		"faults.slow.per_core":            scenario.Unread,
+		"faults.slow.per_update":          scenario.Unread,
+		"faults.slow.send_first":          scenario.Unread,
+		"faults.slow.streams_apart":       scenario.Unread,
+		"faults.slow.dial_wait":           scenario.Unread,
 		"faults.slow.per_send":            scenario.Unread,
 		"faults.slow.per_message":         scenario.Unread, // system.peer.read_time holds for all members
 		"faults.rule":                     scenario.Any,

@@ -63,7 +63,9 @@ type Source struct {
 // is what run.stop_when waits for.
 func Of(schedule *scenario.Schedule, stop func()) *Source {
 	s := &Source{Log: schedule.Log, Duration: schedule.Run.Duration, Now: schedule.Environment.Now, At: schedule.At, schedule: schedule}
-	if schedule.Run.StopWhen != "" {
+	if schedule.Run.StopWhen == "recovered" {
+		s.stopWhenRecovered(schedule, stop)
+	} else if schedule.Run.StopWhen != "" {
 		s.stopWhen(schedule, stop)
 	}
 	return s

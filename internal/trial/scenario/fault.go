@@ -117,6 +117,15 @@ type SlowFault struct {
 	PerMessage time.Duration `key:"per_message"`
 	// PerSend is how long it takes to send one. Where both wait, it reads and sends by turns.
 	PerSend time.Duration `key:"per_send" when:"per_message"`
+	// PerUpdate is what each update on board adds to PerMessage.
+	PerUpdate time.Duration `key:"per_update" when:"per_message"`
+	// SendFirst has it read nothing while it has something to send, as a task that answers what it reads.
+	SendFirst bool `key:"send_first" when:"per_send"`
+	// StreamsApart gives each stream a task of its own: it takes no time, and waits behind no datagram.
+	StreamsApart bool `key:"streams_apart" when:"per_message"`
+	// DialWait is for how long at most an overdue probe's connection (system.fallback_dial) goes
+	// unnoticed while the member has messages to read or send.
+	DialWait time.Duration `key:"dial_wait" when:"per_message"`
 	// PerCore members with successive numbers share a core: each message takes as many times as
 	// long as there are slow members at work on it. 0 gives each a core.
 	PerCore int `key:"per_core" when:"per_message"`

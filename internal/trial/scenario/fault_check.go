@@ -247,7 +247,8 @@ func (j JoinFault) check(key string) error {
 
 func (f SlowFault) checkCycle(key string, s *Scenario) error {
 	return firstError(f.check(key, s), above0(key+".blocked", f.Blocked), above0(key+".normal", f.Normal), above0(key+".for", f.For),
-		perMessage(key+".per_message", f.PerMessage), perMessage(key+".per_send", f.PerSend), limit(key+".per_core", f.PerCore), limit(key+".backlog", f.Backlog))
+		perMessage(key+".per_message", f.PerMessage), perMessage(key+".per_send", f.PerSend),
+		perMessage(key+".per_update", f.PerUpdate), perMessage(key+".dial_wait", f.DialWait), limit(key+".per_core", f.PerCore), limit(key+".backlog", f.Backlog))
 }
 
 func limit(key string, n int) error {

@@ -27,6 +27,8 @@ type Lifeguard struct {
 	Beta        float64 `key:"beta" when:"lha_suspicion"`
 	K           int     `key:"k" when:"lha_suspicion,k_from_alpha!=true"`
 	KFromAlpha  bool    `key:"k_from_alpha" when:"lha_suspicion"`
+
+	OwnPingsOnly bool `key:"own_pings_only" when:"buddy"`
 }
 
 // Config is the configuration of a member's Lifeguard.

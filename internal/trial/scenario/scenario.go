@@ -69,6 +69,8 @@ type System struct {
 	SuspicionWithoutGossip bool          `key:"suspicion_without_gossip" when:"suspicion"`
 	LargestFirst           bool          `key:"largest_first"`
 	LossyQueue             bool          `key:"lossy_queue" when:"largest_first"`
+	CountDead              bool          `key:"count_dead"`
+	FallbackDial           time.Duration `key:"fallback_dial" when:"stream_fallback"`
 
 	// StreamTimeout is how long an exchange over a stream may take; one that
 	// waits longer, at a slow or paused member, fails. memberlist's TCPTimeout.
@@ -92,7 +94,8 @@ type Run struct {
 	Duration time.Duration `key:"duration"`
 	// StopWhen ends the trial as soon as nothing more is to be measured:
 	// detected, every crash noticed by somebody; removed, every crash
-	// confirmed by everybody. Empty runs to Duration.
+	// confirmed by everybody; recovered, the faults over and nobody suspected
+	// or listed as faulty. Empty runs to Duration.
 	StopWhen string `key:"stop_when"`
 }
 
@@ -100,12 +103,13 @@ var (
 	// presets are configurations by their names: those of package swim, with Lifeguard off until
 	// the definition has it on, and those of package live's members.
 	presets = map[string]profile.Profile{
-		"paper":       off(swim.Paper(), lifeguard.Paper()),
-		"deployed":    off(swim.Deployed(), lifeguard.Deployed()),
-		"recommended": off(swim.Recommended(), lifeguard.Paper()),
-		"lan":         profile.LAN(),
-		"wan":         profile.WAN(),
-		"local":       profile.Local(),
+		"paper":           off(swim.Paper(), lifeguard.Paper()),
+		"deployed":        off(swim.Deployed(), lifeguard.Deployed()),
+		"memberlist-2017": off(swim.Deployed2017(), lifeguard.Deployed()),
+		"recommended":     off(swim.Recommended(), lifeguard.Paper()),
+		"lan":             profile.LAN(),
+		"wan":             profile.WAN(),
+		"local":           profile.Local(),
 	}
 	orders         = map[string]swim.Precedence{"paper": swim.PaperPrecedence, "deployed": swim.DeployedPrecedence}
 	selections     = map[string]swim.Selection{"round_robin": swim.RoundRobin, "random": swim.RandomTarget}
@@ -171,7 +175,7 @@ func (s *Scenario) read(spec trial.Spec, settings Settings) error {
 		return err
 	}
 	if _, given := spec.Run["duration"]; !given {
-		s.Run.Duration = s.lastFaultEnds()
+		s.Run.Duration = s.LastFaultEnds()
 	}
 	s.restartAtOnce()
 	return s.check()
@@ -212,8 +216,8 @@ func (s *Scenario) CheckUnread(spec trial.Spec) error {
 	return trial.CheckUnread(spec, map[string]any{"system": s.settings, "network": s.Network, "run": s.Run, "faults": s.Faults})
 }
 
-// lastFaultEnds is when no fault lasts any more; 0 if that is not known.
-func (s *Scenario) lastFaultEnds() (end time.Duration) {
+// LastFaultEnds is when no fault lasts any more; 0 if that is not known.
+func (s *Scenario) LastFaultEnds() (end time.Duration) {
 	for _, f := range s.Faults {
 		at, width, known := f.At.Span()
 		_, _, lasts := f.Words()

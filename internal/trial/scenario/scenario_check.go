@@ -42,7 +42,10 @@ func (s *Scenario) check() error {
 	if err := s.checkSupply(); err != nil {
 		return err
 	}
-	if s.Run.StopWhen != "" && !crashes {
+	if s.Run.StopWhen == "recovered" && s.LastFaultEnds() == 0 {
+		return &trial.KeyError{Key: "run.stop_when", Err: errors.New("it waits for the faults to be over"), Want: "faults that all end at a known time, or no stop_when"}
+	}
+	if s.Run.StopWhen != "" && s.Run.StopWhen != "recovered" && !crashes {
 		return &trial.KeyError{Key: "run.stop_when", Err: errors.New("it waits for crashes, and the faults hold none"), Want: "a crash, or no stop_when"}
 	}
 	if n := s.Capacity(); n > maxMembers {
@@ -121,8 +124,8 @@ func (r Run) check() error {
 		return &trial.KeyError{Key: "run.duration", Got: r.Duration, Want: `more than 0, such as "120s"`}
 	case r.Warmup < 0 || r.Warmup >= r.Duration:
 		return &trial.KeyError{Key: "run.warmup", Got: r.Warmup, Want: fmt.Sprintf("0 or more, and less than the duration %v", r.Duration)}
-	case r.StopWhen != "" && r.StopWhen != "detected" && r.StopWhen != "removed":
-		return &trial.KeyError{Key: "run.stop_when", Got: quoted(r.StopWhen), Want: "detected or removed, or nothing"}
+	case r.StopWhen != "" && r.StopWhen != "detected" && r.StopWhen != "removed" && r.StopWhen != "recovered":
+		return &trial.KeyError{Key: "run.stop_when", Got: quoted(r.StopWhen), Want: "detected, removed or recovered, or nothing"}
 	}
 	return nil
 }

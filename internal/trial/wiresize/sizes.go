@@ -36,6 +36,9 @@ type Wire struct {
 	// How many updates fit a datagram is planned without it, there and here: it
 	// changes bytes and nothing else. It needs Contents.
 	Compress bool `key:"compress"`
+	// CompressEvery compresses only one in so many messages of a shape, and estimates the sizes
+	// of the others from it; see [Sampler]. 0 compresses all.
+	CompressEvery int `key:"compress_every" when:"compress"`
 }
 
 // Check says what is wrong with the section.
@@ -49,7 +52,7 @@ func (w Wire) Check() error {
 	for _, size := range []struct {
 		key   string
 		bytes int
-	}{{"name_bytes", w.NameBytes}, {"meta_bytes", w.MetaBytes}, {"payload_bytes", w.PayloadBytes}, {"packet_bytes", w.PacketBytes}} {
+	}{{"name_bytes", w.NameBytes}, {"meta_bytes", w.MetaBytes}, {"payload_bytes", w.PayloadBytes}, {"packet_bytes", w.PacketBytes}, {"compress_every", w.CompressEvery}} {
 		if size.bytes < 0 || size.bytes > maxPacket {
 			return &trial.KeyError{Key: "system.wire." + size.key, Got: size.bytes, Want: fmt.Sprintf("0 to %d", maxPacket)}
 		}

@@ -82,7 +82,7 @@ func (c *Cluster) post(from uint32, m *scenario.Outgoing) {
 func (c *Cluster) dispatch(slot, to uint32) {
 	s := &c.slots[slot]
 	c.pass(scenario.Written, to, s, "")
-	if m := &c.members[s.from]; m.blocked > 0 || m.load().perSend > 0 {
+	if m := &c.members[s.from]; m.blocked > 0 || m.load().delays(m.load().perSend, s) {
 		m.outbox = append(m.outbox, held{to, slot})
 		c.work(s.from)
 		return

@@ -93,6 +93,7 @@ func (c *Cluster) timer(id uint32) {
 	case m.deadline > c.now: // it has moved; in a large group the node's memory is cold
 		c.wakeUp(id, m)
 	default:
+		c.delayDial(m)
 		m.node.Tick(m.time(c.now), &c.out)
 		c.flush(id, noProbe)
 	}
@@ -108,7 +109,7 @@ func (c *Cluster) deliver(id, slot uint32) {
 	case c.moved != nil && c.outdated(&c.slots[slot], id):
 		c.pass(scenario.Lost, id, &c.slots[slot], toFormerAddress)
 		c.release(slot)
-	case m.heldBack() || m.load().perMessage > 0:
+	case m.heldBack() || m.load().delays(m.load().perMessage, &c.slots[slot]):
 		c.queueUp(id, slot)
 	default:
 		c.handle(id, slot)

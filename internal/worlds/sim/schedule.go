@@ -89,7 +89,10 @@ func (c *Cluster) impair(id uint32, f *scenario.Fault) (relieve func()) {
 	case f.CPU != nil:
 		return c.starve(id, f.CPU)
 	case f.Slow.PerMessage > 0 || f.Slow.Backlog > 0:
-		return c.occupy(id, &load{f.Slow.PerMessage, f.Slow.PerSend, f.Slow.PerCore, f.Slow.Backlog})
+		return c.occupy(id, &load{
+			perMessage: f.Slow.PerMessage, perSend: f.Slow.PerSend, perUpdate: f.Slow.PerUpdate, dialWait: f.Slow.DialWait,
+			perCore: f.Slow.PerCore, backlog: f.Slow.Backlog, sendFirst: f.Slow.SendFirst, streamsApart: f.Slow.StreamsApart,
+		})
 	}
 	return func() {}
 }

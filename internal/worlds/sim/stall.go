@@ -116,6 +116,9 @@ func (c *Cluster) readInbox(id uint32) {
 	case m.heldBack():
 		return
 	case m.load().perMessage > 0:
+		if m.load().streamsApart {
+			c.readStreams(id)
+		}
 		c.work(id)
 		return
 	}

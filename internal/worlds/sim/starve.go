@@ -23,21 +23,31 @@ type cpuBacklog struct {
 
 // load is what a fault makes of the handling of messages.
 type load struct {
-	perMessage, perSend time.Duration // to read one and to send one; 0 for no time
-	perCore             int           // members that share a core
-	backlog             int           // datagrams that may wait; 0 for any number
+	perMessage, perSend     time.Duration // to read one and to send one; 0 for no time
+	perUpdate, dialWait     time.Duration // these and the switches are those of [scenario.SlowFault]
+	sendFirst, streamsApart bool
+	perCore                 int // members that share a core
+	backlog                 int // datagrams that may wait; 0 for any number
 }
 
 // load is the one under which reading takes longest; the zero load if the member has none.
-func (m *member) load() (hardest load) {
+func (m *member) load() *load {
+	hardest := &noLoad
 	if m.cpuBacklog != nil {
 		for _, l := range m.cpuBacklog.loads {
 			if l.perMessage > hardest.perMessage {
-				hardest = *l
+				hardest = l
 			}
 		}
 	}
 	return hardest
+}
+
+var noLoad load
+
+// delays says whether a message that takes this load some time waits for its turn.
+func (l *load) delays(cost time.Duration, s *slot) bool {
+	return cost > 0 && !(l.streamsApart && s.message.Stream)
 }
 
 // isFull says whether the member's inbox has no room for another datagram.
@@ -118,8 +128,10 @@ func (c *Cluster) work(id uint32) {
 	}
 	if l.left == 0 {
 		l.left = cost.perMessage
-		if l.sending = len(m.outbox) > 0 && (len(m.inbox) == 0 || !l.sending); l.sending {
+		if l.sending = len(m.outbox) > 0 && (len(m.inbox) == 0 || !l.sending || cost.sendFirst); l.sending {
 			l.left = cost.perSend
+		} else {
+			l.left += cost.perUpdate * time.Duration(len(c.slots[m.inbox[0]].message.Updates))
 		}
 		l.left *= time.Duration(1 + c.atWorkBeside(id, cost.perCore))
 	}
@@ -142,6 +154,28 @@ func (c *Cluster) work(id uint32) {
 		}
 		c.work(id)
 	})
+}
+
+// readStreams handles the streams that wait in the inbox, ahead of its datagrams.
+func (c *Cluster) readStreams(id uint32) {
+	m := &c.members[id]
+	var streams []uint32
+	m.inbox = slices.DeleteFunc(m.inbox, func(slot uint32) bool {
+		if c.slots[slot].message.Stream {
+			streams = append(streams, slot)
+		}
+		return c.slots[slot].message.Stream
+	})
+	for _, slot := range streams {
+		c.handle(id, slot)
+	}
+}
+
+// delayDial keeps an overdue probe from noticing its connection while the member is at work.
+func (c *Cluster) delayDial(m *member) {
+	if wait := m.load().dialWait; wait > 0 && m.blocked == 0 && len(m.inbox)+len(m.outbox) > 0 && m.swim() != nil {
+		m.swim().DelayDial(m.time(c.now), wait)
+	}
 }
 
 // atWorkBeside counts the members on the same core that are in the midst of a message.
