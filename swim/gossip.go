@@ -115,29 +115,63 @@ func (g *gossip) take(out *Output, room packetBudget, limit int, balanced bool, 
 	if balanced {
 		left = g.shares(room.updates)
 	}
+	all := !balanced && g.takeAll(out, room, limit) || g.takeSome(out, room, limit, balanced, &left)
+	if g.lossy && all {
+		g.sequence = 0
+	}
+	if leader.key += onceMore; at >= 0 && leader.sent() < limit {
+		g.insert(leader)
+	}
+}
+
+// takeAll takes the whole queue if it fits, which leaves its order as it is, and says whether it did.
+func (g *gossip) takeAll(out *Output, room packetBudget, limit int) bool {
+	queue := g.queue
+	if len(queue) > room.updates {
+		return false
+	}
+	for i := range queue {
+		if room.bytes -= int(queue[i].size); room.bytes < 0 {
+			return false
+		}
+	}
+	first := len(out.updates)
+	out.updates = slices.Grow(out.updates, len(queue))[:first+len(queue)]
+	taken := out.updates[first:]
+	for i := range queue {
+		queue[i].key += onceMore
+		taken[i] = queue[i].update
+	}
+	for len(queue) > 0 && queue[len(queue)-1].sent() >= limit {
+		queue = queue[:len(queue)-1]
+	}
+	g.queue = queue
+	return true
+}
+
+// takeSome takes what fits, in the queue's order, and says whether that was all.
+func (g *gossip) takeSome(out *Output, room packetBudget, limit int, balanced bool, left *shares) bool {
 	queue, updates, again := g.queue, out.updates, out.again[:0]
-	passed, next := 0, 0 // queue[:passed] was passed over, queue[next:] not looked at
-	for ; next < len(queue) && room.updates > 0 && room.bytes >= g.least; next++ {
-		r := &queue[next]
+	passed, next := 0, 0 // queue[:passed] was passed over, queue[next:] lies behind the last one taken
+	for i := 0; i < len(queue) && room.updates > 0 && room.bytes >= g.least; i++ {
+		r := &queue[i]
 		if int(r.size) > room.bytes || balanced && !left.take(r.update.State) {
-			queue[passed] = *r
-			passed++
 			continue
 		}
 		room.updates, room.bytes = room.updates-1, room.bytes-int(r.size)
 		updates = append(updates, r.update)
 		if r.sent()+1 < limit {
-			again = append(again, rumor{r.key + onceMore, r.update, r.size})
+			again = append(again, *r)
+			again[len(again)-1].key += onceMore
 		}
+		if i > next {
+			passed += copy(queue[passed:], queue[next:i])
+		}
+		next = i + 1
 	}
 	out.updates, out.again = updates, again
-	if g.lossy && passed == 0 && next == len(g.queue) {
-		g.sequence = 0
-	}
-	g.merge(out.again, passed, next)
-	if leader.key += onceMore; at >= 0 && leader.sent() < limit {
-		g.insert(leader)
-	}
+	g.merge(again, passed, next)
+	return passed == 0 && next == len(queue)
 }
 
 // merge has some come again, among queue[:passed] and queue[next:], in one pass and

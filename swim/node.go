@@ -179,8 +179,11 @@ func (n *Node) Handle(now time.Duration, from ID, m *Message, out *Output) {
 	}
 	n.skipIdleRounds(now)
 	answered := n.answersFirst(now, from, m, out)
-	for i := range m.Updates {
-		n.learn(n.received(now, m.Kind, m.Updates[i], out), now, m.Kind, out)
+	for rest := m.Updates; len(rest) > 0; rest = rest[1:] {
+		if rest = n.skipStale(m.Kind, rest); len(rest) == 0 {
+			break
+		}
+		n.learn(n.received(now, m.Kind, rest[0], out), now, m.Kind, out)
 		if n.lifecycle == stopped { // it learnt that it was excluded
 			return
 		}

@@ -1,6 +1,9 @@
 package scenario
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -28,6 +31,7 @@ type Scenario struct {
 	Seed    uint64
 
 	settings Settings // those of the protocol, System for SWIM
+	salt     uint64   // what SeedByFaults adds to the Spec's seed
 }
 
 // System is the system under test: the `system` section of a definition whose
@@ -97,6 +101,9 @@ type Run struct {
 	// confirmed by everybody; recovered, the faults over and nobody suspected
 	// or listed as faulty. Empty runs to Duration.
 	StopWhen string `key:"stop_when"`
+	// SeedByFaults gives cells with different faults independent random numbers, as separate runs
+	// of a real experiment have. Cells that differ only in the system still share theirs.
+	SeedByFaults bool `key:"seed_by_faults"`
 }
 
 var (
@@ -137,7 +144,7 @@ func Decode(spec trial.Spec) (*Scenario, error) {
 		return d
 	}).(*decoded)
 	own := d.Scenario
-	own.Seed, own.settings = spec.Seed, &own.System
+	own.Seed, own.settings = spec.Seed+own.salt, &own.System
 	return &own, d.err
 }
 
@@ -170,6 +177,15 @@ func (s *Scenario) read(spec trial.Spec, settings Settings) error {
 			return err
 		}
 		s.Faults = append(s.Faults, fault)
+	}
+	if s.Run.SeedByFaults {
+		text, err := json.Marshal(spec.Faults)
+		if err != nil {
+			return err
+		}
+		sum := sha256.Sum256(text)
+		s.salt = binary.BigEndian.Uint64(sum[:])
+		s.Seed += s.salt
 	}
 	if err := s.resolveSites(); err != nil {
 		return err

@@ -16,6 +16,7 @@ const (
 	timerEvent   = 0 << 30
 	deliverEvent = 1 << 30
 	callEvent    = 2 << 30
+	workEvent    = 3 << 30
 	kindMask     = 3 << 30
 )
 
@@ -50,6 +51,8 @@ func (c *Cluster) run(ctx context.Context) error {
 			c.timer(e.node)
 		case deliverEvent:
 			c.deliver(e.node, arg)
+		case workEvent:
+			c.finishWork(e.node)
 		case callEvent:
 			f := c.calls[arg]
 			c.calls[arg] = nil

@@ -29,10 +29,24 @@ func (c *Cluster) sizeOfMessages() func(*scenario.Message) int {
 // encoder is for what the group says; nil if the definition gives sizes and not contents.
 func (c *Cluster) encoder() *wiresize.Encoder {
 	y, s := c.scenario.System, c.tracker
+	if y.Wire.CompressEvery > 1 && s == nil {
+		return y.Wire.Encoder(c.scenario.Capacity(), y.Lifeguard.Buddy, typicalCoordinate)
+	}
 	if y.Wire.CarriesCoordinates() && s == nil {
 		s = c.newTracker(vivaldi.Serf())
 	}
 	return y.Wire.Encoder(c.scenario.Capacity(), y.Lifeguard.Buddy, s.onWire)
+}
+
+// typicalCoordinate stands for a member's where sizes are only estimated: a settled coordinate's
+// digits are random, and so compress alike whatever they are.
+func typicalCoordinate(id uint32) wire.Coordinate {
+	rng := stream(uint64(id), coordinateStream)
+	c := wire.Coordinate{Error: rng.Float64(), Height: rng.Float64() / 1e4, Adjustment: rng.NormFloat64() / 1e5}
+	for i := range c.Vec {
+		c.Vec[i] = rng.NormFloat64() / 1e4
+	}
+	return c
 }
 
 // onWire is a member's coordinate as its acks carry it.

@@ -135,25 +135,29 @@ func (c *Cluster) work(id uint32) {
 		}
 		l.left *= time.Duration(1 + c.atWorkBeside(id, cost.perCore))
 	}
-	done := c.now + l.left
-	l.done = done
-	c.at(done, func() {
-		if m.cpuBacklog != l || l.done != done {
-			return // it was interrupted
-		}
-		l.left, l.done = 0, never
-		switch { // the box is empty if the load under which this began has ended
-		case l.sending && len(m.outbox) > 0:
-			h := m.outbox[0]
-			m.outbox = m.outbox[1:]
-			c.transmit(h.slot, h.to)
-		case !l.sending && len(m.inbox) > 0:
-			slot := m.inbox[0]
-			m.inbox = m.inbox[1:]
-			c.handle(id, slot)
-		}
-		c.work(id)
-	})
+	l.done = c.now + l.left
+	c.queue.push(l.done, id, workEvent)
+}
+
+// finishWork sends or handles the message that a member has spent its time on.
+func (c *Cluster) finishWork(id uint32) {
+	m := &c.members[id]
+	l := m.cpuBacklog
+	if l == nil || l.done != c.now {
+		return // it was interrupted
+	}
+	l.left, l.done = 0, never
+	switch { // the box is empty if the load under which this began has ended
+	case l.sending && len(m.outbox) > 0:
+		h := m.outbox[0]
+		m.outbox = slices.Delete(m.outbox, 0, 1)
+		c.transmit(h.slot, h.to)
+	case !l.sending && len(m.inbox) > 0:
+		slot := m.inbox[0]
+		m.inbox = m.inbox[1:]
+		c.handle(id, slot)
+	}
+	c.work(id)
 }
 
 // readStreams handles the streams that wait in the inbox, ahead of its datagrams.
