@@ -32,7 +32,7 @@ func TestBadSections(t *testing.T) {
 		{`system: {suspicion_mult: 1e300}`, `system.suspicion_mult: 1e+300 is not valid; want a number above 0, and a time-out within 36 years`},
 		{`system: {retransmit_mult: -1}`, `system.retransmit_mult: -1 is not valid; want a number above 0, such as 3`},
 		{`system: {max_updates: 0}`, `system.max_updates: 0 is not valid; want 1 or more`},
-		{`system: {preset: papre}`, `system.preset: papre is not valid; want one of deployed, lan, local, paper, recommended, wan`},
+		{`system: {preset: papre}`, `system.preset: papre is not valid; want one of deployed, lan, local, memberlist-2017, paper, recommended, wan`},
 		{`system: {launder_suspicions: true}`, `system.launder_suspicions: the key has a new name; want push_pull_confirms`},
 		{`system: {precedence: published}`, `system.precedence: "published" is not valid; want paper or deployed`},
 		{`system: {stream_timeout: 0s}`, `system.stream_timeout: 0s is not valid; want more than 0, such as "10s"`},
@@ -61,7 +61,7 @@ func TestBadSections(t *testing.T) {
 
 		{`run: {duration: 0s}`, `run.duration: 0s is not valid; want more than 0, such as "120s"`},
 		{`run: {duration: 30s, warmup: 30s}`, `run.warmup: 30s is not valid; want 0 or more, and less than the duration 30s`},
-		{`run: {stop_when: done}`, `run.stop_when: "done" is not valid; want detected or removed, or nothing`},
+		{`run: {stop_when: done}`, `run.stop_when: "done" is not valid; want detected, removed or recovered, or nothing`},
 		{`run: {stop_when: detected}`, `run.stop_when: it waits for crashes, and the faults hold none; want a crash, or no stop_when`},
 		{`measure: [sent_mean, speed]`, `measure.1: world simulation does not observe "speed"; want one of ` + strings.Join(measure.Names(NewWorld(nil).Measures()), ", ")},
 
