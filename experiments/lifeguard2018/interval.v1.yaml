@@ -18,6 +18,7 @@ worlds: [simulation]
 system:
   protocol: swim
   preset: deployed
+  count_dead: false
   largest_first: false
   members: 128
   suspicion_mult: 5
