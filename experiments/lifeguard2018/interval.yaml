@@ -289,12 +289,12 @@ scorecard:
   - item: Table IV
     shows: Lifeguard prevents most false positives
     effect: [prevents]
-    numbers: [fp-count, fp, fpm-count, fpm]
+    numbers: [fp-count-swim, fp, fpm-count-swim, fpm]
     setup: fitted
     note: The published design. The table had been seen when the model of a slow member was chosen.
   - item: Table VI
     shows: Lifeguard costs some more messages
     effect: [costs-messages]
-    numbers: [messages-count, messages, bytes-count, bytes]
+    numbers: [messages-count-swim, messages, bytes-count-swim, bytes]
     setup: fitted
     note: The published design, with the model chosen for Figure 2. Bytes assume the metadata of Consul 0.8.

@@ -40,7 +40,7 @@ trials: {smoke: 1, standard: 10, full: 10}
 recompute: 100 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms], setting: [swim, l2b2, l2b6, l5b6]}}
-measure: [false_positives, false_positives_at_healthy, messages_sent, bytes_sent]
+measure: [false_positives, false_positives_at_healthy]
 tables:
   - name: table7
     title: False positives in percent of SWIM's with α = 5
