@@ -22,6 +22,10 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 # compiled twice. Tests that build programs inherit the flag.
 test check: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
 
+# Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
+test check test32 chaos bench: export REPRO_OFFLINE = 1
+test check: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
+
 test: ## the whole test suite
 	$(GO) vet ./...
 	$(GO) test -vet=off -timeout 20m ./...

@@ -20,8 +20,7 @@ func TestADamagedSetEndsNothing(t *testing.T) {
 	require.NoError(t, err)
 	at, err := NewStore(dir).Add(Dataset{Name: "mine", Title: "Mine", Licence: "mine", Kind: KindImported}, m, false)
 	require.NoError(t, err)
-	packed, err := includedFiles.ReadFile("aws2025/" + packedFile)
-	require.NoError(t, err)
+	packed := pack([][]time.Duration{m.rtt}, Shape{Nodes: 5, Directed: true}, 10, 100)
 	rng := rand.New(rand.NewPCG(1, 1))
 	damage := func(b []byte) []byte {
 		b, k := bytes.Clone(b), rng.IntN(len(b))
@@ -39,7 +38,7 @@ func TestADamagedSetEndsNothing(t *testing.T) {
 	}
 	refused := 0
 	for range 100 {
-		_, _ = unpack(damage(packed), Shape{Nodes: 30, Directed: true})
+		_, _ = unpack(damage(packed), Shape{Nodes: 5, Directed: true})
 		file := []string{entryFile, nodesFile, "raw/matrix"}[rng.IntN(3)]
 		name := filepath.Join(at, file)
 		whole, err := os.ReadFile(name)

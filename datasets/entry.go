@@ -17,7 +17,8 @@ type Kind string
 const (
 	// KindSynthetic sets are computed.
 	KindSynthetic Kind = "synthetic"
-	// KindIncluded sets were recorded by others and are part of this package.
+	// KindIncluded sets were recorded by others. This package describes them, and fetches their
+	// values from their origins.
 	KindIncluded Kind = "included"
 	// KindImported sets are read from a file that the user has.
 	KindImported Kind = "imported"
@@ -33,7 +34,7 @@ const (
 	FormatTable Format = "table"
 	// FormatFrames is one table for each slice of time; file names end in the slice's number.
 	FormatFrames Format = "frames"
-	// FormatPacked is the compact form of the included sets.
+	// FormatPacked is the compact form in which the cache keeps the included sets.
 	FormatPacked Format = "packed"
 )
 

@@ -12,10 +12,26 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// originals is the folder of the files that the origins published, where there is one.
+func originals(t *testing.T) string {
+	t.Helper()
+	dir := os.Getenv("SWIMLAB_SHARED")
+	if dir == "" {
+		t.Skip("SWIMLAB_SHARED is not set: the recorded sets are not here")
+	}
+	return filepath.Join(dir, "datasets")
+}
+
+// recordedSets is a store that has them.
+func recordedSets(t *testing.T) *Store {
+	t.Helper()
+	return NewStore("", originals(t)).WithoutFetching()
+}
+
 // The numbers come from an independent program over the same raw files. Its
 // triangle statistics are of a random 400,000 triples, ours of all.
 func TestRecordedSetsHaveTheirKnownStatistics(t *testing.T) {
-	s := NewStore("")
+	s := recordedSets(t)
 	for _, want := range []struct {
 		name                              string
 		nodes                             int
@@ -60,7 +76,7 @@ func TestRecordedSetsHaveTheirKnownStatistics(t *testing.T) {
 // Each value of the static matrices against an independent program's.
 func TestRecordedSetsEqualAnIndependentReading(t *testing.T) {
 	dir := originals(t)
-	s := NewStore("")
+	s := recordedSets(t)
 	for _, name := range []string{"planetlab490", "seattle99", "wondernetwork242", "aws2025"} {
 		m, err := s.Open(name)
 		require.NoError(t, err)
@@ -86,7 +102,7 @@ func TestRecordedSetsEqualAnIndependentReading(t *testing.T) {
 }
 
 func TestWonderNetworkStandsWhereItsCitiesAre(t *testing.T) {
-	m, err := NewStore("").Open("wondernetwork242")
+	m, err := recordedSets(t).Open("wondernetwork242")
 	require.NoError(t, err)
 	known := 0
 	for i := range m.Len() {

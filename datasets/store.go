@@ -2,6 +2,7 @@ package datasets
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -28,6 +29,10 @@ import (
 type Store struct {
 	dirs  []string // searched in order
 	cache string   // written to, and searched last; may be empty
+
+	neverFetches bool   // see [Store.WithoutFetching]
+	bare         bool   // see [Computed]
+	mirror       string // stands for the origins in tests
 
 	mu     sync.Mutex
 	opened map[string]*openedSet // by name; the slices of a set share its entry
@@ -83,7 +88,7 @@ func (e *UnknownError) Error() string {
 
 // Default returns the store of this user: the directories of $REPRO_DATASETS (a
 // list, apart by the system's list separator) and then the user's cache, which
-// is where it imports to.
+// is where it imports and fetches to.
 func Default() (*Store, error) {
 	var dirs []string
 	for _, dir := range filepath.SplitList(os.Getenv(EnvDir)) {
@@ -96,16 +101,12 @@ func Default() (*Store, error) {
 		}
 		dirs = append(dirs, dir)
 	}
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return NewStore("", dirs...), nil // no home: still good for reading
-	}
-	return NewStore(filepath.Join(cache, "swimlab", "datasets"), dirs...), nil
+	return NewStore(userCache(), dirs...), nil // without a home still good for reading
 }
 
 // NewStore returns a store of the included sets and of those that lie in dirs and
 // cache, searched in this order. It writes to cache, which need not exist yet. An
-// empty cache makes it read-only.
+// empty cache takes no imports; what is fetched then goes to the user's cache.
 func NewStore(cache string, dirs ...string) *Store {
 	return &Store{dirs: slices.Clone(dirs), cache: cache, opened: map[string]*openedSet{}}
 }
@@ -204,10 +205,13 @@ func (s *Store) Check(name string) error {
 }
 
 // Available says whether a name could be opened now, and if not, why. It looks at
-// names and files but reads none.
+// names and files but reads none. A set that [Store.Open] may fetch is available; ask
+// [Store.WithoutFetching] what is on this machine.
 func (s *Store) Available(name string) (bool, string) {
 	set, _, err := s.resolve(name)
-	if err == nil && set.Kind != KindSynthetic {
+	if err == nil && set.Kind == KindIncluded {
+		err = s.checkIncluded(set.Name)
+	} else if err == nil && set.Kind != KindSynthetic {
 		_, err = s.find(set)
 	}
 	if err != nil {
@@ -217,7 +221,8 @@ func (s *Store) Available(name string) (bool, string) {
 }
 
 // Open returns the named set as one static matrix. A set with slices gives the
-// median over them. If the set is not on this machine, the error says how to get it.
+// median over them. An included set is fetched at its first use, unless [EnvOffline] forbids
+// that. Of any other set that is not on this machine, the error says how to get it.
 func (s *Store) Open(name string) (*Matrix, error) {
 	set, option, err := s.resolve(name)
 	if err != nil {
@@ -256,6 +261,9 @@ func (s *Store) load(set Dataset, option []int) ([]*Matrix, error) {
 	if set.Kind == KindSynthetic {
 		m, err := compute(set.Name, option)
 		return []*Matrix{m}, err
+	}
+	if set.Kind == KindIncluded {
+		return s.loadIncluded(set)
 	}
 	files, err := s.find(set)
 	if err != nil {
@@ -300,6 +308,9 @@ func (s *Store) Digest(name string) (string, error) {
 		}
 		return m.SHA256(), nil
 	}
+	if set.Kind == KindIncluded {
+		return origins[set.Name].digest, nil
+	}
 	at, err := s.find(set)
 	if err != nil {
 		return "", err
@@ -312,7 +323,7 @@ func (s *Store) Digest(name string) (string, error) {
 		h.Write(f.data)
 	}
 	for _, beside := range []string{nodesFile, lossFile} {
-		if data, err := fs.ReadFile(at.in, beside); err == nil && set.Kind != KindIncluded {
+		if data, err := fs.ReadFile(at.in, beside); err == nil {
 			fmt.Fprintln(h, beside, len(data))
 			h.Write(data)
 		}
@@ -329,15 +340,6 @@ type folder struct {
 
 // find looks for the first folder that has a set's values.
 func (s *Store) find(set Dataset) (folder, error) {
-	if set.Kind == KindIncluded {
-		in, err := fs.Sub(includedFiles, set.Name)
-		if err == nil {
-			if _, missing := fs.Stat(in, packedFile); missing != nil {
-				err = fmt.Errorf("dataset %s is too large for this page; `repro serve` has it", set.Name)
-			}
-		}
-		return folder{set.Name, in, []string{packedFile}}, err
-	}
 	for _, dir := range s.places() {
 		at := folder{path: filepath.Join(dir, set.Name)}
 		at.in = os.DirFS(at.path)
@@ -356,11 +358,16 @@ func (s *Store) find(set Dataset) (folder, error) {
 	return folder{}, fmt.Errorf("dataset %s is not here; get it with: repro datasets import %s FILE, or name a directory that has it in %s", set.Name, set.Name, EnvDir)
 }
 
-// Folder is where a set of the user's own lies; "" for one that the package has.
+// Folder is where a set's values lie; "" for a synthetic one, and for an included one that is not
+// on this machine.
 func (s *Store) Folder(name string) (string, error) {
 	set, _, err := s.resolve(name)
-	if err != nil || set.Kind == KindSynthetic || set.Kind == KindIncluded {
+	if err != nil || set.Kind == KindSynthetic {
 		return "", err
+	}
+	if set.Kind == KindIncluded {
+		p, _ := s.obtain(context.Background(), set, origins[set.Name], FetchOptions{}, false) // why it is not here is for Open to say
+		return p.folder, nil
 	}
 	at, err := s.find(set)
 	return at.path, err
@@ -392,12 +399,7 @@ func (d Dataset) read(at folder) ([]*Matrix, error) {
 	if len(nodes) != d.Shape.Nodes {
 		return nil, blame(filepath.Join(at.path, nodesFile), 0, plural(len(nodes), "node"), strconv.Itoa(d.Shape.Nodes))
 	}
-	var frames [][]time.Duration
-	if d.Format != FormatPacked {
-		frames, err = d.parse(files)
-	} else if frames, err = unpack(files[0].data, d.Shape); err != nil {
-		err = fmt.Errorf("%s: %w", files[0].name, err)
-	}
+	frames, err := d.parse(files)
 	if err != nil {
 		return nil, err
 	}
@@ -407,12 +409,7 @@ func (d Dataset) read(at folder) ([]*Matrix, error) {
 			return nil, err
 		}
 	}
-	all := make([]*Matrix, len(frames))
-	for t, rtt := range frames {
-		all[t] = newMatrix(rtt, nodes)
-		all[t].loss = loss
-	}
-	return all, nil
+	return matrices(frames, nodes, loss), nil
 }
 
 // forget drops what was opened of a set, so that the next call looks anew.

@@ -23,6 +23,7 @@ sweep:
     - {name: outlier, label: outlier filter, style: guard-outlier, set: {system.guards: {outlier: 5}}}
     - {name: all, label: 'outliers, steps, error floor', style: guard-all, set: {system.guards: {max_step: 10ms, error_floor: 0.2, outlier: 5}}}
 trials: {smoke: 1, standard: 4, full: 50}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], system.attack.share: [0, 0.2], guards: [none, all]}, set: {run.samples: 200, run.attack_after: 100}}
   standard: {sweep: {guards: [none, serf, outlier, all]}} # lure has the other two

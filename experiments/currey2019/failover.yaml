@@ -23,6 +23,7 @@ sweep:
   network.dataset: [synthetic-internet, wondernetwork242, aws2025]
   data_centres: [4, 8, 16, 32]
 trials: {smoke: 1, standard: 20, full: 200}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], data_centres: [8]}, set: {run.samples: 100}}
 measure: [failover_regret_ms, failover_regret_random_ms, failover_regret_static_ms, rank_agreement, rank_agreement_static, nearest_centre_found]

@@ -29,6 +29,7 @@ sweep:
     - {name: random, label: random targets, style: vivaldi-3d, set: {system.coordinates: {preset: paper}, system.selection: random}}
     - {name: serf, label: "Serf's, round-robin", style: serf, set: {system.coordinates: {preset: serf}}}
 trials: {smoke: 1, standard: 12, full: 50}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet]}}
 measure: [coordinate_error_over_time, dedicated_error_over_time, coordinate_error, coordinate_error_ms, dedicated_error, dedicated_error_ms, coordinate_samples, messages_sent, bytes_sent]

@@ -18,6 +18,7 @@ sweep:
   network.dataset: [synthetic-internet, planetlab490, wondernetwork242]
   services: [2, 4, 8, 16, 32, 64]
 trials: {smoke: 1, standard: 20, full: 50}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], services: [2, 16]}, set: {run.samples: 200}}
 measure: [stretch, stretch_random, stretch_round_robin, regret_ms, regret_random_ms, regret_round_robin_ms, nearest_found]

@@ -31,6 +31,7 @@ sweep:
     - {name: ring, label: ring, style: pattern-ring, set: {system.pattern: ring}}
     - {name: tree, label: tree, style: pattern-tree, set: {system.pattern: tree}}
 trials: {smoke: 1, standard: 6, full: 50}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet]}, set: {run.samples: 120}}
 measure: [error_over_time]

@@ -24,6 +24,7 @@ sweep:
     - {name: 2d_height, label: 2D + height, set: {system.dimensions: 2, system.height: true}}
     - {name: 2d_height_adjusted, label: 2D + height + adjustment, set: {system.dimensions: 2, system.height: true, system.adjustment_window: 32}}
 trials: {smoke: 1, standard: 6, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [wondernetwork242]}, set: {run.duration: 640s}}
   standard: {sweep: {space: [2d, 2d_adjusted, 7d, 2d_height]}}

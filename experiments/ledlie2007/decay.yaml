@@ -26,6 +26,7 @@ sweep:
     - {name: of32, label: 32 peers, set: {system.decay_neighbours: 32}}
     - {name: of128, label: 128 peers, set: {system.decay_neighbours: 128}}
 trials: {smoke: 1, standard: 3, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {decay: [none, of32]}, set: {run.passes: 1}}
 measure: [median_sample_error, p95_sample_error, instability_ms, sample_error_over_time]

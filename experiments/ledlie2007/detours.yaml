@@ -14,6 +14,7 @@ run: {rounds: 1}
 sweep:
   network.dataset: [planetlab490, wondernetwork242, seattle99, aws2025]
 trials: {smoke: 1, standard: 1, full: 1}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [wondernetwork242]}}
 measure: [detour_share, detour_20_share]

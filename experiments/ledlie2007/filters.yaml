@@ -37,6 +37,7 @@ sweep:
     - {name: energy_8, label: "MP(4, 25) + ENERGY 8 ms", style: vivaldi-3d-height, set: {system.filter_window: 4, system.filter_percentile: 25, system.update_rule: energy, system.update_window: 32, system.tau: 8ms}}
     - {name: energy_32, label: "MP(4, 25) + ENERGY 32 ms", set: {system.filter_window: 4, system.filter_percentile: 25, system.update_rule: energy, system.update_window: 32, system.tau: 32ms}}
 trials: {smoke: 1, standard: 5, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {variant: [raw, mp4_25, energy_8]}, set: {network.frames: 100}}
   standard: {sweep: {variant: [raw, median3, median5, mp4_50, mp4_25, mp8_25, mp16_25, relative_03, energy_8]}}

@@ -26,6 +26,7 @@ sweep:
     - {name: mp4_25, label: "MP(4, 25)", style: vivaldi-2d-height, set: {system.filter_window: 4, system.filter_percentile: 25}}
   system.guards.outlier: [0, 20, 10, 5, 3]
 trials: {smoke: 1, standard: 3, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {stream: [seattle99], system.guards.outlier: [0, 5]}, set: {network.frames: 100}}
   standard: {sweep: {system.guards.outlier: [0, 10, 5]}}

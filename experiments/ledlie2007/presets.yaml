@@ -25,6 +25,7 @@ sweep:
     - {name: recommended, label: Recommended, style: vivaldi-3d, set: {system.preset: recommended}}
     - {name: without, label: 'Recommended, no outlier filter', style: vivaldi-3d-height, set: {system.preset: recommended, system.guards.outlier: 0}}
 trials: {smoke: 1, standard: 3, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {stream: [seattle99]}, set: {run.samples_per_frame: 1}}
 measure: [median_sample_error, p95_sample_error, instability_ms, refused]

@@ -24,6 +24,7 @@ sweep:
     - {name: 5d, label: 5D, style: vivaldi-5d, set: {system.dimensions: 5, system.height: false}}
     - {name: 2d_height, label: 2D + height, style: vivaldi-2d-height, set: {system.dimensions: 2, system.height: true}}
 trials: {smoke: 1, standard: 10, full: 50}
+recompute: all
 profiles:
   smoke: {sweep: {space: [2d, 2d_height], network.dataset: [synthetic-internet]}, set: {run.rounds: 50}}
 measure: [median_relative_error, p90_relative_error, p95_relative_error, unseen_median_relative_error, median_absolute_error_ms, node_median_absolute_error_ms, relative_error_cdf, error_over_time]

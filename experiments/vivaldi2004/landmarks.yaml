@@ -31,6 +31,7 @@ sweep:
     - {name: best, label: "all pairs, squared error", style: best, set: {system.method: direct, system.objective: absolute}}
     - {name: best_relative, label: "all pairs, squared relative error", style: best-relative, set: {system.method: direct, system.objective: relative}}
 trials: {smoke: 1, standard: 3, full: 20}
+recompute: all
 profiles:
   smoke: {sweep: {method: [vivaldi, gnp], network.dataset: [synthetic-internet]}, set: {run.rounds: 50, system.starts: 1}}
   standard: {sweep: {network.dataset: [planetlab490, wondernetwork242, king1740]}}

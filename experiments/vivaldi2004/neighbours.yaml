@@ -18,6 +18,7 @@ sweep:
     - {name: random, label: all random, style: vivaldi-2d-height, set: {system.neighbour_choice: random}}
     - {name: near_half, label: 'half near, half random', style: vivaldi-3d, set: {system.neighbour_choice: near_half}}
 trials: {smoke: 1, standard: 6, full: 30}
+recompute: all
 profiles:
   smoke: {sweep: {neighbours: [4, 32], network.dataset: [synthetic-internet]}, set: {run.samples: 1600}}
   standard: {sweep: {network.dataset: [synthetic-internet, planetlab490, king1740]}}

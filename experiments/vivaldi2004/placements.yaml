@@ -20,6 +20,7 @@ run: {rounds: 200}
 sweep:
   network.dataset: [synthetic-internet, wondernetwork242, aws2025]
 trials: {smoke: 1, standard: 40, full: 40}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet]}, set: {run.rounds: 30}}
 measure: [places, median_relative_error, height_ms, height_ms_europe, height_ms_eurasia, height_ms_north_america, height_ms_south_america, height_ms_asia, height_ms_africa, height_ms_oceania]

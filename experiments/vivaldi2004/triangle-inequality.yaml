@@ -17,6 +17,7 @@ run: {rounds: 1}
 sweep:
   network.dataset: [synthetic-internet, planetlab490, wondernetwork242, aws2025, seattle99, king1740]
 trials: {smoke: 1, standard: 1, full: 1}
+recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet]}}
 measure: [triangle_ratio_cdf, triangle_violations, triangle_violations_notable]

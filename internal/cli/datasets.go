@@ -14,11 +14,11 @@ import (
 func newDatasetsCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "datasets",
-		Short: "List, show, import and ask recorded round-trip times",
-		Long: `Experiments run on recorded round-trip times where they can. All sets but
-king1740 are built in. Your own are found in the user's cache, where import
-writes, and in the directories of REPRO_DATASETS. datasets/README.md describes
-their files.`,
+		Short: "List, show, fetch, import and ask recorded round-trip times",
+		Long: `Experiments run on recorded round-trip times where they can. Those that others
+measured are fetched from their origins at first use; king1740 must be imported. Sets
+are found in the user's cache, where fetch and import write, and in the directories of
+REPRO_DATASETS. datasets/README.md describes their files.`,
 		Example: `  repro datasets list
   repro datasets show planetlab490
   repro datasets import office latencies.json`,
@@ -29,9 +29,9 @@ their files.`,
 		s.heeds(newDatasetsListCommand(s, open), "format"),
 		s.heeds(newDatasetsShowCommand(s, open), "format"),
 		s.heeds(newDatasetsNearestCommand(s, open), "format"),
+		newDatasetsFetchCommand(s, open),
 		newDatasetsImportCommand(open),
 		renamed("datasets verify", "datasets show"),
-		renamed("datasets fetch", "datasets list"),
 	)
 	return cmd
 }
@@ -52,7 +52,7 @@ type listedDataset struct {
 }
 
 func describedDataset(store *datasets.Store, name string, d datasets.Dataset) listedDataset {
-	available, why := store.Available(name)
+	available, why := store.WithoutFetching().Available(name)
 	return listedDataset{
 		Name: name, Title: d.Title, Kind: d.Kind, Nodes: d.Shape.Nodes, Slices: d.Shape.Frames, Origin: d.Origin, Citation: d.Citation,
 		Licence: d.Licence, Measured: d.Measured, Traps: d.Traps, Available: available, Reason: why,
@@ -88,7 +88,7 @@ func newDatasetsListCommand(s *session, open func() (*datasets.Store, error)) *c
 				if d.Slices > 0 {
 					slices = table.Number(float64(d.Slices))
 				}
-				t.Add(d.Name, d.Kind, d.Nodes, slices, here, d.Title)
+				t.Add(d.Name, kindInWords(d.Kind), d.Nodes, slices, here, d.Title)
 			}
 			return s.print(cmd.OutOrStdout(), all, t)
 		},
@@ -104,7 +104,7 @@ func (d listedDataset) describe(w io.Writer, sum string) {
 		here = "no: " + d.Reason
 	}
 	lines := [][2]string{
-		{"dataset", d.Name}, {"what", d.Title}, {"kind", string(d.Kind)}, {"nodes", fmt.Sprint(d.Nodes)}, {"slices", slices},
+		{"dataset", d.Name}, {"what", d.Title}, {"kind", kindInWords(d.Kind)}, {"nodes", fmt.Sprint(d.Nodes)}, {"slices", slices},
 		{"measured", d.Measured}, {"origin", d.Origin.Repository + d.Origin.Page}, {"commit", d.Origin.Commit},
 		{"files", d.Origin.Files}, {"citation", d.Citation}, {"licence", d.Licence}, {"sha256", sum},
 	}
@@ -146,6 +146,9 @@ trips say; --map writes it as a picture.`,
 			if err != nil {
 				return err
 			}
+			if _, err := s.fetchAtFirstUse(cmd, store, args...); err != nil {
+				return err
+			}
 			names := args
 			if len(names) == 0 {
 				sets, err := store.Sets()
@@ -153,7 +156,7 @@ trips say; --map writes it as a picture.`,
 					return err
 				}
 				for _, d := range sets {
-					if ok, _ := store.Available(d.Name); ok {
+					if ok, _ := store.WithoutFetching().Available(d.Name); ok {
 						names = append(names, d.Name)
 					}
 				}

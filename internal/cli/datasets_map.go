@@ -77,6 +77,9 @@ them and as they were measured, side by side. A node's name may be cut short.`,
 			if err != nil {
 				return err
 			}
+			if _, err := s.fetchAtFirstUse(cmd, store, args[0]); err != nil {
+				return err
+			}
 			m, err := store.Open(args[0])
 			if err != nil {
 				return err

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/checks/recorded"
 )
 
 // datasetsCommand runs "repro datasets" on a cache of its own, as a user would.
@@ -31,11 +32,12 @@ func datasetsCommand(t *testing.T, format string) (cache string, run func(args .
 }
 
 func TestTheListShowsWhatIsHere(t *testing.T) {
+	withoutDatasets(t)
 	_, run := datasetsCommand(t, "text")
 	out, err := run("list")
 	require.NoError(t, err)
 	assert.Regexp(t, `synthetic-internet +│ synthetic +│ +256 │ +│ yes `, out)
-	assert.Regexp(t, `seattle99 +│ included +│ +99 │ +688 │ yes `, out)
+	assert.Regexp(t, `seattle99 +│ fetched +│ +99 │ +688 │ no `, out)
 
 	_, run = datasetsCommand(t, "markdown")
 	out, err = run("list")
@@ -48,11 +50,12 @@ func TestTheListShowsWhatIsHere(t *testing.T) {
 	var listed []listedDataset
 	require.NoError(t, json.Unmarshal([]byte(out), &listed))
 	assert.Equal(t, "aws2025", listed[0].Name)
-	assert.True(t, listed[0].Available)
+	assert.Contains(t, listed[0].Reason, "get it with: repro datasets fetch aws2025")
 	assert.Contains(t, out, `"commit": "a5845579654bf3b7f191d2697c0de24ec485b8e9"`)
 }
 
 func TestASetIsShownWithItsOriginItsTrapsAndItsNumbers(t *testing.T) {
+	t.Setenv(datasets.EnvDir, recorded.Folder(t))
 	_, run := datasetsCommand(t, "text")
 	out, err := run("show", "seattle99:1", "king1740")
 	require.NoError(t, err)
@@ -113,6 +116,7 @@ func TestBadDatasetRequestsGetOneLineAndLeaveNothing(t *testing.T) {
 }
 
 func TestASetIsAskedWhoIsNear(t *testing.T) {
+	t.Setenv(datasets.EnvDir, recorded.Folder(t))
 	_, run := datasetsCommand(t, "text")
 	out, err := run("nearest", "aws2025", "eu-west-1", "--k", "3")
 	require.NoError(t, err)

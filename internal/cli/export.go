@@ -40,7 +40,7 @@ Lines. Trials that have not run yet run first.
 			if format != "csv" && format != "jsonl" {
 				return fmt.Errorf("--format %s is not known%s; want csv or jsonl", format, define.DidYouMean(format, []string{"csv", "jsonl"}))
 			}
-			l, _, plans, err := s.planned(args, (*lab.Lab).Plan)
+			l, _, plans, err := s.plannedToRun(cmd, args, run.Cell.Unavailable)
 			if err != nil {
 				return err
 			}

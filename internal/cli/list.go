@@ -67,7 +67,7 @@ func newListCommand(s *session) *cobra.Command {
 				toRun := fmt.Sprint(e.Pending)
 				if !p.Runs() {
 					toRun = "no data"
-				} else if len(e.Missing) > 0 {
+				} else if len(p.Unavailable()) > 0 {
 					toRun += ", some lack data"
 				}
 				t.Add(e.ID, e.Title, e.Cells, e.Trials, toRun, e.Claims)

@@ -141,7 +141,8 @@ of the workspace, in this order:
   --results   REPRO_RESULTS    results
   --report    REPRO_REPORT     report
 
-REPRO_DATASETS names folders with datasets of your own, such as repro capture writes.
+REPRO_DATASETS names folders with datasets: your own, such as repro capture writes, or copies
+of those that repro datasets fetch downloads. REPRO_OFFLINE=1 forbids every download.
 
 Exit status: 0 all is well; 1 a claim that was reproduced no longer is, verify or diff
 found a difference, or a trial failed; 2 the input is wrong; 130 interrupted.`,

@@ -18,6 +18,7 @@ import (
 	"github.com/google/renameio/v2/maybe"
 	"github.com/spf13/cobra"
 
+	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
@@ -35,7 +36,7 @@ func newPackCommand(s *session) *cobra.Command {
 		Use:   "pack EXPERIMENT...",
 		Short: "Pack experiments into one archive for an artifact evaluation",
 		Long: `Run what is missing of the experiments and pack them for a reviewer: source and modules,
-results, figures, tables, the datasets of your own that they use, a guide with the
+results, figures, tables, the datasets that they use, a guide with the
 claims, and a script that builds and checks all of it without a network.`,
 		Example: `  repro pack lifeguard2018/... -o artifact.zip
   repro unpack artifact.zip`,
@@ -48,7 +49,7 @@ claims, and a script that builds and checks all of it without a network.`,
 			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
 				return err
 			}
-			l, definitions, plans, err := s.planned(args, (*lab.Lab).Plan)
+			l, definitions, plans, err := s.plannedToRun(cmd, args, everyCell)
 			if err != nil {
 				return err
 			}
@@ -219,7 +220,7 @@ func (s *session) described(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, c
 	return all, nil
 }
 
-// packDatasets packs those of the user's own, as far as their licences are stated, and
+// packDatasets packs those that are not computed, as far as their licences are stated, and
 // describes all.
 func (s *session) packDatasets(plans []*run.Plan, to *archive.Writer) ([]string, error) {
 	used := map[string]bool{}
@@ -230,6 +231,7 @@ func (s *session) packDatasets(plans []*run.Plan, to *archive.Writer) ([]string,
 				used[name] = true
 			}
 			for _, name := range c.Missing {
+				name, _, _ = strings.Cut(name, ":")
 				used[name] = true
 			}
 		}
@@ -247,6 +249,8 @@ func (s *session) packDatasets(plans []*run.Plan, to *archive.Writer) ([]string,
 		line := fmt.Sprintf("`%s`: %s. Licence: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
 		dir, err := store.Folder(name)
 		switch {
+		case dir == "" && set.Kind == datasets.KindIncluded:
+			line += fmt.Sprintf(" It is not in this archive: its trials are read, not recomputed, until `repro datasets fetch %s` has run.", set.Name)
 		case err != nil || dir != "" && strings.HasPrefix(set.Licence, notStated):
 			line += " It is not in this archive, and experiments that need it are skipped."
 		case dir != "":

@@ -41,7 +41,7 @@ An interrupted run goes on where it stopped. To spread it over machines, first r
 				}
 			}
 			s.noReference = true
-			l, _, plans, err := s.planned(names, (*lab.Lab).Plan)
+			l, _, plans, err := s.plannedToRun(cmd, names, everyCell)
 			if err != nil {
 				return err
 			}
@@ -93,14 +93,15 @@ func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string) 
 // lackingReference names the current experiments of which a trial should be in a reference and is not.
 func (s *session) lackingReference() ([]string, error) {
 	_, _, plans, err := s.planned(nil, (*lab.Lab).Lookup)
-	return addresses(incomplete(plans)), err
+	if err != nil {
+		return nil, err
+	}
+	return addresses(incomplete(plans)), nil
 }
 
 // incomplete are the plans that read reference results and find some of their trials in none.
 func incomplete(plans []*run.Plan) []*run.Plan {
-	return slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool {
-		return readsNoReference(p) || p.Origins().Computed == 0 && !slices.ContainsFunc(p.Cells, run.Cell.Unavailable)
-	})
+	return slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return !p.LacksReference() })
 }
 
 // referenceNotes say how many trials were computed here and how many were read.

@@ -37,7 +37,8 @@ func newAllCommand(s *session) *cobra.Command {
 The report has every figure and table, in all forms. The standard profile without
 --set also writes what the repository keeps: the figures and tables that the papers
 and READMEs use, paper/claims.md, paper/values.*, paper/repro.lock and the count of
-claims in README.md. An experiment whose dataset is absent keeps what is recorded of it.
+claims in README.md. Nothing is downloaded: trials on datasets that are not here are
+read from reference results.
 
 paper/ holds the experiments that paper/repro.lock names; --accept takes in others.
 When a claim that the lock has as reproduced no longer is, the exit status is 1 and
@@ -118,7 +119,7 @@ command without --part judges; "repro merge" brings together what ran without a 
 
 // runPart runs this machine's part of the trials.
 func (s *session) runPart(cmd *cobra.Command, names []string) error {
-	l, _, plans, err := s.planned(names, (*lab.Lab).Plan)
+	l, _, plans, err := s.plannedToRun(cmd, names, run.Cell.Unavailable)
 	if err != nil {
 		return err
 	}
@@ -133,7 +134,7 @@ func (s *session) runPart(cmd *cobra.Command, names []string) error {
 func (s *session) recordAnew(cmd *cobra.Command, names []string) error {
 	s.rerecord = true
 	defer func() { s.rerecord = false }()
-	l, _, plans, err := s.planned(names, (*lab.Lab).Plan)
+	l, _, plans, err := s.plannedToRun(cmd, names, run.Cell.IsRecorded)
 	if err != nil {
 		return err
 	}
@@ -167,7 +168,7 @@ func watched(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, do func(context.
 
 func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	began := time.Now()
-	l, definitions, plans, err := s.planned(names, (*lab.Lab).Plan)
+	l, definitions, plans, err := s.plannedToRun(cmd, names, run.Cell.Unavailable)
 	if err != nil {
 		return err
 	}

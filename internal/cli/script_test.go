@@ -27,6 +27,7 @@ import (
 // The scripts in testdata/script run repro as its users do, over a repository
 // whose experiments throw dice, so that they take seconds.
 func TestMain(m *testing.M) {
+	os.Setenv(datasets.EnvOffline, "1")
 	dice := func(string, *datasets.Store) []trial.World { return []trial.World{toy.World{}} }
 	code := run.Sources{Module: "example.org/dice", Trees: map[string]fs.FS{"throws": fstest.MapFS{"throw.go": {Data: []byte("package throws\n")}}}}
 	testscript.Main(withChromium{m}, map[string]func(){
@@ -55,6 +56,7 @@ func TestScripts(t *testing.T) {
 		Dir: "testdata/script",
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", env.WorkDir)
+			env.Setenv(datasets.EnvOffline, "1")
 			carried, err := filepath.Abs("testdata/repository")
 			if err != nil {
 				return err

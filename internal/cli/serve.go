@@ -55,7 +55,7 @@ be shared and drawn again. Ctrl-C ends it.`,
 			if err != nil {
 				return err
 			}
-			pages, err := s.livePages(store)
+			pages, err := s.livePages(store.WithoutFetching())
 			if err != nil {
 				return errors.Join(err, listener.Close())
 			}

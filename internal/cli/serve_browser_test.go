@@ -64,7 +64,7 @@ func newBrowser(t *testing.T) *browser {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
 	store, err := datasets.Default()
 	require.NoError(t, err)
-	pages, err := s.livePages(store)
+	pages, err := s.livePages(store.WithoutFetching())
 	require.NoError(t, err)
 	server := httptest.NewServer(serve.Handler(pages))
 	t.Cleanup(server.Close)

@@ -23,7 +23,7 @@ import (
 func replayed(t *testing.T, query string) *serve.Embedding {
 	t.Helper()
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	pages, err := s.livePages(store)
 	require.NoError(t, err)
 	values, err := url.ParseQuery(query)
@@ -187,7 +187,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
 	_, definitions, err := s.open()
 	require.NoError(t, err)
-	pages, err := s.livePages(datasets.NewStore(""))
+	pages, err := s.livePages(datasets.Computed())
 	require.NoError(t, err)
 	list, err := pages.Catalogue()
 	require.NoError(t, err)
@@ -215,7 +215,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 func TestStoriesAreOfTrialsThatThereAre(t *testing.T) {
 	b := newBrowser(t)
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
-	pages, err := s.livePages(datasets.NewStore(""))
+	pages, err := s.livePages(datasets.Computed())
 	require.NoError(t, err)
 	b.open("/coordinates?dataset=synthetic-internet&hosts=20&samples=10&t=0")
 	stories := value[[]string](b, `[...document.querySelectorAll("#story option")].map((o) => o.value).filter(Boolean)`)

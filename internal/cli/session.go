@@ -47,7 +47,8 @@ type session struct {
 	format    string
 	overrides []define.Override
 
-	noReference bool // every trial is computed here
+	noReference bool   // every trial is computed here
+	mirror      string // where datasets are fetched from; empty for their origins
 }
 
 // settings are the keys that flags, environment and repro.yaml share.
@@ -142,6 +143,7 @@ func (s *session) open() (*lab.Lab, []*define.Definition, error) {
 	if s.workspace.Kind == workspace.Own {
 		swimlab = s.home
 	}
+	store = store.WithoutFetching() // see [session.plannedToRun]
 	l := lab.New(run.Config{
 		Root: s.root, Swimlab: swimlab, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
 		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,

@@ -24,7 +24,7 @@ Go builds it for that, which takes a minute the first time.`,
 		Example: "  repro site site\n  xdg-open site/index.html",
 		Args:    wants(1, 1, "a folder to write to"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			store := datasets.NewStore("") // a reader's browser has the built-in sets alone
+			store := datasets.Computed() // a site passes on nobody's measurements
 			if err := cmp.Or(needsGo("site"), serve.Replaceable(args[0])); err != nil {
 				return err
 			}

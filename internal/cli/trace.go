@@ -44,7 +44,7 @@ member declared faulty, or else suspected.`,
 			if seed < 1 {
 				return fmt.Errorf("seed %d is not valid; want a number from 1", seed)
 			}
-			l, p, err := s.one(args[0])
+			l, p, err := s.oneToTrace(cmd, args[0])
 			if err != nil {
 				return err
 			}

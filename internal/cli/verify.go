@@ -26,8 +26,8 @@ func newVerifyCommand(s *session) *cobra.Command {
 		Long: `Run what is missing of the standard profile. Then run a few trials of each experiment
 again, another choice each time, or all with --all, and compare what they measure with
 the results. Then redraw what is committed of them in paper/ and README.md, and compare
-it byte by byte. What needs a dataset that is not here is named and skipped; its files
-are held against the checksums in paper/repro.lock. Nothing is written except results.
+it byte by byte. Trials on a dataset that is not here are read from reference results; what
+is in none is named and skipped, and its files are held against paper/repro.lock. Nothing is written except results.
 
 Without arguments these are all experiments that paper/repro.lock names.`,
 		Example:           "  repro verify\n  repro verify swim2002/... --all",
@@ -64,6 +64,7 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			if err := s.repeat(cmd, l, plans, sample); err != nil {
 				return err
 			}
+			writeNotes(cmd.ErrOrStderr(), s.referenceNotes(plans))
 			if len(published) == 0 {
 				return nil
 			}

@@ -27,7 +27,7 @@ func FuzzDefinition(f *testing.F) {
 		f.Add(string(text), "update_missed(8, 2, 3, 1) + quantile(first_detection, 0.5)")
 	}
 	f.Add(slowMembers, `slope(by(false_suspicions, "k"), "k") > 3 ? 1 : exp(-2)`)
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	l := newLab(f, f.TempDir(), func(c *run.Config) {
 		c.Worlds = worlds.All(c.Root, func(name string) (trial.RTTs, error) { return store.Open(name) })
 		c.Sources, c.Datasets = run.Sources{Module: "github.com/swimlab/swimlab", Trees: internal.Sources}, store

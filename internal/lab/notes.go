@@ -19,6 +19,9 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 		return nil, err
 	}
 	notes := slices.Clone(v.Estimated)
+	if read := p.NotRecomputed(); read != "" {
+		notes = append(notes, read)
+	}
 	if fits := p.Fits(); fits != "" {
 		notes = append(notes, fits)
 	}

@@ -142,7 +142,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 		{Name: "cells", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per cell", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
 	}
-	if origins := p.Origins(); origins.Referenced() > 0 {
+	if origins := p.Origins(); origins.Referenced() > 0 && o.results.Need(p.Referenced()) == nil {
 		page.Provenance = append(page.Provenance, provenance.Field{Name: "trials", Value: origins.String()})
 	}
 	for _, f := range p.References() {

@@ -33,5 +33,9 @@ func (r *Recompute) UnmarshalKey(value any) error {
 	return nil
 }
 
+// All says that every trial is recomputed whose datasets are at hand. The reference then keeps
+// only trials on datasets that may be absent.
+func (r Recompute) All() bool { return r.Repetitions == maxTrials }
+
 // ReadsReference says that the standard profile takes trials from reference results.
 func (d *Definition) ReadsReference() bool { return d.Recompute != Recompute{} }

@@ -43,10 +43,17 @@ type Plan struct {
 }
 
 // Missing names the datasets that keep cells from running.
-func (p *Plan) Missing() []string {
+func (p *Plan) Missing() []string { return p.missingIn(func(Cell) bool { return true }) }
+
+// Unavailable names those of them that keep cells from being read, too.
+func (p *Plan) Unavailable() []string { return p.missingIn(Cell.Unavailable) }
+
+func (p *Plan) missingIn(chosen func(Cell) bool) []string {
 	var names []string
 	for _, c := range p.Cells {
-		names = append(names, c.Missing...)
+		if chosen(c) {
+			names = append(names, c.Missing...)
+		}
 	}
 	slices.Sort(names)
 	return slices.Compact(names)

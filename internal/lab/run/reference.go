@@ -114,6 +114,11 @@ func (p *Plan) References() []*reference.File {
 	return files
 }
 
+// Referenced lists the places of the cells that have trials in a reference.
+func (p *Plan) Referenced() []int {
+	return slices.DeleteFunc(p.All(), func(i int) bool { return p.Cells[i].reference == nil })
+}
+
 // Origins counts a plan's trials by where they come from.
 type Origins struct {
 	Computed   int // here, and in no reference
@@ -165,10 +170,26 @@ func (o Origins) String() string {
 	if read := o.Read + o.NoDataset; read > 0 {
 		parts = append(parts, fmt.Sprintf("%d read from reference results", read))
 	}
+	if o.NoDataset > 0 {
+		parts[1] += fmt.Sprintf(" (%d of them for lack of a dataset)", o.NoDataset)
+	}
 	if o.Recorded > 0 {
 		parts = append(parts, fmt.Sprintf("%d read from recordings", o.Recorded))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// NotRecomputed says that trials were read because their datasets are not here, and what to do;
+// "" if none were.
+func (p *Plan) NotRecomputed() string {
+	names := p.missingIn(func(c Cell) bool { return c.reference != nil })
+	if len(names) == 0 {
+		return ""
+	}
+	if slices.ContainsFunc(names, func(name string) bool { return !isFetchable(name) }) {
+		return "Trials on " + strings.Join(names, " and ") + " are read, not recomputed; `repro datasets list` says how to get what is not here."
+	}
+	return "Trials on datasets that are not here are read, not recomputed; `repro datasets fetch` brings the datasets."
 }
 
 // StaleError says that a trial computed here differs from its reference.

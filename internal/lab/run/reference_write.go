@@ -1,7 +1,6 @@
 package run
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -11,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run/reference"
 )
@@ -30,10 +30,43 @@ func (l *Runner) Referable(p *Plan) error {
 		return fmt.Errorf("%s: reads no reference results; want a key such as `recompute: 50 trials` in %s", d.Address(), d.File())
 	case p.Profile != define.Standard || p.Overridden:
 		return fmt.Errorf("%s: reference results are of the definition as it stands; want the profile standard, and no --set", d.Address())
-	case len(p.Missing()) > 0:
-		return errors.New(strings.Join(l.Missing([]*Plan{p}), "; "))
+	}
+	old, err := reference.Open(os.DirFS(l.Root), reference.PathOf(d.File()))
+	for _, name := range p.Missing() {
+		if isFetchable(name) || err == nil && old.Datasets[name] != "" { // a reference without it would be a loss
+			_, why := l.Datasets.Available(name)
+			return fmt.Errorf("%s: %s", d.Address(), why)
+		}
+	}
+	if !slices.ContainsFunc(p.Cells, p.belongsInReference) {
+		return fmt.Errorf("%s: no trial to keep; want trials that can be computed here and, with `recompute: all`, need a recorded dataset", d.Address())
 	}
 	return nil
+}
+
+func isFetchable(dataset string) bool {
+	set, _, _ := strings.Cut(dataset, ":")
+	return slices.Contains(datasets.Fetchable(), set)
+}
+
+// belongsInReference says whether the definition's reference should have a cell. One whose
+// dataset must be imported does so only where that has been done.
+func (p *Plan) belongsInReference(c Cell) bool {
+	if c.IsRecorded() || slices.ContainsFunc(c.Missing, func(name string) bool { return !isFetchable(name) }) {
+		return false
+	}
+	mayBeAbsent := len(c.Missing) > 0
+	for name := range c.Spec.Datasets {
+		mayBeAbsent = mayBeAbsent || !strings.HasPrefix(name, "synthetic-")
+	}
+	return mayBeAbsent || !p.Definition.Recompute.All()
+}
+
+// LacksReference says that some trials of the standard profile should be in a reference and are in none.
+func (p *Plan) LacksReference() bool {
+	return p.Definition.ReadsReference() && slices.ContainsFunc(p.Cells, func(c Cell) bool {
+		return p.belongsInReference(c) && (c.reference == nil || c.reference.trials < p.Trials)
+	})
 }
 
 // WriteReference replaces a definition's reference by the trials that the store holds of its
@@ -49,7 +82,10 @@ func (l *Runner) WriteReference(commit string, plans ...*Plan) (WrittenReference
 	var cells []reference.Cell
 	taken := map[reference.ID]bool{}
 	for _, p := range plans {
-		for _, c := range slices.DeleteFunc(slices.Clone(p.Cells), Cell.IsRecorded) {
+		for _, c := range p.Cells {
+			if !p.belongsInReference(c) {
+				continue
+			}
 			cell, err := l.referenceCell(p, c)
 			if err != nil {
 				return written, err

@@ -111,12 +111,12 @@ func (l *Runner) fingerprint(of string) (string, error) {
 	})
 }
 
-// Missing says of every dataset that the plans need and that is not here how to
-// get it.
+// Missing says of every dataset that the plans need, that is not here, and whose trials are in no
+// reference, how to get it.
 func (l *Runner) Missing(plans []*Plan) []string {
 	reasons := map[string]string{}
 	for _, p := range plans {
-		for _, name := range p.Missing() {
+		for _, name := range p.Unavailable() {
 			_, reasons[name] = l.Datasets.Available(name)
 			unknown, is := errors.AsType[*datasets.UnknownError](l.Datasets.Check(name))
 			if !is {

@@ -19,7 +19,7 @@ import (
 )
 
 func environment() serve.Environment {
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	return serve.Environment{
 		World: sim.NewWorld(func(name string) (trial.RTTs, error) { return store.Open(name) }),
 		Open:  store.Open, Seed: run.Seed,
@@ -123,7 +123,7 @@ func TestMembersOnADatasetStandWhereTheirCoordinatesAre(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, r.Replay.X, 30)
 	require.Len(t, r.Replay.Places, 30)
-	matrix, err := datasets.NewStore("").Open("synthetic-internet:60")
+	matrix, err := datasets.Computed().Open("synthetic-internet:60")
 	require.NoError(t, err)
 	hosts := map[string]bool{}
 	for i := range matrix.Len() {

@@ -34,7 +34,7 @@ func mustReplay(t *testing.T, spec trial.Spec) *serve.Embedding {
 // observed runs the trial as experiments do.
 func observed(t *testing.T, spec trial.Spec, measure string) float64 {
 	t.Helper()
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	spec.Measure = []string{measure}
 	o, err := coordinates.World{Open: func(name string) (trial.RTTs, error) { return store.Open(name) }}.Run(t.Context(), spec)
 	require.NoError(t, err)
@@ -100,7 +100,7 @@ func (l *last) Look(f coordinates.Frame) error {
 
 // On a sphere, too, a picture may be turned and no prediction changes.
 func TestAReplayPredictsWhatItsWorldPredicts(t *testing.T) {
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	for _, name := range []string{"rounds", "sphere", "newcomers"} {
 		spec := trials[name].spec
 		f := mustReplay(t, spec)

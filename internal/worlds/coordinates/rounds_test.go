@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/checks/recorded"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -64,7 +64,8 @@ func TestRecordedInternetsComeOutAsInAnIndependentImplementation(t *testing.T) {
 	}
 	for name, median := range map[string]float64{"planetlab490": 0.081, "wondernetwork242": 0.087} {
 		t.Run(name, func(t *testing.T) {
-			open := func(string) (trial.RTTs, error) { return datasets.NewStore("").Open(name) }
+			store := recorded.Store(t)
+			open := func(string) (trial.RTTs, error) { return store.Open(name) }
 			for seed := range uint64(3) {
 				high := spec(map[string]any{"dimensions": 2, "height": true, "neighbours": 32}, "median_relative_error")
 				high.Seed = seed

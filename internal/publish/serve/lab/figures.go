@@ -30,7 +30,7 @@ func makersOf(given io.Reader) (map[string]maker, error) {
 		}
 		definitions = append(definitions, d)
 	}
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	c := run.Config{Worlds: worlds.All("", func(name string) (trial.RTTs, error) { return store.Open(name) }), Datasets: store}
 	return map[string]maker{"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
 		return publish.Try(ctx, c, definitions, query)

@@ -15,7 +15,7 @@ import (
 // makersOf is given the cells that have replays.
 func makersOf(given io.Reader) (map[string]maker, error) {
 	cells, err := serve.ReadCells(given)
-	store := datasets.NewStore("")
+	store := datasets.Computed()
 	return serve.Environment{
 		World:   sim.NewWorld(func(name string) (trial.RTTs, error) { return store.Open(name) }),
 		Open:    store.Open,

@@ -1,6 +1,7 @@
 // The page of an embedding: what it shows and what its controls do.
 import { ask, frameOf, mark } from "./replay.js";
 import { catalogue } from "./lab.js";
+import { offerStories } from "./stories.js";
 import { Address } from "./address.js";
 import { Player, elsewhere } from "./player.js";
 import { Camera } from "./camera.js";
@@ -175,6 +176,7 @@ async function begin() {
     if (d.missing) { o.text = `${d.name} (not here)`; o.title = d.missing; }
     dataset.add(o);
   }
+  offerStories($("story"), list.datasets);
   for (const s of list.spaces) space.add(new Option(s));
   dataset.value = list.default_dataset;
   space.value = "2D+height";

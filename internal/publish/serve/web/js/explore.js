@@ -179,7 +179,9 @@ class Idea {
   }
 }
 
-const { groups } = await catalogue();
+const { groups, default_dataset: dataset } = await catalogue();
+document.querySelector("#springs [name=dataset]").value = dataset;
+document.getElementById("synthetic").hidden = !dataset.startsWith("synthetic");
 // What nobody has scrolled to need not be computed.
 const seen = new IntersectionObserver((entries) => {
   for (const { target, isIntersecting } of entries) if (isIntersecting) { seen.unobserve(target); ideas.get(target).run(); }

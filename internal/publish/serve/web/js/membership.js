@@ -1,6 +1,7 @@
 // The page of a group of members: what it shows and what its controls do.
 import { ask, mark } from "./replay.js";
 import { catalogue } from "./lab.js";
+import { offerStories } from "./stories.js";
 import { Address } from "./address.js";
 import { TrialChoice } from "./trial.js";
 import { Player } from "./player.js";
@@ -237,6 +238,7 @@ async function begin() {
     o.disabled = Boolean(d.missing);
     form.elements.dataset.add(o);
   }
+  offerStories($("story"), got.datasets);
   address = new Address(form, view);
   if (!["experiment", ...Object.keys(usual)].some((name) => address.get(name))) choose($("story").value); // the first
   trial.fields();

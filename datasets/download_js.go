@@ -1,0 +1,18 @@
+package datasets
+
+import (
+	"context"
+	"errors"
+)
+
+// FetchOptions are of no use in a browser, whose program carries no HTTP client.
+type FetchOptions struct {
+	BaseURL  string
+	Progress func(done, total int)
+}
+
+const cannotDownload = "a page in a browser downloads nothing"
+
+func (FetchOptions) get(context.Context, string, originFile) ([]byte, error) {
+	return nil, errors.New(cannotDownload)
+}

@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+func newDatasetsFetchCommand(s *session, open func() (*datasets.Store, error)) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "fetch [NAME...]",
+		Short: "Download recorded datasets from their origins",
+		Long: `Download the named sets, or all four (70 MB), from their origins at the pinned commits, and
+pack them into the user's cache. Every file is checked by sha256. A set is there whole or not
+at all, and a download that was cut short goes on where it stopped.
+
+A directory in REPRO_DATASETS with NAME/raw/ or NAME/rtts.gz serves in place of the network.
+REPRO_OFFLINE=1 forbids every download.`,
+		Example: `  repro datasets fetch
+  repro datasets fetch seattle99 --from https://mirror.example.org/NetLatency-Data`,
+		ValidArgs: datasets.Fetchable(),
+		RunE: func(cmd *cobra.Command, names []string) error {
+			store, err := open()
+			if err != nil {
+				return err
+			}
+			if s.mirror != "" && !strings.HasPrefix(s.mirror, "http://") && !strings.HasPrefix(s.mirror, "https://") {
+				return fmt.Errorf("--from %s is not valid; want an address that begins with https://, or a directory in %s instead", s.mirror, datasets.EnvDir)
+			}
+			if len(names) == 0 {
+				names = datasets.Fetchable()
+			}
+			for _, name := range names {
+				if err := s.fetch(cmd, store, name); err != nil {
+					return err
+				}
+				folder, err := store.Folder(name)
+				if err != nil {
+					return err
+				}
+				fmt.Fprintf(cmd.OutOrStdout(), "%s is in %s\n", name, folder)
+			}
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&s.mirror, "from", "", "fetch from a mirror: the address under which the origin's paths are found")
+	return cmd
+}
+
+// fetch brings a set. If that takes a download it says so in one line, which counts the files on a terminal.
+func (s *session) fetch(cmd *cobra.Command, store *datasets.Store, name string) error {
+	out, began := cmd.ErrOrStderr(), false
+	err := store.Fetch(cmd.Context(), name, datasets.FetchOptions{BaseURL: s.mirror, Progress: func(done, total int) {
+		switch {
+		case isTerminal(out):
+			fmt.Fprintf(out, "\rfetching the dataset %s, once: %d of %d files", name, done, total)
+		case !began:
+			fmt.Fprintf(out, "fetching the dataset %s, once: %d of %d files to go\n", name, total-done, total)
+		}
+		began = true
+	}})
+	if began && isTerminal(out) {
+		fmt.Fprintln(out)
+	}
+	return err
+}
+
+// fetchAtFirstUse brings those of the named sets that are not here and may be fetched, and says
+// whether there were any. Names may carry options.
+func (s *session) fetchAtFirstUse(cmd *cobra.Command, store *datasets.Store, names ...string) (fetched bool, err error) {
+	for _, name := range names {
+		here, _ := store.WithoutFetching().Available(name)
+		if may, _ := store.Available(name); may && !here {
+			set, _, _ := strings.Cut(name, ":")
+			if err := s.fetch(cmd, store, set); err != nil {
+				return false, err
+			}
+			fetched = true
+		}
+	}
+	return fetched, nil
+}
+
+// fetchFor brings the sets of those cells of the plans that need their numbers.
+func (s *session) fetchFor(cmd *cobra.Command, plans []*run.Plan, needs func(run.Cell) bool) (fetched bool, err error) {
+	var names []string
+	for _, p := range plans {
+		for _, c := range p.Cells {
+			if needs(c) {
+				names = append(names, c.Missing...)
+			}
+		}
+	}
+	store, err := s.store()
+	if err != nil {
+		return false, err
+	}
+	slices.Sort(names)
+	return s.fetchAtFirstUse(cmd, store, slices.Compact(names)...)
+}
+
+func everyCell(run.Cell) bool { return true }
+
+// plannedToRun is [session.planned] for commands that compute: it fetches the sets of the cells that
+// need their numbers. `make repro` and `make smoke`, which name no experiment, never use the network.
+func (s *session) plannedToRun(cmd *cobra.Command, names []string, needs func(run.Cell) bool) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
+	l, definitions, plans, err := s.planned(names, (*lab.Lab).Plan)
+	if err != nil || len(names) == 0 && (s.publishes() || s.profile == define.Smoke) {
+		return l, definitions, plans, err
+	}
+	if fetched, err := s.fetchFor(cmd, plans, needs); err != nil || !fetched {
+		return l, definitions, plans, err
+	}
+	return s.planned(names, (*lab.Lab).Plan)
+}
+
+// oneToTrace is [session.one] with the sets of its first cell, which is the one that is traced.
+func (s *session) oneToTrace(cmd *cobra.Command, name string) (*lab.Lab, *run.Plan, error) {
+	l, p, err := s.one(name)
+	if err != nil {
+		return nil, nil, err
+	}
+	store, err := s.store()
+	if err != nil {
+		return nil, nil, err
+	}
+	if fetched, err := s.fetchAtFirstUse(cmd, store, p.Cells[0].Missing...); err != nil || !fetched {
+		return l, p, err
+	}
+	return s.one(name)
+}
+
+// kindInWords is a set's kind for people: the values of an included set come from its origin.
+func kindInWords(kind datasets.Kind) string {
+	if kind == datasets.KindIncluded {
+		return "fetched"
+	}
+	return string(kind)
+}

@@ -1,0 +1,101 @@
+package cli
+
+import (
+	"bytes"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/checks/recorded"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+)
+
+// withoutDatasets gives the test a user who has fetched nothing.
+func withoutDatasets(t *testing.T) {
+	t.Helper()
+	for _, name := range []string{"HOME", "XDG_CACHE_HOME", "LocalAppData"} {
+		t.Setenv(name, t.TempDir())
+	}
+	t.Setenv(datasets.EnvDir, "")
+}
+
+const onRegions = `version: 1
+title: Regions find their places
+source: {paper: vivaldi2004, section: 5}
+question: How well do coordinates fit?
+method: Vivaldi runs on two datasets.
+worlds: [simulation]
+system: {protocol: vivaldi, neighbours: 8}
+network: {dataset: aws2025}
+run: {rounds: 20}
+sweep: {network.dataset: [synthetic-grid:16, aws2025]}
+trials: {smoke: 1, standard: 3, full: 3}
+recompute: all
+measure: [median_relative_error]
+figures: [{name: error, title: Error, kind: cdf, y: median_relative_error}]
+values: [{id: error, value: mean(median_relative_error)}]
+`
+
+func TestTrialsOnADatasetAreReadWhereItIsAbsent(t *testing.T) {
+	published := filepath.Join(recorded.Folder(t), "aws2025", "raw", "aws-ping-p50-1y.json")
+	var requests atomic.Int32
+	mirror := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		requests.Add(1)
+		http.ServeFile(w, r, published)
+	}))
+	defer mirror.Close()
+	t.Setenv(datasets.EnvOffline, "")
+	root := toy.Repository(t, map[string]string{"own/regions.yaml": onRegions})
+	repro := func(args ...string) string {
+		t.Helper()
+		var out bytes.Buffer
+		s := &session{worlds: allWorlds, code: sources()}
+		s.code.Module = "github.com/swimlab/swimlab"
+		cmd := newRootCommand(s)
+		s.mirror = mirror.URL
+		cmd.SetArgs(args)
+		cmd.SetOut(&out)
+		cmd.SetErr(&out)
+		require.NoError(t, cmd.ExecuteContext(t.Context()), &out)
+		return string(bytes.Join(bytes.Fields(out.Bytes()), []byte(" ")))
+	}
+	const fetching = "fetching the dataset aws2025, once"
+
+	withoutDatasets(t)
+	out := repro("reference", "--root", root)
+	assert.Contains(t, out, fetching)
+	assert.Contains(t, out, "regions.jsonl.gz: 3 trials", "those on the synthetic set are not kept")
+	out = repro("all", "--accept", "--root", root, "--results", t.TempDir())
+	assert.Contains(t, out, "trials: 6 computed here (3 of them compared with reference results)")
+	withSet := filesBelow(t, filepath.Join(root, "paper"))
+
+	withoutDatasets(t)
+	out = repro("all", "--root", root, "--results", t.TempDir())
+	assert.Contains(t, out, "trials: 3 computed here, 3 read from reference results (3 of them for lack of a dataset)")
+	assert.Contains(t, out, "are read, not recomputed; `repro datasets fetch`")
+	assert.Equal(t, withSet, filesBelow(t, filepath.Join(root, "paper")))
+	page, err := os.ReadFile(filepath.Join(root, "report", "own", "regions.html"))
+	require.NoError(t, err)
+	assert.Contains(t, string(page), "read, not recomputed")
+	repro("all", "--root", root, "--profile", "smoke")
+	repro("run", "own/regions", "--root", root)
+	assert.EqualValues(t, 1, requests.Load(), "none of these needs the network")
+
+	for _, needsNumbers := range [][]string{
+		{"run", "own/regions", "--set", "run.rounds=5", "--root", root},
+		{"datasets", "show", "aws2025"},
+		{"datasets", "nearest", "aws2025", "eu-west-1"},
+		{"datasets", "fetch", "aws2025"},
+	} {
+		withoutDatasets(t)
+		assert.Contains(t, repro(needsNumbers...), fetching, needsNumbers)
+		assert.NotContains(t, repro(needsNumbers...), fetching, needsNumbers)
+	}
+}
