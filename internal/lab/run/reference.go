@@ -41,6 +41,14 @@ func (c Cell) Reads(number int) bool {
 // Unavailable says that a cell can be neither computed nor read, for lack of a dataset.
 func (c Cell) Unavailable() bool { return len(c.Missing) > 0 && c.reference == nil }
 
+// referencePath is where a definition's own reference stands. A control has one beside its experiment's.
+func referencePath(d *define.Definition) string {
+	if control := d.Control(); control != nil {
+		return reference.PathOf(strings.TrimSuffix(d.File(), ".yaml") + "~" + control.Name)
+	}
+	return reference.PathOf(d.File())
+}
+
 // findReference looks for a cell in the definition's own reference, and then in those of others.
 // A cell that lacks datasets gets their checksums from the reference that has all its trials.
 func (l *Runner) findReference(p *Plan, c *Cell) error {
@@ -51,7 +59,7 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 	if err != nil || len(files) == 0 {
 		return err
 	}
-	own, spec, least := reference.PathOf(p.Definition.File()), c.Spec, 1
+	own, spec, least := referencePath(p.Definition), c.Spec, 1
 	if len(c.Missing) > 0 {
 		least = p.Trials
 	}

@@ -74,7 +74,7 @@ func (p *Plan) LacksReference() bool {
 // code which computed them.
 func (l *Runner) WriteReference(commit string, plans ...*Plan) (WrittenReference, error) {
 	d := plans[0].Definition
-	written := WrittenReference{Path: reference.PathOf(d.File())}
+	written := WrittenReference{Path: referencePath(d)}
 	from := reference.Provenance{
 		Experiment: d.Address(), Version: d.Version, Commit: commit, Datasets: map[string]string{},
 		Date: time.Now().UTC().Format(time.DateOnly), Machine: Machine(), Go: runtime.Version(),
