@@ -31,7 +31,7 @@ func (l *Runner) Referable(p *Plan) error {
 	case p.Profile != define.Standard || p.Overridden:
 		return fmt.Errorf("%s: reference results are of the definition as it stands; want the profile standard, and no --set", d.Address())
 	}
-	old, err := reference.Open(os.DirFS(l.Root), reference.PathOf(d.File()))
+	old, err := reference.Open(os.DirFS(l.Root), referencePath(d))
 	for _, name := range p.Missing() {
 		if isFetchable(name) || err == nil && old.Datasets[name] != "" { // a reference without it would be a loss
 			_, why := l.Datasets.Available(name)
