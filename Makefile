@@ -4,7 +4,7 @@
 GO ?= go
 REPRO = $(GO) run ./cmd/repro
 
-.PHONY: repro smoke full test test32 check chaos bench profile lint clean verify site notebooks assets paper
+.PHONY: repro smoke full test test32 check compat release chaos bench profile lint clean verify site notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -20,7 +20,7 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 
 # Without the profile for the compiler: with it everything that repro is made of would be
 # compiled twice. Tests that build programs inherit the flag.
-test check: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
+test check compat: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
 test check test32 chaos bench: export REPRO_OFFLINE = 1
@@ -46,6 +46,12 @@ PROTOCOLS = ./swim ./lifeguard ./vivaldi ./swim/live/wire
 check: ## its quick part, for people who work on the code: no real agents, browsers or processes
 	$(GO) vet ./...
 	$(GO) test -vet=off -short ./...
+
+compat: ## the part of it that holds what releases offer: names, flags, keys, results, stored files
+	$(GO) test -vet=off ./internal/checks/compat
+
+release: ## add COMMIT to what "make compat" holds
+	$(GO) run ./internal/checks/compat/add $(COMMIT)
 
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours: an hour or two of one processor

@@ -48,6 +48,7 @@ require (
 	github.com/mattn/go-colorable v0.1.12 // indirect
 	github.com/mattn/go-isatty v0.0.14 // indirect
 	github.com/ulikunitz/xz v0.5.17
+	golang.org/x/exp v0.0.0-20260824195058-e88cd73687aa
 )
 
 require (

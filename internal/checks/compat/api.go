@@ -1,0 +1,98 @@
+package compat
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"go/token"
+	"go/types"
+	"os"
+	"slices"
+	"strings"
+
+	"golang.org/x/exp/apidiff"
+	"golang.org/x/tools/go/gcexportdata"
+	"golang.org/x/tools/go/packages"
+)
+
+const module = "github.com/swimlab/swimlab"
+
+// API is the packages of a checkout that another module can import.
+type API struct {
+	files    *token.FileSet
+	packages []*types.Package
+}
+
+// LoadAPI type-checks the public packages of a checkout.
+func LoadAPI(ctx context.Context, checkout string) (API, error) {
+	api := API{files: token.NewFileSet()}
+	config := &packages.Config{Context: ctx, Dir: checkout, Fset: api.files, Mode: packages.NeedName}
+	all, err := packages.Load(config, "./...")
+	if err != nil {
+		return api, err
+	}
+	var public []string
+	for _, p := range all {
+		if p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/") {
+			public = append(public, p.PkgPath)
+		}
+	}
+	config.Mode |= packages.NeedTypes
+	loaded, err := packages.Load(config, public...)
+	for _, p := range loaded {
+		for _, problem := range p.Errors {
+			err = errors.Join(err, problem)
+		}
+		if p.Types != nil && slices.ContainsFunc(p.Types.Scope().Names(), token.IsExported) {
+			api.packages = append(api.packages, p.Types)
+		}
+	}
+	return api, err
+}
+
+func (a API) write(file string) error {
+	var packed bytes.Buffer
+	z := gzip.NewWriter(&packed)
+	// Without the files, the data has no positions and so none of this machine's paths.
+	if err := errors.Join(gcexportdata.WriteBundle(z, nil, a.packages), z.Close()); err != nil {
+		return err
+	}
+	return writeFile(file, packed.String())
+}
+
+// ReadAPI reads a release's api.gz.
+func ReadAPI(file string) (API, error) {
+	api := API{files: token.NewFileSet()}
+	f, err := os.Open(file)
+	if err != nil {
+		return api, err
+	}
+	defer f.Close()
+	z, err := gzip.NewReader(f)
+	if err == nil {
+		api.packages, err = gcexportdata.ReadBundle(z, api.files, map[string]*types.Package{})
+	}
+	return api, err
+}
+
+// Breaks lists the changes since a release that can keep a program from compiling.
+func (a API) Breaks(release API) []string {
+	var breaks []string
+	for _, was := range release.packages {
+		name := strings.TrimPrefix(was.Path(), module+"/")
+		at := slices.IndexFunc(a.packages, func(p *types.Package) bool { return p.Path() == was.Path() })
+		if at < 0 {
+			breaks = append(breaks, fmt.Sprintf("go %s: removed", name))
+			continue
+		}
+		for _, change := range apidiff.Changes(was, a.packages[at]).Changes {
+			if !change.Compatible {
+				breaks = append(breaks, fmt.Sprintf("go %s: %s", name, strings.ReplaceAll(change.Message, module+"/", "")))
+			}
+		}
+	}
+	slices.Sort(breaks)
+	return breaks
+}

@@ -1,0 +1,275 @@
+package compat_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/checks/compat"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/swim/live"
+	"github.com/swimlab/swimlab/swim/live/serf"
+	"github.com/swimlab/swimlab/swim/live/view"
+)
+
+const root = "../../.."
+
+var scratch string
+
+func TestMain(m *testing.M) {
+	var err error
+	if scratch, err = os.MkdirTemp("", "compat"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(scratch)
+	m.Run()
+}
+
+// watchSources reads the sources' metadata, so that Go runs these tests again when one changes:
+// it does not know what the programs that they start depend on.
+var watchSources = sync.OnceValue(func() error {
+	return filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() && name != root && (entry.Name()[0] == '.' || entry.Name() == "node_modules") {
+			return filepath.SkipDir
+		}
+		if err == nil && !entry.IsDir() {
+			_, _ = os.Stat(name) // another test's file may be gone
+		}
+		return err
+	})
+})
+
+var build = sync.OnceValues(func() (compat.Program, error) { return compat.Build(context.Background(), root, scratch) })
+
+// today is today's repro in an empty workspace.
+func today(t *testing.T) compat.Program {
+	require.NoError(t, watchSources())
+	p, err := build()
+	require.NoError(t, err)
+	p, err = p.In(t.TempDir())
+	require.NoError(t, err)
+	return p
+}
+
+// release is a folder of testdata/releases.
+type release string
+
+func (r release) file(name string) string { return filepath.Join("testdata", "releases", string(r), name) }
+
+// eachRelease runs a test for each release that has a file.
+func eachRelease(t *testing.T, file string, test func(*testing.T, release)) {
+	files, err := filepath.Glob(release("*").file(file))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		name := filepath.Base(filepath.Dir(file))
+		t.Run(name, func(t *testing.T) { test(t, release(name)) })
+	}
+}
+
+// offers are the lines of offers.txt that begin with one of some words.
+func (r release) offers(t *testing.T, kinds ...string) []string {
+	lines, err := compat.ReadLines(r.file("offers.txt"))
+	require.NoError(t, err)
+	return slices.DeleteFunc(lines, func(line string) bool { return !slices.Contains(kinds, strings.Fields(line)[0]) })
+}
+
+// holds fails for whatever is lost and not in gone.txt.
+func (r release) holds(t *testing.T, lost []string) {
+	t.Helper()
+	gone, err := compat.ReadLines(r.file("gone.txt"))
+	require.NoError(t, err)
+	if lost = without(lost, gone); len(lost) > 0 {
+		t.Errorf("release %s offers this, and today's code does not (CHANGELOG.md has the promise):\n%s", r, strings.Join(lost, "\n"))
+	}
+}
+
+func (r release) unzip(t *testing.T, file string) string {
+	dir := t.TempDir()
+	require.NoError(t, compat.Unzip(r.file(file), dir))
+	return dir
+}
+
+func without(all, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(line string) bool { return slices.Contains(others, line) })
+}
+
+func TestGoNames(t *testing.T) {
+	require.NoError(t, watchSources())
+	now, err := compat.LoadAPI(t.Context(), root)
+	require.NoError(t, err)
+	eachRelease(t, "api.gz", func(t *testing.T, r release) {
+		was, err := compat.ReadAPI(r.file("api.gz"))
+		require.NoError(t, err)
+		r.holds(t, now.Breaks(was))
+	})
+}
+
+func TestCommandsAndFlags(t *testing.T) {
+	p := today(t)
+	named, err := p.Commands(t.Context())
+	require.NoError(t, err)
+	accepts := func(offer string) bool { return p.AcceptsCommand(t.Context(), offer) }
+	for _, never := range []string{"command nothing", "command datasets nothing", "flag run --nothing", "flag nothing --format string", "flag pack --workers duration"} {
+		assert.False(t, accepts(never), never)
+	}
+	eachRelease(t, "offers.txt", func(t *testing.T, r release) {
+		r.holds(t, slices.DeleteFunc(without(r.offers(t, "command", "flag"), named), accepts))
+	})
+}
+
+func TestKeysOfDefinitions(t *testing.T) {
+	p := today(t)
+	never := []string{"key swim system.nothing", "key swim nothing.beta", "value swim system.selection nothing", "function swim values.0.value nothing"}
+	refused, err := p.RefusedKeys(t.Context(), never)
+	require.NoError(t, err)
+	assert.Equal(t, never, refused)
+	named, err := p.Keys(t.Context())
+	require.NoError(t, err)
+	eachRelease(t, "offers.txt", func(t *testing.T, r release) {
+		refused, err := p.RefusedKeys(t.Context(), without(r.offers(t, "key", "value", "function"), named))
+		require.NoError(t, err)
+		r.holds(t, refused)
+	})
+}
+
+// Exit statuses, JSON fields, columns, measures and routes; and what the program reads of a
+// release's datasets, capture, recording, lock, cache and archive.
+func TestAnswersAndStoredFiles(t *testing.T) {
+	if testing.Short() || runtime.GOOS != "linux" {
+		t.Skip("starts a cluster of processes, and needs Linux to move the user's cache")
+	}
+	eachRelease(t, "stored.zip", func(t *testing.T, r release) {
+		p := today(t)
+		p.Dir = r.unzip(t, "stored.zip")
+		answers, err := p.Calls(t.Context())
+		require.NoError(t, err)
+		r.holds(t, without(r.offers(t, "repro", "GET"), answers))
+	})
+}
+
+func TestStoredKeyring(t *testing.T) {
+	eachRelease(t, "stored.zip", func(t *testing.T, r release) {
+		ring, err := serf.LoadKeyring(filepath.Join(r.unzip(t, "stored.zip"), "keyring.json"))
+		require.NoError(t, err)
+		assert.Equal(t, [][]byte{[]byte("first key of 16."), []byte("the second key has 32 characters")}, ring.Keys())
+	})
+}
+
+func TestStoredRaftFolder(t *testing.T) {
+	eachRelease(t, "stored.zip", func(t *testing.T, r release) {
+		dir := r.unzip(t, "stored.zip")
+		text, err := os.ReadFile(filepath.Join(dir, "view.json"))
+		require.NoError(t, err)
+		var stored view.View
+		require.NoError(t, json.Unmarshal(text, &stored))
+
+		cfg := view.Config{Member: live.LAN("ada"), Servers: []string{"ada"}, Dir: filepath.Join(dir, "raft")}
+		cfg.Member.Bind = "127.0.0.1:0"
+		server, err := view.Start(cfg)
+		require.NoError(t, err)
+		defer server.Shutdown()
+		ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second) // a new leader removes nobody for a minute
+		defer cancel()
+		v, err := server.View(ctx, stored.Version)
+		require.NoError(t, err)
+		served, err := json.Marshal(v.Members)
+		require.NoError(t, err)
+		assert.Contains(t, string(text), string(served))
+	})
+}
+
+// A release's definitions load, and their trials measure what they did. So do today's definitions
+// of the same version.
+func TestResults(t *testing.T) {
+	changelog, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
+	require.NoError(t, err)
+	corrections := compat.ReadCorrections(string(changelog))
+	todays, current, err := compat.OpenLab(root, t.TempDir())
+	require.NoError(t, err)
+	eachRelease(t, "results.txt", func(t *testing.T, r release) {
+		l, definitions, err := compat.OpenLab(r.unzip(t, "definitions.zip"), t.TempDir())
+		require.NoError(t, err)
+		trials, err := compat.ReadTrials(r.file("results.txt"))
+		require.NoError(t, err)
+		corrected, err := compat.ReadTrials(r.file("corrected.txt"))
+		require.NoError(t, err)
+		for _, c := range corrected {
+			assert.True(t, corrections.Lists(c.Address), "%s is in corrected.txt; want it under \"Corrected results\" in CHANGELOG.md", c.Address)
+		}
+		for _, d := range definitions {
+			address := fmt.Sprintf("%s@%d", d.ID, d.Version)
+			t.Run(address, func(t *testing.T) {
+				t.Parallel()
+				plan, err := l.Plan(d)
+				require.NoError(t, err)
+				same, err := lab.Find(current, address)
+				require.NoError(t, err, "a new version keeps the former as NAME.v%d.yaml", d.Version)
+				todaysPlan, err := todays.Lookup(same)
+				require.NoError(t, err)
+				for _, was := range trials {
+					if was.Address != address || testing.Short() && was.Events > 30_000 {
+						continue
+					}
+					cell, found := findCell(plan, was.Cell)
+					require.True(t, found, "no cell %s", was.Cell)
+					if len(cell.Missing) > 0 {
+						t.Skipf("needs the dataset %s: set SWIMLAB_SHARED, or fetch it", cell.Missing[0])
+					}
+					for _, c := range corrected {
+						if c.Address == was.Address && c.Cell == was.Cell {
+							was = c
+						}
+					}
+					reproduces(t, corrections, was, cell, d.Measure, "the release's definition")
+					if now, found := findCell(todaysPlan, was.Cell); found && !assert.ObjectsAreEqual(parameters(now), parameters(cell)) {
+						reproduces(t, corrections, was, now, d.Measure, same.File())
+					}
+				}
+			})
+		}
+	})
+}
+
+func findCell(p *run.Plan, name string) (run.Cell, bool) {
+	at := slices.IndexFunc(p.Cells, func(c run.Cell) bool { return p.Name(c) == name })
+	if at < 0 {
+		return run.Cell{}, false
+	}
+	return p.Cells[at], true
+}
+
+func parameters(c run.Cell) string {
+	text, _ := c.Spec.Canonical() // the plan has written it before
+	return string(text)
+}
+
+func reproduces(t *testing.T, corrections compat.Corrections, was compat.Trial, cell run.Cell, measures []string, from string) {
+	t.Helper()
+	same, now, err := corrections.Reproduce(t.Context(), cell, measures, was.Digest)
+	require.NoError(t, err)
+	if !same {
+		was.Digest = now
+		t.Errorf("%s gives another result than it did. If that is meant, give it a new version, or list the correction (CONTRIBUTING.md). Today's line:\n%s", from, was)
+	}
+}
+
+func TestCorrectionsAreReadFromTheirSectionAlone(t *testing.T) {
+	c := compat.ReadCorrections("# Changes\n`a/one`\n### Corrected results\n| `a/two`, `b/...` | `--set system.x=1` |\n### Other\n`a/three`\n")
+	for address, listed := range map[string]bool{"a/one@1": false, "a/two@1": true, "b/any@2": true, "a/three@1": false} {
+		assert.Equal(t, listed, c.Lists(address), address)
+	}
+}
