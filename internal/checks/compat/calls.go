@@ -62,7 +62,7 @@ var calls = []call{
 	{"--version", nil},
 
 	{"diff other.lock paper/repro.lock --fail-on-change", nil},
-	{"verify --root tampered --format json", fields},
+	{"verify --root tampered --format json", differences},
 	{"all --root tampered", nil},
 	{"run gate/nothing", nil},
 	{"run gate/detect --set system.nothing=1", nil},
@@ -221,6 +221,11 @@ func fields(text string) (facts []string) {
 		}
 	})
 	return facts
+}
+
+// differences are the fields of verify's list of files that differ.
+func differences(text string) []string {
+	return slices.DeleteFunc(fields(text), func(fact string) bool { return !strings.Contains(fact, " different") })
 }
 
 // values are the plain values in JSON.

@@ -17,7 +17,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/checks/compat"
+	"github.com/swimlab/swimlab/internal/checks/recorded"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/swim/live"
@@ -67,7 +69,9 @@ func today(t *testing.T) compat.Program {
 // release is a folder of testdata/releases.
 type release string
 
-func (r release) file(name string) string { return filepath.Join("testdata", "releases", string(r), name) }
+func (r release) file(name string) string {
+	return filepath.Join("testdata", "releases", string(r), name)
+}
 
 // eachRelease runs a test for each release that has a file.
 func eachRelease(t *testing.T, file string, test func(*testing.T, release)) {
@@ -198,10 +202,14 @@ func TestResults(t *testing.T) {
 	changelog, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
 	require.NoError(t, err)
 	corrections := compat.ReadCorrections(string(changelog))
-	todays, current, err := compat.OpenLab(root, t.TempDir())
+	store := datasets.NewStore("").WithoutFetching()
+	if os.Getenv("SWIMLAB_SHARED") != "" {
+		store = recorded.Store(t)
+	}
+	todays, current, err := compat.OpenLab(root, t.TempDir(), store)
 	require.NoError(t, err)
 	eachRelease(t, "results.txt", func(t *testing.T, r release) {
-		l, definitions, err := compat.OpenLab(r.unzip(t, "definitions.zip"), t.TempDir())
+		l, definitions, err := compat.OpenLab(r.unzip(t, "definitions.zip"), t.TempDir(), store)
 		require.NoError(t, err)
 		trials, err := compat.ReadTrials(r.file("results.txt"))
 		require.NoError(t, err)
@@ -227,7 +235,7 @@ func TestResults(t *testing.T) {
 					cell, found := findCell(plan, was.Cell)
 					require.True(t, found, "no cell %s", was.Cell)
 					if len(cell.Missing) > 0 {
-						t.Skipf("needs the dataset %s: set SWIMLAB_SHARED, or fetch it", cell.Missing[0])
+						t.Skipf("SWIMLAB_SHARED is not set: the dataset %s is not here", cell.Missing[0])
 					}
 					for _, c := range corrected {
 						if c.Address == was.Address && c.Cell == was.Cell {
@@ -235,7 +243,7 @@ func TestResults(t *testing.T) {
 						}
 					}
 					reproduces(t, corrections, was, cell, d.Measure, "the release's definition")
-					if now, found := findCell(todaysPlan, was.Cell); found && !assert.ObjectsAreEqual(parameters(now), parameters(cell)) {
+					if now, found := findCell(todaysPlan, was.Cell); found && corrections.Parameters(now) != corrections.Parameters(cell) {
 						reproduces(t, corrections, was, now, d.Measure, same.File())
 					}
 				}
@@ -250,11 +258,6 @@ func findCell(p *run.Plan, name string) (run.Cell, bool) {
 		return run.Cell{}, false
 	}
 	return p.Cells[at], true
-}
-
-func parameters(c run.Cell) string {
-	text, _ := c.Spec.Canonical() // the plan has written it before
-	return string(text)
 }
 
 func reproduces(t *testing.T, corrections compat.Corrections, was compat.Trial, cell run.Cell, measures []string, from string) {

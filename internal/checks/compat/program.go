@@ -20,6 +20,8 @@ import (
 type Program struct {
 	Path string
 	Dir  string
+	// usersDatasets lets it see the user's datasets in place of its workspace's.
+	usersDatasets bool
 }
 
 // Build builds the repro of a checkout into the folder into.
@@ -47,6 +49,9 @@ type outcome struct {
 func (p Program) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, p.Path, args...)
 	cmd.Dir = p.Dir
+	if p.usersDatasets {
+		return cmd
+	}
 	cmd.Env = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "REPRO_") })
 	cmd.Env = append(cmd.Env, "REPRO_OFFLINE=1", "XDG_CACHE_HOME="+filepath.Join(p.Dir, "cache"),
 		"REPRO_DATASETS="+filepath.Join(p.Dir, "captures"))

@@ -57,6 +57,9 @@ func recordOffers(ctx context.Context, p Program, checkout, into string) error {
 	if err != nil {
 		return err
 	}
+	if !slices.Contains(offers, "command pack") { // the first release, which has few of the calls
+		return writeLines(filepath.Join(into, "offers.txt"), offers)
+	}
 	keys, err := p.Keys(ctx)
 	if err != nil {
 		return err
@@ -109,7 +112,9 @@ func (p Program) writeStored(ctx context.Context, checkout, file string) error {
 	if err := runIn(ctx, checkout, "go", "run", "./cmd/writer", p.Dir); err != nil {
 		return err
 	}
-	return writeZip(file, p.Dir, func(name string) bool { return !strings.HasPrefix(name, ".git/") && !strings.HasPrefix(name, "report/") })
+	return writeZip(file, p.Dir, func(name string) bool {
+		return !strings.HasPrefix(name, ".git/") && !strings.HasPrefix(name, "report/")
+	})
 }
 
 // recordTrials runs the first trial of every cell of the smoke profile, and keeps a few of each definition.
@@ -119,6 +124,7 @@ func recordTrials(ctx context.Context, p Program, scratch, into string) error {
 		return err
 	}
 	defer os.RemoveAll(p.Dir)
+	p.usersDatasets = true
 	if err := Unzip(filepath.Join(into, "definitions.zip"), p.Dir); err != nil {
 		return err
 	}
@@ -132,6 +138,9 @@ func recordTrials(ctx context.Context, p Program, scratch, into string) error {
 		return err
 	}
 	args := []string{"export"}
+	if !p.AcceptsCommand(ctx, "command export") {
+		args[0] = "run"
+	}
 	for _, e := range listed {
 		args = append(args, e.ID)
 	}

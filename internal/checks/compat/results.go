@@ -26,7 +26,9 @@ type Trial struct {
 	Events  uint64 // a measure of its cost
 }
 
-func (t Trial) String() string { return fmt.Sprintf("%s %q %s %d", t.Address, t.Cell, t.Digest, t.Events) }
+func (t Trial) String() string {
+	return fmt.Sprintf("%s %q %s %d", t.Address, t.Cell, t.Digest, t.Events)
+}
 
 // ReadTrials reads a results.txt or a corrected.txt.
 func ReadTrials(file string) ([]Trial, error) {
@@ -54,11 +56,7 @@ func digest(seen trial.Observations, measures []string) string {
 
 // OpenLab is today's lab on the definitions below root, in the smoke profile, with an empty cache
 // in the folder results.
-func OpenLab(root, results string) (*lab.Lab, []*define.Definition, error) {
-	store, err := datasets.Default()
-	if err != nil {
-		return nil, nil, err
-	}
+func OpenLab(root, results string, store *datasets.Store) (*lab.Lab, []*define.Definition, error) {
 	open := func(name string) (trial.RTTs, error) { return store.Open(name) }
 	l := lab.New(run.Config{Root: root, Results: results, Worlds: worlds.All(root, open), Datasets: store, Profile: define.Smoke}, figure.Keys())
 	definitions, err := l.Discover()
@@ -102,10 +100,17 @@ func (c Corrections) Lists(address string) bool {
 	return strings.Contains(c.text, "`"+id+"`") || strings.Contains(c.text, "`"+folder+"/...`")
 }
 
-// Reproduce runs the first trial of a cell until it gives one of the wanted digests of the
-// measures: with the settings of all corrections, as it is, and with those of each correction.
+// Parameters are those of a cell with the settings of all corrections, in one text.
+func (c Corrections) Parameters(cell run.Cell) string {
+	_ = run.Set(&cell.Spec, slices.Concat(c.restoring...)) // what cannot be set stays
+	text, _ := cell.Spec.Canonical()                       // the plan has written it before
+	return string(text)
+}
+
+// Reproduce runs the first trial of a cell until it gives the wanted digest of the measures:
+// with the settings of all corrections, as it is, and with those of each correction.
 // If none does, it returns the digest of the trial as it is.
-func (c Corrections) Reproduce(ctx context.Context, cell run.Cell, measures []string, wanted ...string) (same bool, now string, err error) {
+func (c Corrections) Reproduce(ctx context.Context, cell run.Cell, measures []string, wanted string) (same bool, now string, err error) {
 	attempts := [][]define.Override{nil}
 	if len(c.restoring) > 0 { // first, as most trials need them
 		attempts = [][]define.Override{slices.Concat(c.restoring...), nil}
@@ -120,7 +125,7 @@ func (c Corrections) Reproduce(ctx context.Context, cell run.Cell, measures []st
 			continue // a setting of another protocol
 		}
 		seen, failed := cell.World.Run(ctx, spec)
-		if failed == nil && slices.Contains(wanted, digest(seen, measures)) {
+		if failed == nil && digest(seen, measures) == wanted {
 			return true, "", nil
 		}
 		if settings == nil {
