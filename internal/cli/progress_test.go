@@ -2,31 +2,58 @@ package cli
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
-func TestOutlook(t *testing.T) {
-	began := time.Date(2018, 6, 25, 9, 0, 0, 0, time.UTC)
-	run := &tally{total: 400, done: 100, began: began}
-	assert.Equal(t, "100 of 400 trials in 2m0s, 6m0s left at this pace", run.outlook(began.Add(2*time.Minute), 0))
-	assert.Equal(t, "100 of 400 trials in 2m0s, 6m0s left at this pace; then 70 trials of other experiments", run.outlook(began.Add(2*time.Minute), 70))
+// watchRun has two workers run 100 experiments of 200 trials. Those of the last experiment take
+// 101 s, and all others 1 s: 5.6 hours in all.
+func watchRun(change func(*watcher)) []string {
+	var out bytes.Buffer
+	w, now := newProgress(&out), time.Date(2018, 6, 25, 9, 0, 0, 0, time.UTC)
+	w.now = func() time.Time { return now }
+	change(w)
+	for e := range 100 {
+		w.Begin(fmt.Sprint("dice/", e), 205, 5)
+	}
+	w.Begin("dice/cached", 5, 5)
+	w.Start(2)
+	for _, trials := range []int{run.SampleSize(200), 200 - run.SampleSize(200)} {
+		for e := range 100 {
+			took := time.Duration(1+100*(e/99)) * time.Second
+			for range trials {
+				now = now.Add(took / 2)
+				w.Took(fmt.Sprint("dice/", e), took)
+				w.Advance(fmt.Sprint("dice/", e))
+			}
+		}
+	}
+	w.stop()
+	return strings.Split(out.String(), "\n")
 }
 
-func TestLongRunsTellHowFarTheyAre(t *testing.T) {
-	var out bytes.Buffer
-	w := newProgress(&out)
-	w.Begin("dice/wait", 50, 10)
-	w.Begin("dice/later", 7, 0)
-	w.Begin("dice/cached", 5, 5)
-	w.Advance("dice/wait")
-	assert.Equal(t, 2, strings.Count(out.String(), "\n"), "too early for more than the announcements: %s", &out)
-	w.told = w.told.Add(-tellEvery) // as if so much time had passed
-	w.Advance("dice/wait")
-	w.Advance("dice/wait")
-	assert.Equal(t, 1, strings.Count(out.String(), "dice/wait: 2 of 40 trials in "), out.String())
-	assert.Equal(t, 1, strings.Count(out.String(), "; then 7 trials of other experiments"), out.String())
+func TestALongRunSaysItsLengthBeforehandAndLittleElse(t *testing.T) {
+	lines := watchRun(func(*watcher) {})
+	assert.Less(t, len(lines), 15, lines)
+	assert.Equal(t, "100 experiments: 20000 trials to run, 500 cached", lines[0])
+	assert.Contains(t, lines[:4], "this takes about 5.6 h on 2 workers, by a sample of the trials")
+	assert.Contains(t, lines, "4300 of 20000 trials in 38 min, about 4.9 h left")
+}
+
+func TestEachExperimentHasItsLinesOnDemand(t *testing.T) {
+	lines := watchRun(func(w *watcher) { w.verbose = true })
+	assert.Contains(t, lines, "dice/7: 200 trials to run, 5 cached")
+	assert.Contains(t, lines, "dice/7: done; its trials took 3m20s")
+}
+
+func TestATerminalKeepsOneLineOfProgress(t *testing.T) {
+	lines := watchRun(func(w *watcher) { w.terminal = true })
+	assert.Len(t, lines, 3)
+	assert.Contains(t, lines[2], "\r4300 of 20000 trials in 38 min, about 4.9 h left\r")
 }

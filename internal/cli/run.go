@@ -24,7 +24,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
-const runFlags = "profile workers set format root results report no-reference"
+const runFlags = "profile workers set format root results report no-reference verbose"
 
 const acceptUsage = "write paper/ even if a claim is no longer reproduced, and take in experiments and reference results that it does not have"
 
@@ -156,6 +156,7 @@ func watched(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, do func(context.
 		fmt.Fprintf(cmd.ErrOrStderr(), "\nwaiting for another process that writes results and holds %s\n", lock)
 	}
 	watch := newProgress(cmd.ErrOrStderr())
+	watch.verbose, _ = cmd.Flags().GetBool("verbose")
 	defer watch.stop()
 	if err := do(cmd.Context(), plans, watch); err != nil {
 		return 0, failure{err}

@@ -221,6 +221,7 @@ func sharedFlags() *pflag.FlagSet {
 	flags.String("results", "", "folder of the results (default: .repro/results in the workspace)")
 	flags.String("report", "", "folder of the report (default: report in the workspace)")
 	flags.String("world", "", "run in this world, which the definition must list, instead of the first one; a world that cannot be repeated then runs what is not recorded")
+	flags.Bool("verbose", false, "report the progress of each experiment, not only of all together")
 	flags.Bool("no-reference", false, "draw from your own trials alone: compute them all, read no reference results, and leave paper/ as it is")
 	return flags
 }

@@ -76,7 +76,7 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 		},
 	}
 	cmd.Flags().BoolVar(&everything, "all", false, "run all trials again, not some")
-	return s.heeds(cmd, "workers format root results")
+	return s.heeds(cmd, "workers format root results verbose")
 }
 
 // announceMissing says how much is to run before anything can be compared: in a fresh clone,
@@ -95,7 +95,7 @@ func announceMissing(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, all bool
 	}
 	note := fmt.Sprintf("verify compares what is committed with results, and %s must run first to have them.", number.Counted(missing, "trial"))
 	if all {
-		note += " All experiments together take some 8 minutes on two cores; `repro verify swim2002/fig3a` checks one, in seconds."
+		note += " `repro verify swim2002/fig3a` checks one experiment, in seconds."
 	}
 	writeNotes(cmd.ErrOrStderr(), []string{note + " What has run is kept if you stop it."})
 	return nil

@@ -10,7 +10,7 @@
 //	.repro/results/
 //	      │ Load        results.go    or experiments/<paper>/recorded/ ◀── Record   recording.go record.go
 //	      ▼
-//	Results
+//	Results ◀── or experiments/<paper>/reference/, where recomputed trials agree   reference.go
 //
 // Worlds whose trials cannot be repeated run only when the user asks; what they
 // observed is recorded beside the definition, and read from there. Single trials run

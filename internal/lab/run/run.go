@@ -13,20 +13,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/swimlab/swimlab/internal/trial"
 )
-
-// Progress hears how a run goes. Its methods are called from many goroutines.
-type Progress interface {
-	// Begin announces an experiment: how many trials it has and how many of
-	// them are in the cache already.
-	Begin(experiment string, total, cached int)
-	// Advance reports one finished trial.
-	Advance(experiment string)
-}
 
 // TrialError says which trial failed. The same seed fails again.
 type TrialError struct {
@@ -84,9 +76,34 @@ func (l *Runner) Run(ctx context.Context, plans []*Plan, progress Progress) erro
 	return l.runPictures(ctx, plans)
 }
 
+// Try runs all trials of a plan and keeps none of them.
+func (l *Runner) Try(ctx context.Context, p *Plan) (*Results, error) {
+	r := &Results{Plan: p, Trials: make([][]trial.Observations, len(p.Cells)), Absent: make([]string, len(p.Cells))}
+	var jobs []job
+	for i, c := range p.Cells {
+		if len(c.Missing) > 0 {
+			r.Absent[i] = c.WhyMissing()
+			continue
+		}
+		r.Trials[i] = make([]trial.Observations, p.Trials)
+		for number := 1; number <= p.Trials; number++ {
+			jobs = append(jobs, job{p, i, number})
+		}
+	}
+	return r, l.each(ctx, jobs, unheard{}, func(_ context.Context, j job, seen trial.Observations) error {
+		r.Trials[j.cell][j.number-1] = seen
+		return nil
+	})
+}
+
 // each runs trials on all the lab's workers, and hands on what they observed. The first
 // failure, or the end of ctx, stops it.
 func (l *Runner) each(ctx context.Context, jobs []job, progress Progress, done func(context.Context, job, trial.Observations) error) error {
+	pacer, paced := progress.(Pacer)
+	if paced {
+		jobs = sampleFirst(jobs)
+		pacer.Start(l.Workers)
+	}
 	group, running := errgroup.WithContext(ctx)
 	group.SetLimit(l.Workers)
 	for _, j := range jobs {
@@ -94,9 +111,13 @@ func (l *Runner) each(ctx context.Context, jobs []job, progress Progress, done f
 			break
 		}
 		group.Go(func() error {
+			began := time.Now()
 			seen, err := l.runOne(running, j)
 			if err == nil {
 				err = done(running, j, seen)
+			}
+			if err == nil && paced {
+				pacer.Took(j.plan.Definition.Address(), time.Since(began))
 			}
 			if err == nil {
 				progress.Advance(j.plan.Definition.Address())
