@@ -289,6 +289,11 @@ Such details are cheap to record when an experiment is a file. A reader who doub
 does the same in seconds with few trials. `repro verify` checks that the committed figures follow from the definitions. One experiment runs by its name, for
 example `repro run swim2002/fig3a`. One claim needs a dataset that you must import yourself.
 
+The figures and tables draw from #v("all.trials") trials. `make repro` reads #v("all.trials_read") of them from committed reference results. It recomputes
+#v("all.trials_recomputed") other trials of these references and requires the same results. Of those, #v("all.trials_on_datasets") run on others' measurements: they are read,
+not recomputed, until `repro datasets fetch` has brought the measurements. The remaining trials are computed in every run, or are recordings of real processes.
+`make full` reads no reference.
+
 #set page(columns: 1)
 
 = All claims <sec:claims>

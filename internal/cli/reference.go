@@ -75,6 +75,9 @@ func readsNoReference(p *run.Plan) bool { return !p.Definition.ReadsReference() 
 func isFolder(name string) bool { return strings.HasSuffix(name, "...") }
 
 func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string) error {
+	if p = p.ForReference(); len(p.Cells) == 0 { // a control that needs no recorded dataset
+		return nil
+	}
 	if _, err := watched(cmd, l, []*run.Plan{p}, l.Run); err != nil {
 		return err
 	}

@@ -38,7 +38,7 @@ func (l *Runner) Referable(p *Plan) error {
 			return fmt.Errorf("%s: %s", d.Address(), why)
 		}
 	}
-	if !slices.ContainsFunc(p.Cells, p.belongsInReference) {
+	if len(p.ForReference().Cells) == 0 && d.Control() == nil {
 		return fmt.Errorf("%s: no trial to keep; want trials that can be computed here and, with `recompute: all`, need a recorded dataset", d.Address())
 	}
 	return nil
@@ -62,6 +62,13 @@ func (p *Plan) belongsInReference(c Cell) bool {
 	return mayBeAbsent || !p.Definition.Recompute.All()
 }
 
+// ForReference is the plan without the cells that its reference does not keep.
+func (p *Plan) ForReference() *Plan {
+	kept := *p
+	kept.Cells = slices.DeleteFunc(slices.Clone(p.Cells), func(c Cell) bool { return !p.belongsInReference(c) })
+	return &kept
+}
+
 // LacksReference says that some trials of the standard profile should be in a reference and are in none.
 func (p *Plan) LacksReference() bool {
 	return p.Definition.ReadsReference() && slices.ContainsFunc(p.Cells, func(c Cell) bool {
@@ -70,31 +77,25 @@ func (p *Plan) LacksReference() bool {
 }
 
 // WriteReference replaces a definition's reference by the trials that the store holds of its
-// plans: the definition's own first, then any that are derived from it. commit is that of the
-// code which computed them.
-func (l *Runner) WriteReference(commit string, plans ...*Plan) (WrittenReference, error) {
-	d := plans[0].Definition
+// plan. commit is that of the code which computed them.
+func (l *Runner) WriteReference(commit string, p *Plan) (WrittenReference, error) {
+	d := p.Definition
 	written := WrittenReference{Path: referencePath(d)}
 	from := reference.Provenance{
 		Experiment: d.Address(), Version: d.Version, Commit: commit, Datasets: map[string]string{},
 		Date: time.Now().UTC().Format(time.DateOnly), Machine: Machine(), Go: runtime.Version(),
 	}
 	var cells []reference.Cell
-	taken := map[reference.ID]bool{}
-	for _, p := range plans {
-		for _, c := range p.Cells {
-			if !p.belongsInReference(c) {
-				continue
-			}
-			cell, err := l.referenceCell(p, c)
-			if err != nil {
-				return written, err
-			}
-			if !taken[cell.ID] {
-				taken[cell.ID], cells = true, append(cells, cell)
-				written.Trials += p.Trials
-				maps.Copy(from.Datasets, c.Spec.Datasets)
-			}
+	taken := map[reference.ID]bool{} // two cells may have the same parameters
+	for _, c := range p.ForReference().Cells {
+		cell, err := l.referenceCell(p, c)
+		if err != nil {
+			return written, err
+		}
+		if !taken[cell.ID] {
+			taken[cell.ID], cells = true, append(cells, cell)
+			written.Trials += p.Trials
+			maps.Copy(from.Datasets, c.Spec.Datasets)
 		}
 	}
 	packed, sum, err := reference.Encode(from, cells)
