@@ -344,3 +344,54 @@ func TestAttackARecordedQueryIsNotAnsweredByARestartedMember(t *testing.T) {
 		assert.EqualValues(w, 2, done.Load(), "and what is new it answers")
 	})
 }
+
+// One port acks for 200 names, and falls silent when a real member crashes.
+func TestAttackOnePortHasFewNames(t *testing.T) {
+	inWorld(t, 8, nil, func(w *world) {
+		time.Sleep(time.Minute)
+		forger := w.asker("forger", wire.Options{})
+		for i := range 200 {
+			for _, m := range w.members {
+				forger.send(m, (&wire.Alive{Incarnation: 1, Node: fmt.Append(nil, "x", i), Addr: forger.host.Addr(), Vsn: wire.SerfVersions.Bytes()}).Append(nil))
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+		forger.end()
+		assert.Equal(w, 8+3, w.members[0].GroupSize())
+		require.NoError(w, w.members[7].Shutdown())
+		crashed := time.Now()
+		w.believes(w.members[0], "m7", "failed", 20*time.Second)
+		w.Logf("declared failed after %v", time.Since(crashed))
+	})
+}
+
+// Nearly as many streams as a system lets wait say the start of a frame, each again when it is cut off.
+func TestAttackThousandsOfSilentStreamsKeepNobodyFromJoining(t *testing.T) {
+	for _, says := range []int{1, 1000} {
+		inWorld(t, 1, func(c *live.Config) { c.Keys = ringOf(t, keyOf(1)) }, func(w *world) {
+			frame := append(binary.BigEndian.AppendUint32([]byte{byte(wire.TypeEncrypt)}, 1<<20), make([]byte, says)...)[:says]
+			ctx, cancel := context.WithCancel(w.Context())
+			stranger, at := w.net.Listen(), w.members[0].Addr()
+			var attack sync.WaitGroup
+			for range 3500 {
+				attack.Go(func() {
+					for ctx.Err() == nil {
+						if conn, err := stranger.Dial(ctx, at); err == nil {
+							_, _ = conn.Write(frame)
+							_, _ = conn.Read(make([]byte, 1))
+							_ = conn.Close()
+						}
+					}
+				})
+			}
+			time.Sleep(10 * time.Millisecond)
+			began := time.Now()
+			_, err := w.start().Join(within(w.T, 2*time.Second), at.String())
+			assert.NoError(w, err)
+			w.Logf("joined after %v", time.Since(began))
+			cancel()
+			require.NoError(w, w.members[0].Shutdown())
+			attack.Wait()
+		})
+	}
+}

@@ -1,83 +1,205 @@
 package live
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/serf"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// broadcasts are messages that ride on what the core sends, where it leaves room,
-// and go by themselves in the rhythm of its gossip.
+// broadcasts are messages that ride on what the core sends, where it leaves room, and go by themselves in the
+// rhythm of its gossip. Each is sent as often as an update. Its last transmission goes to the successor, the next
+// member by name: random targets alone miss some member, and a ring misses none unless a datagram is lost.
 type broadcasts struct {
-	items []broadcast
-	limit int
-	next  time.Duration
+	queues [numQueues]queue // in the order of precedence
+	next   time.Duration
+}
+
+// A burst of one kind must not hold up, or keep out, the kinds before it.
+const (
+	intentQueue = iota
+	queryQueue
+	bulkQueue // Serf's events, or an application's broadcasts
+	numQueues
+)
+
+// queue gives out first what has the most transmissions left, and of those the newest.
+type queue struct {
+	byLeft       [][]*broadcast // by transmissions left, the next to go last
+	byKey        map[string]*broadcast
+	count, bytes int
 }
 
 type broadcast struct {
+	key     string
 	message []byte
-	left    int           // how many more datagrams carry it
+	left    int
+	sent    bool
 	done    chan struct{} // closed when it is out; nil: nobody waits
+}
+
+// size is about the memory that a broadcast takes.
+func (x *broadcast) size() int { return 96 + len(x.key) + len(x.message) }
+
+func (q *queue) add(x *broadcast) {
+	for len(q.byLeft) <= x.left {
+		q.byLeft = append(q.byLeft, nil)
+	}
+	q.byLeft[x.left] = append(q.byLeft[x.left], x)
+	q.count, q.bytes = q.count+1, q.bytes+x.size()
+	if x.key == "" {
+		return
+	}
+	if old := q.byKey[x.key]; old != nil {
+		q.remove(old)
+	}
+	if q.byKey == nil {
+		q.byKey = map[string]*broadcast{}
+	}
+	q.byKey[x.key] = x
+}
+
+func (q *queue) remove(x *broadcast) {
+	at := slices.Index(q.byLeft[x.left], x)
+	q.byLeft[x.left] = slices.Delete(q.byLeft[x.left], at, at+1)
+	q.finish(x)
+}
+
+// finish ends a broadcast that is in byLeft no more.
+func (q *queue) finish(x *broadcast) {
+	delete(q.byKey, x.key)
+	if x.done != nil {
+		close(x.done)
+	}
+	if q.count, q.bytes = q.count-1, q.bytes-x.size(); q.count == 0 {
+		*q = queue{} // gives back what a burst took
+	}
+}
+
+// mostSent is the broadcast that is missed least; nil if none has been sent yet.
+func (q *queue) mostSent() *broadcast {
+	for _, tier := range q.byLeft {
+		if at := slices.IndexFunc(tier, func(x *broadcast) bool { return x.sent }); at >= 0 {
+			return tier[at]
+		}
+	}
+	return nil
+}
+
+// fill adds what there is room for, of those that have at least fewest transmissions left and at most most.
+func (q *queue) fill(w *wire.PacketWriter, fewest, most int) {
+	const maxMisses = 8 // the datagram is nearly full, and the queue may be long
+	var room [64]*broadcast
+	taken, misses := room[:0], 0
+	for left := min(most, len(q.byLeft)-1); left >= fewest; left-- {
+		tier := q.byLeft[left]
+		for i := len(tier) - 1; i >= 0 && misses < maxMisses; i-- {
+			if !w.Add(tier[i].message) {
+				misses++
+				continue
+			}
+			taken = append(taken, tier[i])
+			tier = slices.Delete(tier, i, i+1)
+		}
+		q.byLeft[left] = tier
+	}
+	for _, x := range slices.Backward(taken) {
+		if x.left, x.sent = x.left-1, true; x.left > 0 {
+			q.byLeft[x.left] = append(q.byLeft[x.left], x)
+		} else {
+			q.finish(x)
+		}
+	}
+}
+
+func (b *broadcasts) isEmpty() bool {
+	return b.queues[intentQueue].count+b.queues[queryQueue].count+b.queues[bulkQueue].count == 0
 }
 
 // deadline is when broadcasts next go by themselves.
 func (b *broadcasts) deadline() time.Duration {
-	if len(b.items) == 0 {
+	if b.isEmpty() {
 		return never
 	}
 	return b.next
 }
 
-// fill adds what there is room for.
+// fill adds what there is room for to a datagram for anybody.
 func (b *broadcasts) fill(w *wire.PacketWriter) {
-	if len(b.items) == 0 {
-		return
-	}
-	kept := b.items[:0]
-	for _, x := range b.items {
-		if w.Add(x.message) {
-			x.left--
-		}
-		if x.left > 0 {
-			kept = append(kept, x)
-		} else if x.done != nil {
-			close(x.done)
+	for i := range b.queues {
+		if q := &b.queues[i]; q.count > 0 {
+			q.fill(w, 2, len(q.byLeft))
 		}
 	}
-	clear(b.items[len(kept):])
-	b.items = kept
 }
+
+func (m *Member) queueOf(data []byte) *queue {
+	kind := bulkQueue
+	switch serf.Type(data[0]) {
+	case serf.TypeJoin, serf.TypeLeave:
+		kind = intentQueue
+	case serf.TypeQuery:
+		kind = queryQueue
+	}
+	return &m.gossip.queues[kind]
+}
+
+// largestMessage is how many bytes of an application's fit a datagram.
+func (m *Member) largestMessage() int { return m.cfg.PacketBytes - m.env.Overhead() - 1 }
 
 // canPassOn says whether there is room for what another has said to wait, and it fits
 // a datagram: what does not would wait for ever.
 func (m *Member) canPassOn(data []byte) bool {
-	m.writer.Reset()
-	if len(m.gossip.items) >= m.gossip.limit || len(data)+1 > m.writer.Room() {
+	if m.queueOf(data).count >= m.cfg.Limits.Broadcasts || len(data) > m.largestMessage() {
 		m.refuse(guard.TooMany)
 		return false
 	}
 	return true
 }
 
-// broadcast has every member told, as often as the core repeats its updates. What it
-// returns is closed when the word is out; nil: there is nobody to tell.
+// broadcast has every member told of one of Serf's messages. What it returns is closed when the word is out;
+// nil: there is nobody to tell.
 func (m *Member) broadcast(data []byte, now time.Duration) chan struct{} {
 	if m.node.GroupSize() == 1 {
 		return nil
 	}
-	b := &m.gossip
-	if len(b.items) == 0 {
-		b.next = now
-	}
 	done := make(chan struct{})
-	b.items = append(b.items, broadcast{
-		message: wire.AppendUser(nil, data),
-		left:    max(m.cfg.Protocol.RetransmitLimit(m.node.GroupSize()), 1),
-		done:    done,
-	})
+	m.queue(m.queueOf(data), &broadcast{message: wire.AppendUser(nil, data), done: done}, now)
 	return done
+}
+
+// queueOwn has every member told of a message of this program's. A full queue drops what it has sent most often.
+func (m *Member) queueOwn(key string, data []byte, now time.Duration) error {
+	if most := m.largestMessage(); len(data) > most {
+		return fmt.Errorf("%d bytes do not fit a datagram; want at most %d", len(data), most)
+	}
+	if m.node.GroupSize() == 1 {
+		return nil
+	}
+	q, x := &m.gossip.queues[bulkQueue], &broadcast{key: key, message: wire.AppendUser(nil, data)}
+	if old := q.byKey[key]; old == nil || old.size() < x.size() {
+		for q.bytes+x.size() > m.cfg.Limits.StreamBytes/4 {
+			spare := q.mostSent()
+			if spare == nil {
+				return fmt.Errorf("%d broadcasts wait to be sent for the first time; want fewer at once, or a larger Limits.StreamBytes", q.count)
+			}
+			q.remove(spare)
+		}
+	}
+	m.queue(q, x, now)
+	return nil
+}
+
+func (m *Member) queue(q *queue, x *broadcast, now time.Duration) {
+	if m.gossip.isEmpty() {
+		m.gossip.next = now
+	}
+	x.left = max(m.cfg.Protocol.RetransmitLimit(m.node.GroupSize()), 1)
+	q.add(x)
 }
 
 // spreadBroadcasts sends broadcasts by themselves when they are due.
@@ -87,11 +209,48 @@ func (m *Member) spreadBroadcasts(now time.Duration) {
 		return
 	}
 	b.next = now + max(m.cfg.Protocol.GossipInterval, time.Millisecond)
-	for _, id := range m.some(max(m.cfg.Protocol.GossipNodes, 1)) {
+	datagrams := max(m.cfg.Protocol.GossipNodes, 1)
+	for _, id := range m.some(datagrams) {
 		m.writer.Reset()
-		b.fill(m.writer)
+		if b.fill(m.writer); m.writer.Parts() == 0 {
+			break
+		}
 		m.sealTo(m.dir.at(id).addr(), swim.Gossip, now)
+		datagrams--
 	}
+	to := m.successor()
+	if to == nil {
+		b.drop()
+		return
+	}
+	for range max(datagrams, 1) {
+		m.writer.Reset()
+		for i := range b.queues {
+			b.queues[i].fill(m.writer, 1, 1)
+		}
+		m.sealTo(to.addr(), swim.Gossip, now)
+	}
+}
+
+// drop ends all broadcasts: nobody is left to hear them.
+func (b *broadcasts) drop() {
+	for i := range b.queues {
+		q := &b.queues[i]
+		for _, x := range slices.Concat(q.byLeft...) {
+			q.finish(x)
+		}
+	}
+}
+
+// successor is the member of the group that follows this one by name; nil if it is alone.
+func (m *Member) successor() *peer {
+	own, _ := m.dir.search(m.name)
+	for i, n := 1, len(m.dir.byName); i < n; i++ {
+		if id := m.dir.byName[(own+i)%n]; m.node.Lookup(id).State.InGroup() {
+			return m.dir.at(id)
+		}
+	}
+	return nil
 }
 
 // some draws members of the group.

@@ -33,17 +33,35 @@ const (
 	maxClaims = 1024
 	// maxPings is how many pings an address gets for different claims in a round of gossip.
 	maxPings = 4
+	// maxNames is how many members of the group may be at one address. A process has one name, but one that is
+	// restarted may take another while the former is not yet declared faulty.
+	maxNames = 3
 )
 
 // isProven says whether an update's member is known to live at its address; where whoever can
 // speak is trusted, it is. If not, it is pinged, and the update taken in with the ack.
 func (m *Member) isProven(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, trusted bool, now time.Duration) bool {
+	if m.proven && !m.trusts && m.isCrowded(addr) {
+		m.refuse(guard.TooMany)
+		return false
+	}
 	if m.vouched || m.proven || trusted {
 		return true
 	}
 	m.refuse(guard.Unproven)
 	m.challenge(kind, a, addr, now)
 	return false
+}
+
+// isCrowded says whether an address has all the members that it may have.
+func (m *Member) isCrowded(addr netip.AddrPort) bool {
+	ip, names := addr.Addr().As16(), 0
+	for i := range m.dir.peers {
+		if p := &m.dir.peers[i]; p.ip == ip && p.port == addr.Port() && m.node.Lookup(swim.ID(i)).State.InGroup() {
+			names++
+		}
+	}
+	return names >= maxNames
 }
 
 // challenge pings the address in an update, and has the update taken in with the ack.

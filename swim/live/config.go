@@ -74,8 +74,8 @@ type Config struct {
 	// Bind is the address, "ip:port", that it listens on, for datagrams and for
 	// streams; port 0 takes any that is free for both. Empty is "0.0.0.0:7946".
 	Bind string
-	// Advertise is the address at which others reach it, if that is not Bind:
-	// it must be set where Bind is not one address.
+	// Advertise is the address at which others reach it, if that is not Bind. Where Bind is every address, the
+	// default is memberlist's: a private address (RFC 6890), that of the default route first.
 	Advertise netip.AddrPort
 	// Transport takes the place of sockets; Bind is then not looked at.
 	Transport Transport `json:"-"`
@@ -105,6 +105,17 @@ type Config struct {
 	// 1,024 bytes with what goes round it. Without it a member says that it has got a query, if that is asked for,
 	// and no more. What Serf asks of every member by itself is answered always.
 	Queries func(context.Context, serf.UserQuery) ([]byte, error) `json:"-"`
+
+	// ClockFile is the file in which the logical clocks of Serf's queries and events outlive the process; empty
+	// is none. Without it a recorded query can run again once the whole group has restarted (ATTACKS.md).
+	ClockFile string
+
+	// Application gets the messages and exchanges the state of a program in the plain family. Without one, messages
+	// are [UserMessage] events, and the member relays state between the members that have some.
+	Application Application `json:"-"`
+	// Visitor makes a member that looks at a group and does not alter what the group decides. It probes and
+	// reports as any other, but tells nobody of a suspicion or verdict, and brings no failed member back.
+	Visitor bool
 
 	// Label keeps groups apart that might hear of each other.
 	Label string
@@ -176,23 +187,24 @@ type Lateness struct {
 type Limits struct {
 	// Members is the largest number of names kept, the gone included.
 	Members int
-	// Datagram is the largest datagram read; a longer one is refused. Room for those
-	// longer than PacketBytes is made once one has come, which is refused itself:
-	// nobody sends any but messages of applications, and those at their own risk.
+	// Datagram is the largest datagram read; a longer one is refused. Only applications send any that are longer
+	// than PacketBytes. So a member that has no Application and is no Visitor makes room for those only once one
+	// has come, and loses that one.
 	Datagram int
 	// StreamBytes is the most that a stream may bring, and expand to. All streams together hold
 	// little more than twice as much memory. The list of members is kept below half of it: who joins
-	// reads it.
+	// reads it. An Application's state must stay below half of it, too. Its broadcasts, and its messages that wait
+	// to be received, may take a quarter each. memberlist takes up to [wire.MaxStream].
 	StreamBytes int
 	// Outbound is how many streams of its own the member has at a time.
 	Outbound int
 	// Relays is how many indirect pings for others are served in a second, how many pings of members
 	// that are too old to say who they are, and how many of Serf's answers go on through others.
 	Relays int
-	// Broadcasts is how many of others' messages wait to be passed on at a time.
+	// Broadcasts is how many of others' intents, of their queries and of their events wait to be passed on at a time.
 	Broadcasts int
 	// Queries and Events are how many queries, and events, of Serf's users are taken
-	// in, passed on and answered in a second.
+	// in, passed on and answered in a second. A push/pull may bring 16 times as many events.
 	Queries, Events int
 }
 
@@ -207,7 +219,7 @@ func begin(name string, p profile.Profile) Config {
 		Lateness:      Lateness{After: p.Protocol.PingTimeout / 2, Drain: p.Protocol.PingTimeout / 2, Doubt: 1},
 		Limits: Limits{
 			Members:     16384,
-			Datagram:    16 << 10,
+			Datagram:    wire.MaxPacket,
 			Outbound:    8,
 			StreamBytes: 6 << 20,
 			Relays:      128,
@@ -251,6 +263,10 @@ func (c *Config) Validate() error {
 		return fmt.Errorf("live: %s: the plain family has no tags; want Meta", c.Name)
 	case c.Family != Plain && len(c.Meta) > 0:
 		return fmt.Errorf("live: %s: the metadata of the %v family are tags; want Tags", c.Name, c.Family)
+	case c.Family != Plain && c.Application != nil:
+		return fmt.Errorf("live: %s: the application of the %v family is Serf; want Family Plain, or UserEvent and Queries", c.Name, c.Family)
+	case c.Family == Plain && c.ClockFile != "":
+		return fmt.Errorf("live: %s: the plain family has no clocks; want no ClockFile", c.Name)
 	case c.KeyringFile != "" && c.Keys == nil:
 		return fmt.Errorf("live: %s: a keyring file %s and no keys; want Keys, such as LoadKeyring gives", c.Name, c.KeyringFile)
 	case c.StreamTimeout <= 0:

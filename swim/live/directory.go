@@ -28,20 +28,21 @@ type directory struct {
 // peer is one member. There may be thousands: it has no timer, no goroutine, and
 // nothing on the heap of its own but its text.
 type peer struct {
-	text    []byte        // name and metadata, one behind the other; nil: the handle is free
-	since   time.Duration // of its present state
-	heard   time.Duration // when it last acked at its address; 0: never
-	rtt     time.Duration // of its last ack; 0: none has come
-	ip      [16]byte      // an IPv4 address in its long form
-	port    uint16
-	vsn     wire.Versions
-	nameLen uint8
-	hasMeta bool  // metadata may be empty, or not be there
-	failed  bool  // it was declared faulty and has not come back
-	second  uint8 // in which it was last answered with updates,
-	answers uint8 // and how often
-	long    bool  // its IPv4 address was announced in 16 bytes
-	told    bool  // it has had a list that this member is on, in its present incarnation
+	text     []byte        // name and metadata, one behind the other; nil: the handle is free
+	since    time.Duration // of its present state
+	heard    time.Duration // when it last acked at its address; 0: never
+	rtt      time.Duration // of its last ack; 0: none has come
+	ip       [16]byte      // an IPv4 address in its long form
+	port     uint16
+	vsn      wire.Versions
+	nameLen  uint8
+	hasMeta  bool  // metadata may be empty, or not be there
+	failed   bool  // it was declared faulty and has not come back
+	second   uint8 // in which it was last answered with updates,
+	answers  uint8 // and how often
+	long     bool  // its IPv4 address was announced in 16 bytes
+	stateful bool  // its last answer in a push/pull had an application's state
+	told     bool  // it has had a list that this member is on, in its present incarnation
 }
 
 // maxAnswers is how many pings in a second are answered with updates to one member. Its address may be

@@ -27,7 +27,7 @@ const (
 	Cleared
 	// Failed: Member was declared faulty and is out of the group.
 	Failed
-	// Left: Member has left the group of its own will.
+	// Left: Member has left the group of its own will, or had failed and was removed with Serf's force-leave.
 	Left
 	// Refuted: this member heard that By suspects it, or worse, and refuted it.
 	Refuted
@@ -37,8 +37,8 @@ const (
 	NameConflict
 	// Late: this member was woken later than it asked for, by Delay.
 	Late
-	// UserMessage: a message of the application's, or of Serf's users, whose name
-	// for it is then Member.
+	// UserMessage: an event of Serf's users, whose name is Member; or, in the plain family without an
+	// [Application], a message of the others' application.
 	UserMessage
 	// Ended: this member's protocol has ended: it has left.
 	Ended
@@ -227,6 +227,7 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		if e.By == self {
 			x.Cause = m.cause()
 			m.stats.suspectedOwn++
+			m.doubt(e.Member, now)
 		} else {
 			m.stats.suspectedHeard++
 		}
@@ -239,16 +240,20 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		m.stats.cleared++
 		p.since = now
 	case swim.DeclaredFaulty:
+		p.since = now
+		p.told = false // beyond a cut it gives this member up, too
+		if m.serf.Failed(e.Member, now); m.serf.HasLeft(e.Member) {
+			x.Kind, e.By = Left, e.Member
+			m.stats.left++
+			break
+		}
 		x.Kind = Failed
 		if p.heard > 0 {
 			x.Delay = now - p.heard
 			m.stats.detectionTime.observe(now - p.heard)
 		}
 		m.stats.failed++
-		p.since = now
-		m.serf.Settled(e.Member)
 		p.failed = true
-		p.told = false // beyond a cut it gives this member up, too
 	case swim.Departed:
 		x.Kind = Left
 		m.stats.left++

@@ -59,8 +59,8 @@ func (e *JoinError) Unwrap() []error {
 }
 
 // Join has the member join the groups that it finds at addresses, "host",
-// "host:port" or "ip:port", by a push/pull with each. It returns how many
-// of them answered. Those that did not are tried again, less and less often, until
+// "host:port" or "ip:port", by a push/pull with each; with every address of a host that has several. A host without
+// a port means [DefaultPort]. It returns how many of the arguments answered. Those that did not are tried again, less and less often, until
 // one has answered, ctx is done, or all fail for a reason that no waiting repairs: other keys
 // or none, versions of another family, that the other refuses what it is told, as for
 // another label, or a port that nobody can have. What went wrong with each is then a [JoinError].
@@ -113,12 +113,10 @@ func (m *Member) joinEach(ctx context.Context, all []AddressError) (joined int) 
 	var wg sync.WaitGroup
 	room := make(chan struct{}, m.cfg.Limits.Outbound)
 	for i := range all {
-		room <- struct{}{}
 		wg.Go(func() {
-			defer func() { <-room }()
 			a := &all[i]
 			a.Tries++
-			a.Err = m.joinOne(ctx, a.Address)
+			a.Err = m.joinOne(ctx, a.Address, room)
 		})
 	}
 	wg.Wait()
@@ -130,22 +128,30 @@ func (m *Member) joinEach(ctx context.Context, all []AddressError) (joined int) 
 	return joined
 }
 
-// joinOne joins whoever is at one of a host's addresses.
-func (m *Member) joinOne(ctx context.Context, address string) error {
+// joinOne joins whoever is at each of a host's addresses: seeds behind one name may not know each other yet.
+// One answer is a success.
+func (m *Member) joinOne(ctx context.Context, address string, room chan struct{}) error {
+	room <- struct{}{}
 	addrs, err := resolve(ctx, address)
+	<-room
 	if err != nil {
 		return err
 	}
-	var errs []error
-	for _, to := range addrs {
+	errs := make([]error, len(addrs))
+	var wg sync.WaitGroup
+	for i, to := range addrs {
 		if to == m.advertise {
-			errs = append(errs, errors.New("is this member itself"))
+			errs[i] = errors.New("is this member itself")
 			continue
 		}
-		if err := m.joinAt(ctx, to); err != nil {
-			errs = append(errs, err)
-			continue
-		}
+		room <- struct{}{}
+		wg.Go(func() {
+			errs[i] = m.joinAt(ctx, to)
+			<-room
+		})
+	}
+	wg.Wait()
+	if slices.Contains(errs, nil) {
 		return nil
 	}
 	return errors.Join(errs...)
@@ -162,12 +168,12 @@ func (m *Member) joinAt(ctx context.Context, to netip.AddrPort) error {
 	now := m.now()
 	m.node.PushPull(now, stranger, &m.out)
 	m.settle(now)
-	list := m.takeList()
+	own := m.takeList()
 	m.mu.Unlock()
-	if len(list) == 0 {
+	if own.message == nil {
 		return errors.New("this member is leaving")
 	}
-	return m.exchange(ctx, to, list, true)
+	return m.exchange(ctx, to, &own, true)
 }
 
 // joined tells Serf's members, which else might go on taking this one for one that
@@ -187,6 +193,11 @@ func (p badPort) Error() string {
 	return fmt.Sprintf("port %q is not valid; want 1 to 65535", string(p))
 }
 
+// lookup is the resolver's, except in tests.
+var lookup = func(ctx context.Context, host string) ([]netip.Addr, error) {
+	return net.DefaultResolver.LookupNetIP(ctx, "ip", host)
+}
+
 // resolve gives the addresses of a host, with the port.
 func resolve(ctx context.Context, address string) ([]netip.AddrPort, error) {
 	if a, err := netip.ParseAddrPort(address); err == nil && a.Port() != 0 {
@@ -201,7 +212,7 @@ func resolve(ctx context.Context, address string) ([]netip.AddrPort, error) {
 		host, port = h, int(n)
 	}
 	host = strings.Trim(host, "[]")
-	ips, err := net.DefaultResolver.LookupNetIP(ctx, "ip", host)
+	ips, err := lookup(ctx, host)
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/netip"
 	"testing"
 	"time"
 
@@ -105,5 +106,17 @@ func TestAMemberWaitsForASeedThatIsNotYetThere(t *testing.T) {
 		w.start()
 		assert.Equal(w, 1, <-joined)
 		w.settled(2)
+	})
+}
+
+func TestJoinContactsEveryAddressOfAName(t *testing.T) {
+	inWorld(t, 1, nil, func(w *world) {
+		seeds := []*live.Member{w.start(), w.start()}
+		live.Resolve(t, netip.MustParseAddr("10.9.9.9"), seeds[0].Addr().Addr(), w.members[0].Addr().Addr(), seeds[1].Addr().Addr())
+		n, err := w.members[0].Join(w.Context(), "seeds")
+		require.NoError(w, err)
+		assert.Equal(w, 1, n, "arguments are counted")
+		assert.Equal(w, 3, w.members[0].GroupSize())
+		w.settled(3)
 	})
 }

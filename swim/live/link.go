@@ -21,6 +21,7 @@ type link struct {
 	held    int          // bytes of memory; m.mu guards it and ended
 	ended   bool         // others needed its memory
 	moved   atomic.Int64 // when its peer last took or sent as much as is expected in patience, by m.now
+	reading atomic.Bool  // the member waits for its peer's bytes
 }
 
 const (
@@ -32,13 +33,18 @@ const (
 	share = 32 << 10
 	// patience is for how long a peer may be idle, or hold more memory than others, while others wait.
 	patience = 250 * time.Millisecond
+	// leastPatience is how short that time becomes for peers that send nothing, while more of them keep coming.
+	// The system holds some 4,000 streams that wait to be accepted, and each must get its turn within a second.
+	leastPatience = 8 * time.Millisecond
 	// busy is how many bytes a peer sends in that time, or it is idle: with fewer no long list arrives
 	// before the stream's time-out.
 	busy = 16 << 10
 )
 
 func (l *link) Read(p []byte) (int, error) {
+	l.reading.Store(true)
 	n, err := l.Conn.Read(p)
+	l.reading.Store(false)
 	if l.got += n; l.got-l.counted >= busy {
 		l.active()
 	}
@@ -76,7 +82,7 @@ func (l *link) Lend(bytes int, complete bool) error {
 			m.lent += more
 			l.held += bytes
 		} else {
-			m.evict()
+			m.evict(patience)
 		}
 		ended := l.ended
 		m.mu.Unlock()
@@ -93,8 +99,9 @@ func (l *link) Lend(bytes int, complete bool) error {
 }
 
 // evict ends inbound streams for others that wait: all that are idle, or the one that holds most. Its place and
-// memory are there again once its goroutine has noticed. The lock is held.
-func (m *Member) evict() {
+// memory are there again once its goroutine has noticed. A peer whose bytes are waited for is idle after readPatience;
+// evict says whether it ended such a stream. The lock is held.
+func (m *Member) evict(readPatience time.Duration) (silent bool) {
 	now, leaving := m.now(), false
 	var greediest *link
 	for l := range m.links {
@@ -102,6 +109,9 @@ func (m *Member) evict() {
 		case l.ended:
 			leaving = true
 		case !l.inbound:
+		case l.reading.Load() && now-time.Duration(l.moved.Load()) >= readPatience:
+			m.end(l)
+			leaving, silent = true, true
 		case now-time.Duration(l.moved.Load()) >= patience:
 			m.end(l)
 			leaving = true
@@ -112,6 +122,15 @@ func (m *Member) evict() {
 	if !leaving && greediest != nil {
 		m.end(greediest)
 	}
+	return silent
+}
+
+// release gives back all the memory of a stream whose request is not needed any more.
+func (l *link) release() {
+	l.m.mu.Lock()
+	defer l.m.mu.Unlock()
+	l.m.lent -= max(l.held, share) - share
+	l.held = 0
 }
 
 func (m *Member) end(l *link) {
@@ -127,6 +146,13 @@ func (m *Member) isFull() bool {
 	if len(m.links) < places+m.cfg.Limits.Outbound {
 		return false
 	}
-	m.evict()
+	// An honest stream that had to wait for its turn has its request there already, and needs no patience.
+	now := m.now()
+	if now-m.siege.last > 4*patience || m.siege.patience == 0 {
+		m.siege.patience = patience
+	}
+	if m.evict(m.siege.patience) {
+		m.siege.last, m.siege.patience = now, max(m.siege.patience/2, leastPatience)
+	}
 	return true
 }

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"log/slog"
 	"math/rand/v2"
-	"net"
 	"net/netip"
 	"sync"
 	"time"
@@ -37,7 +36,9 @@ type Member struct {
 	log       *slog.Logger
 	started   time.Time
 
-	outbound chan struct{} // of outbound ones
+	outbound chan struct{} // places for the protocol's own streams
+	sending  chan struct{} // and for an application's, which must not displace them
+	stating  chan struct{} // held while an application's state is made for an asker and not yet counted
 	work     sync.WaitGroup
 	closed   context.Context
 	close    context.CancelFunc
@@ -62,6 +63,8 @@ type Member struct {
 	farewell   bool // the core has been told to leave
 	links      map[*link]struct{}
 	lent       int // bytes of memory to all links, beyond the share that each has
+	// siege is when a silent stream was last ended for its place, and how long the next may be silent.
+	siege struct{ last, patience time.Duration }
 
 	seqBase  uint32 // what others see of the core's numbers begins anywhere
 	flights  [16]flight
@@ -72,10 +75,10 @@ type Member struct {
 	writer     *wire.PacketWriter
 	body       []byte
 	payload    []byte
-	list       []byte // this member's part in a push/pull, in the making
-	shared     []byte // the last list that was made for others; it serves all of them until shareUntil
+	list       list // this member's part in a push/pull, in the making
+	shared     list // the last list that was made for others; it serves all of them until shareUntil
 	shareUntil time.Duration
-	joinEcho   bool // it repeats the asker's Join
+	asking     *wire.PushPull // whose list is being answered
 	update     [1]swim.Update
 	inbound    inbound
 
@@ -87,6 +90,9 @@ type Member struct {
 	allowance int  // bytes that what is being read may have sent to who has not acked
 
 	gossip   broadcasts
+	mailbox  mailbox
+	doubts   doubts
+	sawState bool // a member has answered with an application's state
 	faults   faults
 	standing standing
 	serf     *serf.Node // nil in the plain family
@@ -147,7 +153,8 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 		cfg: cfg, name: []byte(cfg.Name), versions: cfg.Family.versions().Bytes(), env: env, transport: transport,
 		log: cfg.Log, writer: writer, started: time.Now(), armed: never,
 		outbound: make(chan struct{}, cfg.Limits.Outbound),
-		stopped:  make(chan struct{}), links: map[*link]struct{}{},
+		sending:  make(chan struct{}, cfg.Limits.Outbound), stating: make(chan struct{}, 1),
+		stopped: make(chan struct{}), links: map[*link]struct{}{},
 		dir: directory{limit: cfg.Limits.Members},
 	}
 	if m.log == nil {
@@ -161,11 +168,15 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.unblocked.L = &m.mu
 	m.limits.relays, m.limits.conflicts = guard.PerSecond(cfg.Limits.Relays), guard.PerSecond(1)
 	m.trusts = cfg.Trusting || cfg.Keys != nil && !cfg.AcceptPlain
-	m.gossip.limit = cfg.Limits.Broadcasts
 	m.rng = rand.New(rand.NewPCG(seeds(cfg.Seed)))
 	m.seqBase = m.rng.Uint32()
 	if cfg.Family.hasSerf() {
 		m.serf = newSerf(m)
+	}
+	if cfg.ClockFile != "" {
+		if err := m.serf.KeepClocks(cfg.ClockFile); err != nil {
+			return nil, err
+		}
 	}
 	if !cfg.NoCoordinates && cfg.Family.hasSerf() {
 		if m.vivaldi, err = vivaldi.NewMember[swim.ID](vivaldi.Serf(), m.rng); err != nil {
@@ -180,6 +191,7 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.cfg.Protocol.Sizer = newSizer(m)
 	m.cfg.Protocol.PacketBytes = cfg.PacketBytes - env.Overhead() - compoundBytes
 	m.cfg.Protocol.ReapAfter = cmp.Or(cfg.Protocol.ReapAfter, reapAfter)
+	m.cfg.Protocol.PingerClears = cfg.Protocol.PingerClears || cfg.Visitor // nobody refutes what a visitor keeps to itself
 	m.node = swim.NewNode(self, &m.cfg.Protocol, &swim.DenseTable{}, m.rng)
 	m.policy.Policy = lifeguard.New(m.cfg.Protocol, cfg.Lifeguard)
 	m.policy.AdjustHealth(cfg.FirstDoubt)
@@ -218,41 +230,6 @@ func seeds(seed uint64) (uint64, uint64) {
 	return binary.LittleEndian.Uint64(b[:8]), binary.LittleEndian.Uint64(b[8:])
 }
 
-func advertised(cfg *Config, bound netip.AddrPort) (netip.AddrPort, error) {
-	a := unmap(cfg.Advertise)
-	if !cfg.Advertise.IsValid() {
-		a = bound
-	}
-	if a.Port() == 0 {
-		a = netip.AddrPortFrom(a.Addr(), bound.Port())
-	}
-	if !a.Addr().IsUnspecified() {
-		return a, nil
-	}
-	ip, err := interfaceAddr(a.Addr().Is4())
-	if err != nil {
-		return a, err
-	}
-	return netip.AddrPortFrom(ip, a.Port()), nil
-}
-
-// interfaceAddr is the first private address of this machine, as memberlist takes it.
-func interfaceAddr(want4 bool) (netip.Addr, error) {
-	addrs, err := net.InterfaceAddrs()
-	if err != nil {
-		return netip.Addr{}, err
-	}
-	for _, a := range addrs {
-		if p, ok := a.(*net.IPNet); ok {
-			ip, _ := netip.AddrFromSlice(p.IP)
-			if ip = ip.Unmap(); ip.IsPrivate() && (ip.Is4() || !want4) {
-				return ip, nil
-			}
-		}
-	}
-	return netip.Addr{}, errors.New("live: bound to every address, and none of this machine's is private; want Config.Advertise")
-}
-
 // now is the core's time.
 func (m *Member) now() time.Duration { return time.Since(m.started) }
 
@@ -276,7 +253,7 @@ func (m *Member) settle(now time.Duration) {
 // is stopped is taken out: so it is stopped, and the spare one is set.
 func (m *Member) arm(now time.Duration) {
 	// What is overdue waits while a member that was late reads first.
-	due := max(min(m.node.Deadline(), m.gossip.deadline(), m.faults.deadline()), m.drainUntil)
+	due := max(min(m.node.Deadline(), m.gossip.deadline(), m.doubts.deadline(), m.faults.deadline()), m.drainUntil)
 	if due == m.armed || m.isEnd {
 		return
 	}
@@ -309,6 +286,7 @@ func (m *Member) wake() {
 	m.faults.release(m, now)
 	m.spreadBroadcasts(now)
 	m.askForPlace(now)
+	m.pingDoubted(now)
 	m.node.Tick(now, &m.out)
 	m.settle(now)
 	m.trim(now)
@@ -326,7 +304,7 @@ func (m *Member) trim(now time.Duration) {
 		m.claims, m.nextClaim = nil, 0
 	}
 	if now > m.shareUntil {
-		m.shared = nil
+		m.shared = list{}
 	}
 	if m.node.Compact() {
 		m.out = swim.Output{}

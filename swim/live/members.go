@@ -85,8 +85,11 @@ func (m *Member) peer(id swim.ID, now time.Duration) (Peer, bool) {
 		return Peer{}, false
 	}
 	e := m.node.Lookup(id)
-	if e.State == swim.Unknown {
+	if e.State == swim.Unknown || !e.State.InGroup() && m.serf.IsPruned(id) {
 		return Peer{}, false
+	}
+	if e.State == swim.Faulty && m.serf.HasLeft(id) {
+		e.State = swim.Left
 	}
 	x := Peer{
 		Name: string(p.name()), Addr: p.addr(), State: e.State, Leaving: m.serf.IsLeaving(id, now), Incarnation: e.Incarnation,

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/go-sockaddr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -29,4 +30,20 @@ func TestAStreamToAHostThatGoesMeanwhileIsRefused(t *testing.T) {
 			require.False(t, errors.Is(err, t.Context().Err()))
 		}
 	})
+}
+
+// On any machine, a member bound to every address announces what memberlist would.
+func TestThePrivateAddressIsMemberlists(t *testing.T) {
+	want, err := sockaddr.GetPrivateIP()
+	require.NoError(t, err)
+	cfg := live.LAN("m")
+	cfg.Transport = new(live.Network).ListenAt(netip.MustParseAddrPort("0.0.0.0:7946"))
+	m, err := live.Start(cfg)
+	if want == "" {
+		assert.ErrorContains(t, err, "want Config.Advertise")
+		return
+	}
+	require.NoError(t, err)
+	assert.Equal(t, want, m.Addr().Addr().String())
+	require.NoError(t, m.Shutdown())
 }

@@ -45,7 +45,11 @@ func (m *Member) readPackets() {
 	defer m.work.Done()
 	reader := m.env.NewPacketReader()
 	// One byte more than is taken tells what was cut off.
-	buf := make([]byte, min(m.cfg.PacketBytes+wire.ChecksumBytes, m.cfg.Limits.Datagram)+1)
+	size := m.cfg.Limits.Datagram
+	if m.cfg.Application == nil && !m.cfg.Visitor {
+		size = min(size, m.cfg.PacketBytes+wire.ChecksumBytes)
+	}
+	buf := make([]byte, size+1)
 	var trouble error
 	for {
 		n, from, err := m.transport.ReadPacket(buf)

@@ -2,6 +2,7 @@ package live
 
 import (
 	"net/netip"
+	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
@@ -17,11 +18,11 @@ func (m *Member) send(s *swim.Send, now time.Duration) {
 	msg := &s.Message
 	switch {
 	case msg.Kind == swim.PushPullReply:
-		m.list = m.listOf(msg.Updates, m.joinEcho)
+		m.list = m.listOf(m.shown(msg.Updates, m.asking), m.asking.Join)
 	case msg.Kind == swim.PushPull && s.To == stranger:
-		m.list = m.listOf(msg.Updates, true)
+		m.list = m.listOf(m.shown(msg.Updates, nil), true)
 	case msg.Kind == swim.PushPull:
-		m.exchangeWith(s.To, msg.Updates)
+		m.exchangeWith(s.To, m.shown(msg.Updates, nil))
 	case msg.Kind == swim.Ping && msg.Stream:
 		m.pingOverStream(s.To, msg.Seq)
 	default:
@@ -95,7 +96,7 @@ func (m *Member) write(packet []byte, to netip.AddrPort) {
 // is all that is known of it.
 func (m *Member) appendUpdate(b []byte, u swim.Update) []byte {
 	p := m.dir.at(u.Member)
-	if p == nil {
+	if p == nil || !m.spreads(u) {
 		return b
 	}
 	switch u.State {
@@ -162,17 +163,35 @@ func (s *sizer) UpdateBytes(u swim.Update) int {
 	return partBytes + len(s.body)
 }
 
-// takeList takes the list that the core has just had made; nil if it has not.
-func (m *Member) takeList() []byte {
-	list := m.list
-	m.list = nil
-	return list
+// list is this member's part in a push/pull.
+type list struct {
+	header  wire.PushPullHeader
+	rows    []byte // they lie in message
+	message []byte // with Serf's state, if there is Serf; nil: there is no list
+}
+
+// with is the message with an application's state.
+func (l *list) with(state []byte) []byte {
+	if len(state) == 0 {
+		return l.message
+	}
+	header := l.header
+	header.UserStateLen = len(state)
+	return slices.Concat(header.Append(nil), l.rows, state)
+}
+
+// takeList takes the list that the core has just had made, if it has.
+func (m *Member) takeList() list {
+	made := m.list
+	m.list = list{}
+	return made
 }
 
 // listOf is a list of members as a push/pull has it.
-func (m *Member) listOf(updates []swim.Update, join bool) []byte {
+func (m *Member) listOf(updates []swim.Update, join bool) list {
 	const room = 64 // for the header, which counts the rows
-	b, user, n := make([]byte, room, room+128*len(updates)), m.serf.State(), 0
+	user := m.serf.State()
+	b, n := make([]byte, room, room+128*len(updates)+len(user)), 0
 	for _, u := range updates {
 		p := m.dir.at(u.Member)
 		if p == nil {
@@ -184,8 +203,9 @@ func (m *Member) listOf(updates []swim.Update, join bool) []byte {
 		n++
 		b = (&wire.Row{Name: p.name(), Addr: p.announced(), Meta: p.meta(), Incarnation: u.Incarnation, State: wire.ListedAs(u.State), Vsn: m.versionsOf(u.Member)}).Append(b)
 	}
-	head := (&wire.PushPullHeader{Nodes: n, UserStateLen: len(user), Join: join}).Append(nil)
-	b = b[room-len(head):]
-	copy(b, head)
-	return append(b, user...)
+	header := wire.PushPullHeader{Nodes: n, UserStateLen: len(user), Join: join}
+	head, end := header.Append(nil), len(b)
+	b = append(b, user...)
+	copy(b[room-len(head):], head)
+	return list{header, b[room:end], b[room-len(head):]}
 }

@@ -38,6 +38,20 @@ func (m *Member) Ask(ctx context.Context, q serf.Question) (<-chan serf.Answer, 
 	return answers, err
 }
 
+// UserEvent sends an event to all members, as "serf event" does; each gets it once, this one too ([UserMessage]).
+// Push/pulls repair what gossip loses of the last 512. With coalesce, Serf's agents may deliver only the last of
+// several events of one name. Name and payload must fit a datagram.
+func (m *Member) UserEvent(name string, payload []byte, coalesce bool) error {
+	if m.serf == nil {
+		return fmt.Errorf("live: %s: the %v family has no user events; want Broadcast", m.cfg.Name, m.cfg.Family)
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	now := m.now()
+	defer m.settle(now)
+	return m.serf.UserEvent(name, payload, coalesce, func(message []byte) error { return m.queueOwn("", message, now) })
+}
+
 // RetransmitTime is how long this member goes on repeating an update in a group as large as now:
 // after that long nearly all have heard of a member that has just joined.
 func (m *Member) RetransmitTime() time.Duration {
@@ -48,11 +62,14 @@ func (m *Member) RetransmitTime() time.Duration {
 
 // userMessage takes in a message of the application's, which is Serf's where there is Serf.
 func (m *Member) userMessage(data []byte, now time.Duration) {
-	if m.serf == nil {
+	switch {
+	case m.serf != nil:
+		m.serf.Message(data, now)
+	case m.cfg.Application != nil:
+		m.receiveLater(data)
+	default:
 		m.publish(Event{Kind: UserMessage, Payload: copied(data)}, now)
-		return
 	}
-	m.serf.Message(data, now)
 }
 
 func newSerf(m *Member) *serf.Node {
@@ -62,7 +79,15 @@ func newSerf(m *Member) *serf.Node {
 		ProtocolPeriod: c.Protocol.ProtocolPeriod, GossipInterval: c.Protocol.GossipInterval,
 		Answer: c.Queries, Keys: c.Keys, KeyringFile: c.KeyringFile, Plain: c.AcceptPlain || c.SendPlain,
 		Queries: c.Limits.Queries, Events: c.Limits.Events, Relays: c.Limits.Relays, Rand: m.rng, Log: m.log,
+		EventBytes: c.Limits.StreamBytes / 8, ForcedOut: m.forcedOut,
 	}, serfHost{m})
+}
+
+func (m *Member) forcedOut(id swim.ID) {
+	p := m.dir.at(id)
+	p.failed = false
+	m.stats.left++
+	m.publish(Event{Kind: Left, Member: string(p.name()), Incarnation: m.node.Lookup(id).Incarnation, Addr: p.addr()}, m.now())
 }
 
 // serfHost is the member as Serf's protocol sees it, [serf.Host].

@@ -86,10 +86,21 @@ func (m *Member) serve(l *link) {
 		m.mu.Lock()
 		m.unread(err)
 		m.mu.Unlock()
-		m.reply(l, (&wire.ErrorResponse{Text: []byte(err.Error())}).Append(nil))
+		m.reply(l, refusal(err))
 		return
 	}
-	if body := m.answerStream(in, l); body != nil {
+	var body []byte
+	switch {
+	case in.Type == wire.TypePushPull:
+		body = m.answerList(&in.PushPull, l)
+	case in.Type == wire.TypeUser && m.cfg.Application != nil:
+		m.enterStream()
+		m.mu.Unlock()
+		m.cfg.Application.Receive(in.User.Data)
+	default:
+		body = m.answerStream(in)
+	}
+	if body != nil {
 		m.reply(l, body)
 	}
 }
@@ -112,15 +123,20 @@ func (m *Member) reply(l *link, body []byte) {
 	}
 }
 
-// answerStream gives the answer to what a stream has brought; nil is none.
-func (m *Member) answerStream(in *wire.Incoming, l *link) []byte {
+// enterStream takes the lock for what a stream has brought, and returns the time.
+func (m *Member) enterStream() time.Duration {
 	m.mu.Lock()
-	defer m.mu.Unlock()
 	for m.faults.blocked && !m.isEnd {
 		m.unblocked.Wait()
 	}
-	now := m.now()
 	m.stats.streams.in++
+	return m.now()
+}
+
+// answerStream gives the answer to a stream that brought no list; nil is none.
+func (m *Member) answerStream(in *wire.Incoming) []byte {
+	now := m.enterStream()
+	defer m.mu.Unlock()
 	switch in.Type {
 	case wire.TypePing:
 		if len(in.Ping.Node) > 0 && string(in.Ping.Node) != m.cfg.Name || m.node.Stopped() {
@@ -129,19 +145,6 @@ func (m *Member) answerStream(in *wire.Incoming, l *link) []byte {
 		}
 		m.wasPingedOverStream(now)
 		return (&wire.Ack{SeqNo: in.Ping.SeqNo}).Append(nil)
-	case wire.TypePushPull:
-		m.allow(l.got)
-		if err := m.merge(&in.PushPull, false, now); err != nil {
-			m.log.Warn("list refused", "from", l.RemoteAddr(), "error", err)
-			if errors.Is(err, errOtherGroup) { // the answer would have them join this one
-				return (&wire.ErrorResponse{Text: []byte(err.Error())}).Append(nil)
-			}
-		}
-		m.settle(m.now())
-		m.awaitJoining(&in.PushPull)
-		now = m.now()
-		defer m.settle(now)
-		return m.listFor(&in.PushPull, now) // nil: it has left
 	case wire.TypeUser:
 		m.userMessage(in.User.Data, now)
 		m.settle(now)
@@ -150,6 +153,34 @@ func (m *Member) answerStream(in *wire.Incoming, l *link) []byte {
 	}
 	return nil
 }
+
+// answerList takes in another's list and gives the answer; nil is none, since this member has left.
+func (m *Member) answerList(theirs *wire.PushPull, l *link) []byte {
+	now := m.enterStream()
+	m.allow(l.got)
+	err := m.merge(theirs, false, now)
+	if err != nil {
+		m.log.Warn("list refused", "from", l.RemoteAddr(), "error", err)
+	}
+	if errors.Is(err, errOtherGroup) { // the answer would have them join this one
+		m.mu.Unlock()
+		return refusal(err)
+	}
+	m.settle(m.now())
+	m.awaitJoining(theirs)
+	own, relays := m.listFor(theirs, m.now()), m.sawState
+	m.mu.Unlock()
+	switch {
+	case err != nil || own.message == nil:
+	case m.cfg.Application != nil:
+		return m.answerWithState(&own, theirs, l)
+	case relays:
+		return m.answerWithRelayedState(&own, theirs, l)
+	}
+	return own.message
+}
+
+func refusal(err error) []byte { return (&wire.ErrorResponse{Text: []byte(err.Error())}).Append(nil) }
 
 // awaitJoining waits for the ack of whoever joins alone, without the lock: it is then on the lists of all
 // who join after it, and gossip need not tell them.
@@ -175,18 +206,19 @@ const longList = 64 << 10
 // listFor is the answer to another's list, also for those whose own is refused: they find out by
 // it. It is made under the lock, for whoever asks;
 // so a long one serves all for ten times as long as it took to make.
-func (m *Member) listFor(theirs *wire.PushPull, now time.Duration) []byte {
+func (m *Member) listFor(theirs *wire.PushPull, now time.Duration) list {
 	if now < m.shareUntil {
 		return m.shared
 	}
-	m.joinEcho = theirs.Join
+	m.asking = theirs
 	m.node.Handle(now, stranger, &swim.Message{Kind: swim.PushPull, Stream: true}, &m.out)
 	m.settle(now)
-	list := m.takeList()
-	if len(list) > longList {
-		m.shared, m.shareUntil = list, now+10*(m.now()-now)
+	m.asking = nil
+	own := m.takeList()
+	if len(own.message) > longList && (!m.cfg.Visitor || own.header.Nodes > 1) { // a visitor's short list serves no joining member
+		m.shared, m.shareUntil = own, now+10*(m.now()-now)
 	}
-	return list
+	return own
 }
 
 // atATime is how many rows of a list are read until others may have the lock.
@@ -234,6 +266,7 @@ func (m *Member) merge(p *wire.PushPull, vouched bool, now time.Duration) error 
 		return odd
 	}
 	m.serf.Merge(p.UserState, vouched)
+	m.serf.Repair(p.UserState, now)
 	m.stats.exchanges++
 	return nil
 }
@@ -255,16 +288,19 @@ func (m *Member) exchangeWith(id swim.ID, updates []swim.Update) {
 		if !m.trusts && p.heard == 0 {
 			return // its address may be made up
 		}
+		if m.serf.HasLeft(id) || m.cfg.Visitor && m.node.GroupSize() > 1 { // a visitor seeks only its own way back
+			return
+		}
 		if p.vsn.UnderstandsStreamPing() {
 			name = p.name()
 		}
 	}
-	to, list := p.addr(), m.listOf(updates, false)
+	to, own := p.addr(), m.listOf(updates, false)
 	m.stream(func(ctx context.Context) {
 		if name != nil && !m.isAt(ctx, to, name) {
 			return
 		}
-		if err := m.exchange(ctx, to, list, false); err != nil {
+		if err := m.exchange(ctx, to, &own, false); err != nil {
 			m.log.Debug("push/pull", "with", to, "error", err)
 		}
 	})
@@ -293,41 +329,54 @@ func (m *Member) stream(f func(context.Context)) {
 }
 
 // ask opens a stream, says one thing and hears the answer.
-func (m *Member) ask(ctx context.Context, to netip.AddrPort, message []byte) (*wire.Incoming, error) {
+func (m *Member) ask(ctx context.Context, to netip.AddrPort, message []byte) (in *wire.Incoming, err error) {
+	err = m.request(ctx, to, message, func(l *link) (err error) {
+		in, err = m.env.ReadAnswer(l)
+		return err
+	})
+	switch {
+	case errors.Is(err, wire.TooLarge):
+		return nil, fmt.Errorf("%w (Limits.StreamBytes)", err)
+	case err != nil:
+		return nil, err
+	case in.Type == wire.TypeError:
+		return nil, refused(in.Error.Text)
+	}
+	return in, nil
+}
+
+// request opens a stream, says one thing, and closes the stream after then has returned.
+func (m *Member) request(ctx context.Context, to netip.AddrPort, message []byte, then func(*link) error) error {
 	b, err := m.env.AppendRequest(nil, message)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := m.opens(ctx, to); err != nil {
-		return nil, err
+		return err
 	}
 	conn, err := m.transport.Dial(ctx, to)
 	if err != nil {
 		m.mu.Lock()
 		m.stats.sendErrors++
 		m.mu.Unlock()
-		return nil, err
+		return err
 	}
 	l := m.track(conn, false)
 	if l == nil {
-		return nil, net.ErrClosed
+		return net.ErrClosed
 	}
 	defer m.untrack(l)
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	if _, err := l.Write(b); err != nil {
-		return nil, unanswered(ctx, err)
+		return unanswered(ctx, err)
 	}
 	m.mu.Lock()
 	m.stats.streams.out += uint64(len(b))
 	m.mu.Unlock()
-	in, err := m.env.ReadAnswer(l)
-	switch {
-	case err != nil:
-		return nil, unanswered(ctx, err)
-	case in.Type == wire.TypeError:
-		return nil, refused(in.Error.Text)
+	if err := then(l); err != nil {
+		return unanswered(ctx, err)
 	}
-	return in, nil
+	return nil
 }
 
 // unanswered says what an error of a stream that was opened comes to.
@@ -348,24 +397,40 @@ func (e refused) Error() string { return "refused: " + string(e) }
 
 // exchange exchanges lists with whoever is at an address. Where the application has asked for it,
 // their list is taken at its word.
-func (m *Member) exchange(ctx context.Context, to netip.AddrPort, list []byte, vouched bool) error {
-	in, err := m.ask(ctx, to, list)
+func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, vouched bool) error {
+	app, message := m.cfg.Application, own.message
+	if app != nil {
+		message = own.with(app.State(own.header.Join))
+	}
+	theirs, err := m.askForList(ctx, to, message)
 	if err != nil {
 		return err
 	}
-	if in.Type != wire.TypePushPull {
-		return fmt.Errorf("answered with %v; want its list", in.Type)
-	}
-	own := m.ownRow(&in.PushPull)
+	row := m.ownRow(theirs)
 	m.mu.Lock()
-	defer m.mu.Unlock()
 	now := m.now()
 	m.allowance = 4 * maxAllowance // it was asked for
-	if err = m.merge(&in.PushPull, vouched, now); err == nil {
-		m.listedBy(to, own, now)
+	if err = m.merge(theirs, vouched, now); err == nil {
+		m.listedBy(to, row, now)
+		m.noteState(to, theirs)
 	}
 	m.settle(m.now())
+	m.mu.Unlock()
+	if err == nil && app != nil && len(theirs.UserState) > 0 {
+		app.Merge(theirs.UserState, own.header.Join)
+	}
 	return err
+}
+
+func (m *Member) askForList(ctx context.Context, to netip.AddrPort, message []byte) (*wire.PushPull, error) {
+	in, err := m.ask(ctx, to, message)
+	if err != nil {
+		return nil, err
+	}
+	if in.Type != wire.TypePushPull {
+		return nil, fmt.Errorf("answered with %v; want its list", in.Type)
+	}
+	return &in.PushPull, nil
 }
 
 // pingOverStream pings a target that did not answer in time where datagrams may

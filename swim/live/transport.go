@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+
+	"github.com/hashicorp/go-sockaddr"
 )
 
 // Transport is a member's way to the others: datagrams that may be lost, and
@@ -92,4 +94,35 @@ func (t *sockets) Close() error { return errors.Join(t.udp.Close(), t.tcp.Close(
 // unmap gives an IPv4 address in its short form, so that equal ones are equal.
 func unmap(a netip.AddrPort) netip.AddrPort {
 	return netip.AddrPortFrom(a.Addr().Unmap(), a.Port())
+}
+
+func advertised(cfg *Config, bound netip.AddrPort) (netip.AddrPort, error) {
+	a := unmap(cfg.Advertise)
+	if !cfg.Advertise.IsValid() {
+		a = bound
+	}
+	if a.Port() == 0 {
+		a = netip.AddrPortFrom(a.Addr(), bound.Port())
+	}
+	if !a.Addr().IsUnspecified() {
+		return a, nil
+	}
+	ip, err := privateAddr()
+	if err != nil {
+		return a, err
+	}
+	return netip.AddrPortFrom(ip, a.Port()), nil
+}
+
+// privateAddr is the address that memberlist announces on this machine, by the library that it asks.
+func privateAddr() (netip.Addr, error) {
+	text, err := sockaddr.GetPrivateIP()
+	if err != nil {
+		return netip.Addr{}, fmt.Errorf("live: bound to every address, and looking for a private one: %w; want Config.Advertise", err)
+	}
+	ip, err := netip.ParseAddr(text)
+	if err != nil {
+		return ip, errors.New("live: bound to every address, and none of this machine's is private; want Config.Advertise")
+	}
+	return ip.Unmap(), nil
 }

@@ -24,7 +24,7 @@ func (m *Member) accusation(kind swim.Kind, node, from []byte, incarnation uint3
 		m.refuse(guard.UnknownMember)
 		return
 	}
-	by := id
+	by := m.source(kind, id)
 	if state != swim.Left {
 		by = swim.Nobody
 		if author, ok := m.dir.find(from); ok && m.node.Lookup(author).State.InGroup() {
@@ -70,7 +70,7 @@ func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
 	}
 	id := m.dir.add(a.Node)
 	m.dir.at(id).is(a.Addr, vsn, a.Meta)
-	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: id, State: swim.Alive}, now)
+	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(kind, id), State: swim.Alive}, now)
 }
 
 // aliveAgain takes in an update about a member that is on the list. Only a new incarnation
@@ -94,6 +94,7 @@ func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr neti
 	}
 	if pardoned {
 		m.node.Reap(id)
+		kind = swim.PushPullReply // it may be hearsay, as a row of a list is
 	}
 	changed := addr != p.addr() || vsn != p.vsn || string(a.Meta) != string(p.meta())
 	if addr != p.addr() {
@@ -105,7 +106,7 @@ func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr neti
 	}
 	p.is(announced, vsn, a.Meta)
 	p.told = false // it may have been started again
-	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: id, State: swim.Alive}, now)
+	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(kind, id), State: swim.Alive}, now)
 	if changed && e.State.InGroup() {
 		m.publish(Event{Kind: Updated, Member: string(p.name()), By: string(p.name()), Incarnation: a.Incarnation}, now)
 	}
@@ -144,7 +145,7 @@ func (m *Member) aliveSelf(kind swim.Kind, e swim.Entry, p *peer, a *wire.Alive,
 func (m *Member) mayBePardoned(kind swim.Kind, e swim.Entry, p *peer, addr netip.AddrPort, now time.Duration) bool {
 	forgotten := !e.State.InGroup() && now-p.since >= m.cfg.Protocol.GossipToTheDead
 	if addr == p.addr() {
-		return forgotten
+		return forgotten || m.cfg.Visitor && e.State == swim.Faulty // a visitor's own verdict is never refuted
 	}
 	// A member that joins while its end is still gossiped must find that end in the answer, and refute it.
 	return m.mayMove(e, p, now) && (forgotten || kind == swim.Gossip)

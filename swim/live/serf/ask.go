@@ -138,6 +138,7 @@ func (n *Node) Ask(ctx context.Context, q Question, now time.Duration) (<-chan A
 	}
 	n.heardQueries.add(query.key())
 	witness(&n.queryClock, a.ltime)
+	n.saveClocks()
 	n.asking = append(n.asking, a)
 	n.host.Go(timeout, func(over context.Context) {
 		select {

@@ -2,13 +2,16 @@
 // it: logical clocks, the intents to join and to leave, queries and their answers, relays,
 // and the queries by which Serf changes a group's keys.
 //
-//	                 ┌──────────────── Node ────────────────┐
-//	Message(data)    │  node.go     clocks, intents, events │  Host.Spread   to all, by gossip
-//	────────────────▶│  query.go    answers, relays         │ ───────────────────────────────▶
-//	State, Merge     │  ask.go      questions of one's own  │  Host.Send     to one member
-//	◀───────────────▶│  filter.go   who is asked            │ ───────────────────────────────▶
-//	Ask, Join, Leave │  keys.go     the keyring             │  Host.Queried, Host.UserEvent
-//	────────────────▶│  message.go  what is on the wire     │ ───────────────────────────────▶
+//	                 ┌───────────────── Node ───────────────┐
+//	Message(data)    │  node.go       clocks                │  Host.Spread   to all, by gossip
+//	────────────────▶│  intent.go     joins and leaves      │ ───────────────────────────────▶
+//	State, Merge,    │  event.go      user events           │  Host.Send     to one member
+//	Repair           │  query.go      answers, relays       │ ───────────────────────────────▶
+//	◀───────────────▶│  ask.go        own questions         │  Host.Queried, Host.UserEvent
+//	Ask, UserEvent,  │  filter.go     who is asked          │ ───────────────────────────────▶
+//	Join, Leave      │  keys.go       the keyring           │
+//	────────────────▶│  clockfile.go  clocks on disk        │
+//	                 │  message.go    what is on the wire   │
 //	                 └──────────────────────────────────────┘
 //
 // A [Node] is a state machine beside [swim.Node]. It has no socket and no lock: package live,

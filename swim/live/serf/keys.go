@@ -125,12 +125,17 @@ func SaveKeyring(path string, ring *wire.Keyring) error {
 	if err != nil {
 		return err
 	}
+	return writeWhole(path, b)
+}
+
+// writeWhole replaces a file by a line of text, so that it is whole at any time.
+func writeWhole(path string, b []byte) error {
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-*") // 0600
 	if err != nil {
 		return err
 	}
 	_, err = f.Write(append(b, '\n'))
-	if err = errors.Join(err, f.Close()); err == nil {
+	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
 		err = os.Rename(f.Name(), path)
 	}
 	if err != nil {

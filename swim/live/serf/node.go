@@ -32,6 +32,10 @@ type Config struct {
 	Queries, Events, Relays int
 	Rand                    *rand.Rand
 	Log                     *slog.Logger
+	// EventBytes is how much memory the recent events may take that a push/pull repeats; 0 is 1 MiB.
+	EventBytes int
+	// ForcedOut is told of a failed member that now counts as left, by Serf's force-leave; it may be nil.
+	ForcedOut func(swim.ID)
 }
 
 // Host is the member that a [Node] is part of. The node calls it with the member's lock held.
@@ -92,10 +96,12 @@ type Node struct {
 	intents                       []intent // by handle
 	leaving                       bool     // this member is
 
-	heardIntents, heardEvents, heardQueries recent
-	queries, events, relays                 guard.Rate
-	answeringUsers, answeringOwn            int
-	asking                                  []*asking // this member's questions, in the order of time
+	heardIntents, heardQueries       recent
+	history                          history
+	clockFile                        *clockFile // nil: the clocks end with the process
+	queries, events, repairs, relays guard.Rate
+	answeringUsers, answeringOwn     int
+	asking                           []*asking // this member's questions, in the order of time
 
 	changing sync.Mutex // of the keys; never with the host's lock
 	counts   Counts
@@ -104,18 +110,13 @@ type Node struct {
 // Counts is what a node has done so far.
 type Counts struct{ Queries, Responses, Relays, Asked, Answers uint64 }
 
-// intent is the last join or leave that a member has announced.
-type intent struct {
-	time     uint64        // Serf's; 0: none
-	leavesBy time.Duration // until then it is believed that it is about to leave; 0: it has not said so
-}
-
 // NewNode makes the node of a member.
 func NewNode(cfg Config, host Host) *Node {
 	return &Node{
 		cfg: cfg, host: host,
-		heardIntents: recent{size: 64}, heardEvents: recent{size: 1024}, heardQueries: recent{size: 1024},
+		heardIntents: recent{size: 64}, heardQueries: recent{size: 1024},
 		queries: guard.PerSecond(cfg.Queries), events: guard.PerSecond(cfg.Events), relays: guard.PerSecond(cfg.Relays),
+		repairs: guard.PerSecond(repairsPerEvent * cfg.Events),
 	}
 }
 
@@ -138,18 +139,17 @@ func (n *Node) Message(data []byte, now time.Duration) {
 	case TypeLeave:
 		var x Leave
 		if !n.heardIntents.has(data) && n.read(data, &x) {
-			n.intended(x.Node, x.LTime, true, data, now)
+			n.intended(x.Node, x.LTime, &x, data, now)
 		}
 	case TypeJoin:
 		var x Join
 		if !n.heardIntents.has(data) && n.read(data, &x) {
-			n.intended(x.Node, x.LTime, false, data, now)
+			n.intended(x.Node, x.LTime, nil, data, now)
 		}
 	case TypeUserEvent:
 		var x UserEvent
-		if n.read(data, &x) && n.isNew(&n.eventClock, n.firstEvent, &n.heardEvents, &n.events, x.LTime, data, now) {
-			n.host.UserEvent(x.Name, x.Payload)
-			n.passOn(data)
+		if n.read(data, &x) {
+			n.heardEvent(&x, data, now)
 		}
 	case TypeQuery:
 		var x Query
@@ -185,12 +185,12 @@ func (n *Node) passOn(data []byte) {
 	}
 }
 
-// State is what Serf adds to a push/pull: its clocks.
+// State is what Serf adds to a push/pull: its clocks and the recent events.
 func (n *Node) State() []byte {
 	if n == nil {
 		return nil
 	}
-	return (&wire.SerfPushPull{LTime: n.clock, EventLTime: n.eventClock, QueryLTime: n.queryClock}).Append(nil)
+	return (&wire.SerfPushPull{LTime: n.clock, EventLTime: n.eventClock, QueryLTime: n.queryClock, Events: n.history.events}).Append(nil)
 }
 
 // Merge takes in what another's push/pull has of Serf. With the first one, and by joining, a member
@@ -204,94 +204,27 @@ func (n *Node) Merge(state []byte, joining bool) {
 	if joining || !n.hasMet {
 		n.hasMet = true
 		n.firstEvent, n.firstQuery = min(s.EventLTime, endOfTime), min(s.QueryLTime, endOfTime)
+		if f := n.clockFile; f != nil {
+			n.firstEvent, n.firstQuery = max(n.firstEvent, f.atStart.Events), max(n.firstQuery, f.atStart.Queries)
+		}
 	}
 	witnessList(&n.clock, s.LTime)
 	witnessList(&n.eventClock, s.EventLTime)
 	witnessList(&n.queryClock, s.QueryLTime)
 }
 
-// Join tells all members that this one is here. They might otherwise believe a former life's
-// intent to leave.
-func (n *Node) Join() {
-	if n != nil {
-		n.host.Spread(Encode(&Join{LTime: n.tick(), Node: n.cfg.Name}))
-	}
-}
-
-// Leave spreads the intent to leave, without which Serf's members take one that has left for
-// failed. The channel is closed once the message is out; nil: there is nothing to wait for.
-func (n *Node) Leave() <-chan struct{} {
-	if n == nil {
-		return nil
-	}
-	n.leaving = true
-	return n.host.Spread(Encode(&Leave{LTime: n.tick(), Node: n.cfg.Name}))
-}
-
-func (n *Node) tick() uint64 {
-	n.clock++
-	n.intentOf(Self).time = n.clock
-	return n.clock
-}
-
-func (n *Node) intentOf(id swim.ID) *intent {
-	for int(id) >= len(n.intents) {
-		n.intents = append(n.intents, intent{})
-	}
-	return &n.intents[id]
-}
-
-// IsLeaving says whether it is believed that a member is about to leave.
-func (n *Node) IsLeaving(id swim.ID, now time.Duration) bool {
-	return n != nil && int(id) < len(n.intents) && now < n.intents[id].leavesBy
-}
-
-// Settled says that a member is back, or gone: it is not about to leave any more.
-func (n *Node) Settled(id swim.ID) {
-	if n != nil && int(id) < len(n.intents) {
-		n.intents[id].leavesBy = 0
-	}
-}
-
-// Forget says that another member may get the handle.
-func (n *Node) Forget(id swim.ID) {
-	if n != nil && int(id) < len(n.intents) {
-		n.intents[id] = intent{}
-	}
-}
-
-// leaveWithin is how many protocol periods an announced leave is believed in. Agents
-// leave a few seconds after they have said so. A member that does not has been
-// lied about, and its denial may have been lost: nothing would repeat it.
-const leaveWithin = 30
-
-// intended takes in that a member joins or is about to leave, and passes that on if it is
-// new. What cannot be passed on is not taken in: the member that a forged intent is about
-// could not put it right.
-func (n *Node) intended(node string, at uint64, leaving bool, data []byte, now time.Duration) {
-	if !n.host.HasRoom(data) {
+// Repair takes from another's push/pull the events and the leaves that gossip did not bring. It follows [Node.Merge].
+func (n *Node) Repair(state []byte, now time.Duration) {
+	var h wire.SerfHistory
+	if n == nil || len(state) == 0 || Type(state[0]) != TypePushPull || h.Decode(state[1:]) != nil {
 		return
 	}
-	n.heardIntents.add(data)
-	if isForged(n.clock, at) {
-		n.host.Refuse(guard.NotValid)
-		return
-	}
-	witness(&n.clock, at)
-	id, ok := n.host.Find(node)
-	if !ok || at <= n.intentOf(id).time {
-		return
-	}
-	*n.intentOf(id) = intent{time: at}
-	switch {
-	case !leaving:
-	case id != Self:
-		n.intents[id].leavesBy = now + leaveWithin*n.cfg.ProtocolPeriod
-	case !n.leaving: // it is a former life's
-		n.Join()
-	}
-	n.host.Spread(data)
+	n.repairLeaves(&h)
+	n.repairEvents(&h, now)
 }
+
+// maxRepairs is how many events, and how many leaves, of one push/pull are looked at: the member's lock is held.
+const maxRepairs = 1 << 15
 
 // recent remembers the last messages of others by their hashes. What is taken in of
 // them in a second is bounded, so that a message is remembered for longer than others
@@ -360,23 +293,33 @@ func witnessList(clock *uint64, t uint64) {
 	}
 }
 
-// isNew says whether to accept a message of Serf's users: it is recent, not yet known, and
-// within the rate allowed. From then on it is known.
-func (n *Node) isNew(clock *uint64, first uint64, known *recent, rate *guard.Rate, ltime uint64, key []byte, now time.Duration) bool {
+// isTimely says whether a message of Serf's users may be taken in at its logical time, and if not, why.
+func (n *Node) isTimely(clock, first, ltime uint64) (guard.Refusal, bool) {
 	switch {
-	case !n.hasMet, ltime < first, *clock > memory && ltime < *clock-memory:
-		n.host.Refuse(guard.Old)
+	case !n.hasMet, ltime < first, clock > memory && ltime < clock-memory:
+		return guard.Old, false
+	case isForged(clock, ltime):
+		return guard.NotValid, false
+	}
+	return 0, true
+}
+
+// isNew says whether to accept a query: it is recent, not yet known, and within the rate allowed.
+// From then on it is known.
+func (n *Node) isNew(q *Query, now time.Duration) bool {
+	why, timely := n.isTimely(n.queryClock, n.firstQuery, q.LTime)
+	switch {
+	case !timely:
+		n.host.Refuse(why)
 		return false
-	case isForged(*clock, ltime):
-		n.host.Refuse(guard.NotValid)
+	case n.heardQueries.has(q.key()):
 		return false
-	case known.has(key):
-		return false
-	case !rate.Take(now):
+	case !n.queries.Take(now):
 		n.host.Refuse(guard.TooMany)
 		return false
 	}
-	known.add(key)
-	witness(clock, ltime)
+	n.heardQueries.add(q.key())
+	witness(&n.queryClock, q.LTime)
+	n.saveClocks()
 	return true
 }

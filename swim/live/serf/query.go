@@ -60,7 +60,7 @@ func (n *Node) queried(q *Query, data []byte, now time.Duration) {
 		n.host.Refuse(guard.Oversized)
 		return
 	}
-	if !n.isNew(&n.queryClock, n.firstQuery, &n.heardQueries, &n.queries, q.LTime, q.key(), now) {
+	if !n.isNew(q, now) {
 		return
 	}
 	n.counts.Queries++
@@ -178,7 +178,11 @@ func (n *Node) later(a asked, running *int, most int, f func(context.Context) ([
 	*running++
 	var payload []byte
 	var err error
+	file, times := n.clockFile, n.clocks()
 	n.host.Go(a.timeout, func(ctx context.Context) {
+		if err = file.save(times); err != nil { // first, or a crash would let the query run again
+			return
+		}
 		if payload, err = f(ctx); err == nil {
 			err = ctx.Err()
 		}

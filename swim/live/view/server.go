@@ -61,6 +61,8 @@ type Server struct {
 	log   *log
 	raft  *raft.Raft
 	store *raftboltdb.BoltStore
+	// first is the lowest version to answer with: 1 after a restart, when the empty list would be wrong.
+	first uint64
 
 	rafts  *raft.NetworkTransport
 	closed context.Context
@@ -124,11 +126,39 @@ func (s *Server) start(cfg *Config, t *shared) (err error) {
 	for _, name := range cfg.Servers {
 		all.Servers = append(all.Servers, raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
 	}
-	if err := raft.BootstrapCluster(c, s.store, s.store, snapshots, s.rafts, all); err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
-		return err // otherwise it has a log
+	if err := raft.BootstrapCluster(c, s.store, s.store, snapshots, s.rafts, all); errors.Is(err, raft.ErrCantBootstrap) {
+		s.first = 1 // it has a log
+	} else if err != nil {
+		return err
+	}
+	if err := s.restoreLastView(); err != nil {
+		return fmt.Errorf("%s: %w", file, err)
 	}
 	s.raft, err = raft.NewRaft(c, s.log, s.store, s.store, snapshots, s.rafts)
 	return err
+}
+
+// lastViewKey is where the store keeps the last view that the server has applied.
+var lastViewKey = []byte("swimlab.view")
+
+// restoreLastView reads that view, if the store has one, and has each later one stored before a reader sees it.
+func (s *Server) restoreLastView() error {
+	s.log.keep = func(v View) {
+		b, err := json.Marshal(v)
+		if err == nil {
+			err = s.store.Set(lastViewKey, b)
+		}
+		if err != nil {
+			s.told.Warn("view not stored", "version", v.Version, "error", err)
+		}
+	}
+	b, err := s.store.Get(lastViewKey)
+	if errors.Is(err, raftboltdb.ErrKeyNotFound) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	return json.Unmarshal(b, &s.log.last)
 }
 
 // newLeader is for how long a leader may know less than the one before it. Within a minute, push/pulls have repaired
@@ -168,10 +198,11 @@ func (s *Server) write(every time.Duration) {
 
 // View returns the list of the group's members as soon as this server has the version or a later one.
 // With 0 it returns at once; with the version that the reader has seen last, nothing goes back; with the one after
-// that, it waits for a change.
+// that, it waits for a change. A restarted server that has no view on its disk waits for one.
 func (s *Server) View(ctx context.Context, version uint64) (View, error) {
+	version = max(version, s.first)
 	for {
-		v, changed := s.log.get()
+		v, changed := s.log.newest()
 		if v.Version >= version {
 			return v, nil
 		}

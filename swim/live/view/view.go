@@ -10,7 +10,8 @@
 //
 //   - One order. Versions grow, and a version is the same list at every server.
 //   - Nothing is lost. What [Server.View] has returned is on the disks of a majority of the servers. It survives
-//     the leader's death, a partition, and a restart of all servers.
+//     the leader's death, a partition, and a restart of all servers. A restarted server answers with the view that it
+//     had last, also while it has no leader.
 //   - Nothing goes back. A reader that asks for the version it saw last gets that one or a later one, from any
 //     server. A new leader may know less than the former one did. In its first minute it therefore writes
 //     only what is newer by the members' incarnations, and removes nobody.
@@ -43,12 +44,14 @@ package view
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"net/netip"
 	"slices"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"github.com/hashicorp/raft"
 
@@ -61,7 +64,7 @@ type View struct {
 	Members []Member `json:"members"` // by name, those that have gone included; not to be changed
 }
 
-// Member is one of a view's.
+// Member is one of a view's. A byte of its name or tags that is not UTF-8 is written as \xe9, since JSON has no such bytes.
 type Member struct {
 	Name        string            `json:"name"`
 	Addr        netip.AddrPort    `json:"addr"`
@@ -100,7 +103,7 @@ func (v View) since(peers []live.Peer, isNew bool) change {
 	c := change{To: v.Version}
 	known := make(map[string]bool, len(peers))
 	for _, p := range peers {
-		m := Member{Name: p.Name, Addr: p.Addr, Status: "alive", Tags: p.Tags, Incarnation: p.Incarnation}
+		m := Member{Name: asText(p.Name), Addr: p.Addr, Status: "alive", Tags: tagsAsText(p.Tags), Incarnation: p.Incarnation}
 		if !p.State.InGroup() {
 			m.Status = p.Status()
 		}
@@ -118,11 +121,53 @@ func (v View) since(peers []live.Peer, isNew bool) change {
 	return c
 }
 
+func asText(s string) string {
+	if utf8.ValidString(s) {
+		return s
+	}
+	var text []byte
+	for len(s) > 0 {
+		r, size := utf8.DecodeRuneInString(s)
+		if r == utf8.RuneError && size == 1 {
+			text = fmt.Appendf(text, `\x%02x`, s[0])
+		} else {
+			text = append(text, s[:size]...)
+		}
+		s = s[size:]
+	}
+	return string(text)
+}
+
+func tagsAsText(tags map[string]string) map[string]string {
+	if tags == nil {
+		return nil
+	}
+	text := make(map[string]string, len(tags))
+	for _, tag := range slices.Sorted(maps.Keys(tags)) { // two may read the same
+		text[asText(tag)] = asText(tags[tag])
+	}
+	return text
+}
+
 // log is the view as Raft's log has it: a [raft.FSM].
 type log struct {
 	mu      sync.Mutex
 	view    View
 	changed chan struct{} // closed by the next change
+
+	// After a restart Raft applies its log only once there is a leader. Until it has caught up, readers
+	// get the view that this server had last.
+	last View
+	keep func(View) // stores it; may be nil
+}
+
+// newest is the view for readers.
+func (l *log) newest() (View, <-chan struct{}) {
+	v, changed := l.get()
+	if v.Version < l.last.Version {
+		v = l.last
+	}
+	return v, changed
 }
 
 func (l *log) get() (View, <-chan struct{}) {
@@ -132,6 +177,9 @@ func (l *log) get() (View, <-chan struct{}) {
 }
 
 func (l *log) set(v View) {
+	if l.keep != nil && v.Version > l.last.Version {
+		l.keep(v)
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.view = v

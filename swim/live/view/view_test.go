@@ -26,6 +26,7 @@ import (
 	"github.com/hashicorp/raft"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/bbolt"
 
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live"
@@ -272,9 +273,41 @@ func TestTheViewSurvivesARestartOfAllServers(t *testing.T) {
 		_, err := g.members[0].Join(context.Background(), g.servers[0].Addr().String())
 		require.NoError(g, err)
 		time.Sleep(time.Minute)
-		assert.Zero(g, g.read(g.servers[0], 0).Version, "one of three knows of no majority")
+		assert.Equal(g, v, g.read(g.servers[0], 0), "one of three has no majority, and still has its view")
 		g.start(1)
 		assert.Len(g, g.read(g.servers[1], v.Version).Members, 8)
+	})
+}
+
+// Earlier releases stored Raft's log alone.
+func TestAServerWithoutAStoredViewWaitsForOne(t *testing.T) {
+	inGroup(t, 3, 1, func(g *group) {
+		time.Sleep(repaired)
+		for i := range g.servers {
+			g.kill(i)
+		}
+		db, err := bbolt.Open(filepath.Join(g.dir, g.names[0], "raft.db"), 0o600, nil)
+		require.NoError(g, err)
+		require.NoError(g, db.Update(func(tx *bbolt.Tx) error { return tx.Bucket([]byte("conf")).Delete(lastViewKey) }))
+		require.NoError(g, db.Close())
+		g.start(0)
+		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+		defer cancel()
+		_, err = g.servers[0].View(ctx, 0)
+		assert.ErrorIs(g, err, context.DeadlineExceeded)
+		g.start(1)
+		assert.NotEmpty(g, g.read(g.servers[0], 0).Members)
+	})
+}
+
+func TestTagsThatAreNotUTF8MakeNoNewVersions(t *testing.T) {
+	inGroup(t, 1, 1, func(g *group) {
+		require.NoError(g, g.members[0].SetTags(map[string]string{"city": "Orl\xe9ans", "town": "Sète"}))
+		time.Sleep(2 * time.Minute)
+		v := g.read(g.servers[0], 1)
+		assert.Equal(g, map[string]string{"city": `Orl\xe9ans`, "town": "Sète"}, v.Members[0].Tags)
+		time.Sleep(time.Minute)
+		assert.Equal(g, v.Version, g.read(g.servers[0], 0).Version)
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -168,6 +169,18 @@ func FuzzKeyring(f *testing.F) {
 		if err == nil {
 			_, err = wire.NewKeyring(key)
 			require.NoError(t, err)
+		}
+	})
+}
+
+// Whatever a history holds, reading it ends, and gives no more items than it has bytes.
+func FuzzSerfHistory(f *testing.F) {
+	f.Add((&wire.SerfPushPull{EventBuffer: 3, StatusLTimes: []wire.NodeTime{{Node: []byte("a"), LTime: 5}}}).Append(nil)[1:])
+	f.Add((&wire.SerfPushPull{Events: []wire.SerfEvent{{LTime: 2, Name: []byte("deploy"), Payload: []byte("v2")}}}).Append(nil)[1:])
+	f.Fuzz(func(t *testing.T, body []byte) {
+		var h wire.SerfHistory
+		if h.Decode(body) == nil {
+			require.LessOrEqual(t, len(slices.Collect(h.Events()))+len(slices.Collect(h.Left()))+len(slices.Collect(h.StatusTimes())), len(body))
 		}
 	})
 }

@@ -23,6 +23,9 @@ type field struct {
 	into any
 }
 
+// encoded is a value that is read later, if at all.
+type encoded []byte
+
 // decode reads a struct, whose fields are given in the order in which memberlist declares
 // them: that counts when they come as an array.
 func decode(what string, b []byte, fields ...field) error {
@@ -257,6 +260,10 @@ func (r *reader) set(fields []field, k int) {
 		r.skip()
 	case *[]byte:
 		*p = r.bytes()
+	case *encoded:
+		start := r.i
+		r.skip()
+		*p = r.b[start:r.i:r.i]
 	case *uint32:
 		*p = uint32(r.uint(32))
 	case *uint16:

@@ -1,0 +1,254 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// Application is a program's own part in the gossip of the plain family: memberlist's Delegate. Several goroutines
+// call it at a time, and its methods may call the member, except Shutdown, which waits for them. In a group
+// without keys its input may come from anybody.
+type Application interface {
+	// Receive gets a message that another member sent or broadcast, and may keep it. A broadcast comes several
+	// times. It reaches the whole group only if each application broadcasts again what was new to it.
+	Receive(message []byte)
+	// State is what the member sends in a push/pull, to repair what broadcasts missed; nil is nothing. Join says that
+	// one of the two members is joining.
+	State(join bool) []byte
+	// Merge gets the other member's state, unless that is empty.
+	Merge(state []byte, join bool)
+}
+
+// Broadcast sends a message by gossip to some members, as often as an update; see [Application].Receive. It takes the
+// place of a waiting broadcast that has the same key, unless the key is empty. The message must fit a datagram.
+// A member that is alone drops it.
+func (m *Member) Broadcast(key string, message []byte) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := m.maySend(); err != nil {
+		return err
+	}
+	now := m.now()
+	if err := m.queueOwn(key, message, now); err != nil {
+		return fmt.Errorf("live: broadcast: %w", err)
+	}
+	m.arm(now)
+	return nil
+}
+
+// Send sends a message to one member in a datagram, which may be lost.
+func (m *Member) Send(to string, message []byte) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	addr, err := m.recipient(to)
+	if err != nil {
+		return err
+	}
+	m.writer.Reset()
+	if !m.writer.Add(wire.AppendUser(nil, message)) {
+		return fmt.Errorf("live: to %s: %d bytes do not fit a datagram; want at most %d, or SendStream", to, len(message), m.largestMessage())
+	}
+	now := m.now()
+	m.sealTo(addr, swim.Gossip, now)
+	m.arm(now) // Faults may have delayed it
+	return nil
+}
+
+// SendStream sends a message to one member over a stream. It must be shorter than that member's Limits.StreamBytes.
+// Without an error it was written, which is not to say that it was read: the protocol has no answer.
+func (m *Member) SendStream(ctx context.Context, to string, message []byte) error {
+	m.mu.Lock()
+	addr, err := m.recipient(to)
+	m.mu.Unlock()
+	if err != nil {
+		return err
+	}
+	err = m.inTurn(ctx, func(ctx context.Context) error {
+		return m.request(ctx, addr, (&wire.UserMessage{Data: message}).Append(nil), func(*link) error { return nil })
+	})
+	if err != nil {
+		return fmt.Errorf("live: to %s at %v: %w", to, addr, err)
+	}
+	return nil
+}
+
+func (m *Member) maySend() error {
+	switch {
+	case m.serf != nil:
+		return fmt.Errorf("live: %s: the messages of the %v family are Serf's; want Family Plain, or UserEvent and Ask", m.cfg.Name, m.cfg.Family)
+	case m.isEnd || m.node.Stopped():
+		return net.ErrClosed
+	}
+	return nil
+}
+
+func (m *Member) recipient(name string) (netip.AddrPort, error) {
+	if err := m.maySend(); err != nil {
+		return netip.AddrPort{}, err
+	}
+	id, known := m.dir.find([]byte(name))
+	if !known || !m.node.Lookup(id).State.InGroup() {
+		return netip.AddrPort{}, fmt.Errorf("live: no member of the group is called %q", name)
+	}
+	return m.dir.at(id).addr(), nil
+}
+
+// inTurn has f use a stream for an application once there is a place, within the time-out of streams.
+func (m *Member) inTurn(ctx context.Context, f func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, m.cfg.StreamTimeout)
+	defer cancel()
+	defer context.AfterFunc(m.closed, cancel)()
+	select {
+	case m.sending <- struct{}{}:
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	defer func() { <-m.sending }()
+	m.waitWhileBlocked()
+	return f(ctx)
+}
+
+// mailbox holds the messages of datagrams until the application takes them: a slow one must not hold up acks.
+type mailbox struct {
+	messages [][]byte
+	bytes    int // of those, and of the ones being delivered; 0: no goroutine delivers
+}
+
+const messageOverhead = 32
+
+// receiveLater hands the application a copy of a message, without the lock and in order.
+func (m *Member) receiveLater(data []byte) {
+	size := len(data) + messageOverhead
+	if m.mailbox.bytes+size > m.cfg.Limits.StreamBytes/4 {
+		m.refuse(guard.TooMany)
+		return
+	}
+	if m.mailbox.bytes == 0 {
+		m.work.Go(m.deliver)
+	}
+	m.mailbox = mailbox{append(m.mailbox.messages, copied(data)), m.mailbox.bytes + size}
+}
+
+func (m *Member) deliver() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for m.mailbox.bytes > 0 && !m.isEnd {
+		messages, size := m.mailbox.messages, m.mailbox.bytes
+		m.mailbox.messages = nil
+		m.mu.Unlock()
+		for _, message := range messages {
+			if m.closed.Err() == nil {
+				m.cfg.Application.Receive(message)
+			}
+		}
+		m.mu.Lock()
+		m.mailbox.bytes -= size
+	}
+}
+
+// answerWithState completes the answer to a push/pull with the application's state. One asker at a time has a copy
+// that does not count towards the memory of streams yet.
+func (m *Member) answerWithState(own *list, theirs *wire.PushPull, l *link) []byte {
+	join := theirs.Join
+	if len(theirs.UserState) > 0 {
+		m.cfg.Application.Merge(theirs.UserState, join)
+	}
+	*theirs = wire.PushPull{}
+	l.release()
+	m.stating <- struct{}{}
+	defer func() { <-m.stating }()
+	return lentAnswer(own, m.cfg.Application.State(join), l)
+}
+
+func lentAnswer(own *list, state []byte, l *link) []byte {
+	if len(state) > 0 && l.Lend(len(own.message)+len(state), true) != nil {
+		return nil // the asker tries again
+	}
+	return own.with(state)
+}
+
+// noteState takes in whether the member at an address has answered with an application's state.
+func (m *Member) noteState(from netip.AddrPort, theirs *wire.PushPull) {
+	if m.serf != nil || m.cfg.Application != nil || !m.sawState && len(theirs.UserState) == 0 {
+		return
+	}
+	if id, known := m.dir.byAddr(from); known {
+		m.sawState, m.dir.at(id).stateful = true, len(theirs.UserState) > 0
+	}
+}
+
+var errNoState = errors.New("this member is no instance of the application, and reaches none; join through an instance")
+
+// answerWithRelayedState completes the answer of a member that has no application in a group that has one. It cannot
+// read that state and keeps none, which would grow stale. It hands the asker's to an instance, and returns that one's.
+func (m *Member) answerWithRelayedState(own *list, theirs *wire.PushPull, l *link) []byte {
+	switch {
+	case theirs.Nodes == 0: // a relayed request, which goes no further
+		return refusal(errNoState)
+	case !theirs.Join && len(theirs.UserState) == 0:
+		return own.message
+	case l.Lend(len(theirs.UserState), true) != nil: // for the copy on its way
+		return nil
+	}
+	request := list{header: wire.PushPullHeader{Join: theirs.Join}}
+	request.message = request.header.Append(nil)
+	instances := m.instances(theirs)
+	for _, to := range instances {
+		var answer *wire.PushPull
+		err := m.inTurn(m.closed, func(ctx context.Context) (err error) {
+			ctx, cancel := context.WithTimeout(ctx, m.cfg.StreamTimeout/(maxRelayTries+1)) // the asker waits for one time-out
+			defer cancel()
+			answer, err = m.askForList(ctx, to, request.with(theirs.UserState))
+			return err
+		})
+		if err != nil {
+			answer = &wire.PushPull{}
+		}
+		m.mu.Lock()
+		m.noteState(to, answer)
+		m.mu.Unlock()
+		if err == nil {
+			*theirs = wire.PushPull{}
+			l.release()
+			return lentAnswer(own, answer.UserState, l)
+		}
+	}
+	if m.cfg.Visitor && theirs.Join && len(instances) > 0 {
+		return refusal(errNoState)
+	}
+	return own.message
+}
+
+const maxRelayTries = 3
+
+// instances are the members to ask for state on behalf of another, those first that are known to have some.
+func (m *Member) instances(asker *wire.PushPull) []netip.AddrPort {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	joining := swim.Nobody
+	if asker.Nodes == 1 {
+		for row := range asker.Rows() {
+			joining, _ = m.dir.find(row.Name)
+		}
+	}
+	var known, others []netip.AddrPort
+	for _, id := range m.some(m.node.GroupSize()) {
+		switch p := m.dir.at(id); {
+		case id == joining:
+		case p.stateful:
+			known = append(known, p.addr())
+		default:
+			others = append(others, p.addr())
+		}
+	}
+	all := slices.Concat(known, others)
+	return all[:min(len(all), maxRelayTries)]
+}

@@ -1,0 +1,95 @@
+package serf
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"sync"
+	"time"
+)
+
+// A query says nothing of when it was asked but its logical time. If a whole group restarts, its clocks begin
+// anew, and a recorded query is as good as a new one. Only clocks that outlive the process tell the two apart.
+
+// clocks are the logical times before which a member has seen every query and event that it will take.
+type clocks struct {
+	Events  uint64 `json:"events"`
+	Queries uint64 `json:"queries"`
+}
+
+type clockFile struct {
+	path    string
+	atStart clocks
+	saving  bool // the host's lock guards it
+
+	mu    sync.Mutex // never with the host's lock
+	saved clocks
+}
+
+// KeepClocks continues with the clocks in a file, which it makes if there is none, and keeps them there.
+// It must be called before the node takes in anything.
+func (n *Node) KeepClocks(path string) error {
+	f := &clockFile{path: path}
+	b, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		err = f.write(clocks{})
+	case err == nil && (json.Unmarshal(b, &f.atStart) != nil || max(f.atStart.Events, f.atStart.Queries) >= 2*endOfTime):
+		err = fmt.Errorf(`%s holds no clocks; want such as {"events":7,"queries":3}, or no file`, path)
+	}
+	if err != nil {
+		return fmt.Errorf("live: clock file: %w", err)
+	}
+	f.saved = f.atStart
+	n.clockFile, n.eventClock, n.queryClock = f, f.atStart.Events, f.atStart.Queries
+	return nil
+}
+
+func (n *Node) clocks() clocks { return clocks{n.eventClock, n.queryClock} }
+
+// saveClocks writes the clocks in the background, one file at a time however fast they move.
+func (n *Node) saveClocks() {
+	f := n.clockFile
+	if f == nil || f.saving {
+		return
+	}
+	f.saving = true
+	times := n.clocks()
+	n.host.Go(longest, func(context.Context) {
+		if err := f.save(times); err != nil {
+			n.cfg.Log.Warn("clocks not saved", "error", err)
+		}
+	}, func(time.Duration) {
+		if f.saving = false; n.clocks() != times {
+			n.saveClocks()
+		}
+	})
+}
+
+// save returns when the file has these times or later ones. Without a file it does nothing.
+func (f *clockFile) save(c clocks) error {
+	if f == nil {
+		return nil
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	c = clocks{max(c.Events, f.saved.Events), max(c.Queries, f.saved.Queries)}
+	if c == f.saved {
+		return nil
+	}
+	return f.write(c)
+}
+
+func (f *clockFile) write(c clocks) error {
+	b, err := json.Marshal(c)
+	if err == nil {
+		err = writeWhole(f.path, b)
+	}
+	if err == nil {
+		f.saved = c
+	}
+	return err
+}

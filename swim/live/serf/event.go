@@ -1,0 +1,122 @@
+package serf
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// history holds the recent user events. They tell a new event from a repeated one, and go into every push/pull,
+// which repairs what gossip has lost of a burst.
+type history struct {
+	events []wire.SerfEvent // in the order of compareEvents
+	bytes  int
+	first  uint64 // events before this time were dropped, and would be taken for new
+}
+
+const (
+	// eventOverhead is what an event takes beside its name and payload, in memory and in a push/pull.
+	eventOverhead = 64
+	// repairsPerEvent is how many more events may come by push/pull than by gossip, in a second. Those are not
+	// passed on, and a whole burst comes at once.
+	repairsPerEvent = 16
+)
+
+func compareEvents(a, b wire.SerfEvent) int {
+	if a.LTime != b.LTime {
+		return cmp.Compare(a.LTime, b.LTime)
+	}
+	return cmp.Or(bytes.Compare(a.Name, b.Name), bytes.Compare(a.Payload, b.Payload))
+}
+
+func sizeOf(e wire.SerfEvent) int { return eventOverhead + len(e.Name) + len(e.Payload) }
+
+func (h *history) has(e wire.SerfEvent) bool {
+	_, found := slices.BinarySearchFunc(h.events, e, compareEvents)
+	return found
+}
+
+// add keeps a copy of an event, and drops the oldest: those that the clock has left behind, and those beyond most bytes.
+func (h *history) add(e wire.SerfEvent, clock uint64, most int) {
+	e.Name, e.Payload = bytes.Clone(e.Name), bytes.Clone(e.Payload)
+	at, _ := slices.BinarySearchFunc(h.events, e, compareEvents)
+	h.events, h.bytes = slices.Insert(h.events, at, e), h.bytes+sizeOf(e)
+	old := 0
+	for _, x := range h.events {
+		if h.bytes <= most && x.LTime >= h.first && x.LTime+memory >= clock {
+			break
+		}
+		h.bytes, h.first = h.bytes-sizeOf(x), max(h.first, x.LTime+1)
+		old++
+	}
+	h.events = slices.Delete(h.events, 0, old)
+}
+
+// UserEvent sends an event to all members, this one included. With coalesce, Serf's agents may deliver only the
+// last of several that have one name. The encoded event goes to queue, whose error keeps it from being sent.
+func (n *Node) UserEvent(name string, payload []byte, coalesce bool, queue func(message []byte) error) error {
+	e := wire.SerfEvent{LTime: max(n.eventClock, 1), Name: []byte(name), Payload: payload}
+	raw := Encode(&UserEvent{LTime: e.LTime, Name: name, Payload: payload, CC: coalesce})
+	switch {
+	case n.host.Ended():
+		return net.ErrClosed
+	case name == "":
+		return errors.New("live: an event without a name; want one, such as deploy")
+	}
+	if err := queue(raw); err != nil {
+		return fmt.Errorf("live: event %s: %w", name, err)
+	}
+	n.deliver(e)
+	return nil
+}
+
+// heardEvent takes in an event that came by gossip, and passes it on if it is new.
+func (n *Node) heardEvent(x *UserEvent, data []byte, now time.Duration) {
+	e := wire.SerfEvent{LTime: x.LTime, Name: []byte(x.Name), Payload: x.Payload}
+	why, timely := n.isTimelyEvent(e)
+	switch {
+	case !timely:
+		n.host.Refuse(why)
+	case n.history.has(e):
+	case !n.events.Take(now):
+		n.host.Refuse(guard.TooMany) // a push/pull brings it again
+	default:
+		n.deliver(e)
+		n.passOn(data)
+	}
+}
+
+func (n *Node) repairEvents(h *wire.SerfHistory, now time.Duration) {
+	budget := maxRepairs
+	for e := range h.Events() {
+		if budget--; budget < 0 {
+			return
+		}
+		if _, timely := n.isTimelyEvent(e); !timely || sizeOf(e) > maxEvent || n.history.has(e) {
+			continue
+		}
+		if !n.repairs.Take(now) {
+			n.host.Refuse(guard.TooMany)
+			return
+		}
+		n.deliver(e)
+	}
+}
+
+func (n *Node) isTimelyEvent(e wire.SerfEvent) (guard.Refusal, bool) {
+	return n.isTimely(n.eventClock, max(n.firstEvent, n.history.first), e.LTime)
+}
+
+func (n *Node) deliver(e wire.SerfEvent) {
+	witness(&n.eventClock, e.LTime)
+	n.history.add(e, n.eventClock, cmp.Or(n.cfg.EventBytes, 1<<20))
+	n.saveClocks()
+	n.host.UserEvent(string(e.Name), bytes.Clone(e.Payload))
+}

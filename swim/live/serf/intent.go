@@ -1,0 +1,170 @@
+package serf
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// intent is the last join or leave that a member has announced.
+type intent struct {
+	time     uint64        // Serf's; 0: none
+	leavesBy time.Duration // until then it is believed that it is about to leave; 0: it has not said so
+	left     bool          // it is faulty to memberlist, and has left to Serf
+	pruned   bool          // once it has gone, it is to be listed no more
+}
+
+// Join tells all members that this one is here. They might otherwise believe a former life's
+// intent to leave.
+func (n *Node) Join() {
+	if n != nil {
+		n.host.Spread(Encode(&Join{LTime: n.tick(), Node: n.cfg.Name}))
+	}
+}
+
+// Leave spreads the intent to leave, without which Serf's members take one that has left for
+// failed. The channel is closed once the message is out; nil: there is nothing to wait for.
+func (n *Node) Leave() <-chan struct{} {
+	if n == nil {
+		return nil
+	}
+	n.leaving = true
+	return n.host.Spread(Encode(&Leave{LTime: n.tick(), Node: n.cfg.Name}))
+}
+
+func (n *Node) tick() uint64 {
+	n.clock++
+	n.intentOf(Self).time = n.clock
+	return n.clock
+}
+
+func (n *Node) intentOf(id swim.ID) *intent {
+	for int(id) >= len(n.intents) {
+		n.intents = append(n.intents, intent{})
+	}
+	return &n.intents[id]
+}
+
+// IsLeaving says whether it is believed that a member is about to leave.
+func (n *Node) IsLeaving(id swim.ID, now time.Duration) bool {
+	return n != nil && int(id) < len(n.intents) && now < n.intents[id].leavesBy
+}
+
+// HasLeft says whether a faulty member counts as left: it was about to leave when it failed, or was forced to
+// leave afterwards. Nobody tries to reconnect to it.
+func (n *Node) HasLeft(id swim.ID) bool {
+	return n != nil && int(id) < len(n.intents) && n.intents[id].left
+}
+
+// IsPruned says whether a member that has gone is to be listed no more.
+func (n *Node) IsPruned(id swim.ID) bool {
+	return n != nil && int(id) < len(n.intents) && n.intents[id].pruned
+}
+
+// Failed says that a member was declared faulty.
+func (n *Node) Failed(id swim.ID, now time.Duration) {
+	if !n.IsLeaving(id, now) {
+		n.Settled(id)
+		return
+	}
+	n.intents[id].leavesBy, n.intents[id].left = 0, true
+}
+
+// Settled says that a member is back, or gone: what was said of its leaving holds no more.
+func (n *Node) Settled(id swim.ID) {
+	if n != nil && int(id) < len(n.intents) {
+		n.intents[id] = intent{time: n.intents[id].time}
+	}
+}
+
+// Forget says that another member may get the handle.
+func (n *Node) Forget(id swim.ID) {
+	if n != nil && int(id) < len(n.intents) {
+		n.intents[id] = intent{}
+	}
+}
+
+// leaveWithin is how many protocol periods an announced leave is believed in. Agents
+// leave a few seconds after they have said so. A member that does not has been
+// lied about, and its denial may have been lost: nothing would repeat it.
+const leaveWithin = 30
+
+// intended takes in that a member joins or is about to leave, and passes that on if it is
+// new. What cannot be passed on is not taken in: the member that a forged intent is about
+// could not put it right. For a join, leave is nil.
+func (n *Node) intended(node string, at uint64, leave *Leave, data []byte, now time.Duration) {
+	if !n.host.HasRoom(data) {
+		return
+	}
+	n.heardIntents.add(data)
+	if isForged(n.clock, at) {
+		n.host.Refuse(guard.NotValid)
+		return
+	}
+	witness(&n.clock, at)
+	id, ok := n.host.Find(node)
+	if !ok || at <= n.intentOf(id).time {
+		return
+	}
+	x, state := n.intentOf(id), n.host.Peer(id).State
+	x.time = at
+	switch {
+	case leave == nil:
+		if state.InGroup() {
+			n.Settled(id)
+		}
+	case id == Self:
+		if !n.leaving { // it is a former life's
+			n.Join()
+		}
+	case state == swim.Faulty:
+		x.pruned = x.pruned || leave.Prune
+		n.forceOut(id)
+	default:
+		x.leavesBy, x.pruned = now+leaveWithin*n.cfg.ProtocolPeriod, leave.Prune
+	}
+	n.host.Spread(data)
+}
+
+func (n *Node) forceOut(id swim.ID) {
+	if x := n.intentOf(id); !x.left {
+		x.left = true
+		if n.cfg.ForcedOut != nil {
+			n.cfg.ForcedOut(id)
+		}
+	}
+}
+
+// repairLeaves takes in the leaves of a push/pull that are about failed members, or about this one. Those about
+// members in the group are mostly stale, and memberlist's own rows tell a true one.
+func (n *Node) repairLeaves(h *wire.SerfHistory) {
+	left, budget := map[string]swim.ID{}, maxRepairs
+	for name := range h.Left() {
+		if budget--; budget < 0 {
+			break
+		}
+		id, known := n.host.Find(string(name))
+		if known && (id == Self && !n.leaving || !n.HasLeft(id) && n.host.Peer(id).State == swim.Faulty) {
+			left[string(name)] = id
+		}
+	}
+	if len(left) == 0 {
+		return
+	}
+	for status := range h.StatusTimes() {
+		id, is := left[string(status.Node)]
+		if !is || status.LTime < n.intentOf(id).time || isForged(n.clock, status.LTime) {
+			continue
+		}
+		delete(left, string(status.Node))
+		witness(&n.clock, status.LTime+1) // the time that Serf gives such a leave
+		if id != Self {
+			n.intentOf(id).time = status.LTime + 1
+			n.forceOut(id)
+		} else if n.host.HasRoom(Encode(&Join{Node: n.cfg.Name})) {
+			n.Join()
+		}
+	}
+}

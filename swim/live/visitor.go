@@ -1,0 +1,71 @@
+package live
+
+import (
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// A visitor (Config.Visitor) runs the whole protocol for itself, and so sees what a member sees. What it concludes
+// stays with it. Others hear only of the visitor itself, and what members have just said of themselves.
+
+// spreads says whether an update may go into a datagram.
+func (m *Member) spreads(u swim.Update) bool {
+	return !m.cfg.Visitor || u.From == u.Member && (u.State == swim.Alive || u.State == swim.Left)
+}
+
+// source is whose word an update is that a member is alive or has left. To a visitor, what it finds in a list is
+// nobody's: it may be old, and passed on it could bring back a member that the others have dropped.
+func (m *Member) source(kind swim.Kind, id swim.ID) swim.ID {
+	if m.cfg.Visitor && kind != swim.Gossip {
+		return swim.Nobody
+	}
+	return id
+}
+
+// shown are the rows that go into a push/pull; asker is the list that they answer, if any. A visitor shows its own
+// row, which is the first. A member that joins through it gets the live members, too.
+func (m *Member) shown(rows []swim.Update, asker *wire.PushPull) []swim.Update {
+	switch {
+	case !m.cfg.Visitor:
+		return rows
+	case asker == nil || !asker.Join || asker.Nodes > 1 && m.cfg.RefuseMerge:
+		return rows[:1]
+	}
+	return slices.DeleteFunc(slices.Clone(rows), func(u swim.Update) bool { return u.State != swim.Alive })
+}
+
+// doubts are the members that a visitor suspects by its own probe. They never hear of it and cannot refute, so
+// the visitor pings them every protocol period, and an ack clears them.
+type doubts struct {
+	members []swim.ID
+	next    time.Duration
+}
+
+func (d *doubts) deadline() time.Duration {
+	if len(d.members) == 0 {
+		return never
+	}
+	return d.next
+}
+
+func (m *Member) doubt(id swim.ID, now time.Duration) {
+	if m.cfg.Visitor && !slices.Contains(m.doubts.members, id) {
+		m.doubts = doubts{append(m.doubts.members, id), now}
+	}
+}
+
+func (m *Member) pingDoubted(now time.Duration) {
+	d := &m.doubts
+	if now < d.deadline() {
+		return
+	}
+	d.next = now + m.cfg.Protocol.ProtocolPeriod
+	d.members = slices.DeleteFunc(d.members, func(id swim.ID) bool { return m.node.Stopped() || m.node.Lookup(id).State != swim.Suspect })
+	for _, id := range d.members {
+		// The core pings for whoever asks; the ack that it passes on to a stranger goes nowhere.
+		m.node.Handle(now, stranger, &swim.Message{Kind: swim.PingReq, Target: id}, &m.out)
+	}
+}
