@@ -1,0 +1,62 @@
+package differential
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+var planted = flag.Bool("planted", false, "build swim/live with each of four faults, and see that the random histories find it")
+
+// edit replaces a text in a file of swim/live.
+type edit struct{ file, old, faulty string }
+
+var faults = map[string][]edit{
+	"tells third parties of old leaves": {
+		{"update.go", "forgotten := !e.State.InGroup() &&", "forgotten := e.State == swim.Faulty &&"},
+		{"send.go", "	case msg.Kind == swim.PushPullReply:\n", `	case msg.Kind == swim.PushPullReply:
+		m.node.Each(func(id swim.ID, e swim.Entry) {
+			if e.State == swim.Left {
+				msg.Updates = append(msg.Updates, swim.Update{Member: id, Incarnation: e.Incarnation, State: e.State})
+			}
+		})
+`},
+	},
+	"shortens addresses":               {{"directory.go", "if p.long {", "if false {"}},
+	"visitor spreads its LAN verdicts": {{"visitor.go", "return !m.cfg.Visitor ||", "return true ||"}},
+	"ignores force-leave":              {{"stream.go", "if m.serf.HasLeft(id) ||", "if false ||"}},
+}
+
+// The random histories alone must find each fault, without the known cases.
+func TestPlantedFaultsAreFound(t *testing.T) {
+	if !*planted {
+		t.Skip("builds the tests four times; give -planted, as make chaos does")
+	}
+	for name, edits := range faults {
+		t.Run(name, func(t *testing.T) {
+			dir, replaced := t.TempDir(), map[string]string{}
+			for _, e := range edits {
+				path, err := filepath.Abs(filepath.Join("../../../swim/live", e.file))
+				require.NoError(t, err)
+				source, err := os.ReadFile(path)
+				require.NoError(t, err)
+				require.Contains(t, string(source), e.old, "plant the fault anew")
+				replaced[path] = filepath.Join(dir, e.file)
+				require.NoError(t, os.WriteFile(replaced[path], []byte(strings.Replace(string(source), e.old, e.faulty, 1)), 0o600))
+			}
+			overlay, err := json.Marshal(map[string]any{"Replace": replaced})
+			require.NoError(t, err)
+			require.NoError(t, os.WriteFile(filepath.Join(dir, "overlay.json"), overlay, 0o600))
+			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", filepath.Join(dir, "overlay.json"), "-failfast", "-run", "GentleHistories", ".").CombinedOutput()
+			assert.Contains(t, string(out), "harm with guest")
+			t.Logf("%s", out[:min(len(out), 1500)])
+		})
+	}
+}
