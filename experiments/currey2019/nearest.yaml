@@ -1,5 +1,5 @@
 id: currey2019/nearest
-version: 1
+version: 2
 title: Choice of the nearest of k services by coordinates
 source: {paper: currey2019}
 question: Do coordinates lead a client to the nearest instance of a service?
@@ -21,7 +21,7 @@ trials: {smoke: 1, standard: 20, full: 50}
 recompute: all
 profiles:
   smoke: {sweep: {network.dataset: [synthetic-internet], services: [2, 16]}, set: {run.samples: 200}}
-measure: [stretch, stretch_random, stretch_round_robin, regret_ms, regret_random_ms, regret_round_robin_ms, nearest_found]
+measure: [stretch, regret_ms, regret_random_ms, regret_round_robin_ms, nearest_found]
 figures:
   - name: nearest-regret
     title: Extra round trip by the number of instances
@@ -35,18 +35,6 @@ figures:
     show: [interval]
     x_axis: {label: Instances to choose from, scale: log}
     y_axis: {label: Extra round trip, unit: ms, min: 0}
-  - name: nearest-stretch
-    kind: cdf
-    title: Stretch of the choice among 16 services
-    y:
-      - {label: by coordinates, value: stretch, style: by-coordinates}
-      - {label: at random, value: stretch_random, style: by-chance}
-      - {label: round-robin, value: stretch_round_robin, style: by-turns}
-    series: []
-    where: {services: 16}
-    facet: dataset
-    x_axis: {label: Stretch, scale: log, min: 1, max: 100}
-    y_axis: {label: Share of requests, min: 0, max: 1}
 tables:
   - name: nearest-synthetic
     title: Choice of the nearest of k services, on the synthetic Internet
