@@ -99,7 +99,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 			why = "too few trials have a value"
 		}
 		if why == "" {
-			why = one.weigh(prediction{m.Value, seeds, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
+			why = one.weigh(prediction{m.Value, seeds, c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
 		}
 		if len(estimates) > 1 {
 			one.Label = m.label
@@ -132,7 +132,9 @@ func (c *Comparison) weigh(p prediction, misread float64) (why string) {
 	misread += float64(rounding * c.Published)
 	least, most := c.Published-misread, c.Published+misread
 	if c.Measured == 0 {
-		if least < beyondChance*(1-2*rounding) {
+		// If both ran the same, the first run with any event is the paper's with this probability.
+		theirs := float64(p.repetitions) / float64(p.repetitions+p.seeds)
+		if least <= 0 || least < beyondChance*(1-2*rounding) && theirs > 1-differsAt {
 			return "nothing happened in our trials that could be compared"
 		}
 		c.Verdict = NotReproduced
@@ -160,10 +162,10 @@ func (c *Comparison) weigh(p prediction, misread float64) (why string) {
 
 // prediction is what a paper would print if our model were right.
 type prediction struct {
-	value  float64
-	seeds  int
-	ours   []float64 // our value, with our seeds resampled
-	papers []float64 // that of each simulated paper; none if the published value is no sample
+	value              float64
+	seeds, repetitions int
+	ours               []float64 // our value, with our seeds resampled
+	papers             []float64 // that of each simulated paper; none if the published value is no sample
 }
 
 // bounds hold the paper's value with a probability.

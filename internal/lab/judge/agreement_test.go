@@ -152,6 +152,17 @@ func TestTheRuleForAgreement(t *testing.T) {
 	}
 }
 
+func TestNoneInManyTrialsDiffersFromAFew(t *testing.T) {
+	never := design{cells: 1, run: func(*rand.Rand, int, float64) []float64 { return []float64{0} }}
+	for seeds, verdict := range map[int]Verdict{50: Undecided, 200: NotReproduced} {
+		r := never.perform(rand.New(rand.NewPCG(1, 1)), seeds, 1, false)
+		r.Plan.Definition.Claims = []define.ClaimSpec{{Kind: define.Agrees, Published: numbers(0.24), Repetitions: 1, Measured: "mean(v)"}}
+		claims, err := r.Judge()
+		require.NoError(t, err)
+		assert.Equal(t, verdict, claims[0].Verdict)
+	}
+}
+
 func TestWhatComparesNothingNeverPasses(t *testing.T) {
 	const none = "0 * mean(v)"
 	for _, spec := range []define.ClaimSpec{

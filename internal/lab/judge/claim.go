@@ -168,11 +168,14 @@ func (c Claim) absolute() string {
 // the measured one with its interval.
 func (c Claim) Texts() (published, measured string) {
 	published = Short(c.Published, c.Spec)
-	if _, isNumber := c.Published.(float64); isNumber {
+	if _, isNumber := c.Published.(float64); isNumber && (c.Spec.Expect == "" || c.Spec.Published.IsZero()) {
 		published = map[string]string{"at_most": "at most ", "at_least": "at least "}[c.Kind] + published
 	}
 	if source := c.Source(); source != "read" && published != "" {
 		published += " (" + source + ")"
+	}
+	if _, err := strconv.ParseFloat(c.Spec.Expect, 64); err == nil && !c.Spec.Published.IsZero() {
+		published += "; judged against our " + c.Spec.Expect
 	}
 	measured = Short(c.Measured, c.Spec)
 	if interval := c.Interval(); interval != "" {

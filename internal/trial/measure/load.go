@@ -41,6 +41,20 @@ var load = append([]Measure{
 		Of: func(s *Source) func() []float64 { return share(s, watchLoad).received.sd },
 	},
 	{
+		Name: "sent_first", Unit: "messages", Doc: "Messages that the first member sends: a value for each protocol period after the warm-up.", Needs: Sending,
+		Of: func(s *Source) func() []float64 {
+			l := share(s, watchLoad)
+			return func() []float64 { return l.sentFirst }
+		},
+	},
+	{
+		Name: "received_first", Unit: "messages", Doc: "Messages that the first member receives: a value for each protocol period after the warm-up.", Needs: Reading,
+		Of: func(s *Source) func() []float64 {
+			l := share(s, watchLoad)
+			return func() []float64 { return l.receivedFirst }
+		},
+	},
+	{
 		Name: "messages_sent", Unit: "messages", Doc: "Messages that all members sent after the warm-up, datagrams and streams. With a codec, a datagram of several parts counts once.", Needs: Sending,
 		Of: func(s *Source) func() []float64 { return s.sum(func(*scenario.Message) int { return 1 }) },
 	},
@@ -136,6 +150,8 @@ func (s *Source) everyPeriod(f func(ran []uint32)) {
 type loads struct {
 	sent, received tally
 	few            float64 // how often it was fewer than 5 sent
+
+	sentFirst, receivedFirst []float64 // of member 0, by period
 }
 
 func watchLoad(s *Source) *loads {
@@ -157,6 +173,9 @@ func watchLoad(s *Source) *loads {
 			l.received.add(received[id])
 			if sent[id] < 5 {
 				l.few++
+			}
+			if id == 0 {
+				l.sentFirst, l.receivedFirst = append(l.sentFirst, sent[id]), append(l.receivedFirst, received[id])
 			}
 		}
 		clear(sent)
