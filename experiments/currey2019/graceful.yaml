@@ -42,3 +42,16 @@ claims:
     measured: '100 * (mean(where(first_detection, {members: 100, slow: three})) / mean(where(first_detection, {members: 100, slow: none})) - 1)'
     kind: at_most
     unit: '%'
+controls:
+  - name: half-slow
+    change: half of the members are slow
+    set: {faults.0.slow.members: 50}
+    where: {slow: three}
+    sweep: {system.members: [100]}
+    trials: 30
+    fails: [at-most-three-percent]
+scorecard:
+  - item: Slow members and detection
+    shows: Three slow members of 100 delay detection by at most 3 %
+    effect: [at-most-three-percent]
+    setup: changed

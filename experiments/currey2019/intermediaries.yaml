@@ -49,3 +49,15 @@ claims:
     expect: 75
     tolerance: 1%
     unit: members
+controls:
+  - name: no-gossip
+    change: updates are not passed on
+    set: {system.retransmit_mult: 0.3}
+    sweep: {state: [dead, slow]}
+    trials: 5
+    fails: [dead, slow]
+scorecard:
+  - item: Failed intermediaries
+    shows: Dead or slow members stop no update
+    effect: [dead, slow]
+    setup: changed

@@ -155,3 +155,16 @@ claims:
     kind: at_least
     expect: "1"
     tolerance: 15%
+controls:
+  - name: one-pattern
+    change: all hosts probe along a ring
+    set: {system.pattern: ring}
+    sweep: {network.dataset: [planetlab490], pattern: [random, ring, tree]}
+    trials: 3
+    fails: [random-planetlab]
+scorecard:
+  - item: Rings and trees
+    shows: Random probes give better coordinates than a ring or a tree
+    effect: [random-planetlab]
+    setup: changed
+    note: The talk offers this as a guess.

@@ -55,3 +55,15 @@ claims:
     kind: at_most
     expect: 50
     unit: "% of SWIM's"
+controls:
+  - name: no-lifeguard
+    change: Lifeguard is switched off
+    set: {system.lifeguard: {lha_probe: false, lha_suspicion: false, buddy: false}}
+    sweep: {setting: [swim, usual]}
+    trials: 5
+    fails: [quarter]
+scorecard:
+  - item: A quarter slow
+    shows: Lifeguard copes when a quarter of the members are slow
+    effect: [quarter]
+    setup: changed

@@ -92,8 +92,8 @@ claims:
     kind: order
   - id: overloaded-observers
     statement: With heartbeats, three overloaded members accuse more healthy ones than with SWIM
-    location: transcript, on SWIM
-    known: derived
+    location: our question
+    known: expected
     published: more
     measured: >-
       mean(where(false_positives, {situation: overload, detector: heartbeat})) >

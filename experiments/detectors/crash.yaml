@@ -115,8 +115,8 @@ claims:
     digits: 2
   - id: swim-removes-later
     statement: SWIM detects a crash sooner than heartbeats do, and removes the crashed member later
-    location: sections 3.1 and 4.2
-    known: derived
+    location: our question
+    known: expected
     published: sooner, later
     measured: >-
       mean(where(first_detection, {detector: swim})) < mean(where(first_detection, {detector: heartbeat}))

@@ -1,11 +1,11 @@
 id: detectors/forming
-version: 1
+version: 2
 title: Group sizes that members see while a group forms
 source: {paper: rapid2018, table: 1}
 question: How many different group sizes do members see while many processes join at once?
 method: |
   Processes join a first one, a new one every 10 ms; the paper gives no pace. Each member notes the size of its list once a
-  second. The paper has 1,000 to 2,000 processes, and so has the full profile; the standard one has 300. memberlist has its constants for a LAN, with
+  second. The paper has 1,000 to 2,000 processes, and so has the full profile; the standard one has 1,000. memberlist has its constants for a LAN, with
   Lifeguard. The paper's Rapid gathers alerts for 100 ms; here they travel on probes, a few times a second.
 worlds: [simulation]
 system: {protocol: swim, members: 1, protocol_period: 1s}
@@ -21,10 +21,11 @@ sweep:
   detector:
     - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: lan}}
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
-trials: {smoke: 1, standard: 10, full: 5}
+trials: {smoke: 1, standard: 5, full: 5}
+recompute: 1 repetition
 profiles:
   smoke: {sweep: {processes: ["300"]}}
-  standard: {sweep: {processes: ["300"]}}
+  standard: {sweep: {processes: ["1000"]}}
   full: {sweep: {processes: ["1000", "1500", "2000"]}}
 measure: [group_sizes, group_size, group_size_first_end, join_complete]
 figures:
@@ -62,16 +63,34 @@ claims:
     known: read
     measured: 'mean(where(group_sizes, {detector: memberlist})) > 10 * mean(where(group_sizes, {detector: rapid}))'
     kind: order
-  - id: memberlist-share
-    statement: memberlist's members see nine in ten of all possible sizes
+  - id: sizes-memberlist
+    statement: Among 1,000 processes, memberlist's members see 901 different group sizes
     location: table 1
-    published: 90, 92 and 93 %
-    known: derived
-    measured: '100 * sum(where(group_sizes, {detector: memberlist})) / sum(where(group_size_first_end, {detector: memberlist}))'
-    kind: range
-    tolerance: [85, 97]
-    unit: "%"
-    digits: 0
-    finding: >-
-      The share grows with the group, because members skip some 130 sizes in any of them. With the paper's 1,000 to 2,000 processes
-      it is 91 % (`--profile full --set trials=2`).
+    published: 901
+    known: read
+    measured: 'mean(where(group_sizes, {detector: memberlist, processes: "1000"}))'
+    kind: agrees
+    repetitions: 1
+  - id: sizes-rapid
+    statement: Among 1,000 processes, Rapid's members see 4 different group sizes
+    location: table 1
+    published: 4
+    known: read
+    measured: 'mean(where(group_sizes, {detector: rapid, processes: "1000"}))'
+    kind: agrees
+    repetitions: 1
+controls:
+  - name: one-by-one
+    change: Rapid's processes join one at a time
+    set: {faults.0.join.members: 39, faults.0.join.every: 3s, run.duration: 140s}
+    where: {detector: rapid}
+    sweep: {processes: ["300"]}
+    trials: 3
+    fails: [memberlist]
+scorecard:
+  - item: Table 1
+    shows: While a group forms, Rapid's members see far fewer sizes than memberlist's
+    effect: [memberlist]
+    numbers: [sizes-memberlist, sizes-rapid]
+    setup: changed
+    note: Only the column of 1,000 processes is judged. The pace of joining is ours.

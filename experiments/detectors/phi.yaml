@@ -6,7 +6,7 @@ method: |
   Two members send each other a heartbeat every 100 ms, and neither fails. Delays are normally distributed, so that the gaps between
   heartbeats have a standard deviation of 10 ms. Each member learns from the latest 1,000 gaps.
 
-  The published values are a third party's calibration of the detector with these numbers. The tolerance was set before the first run.
+  The published values are a third party's calibration of the detector with these numbers.
 worlds: [simulation]
 system: {protocol: heartbeat, members: 2, protocol_period: 100ms, phi: 1, window: 1000}
 network: {latency: {normal: [50ms, 7071us]}}
@@ -29,9 +29,9 @@ claims:
   - id: wrong
     each: threshold
     statement: "{}: heartbeats that come after a suspicion"
-    location: a third party's calibration
+    location: a third party's calibration; it is not in the paper
     published: {phi1: 10.02, phi2: 0.991, phi3: 0.0985, phi4: 0.011}
-    known: second-hand
+    known: expected
     measured: '100 * sum(where(false_positives, {threshold: {}})) / sum(where(messages_sent, {threshold: {}}))'
     kind: relative
     tolerance: 20%

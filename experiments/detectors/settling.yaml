@@ -68,3 +68,20 @@ claims:
       max(where(group_size_first_end, {situation: loss, detector: rapid})) == 990
       and min(where(group_size_first_end, {situation: loss, detector: memberlist})) > 990
     kind: order
+controls:
+  - name: no-fault
+    change: the faults are over at once
+    set: {faults.0.rule.for: 1ms, faults.1.rule.for: 1ms, run.duration: 51s}
+    trials: 1
+    fails: [deaf, loss]
+scorecard:
+  - item: Figure 9
+    shows: Rapid removes members that are deaf by turns; memberlist flaps
+    effect: [deaf]
+    setup: changed
+    note: We run 90 s of the published 900.
+  - item: Figure 10
+    shows: Rapid removes members that lose most packets; memberlist does not
+    effect: [loss]
+    setup: changed
+    note: Our memberlist keeps all ten, the published one only some.

@@ -1,5 +1,5 @@
 id: detectors/ten-crash
-version: 1
+version: 2
 title: Ten of 1,000 members crash together
 source: {paper: rapid2018, figure: 8, table: 2}
 question: When do Rapid and memberlist remove ten members that crash together, and how many bytes does it cost?
@@ -48,13 +48,14 @@ claims:
     published: 10
     known: read
     measured: 'mean(where(verdict_s, {detector: rapid})) - mean(where(verdict_s, {detector: memberlist}))'
-    kind: absolute
-    tolerance: 3
+    kind: agrees
     unit: s
     digits: 1
     finding: >-
       Here Rapid is sooner. Its observers alert after four lost probes, as the paper says. The published program waits for ten,
       which explains 6 of the 19 s between the two results.
+    repetitions: 1
+    reading_error: 2
   - id: memberlist-mean
     statement: "memberlist: received and sent by a process in a second, mean"
     location: table 2
@@ -120,3 +121,11 @@ claims:
     digits: 2
     finding: >-
       Here alerts and votes travel on probes. In the paper they are broadcast in messages of their own, whose sizes it does not give.
+scorecard:
+  - item: Figure 8
+    shows: After ten crashes, Rapid removes them later than memberlist
+    numbers: [later]
+    setup: changed
+    note: Ours has the opposite sign. Our Rapid is sooner than memberlist.
+  - {item: Table 2, missing: "Its rates depend on the length of the measurement, which the paper does not give."}
+  - {item: Other figures, missing: "We have not repeated its times of bootstrapping, nor anything with ZooKeeper or applications."}

@@ -51,7 +51,7 @@ tables:
       - {label: Slowest removal, value: max(removal), unit: periods, digits: 1}
 claims:
   - id: gap-2
-    statement: Early proposals if H − L = 2
+    statement: By our formula, without any trial, early proposals if H − L = 2
     location: figure 11
     published: [36.74, 36.94, 23.78, 12.59]
     known: digitised
@@ -64,7 +64,7 @@ claims:
     unit: "%"
     digits: 2
   - id: gap-3
-    statement: Early proposals if H − L = 3
+    statement: By our formula, without any trial, early proposals if H − L = 3
     location: figure 11
     published: [16.47, 10.87, 3.81, 1.52, 18.3, 11.76, 4.28, 1.57]
     known: digitised
@@ -77,7 +77,7 @@ claims:
     unit: "%"
     digits: 2
   - id: gap-4
-    statement: Early proposals if H − L = 4
+    statement: By our formula, without any trial, early proposals if H − L = 4
     location: figure 11
     published: [5.78, 1.74, 0.33, 0.09, 6.82, 2.52, 0.54, 0.17, 6.82, 2.34, 0.47, 0.08]
     known: digitised
@@ -90,7 +90,7 @@ claims:
     unit: "%"
     digits: 2
   - id: gap-5
-    statement: Early proposals if H − L = 5
+    statement: By our formula, without any trial, early proposals if H − L = 5
     location: figure 11
     published: [1.04, 0.15, 0.03, 0, 2.06, 0.22, 0.04, 0.01, 2.22, 0.34, 0.03, 0.01, 1.99, 0.23, 0.03, 0]
     known: digitised
@@ -103,7 +103,7 @@ claims:
     unit: "%"
     digits: 2
   - id: gap-6
-    statement: Early proposals if H − L is 6 or more
+    statement: By our formula, without any trial, early proposals if H − L is 6 or more
     location: figure 11
     published: [0.3, 0.01, 0, 0, 0.04, 0, 0, 0, 0.59, 0.05, 0, 0, 0.01, 0, 0, 0, 0.12, 0, 0, 0, 0.53, 0.03, 0, 0]
     known: digitised
@@ -116,7 +116,7 @@ claims:
     unit: "%"
     digits: 2
   - id: gap-by-one
-    statement: With two failures, a gap of 6 in place of 5 makes early proposals fewer by a factor of 4
+    statement: By our formula, without any trial, with two failures, a gap of 6 in place of 5 makes early proposals fewer by a factor of 4
     location: text on figure 11
     published: 4
     known: read
@@ -125,9 +125,11 @@ claims:
     tolerance: 15%
     digits: 1
   - id: slower
-    statement: With watermarks 6 and 4, groups take longer to remove the crashed than with the paper's 9 and 3
+    statement: By our formula, without any trial, with watermarks 6 and 4, groups take longer to remove the crashed than with the paper's 9 and 3
     location: derived from figure 11
     known: expected
     published: longer
     measured: 'mean(where(removal, {high: 6, low: 4})) > mean(where(removal, {high: 9, low: 3}))'
     kind: order
+scorecard:
+  - {item: Figure 11, missing: "A formula of ours gives its values. That tests the figure, and not our simulation of Rapid."}

@@ -38,9 +38,9 @@ tables:
 claims:
   - id: as-good-as-7d-planetlab
     statement: Two dimensions with an adjustment term are as accurate as seven dimensions, on PlanetLab-490
-    location: abstract
+    location: our question; the paper has other data
     published: 1
-    known: read
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, space: 2d_adjusted})) / mean(where(median_relative_error, {dataset: planetlab490, space: 7d}))'
     kind: at_most
     tolerance: 10%
@@ -50,19 +50,21 @@ claims:
       which does enter the spring forces, makes two dimensions as accurate as seven.
   - id: as-good-as-7d-wondernetwork
     statement: Two dimensions with an adjustment term are as accurate as seven dimensions, on WonderNetwork-242
-    location: abstract
+    location: our question; the paper has other data
     published: 1
-    known: read
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: wondernetwork242, space: 2d_adjusted})) / mean(where(median_relative_error, {dataset: wondernetwork242, space: 7d}))'
     kind: at_most
     tolerance: 10%
     finding: The reason is that of claim as-good-as-7d-planetlab.
   - id: as-good-as-7d-seattle
     statement: Two dimensions with an adjustment term are as accurate as seven dimensions, on Seattle-99
-    location: abstract
+    location: our question; the paper has other data
     published: 1
-    known: read
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: seattle99, space: 2d_adjusted})) / mean(where(median_relative_error, {dataset: seattle99, space: 7d}))'
     kind: at_most
     tolerance: 10%
     finding: The reason is that of claim as-good-as-7d-planetlab.
+scorecard:
+  - {item: Abstract, missing: "The paper has another embedding and other data. On ours, adjustment terms do not reach seven dimensions."}

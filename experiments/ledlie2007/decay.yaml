@@ -11,8 +11,8 @@ method: |
   peer one to three times in a row and then from another. Fixed neighbours are 32 random hosts that stay the same.
 
   With neighbour decay, each sample moves the host by the springs of all recent peers, up to 32 or 128, weighted by
-  their freshness. The error is that of the predictions in the second half. The paper gives no numbers for neighbour
-  decay alone.
+  their freshness. The error is that of the predictions in the second half. The parts of the paper that we
+  read give no numbers for neighbour decay alone.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 4, height: true, neighbours: 32}
 network: {dataset: planetlab490, frames: 18, noise: 0.2}
@@ -62,3 +62,15 @@ claims:
     known: derived
     measured: 'mean(where(instability_ms, {contact: gossip, decay: of32})) < mean(where(instability_ms, {contact: gossip, decay: none}))'
     kind: order
+controls:
+  - name: no-decay
+    change: neighbour decay is switched off
+    set: {system.decay_neighbours: 0}
+    sweep: {contact: [gossip], decay: [none, of32]}
+    trials: 3
+    fails: [helps-passing, steadier]
+scorecard:
+  - item: Section 4.2
+    shows: Neighbour decay steadies coordinates from passing traffic
+    effect: [helps-passing, steadier]
+    setup: other_data

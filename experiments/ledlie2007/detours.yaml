@@ -32,18 +32,20 @@ tables:
 claims:
   - id: planetlab
     statement: On PlanetLab, 68 % of pairs have a shorter path through a third host
-    location: section 3.3
+    location: our question; the paper has other data
     published: 0.68
-    known: read
+    known: expected
     measured: 'mean(where(detour_share, {dataset: planetlab490}))'
     kind: absolute
     tolerance: 0.1
     finding: We use all 490 hosts of a later PlanetLab and do not know the paper's subset. More hosts offer more detours.
   - id: common
     statement: In each dataset of Internet hosts, at least 50 % of pairs have a shorter path through a third host
-    location: section 3.3
+    location: our question about these datasets
     published: 0.5
-    known: derived
+    known: expected
     measured: 'mean(by(where(detour_share, {dataset: [planetlab490, wondernetwork242, seattle99]}), "dataset"))'
     kind: at_least
-    expect: '[0.5, 0.5, 0.5]'
+scorecard:
+  - {item: Figure 3, missing: "It describes the paper's data, which we do not have."}
+  - {item: Other figures, missing: "They need the authors' recordings of Azureus, or a live deployment."}

@@ -1,5 +1,5 @@
 id: ledlie2007/filters
-version: 1
+version: 2
 title: Latency filters and update filters on recorded round trips
 source: {paper: ledlie2006, section: abstract}
 question: Do a latency filter and an update filter make coordinates steadier without making them less accurate?
@@ -15,7 +15,7 @@ method: |
   Deviation from the paper: its stream of 270 PlanetLab hosts is not public.
 
   MP(h, p) is the p-th percentile of the last h samples by nearest rank, so MP(4, 25) is the minimum of four. The
-  reference values come from an independent implementation on the same data. It measures movement from the end of one
+  reference values come from a second implementation of ours on the same data. It measures movement from the end of one
   slice to the end of the next.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 3, height: false, neighbours: 32}
@@ -66,25 +66,28 @@ tables:
       - >-
         Instability adds up all movements of the application coordinate. Net movement is the distance between its places at
         the start and at the end of a slice.
+values:
+  - {id: steadier, value: '1 - mean(where(instability_ms, {variant: energy_8})) / mean(where(instability_ms, {variant: raw}))', digits: 3}
 claims:
   - id: stability
-    statement: Both filters together reduce the instability of coordinates by at least 90 %
+    statement: Both filters together remove at least 90 % of the instability (our bound), and lower the median error
     location: abstract
-    published: 0.96
+    published: 96 % steadier and 54 % more accurate
     known: read
-    measured: '1 - mean(where(instability_ms, {variant: energy_8})) / mean(where(instability_ms, {variant: raw}))'
-    kind: at_least
-    expect: 0.9
+    measured: >-
+      mean(where(instability_ms, {variant: energy_8})) < 0.1 * mean(where(instability_ms, {variant: raw}))
+      and mean(where(median_sample_error, {variant: energy_8})) < mean(where(median_sample_error, {variant: raw}))
+    kind: order
   - id: accuracy
     statement: Both filters together reduce the median error by 54 %
-    location: abstract
+    location: our question; the paper has other data
     published: 0.54
-    known: read
+    known: expected
     measured: '1 - mean(where(median_sample_error, {variant: energy_8})) / mean(where(median_sample_error, {variant: raw}))'
     kind: absolute
     tolerance: 0.1
     finding: >-
-      The filters reduce the error by about half as much as published, here and in an independent implementation. Our stream
+      The filters reduce the error by about half as much as published, here and in a second implementation of ours. Our stream
       comes from home devices with a resolution of 10 ms, the paper's from PlanetLab. Much of the remaining error is
       probably noise of the predicted sample itself (not measured).
   - id: tail
@@ -96,33 +99,55 @@ claims:
     kind: at_least
   - id: short-low
     statement: The latency filter MP(4, 25) gives a lower median error than the median MP(4, 50)
-    location: section 4
+    location: our memory of the paper
     published: MP(4, 25) < MP(4, 50)
-    known: read
-    expect: '1'
-    measured: 'mean(where(median_sample_error, {variant: mp4_25})) < mean(where(median_sample_error, {variant: mp4_50})) ? 1 : 0'
-    kind: exact
+    known: remembered
+    measured: 'mean(where(median_sample_error, {variant: mp4_25})) < mean(where(median_sample_error, {variant: mp4_50}))'
+    kind: order
   - id: update-filter-free
-    statement: An update filter raises the median error by at most 2 %
-    location: section 5
+    statement: An update filter halves the instability, and raises the median error by at most 2 %
+    location: our reading of the abstract
     published: no loss
-    known: derived
-    measured: '[mean(where(median_sample_error, {variant: energy_8})) / mean(where(median_sample_error, {variant: mp4_25})), mean(where(median_sample_error, {variant: relative_03})) / mean(where(median_sample_error, {variant: mp4_25}))]'
-    kind: at_most
-    expect: '[1.02, 1.02]'
+    known: expected
+    measured: >-
+      max(mean(where(instability_ms, {variant: energy_8})), mean(where(instability_ms, {variant: relative_03})))
+      < 0.5 * mean(where(instability_ms, {variant: mp4_25}))
+      and max(mean(where(median_sample_error, {variant: energy_8})), mean(where(median_sample_error, {variant: relative_03})))
+      <= 1.02 * mean(where(median_sample_error, {variant: mp4_25}))
+    kind: order
   - id: reference-raw
-    statement: Without filters, the median error is 0.63, as in an independent implementation
-    location: independent implementation
+    statement: Without filters, the median error is 0.63, as in a second implementation of ours
+    location: a second implementation of ours, which is not published
     published: 0.629
     known: expected
     measured: 'mean(where(median_sample_error, {variant: raw}))'
     kind: relative
     tolerance: 10%
   - id: reference-mp
-    statement: With latency filters, the median errors match those of an independent implementation
-    location: independent implementation
+    statement: With latency filters, the median errors match those of a second implementation of ours
+    location: a second implementation of ours, which is not published
     published: [0.598, 0.570, 0.536, 0.467, 0.442, 0.424]
     known: expected
     measured: 'mean(by(where(median_sample_error, {variant: [median3, median5, mp4_50, mp4_25, mp8_25, mp16_25]}), "variant"))'
     kind: relative
     tolerance: 5%
+controls:
+  - name: never-fires
+    change: the update filter never fires
+    set: {system.tau: 1000s}
+    where: {variant: energy_8}
+    sweep: {variant: [raw, mp4_25, relative_03, energy_8]}
+    trials: 3
+    fails: [stability, update-filter-free]
+  - name: no-update-filter
+    change: the update filter is switched off
+    set: {system.update_rule: always}
+    where: {variant: [relative_03, energy_8]}
+    sweep: {variant: [raw, mp4_25, relative_03, energy_8]}
+    trials: 3
+    fails: [stability, update-filter-free]
+scorecard:
+  - item: Abstract
+    shows: Filters make coordinates steadier and more accurate
+    effect: [stability]
+    setup: other_data

@@ -73,8 +73,8 @@ claims:
     tolerance: 10%
   - id: bound
     statement: At 10 % and 30 % loss, the formula of section 3.1 is an upper bound for the measured false detections
-    location: section 3.1
+    location: our question
     published: an upper bound
-    known: derived
+    known: expected
     measured: 'mean(where(falsely_detected, {loss: 0.1, ping_req_members: 1})) < false_detection(1, 0.9, 1) and mean(where(falsely_detected, {loss: 0.3, ping_req_members: 1})) < false_detection(1, 0.7, 1) and mean(where(falsely_detected, {loss: 0.1, ping_req_members: 3})) < false_detection(1, 0.9, 3)'
     kind: order

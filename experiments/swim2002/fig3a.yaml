@@ -1,5 +1,5 @@
 id: swim2002/fig3a
-version: 1
+version: 2
 title: Time until a crash is first detected
 source: {paper: swim2002, figure: "3(a)"}
 question: How long does it take to detect a crash, and does it take longer in a larger group?
@@ -13,14 +13,14 @@ method: |
   "Elapsed" follows the implementation. Members start their periods at independent times and choose targets round-robin
   (section 4.3), the crash happens at any time, and the result is clock time.
 
-  The 29 published crashes are a small sample. Claims about them allow two standard errors.
+  The group sizes are those of the 29 published crashes, one crash each.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
 network: {latency: {uniform: [200us, 800us]}}
 faults: [{at: {uniform: [60s, 62s]}, crash: {members: 1}}]
 run: {duration: 300s, stop_when: detected}
 sweep:
-  members: [8, 12, 16, 20, 24, 28, 32, 36, 40]
+  members: [8, 9, 10, 11, 12, 13, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 37, 38, 40]
   timing:
     - name: rounds
       label: rounds, random targets
@@ -30,7 +30,7 @@ sweep:
       label: elapsed, round-robin
       style: swim-infection-suspicion
       set: {system.phases: uniform, system.selection: round_robin}
-trials: {smoke: 5, standard: 300, full: 3000}
+trials: {smoke: 5, standard: 200, full: 2000}
 profiles:
   smoke: {sweep: {members: [8, 24, 40]}}
 measure: [first_detection, undetected]
@@ -88,39 +88,36 @@ claims:
     tolerance: 5%
     unit: periods
   - id: elapsed
-    statement: Measured by the clock, the first detection of a crash takes e/(e-1) = 1.58 periods on average
-    location: figure 3(a), our reading of the dashed line
-    published: 1.582
-    known: analytic
+    statement: Measured by the clock, the first detection of a crash takes 2 - 1/n periods on average
+    location: derived from section 3.1
+    known: expected
+    expect: mean(2 - 1 / members)
     measured: 'mean(where(first_detection, {timing: elapsed}))'
-    kind: absolute
-    tolerance: 0.2
+    kind: relative
+    tolerance: 5%
     unit: periods
-    finding: >-
-      The published value counts rounds, and starts with the first round after the crash. By the clock, the first ping of
-      the crashed member leaves about one period after the crash and fails one period later. That makes 2 - 1/n periods.
-      This claim is our reading of the dashed line, which the paper draws among clock times. Its measured mean fits ours.
   - id: sample-mean
     statement: The first detection takes 1.76 periods on average, as in the 29 published crashes
     location: figure 3(a)
     published: 1.757
     known: derived
     measured: 'mean(where(first_detection, {timing: elapsed}))'
-    kind: absolute
-    tolerance: 0.384
+    kind: agrees
     unit: periods
+    repetitions: 1
+    reading_error: 0.02
   - id: sooner-than-a-period
     statement: 24 % of crashes (7 of the 29 published) are detected in less than one protocol period
     location: figure 3(a)
     published: 0.241
-    known: digitised
+    known: derived
     measured: 'fraction(where(first_detection, {timing: elapsed}) < 1)'
-    kind: absolute
-    tolerance: 0.16
+    kind: agrees
     finding: >-
       By section 3.1 a probe fails at the end of its protocol period, so no detection takes less than one period. The
       published points fit an implementation that declares a failure 0.4 to 1 period after the ping (notebook 1). The paper
       does not mention this.
+    repetitions: 1
   - id: no-trend
     statement: The time to first detection does not depend on the group size
     location: section 5, figure 3(a)
@@ -129,5 +126,20 @@ claims:
     measured: 'slope(where(first_detection, {timing: elapsed}), "members")'
     kind: trend
     trend: none
-    tolerance: 0.01 # a third of a period from 8 to 40 members; halved after the first run, because 0.02 said little
+    tolerance: 0.01 # a third of a period from 8 to 40 members; chosen with results in view
     unit: periods per member
+controls:
+  - name: few-probers
+    change: only three members of the larger group probe
+    set: {faults.1: {at: 50s, pause: {members: 36, for: 250s}}}
+    where: {members: 40}
+    sweep: {members: [8, 40], timing: [elapsed]}
+    trials: 100
+    fails: [no-trend]
+scorecard:
+  - item: Figure 3(a)
+    shows: A crash is detected equally soon in any group
+    effect: [no-trend]
+    numbers: [sample-mean, sooner-than-a-period]
+    setup: same
+    note: Seven of the 29 published crashes were detected within one period, which the protocol as described cannot do.

@@ -45,9 +45,9 @@ tables:
 claims:
   - id: without-loss
     statement: Without packet loss, all 17 processes stay in the group, with every variant
-    location: section 4
+    location: our check of the implementation
     published: 17
-    known: analytic
+    known: expected
     measured: 'min(mean(by(where(group_size_end, {loss: 0}), "variant")))'
     kind: absolute
     tolerance: 0.01

@@ -1,5 +1,5 @@
 id: swim2002/fig4
-version: 1
+version: 2
 title: Group size under 10 % packet loss
 source: {paper: swim2002, figure: 4}
 question: Does suspicion keep a group together when the network loses 10 % of all packets?
@@ -27,7 +27,7 @@ sweep:
   when_excluded:
     - {name: stops, label: stops when excluded, set: {system.stop_when_excluded: true}}
     - {name: goes_on, label: goes on when excluded, set: {system.stop_when_excluded: false}}
-trials: {smoke: 5, standard: 200, full: 2000}
+trials: {smoke: 5, standard: 400, full: 2000}
 measure: [group_size, group_size_end, group_size_first_end, standing, standing_end]
 figures:
   - name: fig4
@@ -67,6 +67,7 @@ tables:
     rows: [variant, when_excluded]
     columns:
       - {label: Mean list length, value: mean(group_size_end), digits: 1, interval: true}
+      - {label: Published, published: [[basic, stops, 2], [infection, stops, 4], [suspicion, stops, 12]], known: read}
       - {label: First process's list, value: mean(group_size_first_end), digits: 1, interval: true}
       - {label: Never declared faulty, value: mean(standing_end), digits: 1, interval: true}
 claims:
@@ -79,22 +80,20 @@ claims:
     kind: order
     share: 90%
   - id: suspicion-holds
-    statement: With suspicion, at least 9 of the 17 processes stay in the group (our bound; the published 12 is judged apart)
-    location: section 5, figure 4
-    published: 12
-    known: read
+    statement: With suspicion, at least 9 of the 17 processes stay in the group
+    location: our bound
+    published: 9
+    known: expected
     measured: 'mean(where(group_size_end, {variant: suspicion, when_excluded: stops}))'
-    kind: range
-    tolerance: [9, 17]
+    kind: at_least
     unit: members
   - id: others-collapse
     statement: Without suspicion, at most 7 of the 17 processes stay in the group
-    location: section 5, figure 4
-    published: 4 and 2
-    known: read
+    location: our bound
+    published: 7
+    known: expected
     measured: 'max(mean(where(group_size_end, {variant: infection, when_excluded: stops})), mean(where(group_size_end, {variant: basic, when_excluded: stops})))'
-    kind: range
-    tolerance: [1, 7]
+    kind: at_most
     unit: members
   - id: suspicion
     statement: SWIM+Inf.+Susp. holds a stable group of 12 members
@@ -102,35 +101,54 @@ claims:
     published: 12
     known: read
     measured: 'mean(where(group_size_end, {variant: suspicion, when_excluded: stops}))'
-    kind: absolute
-    tolerance: 3
+    kind: agrees
     unit: members
     finding: >-
-      When packets are lost independently, almost every suspected member refutes the suspicion in time, and the whole group
-      stays together. The simulation loses as many members as the paper only at a higher loss (swim2002/fig4-loss). The
-      paper's losses may have been correlated, or its slowest machines late.
+      Packets are lost independently, as in the paper, so almost every suspected member refutes the suspicion in time.
+      swim2002/fig4-readings tries other readings of the protocol.
+    repetitions: 1
   - id: infection
     statement: SWIM+Inf. holds a stable group of 4 members
     location: section 5, figure 4
     published: 4
     known: read
     measured: 'mean(where(group_size_end, {variant: infection, when_excluded: stops}))'
-    kind: absolute
-    tolerance: 1.5
+    kind: agrees
     unit: members
     finding: >-
       Without suspicion, a single failed probe removes a healthy member, and 6.5 % of probes fail at this loss. Four members
       would survive the last 90 s with a probability below 1 in 100,000. The simulated group therefore shrinks to one
       member.
+    repetitions: 1
   - id: basic
     statement: SWIM:Basic holds a stable group of 2 members
     location: section 5, figure 4
     published: 2
     known: read
     measured: 'mean(where(group_size_end, {variant: basic, when_excluded: stops}))'
-    kind: absolute
-    tolerance: 0.5
+    kind: agrees
     unit: members
     finding: >-
       In a group of two there is no helper, and 19 % of probes fail. The two members would survive the last 42 s of the
       published run with a probability of 1 in 7,000. The simulated group therefore shrinks to one member.
+    repetitions: 1
+controls:
+  - name: no-suspicion
+    change: suspicion is switched off
+    set: {system.suspicion: false}
+    sweep: {when_excluded: [stops]}
+    trials: 30
+    fails: [order, suspicion-holds]
+  - name: no-loss
+    change: no packet is lost
+    set: {network.loss: 0}
+    sweep: {when_excluded: [stops]}
+    trials: 30
+    fails: [order, others-collapse]
+scorecard:
+  - item: Figure 4
+    shows: Suspicion keeps a group together when packets are lost
+    effect: [order]
+    numbers: [suspicion, infection, basic]
+    setup: same
+    note: The published sizes do not follow from the protocol as described.

@@ -57,7 +57,7 @@ claims:
       period. In SWIM a member pings once per period, and one that learns from an ack has just sent its ping. This lowers
       the growth rate to 1.63 (closedform.PeriodicInfectionRate), which matches the simulation (claim periodic).
   - id: curve-4
-    statement: Four periods after an update starts, 54.9 of 56 members have it
+    statement: Four periods after an update starts, 54.9 of 56 members have it (any faster dissemination passes, too)
     location: section 4.1
     known: analytic
     expect: bailey(56, 4)
@@ -85,7 +85,7 @@ claims:
     tolerance: 5%
     unit: periods
   - id: everybody
-    statement: After λ·ln n periods with λ = 3, every member has the update
+    statement: After λ·ln n periods with λ = 3, every member has the update (any reliable dissemination passes, too)
     location: section 4.1
     published: 0
     known: analytic
@@ -93,3 +93,10 @@ claims:
     kind: absolute
     tolerance: 0.01
     unit: members missed
+controls:
+  - name: told-once
+    change: each member passes an update on once
+    set: {system.retransmit_mult: 0.2}
+    sweep: {members: [56]}
+    trials: 20
+    fails: [curve-4, everybody]

@@ -1,7 +1,7 @@
 id: vivaldi2004/change
 version: 1
 title: Recovery after a link becomes ten times slower
-source: {paper: vivaldi2004, figure: 9}
+source: {paper: vivaldi2004, section: on network changes}
 question: How fast do coordinates adapt when the network changes?
 method: |
   Each trial draws a new transit-stub network of 100 hosts (4 transit routers, 12 stub domains of 8 hosts). Our own
@@ -20,7 +20,8 @@ sweep:
   step:
     - {name: constant, label: "constant, δ = 0.05", style: vivaldi-2d, set: {system.time_step: constant, system.delta: 0.05}}
     - {name: adaptive, label: "adaptive, c_c = 0.25", style: vivaldi-2d-height, set: {system.time_step: adaptive, system.cc: 0.25}}
-trials: {smoke: 1, standard: 20, full: 100}
+trials: {smoke: 1, standard: 100, full: 100}
+recompute: 10 repetitions
 profiles:
   smoke: {set: {run.every: 20s}}
 measure: [error_over_time_ms, error_over_time]
@@ -42,18 +43,26 @@ figures:
 claims:
   - id: slower
     statement: After a link becomes ten times slower, the error rises and returns within 100 s to at most 125 % of its earlier value
-    location: figure 9
+    location: readers' notes on network changes
     published: quickly recovers
     known: second-hand
     measured: 'mean(at(where(error_over_time_ms, {step: adaptive}), 410)) > mean(at(where(error_over_time_ms, {step: adaptive}), 400)) and mean(at(where(error_over_time_ms, {step: adaptive}), 500)) < 1.25 * mean(at(where(error_over_time_ms, {step: adaptive}), 400))'
     kind: order
   - id: restored
     statement: After the link recovers, the error rises and returns within 100 s to at most 125 % of its value before both changes
-    location: figure 9
+    location: readers' notes on network changes
     published: quickly recovers
     known: second-hand
     measured: 'mean(at(where(error_over_time_ms, {step: adaptive}), 610)) > mean(at(where(error_over_time_ms, {step: adaptive}), 600)) and mean(at(where(error_over_time_ms, {step: adaptive}), 700)) < 1.25 * mean(at(where(error_over_time_ms, {step: adaptive}), 400))'
     kind: order
+  - id: recovers
+    statement: 100 s after a link becomes ten times slower, the median relative error is below 15 % (our bound)
+    location: readers' notes on network changes
+    published: quickly recovers
+    known: second-hand
+    measured: 'mean(at(where(error_over_time, {step: adaptive}), 500))'
+    kind: range
+    tolerance: [0, 0.15]
   - id: constant
     statement: With a constant time step of 0.05, the error also recovers within 100 s after both changes
     location: our question
@@ -61,4 +70,16 @@ claims:
     known: expected
     measured: 'mean(at(where(error_over_time_ms, {step: constant}), 410)) > mean(at(where(error_over_time_ms, {step: constant}), 400)) and mean(at(where(error_over_time_ms, {step: constant}), 500)) < 1.25 * mean(at(where(error_over_time_ms, {step: constant}), 400)) and mean(at(where(error_over_time_ms, {step: constant}), 700)) < 1.25 * mean(at(where(error_over_time_ms, {step: constant}), 400))'
     kind: order
-
+controls:
+  - name: slow
+    change: hosts take a twenty-fifth of the time step
+    set: {system.cc: 0.01}
+    sweep: {step: [adaptive]}
+    trials: 20
+    fails: [recovers]
+scorecard:
+  - item: Network changes
+    shows: Coordinates recover after a link changes
+    effect: [recovers]
+    setup: changed
+    note: Our own generator makes the networks. The paper's set-up is remembered.

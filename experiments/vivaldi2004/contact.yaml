@@ -1,7 +1,7 @@
 id: vivaldi2004/contact
-version: 1
+version: 2
 title: Accuracy by the share of distant contacts
-source: {paper: vivaldi2004, figure: "7, 8"}
+source: {paper: vivaldi2004, section: on distant contacts}
 question: How many samples must come from distant hosts?
 method: |
   400 hosts form a grid with a spacing of 10 ms and start at the origin, in two dimensions. Every second, each host
@@ -38,16 +38,17 @@ figures:
     where: {far_share: [0, 0.05, 0.5]}
 claims:
   - id: near-only
-    statement: With near contacts only, the error after 1000 s is still that after 100 s
-    location: figure 7
+    statement: With near contacts only, the error after 1000 s is still 80 % of that after 100 s; with half of them distant, it is not
+    location: readers' notes on distant contacts
     published: near-only contact distorts the global shape
     known: second-hand
-    measured: 'mean(at(where(error_over_time_ms, {far_share: 0}), 1000)) / mean(at(where(error_over_time_ms, {far_share: 0}), 100))'
-    kind: range
-    tolerance: [0.8, 1.2]
+    measured: >-
+      mean(at(where(error_over_time_ms, {far_share: 0}), 1000)) > 0.8 * mean(at(where(error_over_time_ms, {far_share: 0}), 100))
+      and mean(at(where(error_over_time_ms, {far_share: 0.5}), 1000)) < 0.8 * mean(at(where(error_over_time_ms, {far_share: 0.5}), 100))
+    kind: order
   - id: five-per-cent
     statement: With 5 % distant contacts, the error after 1000 s is below 25 % of the error with near contacts only
-    location: figure 8
+    location: readers' notes on distant contacts
     published: p = 5 % avoids it
     known: second-hand
     measured: 'mean(at(where(error_over_time_ms, {far_share: 0.05}), 1000)) / mean(at(where(error_over_time_ms, {far_share: 0}), 1000))'
@@ -55,10 +56,22 @@ claims:
     tolerance: [0, 0.25]
   - id: more-is-sooner
     statement: The larger the share of distant contacts, the lower the error after 300 s
-    location: figure 8
+    location: our memory of the paper
     published: higher p converges faster
     known: remembered
     measured: '[mean(at(where(error_over_time_ms, {far_share: 0}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.02}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.05}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.1}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.25}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.5}), 300))]'
     kind: order
     order: falling
-
+controls:
+  - name: frozen
+    change: hosts do not move
+    set: {system.cc: 0.000001}
+    sweep: {far_share: [0, 0.05, 0.5]}
+    trials: 4
+    fails: [near-only, five-per-cent]
+scorecard:
+  - item: Distant contacts
+    shows: A few distant contacts untangle the map
+    effect: [near-only, five-per-cent]
+    setup: changed
+    note: The paper's grid is remembered.

@@ -1,7 +1,7 @@
 id: vivaldi2004/dimensions
-version: 1
+version: 2
 title: Prediction error by dimensions and height
-source: {paper: vivaldi2004, figure: "13, 15"}
+source: {paper: vivaldi2004, section: on dimensions and height}
 question: Do more dimensions or a height make coordinates more accurate?
 method: |
   Each host of a dataset starts at the origin with an error estimate of 1. In each of 200 rounds, it samples each of its
@@ -10,8 +10,8 @@ method: |
   Round trips are constant, and are the mean of both directions. The error of a pair is |predicted - measured| /
   measured. It is taken over all measured pairs, probed or not.
 
-  Deviation from the paper: it used 1740 DNS servers (King) and 192 PlanetLab hosts of its time. Figure number 13 is
-  remembered.
+  Deviation from the paper: it used 1740 DNS servers (King) and 192 PlanetLab hosts of its time. vivaldi2004/king
+  runs on King.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, neighbours: 32, time_step: adaptive, cc: 0.25, ce: 0.25}
 network: {dataset: synthetic-internet}
@@ -58,17 +58,9 @@ tables:
       - {label: Absolute error, unit: ms, value: mean(median_absolute_error_ms), digits: 1}
       - {label: Absolute error by host, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1}
 claims:
-  - id: king
-    statement: On King's 1740 hosts, two dimensions with a height have a median relative error of 11 %
-    location: abstract
-    published: 0.11
-    known: read
-    measured: 'mean(where(median_relative_error, {dataset: king1740, space: 2d_height}))'
-    kind: absolute
-    tolerance: 0.015
   - id: height-planetlab
     statement: Two dimensions with a height are more accurate than two or three without, on PlanetLab-490
-    location: figure 15
+    location: readers' notes on dimensions and height
     published: 2D + height < 3D < 2D
     known: second-hand
     measured: '[mean(where(median_relative_error, {dataset: planetlab490, space: 2d_height})), mean(where(median_relative_error, {dataset: planetlab490, space: 3d})), mean(where(median_relative_error, {dataset: planetlab490, space: 2d}))]'
@@ -76,7 +68,7 @@ claims:
     order: rising
   - id: height-wondernetwork
     statement: Two dimensions with a height are more accurate than two or three without, on WonderNetwork-242
-    location: figure 15
+    location: readers' notes on dimensions and height
     published: 2D + height < 3D < 2D
     known: second-hand
     measured: '[mean(where(median_relative_error, {dataset: wondernetwork242, space: 2d_height})), mean(where(median_relative_error, {dataset: wondernetwork242, space: 3d})), mean(where(median_relative_error, {dataset: wondernetwork242, space: 2d}))]'
@@ -84,9 +76,9 @@ claims:
     order: rising
   - id: height-synthetic
     statement: Two dimensions with a height are more accurate than two or three without, on the synthetic Internet
-    location: figure 15
+    location: our question
     published: 2D + height < 3D < 2D
-    known: second-hand
+    known: expected
     measured: '[mean(where(median_relative_error, {dataset: synthetic-internet, space: 2d_height})), mean(where(median_relative_error, {dataset: synthetic-internet, space: 3d})), mean(where(median_relative_error, {dataset: synthetic-internet, space: 2d}))]'
     kind: order
     order: rising
@@ -95,7 +87,7 @@ claims:
       short compared with the distances. On recorded round trips, the height is better, as published.
   - id: planetlab-reference
     statement: Two dimensions with a height have a median relative error of 8.1 %, on PlanetLab-490
-    location: an independent implementation
+    location: a second implementation of ours, which is not published
     published: 0.081
     known: expected
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, space: 2d_height}))'
@@ -103,7 +95,7 @@ claims:
     tolerance: 0.01
   - id: wondernetwork-reference
     statement: Two dimensions with a height have a median relative error of 8.7 %, on WonderNetwork-242
-    location: an independent implementation
+    location: a second implementation of ours, which is not published
     published: 0.087
     known: expected
     measured: 'mean(where(median_relative_error, {dataset: wondernetwork242, space: 2d_height}))'
@@ -111,8 +103,31 @@ claims:
     tolerance: 0.01
   - id: beyond-3d
     statement: Five dimensions improve on three by less than three improve on two, on PlanetLab-490
-    location: figure 13
+    location: readers' notes on dimensions and height
     published: no gain worth its cost beyond 3-D
     known: second-hand
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, space: 3d})) - mean(where(median_relative_error, {dataset: planetlab490, space: 5d})) < mean(where(median_relative_error, {dataset: planetlab490, space: 2d})) - mean(where(median_relative_error, {dataset: planetlab490, space: 3d}))'
     kind: order
+controls:
+  - name: no-height
+    change: the height is switched off
+    set: {system.height: false}
+    sweep: {network.dataset: [planetlab490, wondernetwork242], space: [2d, 3d, 2d_height]}
+    trials: 5
+    fails: [height-planetlab, height-wondernetwork]
+  - name: no-third
+    change: the space of three dimensions has two
+    set: {system.dimensions: 2}
+    where: {space: 3d}
+    sweep: {network.dataset: [planetlab490], space: [2d, 3d, 5d]}
+    trials: 5
+    fails: [beyond-3d]
+scorecard:
+  - item: Height
+    shows: A height beats a third dimension
+    effect: [height-planetlab, height-wondernetwork]
+    setup: other_data
+  - item: Dimensions
+    shows: More than three dimensions gain little
+    effect: [beyond-3d]
+    setup: other_data

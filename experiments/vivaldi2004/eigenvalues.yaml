@@ -1,7 +1,7 @@
 id: vivaldi2004/eigenvalues
 version: 1
 title: Number of dimensions in Internet round trips
-source: {paper: vivaldi2004, figure: 13}
+source: {paper: vivaldi2004, section: on dimensions and height}
 question: How many dimensions do coordinates need?
 method: |
   The experiment computes the eigenvalues of the double-centred matrix of squared round trips (classical scaling). For
@@ -31,17 +31,17 @@ figures:
 claims:
   - id: directions-planetlab
     statement: The fourth to eighth eigenvalues are below 25 % of the first, on PlanetLab-490
-    location: figure 13
+    location: our question about this dataset; the paper's data are King's
     published: 2 to 3 dimensions
-    known: second-hand
+    known: expected
     measured: 'max(abs(median(at(where(direction_share, {dataset: planetlab490}), [4, 5, 6, 7, 8]))))'
     kind: range
     tolerance: [0, 0.25]
   - id: directions-wondernetwork
     statement: The fourth to eighth eigenvalues are below 25 % of the first, on WonderNetwork-242
-    location: figure 13
+    location: our question about this dataset; the paper's data are King's
     published: 2 to 3 dimensions
-    known: second-hand
+    known: expected
     measured: 'max(abs(median(at(where(direction_share, {dataset: wondernetwork242}), [4, 5, 6, 7, 8]))))'
     kind: range
     tolerance: [0, 0.25]

@@ -1,7 +1,7 @@
 id: vivaldi2004/landmarks
 version: 1
 title: Accuracy of Vivaldi, GNP and the best embedding
-source: {paper: vivaldi2004, figure: 10}
+source: {paper: vivaldi2004, section: on landmarks}
 question: Is Vivaldi as accurate as GNP, which needs landmarks?
 method: |
   All methods use two dimensions with a height. Vivaldi runs for 200 rounds with 32 random neighbours and c_c = c_e =
@@ -60,7 +60,7 @@ values:
 claims:
   - id: competitive-planetlab
     statement: Vivaldi's median error is at most 10 % above GNP's, on PlanetLab-490
-    location: figure 10
+    location: our memory of the paper
     published: competitive with GNP
     known: remembered
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, method: vivaldi})) / min(mean(where(median_relative_error, {dataset: planetlab490, method: gnp})), mean(where(median_relative_error, {dataset: planetlab490, method: gnp_random})))'
@@ -68,7 +68,7 @@ claims:
     tolerance: [0, 1.1]
   - id: competitive-wondernetwork
     statement: Vivaldi's median error is at most 10 % above GNP's, on WonderNetwork-242
-    location: figure 10
+    location: our memory of the paper
     published: competitive with GNP
     known: remembered
     measured: 'mean(where(median_relative_error, {dataset: wondernetwork242, method: vivaldi})) / min(mean(where(median_relative_error, {dataset: wondernetwork242, method: gnp})), mean(where(median_relative_error, {dataset: wondernetwork242, method: gnp_random})))'
@@ -81,3 +81,5 @@ claims:
     known: expected
     measured: 'max(where(rms_error_ms, {dataset: planetlab490, method: best})) < min(where(rms_error_ms, {dataset: planetlab490, method: [vivaldi, gnp, gnp_random, best_relative]})) and max(where(rms_error_ms, {dataset: wondernetwork242, method: best})) < min(where(rms_error_ms, {dataset: wondernetwork242, method: [vivaldi, gnp, gnp_random, best_relative]}))'
     kind: order
+scorecard:
+  - {item: Landmarks (GNP), missing: "We only remember the finding, and do not know the paper's landmarks."}

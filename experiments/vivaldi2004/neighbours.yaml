@@ -1,7 +1,7 @@
 id: vivaldi2004/neighbours
-version: 1
+version: 2
 title: Prediction error by the number of neighbours
-source: {paper: vivaldi2004, figure: 11}
+source: {paper: vivaldi2004, section: on neighbours}
 question: How many neighbours does a host need, and should some of them be near?
 method: |
   The set-up is that of vivaldi2004/dimensions, in two dimensions with a height. The number of neighbours varies. Either
@@ -55,34 +55,52 @@ tables:
       - {label: Absolute error by host, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1}
 claims:
   - id: plateau-planetlab
-    statement: Compared with 32 neighbours, 128 reduce the median error by at most 15 %, on PlanetLab-490
-    location: figure 11
+    statement: 32 neighbours have less than 75 % of the median error of 4, and 128 gain at most 15 % more, on PlanetLab-490
+    location: readers' notes on neighbours
     published: little gain after 32
     known: second-hand
-    measured: '1 - mean(where(median_relative_error, {dataset: planetlab490, neighbours: 128, neighbour_choice: random})) / mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))'
-    kind: range
-    tolerance: [-0.05, 0.15]
+    measured: >-
+      mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))
+      < 0.75 * mean(where(median_relative_error, {dataset: planetlab490, neighbours: 4, neighbour_choice: random}))
+      and mean(where(median_relative_error, {dataset: planetlab490, neighbours: 128, neighbour_choice: random}))
+      > 0.85 * mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))
+    kind: order
   - id: up-to-32-planetlab
     statement: With 4, 8, 16 and 32 neighbours, the median error falls at each step, on PlanetLab-490
-    location: figure 11
+    location: readers' notes on neighbours
     published: falling
     known: second-hand
     measured: '[mean(where(median_relative_error, {dataset: planetlab490, neighbours: 4, neighbour_choice: random})), mean(where(median_relative_error, {dataset: planetlab490, neighbours: 8, neighbour_choice: random})), mean(where(median_relative_error, {dataset: planetlab490, neighbours: 16, neighbour_choice: random})), mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))]'
     kind: order
     order: falling
   - id: plateau-synthetic
-    statement: Compared with 32 neighbours, 128 reduce the median error by at most 15 %, on the synthetic Internet
-    location: figure 11
+    statement: 32 neighbours have less than 75 % of the median error of 4, and 128 gain at most 15 % more, on the synthetic Internet
+    location: our question
     published: little gain after 32
-    known: second-hand
-    measured: '1 - mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 128, neighbour_choice: random})) / mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 32, neighbour_choice: random}))'
-    kind: range
-    tolerance: [-0.05, 0.15]
+    known: expected
+    measured: >-
+      mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 32, neighbour_choice: random}))
+      < 0.75 * mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 4, neighbour_choice: random}))
+      and mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 128, neighbour_choice: random}))
+      > 0.85 * mean(where(median_relative_error, {dataset: synthetic-internet, neighbours: 32, neighbour_choice: random}))
+    kind: order
   - id: near-half
     statement: With 32 neighbours, half near ones give a lower median error than random ones alone, on PlanetLab-490
-    location: figure 11
+    location: our question; the authors' simulator has this choice
     published: half near is better than all random
-    known: second-hand
+    known: expected
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: near_half})) < mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))'
     kind: order
     finding: Near neighbours lower the error of the worst pairs, which are the short ones, by about 20 %. They raise the median error slightly.
+controls:
+  - name: frozen
+    change: hosts do not move
+    set: {system.cc: 0.000001}
+    sweep: {network.dataset: [synthetic-internet, planetlab490], neighbours: [4, 32, 128], neighbour_choice: [random]}
+    trials: 3
+    fails: [plateau-planetlab, plateau-synthetic]
+scorecard:
+  - item: Neighbours
+    shows: More than 32 neighbours gain little
+    effect: [plateau-planetlab]
+    setup: other_data

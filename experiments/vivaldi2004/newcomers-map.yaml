@@ -1,7 +1,7 @@
 id: vivaldi2004/newcomers-map
 version: 1
 title: Coordinates while new hosts join
-source: {paper: vivaldi2004, section: 4}
+source: {paper: vivaldi2004, section: on joining hosts}
 question: What happens to a stable map when as many new hosts join?
 method: |
   The set-up is that of vivaldi2004/newcomers, with one trial. The maps show the hosts at several times after the join.

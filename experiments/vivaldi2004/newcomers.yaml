@@ -1,7 +1,7 @@
 id: vivaldi2004/newcomers
 version: 1
 title: Effect of joining hosts on a stable map
-source: {paper: vivaldi2004, section: 4}
+source: {paper: vivaldi2004, section: on joining hosts}
 question: Do joining hosts disturb the coordinates of the others?
 method: |
   400 hosts form a grid with a spacing of 10 ms. A random half of them runs Vivaldi in two dimensions for 1000 s; then
@@ -11,7 +11,7 @@ method: |
   The figures show the error of all hosts, of the old hosts among themselves, and of the new hosts. They also show how
   far the old hosts have moved since the join.
 
-  The section, the numbers of hosts, δ and the times are remembered from the paper. The spacing, the neighbours and the
+  The numbers of hosts, δ and the times are remembered from the paper. The spacing, the neighbours and the
   1000 s are ours.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: false, neighbours: 32, ce: 0.25}
@@ -58,23 +58,34 @@ figures:
 claims:
   - id: old-stay
     statement: 50 s after the join, the adaptive time step has moved old hosts less than 10 % as far as the constant one
-    location: readers' notes; the section is remembered
+    location: readers' notes on joining hosts
     published: old hosts stay with the adaptive step
     known: second-hand
     measured: 'mean(at(where(old_displacement_over_time_ms, {step: adaptive}), 1050)) < 0.1 * mean(at(where(old_displacement_over_time_ms, {step: constant}), 1050))'
     kind: order
   - id: old-accurate
     statement: 50 s after the join, old hosts have less than 10 % of the error with the adaptive time step that they have with the constant one
-    location: readers' notes; the section is remembered
+    location: readers' notes on joining hosts
     published: new hosts disturb old ones with the constant step
     known: second-hand
     measured: 'mean(at(where(old_error_over_time_ms, {step: adaptive}), 1050)) < 0.1 * mean(at(where(old_error_over_time_ms, {step: constant}), 1050))'
     kind: order
   - id: sooner
     statement: 50 s after the join, new hosts have less than 50 % of the error with the adaptive time step that they have with the constant one
-    location: section 4
+    location: our memory of the paper
     published: converges much sooner
     known: remembered
     measured: 'mean(at(where(new_error_over_time_ms, {step: adaptive}), 1050)) < 0.5 * mean(at(where(new_error_over_time_ms, {step: constant}), 1050))'
     kind: order
-
+controls:
+  - name: constant
+    change: the time step does not adapt
+    set: {system.time_step: constant, system.delta: 0.05}
+    trials: 4
+    fails: [old-stay, old-accurate]
+scorecard:
+  - item: Joining hosts
+    shows: With adaptive steps, new hosts do not disturb old ones
+    effect: [old-stay, old-accurate]
+    setup: changed
+    note: The paper's grid is remembered.

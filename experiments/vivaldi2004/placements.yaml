@@ -1,7 +1,7 @@
 id: vivaldi2004/placements
 version: 1
 title: Maps of hosts from their coordinates
-source: {paper: vivaldi2004, figure: 17}
+source: {paper: vivaldi2004, section: on maps}
 question: Do coordinates resemble geography, and what do heights represent?
 method: |
   The set-up is that of vivaldi2004/dimensions, in two dimensions with a height. The maps show one trial. Each dot is a
@@ -11,7 +11,7 @@ method: |
   Each map is rotated, mirrored and shifted to match longitude and latitude, but not scaled. Where a dataset has no
   locations, the map is matched with the classical scaling of the round trips.
 
-  The paper showed the hosts of King and PlanetLab. Its figure number is remembered, and what it says of Brazilian hosts
+  The paper showed the hosts of King and PlanetLab. What it says of Brazilian hosts
   comes from a reader's notes.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: true, neighbours: 31, time_step: adaptive, cc: 0.25, ce: 0.25}
@@ -58,8 +58,21 @@ tables:
 claims:
   - id: south-america-high
     statement: South American hosts have more than three times the median height of hosts in Eurasia and North America, on WonderNetwork-242
-    location: figure 17
+    location: readers' notes on maps
     published: Brazilian hosts lie over the United States with a height of about 95 ms
     known: second-hand
     measured: 'median(where(height_ms_south_america, {dataset: wondernetwork242})) > 3 * max(median(where(height_ms_eurasia, {dataset: wondernetwork242})), median(where(height_ms_north_america, {dataset: wondernetwork242})))'
     kind: order
+controls:
+  - name: frozen
+    change: hosts do not move
+    set: {system.cc: 0.000001}
+    sweep: {network.dataset: [wondernetwork242]}
+    trials: 10
+    fails: [south-america-high]
+scorecard:
+  - item: Maps
+    shows: Badly connected hosts lie high above the plane
+    effect: [south-america-high]
+    setup: other_data
+    note: South American cities stand in for the paper's Brazilian hosts.

@@ -1,15 +1,14 @@
 id: vivaldi2004/sphere
-version: 1
+version: 2
 title: Prediction error of spherical coordinates
-source: {paper: vivaldi2004, figure: 14}
+source: {paper: vivaldi2004, section: on spheres}
 question: Does a sphere represent Internet round trips better than a plane?
 method: |
   The set-up is that of vivaldi2004/dimensions, but hosts lie on the surface of a sphere and trials have 100 rounds. All
   hosts start at one point. Distances run along great circles, and a sample moves a host along one. The radius is
   measured in round-trip time, so hosts on opposite sides are π radii apart.
 
-  A plane serves as comparison. There are no heights. We do not know which radii the paper used, and its figure number
-  is remembered.
+  A plane serves as comparison. There are no heights. We do not know which radii the paper used.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: false, neighbours: 32, time_step: adaptive, cc: 0.25, ce: 0.25, radius: 60ms}
 network: {dataset: synthetic-internet}
@@ -24,8 +23,8 @@ sweep:
     - {name: sphere_120, label: 120 ms, style: level-4, set: {system.space: sphere, system.radius: 120ms}}
     - {name: sphere_200, label: 200 ms, style: level-6, set: {system.space: sphere, system.radius: 200ms}}
     - {name: sphere_400, label: 400 ms, style: level-7, set: {system.space: sphere, system.radius: 400ms}}
-trials: {smoke: 1, standard: 5, full: 30}
-recompute: all
+trials: {smoke: 1, standard: 10, full: 30}
+recompute: 3 repetitions
 profiles:
   smoke: {sweep: {space: [plane, sphere_90], network.dataset: [synthetic-internet]}, set: {run.rounds: 30}}
 measure: [median_relative_error, p90_relative_error, node_median_absolute_error_ms, relative_error_cdf]
@@ -56,29 +55,51 @@ tables:
       - {label: Absolute error by host, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1}
 claims:
   - id: no-better-planetlab
-    statement: The best sphere has at least 95 % of the plane's median error, on PlanetLab-490
-    location: figure 14
+    statement: The plane has a median error below 20 %, and the best sphere at least 95 % of it, on PlanetLab-490
+    location: readers' notes on spheres
     published: no better than the plane
     known: second-hand
-    measured: 'min(mean(by(where(median_relative_error, {dataset: planetlab490, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: planetlab490, space: plane}))'
-    kind: at_least
-    expect: "0.95"
+    measured: >-
+      mean(where(median_relative_error, {dataset: planetlab490, space: plane})) < 0.2 and
+      min(mean(by(where(median_relative_error, {dataset: planetlab490, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space")))
+      >= 0.95 * mean(where(median_relative_error, {dataset: planetlab490, space: plane}))
+    kind: order
   - id: no-better-wondernetwork
-    statement: The best sphere has at least 95 % of the plane's median error, on WonderNetwork-242
-    location: figure 14
+    statement: The plane has a median error below 20 %, and the best sphere at least 95 % of it, on WonderNetwork-242
+    location: readers' notes on spheres
     published: no better than the plane
     known: second-hand
-    measured: 'min(mean(by(where(median_relative_error, {dataset: wondernetwork242, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: wondernetwork242, space: plane}))'
-    kind: at_least
-    expect: "0.95"
+    measured: >-
+      mean(where(median_relative_error, {dataset: wondernetwork242, space: plane})) < 0.2 and
+      min(mean(by(where(median_relative_error, {dataset: wondernetwork242, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space")))
+      >= 0.95 * mean(where(median_relative_error, {dataset: wondernetwork242, space: plane}))
+    kind: order
   - id: no-better-synthetic
-    statement: The best sphere has at least 95 % of the plane's median error, on the synthetic Internet
-    location: figure 14
+    statement: The plane has a median error below 20 %, and the best sphere at least 95 % of it, on the synthetic Internet
+    location: our question
     published: no better than the plane
-    known: second-hand
-    measured: 'min(mean(by(where(median_relative_error, {dataset: synthetic-internet, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: synthetic-internet, space: plane}))'
-    kind: at_least
-    expect: "0.95"
-    finding: >-
-      The synthetic hosts lie on a globe with a radius of about 100 ms, so a sphere of that size fits them better than a
-      plane. The paper's claim is about recorded round trips, and on those it reproduces.
+    known: expected
+    measured: >-
+      mean(where(median_relative_error, {dataset: synthetic-internet, space: plane})) < 0.2 and
+      min(mean(by(where(median_relative_error, {dataset: synthetic-internet, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space")))
+      >= 0.95 * mean(where(median_relative_error, {dataset: synthetic-internet, space: plane}))
+    kind: order
+    finding: The synthetic hosts lie on a globe with a radius of about 100 ms, so a sphere of that size fits them better than a plane.
+controls:
+  - name: frozen
+    change: hosts do not move
+    set: {system.cc: 0.000001}
+    sweep: {network.dataset: [planetlab490], space: [plane, sphere_90]}
+    trials: 3
+    fails: [no-better-planetlab]
+  - name: globe
+    change: the hosts do stand on a globe
+    set: {network.dataset: synthetic-internet}
+    sweep: {network.dataset: [planetlab490], space: [plane, sphere_90]}
+    trials: 5
+    fails: [no-better-planetlab]
+scorecard:
+  - item: Spheres
+    shows: A sphere is no better than a plane
+    effect: [no-better-planetlab]
+    setup: other_data

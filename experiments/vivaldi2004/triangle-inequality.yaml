@@ -1,14 +1,14 @@
 id: vivaldi2004/triangle-inequality
 version: 1
 title: Triples of hosts that violate the triangle inequality
-source: {paper: vivaldi2004, figure: 12}
+source: {paper: vivaldi2004, section: on the triangle inequality}
 question: How often do Internet round trips violate the triangle inequality?
 method: |
   For each triple of hosts with all three round trips, the experiment compares the longest with the sum of the other
   two. If it is longer, the triple violates the triangle inequality, and no metric space can represent it. A violation
   is substantial if the detour saves more than 5 % and more than 1 ms. Round trips are the mean of both directions.
 
-  The paper's 5 % of triples and its figure number are remembered. Where it drew the line for substantial violations is
+  The paper's 5 % of triples are remembered. Where it drew the line for substantial violations is
   not known. Its data were King's 1740 hosts and 192 PlanetLab hosts.
 worlds: [simulation]
 system: {protocol: vivaldi, neighbours: 1}
@@ -44,10 +44,9 @@ values:
 claims:
   - id: few-planetlab
     statement: About 5 % of triples violate the triangle inequality substantially, on PlanetLab-490
-    location: figure 12
+    location: our question about this dataset; we only remember the 5 %
     published: 5
-    known: remembered
-    expect: "5"
+    known: expected
     measured: '100 * mean(where(triangle_violations_notable, {dataset: planetlab490}))'
     kind: absolute
     tolerance: 3
@@ -58,13 +57,13 @@ claims:
       younger than the paper's and has other hosts.
   - id: few-aws
     statement: About 5 % of triples violate the triangle inequality substantially, on AWS-2025
-    location: figure 12
+    location: our question about this dataset; we only remember the 5 %
     published: 5
-    known: remembered
-    expect: "5"
+    known: expected
     measured: '100 * mean(where(triangle_violations_notable, {dataset: aws2025}))'
     kind: absolute
     tolerance: 3
     unit: "% of triples"
     digits: 1
-
+scorecard:
+  - {item: Triangle inequality, missing: "It describes the paper's data, not Vivaldi, and we only remember the number."}

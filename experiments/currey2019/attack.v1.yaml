@@ -1,0 +1,97 @@
+id: currey2019/attack
+version: 1
+title: An attack on the edge makes healthy servers flap
+source: {paper: currey2019, section: "the opening story, and on Lifeguard"}
+question: Load balancers under attack are short of processor time. Whom does the group declare failed?
+method: |
+  The talk tells of an attack on the edge of a deployment, during which healthy nodes in the interior were marked as failed
+  and came back. It gives no numbers. Here an attack lasts for a minute. Four load balancers then get the processor for 4 ms
+  and wait 512 ms for it, and reading a message takes 1 ms. This is one of the models of lifeguard2018/fig1, made from what a
+  process gets beside 128 busy ones. Nothing is done to the twelve web servers and eight databases. All run memberlist's
+  protocol, first without Lifeguard, then with each of its parts, then with all.
+
+  The model matters: if reading takes 0.5 ms, the load balancers keep up and accuse nobody. Claims about the talk ask whether
+  something happens, and not how often.
+worlds: [simulation]
+system: {protocol: swim, preset: deployed, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 107, payload_bytes: 130}}
+network:
+  latency: {uniform: [200us, 800us]}
+  sites: [{name: load balancers, members: 4}, {name: web servers, members: 12}, {name: databases, members: 8}]
+faults:
+  - {at: 10s, cpu_exhaustion: {site: load balancers, run: 4ms, stall: 512ms, per_message: 1ms, backlog: 256, for: 60s}}
+run: {warmup: 10s, duration: 80s}
+sweep:
+  lifeguard:
+    - {name: none, label: SWIM, style: swim}
+    - {name: probe, label: LHA-Probe, style: lha-probe, set: {system.lifeguard.lha_probe: true}}
+    - {name: suspicion, label: LHA-Suspicion, style: lha-suspicion, set: {system.lifeguard.lha_suspicion: true}}
+    - {name: buddy, label: Buddy System, style: buddy, set: {system.lifeguard.buddy: true}}
+    - {name: all, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
+trials: {smoke: 1, standard: 50, full: 1000}
+measure: [false_positives, false_positives_at_healthy, flaps_of_healthy, group_size_first]
+figures:
+  - name: list
+    title: What a load balancer sees of 24 running members while it is under attack
+    kind: curve
+    y: [group_size_first]
+    series: [lifeguard]
+    x_axis: {label: Time, unit: s}
+    y_axis: {label: Members on its list, min: 0, max: 25}
+tables:
+  - name: attack
+    title: Healthy servers in a minute of attack on four load balancers
+    rows: [lifeguard]
+    columns:
+      - {label: Declared failed, value: mean(false_positives), unit: times, digits: 1, interval: true}
+      - {label: By healthy members, value: mean(false_positives_at_healthy), unit: times, digits: 1, interval: true}
+      - {label: Flaps, value: mean(flaps_of_healthy), digits: 1, interval: true}
+      - {label: A load balancer lists at the end, value: 'mean(at(group_size_first, 69))', unit: of 24, digits: 1}
+claims:
+  - id: interior
+    statement: Healthy servers behind the edge are declared failed
+    location: transcript, opening
+    published: some
+    known: read
+    measured: 'mean(where(false_positives, {lifeguard: none}))'
+    kind: at_least
+    expect: 1
+    unit: events
+  - id: flapping
+    statement: They come back, and so flap
+    location: transcript, opening
+    published: they flap
+    known: read
+    measured: 'mean(where(flaps_of_healthy, {lifeguard: none}))'
+    kind: at_least
+    expect: 1
+    unit: events
+  - id: culprits
+    statement: The members short of processor time accuse them
+    location: transcript, opening
+    published: it was those nodes
+    known: read
+    measured: '100 - 100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))'
+    kind: at_least
+    expect: 50
+    unit: '% of accusations'
+  - id: consistent
+    statement: Healthy members take them for failed, too, so that most of the group agrees
+    location: transcript, opening
+    published: a consistent problem across the system
+    known: read
+    measured: '100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))'
+    kind: at_least
+    expect: 50
+    unit: '% of accusations'
+    finding: >-
+      Healthy members read the accused one's denial in time. Lifeguard's paper has both: 0.4 % of false positives are at healthy members in its
+      Interval experiment, and 60 % in its figure 1 with 4 of 100 members short of processor time.
+  - id: lifeguard
+    statement: Lifeguard filters most of it out
+    location: transcript, on Lifeguard
+    published: heavily filtered
+    known: read
+    measured: '100 * sum(where(false_positives, {lifeguard: all})) / sum(where(false_positives, {lifeguard: none}))'
+    kind: at_most
+    expect: 50
+    unit: "% of SWIM's"

@@ -1,0 +1,122 @@
+id: detectors/ten-crash
+version: 1
+title: Ten of 1,000 members crash together
+source: {paper: rapid2018, figure: 8, table: 2}
+question: When do Rapid and memberlist remove ten members that crash together, and how many bytes does it cost?
+method: |
+  As in the paper, 10 of 1,000 processes crash. memberlist has its constants for a LAN, with Lifeguard, and compresses what it sends.
+  Rapid has its paper's constants: ten observers probe each member once a second, and alert the group after four lost probes of ten.
+
+  The paper does not say for how long it measured, or what Rapid's messages contain. Here it is a minute. Rapid's messages carry a type, the sender,
+  alerts of six bytes, and a bit for each vote. Every message has 28 bytes of headers.
+worlds: [simulation]
+system: {protocol: swim, members: 1000, protocol_period: 1s}
+network: {latency: {uniform: [200us, 800us]}}
+faults: [{at: 10s, crash: {ids: [50, 150, 250, 350, 450, 550, 650, 750, 850, 950]}}]
+run: {duration: 60s}
+sweep:
+  detector:
+    - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: lan, system.wire: {codec: memberlist, contents: memberlist, compress: true}}}
+    - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
+trials: {smoke: 1, standard: 4, full: 20}
+measure: [group_size_first, verdict_s, sent_bytes_mean, sent_bytes_p99, sent_bytes_max, received_bytes_mean, received_bytes_p99, received_bytes_max]
+figures:
+  - name: ten-crash
+    kind: curve
+    title: Group size on a healthy member's list while ten crash
+    caption: Bands are the range of the trials.
+    y: [group_size_first]
+    series: [detector]
+    band: [0, 1]
+    x_axis: {label: Time, unit: s, min: 0, max: 60}
+    y_axis: {label: Group size, unit: members, min: 985, max: 1001}
+tables:
+  - name: ten-crash
+    title: What a process receives and sends in a second, in KB
+    rows: [detector]
+    columns:
+      - {label: "Received, mean", value: 'mean(received_bytes_mean) / 1000', unit: KB/s, digits: 2}
+      - {label: "Sent, mean", value: 'mean(sent_bytes_mean) / 1000', unit: KB/s, digits: 2}
+      - {label: "Received, 99 %", value: 'mean(received_bytes_p99) / 1000', unit: KB/s, digits: 2}
+      - {label: "Sent, 99 %", value: 'mean(sent_bytes_p99) / 1000', unit: KB/s, digits: 2}
+      - {label: "Received, most", value: 'mean(received_bytes_max) / 1000', unit: KB/s, digits: 2}
+      - {label: "Sent, most", value: 'mean(sent_bytes_max) / 1000', unit: KB/s, digits: 2}
+claims:
+  - id: later
+    statement: Rapid removes crashed members some 10 s later than memberlist
+    location: figure 8 and its text
+    published: 10
+    known: read
+    measured: 'mean(where(verdict_s, {detector: rapid})) - mean(where(verdict_s, {detector: memberlist}))'
+    kind: absolute
+    tolerance: 3
+    unit: s
+    digits: 1
+    finding: >-
+      Here Rapid is sooner. Its observers alert after four lost probes, as the paper says. The published program waits for ten,
+      which explains 6 of the 19 s between the two results.
+  - id: memberlist-mean
+    statement: "memberlist: received and sent by a process in a second, mean"
+    location: table 2
+    published: [0.54, 0.64]
+    known: read
+    measured: '[mean(where(received_bytes_mean, {detector: memberlist})) / 1000, mean(where(sent_bytes_mean, {detector: memberlist})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+  - id: memberlist-p99
+    statement: "memberlist: received and sent by a process in a second, 99th percentile"
+    location: table 2
+    published: [5.61, 6.4]
+    known: read
+    measured: '[mean(where(received_bytes_p99, {detector: memberlist})) / 1000, mean(where(sent_bytes_p99, {detector: memberlist})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+    finding: >-
+      It depends on how long the members' names are, which the paper does not say. Here they have 8 bytes. Names of 36 bytes
+      make it 10 KB/s.
+  - id: memberlist-max
+    statement: "memberlist: received and sent by a process in a second, maximum"
+    location: table 2
+    published: [7.36, 8.04]
+    known: read
+    measured: '[mean(where(received_bytes_max, {detector: memberlist})) / 1000, mean(where(sent_bytes_max, {detector: memberlist})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+  - id: rapid-mean
+    statement: "Rapid: received and sent by a process in a second, mean"
+    location: table 2
+    published: [0.71, 0.71]
+    known: read
+    measured: '[mean(where(received_bytes_mean, {detector: rapid})) / 1000, mean(where(sent_bytes_mean, {detector: rapid})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+  - id: rapid-p99
+    statement: "Rapid: received and sent by a process in a second, 99th percentile"
+    location: table 2
+    published: [3.66, 3.72]
+    known: read
+    measured: '[mean(where(received_bytes_p99, {detector: rapid})) / 1000, mean(where(sent_bytes_p99, {detector: rapid})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+  - id: rapid-max
+    statement: "Rapid: received and sent by a process in a second, maximum"
+    location: table 2
+    published: [9.56, 11.37]
+    known: read
+    measured: '[mean(where(received_bytes_max, {detector: rapid})) / 1000, mean(where(sent_bytes_max, {detector: rapid})) / 1000]'
+    kind: relative
+    tolerance: 30%
+    unit: KB/s
+    digits: 2
+    finding: >-
+      Here alerts and votes travel on probes. In the paper they are broadcast in messages of their own, whose sizes it does not give.

@@ -1,0 +1,113 @@
+id: swim2002/fig2
+version: 1
+title: Message load of a member by group size
+source: {paper: swim2002, figure: 2}
+question: Does a member send and receive more messages in a larger group?
+method: |
+  A group of N members runs SWIM with infection-style dissemination and suspicion (SWIM+Inf.+Susp.) and one helper. No
+  member fails. After a warm-up, the simulation counts the messages that each member sends and receives in each of 40
+  protocol periods.
+
+  Deviation from the paper: its ping time-out was the average round trip, so some pings timed out and caused extra
+  messages. In the simulation no ping times out.
+worlds: [simulation]
+system: {protocol: swim, preset: paper}
+network: {latency: {uniform: [200us, 800us]}}
+run: {warmup: 21s, duration: 101s}
+sweep:
+  members: [5, 13, 21, 28, 36, 44, 51, 55]
+trials: {smoke: 2, standard: 50, full: 400}
+profiles:
+  smoke: {sweep: {members: [5, 28, 55]}}
+measure: [sent_mean, sent_sd, sent_below_5, received_mean, received_sd]
+figures:
+  - name: fig2
+    title: Messages that a member sends and receives per protocol period
+    caption: Published error bars show one standard deviation; figure fig2-spread compares it with the simulation's.
+    x: members
+    y:
+      - {label: sent, value: sent_mean, style: swim-infection-suspicion}
+      - {label: received, value: received_mean, style: swim-infection}
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Group size, unit: members, min: 0, max: 60}
+    y_axis: {label: Messages per member, unit: per protocol period, min: 0, max: 5}
+    reference: [{label: one ping and one ack, y: "2"}]
+    published:
+      - label: sent, published
+        known: digitised
+        source: figure 2
+        points: [[5, 2.08, 1.13, 3.03], [13, 2.11, 0.99, 3.23], [21, 2.10, 1.21, 2.99], [28, 2.00, 1.22, 2.78], [36, 2.02, 1.00, 3.04], [44, 1.98, 1.19, 2.77], [51, 2.13, 0.93, 3.33], [55, 1.98, 1.08, 2.88]]
+      - label: received, published
+        known: digitised
+        source: figure 2
+        points: [[5.8, 2.08, 1.13, 3.03], [13.8, 2.15, 0.99, 3.31], [21.8, 2.12, 1.24, 3.00], [28.8, 2.00, 1.24, 2.76], [36.8, 2.02, 1.00, 3.04], [44.8, 2.00, 1.22, 2.78], [51.8, 2.14, 0.94, 3.34], [55.8, 1.98, 1.12, 2.84]]
+  - name: fig2-spread
+    title: Standard deviation of the messages per member and period
+    x: members
+    y:
+      - {label: sent, value: sent_sd, style: swim-infection-suspicion}
+      - {label: received, value: received_sd, style: swim-infection}
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Group size, unit: members, min: 0, max: 60}
+    y_axis: {label: Standard deviation, unit: messages per protocol period, min: 0, max: 2}
+    published:
+      - label: sent, published
+        known: digitised
+        source: figure 2, error bars
+        points: [[5, 0.95], [13, 1.12], [21, 0.89], [28, 0.78], [36, 1.02], [44, 0.79], [51, 1.20], [55, 0.90]]
+tables:
+  - name: load
+    title: Messages per member and protocol period
+    rows: [members]
+    columns:
+      - {label: Sent, value: mean(sent_mean), digits: 3, interval: true}
+      - {label: Sent (published), published: [[5, 2.08], [13, 2.11], [21, 2.10], [28, 2.00], [36, 2.02], [44, 1.98], [51, 2.13], [55, 1.98]], known: digitised, digits: 2}
+      - {label: Received, value: mean(received_mean), digits: 3, interval: true}
+      - {label: Sent (sd), value: mean(sent_sd), digits: 2}
+      - {label: Sent (sd published), published: [[5, 0.95], [13, 1.12], [21, 0.89], [28, 0.78], [36, 1.02], [44, 0.79], [51, 1.20], [55, 0.90]], known: digitised, digits: 2}
+claims:
+  - id: mean
+    statement: In groups of up to 55 members, a member sends 2.0 messages per period on average
+    location: section 5, figure 2
+    published: 2.0
+    known: read
+    measured: mean(sent_mean)
+    kind: absolute
+    tolerance: 0.15
+  - id: received
+    statement: In groups of up to 55 members, a member receives 2.0 messages per period on average
+    location: section 5, figure 2
+    published: 2.0
+    known: read
+    measured: mean(received_mean)
+    kind: absolute
+    tolerance: 0.15
+  - id: growth
+    statement: The number of messages that a member sends does not grow with the group size
+    location: section 5, figure 2
+    published: no growth up to 55 members
+    known: read
+    measured: slope(sent_mean, "members")
+    kind: trend
+    trend: none
+    tolerance: 0.002
+  - id: below-5
+    statement: In a group of 28, a member sends fewer than 5 messages in 99 % of periods
+    location: section 5
+    published: 0.99
+    known: read
+    measured: 'mean(where(sent_below_5, {members: 28}))'
+    kind: at_least
+    finding: >-
+      The number of acks that a member sends is close to a Poisson distribution with mean 1, which predicts 98.1 %. The
+      published run with 28 members varied less than the published runs of all other sizes.
+  - id: spread
+    statement: The number of messages that a member sends per period has a standard deviation of about 1
+    location: figure 2, error bars
+    published: 0.96
+    known: derived
+    measured: mean(sent_sd)
+    kind: absolute
+    tolerance: 0.3

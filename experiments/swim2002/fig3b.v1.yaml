@@ -1,0 +1,123 @@
+id: swim2002/fig3b
+version: 1
+title: Time until the members learn of a crash
+source: {paper: swim2002, figure: "3(b)"}
+question: How long does it take until all members know of a crash, and does it take longer in a larger group?
+method: |
+  One of N members crashes. The measured time begins when the first member suspects it, or declares it faulty where
+  suspicion is off. It ends, for each other running member, when that member receives the update or detects the crash
+  itself.
+
+  Each trial gives the median and the maximum over the members. The paper shows one trial for each N. A voluntary leave
+  serves as comparison, because no other member can detect it by itself.
+worlds: [simulation]
+system: {protocol: swim, preset: paper, ping_req_members: 1}
+network: {latency: {uniform: [200us, 800us]}}
+faults: [{at: {uniform: [60s, 62s]}, crash: {members: 1}}]
+run: {duration: 300s, stop_when: removed}
+sweep:
+  members: [6, 13, 20, 28, 35, 43, 52, 56]
+  update:
+    - {name: infection, label: 'crash, SWIM+Inf.', style: swim-infection, set: {system.suspicion: false}}
+    - {name: suspicion, label: 'crash, SWIM+Inf.+Susp.', style: swim-infection-suspicion, set: {system.suspicion: true}}
+    - {name: goodbye, label: leave (single source), style: goodbye, set: {faults.0: {at: {uniform: [60s, 62s]}, leave: {members: 1}}, run.duration: 120s, run.stop_when: ""}}
+trials: {smoke: 5, standard: 200, full: 2000}
+profiles:
+  smoke: {sweep: {members: [6, 28, 56]}}
+measure: [infection_median, infection_max, infection_missed]
+figures:
+  - name: fig3b
+    title: Median time from first detection until members know; mean of runs
+    caption: The two lines for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the group.
+    x: members
+    y: [infection_median]
+    series: [update]
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Group size, unit: members, min: 0, max: 60}
+    y_axis: {label: Infection latency (median), unit: protocol periods, min: 0, max: 4}
+    reference: [{label: ln(n−1)/(2−1/n), y: infection_time(x)}]
+    published:
+      - label: one crash each, published
+        known: digitised
+        source: figure 3(b)
+        points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
+  - name: fig3b-last
+    title: Time from first detection until the last member knows; mean of runs
+    caption: The two lines for crashes nearly coincide. All eight published points lie above them.
+    x: members
+    y: [infection_max]
+    series: [update]
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Group size, unit: members, min: 0, max: 60}
+    y_axis: {label: Infection latency (maximum), unit: protocol periods, min: 0, max: 8}
+    published:
+      - label: one crash each, published
+        known: digitised
+        source: figure 3(b)
+        points: [[6, 2.55], [13, 2.50], [20, 4.98], [28, 5.53], [35, 3.47], [43, 5.49], [52, 4.26], [56, 3.55]]
+tables:
+  - name: infection
+    title: Infection latency, in protocol periods
+    rows: [members, update]
+    columns:
+      - {label: Median, value: mean(infection_median), digits: 2, interval: true}
+      - {label: Maximum, value: mean(infection_max), digits: 2, interval: true}
+      - {label: Maximum (99th percentile), value: 'quantile(infection_max, 0.99)', digits: 2}
+claims:
+  - id: few-periods
+    statement: At every group size, the median infection latency is at most 3.03 periods, the largest published median
+    location: section 5, figure 3(b)
+    published: 3.03
+    known: digitised
+    measured: 'max(mean(by(where(infection_median, {update: [infection, suspicion]}), "members")))'
+    kind: at_most
+    unit: periods
+  - id: mean-of-medians
+    statement: The median infection latency, averaged over the eight group sizes, is 2.07 periods
+    location: figure 3(b)
+    published: 2.07
+    known: derived
+    measured: "mean(where(infection_median, {update: [infection, suspicion]}))"
+    kind: absolute
+    tolerance: 0.6
+    unit: periods
+    finding: >-
+      In the simulation, many members detect the crash themselves before the update reaches them. An update from a single
+      source takes about as long as the published crashes (claim single-source). The paper does not say what kept its
+      members from detecting the crash themselves.
+  - id: single-source
+    statement: The median latency of a leave, which has a single source, is as long as that of the published crashes, averaged over the eight group sizes
+    location: our explanation of figure 3(b)
+    published: 2.07
+    known: expected
+    measured: 'mean(where(infection_median, {update: goodbye}))'
+    kind: absolute
+    tolerance: 0.6
+    unit: periods
+  - id: slow-rise
+    statement: The median infection latency rises slowly with the group size
+    location: section 5, figure 3(b)
+    published: rises slowly
+    known: read
+    measured: 'slope(where(infection_median, {update: [infection, suspicion]}), "members")'
+    kind: trend
+    trend: rising
+    unit: periods per member
+  - id: largest
+    statement: At every group size, the last member learns of a crash at most 5.53 periods after the first on average (only a bound; every published value is above our mean)
+    location: figure 3(b)
+    published: 5.53
+    known: digitised
+    measured: 'max(mean(by(where(infection_max, {update: [infection, suspicion]}), "members")))'
+    kind: at_most
+    unit: periods
+  - id: everybody-hears
+    statement: The update reaches every running member
+    location: section 4.1
+    published: 0
+    known: analytic
+    measured: max(infection_missed)
+    kind: exact
+    unit: members

@@ -1,0 +1,136 @@
+id: swim2002/fig4
+version: 1
+title: Group size under 10 % packet loss
+source: {paper: swim2002, figure: 4}
+question: Does suspicion keep a group together when the network loses 10 % of all packets?
+method: |
+  One member starts, and 16 more join, one every 5 s. Each receiver drops each packet with probability 10 %, including
+  each copy of a multicast. The paper's three variants run for 175 s with one helper and a protocol period of 2 s.
+  Failed members do not rejoin.
+
+  The paper does not say what a process does when it learns that it was declared faulty. Here it stops; for comparison,
+  the table also shows processes that go on. Whose view of the group the paper plots is also unknown. The simulation
+  records three sizes: the mean length of the running processes' member lists, the length of the first process's list,
+  and the number of running processes that no member ever declared faulty.
+
+  The paper shows one run. The figure's bands hold the middle 80 % of the simulated runs.
+worlds: [simulation]
+system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1}
+network: {latency: {uniform: [200us, 800us]}, loss: 10%}
+faults: [{at: 3.6s, join: {members: 16, every: 5.03s, via: random}}]
+run: {duration: 175s}
+sweep:
+  variant:
+    - {name: basic, label: "SWIM:Basic", style: swim-basic, set: {system.dissemination: multicast, system.suspicion: false}}
+    - {name: infection, label: SWIM+Inf., style: swim-infection, set: {system.suspicion: false}}
+    - {name: suspicion, label: SWIM+Inf.+Susp., style: swim-infection-suspicion, set: {system.suspicion: true}}
+  when_excluded:
+    - {name: stops, label: stops when excluded, set: {system.stop_when_excluded: true}}
+    - {name: goes_on, label: goes on when excluded, set: {system.stop_when_excluded: false}}
+trials: {smoke: 5, standard: 200, full: 2000}
+measure: [group_size, group_size_end, group_size_first_end, standing, standing_end]
+figures:
+  - name: fig4
+    title: Group size under 10 % packet loss
+    caption: >-
+      Mean length of the running processes' member lists. Bands hold the middle 80 % of trials. A process stops when it
+      learns that it was declared faulty.
+    kind: curve
+    y: [group_size]
+    series: [variant]
+    where: {when_excluded: stops}
+    band: [0.1, 0.9]
+    x_axis: {label: Time, unit: s, min: 0, max: 175}
+    y_axis: {label: Group size, unit: members, min: 0, max: 18}
+    published:
+      - label: SWIM+Inf.+Susp., published
+        known: digitised
+        source: figure 4
+        draw: step
+        style: swim-infection-suspicion
+        points: [[74.2, 12], [84.7, 13], [89.7, 14], [109.7, 13], [122.2, 12], [175, 12]]
+      - label: SWIM+Inf., published
+        known: digitised
+        source: figure 4
+        draw: step
+        style: swim-infection
+        points: [[85.6, 4], [175, 4]]
+      - label: SWIM:Basic, published
+        known: digitised
+        source: figure 4
+        draw: step
+        style: swim-basic
+        points: [[70, 8], [74, 8], [83.9, 5], [104.4, 4], [108.5, 3], [133.4, 2], [175, 2]]
+tables:
+  - name: sizes
+    title: Group size after 175 s, of 17 processes
+    rows: [variant, when_excluded]
+    columns:
+      - {label: Mean list length, value: mean(group_size_end), digits: 1, interval: true}
+      - {label: First process's list, value: mean(group_size_first_end), digits: 1, interval: true}
+      - {label: Never declared faulty, value: mean(standing_end), digits: 1, interval: true}
+claims:
+  - id: order
+    statement: With suspicion the group stays larger (12 members published) than without (4 and 2)
+    location: section 5, figure 4
+    published: 12 > 4 and 12 > 2
+    known: read
+    measured: 'mean(where(group_size_end, {variant: suspicion, when_excluded: stops})) > max(mean(where(group_size_end, {variant: infection, when_excluded: stops})), mean(where(group_size_end, {variant: basic, when_excluded: stops})))'
+    kind: order
+    share: 90%
+  - id: suspicion-holds
+    statement: With suspicion, at least 9 of the 17 processes stay in the group (our bound; the published 12 is judged apart)
+    location: section 5, figure 4
+    published: 12
+    known: read
+    measured: 'mean(where(group_size_end, {variant: suspicion, when_excluded: stops}))'
+    kind: range
+    tolerance: [9, 17]
+    unit: members
+  - id: others-collapse
+    statement: Without suspicion, at most 7 of the 17 processes stay in the group
+    location: section 5, figure 4
+    published: 4 and 2
+    known: read
+    measured: 'max(mean(where(group_size_end, {variant: infection, when_excluded: stops})), mean(where(group_size_end, {variant: basic, when_excluded: stops})))'
+    kind: range
+    tolerance: [1, 7]
+    unit: members
+  - id: suspicion
+    statement: SWIM+Inf.+Susp. holds a stable group of 12 members
+    location: section 5, figure 4
+    published: 12
+    known: read
+    measured: 'mean(where(group_size_end, {variant: suspicion, when_excluded: stops}))'
+    kind: absolute
+    tolerance: 3
+    unit: members
+    finding: >-
+      When packets are lost independently, almost every suspected member refutes the suspicion in time, and the whole group
+      stays together. The simulation loses as many members as the paper only at a higher loss (swim2002/fig4-loss). The
+      paper's losses may have been correlated, or its slowest machines late.
+  - id: infection
+    statement: SWIM+Inf. holds a stable group of 4 members
+    location: section 5, figure 4
+    published: 4
+    known: read
+    measured: 'mean(where(group_size_end, {variant: infection, when_excluded: stops}))'
+    kind: absolute
+    tolerance: 1.5
+    unit: members
+    finding: >-
+      Without suspicion, a single failed probe removes a healthy member, and 6.5 % of probes fail at this loss. Four members
+      would survive the last 90 s with a probability below 1 in 100,000. The simulated group therefore shrinks to one
+      member.
+  - id: basic
+    statement: SWIM:Basic holds a stable group of 2 members
+    location: section 5, figure 4
+    published: 2
+    known: read
+    measured: 'mean(where(group_size_end, {variant: basic, when_excluded: stops}))'
+    kind: absolute
+    tolerance: 0.5
+    unit: members
+    finding: >-
+      In a group of two there is no helper, and 19 % of probes fail. The two members would survive the last 42 s of the
+      published run with a probability of 1 in 7,000. The simulated group therefore shrinks to one member.

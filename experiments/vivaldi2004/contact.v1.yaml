@@ -1,0 +1,64 @@
+id: vivaldi2004/contact
+version: 1
+title: Accuracy by the share of distant contacts
+source: {paper: vivaldi2004, figure: "7, 8"}
+question: How many samples must come from distant hosts?
+method: |
+  400 hosts form a grid with a spacing of 10 ms and start at the origin, in two dimensions. Every second, each host
+  samples one of its neighbours on the grid (four, or fewer at the edges). With probability p, it samples one of 9 fixed
+  random distant hosts instead, as in the authors' simulator. The time step is adaptive, with c_c = c_e = 0.25.
+
+  The 400 hosts and the 4 near neighbours are remembered from the paper; the spacing is ours.
+worlds: [simulation]
+system: {protocol: vivaldi, dimensions: 2, height: false, time_step: adaptive, cc: 0.25, ce: 0.25, neighbour_choice: near_far, near_within: 10ms, neighbours: 9, far_share: 0.05}
+network: {grid: {nodes: 400, spacing: 10ms}}
+run: {duration: 1000s, every: 20s}
+sweep:
+  far_share: [0, 0.02, 0.05, 0.1, 0.25, 0.5]
+trials: {smoke: 1, standard: 10, full: 40}
+profiles:
+  smoke: {sweep: {far_share: [0, 0.05]}, set: {network.grid.nodes: 100, run.duration: 300s}}
+measure: [error_over_time_ms, error_over_time, median_relative_error, node_median_absolute_error_ms, places]
+figures:
+  - name: error
+    title: Error over time by the share p of distant contacts
+    kind: curve
+    y: [error_over_time_ms]
+    series: [far_share]
+    levels: {far_share: "p = {}"}
+    x_axis: {label: Time, unit: s}
+    y_axis: {label: Median error of a host, unit: ms, scale: log}
+  - name: map
+    title: Coordinates after 1000 s by the share p of distant contacts
+    caption: Each map is rotated and shifted onto the true grid.
+    kind: map
+    y: [places]
+    series: [far_share]
+    levels: {far_share: "p = {}"}
+    where: {far_share: [0, 0.05, 0.5]}
+claims:
+  - id: near-only
+    statement: With near contacts only, the error after 1000 s is still that after 100 s
+    location: figure 7
+    published: near-only contact distorts the global shape
+    known: second-hand
+    measured: 'mean(at(where(error_over_time_ms, {far_share: 0}), 1000)) / mean(at(where(error_over_time_ms, {far_share: 0}), 100))'
+    kind: range
+    tolerance: [0.8, 1.2]
+  - id: five-per-cent
+    statement: With 5 % distant contacts, the error after 1000 s is below 25 % of the error with near contacts only
+    location: figure 8
+    published: p = 5 % avoids it
+    known: second-hand
+    measured: 'mean(at(where(error_over_time_ms, {far_share: 0.05}), 1000)) / mean(at(where(error_over_time_ms, {far_share: 0}), 1000))'
+    kind: range
+    tolerance: [0, 0.25]
+  - id: more-is-sooner
+    statement: The larger the share of distant contacts, the lower the error after 300 s
+    location: figure 8
+    published: higher p converges faster
+    known: remembered
+    measured: '[mean(at(where(error_over_time_ms, {far_share: 0}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.02}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.05}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.1}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.25}), 300)), mean(at(where(error_over_time_ms, {far_share: 0.5}), 300))]'
+    kind: order
+    order: falling
+

@@ -1,0 +1,83 @@
+id: vivaldi2004/sphere
+version: 1
+title: Prediction error of spherical coordinates
+source: {paper: vivaldi2004, figure: 14}
+question: Does a sphere represent Internet round trips better than a plane?
+method: |
+  The set-up is that of vivaldi2004/dimensions, but hosts lie on the surface of a sphere and trials have 100 rounds. All
+  hosts start at one point. Distances run along great circles, and a sample moves a host along one. The radius is
+  measured in round-trip time, so hosts on opposite sides are π radii apart.
+
+  A plane serves as comparison. There are no heights. We do not know which radii the paper used, and its figure number
+  is remembered.
+worlds: [simulation]
+system: {protocol: vivaldi, dimensions: 2, height: false, neighbours: 32, time_step: adaptive, cc: 0.25, ce: 0.25, radius: 60ms}
+network: {dataset: synthetic-internet}
+run: {rounds: 100}
+sweep:
+  network.dataset: [synthetic-internet, planetlab490, wondernetwork242, king1740]
+  space:
+    - {name: plane, label: plane, style: vivaldi-2d, set: {system.space: euclidean}}
+    - {name: sphere_30, label: sphere of 30 ms, style: level-1, set: {system.space: sphere, system.radius: 30ms}}
+    - {name: sphere_60, label: 60 ms, style: level-2, set: {system.space: sphere, system.radius: 60ms}}
+    - {name: sphere_90, label: 90 ms, style: level-3, set: {system.space: sphere, system.radius: 90ms}}
+    - {name: sphere_120, label: 120 ms, style: level-4, set: {system.space: sphere, system.radius: 120ms}}
+    - {name: sphere_200, label: 200 ms, style: level-6, set: {system.space: sphere, system.radius: 200ms}}
+    - {name: sphere_400, label: 400 ms, style: level-7, set: {system.space: sphere, system.radius: 400ms}}
+trials: {smoke: 1, standard: 5, full: 30}
+profiles:
+  smoke: {sweep: {space: [plane, sphere_90], network.dataset: [synthetic-internet]}, set: {run.rounds: 30}}
+measure: [median_relative_error, p90_relative_error, node_median_absolute_error_ms, relative_error_cdf]
+figures:
+  - name: radius
+    title: Median error by the radius of the sphere
+    x: space
+    y: [median_relative_error]
+    facet: dataset
+    x_axis: {label: Space}
+    y_axis: {label: Median relative error}
+  - name: cdf
+    title: Relative error on spheres and on a plane
+    kind: curve
+    y: [relative_error_cdf]
+    series: [space]
+    facet: dataset
+    x_axis: {label: Relative error, min: 0, max: 1}
+    y_axis: {label: Share of pairs, min: 0, max: 1}
+tables:
+  - name: spheres
+    title: Error on spheres and on a plane
+    rows: [dataset, space]
+    where: {dataset: [synthetic-internet, planetlab490, wondernetwork242]}
+    columns:
+      - {label: Median, value: mean(median_relative_error), digits: 3, interval: true}
+      - {label: 90th percentile, value: mean(p90_relative_error), digits: 2}
+      - {label: Absolute error by host, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1}
+claims:
+  - id: no-better-planetlab
+    statement: The best sphere has at least 95 % of the plane's median error, on PlanetLab-490
+    location: figure 14
+    published: no better than the plane
+    known: second-hand
+    measured: 'min(mean(by(where(median_relative_error, {dataset: planetlab490, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: planetlab490, space: plane}))'
+    kind: at_least
+    expect: "0.95"
+  - id: no-better-wondernetwork
+    statement: The best sphere has at least 95 % of the plane's median error, on WonderNetwork-242
+    location: figure 14
+    published: no better than the plane
+    known: second-hand
+    measured: 'min(mean(by(where(median_relative_error, {dataset: wondernetwork242, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: wondernetwork242, space: plane}))'
+    kind: at_least
+    expect: "0.95"
+  - id: no-better-synthetic
+    statement: The best sphere has at least 95 % of the plane's median error, on the synthetic Internet
+    location: figure 14
+    published: no better than the plane
+    known: second-hand
+    measured: 'min(mean(by(where(median_relative_error, {dataset: synthetic-internet, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space"))) / mean(where(median_relative_error, {dataset: synthetic-internet, space: plane}))'
+    kind: at_least
+    expect: "0.95"
+    finding: >-
+      The synthetic hosts lie on a globe with a radius of about 100 ms, so a sphere of that size fits them better than a
+      plane. The paper's claim is about recorded round trips, and on those it reproduces.

@@ -1,0 +1,115 @@
+id: vivaldi2004/time-step
+version: 1
+title: Convergence with constant and adaptive time steps
+source: {paper: vivaldi2004, figure: 5}
+question: Which time step makes coordinates converge fast and stay steady?
+method: |
+  Each host of a dataset starts at the origin, in two dimensions with a height. Every second it samples one of its 32
+  fixed random neighbours, which it chooses at random each time, as in the authors' simulator. The time step is constant
+  (δ) or adaptive (c_c), with c_e = 0.25.
+
+  There are two errors. One is the median over all hosts of a host's median absolute error, the other the median
+  relative error of all pairs.
+
+  The paper used King's 1740 hosts. Its values of δ and c_c, and which of them is best, come from a reader's notes. Its
+  axes are remembered.
+worlds: [simulation]
+system: {protocol: vivaldi, dimensions: 2, height: true, neighbours: 32, ce: 0.25}
+network: {dataset: synthetic-internet}
+run: {duration: 600s, every: 15s}
+sweep:
+  network.dataset: [synthetic-internet, planetlab490, king1740]
+  step:
+    - {name: constant_0.001, label: δ = 0.001, style: level-1, set: {system.time_step: constant, system.delta: 0.001}}
+    - {name: constant_0.01, label: δ = 0.01, style: level-2, set: {system.time_step: constant, system.delta: 0.01}}
+    - {name: constant_0.1, label: δ = 0.1, style: level-3, set: {system.time_step: constant, system.delta: 0.1}}
+    - {name: constant_1, label: δ = 1.0, style: level-5, set: {system.time_step: constant, system.delta: 1.0}}
+    - {name: adaptive_0.05, label: c_c = 0.05, style: level-1, set: {system.time_step: adaptive, system.cc: 0.05}}
+    - {name: adaptive_0.1, label: c_c = 0.1, style: level-2, set: {system.time_step: adaptive, system.cc: 0.1}}
+    - {name: adaptive_0.25, label: c_c = 0.25, style: level-3, set: {system.time_step: adaptive, system.cc: 0.25}}
+    - {name: adaptive_0.5, label: c_c = 0.5, style: level-4, set: {system.time_step: adaptive, system.cc: 0.5}}
+    - {name: adaptive_1, label: c_c = 1.0, style: level-5, set: {system.time_step: adaptive, system.cc: 1.0}}
+trials: {smoke: 1, standard: 4, full: 30}
+profiles:
+  smoke: {sweep: {step: [constant_0.01, adaptive_0.25], network.dataset: [synthetic-internet]}, set: {run.duration: 120s}}
+  standard: {sweep: {network.dataset: [planetlab490, king1740]}}
+measure: [error_over_time_ms, error_over_time, node_median_absolute_error_ms, median_relative_error, movement_ms]
+figures:
+  - name: constant
+    title: Error over time with constant time steps
+    kind: curve
+    y: [error_over_time_ms]
+    series: [step]
+    facet: dataset
+    where: {step: [constant_0.001, constant_0.01, constant_0.1, constant_1]}
+    x_axis: {label: Time, unit: s}
+    y_axis: {label: Median error of a host, unit: ms, scale: log}
+  - name: adaptive
+    title: Error over time with adaptive time steps
+    kind: curve
+    y: [error_over_time_ms]
+    series: [step]
+    facet: dataset
+    where: {step: [adaptive_0.05, adaptive_0.1, adaptive_0.25, adaptive_0.5, adaptive_1]}
+    x_axis: {label: Time, unit: s}
+    y_axis: {label: Median error of a host, unit: ms, scale: log}
+tables:
+  - name: steps
+    title: Error and movement after 600 s, by time step
+    rows: [dataset, step]
+    where: {dataset: [synthetic-internet, planetlab490]}
+    columns:
+      - {label: After 60 s, unit: ms, value: 'mean(at(error_over_time_ms, 60))', digits: 1}
+      - {label: After 600 s, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1, interval: true}
+      - {label: Relative error, value: mean(median_relative_error), digits: 3}
+      - {label: Movement per sample, unit: ms, value: mean(movement_ms), digits: 2}
+claims:
+  - id: too-slow
+    statement: After 600 s, the error with δ = 0.001 is more than twice that with δ = 0.1
+    location: figure 5
+    published: too slow
+    known: second-hand
+    measured: 'mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.001})) > 2 * mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.1}))'
+    kind: order
+  - id: jumps
+    statement: With δ = 1.0, hosts move more than ten times as far per sample as with δ = 0.1, and the error is more than twice as large
+    location: figure 5
+    published: jumps back and forth
+    known: second-hand
+    measured: 'mean(where(movement_ms, {dataset: planetlab490, step: constant_1})) > 10 * mean(where(movement_ms, {dataset: planetlab490, step: constant_0.1})) and mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_1})) > 2 * mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.1}))'
+    kind: order
+  - id: best-constant
+    statement: Of the constant time steps, δ = 0.01 has the lowest error
+    location: figure 5
+    published: 0.01 is best
+    known: second-hand
+    measured: 'mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.01})) < min(mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.001})), mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_0.1})), mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: constant_1})))'
+    kind: order
+    finding: >-
+      After 600 samples per host, δ = 0.01 has not converged, and δ = 0.1 has the lowest error. The paper's runs probably
+      had more samples, because its simulator seems to probe again right after each answer.
+  - id: adaptive-quick
+    statement: After 120 s, c_c = 0.25 has a lower error than smaller values of c_c
+    location: figure 5
+    published: quick error reduction
+    known: second-hand
+    measured: '[mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.05}), 120)), mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.1}), 120)), mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.25}), 120))]'
+    kind: order
+    order: falling
+  - id: adaptive-steady
+    statement: After 600 s, c_c = 0.25 has a lower error than larger values of c_c
+    location: figure 5
+    published: low oscillation
+    known: second-hand
+    measured: '[mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: adaptive_0.25})), mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: adaptive_0.5})), mean(where(node_median_absolute_error_ms, {dataset: planetlab490, step: adaptive_1}))]'
+    kind: order
+    order: rising
+  - id: adaptive-steady-movement
+    statement: After 600 s, hosts move less per sample with c_c = 0.25 than with larger values of c_c
+    location: figure 5
+    published: low oscillation
+    known: second-hand
+    measured: '[mean(where(movement_ms, {dataset: planetlab490, step: adaptive_0.25})), mean(where(movement_ms, {dataset: planetlab490, step: adaptive_0.5})), mean(where(movement_ms, {dataset: planetlab490, step: adaptive_1}))]'
+    kind: order
+    order: rising
+
