@@ -140,4 +140,4 @@ controls:
     trials: 5
     fails: [alpha-hastens]
 scorecard:
-  - {item: Table VII, numbers: [first-median, first-99, first-999, full-median, full-99, full-999], setup: fitted}
+  - {item: Table VII, effect: [alpha-hastens], numbers: [first-median, first-99, first-999, full-median, full-99, full-999], setup: fitted}

@@ -118,7 +118,7 @@ func newRootCommand(s *session) *cobra.Command {
 		}
 	}
 	group("Experiments",
-		newAllCommand(s), newRunCommand(s), newListCommand(s), newClaimsCommand(s), newVerifyCommand(s), newWhyCommand(s), newDiffCommand(s), newInitCommand(s))
+		newAllCommand(s), newRunCommand(s), newListCommand(s), newScorecardCommand(s), newClaimsCommand(s), newVerifyCommand(s), newWhyCommand(s), newDiffCommand(s), newInitCommand(s))
 	group("A closer look", newTraceCommand(s), newServeCommand(s), newSiteCommand(s), newExpectCommand(s), newTuneCommand(s), newMeasuresCommand(s), newNotebooksCommand(s))
 	group("Live clusters", newClusterCommand(), newJoinCommand(), newBlameCommand(s), newCaptureCommand(), newQueryCommand(s))
 	group("Data and settings", newDatasetsCommand(s, datasets.Default), newExportCommand(s), newReferenceCommand(s), newMergeCommand(s), newPackCommand(s), newUnpackCommand(), newAssetsCommand(s), newSettingsCommand())

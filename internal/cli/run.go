@@ -36,9 +36,9 @@ func newAllCommand(s *session) *cobra.Command {
 		Long: `Run every experiment's missing trials, judge every claim, and write the report.
 The report has every figure and table, in all forms. The standard profile without
 --set also writes what the repository keeps: the figures and tables that the papers
-and READMEs use, paper/claims.md, paper/values.*, paper/repro.lock and the count of
-claims in README.md. Nothing is downloaded: trials on datasets that are not here are
-read from reference results.
+and READMEs use, paper/claims.md, paper/values.*, paper/scorecard.json, paper/repro.lock
+and the tally in README.md. It ends with the scorecard. Nothing is downloaded: trials on
+datasets that are not here are read from reference results.
 
 paper/ holds the experiments that paper/repro.lock names; --accept takes in others.
 When a claim that the lock has as reproduced no longer is, the exit status is 1 and
@@ -68,7 +68,8 @@ them: --accept takes in one that it does not.
 
 A folder's experiments together are swim2002/... , and an older version of a
 definition is addressed with @: swim2002/fig3a@1.
-Of one experiment you see the tables and verdicts, of a folder the verdicts, of many the counts.
+Of one experiment you see the answer, the tables and the set-up, of several their lines of the
+scorecard. Experiments without such a line show their verdicts.
 
 What was measured in real time, or otherwise cannot be repeated, is drawn from its
 recording in experiments/<paper>/recorded, and never run unasked. --rerecord measures
@@ -228,7 +229,9 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 		done = append(done, "changed in the repository: "+publish.InShort(changed))
 	}
 	writeNotes(cmd.ErrOrStderr(), done)
-	if err := s.printRun(cmd.OutOrStdout(), l, lab.Experiments(plans), claims); err != nil { // last, but for what is to be known of it
+	shown := lab.Experiments(plans)
+	byClaims := func() error { return s.printRun(cmd.OutOrStdout(), l, shown, claims) }
+	if err := s.printResults(cmd.OutOrStdout(), l, definitions, shown, len(names) == 0, byClaims); err != nil { // last, but for what is to be known of it
 		return err
 	}
 	notes, err := s.notes(l, plans, claims, lock)

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"go.yaml.in/yaml/v3"
@@ -176,8 +177,25 @@ func (l *Lock) Fill(claims []judge.Claim) {
 	}
 }
 
+// Claims are those of the definitions, with their controls, as the lock has them.
+func (l *Lock) Claims(definitions []*define.Definition) []judge.Claim {
+	var claims []judge.Claim
+	for _, d := range definitions {
+		own := judge.Unjudged(d)
+		for _, control := range d.ControlDefinitions() {
+			judge.Attach(own, control, judge.Unjudged(control))
+		}
+		claims = append(claims, own...)
+	}
+	l.Fill(claims)
+	return claims
+}
+
 func (l *Lock) fill(c *judge.Claim) {
 	entry, _ := l.Experiment(c.Experiment)
+	if entry.Version != c.Version { // its verdicts are of another meaning
+		return
+	}
 	for _, o := range entry.Claims {
 		if o.ID == c.Spec.ID && c.Verdict == judge.NotRunVerdict {
 			o.Recall(c)

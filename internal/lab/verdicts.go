@@ -57,7 +57,7 @@ func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) 
 	if json.Unmarshal(l.Recall(remembered), &v) == nil && v.Stamp == stamp && len(v.Claims) == len(d.Claims) {
 		for i := range v.Claims {
 			c := &v.Claims[i]
-			c.Spec = d.Claims[i]
+			c.Spec, c.Version = d.Claims[i], d.Version
 			plainNumbers(&c.Published, &c.Measured, &c.Low, &c.High)
 		}
 		return v, nil

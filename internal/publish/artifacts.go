@@ -17,6 +17,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 )
 
 // artifact is one generated file.
@@ -103,7 +104,7 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 	return p, err
 }
 
-// Write brings paper/ and the count of claims in README.md up to date with plans of the
+// Write brings paper/ and the tally in README.md up to date with plans of the
 // standard profile. It removes recorded files of figures and tables that no document uses
 // any more. What is as this very program left it is not evaluated again. It returns the files
 // that it changed.
@@ -187,9 +188,9 @@ func (s state) of(p *run.Plan) (name string, digest []byte) {
 	if p == nil {
 		file(valuesTeX)
 		for _, d := range s.definitions {
-			fmt.Fprintln(h, d.ID)
+			fmt.Fprintln(h, d.ID, d.Scorecard)
 		}
-		for _, path := range []string{lab.LockFile, "paper/values.json", "paper/values.typ", "paper/claims.md", "README.md"} {
+		for _, path := range []string{lab.LockFile, "paper/values.json", "paper/values.typ", "paper/claims.md", scorecardFile, "README.md"} {
 			file(path)
 		}
 		return "paper/all", h.Sum(nil)
@@ -268,12 +269,20 @@ func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition, u
 	if used[valuesTeX] {
 		files = append(files, artifact{path: valuesTeX, data: valuesLaTeX(values)})
 	}
-	everyClaim, err := claimsFile(claims)
+	card := scorecard.Of(definitions, claims)
+	if len(card) > 0 {
+		lines, err := scorecardJSON(card)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, artifact{path: scorecardFile, data: lines})
+	}
+	everyClaim, err := claimsFile(claims, card)
 	if err != nil {
 		return nil, err
 	}
 	files = append(files, artifact{path: "paper/claims.md", data: everyClaim})
-	readme, ok, err := readme(l.Root, claims)
+	readme, ok, err := readme(l.Root, claims, card)
 	if err != nil {
 		return nil, err
 	}

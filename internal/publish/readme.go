@@ -14,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/table"
 )
 
@@ -22,9 +23,9 @@ const (
 	claimsEnd   = "<!-- claims:end -->"
 )
 
-// readme returns README.md with the count of verdicts between its markers; ok is
+// readme returns README.md with the tally between its markers; ok is
 // false when there is no such file or no such place in it.
-func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error) {
+func readme(root string, claims []judge.Claim, card scorecard.Card) (text []byte, ok bool, err error) {
 	text, err = os.ReadFile(filepath.Join(root, "README.md"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
@@ -37,18 +38,23 @@ func readme(root string, claims []judge.Claim) (text []byte, ok bool, err error)
 	if !found || !closed {
 		return nil, false, nil
 	}
-	return fmt.Appendf(nil, "%s%s\n%s [Each one](paper/claims.md) has both values, and the reason if they differ.\n%s%s", before, claimsBegin, byOrigin(claims, "**"), claimsEnd, after), true, nil
+	tally := summary(card)
+	if len(card) == 0 {
+		tally = byOrigin(claims, "**") + " [Each one](paper/claims.md) has both values, and the reason if they differ."
+	}
+	return fmt.Appendf(nil, "%s%s\n%s\n%s%s", before, claimsBegin, tally, claimsEnd, after), true, nil
 }
 
 // howKnown explains the words that stand beside published values.
 const howKnown = "A published value was read in the work itself, unless a word beside it says how else it is known: second-hand, digitised, derived, analytic or remembered. " +
 	"A remembered claim is judged against a threshold of ours. A value marked as expected is our own; nobody published it."
 
-// byOrigin counts the published claims, between marks of emphasis, apart from our own.
+// byOrigin counts the published claims, between marks of emphasis, apart from our own. It is
+// the tally where no definition declares a line of the scorecard.
 func byOrigin(claims []judge.Claim, emphasis string) string {
 	var published, own []judge.Claim
 	for _, c := range claims {
-		if c.Expected() {
+		if c.Expected() || c.Known == "remembered" {
 			own = append(own, c)
 		} else {
 			published = append(published, c)
@@ -91,7 +97,7 @@ func Counts(claims []judge.Claim) table.Table {
 
 // claimsFile is every claim with its verdict, for people to read; the claims
 // that do not reproduce follow with what was found.
-func claimsFile(claims []judge.Claim) ([]byte, error) {
+func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	papers, err := Counts(claims).Markdown()
 	if err != nil {
 		return nil, err
@@ -101,9 +107,18 @@ func claimsFile(claims []judge.Claim) ([]byte, error) {
 		return nil, err
 	}
 	var b bytes.Buffer
-	b.WriteString("# Every claim and its verdict\n\nWritten by `repro` after a run of the standard profile; do not edit.\n\n")
-	b.WriteString(byOrigin(claims, "") + " The table counts both kinds. A claim is undecided if other seeds could change its verdict. " + howKnown + "\n\n")
-	b.WriteString(strings.TrimSpace(papers) + "\n\n")
+	const written = "Written by `repro` after a run of the standard profile; do not edit.\n\n"
+	const undecided = "A claim is undecided if other seeds could change its verdict. " + howKnown + "\n\n"
+	if len(card) == 0 {
+		b.WriteString("# Every claim and its verdict\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + undecided + strings.TrimSpace(papers) + "\n\n")
+	} else {
+		lines, err := scorecardMarkdown(card)
+		if err != nil {
+			return nil, err
+		}
+		b.WriteString("# The scorecard, and every claim\n\n" + written + scorecard.Key + "\n\n" + lines)
+		b.WriteString("## Every claim\n\nClaims are the checks behind the scorecard, and our own questions. They differ in weight, so nobody adds them up. " + undecided)
+	}
 	b.WriteString(strings.TrimSpace(markdown) + "\n")
 	for _, part := range []struct {
 		head    string

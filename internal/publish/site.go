@@ -15,6 +15,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 	"github.com/swimlab/swimlab/internal/publish/report"
@@ -25,15 +26,21 @@ import (
 func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*run.Plan) (*Outcome, error)) report.Site {
 	commit := run.Commit(l.Root)
 	s := report.Site{
-		Title: "swimlab: what was published, and what we measured",
-		Intro: []string{
-			"Each experiment repeats a figure, a table or a formula of the literature, or asks what it leaves open. Its page shows the question, how it was answered, the figures with the published points beside ours, and a verdict on every claim.",
-			byOrigin(claims, "") + " The counts below include both kinds.",
-			"Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where its interval lies on both sides of what is claimed, so that other seeds could say otherwise. " + howKnown,
-		},
+		Title:      "swimlab: what was published, and what we measured",
+		Intro:      []string{"Each experiment repeats a figure, a table or a formula of the literature, or asks what it leaves open."},
+		Key:        "Intervals in brackets hold the true value 95 times in a hundred; a claim is undecided where other seeds could say otherwise. " + howKnown,
 		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
 	}
 	ordered := lab.Experiments(plans)
+	var asWritten []*define.Definition
+	for _, p := range ordered {
+		if !p.Overridden {
+			asWritten = append(asWritten, p.Definition)
+		}
+	}
+	if s.Scorecard = scorecard.Of(asWritten, claims); len(s.Scorecard) == 0 {
+		s.Intro = append(s.Intro, byOrigin(claims, ""))
+	}
 	slices.SortStableFunc(ordered, func(a, b *run.Plan) int {
 		return cmp.Or(compareFolders(folderOf(a.Definition), folderOf(b.Definition)), strings.Compare(a.Definition.ID, b.Definition.ID), b.Definition.Version-a.Definition.Version)
 	})
@@ -48,9 +55,13 @@ func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*ru
 				page.Claims = append(page.Claims, c)
 			}
 		}
+		page.Answers = s.Scorecard.OfExperiments(d.Address())
 		if run.Program() != "" {
-			page.MadeOf = strings.Join([]string{run.Program(), l.Stamp(p), page.Paper}, " ")
+			page.MadeOf = strings.Join([]string{run.Program(), l.Stamp(p), page.Paper, fmt.Sprint(page.Answers)}, " ")
 			for _, c := range page.Claims {
+				for _, control := range c.Controls {
+					page.MadeOf += control.String()
+				}
 				if c.Locked {
 					page.MadeOf += fmt.Sprint(" ", c.ID, c.Verdict, c.Measured, c.Reason)
 				}
@@ -136,6 +147,7 @@ func Titles(l *lab.Lab, plans []*run.Plan) []string {
 func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	d, p := o.Plan.Definition, o.Plan
 	page.Method, page.Warnings, page.Definition = paragraphs(d.Method), o.warnings(), d.Text()
+	page.Setup = Setup(p)
 	page.Provenance = []provenance.Field{
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "world", Value: strings.Join(p.Worlds(), ", ")},

@@ -64,12 +64,13 @@ func (d *Definition) controlDefinition(at int) *Definition {
 	for _, profile := range Profiles {
 		name := string(profile)
 		c.Trials[name] = spec.Trials
-		if profile == Smoke {
-			c.Trials[name] = min(spec.Trials, d.Trials[name])
-		}
 		change := ProfileChange{Sweep: map[string]any{}, Set: d.Profiles[name].Set}
 		maps.Copy(change.Sweep, d.Profiles[name].Sweep)
 		maps.Copy(change.Sweep, spec.Sweep)
+		if profile == Smoke { // which must stay cheap
+			c.Trials[name] = 1
+			maps.Copy(change.Sweep, d.Profiles[name].Sweep)
+		}
 		c.Profiles[name] = change
 	}
 	for _, claim := range d.ClaimsNamed(spec.Fails) {

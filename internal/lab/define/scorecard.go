@@ -18,6 +18,11 @@ type LineSpec struct {
 	Missing string `key:"missing"`
 }
 
+// HasPublished says whether the table shows published values beside ours.
+func (t TableSpec) HasPublished() bool {
+	return slices.ContainsFunc(t.Columns, func(c ColumnSpec) bool { return c.Published != nil })
+}
+
 func (c *Checker) scorecard() {
 	var controlled []string
 	for _, control := range c.Controls {
@@ -37,7 +42,6 @@ func (c *Checker) scorecard() {
 		}
 		c.Want(checks, at("effect"), "missing; want the id of the main check, or numbers, or missing with the reason")
 		c.Want(line.Setup != "", at("setup"), "missing; want same, changed, fitted or other_data")
-		c.Want(line.Shows != "" || line.Effect == nil, at("shows"), "missing; want the effect in a few words")
 		c.claimIDs(at("effect"), line.Effect)
 		c.claimIDs(at("numbers"), line.Numbers)
 		for _, id := range line.Effect {

@@ -56,7 +56,8 @@ type Claim struct {
 	// Locked says that the verdict is the published one, because the trials are not here.
 	Locked bool `json:"locked,omitempty"`
 
-	Spec define.ClaimSpec `json:"-"`
+	Spec    define.ClaimSpec `json:"-"`
+	Version int              `json:"-"` // of the definition
 }
 
 // Judge judges all claims of an experiment against what its trials observed.

@@ -152,7 +152,7 @@ func ClaimOf(d *define.Definition, spec define.ClaimSpec) Claim {
 	return Claim{
 		ID: d.Address() + "." + spec.ID, Paper: d.Source.Paper, Experiment: d.Address(), Statement: provenance.OneLine(spec.Statement),
 		Location: spec.Location, Known: spec.Known, Published: spec.Published.JSON(), Kind: spec.Kind,
-		Tolerance: toleranceOf(spec), Spec: spec,
+		Tolerance: toleranceOf(spec), Spec: spec, Version: d.Version,
 	}
 }
 

@@ -2,8 +2,8 @@
 // any browser reads from disk, with no server and no network.
 //
 //	report/
-//	   index.html              what was asked, counts of verdicts, every experiment, every claim
-//	   swim2002/fig3a.html     one page an experiment: question, method, figures, tables, claims
+//	   index.html              the scorecard, every experiment, every claim
+//	   swim2002/fig3a.html     one page an experiment: answer, figures, tables, set-up, method, claims
 //	   swim2002/fig3a/…        its figures (svg, pdf, csv) and tables (txt, md, csv, html, tex, typ)
 //	   style.css  charts.js
 //	   assets/echarts.min.js   the chart script, if it was brought
@@ -26,6 +26,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
@@ -37,6 +38,9 @@ type Site struct {
 	Title string
 	// Intro says in a few paragraphs what the report is and who it is for.
 	Intro []string
+	// Scorecard opens the overview. Key explains the claims, which close it.
+	Scorecard scorecard.Card
+	Key       string
 	// Pages are shown in this order, grouped by paper.
 	Pages []Page
 	// Literature is the whole page with the map of papers; empty if the report has none.
@@ -53,6 +57,9 @@ type Page struct {
 	// Paper is the heading under which the overview lists the page.
 	Paper    string
 	Question string
+	// Answers are the lines of the scorecard that the experiment adds to. They open its page.
+	Answers scorecard.Card
+	Setup   table.Table // without rows for none
 	// Method says in paragraphs how the question was answered.
 	Method  []string
 	Figures []figure.Figure
@@ -215,6 +222,8 @@ type overview struct {
 	Root   string
 	Papers []paper
 	Claims []claimView
+	// Main and Others are the two parts of the scorecard.
+	Main, Others scorecard.Card
 }
 
 // paper is the pages that the overview lists under one heading.
@@ -229,8 +238,6 @@ func (p paper) Anchor() string {
 	return folder
 }
 
-func (p paper) Tally() tally { return Site{Pages: p.Pages}.Tally() }
-
 // Tally counts the verdicts of all claims.
 func (s Site) Tally() tally {
 	var all []judge.Claim
@@ -243,6 +250,7 @@ func (s Site) Tally() tally {
 // overview has papers in the order of their first page.
 func (s Site) overview() overview {
 	o := overview{Site: s}
+	o.Main, o.Others = s.Scorecard.Split()
 	for _, p := range s.Pages {
 		i := slices.IndexFunc(o.Papers, func(known paper) bool { return known.Title == p.Paper })
 		if i < 0 {
@@ -255,6 +263,30 @@ func (s Site) overview() overview {
 		}
 	}
 	return o
+}
+
+// tone is the verdict whose colour an answer of the scorecard has.
+func tone(answer string) judge.Verdict {
+	switch answer {
+	case scorecard.Holds, scorecard.Agree:
+		return judge.Reproduced
+	case scorecard.DoesNotHold, scorecard.Differ, scorecard.NoEvidence:
+		return judge.NotReproduced
+	case scorecard.PartlyHolds, scorecard.PartlyAgree, scorecard.Undecided:
+		return judge.Undecided
+	}
+	return judge.NotRunVerdict
+}
+
+// fewClaims is how many claims can stand for the answer of a page without a line of the scorecard.
+const fewClaims = 6
+
+// Findings are the claims that open the page.
+func (v pageView) Findings() []claimView {
+	if len(v.Answers) > 0 || len(v.Claims) > fewClaims {
+		return nil
+	}
+	return v.Claims
 }
 
 // alt is what a figure's image says to those who do not see it.

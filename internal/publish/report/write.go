@@ -17,6 +17,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
@@ -39,6 +40,8 @@ var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"typeset":   typeset,
 	"line":      provenance.OneLine,
 	"count":     number.Counted,
+	"tone":      tone,
+	"scoreKey":  func() string { return scorecard.Key },
 	"alt":       alt,
 	"image":     image,
 	"parameter": parameter,

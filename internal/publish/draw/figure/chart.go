@@ -267,7 +267,8 @@ func (f Figure) chartY(r span) opts.YAxis {
 	}
 	axis.Min, axis.Max = f.Y.chartRange(r)
 	if f.Y.zero.value > 0 {
-		axis.AxisLabel.Formatter = script("swimlab.fromZero(%s, %s)", f.Y.zero.value, f.Y.zero.label)
+		axis.AxisLabel.Formatter = script("swimlab.fromZero(%s, %s, %s)", f.Y.zero.value, f.Y.zero.label, f.Y.aboveZero(r))
+		axis.AxisLabel.ShowMinLabel = opts.Bool(true)
 	}
 	return axis
 }

@@ -100,8 +100,9 @@ var swimlab = (function () {
   }
 
   // fromZero writes values of a log axis that names the place of what is not positive.
-  function fromZero(place, name) {
-    return function (value) { return value <= place * 1.0001 ? name : text(value); };
+  // Ticks between that place and first have no label.
+  function fromZero(place, name, first) {
+    return function (value) { return value <= place * 1.0001 ? name : value < first ? "" : text(value); };
   }
 
   // tooltip lists each series' value at one x, with its interval.

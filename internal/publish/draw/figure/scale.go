@@ -160,8 +160,8 @@ func (a Axis) marks(r span, want int) []mark {
 		}
 		return marks
 	}
-	if zero := a.zero.value; zero > 0 { // and nothing between it and the rest
-		r.min = zero * portable.Pow(r.max/zero, 0.07)
+	if a.zero.value > 0 {
+		r.min = a.aboveZero(r)
 		return append([]mark{a.zero}, logMarks(r, want)...)
 	}
 	if a.Scale == Log {
@@ -285,4 +285,10 @@ func powerText(digit, e int) string {
 // tickText sets a number as typographers do: thousands apart, a true minus.
 func tickText(s string) string {
 	return strings.Replace(number.Grouped(s), "-", "−", 1)
+}
+
+// aboveZero is where ticks begin on a log axis with a place for zero. One nearer to that place
+// would be taken for its label.
+func (a Axis) aboveZero(r span) float64 {
+	return a.zero.value * portable.Pow(r.max/a.zero.value, 0.07)
 }

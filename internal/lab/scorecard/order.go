@@ -1,0 +1,87 @@
+package scorecard
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// papers are those that have a title, in the order in which they are shown; any other follows
+// under its short name.
+var papers = []struct{ name, title string }{
+	{"swim2002", "SWIM"}, {"lifeguard2018", "Lifeguard"}, {"vivaldi2004", "Vivaldi"},
+	{"currey2019", "Currey's talk"}, {"rapid2018", "Rapid"},
+	{"ledlie2006", "Ledlie and others, 2006"}, {"ledlie2007", "Ledlie and others, 2007"}, {"lee2006", "Lee and others"},
+}
+
+// mainPapers is how many of them swimlab exists to reproduce.
+const mainPapers = 3
+
+func placeOf(paper string) int {
+	for i, p := range papers {
+		if p.name == paper {
+			return i
+		}
+	}
+	return len(papers)
+}
+
+// Title is what people call a paper.
+func Title(paper string) string {
+	if at := placeOf(paper); at < len(papers) {
+		return papers[at].title
+	}
+	return paper
+}
+
+func comparePapers(a, b string) int {
+	return cmp.Or(cmp.Compare(placeOf(a), placeOf(b)), strings.Compare(a, b))
+}
+
+// Split parts the lines of the main papers from the others. Where there is no main paper, as in
+// a user's workspace, all lines are main.
+func (c Card) Split() (main, others Card) {
+	at := slices.IndexFunc(c, func(l Line) bool { return placeOf(l.Paper) >= mainPapers })
+	if at <= 0 {
+		return c, nil
+	}
+	return c[:at], c[at:]
+}
+
+// compareItems puts what is not scored last, and figures and tables in the order of their numbers.
+func compareItems(a, b Line) int {
+	last := func(l Line) int {
+		if l.Effect == NotScored {
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(cmp.Compare(last(a), last(b)), strings.Compare(sortable(a.Item), sortable(b.Item)))
+}
+
+var numeral = regexp.MustCompile(`\b([0-9]+|[IVX]+\b)`)
+
+// sortable writes an item's Arabic and Roman numbers with four digits.
+func sortable(item string) string {
+	return numeral.ReplaceAllStringFunc(item, func(text string) string {
+		n, err := strconv.Atoi(text)
+		if err != nil {
+			n = roman(text)
+		}
+		return strconv.Itoa(10000 + n)
+	})
+}
+
+func roman(text string) (n int) {
+	worth := map[byte]int{'I': 1, 'V': 5, 'X': 10}
+	for i := range len(text) {
+		if i+1 < len(text) && worth[text[i]] < worth[text[i+1]] {
+			n -= worth[text[i]]
+		} else {
+			n += worth[text[i]]
+		}
+	}
+	return n
+}

@@ -1,0 +1,68 @@
+package publish
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/publish/draw/table"
+)
+
+// Setup is what an experiment's trials have in common, what varies, and how many there are.
+func Setup(p *run.Plan) table.Table {
+	t := table.New("setup", "set-up", "value")
+	first := p.Cells[0].Spec
+	// common leaves out the keys that an axis varies.
+	common := func(name string, section map[string]any) {
+		var parts []string
+		for _, key := range slices.Sorted(maps.Keys(section)) {
+			path, value := name+"."+key, define.InYAML(section[key])
+			if !slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return a.Key == path || varies(a, path) }) {
+				parts = append(parts, key+": "+value)
+			}
+		}
+		if parts != nil {
+			t.Add(name, strings.Join(parts, ", "))
+		}
+	}
+	t.Add("world", strings.Join(p.Worlds(), ", "))
+	common("system", first.System)
+	common("network", first.Network)
+	for _, fault := range first.Faults {
+		name := "fault"
+		if slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return varies(a, "faults") }) {
+			name = "fault, in the first cell"
+		}
+		t.Add(name, strings.TrimSuffix(strings.TrimPrefix(define.InYAML(fault), "{"), "}"))
+	}
+	common("run", first.Run)
+	for _, axis := range p.Axes {
+		labels := make([]string, len(axis.Levels))
+		for i, level := range axis.Levels {
+			labels[i] = level.Label
+		}
+		between := ", "
+		if axis.Key == "" { // labels have commas of their own
+			between = "; "
+		}
+		t.Add("varies: "+strings.ReplaceAll(axis.Name, "_", " "), strings.Join(labels, between))
+	}
+	t.Add("trials", fmt.Sprintf("%d in each of %s", p.Trials, number.Counted(len(p.Cells), "cell")))
+	for _, control := range p.Definition.Controls {
+		t.Add("control", fmt.Sprintf("%s (%s a cell)", control.Change, number.Counted(control.Trials, "trial")))
+	}
+	return t
+}
+
+// varies says whether a level of the axis sets the parameter at a path, or any of the faults.
+func varies(axis define.Axis, path string) bool {
+	return slices.ContainsFunc(axis.Levels, func(l define.Level) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Keys(l.Set)), func(set string) bool {
+			return set == path || path == "faults" && strings.HasPrefix(set, "faults.")
+		})
+	})
+}
