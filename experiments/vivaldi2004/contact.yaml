@@ -16,6 +16,7 @@ run: {duration: 1000s, every: 20s}
 sweep:
   far_share: [0, 0.02, 0.05, 0.1, 0.25, 0.5]
 trials: {smoke: 1, standard: 10, full: 40}
+recompute: 2 repetitions
 profiles:
   smoke: {sweep: {far_share: [0, 0.05]}, set: {network.grid.nodes: 100, run.duration: 300s}}
 measure: [error_over_time_ms, error_over_time, median_relative_error, node_median_absolute_error_ms, places]

@@ -75,6 +75,9 @@ func (l *Runner) checkUnread(p *Plan, cells []Cell) error {
 	for _, c := range cells {
 		for _, key := range c.unread {
 			changed := func(o define.Override) bool { return o.Key == key.Key }
+			if control := p.Definition.Control(); control != nil && control.Set[key.Key] == nil {
+				continue // its part of the grid need not read all that the experiment does
+			}
 			if read[key.Key] || !l.asWritten() && !slices.ContainsFunc(p.Changes, changed) {
 				continue
 			}
