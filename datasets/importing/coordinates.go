@@ -2,64 +2,84 @@ package importing
 
 import (
 	"encoding/json"
-	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// consulNode is an entry of Consul's /v1/coordinate/nodes.
+// consulNode is an entry of Consul's /v1/coordinate/nodes, or with Coordinates one of /v1/coordinate/datacenters.
 type consulNode struct {
-	Node, Segment string
-	Coord         struct {
+	Node, Segment, Partition string
+	Coord                    struct {
 		Vec                []float64
 		Height, Adjustment float64
 	}
+	AreaID      string
+	Coordinates []consulNode
 }
 
-// readCoordinates estimates all round trips of nodes from the coordinates that Consul or
-// Serf give them, as `consul rtt` does. It returns nothing if v holds no coordinates.
-func readCoordinates(file string, v any) ([]table, error) {
-	list, _ := v.([]any)
-	if len(list) == 0 {
-		return nil, nil
-	}
-	if centre, _ := list[0].(map[string]any); centre["Coordinates"] != nil { // /v1/coordinate/datacenters
-		var all []any
-		for _, centre := range list {
-			inner, _ := centre.(map[string]any)
-			nodes, _ := inner["Coordinates"].([]any)
-			all = append(all, nodes...)
+// readCoordinates estimates round trips from the coordinates that Consul or Serf give nodes,
+// as `consul rtt` does. Coordinates compare only within one segment or area, so each is a table.
+func readCoordinates(j *job, all items) (tables []*table, err error) {
+	var spaces []string
+	nodes := map[string][]consulNode{}
+	for item := range all {
+		var entry consulNode
+		if err := json.Unmarshal([]byte(item.Raw), &entry); err != nil {
+			return nil, j.errorf(0, "has coordinates in a form that Consul does not write (%.100v); want /v1/coordinate/nodes", err)
 		}
-		list = all
+		if !item.Get("Coordinates").Exists() {
+			entry.Coordinates = []consulNode{entry}
+		}
+		for _, n := range entry.Coordinates {
+			if len(n.Coord.Vec) == 0 || len(n.Coord.Vec) > vivaldi.MaxDimensions {
+				return nil, j.errorf(0, "%s has a coordinate of %d dimensions; want 1 to %d", short(n.Node), len(n.Coord.Vec), vivaldi.MaxDimensions)
+			}
+			space := entry.AreaID + "/" + n.Partition + "/" + n.Segment
+			if nodes[space] == nil {
+				spaces = append(spaces, space)
+			}
+			if nodes[space] = append(nodes[space], n); len(nodes[space]) > maxNodes {
+				return nil, j.errorf(0, "has more than %d nodes; want at most so many, as a set has a cell for every two", maxNodes)
+			}
+		}
 	}
-	if first, _ := list[0].(map[string]any); first["Coord"] == nil {
-		return nil, nil
+	spaces = slices.DeleteFunc(spaces, func(space string) bool { return len(nodes[space]) < 2 })
+	if len(spaces) == 0 {
+		return nil, noTimes{j.errorf(0, "has no two coordinates of one segment or area; want those of a group that has run for a minute")}
 	}
-	var nodes []consulNode
-	text, err := json.Marshal(list)
-	if err == nil {
-		err = json.Unmarshal(text, &nodes)
+	if len(spaces) > 1 {
+		j.note("coordinates of %d segments or areas; pairs across them have no estimate", len(spaces))
 	}
-	if err != nil {
-		return nil, fmt.Errorf("%s: has coordinates in a form that Consul does not write (%w); want /v1/coordinate/nodes", file, err)
+	for _, space := range spaces {
+		t, err := estimate(j, nodes[space])
+		if err != nil {
+			return nil, err
+		}
+		tables = append(tables, t)
 	}
-	t := table{form: "Consul's coordinates", columns: []string{""}, unit: units["ns"], quantity: "rtt", estimated: true}
+	return tables, nil
+}
+
+func estimate(j *job, nodes []consulNode) (*table, error) {
+	t := j.newTable("estimates from Consul's coordinates", "")
+	t.unit, t.rtt, t.estimated = units["ns"], true, true
 	places := make([]vivaldi.Coordinate, len(nodes))
 	for i, n := range nodes {
-		if len(n.Coord.Vec) == 0 || len(n.Coord.Vec) > vivaldi.MaxDimensions {
-			return nil, fmt.Errorf("%s: %s has a coordinate of %d dimensions; want 1 to %d", file, short(n.Node), len(n.Coord.Vec), vivaldi.MaxDimensions)
+		if len(n.Coord.Vec) != len(nodes[0].Coord.Vec) {
+			return nil, j.errorf(0, "%s and %s have coordinates of different dimensions; want those of one group", short(nodes[0].Node), short(n.Node))
 		}
 		places[i] = vivaldi.Coordinate{Dimensions: len(n.Coord.Vec), Height: n.Coord.Height, Adjustment: n.Coord.Adjustment}
 		copy(places[i].Vec[:], n.Coord.Vec)
 		t.columns = append(t.columns, n.Node)
 	}
-	for i, n := range nodes {
-		row := []string{n.Node}
-		for j := range nodes {
-			row = append(row, strconv.FormatInt(int64(places[i].Distance(places[j])), 10))
+	for i := 0; i < len(nodes) && j.err == nil; i++ {
+		cells := []string{nodes[i].Node}
+		for _, other := range places {
+			cells = append(cells, strconv.FormatInt(int64(places[i].Distance(other)), 10))
 		}
-		t.rows = append(t.rows, row)
+		t.add(0, cells...)
 	}
-	return []table{t}, nil
+	return t, j.err
 }

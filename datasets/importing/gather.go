@@ -2,13 +2,16 @@ package importing
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"iter"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
@@ -17,40 +20,57 @@ import (
 // maxNodes bounds a set: its matrix has a cell for every two nodes.
 const maxNodes = datasets.MaxSynthetic
 
-// sample is one measurement.
+// maxColumns leaves room for a name and some remarks beside a cell for each node.
+const maxColumns = maxNodes + 16
+
+type pair struct{ from, to int32 }
+
+// sample is one measurement, in ns there and back.
 type sample struct {
-	from, to int32
-	loss     float32 // share of messages lost one way; below 0 where nothing is said
-	rtt      float64 // ns there and back; 0 where only loss is known
+	pair
+	rtt float64
 }
 
 // gatherer turns tables into samples, and samples into a matrix.
 type gatherer struct {
-	o         Options
+	*job
 	unit      time.Duration // that the user gave; 0 if none
 	statistic func([]float64) float64
-	file      string
 
-	index   map[string]int32
+	index   map[string]int32 // by lower case
 	nodes   []string
-	sorted  bool // by name: no table gives an order
+	hosts   []fileHost
+	same    map[int32]int32 // the node that a file's host turned out to be
+	sorted  bool            // by name: no table gives an order
 	samples []sample
-	bare    []float64 // numbers of which nobody knows the unit
+	losses  []lossSample
+	skipped []string // files
 
-	links, bothWays, estimated bool
-	zeros                      int
-	stated                     bool // some number has its unit beside it
-	assumed, doubled           bool // that numbers are round trips; those that are one way
-	notes, warnings            []string
+	bare     []float64 // numbers of which nobody knows the unit
+	bareFile string
+
+	links, bothWays, lossy bool
+	estimated, measured    bool
+	zeros, bounds          int
+	stated                 bool // some number has its unit beside it
+	assumed, doubled       bool // that numbers are round trips; those that are one way
 }
 
-func newGatherer(o Options) (*gatherer, error) {
-	g := &gatherer{o: o, index: map[string]int32{}, sorted: true, unit: units[strings.ToLower(o.Unit)]}
+func newGatherer(ctx context.Context, o Options) (*gatherer, error) {
+	g := &gatherer{job: newJob(ctx, o), index: map[string]int32{}, same: map[int32]int32{}, sorted: true, unit: units[strings.ToLower(o.Unit)]}
 	if o.Unit != "" && g.unit == 0 {
 		return nil, fmt.Errorf("--unit %s is not valid; want us, ms or s", short(o.Unit))
 	}
 	if o.Quantity != "" && o.Quantity != datasets.RTT && o.Quantity != datasets.OneWay {
 		return nil, fmt.Errorf("--quantity %s is not valid; want rtt (there and back) or one_way", short(string(o.Quantity)))
+	}
+	if err := cmp.Or(checkChoice("layout", o.Layout, "square named pairs series"), checkChoice("decimal", o.Decimal, "comma point"), checkChoice("loss", o.Loss, "percent share count none")); err != nil {
+		return nil, err
+	}
+	for _, condition := range o.Where {
+		if !strings.Contains(condition, "=") {
+			return nil, fmt.Errorf("--where %s is not valid; want a column and a value, such as protocol=icmp", short(condition))
+		}
 	}
 	percentile, err := strconv.ParseFloat(strings.TrimPrefix(o.Repeated, "p"), 64)
 	switch {
@@ -81,23 +101,20 @@ func mean(values []float64) float64 {
 	return sum / float64(len(values))
 }
 
-func (g *gatherer) note(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(g.notes, text) {
-		g.notes = append(g.notes, text)
-	}
-}
-
-// node is the number of a name.
+// node is the number of a name. Hosts' names have no case, and accents have one form.
 func (g *gatherer) node(name string) int32 {
-	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }) { // it will be shown on terminals
-		name = strings.Join(strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsPrint(r) }), " ")
+	if at, known := g.index[strings.ToLower(name)]; known {
+		return at
 	}
-	key := strings.ToLower(name) // hosts' names have no case
+	name = strings.Clone(printable(norm.NFC.String(name))) // it must not keep its table in memory
+	key := strings.ToLower(name)
 	at, known := g.index[key]
 	if !known {
 		at = int32(len(g.nodes))
-		g.index[key] = at
-		g.nodes = append(g.nodes, name)
+		g.index[key], g.nodes = at, append(g.nodes, name)
+	}
+	if len(g.nodes) > 16*maxNodes && g.err == nil { // some may still be left out as not linked
+		g.err = g.errorf(0, "has more than %d nodes; want at most %d, as a set has a cell for every two (--where takes a part)", 16*maxNodes, maxNodes)
 	}
 	return at
 }
@@ -105,102 +122,128 @@ func (g *gatherer) node(name string) int32 {
 // reading is how the numbers of one column, or of a square table, are to be read.
 type reading struct {
 	style
-	table
-	what   string
-	unit   time.Duration
+	*table
+	scale  time.Duration // of numbers that state no unit
 	oneWay bool
 }
 
-// begin settles how the numbers of a table are written, once for all of them.
-func (g *gatherer) begin(t table, column string, cells func(yield func(string) bool)) (r reading, err error) {
-	r = reading{table: t, what: column}
+// begin settles how the times of a table are written, once for all of them. The column is -1 for a square.
+func (g *gatherer) begin(t *table, column int, cells iter.Seq[string]) (*reading, error) {
+	r := &reading{table: t}
 	var ambiguous string
-	if r.style, ambiguous = styleOf(cells, g.o.Missing); ambiguous != "" {
-		return r, fmt.Errorf("%s: %s may be a thousand and more, or have a decimal comma; want numbers without thousands separators", g.file, short(ambiguous))
+	if r.style, ambiguous = styleOf(cells, g.o); ambiguous != "" {
+		return nil, t.errorf(0, "%s may be a thousand and more, or have a decimal comma or point; want --decimal comma or --decimal point", short(ambiguous))
 	}
-	said, quantity := t.said(column)
-	if g.unit != 0 && said != 0 && g.unit != said {
-		g.warnings = append(g.warnings, fmt.Sprintf("%s says %s; the numbers are taken in %s, as --unit says", g.file, unitName(said), unitName(g.unit)))
+	h, remarks := t.heading(""), t.remarks
+	if column >= 0 {
+		h = t.header(column)
 	}
-	r.unit = cmp.Or(g.unit, said)
-	quantity = cmp.Or(g.o.Quantity, quantity)
-	g.assumed = g.assumed || quantity == ""
-	r.oneWay = quantity == datasets.OneWay
-	g.doubled = g.doubled || r.oneWay
+	// What is said nearest to the numbers holds.
+	nearest := [][]string{nil, {t.title}, remarks, t.page}
+	for c, unit := range t.units {
+		if c == column || column < 0 {
+			nearest[0] = append(nearest[0], "in "+strings.Trim(unit, "()[]"))
+		}
+	}
+	if err := cmp.Or(g.findUnit(r, h, nearest), g.findQuantity(r, h, nearest)); err != nil {
+		return nil, err
+	}
+	g.links, g.bothWays = g.links || t.links, g.bothWays || t.bothWays
+	g.estimated, g.measured = g.estimated || t.estimated, g.measured || !t.estimated
 	return r, nil
 }
 
-// take notes one number of a table.
-func (g *gatherer) take(r *reading, row int, from, to int32, cell string, loss float32) error {
-	n, ok := r.number(cell)
-	if from == to {
-		return nil // the diagonal may hold anything
+func (g *gatherer) findUnit(r *reading, h *heading, nearest [][]string) error {
+	if r.scale = r.unit; r.unit != 0 {
+		if g.unit != 0 && g.unit != r.unit {
+			g.warn("--unit %s does not apply to %s, whose format fixes the unit", unitName(g.unit), r.form)
+		}
+		return nil
 	}
-	rtt := 0.0
-	switch {
-	case ok && n.gap:
-	case ok && n.value == 0:
-		g.zeros++
-	case !ok || n.value < 0:
-		return fmt.Errorf("%s: from %s to %s: %s; want a positive time, or a gap such as - (--missing names other marks)",
-			r.at(g.file, row), short(g.nodes[from]), short(g.nodes[to]), short(cell))
-	default:
-		unit := cmp.Or(n.unit, r.unit)
-		g.stated = g.stated || n.unit != 0
-		if unit == 0 {
-			g.bare = append(g.bare, n.value)
-			return nil
+	said := h.unit
+	for _, remarks := range nearest {
+		if said != 0 {
+			break
 		}
-		rtt = float64(n.value * float64(unit))
-		if r.oneWay {
-			rtt *= 2
-		}
-		if rtt > float64(datasets.LongestRTT) || rtt < 1 {
-			return fmt.Errorf("%s: from %s to %s: %s is %s there and back; want 1ns to %v: is the unit really %s?",
-				r.at(g.file, row), short(g.nodes[from]), short(g.nodes[to]), short(cell), time.Duration(min(rtt, math.MaxInt64/2)), datasets.LongestRTT, unitName(unit))
+		switch stated := statedUnits(remarks); {
+		case len(stated) == 1:
+			said = stated[0]
+		case len(stated) > 1 && g.unit == 0:
+			return r.errorf(0, "its remarks state both %s and %s; want --unit with one", unitName(stated[0]), unitName(stated[1]))
 		}
 	}
-	if rtt > 0 || loss >= 0 {
-		g.samples = append(g.samples, sample{from, to, loss, math.Round(rtt)})
+	if g.unit != 0 && said != 0 && g.unit != said {
+		g.warn("%s says %s; the numbers are taken in %s, as --unit says", g.file, unitName(said), unitName(g.unit))
 	}
+	r.scale = cmp.Or(g.unit, said)
 	return nil
 }
 
-// matrix settles what was gathered.
-func (g *gatherer) matrix() (*Import, error) {
+func (g *gatherer) findQuantity(r *reading, h *heading, nearest [][]string) error {
+	if r.rtt {
+		if g.o.Quantity == datasets.OneWay {
+			g.warn("--quantity one_way does not apply to %s, whose times are there and back", r.form)
+		}
+		return nil
+	}
+	quantity := cmp.Or(g.o.Quantity, h.quantity)
+	if title := r.heading(r.title); title.pure() {
+		quantity = cmp.Or(quantity, title.quantity)
+	}
+	for _, remarks := range nearest {
+		if quantity != "" {
+			break
+		}
+		switch stated := statedQuantities(remarks); len(stated) {
+		case 1:
+			quantity = stated[0]
+		case 2:
+			return r.errorf(0, "its remarks speak of both round trips and one-way times; want --quantity rtt or --quantity one_way")
+		}
+	}
+	r.oneWay = quantity == datasets.OneWay || quantity == "" && r.delays
+	g.assumed = g.assumed || quantity == "" && !r.delays
+	g.doubled = g.doubled || r.oneWay
+	return nil
+}
+
+// take notes one cell of a table, whose row may state its unit. It reports whether the cell is a time.
+func (g *gatherer) take(r *reading, row int, p pair, cell string, unit time.Duration) (bool, error) {
+	if p.from == p.to {
+		return false, nil // the diagonal may hold anything
+	}
+	n, ok := r.number(cell)
 	switch {
-	case len(g.bare) > 0 && g.stated:
-		return nil, fmt.Errorf("%s: some times have a unit and others, such as %.6g, have none; want --unit ms, us or s for those", g.file, g.bare[0])
-	case len(g.bare) > 0:
-		middle := quantile.Median(g.bare)
-		return nil, fmt.Errorf("%s: no unit is stated, and the median is %.6g; want --unit ms, us or s%s", g.file, middle, likely(middle))
-	case !slices.ContainsFunc(g.samples, func(s sample) bool { return s.rtt > 0 }):
-		return nil, fmt.Errorf("%s: has no round trip between two nodes; want at least one", g.file)
+	case ok && n.gap:
+		return false, nil
+	case ok && n.value == 0:
+		g.zeros++
+		return false, nil
+	case !ok:
+		return false, r.errorf(r.line(row), "from %s to %s: %s; want a positive time, or a gap such as - or an empty cell", short(g.nodes[p.from]), short(g.nodes[p.to]), short(cell))
+	case n.value < 0:
+		return false, r.errorf(r.line(row), "from %s to %s: %s; want a positive time, or --missing %g if it stands for a gap", short(g.nodes[p.from]), short(g.nodes[p.to]), short(cell), n.value)
+	case n.below:
+		g.bounds++
 	}
-	g.order()
-	n := len(g.nodes)
-	if n > maxNodes {
-		return nil, fmt.Errorf("%s: has %d nodes; want at most %d, as a set has a cell for every two", g.file, n, maxNodes)
+	g.stated = g.stated || n.unit != 0
+	if unit = cmp.Or(n.unit, unit, r.scale); unit == 0 {
+		g.bare, g.bareFile = append(g.bare, n.value), cmp.Or(g.bareFile, g.file)
+		return true, nil
 	}
-	rtt := make([]time.Duration, n*n)
-	loss := make([]float32, n*n)
-	lossy := g.settle(rtt, loss)
-	if g.links {
-		g.connect(rtt, loss)
+	rtt := float64(n.value * float64(unit))
+	if r.oneWay {
+		rtt *= 2
 	}
-	if !lossy {
-		loss = nil
+	if rtt > float64(datasets.LongestRTT) || rtt < 1 {
+		return false, r.errorf(r.line(row), "from %s to %s: %s is %s there and back; want 1ns to %v: is the unit really %s? (--missing names marks of gaps)",
+			short(g.nodes[p.from]), short(g.nodes[p.to]), short(cell), time.Duration(min(rtt, math.MaxInt64/2)), datasets.LongestRTT, unitName(unit))
 	}
-	nodes := make([]datasets.Node, n)
-	for i, name := range g.nodes {
-		nodes[i].Name = name
+	g.samples = append(g.samples, sample{p, math.Round(rtt)})
+	if r.bothWays {
+		g.samples = append(g.samples, sample{pair{p.to, p.from}, math.Round(rtt)})
 	}
-	m, err := datasets.New(nodes, rtt, loss)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", g.file, err)
-	}
-	g.judge(m)
-	return &Import{Matrix: m, Estimated: g.estimated, Notes: g.notes, Warnings: g.warnings}, nil
+	return true, nil
 }
 
 // likely says in which unit a median would be one of the Internet.
@@ -213,169 +256,14 @@ func likely(median float64) string {
 	return ""
 }
 
-// linked marks the largest group of nodes that measurements link, if only by way of others.
-func (g *gatherer) linked() []bool {
-	group := make([]int32, len(g.nodes)) // a node of the same group, and of its first node itself
-	for i := range group {
-		group[i] = int32(i)
+// checkUnits asks for the unit of numbers that have none.
+func (g *gatherer) checkUnits() error {
+	switch {
+	case len(g.bare) > 0 && g.stated:
+		return fmt.Errorf("%s: some times have a unit and others, such as %.6g, have none; want --unit ms, us or s for those", g.bareFile, g.bare[0])
+	case len(g.bare) > 0:
+		middle := quantile.Median(g.bare)
+		return fmt.Errorf("%s: no unit is stated, and the median is %.6g; want --unit ms, us or s%s", g.bareFile, middle, likely(middle))
 	}
-	first := func(i int32) int32 {
-		for group[i] != i {
-			group[i] = group[group[i]]
-			i = group[i]
-		}
-		return i
-	}
-	for _, s := range g.samples {
-		if s.rtt > 0 {
-			group[first(s.from)] = first(s.to)
-		}
-	}
-	size := make([]int, len(group))
-	largest := int32(0)
-	for i := range group {
-		at := first(int32(i))
-		if size[at]++; size[at] > size[largest] {
-			largest = at
-		}
-	}
-	in := make([]bool, len(group))
-	for i := range in {
-		in[i] = first(int32(i)) == largest
-	}
-	return in
-}
-
-// order puts the nodes of lists in the order of their names, and leaves out those that
-// nobody measured, which no experiment could use.
-func (g *gatherer) order() {
-	used := g.linked()
-	var names, left []string
-	for i, name := range g.nodes {
-		if used[i] {
-			names = append(names, name)
-		} else {
-			left = append(left, name)
-		}
-	}
-	if left != nil {
-		g.warnings = append(g.warnings, "left out, as nothing links them with the others: "+listed(left))
-	}
-	if g.sorted {
-		slices.SortFunc(names, byName)
-	}
-	place := make([]int32, len(g.nodes))
-	for at, name := range names {
-		place[g.index[strings.ToLower(name)]] = int32(at)
-	}
-	g.nodes = names
-	kept := g.samples[:0]
-	for _, s := range g.samples {
-		if used[s.from] && used[s.to] {
-			kept = append(kept, sample{place[s.from], place[s.to], s.loss, s.rtt})
-		}
-	}
-	g.samples = kept
-}
-
-// settle gives each pair the statistic of its samples, and says whether loss is known.
-func (g *gatherer) settle(rtt []time.Duration, loss []float32) (lossy bool) {
-	n := len(g.nodes)
-	slices.SortStableFunc(g.samples, func(a, b sample) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
-	repeated, measured, both := 0, 0, false
-	var times, losses []float64
-	for first := 0; first < len(g.samples); {
-		s := g.samples[first]
-		times, losses = times[:0], losses[:0]
-		next := first
-		for ; next < len(g.samples) && g.samples[next].from == s.from && g.samples[next].to == s.to; next++ {
-			if v := g.samples[next].rtt; v > 0 {
-				times = append(times, v)
-			}
-			if v := g.samples[next].loss; v >= 0 {
-				losses = append(losses, float64(v))
-			}
-		}
-		cell, back := int(s.from)*n+int(s.to), int(s.to)*n+int(s.from)
-		if len(times) > 0 {
-			measured++
-			repeated += min(len(times)-1, 1)
-			rtt[cell] = time.Duration(math.Round(g.statistic(times)))
-			both = both || rtt[back] > 0
-		}
-		if len(losses) > 0 {
-			lossy = true
-			loss[cell] = float32(mean(losses))
-		}
-		first = next
-	}
-	if repeated > 0 {
-		g.note("%d of %d pairs were measured several times; each has the %s (--repeated takes another)", repeated, measured, cmp.Or(g.o.Repeated, "median"))
-	}
-	if !both && (g.bothWays || !g.links) {
-		if !g.bothWays && measured > 1 {
-			g.note("each pair stands once and holds for both directions")
-		}
-		for i := range n {
-			for j := range n {
-				if there, back := i*n+j, j*n+i; rtt[there] == 0 && rtt[back] > 0 {
-					rtt[there], loss[there] = rtt[back], loss[back]
-				}
-			}
-		}
-	}
-	return lossy
-}
-
-// connect gives pairs without a link of their own the shortest way over others (Floyd and
-// Warshall's algorithm), and the loss that adds up on it.
-func (g *gatherer) connect(rtt []time.Duration, loss []float32) {
-	n, found := len(g.nodes), 0
-	for k := range n {
-		for i := range n {
-			first := rtt[i*n+k]
-			if first == 0 || i == k {
-				continue
-			}
-			for j := range n {
-				second, cell := rtt[k*n+j], i*n+j
-				if second == 0 || i == j || rtt[cell] > 0 && rtt[cell] <= first+second {
-					continue
-				}
-				if rtt[cell] == 0 {
-					found++
-				}
-				rtt[cell] = first + second
-				arrives := float64(1-loss[i*n+k]) * float64(1-loss[k*n+j])
-				loss[cell] = float32(1 - arrives)
-			}
-		}
-	}
-	if found > 0 {
-		g.note("%d of %d ordered pairs have no link of their own; they take the shortest path over others", found, n*(n-1))
-	}
-}
-
-// judge adds what a reader must know of the whole.
-func (g *gatherer) judge(m *datasets.Matrix) {
-	if g.assumed {
-		g.note("times are taken there and back (--quantity one_way if they are one way)")
-	}
-	if g.doubled {
-		g.note("times are one way and were doubled")
-	}
-	if g.zeros > 0 {
-		g.note("%d zeros between different nodes are taken as not measured", g.zeros)
-	}
-	var all []time.Duration
-	for i := range m.Len() {
-		for j := range m.Len() {
-			if rtt, ok := m.RTT(i, j); ok {
-				all = append(all, rtt)
-			}
-		}
-	}
-	if middle := quantile.Median(all); middle < time.Millisecond || middle > time.Second {
-		g.warnings = append(g.warnings, fmt.Sprintf("the median round trip is %v, which is not the Internet's; is the unit right? (--unit us, ms or s)", middle))
-	}
+	return nil
 }

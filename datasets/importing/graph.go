@@ -1,13 +1,12 @@
 package importing
 
 import (
+	"cmp"
 	"encoding/xml"
-	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/swimlab/swimlab/datasets"
 )
 
 // graph is what GML and GraphML both tell.
@@ -18,37 +17,31 @@ type graph struct {
 }
 
 // table has a row for each link. Simulators state the delay of a link, which is one way.
-func (g graph) table(file, form string) ([]table, error) {
+func (g graph) table(j *job, form string) ([]*table, error) {
 	if len(g.links) == 0 {
-		return nil, fmt.Errorf("%s: is %s without links; want edges that have a latency", file, form)
+		return nil, noTimes{j.errorf(0, "is %s without links; want edges that have a latency", form)}
 	}
-	t := table{form: "links of " + form, columns: []string{"source", "target"}, quantity: datasets.OneWay, links: true, bothWays: !g.directed}
+	t := j.newRecords("links of " + form)
+	t.list, t.delays, t.links, t.bothWays, t.from, t.to = true, true, true, !g.directed, "source", "target"
 	for _, link := range g.links {
-		for key := range link {
-			if !slices.Contains(t.columns, key) {
-				t.columns = append(t.columns, key)
+		fields := []field{{"source", cmp.Or(g.names[link["source"]], link["source"])}, {"target", cmp.Or(g.names[link["target"]], link["target"])}}
+		for _, key := range slices.Sorted(maps.Keys(link)) {
+			if key != "source" && key != "target" {
+				fields = append(fields, field{key, link[key]})
 			}
 		}
-	}
-	slices.Sort(t.columns[2:])
-	timed := slices.ContainsFunc(t.columns[2:], func(name string) bool { _, is := rank(name); return is })
-	if !timed {
-		return nil, fmt.Errorf("%s: its links have %s and no latency; want edges with a latency, such as latency \"10 ms\"", file, listed(append(t.columns[2:], "source", "target")))
-	}
-	for _, link := range g.links {
-		row := make([]string, len(t.columns))
-		for c, key := range t.columns {
-			row[c] = link[key]
+		if t.addRecord(0, fields); j.err != nil {
+			return nil, j.err
 		}
-		for c := range 2 {
-			if name := g.names[row[c]]; name != "" {
-				row[c] = name
-			}
-		}
-		t.rows = append(t.rows, row)
 	}
-	return []table{t}, nil
+	if j.o.Value == "" && !slices.ContainsFunc(t.columns, func(name string) bool { return j.heading(name).rank() < unranked }) {
+		return nil, noTimes{j.errorf(0, "its links have %s and no latency; want edges with a latency, such as latency \"10 ms\"", listed(slices.Sorted(slices.Values(t.columns))))}
+	}
+	return []*table{t.table}, nil
 }
+
+// cellsOfALink is how many cells take the memory of a link that is being read.
+const cellsOfALink = 12
 
 // gmlToken is a string, a bracket, or a word: key, number or bare text.
 var gmlToken = regexp.MustCompile(`#[^\n]*|"[^"]*"|\[|\]|[^\s\[\]"]+`)
@@ -58,21 +51,27 @@ var inlineGraph = regexp.MustCompile(`(?m)^\s*inline:\s*\|.*\n\s*graph\s*\[`)
 
 // readGML reads the Graph Modelling Language, as the Topology Zoo and Shadow's networks have
 // it, also within Shadow's configuration.
-func readGML(file, text string) ([]table, error) {
+func readGML(j *job, text string) ([]*table, error) {
 	if strings.Contains(text, "inline:") { // a pattern takes long in a large file
 		if at := inlineGraph.FindStringIndex(text); at != nil {
 			_, text, _ = strings.Cut(text[at[0]:], "|")
 		}
 	}
-	if !gmlStart.MatchString(text) {
+	if !gmlStart.MatchString(text[:min(len(text), 1<<16)]) {
 		return nil, nil
 	}
 	g := graph{names: map[string]string{}}
 	depth, key, section := 0, "", ""
 	fields := map[string]string{}
-	for _, token := range gmlToken.FindAllString(text, -1) {
-		if depth == 0 && len(g.links) > 0 {
-			break // what follows is no graph
+	for depth > 0 || len(g.links) == 0 { // what follows the graph is none
+		at := gmlToken.FindStringIndex(text)
+		if at == nil {
+			break
+		}
+		token := text[at[0]:at[1]]
+		text = text[at[1]:]
+		if err := j.limits.CheckNesting(j.file, depth); err != nil || !j.fits(cellsOfALink*len(g.links)) || !j.step("link", len(g.links)) {
+			return nil, cmp.Or(err, j.err)
 		}
 		switch {
 		case token[0] == '#':
@@ -99,10 +98,10 @@ func readGML(file, text string) ([]table, error) {
 		}
 	}
 	if depth != 0 {
-		return nil, fmt.Errorf("%s: is GML that ends early: %d brackets are open; want the whole file", file, depth)
+		return nil, j.errorf(0, "is GML that ends early: %d brackets are open; want the whole file", depth)
 	}
 	uniqueNames(g.names)
-	return g.table(file, "a GML graph")
+	return g.table(j, "a GML graph")
 }
 
 var gmlStart = regexp.MustCompile(`^\s*(?:(?:#[^\n]*|(?i:creator|version|comment)\s[^\n]*)\s+)*graph\s*\[`)
@@ -121,9 +120,15 @@ func uniqueNames(names map[string]string) {
 }
 
 // readGraphML reads GraphML, as NetworkX, Gephi and yEd write it.
-func readGraphML(file, text string) ([]table, error) {
+func readGraphML(j *job, text string) ([]*table, error) {
 	if !strings.Contains(text[:min(len(text), 4096)], "<graphml") {
+		if strings.HasPrefix(strings.TrimSpace(text), "<?xml") {
+			return nil, noTimes{j.errorf(0, "is XML that is no GraphML; want a CSV file with the columns source, destination and time")}
+		}
 		return nil, nil
+	}
+	if !j.fits(cellsOfALink * strings.Count(text, "<edge")) {
+		return nil, j.err
 	}
 	type data struct {
 		Key  string `xml:"key,attr"`
@@ -148,7 +153,7 @@ func readGraphML(file, text string) ([]table, error) {
 		} `xml:"graph"`
 	}
 	if err := xml.Unmarshal([]byte(text), &document); err != nil {
-		return nil, fmt.Errorf("%s: is GraphML that cannot be read (%w); want the whole file", file, err)
+		return nil, j.errorf(0, "is GraphML that cannot be read (%.100v); want the whole file", err)
 	}
 	keys := map[string]string{}
 	for _, key := range document.Keys {
@@ -170,5 +175,5 @@ func readGraphML(file, text string) ([]table, error) {
 		g.links = append(g.links, link)
 	}
 	uniqueNames(g.names)
-	return g.table(file, "a GraphML graph")
+	return g.table(j, "a GraphML graph")
 }

@@ -186,12 +186,14 @@ func TestWhatCannotBeReadGetsOneLineThatSaysHowToGoOn(t *testing.T) {
 		{"graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 LinkSpeed 10 ] ]", ms, "its links have LinkSpeed, source, target and no latency"},
 		{"graph [ node [ id 0 ]", ms, "is GML that ends early"},
 		{"<html><body><table>", ms, "f.txt: is a web page; save its table as CSV"},
-		{"PK\x03\x04\x14\x00\x08\x08\xe2,;\t\xff\x00\x01\n,;,\x9d", ms, "f.txt: is a zip archive or a spreadsheet"},
+		{"PK\x03\x04\x14\x00\x08\x08\xe2,;\t\xff\x00\x01\n,;,\x9d", ms, "f.txt: ends early or is damaged"},
 		{"%PDF-1.7\n1 0 obj\n<< /Type /Catalog >>\n", ms, "f.txt: is a PDF"},
-		{"\x1f\x8bcut", ms, "f.txt: is gzipped and ends early or is damaged"},
-		{strings.Repeat("1 ", 100_000), ms, "f.txt:1: has 100001 columns; want at most 4096"},
+		{"\x1f\x8bcut", ms, "f.txt: ends early or is damaged"},
+		{strings.Repeat("1 ", 100_000), ms, "f.txt:1: has more than 4112 columns; want at most 4096"},
 		{"a,b\n\"12,3", ms, "f.txt"},
-		{"1,2 9800\n2,1 9700\n1,3 9600\n", ms, "f.txt: no column beside the nodes' holds numbers"},
+		{`[{"Datacenter":"dc1","Coordinates":[]}]`, ms, "f.txt: has no two coordinates"},
+		{"Dear all,\nthe numbers follow next week.\n", ms, "which is no form that is known"},
+		{"p,7,9\nq,5\n", ms, "f.txt: is half a table of 3 nodes with only 2 names; want the name of the last node"},
 		{"0;1,234\n1,234;0\n", ms, `f.txt: "1,234" may be a thousand and more, or have a decimal comma`},
 	} {
 		got, err := read(c.text, c.o)

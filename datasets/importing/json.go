@@ -1,351 +1,374 @@
 package importing
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
-	"maps"
+	"iter"
+	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/tidwall/gjson"
 )
 
-// readJSON reads lists of objects, objects within objects, lists of lists, graphs of nodes
-// and links, answers of Prometheus, and coordinates of Consul; also one value a line.
-func readJSON(file, text string) ([]table, error) {
-	text = strings.TrimSpace(text)
-	if text[0] != '{' && text[0] != '[' {
+// items are the elements of a list, or the values of a file that has one a line.
+type items = iter.Seq[gjson.Result]
+
+var jsonStart = regexp.MustCompile(`^\s*(?:\{|\[\s*(?:[\[{"\]]|$|(?:-?[\d.]+|null|NaN)\s*,))`)
+
+// readJSON reads one value, or one a line.
+func readJSON(j *job, text string) ([]*table, error) {
+	if !jsonStart.MatchString(text) {
 		return nil, nil
 	}
-	if strings.Count(text, ",") > 4*maxNodes*maxNodes {
-		return nil, fmt.Errorf("%s: has more than %d values; want the part with the round trips", file, 4*maxNodes*maxNodes)
+	values, err := j.splitJSON(text)
+	if err != nil {
+		return nil, err
 	}
-	var all []any
-	for decoder := json.NewDecoder(strings.NewReader(text)); ; {
-		decoder.UseNumber()
-		var v any
-		err := decoder.Decode(&v)
-		if err == io.EOF {
-			break
-		}
-		if err != nil {
-			at := decoder.InputOffset()
-			if wrong, is := errors.AsType[*json.SyntaxError](err); is {
-				at = max(at, wrong.Offset)
+	w := &walker{records: j.newRecords("JSON")}
+	var tables []*table
+	if len(values) == 1 {
+		tables, err = w.readValue(gjson.Parse(values[0]))
+	} else {
+		tables, err = w.readItems(func(yield func(gjson.Result) bool) {
+			for _, value := range values {
+				if !yield(gjson.Parse(value)) {
+					return
+				}
 			}
-			what := "is no valid JSON here (" + err.Error() + ")"
-			if errors.Is(err, io.ErrUnexpectedEOF) {
-				at, what = int64(len(text)), "is JSON that ends early"
-			}
-			return nil, fmt.Errorf("%s:%d: %s; want the whole file", file, 1+strings.Count(text[:min(int(at), len(text))], "\n"), what)
-		}
-		all = append(all, v)
+		})
 	}
-	var v any = all
-	if len(all) == 1 {
-		v = all[0]
+	if err == nil && j.err == nil && !slices.ContainsFunc(tables, func(t *table) bool { return len(t.rows) > 0 }) {
+		err = noTimes{j.errorf(0, "is JSON without a list, table or map of round trips; want one of those that datasets/IMPORT.md shows")}
 	}
-	if t := readReports(v); t != nil {
-		return t, nil
-	}
-	j := jsonTable{table: table{form: "JSON"}, place: map[string]int{}}
-	v = j.unwrap(v)
-	if t, err := readCoordinates(file, v); t != nil || err != nil {
-		return t, err
-	}
-	if members(v) {
-		return nil, fmt.Errorf("%s: lists members and no round trips; want Consul's /v1/coordinate/nodes, or record them: repro capture ADDRESS", file)
-	}
-	j.read(v, nil)
-	if len(j.rows) == 0 {
-		return nil, fmt.Errorf("%s: is JSON without a list, table or map of round trips; want one of those that datasets/README.md shows", file)
-	}
-	j.finish()
-	return []table{j.table}, nil
+	return tables, err
 }
 
-// wrappers are keys that hold the data and are no node's name.
-var wrappers = wordSet("data result results response latency latencies rtt rtts matrix items records measurements regions ping pings links edges rows report response responses podresults")
-
-// jsonTable is a table that grows by objects, whose keys are its columns.
-type jsonTable struct {
-	table
-	place map[string]int // of columns
-	keyed int            // rows that keys of objects name a node of
+// splitJSON finds the values of a file and checks them: first their depth, in one pass.
+// It turns Python's NaN and Infinity into null.
+func (j *job) splitJSON(text string) (values []string, err error) {
+	var mended strings.Builder // the present value, up to copied
+	depth, start, copied := 0, 0, 0
+	lineAt := func(i int) int { return 1 + strings.Count(text[:min(i, len(text))], "\n") }
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '{' || c == '[':
+			if depth == 0 {
+				start, copied = i, i
+			}
+			depth++
+			if err := j.limits.CheckNesting(j.file, depth); err != nil {
+				return nil, err
+			}
+		case depth == 0:
+			if c > ' ' && c != ',' {
+				return nil, j.errorf(lineAt(i), "is no valid JSON here (%s follows a value); want the whole file", short(text[i:]))
+			}
+		case c == '"':
+			for i++; i < len(text) && text[i] != '"'; i++ {
+				if text[i] == '\\' {
+					i++
+				}
+			}
+		case c == 'N' || c == 'I' || c == '-':
+			for _, word := range []string{"NaN", "Infinity", "-Infinity"} {
+				if strings.HasPrefix(text[i:], word) {
+					mended.WriteString(text[copied:i])
+					mended.WriteString("null")
+					copied = i + len(word)
+					i = copied - 1
+				}
+			}
+		case c == '}' || c == ']':
+			if depth--; depth > 0 {
+				continue
+			}
+			value := text[copied : i+1]
+			if copied > start {
+				mended.WriteString(value)
+				value = mended.String()
+				mended.Reset()
+			}
+			if !gjson.Valid(value) {
+				wrong, _ := errors.AsType[*json.SyntaxError](json.Unmarshal([]byte(value), new(json.RawMessage)))
+				wrong = cmp.Or(wrong, &json.SyntaxError{})
+				line := lineAt(start) + strings.Count(value[:min(int(wrong.Offset), len(value))], "\n")
+				return nil, j.errorf(line, "is no valid JSON here (%v); want the whole file", wrong)
+			}
+			if values = append(values, value); !j.fits(len(values)) || !j.step("value", len(values)) {
+				return nil, j.err
+			}
+		}
+	}
+	if depth > 0 {
+		return nil, j.errorf(lineAt(len(strings.TrimRight(text, "\n"))), "is JSON that ends early; want the whole file")
+	}
+	return values, nil
 }
 
-// unwrap goes down to the data: the only member that lies deeper than the others, which
-// may tell the unit.
-func (j *jsonTable) unwrap(v any) any {
-	object, is := v.(map[string]any)
-	if !is {
-		return v
+type member struct {
+	key   string
+	value gjson.Result
+}
+
+func members(object gjson.Result) (all []member) {
+	if object.IsObject() {
+		object.ForEach(func(key, value gjson.Result) bool {
+			all = append(all, member{key.Str, value})
+			return true
+		})
 	}
-	if matrix := j.named(object); matrix != nil {
-		return matrix
+	return all
+}
+
+func elements(list gjson.Result) items {
+	return func(yield func(gjson.Result) bool) {
+		if list.IsArray() {
+			list.ForEach(func(_, value gjson.Result) bool { return yield(value) })
+		}
 	}
-	deepest, at, alone := "", 0, false
-	for _, key := range slices.Sorted(maps.Keys(object)) {
-		switch d := depth(object[key]); {
-		case (key == "links" || key == "edges") && d > 1:
-			j.links, j.bothWays = true, object["directed"] != true
-			return object[key]
-		case d > at:
-			deepest, at, alone = key, d, true
-		case d == at:
+}
+
+func firstOf(all items) gjson.Result {
+	for item := range all {
+		return item
+	}
+	return gjson.Result{}
+}
+
+func isScalar(v gjson.Result) bool { return v.Type != gjson.JSON }
+
+func cellOf(v gjson.Result) string {
+	switch v.Type {
+	case gjson.String:
+		return strings.TrimSpace(v.Str)
+	case gjson.Null, gjson.JSON:
+		return ""
+	}
+	return v.Raw
+}
+
+// scalars are the cells of a list that holds no lists or objects; nil of anything else.
+func scalars(list gjson.Result) (cells []string) {
+	for v := range elements(list) {
+		if !isScalar(v) {
+			return nil
+		}
+		cells = append(cells, cellOf(v))
+	}
+	return cells
+}
+
+func isRows(v gjson.Result) bool { return scalars(firstOf(elements(v))) != nil }
+
+// depthOf goes by the first elements of lists.
+func depthOf(v gjson.Result) int {
+	if isScalar(v) {
+		return 0
+	}
+	deepest, seen := 0, 0
+	v.ForEach(func(_, inner gjson.Result) bool {
+		deepest, seen = max(deepest, depthOf(inner)), seen+1
+		return seen < 3 || v.IsObject() && seen < 50
+	})
+	return deepest + 1
+}
+
+// readValue goes down to the data, and recognises its form.
+func (w *walker) readValue(v gjson.Result) ([]*table, error) {
+	if v.IsArray() {
+		return w.readItems(elements(v))
+	}
+	if tables, known, err := readReports(w.job, slices.Values([]gjson.Result{v})); known {
+		return tables, err
+	}
+	all := members(v)
+	if tables := w.readFrame(all); tables != nil {
+		return tables, nil
+	}
+	data := w.findData(all)
+	if data < 0 {
+		w.walk(v, place{})
+		return w.tables(), nil
+	}
+	key := all[data].key
+	for i, m := range all {
+		if i != data {
+			w.takeContext(m)
+		}
+	}
+	if h := w.heading(key); h.rank() < unranked {
+		w.context.value = key
+	}
+	if (key == "links" || key == "edges") && all[data].value.IsArray() {
+		w.links, w.bothWays = true, v.Get("directed").Type != gjson.True
+	}
+	return w.readValue(all[data].value)
+}
+
+// findData is the member that holds the data beside facts about it, or -1: a graph's links,
+// or the only member that lies deeper than the others and is no node.
+func (w *walker) findData(all []member) int {
+	data, deepest, alone := -1, 0, false
+	for i, m := range all {
+		switch depth := depthOf(m.value); {
+		case (m.key == "links" || m.key == "edges") && depth > 1:
+			return i
+		case depth > deepest:
+			data, deepest, alone = i, depth, true
+		case depth == deepest:
 			alone = false
 		}
 	}
-	if !alone || len(object) == 1 && !wrappers[strings.ToLower(deepest)] {
-		return v
+	if !alone {
+		return -1
 	}
-	for _, key := range slices.Sorted(maps.Keys(object)) {
-		if key != deepest {
-			text, _ := json.Marshal(object[key])
-			j.about += fmt.Sprintf(" %s: %.200s", key, text)
-		}
+	h := w.heading(all[data].key)
+	if h.namesTime() && deepest == 1 && w.isRecord(members(all[data].value)) || h.namesNode() && h.has(side) && deepest == 1 && !w.isWrapper(all[data].key) {
+		return -1 // the fields of one record
 	}
-	return j.unwrap(object[deepest])
-}
-
-// named finds a matrix beside the list of its nodes: {"nodes": ["a", "b"], "latency_ms": [[0, 20], [21, 0]]}.
-func (j *jsonTable) named(object map[string]any) any {
-	keys := slices.Sorted(maps.Keys(object))
-	for _, key := range keys {
-		if !isMatrix(object[key]) {
-			continue
-		}
-		for _, other := range keys {
-			list, _ := object[other].([]any)
-			if names, flat := scalars(list); flat && len(names) == len(object[key].([]any)) {
-				j.columns = names
-				j.about += " in " + strings.Join(wordsOf(key), " in ")
-				return object[key]
-			}
-		}
-	}
-	return nil
-}
-
-func depth(v any) int {
-	deepest := -1
-	switch v := v.(type) {
-	case []any:
-		for _, inner := range v[:min(len(v), 3)] {
-			deepest = max(deepest, depth(inner))
-		}
-	case map[string]any:
-		for _, inner := range v {
-			deepest = max(deepest, depth(inner))
-		}
-	default:
-		return 0
-	}
-	return max(deepest, 0) + 1
-}
-
-func isMatrix(v any) bool {
-	rows, is := v.([]any)
-	return is && len(rows) > 0 && !slices.ContainsFunc(rows, func(row any) bool {
-		cells, is := row.([]any)
-		_, flat := scalars(cells)
-		return !is || !flat
+	described := slices.ContainsFunc(all, func(m member) bool {
+		return m.key != all[data].key && (m.value.Type == gjson.String || m.value.Type == gjson.Number || depthOf(m.value) > 0 && len(m.value.Raw) > 2)
 	})
+	if w.isWrapper(all[data].key) || h.namesTime() || described && !w.isRecord(all) {
+		return data
+	}
+	return -1
 }
 
-// scalars writes cells that hold no others.
-func scalars(cells []any) (texts []string, flat bool) {
-	texts = make([]string, len(cells))
-	for i, cell := range cells {
-		var is bool
-		if texts[i], is = scalar(cell); !is {
-			return nil, false
+// readItems recognises a list by its first item.
+func (w *walker) readItems(all items) ([]*table, error) {
+	if tables, known, err := readReports(w.job, all); known {
+		return tables, err
+	}
+	if scalars(firstOf(all)) != nil {
+		t := w.newTable("JSON")
+		t.remarks, t.title = w.remarks, w.context.value
+		t.addRows(all, nil)
+		return []*table{t}, nil
+	}
+	for item := range all {
+		if w.walk(item, place{}); w.err != nil {
+			break
 		}
 	}
-	return texts, true
+	return w.tables(), nil
 }
 
-func scalar(v any) (text string, is bool) {
-	switch v := v.(type) {
-	case nil:
-		return "", true
-	case json.Number:
-		return v.String(), true
-	case string:
-		return strings.TrimSpace(v), true
-	case bool:
-		return fmt.Sprint(v), true
-	}
-	return "", false
-}
-
-// read adds rows for what v holds below some keys.
-func (j *jsonTable) read(v any, keys []string) {
-	if isMatrix(v) && keys == nil {
-		for _, row := range v.([]any) {
-			cells, _ := scalars(row.([]any))
-			j.rows = append(j.rows, cells)
+// addRows adds lists of cells, each after its label if there are labels.
+func (t *table) addRows(rows items, labels []string) {
+	for row := range rows {
+		cells := scalars(row)
+		if i := len(t.rows); i < len(labels) {
+			cells = slices.Insert(cells, 0, labels[i])
 		}
-		return
-	}
-	switch v := v.(type) {
-	case []any:
-		for _, inner := range v {
-			j.read(inner, keys)
-		}
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) { // "latency_ms": {"b": 20}
-			inner, is := v[key].(map[string]any)
-			if _, ranked := rank(key); ranked && is && depth(inner) == 1 && !isRecord(inner) {
-				j.about += " in " + strings.Join(wordsOf(key), " in ")
-				j.read(inner, keys)
-				return
-			}
-		}
-		if isRecord(v) {
-			j.record(v, keys)
+		if len(cells) == 0 {
+			t.leave(isUnknown, 0)
+		} else if t.add(0, cells...); t.err != nil {
 			return
 		}
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if wrappers[strings.ToLower(key)] {
-				j.read(v[key], keys)
-			} else {
-				j.read(v[key], append(slices.Clone(keys), key))
+	}
+}
+
+// readFrame recognises a table that is stored in parts: rows beside their names, or column by column.
+func (w *walker) readFrame(all []member) (tables []*table) {
+	for _, m := range all {
+		if !isRows(m.value) || (m.key == "links" || m.key == "edges") {
+			continue
+		}
+		t := w.newTable("JSON")
+		rows, width := 0, len(scalars(firstOf(elements(m.value))))
+		for range elements(m.value) {
+			rows++
+		}
+		from, to := w.findNames(all, rows, source, "index"), w.findNames(all, width, destination, "columns")
+		if t.title, t.columns = m.key, to; from != nil && to != nil {
+			t.columns = slices.Insert(to, 0, "")
+		}
+		t.addRows(elements(m.value), from)
+		tables = append(tables, t)
+	}
+	if tables == nil {
+		return w.readColumns(all)
+	}
+	for _, m := range all {
+		w.takeContext(m)
+	}
+	for _, t := range tables {
+		t.remarks = append(slices.Clip(w.remarks), w.context.value)
+	}
+	return tables
+}
+
+// findNames finds the names of a matrix's rows or columns among the lists beside it.
+func (w *walker) findNames(all []member, n int, of sense, key string) (names []string) {
+	best := 0
+	for _, m := range all {
+		cells := scalars(m.value)
+		if first := firstOf(elements(m.value)); first.IsObject() {
+			for node := range elements(m.value) {
+				cells = append(cells, cmp.Or(cellOf(node.Get("name")), cellOf(node.Get("label")), cellOf(node.Get("id"))))
 			}
 		}
-	case bool: // "ok": true
+		fit, h := 0, w.heading(m.key)
+		switch {
+		case len(cells) != n || slices.Contains(cells, ""):
+		case m.key == key || h.senses&side == of:
+			fit = 3
+		case m.key == "index" || m.key == "columns" || h.has(side):
+		case h.has(hostNoun | placeNoun):
+			fit = 2
+		case isName(cells[0]) && !isStamp(cells[0]) && len(slices.Compact(slices.Sorted(slices.Values(cells)))) == n:
+			fit = 1
+		}
+		if fit > best {
+			best, names = fit, cells
+		}
+	}
+	return names
+}
+
+// readColumns recognises what pandas writes by default, {"source": {"0": "a"}}, and a list for each column.
+func (w *walker) readColumns(all []member) []*table {
+	if len(all) < 2 || len(all) > maxColumns {
+		return nil
+	}
+	t, columns, named := w.newTable("JSON"), make([][]string, len(all)), false
+	for c, m := range all {
+		columns[c] = scalars(m.value)
+		for _, cell := range members(m.value) {
+			if !isScalar(cell.value) || strings.Trim(cell.key, "0123456789") != "" {
+				return nil
+			}
+			columns[c] = append(columns[c], cellOf(cell.value))
+		}
+		if columns[c] == nil || len(columns[c]) != len(columns[0]) {
+			return nil
+		}
+		t.columns = append(t.columns, m.key)
+		named = named || isName(columns[c][0]) || w.heading(m.key).namesTime()
+	}
+	square := len(columns[0]) == len(all) && all[0].value.IsArray()
+	for c := range all {
+		square = square && isNothing(columns[c][c])
+	}
+	switch {
+	case named:
+		for i := range columns[0] {
+			cells := make([]string, len(all))
+			for c := range cells {
+				cells[c] = columns[c][i]
+			}
+			t.add(0, cells...)
+		}
+	case square:
+		for _, cells := range columns {
+			t.add(0, cells...)
+		}
 	default:
-		if text, _ := scalar(v); len(keys) > 0 {
-			j.add(keys, []string{"value"}, []string{text})
-		}
+		return nil
 	}
-}
-
-// isRecord tells an object with fields from one whose keys are nodes.
-func isRecord(object map[string]any) bool {
-	flat := depth(object) == 1
-	for key, v := range object {
-		if _, is := v.(bool); is && flat {
-			return true
-		}
-		_, ranked := rank(key)
-		if _, flat := scalar(v); flat && ranked || slices.ContainsFunc(wordsOf(key), func(word string) bool {
-			return len(word) > 1 && (fromWords[word] || toWords[word] || lossWords[word]) || word == "metric"
-		}) {
-			return true
-		}
-	}
-	return false
-}
-
-// record adds an object's fields as a row, and those of objects in it: a list of objects
-// makes a row for each.
-func (j *jsonTable) record(object map[string]any, keys []string) {
-	var names, cells []string
-	var lists []string
-	var flatten func(prefix string, object map[string]any)
-	flatten = func(prefix string, object map[string]any) {
-		for _, key := range slices.Sorted(maps.Keys(object)) {
-			switch v := object[key].(type) {
-			case map[string]any:
-				flatten(prefix+key+".", v)
-			case []any:
-				if len(v) == 2 && key == "value" { // Prometheus: a time and a value
-					v, object = nil, map[string]any{key: v[1]}
-					text, _ := scalar(object[key])
-					names, cells = append(names, prefix+key), append(cells, text)
-				} else if len(v) > 0 && prefix == "" {
-					lists = append(lists, key)
-				}
-			default:
-				text, _ := scalar(v)
-				if key == "__name__" {
-					j.about = " in " + strings.Join(wordsOf(text), " in ") // "probe_duration_seconds"
-					continue
-				}
-				names, cells = append(names, prefix+key), append(cells, text)
-			}
-		}
-	}
-	flatten("", object)
-	if len(lists) == 1 && !slices.ContainsFunc(names, func(name string) bool { _, is := rank(name); return is }) {
-		for _, inner := range object[lists[0]].([]any) {
-			outer := maps.Clone(object)
-			delete(outer, lists[0])
-			switch inner := inner.(type) {
-			case map[string]any:
-				maps.Copy(outer, inner)
-			case []any:
-				outer["value"] = inner
-			default:
-				outer["value"] = inner
-			}
-			j.record(outer, keys)
-		}
-		return
-	}
-	j.add(keys, names, cells)
-}
-
-// add adds a row; keys of the objects around it name the nodes that its fields do not.
-func (j *jsonTable) add(keys, names, cells []string) {
-	if len(keys) == 1 {
-		for _, between := range []string{"->", "→", "<->", "/", "|", ",", " to ", " "} {
-			if pair := strings.Split(keys[0], between); len(pair) == 2 && pair[0] != "" && pair[1] != "" {
-				keys = []string{strings.TrimSpace(pair[0]), strings.TrimSpace(pair[1])}
-				break
-			}
-		}
-	}
-	own := table{columns: names}
-	switch from, to := own.named(fromWords), own.named(toWords); {
-	case len(keys) >= 2:
-		names, cells = append(names, "source", "destination"), append(cells, keys[len(keys)-2:]...)
-	case len(keys) == 1 && to >= 0 && from < 0 && cells[to] != keys[0]:
-		names, cells = append(names, "source"), append(cells, keys[0])
-	case len(keys) == 1 && to < 0:
-		names, cells = append(names, "destination"), append(cells, keys[0])
-	}
-	row := make([]string, len(j.columns), max(len(j.columns), len(names)))
-	for i, name := range names {
-		at, known := j.place[name]
-		if !known {
-			at = len(j.columns)
-			j.place[name] = at
-			j.columns, row = append(j.columns, name), append(row, "")
-		}
-		row[at] = cells[i]
-	}
-	j.rows = append(j.rows, row)
-}
-
-// finish makes all rows as long as the last: keys may come late.
-func (j *jsonTable) finish() {
-	if len(j.place) == 0 {
-		return
-	}
-	for _, known := range []string{"prb_id", "packet_transmit"} { // RIPE Atlas and pingparsing measure in ms
-		if _, is := j.place[known]; is {
-			j.unit = units["ms"]
-		}
-	}
-	for i, row := range j.rows {
-		for len(row) < len(j.columns) {
-			row = append(row, "")
-		}
-		j.rows[i] = row
-	}
-}
-
-// members says whether a value is what `serf members -format=json` or Consul's catalogue prints.
-func members(v any) bool {
-	list, _ := v.([]any)
-	if len(list) == 0 {
-		return false
-	}
-	first, _ := list[0].(map[string]any)
-	has := func(keys ...string) bool {
-		return !slices.ContainsFunc(keys, func(key string) bool { return first[key] == nil })
-	}
-	return has("name", "addr", "status") || has("Node", "Address") || has("Name", "Addr", "Status")
+	t.remarks = w.remarks
+	return []*table{t}
 }

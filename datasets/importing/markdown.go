@@ -1,69 +1,84 @@
 package importing
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	extended "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/text"
 )
 
-// readMarkdown reads the tables of a Markdown page. Together they are one set: long tables
-// are published in parts.
-func readMarkdown(_, page string) ([]table, error) {
-	if !strings.Contains(page, "|") || !strings.Contains(page, "--") {
+var delimiterRow = regexp.MustCompile(`^\|?(?: *:?-+:? *\|)+(?: *:?-+:? *)?$`)
+
+// readMarkdown reads the tables of a Markdown page, each with the heading and the text above it.
+func readMarkdown(j *job, page string) ([]*table, error) {
+	if !strings.Contains(page, "-|") && !strings.Contains(page, "- |") && !strings.Contains(page, ":|") && !strings.Contains(page, ": |") {
 		return nil, nil
 	}
-	source := []byte(page)
-	var tables []table
-	about := ""
-	root := goldmark.New(goldmark.WithExtensions(extension.Table)).Parser().Parse(text.NewReader(source))
-	err := ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
-		}
-		if _, is := n.(*extended.Table); !is {
-			if n.Type() == ast.TypeBlock && n.FirstChild() != nil && n.FirstChild().Type() == ast.TypeInline {
-				about += " " + plainCell(n, source)
+	var tables []*table
+	var t *table // that the line belongs to
+	var title, before string
+	var above, all []string
+	number := 0
+	for line := range strings.Lines(page) {
+		number++
+		line = strings.TrimSpace(line)
+		switch barred := strings.Contains(line, "|"); {
+		case j.err != nil:
+			return nil, j.err
+		case t != nil && barred && !strings.HasPrefix(line, "{:"):
+			cells := markdownCells(line)
+			for len(cells) < len(t.columns) {
+				cells = append(cells, "")
 			}
-			return ast.WalkContinue, nil
-		}
-		t := table{form: "a Markdown table"}
-		for row := n.FirstChild(); row != nil; row = row.NextSibling() {
-			var cells []string
-			for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
-				cells = append(cells, plainCell(cell, source))
+			t.add(number, cells...)
+		case barred && strings.Contains(before, "|") && strings.Contains(line, "--") && delimiterRow.MatchString(line) || strings.HasPrefix(before, "|") && strings.Contains(line, ":-") && delimiterRow.MatchString(line):
+			t = j.newTable("a Markdown table", markdownCells(before)...)
+			t.title, t.remarks, above = title, above, nil
+			if tables = append(tables, t); len(t.columns) > maxColumns {
+				return nil, j.errorf(number-1, "has %d columns; want at most %d, the nodes that a set may have", len(t.columns), maxNodes)
 			}
-			if _, header := row.(*extended.TableHeader); header {
-				t.columns = cells
-			} else if len(cells) > 1 && strings.HasPrefix(cells[0], "{:") { // an attribute of the table, as some sites write them
-				about += " " + cells[0]
-			} else {
-				t.rows = append(t.rows, cells)
-			}
+		case line == "" || barred || len(all) > 1000:
+			t = nil
+		case line[0] == '#':
+			t, title, above = nil, plainText(strings.TrimLeft(line, "# ")), nil
+			all = append(all, title)
+		default:
+			t, above = nil, append(above, plainText(line))
+			all = append(all, above[len(above)-1])
 		}
-		tables = append(tables, t)
-		return ast.WalkSkipChildren, nil
-	})
-	for i := range tables {
-		tables[i].about = about
+		before = line
 	}
-	return tables, err
+	for _, t := range tables {
+		t.page = all
+	}
+	return tables, nil
 }
 
-// plainCell is what a reader sees of a cell: no marks, and the text of links.
-func plainCell(n ast.Node, source []byte) string {
+func markdownCells(line string) []string {
+	line = strings.TrimSuffix(strings.TrimPrefix(strings.ReplaceAll(line, `\|`, "\x00"), "|"), "|")
+	cells := strings.SplitN(line, "|", maxColumns+2)
+	for c, cell := range cells {
+		cells[c] = plainText(strings.ReplaceAll(strings.TrimSpace(cell), "\x00", "|"))
+	}
+	return cells
+}
+
+var markdown = goldmark.DefaultParser()
+
+// plainText is what a reader sees of a cell or a line: no marks, and the text of links.
+func plainText(marked string) string {
+	if len(marked) < 3 || len(marked) > 2000 || !strings.ContainsAny(marked, "*_`[<") {
+		return marked
+	}
+	source := []byte(". " + marked) // no block begins so
 	var out strings.Builder
-	_ = ast.Walk(n, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+	_ = ast.Walk(markdown.Parse(text.NewReader(source)), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if t, is := n.(*ast.Text); is && entering {
 			out.Write(t.Value(source))
-			if t.SoftLineBreak() {
-				out.WriteByte(' ')
-			}
 		}
 		return ast.WalkContinue, nil
 	}) // the function returns no error
-	return strings.TrimSpace(out.String())
+	return strings.TrimSpace(strings.TrimPrefix(out.String(), "."))
 }

@@ -3,162 +3,258 @@ package importing
 import (
 	"cmp"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
-
-	"github.com/swimlab/swimlab/datasets"
 )
 
-// pingLines are the lines that tools print. The groups are named as the columns of a list;
-// "to" of a reply to ping stands on a line before.
-var pingLines = []*regexp.Regexp{
-	regexp.MustCompile(`^Estimated (?P<estimated>.+) <-> (?P<to>.+?) rtt: (?P<rtt>[\d.]+ \S+)`),                                                            // consul rtt, serf rtt
-	regexp.MustCompile(`^\s*(?P<from>\S+)->(?P<to>\S+): \d+/\d+, rtt min/avg/max/mdev [\d.]+/(?P<rtt>[\d.]+)/`),                                            // Mininet's pingallfull
-	regexp.MustCompile(`^(?P<to>\S+)\s+: xmt/rcv/%loss = \d+/\d+/(?P<loss>\d+%)(?:, min/avg/max = [\d.]+/(?P<rtt>[\d.]+)/)?`),                              // fping -c
-	regexp.MustCompile(`^(?P<to>\S+)\s+: \[\d+\], .*?(?P<rtt>[\d.]+) ms \(`),                                                                               // fping -l
-	regexp.MustCompile(`^(?P<to>\S+) is alive \((?P<rtt>[\d.]+) ms`),                                                                                       // fping -e
-	regexp.MustCompile(`^(?P<to>\S+) is (?:unreachable|alive)()$`),                                                                                         // fping
-	regexp.MustCompile(`^(?:PING|Pinging) (?P<begins>\S+)`),                                                                                                // ping
-	regexp.MustCompile(`\b(?:time|Zeit|temps|tiempo)[=<](?P<reply>[\d.,]+) ?ms`),                                                                           // ping, of every system
-	regexp.MustCompile(`(?P<lost>[\d.]+%) packet loss`),                                                                                                    // ping
-	regexp.MustCompile(`^MTR\.[^,]*,(?P<report>\d+,\w+,(?P<end>[^,]+)),\d+,[^,]*,(?:[^\d,][^,]*,)?(?P<hoploss>[\d.]+),\d+,\d*,[\d.]+,(?P<hoprtt>[\d.]+),`), // mtr --csv
-	regexp.MustCompile(`^HOST: (?P<host>\S+)\s+Loss%`),                                                                                                     // mtr --report
-	regexp.MustCompile(`^\s*\d+\.\|?(?:--|-)?\s+(?P<hop>\S+)\s+(?P<hoploss>[\d.]+%?)\s+\d+\s+[\d.]+\s+(?P<hoprtt>[\d.]+)\s+[\d.]+\s+[\d.]+`),               // mtr --report
+// pingReader reads what ping, fping, mtr, `consul rtt` and `serf rtt` print, also many of them one after another.
+type pingReader struct {
+	*table
+	line    int
+	host    string // that measures, where the text says so
+	run     *pingRun
+	hops    *mtrReport
+	prompts bool // shell prompts name several hosts
+	runs    map[[2]string]bool
+	unknown []int // lines
 }
 
-var manyPings = regexp.MustCompile(`^(\S+)\s+:((?: (?:[\d.]+|-))+)$`) // fping -C
+// pingRun is one run of ping. Its summary counts only if it printed no replies.
+type pingRun struct {
+	line           int
+	name, address  string
+	replies        []string
+	timeouts       int
+	average, loss  string
+	sent, received string
+	over           bool // its summary has begun
+}
 
-// readPings reads what ping, fping, mtr, `consul rtt` and `serf rtt` print, also many of
-// them one after another.
-func readPings(_, text string) ([]table, error) {
-	t := table{form: "output of ping", columns: []string{"source", "destination", "rtt", "loss"}, unit: units["ms"], quantity: datasets.RTT}
-	host, to := "", ""
-	var last []string // the hop of mtr that may be the destination
-	report := ""
-	var replies [][]string
-	add := func(line int, row ...string) { t.rows, t.lines = append(t.rows, row), append(t.lines, line) }
-	finish := func(line int) {
-		if last != nil {
-			add(line, last...)
-			last = nil
+// mtrReport is one report of mtr. Its last hop is the destination.
+type mtrReport struct {
+	id      string
+	columns []string
+	last    []string
+	line    int
+}
+
+// A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
+type pingLine struct {
+	sure    string
+	pattern *regexp.Regexp
+	read    func(r *pingReader, found []string)
+}
+
+func toolLine(sure, pattern string, read func(*pingReader, []string)) pingLine {
+	return pingLine{sure, regexp.MustCompile(pattern), read}
+}
+
+const (
+	decimal   = `(\d+(?:[.,]\d+)?)`
+	ipAddress = `(\d+\.\d+\.\d+\.\d+|[\da-fA-F]*:[\da-fA-F]*:[\da-fA-F:.]*[\da-fA-F](?:%\w+)?)`
+)
+
+// Windows translates its lines, so they are recognised by their shape and not by their words.
+var pingLines = []pingLine{
+	toolLine(" from ", `bytes from (\S+?)(?: \(([^)]+)\))?[:,]? .*\b(?:time|rtt)([=<])`+decimal+` ?ms( \(DUP!\))?`, func(r *pingReader, f []string) {
+		if f[5] == "" {
+			r.reply(f[1], cmp.Or(f[2], f[1]), f[3], f[4])
 		}
-		for _, reply := range replies {
-			add(line, reply...)
+	}),
+	toolLine("Estimated ", `^Estimated (.+) <-> (.+?) rtt: ([\d.]+ \S+)`, func(r *pingReader, f []string) {
+		r.estimated, r.form = true, "estimates of `consul rtt` or `serf rtt`"
+		r.add(r.line, f[1], f[2], f[3])
+	}),
+	toolLine("->", `^(\S+)->(\S+): (\d+)/(\d+), rtt min/avg/max/mdev [\d.]+/([\d.]+)/`, func(r *pingReader, f []string) { // Mininet
+		r.add(r.line, f[1], f[2], f[5], "", f[3], f[4])
+	}),
+	toolLine("/", `^[\d.]+/([\d.]+)/[\d.]+/[\d.]+:(\S+)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[2], f[1]) }),
+
+	// fping
+	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = \d+/\d+/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
+		r.add(r.line, r.host, f[1], f[3], f[2])
+	}),
+	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
+		r.add(r.line, r.host, f[1], cmp.Or(f[2], "-"), "", "1", strconv.Itoa(min(len(f[2]), 1)))
+	}),
+	toolLine(" : ", `^(\S+)\s+:((?: +(?:[\d.]+|-))+)$`, func(r *pingReader, f []string) {
+		replies := strings.Fields(f[2])
+		run := &pingRun{line: r.line, name: f[1], timeouts: strings.Count(f[2], "-")}
+		run.replies = slices.DeleteFunc(replies, func(reply string) bool { return reply == "-" })
+		r.finish(run)
+	}),
+	toolLine(" is ", `^(\S+) is (?:alive \(([\d.]+) ms\)|unreachable|alive)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[1], f[2]) }),
+
+	// mtr
+	toolLine("Loss%", `^(?:HOST: (\S+)|Host)\s+(.*Loss%.*)`, func(r *pingReader, f []string) {
+		r.end()
+		r.host, r.hops = cmp.Or(f[1], r.host), &mtrReport{columns: strings.Fields(f[2])}
+	}),
+	toolLine(".", `^\d+\.(?:\|--|\s)\s*(?:AS\S+\s+)?(\S+)(.*)`, (*pingReader).hop),
+	toolLine("MTR.", `^MTR\.[^,]*,(\d+,\w+,([^,]+)),\d+,[^,]*,(?:[^\d,][^,]*,)?([\d.]+),\d+,\d*,[\d.]+,([\d.]+),`, func(r *pingReader, f []string) {
+		if r.hops == nil || r.hops.id != f[1] {
+			r.end()
 		}
-		replies = nil
+		r.hops = &mtrReport{id: f[1], last: []string{r.host, f[2], f[4], f[3] + "%"}, line: r.line}
+	}),
+
+	// The first line of ping: macOS over IPv6, Unix, Cisco, Windows.
+	toolLine("PING6", `^PING6\(.*--> (\S+)`, func(r *pingReader, f []string) { r.begin(f[1], f[1]) }),
+	toolLine("PING ", `^H?PING ([^\s(]+?):?(?:$|\s|\()(?:.*?`+ipAddress+`\))?`, func(r *pingReader, f []string) { r.begin(f[1], f[2]) }),
+	toolLine("ICMP Echos", `ICMP Echos to ([^\s,]+)`, func(r *pingReader, f []string) { r.begin(f[1], "") }),
+	toolLine("32", `(?:([\w.-]+) \[`+ipAddress+`\]|`+ipAddress+`)[^=]*\s\d+ [^=]*:$`, func(r *pingReader, f []string) { r.begin(cmp.Or(f[1], f[3]), cmp.Or(f[2], f[3])) }),
+	toolLine("Pinging ", `^Pinging (\S+)(?: \[(\S+)\])?`, func(r *pingReader, f []string) { r.begin(f[1], f[2]) }),
+
+	// Replies in other languages, and their absence.
+	toolLine("", ipAddress+`.*?[^\d\s=] ?([=<])`+decimal+` ?(?:ms|мс|¬á)(?:$|\s)`, func(r *pingReader, f []string) { r.reply(f[1], f[1], f[2], f[3]) }),
+	toolLine("ms", `\b(?:time|Zeit|temps|tiempo)([=<])`+decimal+` ?ms`, func(r *pingReader, f []string) { r.reply("", "", f[1], f[2]) }),
+	toolLine("", `(?i)^(?:request time|no answer yet)|unreachable|^Zeitüberschreitung|^Délai d|^Tiempo de espera`, func(r *pingReader, f []string) {
+		if r.run != nil && f[0] != "no answer yet" {
+			r.run.timeouts++
+		}
+	}),
+
+	// The summary: Unix, Cisco, Windows.
+	toolLine("--- ", `^--- (\S+) .* ---$`, func(r *pingReader, f []string) {
+		if r.run == nil || r.run.over { // grep may have left only the summaries
+			r.begin(f[1], "")
+		}
+		r.run.over = true
+	}),
+	toolLine("%", `^\d+ [^\d,]+, \d+ .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) { r.summary().loss = f[1] + "%" }),
+	toolLine("Success rate", `\((\d+)/(\d+)\)(?:, round-trip min/avg/max = \d+/(\d+)/)?`, func(r *pingReader, f []string) {
+		r.summary().received, r.run.sent, r.run.average = f[1], f[2], f[3]
+	}),
+	toolLine("min/", `min/\S+ ?= [\d.,]+/`+decimal+`/`, func(r *pingReader, f []string) { r.summary().average = f[1] }),
+	toolLine("=", `^[^=]+= ?\d+ ?(?:ms|мс)[^=]*= ?\d+ ?(?:ms|мс)[^=]*= ?(\d+) ?(?:ms|мс)`, func(r *pingReader, f []string) {
+		if r.summary().average = f[1]; f[1] == "0" {
+			r.run.average = "<1"
+		}
+	}),
+	toolLine("=", `^[^=,]+[:：][^=,]+= ?(\d+)[,，][^=]+= ?(\d+)[,，][^=]+= ?\d+`, func(r *pingReader, f []string) { r.summary().sent, r.run.received = f[1], f[2] }),
+}
+
+var (
+	// pingAside are lines of these tools that tell nothing.
+	pingAside = regexp.MustCompile(`^(?:Start: |Mtr_Version,|\*\*\* |\^C$|\(\d+% |[!.]+$|Type escape|[|` + "`" + `])|^[^=]+:$`)
+	prompt    = regexp.MustCompile(`(?m)^(?:\[?\w+@([\w.-]+)[: ].*[$#] +(?:sudo )?|mininet> (\S+) )(?:f?ping6?|mtr) `)
+)
+
+func readPings(j *job, text string) ([]*table, error) {
+	r := &pingReader{table: j.newProbeTable("output of ping", "ms", "source", "destination", "rtt", "loss", "sent", "received"), runs: map[[2]string]bool{}}
+	if strings.Contains(text, "ping") || strings.Contains(text, "mtr") {
+		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
+		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
 	}
-	number, strange := 0, 0
 	for line := range strings.Lines(text) {
-		number++
-		if len(line) > 1000 { // no tool prints so much, and patterns would take long
+		r.line++
+		if line = strings.TrimSpace(line); line != "" && !r.readLine(line) {
+			r.unknown = append(r.unknown, r.line)
+		}
+		if j.err != nil || len(r.unknown) > 100 && len(r.rows) == 0 && r.run == nil {
 			return nil, nil
 		}
-		line = strings.TrimRight(line, " \n")
-		if found := manyPings.FindStringSubmatch(line); found != nil {
-			for rtt := range strings.FieldsSeq(found[2]) {
-				add(number, host, found[1], rtt, "")
-			}
-			continue
-		}
-		found := map[string]string{}
-		for _, pattern := range pingLines {
-			if groups := pattern.FindStringSubmatch(line); groups != nil {
-				for i, name := range pattern.SubexpNames() {
-					found[name] = groups[i]
-				}
-				break
-			}
-		}
-		switch {
-		case found["to"] != "":
-			from := cmp.Or(found["from"], found["estimated"], host)
-			if found["estimated"] != "" {
-				t.estimated, t.form = true, "estimates of `consul rtt` or `serf rtt`"
-			}
-			add(number, from, found["to"], found["rtt"], found["loss"])
-		case found["begins"] != "":
-			finish(number)
-			to = found["begins"]
-		case found["reply"] != "" && to != "":
-			replies = append(replies, []string{host, to, strings.ReplaceAll(found["reply"], ",", "."), ""})
-		case found["lost"] != "" && to != "":
-			replies = append(replies, []string{host, to, "", found["lost"]})
-		case found["host"] != "":
-			finish(number)
-			host = found["host"]
-		case found["end"] != "": // a line for each hop: the last is the destination
-			if found["report"] != report {
-				finish(number)
-				report = found["report"]
-			}
-			last = []string{host, found["end"], found["hoprtt"], found["hoploss"] + "%"}
-		case found["hop"] != "" && host != "":
-			last = []string{host, found["hop"], found["hoprtt"], found["hoploss"]}
-		case line != "":
-			if strange++; strange > 100 && len(t.rows) == 0 {
-				return nil, nil
-			}
-		}
 	}
-	finish(number)
-	if len(t.rows) == 0 {
+	if r.end(); len(r.rows) == 0 {
 		return nil, nil
 	}
-	for _, row := range t.rows {
-		if row[0] != "" {
-			return []table{t}, nil
-		}
+	for _, line := range r.unknown {
+		j.leave(isUnknown, line)
 	}
-	for i, row := range t.rows { // no tool but mtr says on which host it runs
-		t.rows[i] = row[1:]
-	}
-	t.columns = t.columns[1:]
-	return []table{t}, nil
+	return []*table{r.table}, nil
 }
 
-// reports are what tools write as JSON: where the source, the destination, the round trip
-// and the loss in percent stand. A list stands for its last item: of mtr's hops the
-// destination.
-var reports = []struct {
-	form, unit string
-	places     [4]string
-}{
-	{"reports of mtr", "ms", [4]string{"report.mtr.src", "report.mtr.dst", "report.hubs.Avg", "report.hubs.Loss%"}},
-	{"reports of iperf3", "us", [4]string{"start.connected.local_host", "start.connected.remote_host", "end.streams.sender.mean_rtt", ""}},
+func (r *pingReader) readLine(line string) bool {
+	if len(line) > 300 && !strings.Contains(line[:300], " : ") { // only fping -C prints so much
+		return false
+	}
+	for _, known := range pingLines {
+		if !strings.Contains(line, known.sure) || len(line) > 300 && known.sure != " : " {
+			continue
+		}
+		if found := known.pattern.FindStringSubmatch(line); found != nil && (known.sure != "." || r.hops != nil) {
+			known.read(r, found)
+			return true
+		}
+	}
+	if found := prompt.FindStringSubmatch(line); found != nil {
+		if r.end(); r.prompts {
+			r.host = found[1] + found[2]
+		}
+		return true
+	}
+	return pingAside.MatchString(line)
 }
 
-// readReports reads one report or many.
-func readReports(v any) []table {
-	list, many := v.([]any)
-	if !many {
-		list = []any{v}
+func (r *pingReader) begin(name, address string) {
+	r.end()
+	r.run = &pingRun{line: r.line, name: name, address: address}
+	if address != "" && address != name {
+		r.aliases[address] = name
 	}
-	for _, known := range reports {
-		t := table{form: known.form, columns: []string{"source", "destination", "rtt", "loss%"}, unit: units[known.unit], quantity: datasets.RTT}
-		for _, report := range list {
-			var row []string
-			for _, place := range known.places {
-				text, _ := scalar(at(report, place))
-				row = append(row, text)
-			}
-			if row[0] != "" && row[1] != "" && row[2] != "" {
-				t.rows = append(t.rows, row)
-			}
-		}
-		if len(t.rows) > 0 && len(t.rows) == len(list) {
-			return []table{t}
-		}
+	if key := [2]string{r.host, name}; !r.runs[key] {
+		r.runs[key] = true
+	} else if len(r.unknown) > 0 {
+		r.warn("%s has several runs to one destination, and all are taken as of one host; want a file for each host if there are several", r.file)
 	}
-	return nil
 }
 
-// at is what stands at a place in JSON: "report.hubs.Avg".
-func at(v any, place string) any {
-	for key := range strings.SplitSeq(place, ".") {
-		if list, is := v.([]any); is && len(list) > 0 {
-			v = list[len(list)-1]
-		}
-		object, _ := v.(map[string]any)
-		v = object[key]
+// reply adds to the present run, unless that is over or has another address: then its first line was not understood.
+func (r *pingReader) reply(name, address, relation, rtt string) {
+	if name != "" && (r.run == nil || r.run.over || isAddress(address) && isAddress(r.run.address) && address != r.run.address && !strings.Contains(address, ":")) {
+		r.begin(name, address)
 	}
-	return v
+	if r.run != nil {
+		r.run.replies = append(r.run.replies, strings.TrimPrefix(relation, "=")+strings.Replace(rtt, ",", ".", 1))
+	}
+}
+
+// summary is the run that a line of a summary belongs to. Without one, the line belongs to nobody.
+func (r *pingReader) summary() *pingRun {
+	if r.run == nil {
+		r.run = &pingRun{}
+	}
+	r.run.over = true
+	return r.run
+}
+
+// hop reads a line of mtr's report by the columns of its header.
+func (r *pingReader) hop(f []string) {
+	cells := strings.Fields(f[2])
+	extra := len(cells) - len(r.hops.columns) // the address in brackets
+	cell := func(column string) string {
+		if c := slices.Index(r.hops.columns, column); c >= 0 && extra >= 0 {
+			return cells[extra+c]
+		}
+		return ""
+	}
+	r.hops.last, r.hops.line = []string{r.host, f[1], cell("Avg"), strings.TrimSuffix(cell("Loss%"), "%") + "%"}, r.line
+	if f[1] == "???" || extra < 0 {
+		r.hops.last = []string{r.host, "", "-"}
+	}
+}
+
+// end adds the rows of the present run or report.
+func (r *pingReader) end() {
+	if r.run != nil && r.run.name != "" {
+		r.finish(r.run)
+	}
+	if r.hops != nil && r.hops.last != nil {
+		r.add(r.hops.line, r.hops.last...)
+	}
+	r.run, r.hops = nil, nil
+}
+
+func (r *pingReader) finish(run *pingRun) {
+	if run.sent == "" && len(run.replies)+run.timeouts > 0 {
+		run.sent, run.received = strconv.Itoa(len(run.replies)+run.timeouts), strconv.Itoa(len(run.replies))
+	}
+	if len(run.replies) == 0 {
+		run.replies = []string{strings.Replace(run.average, ",", ".", 1)}
+	}
+	r.add(run.line, r.host, run.name, run.replies[0], run.loss, run.sent, run.received)
+	for _, rtt := range run.replies[1:] {
+		r.add(run.line, r.host, run.name, rtt)
+	}
 }

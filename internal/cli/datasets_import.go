@@ -2,35 +2,43 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"runtime/debug"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/datasets/importing"
+	"github.com/swimlab/swimlab/internal/operate/input"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 func newDatasetsImportCommand(open func() (*datasets.Store, error)) *cobra.Command {
 	var o importing.Options
 	var set datasets.Dataset
 	var replace bool
+	usual := importing.DefaultLimits()
+	limits := input.Limits{Size: input.Bytes(usual.Size), Unpacked: input.Bytes(usual.Unpacked), Nesting: usual.Nesting}
 	cmd := &cobra.Command{
 		Use:   "import NAME FILE...",
 		Short: "Take round-trip times from files, in whatever form they are",
 		Long: `Read round-trip times, say how they were understood, and keep them under a name that
 every definition, and --set network.dataset=NAME, can use.
 
-Read are square tables and lists of pairs (CSV, TSV, text, Markdown), JSON, graphs (GML,
-GraphML), metrics of Prometheus' exporters, the output of ping, fping, mtr, iperf3,
-` + "`consul rtt` and `serf rtt`" + `, and Consul's coordinates; all of them also gzipped. Several
-files become one set: pings of several hosts have a file each, called by the host's name.
-"-" reads what is piped in.
+It reads square tables, lists of pairs and time series (CSV, TSV, text, Markdown, xlsx, npy),
+JSON, graphs (GML, GraphML), Prometheus' metrics and API, RIPE Atlas, the output of ping,
+fping, mtr, iperf3, ` + "`consul rtt` and `serf rtt`" + `, and Consul's coordinates. Files may be
+compressed, or lie in folders and archives. Several files become one set: pings of several
+hosts have a file each, called by the host's name. "-" reads what is piped in.
 
-What a file cannot tell is asked for, such as the unit of bare numbers.
-datasets/README.md has an example of each form.`,
+Where a file can be read in two ways, the error names both and the flag that chooses.
+Check the three pairs that are printed against your file. datasets/IMPORT.md has the rules.`,
 		Example: `  repro datasets import office latencies.json
   repro datasets import office rtts.csv --unit ms
   repro datasets import office pairs.csv.gz --from source --to destination --value p99_ms
@@ -50,17 +58,22 @@ datasets/README.md has an example of each form.`,
 				}
 				o.Unit, o.Quantity, o.Missing = string(known.Unit), known.Quantity, known.Missing
 			}
-			files, err := importing.Load(args[1:], cmd.InOrStdin())
-			if err != nil {
-				return err
+			if limits.Nesting < 1 || o.Limits.Cells < 1 {
+				return errors.New("--max-nesting and --max-cells take a number from 1")
 			}
-			read, err := importing.Read(files, o)
+			o.Limits.Size, o.Limits.Unpacked, o.Limits.Nesting = int64(limits.Size), int64(limits.Unpacked), limits.Nesting
+			read, err := readImport(cmd, args[1:], o)
 			if err != nil {
 				return err
 			}
 			set.Title = cmp.Or(set.Title, "Imported from "+importing.Name(args[1]))
 			if read.Estimated {
-				set.Measured = "Estimated from network coordinates, not measured."
+				set.Measured = estimatedByCoordinates
+			}
+			var summary strings.Builder
+			describeImport(&summary, read)
+			if err := cmd.Context().Err(); err != nil {
+				return err
 			}
 			dir, err := store.Add(set, read.Matrix, replace)
 			if exists, is := errors.AsType[*datasets.ExistsError](err); is {
@@ -76,10 +89,7 @@ datasets/README.md has an example of each form.`,
 			for _, warning := range read.Warnings {
 				fmt.Fprintln(out, "WARNING:", printable(warning))
 			}
-			summary := datasets.Summarize(read.Matrix)
-			fmt.Fprintf(out, "%s is in %s\n%d nodes, median round trip %v, %s %% of the pairs not measured\n",
-				set.Name, dir, summary.Nodes, summary.Median, number.Rounded(100*summary.MissingPairs, 2))
-			fmt.Fprintf(out, "next: repro datasets show %s\n", set.Name)
+			fmt.Fprintf(out, "%s is in %s\n%snext: repro datasets show %s\n", set.Name, dir, &summary, set.Name)
 			return nil
 		},
 	}
@@ -87,12 +97,120 @@ datasets/README.md has an example of each form.`,
 	flags.StringVar(&o.Unit, "unit", "", "unit of numbers that state none: us, ms or s")
 	flags.StringVar((*string)(&o.Quantity), "quantity", "", "what the times are: rtt (there and back) or one_way")
 	flags.StringVar(&o.From, "from", "", "of a list, the column of the source, or the host that measured")
-	flags.StringVar(&o.To, "to", "", "of a list, the column of the destination")
+	flags.StringVar(&o.To, "to", "", "of a list, the column of the destination, or the host that was measured")
 	flags.StringVar(&o.Value, "value", "", "of a list, the column of the time")
 	flags.StringVar(&o.Repeated, "repeated", "", "what a pair gets that was measured several times: median, mean, min, max, p95")
 	flags.Float64SliceVar(&o.Missing, "missing", nil, "numbers that stand for \"not measured\", beside -1, nan, - and the like")
+	flags.StringVar(&o.Layout, "layout", "", "how a table is laid out: square, named (numbers as names), pairs or series")
+	flags.StringVar(&o.Decimal, "decimal", "", "the decimal mark: comma or point")
+	flags.StringVar(&o.Loss, "loss", "", "what a column of losses holds: percent, share, count, or none to ignore it")
+	flags.StringVar(&o.Table, "table", "", "of a page or workbook, the table to read, by title or number")
+	flags.StringArrayVar(&o.Where, "where", nil, "of a list, read only the rows with this column=value")
+	limits.AddFlags(flags)
+	flags.IntVar(&o.Limits.Cells, "max-cells", usual.Cells, "refuse tables that have more cells than this together")
 	flags.StringVar(&set.Title, "title", "", "one line that says what the set is")
 	flags.StringVar(&set.Licence, "licence", "", "the set's licence")
 	flags.BoolVar(&replace, "replace", false, "replace the set of this name")
 	return cmd
+}
+
+// estimatedByCoordinates is what an imported set says of itself if nobody measured it.
+const estimatedByCoordinates = "Estimated from network coordinates, not measured."
+
+// isEstimated recognises the sets that import and capture compute from coordinates.
+func isEstimated(set datasets.Dataset) bool {
+	return set.Measured == estimatedByCoordinates || set.Kind == datasets.KindRecording && strings.HasSuffix(set.Name, "-estimated")
+}
+
+// readImport shows progress, and returns at once on Ctrl-C, even from within a library's parser.
+func readImport(cmd *cobra.Command, files []string, o importing.Options) (*importing.Import, error) {
+	ctx, cancel := context.WithCancel(cmd.Context())
+	defer cancel()
+	states, done := make(chan string, 1), make(chan error, 1)
+	o.Progress = func(state string) {
+		select {
+		case states <- state:
+		default:
+		}
+	}
+	var read *importing.Import
+	go func() {
+		var err error
+		read, err = importing.ReadFiles(ctx, files, cmd.InOrStdin(), o)
+		done <- err
+	}()
+	meter, tick := input.NewMeter(cmd.ErrOrStderr()), time.NewTicker(100*time.Millisecond)
+	defer meter.Close()
+	defer tick.Stop()
+	for {
+		select {
+		case err := <-done:
+			return read, err
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-tick.C:
+			if len(states) > 0 {
+				meter.Show("%s", <-states)
+			}
+		}
+	}
+}
+
+// describeImport prints what lets a user check an import against the file.
+func describeImport(out io.Writer, read *importing.Import) {
+	m := read.Matrix
+	var rtts []time.Duration
+	var cells []int32
+	missing, worst, lossSum := 0, 0, 0.0
+	roundTripLoss := func(cell int) float64 {
+		oneWay, _ := m.Loss(cell/m.Len(), cell%m.Len())
+		return 100 * (1 - (1-oneWay)*(1-oneWay))
+	}
+	for cell := range m.Len() * m.Len() {
+		from, to := cell/m.Len(), cell%m.Len()
+		rtt, there := m.RTT(from, to)
+		back, _ := m.RTT(to, from)
+		if there {
+			rtts, lossSum = append(rtts, rtt), lossSum+roundTripLoss(cell)
+		}
+		if there && (from < to || back == 0) {
+			cells = append(cells, int32(cell))
+		}
+		if !there && back == 0 && from < to {
+			missing++
+		}
+		if roundTripLoss(cell) > roundTripLoss(worst) {
+			worst = cell
+		}
+	}
+	_, lossy := m.Loss(0, 0)
+	pair := func(cell int) string { return printable(m.Name(cell/m.Len()) + " to " + m.Name(cell%m.Len())) }
+	what, known := "round trip", "measured"
+	if read.Estimated {
+		what, known = "estimated round trip", "estimated"
+	}
+	fmt.Fprintf(out, "%d nodes, median %s %v, %s %% of the pairs not %s\n",
+		m.Len(), what, quantile.Median(rtts), number.Rounded(100*float64(missing)/float64(m.Len()*(m.Len()-1)/2), 2), known)
+	for k := range min(len(cells), 3) {
+		cell := int(cells[k*(len(cells)-1)/max(min(len(cells), 3)-1, 1)])
+		rtt, _ := m.RTT(cell/m.Len(), cell%m.Len())
+		fmt.Fprintf(out, "  %s: %.7g ms", pair(cell), inMS(rtt))
+		if lossy {
+			fmt.Fprintf(out, ", %.3g %% lost", roundTripLoss(cell))
+		}
+		fmt.Fprintln(out)
+	}
+	switch {
+	case !lossy:
+		fmt.Fprintln(out, "loss: none is stated")
+	case roundTripLoss(worst) == 0:
+		fmt.Fprintln(out, "loss: 0 %")
+	default:
+		fmt.Fprintf(out, "loss: %.3g %% of round trips on average, at most %.3g %% (%s)\n", lossSum/float64(len(rtts)), roundTripLoss(worst), pair(worst))
+	}
+	lines, reasons := 0, make([]string, len(read.LeftOut))
+	for i, left := range read.LeftOut {
+		lines, reasons[i] = lines+left.Lines, fmt.Sprintf("%d %s (%s)", left.Lines, left.Reason, printable(left.First))
+	}
+	fmt.Fprintln(out, strings.TrimSuffix(fmt.Sprintf("lines left out: %d; %s", lines, strings.Join(reasons, ", ")), "; "))
 }

@@ -93,7 +93,12 @@ them and as they were measured, side by side. A node's name may be cut short.`,
 				return fmt.Errorf("dataset %s has no coordinates: %w", args[0], err)
 			}
 			predicted, measured := a.Nearest(node, k)
-			t := table.New("datasets/nearest", "", "by coordinates", "predicted (ms)", "measured (ms)", "as measured", "measured (ms)")
+			set, err := store.Dataset(args[0])
+			if err != nil {
+				return err
+			}
+			known := map[bool]string{false: "measured", true: "estimated"}[isEstimated(set)]
+			t := table.New("datasets/nearest", "", "by coordinates", "predicted (ms)", known+" (ms)", "as "+known, known+" (ms)")
 			t.Title = "Nearest to " + m.Name(node)
 			found := 0
 			for i, near := range predicted {
@@ -107,7 +112,7 @@ them and as they were measured, side by side. A node's name may be cut short.`,
 				t.Add(row...)
 			}
 			t.Notes = []string{fmt.Sprintf("Coordinates find %d of the %d nearest. Their median error in this dataset is %s %%.", found, len(measured), number.Rounded(100*a.Error(), 2))}
-			return s.print(cmd.OutOrStdout(), map[string]any{"node": m.Name(node), "by_coordinates": predicted, "as_measured": measured}, t)
+			return s.print(cmd.OutOrStdout(), map[string]any{"node": m.Name(node), "by_coordinates": predicted, "as_measured": measured, "estimated": isEstimated(set)}, t)
 		},
 	}
 	cmd.Flags().IntVar(&k, "k", 5, "how many to list")

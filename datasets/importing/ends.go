@@ -1,0 +1,431 @@
+package importing
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"net"
+	"slices"
+	"strings"
+)
+
+// ends says where a list has the two nodes of a row.
+type ends struct {
+	*table
+	source, destination end
+	between             string // parts a cell that names both: "a->b"
+	sets                map[int]*nameSet
+}
+
+// end is one node of each row: the cells of some columns, or without columns a single host.
+type end struct {
+	columns   []int
+	host      string // "" is the host that the file is named after
+	stripPort bool
+}
+
+func (e *ends) String() string {
+	describe := func(of end) string {
+		if of.columns == nil {
+			return cmp.Or(of.host, "the file's host")
+		}
+		return strings.Join(e.names(of.columns), "+")
+	}
+	if e.between != "" {
+		return "both nodes in " + describe(e.destination)
+	}
+	return fmt.Sprintf("from %s to %s", describe(e.source), describe(e.destination))
+}
+
+// nameIn is the node's name in a row of a table that has these columns.
+func (of end) nameIn(t *table, i int) string {
+	name := of.host
+	for k, c := range of.columns {
+		if k == 0 {
+			name = t.cell(i, c)
+		} else {
+			name += " " + t.cell(i, c)
+		}
+	}
+	if of.stripPort {
+		return withoutPort(name)
+	}
+	return name
+}
+
+func withoutPort(name string) string {
+	if host, port, err := net.SplitHostPort(name); err == nil && host != "" && isNumber(port) {
+		return host
+	}
+	return name
+}
+
+// pairOf is the nodes of a row; false if it lacks one.
+func (g *gatherer) pairOf(e *ends, t *table, i int) (pair, bool) {
+	from, to := e.source.nameIn(t, i), e.destination.nameIn(t, i)
+	if e.between != "" {
+		from, to, _ = strings.Cut(to, e.between)
+		from, to = strings.TrimSpace(from), strings.TrimSpace(to)
+	}
+	if t.sources != nil && g.o.From == "" {
+		from = t.sources[from]
+	}
+	switch {
+	case to == "" || from == "" && (e.source.columns != nil || e.between != "") && !t.rtt:
+		return pair{}, false
+	case from == "":
+		return pair{g.host(""), g.node(to)}, true
+	}
+	return pair{g.node(from), g.node(to)}, true
+}
+
+// chosen are the columns that an option names; nil if it names a host.
+func (t *table) chosen(option string) (columns []int) {
+	if c, err := t.find("", option); err == nil && option != "" {
+		return []int{c}
+	}
+	for name := range strings.SplitSeq(option, "+") {
+		c, err := t.find("", name)
+		if err != nil || name == "" {
+			return nil
+		}
+		columns = append(columns, c)
+	}
+	return columns
+}
+
+// findEnds finds the columns of the nodes: those that the user or the form names, else those whose
+// headers name a side, else those whose cells are names of the same nodes.
+func (t *table) findEnds(ids, values []int) (*ends, error) {
+	e := &ends{table: t, sets: map[int]*nameSet{}}
+	from, to := t.chosen(cmp.Or(t.o.From, t.from)), t.chosen(cmp.Or(t.o.To, t.to))
+	var sources, destinations, neutral []int
+	for c := range t.widest() {
+		h, p := t.header(c), t.profile(c)
+		named := p.names > 0 && !p.stamped() && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
+		switch {
+		case slices.Contains(slices.Concat(values, from, to, t.spent), c) || p.empty() || len(sources)+len(destinations)+len(neutral) == 24:
+		case !named && !slices.Contains(ids, c) && !(h.namesNode() && (p.names > 0 || p.fractions == 0 || h.has(side))):
+		case h.senses&side == source:
+			sources = append(sources, c)
+		case h.senses&side == destination:
+			destinations = append(destinations, c)
+		case p.names > 0 || !t.counts(c) || slices.Contains(ids, c):
+			neutral = append(neutral, c)
+		}
+	}
+	for _, option := range []struct {
+		flag, name         string
+		chosen, recognised []int
+	}{{"from", t.o.From, from, sources}, {"to", t.o.To, to, destinations}} {
+		if option.name != "" && option.chosen == nil && option.recognised != nil && sources != nil && destinations != nil {
+			_, err := t.find(option.flag, option.name)
+			return nil, err
+		}
+	}
+	var errFrom, errTo error
+	if sources, errFrom = e.narrow("from", sources); from != nil {
+		sources, errFrom = from[:1], nil
+	}
+	if destinations, errTo = e.narrow("to", destinations); to != nil {
+		destinations, errTo = to[:1], nil
+	}
+	if err := cmp.Or(errFrom, errTo); err != nil {
+		return nil, err
+	}
+	sources, destinations, err := e.complete(sources, destinations, neutral)
+	if err != nil {
+		return nil, err
+	}
+	e.source, e.destination = e.bestMatch(sources, destinations)
+	if from != nil {
+		e.source.columns = from
+	}
+	if to != nil {
+		e.destination.columns = to
+	}
+	return e, e.settle()
+}
+
+// complete finds, among columns that name no side, the ends that are still open.
+func (e *ends) complete(sources, destinations, neutral []int) (_, _ []int, err error) {
+	if sources == nil && destinations == nil && neutral != nil {
+		if a, b, found := e.samePopulation(neutral); found {
+			return []int{a}, []int{b}, nil
+		}
+		first := slices.MinFunc(neutral, func(a, b int) int { return cmp.Compare(e.remoteness(a), e.remoteness(b)) })
+		sources, neutral = []int{first}, slices.DeleteFunc(neutral, func(c int) bool { return c == first })
+	}
+	if sources != nil && destinations != nil || sources == nil && destinations == nil {
+		return sources, destinations, nil
+	}
+	known := slices.Concat(sources, destinations)[0]
+	neutral = slices.DeleteFunc(neutral, func(c int) bool { return !e.isOtherEnd(c, known) })
+	switch {
+	case sources == nil && e.o.From == "":
+		sources, err = e.narrow("from", neutral)
+	case destinations == nil && e.o.To == "":
+		destinations, err = e.narrow("to", neutral)
+	}
+	if destinations == nil && e.o.To == "" { // one host's list of others
+		return nil, sources, err
+	}
+	if destinations != nil && sources != nil && !e.header(known).has(side) && e.o.From == "" && e.o.To == "" && destinations[0] < sources[0] {
+		return destinations, sources, err
+	}
+	return sources, destinations, err
+}
+
+// remoteness orders columns by how surely their header names a node.
+func (e *ends) remoteness(c int) int {
+	switch h := e.header(c); {
+	case h.has(groupNoun):
+		return 3
+	case e.profile(c).address() && h.senses != 0 || e.profile(c).integers() && h.senses != 0:
+		return 2
+	}
+	return 0
+}
+
+// samePopulation finds the first two columns that name some of the same nodes.
+func (e *ends) samePopulation(columns []int) (a, b int, found bool) {
+	for i, a := range columns {
+		for _, b := range columns[i+1:] {
+			if !e.header(a).has(groupNoun) && !e.header(b).has(groupNoun) && (len(columns) == 2 && e.header(a).senses|e.header(b).senses == 0 || e.crosses(a, b)) {
+				return a, b, true
+			}
+		}
+	}
+	return 0, 0, false
+}
+
+// crosses reports whether a name of one column is a name of the other in another row.
+// Singapore, the city and the country, does not.
+func (e *ends) crosses(a, b int) bool {
+	others := e.set(b).ids
+	for i := range e.rows {
+		name := strings.ToLower(withoutPort(e.cell(i, a)))
+		if _, is := others[name]; is && name != "" && name != strings.ToLower(withoutPort(e.cell(i, b))) {
+			return true
+		}
+	}
+	return false
+}
+
+// isOtherEnd tells the second node of a row from another name or a property of the first.
+func (e *ends) isOtherEnd(c, known int) bool {
+	h, p := e.header(c), e.profile(c)
+	switch {
+	case h.has(groupNoun):
+		return false
+	case e.crosses(c, known):
+		return true
+	case p.address() != e.profile(known).address():
+		return !e.determines(c, known) && (!e.determines(known, c) || h.has(hostNoun) && len(e.set(c).ids) == 1) || e.isHostColumn(c) && e.header(known).has(side) && !e.determines(c, known)
+	case !e.determines(known, c):
+		return h.has(noun) || h.senses == 0 && !e.header(known).has(side)
+	case e.determines(c, known):
+		return e.isHostColumn(c) && e.header(known).has(side) && len(e.set(c).ids) == 1
+	}
+	return e.isHostColumn(c)
+}
+
+var labelWords = wordSet("name id label url domain")
+
+func (e *ends) isHostColumn(c int) bool {
+	h := e.header(c)
+	return h.has(hostNoun) && !labelWords[h.words[0]]
+}
+
+// narrow keeps, of the columns of one side, those that tell its nodes apart best. They differ only in spelling.
+func (e *ends) narrow(flag string, columns []int) ([]int, error) {
+	if len(columns) < 2 {
+		return append([]int(nil), columns...), nil // nil if there is none
+	}
+	pool := columns
+	for _, wanted := range []func(c int) bool{
+		func(c int) bool { return !e.header(c).has(groupNoun) },
+		func(c int) bool { return !e.profile(c).address() }, // hosts share and change addresses
+		func(c int) bool { return !e.header(c).has(noun) && e.header(c).pure() },
+		func(c int) bool { return e.header(c).pure() },
+	} {
+		if kept := slices.DeleteFunc(slices.Clone(pool), func(c int) bool { return !wanted(c) }); len(kept) > 0 {
+			pool = kept
+		}
+	}
+	for _, c := range columns {
+		if e.header(c).has(groupNoun) && e.header(c).pure() && e.header(pool[0]).has(placeNoun) && !slices.Contains(pool, c) {
+			pool = append(slices.Clip(pool), c) // two clouds may have a region of the same name
+		}
+	}
+	at := slices.IndexFunc(pool, func(c int) bool {
+		return !slices.ContainsFunc(pool, func(other int) bool { return !e.determines(c, other) })
+	})
+	if at < 0 {
+		a, b := e.name(pool[0]), e.name(pool[len(pool)-1])
+		return nil, e.errorf(0, "the nodes may be those of %s or of %s; want --%s with one, or with both as %s+%s", a, b, flag, b, a)
+	}
+	finest := pool[at]
+	return slices.DeleteFunc(slices.Clone(columns), func(c int) bool {
+		return !e.determines(c, finest) || !e.determines(finest, c) || e.header(c).has(groupNoun) && c != finest
+	}), nil
+}
+
+// bestMatch takes the spelling in which both sides have most names in common, and else the plainest.
+func (e *ends) bestMatch(sources, destinations []int) (from, to end) {
+	plainest := func(a, b int) int {
+		return cmp.Or(cmp.Compare(e.remoteness(a), e.remoteness(b)), cmp.Compare(len(e.header(a).words), len(e.header(b).words)))
+	}
+	slices.SortStableFunc(sources, plainest)
+	slices.SortStableFunc(destinations, plainest)
+	from.columns, to.columns = sources[:min(len(sources), 1)], destinations[:min(len(destinations), 1)]
+	most := 0
+	for _, s := range sources {
+		for _, d := range destinations {
+			if len(sources)*len(destinations) > 1 && e.common(s, d) > most {
+				most, from.columns, to.columns = e.common(s, d), []int{s}, []int{d}
+			}
+		}
+	}
+	return from, to
+}
+
+// settle gives an end without a column its host, and checks that the cells can be names.
+func (e *ends) settle() error {
+	if e.source.columns == nil {
+		e.source.host = e.o.From
+	}
+	if e.destination.columns == nil {
+		if e.destination.host = e.o.To; e.o.To == "" {
+			return e.errorf(0, "names no destination; want a column of nodes, or --to with the host that was measured")
+		}
+		return nil
+	}
+	to := e.destination.columns[0]
+	if e.source.columns == nil {
+		if e.o.From == "" && e.to == "" {
+			e.between = pairSeparator(e.column(to))
+		}
+		return nil
+	}
+	from := e.source.columns[0]
+	for _, c := range []int{from, to} {
+		if p := e.profile(c); p.names == 0 && p.fractions > 0 && e.o.From == "" && !e.header(c).namesNode() {
+			return e.errorf(e.line(0), "is no square table, and as a list of pairs it has %s where a node's name should be; want --from, --to and --value with its columns", short(e.cell(0, c)))
+		}
+	}
+	// An exporter is "a:9427" to Prometheus and "a" to its peers.
+	ported := func(c int) bool { return withoutPort(e.cell(0, c)) != e.cell(0, c) }
+	if strings.HasSuffix(e.name(from), "instance") && ported(from) {
+		e.source.stripPort = len(e.set(from).ids) == len(e.distinct(from, maxNodes))
+		e.destination.stripPort = e.source.stripPort && ported(to) && len(e.set(to).ids) == len(e.distinct(to, maxNodes))
+	}
+	return nil
+}
+
+// nameSet numbers the different cells of a column, without case and port.
+type nameSet struct {
+	ids   map[string]int32
+	byRow []int32
+}
+
+func (e *ends) set(c int) *nameSet {
+	if e.sets[c] == nil {
+		s := &nameSet{ids: map[string]int32{}, byRow: make([]int32, len(e.rows))}
+		for i := range e.rows {
+			name := strings.ToLower(e.cell(i, c))
+			if strings.Contains(name, ":") {
+				name = withoutPort(name)
+			}
+			id, known := s.ids[name]
+			if !known {
+				id, s.ids[name] = int32(len(s.ids)), int32(len(s.ids))
+			}
+			s.byRow[i] = id
+		}
+		e.sets[c] = s
+	}
+	return e.sets[c]
+}
+
+func (e *ends) common(a, b int) (names int) {
+	for name := range e.set(a).ids {
+		if _, is := e.set(b).ids[name]; is && name != "" {
+			names++
+		}
+	}
+	return names
+}
+
+// determines reports whether rows that agree in column a agree in column b.
+func (e *ends) determines(a, b int) bool {
+	seen, ofB := make([]int32, len(e.set(a).ids)), e.set(b).byRow
+	for i, id := range e.set(a).byRow {
+		if seen[id] != 0 && seen[id] != ofB[i]+1 {
+			return false
+		}
+		seen[id] = ofB[i] + 1
+	}
+	return true
+}
+
+// checkPooling looks for a column that tells apart the rows of one pair. They may be
+// different measurements, such as of TCP and ICMP, of which a median would mean nothing.
+func (e *ends) checkPooling(values []int, unitColumn int) error {
+	for c := range e.widest() {
+		h, p := e.header(c), e.profile(c)
+		used := slices.Concat(values, e.source.columns, e.destination.columns, e.spent, []int{unitColumn})
+		if slices.Contains(used, c) || e.to != "" || p.stamped() || h.has(stamp|side|loss) || !h.has(kind) && (p.names == 0 || p.numeric()) || len(e.distinct(c, 2)) < 2 {
+			continue
+		}
+		seen := map[[2]string]string{}
+		for i := range e.rows {
+			key := [2]string{e.source.nameIn(e.table, i), e.destination.nameIn(e.table, i)}
+			before, cell := seen[key], e.cell(i, c)
+			if cell == "" || isNothing(e.cell(i, values[0])) {
+				continue
+			}
+			if seen[key] = cell; before == "" || before == cell {
+				continue
+			}
+			if (h.has(kind) && !h.has(noun) || e.source.columns == nil && !p.address()) && e.o.Repeated == "" && e.o.From == "" || h.has(kind) && h.pure() && !h.has(noun) && e.o.Repeated == "" {
+				return e.errorf(e.line(i), "%s has rows with %s %s and %s; want --where %s=%s for one of them, --from %s if these are sources, or --repeated median to pool them",
+					short(key[1]), e.name(c), short(before), short(cell), e.flagName(c), before, e.flagName(c))
+			}
+			e.warn("rows of one pair are pooled although they differ in %s (--where %s=%s takes some)", e.name(c), e.flagName(c), before)
+			break
+		}
+	}
+	return nil
+}
+
+// flagName is what an option calls a column.
+func (t *table) flagName(c int) string { return strings.TrimPrefix(t.name(c), "column ") }
+
+// pairSeparator is what parts two nodes in each of the cells, or "". An arrow says so itself.
+// Other marks also occur within names, so they count only if the same names stand on both sides.
+func pairSeparator(cells iter.Seq[string]) string {
+	for k, mark := range []string{"<->", "->", "→", "=>", "↔", " to ", "_to_", "-to-", "/", "|", ",", " - ", ":", " ", "_", "-"} {
+		left, right := map[string]bool{}, map[string]bool{}
+		parted := true
+		for cell := range cells {
+			a, b, found := strings.Cut(cell, mark)
+			a, b = strings.TrimSpace(a), strings.TrimSpace(b)
+			if parted = found && a != "" && b != "" && !strings.Contains(b, mark); !parted {
+				break
+			}
+			left[a], right[b] = true, true
+		}
+		common := 0
+		for name := range left {
+			if right[name] {
+				common++
+			}
+		}
+		const arrows = 8
+		if parted && (k < arrows || common > 0 && 2*common >= min(len(left), len(right)) || len(left) == 1 && (mark == "|" || mark == "/")) {
+			return mark
+		}
+	}
+	return ""
+}

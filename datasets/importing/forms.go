@@ -1,0 +1,199 @@
+package importing
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/input"
+)
+
+// textForms are tried in this order. One that does not recognise its form returns nothing.
+var textForms = []func(j *job, text string) ([]*table, error){readJSON, readGraphML, readGML, readMetrics, readP2PSim, readPings, readMarkdown, readDelimited}
+
+// otherForms are recognised in order to say how to go on.
+var otherForms = []struct{ begins, what string }{
+	{"<!doctype html", "is a web page; save its table as CSV"},
+	{"<html", "is a web page; save its table as CSV"},
+	{"<table", "is a web page; save its table as CSV"},
+	{"%pdf", "is a PDF; copy its table into a CSV file"},
+	{"matlab ", "is a MATLAB file; save the matrix as text: writematrix(m, 'm.csv')"},
+	{"\x89hdf", "is an HDF5 file; save the matrix as CSV or .npy"},
+	{"par1", "is a Parquet file; save the table as CSV"},
+	{"sqlite format", "is an SQLite database; save the table as CSV"},
+	{"\xd0\xcf\x11\xe0", "is an old or encrypted Excel file; save it as .xlsx or CSV"},
+	{"version https://git-lfs", "is a pointer of Git LFS; fetch the file: git lfs pull"},
+	{"traceroute to ", "is the output of traceroute, whose hops are no pairs; want that of ping or mtr --report"},
+	{"tracing route to ", "is the output of tracert, whose hops are no pairs; want that of ping or mtr --report"},
+}
+
+// recognise turns a file into tables.
+func (j *job) recognise(f input.File) ([]*table, error) {
+	head, _ := f.Bytes.Peek(400)
+	switch {
+	case bytes.HasPrefix(head, []byte("PK\x03\x04")):
+		return readWorkbook(j, f.Bytes)
+	case bytes.HasPrefix(head, []byte("\x93NUMPY")):
+		return readNumPy(j, f.Bytes)
+	}
+	start := bytes.TrimLeft(head, " \t\r\n\ufeff")
+	for _, other := range otherForms {
+		if n := len(other.begins); len(start) >= n && (string(start[:n]) == other.begins || strings.ToLower(string(start[:n])) == other.begins) {
+			return nil, noTimes{j.errorf(0, "%s", other.what)}
+		}
+	}
+	if f.Binary() {
+		return nil, noTimes{j.errorf(0, "is no text, and no .xlsx or .npy file; want it saved as CSV")}
+	}
+	text, err := readText(f)
+	if err != nil {
+		return nil, err
+	}
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	if first == "" {
+		return nil, noTimes{j.errorf(0, "is empty; want a file with round-trip times")}
+	}
+	for _, read := range textForms {
+		if tables, err := read(j, text); j.err != nil || err != nil || tables != nil {
+			return tables, cmp.Or(j.err, err)
+		}
+	}
+	return nil, noTimes{j.errorf(0, "begins with %s, which is no form that is known; want a table, a list of pairs, JSON, a graph in GML or GraphML, or the output of ping (datasets/IMPORT.md shows each)", short(first))}
+}
+
+// readText reads a file to its end, without the fence of a block that was copied out of a page.
+func readText(f input.File) (string, error) {
+	// Pieces are joined once, since a growing buffer would leave several times its size behind.
+	var pieces []string
+	in, size := input.Text(f.Bytes), max(f.Size+1, 4096)
+	for done := false; !done; size = min(2*size, 16<<20) {
+		var piece strings.Builder
+		piece.Grow(int(size))
+		_, err := io.CopyN(&piece, in, size)
+		if done = err == io.EOF; err != nil && !done {
+			return "", err
+		}
+		pieces = append(pieces, piece.String())
+	}
+	text := strings.Join(pieces, "")
+	if fence := strings.TrimSpace(text); strings.HasPrefix(fence, "```") && strings.HasSuffix(fence, "```") && strings.Count(fence, "```") == 2 {
+		_, text, _ = strings.Cut(strings.TrimSuffix(fence, "```"), "\n")
+		text = "\n" + text // lines keep their numbers
+	}
+	return text, nil
+}
+
+// addTables takes in the tables of one file. Together they are one set, since long tables are
+// published in parts; those about something else are left out.
+func (g *gatherer) addTables(tables []*table) error {
+	titles := make([]string, len(tables))
+	for i, t := range tables {
+		titles[i] = strings.TrimSpace(fmt.Sprintf("%d %s", i+1, t.title))
+	}
+	if g.o.Table != "" {
+		for i, t := range tables {
+			if g.o.Table == strconv.Itoa(i+1) || strings.EqualFold(g.o.Table, t.title) {
+				return g.add(t)
+			}
+		}
+		return g.errorf(0, "--table: no table is called %s; want one of %s", short(g.o.Table), listed(titles))
+	}
+	var refusal error
+	var parts []part
+	for i, t := range tables {
+		first, err := len(g.samples), t.checkSubject(i)
+		if err == nil {
+			err = g.add(t)
+		}
+		if _, is := errors.AsType[noTimes](err); is {
+			refusal = cmp.Or(refusal, err)
+			if len(tables) > 1 {
+				g.note("left out table %s, which holds no round trips (--table takes it)", titles[i])
+			}
+			for i := range t.rows {
+				g.leave(isOtherMatter, t.line(i))
+			}
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		parts = append(parts, part{titles[i], first, len(g.samples)})
+	}
+	if parts == nil {
+		return refusal
+	}
+	if len(parts) == 1 || g.o.Repeated != "" || tables[0].estimated {
+		return nil
+	}
+	return g.checkParts(parts)
+}
+
+// checkSubject refuses a table whose title says that it is about something else.
+func (t *table) checkSubject(index int) error {
+	for c := range t.columns {
+		if h := t.header(c); h.has(latency) || h.namesTime() && h.pure() {
+			return nil
+		}
+	}
+	title := t.title
+	if title == "" && len(t.remarks) == 1 {
+		title = t.remarks[0]
+	}
+	if len(t.columns) > 0 && isOtherSubject(t.heading(t.columns[0])) {
+		title = t.columns[0]
+	}
+	if isOtherSubject(t.heading(title)) {
+		return noTimes{t.errorf(0, "has a table of %s; want one of round trips, or --table %d if it is one", short(title), index+1)}
+	}
+	return nil
+}
+
+var otherSubjects = wordSet("bandwidth throughput jitter loss mbit gbit mbps gbps km miles cost costs price prices hops")
+
+func isOtherSubject(h *heading) bool {
+	for _, word := range h.words {
+		if otherSubjects[word] {
+			return !h.has(latency) && (h.unit == 0 || word == "jitter")
+		}
+	}
+	return false
+}
+
+func wordSet(words string) map[string]bool {
+	set := map[string]bool{}
+	for word := range strings.FieldsSeq(words) {
+		set[word] = true
+	}
+	return set
+}
+
+// part is the samples that one table gave.
+type part struct {
+	title      string
+	first, end int
+}
+
+// checkParts asks where two tables give a pair different times: they may be of different statistics.
+func (g *gatherer) checkParts(parts []part) error {
+	type origin struct {
+		part int
+		rtt  float64
+	}
+	seen := map[pair]origin{}
+	for p, part := range parts {
+		for _, s := range g.samples[part.first:part.end] {
+			if before, is := seen[s.pair]; !is {
+				seen[s.pair] = origin{p, s.rtt}
+			} else if before.part != p && before.rtt != s.rtt {
+				return g.errorf(0, "tables %s and %s give different times to %s; want --table with the number of one, or --repeated median to pool them",
+					short(parts[before.part].title), short(part.title), short(g.nodes[s.to]))
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,181 @@
+package importing
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Name is what a file calls the host or set that it is of: "london" of pings/london.txt.gz,
+// and "10.0.0.1" of 10.0.0.1.txt.
+func Name(file string) string {
+	labels := strings.Split(filepath.Base(file), ".")
+	if address := strings.Join(labels[:min(len(labels), 4)], "."); isAddress(address) {
+		return address
+	}
+	return labels[0]
+}
+
+var (
+	extensions = wordSet("txt log out csv tsv dat json jsonl md prom xlsx gz bz2 xz zst ping pings fping mtr")
+	// plainWords make up the names of files that are named after their content, not their host.
+	plainWords = wordSet("ping pings fping mtr rtt rtts latency latencies result results output out report log data metrics from to")
+)
+
+// stem is a file's name without its extensions.
+func stem(file string) string {
+	name := filepath.Base(file)
+	for ext := filepath.Ext(name); ext != name && extensions[strings.ToLower(strings.TrimPrefix(ext, "."))]; ext = filepath.Ext(name) {
+		name = strings.TrimSuffix(name, ext)
+	}
+	return name
+}
+
+func isDocumentation(file string) bool {
+	return slices.Contains([]string{"readme", "license", "licence", "copying", "sha256sums"}, strings.ToLower(Name(file)))
+}
+
+// fileHost is the host that measured what a file holds. It gets its name when all files are read.
+type fileHost struct {
+	file string
+	node int32
+}
+
+// host is the node of a name; "" is the host of the present file.
+func (g *gatherer) host(name string) int32 {
+	if name != "" {
+		return g.node(name)
+	}
+	if len(g.hosts) == 0 || g.hosts[len(g.hosts)-1].file != g.file {
+		g.hosts, g.nodes = append(g.hosts, fileHost{g.file, int32(len(g.nodes))}), append(g.nodes, g.file)
+	}
+	return g.hosts[len(g.hosts)-1].node
+}
+
+// nameHosts names the host of each file: as other files call it, if the file's path has such a name.
+// Otherwise it takes as much of the path as keeps different hosts apart.
+func (g *gatherer) nameHosts() {
+	only := map[int32]int32{} // the one destination of a host, or -1
+	for _, s := range g.samples[:len(g.samples)*min(len(g.hosts), 1)] {
+		if to, seen := only[s.from]; !seen {
+			only[s.from] = s.to
+		} else if to != s.to && to >= 0 {
+			only[s.from] = -1
+		}
+	}
+	names, stems := make([]string, len(g.hosts)), map[string]map[string]bool{}
+	for _, h := range g.hosts {
+		if stems[Name(h.file)] == nil {
+			stems[Name(h.file)] = map[string]bool{}
+		}
+		stems[Name(h.file)][withoutTurn(stem(h.file))] = true
+	}
+	folders := map[string]string{}
+	for i, h := range g.hosts {
+		target := ""
+		if to, is := only[h.node]; is && to >= 0 {
+			target = g.nodes[to]
+		}
+		if names[i] = g.knownHost(h.file, target); names[i] != "" {
+			continue
+		}
+		folder, name := filepath.Base(filepath.Dir(h.file)), Name(h.file)
+		if len(stems[name]) > 1 && !isAddress(name) {
+			name = withoutTurn(stem(h.file))
+		}
+		if len(g.hosts) > 1 && folder != "." && (bareName(name, target) == "" || strings.EqualFold(stem(h.file), target)) {
+			name = folder
+		}
+		if before, is := folders[name]; is && filepath.Dir(before) != filepath.Dir(h.file) {
+			g.warn("%s and %s have one name and are taken as of one host, %s; name the files after their hosts if there are two", before, h.file, name)
+		}
+		names[i], folders[name] = cmp.Or(name, stem(h.file)), h.file
+	}
+	for i, h := range g.hosts {
+		name := printable(norm.NFC.String(names[i]))
+		known, is := g.index[strings.ToLower(name)]
+		if !is {
+			known, g.index[strings.ToLower(name)] = h.node, h.node
+		}
+		if g.nodes[h.node], g.same[h.node] = name, known; h.node < known {
+			g.nodes[known] = name // the first spelling holds
+		}
+	}
+	if len(names) > 0 {
+		slices.SortFunc(names, byName)
+		g.note("measured by %s, as the names of the files say (--from names another host)", listed(slices.Compact(names)))
+	}
+}
+
+// knownHost is the node that a file's path names, or "". A file's only destination is not its host.
+func (g *gatherer) knownHost(file, target string) string {
+	file = norm.NFC.String(file)
+	candidates := []string{filepath.Base(file)}
+	for name := stem(file); name != ""; name = strings.TrimSuffix(name, cmp.Or(filepath.Ext(name), name)) {
+		if candidates = append(candidates, name); isAddress(name) {
+			break
+		}
+	}
+	candidates = append(candidates, bareName(stem(file), ""), bareName(stem(file), target), filepath.Base(filepath.Dir(file)))
+	for _, name := range candidates {
+		for _, spelled := range []string{name, g.aliases[name], strings.NewReplacer("+", " ", "_", " ").Replace(name)} {
+			if _, is := g.index[strings.ToLower(spelled)]; is && spelled != "" && !strings.EqualFold(spelled, target) {
+				return spelled
+			}
+		}
+	}
+	return ""
+}
+
+// bareName is "a" of "ping-a", "aPing" and, if the target is b, of "a_to_b".
+func bareName(name, target string) string {
+	const marks = "-_. "
+	if rest, is := strings.CutSuffix(name, target); is && target != "" && strings.TrimRight(rest, marks) != rest {
+		name = strings.TrimRight(rest, marks)
+	}
+	for {
+		words := wordsOf(name)
+		if len(words) == 0 {
+			return ""
+		}
+		switch first, last := words[0], words[len(words)-1]; {
+		case plainWords[first] && strings.EqualFold(name[:min(len(name), len(first))], first):
+			name = strings.TrimLeft(name[len(first):], marks)
+		case plainWords[last] && strings.EqualFold(name[max(len(name)-len(last), 0):], last):
+			name = strings.TrimRight(name[:len(name)-len(last)], marks)
+		default:
+			return name
+		}
+	}
+}
+
+// withoutTurn drops a number or date after a dot: london.1 and london.2 are of one host.
+func withoutTurn(name string) string {
+	if ext := filepath.Ext(name); strings.Count(name, ".") == 1 && strings.Trim(ext, ".0123456789-_T") == "" {
+		return strings.TrimSuffix(name, ext)
+	}
+	return name
+}
+
+// printable replaces what a terminal would not show.
+func printable(text string) string {
+	hidden := func(r rune) bool { return !unicode.IsPrint(r) }
+	if !strings.ContainsFunc(text, hidden) {
+		return text
+	}
+	return strings.Join(strings.FieldsFunc(text, hidden), " ")
+}
+
+// byName orders names as people do: n2 before n10.
+func byName(a, b string) int {
+	digits := func(r rune) bool { return r >= '0' && r <= '9' }
+	headA, headB := strings.TrimRightFunc(a, digits), strings.TrimRightFunc(b, digits)
+	if headA != headB {
+		return cmp.Compare(a, b)
+	}
+	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
+}

@@ -1,0 +1,109 @@
+package importing
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/input"
+)
+
+// job is what all stages of one import share: options, limits, and what the user will be told.
+type job struct {
+	ctx    context.Context
+	o      Options
+	limits input.Limits
+	file   string // that is being read
+
+	// err is set past a limit and by cancellation. Loops end on it, and it precedes other errors.
+	err          error
+	cells, steps int
+	headings     map[string]*heading
+	aliases      map[string]string // the names of addresses, where a tool printed both
+
+	said            map[string]bool
+	notes, warnings []string
+	leftOut         []LeftOut
+}
+
+func newJob(ctx context.Context, o Options) *job {
+	usual := DefaultLimits()
+	o.Limits.Cells = cmp.Or(o.Limits.Cells, usual.Cells)
+	return &job{ctx: ctx, o: o, headings: map[string]*heading{}, aliases: map[string]string{}, said: map[string]bool{}, limits: input.Limits{
+		Size:     input.Bytes(cmp.Or(o.Limits.Size, usual.Size)),
+		Unpacked: input.Bytes(cmp.Or(o.Limits.Unpacked, usual.Unpacked)),
+		Nesting:  cmp.Or(o.Limits.Nesting, usual.Nesting),
+	}}
+}
+
+// step is called for each row or node of long work, and reports whether to go on.
+func (j *job) step(doing string, done int) bool {
+	if j.steps++; j.steps%64 == 0 && j.err == nil {
+		j.err = j.ctx.Err()
+		j.tell("%s %d", doing, done)
+	}
+	return j.err == nil
+}
+
+func (j *job) tell(format string, args ...any) {
+	if j.o.Progress != nil {
+		j.o.Progress(fmt.Sprintf(format, args...))
+	}
+}
+
+// fits reports whether so many more cells are within the limit.
+func (j *job) fits(cells int) bool {
+	if j.err == nil && cells > j.o.Limits.Cells-j.cells {
+		j.err = &input.LimitError{File: j.file, What: fmt.Sprintf("the input has more than %d cells", j.o.Limits.Cells), Flag: "--max-cells"}
+	}
+	return j.err == nil
+}
+
+// place names a line of the file; 0 is the whole file.
+func (j *job) place(line int) string {
+	if line > 0 {
+		return fmt.Sprintf("%s:%d", j.file, line)
+	}
+	return j.file
+}
+
+func (j *job) errorf(line int, format string, args ...any) error {
+	return fmt.Errorf("%s: %s", j.place(line), printable(fmt.Sprintf(format, args...)))
+}
+
+func (j *job) note(format string, args ...any) { j.say(&j.notes, format, args) }
+func (j *job) warn(format string, args ...any) { j.say(&j.warnings, format, args) }
+
+func (j *job) say(to *[]string, format string, args []any) {
+	if text := fmt.Sprintf(format, args...); !j.said[text] {
+		j.said[text], *to = true, append(*to, text)
+	}
+}
+
+// The reasons for which a line is left out.
+const (
+	isRemark      = "of remarks"
+	isUnknown     = "not understood"
+	hasNoTime     = "without a time"
+	isToItself    = "from a node to itself"
+	isOtherMatter = "about something else"
+)
+
+func (j *job) leave(reason string, line int) {
+	at := slices.IndexFunc(j.leftOut, func(l LeftOut) bool { return l.Reason == reason })
+	if at < 0 {
+		at, j.leftOut = len(j.leftOut), append(j.leftOut, LeftOut{Reason: reason, First: j.place(line)})
+	}
+	j.leftOut[at].Lines++
+}
+
+// checkChoice refuses an option's value that is not among some words.
+func checkChoice(flag, value, words string) error {
+	if choices := strings.Fields(words); value != "" && !slices.Contains(choices, value) {
+		last := len(choices) - 1
+		return fmt.Errorf("--%s %s is not valid; want %s or %s", flag, short(value), strings.Join(choices[:last], ", "), choices[last])
+	}
+	return nil
+}

@@ -1,0 +1,375 @@
+package importing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// addList reads a table with a row for each measurement.
+func (g *gatherer) addList(t *table) error {
+	if err := cmp.Or(t.checkWidths(), t.selectRows()); err != nil {
+		return err
+	}
+	ids := t.bareIdentifiers()
+	values, err := t.valueColumns(ids)
+	if err != nil {
+		return err
+	}
+	lossRows, err := t.selectMetric(values[0])
+	if err != nil {
+		return err
+	}
+	unitColumn := t.unitColumn()
+	losses := t.lossColumns()
+	t.keep(isOtherMatter, func(i int) bool {
+		unit := t.cell(i, unitColumn)
+		return (unit == "" || units[strings.ToLower(unit)] != 0) && !(t.cell(i, 1) == "" && isName(t.cell(i, 0)) && t.heading(t.cell(i, 0)).namesMargin())
+	})
+	if t.sparse {
+		t.keep(hasNoTime, func(i int) bool { return t.cell(i, values[0]) != "" || losses.has(i) })
+	}
+	if len(t.rows) == 0 {
+		return noTimes{t.errorf(0, "has no row with a time; want at least one")}
+	}
+	e, err := t.findEnds(ids, values)
+	if err != nil {
+		return err
+	}
+	if err := e.checkPooling(values, unitColumn); err != nil {
+		return err
+	}
+	if t.links && g.o.Repeated == "" {
+		g.statistic = slices.Min[[]float64]
+	}
+	g.samples = slices.Grow(g.samples, len(t.rows))
+	for k, c := range values {
+		r, err := g.begin(t, c, t.column(c))
+		if err != nil {
+			return err
+		}
+		for i := 0; i < len(t.rows) && g.step("pair", i); i++ {
+			if err := g.takeRow(r, e, i, t.cell(i, c), units[strings.ToLower(t.cell(i, unitColumn))], k == 0, losses); err != nil {
+				return err
+			}
+		}
+		if k == 0 && lossRows != nil {
+			if err := g.takeLossRows(r, e, lossRows); err != nil {
+				return err
+			}
+		}
+	}
+	g.note("%s: %s, %s", cmp.Or(t.form, "a list of pairs"), e, listed(t.names(values)))
+	if others := t.otherTimes(values); others != nil {
+		g.note("it also has %s (--value takes another)", listed(others))
+	}
+	return nil
+}
+
+// takeRow takes one time of a row, and with the first its loss.
+func (g *gatherer) takeRow(r *reading, e *ends, i int, cell string, unit time.Duration, first bool, losses *lossColumns) error {
+	p, named := g.pairOf(e, r.table, i)
+	switch {
+	case !named && isNothing(cell):
+		g.leave(hasNoTime, r.line(i))
+		return nil
+	case !named && r.sparse:
+		g.leave("without both nodes", r.line(i))
+		return nil
+	case !named:
+		return r.errorf(r.line(i), "names no source or no destination; want both nodes of a pair")
+	case p.from == p.to:
+		g.leave(isToItself, r.line(i))
+		return nil
+	}
+	timed, err := g.take(r, i, p, cell, unit)
+	if err != nil || !first {
+		return err
+	}
+	if !timed && !(r.list && losses.has(i)) {
+		g.leave(hasNoTime, r.line(i))
+	}
+	return g.takeLoss(r, losses, i, p)
+}
+
+// unitColumn states the unit of each row, or is -1.
+func (t *table) unitColumn() int {
+	return slices.IndexFunc(t.columns, func(name string) bool {
+		h := t.heading(name)
+		return h.pure() && (h.words[len(h.words)-1] == "unit" || h.words[len(h.words)-1] == "units") && !h.has(foreign)
+	})
+}
+
+func (t *table) checkWidths() error {
+	want := cmp.Or(len(t.columns), t.width(0))
+	for i := 0; i < len(t.rows) && !t.sparse; i++ {
+		switch {
+		case t.width(i) == want || t.width(i) > want && t.filled(i) <= want:
+		case i == len(t.rows)-1 && t.width(i) < want:
+			return t.errorf(t.line(i), "has %d columns; want %d, as the first line: is the file cut off?", t.width(i), want)
+		default:
+			return t.errorf(t.line(i), "has %d columns and the first line %d; want only the part of the file that lists round trips", t.width(i), want)
+		}
+	}
+	if want < 2 && t.o.To == "" {
+		return noTimes{t.errorf(0, "has one column; want a table, or a list of source, destination and time")}
+	}
+	return nil
+}
+
+// selectRows applies --where.
+func (t *table) selectRows() error {
+	for _, condition := range t.o.Where {
+		name, value, _ := strings.Cut(condition, "=")
+		c, err := t.find("where", name)
+		if err != nil {
+			return err
+		}
+		values := t.distinct(c, 13)
+		if t.keep("that --where excludes", func(i int) bool { return strings.EqualFold(t.cell(i, c), value) }); len(t.rows) == 0 {
+			return t.errorf(0, "--where: no row has %s in %s; want one such as %s", short(value), t.name(c), listed(values[:min(len(values), 12)]))
+		}
+	}
+	return nil
+}
+
+// distinct are the first different cells of a column, at most so many.
+func (t *table) distinct(c, most int) (cells []string) {
+	for cell := range t.column(c) {
+		if cell != "" && !slices.Contains(cells, cell) {
+			if cells = append(cells, cell); len(cells) == most {
+				break
+			}
+		}
+	}
+	return cells
+}
+
+// bareIdentifiers are the columns of integers that stand where nodes stand, at the front, and
+// whose header says nothing: the first two of "3 17 20.5".
+func (t *table) bareIdentifiers() []int {
+	width := t.widest()
+	var front []int
+	for c := range width {
+		h := t.header(c)
+		if h.namesNode() && h.has(side) {
+			return nil
+		}
+		if index := c == 0 && t.columns != nil && (len(h.words) == 0 || h.has(stamp)); len(front) < 2 && !index && !t.profile(c).stamped() {
+			front = append(front, c)
+		}
+	}
+	if len(front) < 2 || front[1] == width-1 {
+		return nil
+	}
+	bare := func(c int) bool {
+		return t.profile(c).integers() && (t.header(c).senses == 0 || t.header(c).namesNode())
+	}
+	switch a, b := front[0], front[1]; {
+	case bare(a) && bare(b) && !(t.counts(a) && len(t.rows) > 3 && width > 3 && bare(b+1) && b+1 < width-1):
+		return front
+	case bare(a) && bare(b):
+		return []int{b, b + 1}
+	case bare(a) && !t.profile(b).numeric() && !t.counts(a):
+		return front[:1]
+	case bare(b) && t.profile(a).names > 0 && t.profile(a).numbers > 0:
+		return front[1:]
+	}
+	return nil
+}
+
+// rank says how well a column fits as that of the round trips, by its name and its cells.
+func (t *table) rank(c int) int {
+	h, p := t.header(c), t.profile(c)
+	latitude := slices.Contains(h.words, "lat") && slices.ContainsFunc(t.columns, func(name string) bool {
+		return slices.ContainsFunc(t.heading(name).words, func(w string) bool { return w == "lon" || w == "lng" || w == "long" })
+	})
+	switch rank := h.rank(); {
+	case !p.numeric() || latitude || p.stamped() && !h.has(latency):
+		return unranked
+	case p.timed > 0 && rank > rankTimed && !h.has(foreign|statistic|stamp):
+		return rankTimed + 1
+	default:
+		return rank
+	}
+}
+
+// valueColumns finds the column of the times; several if they are numbered repetitions.
+func (t *table) valueColumns(ids []int) ([]int, error) {
+	if c, err := t.find("value", t.o.Value); t.o.Value != "" && (err == nil || t.metricColumn() < 0) {
+		return []int{c}, err
+	}
+	var best, unknown, other []int
+	taken := slices.Concat(ids, t.chosen(cmp.Or(t.o.From, t.from)), t.chosen(cmp.Or(t.o.To, t.to)))
+	for c := range t.widest() {
+		h, p := t.header(c), t.profile(c)
+		if slices.Contains(taken, c) || !p.numeric() || h.namesNode() && p.integers() || p.stamped() && t.rank(c) == unranked {
+			continue
+		}
+		switch rank := t.rank(c); {
+		case rank == unranked && h.has(foreign|stamp|loss|lost|sent|received|count|percent|vague):
+			other = append(other, c)
+		case rank == unranked && c == 0 && (len(h.words) == 0 && t.columns != nil || t.counts(0) && len(t.rows) > 1):
+		case rank == unranked:
+			unknown = append(unknown, c)
+		case best == nil || rank < t.rank(best[0]):
+			best = []int{c}
+		case rank == t.rank(best[0]):
+			best = append(best, c)
+		}
+	}
+	switch {
+	case best == nil && unknown == nil && other == nil:
+		return nil, noTimes{t.errorf(0, "no column beside the nodes' holds numbers; want one with times, such as 20.5 or 20.5 ms")}
+	case best == nil && unknown == nil:
+		return nil, noTimes{t.errorf(0, "has %s and no round trips; want --value with the column that holds them", listed(t.names(other)))}
+	case best == nil && len(unknown) == 1:
+		return unknown, nil
+	case best != nil:
+		if unknown = t.rivals(best, unknown); len(unknown) == 1 || t.areRepetitions(unknown) {
+			return unknown, nil
+		}
+	}
+	if t.columns == nil {
+		return nil, t.errorf(0, "is no square table, and as a list it has several columns of numbers; want --value with the number of one, 1 to %d, and --from and --to likewise", t.widest())
+	}
+	if best == nil && len(unknown) == len(t.columns) {
+		return nil, t.errorf(0, "has %d rows for the %d names of its header; want a row for each, or --layout series if the rows are samples of one host", len(t.rows), len(t.columns))
+	}
+	return nil, t.errorf(0, "which column holds the round trips is not clear; want --value with one of %s", listed(t.names(unknown)))
+}
+
+// rivals are the best columns, with all others that only unknown words tell from them.
+func (t *table) rivals(best, unknown []int) []int {
+	first, rank := best[0], t.rank(best[0])
+	for c := range t.widest() {
+		other := t.rank(c)
+		qualified := rank/10 == rankQualified/10 && other/10 == rank/10 || rank >= rankDoubtful && other < unranked
+		if qualified && other != rank && t.header(c).unknown != t.header(first).unknown {
+			best = append(best, c)
+		}
+	}
+	if rank >= rankDoubtful && !t.header(first).has(unitWord) {
+		best = append(best, unknown...)
+	}
+	return slices.DeleteFunc(best, func(c int) bool { return c != first && t.repeats(c, first) })
+}
+
+// repeats reports whether a column says what another does: in the same numbers, or in another unit.
+func (t *table) repeats(c, other int) bool {
+	a, b := t.header(c), t.header(other)
+	if a.unit != b.unit && a.unit != 0 && b.unit != 0 && len(a.words) == len(b.words) && a.words[0] == b.words[0] {
+		return true
+	}
+	for i := range t.rows {
+		if t.cell(i, c) != t.cell(i, other) {
+			return false
+		}
+	}
+	return true
+}
+
+// areRepetitions recognises rtt1, rtt2, rtt3.
+func (t *table) areRepetitions(columns []int) bool {
+	first := t.header(columns[0])
+	for i, c := range columns {
+		h := t.header(c)
+		if !h.pure() || len(h.ordinal) == 0 || h.ordinal[0] > '9' || i < 9 && h.ordinal != string(first.ordinal[0]+byte(i)) || first.ordinal > "1" || h.words[0] != first.words[0] {
+			return false
+		}
+	}
+	return true
+}
+
+func (t *table) otherTimes(values []int) (names []string) {
+	for c := range t.columns {
+		if !slices.Contains(values, c) && t.rank(c) < unranked {
+			names = append(names, t.name(c))
+		}
+	}
+	return names
+}
+
+// metricColumn is the column of a long table that says what each row measures, or -1.
+// Its cells are headers: rtt_ms and jitter_ms, or min, avg and max.
+func (t *table) metricColumn() int {
+	const most = 200
+	for c := range t.columns {
+		h := t.header(c)
+		if slices.Contains(t.spent, c) || c == t.unitColumn() || h.has(side|noun) && !h.has(kind) || t.profile(c).empty() || t.profile(c).numeric() && !(h.has(kind) && isQuantile(h)) {
+			continue
+		}
+		labels := t.labels(c, most)
+		timed := slices.ContainsFunc(labels, func(label string) bool { return t.heading(label).namesTime() })
+		known := !slices.ContainsFunc(labels, func(label string) bool { return !t.heading(label).pure() })
+		valued := slices.ContainsFunc(t.columns, func(name string) bool { return t.heading(name).rank() == rankVague })
+		if len(labels) < most && timed && (h.has(kind) || known) && (len(labels) > 1 || valued) {
+			return c
+		}
+	}
+	return -1
+}
+
+func isQuantile(h *heading) bool { return h.words[0] == "quantile" || h.words[0] == "percentile" }
+
+func (t *table) labels(c, most int) []string {
+	labels := t.distinct(c, most)
+	for i, cell := range labels {
+		labels[i] = t.label(c, cell)
+	}
+	return labels
+}
+
+func (t *table) label(c int, cell string) string {
+	if isNumber(cell) {
+		return "percentile " + cell
+	}
+	return cell
+}
+
+// selectMetric keeps the rows of a long table that hold round trips, and calls the column of
+// the values by their metric. It returns the rows that hold losses, if there are any.
+func (t *table) selectMetric(value int) (losses *table, err error) {
+	for c := t.metricColumn(); c >= 0; c = t.metricColumn() {
+		labels := t.labels(c, 200)
+		rank := func(label string) int { return t.heading(label).rank() }
+		slices.SortStableFunc(labels, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
+		if at := slices.IndexFunc(labels, func(label string) bool { return strings.EqualFold(label, t.o.Value) }); at >= 0 {
+			labels[0], labels[at] = labels[at], labels[0]
+		} else if _, err := t.find("value", t.o.Value); t.o.Value != "" && err != nil && losses == nil && t.header(value).rank() == rankVague {
+			return nil, t.errorf(0, "--value: no column or metric is called %s; want one of %s", short(t.o.Value), listed(labels))
+		} else if len(labels) > 1 && rank(labels[0]) == rank(labels[1]) {
+			return nil, t.errorf(0, "%s may be round trips, and so may %s; want --where %s=%s or the other", labels[0], labels[1], t.name(c), labels[0])
+		}
+		rowsOf := func(label string) *table {
+			v := t.view(nil)
+			for i, r := range t.rows {
+				if t.label(c, t.cell(i, c)) == label {
+					v.rows = append(v.rows, r)
+				}
+			}
+			v.columns = slices.Clone(t.columns)
+			if t.header(value).rank() == rankVague {
+				v.columns[value] = label
+			} else {
+				v.columns[value] += " " + label
+			}
+			return v
+		}
+		if at := slices.IndexFunc(labels, func(label string) bool { return t.heading(label).has(loss) }); at > 0 {
+			losses = rowsOf(labels[at])
+			losses.columns[value] = labels[at]
+		}
+		t.note("of the rows' %s, %s is taken (--value takes another)", t.name(c), labels[0])
+		chosen := rowsOf(labels[0])
+		for i := range t.rows {
+			if label := t.label(c, t.cell(i, c)); label != labels[0] && (losses == nil || label != losses.columns[value]) {
+				t.leave(isOtherMatter, t.line(i))
+			}
+		}
+		t.rows, t.columns, t.profiles = chosen.rows, chosen.columns, nil
+		t.spent = append(t.spent, c)
+	}
+	return losses, nil
+}

@@ -1,0 +1,164 @@
+package importing
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+)
+
+// lossColumns says where a list has its losses; -1 where it has no such column.
+type lossColumns struct {
+	*table
+	loss, sent, received int
+	scale                string // of the column loss: percent, share or count
+}
+
+// lossSample is the share of a pair's probes that got no answer.
+type lossSample struct {
+	pair
+	share  float64
+	oneWay bool // the share is that of messages in one direction
+}
+
+// lossColumns finds a loss, or the counts that it follows from.
+func (t *table) lossColumns() *lossColumns {
+	find := func(wanted, unwanted sense) int {
+		found := -1
+		for c := range t.columns {
+			h := t.header(c)
+			if h.has(wanted) && !h.has(unwanted|foreign) && t.profile(c).numeric() && !t.profile(c).stamped() && (found < 0 || h.has(percent|share) && !t.header(found).has(percent|share)) {
+				found = c
+			}
+		}
+		return found
+	}
+	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), t.o.Loss}
+	switch {
+	case l.scale == "none":
+		l.loss, l.sent = -1, -1
+	case l.loss >= 0 && l.scale == "":
+		l.findScale()
+	}
+	if l.loss >= 0 && l.scale == "count" && l.sent < 0 && l.received < 0 {
+		t.warn("%s counts lost probes, and no column says how many were sent; the loss is not kept (--loss percent or share if it is no count)", t.name(l.loss))
+		l.loss = -1
+	}
+	return l
+}
+
+// findScale goes by the header, then by counts beside the column, then by its cells.
+func (l *lossColumns) findScale() {
+	h := l.header(l.loss)
+	largest, signed, answeredAtOne := 0.0, false, false
+	for i := range l.rows {
+		digits, sign := strings.CutSuffix(l.cell(i, l.loss), "%")
+		n, _ := style{comma: true}.number(strings.TrimSpace(digits))
+		largest, signed = max(largest, n.value), signed || sign
+		if n.value == 1 && !answeredAtOne {
+			for c := range l.columns {
+				answeredAtOne = answeredAtOne || l.header(c).namesTime() && !isNothing(l.cell(i, c))
+			}
+		}
+	}
+	switch {
+	case h.has(percent) || signed:
+		l.scale = "percent"
+	case h.has(share) && largest <= 1 || l.links && largest <= 1:
+		l.scale = "share"
+	case l.sent >= 0 && l.received >= 0 && largest > 0:
+		l.loss = -1
+	case (h.has(lost|count) || slices.Contains(h.words, "packets")) && l.profile(l.loss).integers() && largest > 0:
+		l.scale = "count"
+	case largest > 1 || answeredAtOne: // a pair that lost everything has no time
+		if l.scale = "percent"; l.sent >= 0 && l.profile(l.loss).integers() {
+			l.warn("%s is taken in percent; --loss count takes it as a number of probes", l.name(l.loss))
+		}
+	default:
+		if l.scale = "share"; largest > 0 && largest < 1 {
+			l.warn("%s is taken as a share, so that %g is %.4g %%; --loss percent takes it as %g %%", l.name(l.loss), largest, 100*largest, largest)
+		}
+	}
+}
+
+// has reports whether a row says anything of loss.
+func (l *lossColumns) has(i int) bool {
+	return l.cell(i, l.loss) != "" || l.cell(i, l.sent) != "" && l.cell(i, l.received) != ""
+}
+
+// takeLoss notes the loss of a row.
+func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
+	if !l.has(i) {
+		return nil
+	}
+	read := func(c int) float64 { // NaN for a gap, negative for what is no number
+		n, ok := style{comma: c == l.loss}.number(strings.TrimSpace(strings.TrimSuffix(l.cell(i, c), "%")))
+		switch {
+		case n.gap:
+			return math.NaN()
+		case !ok:
+			return -1
+		}
+		return n.value
+	}
+	column, stated := l.loss, true
+	var lost float64
+	switch {
+	case l.cell(i, l.loss) == "":
+		column, stated = l.received, false
+		lost = max(1-read(l.received)/read(l.sent), 0) // duplicates count as received
+	case l.scale == "count" && l.sent >= 0:
+		lost = read(l.loss) / read(l.sent)
+	case l.scale == "count":
+		lost = read(l.loss) / (read(l.loss) + read(l.received))
+	case l.scale == "percent":
+		lost = read(l.loss) / 100
+	default:
+		lost = read(l.loss)
+	}
+	if math.IsNaN(lost) || math.IsInf(lost, 0) {
+		return nil
+	}
+	if lost < 0 || lost > 1 {
+		return l.errorf(l.line(i), "%s: %s is no %s of lost probes; want one, or --loss percent, share, count or none", l.name(column), short(l.cell(i, column)), cmp.Or(l.scale, "count"))
+	}
+	g.lossy = g.lossy || stated || lost > 0
+	g.losses = append(g.losses, lossSample{p, lost, r.oneWay})
+	if l.bothWays {
+		g.losses = append(g.losses, lossSample{pair{p.to, p.from}, lost, r.oneWay})
+	}
+	return nil
+}
+
+// takeLossRows notes the losses that a long table has in rows of their own.
+func (g *gatherer) takeLossRows(r *reading, e *ends, t *table) error {
+	l := t.lossColumns()
+	var err error
+	for i := 0; i < len(t.rows) && err == nil; i++ {
+		if p, named := g.pairOf(e, t, i); named {
+			err = g.takeLoss(r, l, i, p)
+		}
+	}
+	return err
+}
+
+// settleLosses gives each pair its loss in one direction. A round trip needs both to arrive,
+// and they are taken as equal.
+func (g *gatherer) settleLosses(n int) []float32 {
+	if !g.lossy {
+		return nil
+	}
+	all := make([]float32, n*n)
+	for run := range runs(g.losses, n, func(s lossSample) pair { return s.pair }) {
+		sum := 0.0
+		for _, s := range run {
+			sum += s.share
+		}
+		lost := sum / float64(len(run))
+		if !run[0].oneWay {
+			lost = 1 - math.Sqrt(1-lost)
+		}
+		all[int(run[0].from)*n+int(run[0].to)] = float32(lost)
+	}
+	return all
+}

@@ -1,0 +1,225 @@
+package importing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
+
+// walker makes rows of nested objects. An object is a record, whose keys are columns,
+// or a map, whose keys are nodes.
+type walker struct {
+	*records
+	context place // what stands beside the data, for all rows
+}
+
+// place is what the way down to a value has told.
+type place struct {
+	keys   []string // of maps
+	fields []field  // of records
+	prefix string   // of the columns
+	value  string   // the column of a bare number
+}
+
+func (w *walker) tables() []*table {
+	w.title = w.context.value
+	if slices.Contains(w.columns, "packet_transmit") { // pingparsing
+		w.unit, w.rtt = units["ms"], true
+	}
+	return []*table{w.table}
+}
+
+// takeContext notes a member beside the data: as the host of all rows, or as a remark.
+func (w *walker) takeContext(m member) {
+	cell, h := cellOf(m.value), w.heading(m.key)
+	switch {
+	case len(w.remarks) > 100:
+	case m.value.IsObject():
+		for _, inner := range members(m.value) {
+			if isScalar(inner.value) || w.heading(inner.key).has(latency) {
+				w.takeContext(member{strings.TrimPrefix(inner.key, "metadata"), inner.value})
+			}
+		}
+	case cell == "":
+	case h.namesNode() && h.pure() && h.has(side|hostNoun) && !labelWords[h.words[0]] && !strings.ContainsAny(cell, " /"):
+		w.context.fields = append(w.context.fields, field{m.key, cell})
+	default:
+		w.remarks = append(w.remarks, strings.Join(h.words, " ")+": "+cell)
+	}
+}
+
+// isWrapper recognises a key that holds data and is no node: "results", "regions", "podResults".
+func (w *walker) isWrapper(key string) bool {
+	h := w.heading(key)
+	if len(h.words) == 0 || h.ordinal != "" {
+		return false
+	}
+	last := h.words[len(h.words)-1]
+	plural := vocabulary[last] == 0 && senseOf(last)&(side|noun) != 0
+	return h.pure() && h.rank() == unranked && (senseOf(last) == filler || plural) || last == "results"
+}
+
+// isRecord recognises an object by a key that is a header: of a time, or of a node's name.
+func (w *walker) isRecord(all []member) bool {
+	flat := !slices.ContainsFunc(all, func(m member) bool { return !isScalar(m.value) })
+	for _, m := range all {
+		h := w.heading(m.key)
+		switch {
+		case m.value.IsBool() && flat:
+			return true
+		case h.senses == 0:
+		case isScalar(m.value) && (h.namesTime() && h.pure() && h.ordinal == "" || h.has(latency|unitWord) && h.rank() < unranked && !slices.Contains(h.words, "ping") || h.pure() && h.has(loss|lost)):
+			return true
+		case h.namesNode() && m.value.Type == gjson.String && isName(m.value.Str):
+			return true
+		case h.namesNode() && h.pure() && h.has(side) && h.ordinal == "" && slices.ContainsFunc(members(m.value), func(m member) bool { return m.value.Type == gjson.String && isName(m.value.Str) }):
+			return true
+		}
+	}
+	return false
+}
+
+func (w *walker) walk(v gjson.Result, at place) {
+	switch {
+	case w.err != nil || v.IsBool():
+	case v.IsArray():
+		for inner := range elements(v) {
+			w.walk(inner, at)
+		}
+	case isScalar(v):
+		if len(at.keys)+len(at.fields) > 0 {
+			w.emit(at, []field{{cmp.Or(at.value, w.context.value, "value"), cellOf(v)}})
+		}
+	default:
+		if all := members(v); w.isRecord(all) {
+			w.walkRecord(all, at)
+		} else {
+			w.walkMap(all, at)
+		}
+	}
+}
+
+func (w *walker) walkMap(all []member, at place) {
+	nested := slices.ContainsFunc(all, func(m member) bool { return m.value.IsObject() })
+	for _, m := range all {
+		inner := at
+		switch h := w.heading(m.key); {
+		case nested && isScalar(m.value) && (h.senses != 0 || isName(cellOf(m.value))):
+			if len(at.keys) == 0 {
+				w.takeContext(m)
+			}
+			continue
+		case h.pure() && h.namesTime() && h.ordinal == "":
+			inner.value = strings.TrimSpace(at.value + " " + m.key)
+			inner.prefix = inner.value + "."
+		case h.pure() && h.has(loss) && m.value.IsObject():
+			inner.value = m.key
+		case h.pure() && h.has(foreign) && h.ordinal == "" || m.key == "metadata" || m.key == "meta":
+			if len(at.keys) == 0 {
+				w.takeContext(m)
+			}
+			continue
+		case w.isWrapper(m.key) && !isScalar(m.value) || h.senses == 0 && len(m.key) > 7 && isStamp(m.key):
+		default:
+			inner.keys = append(slices.Clip(at.keys), m.key)
+		}
+		w.walk(m.value, inner)
+	}
+}
+
+// walkRecord makes a row of a record's fields, or rows of the lists and maps of times that it holds.
+func (w *walker) walkRecord(all []member, at place) {
+	fields := make([]field, 0, len(all))
+	var inside []member
+	var flatten func(prefix string, all []member)
+	flatten = func(prefix string, all []member) {
+		for _, m := range all {
+			name, holds := prefix+m.key, w.heading(m.key).namesTime() || w.isWrapper(m.key)
+			switch inner := members(m.value); {
+			case isScalar(m.value):
+				fields = append(fields, field{name, cellOf(m.value)})
+			case m.value.IsArray():
+				if first := firstOf(elements(m.value)); first.IsObject() || holds && first.Type == gjson.Number {
+					inside = append(inside, member{name, m.value})
+				}
+			case holds && len(inner) > 0 && !w.isRecord(inner) && !slices.ContainsFunc(inner, func(m member) bool {
+				return w.heading(m.key).pure() && w.heading(m.key).ordinal == "" && !w.isWrapper(m.key)
+			}):
+				inside = append(inside, member{name, m.value})
+			default:
+				flatten(name+".", inner)
+			}
+		}
+	}
+	flatten(at.prefix, all)
+	if slices.ContainsFunc(fields, func(f field) bool { return w.heading(f.name).rank() < rankTimed }) {
+		// The record has a summary of its samples; only what names further nodes says more.
+		inside = slices.DeleteFunc(inside, func(m member) bool {
+			return m.value.IsArray() && !slices.ContainsFunc(members(firstOf(elements(m.value))), func(m member) bool { return w.heading(m.key).namesNode() })
+		})
+	}
+	if len(inside) == 0 {
+		w.emit(at, fields)
+		return
+	}
+	for _, m := range inside {
+		inner := place{keys: at.keys, fields: w.inherit(at.fields, fields), prefix: m.key + "."}
+		if w.heading(m.key).namesTime() {
+			inner.value = m.key
+		}
+		w.walk(m.value, inner)
+	}
+}
+
+// sides are those of which some field names a node.
+func (w *walker) sides(fields []field) (sides sense) {
+	for _, f := range fields {
+		if h := w.heading(f.name); h.namesNode() {
+			sides |= h.senses & side
+			if !h.has(side) && h.has(hostNoun) && !labelWords[h.words[len(h.words)-1]] {
+				sides |= hostNoun
+			}
+		}
+	}
+	return sides
+}
+
+// inherit puts before a record's fields those of the records around it, except for a side that it names itself.
+func (w *walker) inherit(outer, own []field) []field {
+	if len(outer) == 0 {
+		return own
+	}
+	sides := w.sides(own)
+	if sides&hostNoun != 0 && sides&side != 0 {
+		sides |= side
+	}
+	kept := slices.DeleteFunc(slices.Clone(outer), func(f field) bool { h := w.heading(f.name); return h.namesNode() && h.has(sides&side) })
+	return append(kept, own...)
+}
+
+// emit adds a row. The keys of the maps around it name the nodes that its fields do not.
+func (w *walker) emit(at place, own []field) {
+	keys := at.keys
+	if len(keys) >= 2 && w.sides(own)&side != side {
+		fields := slices.DeleteFunc(own, func(f field) bool { return w.heading(f.name).namesNode() })
+		if len(keys) > 2 {
+			fields = append(fields, field{"group", strings.Join(keys[:len(keys)-2], "/")})
+		}
+		w.addRecord(0, append(fields, field{"source", keys[len(keys)-2]}, field{"destination", keys[len(keys)-1]}))
+		return
+	}
+	fields := w.inherit(at.fields, own)
+	if len(keys) == 1 {
+		isKey := func(f field) bool { return f.cell == keys[0] && w.heading(f.name).namesNode() }
+		switch sides := w.sides(fields); {
+		case sides&side == side || sides == destination|hostNoun || slices.ContainsFunc(fields, isKey):
+		case sides&destination != 0 || at.prefix != "" && len(own) > 1 && sides == hostNoun:
+			fields = append(fields, field{"source", keys[0]})
+		default:
+			fields = append(fields, field{"destination", keys[0]})
+		}
+	}
+	w.addRecord(0, w.inherit(w.context.fields, fields))
+}

@@ -1,0 +1,482 @@
+package importing
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// add finds a table's layout, and reads it as a square, a series or a list.
+func (g *gatherer) add(t *table) error {
+	t.findHeader()
+	if len(t.rows) == 0 || len(t.rows) == 1 && t.columns == nil && isName(t.cell(0, t.width(0)-1)) && !slices.ContainsFunc(t.cellsOf(0), isNumber) {
+		return noTimes{t.errorf(0, "has a header and nothing below it; want the round trips, too")}
+	}
+	chosen := g.o.From != "" || g.o.To != "" || g.o.Value != "" || g.o.Where != nil
+	switch {
+	case t.list || g.o.Layout == "pairs":
+		return g.addList(t)
+	case g.o.Layout == "series" || g.o.Layout == "" && g.o.To == "" && g.o.Value == "" && t.isSeries():
+		return g.addSeries(t)
+	case chosen && g.o.Layout == "":
+		return g.addList(t)
+	}
+	find := t.bareSquare
+	if t.columns != nil {
+		find = t.headedSquare
+	}
+	s, err := find()
+	switch {
+	case err != nil:
+		return err
+	case s != nil:
+		return g.addSquare(t, s)
+	case g.o.Layout != "":
+		return t.errorf(0, "has %d rows and %d columns; want a row and a column for each node, as --layout %s says", len(t.rows), t.widest(), g.o.Layout)
+	}
+	return g.addList(t)
+}
+
+// findHeader takes the first row for the names of the columns if it is one, and the second for their units.
+func (t *table) findHeader() {
+	if t.columns == nil && len(t.rows) > 1 && t.beginsWithHeader() {
+		t.columns, t.rows, t.profiles = t.cellsOf(0), t.rows[1:], nil
+		longer := func(r row) bool { return int(r.width) == len(t.columns)+1 }
+		if t.columns[0] != "" && slices.ContainsFunc(t.rows, longer) && (t.growth(t.width) != 0 || t.filled(0) > len(t.columns) && longer(t.rows[len(t.rows)-1])) {
+			t.columns = slices.Insert(t.columns, 0, "") // R and pandas write no corner
+		}
+	}
+	if t.columns == nil || len(t.rows) == 0 || t.list {
+		return
+	}
+	second := t.cellsOf(0)
+	isUnit := func(cell string) bool { return units[strings.ToLower(strings.Trim(cell, "()[]"))] > 0 }
+	if slices.ContainsFunc(second[1:], isUnit) && !slices.ContainsFunc(second, isNumber) {
+		t.units, t.rows, t.profiles = second, t.rows[1:], nil
+	}
+	t.keep(isRemark, func(i int) bool { // files that were joined repeat their header
+		return t.width(i) != len(t.columns) || t.cell(i, 0) != t.columns[0] || !slices.Equal(t.cellsOf(i), t.columns) || !slices.ContainsFunc(t.columns, isName)
+	})
+}
+
+func (t *table) beginsWithHeader() bool {
+	first, below := t.cellsOf(0), t.view(t.rows[1:])
+	if t.o.Layout == "named" {
+		return true
+	}
+	shift := 0 // of the cells below, where the header has no corner
+	if below.width(len(below.rows)-1) == len(first)+1 && (below.width(0) == len(first)+1 || len(first) > 2 && len(below.rows) == len(first)) {
+		shift = 1
+	}
+	for c, cell := range first {
+		if p := below.profile(c + shift); isName(cell) && p.numeric() && (c > 0 || p.names == 0 && t.heading(cell).senses != 0 || !slices.ContainsFunc(first[1:], isNumber)) {
+			return true
+		}
+	}
+	// The nodes may have numbers for names.
+	if len(first) > maxColumns || len(below.rows) > maxColumns || t.o.Layout == "square" && first[0] == "" && !counted(slices.Values(first[1:])) {
+		return false
+	}
+	labels := slices.Collect(below.column(0))
+	switch {
+	case shift == 1:
+		return len(first) > 1 && slices.Equal(first, labels)
+	case len(first) == len(labels) && len(first) > 2 && counted(slices.Values(first)):
+		return below.diagonalFits(0)
+	case len(first) < 3 || !slices.Equal(first[1:], labels[:min(len(first)-1, len(labels))]):
+		return isName(first[0]) && below.profile(0).integers() && len(first) == len(labels)+1
+	case isName(first[0]):
+		return true
+	}
+	return first[0] == "" && below.profile(0).integers() && (below.counts(0) || below.cell(0, 1) != "")
+}
+
+// diagonalFits reports whether the cells from a column on have a diagonal: one that is empty,
+// the same in all rows, or the least of most rows.
+func (t *table) diagonalFits(start int) bool {
+	fitting, same := 0, true
+	for i := range t.rows {
+		own, _ := style{}.number(t.cell(i, start+i))
+		same = same && t.cell(i, start+i) == t.cell(0, start)
+		least := true
+		for c := start; c < t.width(i) && least && !own.gap && own.value > 0; c++ {
+			other, _ := style{}.number(t.cell(i, c))
+			least = other.gap || other.value <= 0 || other.value >= own.value
+		}
+		if least {
+			fitting++
+		}
+	}
+	return same || 4*fitting > 3*len(t.rows)
+}
+
+// square is how a table with a cell for every two nodes is laid out.
+type square struct {
+	from, to   []string          // by row and by column; "" is no node
+	start      int               // the first column of the cells
+	shift      func(row int) int // what to add to a cell's place in its row to get its column
+	transposed bool
+}
+
+func numbers(n int) []string {
+	names := make([]string, n)
+	for i := range names {
+		names[i] = strconv.Itoa(i)
+	}
+	return names
+}
+
+// growth is 1 if each row is a cell longer than the one before, -1 if shorter, and else 0.
+func (t *table) growth(width func(i int) int) int {
+	if len(t.rows) < 2 {
+		return 0
+	}
+	growth := width(1) - width(0)
+	for i := 2; i < len(t.rows); i++ {
+		if width(i)-width(i-1) != growth {
+			return 0
+		}
+	}
+	if growth*growth != 1 {
+		return 0
+	}
+	return growth
+}
+
+// bareSquare recognises a square without a header, or half of one.
+func (t *table) bareSquare() (*square, error) {
+	n, width := len(t.rows), t.widest()
+	named := t.profile(0).names > 0 && !t.profile(0).numeric()
+	if n > maxColumns || t.profile(0).stamped() && named || t.profile(1).names > 0 && !t.profile(1).numeric() {
+		return nil, nil
+	}
+	s := &square{from: numbers(n), shift: func(int) int { return 0 }}
+	if named || width == n+1 && (t.counts(0) || t.profile(0).integers() && n > 2 && t.diagonalFits(1)) {
+		s.start, s.from = 1, slices.Collect(t.column(0))
+	}
+	s.to = s.from
+	length := t.width
+	if t.growth(length) == 0 && t.growth(t.filled) == 1 { // a spreadsheet fills the rows up
+		length = t.filled
+	}
+	if growth := t.growth(length); growth != 0 {
+		return t.triangle(s, growth, length)
+	}
+	if slices.ContainsFunc(t.rows, func(r row) bool { return int(r.width) != width }) {
+		return nil, nil
+	}
+	if width-s.start != n {
+		if !named && n <= width && !(width == 3 && t.profile(0).integers() && t.profile(1).integers() && !isNothing(t.cell(n-1, 1))) {
+			return nil, t.errorf(0, "has %d rows of %d numbers; want as many rows, or a header that names the columns of a list, or --layout pairs", n, width)
+		}
+		return nil, nil
+	}
+	if t.o.Layout != "" {
+		return s, nil
+	}
+	if labels := slices.Collect(t.column(0))[1:]; n > 3 && t.cell(0, 0) == "" && t.profile(0).integers() && slices.Equal(t.cellsOf(0)[1:], labels) && slices.IsSortedFunc(labels, byName) {
+		return nil, t.errorf(t.line(0), "%s may be names of nodes or times; want --layout named or --layout square", listed(labels[:3]))
+	}
+	if !t.diagonalFits(s.start) {
+		if n < 6 && (named || t.profile(0).integers() && t.profile(1).integers()) {
+			return nil, t.errorf(0, "may be a list of pairs, or a square table whose diagonal has times such as %s; want --layout pairs or --layout square", short(t.cell(n-1, width-1)))
+		}
+		t.warn("%s is read as a square table, although its diagonal has times such as %s", t.file, short(t.cell(n-1, width-1)))
+	}
+	return s, nil
+}
+
+// triangle lays out the lower or upper half of a square, with or without the diagonal.
+func (t *table) triangle(s *square, growth int, length func(int) int) (*square, error) {
+	n := len(t.rows)
+	shortest := min(length(0), length(n-1)) - s.start
+	diagonal := true // the cells at the edge are nothing, or far below all others
+	for i := 0; i < n && shortest == 1; i++ {
+		edge, inner := length(i)-1, length(i)-2
+		if growth < 0 {
+			edge, inner = s.start, s.start+1
+		}
+		own, _ := style{}.number(t.cell(i, edge))
+		other, _ := style{}.number(t.cell(i, inner))
+		diagonal = diagonal && (isNothing(t.cell(i, edge)) || s.start == 1 && (length(i) == 2 || 10*own.value < other.value))
+	}
+	switch {
+	case shortest > 1:
+		return nil, nil
+	case !diagonal && s.start == 1:
+		which := map[int]string{1: "first", -1: "last"}[growth]
+		return nil, t.errorf(0, "is half a table of %d nodes with only %d names; want the name of the %s node alone on a %s line", n+1, n, which, which)
+	case !diagonal:
+		s.to = numbers(n + 1)
+		if s.from = s.to[:n]; growth > 0 {
+			s.from = s.to[1:]
+		}
+	}
+	if growth < 0 {
+		s.shift = func(row int) int { return len(s.to) - (length(row) - s.start) }
+	}
+	return s, nil
+}
+
+// spelling is what remains of a name when R or a spreadsheet has rewritten it.
+func spelling(name string) string {
+	if len(name) > 1 && (name[0] == 'X' || name[0] == 'V') && unicode.IsDigit(rune(name[1])) {
+		name = name[1:]
+	}
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return '.'
+	}, name)
+}
+
+var unitSuffix = regexp.MustCompile(`^(.+?) *[(\[](ms|us|µs|s)[)\]]$`)
+
+// headedSquare recognises a table whose header names nodes: because its rows name the same nodes,
+// or because no word of the header is that of a list.
+func (t *table) headedSquare() (*square, error) {
+	if len(t.rows) > maxColumns {
+		return nil, nil
+	}
+	s := &square{to: slices.Clone(t.columns), shift: func(int) int { return 0 }}
+	spelled, remarks := map[string]bool{}, t.remarks
+	for c, name := range s.to {
+		if found := unitSuffix.FindStringSubmatch(name); found != nil && c > 0 {
+			s.to[c], remarks = found[1], append(slices.Clip(remarks), "in "+found[2])
+		}
+		spelled[spelling(s.to[c])] = name != ""
+	}
+	label, common := -1, 0
+	for c := range t.columns {
+		if c > 0 && t.profile(c).numeric() {
+			continue
+		}
+		found := map[string]bool{}
+		for cell := range t.column(c) {
+			if spelled[spelling(cell)] {
+				found[cell] = true
+			}
+		}
+		if len(found) > common && (c > 0 || !t.profile(0).numeric() || len(t.columns) > len(t.rows)) {
+			label, common = c, len(found)
+		}
+	}
+	alike := common > 0 && 2*common >= min(len(t.rows), len(t.columns)-1)
+	if !alike {
+		whole := len(t.rows) == len(t.columns) && t.profile(0).names == 0 && t.columns[0] != ""
+		if t.o.Layout == "" && t.hasListHeader() && !(whole && len(t.rows) > 1 && t.diagonalIsEmpty(0) && t.width(0) == len(t.rows)) {
+			return nil, nil
+		}
+		switch label = 0; {
+		case whole:
+			label = -1
+		case t.profile(0).numeric() && t.columns[0] != "" && !t.header(0).namesNode():
+			return nil, nil
+		}
+	}
+	t.remarks = remarks
+	if label < 0 {
+		s.from = s.to
+		if t.growth(t.width) < 0 {
+			s.shift = func(row int) int { return len(s.to) - t.width(row) }
+		}
+		if t.growth(t.width) == 0 && t.o.Layout == "" && !t.diagonalFits(0) {
+			return nil, t.errorf(0, "has times on its diagonal, so its rows may be from the nodes of its header, samples of one host, or pairs; want --layout square, series or pairs")
+		}
+		return s, nil
+	}
+	s.from = slices.Collect(t.column(label))
+	corner := t.header(label)
+	sides := slices.DeleteFunc(slices.Clone(corner.words), func(w string) bool { return senseOf(w)&side == 0 })
+	s.transposed = len(sides) == 2 && senseOf(sides[0])&destination != 0 && senseOf(sides[1])&source != 0
+	t.remarks = append(slices.Clip(t.remarks), t.columns[label])
+	t.dropMargins(s, label)
+	if t.growth(t.width) < 0 && !t.sparse { // the upper half
+		s.shift = func(row int) int { return len(t.columns) - t.width(row) }
+	}
+	if s.start = label + 1; t.sparse {
+		s.start = 0
+	}
+	s.to = s.to[s.start:]
+	t.matchNames(s)
+	return s, nil
+}
+
+func (t *table) diagonalIsEmpty(start int) bool {
+	for i := range t.rows {
+		if !isNothing(t.cell(i, start+i)) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasListHeader reports whether the header is that of a list: it names a time, or two columns hold nodes.
+func (t *table) hasListHeader() bool {
+	named, ends := 0, sense(0)
+	for c := range t.columns {
+		h, p := t.header(c), t.profile(c)
+		if c > 0 && p.numeric() && (h.rank() < unranked && (h.pure() || h.has(latency|unitWord)) || h.pure() && h.has(foreign|loss)) && !(h.namesMargin() && t.columns[0] == "" && len(t.columns) > 4 && !t.header(1).pure()) {
+			return true
+		}
+		if c < 3 && p.names > 0 && !p.numeric() {
+			named++
+		}
+		if h.namesNode() && h.pure() && (c > 0 || h.senses&side != side) {
+			ends |= h.senses & side
+		}
+	}
+	return named > 1 || ends == side && len(t.columns) < 6 || len(t.columns) == 2 && len(t.rows) > 1
+}
+
+// dropMargins leaves out what stands beside the nodes' cells: averages, an index, and columns of text.
+func (t *table) dropMargins(s *square, label int) {
+	var left []string
+	for c, name := range s.to {
+		p := t.profile(c)
+		beside := c < label && !t.sparse || p.names > 0 && !p.numeric() || t.heading(name).namesMargin()
+		if c == label || beside || name == "" {
+			s.to[c] = ""
+		}
+		if c != label && beside && name != "" {
+			left = append(left, name)
+		}
+	}
+	for i, name := range s.from {
+		if name == "" || t.heading(name).namesMargin() {
+			s.from[i] = ""
+			t.leave(isOtherMatter, t.line(i))
+			if name != "" && !slices.Contains(left, name) {
+				left = append(left, name)
+			}
+		}
+	}
+	if left != nil {
+		t.note("left out %s, which is no node", listed(left))
+	}
+}
+
+// matchNames gives a column the name of the row that is the same node: one that is spelled alike,
+// or, where the diagonal shows that rows and columns correspond, the row at its place.
+func (t *table) matchNames(s *square) {
+	exact, alike := map[string]bool{}, map[string]string{}
+	var rows, columns []int
+	for i, name := range s.from {
+		if name != "" {
+			exact[strings.ToLower(name)], alike[spelling(name)], rows = true, name, append(rows, i)
+		}
+	}
+	strangers := 0
+	for c, name := range s.to {
+		if name == "" {
+			continue
+		}
+		if columns = append(columns, c); !exact[strings.ToLower(name)] {
+			s.to[c] = cmp.Or(alike[spelling(name)], name)
+		}
+		if !exact[strings.ToLower(s.to[c])] {
+			strangers++
+		}
+	}
+	if strangers == 0 || len(rows) != len(columns) || len(rows) < 2 {
+		return
+	}
+	empty, contained := true, true
+	for k, i := range rows {
+		from, to := strings.ToLower(s.from[i]), strings.ToLower(s.to[columns[k]])
+		if exact[to] && from != to {
+			return
+		}
+		empty = empty && isNothing(t.cell(i, s.start+columns[k]-s.shift(i)))
+		contained = contained && (strings.Contains(from, to) || strings.Contains(to, from))
+	}
+	if !empty && t.o.Layout == "" && !(contained && t.diagonalFits(s.start)) {
+		if len(rows) > 2 && t.diagonalFits(s.start) {
+			t.warn("%s: rows and columns have other names and are taken for different nodes; --layout square takes them for the same", t.file)
+		}
+		return
+	}
+	t.note("columns are the nodes of the rows, in their order: %s is %s", s.to[columns[0]], s.from[rows[0]])
+	byRow := !counted(slices.Values(s.from))
+	for k, i := range rows {
+		if byRow {
+			s.to[columns[k]] = s.from[i]
+		} else {
+			s.from[i] = s.to[columns[k]]
+		}
+	}
+}
+
+func (g *gatherer) addSquare(t *table, s *square) error {
+	r, err := g.begin(t, -1, func(yield func(string) bool) {
+		for i := range t.rows {
+			for c := s.start; c < t.width(i); c++ {
+				if at := c - s.start + s.shift(i); at < len(s.to) && s.to[at] != "" && !yield(t.cell(i, c)) {
+					return
+				}
+			}
+		}
+	})
+	if err != nil {
+		return err
+	}
+	to, inHeader := make([]int32, len(s.to)), map[int32]bool{}
+	for c, name := range s.to {
+		if name == "" {
+			continue
+		}
+		if to[c] = g.node(name); inHeader[to[c]] {
+			return t.errorf(0, "two columns are called %s; want a name of its own for each node", short(name))
+		}
+		inHeader[to[c]] = true
+	}
+	g.sorted = false
+	g.samples = slices.Grow(g.samples, len(t.ends))
+	half := t.growth(t.width) != 0
+	var strangers []string
+	rows := 0
+	for i, name := range s.from {
+		if name == "" {
+			continue
+		}
+		if want := s.start + len(s.to); t.filled(i) > want || t.columns != nil && t.width(i) < want && !half && !t.sparse {
+			return t.errorf(t.line(i), "has %d columns; want %d, as the first line", t.width(i), want)
+		}
+		from := g.node(name)
+		if rows++; !inHeader[from] {
+			strangers = append(strangers, name)
+		}
+		for c := s.start; c < t.width(i); c++ {
+			at := c - s.start + s.shift(i)
+			if at < 0 || at >= len(to) || s.to[at] == "" {
+				continue
+			}
+			p := pair{from, to[at]}
+			if s.transposed {
+				p = pair{to[at], from}
+			}
+			if _, err := g.take(r, i, p, t.cell(i, c), 0); err != nil {
+				return err
+			}
+		}
+		if !g.step("row", i) {
+			return g.err
+		}
+	}
+	switch {
+	case len(strangers) == rows:
+		g.note("rows and columns are different nodes")
+	case half:
+	case len(strangers) > 0:
+		g.warn("%s has lines of %s, which no column is called", g.file, listed(strangers))
+	case rows < len(inHeader):
+		g.warn("%s has lines for %d of the %d nodes in its first line; is it whole?", g.file, rows, len(inHeader))
+	}
+	direction := map[bool]string{false: "from each node to all", true: "to each node from all"}[s.transposed]
+	g.note("%s with %d rows and %d columns, line by line %s", cmp.Or(t.form, "a square table"), rows, len(inHeader), direction)
+	return nil
+}

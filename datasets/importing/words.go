@@ -1,0 +1,281 @@
+package importing
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/swimlab/swimlab/datasets"
+)
+
+// sense is what a whole word of a header means. A word may have several.
+type sense uint32
+
+const (
+	source sense = 1 << iota
+	destination
+	hostNoun    // one node
+	placeNoun   // where a node is, which often names it
+	groupNoun   // what many nodes share
+	addressNoun // where a node is reached
+	latency     // says that a number is a round trip or a delay
+	vague       // a number that may be one
+	statistic
+	unitWord
+	foreign // a number that is no latency
+	stamp   // when, or in which turn, something was measured
+	kind    // a column that tells different measurements of a pair apart
+	loss
+	lost
+	sent
+	received
+	percent
+	share
+	count
+	filler
+
+	side = source | destination
+	noun = hostNoun | placeNoun | groupNoun | addressNoun
+)
+
+// vocabulary is all that headers are understood by. A plural counts as its singular.
+var vocabulary = map[string]sense{}
+
+// statistics order the columns of a pair: a median says most, an extreme least.
+var statistics = map[string]int{
+	"median": median, "med": median, "p50": median, "50th": median, "mean": average, "avg": average, "average": average,
+	"min": least, "minimum": least, "best": least, "last": tail, "percentile": tail, "max": most, "maximum": most, "worst": most, "wrst": most,
+}
+
+const (
+	median = iota + 1
+	average
+	plainly // no statistic is named
+	least
+	tail
+	most
+)
+
+// compounds are usual headers that are written without a break.
+var compounds = map[string][]string{"oneway": {"one", "way"}, "roundtrip": {"round", "trip"}, "pingtime": {"ping", "time"}, "packetloss": {"packet", "loss"}}
+
+func init() {
+	for s, words := range map[sense]string{
+		source:      "source src from origin orig client sender probe prb vantage local start von",
+		destination: "destination dest dst to target tgt server receiver peer remote end nach",
+		hostNoun:    "host hostname node name id instance label lbl agent pod machine vm member endpoint domain url anchor monitor",
+		placeNoun:   "region city site zone az location loc datacenter dc pop place office",
+		groupNoun:   "cloud provider country continent asn isp org state os job namespace",
+		addressNoun: "ip addr address ipv4 ipv6",
+		latency:     "rtt srtt latency latencies delay ping owd trip latenz",
+		vague:       "value time duration weight distance lat elapsed",
+		foreign: `jitter stddev stdev sd std dev deviation mdev mad iqr variance var error err ttl bandwidth bw capacity speed throughput bitrate
+			size byte bit mbps gbps kbps bps mbit gbit kbit mb gb kb km mile meter lon lng longitude latitude port status up version
+			interval timeout period cost price cpu total sum dup duplicate success code resolve setup dns lookup offset hops age uptime`,
+		stamp:    "timestamp ts date datetime day hour epoch seq sequence run iteration trial attempt index idx unnamed",
+		kind:     "metric phase type kind protocol proto test method measure measurement variable field stat statistic direction mode tier module scenario hop quantile percentile",
+		loss:     "loss",
+		lost:     "lost drop dropped",
+		sent:     "sent snt transmitted transmit xmt tx",
+		received: "received rcvd rcv recv receive rx",
+		percent:  "percent percentage pct perc",
+		share:    "ratio fraction share probability",
+		count:    "count cnt num number",
+		filler: `data result response stats summary item record measurement matrix row link edge report sample packet pkt network net
+			round one way in of the between rate measured unit metrics`,
+	} {
+		for word := range strings.FieldsSeq(words) {
+			vocabulary[word] |= s
+		}
+	}
+	for word := range statistics {
+		vocabulary[word] |= statistic
+		compounds[word+"rtt"], compounds["rtt"+word] = []string{word, "rtt"}, []string{"rtt", word}
+		compounds[word+"latency"] = []string{word, "latency"}
+	}
+	for _, unit := range []string{"ms", "us"} {
+		compounds["rtt"+unit], compounds["latency"+unit] = []string{"rtt", unit}, []string{"latency", unit}
+	}
+}
+
+func senseOf(word string) sense {
+	if s, known := vocabulary[word]; known || len(word) < 4 {
+		return s
+	}
+	return vocabulary[strings.TrimSuffix(word, "s")]
+}
+
+// wordsOf splits a name: "sourceRegion", "source_region" and "Source region" are one, and "city1" is two words.
+func wordsOf(name string) (words []string) {
+	var spaced strings.Builder
+	var before rune
+	for _, r := range name {
+		if unicode.IsUpper(r) && unicode.IsLower(before) {
+			spaced.WriteByte(' ')
+		}
+		spaced.WriteRune(unicode.ToLower(r))
+		before = r
+	}
+	for word := range strings.FieldsFuncSeq(spaced.String(), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+		stem := strings.TrimRight(word, "0123456789")
+		switch {
+		case compounds[word] != nil:
+			words = append(words, compounds[word]...)
+		case stem != word && vocabulary[word] == 0 && vocabulary[stem] != 0:
+			words = append(words, stem, word[len(stem):])
+		default:
+			words = append(words, word)
+		}
+	}
+	return words
+}
+
+// heading is what the name of a column, a key or a title says.
+type heading struct {
+	words     []string
+	senses    sense
+	unknown   string // the other words
+	ordinal   string // "1" of city1, "b" of node_b
+	statistic int
+	unit      time.Duration
+	quantity  datasets.Quantity
+}
+
+func (h *heading) has(s sense) bool { return h.senses&s != 0 }
+
+// pure reports whether all its words are known.
+func (h *heading) pure() bool { return h.unknown == "" && len(h.words) > 0 }
+
+func (j *job) heading(name string) *heading {
+	h := j.headings[name]
+	if h == nil {
+		if h = parseHeading(name); len(j.headings) < 100_000 {
+			j.headings[name] = h
+		}
+	}
+	return h
+}
+
+var (
+	percentileWord = regexp.MustCompile(`^(?:[pq]\d+|\d+th)$`)
+	medianPhrase   = regexp.MustCompile(`(?i)^50 ?%$|\b[pq][_ ]50\b|(?:percentile|quantile|rtt|latency)[_ ](?:50|0\.5)(?:$|[^\d])`)
+)
+
+func parseHeading(name string) *heading {
+	name = name[:min(len(name), 200)]
+	h := &heading{words: wordsOf(name), statistic: plainly}
+	for i, word := range h.words {
+		s, last := senseOf(word), i == len(h.words)-1
+		switch {
+		case statistics[word] != 0:
+			if h.statistic > average {
+				h.statistic = statistics[word]
+			}
+		case percentileWord.MatchString(word):
+			if s = statistic; h.statistic > average {
+				h.statistic = tail
+			}
+		case h.isUnit(name, i):
+			s, h.unit = unitWord, units[word]
+		case (word == "start" || word == "end") && slices.Contains(h.words, "time"):
+			s = stamp
+		case i > 0 && last && (len(word) == 1 && word >= "a" && word <= "b" || strings.Trim(word, "0123456789") == ""):
+			s, h.ordinal = filler, word
+		case word == "way" && i > 0 && h.words[i-1] == "one" || word == "owd":
+			s, h.quantity = latency, datasets.OneWay
+		}
+		if s == 0 {
+			h.unknown += " " + word
+		}
+		h.senses |= s
+	}
+	if medianPhrase.MatchString(name) {
+		h.statistic, h.senses, h.ordinal = median, h.senses|statistic, ""
+		h.unknown = strings.NewReplacer(" p", "", " q", "", " 50", "", " 0", "").Replace(h.unknown)
+	}
+	if strings.Contains(name, "%") {
+		h.senses |= percent
+	}
+	if h.quantity == "" && slices.ContainsFunc(h.words, func(w string) bool { return w == "rtt" || w == "rtts" || w == "trip" || w == "trips" || w == "ping" }) {
+		h.quantity = datasets.RTT
+	}
+	if h.has(noun) && !h.has(side) {
+		h.senses |= map[string]sense{"1": source, "a": source, "2": destination, "b": destination}[h.ordinal]
+	}
+	return h
+}
+
+// isUnit takes "us" and "s" for units only where nothing else is plausible: "us-east" is a region.
+func (h *heading) isUnit(name string, i int) bool {
+	word := h.words[i]
+	if units[word] == 0 || word != "us" && word != "s" {
+		return units[word] != 0
+	}
+	if word == "us" && strings.Contains(name, "US") && name != strings.ToUpper(name) {
+		return false
+	}
+	if strings.Contains(name, " ("+word+")") || strings.Contains(name, "["+word+"]") || name == "us" {
+		return true
+	}
+	next := i == len(h.words)-1 || statistics[h.words[i+1]] != 0
+	return next && h.has(latency|vague|statistic) && !h.has(foreign)
+}
+
+// namesNode reports whether the words are those of a column of nodes, such as "ping_target".
+func (h *heading) namesNode() bool {
+	if !h.has(side|noun) || h.has(foreign|stamp|unitWord|statistic|loss|lost|sent|received|count) {
+		return false
+	}
+	last := len(h.words) - 1
+	if h.ordinal != "" {
+		last--
+	}
+	end := senseOf(h.words[last])
+	return !h.has(latency|vague) || end&noun != 0 && !h.has(side) || end&(side|noun) != 0 && !slices.ContainsFunc(h.words, func(w string) bool { return w != "ping" && senseOf(w)&latency != 0 && !strings.HasSuffix(w, "s") })
+}
+
+// The ranks of a column as that of the round trips, the best first. Within a rank, the statistic decides.
+const (
+	rankLatency   = 10 // rtt_ms, p50
+	rankQualified = 20 // icmp_rtt
+	rankTimed     = 30 // time_ms
+	rankVague     = 40 // value
+	rankExtreme   = 50 // min, max_rtt
+	rankWeight    = 60 // weight, distance
+	rankDoubtful  = 70 // handshake_ms, avg_load
+	unranked      = 80
+)
+
+// rank says how well the words fit a column of round trips.
+func (h *heading) rank() int {
+	latitude := slices.Contains(h.words, "lat") && h.has(side|noun)
+	switch {
+	case h.has(foreign|stamp|loss|lost|sent|received|count|share) || h.has(percent) && !h.has(statistic) || latitude || h.namesNode():
+		return unranked
+	case h.has(latency|statistic) && h.statistic > plainly && (h.pure() || h.has(latency)):
+		return rankExtreme + h.statistic
+	case h.has(latency|statistic) && h.pure():
+		return rankLatency + h.statistic
+	case h.has(latency):
+		return rankQualified + h.statistic
+	case h.has(unitWord) && h.pure():
+		return rankTimed
+	case h.has(vague) && h.pure() && (slices.Contains(h.words, "weight") || slices.Contains(h.words, "distance")):
+		return rankWeight
+	case h.has(vague) && h.pure():
+		return rankVague
+	case h.has(vague | unitWord | statistic):
+		return rankDoubtful + h.statistic
+	}
+	return unranked
+}
+
+// namesTime reports whether the words are surely those of a column of times.
+func (h *heading) namesTime() bool { return h.rank() < rankDoubtful }
+
+// namesMargin recognises the sums and averages beside a table.
+func (h *heading) namesMargin() bool {
+	return h.pure() && h.ordinal == "" && !h.has(side|noun) && (h.has(statistic) && !percentileWord.MatchString(h.words[0]) || slices.Contains(h.words, "total") || slices.Contains(h.words, "sum"))
+}
