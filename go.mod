@@ -46,7 +46,6 @@ require (
 
 require (
 	codeberg.org/sbinet/npyio v0.14.0
-	github.com/campoy/embedmd v1.0.0 // indirect
 	github.com/nlpodyssey/gopickle v0.3.0 // indirect
 	github.com/prometheus/common v0.70.0
 	github.com/richardlehane/mscfb v1.0.7 // indirect
