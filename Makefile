@@ -54,8 +54,9 @@ release: ## add COMMIT to what "make compat" holds
 	$(GO) run ./internal/checks/compat/add $(COMMIT)
 
 chaos: export GOGC = 400
-chaos: ## random groups under random faults for a million member-hours: an hour or two of one processor
+chaos: ## random groups under random faults for a million member-hours, and live members among Serf's: two hours of one processor
 	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/checks/chaos -histories 520000
+	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
 
 bench: ## the benchmarks of the simulator and the coordinate update, with their alternatives
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates

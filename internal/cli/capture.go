@@ -228,8 +228,15 @@ func (r *recording) estimatedSet() datasets.Dataset {
 }
 
 func (r *recording) how() string {
+	flags := r.joining.family
+	if r.joining.preset != "" {
+		flags += " --preset " + r.joining.preset
+	}
+	if r.joining.fullMember {
+		flags += " --full-member"
+	}
 	return fmt.Sprintf("`repro capture %s --family %s --for %v --out %s`, begun %s, for %v",
-		r.address, r.joining.family, r.joining.forLong, r.name, r.began.UTC().Format(time.RFC3339), r.lasted.Round(time.Second))
+		r.address, flags, r.joining.forLong, r.name, r.began.UTC().Format(time.RFC3339), r.lasted.Round(time.Second))
 }
 
 func (r *recording) write() ([]string, error) {

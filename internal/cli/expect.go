@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/swimlab/swimlab/internal/lab/closedform"
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/table"
@@ -20,12 +22,14 @@ type subject struct {
 	members int
 	preset  string
 	loss    string
+	flags   *pflag.FlagSet
 }
 
 func (g *subject) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
+	g.flags = flags
 	flags.IntVar(&g.members, "members", 128, "how many members, n")
-	flags.StringVar(&g.preset, "preset", "lan", "what they run: lan, wan or local (the profiles of Consul and Serf), or another preset of experiments/README.md")
+	flags.StringVar(&g.preset, "preset", "lan", "what they run: lan, wan or local (the profiles of Consul and Serf), nomad (which is wan), or another preset of experiments/README.md")
 	flags.StringVar(&g.loss, "loss", "0%", "share of datagrams that are lost")
 }
 
@@ -41,6 +45,7 @@ pings of healthy members fail. Time-outs and limits come from the protocol's own
 
 --set changes any key of a definition's system section (experiments/README.md), and knows the
 names that memberlist, Consul and Alertmanager have for them: probe_interval, ProbeInterval.
+A key of Consul's gossip_wan means that pool, and so --preset wan.
 
 The values are means in a group without slow members. What those do no formula tells:
 "repro run lifeguard2018/interval" measures it.`,
@@ -73,7 +78,25 @@ The values are means in a group without slow members. What those do no formula t
 	return s.heeds(cmd, "set format")
 }
 
+// choosePreset settles the preset by --preset and by what the keys of --set imply.
+func (g *subject) choosePreset(s *session) error {
+	if g.preset == "nomad" {
+		g.preset = "wan"
+	}
+	if len(s.overrides) == 0 || s.overrides[0] != define.WANPreset {
+		return nil
+	}
+	if g.flags != nil && g.flags.Changed("preset") && g.preset != "wan" {
+		return fmt.Errorf("--preset %s and a --set for the WAN contradict each other; want --preset wan, or keys of gossip_lan", g.preset)
+	}
+	g.preset, s.overrides = "wan", s.overrides[1:]
+	return nil
+}
+
 func (g *subject) group(s *session) (*closedform.Group, error) {
+	if err := g.choosePreset(s); err != nil {
+		return nil, err
+	}
 	spec := trial.Spec{System: map[string]any{"protocol": "swim", "preset": g.preset, "members": g.members}}
 	loss, err := share("loss", g.loss)
 	if err != nil {

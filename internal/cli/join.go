@@ -27,7 +27,9 @@ import (
 type joining struct {
 	family, name, bind, label string
 	key, keyringFile          string
-	merge                     bool
+	preset                    string // empty: lan, or what the group turns out to have
+	merge, fullMember         bool
+	serversOnly               string // whose group it is, if it admits no others
 	forLong                   time.Duration
 	ring                      *wire.Keyring
 	started                   time.Time
@@ -35,6 +37,8 @@ type joining struct {
 
 func (j *joining) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&j.family, "family", "serf", "whose group it is: serf, consul or plain (memberlist alone, as Alertmanager)")
+	cmd.Flags().StringVar(&j.preset, "preset", "", "the group's timeouts: lan, wan or local, as Serf's profiles; nomad is wan (default: lan; wan among servers of Nomad or Consul's WAN)")
+	cmd.Flags().BoolVar(&j.fullMember, "full-member", false, "spread own suspicions and verdicts and reconnect to failed members, as an agent does; give the right --preset")
 	cmd.Flags().StringVar(&j.name, "name", "", "own name, which nobody else in the group may have (default: repro-HOST-PORT)")
 	cmd.Flags().StringVar(&j.bind, "bind", "", `own address, "ip:port" (default: that from which the other is reached, and any port)`)
 	cmd.Flags().StringVar(&j.label, "label", "", "the group's label, if its members are configured with one")
@@ -50,6 +54,14 @@ func checkFamily(family string) error {
 	return nil
 }
 
+// profiles are the values of --preset.
+var profiles = map[string]func(name string) live.Config{"": live.LAN, "lan": live.LAN, "wan": live.WAN, "nomad": live.WAN, "local": live.Local}
+
+const countsAsInstance = `note: some programs count every member as one of their instances, this one too.
+  Alertmanager may wait 15 s longer to notify, and lists it as a failed peer for 6 hours after it has left.
+  Olric may take it for its coordinator, and Weaviate for a data node: do not join these.
+`
+
 const (
 	// joinWithin is how long a group may take to answer.
 	joinWithin = 15 * time.Second
@@ -64,6 +76,9 @@ func (j *joining) check(address string) error {
 	}
 	if err := checkFamily(j.family); err != nil {
 		return err
+	}
+	if profiles[j.preset] == nil {
+		return fmt.Errorf("--preset %q is not valid; want lan, wan, nomad or local", j.preset)
 	}
 	if len(j.name) > live.MaxName {
 		return fmt.Errorf("--name: %d bytes are not valid; want at most %d", len(j.name), live.MaxName)
@@ -94,29 +109,35 @@ func (j *joining) check(address string) error {
 	return nil
 }
 
-// begin starts the member and has it join, and waits for a moment until it is listed. Problems is
-// told of what may take a while, or goes wrong.
-func (j *joining) begin(ctx context.Context, problems io.Writer, address string) (*live.Member, *live.Subscription, error) {
+// start starts the member, alone.
+func (j *joining) start() (*live.Member, error) {
 	transport, err := live.Listen(j.bind)
 	if err != nil {
-		return nil, nil, failure{err}
+		return nil, err
 	}
 	name := j.name
 	if name == "" {
 		host, _ := os.Hostname()
 		name = fmt.Sprintf("repro-%s-%d", cmp.Or(host, "here"), transport.Addr().Port())
 	}
-	cfg := live.LAN(name)
-	cfg.Transport = transport
+	cfg := profiles[j.preset](name)
+	cfg.Transport, cfg.Visitor = transport, !j.fullMember
 	cfg.Family, _ = live.ParseFamily(j.family) // checked
 	cfg.Keys, cfg.KeyringFile, cfg.Label, cfg.RefuseMerge = j.ring, j.keyringFile, j.label, !j.merge
+	cfg.Limits.StreamBytes = wire.MaxStream // an application's state may be as large as memberlist allows
 	j.started = time.Now()
-	m, err := live.Start(cfg)
+	return live.Start(cfg)
+}
+
+// begin starts the member and has it join, and waits for a moment until it is listed. Problems is
+// told of what may take a while, or goes wrong.
+func (j *joining) begin(ctx context.Context, problems io.Writer, address string) (*live.Member, *live.Subscription, error) {
+	m, err := j.start()
 	if err != nil {
 		return nil, nil, failure{err}
 	}
 	events, joining := m.Subscribe(4096), m.Subscribe(4096)
-	fmt.Fprintf(problems, "joining by way of %s, within %v\n", address, joinWithin)
+	defer joining.Close()
 	within, cancel := context.WithTimeout(ctx, joinWithin)
 	defer cancel()
 	if _, err := m.Join(within, address); err != nil {
@@ -126,21 +147,58 @@ func (j *joining) begin(ctx context.Context, problems io.Writer, address string)
 		}
 		return nil, nil, failure{fmt.Errorf("%w%s", err, j.hint(err))}
 	}
-	defer joining.Close()
+	if j.serversOnly = serversOnly(m); j.serversOnly != "" {
+		if j.preset == "" { // nobody has listed it, so it can begin again
+			_ = m.Shutdown()
+			j.preset = "wan"
+			return j.begin(ctx, problems, address)
+		}
+		fmt.Fprintf(problems, "%s admits servers only, so they will not list this member. It still probes them, with --preset %s,\nand reads their lists; their gossip does not reach it.\n", j.serversOnly, j.preset)
+		return m, events, nil
+	}
+	if err := awaitListing(ctx, m, joining, address); err != nil {
+		_ = m.Shutdown()
+		return nil, nil, err
+	}
+	return m, events, nil
+}
+
+// serversOnly names the group if its members' tags show that it admits no others; otherwise it is empty.
+func serversOnly(m *live.Member) string {
+	for _, p := range m.Members() {
+		switch role := p.Tags["role"]; {
+		case p.Name == m.Name():
+		case role == "nomad":
+			return "Nomad's group"
+		case role != "consul" || !strings.HasSuffix(p.Name, "."+p.Tags["dc"]) || p.Tags["wan_join_port"] != "":
+			return "" // in the WAN a server's name ends with its data centre; only in the LAN it names its WAN port
+		}
+	}
+	if m.GroupSize() == 1 {
+		return ""
+	}
+	return "Consul's WAN group"
+}
+
+// awaitListing waits for a moment until somebody shows that it lists the member. It fails if the name is taken.
+func awaitListing(ctx context.Context, m *live.Member, events *live.Subscription, address string) error {
 	for soon := time.After(listWithin); ; {
 		select {
-		case e := <-joining.C:
+		case e := <-events.C:
 			switch {
-			case e.Kind == live.NameConflict && e.Member == name:
-				_ = m.Shutdown()
-				return nil, nil, failure{fmt.Errorf("the name %s is that of a member at %v; want another --name", printable(name), e.Addr)}
+			case e.Kind == live.NameConflict && e.Member == m.Name():
+				return failure{fmt.Errorf("the name %s is that of a member at %v; want another --name", printable(m.Name()), e.Addr)}
 			case e.Kind == live.Listed:
-				return m, events, nil
+				return nil
 			}
 		case <-soon:
-			return m, events, nil
+			// The contact's second list tells whether it ignores this member, which would look like a firewall.
+			again, cancel := context.WithTimeout(ctx, listWithin)
+			_, _ = m.Join(again, address)
+			cancel()
+			return nil
 		case <-ctx.Done():
-			return m, events, nil
+			return nil
 		}
 	}
 }
@@ -155,7 +213,7 @@ func (j *joining) hint(err error) string {
 	case errors.Is(err, wire.Incompatible):
 		return "\nIs the group of another --family? See `repro join --help`."
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return "\nNobody listens there."
+		return fmt.Sprintf("\nNobody listens there. A host alone means port %d; Consul gossips at 8301, Nomad at 4648, Alertmanager at 9094.", live.DefaultPort)
 	}
 	return fmt.Sprintf("\nIs this the address of its gossip, whose port is usually %d? Has the group a --label?", live.DefaultPort)
 }
@@ -163,6 +221,10 @@ func (j *joining) hint(err error) string {
 // join is a member for as long as do takes, whose context ends with --for, and then says
 // goodbye, however the command was ended.
 func (j *joining) join(cmd *cobra.Command, address string, do func(context.Context, *live.Member, *live.Subscription) error) error {
+	if family, _ := live.ParseFamily(j.family); family == live.Plain {
+		fmt.Fprint(cmd.ErrOrStderr(), countsAsInstance)
+	}
+	fmt.Fprintf(cmd.ErrOrStderr(), "joining by way of %s, within %v\n", address, joinWithin)
 	m, events, err := j.begin(cmd.Context(), cmd.ErrOrStderr(), address)
 	if err != nil {
 		return err
@@ -171,12 +233,14 @@ func (j *joining) join(cmd *cobra.Command, address string, do func(context.Conte
 	defer stop()
 	err = do(ctx, m, events)
 	listed := m.Status().Listed
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), max(5*time.Second, 2*m.RetransmitTime()))
 	defer cancel()
 	gone := cmp.Or(m.Leave(ctx), m.Shutdown())
 	switch {
 	case err != nil:
 		return err
+	case !listed && j.serversOnly != "":
+		return failure{fmt.Errorf("%s was not a member: %s admits servers only", printable(m.Name()), j.serversOnly)}
 	case !listed:
 		return failure{fmt.Errorf("%s was not a member in the end: the others did not list it", printable(m.Name()))}
 	case gone != nil:
@@ -203,14 +267,20 @@ happens: who joined, left and failed, and who suspected whom, and why. Ctrl-C, o
 end of --for, leaves the group as a member does that leaves of its own will. Last comes
 who accused whom in that time, and who is likely to blame if that was wrong.
 
-The new member answers probes and gossips updates like any other agent of the cluster.
-It acks Serf's queries ("serf reachability") and, where the group encrypts (--key or
---keyring-file), changes its keys with the others ("serf keys").
+Programs such as Alertmanager, Olric and Weaviate count every member as one of their
+instances, this one too; swim/live/OPERATING.md says what follows. Nomad's group and
+Consul's WAN admit servers only: there it can probe and read lists, and is no member.
+
+It is a visitor: it prints its own suspicions and verdicts, but tells them to nobody and
+brings no failed member back, unless --full-member is given. They are only right with the
+group's --preset. It answers probes, acks Serf's queries ("serf reachability") and, where
+the group encrypts (--key or --keyring-file), changes its keys with the others ("serf keys").
 
 It says when the others list it and, if they do not, why. If they do not in the end, the
 exit status is 1; it takes at least 20 s to notice that they no longer reach it.
 Its goodbye also marks a failed member of the same --name as left.`,
 		Example: `  repro join 127.0.0.1:7946
+  repro join 127.0.0.1:7946 --preset wan
   repro join 127.0.0.1:9094 --family plain --for 1m
   REPRO_KEY="$(cat office.key)" repro join 127.0.0.1:7946`,
 		Args: wants(1, 1, "the address of one member, such as 127.0.0.1:7946"),
@@ -248,7 +318,7 @@ Its goodbye also marks a failed member of the same --name as left.`,
 // watch prints the events, with the time of each. Behind a firewall every probe is answered over TCP
 // only, which would hide all else: that is printed once for each member, and counted at the end.
 func (j *joining) watch(ctx context.Context, out io.Writer, events *live.Subscription, w *witness) {
-	overTCP := map[string]bool{}
+	printed := map[string]bool{}
 	for {
 		select {
 		case <-ctx.Done():
@@ -258,22 +328,34 @@ func (j *joining) watch(ctx context.Context, out io.Writer, events *live.Subscri
 				return
 			}
 			w.hear(e)
-			text := e.String()
-			if e.Kind == live.StreamAcked {
-				if overTCP[e.Member] {
-					continue
+			if text, once := j.describe(e, w.self); text != "" && !printed[text] {
+				fmt.Fprintf(out, "%s  %s\n", j.started.Add(e.At).Format("15:04:05.000"), printable(text))
+				if once {
+					printed[text] = true
 				}
-				overTCP[e.Member] = true
-				text += " (repeats are counted at the end)"
 			}
-			if e.Kind == live.OtherGroup && j.merge {
-				text += "; the two become one"
-			} else if e.Kind == live.OtherGroup {
-				text += "; it was refused, or the two would become one (--merge)"
-			}
-			fmt.Fprintf(out, "%s  %s\n", j.started.Add(e.At).Format("15:04:05.000"), printable(text))
 		}
 	}
+}
+
+// describe is the text of an event, empty if it is not to be printed, and whether once is enough.
+func (j *joining) describe(e live.Event, self string) (text string, once bool) {
+	switch text = e.String(); {
+	case e.Kind == live.StreamAcked:
+		_, text, _ = strings.Cut(text, " ") // without its time, so that repeats read the same
+		return text + " (repeats are counted at the end)", true
+	case e.Kind == live.UserMessage && e.Member == "":
+		return "the application gossips messages of its own, which are not shown", true
+	case (e.Kind == live.Unlisted || e.Kind == live.Unreached) && j.serversOnly != "":
+		return "", false
+	case (e.Kind == live.Suspected || e.Kind == live.Failed) && printable(e.By) == self && !j.fullMember:
+		text += " (not told to the group)"
+	case e.Kind == live.OtherGroup && j.merge:
+		text += "; the two become one"
+	case e.Kind == live.OtherGroup:
+		text += "; it was refused, or the two would become one (--merge)"
+	}
+	return text, false
 }
 
 // keys gives the group's keys, nil for none, and the file that they are kept in, if any. They
@@ -308,171 +390,4 @@ func parseKey(text string) (*wire.Keyring, error) {
 		return nil, fmt.Errorf("--key: %d characters for %d bytes; %s", len(text), len(key), want)
 	}
 	return ring, nil
-}
-
-// asked is what came of a question.
-type asked struct {
-	Query   string   `json:"query"`
-	Asked   int      `json:"asked"` // members
-	Acks    []answer `json:"acks"`
-	Answers []answer `json:"answers"`
-	Missing []string `json:"missing"` // who was asked and has not acked
-}
-
-type answer struct {
-	From    string  `json:"from"`
-	AfterMs float64 `json:"after_ms"`
-	Payload *string `json:"payload,omitempty"`
-}
-
-func newQueryCommand(s *session) *cobra.Command {
-	var j joining
-	var q serf.Question
-	var tags []string
-	cmd := &cobra.Command{
-		Use:   "query HOST:PORT NAME [PAYLOAD]",
-		Short: "Send a query to a Serf or Consul cluster, as \"serf query\" does",
-		Long: `Join the cluster through one of its members, wait until the others know of it, send the
-query, print acks and answers as they arrive, and leave.
-
-Everybody acks at once that the query has arrived, unless --no-ack is given, so that a
-query that nobody answers tells who can be reached. Of those alive that were asked and
-did not ack, the names come last. --tag takes a regular expression that must have a
-match in the tag; several filters must all pass.`,
-		Example: `  repro query 127.0.0.1:7946 load
-  repro query 127.0.0.1:7946 deploy v2 --tag 'role=^(web|api)$' --timeout 10s
-  repro query 127.0.0.1:7946 load --node ada --node bert --relay-factor 2 --format json`,
-		Args: wants(2, 3, "the address of one member and the name of a query, such as 127.0.0.1:7946 load, and at most a payload"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			q.Name = args[1]
-			if len(args) > 2 {
-				q.Payload = []byte(args[2])
-			}
-			var err error
-			if q.Tags, err = tagFilters(tags); err != nil {
-				return err
-			}
-			if err := q.Validate(); err != nil {
-				return err
-			}
-			if err := j.check(args[0]); err != nil {
-				return err
-			}
-			if j.family == "plain" || j.family == "alertmanager" || j.family == "memberlist" {
-				return fmt.Errorf("--family %s is not valid here: its members know no queries; want serf or consul", j.family)
-			}
-			out := cmd.OutOrStdout()
-			if s.format != "text" {
-				out = io.Discard
-			}
-			var result *asked
-			err = j.join(cmd, args[0], func(ctx context.Context, m *live.Member, _ *live.Subscription) (err error) {
-				result, err = ask(ctx, out, m, q)
-				return err
-			})
-			if err != nil {
-				return err
-			}
-			return s.printAsked(cmd.OutOrStdout(), result, q.NoAcks)
-		},
-	}
-	j.flags(cmd)
-	cmd.Flags().StringArrayVar(&q.Nodes, "node", nil, "ask this member; may be repeated (default: all)")
-	cmd.Flags().StringArrayVar(&tags, "tag", nil, "ask those whose tag has a match, as role=^web; may be repeated")
-	cmd.Flags().BoolVar(&q.NoAcks, "no-ack", false, "do not have everybody say that the query has arrived")
-	cmd.Flags().IntVar(&q.Relays, "relay-factor", 0, "through how many other members each answer comes once more")
-	cmd.Flags().DurationVar(&q.Timeout, "timeout", 0, "wait for answers so long (default: Serf's, 3.2s in a group of up to 8, 6.4s up to 98)")
-	return s.heeds(cmd, "format")
-}
-
-func tagFilters(texts []string) (map[string]string, error) {
-	tags := map[string]string{}
-	for _, text := range texts {
-		tag, expr, ok := strings.Cut(text, "=")
-		if _, twice := tags[tag]; !ok || tag == "" || twice {
-			return nil, fmt.Errorf("--tag %q is not valid; want tag=expression, such as role=^web, and each tag once", text)
-		}
-		tags[tag] = expr
-	}
-	return tags, nil
-}
-
-// ask asks once the group has heard of the member, and gives what has come when the
-// question's time is over.
-func ask(ctx context.Context, out io.Writer, m *live.Member, q serf.Question) (*asked, error) {
-	t := time.NewTimer(m.RetransmitTime())
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-	a := &asked{Query: q.Name, Acks: []answer{}, Answers: []answer{}, Missing: []string{}}
-	waits := map[string]bool{}
-	for _, p := range m.Members() {
-		if p.State.InGroup() && q.Asks(p.Name, p.Tags) {
-			a.Asked++
-			waits[p.Name] = true
-		}
-	}
-	if a.Asked == 0 {
-		return nil, fmt.Errorf("none of %d members has such a name and tags; `repro join` lists what they have", m.GroupSize())
-	}
-	answers, err := m.Ask(ctx, q)
-	if err != nil {
-		return nil, failure{err}
-	}
-	fmt.Fprintf(out, "%s asks %d of %d members\n", printable(m.Name()), a.Asked, m.GroupSize())
-	for x := range answers {
-		what, text, payload := "answer", "  "+lines(x.Payload), string(x.Payload)
-		came := answer{x.From, float64(x.After.Microseconds()) / 1e3, &payload}
-		if x.Ack {
-			what, text, came.Payload = "ack", "", nil
-			delete(waits, x.From)
-			a.Acks = append(a.Acks, came)
-		} else {
-			a.Answers = append(a.Answers, came)
-		}
-		fmt.Fprintf(out, "%8v  %-6s  %s%s\n", x.After.Round(100*time.Microsecond), what, printable(x.From), text)
-	}
-	if !q.NoAcks {
-		for _, p := range m.Members() {
-			if waits[p.Name] {
-				a.Missing = append(a.Missing, p.Name)
-			}
-		}
-	}
-	return a, nil
-}
-
-// lines is what somebody answered, its lines under one another.
-func lines(payload []byte) string {
-	all := strings.Split(strings.TrimRight(string(payload), "\n"), "\n")
-	for i := range all {
-		all[i] = printable(all[i])
-	}
-	return strings.Join(all, "\n                    ")
-}
-
-// printAsked prints the summary as text, below the answers that are there already, and all
-// of it in other formats.
-func (s *session) printAsked(out io.Writer, a *asked, noAcks bool) error {
-	if s.format != "text" {
-		t := table.New("answers", "member", "what", "after (ms)", "payload")
-		for _, x := range a.Acks {
-			t.Add(printable(x.From), "ack", table.Fixed(x.AfterMs, 1), "")
-		}
-		for _, x := range a.Answers {
-			t.Add(printable(x.From), "answer", table.Fixed(x.AfterMs, 1), printable(*x.Payload))
-		}
-		return s.print(out, a, t)
-	}
-	if !noAcks {
-		fmt.Fprintf(out, "%d of %d acked; ", len(a.Acks), a.Asked)
-	}
-	fmt.Fprintf(out, "%d answered\n", len(a.Answers))
-	if len(a.Missing) > 0 {
-		fmt.Fprintf(out, "no ack of %s\n", printable(strings.Join(a.Missing, ", ")))
-	}
-	return nil
 }

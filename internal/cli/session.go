@@ -93,7 +93,8 @@ func (s *session) configure() error {
 		}
 		s.overrides = append(s.overrides, o)
 	}
-	return nil
+	s.overrides, err = define.InGossipPool(sets, s.overrides)
+	return err
 }
 
 // readConfig reads repro.yaml, which need not exist, and refuses unknown keys.

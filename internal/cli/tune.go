@@ -77,6 +77,9 @@ func (g *subject) question(s *session, deadline time.Duration, slow string) (*tu
 	if deadline <= 0 {
 		return nil, errors.New("--verdict-within is missing or not above 0; want how soon a crash has to be declared, such as 10s")
 	}
+	if err := g.choosePreset(s); err != nil {
+		return nil, err
+	}
 	loss, err := share("loss", g.loss)
 	if err != nil {
 		return nil, err

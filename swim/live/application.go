@@ -233,12 +233,7 @@ const maxRelayTries = 3
 func (m *Member) instances(asker *wire.PushPull) []netip.AddrPort {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	joining := swim.Nobody
-	if asker.Nodes == 1 {
-		for row := range asker.Rows() {
-			joining, _ = m.dir.find(row.Name)
-		}
-	}
+	joining := m.loneMember(asker)
 	var known, others []netip.AddrPort
 	for _, id := range m.some(m.node.GroupSize()) {
 		switch p := m.dir.at(id); {

@@ -45,7 +45,7 @@ func startConsul(t *testing.T, program, name string, more ...string) consul {
 	c.start(append([]string{
 		"agent", "-node=" + name, "-bind=127.0.0.1", "-client=127.0.0.1", "-data-dir=" + t.TempDir(),
 		"-serf-lan-port=" + strconv.Itoa(gossip), "-server-port=" + strconv.Itoa(server), "-http-port=" + strconv.Itoa(web),
-		"-dns-port=-1", "-grpc-port=-1", "-grpc-tls-port=-1", "-log-level=debug",
+		"-dns-port=-1", "-grpc-port=-1", "-log-level=debug",
 		"-hcl=disable_update_check = true", // it would ask a machine of HashiCorp's
 	}, more...)...)
 	return c
@@ -187,7 +187,7 @@ func TestMembersLiveAmongConsulAgents(t *testing.T) {
 	all := []*live.Subscription{bare.Subscribe(1024), tagged.Subscribe(1024)}
 	out, err = c1.run("event", "-name=deploy", "v1")
 	require.NoError(t, err, out)
-	time.Sleep(soak(t, 25*time.Second))
+	time.Sleep(soak(t, 10*time.Second))
 	suspected := map[string]bool{}
 	for _, s := range all {
 		var heard []string
@@ -291,7 +291,7 @@ func TestAMemberLivesAmongConsulAgentsThatEncrypt(t *testing.T) {
 		t.Helper()
 		var err error
 		for range 20 { // a busy machine may be slower than Consul waits
-			if out, err = c1.run("keyring", arg); err == nil {
+			if out, err = c0.run("keyring", arg); err == nil {
 				return strings.Join(strings.Fields(out), " ")
 			}
 		}

@@ -22,10 +22,38 @@
 //	Member.Subscribe     delivers events
 //	Member.Find          finds members by tags, health and nearness
 //	Member.Ask           asks members a question
+//	Member.UserEvent     sends an event to all, as Serf's users do
+//	Member.Broadcast     gossips a message of your [Application]; Send and SendStream reach one member
 //	Member.WriteMetrics  writes metrics for Prometheus
 //	Member.Leave         says goodbye; Member.Shutdown ends the member
 //
 // The [Family] must be that of the group. Members refuse one that speaks other versions.
+//
+// # Coming from memberlist
+//
+// Set [Config].Family to [Plain]; the zero value is Serf's. A running group can be changed member by member.
+// internal/peer/replicated is an example: a replicated map, which the tests run in a mixed group.
+//
+//	memberlist                            here
+//	Create, DefaultLANConfig              Start, LAN
+//	Join                                  Member.Join: tries until its context ends; a bare host means port 7946
+//	Leave, Shutdown                       Member.Leave, Member.Shutdown
+//	Members                               Member.Members, where State.InGroup: it has the failed and left, too
+//	LocalNode, NumMembers                 Member.Lookup(Member.Name()), Member.GroupSize
+//	GetHealthScore                        Member.Status().Health
+//	EventDelegate, ConflictDelegate       Member.Subscribe: drops what finds no room; Lookup has the metadata
+//	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta
+//	Delegate.NotifyMsg                    Application.Receive
+//	Delegate.LocalState, MergeRemoteState Application.State, Application.Merge; see Limits.StreamBytes
+//	GetBroadcasts, TransmitLimitedQueue   Member.Broadcast, whose key is NamedBroadcast's name
+//	SendBestEffort, SendReliable          Member.Send, Member.SendStream
+//	SecretKey, Keyring, Label             Config.Keys, Config.Label
+//	UDPBufferSize, DeadNodeReclaimTime    Config.PacketBytes, Config.ReclaimAfter
+//	Transport                             Config.Transport, another interface
+//	Ping-, Alive- and MergeDelegate       none
+//	Broadcast.Finished                    none
+//
+// A member without an Application, in a group that has one, relays that state in each push/pull.
 //
 // # Its place in the group
 //
@@ -35,7 +63,9 @@
 //
 // After a cut the group becomes whole again: members try those that they have declared faulty, every
 // [swim.Config].ReconnectInterval. If the member at such an address now belongs to another group
-// ([OtherGroup]), the two groups merge, unless [Config].RefuseMerge is set.
+// ([OtherGroup]), the two groups merge, unless [Config].RefuseMerge is set. Serf's force-leave ends these attempts.
+//
+// A program that only looks at a group should set [Config].Visitor.
 //
 // # Among agents of Serf and Consul
 //
@@ -51,7 +81,7 @@
 // the CPU cost of an idle member.
 //
 // A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. The member itself
-// takes some 12 kB and a buffer for one datagram. Memory that a burst of updates took is free again
+// takes some 12 kB, a buffer for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
 // within ten seconds.
 //
 // A member that wakes late reads what has arrived before it judges others, and lowers its own local
@@ -76,9 +106,10 @@
 //   - Tag expressions in queries have a limited size.
 //   - Keys are neither told nor changed while plain packets are accepted or sent.
 //   - A logical time far ahead of the member's own is refused as a forgery.
-//   - Serf's past events, which come with a list, are ignored.
+//   - Serf's events from before a member joined are ignored.
+//   - The last transmission of a broadcast goes to the next member by name, so that none is missed.
 //   - A member that has gone is remembered for a day, not half a minute, so that a late update does
-//     not bring it back.
+//     not bring it back. After half a minute it returns in any incarnation, once it acks a ping.
 //   - A failed member may return at another address after half a minute, as in Consul. memberlist's
 //     default is never.
 //   - A member that finds its own name at another address pings that address before it believes in
@@ -87,5 +118,5 @@
 // # Tests
 //
 // [Network] is a network in memory. Under testing/synctest whole groups run in virtual time; the
-// tests of this package do.
+// tests of this package do. internal/peer/differential runs members among unmodified Serf and memberlist.
 package live

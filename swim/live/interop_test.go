@@ -312,7 +312,7 @@ func TestAMemberOfTheOtherFamilyIsTold(t *testing.T) {
 }
 
 // alertmanager starts an Alertmanager that has a cluster.
-func alertmanager(t *testing.T, program, name string, join *agent) *agent {
+func alertmanager(t *testing.T, program, name string, join *agent, more ...string) *agent {
 	t.Helper()
 	a := &agent{t: t, name: name, program: program, gossip: loopback(freePort(t)), ctrl: loopback(freePort(t))}
 	dir := t.TempDir()
@@ -325,7 +325,7 @@ func alertmanager(t *testing.T, program, name string, join *agent) *agent {
 	if join != nil {
 		args = append(args, "--cluster.peer="+join.gossip)
 	}
-	a.start(args...)
+	a.start(append(args, more...)...)
 	return a
 }
 
@@ -369,4 +369,50 @@ func TestAMemberLivesAmongAlertmanagers(t *testing.T) {
 
 	require.NoError(t, m.Leave(within(t, repaired)))
 	require.Eventually(t, func() bool { return !slices.Contains(a1.peers(), m.Addr().String()) }, repaired, 100*time.Millisecond)
+}
+
+// silences is how many silences the Alertmanager has; below 0 if it does not answer.
+func (a *agent) silences() int {
+	r, err := http.Get("http://" + a.ctrl + "/api/v2/silences")
+	if err != nil {
+		return -1
+	}
+	defer func() { _ = r.Body.Close() }()
+	var all []any
+	if json.NewDecoder(r.Body).Decode(&all) != nil {
+		return -1
+	}
+	return len(all)
+}
+
+// The first instance is alone when the silences are made, and push/pulls are an hour apart: only the join can bring them.
+func TestAnAlertmanagerThatJoinsThroughAVisitorHasAllSilences(t *testing.T) {
+	const rarely = "--cluster.pushpull-interval=1h"
+	p := program(t, "ALERTMANAGER", "prometheus-alertmanager", "alertmanager")
+	first := alertmanager(t, p, "a0", nil, rarely)
+	require.Eventually(t, func() bool { return first.silences() == 0 }, repaired, 100*time.Millisecond)
+	for i := range 20 {
+		silence := fmt.Sprintf(`{"matchers":[{"name":"n","value":"%d","isRegex":false}],"startsAt":%q,"endsAt":%q,"createdBy":"test","comment":"test"}`,
+			i, time.Now().Format(time.RFC3339), time.Now().Add(time.Hour).Format(time.RFC3339))
+		r, err := http.Post("http://"+first.ctrl+"/api/v2/silences", "application/json", strings.NewReader(silence))
+		require.NoError(t, err)
+		require.NoError(t, r.Body.Close())
+		require.Equal(t, http.StatusOK, r.StatusCode)
+	}
+	cfg := live.LAN("visitor")
+	cfg.Family, cfg.Visitor = live.Plain, true
+	m := member(t, cfg)
+	heard := m.Subscribe(1000)
+	_, err := m.Join(within(t, repaired), first.gossip)
+	require.NoError(t, err)
+	for quiet := false; !quiet; { // the instance has gossiped its silences as often as it does
+		select {
+		case <-heard.C:
+		case <-time.After(2 * time.Second):
+			quiet = true
+		}
+	}
+	second := alertmanager(t, p, "a1", &agent{gossip: m.Addr().String()}, rarely)
+	require.Eventually(t, func() bool { return second.silences() == 20 }, repaired, 100*time.Millisecond,
+		"it has %v", lazily(func() any { return second.silences() }))
 }

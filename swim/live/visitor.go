@@ -26,7 +26,8 @@ func (m *Member) source(kind swim.Kind, id swim.ID) swim.ID {
 }
 
 // shown are the rows that go into a push/pull; asker is the list that they answer, if any. A visitor shows its own
-// row, which is the first. A member that joins through it gets the live members, too.
+// row, which is the first. A member that joins through it gets the live members too, and the end of its own former
+// life, which it must refute.
 func (m *Member) shown(rows []swim.Update, asker *wire.PushPull) []swim.Update {
 	switch {
 	case !m.cfg.Visitor:
@@ -34,7 +35,19 @@ func (m *Member) shown(rows []swim.Update, asker *wire.PushPull) []swim.Update {
 	case asker == nil || !asker.Join || asker.Nodes > 1 && m.cfg.RefuseMerge:
 		return rows[:1]
 	}
-	return slices.DeleteFunc(slices.Clone(rows), func(u swim.Update) bool { return u.State != swim.Alive })
+	joining := m.loneMember(asker)
+	return slices.DeleteFunc(slices.Clone(rows), func(u swim.Update) bool { return u.State != swim.Alive && u.Member != joining })
+}
+
+// loneMember is the member whose list has no other row; Nobody if the list has more, or the member is unknown.
+func (m *Member) loneMember(list *wire.PushPull) swim.ID {
+	id := swim.Nobody
+	if list.Nodes == 1 {
+		for row := range list.Rows() {
+			id, _ = m.dir.find(row.Name)
+		}
+	}
+	return id
 }
 
 // doubts are the members that a visitor suspects by its own probe. They never hear of it and cannot refute, so

@@ -93,5 +93,14 @@ func TestAMemberCanJoinThroughAVisitor(t *testing.T) {
 		require.NoError(w, err)
 		assert.Equal(w, 5, m.GroupSize())
 		w.settled(5)
+
+		require.NoError(w, m.Leave(w.Context()))
+		require.NoError(w, m.Shutdown())
+		time.Sleep(5 * time.Second)
+		w.edit = func(c *live.Config) { c.Name, c.Transport = m.Name(), w.net.ListenAt(m.Addr()) }
+		again := w.start()
+		_, err = again.Join(w.Context(), v.Addr().String())
+		require.NoError(w, err)
+		assert.EqualValues(w, 2, again.Status().Incarnation, "it has refuted its leave")
 	})
 }

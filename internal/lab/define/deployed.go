@@ -3,6 +3,7 @@ package define
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -39,6 +40,9 @@ func ourKey(key string) (string, error) {
 	if !strings.Contains(name, ".") {
 		name = strings.ReplaceAll(strings.ToLower(hump.ReplaceAllString(name, "${1}${3}_$2$4")), "-", "_")
 	}
+	if name == "dead_node_reclaim_time" {
+		return "", fmt.Errorf("--set %s is no setting of simulated members, which may move once they have been faulty for gossip_to_the_dead; want that key, or ReclaimAfter of a live member", key)
+	}
 	if ours, is := unlikeOurs[name]; is {
 		return "", fmt.Errorf("--set %s has another name here; want %s", key, ours)
 	}
@@ -46,4 +50,26 @@ func ourKey(key string) (string, error) {
 		return ours, nil
 	}
 	return name, nil
+}
+
+// WANPreset is the override that a key of Consul's gossip_wan implies.
+var WANPreset = Override{Key: "system.preset", Value: "wan"}
+
+// InGossipPool puts before the overrides, which were read from texts, what their keys imply. One of gossip_wan means
+// Consul's WAN pool: memberlist's WAN profile, but gossip to 3 members. What the user has set stays.
+func InGossipPool(texts []string, overrides []Override) ([]Override, error) {
+	inPool := func(pool string) int {
+		return slices.IndexFunc(texts, func(text string) bool { return strings.HasPrefix(text, pool) })
+	}
+	wan, lan := inPool("gossip_wan."), inPool("gossip_lan.")
+	switch {
+	case wan < 0:
+		return overrides, nil
+	case lan >= 0:
+		return nil, fmt.Errorf("--set %s and --set %s are of two groups; want the keys of one", texts[lan], texts[wan])
+	}
+	implied := slices.DeleteFunc([]Override{WANPreset, {Key: "system.gossip_nodes", Value: "3"}}, func(x Override) bool {
+		return slices.ContainsFunc(overrides, func(o Override) bool { return o.Key == x.Key || "system."+o.Key == x.Key })
+	})
+	return append(implied, overrides...), nil
 }

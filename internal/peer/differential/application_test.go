@@ -272,7 +272,7 @@ func TestBroadcastsSpreadNoWorseThanMemberlists(t *testing.T) {
 		t.Logf("%-10s  median %v, 99.9 %% %v, last %v, %d never; %d bytes", name, s.median, s.nearlyAll, s.last, s.missed, s.bytes)
 	}
 	assert.Zero(t, ours.missed)
-	// Neither has a seed. Among runs the times differ by some 10 %, and the bytes by 0.1 %.
+	// Neither has a seed, so the bounds leave room for chance.
 	assert.Less(t, ours.nearlyAll, theirs.nearlyAll*3/2)
 	assert.Less(t, ours.bytes, theirs.bytes*101/100)
 }

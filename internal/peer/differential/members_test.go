@@ -35,7 +35,7 @@ func (r *run) memberlistConfig(name string, s *sockets) *memberlist.Config {
 		c = memberlist.DefaultWANConfig()
 	}
 	c.Name, c.Transport, c.EnableCompression = name, s, r.compress
-	c.Logger = log.New(agentLog{r, name}, "", 0)
+	c.Logger = log.New(agentLog{r, name, s}, "", 0)
 	if r.keyed {
 		c.SecretKey = groupKey
 	}
@@ -48,9 +48,13 @@ var groupKey = []byte("sixteen byte key")
 type agentLog struct {
 	r    *run
 	name string
+	s    *sockets
 }
 
 func (l agentLog) Write(line []byte) (int, error) {
+	if l.s.isClosed() { // timers outlive an agent
+		return len(line), nil
+	}
 	if bytes.Contains(line, []byte("Conflicting address")) {
 		l.r.count(l.name, conflicts, "logs %s", bytes.TrimSpace(line))
 	} else if *seed > 0 && !bytes.HasPrefix(line, []byte("[DEBUG]")) {
@@ -71,7 +75,9 @@ func (r *run) startSerf(name string, s *sockets, tag string) serfAgent {
 		for {
 			select {
 			case e := <-events:
-				r.serfEvent(name, e)
+				if !s.isClosed() {
+					r.serfEvent(name, e)
+				}
 			case <-r.over:
 				return
 			}
@@ -122,11 +128,12 @@ type plainAgent struct {
 	*memberlist.Memberlist
 	r    *run
 	name string
+	s    *sockets
 	tag  string // the run's lock guards it
 }
 
 func (r *run) startPlain(name string, s *sockets, tag string) *plainAgent {
-	a := &plainAgent{r: r, name: name, tag: tag}
+	a := &plainAgent{r: r, name: name, s: s, tag: tag}
 	c := r.memberlistConfig(name, s)
 	c.Delegate, c.Events = a, a
 	var err error
@@ -147,9 +154,14 @@ func (a *plainAgent) LocalState(bool) []byte          { return nil }
 func (a *plainAgent) MergeRemoteState([]byte, bool)   {}
 func (a *plainAgent) NotifyJoin(*memberlist.Node)     {}
 func (a *plainAgent) NotifyUpdate(*memberlist.Node)   {}
-func (a *plainAgent) NotifyLeave(n *memberlist.Node)  { a.r.verdict(a.name, n.Name) }
 func (a *plainAgent) leave()                          { _ = a.Leave(5 * time.Second) }
 func (a *plainAgent) stop()                           { _ = a.Shutdown() }
+
+func (a *plainAgent) NotifyLeave(n *memberlist.Node) {
+	if !a.s.isClosed() {
+		a.r.verdict(a.name, n.Name)
+	}
+}
 
 func (a *plainAgent) join(to netip.AddrPort) error {
 	_, err := a.Join([]string{to.String()})
