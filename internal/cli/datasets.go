@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 
@@ -185,6 +186,9 @@ trips say; --map writes it as a picture.`,
 				shown = append(shown, d)
 				if len(args) > 0 && s.format == "text" {
 					d.describe(cmd.OutOrStdout(), d.SHA256)
+				}
+				if !d.Available && set.Kind == datasets.KindIncluded { // it would have been fetched
+					return errors.New(d.Reason)
 				}
 				if len(args) == 1 && d.Available {
 					if err := s.mapped(cmd, store, name, picture); err != nil {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"archive/zip"
 	"bytes"
 	"net/http"
 	"net/http/httptest"
@@ -14,7 +15,10 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/checks/recorded"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/archive"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // withoutDatasets gives the test a user who has fetched nothing.
@@ -98,4 +102,32 @@ func TestTrialsOnADatasetAreReadWhereItIsAbsent(t *testing.T) {
 		assert.Contains(t, repro(needsNumbers...), fetching, needsNumbers)
 		assert.NotContains(t, repro(needsNumbers...), fetching, needsNumbers)
 	}
+}
+
+func TestAnArchiveHasTheFetchedSetsThatItsExperimentsNeed(t *testing.T) {
+	published := recorded.Folder(t)
+	plans := []*run.Plan{{Cells: []run.Cell{{Spec: trial.Spec{Datasets: map[string]string{"aws2025": "its checksum"}}}}}}
+	pack := func() (described string, files *zip.Reader) {
+		t.Helper()
+		var out bytes.Buffer
+		to := archive.New(&out, "artifact")
+		lines, err := (&session{}).packDatasets(plans, to)
+		require.NoError(t, err)
+		require.NoError(t, to.Close())
+		files, err = zip.NewReader(bytes.NewReader(out.Bytes()), int64(out.Len()))
+		require.NoError(t, err)
+		return lines[0], files
+	}
+	withoutDatasets(t)
+	described, _ := pack()
+	assert.Contains(t, described, "It is not in this archive: its trials are read, not recomputed")
+
+	require.NoError(t, datasets.NewStore("", published).Fetch(t.Context(), "aws2025", datasets.FetchOptions{}))
+	_, files := pack()
+	unpacked := t.TempDir()
+	require.NoError(t, os.CopyFS(unpacked, files))
+	withoutDatasets(t)
+	m, err := datasets.NewStore("", filepath.Join(unpacked, "artifact", "imported")).Open("aws2025")
+	require.NoError(t, err)
+	assert.Equal(t, 32, m.Len())
 }

@@ -24,15 +24,16 @@ func newReferenceCommand(s *session) *cobra.Command {
 experiments/<paper>/reference/, with definition, commit and seeds. Commit these files. Later runs
 recompute what the definition's key "recompute" says, require the same results, and read the rest.
 
-Without arguments, these are the experiments with that key of which a trial is in no reference.
+Without arguments, or with folders, these are the experiments with that key of which a trial is
+in no reference.
 An interrupted run goes on where it stopped. To spread it over machines, first run
 "repro run EXPERIMENT --no-reference --part 2/4" on each.`,
 		Example: `  repro reference lifeguard2018/interval
-  repro reference`,
+  repro reference vivaldi2004/...`,
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, names []string) (err error) {
-			if len(names) == 0 {
-				if names, err = s.lackingReference(); err != nil {
+			if !slices.ContainsFunc(names, isOneExperiment) {
+				if names, err = s.lackingReference(names); err != nil {
 					return err
 				}
 				if len(names) == 0 {
@@ -44,9 +45,6 @@ An interrupted run goes on where it stopped. To spread it over machines, first r
 			l, _, plans, err := s.plannedToRun(cmd, names, everyCell)
 			if err != nil {
 				return err
-			}
-			if with := slices.DeleteFunc(slices.Clone(plans), readsNoReference); len(with) > 0 && slices.ContainsFunc(names, isFolder) {
-				plans = with
 			}
 			for _, p := range plans {
 				if d := p.Definition; !s.keeps(l, d) {
@@ -70,9 +68,7 @@ An interrupted run goes on where it stopped. To spread it over machines, first r
 	return s.heeds(cmd, "workers root results")
 }
 
-func readsNoReference(p *run.Plan) bool { return !p.Definition.ReadsReference() }
-
-func isFolder(name string) bool { return strings.HasSuffix(name, "...") }
+func isOneExperiment(name string) bool { return !strings.HasSuffix(name, "...") }
 
 func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string) error {
 	if p = p.ForReference(); len(p.Cells) == 0 { // a control that needs no recorded dataset
@@ -93,9 +89,10 @@ func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string) 
 	return nil
 }
 
-// lackingReference names the current experiments of which a trial should be in a reference and is not.
-func (s *session) lackingReference() ([]string, error) {
-	_, _, plans, err := s.planned(nil, (*lab.Lab).Lookup)
+// lackingReference names the experiments of some folders, or of all, of which a trial should be in
+// a reference and is not.
+func (s *session) lackingReference(folders []string) ([]string, error) {
+	_, _, plans, err := s.planned(folders, (*lab.Lab).Lookup)
 	if err != nil {
 		return nil, err
 	}
@@ -114,6 +111,16 @@ func (s *session) referenceNotes(plans []*run.Plan) (notes []string) {
 	}
 	if lacking := incomplete(plans); len(lacking) > 0 && s.publishes() {
 		notes = append(notes, "some trials are in no reference (`repro reference` writes them): "+publish.InShort(addresses(lacking)))
+	}
+	return notes
+}
+
+// notRecomputed says how to get the datasets for whose lack trials were read.
+func notRecomputed(plans []*run.Plan) (notes []string) {
+	for _, p := range plans {
+		if note := p.NotRecomputed(); note != "" && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
 	}
 	return notes
 }

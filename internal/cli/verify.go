@@ -64,7 +64,7 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			if err := s.repeat(cmd, l, plans, sample); err != nil {
 				return err
 			}
-			writeNotes(cmd.ErrOrStderr(), s.referenceNotes(plans))
+			writeNotes(cmd.ErrOrStderr(), append(s.referenceNotes(plans), notRecomputed(plans)...))
 			if len(published) == 0 {
 				return nil
 			}

@@ -33,7 +33,7 @@ func New(c run.Config, styles []string) *Lab {
 // Unchanged is the lab without what the user changed for this call.
 func (l *Lab) Unchanged() *Lab {
 	r, plain := *l.Runner, *l
-	r.Overrides, r.World, plain.Runner = nil, "", &r
+	r.Overrides, r.World, r.NoReference, plain.Runner = nil, "", false, &r
 	return &plain
 }
 

@@ -65,7 +65,10 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 	}
 	var id reference.ID
 	for _, f := range files {
-		if id == "" || len(c.Missing) > 0 {
+		if slices.ContainsFunc(c.Missing, func(name string) bool { return f.Datasets[name] == "" }) {
+			continue
+		}
+		if id == "" || slices.ContainsFunc(c.Missing, func(name string) bool { return f.Datasets[name] != spec.Datasets[name] }) {
 			spec.Datasets = maps.Clone(c.Spec.Datasets)
 			for _, name := range c.Missing {
 				spec.Datasets[name] = f.Datasets[name]
@@ -230,7 +233,7 @@ func (p *Plan) compare(c Cell, number int, seen trial.Observations) error {
 }
 
 // checkReferences compares a plan's references with every trial of theirs that the store holds.
-// It returns a *NotRun as long as the store lacks one that is to be recomputed.
+// It returns a *NotRun as long as the experiment has not run here.
 func (l *Runner) checkReferences(p *Plan) error {
 	if len(p.References()) == 0 {
 		return nil
@@ -239,8 +242,15 @@ func (l *Runner) checkReferences(p *Plan) error {
 	if string(l.Recall(remembered)) == stamp {
 		return nil
 	}
+	unchecked := &NotRun{fmt.Sprintf("its reference results have not been checked on this machine; `repro run %s` does", p.asked())}
 	for _, c := range p.Cells {
-		if c.reference == nil || len(c.Missing) > 0 {
+		if len(c.Missing) > 0 || c.IsRecorded() {
+			continue
+		}
+		if c.reference == nil {
+			if !l.Store.has(c.Key) {
+				return unchecked
+			}
 			continue
 		}
 		own, err := l.Store.Load(c)
@@ -253,7 +263,7 @@ func (l *Runner) checkReferences(p *Plan) error {
 					return err
 				}
 			} else if c.reference.again[number] {
-				return &NotRun{fmt.Sprintf("its reference results have not been checked on this machine; `repro run %s` does", p.asked())}
+				return unchecked
 			}
 		}
 	}

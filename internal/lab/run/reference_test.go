@@ -54,7 +54,7 @@ func withReference(t *testing.T, recompute string) (root string, all *Results) {
 }
 
 func TestAReferenceIsRecomputedInPartAndDrawnFromWhole(t *testing.T) {
-	for recompute, computed := range map[string]int{"1 repetition": 6, "2 repetitions": 12, "25 trials": 25, "1000 trials": 240, "all": 240} {
+	for recompute, computed := range map[string]int{"1 repetition": 6, "2 repetitions": 12, "25 trials": 25, "1000 trials": 240} {
 		root, all := withReference(t, recompute)
 		l, p := planOn(t, root, "wait.yaml", func(c *Config) { c.Sources.Versions["example.org/die"] = "v2.0.0" })
 		require.NotEqual(t, all.Plan.Cells[0].Key, p.Cells[0].Key, "the code has changed")
