@@ -4,7 +4,7 @@
 GO ?= go
 REPRO = $(GO) run ./cmd/repro
 
-.PHONY: repro smoke full test test32 check compat release chaos bench profile lint clean verify site notebooks assets paper
+.PHONY: repro smoke full test test32 check compat release chaos planted king bench profile lint clean verify site notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -23,7 +23,7 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 test check compat: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
-test check test32 chaos bench: export REPRO_OFFLINE = 1
+test check test32 chaos planted king bench: export REPRO_OFFLINE = 1
 test check: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
 
 test: ## the whole test suite
@@ -58,6 +58,14 @@ chaos: ## random groups under random faults for a million member-hours, and live
 	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/checks/chaos -histories 520000
 	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
 
+planted: ## plant ten faults in the protocols, and show which lines of the scorecard notice them
+	$(GO) run ./internal/checks/planted
+
+king: ## run Vivaldi on King's matrix, which you have downloaded: make king KING=matrix
+	@test -n "$(KING)" || { echo "want KING=FILE, the file called matrix at http://pdos.csail.mit.edu/p2psim/kingdata/" >&2; exit 2; }
+	@$(REPRO) datasets import king1740 "$(KING)"
+	@$(REPRO) run vivaldi2004/king
+
 bench: ## the benchmarks of the simulator and the coordinate update, with their alternatives
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
@@ -86,10 +94,13 @@ assets: ## bring a local copy of the chart script (needs npm, once)
 	@mkdir -p .repro/assets && cd .repro/assets && npm pack --silent echarts@$(ECHARTS) >/dev/null && tar -xzf echarts-$(ECHARTS).tgz package/dist/echarts.min.js
 	@$(REPRO) assets .repro/assets/package/dist/echarts.min.js
 
-paper: ## build paper/paper.pdf and paper/whitepaper.pdf (needs typst on the PATH, or node and npm)
-	@if command -v typst >/dev/null; then for p in paper whitepaper; do typst compile --root paper paper/$$p.typ paper/$$p.pdf || exit 1; done; \
-	else cd paper && npm ci --silent --no-audit --no-fund && node build.mjs; fi
+# The committed bytes are those of the compiler that paper/package-lock.json pins.
+paper: ## build paper/paper.pdf and paper/whitepaper.pdf (needs node and npm, or typst)
+	@$(GO) mod download $(FONTS)
+	@if command -v npm >/dev/null; then cd paper && npm ci --silent --no-audit --no-fund && node build.mjs; \
+	else for p in paper whitepaper; do typst compile --root paper --ignore-system-fonts --font-path "$$($(GO) list -m -f '{{.Dir}}' $(FONTS))" paper/$$p.typ || exit 1; done; fi
 	@echo paper/paper.pdf paper/whitepaper.pdf
+FONTS = codeberg.org/go-fonts/liberation
 
 clean: ## remove results, report and build products; what is committed stays
-	rm -rf .repro report site bin paper/*.pdf paper/node_modules
+	rm -rf .repro report site bin paper/node_modules

@@ -1,7 +1,7 @@
 // The look of the papers, and the only door to generated numbers.
 //
-// values.typ, figures/ and tables/ are written by `repro all`; nobody edits
-// them. values.typ defines
+// values.typ, scorecard.json, figures/ and tables/ are written by `repro all`;
+// nobody edits them. values.typ defines
 //
 //   #let values = (
 //     "swim2002/fig3a.rounds": (measured: "1.58", low: "1.55", high: "1.61",
@@ -67,33 +67,51 @@
 #let share(id) = percent(field(id, "measured"))
 #let published-share(id) = percent(field(id, "published"))
 
-// claims lists (id, entry) of every claim of the experiments given, or of all.
-#let claims(..experiments) = {
-  values
-    .pairs()
-    .filter(((id, e)) => e.at("verdict", default: "") != "")
-    .filter(((id, e)) => experiments.pos().len() == 0 or experiments.pos().any(x => id.starts-with(x + ".")))
+// vi is v with its interval.
+#let vi(id, digits: 3) = {
+  let bounds = ("low", "high").map(name => rounded(entry(id).at(name), digits))
+  v(id, digits: digits) + if "" not in bounds { "\u{a0}[" + typeset(bounds.join(",\u{a0}")) + "]" }
 }
 
-// counted is how many claims have a verdict.
-#let counted(verdict) = str(claims().filter(((id, e)) => e.verdict == verdict).len())
-
-// grouped sorts all claims into groups of papers, each given as ("title", "paper", …).
-// What belongs to no group comes last, so that no claim is left out.
-#let grouped(..groups) = {
-  let paper(id) = id.split("/").first()
-  let named = groups.pos().map(g => (g.first(), claims().filter(((id, e)) => paper(id) in g.slice(1))))
-  let rest = claims().filter(((id, e)) => groups.pos().all(g => paper(id) not in g.slice(1)))
-  (named + (("Other experiments", rest),)).filter(((title, rows)) => rows.len() > 0)
+// claims lists (id, entry) of every claim whose id begins so.
+#let claims(prefix) = {
+  let found = values.pairs().filter(((id, e)) => e.verdict != "" and id.starts-with(prefix))
+  if found.len() == 0 { panic("values.typ has no claim of " + prefix) }
+  found
 }
 
-#let mark = (reproduced: [yes], not_reproduced: [*no*], undecided: [open], not_run: [not run])
-
-// get is an entry's field, or what stands for nothing.
-#let get(e, name, otherwise: [–]) = {
-  let value = e.at(name, default: "")
-  if value == "" { otherwise } else { value }
+// The scorecard, by paper. Its sentences are computed, so they hold whatever the results are.
+#let card = json("scorecard.json")
+#let tally(paper) = card.at(paper).tally
+#let line-of(paper, item) = {
+  let found = card.at(paper).lines.find(l => l.item == item)
+  if found == none { panic("the scorecard has no line " + item + " of " + paper) }
+  found
 }
+#let note(paper, item) = line-of(paper, item).note
+
+// answer says of a figure or table whether the effect holds and the numbers agree.
+#let answer(paper, item) = {
+  let l = line-of(paper, item)
+  let effect = (undecided: "is undecided", "no evidence": "has no evidence", "not run": "is not run").at(l.effect, default: l.effect)
+  let numbers = ("not comparable": "cannot be compared", "not run": "are not run").at(l.numbers, default: l.numbers)
+  emph[The effect #effect; the numbers #numbers.]
+}
+
+// compared is a published number under the rule for agreement, or none.
+#let compared(id) = card.values().map(p => p.lines).flatten().map(l => l.values).flatten().find(n => n.claim == id)
+#let ratio(id) = {
+  if compared(id) == none or compared(id).ratio == "" { panic(id + " has no ratio in the scorecard") }
+  compared(id).ratio
+}
+
+// verdict ends a sentence about a number ("differs") or about a check ("holds").
+#let verdict(id) = {
+  let words = if compared(id) == none { ("holds", "does not hold") } else { ("agrees", "differs") }
+  (reproduced: words.first(), not_reproduced: words.last(), undecided: "is undecided", not_run: "has not run").at(field(id, "verdict"))
+}
+
+#let mark = (reproduced: [holds], not_reproduced: [*does not hold*], undecided: [open], not_run: [not run])
 
 // ruled is a table with three lines, as papers have it.
 #let ruled(header, rows, ..style) = table(
@@ -106,67 +124,72 @@
   table.hline(stroke: 0.7pt),
 )
 
-// summary is a table of results, each given as ([what], published, here).
-#let summary(caption: none, placement: auto, ..rows) = figure(
-  kind: table,
-  placement: placement,
-  caption: caption,
-  {
-    set text(size: 0.9em)
-    set par(justify: false)
-    ruled(([result], [published], [here]), rows.pos(), columns: (1fr, auto, auto), align: (left, right, right), inset: (x: 3pt, y: 3pt))
-  },
-)
-
-// tally counts the verdicts of groups of papers; see grouped.
-#let tally(caption: none, ..groups) = figure(
-  kind: table,
-  placement: auto,
-  caption: caption,
-  {
-    set text(size: 0.9em)
-    set par(justify: false)
-    let count(rows, verdict) = str(rows.filter(((id, e)) => e.verdict == verdict).len())
-    let all = grouped(..groups)
-    ruled(
-      ([source], [claims], [hold], [do not], [open], [not run]),
-      all.map(((title, rows)) => (
-        title,
-        str(rows.len()),
-        ..("reproduced", "not_reproduced", "undecided", "not_run").map(verdict => count(rows, verdict)),
-      )),
-      columns: (1fr, auto, auto, auto, auto, auto),
-      align: (left, right, right, right, right, right),
-      inset: (x: 3pt, y: 3pt),
-    )
-  },
-)
-
-// every-claim sets all claims as one table that runs over pages; see grouped.
-#let every-claim(..groups) = {
-  let known = (digitised: [ _d_], derived: [ _c_], analytic: [ _a_], remembered: [ _m_], expected: [ _e_], "second-hand": [ _s_])
-  // Several numbers stand without their intervals, which claims.md has.
-  let ours(e) = {
-    typeset(get(e, "measured", otherwise: "–"))
-    if e.at("low", default: "") not in ("", e.at("measured", default: "")) and not e.low.contains(", ") [ #text(size: 0.85em)[\[#typeset(e.low), #typeset(e.high)\]]]
-  }
-  set text(size: 7pt)
+// small is a numbered table in small type.
+#let small(body, ..arguments) = figure(kind: table, placement: auto, ..arguments, {
+  set text(size: 8pt, hyphenate: false)
   set par(justify: false, first-line-indent: 0pt, leading: 0.45em)
-  ruled(
-    ([claim], [where], [published], [ours], [holds]),
-    grouped(..groups).map(((title, rows)) => (
-      table.cell(colspan: 5, inset: (top: 7pt), strong(title)),
-      rows.map(((id, e)) => (
-        get(e, "statement", otherwise: raw(id)),
-        get(e, "location"),
-        [#typeset(get(e, "published", otherwise: "–"))#known.at(e.at("known", default: ""), default: [])],
-        ours(e),
-        mark.at(e.verdict),
-      )),
+  set table(inset: (x: 3pt, y: 2.2pt))
+  body
+})
+
+// scorecard has a row for each line of the papers, across both columns.
+#let scorecard(caption: none, ..papers) = small(caption: caption, scope: "parent", ruled(
+  ([result], [what it shows], [effect], [numbers], [counts], [ratios], [set-up], [source], [control]),
+  papers.pos().map(p => (
+    table.cell(colspan: 9, inset: (top: 5pt), strong(card.at(p).title)),
+    card.at(p).lines.map(l => if l.effect == "not scored" {
+      (l.item, table.cell(colspan: 8, emph[Not scored. #l.note]))
+    } else {
+      (l.item, l.shows, l.effect, l.numbers, l.counts, l.ratios, l.setup, l.source, l.control)
+    }),
+  )),
+  columns: (auto, 1fr) + (auto,) * 7,
+  align: left,
+))
+
+// checks has a row for each claim of an experiment.
+#let checks(experiment, caption: none) = small(caption: caption, ruled(
+  ([check], [measured], [verdict]),
+  claims(experiment + ".").map(((id, e)) => (e.statement, if e.measured == "" [–] else { vi(id) }, mark.at(e.verdict))),
+  columns: (1fr, 26%, auto),
+  align: left,
+))
+
+// comparisons counts the verdicts in each experiment of a folder.
+#let comparisons(folder, caption: none) = {
+  let all = claims(folder + "/")
+  let experiments = all.map(((id, e)) => id.split(".").first()).dedup()
+  let count(name, ..verdicts) = str(claims(name + ".").filter(((id, e)) => e.verdict in verdicts.pos()).len())
+  small(caption: caption, ruled(
+    ([experiment], [hold], [do not], [open]),
+    experiments.map(name => (raw(name), count(name, "reproduced"), count(name, "not_reproduced"), count(name, "undecided", "not_run"))),
+    columns: (1fr, auto, auto, auto),
+    align: (left, right, right, right),
+  ))
+}
+
+// every-number sets the checks and numbers of the papers as one table that runs over pages.
+#let every-number(..papers) = {
+  set text(size: 7.5pt)
+  set par(justify: false, first-line-indent: 0pt, leading: 0.45em)
+  let rows(p, l) = (
+    table.cell(colspan: 5, inset: (top: 7pt), [*#card.at(p).title, #l.item.* #l.note]),
+    l.checks.map(c => (
+      table.cell(colspan: 4, (emph(c.statement + "."), ..c.controls.map(k => upper(k.first()) + typeset(k.slice(1)) + ".")).join(" ")),
+      mark.at(c.verdict),
     )),
-    columns: (1fr, 15%, 16%, 17%, auto),
-    align: (left, left, left, left, center),
-    inset: (x: 2pt, y: 1.8pt),
+    l.values.map(n => (
+      n.statement + if n.label != "" { ": " + n.label },
+      typeset(n.published), typeset(n.measured), n.ratio,
+      if n.verdict == "differs" { strong(n.verdict) } else { n.verdict },
+    )),
+  )
+  ruled(
+    ([check or number], [published], [ours], [ratio], [verdict]),
+    papers.pos().map(p => card.at(p).lines.filter(l => l.effect != "not scored").map(l => rows(p, l))),
+    columns: (1fr, auto, auto, auto, auto),
+    align: (left, right, right, left, left),
+    inset: (x: 3pt, y: 1.8pt),
   )
 }
 
@@ -214,7 +237,7 @@
 
 // The page: two columns for a paper, one for a note.
 #let paper(title: none, subtitle: none, authors: (), abstract: none, columns: 2, body) = {
-  set document(title: title, author: authors)
+  set document(title: title, author: authors, date: none) // the same bytes on any day
   set page(paper: "a4", margin: (x: if columns == 1 { 32mm } else { 18mm }, top: 20mm, bottom: 22mm), columns: columns, numbering: "1")
   set std.columns(gutter: 7mm)
   set text(font: "Libertinus Serif", size: if columns == 1 { 10.5pt } else { 9.5pt }, lang: "en")

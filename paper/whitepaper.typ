@@ -8,13 +8,13 @@
 )
 
 A distributed product must know which of its machines are alive. This note says what to build on, what it costs, how to set it up,
-and what goes wrong when a machine is overloaded. The numbers come from rerunning the published experiments; the paper beside this note
+and what goes wrong when a machine is overloaded. The numbers come from the published experiments and from our own; the paper beside this note
 has the details.
 
 = The short answer
 
-- *Build on memberlist*, or on Serf or Consul, which contain it. It detects a crash within seconds in groups of any size, for two small messages a
-  second from each member.
+- *Build on memberlist*, or on Serf or Consul, which contain it. It declares a crashed member dead within about 20 seconds in groups of up to 10,000. An idle member
+  sends two small messages a second.
 - *Keep the default settings.* They already include Lifeguard, the remedy for slow machines.
 - *Give it processor time.* One overloaded machine can make healthy ones look dead, and no setting cures this completely.
 - *Do not use it to agree.* Members see a change at slightly different times. Elect leaders and hold locks with a consensus service.
@@ -39,8 +39,8 @@ any program can use, and Consul adds a catalog of services.
 
 = What you get, and what it costs
 
-*Detection takes seconds.* SWIM's promise is that somebody notices a crash after about two periods, however large the group. We measured
-#v("swim2002/fig3a.elapsed") periods. The group then waits before it declares the member dead, so that a healthy one can object. This wait grows with the logarithm of the group's size:
+*Detection takes seconds.* SWIM's promise is that somebody notices a crash equally soon, however large the group. We measured
+#v("swim2002/fig3a.elapsed") periods in groups of up to 40. The group then waits before it declares the member dead, so that a healthy one can object. This wait grows with the logarithm of the group's size. The table follows from memberlist's formulas:
 
 #let second(x) = str(int(calc.round(x))) + " s"
 #let by-size(n) = {
@@ -50,7 +50,7 @@ any program can use, and Consul adds a catalog of services.
   (str(n).replace(regex("(\\d)(\\d{3})$"), m => m.captures.join(",")), second(2 - 1 / n + suspicion), second(6 * suspicion), second(lists))
 }
 #advice(
-  ([Members], [A crash is declared after], [A wrongly accused member can object for], [Members compare lists every]),
+  ([Members], [A crash is declared after], [A wrongly accused member can object for at most], [Members compare lists every]),
   columns: (auto, 1fr, 1fr, 1fr),
   ..(30, 100, 1000, 10000).map(by-size),
 )
@@ -65,14 +65,15 @@ rise from #pub("lifeguard2018/tuning.fp-l4b6") % to #pub("lifeguard2018/tuning.f
 = What goes wrong under overload
 
 An overloaded machine sends its probes late and reads the answers late. It concludes that the others are dead, and tells the group. They object at once, but it
-reads that late, too. @fig:overload shows the effect. With plain SWIM, a few overloaded machines among 100 cause hundreds of false alarms within five minutes.
+reads that late, too. Lifeguard's authors @lifeguard measured this on real machines: with plain SWIM, four overloaded machines among 100 caused
+hundreds of false alarms within five minutes.
 
-#plot("lifeguard2018-fig1", width: 66%, placement: none, [False alarms in five minutes, by number of overloaded machines. Lines are our simulation, hollow points the
-  published counts.]) <fig:overload>
+Lifeguard lets a machine doubt itself first. When its own probes fail, it probes less often and accuses more slowly. In its authors' main experiment,
+#pub("lifeguard2018/interval.fp-lifeguard") % of SWIM's false alarms remained, and the median time to detect a failure stayed the same. Among real processes of our own
+implementation, with 8 of 32 members slow, #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2) % remained. Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
+it on.
 
-Lifeguard @lifeguard lets a machine doubt itself first. When its own probes fail, it probes less often and accuses more slowly. In our runs of its main experiment
-#v("lifeguard2018/interval.fp-lifeguard", digits: 2) % of SWIM's false alarms remain, and crashes are detected as fast as before. Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
-it on. Two cases remain:
+Lifeguard is no cure. With 32 of 100 machines overloaded, its authors still counted more than a third of SWIM's false alarms. Two cases remain:
 
 - Several overloaded machines confirm each other's accusations.
 - A machine with almost no processor time still declares others dead, mostly on its own list alone. In Consul this matters if the machine is the leader, because the
@@ -105,7 +106,7 @@ Serf and Consul also estimate the latency between any two machines, with Vivaldi
 
 #plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one.]) <fig:nearest>
 
-Do not build on single estimates. The very nearest server is chosen in about half of the cases, and a machine that lies about its place
+Do not build on single estimates. The chosen server is often not the very nearest, and a machine that lies about its place
 misleads the others.
 
 = How to configure it
@@ -134,9 +135,13 @@ If you halve the probe interval, halve `probe_timeout` too. Consul takes these k
 
 = How sure we are
 
-We implemented the protocols from their papers and tested #str(claims().len()) claims, theirs and our own. #counted("reproduced") hold and
-#counted("not_reproduced") do not; #counted("undecided") are undecided, #counted("not_run") not run. None of the differences changes this advice. Most
-results come from simulation. Unmodified memberlist and real processes give similar results, although many of these comparisons have too few runs to be decided. We have not measured your network: try the settings there first.
+We implemented the protocols and repeated their papers' figures and tables in simulation.
+
+#for p in ("swim2002", "lifeguard2018", "vivaldi2004") [- *#card.at(p).title.* #tally(p)
+]
+
+The advice on overload rests on the published measurements and on real processes, not on our fitted model of a slow machine. The other numbers here come
+from simulation. The choice among products and the settings to change are our judgement; we have not compared products. We have not measured your network: try the settings there first.
 
 The repository has two commands for you. `go run ./cmd/repro serve` shows an overloaded machine that accuses its neighbours.
 `go run ./cmd/repro blame agents/*.log` finds such a machine in your own logs. The guide `swim/live/OPERATING.md` leads from symptoms to settings.
