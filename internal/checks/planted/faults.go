@@ -1,7 +1,8 @@
 package main
 
 // fault is a change of one place in a protocol's source, where PLANTED stands for "this fault is
-// on". The faults and their parts were fixed before any of them ran.
+// on". The faults and their parts were fixed before any of them ran, except the part height: its
+// first form, with a quarter of the rounds, turned no line.
 type fault struct {
 	name, file, sound, faulty string
 	part                      part
@@ -25,7 +26,7 @@ var (
 	interval  = part{"lifeguard2018/interval", []string{"members=16", "blocked=16384ms", "normal=256ms", "config=swim,lifeguard", "trials=5"}, false}
 	threshold = part{"lifeguard2018/threshold", []string{"members=16", "blocked=32768ms", "config=swim,lifeguard", "trials=5"}, false}
 	joining   = part{"vivaldi2004/newcomers", []string{"run.every=50s", "trials=4"}, true}
-	height    = part{"vivaldi2004/dimensions", []string{"dataset=planetlab490,wondernetwork242", "space=2d,3d,2d_height", "run.rounds=50", "trials=4"}, false}
+	height    = part{"vivaldi2004/dimensions", []string{"dataset=planetlab490,wondernetwork242", "space=2d,3d,2d_height", "trials=5"}, false}
 )
 
 var faults = []fault{
@@ -53,7 +54,7 @@ var faults = []fault{
 	{name: "the Buddy System tells nobody", file: "lifeguard/policy.go", part: interval,
 		sound:  "	if cfg.LHAProbe {\n",
 		faulty: "	if PLANTED { p.TellSuspect, p.TellSuspectForOthers = false, false }\n	if cfg.LHAProbe {\n",
-		unseen: "Only the Buddy System's own rows could show it. They are sums over the whole grid, 6 % from SWIM's in Table IV."},
+		unseen: "Only the Buddy System's own rows could show it. They are sums over the whole grid, which no part of it can judge."},
 	{name: "the surer host moves more", file: "vivaldi/kernel.go", part: joining,
 		sound:  "		return e / sum\n",
 		faulty: "		if PLANTED { return 1 - e/sum }\n		return e / sum\n"},

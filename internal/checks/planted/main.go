@@ -1,5 +1,5 @@
 // Planted tests the scorecard: a fault in swim, lifeguard or vivaldi must turn one of its lines.
-// `make planted` runs it from the repository's root.
+// `make planted` runs it from the repository's root; an argument chooses faults by their name.
 //
 // All faults are built into one copy of this program, each behind the environment variable PLANTED;
 // the source stays as it is. That copy runs a part of an experiment without the fault and with it,
@@ -22,8 +22,8 @@ import (
 )
 
 func main() {
-	run := check
-	if len(os.Args) > 1 { // the copy, asked for the lines of a part
+	run := func() error { return check(strings.Join(os.Args[1:], " ")) }
+	if _, copied := os.LookupEnv("PLANTED"); copied && len(os.Args) == 2 { // asked for the lines of a part
 		run = func() error { return printLines(os.Args[1]) }
 	}
 	if err := run(); err != nil {
@@ -32,7 +32,12 @@ func main() {
 	}
 }
 
-func check() error {
+// check tries the faults whose name has these words.
+func check(words string) error {
+	chosen := slices.DeleteFunc(slices.Clone(faults), func(f fault) bool { return !strings.Contains(f.name, words) })
+	if len(chosen) == 0 {
+		return fmt.Errorf("no fault has %q in its name; want words of one in faults.go, or none for all", words)
+	}
 	folder, err := os.MkdirTemp("", "planted")
 	if err != nil {
 		return err
@@ -44,7 +49,7 @@ func check() error {
 	}
 	sound := map[string]scorecard.Card{}
 	var missed []string
-	for _, f := range faults {
+	for _, f := range chosen {
 		name := f.part.experiment
 		if sound[name] == nil {
 			if sound[name], err = linesOf(program, name, ""); err != nil {
@@ -61,6 +66,9 @@ func check() error {
 			turns = []string{"No line turns. " + f.unseen}
 			if f.unseen == "" {
 				missed = append(missed, f.name)
+				for i, was := range sound[name] {
+					turns = append(turns, change(was, faulty[i]))
+				}
 			}
 		}
 		fmt.Printf("  %s\n", strings.Join(turns, "\n  "))
@@ -81,10 +89,18 @@ func turned(sound, faulty scorecard.Card) (turns []string) {
 			lost = lost || before[k] == judge.Reproduced && after[k] == judge.NotReproduced
 		}
 		if lost && (was.Effect != is.Effect || was.Numbers != is.Numbers) {
-			turns = append(turns, fmt.Sprintf("%s, %s: effect %s -> %s; numbers %s -> %s", scorecard.Title(is.Paper), is.Item, was.Effect, is.Effect, was.Numbers, is.Numbers))
+			turns = append(turns, change(was, is))
 		}
 	}
 	return turns
+}
+
+func change(was, is scorecard.Line) string {
+	text := fmt.Sprintf("%s, %s: effect %s -> %s", scorecard.Title(is.Paper), is.Item, was.Effect, is.Effect)
+	if len(was.Values) > 0 {
+		text += fmt.Sprintf("; numbers %s -> %s", was.Numbers, is.Numbers)
+	}
+	return text
 }
 
 func verdicts(l scorecard.Line) (all []judge.Verdict) {
@@ -158,7 +174,7 @@ func build(folder string) (program string, err error) {
 func partOf(experiment string) (part, error) {
 	at := slices.IndexFunc(faults, func(f fault) bool { return f.part.experiment == experiment })
 	if at < 0 {
-		return part{}, fmt.Errorf("no fault is looked for in %s; want no arguments", experiment)
+		return part{}, fmt.Errorf("no fault is looked for in %s; want PLANTED unset", experiment)
 	}
 	return faults[at].part, nil
 }
