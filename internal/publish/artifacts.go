@@ -269,7 +269,7 @@ func sharedFiles(l *lab.Lab, lock *lab.Lock, definitions []*define.Definition, u
 	if used[valuesTeX] {
 		files = append(files, artifact{path: valuesTeX, data: valuesLaTeX(values)})
 	}
-	card := scorecard.Of(definitions, claims)
+	card := scorecard.Of(definitions, lock.Claims(scorecard.Scored(definitions)))
 	if len(card) > 0 {
 		lines, err := scorecardJSON(card)
 		if err != nil {

@@ -127,10 +127,7 @@ func recorded(l *lab.Lock, definitions []*define.Definition) ([]judge.Claim, []V
 			continue
 		}
 		if d.Control() != nil {
-			judged := judge.Unjudged(d)
-			l.Fill(judged)
-			judge.Attach(claims, d, judged)
-			continue
+			continue // its verdicts are for the scorecard
 		}
 		recall := func(spec define.ClaimSpec, from []lab.LockedOutcome) {
 			for _, k := range from {
