@@ -3,73 +3,79 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/logs"
+	"github.com/swimlab/swimlab/internal/operate/input"
 	"github.com/swimlab/swimlab/swim/live"
 )
 
 func newBlameCommand(s *session) *cobra.Command {
-	var name, member string
+	var member string
+	var reader logs.Reader
+	limits := input.Limits{Size: 16 * input.GB, Unpacked: 64 * input.GB, Nesting: 64}
 	cmd := &cobra.Command{
 		Use:   "blame LOG...",
 		Short: "Name the slow host, from the logs of Consul, Nomad, Serf or Alertmanager",
-		Long: `Read agents' logs, count who accused whom of having failed, and how often wrongly, and
-name the member that most wrong accusations have in common. Members that were restarted or
-moved are told apart from it. One log gives an answer; those of several members give a
-better one. Docker Swarm, Loki, Mimir, MetalLB and whatever else is built on memberlist
-log the same lines.
+		Long: `Read agents' logs and list the faults that they show, the worst first: a slow or dead member,
+a crash loop, a rolling restart, a wrong key, merged groups, a scraper on the gossip port.
+One log may tell; those of several members tell more. Docker Swarm, Loki, Mimir, MetalLB and
+whatever else is built on memberlist log the same lines.
 
-Logs may be of any version, in text or JSON, gzipped, and with whatever syslog, journald,
-docker or kubectl put before the lines; - reads standard input. Whose log it is is told by
-its lines or else by the file's name. Lines of several members in one file need host names
-before them, as journalctl prints them. Times without a zone are taken for UTC.
+A LOG is a file, a folder or an archive; - reads standard input. It may be text, logfmt, JSON
+or a log service's export as CSV or JSON, in any order, and with whatever syslog, journald,
+docker or kubectl put before the lines. Lines of several members in one file need host names.
 
-swim/live/LOGS.md explains each log line.`,
+swim/live/BLAME.md has the forms and limits, and swim/live/LOGS.md explains each log line.`,
 		Example: `  repro blame consul.log
   repro blame agents/*.log --member web-7
   journalctl -u consul | repro blame - --name web-7`,
 		Args: wants(1, -1, "at least one agent's log, or - for standard input"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if name != "" && len(args) > 1 {
-				return fmt.Errorf("--name %s is for one log, and here are %d; name the files after their members instead", name, len(args))
+			if reader.Name != "" && len(args) > 1 {
+				return fmt.Errorf("--name %s is for one log, and here are %d; name the files after their members instead", reader.Name, len(args))
 			}
-			logs := blame.Logs{Name: name}
-			for _, file := range args {
-				if err := readLog(&logs, cmd.InOrStdin(), file); err != nil {
-					return err
-				}
+			if reader.MaxEvents < 1 {
+				return fmt.Errorf("--max-events %d judges nothing; want at least 1", reader.MaxEvents)
 			}
-			r, err := logs.Report(member)
+			if err := readLogs(cmd, &reader, limits, args); err != nil {
+				return err
+			}
+			r, err := reader.Report(member)
 			if err != nil {
-				return fmt.Errorf("%s: %w", strings.Join(args, ", "), err)
+				return err
 			}
 			return s.printBlame(cmd.OutOrStdout(), r)
 		},
 	}
-	cmd.Flags().StringVar(&name, "name", "", "whose log it is, if neither its lines nor the file's name tell")
+	cmd.Flags().StringVar(&reader.Name, "name", "", "whose log it is, if its lines do not tell")
 	cmd.Flags().StringVar(&member, "member", "", "tell of an accusation by or of this member (default: the likely culprit)")
+	cmd.Flags().IntVar(&reader.MaxEvents, "max-events", logs.MaxEvents, "of more accusations, joins, failures and starts than this, judge the latest")
+	limits.AddFlags(cmd.Flags())
 	return s.heeds(cmd, "format")
 }
 
-func readLog(logs *blame.Logs, in io.Reader, file string) error {
-	name := ""
-	if file != "-" {
-		f, err := os.Open(file)
-		if err != nil {
-			return err
+// readLogs reads files, folders and archives. In the latter two it skips what is no log.
+func readLogs(cmd *cobra.Command, reader *logs.Reader, limits input.Limits, names []string) error {
+	meter := input.NewMeter(cmd.ErrOrStderr())
+	defer meter.Close()
+	reader.CheckNesting = limits.CheckNesting
+	source := input.Source{Limits: limits, Stdin: cmd.InOrStdin(), Progress: meter.Read}
+	return source.Walk(cmd.Context(), names, func(f input.File) error {
+		switch binary := f.Binary(); {
+		case f.Found && (binary || strings.HasSuffix(f.Name, ".md")):
+			return nil
+		case binary:
+			return fmt.Errorf("%s: is no text; want a log as text, as journalctl prints it, or an export as CSV or JSON", f.Name)
+		case f.Name == "-":
+			f.Name = ""
 		}
-		defer f.Close()
-		in, name = f, file
-	}
-	if err := logs.Read(name, in); err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return nil
+		return reader.Read(f.Name, input.Text(f.Bytes))
+	})
 }
 
 // printBlame writes who is to blame: all of it as text or JSON, the table alone as Markdown.

@@ -1,8 +1,8 @@
 // Package blame names the members that are to blame when healthy ones are declared failed.
 //
 //	a simulated trial ─ Watch ──┐
-//	a live member ─ its events ─┼─▶ []Event ─ Judge ─▶ Report: a verdict, a table, a story
-//	agents' logs ─ Logs ────────┘
+//	a live member ─ its events ─┼─▶ []Event ─ Judge ─▶ Report: faults, a table, a story
+//	agents' logs ─ logs.Reader ─┘
 //
 // Who accused whom does not tell by itself who was wrong. What followed does: a member that
 // denied it, or was listed again, had been running. Of two members between which there was a

@@ -19,7 +19,7 @@ type Event struct {
 	// Confirmed says that others had accused the subject, too, when it Failed, and Unconfirmed
 	// that nobody had.
 	Confirmed, Unconfirmed bool
-	// Words tell how the subject Started, behind its name; empty is "starts". Of Mute, see there.
+	// Words tell how the subject Started, behind its name; empty is "starts".
 	Words string
 }
 
@@ -54,22 +54,8 @@ const (
 	Known
 	// OnlyStreams: the subject answered the observer over TCP and not over UDP.
 	OnlyStreams
-	// Overwhelmed: the observer, who is the subject, did not keep up with its messages.
-	Overwhelmed
-	// Mute: the observer, who is the subject, could not send at all, for the reason in Words.
-	Mute
 	// Retried: the observer tries the subject again over TCP, which it lists as failed.
 	Retried
-	// Refused: a host runs at the address that is the subject, and no agent listens there.
-	Refused
-	// Unreachable: nothing answers at the address that is the subject.
-	Unreachable
-	// Unresolved: the name service knows no address of the host that is the subject.
-	Unresolved
 	// Claimed: the observer hears of the subject at the address in Words, and lists it as running at another.
 	Claimed
-	// Late: the subject did not answer another request of the observer in time, which is no gossip.
-	Late
-	// Misdirected: a ping for the subject arrived at the observer.
-	Misdirected
 )

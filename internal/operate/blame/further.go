@@ -16,22 +16,23 @@ type burst struct {
 
 // atOnce is the largest burst, empty if there is none.
 func atOnce(all []*accusation) (largest burst) {
-	for i, first := range all {
-		b := burst{by: first.by}
-		for _, a := range all[i:] {
-			if a.at.Sub(first.at) > inFlight/2 {
-				break
-			}
-			if a.by != first.by || a.by == somebody || a.others || a.outcome == restarted {
-				continue
-			}
-			b.wrong = b.wrong || a.wrong
-			if !slices.Contains(b.of, a.of) {
-				b.of, b.within = append(b.of, a.of), a.at.Sub(first.at)
-			}
+	recent := map[string][]*accusation{} // by accuser, each accused once
+	for _, a := range all {
+		if a.by == somebody || a.others || a.outcome == restarted {
+			continue
 		}
-		if len(b.of) >= fewest && len(b.of) > len(largest.of) {
-			largest = b
+		window := slices.DeleteFunc(recent[a.by], func(b *accusation) bool {
+			back := b.declared && !b.until.IsZero() && !b.wrong && b.until.Before(a.at) // in turn is not at once
+			return a.at.Sub(b.at) > inFlight/2 || back
+		})
+		if len(window) < mostNear && !slices.ContainsFunc(window, func(b *accusation) bool { return b.of == a.of }) {
+			window = append(window, a)
+		}
+		if recent[a.by] = window; len(window) >= fewest && len(window) > len(largest.of) {
+			largest = burst{by: a.by, within: a.at.Sub(window[0].at)}
+			for _, b := range window {
+				largest.of, largest.wrong = append(largest.of, b.of), largest.wrong || b.wrong
+			}
 		}
 	}
 	return largest

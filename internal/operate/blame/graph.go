@@ -14,6 +14,9 @@ import (
 // fewest is how many wrong accusations it takes to name a culprit.
 const fewest = 3
 
+// mostSearched bounds the pairs that the search for culprits looks at, once for each culprit.
+const mostSearched = 2_000_000
+
 type pair struct{ by, of string }
 
 // graph is who accused whom, and how often.
@@ -29,7 +32,7 @@ func graphOf(events []Event, all []*accusation) *graph {
 	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}}
 	for _, e := range events {
 		g.members[e.Observer], g.tells[e.Observer] = true, true
-		if e.Kind < Refused {
+		if e.Kind != Claimed {
 			g.members[e.Subject] = true
 		}
 		g.allTell = g.allTell || e.Kind == Accused && e.Source != e.Observer
@@ -123,10 +126,6 @@ func (g *graph) worst() (suspect, bool) {
 		}
 	}
 	delete(at, somebody)
-	sum := 0
-	for _, row := range g.pairs {
-		sum += row.Wrong
-	}
 	if len(at) == 0 {
 		return suspect{}, false
 	}
@@ -154,14 +153,14 @@ func (g *graph) worst() (suspect, bool) {
 		}
 	}
 	// In a small group everybody soon has accused everybody, and counts say more than names.
-	often := 2*worst.wrong >= sum && 10*worst.wrong >= 13*worst.next
+	often := 2*worst.wrong >= g.wrong() && 10*worst.wrong >= 13*worst.next
 	// Whoever accused one member alone may be right that it is slow. And whoever writes the only log has a
 	// part in every accusation.
 	parts := worst.accusers > 0 || worst.accused > 1
 	if author := g.author(); author != "" {
 		few, unclear := g.fewAccuse(author)
 		if worst.name == author {
-			parts = max(worst.accusers, worst.accused) > 1 && few == nil
+			parts = max(worst.accusers, worst.accused) >= fewest && few == nil
 		} else {
 			parts = parts || few != nil && !unclear
 		}
@@ -181,7 +180,7 @@ func (g *graph) author() string {
 }
 
 // fewAccuse names those who accused a member wrongly, if they are fewer than would if it were slow: then all others come
-// upon it alike. Its log has all that did. It is unclear if that names nobody else, so that the group may have no more.
+// upon it alike. Its log has all that did. It is unclear if that names one or two and nobody else, so that the group may have no more.
 func (g *graph) fewAccuse(name string) (accusers []string, unclear bool) {
 	times, others := 0, 0
 	for _, member := range slices.Sorted(maps.Keys(g.members)) {
@@ -200,7 +199,7 @@ func (g *graph) fewAccuse(name string) (accusers []string, unclear bool) {
 		chance *= float64(others-i) / float64(i+1)
 	}
 	unclear = len(accusers) == others
-	if times < fewest || times < 2*len(accusers) || !unclear && chance > 0.05 {
+	if unclear && len(accusers) >= fewest || times < fewest || times < 2*len(accusers) || !unclear && chance > 0.05 {
 		return nil, false
 	}
 	return accusers, unclear
@@ -229,9 +228,10 @@ func (g *graph) take(wanted func(pair) bool) Row {
 
 // takeOf is the accusations by some members and those of them, the more wrong ones first.
 func (g *graph) takeOf(names ...string) []Row {
+	among := membersOf([]Fault{{Members: names}})
 	rows := []Row{
-		g.take(func(p pair) bool { return slices.Contains(names, p.by) }),
-		g.take(func(p pair) bool { return slices.Contains(names, p.of) }),
+		g.take(func(p pair) bool { return among[p.by] }),
+		g.take(func(p pair) bool { return among[p.of] }),
 	}
 	slices.SortStableFunc(rows, func(a, b Row) int { return b.Wrong - a.Wrong })
 	return rows
@@ -242,7 +242,7 @@ func (g *graph) culprits() []suspect {
 	left := *g
 	left.pairs = maps.Clone(g.pairs)
 	var worst []suspect
-	for {
+	for len(worst) < mostSearched/(len(g.pairs)+1)+mostCulprits {
 		s, found := left.worst()
 		if !found || !s.standsOut || len(worst) > 0 && (4*s.score < worst[0].score || 4*s.wrong < worst[0].wrong) {
 			break
@@ -273,9 +273,17 @@ func (g *graph) culprits() []suspect {
 	return worst
 }
 
-// cut is one side of a cut in the network, the smaller one; nil if there was none. Then the
-// members fall into two sides, and each accused the other but never itself.
-func (g *graph) cut() []string {
+// wrong is the number of wrong accusations.
+func (g *graph) wrong() (sum int) {
+	for _, row := range g.pairs {
+		sum += row.Wrong
+	}
+	return sum
+}
+
+// sides is the smaller of two sides whose members wrongly accused each other, and never their own; nil if there are
+// no such sides, or one is a single member.
+func (g *graph) sides() []string {
 	near := map[string][]string{}
 	for p, row := range g.pairs {
 		if row.Wrong > 0 {
@@ -307,13 +315,27 @@ func (g *graph) cut() []string {
 		}
 		side = append(side, sides[1]...)
 	}
+	inside, forth, back := membersOf([]Fault{{Members: side}}), false, false
+	for p, row := range g.pairs {
+		forth, back = forth || row.Wrong > 0 && inside[p.by], back || row.Wrong > 0 && inside[p.of]
+	}
+	if len(side) < 2 || !forth || !back {
+		return nil
+	}
+	slices.Sort(side)
+	return side
+}
+
+// cut is one side of a cut in the network, the smaller one; nil unless the accusations show it beyond doubt.
+func (g *graph) cut() []string {
+	side := g.sides()
 	// Slow members accuse anybody. If that were it, some accusations would have fallen
 	// within the side: with five expected, there is none in 0.7 % of all cases.
-	forth, back := 0, 0
+	forth, back, inside := 0, 0, membersOf([]Fault{{Members: side}})
 	for p, row := range g.pairs {
 		switch {
 		case row.Wrong == 0:
-		case !slices.Contains(side, p.by):
+		case !inside[p.by]:
 			back++
 		case g.allTell || g.tells[p.by]:
 			forth++
@@ -322,6 +344,5 @@ func (g *graph) cut() []string {
 	if min(forth, back)*(len(side)-1) < 5*(len(g.members)-1) {
 		return nil
 	}
-	slices.Sort(side)
 	return side
 }

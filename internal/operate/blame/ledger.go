@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/swimlab/swimlab/lifeguard"
@@ -24,8 +25,10 @@ type accusation struct {
 	// alone says that nobody else accused it in all the time before it was declared failed, and
 	// others that somebody did.
 	alone, others bool
+	agreed        bool    // the observer's own log shows that others did
 	atOnce        bool    // it denied its death when it was declared, which a restart hardly hits
 	denied        Kind    // Refuted or RefutedDeath, if the accused's own log has that
+	closed        bool    // the accused left, or is listed again
 	surely        bool    // the accused's own log shows that it ran
 	outcome       outcome // what had become of the accused, if it was not wrong
 	words         string  // for that, behind the accused's name
@@ -68,6 +71,12 @@ const inFlight = time.Minute
 // stopped, stood still or was cut off. And it is how long a member is refused at a new address.
 const absence = time.Minute
 
+// afterStart is how long a member that was started again hears accusations of its former process.
+const afterStart = 30 * time.Second
+
+// mostNear bounds how many neighbours in time are looked at, which keeps the work linear.
+const mostNear = 64
+
 // view is what an observer made of a subject.
 type view struct {
 	open     []*accusation // neither cleared nor declared yet
@@ -76,16 +85,21 @@ type view struct {
 	back     time.Time     // when it was last listed again
 	ended    []*accusation // by that return
 	patience time.Duration
+	subject  string
+	others   bool // more than the observer had accused the subject when it failed
+	watched  bool // it is among those about the subject
 }
 
 // ledger is what the events so far tell of accusations.
 type ledger struct {
 	all         []*accusation
 	views       map[[3]string]*view
-	about       map[string][]*view   // by subject
-	accused     map[string]time.Time // when last
-	starts      map[string][]Event   // of each member, those to come included
-	first, last map[string]time.Time // events of each observer
+	about       map[string][]*view       // by subject, those that have accusations
+	untried     map[string][]*accusation // by subject, since it was last seen to run
+	down        map[string]time.Time     // when a member was last listed as failed or left, unless it was seen since
+	accused     map[string]time.Time     // when last
+	starts      map[string][]Event       // of each member, those to come included
+	first, last map[string]time.Time     // events of each observer
 	members     map[string]bool
 	denied      map[[2]string]*accusation // the last that only the accused's log has, by the accused and the pool
 	truth       bool                      // whether the accused ran is known, and not inferred
@@ -98,6 +112,7 @@ func settle(events []Event) []*accusation {
 	l := &ledger{
 		views: map[[3]string]*view{}, about: map[string][]*view{}, accused: map[string]time.Time{}, starts: map[string][]Event{},
 		first: map[string]time.Time{}, last: map[string]time.Time{}, members: map[string]bool{}, denied: map[[2]string]*accusation{},
+		untried: map[string][]*accusation{}, down: map[string]time.Time{},
 	}
 	for _, e := range events {
 		l.members[e.Observer], l.members[e.Subject] = true, true
@@ -114,8 +129,15 @@ func settle(events []Event) []*accusation {
 		l.take(e)
 	}
 	if len(events) > 0 {
-		for _, v := range l.views {
-			l.expire(v, events[len(events)-1].At)
+		for key, v := range l.views {
+			if len(v.open) == 0 {
+				continue
+			}
+			end := events[len(events)-1].At
+			if down, is := l.down[key[0]]; is && !l.truth { // the observer did not live to see the outcome
+				end = down
+			}
+			l.expire(v, end)
 		}
 	}
 	if !l.truth {
@@ -129,11 +151,17 @@ func settle(events []Event) []*accusation {
 }
 
 func (l *ledger) take(e Event) {
+	if down, is := l.down[e.Observer]; is && !l.truth && e.At.Sub(down) > 2*settling { // its own log goes on
+		l.ran(e.Observer, e.At)
+	}
+	if e.Kind == Known || e.Kind > Started {
+		return
+	}
 	key := [3]string{e.Observer, e.Subject, e.Pool}
 	v := l.views[key]
 	if v == nil {
-		v = &view{patience: patience(len(l.members), e.Pool)}
-		l.views[key], l.about[e.Subject] = v, append(l.about[e.Subject], v)
+		v = &view{patience: patience(len(l.members), e.Pool), subject: e.Subject}
+		l.views[key] = v
 	}
 	l.expire(v, e.At)
 	switch e.Kind {
@@ -143,11 +171,17 @@ func (l *ledger) take(e Event) {
 			v.listed(e.At)
 		}
 		l.accuse(v, e)
+	case Started:
+		delete(l.down, e.Subject)
 	case Cleared:
 		l.clear(v, len(v.open), e.At)
 	case Failed:
 		// Whoever declares a member failed accuses it. It may be none of those known.
 		known := slices.ContainsFunc(v.open, func(a *accusation) bool { return a.by == e.Source })
+		if v.failed.IsZero() { // a verdict that the observer has from others shows that they missed it, too
+			v.others = !l.truth && (e.Confirmed || e.Source != e.Observer && len(v.open) > 0 && v.open[0].by == e.Observer)
+			l.down[e.Subject] = e.At
+		}
 		if e.Source == "" {
 			e.Source = somebody
 			at, is := l.accused[e.Subject]
@@ -157,7 +191,8 @@ func (l *ledger) take(e Event) {
 			l.accuse(v, e)
 		}
 		for _, a := range v.open {
-			a.declared, a.refuted, a.others, a.until = true, false, e.Confirmed, time.Time{}
+			a.declared, a.refuted, a.others, a.until = true, false, e.Confirmed || v.others && a.by == e.Observer, time.Time{}
+			a.agreed = a.others
 			a.alone = e.Unconfirmed && len(l.members) > 3 // fewer confirm nothing
 		}
 		v.declared, v.open = append(v.declared, v.open...), nil
@@ -170,11 +205,18 @@ func (l *ledger) take(e Event) {
 		}
 		l.clear(v, len(v.open), e.At)
 		v.listed(e.At)
+		delete(l.down, e.Subject)
 	case Left:
+		for _, a := range slices.Concat(v.open, v.declared) {
+			a.closed = true
+		}
+		l.down[e.Subject] = e.At
 		v.open, v.declared, v.failed = nil, nil, time.Time{}
 	case Refuted, RefutedDeath:
 		l.ran(e.Subject, e.At)
-		l.refute(e)
+		if l.truth || !l.justStarted(e.Subject, e.At) {
+			l.refute(e)
+		}
 	}
 }
 
@@ -183,7 +225,12 @@ func (l *ledger) take(e Event) {
 func (l *ledger) refute(e Event) {
 	passed := l.tells(e.Source, e.At)
 	var denied *accusation
-	for _, v := range l.about[e.Subject] {
+	l.about[e.Subject] = slices.DeleteFunc(l.about[e.Subject], func(v *view) bool {
+		v.watched = len(v.open)+len(v.declared) > 0 || e.At.Sub(v.back) <= settling
+		return !v.watched
+	})
+	views := l.about[e.Subject]
+	for _, v := range views[max(0, len(views)-mostNear):] {
 		standing := slices.Concat(v.open, v.declared)
 		if e.At.Sub(v.back) <= settling { // a log may have the return before the denial that caused it
 			standing = slices.Concat(v.ended, standing)
@@ -244,7 +291,11 @@ func (l *ledger) accuse(v *view, e Event) {
 		a = &accusation{by: e.Source, of: e.Subject, observer: e.Observer, pool: e.Pool, at: e.At, wrong: e.Running}
 		l.all = append(l.all, a)
 	}
+	if l.untried[a.of] = append(l.untried[a.of], a); !v.watched {
+		v.watched, l.about[a.of] = true, append(l.about[a.of], v)
+	}
 	if !v.failed.IsZero() {
+		a.others, a.agreed = a.others || v.others, v.others
 		a.declared, v.declared = true, append(v.declared, a)
 		return
 	}
@@ -253,11 +304,13 @@ func (l *ledger) accuse(v *view, e Event) {
 
 // ran notes that a member is seen to run, and so ran when it was accused.
 func (l *ledger) ran(subject string, at time.Time) {
-	for _, v := range l.about[subject] {
-		for _, a := range slices.Concat(v.open, v.declared) {
+	for _, a := range l.untried[subject] {
+		if !a.closed {
 			l.acquit(a, at)
 		}
 	}
+	delete(l.untried, subject)
+	delete(l.down, subject)
 }
 
 // acquit notes that the accused is seen to run, unless it was started again meanwhile.
@@ -268,19 +321,35 @@ func (l *ledger) acquit(a *accusation, at time.Time) {
 	}
 }
 
+// startsUntil are the last starts of a member up to a time.
+func (l *ledger) startsUntil(member string, at time.Time) []Event {
+	starts := l.starts[member]
+	n := sort.Search(len(starts), func(i int) bool { return starts[i].At.After(at) })
+	return starts[max(0, n-mostNear):n]
+}
+
+// justStarted says whether what a member hears of itself can be about its former process.
+func (l *ledger) justStarted(member string, at time.Time) bool {
+	starts := l.startsUntil(member, at)
+	return len(starts) > 0 && at.Sub(starts[len(starts)-1].At) <= afterStart
+}
+
 // restart is how the accused was started again before it was seen to run.
 func (l *ledger) restart(a *accusation, seen time.Time) (last Event, is bool) {
-	for _, start := range l.starts[a.of] {
+	// Clocks differ, and an agent logs its start when others list it already.
+	for _, start := range slices.Backward(l.startsUntil(a.of, seen.Add(settling))) {
 		from := a.at
-		if start.Words != "" {
+		switch {
+		case start.Words != "":
 			from = from.Add(-absence) // whoever does not know its new address goes on to accuse it
+		case !l.truth:
+			from = from.Add(-2 * settling) // a probe was under way
 		}
-		// Clocks differ, and an agent logs its start when others list it already.
-		if !start.At.Before(from) && start.At.Sub(seen) <= settling {
-			last, is = start, true
+		if !start.At.Before(from) {
+			return start, true
 		}
 	}
-	return last, is
+	return last, false
 }
 
 // clear ends the first open accusations: the accused answered in time.
@@ -296,14 +365,21 @@ func (l *ledger) clear(v *view, n int, at time.Time) {
 // suspect was cleared.
 func (l *ledger) expire(v *view, now time.Time) {
 	for len(v.open) > 0 && now.Sub(v.open[0].at) > v.patience {
-		l.clear(v, 1, v.open[0].at.Add(v.patience))
+		// Nor does it log that others have declared one failed.
+		first := v.open[0]
+		if down, is := l.down[v.subject]; is && !l.truth && down.Sub(first.at) <= v.patience {
+			first.declared, first.others, v.failed = true, true, first.at
+			v.open, v.declared = v.open[1:], append(v.declared, first)
+			continue
+		}
+		l.clear(v, 1, first.at.Add(v.patience))
 	}
 }
 
 // listed ends the accusations of a member that was declared failed and is back.
 func (v *view) listed(at time.Time) {
 	for _, a := range v.declared {
-		a.until, a.atOnce = at, at.Sub(v.failed) <= 2*time.Second
+		a.until, a.atOnce, a.closed = at, at.Sub(v.failed) <= 2*time.Second, true
 	}
 	v.ended, v.declared, v.failed, v.back = v.declared, nil, time.Time{}, at
 }
@@ -352,7 +428,7 @@ type history []*accusation
 // near says whether there is such an accusation at the same time as the one at a place.
 func (h history) near(i int, is func(*accusation) bool) bool {
 	for _, step := range []int{-1, 1} {
-		for j := i + step; j >= 0 && j < len(h) && h[j].at.Sub(h[i].at).Abs() <= inFlight/2; j += step {
+		for j := i + step; j >= 0 && j < len(h) && (j-i)*step <= mostNear && h[j].at.Sub(h[i].at).Abs() <= inFlight/2; j += step {
 			if is(h[j]) {
 				return true
 			}

@@ -11,44 +11,34 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 )
 
-// circumstances are what the events show besides accusations. One of them leads the report, if it
-// explains more than so many accusations with these culprits do.
-func circumstances(events []Event, accusations int, culprits []string) (leading string, notes []string) {
+// circumstances are what the events show besides accusations. They take the place of the
+// culprits if they explain more than so many accusations with these culprits do.
+func circumstances(events []Event, accusations int, culprits []string) (faults []Fault, explain bool) {
 	streams, blocked := overStreams(events)
 	names, shared, moved := moves(events)
-	sharedOnly := len(shared) > 0 && !slices.ContainsFunc(culprits, func(name string) bool { return !slices.Contains(names, name) })
-	switch {
-	case sharedOnly:
-		leading, shared = shared[0], shared[1:]
-	case blocked > accusations:
-		leading, streams = streams[0], streams[1:]
+	explain = len(shared) > 0 && !slices.ContainsFunc(culprits, func(name string) bool { return !slices.Contains(names, name) })
+	if faults = faultsOf(SharedName, shared...); len(shared) > 0 {
+		faults[0].Members = names
 	}
-	strong := slices.Concat(
-		tally(events, Mute, reason, "OBSERVER could not send PACKETS (WORDS): look at its own network, for routes, firewall rules, full buffers and a full table of neighbours."),
-		unanswered(events),
-		tally(events, Unreachable, address, "SUBJECT did not answer CONNECTIONS: it is behind a firewall or gone, or its agent advertises an address that others cannot reach."),
-		tally(events, Unresolved, address, "The name service did not know SUBJECT, TIMES. In Kubernetes that is normal while pods start. If it goes on, correct the name, or set publishNotReadyAddresses in the headless service."),
-		tally(events, Late, both, "SUBJECT did not answer REQUESTS of OBSERVER in time that are no gossip: look there for a lack of processor time."),
-		tally(events, Misdirected, both, "OBSERVER got pings for SUBJECT, TIMES: others list that name at its address. If it had the name before its last start, this ends within minutes. If not, correct the address that SUBJECT advertises."),
-	)
-	notes = slices.Concat(strong, streams, retries(events),
-		tally(events, Refused, address, "SUBJECT refused CONNECTIONS: no agent listens there, or a firewall rejects it."),
-		shared, moved,
-		tally(events, Overwhelmed, observer, "OBSERVER did not keep up with its messages, and logged so TIMES: it lacks processor time."),
-	)
-	if leading == "" && len(notes) > 0 && (accusations == 0 || len(strong) > 0 && len(culprits) == 0) {
-		leading, notes = notes[0], notes[1:]
+	if blocked > accusations {
+		faults, streams, explain = append(faults, faultsOf(UDPBlocked, streams[0])...), streams[1:], true
 	}
-	return leading, notes
+	unpinged := Remark
+	if len(culprits) == 0 {
+		unpinged = UDPBlocked
+	}
+	return slices.Concat(faults, faultsOf(unpinged, unanswered(events)...), faultsOf(Remark, slices.Concat(streams, moved)...)), explain
 }
+
+// mostAlike is how many lines say the same of different members.
+const mostAlike = 4
 
 // few shortens lines that say the same of many.
 func few(lines []string) []string {
-	const most = 4
-	if len(lines) <= most {
+	if len(lines) <= mostAlike {
 		return lines
 	}
-	return append(lines[:most-1], fmt.Sprintf("The same is true of %d more.", len(lines)-most+1))
+	return append(lines[:mostAlike-1], fmt.Sprintf("The same is true of %d more.", len(lines)-mostAlike+1))
 }
 
 // overStreams tells of members that answered over TCP and not over UDP. Now and then that is a lost
@@ -86,14 +76,14 @@ func overStreams(events []Event) (lines []string, blocked int) {
 	return lines, blocked
 }
 
-// retries tells of members that were back when they were tried over TCP.
-func retries(events []Event) (lines []string) {
+// retries tells of members that were back when they were tried over TCP, unless a fault has told why.
+func retries(events []Event, told map[string]bool) (lines []string) {
 	tried, times := map[pair]time.Time{}, map[pair]int{}
 	for _, e := range events {
 		p := pair{e.Observer, e.Subject}
 		at, is := tried[p]
 		switch {
-		case e.Kind == Retried:
+		case e.Kind == Retried && !told[e.Subject]:
 			tried[p] = e.At
 		case is && e.Kind == Returned && e.At.Sub(at) <= 2*time.Second:
 			times[p]++
@@ -138,6 +128,9 @@ func unanswered(events []Event) (lines []string) {
 		case e.Running: // of a trial, which tells of no first listing
 			return nil
 		case e.Observer == e.Subject:
+		case !is && (e.Kind == Accused || e.Kind == Failed || e.Kind == Left): // it was listed before the events begin
+			listed[p], first[p] = e.At, true
+			all[e.Observer]++
 		case e.Kind == Returned && !is:
 			listed[p] = e.At
 			all[e.Observer]++
@@ -156,25 +149,3 @@ func unanswered(events []Event) (lines []string) {
 	}
 	return few(lines)
 }
-
-// tally says how often something of a kind happened, for each pair of members, or of whatever the key is.
-func tally(events []Event, kind Kind, key func(Event) (string, string), text string) (lines []string) {
-	times := map[pair]int{}
-	for _, e := range events {
-		if e.Kind == kind {
-			a, b := key(e)
-			times[pair{a, b}]++
-		}
-	}
-	for _, p := range slices.SortedFunc(maps.Keys(times), func(a, b pair) int { return cmp.Or(cmp.Compare(a.of, b.of), cmp.Compare(a.by, b.by)) }) {
-		n := times[p]
-		lines = append(lines, sentence(strings.NewReplacer("OBSERVER", p.by, "SUBJECT", p.of, "WORDS", p.of, "TIMES", number.Counted(n, "time"),
-			"CONNECTIONS", number.Counted(n, "connection"), "PACKETS", number.Counted(n, "packet"), "REQUESTS", number.Counted(n, "request")).Replace(text)))
-	}
-	return few(lines)
-}
-
-func both(e Event) (string, string)     { return e.Observer, e.Subject }
-func address(e Event) (string, string)  { return "", e.Subject }
-func observer(e Event) (string, string) { return e.Observer, "" }
-func reason(e Event) (string, string)   { return e.Observer, e.Words }

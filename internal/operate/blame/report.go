@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/table"
@@ -13,8 +14,10 @@ import (
 
 // Report says who is to blame.
 type Report struct {
-	// Verdict names the likely culprits and why.
+	// Verdict has a line for each fault, or says that there is none.
 	Verdict string `json:"verdict"`
+	// Faults are all that were found, the worst first.
+	Faults []Fault `json:"faults"`
 	// Culprits are the members that explain most wrong accusations, the worst first.
 	Culprits []string `json:"culprits"`
 	// Rows hold each accusation once.
@@ -27,7 +30,6 @@ type Report struct {
 	Notes []string `json:"notes,omitempty"`
 
 	known bool // who ran
-	quiet bool // the verdict tells of no accusation and no cause, so a warning may take its place
 }
 
 // finding is what the verdict rests on.
@@ -41,6 +43,7 @@ type finding struct {
 	accusers  []string // of the only log's author, where they may be all others there are
 	brief     []string // who were declared failed and soon back, where no accuser is known
 	deaf      burst    // a member that got no answer from several at once
+	twoSided  bool     // the only log's author accused others and was accused
 	denier    string   // who denied an accusation, where none was seen
 }
 
@@ -61,15 +64,22 @@ const (
 )
 
 // Judge finds out who is to blame for what the events tell, which are in the order of time.
-// The story is about a member, or if that is empty, about the worst culprit.
-func Judge(events []Event, about string) Report {
+// The story is about a member, or if that is empty, about the worst culprit. Faults that
+// are known from elsewhere take their place among those that it finds.
+func Judge(events []Event, about string, known ...Fault) Report {
 	all := settle(events)
 	g := graphOf(events, all)
 	r := Report{Culprits: []string{}, Rows: []Row{}, known: slices.ContainsFunc(events, func(e Event) bool { return e.Running })}
-	f := finding{side: g.cut(), deaf: atOnce(all), author: g.author(), outcomes: outcomes(all), brief: brieflyAway(all)}
+	f := finding{side: g.cut(), deaf: atOnce(all), author: g.author(), brief: brieflyAway(all)}
 	f.most, _ = g.worst()
 	if f.side == nil {
 		f.worst = g.culprits()
+	}
+	if !r.known && len(f.worst) > 0 {
+		f.twoSided = f.worst[0].name == f.author && f.worst[0].accused > 0 && f.worst[0].accusers > 0
+		if f.worst = g.vet(f.worst, all); len(f.worst) == 0 && f.author == "" {
+			f.side = g.sides()
+		}
 	}
 	if accusers, unclear := g.fewAccuse(f.author); unclear && len(f.worst) == 0 {
 		f.accusers = accusers
@@ -77,7 +87,7 @@ func Judge(events []Event, about string) Report {
 	for _, s := range f.worst {
 		r.Culprits = append(r.Culprits, s.name)
 	}
-	if len(f.worst) > 0 || f.side != nil || r.known {
+	if len(f.worst) > 0 || f.side != nil || r.known || f.twoSided || f.deaf.wrong && 2*len(f.deaf.of) < g.wrong() {
 		f.deaf = burst{}
 	} else if f.deaf.wrong {
 		r.Culprits = append(r.Culprits, f.deaf.by)
@@ -107,15 +117,23 @@ func Judge(events []Event, about string) Report {
 	if len(all) == 0 {
 		f.denier = firstDenier(events)
 	}
-	r.Verdict = sentence(r.verdict(f))
-	leading, notes := circumstances(events, len(all), slices.Concat(r.Culprits, f.side))
-	r.quiet = len(r.Rows) == 0 && leading == ""
-	if r.Notes = notes; leading != "" {
-		if len(all) > 0 {
-			r.Notes = append(notes, r.Verdict)
+	faults, explain := circumstances(events, len(all), slices.Concat(r.Culprits, f.side))
+	faults = slices.Concat(known, faults)
+	if !r.known {
+		doubted := slices.Concat(r.Culprits, f.side)
+		if f.twoSided {
+			doubted = append(doubted, f.author)
 		}
-		r.Verdict = leading
-	} else if len(r.Culprits) == 0 && f.side == nil && !r.known && !g.allTell {
+		faults = append(faults, absences(events, faults, doubted)...)
+	}
+	faults = append(faults, faultsOf(Remark, retries(events, membersOf(faults))...)...)
+	f.outcomes = outcomes(all, membersOf(faults))
+	accusations := Fault{Kind: r.kind(f, g), Members: r.Culprits, Evidence: Sentence(r.verdict(f))}
+	if explain && len(all) > 0 {
+		accusations.Kind = Remark
+	}
+	r.state(faults, accusations)
+	if len(r.Culprits) == 0 && f.side == nil && !r.known && !g.allTell && !explain && (f.outcomes != "" || accusations.Kind == Unclear) {
 		r.Next = further(events, all, g.tells)
 	}
 	if about == "" && len(r.Culprits) > 0 {
@@ -125,10 +143,55 @@ func Judge(events []Event, about string) Report {
 	return r
 }
 
-// firstDenier is the first member that refuted; empty if none did.
+// kind is the fault that the accusations show; none if no accusation is known to be wrong.
+func (r Report) kind(f finding, g *graph) FaultKind {
+	switch {
+	case f.side != nil:
+		return Cut
+	case len(f.worst) > 0 && !r.known && !slices.ContainsFunc(f.worst, func(s suspect) bool { return g.tells[s.name] || s.accused > 0 }):
+		return Flapping
+	case len(r.Culprits) > 0:
+		return Slow
+	case f.deaf.by != "" || f.denier != "" || slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Wrong > 0 }):
+		return Unclear
+	}
+	return ""
+}
+
+// state puts the faults in order and writes the verdict. It says that nobody was accused only if
+// there is nothing else to say.
+func (r *Report) state(faults []Fault, accusations Fault) {
+	if accusations.Kind != "" {
+		faults = append(faults, accusations)
+	}
+	slices.SortStableFunc(faults, func(a, b Fault) int { return a.Kind.rank() - b.Kind.rank() })
+	var lines []string
+	r.Faults = []Fault{}
+	for _, f := range faults {
+		if f.Kind == Remark && len(lines)+len(r.Rows) > 0 {
+			r.Notes = append(r.Notes, f.Evidence)
+			continue
+		}
+		if lines = append(lines, f.Evidence); f.Kind != Remark {
+			f.Members = append([]string{}, f.Members...)
+			r.Faults = append(r.Faults, f)
+		}
+	}
+	if accusations.Kind == "" && (len(lines) == 0 || len(r.Rows) > 0) {
+		lines = append(lines, accusations.Evidence)
+	}
+	r.Verdict = strings.Join(lines, "\n")
+}
+
+// firstDenier is the first member that refuted and had not just started; empty if none did.
 func firstDenier(events []Event) string {
+	started := map[string]time.Time{}
 	for _, e := range events {
-		if e.Kind == Refuted || e.Kind == RefutedDeath {
+		at, is := started[e.Subject]
+		switch {
+		case e.Kind == Started:
+			started[e.Subject] = e.At
+		case (e.Kind == Refuted || e.Kind == RefutedDeath) && (!is || e.At.Sub(at) > afterStart):
 			return e.Subject
 		}
 	}
@@ -163,12 +226,14 @@ func (r Report) verdict(f finding) string {
 		return f.deaf.String()
 	case sum.Wrong == 0 && r.known:
 		return "Nobody was accused wrongly: " + f.outcomes
+	case sum.Wrong == 0 && f.outcomes == "":
+		return "Nobody is known to have been accused wrongly."
 	case sum.Wrong == 0:
 		return "Nobody is known to have been accused wrongly: " + f.outcomes
 	case f.side != nil:
-		return fmt.Sprintf("The network was cut: %s accused the others and were accused by them, but never each other.", list(f.side))
+		return fmt.Sprintf("The network was cut: %s accused the others and were accused by them, but never each other.", List(f.side))
 	case n > 0:
-		verdict := fmt.Sprintf("%s are the likely culprits.", list(r.Culprits))
+		verdict := fmt.Sprintf("%s are the likely culprits.", List(r.Culprits))
 		they, look := "They explain", "Look there for a lack of processor time, long pauses, lost packets and restarts."
 		if n == 1 {
 			verdict = fmt.Sprintf("%s is the likely culprit: %s.", f.worst[0].name, f.worst[0].evidence())
@@ -189,13 +254,18 @@ func (r Report) verdict(f finding) string {
 	case unnamed == sum.Wrong:
 		return fmt.Sprintf("%s declared failed wrongly, and nothing here tells by whom. Look for `Marking NAME as failed` in the logs of other members.", were(accused))
 	case f.accusers != nil:
-		return fmt.Sprintf("Only %s accused %s, %s in all. If the group has more members, look there: others would have accused a slow one, too. If it has not, either may be slow.", list(f.accusers), f.author, number.Counted(sum.Wrong, "time"))
+		return fmt.Sprintf("Only %s accused %s, %s in all. If the group has more members, look there: others would have accused a slow one, too. If it has not, either may be slow.", List(f.accusers), f.author, number.Counted(sum.Wrong, "time"))
+	case f.twoSided:
+		return fmt.Sprintf("Either %s is slow, or the network loses packets for all members: %s. One log cannot tell; in another member's, look whether it accuses only that one.", f.author, f.most.evidence())
 	case len(names) == 2 && sum.Wrong >= fewest:
-		return fmt.Sprintf("%s: one of them is slow, or the path between them. A third member's log would tell.", list(slices.Sorted(maps.Keys(names))))
+		return fmt.Sprintf("%s: one of them is slow, or the path between them. A third member's log would tell.", List(slices.Sorted(maps.Keys(names))))
 	case sum.Wrong < 3*fewest:
 		most := ""
 		if f.author == "" && f.most.wrong > f.most.next {
 			most = fmt.Sprintf(", %d of them by or of %s", f.most.wrong, f.most.name)
+		}
+		if f.author != "" {
+			most = ", and one log alone cannot tell whose fault that is"
 		}
 		return fmt.Sprintf("Too little to name a culprit: %s%s.", number.Counted(sum.Wrong, "wrong accusation"), most)
 	}
@@ -216,13 +286,16 @@ func brieflyAway(all []*accusation) (names []string) {
 	return slices.Compact(names)
 }
 
-// outcomes tells what had become of those who were accused, and not wrongly.
-func outcomes(all []*accusation) string {
+// outcomes tells what had become of those who were accused, and not wrongly, unless a fault has told it.
+func outcomes(all []*accusation, told map[string]bool) string {
 	of := map[string]*accusation{}
 	for _, a := range all {
-		if was := of[a.of]; !a.wrong && (was == nil || a.outcome != gone || was.outcome == gone && a.declared) {
+		if was := of[a.of]; !a.wrong && !told[a.of] && (was == nil || a.outcome != gone || was.outcome == gone && a.declared) {
 			of[a.of] = a
 		}
+	}
+	if len(of) == 0 {
+		return ""
 	}
 	with := map[string][]string{}
 	many := map[outcome]int{}
@@ -254,9 +327,9 @@ func outcomes(all []*accusation) string {
 	return text
 }
 
-// sentence begins with a capital, unless it begins with a member's own name.
-func sentence(s string) string {
-	for _, ours := range []string{thisAgent, "member ", "members "} {
+// Sentence begins with a capital, unless it begins with a member's own name.
+func Sentence(s string) string {
+	for _, ours := range []string{"the writer of ", "member ", "members "} {
 		if strings.HasPrefix(s, ours) {
 			return strings.ToUpper(s[:1]) + s[1:]
 		}
@@ -321,8 +394,8 @@ func some(names []string) string {
 	return number.Counted(len(names), "member")
 }
 
-// list names members: "a, b and c". Of many it names the first.
-func list(names []string) string {
+// List names members: "a, b and c". Of many it names the first.
+func List(names []string) string {
 	if len(names) == 1 {
 		return names[0]
 	}

@@ -111,7 +111,11 @@ func clock(events []Event) func(Event) string {
 		layout += ".000"
 	}
 	if first, last := events[0].At, events[len(events)-1].At; first.Format(time.DateOnly) != last.In(first.Location()).Format(time.DateOnly) {
-		layout = time.DateOnly + " " + layout
+		date := time.DateOnly
+		if first.Year() < 1000 { // the log does not tell it
+			date = "Jan _2"
+		}
+		layout = date + " " + layout
 	}
 	return func(e Event) string {
 		if e.At.Year() == 1 {

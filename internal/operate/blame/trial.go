@@ -98,7 +98,7 @@ func (t *Trial) Report() Report {
 		return r
 	}
 	for _, words := range slices.Sorted(maps.Keys(t.faults)) {
-		who := list(t.faults[words])
+		who := List(t.faults[words])
 		if len(t.faults[words]) > 1 {
 			who = "each of " + who
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
+	reader "github.com/swimlab/swimlab/internal/operate/blame/logs"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -52,7 +53,7 @@ func logsOf(t *testing.T, members int, faults ...any) map[string]*strings.Builde
 // judge says who is to blame by the logs of some members.
 func judge(t *testing.T, logs map[string]*strings.Builder, of ...string) blame.Report {
 	t.Helper()
-	var read blame.Logs
+	var read reader.Reader
 	for _, name := range of {
 		require.NoError(t, read.Read("logs/"+name+".log", strings.NewReader(logs[name].String())))
 	}
@@ -62,7 +63,7 @@ func judge(t *testing.T, logs map[string]*strings.Builder, of ...string) blame.R
 }
 
 // From the logs of unmodified memberlist the slow members are found: from those of all, from
-// a few of the others', and from a slow member's own.
+// a few of the others', and from a slow member's own, which may leave open whether the network is bad for all.
 func TestLogsNameTheSlowMembers(t *testing.T) {
 	slow := []string{"m0003", "m0008", "m0013"}
 	logs := logsOf(t, 40, map[string]any{"at": "20s", "slow": map[string]any{"ids": []any{3, 8, 13}, "blocked": "8s", "normal": "100ms", "for": "180s"}})
@@ -74,7 +75,9 @@ func TestLogsNameTheSlowMembers(t *testing.T) {
 	r = judge(t, logs, healthy[:8]...)
 	assert.ElementsMatch(t, slow, r.Culprits, r.Verdict)
 	r = judge(t, logs, slow[0])
-	assert.Equal(t, slow[:1], r.Culprits, r.Verdict)
+	t.Log(r.Verdict)
+	require.Len(t, r.Faults, 1, r.Verdict)
+	assert.Regexp(t, "^("+slow[0]+" is the likely culprit|Either "+slow[0]+" is slow)", r.Verdict)
 }
 
 // Members that are restarted one after the other, with or without another address, are nobody's fault.

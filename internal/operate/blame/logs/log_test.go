@@ -1,9 +1,6 @@
-package blame_test
+package logs_test
 
 import (
-	"bytes"
-	"compress/gzip"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -11,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/logs"
 )
 
 // The same accusation as agents of many versions log it, with what collectors put around it.
@@ -35,7 +33,7 @@ func TestALineIsReadInWhateverFormItIsFound(t *testing.T) {
 		"Kubernetes' own files":     {"ada.log", "2026-12-18T12:00:05.012345678Z stderr F 2026-12-18T12:00:05.012Z [INFO]  agent: " + says},
 		"kubectl logs --prefix":     {"", "[pod/ada/consul] 2026-12-18T12:00:05.012Z [INFO]  agent: " + says},
 		"grep in several files":     {"", "agents/ada.log:    2026/12/18 12:00:05 [INFO] " + says},
-		"coloured":                  {"ada.log", "\x1b[0;32m2026-12-18T12:00:05.012Z \x1b[1m[INFO]\x1b[0m  agent: " + says + "\x1b[0m"},
+		"colours within JSON":       {"ada.log", `{"log":"\u001b[0;32m2026-12-18T12:00:05.012Z \u001b[1m[INFO]\u001b[0m  agent: ` + says + `\u001b[0m"}`},
 		"lines that end as Windows": {"ada.log", "    2026/12/18 12:00:05 [INFO] " + says + "\r"},
 	} {
 		t.Run(what, func(t *testing.T) {
@@ -74,30 +72,21 @@ func TestAnAgentTellsOfItsStart(t *testing.T) {
 // What was not understood is counted, and a file without a single line about members is an
 // error that says which have some.
 func TestWhatIsNotUnderstoodIsSaid(t *testing.T) {
-	r := read(t, map[string]string{"ada.log": "2026/12/18 12:00:05 [INFO] serf: EventMemberJoin: bert 10.0.0.2\n2026/12/18 12:00:05 [WARN] memberlist: Something new about bert\nraft: elected\n"}, "")
-	assert.Equal(t, []string{`Read 3 lines of 1 agent, 1 of them about members. The lines of ada.log do not say whose they are, and are taken for one agent's. Not understood: 1 more of memberlist or Serf, such as "2026/12/18 12:00:05 [WARN] memberlist: Something new about bert".`}, r.Notes)
-	var logs blame.Logs
-	require.NoError(t, logs.Read("raft.log", strings.NewReader("raft: elected\n")))
-	_, err := logs.Report("")
+	r := read(t, map[string]string{"ada.log": "2026/12/18 12:00:05 [INFO] serf: EventMemberJoin: bert 10.0.0.2\n2026/12/18 12:00:05 [INFO] memberlist: Something new about bert\nraft: elected\n"}, "")
+	assert.Equal(t, []string{`Read 3 lines of 1 agent, 1 of them about members. The lines of ada.log do not say whose they are, and are taken for one agent's. Not understood: 1 more of memberlist or Serf, such as "memberlist: Something new about bert".`}, r.Notes)
+	var reader logs.Reader
+	require.NoError(t, reader.Read("raft.log", strings.NewReader("raft: elected\n")))
+	_, err := reader.Report("")
 	assert.ErrorContains(t, err, "1 line, and none about members; want the log of an agent")
-}
-
-func TestCompressedLogsAreRead(t *testing.T) {
-	var packed bytes.Buffer
-	w := gzip.NewWriter(&packed)
-	fmt.Fprintln(w, "2026/12/18 12:00:05 [INFO] memberlist: Suspect bert has failed, no acks received")
-	require.NoError(t, w.Close())
-	r := read(t, map[string]string{"ada.log.2.gz": packed.String()}, "")
-	assert.Equal(t, []string{"ada"}, r.Rows[0].Accusers)
 }
 
 func read(t *testing.T, files map[string]string, about string) blame.Report {
 	t.Helper()
-	var logs blame.Logs
+	var reader logs.Reader
 	for name, text := range files {
-		require.NoError(t, logs.Read(name, strings.NewReader(text)))
+		require.NoError(t, reader.Read(name, strings.NewReader(text)))
 	}
-	r, err := logs.Report(about)
+	r, err := reader.Report(about)
 	require.NoError(t, err)
 	return r
 }

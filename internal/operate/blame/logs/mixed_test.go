@@ -1,4 +1,4 @@
-package blame_test
+package logs_test
 
 import (
 	"strings"
@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/logs"
 )
 
 // A file in which several members' lines lack the host's name is nobody's log, and the error says why.
@@ -15,21 +15,21 @@ func TestAFileOfSeveralMembersIsNobodysLog(t *testing.T) {
 	consul := func(role, text string) string {
 		return "2026-12-22T09:14:02.113Z [INFO]  agent." + role + ".memberlist.lan: memberlist: " + text + "\n"
 	}
+	later := func(minute, next, line string) string { return strings.Replace(line, minute, next, 1) }
 	const own = "2026/12/22 09:14:02 [WARN] memberlist: Refuting an alive message for 'NAME' (10.0.0.1:7946)\n"
 	const suspect = "Suspect app-17 has failed, no acks received"
 	for what, c := range map[string]struct{ text, says string }{
 		"it suspects itself":          {log(t, "09:14:02 suspect app-17,09:14:05 suspect all"), "line 2 accuses all, whose log this would be"},
 		"it suspects its own name":    {"Node name: 'ada'\n" + log(t, "09:14:02 suspect ada"), "line 2 accuses ada, whose log this would be"},
-		"it has two names":            {strings.ReplaceAll(own, "NAME", "ada") + strings.ReplaceAll(own, "NAME", "bert"), "line 2 is by bert, and those before by ada"},
-		"servers and clients":         {consul("server", suspect) + consul("client", suspect) + consul("server", suspect), "line 3 is by a server, and the one before by a client"},
+		"it has two names":            {strings.ReplaceAll(own, "NAME", "ada") + strings.ReplaceAll(own, "NAME", "bert"), "line 2 is by bert, and others by ada"},
+		"servers and clients":         {consul("server", suspect) + later("14:", "15:", consul("client", suspect)) + later("14:", "16:", consul("server", suspect)), "line 3 follows lines by a server and by a client in turn"},
 		"two probe at once":           {log(t, "09:14:02 suspect app-17,09:14:02 suspect db-02"), "line 2 accuses db-02 0s after app-17, and an agent probes one member a second"},
-		"one behind the other":        {log(t, "09:14:02 join app-17,09:20:00 join db-02") + log(t, "09:14:12 join app-17"), "line 3 goes back to 09:14:12, which lines before it have passed"},
-		"sorted by time":              {log(t, "09:14:02 suspect ada,09:14:05 fail ada,09:14:05 fail ada,09:14:07 join ada,09:14:07 join ada,09:15:02 suspect ada,09:15:05 fail ada,09:15:05 fail ada,09:16:02 suspect ada"), "line 9 comes after others that are there twice"},
+		"one behind the other":        {log(t, "09:14:02 fail app-17,09:20:00 join app-17") + log(t, "09:14:03 fail app-17"), "line 3 lists app-17 as failed again"},
+		"sorted by time":              {log(t, "09:14:02 suspect ada,09:14:05 fail ada,09:14:05 fail ada,09:14:07 join ada,09:14:07 join ada,09:15:02 suspect ada,09:15:05 fail ada,09:15:05 fail ada,09:16:02 suspect ada"), "line 8 is there twice"},
 		"two list the same as failed": {log(t, "09:14:02 fail app-17,09:14:03 fail app-17"), "line 2 lists app-17 as failed again"},
 	} {
 		t.Run(what, func(t *testing.T) {
-			var logs blame.Logs
-			err := logs.Read("all.log", strings.NewReader(c.text))
+			_, err := report(map[string]string{"all.log": c.text})
 			assert.ErrorContains(t, err, c.says)
 			assert.ErrorContains(t, err, "several members wrote this file; want a file a member, or host names before the lines, as journalctl prints them")
 		})
@@ -58,21 +58,24 @@ func TestEachStartTellsWhoseTheLinesAfterItAre(t *testing.T) {
 	assert.Equal(t, []string{"ada", "bert"}, read(t, map[string]string{"all.log": text}, "").Rows[0].Accusers)
 }
 
-// A culprit that nobody but its file names may be called otherwise.
-func TestACulpritThatIsAFilesNameIsSaidToBe(t *testing.T) {
-	accused := "12:00:05 suspect bert,12:00:09 mark bert,12:00:09 fail bert,12:00:10 join bert,12:01:05 suspect cleo,12:01:09 mark cleo,12:01:09 fail cleo,12:01:10 join cleo," +
-		"12:02:05 suspect dora,12:02:09 mark dora,12:02:09 fail dora,12:02:10 join dora"
-	const says = "No line mentions incident: that is the file's name."
-	r := read(t, map[string]string{"incident.log": log(t, accused)}, "")
-	require.Equal(t, []string{"incident"}, r.Culprits)
-	assert.Contains(t, r.Verdict, says)
-	r = read(t, map[string]string{"incident.log": log(t, accused), "bert.log": log(t, "12:00:00 join incident")}, "")
-	require.Equal(t, []string{"incident"}, r.Culprits)
-	assert.NotContains(t, r.Verdict, "file's name")
-	named := blame.Logs{Name: "incident"}
+// A file's name is no culprit, unless the logs have that name or names like it.
+func TestAFileIsNoCulprit(t *testing.T) {
+	accused := "12:00:05 suspect db-1,12:00:09 mark db-1,12:00:09 fail db-1,12:00:10 join db-1,12:01:05 suspect db-2,12:01:09 mark db-2,12:01:09 fail db-2,12:01:10 join db-2," +
+		"12:02:05 suspect db-3,12:02:09 mark db-3,12:02:09 fail db-3,12:02:10 join db-3"
+	r := read(t, map[string]string{"incident-7.log": log(t, accused)}, "")
+	assert.Empty(t, r.Culprits)
+	assert.Empty(t, r.Faults[0].Members)
+	assert.Contains(t, r.Verdict, "The writer of incident-7.log is the likely culprit")
+	assert.Contains(t, r.Verdict, "--name")
+	for _, file := range []string{"consul.log", "export.csv", "db-3141.log", "server-1.log"} {
+		assert.Empty(t, read(t, map[string]string{file: log(t, accused)}, "").Culprits, file)
+	}
+	assert.Contains(t, read(t, map[string]string{"web-7.log": log(t, accused)}, "").Verdict, "No line mentions web-7: that is the file's name.")
+	assert.Equal(t, []string{"db-7"}, read(t, map[string]string{"db-7.log": log(t, accused)}, "").Culprits)
+	assert.Equal(t, []string{"ada"}, read(t, map[string]string{"ada.log": log(t, accused), "db-1.log": log(t, "12:00:00 join ada")}, "").Culprits)
+	named := logs.Reader{Name: "ada"}
 	require.NoError(t, named.Read("x.log", strings.NewReader(log(t, accused))))
 	r, err := named.Report("")
 	require.NoError(t, err)
-	assert.Contains(t, r.Verdict, "incident is the likely culprit")
-	assert.NotContains(t, r.Verdict, "file's name", "the user says so")
+	assert.Equal(t, []string{"ada"}, r.Culprits)
 }

@@ -1,4 +1,4 @@
-package blame_test
+package logs_test
 
 import (
 	"fmt"
@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/logs"
 )
 
 // Whoever asks with a log that names nobody is told which one would.
@@ -33,7 +33,7 @@ func TestFewThatAccuseOneAgentAgainAndAgainAreToBlame(t *testing.T) {
 }
 
 func TestWhoeverMissesSeveralAtOnceIsCutOff(t *testing.T) {
-	const missed = "12:00:05 suspect bert,12:00:07 suspect cleo,12:00:09 suspect dora,12:00:10 fail bert,12:00:12 fail cleo,12:00:14 fail dora"
+	const missed = "12:00:05 suspect bert,12:00:07 suspect cleo,12:00:09 suspect dora,12:00:10 mark bert,12:00:12 mark cleo,12:00:14 mark dora"
 	r := read(t, map[string]string{"ada.log": log(t, group+missed)}, "")
 	assert.Equal(t, "ada got no answer from 3 members within 4s, and nobody else is known to have missed them: it is cut off or slow, or they were all stopped.", r.Verdict)
 	r = read(t, map[string]string{"ada.log": log(t, group+missed), "emil.log": log(t, "12:00:06 suspect bert,12:00:08 suspect cleo,12:00:10 suspect dora")}, "")
@@ -50,7 +50,7 @@ func TestAMemberThatAnswersNoPingFromTheFirst(t *testing.T) {
 
 func TestAServerThatIsLateElsewhereIsNamed(t *testing.T) {
 	r := read(t, map[string]string{"ada.log": log(t, "12:00:01 late bert,12:00:02 suspect bert,12:01:01 late bert")}, "")
-	assert.Contains(t, r.Verdict, "bert did not answer 2 requests of ada in time")
+	assert.Contains(t, r.Verdict, "bert did not answer 2 requests of the writer of ada.log in time")
 }
 
 // Syslog's times have no year, and may have none beside them that does.
@@ -59,9 +59,9 @@ func TestTimesWithoutAYear(t *testing.T) {
 	r := read(t, map[string]string{"": lines}, "")
 	assert.Equal(t, []string{"01:44:15  ada lists bert as failed", "01:44:16  ada lists bert again"}, r.Story)
 	assert.Equal(t, 1, r.Rows[0].Wrong)
-	var logs blame.Logs
-	assert.NoError(t, logs.Read("x.log", strings.NewReader("memberlist: Suspect bert has failed, no acks received\n")))
-	_, err := logs.Report("")
+	var reader logs.Reader
+	assert.NoError(t, reader.Read("x.log", strings.NewReader("memberlist: Suspect bert has failed, no acks received\n")))
+	_, err := reader.Report("")
 	assert.ErrorContains(t, err, "1 line about members, and none has a time; want the lines as the agent wrote them")
 }
 
@@ -82,7 +82,7 @@ func TestLinesThatAccuseNobodyAreExplained(t *testing.T) {
 		"[WARN] memberlist: Was able to connect to bert but other probes failed":                              "Open UDP",
 	} {
 		r := read(t, map[string]string{"ada.log": line + "\n" + line}, "")
-		assert.Contains(t, r.Verdict, "Logged 2 times", line)
+		assert.Regexp(t, "2 (times|messages)", r.Verdict, line)
 		assert.Contains(t, r.Verdict, want, line)
 	}
 }

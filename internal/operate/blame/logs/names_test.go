@@ -1,4 +1,4 @@
-package blame_test
+package logs_test
 
 import (
 	"strings"
@@ -14,7 +14,7 @@ func TestAMoveIsToldFromTwoAgentsWithOneName(t *testing.T) {
 		"it is silent minutes later":       {"12:00:05 claim bert,12:04:35 suspect bert,12:04:39 fail bert", "Two agents call themselves bert"},
 		"listed by turns":                  {"12:00:05 fail bert,12:00:50 move bert,12:01:50 fail bert,12:02:50 join bert", "Two agents call themselves bert"},
 		"the log ends too soon":            {"12:00:05 claim bert", "bert turned up at another address, 10.0.0.9:7946. If another agent still runs at the old one, give each a name of its own. If not, it was moved"},
-		"moved":                            {"12:00:05 claim bert,12:00:09 suspect bert,12:00:13 fail bert,12:00:20 claim bert,12:01:50 claim bert,12:02:00 move bert", "Nobody is known to have been accused wrongly: bert came back at another address"},
+		"moved":                            {"12:00:05 claim bert,12:00:09 suspect bert,12:00:13 fail bert,12:00:20 claim bert,12:01:50 claim bert,12:02:00 move bert", "At 12:02:00, bert came back at another address"},
 	} {
 		t.Run(what, func(t *testing.T) {
 			assert.Contains(t, read(t, map[string]string{"ada.log": log(t, group+c.events)}, "").Verdict, c.says)

@@ -1,4 +1,4 @@
-package blame_test
+package logs_test
 
 import (
 	"fmt"
@@ -47,13 +47,14 @@ func TestARestartIsNobodysFault(t *testing.T) {
 		"away for seconds": {"12:00:05 suspect bert,12:00:09 confirm bert,12:00:09 fail bert,12:00:20 join bert", "bert was away for 15s. If that was no restart, look there", ""},
 		"several, one after the other": {
 			"12:00:05 suspect bert,12:00:09 fail bert,12:00:20 join bert,12:05:05 suspect cleo,12:05:09 fail cleo,12:05:20 join cleo,12:10:05 suspect dora,12:10:09 fail dora,12:10:20 join dora",
-			"3 members were away for 15s. If", "",
+			"Probably a rolling restart: from 12:00:09 on, 3 members were away once each", "",
 		},
-		"still away": {"12:00:05 suspect bert,12:00:09 confirm bert,12:00:09 fail bert", "bert had not come back by the end, and others got no answer either.", ""},
+		"still away": {"12:00:05 suspect bert,12:00:09 confirm bert,12:00:09 fail bert", "bert is down where the logs end: it was declared failed at 12:00:09", ""},
 	} {
 		t.Run(what, func(t *testing.T) {
 			r := read(t, map[string]string{"ada.log": log(t, group+c.ada)}, "")
-			assert.Contains(t, r.Verdict, "Nobody is known to have been accused wrongly: "+c.says)
+			assert.Contains(t, r.Verdict, "Nobody is known to have been accused wrongly")
+			assert.Contains(t, r.Verdict, c.says)
 			assert.Empty(t, r.Culprits)
 			assert.Contains(t, strings.Join(r.Story, "\n"), c.story)
 		})
@@ -72,7 +73,7 @@ func TestAnAlertmanagerThatWasRestarted(t *testing.T) {
 		line("14.000", "received=NotifyLeave node="+was+" addr=10.0.0.1:9094")
 	for at, text := range map[string]string{"12:00:12.250": before + after, "12:00:14.000": after} {
 		r := read(t, map[string]string{"am-0.log": text}, "")
-		assert.Equal(t, "Nobody is known to have been accused wrongly: 10.0.0.1:9094 was started again.", r.Verdict)
+		assert.Equal(t, "At "+at+", 10.0.0.1:9094 was started again.\nNobody is known to have been accused wrongly.", r.Verdict)
 		assert.Contains(t, r.Story, at+"  10.0.0.1:9094 was started again")
 	}
 }
@@ -134,7 +135,7 @@ func TestOneLostDatagramIsNoFirewall(t *testing.T) {
 func TestAHostThatCannotSendIsNamed(t *testing.T) {
 	line := "2026/12/18 12:00:05 [ERR] memberlist: Failed to send ping: write udp [::]:7946->10.0.0.7:7946: sendto: operation not permitted\n"
 	r := read(t, map[string]string{"ada.log": line + line + log(t, "12:00:06 suspect bert")}, "")
-	assert.Contains(t, r.Verdict, "ada could not send 2 packets (operation not permitted): look at its own network")
+	assert.Contains(t, r.Verdict, "The writer of ada.log could not send 2 packets (operation not permitted): look at its own network")
 }
 
 func TestAnAddressWithoutAnAgentIsNamed(t *testing.T) {

@@ -1,4 +1,4 @@
-package blame_test
+package logs_test
 
 import (
 	"math/rand/v2"
@@ -20,7 +20,8 @@ func TestTheAccusersLogLeavesARefutationStanding(t *testing.T) {
 	logs["app-17.log"] = log(t, "09:14:04 suspect web-08")
 	both := read(t, logs, "")
 	assert.Equal(t, alone.Rows, both.Rows)
-	assert.Equal(t, alone.Verdict, both.Verdict)
+	assert.Contains(t, alone.Verdict, "1 wrong accusation, and one log alone cannot tell")
+	assert.Equal(t, "Too little to name a culprit: 1 wrong accusation.", both.Verdict)
 	assert.Equal(t, 1, both.Rows[0].Refuted)
 }
 

@@ -1,0 +1,262 @@
+package envelope
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Stamp is a time, and how much of it the line tells. What lacks a zone is given in UTC.
+type Stamp struct {
+	At    time.Time
+	Known Known
+}
+
+// Known is how much of a time is known. More is greater.
+type Known uint8
+
+// The degrees of [Known].
+const (
+	Untimed   Known = iota
+	Ambiguous       // day and month could be swapped, as in 03/04/2026; read with the month first
+	Yearless        // the year is [NoYear], and there is no zone
+	Zoneless
+	Complete
+)
+
+// NoYear is the year of times without one. It is a leap year.
+const NoYear = 4
+
+// cursor reads the parts of a time. After a mismatch it stays bad.
+type cursor struct {
+	rest string
+	bad  bool
+}
+
+func (c *cursor) skip(prefix string) (found bool) {
+	c.rest, found = strings.CutPrefix(c.rest, prefix)
+	return found
+}
+
+func (c *cursor) oneOf(chars string) byte {
+	if c.rest == "" || strings.IndexByte(chars, c.rest[0]) < 0 {
+		c.bad = true
+		return 0
+	}
+	char := c.rest[0]
+	c.rest = c.rest[1:]
+	return char
+}
+
+func (c *cursor) number(fewest, most int) (value int) {
+	n := min(digits(c.rest), most)
+	for _, digit := range []byte(c.rest[:n]) {
+		value = 10*value + int(digit-'0')
+	}
+	c.rest, c.bad = c.rest[n:], c.bad || n < fewest
+	return value
+}
+
+// abbreviation returns the place, from 1, of the next three letters among names; 0 if they are not there.
+func (c *cursor) abbreviation(names string) int {
+	if len(c.rest) < 4 || c.rest[0] < 'A' || c.rest[0] > 'Z' {
+		return 0
+	}
+	at := strings.Index(names, c.rest[:3])
+	if at < 0 {
+		return 0
+	}
+	c.rest = c.rest[3:]
+	return at/3 + 1
+}
+
+const (
+	months   = "JanFebMarAprMayJunJulAugSepOctNovDec"
+	weekdays = "MonTueWedThuFriSatSun"
+)
+
+func digits(s string) (n int) {
+	for n < len(s) && s[n] >= '0' && s[n] <= '9' {
+		n++
+	}
+	return n
+}
+
+// cutStamp reads the date and time that text begins with. Without one the stamp is Untimed.
+func cutStamp(text string) (s Stamp, rest string) {
+	c := cursor{rest: text}
+	weekday := c.abbreviation(weekdays) > 0
+	if weekday {
+		c.skip(",")
+		c.oneOf(" ")
+	}
+	year, month, day, known := c.date()
+	if c.bad {
+		return Stamp{}, text
+	}
+	s = c.clock(year, month, day, known)
+	if weekday && s.Known == Yearless && c.skip(" ") && digits(c.rest) == 4 { // as date(1) and C write it
+		s = Stamp{s.At.AddDate(c.number(4, 4)-NoYear, 0, 0), Zoneless}
+	}
+	if c.bad {
+		return Stamp{}, text
+	}
+	return s, c.rest
+}
+
+func (c *cursor) date() (year, month, day int, known Known) {
+	known = Zoneless
+	switch n := digits(c.rest); n {
+	case 4: // 2026-12-25
+		year = c.number(4, 4)
+		c.oneOf("-/.")
+		month = c.number(1, 2)
+		c.oneOf("-/.")
+		day = c.number(1, 2)
+	case 1, 2: // 25/Dec/2026, 25.12.2026, 12/25/2026
+		day = c.number(1, 2)
+		separator := c.oneOf("-/. ")
+		if month = c.abbreviation(months); month == 0 {
+			if month = c.number(1, 2); separator != '.' && day <= 12 {
+				if day, month = month, day; day <= 12 && day != month {
+					known = Ambiguous
+				}
+			}
+		}
+		c.oneOf("-/. ")
+		year = c.number(4, 4)
+	case 0: // Dec 25, and Kibana's Dec 25, 2026 @
+		if month = c.abbreviation(months); month == 0 {
+			c.bad = true
+			return
+		}
+		c.oneOf(" ")
+		c.skip(" ")
+		day, year, known = c.number(1, 2), NoYear, Yearless
+		if c.skip(","); len(c.rest) > 0 && digits(c.rest[1:]) == 4 {
+			c.oneOf(" ")
+			year, known = c.number(4, 4), Zoneless
+			c.skip(" @")
+		}
+	default:
+		c.bad = true
+	}
+	c.skip(",")
+	c.oneOf("T :_")
+	c.bad = c.bad || known != Yearless && (year < 1970 || year > 2200)
+	return year, month, day, known
+}
+
+// clock reads the time of a day, and its zone.
+func (c *cursor) clock(year, month, day int, known Known) Stamp {
+	hour := c.number(1, 2)
+	c.oneOf(":")
+	minute := c.number(2, 2)
+	c.oneOf(":")
+	second, nanos := c.number(2, 2), 0
+	if len(c.rest) > 1 && (c.rest[0] == '.' || c.rest[0] == ',') && digits(c.rest[1:]) > 0 {
+		c.rest = c.rest[1:]
+		n := min(digits(c.rest), 9)
+		nanos = c.number(1, 9) * int(math.Pow10(9-n))
+		c.rest = c.rest[digits(c.rest):]
+	}
+	if c.skipWord(" PM") {
+		hour = hour%12 + 12
+	} else if c.skipWord(" AM") {
+		hour %= 12
+	}
+	zone := time.UTC
+	if offset, ok := c.zone(); ok && known == Zoneless {
+		if known = Complete; offset != 0 {
+			zone = time.FixedZone("", offset)
+		}
+	}
+	c.bad = c.bad || month < 1 || month > 12 || day < 1 || day > 31 || hour > 23 || minute > 59 || second > 60
+	if c.bad {
+		return Stamp{}
+	}
+	return Stamp{time.Date(year, time.Month(month), day, hour, minute, second, nanos, zone), known}
+}
+
+func (c *cursor) skipWord(word string) bool {
+	rest, found := strings.CutPrefix(c.rest, word)
+	if found = found && (rest == "" || !isNameByte(rest[0])); found {
+		c.rest = rest
+	}
+	return found
+}
+
+// zone reads an offset in seconds. It skips abbreviations such as CST, which stand for several zones.
+func (c *cursor) zone() (offset int, ok bool) {
+	if c.skip("Z") {
+		return 0, true
+	}
+	signed := strings.TrimPrefix(c.rest, " ")
+	if len(signed) > 2 && (signed[0] == '+' || signed[0] == '-') && (digits(signed[1:]) == 2 || digits(signed[1:]) == 4) {
+		c.rest, ok = signed[1:], true
+		offset = 3600 * c.number(2, 2)
+		if len(c.rest) > 1 && digits(c.rest[1:]) == 2 {
+			c.skip(":")
+		}
+		if offset += 60 * c.number(0, 2); signed[0] == '-' {
+			offset = -offset
+		}
+	}
+	if c.skipWord(" UTC") || c.skipWord(" GMT") {
+		return offset, true
+	}
+	if len(c.rest) > 3 && c.rest[0] == ' ' {
+		word, _, _ := strings.Cut(c.rest[1:min(len(c.rest), 7)], " ")
+		if (len(word) == 3 || len(word) == 4) && word[len(word)-1] == 'T' && word == strings.ToUpper(word) {
+			c.rest = c.rest[1+len(word):]
+		}
+	}
+	return offset, ok
+}
+
+// epoch reads seconds, milliseconds, microseconds or nanoseconds since 1970. Their number of
+// digits tells them apart, for times from 2001 to 2128.
+func epoch(text string) Stamp {
+	if digits(text) == 0 {
+		return Stamp{}
+	}
+	value, err := strconv.ParseFloat(text, 64)
+	for unit := 1.0; err == nil && unit <= 1e9; unit *= 1e3 {
+		if seconds := value / unit; seconds >= 1e9 && seconds < 5e9 {
+			return Stamp{time.UnixMicro(int64(math.Round(seconds * 1e6))).UTC(), Complete}
+		}
+	}
+	return Stamp{}
+}
+
+// findStamp returns the first date and time that stands anywhere near the start of text.
+func findStamp(text string) Stamp {
+	for i := 1; i < min(len(text), 200); i++ {
+		if (text[i] == '2' || text[i] == '1') && !isNameByte(text[i-1]) {
+			if s, _ := cutStamp(text[i:]); s.Known != Untimed {
+				return s
+			}
+		}
+	}
+	return Stamp{}
+}
+
+// addStamp takes in the time of a further layer. The inner time is the agent's own, and wins
+// unless the outer one is more complete.
+func (rec *Record) addStamp(inner Stamp) {
+	if inner.Known == Untimed {
+		return
+	}
+	rec.Relayed = rec.Relayed || rec.Known != Untimed
+	if inner.Known >= rec.Known {
+		rec.Stamp = inner
+	} else if rec.Known == Complete && inner.Known == Zoneless {
+		// A collector that was late still tells the agent's zone.
+		ahead := rec.At.Sub(inner.At)
+		zone := ahead.Round(15 * time.Minute)
+		if late := ahead - zone; late > 2*time.Second && late < 5*time.Minute {
+			rec.At = rec.At.Add(-late)
+		}
+	}
+}

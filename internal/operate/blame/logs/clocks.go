@@ -1,0 +1,161 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/operate/blame/envelope"
+)
+
+// Units of entry.at.
+const (
+	second = int64(time.Second / time.Microsecond)
+	minute = 60 * second
+	hour   = 60 * minute
+	day    = 24 * hour
+)
+
+var (
+	noYear  = time.Date(envelope.NoYear, 1, 1, 0, 0, 0, 0, time.UTC).UnixMicro()
+	leapDay = 31 + 28 // of the year, from 0
+)
+
+// dayOf is the day of the year of a time without a year, or -1 for any other time.
+func dayOf(at int64) int {
+	if at < noYear || at >= noYear+366*day {
+		return -1
+	}
+	return int((at - noYear) / day)
+}
+
+// calendar returns the time of an entry with its year. Times without one are put nearest to those
+// that have one. If none has, the logs begin after the longest run of days without a line.
+func calendar(entries []entry) func(*entry) int64 {
+	var used [366]bool
+	dated := int64(0)
+	for i := range entries {
+		if d := dayOf(entries[i].at); d >= 0 {
+			used[d] = true
+		} else {
+			dated = max(dated, entries[i].at)
+		}
+	}
+	first, longest, run := 0, 0, 0
+	for d := range 2 * len(used) {
+		if !used[d%len(used)] {
+			run++
+			continue
+		}
+		if run > longest {
+			first, longest = d%len(used), run
+		}
+		run = 0
+	}
+	year := envelope.NoYear + 1
+	if used[leapDay] && leapDay >= first {
+		year = envelope.NoYear
+	} else if used[leapDay] {
+		year = envelope.NoYear - 1
+	}
+	var shifts [366]int64
+	for d := range shifts {
+		date := time.UnixMicro(noYear + int64(d)*day).UTC()
+		in := func(year int) int64 { return date.AddDate(year-envelope.NoYear, 0, 0).UnixMicro() }
+		at := in(year)
+		if d < first {
+			at = in(year + 1)
+		}
+		if dated != 0 {
+			at = in(time.UnixMicro(dated).Year() - 1)
+			for _, next := range []int64{in(time.UnixMicro(dated).Year()), in(time.UnixMicro(dated).Year() + 1)} {
+				if abs(next-dated) < abs(at-dated) {
+					at = next
+				}
+			}
+		}
+		shifts[d] = at - date.UnixMicro()
+	}
+	return func(e *entry) int64 {
+		if d := dayOf(e.at); d >= 0 {
+			return e.at + shifts[d]
+		}
+		return e.at
+	}
+}
+
+func abs(n int64) int64 { return max(n, -n) }
+
+// checkDates refuses dates such as 03/04/2026 where the order of day and month decides that of the lines.
+func checkDates(entries []entry) error {
+	at := slices.IndexFunc(entries, func(e entry) bool { return e.known == envelope.Ambiguous })
+	if at < 0 {
+		return nil
+	}
+	e := entries[at]
+	if slices.ContainsFunc(entries, func(other entry) bool { return other.known != envelope.Untimed && other.at/day != e.at/day }) {
+		date := time.UnixMicro(e.at).UTC()
+		return fmt.Errorf("%s: line %d is of %s or of %d %s, and other lines are of other days; want dates with the year first",
+			shown(e.from.file), e.number, date.Format("2 January"), date.Month(), time.Month(date.Day()))
+	}
+	return nil
+}
+
+// orient puts the entries of one stream oldest first, if they are mostly in one order, and reports
+// whether they are. A line without a time, such as a banner, gets that of the next.
+func orient(entries []entry) (ordered bool) {
+	forward, backward, last := 0, 0, -1
+	for i, e := range entries {
+		if e.known == envelope.Untimed {
+			continue
+		}
+		if last >= 0 && e.at > entries[last].at {
+			forward++
+		} else if last >= 0 && e.at < entries[last].at {
+			backward++
+		}
+		last = i
+	}
+	if backward > forward {
+		slices.Reverse(entries)
+		forward, backward = backward, forward
+	}
+	if backward == 1 {
+		endSummerTime(entries)
+	}
+	if last < 0 {
+		return true
+	}
+	var next *entry
+	for i := range entries {
+		if entries[i].known != envelope.Untimed {
+			next = &entries[i]
+		}
+	}
+	for i := len(entries) - 1; i >= 0; i-- {
+		if e := &entries[i]; e.known != envelope.Untimed {
+			next = e
+		} else if e.tally == nil {
+			e.at, e.known = next.at, next.known
+		}
+	}
+	return backward <= 1 || 4*backward <= forward
+}
+
+// endSummerTime undoes the hour by which a clock without a zone goes back on a night in autumn.
+func endSummerTime(entries []entry) {
+	for i := 1; i < len(entries); i++ {
+		before, e := entries[i-1], entries[i]
+		if before.at-e.at < hour/2 || before.at-e.at > hour || e.known != envelope.Zoneless && e.known != envelope.Yearless {
+			continue
+		}
+		at := time.UnixMicro(e.at).UTC()
+		autumn := at.Month() == time.October || at.Month() == time.November || at.Month() == time.April
+		if autumn && at.Hour() <= 3 && at.Hour() == time.UnixMicro(before.at).UTC().Hour() && (e.known == envelope.Yearless || at.Weekday() == time.Sunday) {
+			for j := range entries[i:] {
+				entries[i+j].at += hour
+			}
+		}
+		return
+	}
+}

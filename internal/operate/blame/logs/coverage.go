@@ -1,0 +1,166 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/envelope"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+)
+
+// coverage is how much of the logs was understood.
+type coverage struct {
+	lines      int // read
+	understood int // of them in [Lines]
+	matched    int // the same, with each part of a line that has several
+	untimed    int // events without a time
+	dropped    int // events past the limit
+	foreign    int // lines of memberlist or Serf that are not in [Lines], and no errors
+	formless   int // other lines without a time
+	example    string
+	errors     map[string]*unknownError // by their words
+	silent     []string                 // files without a line about members
+	damage     []string
+	old        bool // an agent is older than Lifeguard
+}
+
+// unknownError is errors that are not in [Lines], and differ only in their numbers.
+type unknownError struct {
+	example string
+	times   int
+	gossip  bool
+}
+
+const (
+	mostErrorGroups = 1000
+	mostErrorsShown = 3
+	longestQuote    = 160
+)
+
+func (c *coverage) noteDamage(file string, line int) {
+	if len(c.damage) < mostErrorsShown {
+		c.damage = append(c.damage, fmt.Sprintf("The JSON of %s breaks off at line %d.", shown(file), line))
+	}
+}
+
+func (c *coverage) noteUnknown(rec *envelope.Record, text string) {
+	library := strings.Contains(text, "memberlist: ") || strings.Contains(text, "serf: ")
+	gossip := rec.Level >= envelope.Warning && mentionsGossip(lower(text))
+	switch {
+	case gossip || rec.Level == envelope.Error:
+		c.noteError(rec, gossip)
+	case library:
+		if c.foreign++; c.example == "" {
+			c.example = fmt.Sprintf("%.*q", longestQuote, rec.Message)
+		}
+	case rec.Known == envelope.Untimed:
+		c.formless++
+	}
+}
+
+func (c *coverage) noteError(rec *envelope.Record, gossip bool) {
+	text := rec.Message
+	for _, key := range [...]string{"err=", "error="} {
+		if from, _ := valueOf(rec.Fields, key); from > 0 {
+			text += ": " + rec.Fields[from:]
+		}
+	}
+	text = strings.TrimSpace(cmp.Or(text, rec.Fields))
+	text = text[:min(len(text), 2*longestQuote)]
+	var words strings.Builder
+	for word := range strings.FieldsSeq(text[:min(len(text), longestQuote)]) {
+		if !strings.ContainsAny(word, "0123456789") {
+			words.WriteString(word)
+		}
+	}
+	group := c.errors[words.String()]
+	if group == nil {
+		if c.errors == nil {
+			c.errors = map[string]*unknownError{}
+		}
+		// The application's errors cannot take the room of those about gossip.
+		if len(c.errors) >= mostErrorGroups && (!gossip || len(c.errors) >= 2*mostErrorGroups) {
+			return
+		}
+		group = &unknownError{example: fmt.Sprintf("%.*q", longestQuote, text), gossip: gossip}
+		c.errors[words.String()] = group
+	}
+	group.times++
+}
+
+// unknownErrors shows the most frequent errors that are about gossip, or the others.
+func (c *coverage) unknownErrors(gossip bool) (text string, times int) {
+	groups := slices.DeleteFunc(slices.Collect(maps.Values(c.errors)), func(g *unknownError) bool { return g.gossip != gossip })
+	slices.SortFunc(groups, func(a, b *unknownError) int { return cmp.Or(b.times-a.times, cmp.Compare(a.example, b.example)) })
+	var parts []string
+	for i, g := range groups {
+		if times += g.times; i < mostErrorsShown {
+			parts = append(parts, fmt.Sprintf("%s %s", number.Counted(g.times, "time"), g.example))
+		}
+	}
+	if len(groups) > mostErrorsShown {
+		parts = append(parts, number.Counted(len(groups)-mostErrorsShown, "further kind"))
+	}
+	return strings.Join(parts, "; "), times
+}
+
+// faults say where the verdict rests on little, and show errors that are not understood.
+func (c *coverage) faults(events []blame.Event) (faults []blame.Fault) {
+	errors, times := c.unknownErrors(true)
+	if times > 0 {
+		faults = append(faults, blame.Fault{Kind: blame.UnknownErrors, Evidence: "Errors about gossip that this command does not know: " + errors + "."})
+	}
+	read, unread := max(0, c.understood-c.untimed), c.untimed+c.foreign
+	accusations := slices.ContainsFunc(events, func(e blame.Event) bool { return e.Kind == blame.Accused || e.Kind == blame.Failed })
+	if !accusations && 2*(unread+c.formless) > c.lines && c.formless > 10 {
+		unread += c.formless
+	}
+	if unread > read || c.untimed > 0 && !accusations {
+		faults = append(faults, blame.Fault{Kind: blame.Unread, Evidence: fmt.Sprintf(
+			"%s could not be read, and %d could: the logs may show more than follows here.", number.Counted(unread, "line"), read)})
+	}
+	if c.dropped > 0 {
+		first := slices.IndexFunc(events, func(e blame.Event) bool { return e.Kind != blame.Known })
+		from := strings.TrimPrefix(events[max(first, 0)].At.Format("2006-01-02 15:04:05"), "000")
+		if len(from) < len("2006-01-02 15:04:05") {
+			from = from[2:]
+		}
+		faults = append(faults, blame.Fault{Kind: blame.Unread, Evidence: fmt.Sprintf(
+			"Only events from %s on were judged, and %s earlier ones were not; --max-events raises the limit.", from, number.Grouped(fmt.Sprint(c.dropped)))})
+	}
+	return faults
+}
+
+// notes say what was read, and what of it was not understood.
+func (c *coverage) notes(writers []*writer) (notes []string) {
+	if errors, times := c.unknownErrors(false); times > 0 {
+		notes = append(notes, "Errors that are not about gossip: "+errors+".")
+	}
+	if c.old {
+		notes = append(notes, "This version has no Lifeguard, with which slow members accuse few others. Consul has it since version 0.7, of 2016: upgrade.")
+	}
+	agents, assumed := map[string]bool{}, map[string]bool{}
+	for _, w := range writers {
+		if agents[w.name] = true; !w.named {
+			assumed[shown(w.file)] = true
+		}
+	}
+	text := fmt.Sprintf("Read %s of %s, %d of them about members.", number.Counted(c.lines, "line"), number.Counted(max(len(agents), 1), "agent"), c.understood)
+	if len(assumed) > 0 {
+		text += fmt.Sprintf(" The lines of %s do not say whose they are, and are taken for one agent's.", listOf(assumed, ""))
+	}
+	if len(c.silent) > 0 && c.understood > 0 {
+		text += fmt.Sprintf(" No line about members is in %s.", blame.List(c.silent))
+	}
+	if c.untimed > 0 {
+		text += fmt.Sprintf(" Left out: %d without a time.", c.untimed)
+	}
+	if c.foreign > 0 {
+		text += fmt.Sprintf(" Not understood: %d more of memberlist or Serf, such as %s.", c.foreign, c.example)
+	}
+	return append(append(notes, c.damage...), text)
+}

@@ -1,0 +1,262 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+)
+
+// wan is the pool of Consul's servers of all data centres.
+const wan = "wan"
+
+// member is one of a pool, by its name, or by its address where names change at each start.
+type member struct{ pool, name string }
+
+func (e entry) pool() string {
+	if e.marks&inWAN != 0 {
+		return wan
+	}
+	return ""
+}
+
+// same says whether two entries are one line, as where pieces of a log overlap.
+func (e entry) same(other entry) bool {
+	return e.at == other.at && e.line == other.line && e.kind == other.kind && e.name == other.name && e.address == other.address && e.pool() == other.pool()
+}
+
+// causalOrder is the order of entries with the same time, whichever order the file has.
+var causalOrder = []blame.Kind{
+	starts, selfNamed, claimed, keyedPing, blame.OnlyStreams, blame.Accused, blame.Failed, blame.Left, blame.Retried,
+	blame.Refuted, blame.RefutedDeath, blame.Returned, joins,
+}
+
+func (e *entry) rank() int {
+	rank := 2 * (1 + slices.Index(causalOrder, e.kind))
+	switch {
+	case e.marks&early != 0:
+		return 2*(1+slices.Index(causalOrder, claimed)) + 1
+	case e.line.own || e.kind == claimed && e.name != "":
+		return rank - 1
+	}
+	return rank
+}
+
+func compareEntries(a, b *entry) int {
+	if a.at != b.at {
+		return cmp.Compare(a.at, b.at)
+	}
+	if order := a.rank() - b.rank(); order != 0 {
+		return order
+	}
+	return cmp.Or(cmp.Compare(a.name, b.name), cmp.Compare(a.line.Forms[0], b.line.Forms[0]), cmp.Compare(a.address, b.address), cmp.Compare(a.pool(), b.pool()))
+}
+
+// sort puts a writer's entries in the order of time. A return and a failure with one time alternate:
+// the return is first if the member was failed before.
+func (w *writer) sort() {
+	inOrder := func() { slices.SortStableFunc(w.entries, func(a, b entry) int { return compareEntries(&a, &b) }) }
+	inOrder()
+	since, again, moved := map[member]int64{}, map[member]int64{}, false
+	for i := range w.entries {
+		e := &w.entries[i]
+		who := member{e.pool(), e.name}
+		switch from, failed := since[who]; {
+		case e.line.own || e.line.again:
+		case e.kind == blame.Failed && !failed:
+			since[who] = e.at
+		case e.kind == blame.Failed && e.at > from:
+			again[who] = e.at
+		case e.kind == blame.Returned && again[who] == e.at:
+			e.marks, moved = e.marks|early, true
+		case e.kind == blame.Returned:
+			delete(since, who)
+		}
+	}
+	if moved {
+		inOrder()
+	}
+}
+
+// agent is what the entries so far tell of one writer, from all streams.
+type agent struct {
+	name string
+	serf bool // it tells which members join and fail
+	// started is its latest start, and starting says that it has not yet listed itself since.
+	started  int64
+	starting bool
+	keyed    int64 // when a ping last met another key
+	last     *entry
+}
+
+// view is an agent and a member that it speaks of.
+type view struct {
+	*agent
+	member
+}
+
+// narrator turns entries into events.
+type narrator struct {
+	names  *roster
+	zone   *time.Location
+	events []blame.Event
+	// listed is at which address an agent lists a member, before at which it did before, and claimed
+	// at which other one it has heard of it.
+	listed, before, claimed map[view]string
+	joined                  map[view]int64
+	// lives are the names that members have had, where they get a new one at each start.
+	lives  map[string]bool
+	former map[view]bool
+	// otherKeys are pairs of a writer and a member that answered with another key.
+	otherKeys map[[2]string]bool
+}
+
+// narrate returns what the writers tell, in the order of time and each line once.
+func narrate(writers []*writer, names *roster) *narrator {
+	n := &narrator{
+		names: names, zone: time.UTC, listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
+		lives: map[string]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{},
+	}
+	type written struct {
+		*entry
+		by *agent
+	}
+	var all []written
+	agents := map[string]*agent{}
+	for _, w := range slices.Backward(writers) {
+		if agents[w.name] == nil {
+			agents[w.name] = &agent{name: w.name}
+		}
+		for i := range w.entries {
+			all = append(all, written{&w.entries[i], agents[w.name]})
+		}
+		if w.zone != nil && (w.zone != time.UTC || n.zone == time.UTC) {
+			n.zone = w.zone
+		}
+	}
+	slices.SortFunc(all, func(a, b written) int {
+		if order := compareEntries(a.entry, b.entry); order != 0 {
+			return order
+		}
+		return cmp.Or(cmp.Compare(a.by.name, b.by.name), cmp.Compare(a.marks, b.marks))
+	})
+	n.events = make([]blame.Event, 0, len(all))
+	for _, e := range all {
+		if e.by.last == nil || !e.same(*e.by.last) {
+			n.take(e.by, e.entry)
+		}
+		e.by.last = e.entry
+	}
+	return n
+}
+
+func (n *narrator) add(e blame.Event, kind blame.Kind, subject, words string) {
+	e.Kind, e.Subject, e.Words = kind, subject, words
+	n.events = append(n.events, e)
+}
+
+func (n *narrator) take(a *agent, in *entry) {
+	subject := n.names.member(in.name)
+	e := blame.Event{At: time.UnixMicro(in.at).In(n.zone), Kind: in.kind, Observer: a.name, Subject: subject, Pool: in.pool()}
+	if ending, ok := strings.CutPrefix(in.name, subject); ok && ending != "" {
+		if ending[0] == '.' { // a server has its data centre or region behind its name in the WAN
+			e.Pool = wan
+		} else if in.tally == nil {
+			n.meet(e, in.name)
+		}
+	}
+	v := view{a, member{e.Pool, subject}}
+	if in.line.own {
+		e.Source = a.name
+	}
+	switch {
+	case in.tally != nil:
+		if in.kind != blame.Known || !n.names.members[subject] {
+			subject = a.name
+		}
+		n.add(e, blame.Known, subject, "")
+	case in.kind == starts, in.kind == blame.Returned && subject == a.name && !in.line.again: // an agent lists itself when it starts
+		since := in.at - a.started
+		if a.started == 0 || !(a.starting && since <= 2*second || in.kind != starts && (a.starting && since <= minute || since <= 2*second || e.Pool == wan && since <= startup)) {
+			a.started = in.at
+			n.add(e, blame.Started, a.name, "")
+		}
+		a.starting = in.kind == starts
+	case in.kind == selfNamed:
+		n.add(e, blame.Known, a.name, "")
+	case in.kind == keyedPing:
+		a.keyed = in.at
+	case in.kind == claimed:
+		n.claim(v, e, in)
+	case in.kind == joins:
+		last, known := n.joined[v]
+		if n.joined[v] = in.at; known && in.at-last > 10*second && subject != a.name { // it is passed on several times
+			n.add(e, blame.Started, subject, "")
+		}
+	case in.kind == blame.Refuted || in.kind == blame.RefutedDeath:
+		e.Source = subject
+		n.add(e, in.kind, a.name, "")
+	case in.line.again && (a.serf || subject == a.name) || n.former[view{a, member{name: in.name}}]:
+	default:
+		listing := in.kind == blame.Failed || in.kind == blame.Returned
+		a.serf = a.serf || listing && !in.line.own && !in.line.again
+		if listing && in.address != "" && !n.list(v, e, in) {
+			return
+		}
+		if in.kind == blame.Accused && a.keyed != 0 && in.at-a.keyed <= startup {
+			n.otherKeys[[2]string{a.name, subject}], a.keyed = true, 0
+		}
+		e.Confirmed, e.Unconfirmed = in.marks&confirmed != 0, in.marks&unconfirmed != 0
+		n.events = append(n.events, e)
+	}
+}
+
+// meet notes a name with a random ending. A further one of the same member shows that it was started again.
+func (n *narrator) meet(e blame.Event, name string) {
+	if !n.lives[name] && n.lives[e.Subject] && e.Kind != starts {
+		n.add(e, blame.Started, e.Subject, "was started again")
+	}
+	n.lives[name], n.lives[e.Subject] = true, true
+}
+
+// claim takes in that a name has turned up at another address.
+func (n *narrator) claim(v view, e blame.Event, in *entry) {
+	other := in.other
+	if in.name == "" {
+		v.member.name, other = v.agent.name, in.address
+	}
+	if in.marks&conflicts != 0 {
+		n.add(e, blame.Claimed, v.member.name, other)
+	}
+	if n.claimed[v] != other {
+		n.claimed[v] = other
+		n.add(e, blame.Started, v.member.name, blame.TurnedUp+other)
+	}
+}
+
+// list notes where an agent lists a member, and that it was started again if that has changed.
+// It reports false for a name that the member had before.
+func (n *narrator) list(v view, e blame.Event, in *entry) bool {
+	is, words, renamed := in.address, blame.MovedTo+in.address, isRandom(in.name)
+	if renamed {
+		is, words = in.name, "was started again"
+	}
+	was := n.listed[v]
+	if was == is {
+		return true
+	}
+	if n.listed[v] = is; was == "" {
+		return true
+	}
+	if !renamed && n.before[v] == is {
+		words = blame.MovedBack + in.address
+	}
+	n.before[v] = was
+	n.add(e, blame.Started, e.Subject, words)
+	if renamed { // such names are in the order of their time
+		n.former[view{v.agent, member{name: min(was, is)}}], n.listed[v] = true, max(was, is)
+	}
+	return !renamed || is > was
+}

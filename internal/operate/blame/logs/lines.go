@@ -1,0 +1,286 @@
+package logs
+
+import "github.com/swimlab/swimlab/internal/operate/blame"
+
+// Line is a log line about failure detection. Lines is the one list of them: the reader goes
+// by it, and the operators' page is written from it.
+type Line struct {
+	// Forms are the line in the words of several versions, the latest first, without what
+	// comes before and after. NAME is the member that it is about, and other words in
+	// capitals stand for anything. Pairs key=value at the end may stand anywhere, in any order.
+	Forms []string
+	// Means and Do are for the person who looks the line up.
+	Means, Do string
+
+	kind  blame.Kind // the event that it is, if any
+	own   bool       // the agent found it out itself
+	again bool       // Serf has said it, unless its lines are left out
+	cause bool       // it stands within other lines, and says more than they do
+	loose bool       // other programs have the same words, so the line must mention gossip, too
+	sign  *sign      // the fault that it shows by itself, if any
+}
+
+// Kinds of lines that are no events as they stand.
+const (
+	starts    blame.Kind = 100 + iota // an agent starts, and may tell its name
+	selfNamed                         // an agent tells its own name
+	claimed                           // a name has another address
+	joins                             // a member has started
+	keyedPing                         // the member that is accused next answered with another key
+)
+
+// Section is the lines of one program.
+type Section struct {
+	Title string
+	Lines []*Line
+}
+
+// Lines are the log lines about failure detection, by who writes them.
+var Lines = []Section{
+	{"memberlist: in the logs of Consul, Nomad, Serf, Alertmanager, Docker Swarm, Loki, Mimir, MetalLB and all others that use it", []*Line{
+		{Forms: []string{"Suspect NAME has failed, no acks received"}, kind: blame.Accused, own: true,
+			Means: "NAME answered this agent neither directly, nor through helpers, nor over TCP. The agent tells the group.",
+			Do:    "Many names in one log: this host is slow. One name in many logs: NAME is."},
+		{Forms: []string{"Marking NAME as failed, suspect timeout reached"}, kind: blame.Failed, own: true,
+			Means: "Nobody cleared NAME in time, so this agent declares it failed. `peer confirmations` counts the others that accused it.",
+			Do:    "If NAME is running, look for the host that accuses many: often this one."},
+		{Forms: []string{"Refuting a suspect message (from: NAME)"}, kind: blame.Refuted,
+			Means: "This agent heard that it is suspect, and denied it. NAME accused it or passed that on. If NAME is this agent itself, it found that in another's list.",
+			Do:    "Now and then: nothing. Often: this host is slow, or NAME is."},
+		{Forms: []string{"Refuting a dead message (from: NAME)"}, kind: blame.RefutedDeath,
+			Means: "The group had declared this agent failed, although it runs. It is listed again from now on.",
+			Do:    "After a restart it is normal. Otherwise this host is slow, or NAME is."},
+		{Forms: []string{"Refuting an alive message for 'NAME'"}, kind: selfNamed,
+			Means: "Somebody spreads other facts about this agent than its own: its state before a restart, or another agent with its name.",
+			Do:    "If it goes on, give each agent a name of its own."},
+		{Forms: []string{"Was able to connect to NAME over TCP but UDP probes failed", "Was able to connect to NAME but other probes failed", "Was able to reach NAME via TCP but not UDP"}, kind: blame.OnlyStreams,
+			Means: "NAME answers over TCP and not over UDP. It stays listed.",
+			Do:    "Open UDP and TCP on the gossip port, in both directions, between all members. Loki, Mimir, Cortex and Tempo use no UDP: see their section."},
+		{Forms: []string{"Failed UDP ping: NAME (timeout reached)", "Failed ping: NAME (timeout reached)"},
+			Means: "NAME did not answer within the probe timeout. Helpers are asked next.",
+			Do:    "Nothing, unless `Suspect NAME has failed` follows."},
+		{Forms: []string{"Failed fallback TCP ping: ERROR", "Failed fallback ping: ERROR", "Failed TCP fallback ping: ERROR"},
+			Means: "The attempt over TCP failed, too.",
+			Do:    "Nothing, unless `Suspect NAME has failed` follows."},
+		{Forms: []string{"sendto: ERROR", "sendmsg: ERROR", "wsasendto: ERROR"}, cause: true, loose: true,
+			sign:  &sign{fault: blame.CannotSend, of: writers, blames: true, says: "WRITERS could not send #packet (REASON): look at its own network, for routes, firewall rules, full buffers and a full table of neighbours."},
+			Means: "This host could not send at all.",
+			Do:    "Look at its own network: routes, firewall, full buffers. With `invalid argument`, the kernel's table of neighbours may be full (`dmesg`): raise `net.ipv4.neigh.default.gc_thresh3`."},
+		{Forms: []string{"use of closed network connection"}, cause: true, loose: true, Means: "The agent stops.", Do: "Nothing."},
+		{Forms: []string{"Failed to send gossip to ADDRESS: ERROR", "Failed to send UDP compound ping and suspect message to ADDRESS: ERROR", "Failed to send compound ping and suspect message to ADDRESS: ERROR", "Failed to send UDP ping: ERROR", "Failed to send ping: ERROR", "Failed to send indirect UDP ping: ERROR", "Failed to send indirect ping: ERROR", "Failed to send ack: ERROR", "Failed to send nack: ERROR", "Failed to forward ack: ERROR"},
+			sign:  &sign{fault: blame.Unreachable, of: writers, secondary: true, says: "WRITERS could not send #message to SUBJECTS (REASON)."},
+			Means: "A message did not get out.",
+			Do:    "Go by the error behind it."},
+		{Forms: []string{"too many open files"}, cause: true, loose: true,
+			sign:  &sign{fault: blame.OutOfFiles, of: writers, blames: true, says: "WRITERS has too many open files and accepts no connections, TIMES: raise its limit of open files, or find the leak."},
+			Means: "This agent has used up its file descriptors.",
+			Do:    "Raise its limit (`LimitNOFILE`, `ulimit -n`), or find the leak."},
+		{Forms: []string{"no private IP address found", "Multiple private IPv4 addresses found", "Failed to get final advertise address"}, cause: true,
+			sign:  &sign{fault: blame.CannotStart, of: writers, blames: true, says: "WRITERS did not start: it found no address to advertise, or several. Set bind_addr or advertise_addr."},
+			Means: "The agent does not start: it cannot choose the address that others are to use.",
+			Do:    "Set `bind_addr` or `advertise_addr`."},
+		{Forms: []string{"Failed to start TCP listener on ERROR", "Failed to start UDP listener on ERROR"}, cause: true,
+			sign:  &sign{fault: blame.CannotStart, of: writers, blames: true, says: "WRITERS did not start: it could not listen on the gossip port (REASON)."},
+			Means: "The agent does not start: the port is taken, or the address is not this host's.",
+			Do:    "Stop the other process, or correct the bind address."},
+		{Forms: []string{"handler queue full, dropping message"}, sign: overloaded,
+			Means: "Messages arrive faster than this agent handles them. It may lose denials and declare healthy members failed.",
+			Do:    "Give this host processor time."},
+		{Forms: []string{"Potential blocking operation. Last command took TIME"},
+			Means: "An old version took more than 10 ms for one message.",
+			Do:    "If there are many: give this host processor time."},
+		{Forms: []string{"Too many pending push/pull requests"}, sign: overloaded,
+			Means: "More than 128 members exchange their lists with this agent at once.",
+			Do:    "Look for a lack of processor time here, or for many agents that start together."},
+		{Forms: []string{"Push/Pull with NAME failed: ERROR"}, kind: blame.Known,
+			sign:  &sign{fault: blame.Unreachable, of: subjects, secondary: true, least: 3, says: "TCP to SUBJECTS is broken: WRITERS failed TIMES to exchange lists with it (REASON). Open TCP on its gossip port, and look at proxies on the way."},
+			Means: "This agent could not exchange its list of members with NAME.",
+			Do:    "Once: nothing. Often: open TCP on the gossip port."},
+		{Forms: []string{"Got ping for unexpected node NAME from", "Got ping for unexpected node 'NAME' from"},
+			sign:  &sign{fault: blame.Unreachable, of: subjects, says: "WRITERS got pings for SUBJECTS, TIMES: others list that name at its address. If it had the name before its last start, this ends within minutes. If not, correct the address that SUBJECTS advertises."},
+			Means: "A ping for NAME arrived here: others list it at this agent's address, which it had, or wrongly advertises.",
+			Do:    "After a start under another name: wait for minutes. If it goes on, correct the address that NAME advertises."},
+		{Forms: []string{"Conflicting address for NAME. Mine: ADDRESS Theirs: ADDRESS"}, kind: claimed,
+			Means: "NAME was started again at another address, and this agent does not take it in before it has been failed for half a minute. Or two agents call themselves NAME.",
+			Do:    "After a move: wait for a minute. If it goes on, give each agent a name of its own."},
+		{Forms: []string{"Updating address for left or failed node NAME from ADDRESS to ADDRESS"}, kind: claimed,
+			Means: "NAME is back at another address, and this agent has taken that in.",
+			Do:    "Nothing."},
+		{Forms: []string{"Failed to join ADDRESS: ERROR connection refused"}, loose: true,
+			sign:  &sign{fault: blame.Unreachable, of: subjects, secondary: true, says: "SUBJECTS refused #connection: no agent listens there, or a firewall rejects it."},
+			Means: "The host at ADDRESS runs, and no agent listens there, or a firewall rejects it.",
+			Do:    "Start the agent there, or correct the address and port."},
+		{Forms: []string{"Failed to join ADDRESS: ERROR i/o timeout", "Failed to join ADDRESS: ERROR no route to host"}, loose: true,
+			sign:  &sign{fault: blame.Unreachable, of: subjects, says: "SUBJECTS did not answer #connection: it is behind a firewall or gone, or its agent advertises an address that others cannot reach."},
+			Means: "Nothing answers at ADDRESS.",
+			Do:    "Look for a firewall, for a host that is gone, and for an address that members advertise and nobody else can reach."},
+		{Forms: []string{"Failed to resolve ADDRESS: ERROR"}, loose: true,
+			sign:  &sign{fault: blame.Unreachable, of: subjects, says: "The name service did not know SUBJECTS, TIMES. In Kubernetes that is normal while pods start. If it goes on, correct the name, or set publishNotReadyAddresses in the headless service."},
+			Means: "The name service knows no such host, so this agent cannot join it.",
+			Do:    "In Kubernetes, this is normal while pods start. If it goes on, correct the name, or set `publishNotReadyAddresses` in the headless service."},
+		{Forms: []string{"No installed keys could decrypt the message"}, cause: true, sign: otherKey,
+			Means: "The other side encrypts with a key that this agent does not have.",
+			Do:    "Give all members the same key. A keyring file in the data folder overrules the key in the configuration."},
+		{Forms: []string{"Encryption is configured but remote state is not encrypted"}, cause: true,
+			sign:  &sign{fault: blame.WrongKey, of: subjects, says: "SUBJECTS connected to WRITERS without a key, TIMES. If that is a member, give it the key. If it is a health check or a metrics scraper, have it ask another port."},
+			Means: "This agent has a key, and somebody connected without one.",
+			Do:    "If that is a member, give it the key. If it is a health check or a metrics scraper, have it ask another port."},
+		{Forms: []string{"Remote state is encrypted and encryption is not configured"}, cause: true, sign: otherKey,
+			Means: "The other side has a key, and this agent has none.",
+			Do:    "Give this agent the group's key."},
+		{Forms: []string{"discarding stream with unacceptable label", "discarding packet with unacceptable label"},
+			Means: "The sender has another label: it belongs to another group, or is configured wrongly.",
+			Do:    "Compare the labels of both. Another group may still list an address that this agent has now."},
+		{Forms: []string{"Failed to join ADDRESS: ERROR"}, loose: true,
+			sign:  &sign{fault: blame.Unreachable, of: subjects, secondary: true, says: "WRITERS could not join SUBJECTS, TIMES (REASON)."},
+			Means: "This agent could not exchange its list of members with ADDRESS.",
+			Do:    "Go by the error behind it."},
+		{Forms: []string{"Decrypt packet failed: ERROR"}, sign: otherKey,
+			Means: "The sender has another key, or none. Its messages are dropped.",
+			Do:    "Compare the keys of both members."},
+		{Forms: []string{"Received invalid msgType (71)", "Received invalid msgType (72)", "Received invalid msgType (80)"}, sign: speaksHTTP,
+			Means: "Something speaks HTTP to the gossip port: the number is the first letter of GET, HEAD or POST.",
+			Do:    "It is harmless. Have the health check or metrics scraper ask another port."},
+		{Forms: []string{"Received invalid msgType (COUNT)"}, sign: speaksOtherwise,
+			Means: "Something speaks another protocol to the gossip port. 22 is TLS, and 244 a member with a label.",
+			Do:    "Find it by the address behind `from`."},
+		{Forms: []string{"failed to receive: EOF", "Failed to receive remote state: EOF", "failed to receive and remove the stream label header: EOF"}, loose: true, sign: hangsUp,
+			Means: "Somebody opened a connection to the gossip port and closed it: mostly a health check or a port scan.",
+			Do:    "Have health checks ask another port."},
+		{Forms: []string{"failed to receive: ERROR", "Failed to receive remote state: ERROR", "Failed to read remote state: ERROR"}, loose: true,
+			Means: "A connection to the gossip port broke off.",
+			Do:    "Go by the error behind it."},
+		{Forms: []string{"Initiating push/pull sync with: NAME", "Stream connection from=ADDRESS", "TCP connection from=ADDRESS", "Responding to push/pull sync with"}, kind: blame.Known,
+			Means: "Two members exchange their lists, as they do regularly.",
+			Do:    "Nothing."},
+	}},
+	{"Serf: in the logs of Serf, Consul and Nomad", []*Line{
+		{Forms: []string{"Serf agent starting", "Starting Serf agent", "Starting Consul agent", "Starting Nomad agent"}, kind: starts,
+			Means: "This agent starts. The first member that it lists is itself.",
+			Do:    "If it does so again and again, look for why it ends."},
+		{Forms: []string{"Node name: 'NAME'", `Node name: "NAME"`}, kind: selfNamed, Means: "This agent's name.", Do: "Nothing."},
+		{Forms: []string{"EventMemberFailed: NAME ADDRESS"}, kind: blame.Failed,
+			Means: "This agent lists NAME as failed. It may have heard so from others.",
+			Do:    "Look for `Marking NAME as failed` in all logs: whoever wrote it declared NAME failed."},
+		{Forms: []string{"EventMemberJoin: NAME ADDRESS"}, kind: blame.Returned,
+			Means: "NAME is new, or back.",
+			Do:    "Seconds after `EventMemberFailed`: NAME had been running all the time."},
+		{Forms: []string{"EventMemberLeave: NAME ADDRESS"}, kind: blame.Left, Means: "NAME left of its own will.", Do: "Nothing."},
+		{Forms: []string{"EventMemberLeave (forced): NAME ADDRESS"}, Means: "An operator removed a failed member.", Do: "Nothing."},
+		{Forms: []string{"EventMemberReap: NAME"}, Means: "NAME has been gone for a day or more and is forgotten.", Do: "Nothing."},
+		{Forms: []string{"EventMemberUpdate: NAME"}, kind: blame.Known, Means: "NAME has new tags.", Do: "Nothing."},
+		{Forms: []string{"attempting reconnect to NAME ADDRESS"}, kind: blame.Retried,
+			Means: "This agent tries a failed member again, over TCP, as it does every 30 s.",
+			Do:    "If NAME is gone for good: `serf force-leave` or `consul force-leave`. If it is back at once and soon fails again: open UDP."},
+		{Forms: []string{"forgoing reconnect for random throttling"}, Means: "It leaves that attempt to others this time.", Do: "Nothing."},
+		{Forms: []string{"Name conflict for 'NAME' both ADDRESS and ADDRESS are claiming"}, kind: claimed,
+			Means: "NAME was started again at another address, or two agents have the same name.",
+			Do:    "After a move: wait for a minute. If it goes on, rename one, or both flap."},
+		{Forms: []string{"Node name conflicts with another node at ADDRESS. Names"}, kind: claimed,
+			Means: "Another agent has this agent's name, or it is this agent itself, at the address that it had before.",
+			Do:    "After a move: wait for a minute. If it goes on, rename one of the two."},
+		{Forms: []string{"minority in name conflict resolution, quit"},
+			Means: "Most members list this agent's name at another address, so this agent ends.",
+			Do:    "Give it a name of its own. After a move: start it again in a minute."},
+		{Forms: []string{"majority in name conflict resolution"},
+			Means: "Another agent has this agent's name, and most members list this one.",
+			Do:    "Rename the other."},
+		{Forms: []string{"queue depth: COUNT"}, loose: true,
+			Means: "Messages wait to be spread: many events, or a group in turmoil.",
+			Do:    "Look for members that flap."},
+		{Forms: []string{"messageJoinType: NAME"}, kind: joins, Means: "The agent passes on that NAME joins, as it does after each start.", Do: "Nothing."},
+		{Forms: []string{"messageLeaveType: NAME"}, Means: "The agent passes on that NAME leaves.", Do: "Nothing."},
+		{Forms: []string{"Shutdown without a Leave"},
+			Means: "This agent stopped and told nobody. The group will declare it failed.",
+			Do:    "Stop agents by `serf leave` or `consul leave`, if they are not to come back at once."},
+		{Forms: []string{"Failed to re-join any previously known node"},
+			Means: "After its start this agent reached nobody that it knew.",
+			Do:    "Join it to a running member."},
+	}},
+	{"Consul", []*Line{
+		{Forms: []string{"member failed, marking health critical: member=NAME", "member 'NAME' failed, marking health critical"}, kind: blame.Failed, again: true,
+			Means: "The leader lists NAME as failed, so its services no longer count as healthy in the catalog.",
+			Do:    "Find out who declared it: `Marking NAME as failed`."},
+		{Forms: []string{"member joined, marking health alive: member=NAME", "member 'NAME' joined, marking health alive"}, kind: blame.Returned, again: true, Means: "NAME is back in the catalog.", Do: "Nothing."},
+		{Forms: []string{"error getting server health from server: server=NAME error=context", `error getting server health from "NAME": context`},
+			sign:  &sign{fault: blame.Overloaded, of: subjects, says: "SUBJECTS did not answer #request of WRITERS in time that are no gossip: look there for a lack of processor time."},
+			Means: "A server did not answer the leader's RPC in time. This is not gossip.",
+			Do:    "If gossip accuses NAME, too, its host is slow."},
+		{Forms: []string{"Member 'NAME' has conflicting node ID 'ERROR' with this agent's ID"}, cause: true,
+			sign:  &sign{fault: blame.SharedName, of: writers, says: "WRITERS has the same node ID as SUBJECTS: give each its own. Copies of one data folder share the file node-id."},
+			Means: "NAME has this agent's node ID, and is not let in.",
+			Do:    "Give each its own. Copies of one data folder share the file `node-id`."},
+		{Forms: []string{"Member 'NAME' has conflicting node ID 'ERROR' with member"}, cause: true,
+			sign:  &sign{fault: blame.SharedName, of: subjects, says: "SUBJECTS has the same node ID as another member: give each its own. Copies of one data folder share the file node-id."},
+			Means: "Two other members have one node ID.",
+			Do:    "Give each its own."},
+		{Forms: []string{"Member 'NAME' part of wrong datacenter"}, cause: true,
+			sign:  &sign{fault: blame.MergedGroups, of: everybody, says: "Another data centre, with SUBJECTS, tries to merge with the group of WRITERS, TIMES, and is refused. Correct the addresses that agents join, and give each data centre its own key."},
+			Means: "An agent of another data centre has joined this one's LAN port, and is refused.",
+			Do:    "Correct the addresses that agents join. Give each data centre its own key."},
+	}},
+	{"Loki, Mimir, Cortex and Tempo, which send everything over TCP", []*Line{
+		{Forms: []string{"Using memberlist cluster node name name=NAME"}, kind: starts, Means: "This process starts, under a new name each time.", Do: "Nothing."},
+		{Forms: []string{"Was able to connect to NAME over TCP caller=memberlist_logger.go", "Was able to connect to NAME but other probes failed caller=memberlist_logger.go"}, cause: true,
+			sign:  &sign{fault: blame.Unreachable, of: everybody, says: "Pings of WRITERS to SUBJECTS were late or lost, TIMES, and a further connection worked. These programs send pings over TCP: look for proxy sidecars, slow connections and a lack of processor time."},
+			Means: "A ping was late or lost, and a further connection worked. The line speaks of UDP, which these programs do not use.",
+			Do:    "Look for proxy sidecars, slow connections and a lack of processor time."},
+		{Forms: []string{"WriteTo failed addr=ADDRESS"},
+			sign:  &sign{fault: blame.Unreachable, of: subjects, says: "SUBJECTS did not answer #connection of WRITERS (REASON): it is gone, behind a firewall, or wrongly advertised."},
+			Means: "This process could not connect to ADDRESS.",
+			Do:    "After a pod has ended: wait for a minute. If it goes on, look for a firewall or a wrong advertise address."},
+		{Forms: []string{"unknown message type msgType=G", "unknown message type msgType=Rw=="}, sign: speaksHTTP,
+			Means: "Something speaks HTTP to the gossip port: `G`, or `Rw==` in base64, is the first letter of GET.",
+			Do:    "It is harmless. Have the metrics scraper ask another port."},
+		{Forms: []string{"unknown message type"}, loose: true, sign: speaksOtherwise, Means: "Something speaks another protocol to the gossip port.", Do: "Find it by the address behind `remote`."},
+		{Forms: []string{"failed to read message type err=EOF"}, sign: hangsUp, Means: "Somebody opened a connection to the gossip port and closed it.", Do: "Have health checks ask another port."},
+		{Forms: []string{"failed to parse remote state: unknown codec for key", "failed to decode received value, unknown codec"},
+			sign:  &sign{fault: blame.MergedGroups, of: everybody, says: "Two groups have merged: WRITERS got another program's data, TIMES. Give each group its own cluster_label."},
+			Means: "This process gets another program's data. Two groups have merged, as when a pod gets an address that the other group still lists.",
+			Do:    "Give each group its own `cluster_label`."},
+	}},
+	{"Alertmanager, with `--log.level=debug`", []*Line{
+		{Forms: []string{"Starting Alertmanager"}, kind: starts, Means: "This Alertmanager starts, under a new name each time.", Do: "Nothing."},
+		{Forms: []string{"NotifyLeave node=NAME addr=ADDRESS"}, kind: blame.Failed,
+			Means: "This Alertmanager lists NAME as failed, or NAME has left.",
+			Do:    "Look for `Marking NAME as failed`: whoever wrote it declared NAME failed."},
+		{Forms: []string{"NotifyJoin node=NAME addr=ADDRESS"}, kind: blame.Returned,
+			Means: "NAME is new, or back.",
+			Do:    "Seconds after `NotifyLeave`: NAME had been running all the time."},
+		{Forms: []string{"reconnect result=failure"}, Means: "It tried a failed member again, as it does every 10 s.", Do: "Nothing, if the member is gone."},
+	}},
+	{"Docker Swarm", []*Line{
+		{Forms: []string{"Node NAME/ADDRESS, left gossip cluster", "Node NAME change state NodeActive --> NodeFailed"}, kind: blame.Failed,
+			Means: "This engine lists NAME as failed, or NAME has left. Containers no longer reach services there.",
+			Do:    "Look for `Marking NAME as failed`: whoever wrote it declared NAME failed."},
+		{Forms: []string{"Node NAME/ADDRESS, joined gossip cluster", "Node join event for NAME/ADDRESS", "Node NAME change state NodeFailed --> NodeActive"}, kind: blame.Returned,
+			Means: "NAME is new, or back.",
+			Do:    "Seconds after it failed: NAME had been running all the time."},
+	}},
+	{"MetalLB", []*Line{
+		{Forms: []string{"NodeLeave name=NAME"}, kind: blame.Failed,
+			Means: "This speaker lists NAME as failed. Its addresses are announced from elsewhere.",
+			Do:    "Look for `Marking NAME as failed`: whoever wrote it declared NAME failed."},
+		{Forms: []string{"NodeJoin name=NAME"}, kind: blame.Returned,
+			Means: "NAME is new, or back.",
+			Do:    "Seconds after it failed: NAME had been running all the time."},
+	}},
+	{"Nomad", []*Line{
+		{Forms: []string{"node TTL expired"},
+			Means: "A client missed its heartbeat to the servers. Only Nomad's servers gossip, its clients do not.",
+			Do:    "Look at that client, and at the leader's load."},
+		{Forms: []string{"member 'NAME' is not a server"}, cause: true,
+			sign:  &sign{fault: blame.MergedGroups, of: subjects, says: "SUBJECTS tries to join the group of WRITERS, TIMES, and is refused: only servers are members. Have it join another address."},
+			Means: "NAME tries to join and is refused. Nomad's group and Consul's WAN admit only servers.",
+			Do:    "Have NAME join another address."},
+	}},
+}
+
+// Signs that several lines have in common.
+var (
+	otherKey        = &sign{fault: blame.WrongKey} // keyFaults tells whose it is
+	overloaded      = &sign{fault: blame.Overloaded, of: writers, blames: true, says: "WRITERS did not keep up with its messages, and logged so TIMES: it lacks processor time."}
+	speaksHTTP      = &sign{fault: blame.Scraper, of: subjects, says: "SUBJECTS speaks HTTP to the gossip port of WRITERS, TIMES. That is harmless: have the health check or metrics scraper ask another port."}
+	speaksOtherwise = &sign{fault: blame.Scraper, of: subjects, says: "SUBJECTS speaks another protocol to the gossip port of WRITERS, TIMES. If it is a member, compare versions, labels and TLS. If not, have it ask another port."}
+	hangsUp         = &sign{fault: blame.Scraper, of: subjects, secondary: true, says: "SUBJECTS connected to the gossip port of WRITERS and sent nothing, TIMES. That is harmless if it is a health check or a port scan: have it ask another port."}
+)

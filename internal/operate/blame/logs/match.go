@@ -1,0 +1,220 @@
+package logs
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+)
+
+// Match is a line of [Lines] as it was found in a text.
+type Match struct {
+	Line *Line
+	// Name is the member that it is about, and Other its second address.
+	Name, Address, Other string
+	// Error is what stands for ERROR.
+	Error string
+	At    int // in the text
+}
+
+// form is one of a line's forms, in lower case.
+type form struct {
+	line *Line
+	rank int // the lowest wins
+	// parts are the fixed words around the holes: there is one part more.
+	parts, holes []string
+	pairs        [][2]string // "key=", and a hole or how the value begins
+}
+
+var placeholder = regexp.MustCompile(`NAME|ADDRESS|ERROR|TIME\b|COUNT`)
+
+const indexSize = 1 << 12
+
+func indexOf(word string) int { return (int(word[0])<<7 ^ int(word[1])<<4 ^ int(word[2])) % indexSize }
+
+// index has the forms by their first three letters, so that a text is looked through once.
+var index = sync.OnceValue(func() *[indexSize][]*form {
+	var forms [indexSize][]*form
+	rank := 0
+	for _, section := range Lines {
+		for _, line := range section.Lines {
+			for _, text := range line.Forms {
+				rank++
+				f := formOf(line, text, rank)
+				forms[indexOf(f.parts[0])] = append(forms[indexOf(f.parts[0])], f)
+			}
+		}
+	}
+	return &forms
+})
+
+func formOf(line *Line, text string, rank int) *form {
+	f := &form{line: line, rank: rank}
+	words := strings.Split(text, " ")
+	for len(words) > 1 && strings.Contains(words[len(words)-1], "=") {
+		key, value, _ := strings.Cut(words[len(words)-1], "=")
+		if !placeholder.MatchString(value) {
+			value = lower(value)
+		}
+		f.pairs, words = append(f.pairs, [2]string{lower(key) + "=", value}), words[:len(words)-1]
+	}
+	text = strings.TrimSuffix(strings.Join(words, " "), ":") // which JSON does not have before its pairs
+	f.holes = placeholder.FindAllString(text, -1)
+	for _, part := range placeholder.Split(text, -1) {
+		f.parts = append(f.parts, lower(part))
+	}
+	return f
+}
+
+// lower changes only ASCII letters, so that places in the text stay.
+func lower(text string) string {
+	var b strings.Builder
+	b.Grow(len(text))
+	for _, c := range []byte(text) {
+		if c >= 'A' && c <= 'Z' {
+			c += 'a' - 'A'
+		}
+		b.WriteByte(c)
+	}
+	return b.String()
+}
+
+func isLetter(c byte) bool { return c >= 'a' && c <= 'z' }
+
+// mostTried bounds the forms that are tried on one text beyond their first words.
+const mostTried = 32
+
+// LookUp finds a text in [Lines]. The match has no Line if it is not there.
+func LookUp(text string) Match { return lookUp(text, "") }
+
+// lookUp is LookUp for a part of a record, whose other parts may mention gossip.
+func lookUp(text, record string) Match {
+	low, forms := lower(text), index()
+	var best [2]Match // of other lines, and of causes
+	var ranks [2]int
+	for at, tried := 0, 0; at+3 <= len(low) && tried < mostTried; at++ {
+		if !isLetter(low[at]) || at > 0 && isLetter(low[at-1]) {
+			continue
+		}
+		for _, f := range forms[indexOf(low[at:])] {
+			class := 0
+			if f.line.cause {
+				class = 1
+			}
+			if best[class].Line != nil && ranks[class] <= f.rank || !strings.HasPrefix(low[at:], f.parts[0]) {
+				continue
+			}
+			tried++
+			if m, ok := f.match(text, low, at); ok && (!f.line.loose || mentionsGossip(low) || isJoinError(low[at:]) || mentionsGossip(lower(record))) {
+				best[class], ranks[class] = m, f.rank
+			}
+		}
+	}
+	m := best[0]
+	if cause := best[1]; cause.Line != nil {
+		m.Line, m.At = cause.Line, cause.At
+		if cause.Name != "" {
+			m.Name = cause.Name
+		}
+		if cause.Error != "" {
+			m.Error = cause.Error
+		}
+	}
+	return m
+}
+
+// isJoinError recognises what memberlist returns to a program, which logs it in words of its own.
+func isJoinError(low string) bool {
+	return (strings.HasPrefix(low, "failed to join ") || strings.HasPrefix(low, "failed to resolve ")) &&
+		(strings.Contains(low, ": dial tcp") || strings.Contains(low, ": lookup ") || strings.Contains(low, ": read tcp") || strings.HasSuffix(low, ": eof"))
+}
+
+func mentionsGossip(low string) bool {
+	for _, word := range [...]string{"memberlist", "serf", "gossip", "tcptransport", "tcp_transport", "component=cluster"} {
+		if strings.Contains(low, word) {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *form) match(text, low string, at int) (Match, bool) {
+	m := Match{Line: f.line, At: at}
+	at += len(f.parts[0])
+	for i, hole := range f.holes {
+		next, end := f.parts[i+1], len(low)
+		if hole == "NAME" || hole == "ADDRESS" {
+			for end = wordEnd(low, at); end >= at && !strings.HasPrefix(low[end:], next); {
+				end--
+			}
+		} else if next != "" {
+			end = at + strings.Index(low[at:], next)
+		}
+		if end < at {
+			return m, false
+		}
+		m.fill(hole, text[at:end])
+		at = end + len(next)
+	}
+	for _, pair := range f.pairs {
+		from, to := valueOf(low, pair[0])
+		switch {
+		case pair[1] == "ADDRESS":
+			m.fill(pair[1], text[from:to])
+		case from == to:
+			return m, false
+		case pair[1] == "NAME":
+			m.fill(pair[1], text[from:to])
+		case !strings.HasPrefix(low[from:], pair[1]):
+			return m, false
+		}
+	}
+	return m, true
+}
+
+func (m *Match) fill(hole, value string) {
+	switch {
+	case hole == "NAME":
+		m.Name = value
+	case hole == "ERROR":
+		m.Error = value
+	case hole == "ADDRESS" && m.Address == "":
+		m.Address = value
+	case hole == "ADDRESS":
+		m.Other = value
+	}
+}
+
+// longestName is in bytes, as DNS has it.
+const longestName = 255
+
+// wordEnd is where a name or an address ends at the latest.
+func wordEnd(text string, at int) int {
+	for limit := min(len(text), at+longestName); at < limit; at++ {
+		switch c := text[at]; c {
+		case '"', '\'', '\\', ',', '(', ')':
+			return at
+		default:
+			if c <= ' ' {
+				return at
+			}
+		}
+	}
+	return at
+}
+
+// valueOf finds the first word of the value of " key=".
+func valueOf(low, key string) (from, to int) {
+	for {
+		at := strings.Index(low[from:], key)
+		if at < 0 {
+			return 0, 0
+		}
+		at += from
+		if from = at + len(key); at > 0 && low[at-1] == ' ' {
+			if strings.HasPrefix(low[from:], `"`) {
+				from++
+			}
+			return from, wordEnd(low, from)
+		}
+	}
+}

@@ -1,0 +1,89 @@
+package logs
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+)
+
+func mixedError(e entry, why string) error {
+	return fmt.Errorf("%s: line %d %s, so several members wrote this file; want a file a member, or host names before the lines, as journalctl prints them", shown(e.from.file), e.number, why)
+}
+
+// checkAlone refuses entries, in the order of time, that one agent cannot have written.
+func (w *writer) checkAlone(names *roster) error {
+	if w.labelled {
+		return nil
+	}
+	type failure struct {
+		member
+		line *Line
+	}
+	failed, returned, accused := map[failure]int64{}, map[member]int64{}, map[string]entry{}
+	role, roles := marks(0), 0
+	for i, e := range w.entries {
+		if e.tally != nil || i > 0 && e.same(w.entries[i-1]) {
+			continue
+		}
+		if now := e.marks & (byServer | byClient); now != 0 && now != role {
+			if role, roles = now, roles+1; roles > 2 { // a client may have become a server once
+				return mixedError(e, "follows lines by a server and by a client in turn")
+			}
+		}
+		who := member{e.pool(), e.name}
+		switch {
+		case e.line.own && names.member(e.name) == w.name:
+			return mixedError(e, fmt.Sprintf("accuses %s, whose log this would be", w.name))
+		case e.kind == blame.Accused && e.marks&relayed == 0:
+			pool := who.pool + e.name[len(parentOf(e.name)):] // old versions tell the WAN by a name's ending alone
+			if parentOf(e.name) == "" {
+				pool = who.pool
+			}
+			if was, ok := accused[pool]; ok && e.at-was.at < second/2 {
+				return mixedError(e, fmt.Sprintf("accuses %s %v after %s, and an agent probes one member a second", e.name, time.Duration(e.at-was.at)*time.Microsecond, was.name))
+			}
+			accused[pool] = e
+		case e.kind == blame.Returned:
+			returned[who] = e.at
+		case e.kind == blame.Failed && len(e.line.Forms) == 1: // of several forms, Docker logs each
+			was, ok := failed[failure{who, e.line}]
+			if back, listed := returned[who]; ok && e.at > was && e.at-was < 3*second && (!listed || back < was) {
+				return mixedError(e, fmt.Sprintf("lists %s as failed again, which had not come back", e.name))
+			}
+			failed[failure{who, e.line}] = e.at
+		}
+	}
+	return w.checkDoubles()
+}
+
+// checkDoubles refuses entries in which the lines that each member writes are there twice, and those
+// that only one writes are not. Where pieces of one log overlap, all lines are there twice.
+func (w *writer) checkDoubles() error {
+	var heard, doubled, own, between, pending int
+	var last entry
+	for i, e := range w.entries {
+		double := i > 0 && e.same(w.entries[i-1])
+		switch {
+		case e.line.own || e.kind == blame.Refuted || e.kind == blame.RefutedDeath:
+			if double {
+				return nil
+			}
+			if own++; doubled > 0 && e.at > last.at {
+				pending++
+			}
+		case e.kind != blame.Failed && e.kind != blame.Returned:
+		case double:
+			if doubled++; pending > 0 && w.entries[i-2].at < e.at {
+				between += pending
+			}
+			last, pending = e, 0
+		default:
+			heard++
+		}
+	}
+	if doubled >= 3 && 4*doubled >= 3*heard && own >= 3 && between > 0 {
+		return mixedError(last, "is there twice, as each member writes it, while the lines that only one writes are not")
+	}
+	return nil
+}

@@ -1,0 +1,285 @@
+// Package logs finds out from agents' logs what is wrong with a group.
+//
+//	text ─ envelope ─▶ records ─ Lines ─▶ entries ─▶ who wrote them, and when ─▶ []blame.Event ─▶ blame.Judge
+//	                                  └─▶ tallies of errors ─▶ faults that they show by themselves ─┘
+//
+// Nothing is concluded before all files are read, so that their order and that of their lines do not matter.
+package logs
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/envelope"
+)
+
+// MaxEvents is the default of [Reader.MaxEvents].
+const MaxEvents = 400_000
+
+// Reader reads agents' logs: in any order, several agents in one or one in several, whatever
+// a collector has put around the lines. Its memory does not depend on their size.
+type Reader struct {
+	// Name is whose log it is, if its lines do not tell.
+	Name string
+	// MaxEvents is how many accusations, joins, failures and starts are judged. Of more, the latest
+	// are, and the report says so. A quarter of it bounds the number of writers.
+	MaxEvents int
+	// CheckNesting, if set, can refuse a file by the depth of its JSON.
+	CheckNesting func(file string, depth int) error
+
+	envelope envelope.Reader
+	files    []string
+	streams  map[source]*stream
+	latest   *stream
+	entries  []entry
+	words    map[string]string
+	tallies
+	coverage
+}
+
+// source is what tells writers apart before they have names.
+type source struct {
+	file   string
+	labels [3]string
+}
+
+// stream is the lines of one source.
+type stream struct {
+	source
+	id     int
+	zone   *time.Location // of its first time
+	starts int
+	// now is the time of its latest line, and moments counts how often that changed.
+	now     int64
+	moments uint32
+}
+
+// entry is a line whose place in time matters.
+type entry struct {
+	at                   int64 // microseconds since 1970
+	order                int   // in which it was read
+	from                 *stream
+	line                 *Line
+	tally                *tally // if it stands for the first or last of many lines
+	name, address, other string
+	number               int32 // in its file
+	marks                marks
+	kind                 blame.Kind
+	known                envelope.Known
+}
+
+// marks are what else a line says.
+type marks uint16
+
+const (
+	inWAN marks = 1 << iota
+	relayed
+	confirmed
+	unconfirmed
+	conflicts // with a member that is listed as running
+	byServer
+	byClient
+	early // it goes before others of the same time
+)
+
+// Read takes in a log as UTF-8 text. An empty file stands for a log without one.
+func (r *Reader) Read(file string, text io.Reader) error {
+	if r.streams == nil {
+		r.streams = map[source]*stream{}
+		if r.MaxEvents <= 0 {
+			r.MaxEvents = MaxEvents
+		}
+	}
+	file = clean(file)
+	r.files = append(r.files, file)
+	understood, lines := r.understood, r.lines
+	r.envelope.Visit = func(rec *envelope.Record) error { return r.take(file, rec) }
+	r.envelope.Damaged = func(line int) { r.noteDamage(file, line) }
+	if r.CheckNesting != nil {
+		r.envelope.CheckNesting = func(depth int) error { return r.CheckNesting(file, depth) }
+	}
+	err := r.envelope.Read(text)
+	if r.understood == understood && r.lines > lines {
+		r.silent = append(r.silent, shown(file))
+	}
+	if errors.Is(err, envelope.ErrTooLong) {
+		return fmt.Errorf("%s: %w", shown(file), err)
+	}
+	return err
+}
+
+// clean makes a name printable, and the same however its accents are written.
+func clean(name string) string {
+	return strings.Map(func(c rune) rune {
+		if unicode.IsPrint(c) {
+			return c
+		}
+		return unicode.ReplacementChar
+	}, norm.NFC.String(name))
+}
+
+// keep returns a clean copy of a part of a line, so that the line can be forgotten.
+func (r *Reader) keep(word string) string {
+	kept, ok := r.words[word]
+	if !ok && word != "" {
+		if r.words == nil || len(r.words) > 1<<16 {
+			r.words = map[string]string{}
+		}
+		word = strings.Clone(word)
+		kept = clean(word)
+		r.words[word] = kept
+	}
+	return kept
+}
+
+func (r *Reader) take(file string, rec *envelope.Record) error {
+	r.lines++
+	text, found := rec.Message+rec.Fields, false
+	for part := range strings.SplitSeq(text, "\n") { // an error may list several
+		m := lookUp(part, text)
+		if m.Line == nil {
+			continue
+		}
+		found = true
+		s, err := r.streamOf(file, rec)
+		if err != nil {
+			return err
+		}
+		r.add(s, rec, m, part)
+	}
+	if found {
+		r.understood++
+	} else {
+		r.noteUnknown(rec, text)
+	}
+	return nil
+}
+
+func (r *Reader) streamOf(file string, rec *envelope.Record) (*stream, error) {
+	key := source{file: file}
+	if rec.File != "" {
+		key.file = r.keep(rec.File)
+	}
+	for i, label := range rec.Writers {
+		key.labels[i] = r.keep(label)
+	}
+	if r.latest == nil || r.latest.source != key {
+		if r.latest = r.streams[key]; r.latest == nil {
+			if most := max(r.MaxEvents/4, 1000); len(r.streams) >= most {
+				return nil, fmt.Errorf("%s: line %d is by one more than %d writers; --max-events raises the limit", shown(file), rec.Line, most)
+			}
+			r.latest = &stream{source: key, id: len(r.streams)}
+			r.streams[key] = r.latest
+		}
+	}
+	return r.latest, nil
+}
+
+// engineSelf is how Docker's engine tells its host's name and its own.
+var engineSelf = regexp.MustCompile(`([\w.-]+)\(([0-9a-f]{12})\): Node `)
+
+func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
+	r.matched++
+	if rec.Known != envelope.Untimed {
+		if s.zone == nil {
+			s.zone = rec.At.Location()
+		}
+		if at := rec.At.UnixMicro(); at != s.now {
+			s.now = at
+			s.moments++
+		}
+	}
+	e := entry{
+		at: s.now, order: r.matched, from: s, line: m.Line, kind: m.Line.kind, known: rec.Known, number: int32(rec.Line),
+		name: r.keep(m.Name), marks: marksOf(m.Line, text),
+	}
+	if rec.Relayed {
+		e.marks |= relayed
+	}
+	switch {
+	case e.kind == 0 || e.kind == blame.Known:
+		r.count(e, m, text)
+		if m.Line.sign == nil || m.Line.sign.fault != blame.WrongKey || !strings.Contains(text, "fallback") || e.known == envelope.Untimed {
+			return
+		}
+		e.kind = keyedPing
+	case e.kind == starts:
+		s.starts++
+	case e.known == envelope.Untimed && e.kind != selfNamed:
+		if e.kind == blame.OnlyStreams || e.kind == claimed { // these tell something without a time
+			r.count(e, m, text)
+		} else {
+			r.untimed++
+		}
+		return
+	case e.name == "" && e.kind != claimed && e.kind != blame.Refuted && e.kind != blame.RefutedDeath:
+		return
+	}
+	e.address, e.other = r.keep(m.Address), r.keep(m.Other)
+	r.old = r.old || e.kind == blame.Failed && m.Line.own && e.marks&(confirmed|unconfirmed) == 0 && strings.HasSuffix(rec.Message, "reached")
+	if strings.Contains(text, "): Node ") {
+		if self := engineSelf.FindStringSubmatch(text); self != nil && len(self[1]) < longestName {
+			told := e
+			told.kind, told.name, told.address, told.other = selfNamed, r.keep(self[1]), "", r.keep(self[2])
+			r.entries = append(r.entries, told)
+		}
+	}
+	if r.entries = append(r.entries, e); len(r.entries) > r.MaxEvents+r.MaxEvents/2 {
+		r.thin()
+	}
+}
+
+func marksOf(line *Line, text string) (m marks) {
+	mark := func(which marks, is bool) {
+		if is {
+			m |= which
+		}
+	}
+	if strings.Contains(text, "agent.") || strings.Contains(text, ".wan") {
+		mark(inWAN, strings.Contains(text, "list.wan") || strings.Contains(text, "serf.wan"))
+		mark(byServer, strings.Contains(text, "agent.server"))
+		mark(byClient, strings.Contains(text, "agent.client"))
+	}
+	switch {
+	case line.kind == blame.Failed && line.own:
+		mark(unconfirmed, strings.Contains(text, "(0 peer confirmation"))
+		mark(confirmed, m&unconfirmed == 0 && strings.Contains(text, " peer confirmation"))
+	case line.kind == claimed:
+		mark(conflicts, strings.Contains(text, "Conflicting") && !strings.Contains(text, "Old state: 2") && !strings.Contains(text, "Old state: 3"))
+	}
+	return m
+}
+
+// thin keeps the latest MaxEvents entries, in their order.
+func (r *Reader) thin() {
+	excess := len(r.entries) - r.MaxEvents
+	if excess <= 0 {
+		return
+	}
+	timeOf := calendar(r.entries)
+	times := make([]int64, len(r.entries))
+	for i := range r.entries {
+		times[i] = timeOf(&r.entries[i])
+	}
+	slices.Sort(times)
+	first := times[excess]
+	ties, _ := slices.BinarySearch(times, first)
+	ties = excess - ties // to drop of those at that very time
+	r.entries = slices.DeleteFunc(r.entries, func(e entry) bool {
+		at := timeOf(&e)
+		if at == first {
+			ties--
+		}
+		return at < first || at == first && ties >= 0
+	})
+	r.dropped += excess
+}

@@ -1,0 +1,230 @@
+package logs
+
+import (
+	"net/netip"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+)
+
+// roster is the members that the lines name, each under one name.
+type roster struct {
+	members map[string]bool
+	aliases map[string]string
+	// short has members by their name in lower case without a domain or a random ending, hosts by
+	// their IP address. An empty value stands for several.
+	short, hosts map[string]string
+	// shapes are the members' names without their numbers, and patterns without their words, too.
+	// The value is the length of the longest number.
+	shapes, patterns map[string]int
+}
+
+var (
+	// Alertmanager gives itself a new name of this form at each start.
+	random = regexp.MustCompile(`^01[0-9A-HJKMNP-TV-Z]{24}$`)
+	// Docker's engines have names of this form.
+	engine = regexp.MustCompile(`^[0-9a-f]{12}$`)
+	// suffixed is a host's or pod's name with what Docker, Loki and Mimir put behind it at each start.
+	suffixed = regexp.MustCompile(`^(.+)-[0-9a-f]{8,12}$`)
+	numbers  = regexp.MustCompile(`\d+`)
+	ipInName = regexp.MustCompile(`(\d{1,3})[._-](\d{1,3})[._-](\d{1,3})[._-](\d{1,3})`)
+)
+
+func isRandom(name string) bool { return len(name) == 26 && random.MatchString(name) }
+
+// hostOf is an address without its port.
+func hostOf(address string) string {
+	if at, err := netip.ParseAddrPort(address); err == nil {
+		return at.Addr().String()
+	}
+	return address
+}
+
+func isAddress(name string) bool {
+	_, err := netip.ParseAddr(hostOf(name))
+	return err == nil
+}
+
+// bare is a name without a domain, a data centre or a random ending.
+func bare(name string) string {
+	if m := suffixed.FindStringSubmatch(name); m != nil {
+		name = m[1]
+	}
+	if first, _, _ := strings.Cut(name, "."); first != "" && !isAddress(name) {
+		name = first
+	}
+	return strings.ToLower(name)
+}
+
+// parentOf is a name without its random ending, or without its data centre or region.
+func parentOf(name string) string {
+	if m := suffixed.FindStringSubmatch(name); m != nil {
+		return m[1]
+	}
+	if at := strings.LastIndexByte(name, '.'); at > 0 && !isAddress(name) {
+		return name[:at]
+	}
+	return ""
+}
+
+func (r *roster) member(name string) string {
+	if alias, ok := r.aliases[name]; ok {
+		return alias
+	}
+	return name
+}
+
+func noteUnique(index map[string]string, key, value string) {
+	if was, ok := index[key]; ok && was != value {
+		value = ""
+	}
+	index[key] = value
+}
+
+// rosterOf finds the members. A name with an ending, such as web-4.dc1, is that of web-4 if the
+// lines or their sources have that, unless web-4 accuses it or web-4.dc2 is there, too.
+func rosterOf(entries []entry, streams []*stream, given string) *roster {
+	r := &roster{members: map[string]bool{}, aliases: map[string]string{}, short: map[string]string{}, hosts: map[string]string{}, shapes: map[string]int{}, patterns: map[string]int{}}
+	parents, hints, strangers := map[string]string{}, map[string]bool{given: true}, map[string]bool{}
+	own := map[*stream]map[string]bool{}
+	for _, s := range streams {
+		own[s] = map[string]bool{}
+		for _, hint := range append(pathParts(s.file), s.labels[:]...) {
+			hints[hint], own[s][hint] = true, true
+		}
+	}
+	for _, e := range entries {
+		if _, seen := parents[e.name]; !seen && e.name != "" && (e.kind != blame.Known || !isAddress(e.name)) {
+			parents[e.name] = parentOf(e.name)
+		}
+		switch {
+		case e.kind == selfNamed && e.other != "":
+			r.aliases[e.other] = e.name
+		case e.address != "" && r.aliases[e.name] == "" && (isRandom(e.name) || len(e.name) == 12 && engine.MatchString(e.name) && e.line.kind == blame.Returned):
+			r.aliases[e.name] = e.address // such names mean nothing to people
+		case e.kind == blame.Accused && own[e.from][parents[e.name]]:
+			strangers[parents[e.name]] = true
+		}
+	}
+	dotted := map[string]string{}
+	for name, parent := range parents {
+		if parent != "" && name[len(parent)] == '.' {
+			noteUnique(dotted, parent, name)
+		}
+	}
+	for name, parent := range parents {
+		_, named := parents[parent]
+		if parent != "" && (named || hints[parent]) && !strangers[parent] && (name[len(parent)] == '-' || dotted[parent] == name) {
+			r.aliases[name] = parent
+		}
+	}
+	for name := range parents {
+		name = r.member(name)
+		r.members[name] = true
+		noteUnique(r.short, bare(name), name)
+		if shape, pattern, digits := shapeOf(bare(name)); digits > 0 {
+			r.shapes[shape], r.patterns[pattern] = max(r.shapes[shape], digits), max(r.patterns[pattern], digits)
+		}
+	}
+	for _, e := range entries {
+		if e.address != "" && (e.kind == blame.Returned || e.kind == blame.Failed || e.kind == blame.Retried) {
+			member, host := r.member(e.name), hostOf(e.address)
+			if ip, err := netip.ParseAddr(host); err == nil && ip.IsLoopback() { // which all on one machine share
+				member = ""
+			}
+			noteUnique(r.hosts, host, member)
+		}
+	}
+	return r
+}
+
+// exactly is the member that a hint names, apart from a domain and the like; empty if there is none.
+func (r *roster) exactly(hint string) string {
+	if name := r.member(hint); r.members[name] || hint == "" {
+		return name
+	}
+	return r.short[bare(hint)]
+}
+
+// within is the member whose name or address is a part of a hint, as in consul-web-4 or
+// consul/web-4/f3a9.
+func (r *roster) within(hint string) string {
+	if m := ipInName.FindStringSubmatch(hint); m != nil && r.hosts[strings.Join(m[1:], ".")] != "" {
+		return r.hosts[strings.Join(m[1:], ".")]
+	}
+	return longestPart(hint, func(part string) string { return r.short[strings.ToLower(part)] })
+}
+
+// alike is a part of a hint that differs from a member's name only in its numbers, as web-7 from web-1.
+func (r *roster) alike(hint string) string {
+	return longestPart(hint, func(part string) string {
+		if shape, _, digits := shapeOf(strings.ToLower(part)); r.shapes[shape] > 0 && digits <= r.shapes[shape]+1 {
+			return part
+		}
+		return ""
+	})
+}
+
+// hostLike says whether a file is named in the pattern of the members, as web-7 beside db-1, in words
+// that do not describe files or all hosts.
+func (r *roster) hostLike(stem string) bool {
+	_, pattern, digits := shapeOf(strings.ToLower(stem))
+	return r.patterns[pattern] > 0 && digits <= r.patterns[pattern]+1 && !generic.MatchString(stem)
+}
+
+var (
+	words   = regexp.MustCompile(`\pL+`)
+	generic = regexp.MustCompile(`(?i)(^|\PL)(agent|alertmanager|all|case|client|consul|copy|data|day|debug|docker|dump|error|event|export|file|host|incident|issue|journal|log|loki|member|message|mimir|node|nomad|out|outage|output|part|paste|pod|report|result|run|sample|serf|server|syslog|test|ticket)s?(\PL|$)`)
+)
+
+// shapeOf is a name without its numbers, the same without its words, and the length of its longest number.
+func shapeOf(name string) (shape, pattern string, digits int) {
+	shape = numbers.ReplaceAllStringFunc(name, func(number string) string {
+		digits = max(digits, len(number))
+		return "0"
+	})
+	return shape, words.ReplaceAllString(shape, "a"), digits
+}
+
+// longestPart returns what find makes of the longest part of a hint, in whole words, that it knows.
+func longestPart(hint string, find func(string) string) (member string) {
+	hint = hint[:min(len(hint), longestName)]
+	bounds := []int{-1}
+	for i, c := range []byte(hint) {
+		if strings.IndexByte("-_./@ ", c) >= 0 && len(bounds) < 24 {
+			bounds = append(bounds, i)
+		}
+	}
+	bounds = append(bounds, len(hint))
+	longest := 1
+	for i, from := range bounds {
+		for j, to := range bounds[i+1:] {
+			part, rest := hint[from+1:to], bounds[i+2+j:]
+			// server-2 is not server
+			numbered := len(rest) > 0 && hint[to] == '-' && rest[0]-to <= 4 && numbers.FindString(hint[to+1:rest[0]]) == hint[to+1:rest[0]]
+			if len(part) > longest && !numbered && find(part) != "" {
+				member, longest = find(part), len(part)
+			}
+		}
+	}
+	return member
+}
+
+// endings tell a file's kind and age.
+var endings = regexp.MustCompile(`(?i)(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv|gz|bz2|xz|zst|zip|tar|tgz)([.-][\d_.T-]+)?|[._-]\d{10,}|[._-]\d{4}-?\d\d-?\d\d)+$`)
+
+// pathParts are a file's name and those of its folders, the nearest first, without endings:
+// agents/web-7.log.2.gz has web-7 and agents.
+func pathParts(file string) (parts []string) {
+	for file = filepath.ToSlash(file); len(parts) < 6 && strings.Trim(file, "./") != ""; file = path.Dir(file) {
+		name := path.Base(file)
+		if stem := endings.ReplaceAllString(name, ""); stem != "" {
+			name = stem
+		}
+		parts = append(parts, name)
+	}
+	return parts
+}

@@ -1,0 +1,249 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"hash/maphash"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/envelope"
+	"github.com/swimlab/swimlab/internal/publish/draw/number"
+)
+
+// sign is a fault that a kind of line shows by itself.
+type sign struct {
+	fault blame.FaultKind
+	// says is a sentence about each of a side. WRITERS, SUBJECTS, REASON and TIMES are filled in,
+	// and "#packet" counts packets.
+	says string
+	of   side
+	// blames says that the writer has the fault.
+	blames bool
+	// secondary says that other faults cause such lines, too. They are a note if the member that they
+	// are about was accused, or if there are fewer than least.
+	secondary bool
+	least     int
+}
+
+// side is what a sign has a sentence about each of.
+type side uint8
+
+const (
+	writers side = iota
+	subjects
+	everybody // one for all
+)
+
+// tallyKey is what lines have in common that are only counted.
+type tallyKey struct {
+	from                  *stream
+	starts                int // before it in the stream, since another writer may follow
+	line                  *Line
+	name, address, reason string
+}
+
+type tally struct {
+	tallyKey
+	times       int
+	first, last entry
+	quote       string
+	writer      *writer
+}
+
+// tallies count the lines that are no events.
+type tallies struct {
+	byKey map[tallyKey]*tally
+	all   []*tally
+	// seen has lines by their hash, and at which of their stream's moments they came.
+	seen map[uint64]uint32
+}
+
+const (
+	// mostTallies is how many are told apart by name, address and reason.
+	mostTallies = 20_000
+	// mostSeen is how many lines are remembered, to count them once where pieces of a log overlap.
+	mostSeen = 500_000
+)
+
+var seed = maphash.MakeSeed()
+
+func (l *Line) harmless() bool { return l.sign == nil && strings.HasPrefix(l.Do, "Nothing") }
+
+// repeats says whether a line has come before, and not just as one of several with the same time.
+func (t *tallies) repeats(e entry, text string) bool {
+	if t.seen == nil {
+		t.seen = map[uint64]uint32{}
+	}
+	hash := maphash.String(seed, text) ^ maphash.Comparable(seed, [2]int64{e.at, int64(e.from.id)})
+	moment, ok := t.seen[hash]
+	if !ok && len(t.seen) < mostSeen {
+		t.seen[hash] = e.from.moments
+	}
+	return ok && moment != e.from.moments
+}
+
+func (r *Reader) count(e entry, m Match, text string) {
+	key := tallyKey{from: e.from, line: e.line, name: e.name}
+	if !e.line.harmless() && e.known != envelope.Untimed && r.repeats(e, text) {
+		return
+	}
+	if e.line.sign != nil {
+		low := lower(text)
+		address, reason := m.Address, m.Error
+		for _, sender := range [...]string{"from=", "remote="} {
+			if from, to := valueOf(low, sender); address == "" {
+				address = hostOf(text[from:to]) // its port is a new one each time
+			}
+		}
+		if from, _ := valueOf(low, "err="); reason == "" && from > 0 {
+			reason = text[from:]
+		}
+		key.starts, key.address, key.reason = e.from.starts, r.keep(address), r.keep(reasonIn(reason))
+	}
+	t := r.byKey[key]
+	if t == nil && len(r.all) >= mostTallies {
+		key = tallyKey{from: e.from, line: e.line}
+		t, e.name = r.byKey[key], ""
+	}
+	if e.kind != blame.Known {
+		e.kind = 0
+	}
+	if t == nil {
+		if r.byKey == nil {
+			r.byKey = map[tallyKey]*tally{}
+		}
+		t = &tally{tallyKey: key, first: e}
+		if e.line.sign == nil && !e.line.harmless() {
+			t.quote = fmt.Sprintf("%.120q", text[m.At:])
+		}
+		r.byKey[key], r.all = t, append(r.all, t)
+	}
+	t.times, t.last = t.times+1, e
+}
+
+// reasonIn is the innermost part of an error, without the pairs that follow it.
+func reasonIn(text string) string {
+	if pair := strings.IndexByte(text, '='); pair >= 0 {
+		text = text[:max(0, strings.LastIndexByte(text[:pair], ' '))]
+	}
+	if at := strings.LastIndex(text, ": "); at >= 0 {
+		text = text[at+2:]
+	}
+	return strings.Trim(text[:min(len(text), 80)], ` ".`)
+}
+
+// entries are the first and last line of each tally, which show when its writer ran.
+func (t *tallies) entries() (entries []entry) {
+	for _, one := range t.all {
+		one.first.tally, one.last.tally = one, one
+		if entries = append(entries, one.first); one.times > 1 {
+			entries = append(entries, one.last)
+		}
+	}
+	return entries
+}
+
+// subject is whom a tally is about; empty if the lines do not say.
+func (t *tally) subject(names *roster) string {
+	if member := names.hosts[hostOf(t.address)]; t.name == "" && member != "" {
+		return fmt.Sprintf("%s (%s)", t.address, member)
+	}
+	return cmp.Or(t.name, t.address)
+}
+
+// sum is tallies that one sentence tells of.
+type sum struct {
+	times                      int
+	writers, subjects, reasons map[string]int
+	first                      *tally
+}
+
+func sumsOf[K comparable](all []*tally, names *roster, key func(*tally) K) (sums []*sum) {
+	byKey := map[K]*sum{}
+	for _, t := range all {
+		s := byKey[key(t)]
+		if s == nil {
+			s = &sum{writers: map[string]int{}, subjects: map[string]int{}, reasons: map[string]int{}, first: t}
+			byKey[key(t)], sums = s, append(sums, s)
+		}
+		s.times += t.times
+		s.writers[t.writer.called()] += t.times
+		s.subjects[t.subject(names)] += t.times
+		s.reasons[t.reason] += t.times
+	}
+	slices.SortStableFunc(sums, func(a, b *sum) int {
+		return cmp.Or(b.times-a.times, cmp.Compare(listOf(a.subjects, ""), listOf(b.subjects, "")), cmp.Compare(listOf(a.writers, ""), listOf(b.writers, "")))
+	})
+	return sums
+}
+
+func listOf[V any](set map[string]V, none string) string {
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(set)), func(name string) bool { return name == "" })
+	if len(names) == 0 {
+		return none
+	}
+	return blame.List(names)
+}
+
+func (s *sum) sentence(says string) string {
+	reason := slices.MaxFunc(slices.Sorted(maps.Keys(s.reasons)), func(a, b string) int { return s.reasons[a] - s.reasons[b] })
+	if reason != "" {
+		reason = " (" + reason + ")"
+	}
+	unknown := "others"
+	if strings.HasPrefix(says, "SUBJECTS") {
+		unknown = "Something"
+	}
+	parts := []string{"WRITERS", listOf(s.writers, ""), "SUBJECTS", listOf(s.subjects, unknown), " (REASON)", reason, "TIMES", number.Counted(s.times, "time")}
+	for _, noun := range []string{"packet", "message", "connection", "request"} {
+		parts = append(parts, "#"+noun, number.Counted(s.times, noun))
+	}
+	return blame.Sentence(strings.NewReplacer(parts...).Replace(says))
+}
+
+// faults are what the tallies show. Accused are the members that somebody missed.
+func (t *tallies) faults(names *roster, accused map[string]bool) (faults []blame.Fault) {
+	bySign, byLine := map[*sign][]*tally{}, map[*Line][]*tally{}
+	for _, one := range t.all {
+		bySign[one.line.sign], byLine[one.line] = append(bySign[one.line.sign], one), append(byLine[one.line], one)
+	}
+	var warnings []*tally
+	for _, section := range Lines {
+		for _, line := range section.Lines {
+			if line.sign == nil && !line.harmless() {
+				warnings = append(warnings, byLine[line]...)
+			} else if line.sign != nil && line.sign != otherKey {
+				faults = append(faults, line.sign.faults(bySign[line.sign], names, accused)...)
+				delete(bySign, line.sign)
+			}
+		}
+	}
+	named := strings.NewReplacer("NAME ", "That member ", " NAME", " that member", "ADDRESS", "that address")
+	for _, s := range sumsOf(warnings, names, func(t *tally) *Line { return t.line }) {
+		faults = append(faults, blame.Fault{Kind: blame.Remark, Evidence: fmt.Sprintf("Logged %s: %s. %s %s",
+			number.Counted(s.times, "time"), s.first.quote, named.Replace(s.first.line.Means), named.Replace(s.first.line.Do))})
+	}
+	return faults
+}
+
+func (g *sign) faults(all []*tally, names *roster, accused map[string]bool) []blame.Fault {
+	var faults, remarks []blame.Fault
+	for _, s := range sumsOf(all, names, func(t *tally) string {
+		return [...]string{writers: t.writer.name, subjects: t.subject(names), everybody: ""}[g.of]
+	}) {
+		f := blame.Fault{Kind: g.fault, Evidence: s.sentence(g.says)}
+		if g.blames && s.first.writer.named {
+			f.Members = []string{s.first.writer.name}
+		}
+		if about := names.member(s.first.name); g.secondary && (s.times < g.least || accused[about] || about == "" && len(accused) > 0) {
+			f.Kind = blame.Remark
+			remarks = append(remarks, f)
+		} else {
+			faults = append(faults, f)
+		}
+	}
+	return append(blame.Shorten(faults), blame.Shorten(remarks)...)
+}

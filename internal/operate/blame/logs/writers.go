@@ -1,0 +1,287 @@
+package logs
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+	"github.com/swimlab/swimlab/internal/operate/blame/envelope"
+)
+
+// writer is one agent's entries from one stream.
+type writer struct {
+	*stream
+	entries []entry
+	name    string
+	// named says that the logs or the user have that name, or names like it. If not, it is only a file's.
+	named bool
+	// labelled says that a collector has vouched for who wrote each line.
+	labelled bool
+}
+
+// shown is a file in a message.
+func shown(file string) string { return cmp.Or(file, "the input") }
+
+// called is how a sentence speaks of a writer.
+func (w *writer) called() string {
+	if w.named {
+		return w.name
+	}
+	return "the writer of " + shown(w.file)
+}
+
+// paths knows which parts of their paths tell files apart.
+type paths struct {
+	files   int            // without those that rotation has made
+	having  map[string]int // how many have a part
+	streams map[string]int // by file
+}
+
+func pathsOf(streams []*stream) paths {
+	p, seen := paths{having: map[string]int{}, streams: map[string]int{}}, map[string]bool{}
+	for _, s := range streams {
+		p.streams[s.file]++
+		parts := pathParts(s.file)
+		if key := strings.Join(parts, "/"); !seen[key] {
+			seen[key] = true
+			p.files++
+			for _, part := range slices.Compact(slices.Sorted(slices.Values(parts))) {
+				p.having[part]++
+			}
+		}
+	}
+	return p
+}
+
+// hints are the parts of a path that can name its writer: those that not all files have.
+func (p paths) hints(file string) []string {
+	parts := pathParts(file)
+	if p.files == 1 {
+		return parts[:min(len(parts), 2)]
+	}
+	return slices.DeleteFunc(parts, func(part string) bool { return p.having[part] == p.files })
+}
+
+// byOutside names a writer by what is outside its messages: a collector's labels, the user, or the
+// path. A name that the lines have wins.
+func (w *writer) byOutside(names *roster, files paths, given string) {
+	accused := map[string]bool{}
+	for _, e := range w.entries {
+		if e.line.own || e.kind == blame.Failed {
+			accused[names.member(e.name)] = true
+		}
+	}
+	hints := files.hints(w.file)
+	if w.labels[0] != "" {
+		hints = w.labels[:]
+	} else if given != "" {
+		w.name, w.named = cmp.Or(names.exactly(given), given), true
+		return
+	}
+	for _, find := range []func(string) string{names.exactly, names.within, names.alike} {
+		for i, hint := range hints {
+			// A file that is named after a member and accuses it has several writers, which is reported later.
+			if name := find(hint); name != "" && (!accused[name] || i == 0 && hint == name && w.labels[0] == "") {
+				w.name, w.named, w.labelled = name, true, w.labels[0] != ""
+				return
+			}
+		}
+	}
+	if w.labels[0] != "" {
+		w.name, w.named, w.labelled = w.labels[0], true, files.streams[w.file] > 1
+		if w.name == given || given != "" && !w.labelled {
+			w.name = given
+		}
+		return
+	}
+	w.name = w.called()
+	if at := slices.IndexFunc(hints, func(hint string) bool { return files.having[hint] == 1 }); at >= 0 {
+		w.name = cmp.Or(hints[at], w.name)
+	} else if len(hints) > 0 {
+		w.name = path.Join(path.Dir(w.file), pathParts(w.file)[0])
+	}
+	if accused[w.name] || names.members[w.name] {
+		w.name = w.called()
+	}
+	w.named = names.hostLike(w.name)
+}
+
+// startup is how long after its start an agent has told its name.
+const startup = 10 * second
+
+// nameAt is the name that the writer tells with the entry at a place; empty if it tells none. After
+// a start the first member that it lists is itself, if the lines are in the order of their writing.
+func (w *writer) nameAt(i int, ordered bool) (name string, sure bool) {
+	switch e := w.entries[i]; {
+	case e.kind == selfNamed || e.kind == starts && e.name != "":
+		return e.name, true
+	case e.kind == claimed && e.name == "": // its own, which memberlist has told just before
+		for _, before := range slices.Backward(w.entries[max(0, i-10):i]) {
+			if before.kind == claimed && before.other == e.address {
+				return before.name, true
+			}
+		}
+	case e.kind == starts && ordered:
+		var listed []string
+		var first int64
+		for _, next := range w.entries[i+1 : min(i+20, len(w.entries))] {
+			if abs(next.at-e.at) > startup || len(listed) > 0 && next.at != first {
+				break
+			}
+			if next.kind == selfNamed {
+				return next.name, true
+			}
+			if next.kind == blame.Returned {
+				listed, first = append(listed, next.name), next.at
+			}
+		}
+		if len(listed) > 0 && (len(listed) < 3 || !slices.IsSorted(listed)) {
+			return listed[0], false
+		}
+	}
+	return "", false
+}
+
+// lists says whether the writer lists a member when it starts, at a place.
+func (w *writer) lists(i int, member string, names *roster) bool {
+	return slices.ContainsFunc(w.entries[max(0, i-200):min(i+200, len(w.entries))], func(e entry) bool {
+		return e.kind == blame.Returned && abs(e.at-w.entries[i].at) <= startup && names.member(e.name) == member
+	})
+}
+
+// byInside names a writer as it calls itself. Where another name comes with a start, another
+// agent's log follows in the same file, and so there are several writers.
+func (w *writer) byInside(names *roster, ordered bool) ([]*writer, error) {
+	var all []*writer
+	outside, from, told := *w, 0, ""
+	finish := func(to int) {
+		next := outside
+		if next.entries = w.entries[from:to]; told != "" {
+			next.name, next.named = told, true
+		}
+		all, from = append(all, &next), to
+	}
+	for i, e := range w.entries {
+		raw, sure := w.nameAt(i, ordered)
+		name := names.member(raw)
+		switch {
+		case name == "" || name == told:
+		case !sure && outside.named && (outside.labelled || w.lists(i, outside.name, names)) && names.members[outside.name]:
+		case told == "":
+			told = name
+		case e.kind == starts && ordered:
+			finish(i)
+			told = name
+		case bare(name) != bare(told) && !isRandom(raw) && !outside.labelled && sure:
+			return nil, mixedError(e, "is by "+name+", and others by "+told)
+		}
+	}
+	finish(len(w.entries))
+	return all, nil
+}
+
+// nameByDenials names writers whose name no line has. A member that refutes whenever the others
+// accuse web-4, and never accuses web-4 itself, is web-4.
+func nameByDenials(writers []*writer, names *roster) {
+	const window = 15 * second // a member that stands still refutes late
+	taken, accused := map[string]bool{}, map[int64]map[string]bool{}
+	for _, w := range writers {
+		taken[w.name] = true
+	}
+	for _, w := range writers {
+		for _, e := range w.entries {
+			if member := names.member(e.name); (e.kind == blame.Accused || e.kind == blame.Failed) && !taken[member] {
+				if accused[e.at/window] == nil {
+					accused[e.at/window] = map[string]bool{}
+				}
+				if len(accused[e.at/window]) < 16 {
+					accused[e.at/window][member] = true
+				}
+			}
+		}
+	}
+	for _, w := range writers {
+		if names.members[w.name] || w.named && w.labels[0] == "" {
+			continue
+		}
+		denials, votes, others := 0, map[string]int{}, map[string]bool{}
+		for _, e := range w.entries {
+			if e.kind != blame.Refuted && e.kind != blame.RefutedDeath {
+				others[names.member(e.name)] = others[names.member(e.name)] || e.kind == blame.Accused || e.kind == blame.Failed
+				continue
+			}
+			denials++
+			now := map[string]bool{}
+			for period := e.at/window - 2; period <= e.at/window+1; period++ {
+				for member := range accused[period] {
+					now[member] = true
+				}
+			}
+			for member := range now {
+				votes[member]++
+			}
+		}
+		var fitting []string
+		for member, n := range votes {
+			if n >= 2 && 5*n >= 4*denials && !others[member] && !taken[member] {
+				fitting = append(fitting, member)
+			}
+		}
+		if len(fitting) == 1 {
+			w.name, w.named, taken[fitting[0]] = fitting[0], true, true
+		}
+	}
+}
+
+// findWriters gives all entries their writers and their true times, and puts each writer's in order.
+func (r *Reader) findWriters() (writers []*writer, names *roster, notes []string, err error) {
+	r.thin()
+	entries := slices.Concat(r.entries, r.tallies.entries())
+	if err := checkDates(entries); err != nil {
+		return nil, nil, nil, err
+	}
+	timeOf := calendar(entries)
+	for i := range entries {
+		entries[i].at = timeOf(&entries[i])
+	}
+	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Or(a.from.id-b.from.id, a.order-b.order) })
+	streams := make([]*stream, len(r.streams))
+	for _, s := range r.streams {
+		streams[s.id] = s
+	}
+	given, files := clean(r.Name), pathsOf(streams)
+	names = rosterOf(entries, streams, given)
+	for len(entries) > 0 {
+		n := 1
+		for n < len(entries) && entries[n].from == entries[0].from {
+			n++
+		}
+		w := &writer{stream: entries[0].from, entries: entries[:n]}
+		entries = entries[n:]
+		ordered := orient(w.entries)
+		w.byOutside(names, files, given)
+		several, err := w.byInside(names, ordered)
+		if err != nil {
+			return nil, nil, nil, err
+		}
+		writers = append(writers, several...)
+	}
+	for _, w := range writers {
+		w.entries = slices.DeleteFunc(w.entries, func(e entry) bool {
+			if e.tally != nil {
+				e.tally.writer = w
+			}
+			return e.known == envelope.Untimed
+		})
+		w.sort()
+		if err := w.checkAlone(names); err != nil {
+			return nil, nil, nil, err
+		}
+	}
+	timed := slices.DeleteFunc(slices.Clone(writers), func(w *writer) bool { return len(w.entries) == 0 })
+	notes = alignZones(timed, names)
+	nameByDenials(timed, names)
+	return writers, names, notes, nil
+}
