@@ -30,7 +30,7 @@ reasons: it is a simulation, some numbers differ, and Vivaldi was tested on othe
 #scorecard(
   "swim2002", "lifeguard2018", "vivaldi2004",
   caption: [The scorecard. The counts are of published numbers that agree, differ and are undecided. A ratio is ours ÷ published.
-    A control removes the effect, so it must make the check fail. @sec:numbers lists every number.],
+    A control removes the effect, so "fails" is what it must show. @sec:numbers lists every number.],
 ) <tab:scorecard>
 
 = The three protocols
@@ -210,12 +210,12 @@ We test the effects that readers' notes report on round trips among 490 PlanetLa
 = Two findings in deployed code <sec:deployed>
 
 *An overdue probe accuses sooner since 2017.* Until November 2017, a probe of memberlist that was overdue waited for a TCP connection before it
-accused, and the member read its backlog meanwhile. Since then the probe accuses at once. Over Lifeguard's grid in the simulator, this multiplies the false positives by
+accused, and the member read its backlog meanwhile. Since then the probe accuses at once. On average over Lifeguard's grid in the simulator, this multiplies the false positives by
 #vi("lifeguard2018/dial.swim") without Lifeguard, and by #vi("lifeguard2018/dial.lifeguard") with it (@fig:dial). These factors rest on our model of a slow
-member. @tab:dial has the test with real processes of unmodified memberlist, in four cells that we named beforehand.
+member, and the direction depends on the cell. In virtual time, unmodified memberlist of today has more false positives at slow members than that of 2017 if the
+pauses between blocks last 16 ms or less. With pauses of 256 ms it has fewer (`agreement/versions`). We have not compared the two versions as real processes.
 
 #plot("lifeguard2018-dial", [False positives in the simulator, before and after the change of November 2017.]) <fig:dial>
-#checks("agreement/overdue-probe", caption: [The change of November 2017 among real processes.]) <tab:dial>
 
 *Push/pull passes for a confirmation.* Now and then, two members of memberlist exchange their whole lists. A member that finds a suspicion in the other's
 list adopts and gossips it. To Lifeguard this looks like an independent confirmation, although the member has probed nobody. We checked in the simulator whether this adds

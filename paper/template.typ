@@ -95,7 +95,7 @@
   let l = line-of(paper, item)
   let effect = (undecided: "is undecided", "no evidence": "has no evidence", "not run": "is not run").at(l.effect, default: l.effect)
   let numbers = ("not comparable": "cannot be compared", "not run": "are not run").at(l.numbers, default: l.numbers)
-  emph[The effect #effect; the numbers #numbers.]
+  emph[The effect #effect, and the numbers #numbers.]
 }
 
 // compared is a published number under the rule for agreement, or none.
@@ -144,14 +144,6 @@
     }),
   )),
   columns: (auto, 1fr) + (auto,) * 7,
-  align: left,
-))
-
-// checks has a row for each claim of an experiment.
-#let checks(experiment, caption: none) = small(caption: caption, ruled(
-  ([check], [measured], [verdict]),
-  claims(experiment + ".").map(((id, e)) => (e.statement, if e.measured == "" [–] else { vi(id) }, mark.at(e.verdict))),
-  columns: (1fr, 26%, auto),
   align: left,
 ))
 
@@ -205,6 +197,7 @@
   image("figures/" + name + ".svg", width: width),
   caption: caption,
   placement: placement,
+  supplement: [Plot], // "Figure" is for those of the papers that we repeat
 )
 
 // advice is a table of text, the first column in bold.

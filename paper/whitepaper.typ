@@ -70,7 +70,7 @@ hundreds of false alarms within five minutes.
 
 Lifeguard lets a machine doubt itself first. When its own probes fail, it probes less often and accuses more slowly. In its authors' main experiment,
 #pub("lifeguard2018/interval.fp-lifeguard") % of SWIM's false alarms remained, and the median time to detect a failure stayed the same. Among real processes of our own
-implementation, with 8 of 32 members slow, #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2) % remained. Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
+implementation, with 8 of 32 members slow, #vi("agreement/loopback-slow-members.lifeguard-helps", digits: 2) % remained. Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
 it on.
 
 Lifeguard is no cure. With 32 of 100 machines overloaded, its authors still counted more than a third of SWIM's false alarms. Two cases remain:

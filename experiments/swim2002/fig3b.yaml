@@ -67,7 +67,7 @@ tables:
       - {label: Maximum (99th percentile), value: 'quantile(infection_max, 0.99)', digits: 2}
 claims:
   - id: few-periods
-    statement: In the slowest group, the median infection latency is a few periods, within the published 1.03 to 3.03
+    statement: At the group size where it is longest, the median infection latency is a few periods, within the published 1.03 to 3.03
     location: section 5, figure 3(b)
     published: 1.03 to 3.03
     known: digitised

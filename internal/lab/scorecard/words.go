@@ -12,7 +12,7 @@ import (
 
 // Key explains the columns.
 const Key = "A ratio is ours ÷ published. A number agrees if the ratio's 95 % interval holds 1 and is narrow. " +
-	"A control removes the effect, so the check must fail under it."
+	"A control removes the effect, so \"fails\" is what it must show."
 
 // Paper is the lines of one paper.
 type Paper struct {
@@ -130,7 +130,11 @@ func (l Line) Details() string {
 	if ratios := l.Ratios(); ratios != "" {
 		text += "Ours ÷ published: " + ratios + ". "
 	}
-	return strings.TrimSpace(fmt.Sprintf("%sSet-up: %s. Source: %s. Control: %s. %s", text, l.Setup, l.Source, l.Control, l.Note))
+	control := l.Control
+	if control == string(judge.Fails) {
+		control = "the check fails, as it must"
+	}
+	return strings.TrimSpace(fmt.Sprintf("%sSet-up: %s. Source: %s. Control: %s. %s", text, l.Setup, l.Source, control, l.Note))
 }
 
 // Heading names the line and what it shows.
