@@ -8,7 +8,7 @@ import (
 
 // Resolve has every name stand for these addresses until the test ends. The test must not run in parallel.
 func Resolve(t *testing.T, addrs ...netip.Addr) {
-	real := lookup
+	before := lookup
 	lookup = func(context.Context, string) ([]netip.Addr, error) { return addrs, nil }
-	t.Cleanup(func() { lookup = real })
+	t.Cleanup(func() { lookup = before })
 }

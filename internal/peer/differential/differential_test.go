@@ -13,6 +13,7 @@ import (
 
 var (
 	histories = flag.Int("histories", 0, "how many histories TestRates compares")
+	gentle    = flag.Uint64("gentle", 40, "how many gentle histories must do no harm")
 	first     = flag.Uint64("first", 1, "the seed of the first of them")
 	seed      = flag.Uint64("seed", 0, "the history that TestOneHistory shows")
 	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours or visitor")
@@ -67,7 +68,7 @@ func TestKnownCasesDoNoHarm(t *testing.T) {
 }
 
 func TestGentleHistoriesDoNoHarm(t *testing.T) {
-	n := uint64(40)
+	n := *gentle
 	if testing.Short() {
 		n = 4
 	}

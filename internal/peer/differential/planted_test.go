@@ -54,7 +54,7 @@ func TestPlantedFaultsAreFound(t *testing.T) {
 			overlay, err := json.Marshal(map[string]any{"Replace": replaced})
 			require.NoError(t, err)
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "overlay.json"), overlay, 0o600))
-			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", filepath.Join(dir, "overlay.json"), "-failfast", "-run", "GentleHistories", ".").CombinedOutput()
+			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", filepath.Join(dir, "overlay.json"), "-failfast", "-run", "GentleHistories", ".", "-gentle", "400").CombinedOutput()
 			assert.Contains(t, string(out), "harm with guest")
 			t.Logf("%s", out[:min(len(out), 1500)])
 		})
