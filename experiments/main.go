@@ -1,10 +1,63 @@
-// Package experiments is the laboratory as a library.
+// Package experiments is the laboratory as a library. A program that calls [Main] is repro,
+// with policies, detectors, measures, coordinate algorithms or worlds of its own:
+//
+//	//go:embed *.go
+//	var source embed.FS
+//
+//	func main() { experiments.Main(source, experiments.Policy("nearby", keys{}, nearby)) }
+//
+// `repro init FOLDER --go` writes such a program, and EXTENDING.md is its tutorial.
+//
+// Each addition has keys: a struct whose fields have tags such as `key:"exponent"`. The value
+// that is passed has their defaults. If the keys have a method Check() error, it is called before
+// any trial runs. Each trial gets a copy of its own, which all of its members share.
+//
+// Trials run concurrently and must be repeatable. Use no global variable, no clock, no order of
+// a map, and no random source but the one that is handed over.
 package experiments
 
 import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
 	"github.com/swimlab/swimlab"
 	"github.com/swimlab/swimlab/internal/cli"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-// Main is repro: it runs the command in the program's arguments, and exits.
-func Main() { cli.Main(swimlab.Source) }
+// Main runs the command in the program's arguments, and exits. source is the program's own Go
+// files: when they change, the trials that use an addition run again. Without additions it is nil.
+func Main(source fs.FS, additions ...Addition) {
+	program, err := install(source, additions)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "repro:", err)
+		os.Exit(2)
+	}
+	cli.Main(swimlab.Source, program)
+}
+
+func install(source fs.FS, additions []Addition) (*workspace.Program, error) {
+	if len(additions) == 0 {
+		return nil, nil
+	}
+	if source == nil {
+		return nil, errors.New("the program has additions and no source; want its files from `//go:embed *.go` as Main's first argument")
+	}
+	program, err := workspace.ReadProgram(source)
+	if err == nil {
+		_, err = register(additions, program.Fingerprint)
+	}
+	return program, err
+}
+
+func register(additions []Addition, code string) (remove func(), err error) {
+	all := make([]added.Addition, len(additions))
+	for i, a := range additions {
+		all[i] = a.added
+	}
+	return worlds.Add(all, code)
+}

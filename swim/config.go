@@ -50,6 +50,10 @@ type Config struct {
 	// RetransmitMult is λ, 3 in §5: one member piggybacks one update on at most λ·⌈ln(n+1)⌉
 	// messages. After λ·ln n periods all but n^−(2λ−2) members have heard it (§4.1).
 	RetransmitMult float64
+	// FixedSuspicionTimeout and FixedRetransmitLimit, unless 0, hold in a group of any size, in
+	// place of the two formulas.
+	FixedSuspicionTimeout time.Duration
+	FixedRetransmitLimit  int
 	// MaxUpdates is the most updates one message carries, 6 in §5.
 	MaxUpdates int
 	// Balanced takes as many updates about failed members as about live ones (§5), so that
@@ -114,6 +118,8 @@ func (c Config) Validate() error {
 		"suspicion multiplier %v is not valid; want suspicions to end within %v in a group of any size, with a protocol period of %v", c.SuspicionMult, longest, c.ProtocolPeriod)
 	v.refuse(infection && !positive(c.RetransmitMult), "retransmit multiplier %v is not valid; want a number above 0", c.RetransmitMult)
 	v.refuse(infection && (c.MaxUpdates < 1 || c.MaxUpdates > maxUpdates), "%d updates a message is not valid; want 1 to %d", c.MaxUpdates, maxUpdates)
+	v.refuse(c.FixedSuspicionTimeout < 0 || c.FixedSuspicionTimeout > longest, "fixed suspicion time-out %v is not valid; want 0 to %v", c.FixedSuspicionTimeout, longest)
+	v.refuse(c.FixedRetransmitLimit < 0 || c.FixedRetransmitLimit > maxSent, "fixed retransmit limit %d is not valid; want 0 to %d", c.FixedRetransmitLimit, maxSent)
 	c.validateDeployment(&v)
 	return v.err
 }

@@ -139,6 +139,9 @@ func (c *Config) suspicionScale(n int) float64 {
 
 // RetransmitLimit is how many messages of one member carry one update in a group of n: λ·⌈ln(n+1)⌉.
 func (c Config) RetransmitLimit(n int) int {
+	if c.FixedRetransmitLimit > 0 {
+		return c.FixedRetransmitLimit
+	}
 	limit := math.Ceil(c.RetransmitMult * logCeil(float64(n)))
 	if c.Log10 {
 		limit = math.Floor(c.RetransmitMult * math.Ceil(math.Log10(float64(n+1))))

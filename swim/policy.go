@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Policy is the protocol's one extension point: how a member adapts its timing, and what it says,
-// to what it has seen. A field that is left out leaves it to the SWIM paper. Package lifeguard has
+// Policy is the protocol's one extension point: how a member adapts its timing, what it says and to
+// whom, to what it has seen. A field that is left out leaves it to the SWIM paper. Package lifeguard has
 // the Lifeguard paper's. A Policy belongs to one Node and is called from it alone.
 type Policy struct {
 	// Name is what errors call the policy.
@@ -29,6 +29,12 @@ type Policy struct {
 	TellSuspect bool
 	// TellSuspectForOthers extends TellSuspect to the pings that a member sends as a helper.
 	TellSuspectForOthers bool
+	// ChooseTarget picks whom to probe, in place of [Config.Selection]. If it picks nobody, the
+	// period has no probe. ChooseHelpers picks whom to ask for an indirect probe.
+	ChooseTarget, ChooseHelpers Choice
+	// ChooseGossip picks whom a round of gossip goes to; its candidates include the members that
+	// [Deployment.GossipToTheDead] covers. ChoosePushPull picks the partner of a periodic push/pull.
+	ChooseGossip, ChoosePushPull Choice
 	// ProbeEnded is told how each probe ended, as soon as it is acked or has failed.
 	ProbeEnded func(ProbeResult)
 	// Refuted is told when the member had to refute an update about itself.

@@ -39,11 +39,7 @@ func (n *Node) beginPeriod(now time.Duration, out *Output) {
 	if n.lifecycle == joining {
 		n.askAgain(now, out)
 	}
-	pick := n.table.Next
-	if n.cfg.Selection == RandomTarget {
-		pick = n.table.Pick
-	}
-	target, ok := pick(n.rng)
+	target, ok := n.probeTarget()
 	if !ok {
 		n.periodMayEnd(now)
 		return
@@ -62,7 +58,7 @@ func (n *Node) askHelpers(now time.Duration, out *Output) {
 	if !n.table.Lookup(n.probe.target).State.InGroup() {
 		return // others declared it meanwhile
 	}
-	out.chosen = sample(n.table, out.chosen[:0], n.cfg.PingReqMembers, n.probe.target, n.rng)
+	out.chosen = n.helpers(out.chosen[:0])
 	if n.policy.NackAfter > 0 {
 		n.probe.asked = uint8(len(out.chosen))
 	}

@@ -39,6 +39,10 @@ func (n *Node) tell(listeners []ID, now time.Duration, out *Output) {
 func (n *Node) pickListeners(now time.Duration, out *Output) {
 	out.chosen = out.chosen[:0]
 	departed := n.mourned(now)
+	if choice := n.policy.ChooseGossip; choice != nil {
+		out.chosen = append(out.chosen, n.choose(choice, n.cfg.GossipNodes, Nobody, departed)...)
+		return
+	}
 	wanted, of := n.cfg.GossipNodes, n.table.Live()+len(departed)
 	for _, d := range departed {
 		if n.rng.IntN(of) < wanted {

@@ -62,7 +62,7 @@ func (n *Node) doTask(due, now time.Duration, out *Output) bool {
 		n.gossipRound(now, out)
 	case due == n.nextPushPull && n.blocked == nil:
 		n.nextPushPull = now + n.cfg.PushPullEvery(n.sizeInFormulas())
-		if to, ok := n.table.Pick(n.rng); ok {
+		if to, ok := n.pushPullPartner(); ok {
 			n.sendList(now, to, PushPull, true, out)
 		}
 	case due == n.nextReconnect && n.blocked == nil:

@@ -84,6 +84,9 @@ func (n *Node) suspicionTimeout(size, confirmations int) time.Duration {
 // SuspicionTimeout is how long a member of a group of n stays suspected before
 // it is declared faulty: SuspicionMult·⌈ln(n+1)⌉ protocol periods (§5, Figure 3(c)).
 func (c Config) SuspicionTimeout(n int) time.Duration {
+	if c.FixedSuspicionTimeout > 0 {
+		return c.FixedSuspicionTimeout
+	}
 	return time.Duration(c.SuspicionMult * c.suspicionScale(n) * float64(c.ProtocolPeriod))
 }
 

@@ -4,4 +4,4 @@ package main
 
 import "github.com/swimlab/swimlab/experiments"
 
-func main() { experiments.Main() }
+func main() { experiments.Main(nil) }

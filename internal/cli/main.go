@@ -16,14 +16,17 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-// Main runs repro with the program's arguments, and exits. carried are swimlab's own files.
-func Main(carried fs.FS) {
+// Main runs repro with the program's arguments, and exits. carried are swimlab's own files, and
+// program is the user's; nil if it adds nothing.
+func Main(carried fs.FS, program *workspace.Program) {
 	reserve := collectRarely()
-	code := (&session{worlds: allWorlds, code: sources(), carried: carried}).execute(os.Args[1:], os.Stdout, os.Stderr)
+	code := (&session{worlds: allWorlds, code: sources(), carried: carried, program: program}).execute(os.Args[1:], os.Stdout, os.Stderr)
 	runtime.KeepAlive(reserve)
 	os.Exit(code)
 }
@@ -61,7 +64,13 @@ type failure struct{ error }
 func (f failure) Unwrap() error { return f.error }
 
 // execute is repro with its arguments; it returns the exit code.
-func (s *session) execute(args []string, out, problems io.Writer) int {
+func (s *session) execute(args []string, out, problems io.Writer) (code int) {
+	defer func() { // a trace runs its trial here
+		if r := recover(); r != nil {
+			fmt.Fprintln(problems, "repro:", added.Panic(r))
+			code = exitFailed
+		}
+	}()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	root := newRootCommand(s)

@@ -80,6 +80,9 @@ claims, and a script that builds and checks all of it without a network.`,
 
 // packedProgram is the program that a reviewer builds, and where the archive has swimlab's files.
 func (s *session) packedProgram() (program archive.Program, swimlab string) {
+	if s.program != nil {
+		return archive.Program{Module: s.root, Place: ".", Package: "./" + s.program.Folder}, "vendor/" + workspace.Module + "/"
+	}
 	if s.workspace.Kind == workspace.Own {
 		return archive.Program{Module: s.home, Place: "swimlab", Package: "./cmd/repro"}, "swimlab/"
 	}
@@ -89,6 +92,9 @@ func (s *session) packedProgram() (program archive.Program, swimlab string) {
 // builtFromRoot refuses to pack if this program was built from other source than the archive
 // gets: a reviewer would compute other results.
 func (s *session) builtFromRoot() error {
+	if s.program != nil {
+		return s.program.BuiltFrom(s.workspace)
+	}
 	for _, folder := range slices.Sorted(maps.Keys(s.code.Trees)) {
 		tree := s.code.Trees[folder]
 		err := fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {

@@ -32,7 +32,8 @@ type session struct {
 	worlds worldsOf
 	code   run.Sources // that their trials run
 
-	carried   fs.FS // swimlab's own files, for use outside a checkout
+	carried   fs.FS              // swimlab's own files, for use outside a checkout
+	program   *workspace.Program // the user's; nil if it adds nothing
 	workspace workspace.Workspace
 	home      string // the folder of swimlab's own files; empty in a checkout
 

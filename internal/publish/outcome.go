@@ -108,3 +108,22 @@ func Maps(l *lab.Lab, p *run.Plan) ([]figure.Figure, error) {
 	}
 	return maps, err
 }
+
+// Draw draws the figures and fills the tables of results that are in no store.
+func Draw(results *run.Results) (figures []figure.Figure, tables []table.Table, err error) {
+	r := &drawer{judge.EvidenceOf(results), map[string]string{}}
+	drawn, err := r.figures()
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, d := range drawn {
+		d.What.Provenance = provenance.Record{}
+		figures = append(figures, d.What)
+	}
+	filled, err := r.tables()
+	for _, d := range filled {
+		d.What.Provenance = provenance.Record{}
+		tables = append(tables, d.What)
+	}
+	return figures, tables, err
+}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/replay"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds/coordinates"
@@ -44,7 +45,7 @@ func NewSimulation(open trial.Open) *Simulation {
 		"swim":               sim.NewWorld(open),
 		coordinates.Protocol: coordinates.World{Open: open},
 	}
-	for protocol := range detectors.All {
+	for _, protocol := range added.Names(added.AProtocol) {
 		simulators[protocol] = detectors.NewWorld(protocol, open)
 	}
 	return &Simulation{simulators}

@@ -45,7 +45,7 @@ const acknowledgement = 10 * time.Second
 
 // sendToGoNB shows content and waits until GoNB has taken it, because GoNB
 // closes the pipe, read or not, as soon as the cell's program ends.
-func sendToGoNB(pipe, media, content string) {
+func sendToGoNB(pipe, media string, content any) {
 	gonb.Lock()
 	defer gonb.Unlock()
 	if gonb.broken {
@@ -57,7 +57,7 @@ func sendToGoNB(pipe, media, content string) {
 	}
 }
 
-func send(pipe, media, content string) error {
+func send(pipe, media string, content any) error {
 	if gonb.enc == nil {
 		w, err := os.OpenFile(pipe, os.O_WRONLY, 0)
 		if err != nil {

@@ -1,6 +1,6 @@
 // Package nb shows pictures from a notebook's cells.
 //
-// A cell calls [SVG] or [HTML]; where the picture goes depends on who runs the
+// A cell calls [Picture], [SVG] or [HTML]; where the picture goes depends on who runs the
 // cell, and the cell need not know:
 //
 //   - GoNB, the Go kernel for Jupyter: over the pipe that GoNB opens.
@@ -9,6 +9,7 @@
 package nb
 
 import (
+	"encoding/base64"
 	"fmt"
 	"os"
 )
@@ -21,6 +22,19 @@ func SVG(svg string) {
 		return
 	}
 	show("image/svg+xml", svg)
+}
+
+// Picture shows one picture in two forms. Jupyter shows the PNG also in a notebook that the
+// reader has not trusted, where it hides SVG.
+func Picture(svg, png []byte) {
+	if pipe := os.Getenv("GONB_PIPE"); pipe != "" {
+		sendToGoNB(pipe, "image/png", png)
+		return
+	}
+	show("image/svg+xml", string(svg))
+	if os.Getenv("SWIMLAB_NOTEBOOK") != "" {
+		show("+image/png", base64.StdEncoding.EncodeToString(png))
+	}
 }
 
 // HTML shows a piece of HTML.

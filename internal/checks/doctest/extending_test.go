@@ -2,7 +2,6 @@ package doctest
 
 import (
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,46 +9,44 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// TestTheWorkedExampleWorks does what EXTENDING.md says, in a copy of the
-// repository: it writes the files, makes the edits, builds repro and runs the commands. A block after a line that ends with
-// `path`: is a file, or the edit of one; of a block of commands the lines without $ are parts
-// of what the command before them prints, in this order.
-func TestTheWorkedExampleWorks(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds repro several times")
+// TestTheTutorialWorks does what EXTENDING.md says, in an empty folder. A block after a line that
+// ends with `path`: is a file. In a block of commands, the lines without $ are parts of what the
+// command before them prints, in this order.
+func TestTheTutorialWorks(t *testing.T) {
+	w := newWalk(t)
+	w.command("go build -C '"+w.checkout+"' -ldflags=-s -o '"+w.bin+"/' ./cmd/repro", 0)
+	for _, b := range blocksOf(read(t, "experiments/EXTENDING.md")) {
+		if b.language == "console" {
+			w.run(b)
+			continue
+		}
+		require.NotEmpty(t, b.path, "EXTENDING.md, line %d: a block of %s without a path; want one, or commands", b.line, b.language)
+		require.NoError(t, os.WriteFile(filepath.Join(w.dir, b.path), []byte(strings.Join(b.lines, "\n")+"\n"), 0o644))
 	}
-	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("the page's commands are for a shell")
-	}
-	follow(t, true)
+
+	w.dir = t.TempDir() // and the workspace without Go, as init writes it
+	w.run(block{lines: []string{"$ repro init plain", "$ cd plain", "$ repro all", "plain/accused: 60 trials to run", "$ repro verify", "different: 0", "$ make"}})
 }
 
-// TestTheWorkedExampleFitsTheCode is the quick half of it: every edit of the page
-// finds its lines.
-func TestTheWorkedExampleFitsTheCode(t *testing.T) { follow(t, false) }
-
-// follow writes the page's files and makes its edits, and runs its commands if so
-// asked.
-func follow(t *testing.T, run bool) {
-	page, err := os.ReadFile("experiments/EXTENDING.md")
+// Each example is short, and runs as a workspace of its own.
+func TestTheExamplesRun(t *testing.T) {
+	w := newWalk(t)
+	w.command("go build -C '"+w.checkout+"/examples' -ldflags=-s -o '"+w.bin+"/' ./...", 0)
+	workspaces, err := filepath.Glob("examples/*/repro.yaml")
 	require.NoError(t, err)
-	w := &walk{T: t, root: t.TempDir()}
-	w.copyRepository(".")
-	for _, b := range blocksOf(string(page)) {
-		switch {
-		case b.language == "console" && run:
-			w.run(b)
-		case b.language == "console":
-		case b.path == "":
-			t.Fatalf("EXTENDING.md, line %d: a block of %s without a path; want one, or commands", b.line, b.language)
-		case b.language == "diff":
-			w.edit(b)
-		default:
-			w.write(b)
-		}
+	require.NotEmpty(t, workspaces)
+	for _, settings := range workspaces {
+		folder := filepath.Dir(settings)
+		definitions, err := filepath.Glob(folder + "/experiments/*/*.yaml")
+		require.NoError(t, err)
+		assert.Less(t, strings.Count(read(t, folder+"/main.go")+read(t, definitions[0]), "\n"), 150, folder)
+		w.dir = t.TempDir()
+		require.NoError(t, os.CopyFS(filepath.Join(w.dir, "experiments"), os.DirFS(folder+"/experiments")))
+		assert.Regexp(t, `[1-9]\d* trials run`, w.command(filepath.Base(folder)+" all --profile smoke --root .", 0))
 	}
 }
 
@@ -88,92 +85,58 @@ func blocksOf(page string) (blocks []block) {
 	return blocks
 }
 
-// walk is the copy of the repository in which the page is followed.
+// walk is a user's shell.
 type walk struct {
 	*testing.T
-	root  string
-	stale bool // the sources have changed since repro was built
+	checkout, bin, dir string
+	env                []string
 }
 
-// copyRepository takes the code and what it embeds along, and no experiments but
-// those of the page.
-func (w *walk) copyRepository(from string) {
-	skipped := map[string]bool{".git": true, ".repro": true, "report": true, "paper": true, "notebooks": true} // at the root
-	require.NoError(w, filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		name, err := filepath.Rel(from, path)
-		if err != nil {
-			return err
-		}
-		definition, _ := filepath.Match("experiments/*/*.yaml", filepath.ToSlash(name))
-		switch {
-		case entry.IsDir() && (skipped[name] || entry.Name() == "recorded" || entry.Name() == "testdata"):
-			return filepath.SkipDir
-		case skipped[name]: // as .git is in a worktree
-			return nil
-		case entry.IsDir():
-			return os.MkdirAll(filepath.Join(w.root, name), 0o755)
-		case !entry.Type().IsRegular() || definition || strings.HasSuffix(name, "_test.go"):
-			return nil
-		}
-		data, err := os.ReadFile(path)
-		if err != nil {
-			return err
-		}
-		if name == "README.md" { // shows figures of experiments that stay behind
-			data = figureShown.ReplaceAll(data, nil)
-		}
-		return os.WriteFile(filepath.Join(w.root, name), data, 0o644)
-	}))
-	w.stale = true
-}
-
-var figureShown = regexp.MustCompile(`(?m)^!\[.*\]\(paper/figures/.*\)$`)
-
-func (w *walk) write(b block) {
-	path := filepath.Join(w.root, filepath.FromSlash(b.path))
-	require.NoFileExists(w, path)
-	require.NoError(w, os.MkdirAll(filepath.Dir(path), 0o755))
-	require.NoError(w, os.WriteFile(path, []byte(strings.Join(b.lines, "\n")+"\n"), 0o644))
-	w.stale = w.stale || filepath.Ext(path) == ".go"
-}
-
-// edit applies a change: the lines that begin with a space or a minus must be in the
-// file, once, one after the other, and are replaced by those with a space or a plus.
-func (w *walk) edit(b block) {
-	var before, after []string
-	for _, line := range b.lines {
-		require.NotEmpty(w, line, "line %d: an empty line in an edit", b.line)
-		mark, text := line[0], line[1:]
-		require.Contains(w, " -+", string(mark), "line %d: %s", b.line, line)
-		if mark != '+' {
-			before = append(before, text)
-		}
-		if mark != '-' {
-			after = append(after, text)
-		}
+func newWalk(t *testing.T) *walk {
+	if testing.Short() {
+		t.Skip("builds programs")
 	}
-	path := filepath.Join(w.root, filepath.FromSlash(b.path))
-	data, err := os.ReadFile(path)
-	require.NoError(w, err)
-	old, fresh := "\n"+strings.Join(before, "\n")+"\n", "\n"+strings.Join(after, "\n")+"\n"
-	require.Equal(w, 1, strings.Count(string(data), old), "EXTENDING.md, line %d: %s must hold, once:%s", b.line, b.path, old)
-	require.NoError(w, os.WriteFile(path, []byte(strings.Replace(string(data), old, fresh, 1)), 0o644))
-	w.stale = w.stale || filepath.Ext(path) == ".go"
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("the commands are for a shell")
+	}
+	checkout, err := os.Getwd()
+	require.NoError(t, err)
+	w := &walk{T: t, checkout: checkout, bin: t.TempDir(), dir: t.TempDir()}
+	w.env = append(os.Environ(), "REPRO_DATASETS=", "XDG_CACHE_HOME="+t.TempDir(), "PATH="+w.bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	for _, name := range []string{"GOCACHE", "GOMODCACHE"} { // which must not move with the cache
+		value, err := exec.Command("go", "env", name).Output()
+		require.NoError(t, err)
+		w.env = append(w.env, name+"="+strings.TrimSpace(string(value)))
+	}
+	return w
 }
 
-// run runs the commands of a block, in a shell in which repro is built from the copy.
+// enter changes the folder. A module there is built against the checkout in place of its copy of
+// swimlab, which Go would compile all over again.
+func (w *walk) enter(folder string) {
+	w.dir = filepath.Join(w.dir, folder)
+	if mod, err := os.ReadFile(filepath.Join(w.dir, "go.mod")); err == nil {
+		work := filepath.Join(w.TempDir(), "go.work")
+		version := regexp.MustCompile(`(?m)^go \S+`).Find(mod)
+		require.NoError(w, os.WriteFile(work, fmt.Appendf(nil, "%s\nuse %q\nuse %q\n", version, w.dir, w.checkout), 0o644))
+		w.env = append(w.env, "GOWORK="+work)
+	}
+}
+
+// run runs the commands of a block.
 func (w *walk) run(b block) {
-	if w.stale {
-		w.command("go build -o .repro/bin/ ./cmd/repro", b.line)
-		w.stale = false
-	}
 	for i := 0; i < len(b.lines); i++ {
 		command, is := strings.CutPrefix(b.lines[i], "$ ")
 		require.True(w, is, "line %d: %s", b.line+1+i, b.lines[i])
 		at := b.line + 1 + i
+		if folder, is := strings.CutPrefix(command, "cd "); is {
+			w.enter(folder)
+			continue
+		}
+		if command == "make" {
+			w.typeset(at)
+			continue
+		}
 		printed := w.command(command, at)
 		rest := printed
 		for i+1 < len(b.lines) && !strings.HasPrefix(b.lines[i+1], "$ ") {
@@ -185,18 +148,25 @@ func (w *walk) run(b block) {
 	}
 }
 
+func (w *walk) typeset(line int) {
+	w.Run("LaTeX", func(t *testing.T) {
+		for _, program := range []string{"make", "pdflatex"} {
+			if _, err := exec.LookPath(program); err != nil {
+				t.Skipf("no %s here, so the paper is not compiled", program)
+			}
+		}
+		within := *w
+		within.T = t
+		within.command("make", line)
+		assert.FileExists(t, filepath.Join(w.dir, "paper", "paper.pdf"))
+	})
+}
+
 // command runs one command and returns what it printed, problems first.
 func (w *walk) command(command string, line int) string {
 	fails := strings.HasPrefix(command, "! ")
 	cmd := exec.CommandContext(w.Context(), "sh", "-c", strings.TrimPrefix(command, "! "))
-	cmd.Dir = w.root
-	cmd.Env = append(os.Environ(), "REPRO_DATASETS=", "XDG_CACHE_HOME="+filepath.Join(w.root, ".cache"),
-		"PATH="+filepath.Join(w.root, ".repro", "bin")+string(os.PathListSeparator)+os.Getenv("PATH"))
-	for _, name := range []string{"GOCACHE", "GOMODCACHE"} { // which must not move with the cache
-		value, err := exec.Command("go", "env", name).Output()
-		require.NoError(w, err)
-		cmd.Env = append(cmd.Env, name+"="+strings.TrimSpace(string(value)))
-	}
+	cmd.Dir, cmd.Env = w.dir, w.env
 	var out, problems strings.Builder
 	cmd.Stdout, cmd.Stderr = &out, &problems
 	err := cmd.Run()

@@ -24,7 +24,7 @@ import (
 var floors = []struct{ what, packages string }{
 	{"the protocols, on the standard library alone", "swim lifeguard vivaldi"},
 	{"members over sockets", "swim/live"},
-	{"what a trial is, and what definitions say of members, networks and faults", "datasets internal/trial internal/trial/scenario internal/trial/wiresize internal/lab/closedform internal/publish/draw/number internal/trial/quantile internal/trial/portable internal/trial/measure internal/trial/replay internal/operate/blame internal/operate/input internal/publish/draw/provenance internal/publish/draw/table internal/worlds/process internal/checks/swimtest internal/checks/recorded internal/worlds/coordinates/preset"},
+	{"what a trial is, and what definitions say of members, networks and faults", "datasets internal/trial internal/trial/scenario internal/trial/wiresize internal/lab/closedform internal/publish/draw/number internal/trial/quantile internal/trial/portable internal/trial/measure internal/trial/added internal/trial/replay internal/operate/blame internal/operate/input internal/publish/draw/provenance internal/publish/draw/table internal/worlds/process internal/checks/swimtest internal/checks/recorded internal/worlds/coordinates/preset"},
 	{"worlds, which run trials", "internal/worlds/sim internal/worlds/detectors internal/worlds/coordinates internal/worlds/loopback internal/worlds/external internal/worlds"},
 	{"definitions, read", "internal/lab/define internal/lab/toy"},
 	{"plans and their results", "internal/lab/run"},

@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // finish gives the cells their keys, and has their worlds check them if that is wanted.
@@ -35,6 +36,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 			if c.Code, err = l.fingerprint(c.World.Package(protocol)); err != nil {
 				return err
 			}
+			c.Code += added.CodeOf(c.Spec)
 			ranOn = c.Code
 		}
 		if c.Key, err = keyOf(c.Spec, ranOn); err != nil {

@@ -9,15 +9,14 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"runtime/debug"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // TrialError says which trial failed. The same seed fails again.
@@ -264,7 +263,7 @@ func (l *Runner) runOne(ctx context.Context, j job) (trial.Observations, error) 
 func runTrial(ctx context.Context, world trial.World, spec trial.Spec) (seen trial.Observations, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("panic: %v\n%s", r, strings.TrimSpace(string(debug.Stack())))
+			err = added.Panic(r)
 		}
 	}()
 	return world.Run(ctx, spec)

@@ -9,7 +9,8 @@ import (
 // displayMark begins, on standard output, something to be shown rather than
 // read: the mark, the media type, a space, the length in bytes, a newline, the
 // content, a newline. Standard output carries it so that prints and pictures
-// keep their order. The package notebooks/nb writes it.
+// keep their order. A media type with a + before it is another form of the picture before. The
+// package notebooks/nb writes it.
 const displayMark = "\x1eshow "
 
 // splitDisplays appends what a program printed to outputs, pictures apart
@@ -27,7 +28,11 @@ func splitDisplays(outputs []Output, stdout string) ([]Output, error) {
 		if err != nil || n < 0 || n > len(rest) {
 			return nil, fmt.Errorf("shows a malformed picture: its head is %q", head)
 		}
-		outputs = append(outputs, Output{Kind: "display_data", Data: map[string]Text{media: Text(rest[:n])}})
+		media, another := strings.CutPrefix(media, "+")
+		if !another || len(outputs) == 0 || outputs[len(outputs)-1].Data == nil {
+			outputs = append(outputs, Output{Kind: "display_data", Data: map[string]Text{}})
+		}
+		outputs[len(outputs)-1].Data[media] = Text(rest[:n])
 		stdout = strings.TrimPrefix(rest[n:], "\n")
 	}
 	return outputs, nil
@@ -42,4 +47,15 @@ func appendText(outputs []Output, text string) []Output {
 		return outputs
 	}
 	return append(outputs, Output{Kind: "stream", Name: "stdout", Text: Text(text)})
+}
+
+// keepPixels gives each picture whose SVG is as recorded the recorded PNG, if it has both forms.
+// Pixels differ between processors and between versions of Go, and SVG does not.
+func keepPixels(recorded, produced []Output) {
+	const svg, png = "image/svg+xml", "image/png"
+	for i := range min(len(recorded), len(produced)) {
+		if was, now := recorded[i].Data, produced[i].Data; was[png] != "" && now[png] != "" && now[svg] != "" && was[svg] == now[svg] {
+			now[png] = was[png]
+		}
+	}
 }

@@ -65,6 +65,7 @@ func Run(ctx context.Context, module, dir string, n *Notebook) (*Notebook, error
 		if err != nil {
 			return nil, err
 		}
+		keepPixels(n.Cells[u.index].Outputs, cell.Outputs)
 	}
 	return &out, nil
 }
@@ -153,7 +154,7 @@ func (b *book) goBuild(ctx context.Context, bin string, units []*unit) (output s
 		return "", nil
 	}
 	overlay := struct{ Replace map[string]string }{map[string]string{}}
-	args := []string{"build", "-overlay", filepath.Join(bin, "overlay.json"), "-o", bin + string(filepath.Separator)}
+	args := []string{"build", "-ldflags=-s", "-overlay", filepath.Join(bin, "overlay.json"), "-o", bin + string(filepath.Separator)}
 	for _, u := range units {
 		file := filepath.Join(bin, u.name()+".go")
 		if err := os.WriteFile(file, []byte(u.source), 0o600); err != nil {

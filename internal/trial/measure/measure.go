@@ -4,8 +4,8 @@
 //	world ──events, messages──▶ scenario.Log ──▶ measure ──▶ trial.Observations
 //
 // A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
-// dissemination.go, group.go, health.go, joining.go, load.go, operators.go, selection.go. A measure
-// that no definition asks for costs nothing.
+// dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go,
+// selection.go. A measure that no definition asks for costs nothing.
 package measure
 
 import (
@@ -15,6 +15,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
 )
 
 // Measure is one observation of a trial: what it is, and how it is made.
@@ -39,7 +40,9 @@ const (
 	Sending                        // every message when it is written
 	Reading                        // every message when it is read
 	Probing                        // which probe a message belongs to
-	Everything = Suspicions | Sending | Reading | Probing
+	Places                         // where members are, and every message when it is sent
+	Nodes                          // the state of SWIM's members
+	Everything = Suspicions | Sending | Reading | Probing | Places | Nodes
 )
 
 // Source is a trial as measures see it.
@@ -54,6 +57,11 @@ type Source struct {
 	Health func(id uint32) int
 	// Sizes returns what tells a message's size in bytes; nil if the world cannot.
 	Sizes func() func(*scenario.Message) int
+	// Site is empty without sites, and RoundTrip a mean without faults. They need [Places].
+	Site      func(swim.ID) string
+	RoundTrip func(a, b swim.ID) time.Duration
+	// Node is a running member's; it needs [Nodes].
+	Node func(swim.ID) *swim.Node
 
 	schedule *scenario.Schedule // nil if the log is all there is
 	shared   []any
@@ -88,7 +96,7 @@ func share[T any](s *Source, begin func(*Source) *T) *T {
 func (s *Source) periods(ns float64) float64 { return ns / float64(s.Period) }
 
 // every is all measures, by name.
-var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, group, health, joining, load, operators, selection)),
+var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, selection)),
 	func(a, b Measure) int { return strings.Compare(a.Name, b.Name) })
 
 // List describes the measures that a world with these abilities can make, and those that

@@ -68,6 +68,17 @@ func (d Distribution) earliest() time.Duration {
 	return 0
 }
 
+// Mean is the mean time; that of a normal distribution is taken as if it were not cut off.
+func (d Distribution) Mean() time.Duration {
+	switch d.kind {
+	case uniform:
+		return time.Duration((d.a + d.b) / 2)
+	case lognormal:
+		return time.Duration(min(d.a*portable.Exp(d.b*d.b/2), float64(longest)))
+	}
+	return time.Duration(d.a)
+}
+
 // Sample draws a time.
 func (d Distribution) Sample(rng *rand.Rand) time.Duration {
 	var x float64

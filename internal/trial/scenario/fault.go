@@ -23,6 +23,8 @@ type Fault struct {
 	Leave *Target `key:"leave"`
 	// Join has new processes join the group.
 	Join *JoinFault `key:"join"`
+	// Churn has members depart and new ones take their places, again and again.
+	Churn *ChurnFault `key:"churn"`
 	// Pause stops whole processes for a while, as SIGSTOP does.
 	Pause *PauseFault `key:"pause"`
 	// Slow blocks a member's messages in cycles, in the way of Lifeguard's
@@ -201,6 +203,8 @@ func (f Fault) Joiners() int {
 	switch {
 	case f.Join != nil:
 		return f.Join.Members
+	case f.Churn != nil:
+		return len(f.Churn.turns)
 	case f.Restart != nil && !f.Restart.SameName:
 		return max(f.Restart.Members, len(f.Restart.IDs))
 	}

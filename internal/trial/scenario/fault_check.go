@@ -47,7 +47,7 @@ func checkTargets(key string, m map[string]any) error {
 		args, _ := section.(map[string]any)
 		var err error
 		switch name {
-		case "at", "join":
+		case "at", "join", "churn":
 		case "rule":
 			err = checkRuleKeys(key+".rule", args)
 		case "one_way":
@@ -91,6 +91,8 @@ func (f Fault) check(key string, s *Scenario) error {
 		return f.Leave.check(key+".leave", s)
 	case f.Join != nil:
 		return f.Join.check(key + ".join")
+	case f.Churn != nil:
+		return f.Churn.check(key + ".churn")
 	case f.Pause != nil:
 		return firstError(f.Pause.check(key+".pause", s), above0(key+".pause.for", f.Pause.For))
 	case f.Slow != nil:
@@ -108,7 +110,7 @@ func (f Fault) check(key string, s *Scenario) error {
 	case f.Rule != nil:
 		return f.Rule.check(key+".rule", s)
 	}
-	return &trial.KeyError{Key: key, Err: errors.New("no fault is given"), Want: "one of crash, restart, leave, join, pause, slow, cpu_exhaustion, clock, rule, partition, one_way, loss"}
+	return &trial.KeyError{Key: key, Err: errors.New("no fault is given"), Want: "one of crash, restart, leave, join, churn, pause, slow, cpu_exhaustion, clock, rule, partition, one_way, loss"}
 }
 
 func (t Target) check(key string, s *Scenario) error {

@@ -36,7 +36,17 @@ type Detector interface {
 	Settings
 	// NewMember returns a member. Those numbered below the Group's Members will be
 	// started, and know each other; the others will join.
-	NewMember(id uint32, rng *rand.Rand) Member
+	NewMember(Self) Member
+}
+
+// Self is what a member knows of itself and of its group; experiments.Member explains the fields.
+type Self struct {
+	ID        swim.ID
+	Rand      *rand.Rand
+	Members   int
+	Config    swim.Config
+	Site      func(swim.ID) string
+	RoundTrip func(a, b swim.ID) time.Duration
 }
 
 // Output is what a member wants done and what it has concluded. A world empties it after

@@ -35,6 +35,10 @@ type Network struct {
 	// that join at the first. To another site a message takes BetweenSites in addition.
 	Sites        []Site       `key:"sites"`
 	BetweenSites Distribution `key:"between_sites" when:"sites"`
+	// Bandwidth limits what each member sends, and BandwidthBetweenSites what all members of a site
+	// together send to another. Messages wait for their turn.
+	Bandwidth             Bandwidth `key:"bandwidth"`
+	BandwidthBetweenSites Bandwidth `key:"bandwidth_between_sites" when:"sites"`
 	// Rules hold from the beginning to the end. Unlike a fault, they touch nobody: the network is
 	// like that.
 	Rules []RuleFault `key:"rules"`

@@ -48,12 +48,16 @@ type System struct {
 	Selection        string        `key:"selection"`
 	Dissemination    string        `key:"dissemination"`
 	Suspicion        bool          `key:"suspicion"`
-	SuspicionMult    float64       `key:"suspicion_mult" when:"suspicion"`
-	RetransmitMult   float64       `key:"retransmit_mult" when:"dissemination=infection"`
+	SuspicionMult    float64       `key:"suspicion_mult" when:"suspicion,fixed_suspicion_timeout=0s or lifeguard.k_from_alpha"`
+	RetransmitMult   float64       `key:"retransmit_mult" when:"dissemination=infection,fixed_retransmit_limit=0"`
 	MaxUpdates       int           `key:"max_updates" when:"dissemination=infection,wire.codec!=memberlist"`
 	Balanced         bool          `key:"balanced" when:"dissemination=infection"`
 	PingerClears     bool          `key:"pinger_clears" when:"suspicion"`
 	StopWhenExcluded bool          `key:"stop_when_excluded"`
+
+	// In place of the two multipliers, whatever the size of the group.
+	FixedSuspicionTimeout time.Duration `key:"fixed_suspicion_timeout" when:"suspicion"`
+	FixedRetransmitLimit  int           `key:"fixed_retransmit_limit" when:"dissemination=infection"`
 
 	// What deployments added; see swim.Config.
 	Precedence             string        `key:"precedence"`
@@ -84,6 +88,8 @@ type System struct {
 	Wire wiresize.Wire `key:"wire"`
 	// Lifeguard is local health awareness; all of it is off unless given.
 	Lifeguard Lifeguard `key:"lifeguard"`
+	// Policies has the keys of those that the program adds, by their names; see package added.
+	Policies map[string]any `key:"policies"`
 	// Coordinates has members keep network coordinates, learnt from their own
 	// probes and borne by their acks; nil for none.
 	Coordinates *preset.Vivaldi `key:"coordinates"`
@@ -101,6 +107,8 @@ type Run struct {
 	// confirmed by everybody; recovered, the faults over and nobody suspected
 	// or listed as faulty. Empty runs to Duration.
 	StopWhen string `key:"stop_when"`
+	// Measures has the keys of those that the program adds, by their names.
+	Measures map[string]any `key:"measures"`
 	// SeedByFaults gives cells with different faults independent random numbers, as separate runs
 	// of a real experiment have. Cells that differ only in the system still share theirs.
 	SeedByFaults bool `key:"seed_by_faults"`
@@ -145,14 +153,20 @@ func Decode(spec trial.Spec) (*Scenario, error) {
 	}).(*decoded)
 	own := d.Scenario
 	own.Seed, own.settings = spec.Seed+own.salt, &own.System
-	return &own, d.err
+	if d.err != nil {
+		return &own, d.err
+	}
+	return &own, own.drawChurn()
 }
 
 // DecodeGroup reads and checks the Spec of a group with another protocol, whose
 // settings it fills in. The scenario's System has the Group of them.
 func DecodeGroup(spec trial.Spec, settings Settings) (*Scenario, error) {
 	s := &Scenario{}
-	return s, s.read(spec, settings)
+	if err := s.read(spec, settings); err != nil {
+		return s, err
+	}
+	return s, s.drawChurn()
 }
 
 func (s *Scenario) read(spec trial.Spec, settings Settings) error {

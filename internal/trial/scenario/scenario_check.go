@@ -13,7 +13,7 @@ import (
 
 // check says what is wrong with the scenario, naming one key.
 func (s *Scenario) check() error {
-	if err := firstError(s.Network.check(), s.Network.checkSites(s.System.Members), s.Run.check()); err != nil {
+	if err := firstError(s.Network.check(), s.Network.checkSites(s.System.Members), s.Run.check(), s.checkBandwidth()); err != nil {
 		return err
 	}
 	for i, r := range s.Network.Rules {

@@ -51,9 +51,11 @@ type Schedule struct {
 	// CrashesToCome counts the crash faults that have yet to happen.
 	CrashesToCome int
 	inForce       []*Rule
-	toCome        []int  // of each fault, how many of its steps
-	current       string // key of the fault or rule that is being done
-	unmet         string // the first that could not be
+	toCome        []int    // of each fault, how many of its steps
+	occupants     []uint32 // under churn, who has the place of each founder
+	laid          bool     // see LayNetwork
+	current       string   // key of the fault or rule that is being done
+	unmet         string   // the first that could not be
 }
 
 // NewSchedule returns the schedule of a scenario, with the log of its group. The other
@@ -67,15 +69,25 @@ func NewSchedule(s *Scenario, environment Environment, rng *rand.Rand, lock sync
 // At has f called at an instant, with the log locked.
 func (s *Schedule) At(t time.Duration, f func()) { s.Environment.At(t, func() { s.locked(f) }) }
 
-// Begin draws the time of every fault, and returns that of the first; Never without any.
-func (s *Schedule) Begin() (first time.Duration) {
-	first = Never
+// LayNetwork puts the rules that always hold into force, once. Begin does it, unless a world
+// wants to know them earlier.
+func (s *Schedule) LayNetwork() {
+	if s.laid {
+		return
+	}
+	s.laid = true
 	s.rule(s.Network.distances(len(s.Log.Histories)), nil)
 	for i := range s.Network.Rules {
 		s.current = fmt.Sprintf("network.rules.%d", i)
 		_, rules := s.Network.Rules[i].rules(len(s.Log.Histories), s.choose, s.draw, "lost on the way")
 		s.rule(rules, nil)
 	}
+}
+
+// Begin draws the time of every fault, and returns that of the first; Never without any.
+func (s *Schedule) Begin() (first time.Duration) {
+	first = Never
+	s.LayNetwork()
 	s.toCome = make([]int, len(s.Faults))
 	joiner := uint32(s.System.Members) // the next free number
 	for i := range s.Faults {
@@ -97,6 +109,8 @@ func (s *Schedule) Begin() (first time.Duration) {
 			}
 		case f.Restart != nil:
 			s.step(i, at, func() { s.restart(f.Restart, id) })
+		case f.Churn != nil:
+			s.step(i, at, func() { s.churn(f.Churn, id) })
 		default:
 			s.step(i, at, func() { s.happen(f) })
 		}

@@ -18,6 +18,8 @@ func (l *Log) Schedule(now time.Duration, what Kind, id uint32, words string) {
 // ends, and how long it lasts; 0 is to the end.
 func (f *Fault) Words() (begins, ends string, lasts time.Duration) {
 	switch {
+	case f.Churn != nil:
+		return "", "", f.Churn.For
 	case f.Pause != nil:
 		return "is paused", "goes on", f.Pause.For
 	case f.Clock != nil && f.Clock.Speed == 0:

@@ -176,6 +176,8 @@ func (p *plan) chooseMeasures(names []string) error {
 		switch {
 		case (m.of == ofSamples || m.of == ofMoves || m.of == ofStream || m.of == ofNewcomers) && p.Method != "vivaldi":
 			return blame(" is of nodes that take samples", "system.method vivaldi")
+		case p.algorithm != nil && !m.ofPredictions():
+			return blame(" is of Vivaldi's coordinates", "a measure of errors, or of choices between services")
 		case m.of == ofNewcomers && p.newcomers() == 0:
 			return blame(" is of nodes that join later", "an entry with join in faults")
 		case m.of == ofServices && p.Services == 0:

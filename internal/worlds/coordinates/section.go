@@ -9,14 +9,16 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds/coordinates/preset"
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
 // system is the section "system" of a definition.
 type system struct {
-	Protocol       string `key:"protocol"`
-	Method         string `key:"method"` // vivaldi, landmarks, direct
+	Protocol       string         `key:"protocol"`
+	Method         string         `key:"method"`  // one of Methods, or an addition
+	MethodKeys     map[string]any `key:"methods"` // of additions, by their names
 	preset.Vivaldi `key:",squash"`
 	sampling       `key:",squash" when:"method=vivaldi"`
 	use            `key:",squash"`
@@ -86,10 +88,11 @@ type plan struct {
 	system
 	network
 	run
-	config   vivaldi.MemberConfig
-	events   []event
-	measures []measure
-	seed     uint64
+	config    vivaldi.MemberConfig
+	algorithm added.NewEmbedding // nil unless the method is an addition
+	events    []event
+	measures  []measure
+	seed      uint64
 
 	// A trial goes by turns, in each of which every node acts once: it takes one
 	// sample, or in rounds one of each neighbour.
@@ -166,7 +169,7 @@ func decode(spec trial.Spec) (*plan, error) {
 	}
 	for _, check := range []func() error{
 		func() error { return p.system.Vivaldi.Check("system") },
-		p.checkNumbers, p.sampling.check, p.checkMethod, p.checkUse, p.checkAttack, p.network.check, p.setLength,
+		p.chooseAdded, p.checkNumbers, p.sampling.check, p.checkMethod, p.checkUse, p.checkAttack, p.network.check, p.setLength,
 		func() error { return p.decodeEvents(spec.Faults) },
 		func() error { return p.chooseMeasures(spec.Measure) },
 	} {
@@ -243,7 +246,7 @@ func (p *plan) checkMethod() error {
 		return nil
 	case "landmarks", "direct":
 	default:
-		return &trial.KeyError{Key: "system.method", Got: p.Method, Want: "vivaldi, landmarks or direct"}
+		return &trial.KeyError{Key: "system.method", Got: p.Method, Want: strings.Join(append([]string{"vivaldi, landmarks or direct"}, added.Names(added.AMethod)...), ", or ")}
 	}
 	switch {
 	case p.Space != "euclidean":

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/trial/portable"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
@@ -43,7 +43,11 @@ func (runs World) Check(spec trial.Spec) error {
 	if _, err = newSimulation(p, runs.Open); err != nil {
 		return err
 	}
-	return trial.CheckUnread(spec, map[string]any{"system": p.system, "network": p.network, "run": p.run})
+	unread, _ := errors.AsType[trial.Unread](trial.CheckUnread(spec, map[string]any{"system": p.system, "network": p.network, "run": p.run}))
+	if unread = append(unread, p.unreadByMethod(spec)...); len(unread) > 0 {
+		return unread
+	}
+	return nil
 }
 
 // Run runs the trial and measures it. Observations.Events counts the samples.
@@ -79,6 +83,7 @@ type simulation struct {
 	// the published algorithm, members.
 	population *vivaldi.Population
 	members    []*vivaldi.Member[int]
+	own        added.Embedding // in place of both, where the method is an addition
 
 	order                         []int // in which the nodes act
 	rng, directions, noise, churn *rand.Rand
@@ -142,6 +147,10 @@ func newSimulation(p *plan, open trial.Open) (*simulation, error) {
 // populate puts the nodes where they start.
 func (s *simulation) populate() (err error) {
 	n := s.hosts.n
+	if s.algorithm != nil {
+		s.own = s.algorithm(n, s.directions)
+		return nil
+	}
 	published := s.config == vivaldi.MemberConfig{Config: s.config.Config}
 	if published && s.Attack.Kind == "none" && s.Frames == 0 && s.Noise == 0 && s.Churn == 0 && s.stream == nil {
 		s.population, err = vivaldi.NewPopulation(s.config.Config, n, s.directions)
@@ -274,6 +283,11 @@ func (s *simulation) remember() {
 // sample lets node i ask a peer where it is, and measure the round trip.
 func (s *simulation) sample(i int, peer neighbour) {
 	s.inTurn++
+	if s.own != nil {
+		s.taken++
+		s.own.Sample(i, int(peer.node), s.noisy(peer.rtt))
+		return
+	}
 	if s.moves.on {
 		s.moves.from = s.place(i)
 	}
@@ -299,9 +313,7 @@ func (s *simulation) ask(i, j int, rtt time.Duration) {
 			return
 		}
 	}
-	if s.Noise > 0 {
-		rtt = time.Duration(float64(rtt) * portable.Exp(s.Noise*s.noise.NormFloat64()))
-	}
+	rtt = s.noisy(rtt)
 	s.taken++
 	node, peer := s.members[i], s.members[j]
 	r := reply{estimate: peer.ErrorEstimate(), rtt: rtt}
@@ -355,6 +367,9 @@ func (p places) Coordinate(i int) vivaldi.Coordinate { return p[i] }
 func (p places) Distance(i, j int) time.Duration { return vivaldi.Distance(&p[i], &p[j]) }
 
 func (s *simulation) embedding() embedding {
+	if s.own != nil {
+		return predictor{s.own}
+	}
 	if s.population != nil {
 		return s.population
 	}

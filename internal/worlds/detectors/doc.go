@@ -8,21 +8,21 @@
 //	rapid.go       members agree on whom to remove, all at once;
 //	               rapid_state.go is what they know of each other's alerts and votes
 //
-// Each file registers its detector in [All]. Definitions then name it as their `protocol`,
-// and the faults and measures of groups work with it. To add one, copy gossip.go.
+// Each file registers its detector with package added, as another program does through package
+// experiments. Definitions then name it as their `protocol`, and the faults and measures of groups
+// work with it. gossip.go is the shortest to copy.
 package detectors
 
 import (
 	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds/sim"
 )
-
-// All are the detectors by the name of their protocol, with their default settings.
-var All = map[string]func() scenario.Detector{}
 
 // World simulates groups that speak one of them.
 type World struct{ *sim.World }
 
-// NewWorld returns the world of a protocol in [All].
-func NewWorld(protocol string, open trial.Open) World { return World{sim.WorldOf(open, All[protocol])} }
+// NewWorld returns the world of a registered protocol.
+func NewWorld(protocol string, open trial.Open) World {
+	return World{sim.WorldOf(open, added.DetectorOf(protocol))}
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -14,32 +15,28 @@ import (
 // 1998): a member counts its own heartbeats, and once a protocol period sends all counters
 // that it knows to one other. A member whose counter stands still for too long is faulty.
 type Gossip struct {
-	scenario.Group `key:",squash"`
 	// TimeoutMult is for how many protocol periods a counter may stand still. Larger groups
 	// need more.
 	TimeoutMult int `key:"timeout_mult"`
 }
 
 func init() {
-	All["gossip"] = func() scenario.Detector { return &Gossip{Group: scenario.NewGroup(), TimeoutMult: 15} }
+	added.BuiltIn(added.Detector("gossip", Gossip{TimeoutMult: 15}, (*Gossip).newMember, (*Gossip).newMember))
 }
 
-// Read implements [scenario.Settings].
-func (g *Gossip) Read(section map[string]any) error {
-	if err := trial.Decode("system", section, g); err != nil {
-		return err
-	}
+// Check says what is wrong with the keys.
+func (g *Gossip) Check() error {
 	if g.TimeoutMult < 1 {
 		return &trial.KeyError{Key: "system.timeout_mult", Got: g.TimeoutMult, Want: "1 protocol period or more"}
 	}
-	return g.Check()
+	return nil
 }
 
-// NewMember implements [scenario.Detector].
-func (g *Gossip) NewMember(id uint32, rng *rand.Rand) scenario.Member {
-	m := &gossipMember{Gossip: g, process: process{id: id}, rng: rng}
-	m.know(max(int(id)+1, g.Members))
-	if int(id) < g.Members {
+func (g *Gossip) newMember(self scenario.Self) scenario.Member {
+	id, rng := uint32(self.ID), self.Rand
+	m := &gossipMember{Gossip: g, process: process{id: id, period: self.Config.ProtocolPeriod}, rng: rng}
+	m.know(max(int(id)+1, self.Members))
+	if int(id) < self.Members {
 		clear(m.rose) // those that begin together know each other
 	}
 	return m
@@ -62,7 +59,7 @@ func (m *gossipMember) know(members int) {
 }
 
 func (m *gossipMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
-	m.next = now + m.ProtocolPeriod
+	m.next = now + m.period
 	m.tell(contact, out)
 }
 
@@ -70,12 +67,12 @@ func (m *gossipMember) Tick(now time.Duration, out *scenario.Output) {
 	if now < m.next {
 		return
 	}
-	m.next = now + m.ProtocolPeriod
+	m.next = now + m.period
 	var others []uint32
 	for i, rose := range m.rose {
 		switch id := uint32(i); {
 		case id == m.id || rose == unlisted:
-		case now-rose < time.Duration(m.TimeoutMult)*m.ProtocolPeriod:
+		case now-rose < time.Duration(m.TimeoutMult)*m.period:
 			others = append(others, id)
 		default:
 			m.rose[id] = unlisted

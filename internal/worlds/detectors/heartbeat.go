@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -17,8 +18,7 @@ import (
 // Everybody watches everybody, unless monitors has a few members do it. They tell all others
 // of their verdicts, once.
 type Heartbeat struct {
-	scenario.Group `key:",squash"`
-	Monitors       Monitors `key:"monitors"`
+	Monitors Monitors `key:"monitors"`
 	// TimeoutMult is how many protocol periods without a heartbeat make a member faulty.
 	// Fewer detect a crash sooner, and accuse more healthy members where heartbeats are
 	// lost. With a half, no heartbeat arrives at the very instant of the time-out.
@@ -32,14 +32,11 @@ type Heartbeat struct {
 }
 
 func init() {
-	All["heartbeat"] = func() scenario.Detector { return &Heartbeat{Group: scenario.NewGroup(), TimeoutMult: 4.5, Window: 100} }
+	added.BuiltIn(added.Detector("heartbeat", Heartbeat{TimeoutMult: 4.5, Window: 100}, (*Heartbeat).newMember, (*Heartbeat).newMember))
 }
 
-// Read implements [scenario.Settings].
-func (h *Heartbeat) Read(section map[string]any) error {
-	if err := trial.Decode("system", section, h); err != nil {
-		return err
-	}
+// Check says what is wrong with the keys.
+func (h *Heartbeat) Check() error {
 	switch {
 	case !(h.TimeoutMult > 1 && h.TimeoutMult <= 1000):
 		return &trial.KeyError{Key: "system.timeout_mult", Got: h.TimeoutMult, Want: "more than 1 protocol period and at most 1000, such as 4.5"}
@@ -52,13 +49,13 @@ func (h *Heartbeat) Read(section map[string]any) error {
 	case !h.Monitors.valid():
 		return &trial.KeyError{Key: "system.monitors", Got: h.Monitors, Want: "next, tree or random, such as {random: 3}"}
 	}
-	return h.Check()
+	return nil
 }
 
-// NewMember implements [scenario.Detector].
-func (h *Heartbeat) NewMember(id uint32, random *rand.Rand) scenario.Member {
-	m := &heartbeatMember{period: h.ProtocolPeriod, monitors: h.Monitors, random: random}
-	m.timeout = timeout{fixed: time.Duration(h.TimeoutMult * float64(h.ProtocolPeriod)), margin: h.Margin, period: h.ProtocolPeriod, latest: h.Window}
+func (h *Heartbeat) newMember(self scenario.Self) scenario.Member {
+	id, random := uint32(self.ID), self.Rand
+	m := &heartbeatMember{period: self.Config.ProtocolPeriod, monitors: h.Monitors, random: random}
+	m.timeout = timeout{fixed: time.Duration(h.TimeoutMult * float64(self.Config.ProtocolPeriod)), margin: h.Margin, period: self.Config.ProtocolPeriod, latest: h.Window}
 	if h.Phi > 0 {
 		m.timeout.z = standardDeviations(h.Phi)
 	}
@@ -66,7 +63,7 @@ func (h *Heartbeat) NewMember(id uint32, random *rand.Rand) scenario.Member {
 	if m.fewWatch() {
 		state = unwatched // until its first heartbeat comes
 	}
-	m.table = newTable(id, h.Members, state)
+	m.table = newTable(id, self.Members, state)
 	return m
 }
 

@@ -10,6 +10,7 @@ import (
 // process is what members have in common that act at fixed times and say no goodbye.
 type process struct {
 	id      uint32
+	period  time.Duration
 	next    time.Duration // when it acts again
 	stopped bool
 }

@@ -3,11 +3,11 @@ package detectors
 import (
 	"cmp"
 	"math/bits"
-	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -22,7 +22,6 @@ import (
 // again, for the proposal that leads; the paper runs a round of Paxos, which needs only half of
 // them. A member that was removed does not return.
 type Rapid struct {
-	scenario.Group `key:",squash"`
 	// Observers is the number of rings. On each, the next member probes the one before it.
 	Observers int `key:"observers"`
 	// High and Low are the watermarks of the cut detector. A member with High alerts is to be
@@ -34,14 +33,11 @@ type Rapid struct {
 }
 
 func init() {
-	All["rapid"] = func() scenario.Detector { return &Rapid{Group: scenario.NewGroup(), Observers: 10, High: 9, Low: 3} }
+	added.BuiltIn(added.Detector("rapid", Rapid{Observers: 10, High: 9, Low: 3}, (*Rapid).newMember, (*Rapid).newMember))
 }
 
-// Read implements [scenario.Settings].
-func (r *Rapid) Read(section map[string]any) error {
-	if err := trial.Decode("system", section, r); err != nil {
-		return err
-	}
+// Check says what is wrong with the keys.
+func (r *Rapid) Check() error {
 	switch {
 	case r.Observers < 1 || r.Observers > 16:
 		return &trial.KeyError{Key: "system.observers", Got: r.Observers, Want: "1 to 16"}
@@ -50,13 +46,13 @@ func (r *Rapid) Read(section map[string]any) error {
 	case r.Low < 1 || r.Low > r.High:
 		return &trial.KeyError{Key: "system.low", Got: r.Low, Want: "1 alert or more, and at most as many as high"}
 	}
-	return r.Check()
+	return nil
 }
 
-// NewMember implements [scenario.Detector].
-func (r *Rapid) NewMember(id uint32, rng *rand.Rand) scenario.Member {
+func (r *Rapid) newMember(self scenario.Self) scenario.Member {
+	id, rng := uint32(self.ID), self.Rand
 	if r.first == nil {
-		seeds, members := make([]uint64, r.Observers), make([]uint32, r.Members)
+		seeds, members := make([]uint64, r.Observers), make([]uint32, self.Members)
 		for i := range seeds {
 			seeds[i] = rng.Uint64()
 		}
@@ -65,8 +61,8 @@ func (r *Rapid) NewMember(id uint32, rng *rand.Rand) scenario.Member {
 		}
 		r.first = newView(0, members, seeds)
 	}
-	m := &rapidMember{Rapid: r, process: process{id: id, next: scenario.Never}, state: newView(-1, nil, nil).quiet}
-	if int(id) < r.Members {
+	m := &rapidMember{Rapid: r, process: process{id: id, period: self.Config.ProtocolPeriod, next: scenario.Never}, state: newView(-1, nil, nil).quiet}
+	if int(id) < self.Members {
 		m.observe(r.first)
 	}
 	return m
@@ -111,7 +107,7 @@ func (m *rapidMember) Tick(now time.Duration, out *scenario.Output) {
 	if now < m.next {
 		return
 	}
-	m.next = now + m.ProtocolPeriod/mostTries
+	m.next = now + m.period/mostTries
 	if !m.state.view.lists(m.id) { // it asks those who would observe it
 		out.Send(m.contact, rapidJoin{}, packetBytes)
 		for _, id := range m.state.view.observers(m.id) {

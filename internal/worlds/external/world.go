@@ -29,6 +29,8 @@ type World struct {
 	Program func(context.Context) (string, error)
 	// Arguments are passed to it.
 	Arguments []string
+	// Dir is where it is started; empty for the current folder.
+	Dir string
 	// Undisturbed says that a trial must run alone on the machine.
 	Undisturbed bool
 }
@@ -93,6 +95,7 @@ func (w *World) ask(ctx context.Context, r request) (answer, error) {
 	}
 	var out, problems bytes.Buffer
 	cmd := exec.CommandContext(ctx, program, w.Arguments...)
+	cmd.Dir = w.Dir
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(append(line, '\n')), &out, &problems
 	if err := cmd.Run(); err != nil {
 		if ctx.Err() != nil {

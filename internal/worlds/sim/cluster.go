@@ -39,6 +39,7 @@ type Cluster struct {
 
 	tracker  *tracker // of the members' coordinates; nil if they keep none
 	measured *measure.Source
+	self     scenario.Self   // what all members know alike
 	sizes    *wiresize.Sizes // for a network to which they matter
 }
 
@@ -115,6 +116,9 @@ func newCluster(s *scenario.Scenario, detector scenario.Detector, rtts *recordin
 	}
 	c.faults = scenario.NewSchedule(s, environment{c}, stream(s.Seed, scheduleStream), nil)
 	c.log = c.faults.Log
+	c.faults.LayNetwork() // members may ask for distances as they are made
+	c.links.standing = c.links.InForce
+	c.self = scenario.Self{Members: s.System.Members, Config: c.config, Site: c.links.siteName, RoundTrip: c.links.distance}
 	// A member's period is a ping and an ack delivered, a timer and one more
 	// that a timely ack made void.
 	if rate := 4 * float64(capacity) / c.config.ProtocolPeriod.Seconds(); capacity < crowd {
@@ -147,5 +151,7 @@ func newCluster(s *scenario.Scenario, detector scenario.Detector, rtts *recordin
 
 // newMember makes a process that has yet to begin its protocol.
 func (c *Cluster) newMember(id uint32) member {
-	return member{node: c.detector.NewMember(id, stream(c.scenario.Seed, memberStream+uint64(id))), up: true, wake: never}
+	self := c.self
+	self.ID, self.Rand = swim.ID(id), stream(c.scenario.Seed, memberStream+uint64(id))
+	return member{node: c.detector.NewMember(self), up: true, wake: never}
 }

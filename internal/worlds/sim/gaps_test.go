@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/checks/recorded"
+	shared "github.com/swimlab/swimlab/internal/checks/recorded"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
@@ -66,7 +66,7 @@ func (h third) RTT(i, j int) (time.Duration, bool) {
 
 // What was measured and then hidden is found again, as well as a way around allows.
 func TestEstimatesAreNearWhatWasMeasured(t *testing.T) {
-	all, err := recorded.Store(t).Open("wondernetwork242")
+	all, err := shared.Store(t).Open("wondernetwork242")
 	require.NoError(t, err)
 	m := all.Symmetric()
 	for choice, within := range map[string]float64{scenario.ByShortestPath: 0.12, scenario.ByCoordinates: 0.12} {

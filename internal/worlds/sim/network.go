@@ -11,11 +11,15 @@ type links struct {
 	scenario.Links
 	rtts *recordings // nil without a dataset
 	host []int       // the dataset's host that each member runs on; nil without a dataset
+
+	site     []int            // see sitesOf
+	standing []*scenario.Rule // the rules that always hold
+	narrow   *bottlenecks     // nil without a bandwidth
 }
 
 // newLinks is the network of a scenario.
 func newLinks(s *scenario.Scenario, rtts *recordings) links {
-	l := links{Links: scenario.Links{Network: s.Network, Rng: stream(s.Seed, networkStream)}, rtts: rtts}
+	l := links{Links: scenario.Links{Network: s.Network, Rng: stream(s.Seed, networkStream)}, rtts: rtts, site: sitesOf(s), narrow: newBottlenecks(s)}
 	if rtts != nil {
 		host := s.PlaceOnHosts(rtts.Len(), stream(s.Seed, hostStream))
 		l.host = host
@@ -45,6 +49,12 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 	} else {
 		delay, again, lost = c.links.Datagram(from, to, c.weigh(slot))
 	}
+	if c.links.narrow != nil { // what is lost on the way has used the link, too
+		wait := c.links.occupy(c.now, from, to, c.size(slot))
+		if delay += wait; again != never {
+			again += wait
+		}
+	}
 	if lost != "" {
 		c.pass(scenario.Lost, to, &c.slots[slot], lost)
 		return
@@ -60,6 +70,11 @@ func (c *Cluster) weigh(slot uint32) int {
 	if !c.links.Weighs() {
 		return 0
 	}
+	return c.size(slot)
+}
+
+// size is a message's, before any compression.
+func (c *Cluster) size(slot uint32) int {
 	s := &c.slots[slot]
 	if s.other != nil {
 		return s.bytes

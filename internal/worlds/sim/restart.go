@@ -17,8 +17,9 @@ import (
 func (c *Cluster) restart(id uint32, how *scenario.RestartFault) {
 	m := &c.members[id]
 	had, lives := m.swim().Incarnation(), m.lives+1
-	rng := stream(c.scenario.Seed, memberStream+uint64(id)+uint64(lives)<<32)
-	node := c.detector.(*swimProtocol).setUp(&swimMember{}, id, rng, &swim.DenseTable{})
+	self := c.self
+	self.ID, self.Rand = swim.ID(id), stream(c.scenario.Seed, memberStream+uint64(id)+uint64(lives)<<32)
+	node := c.detector.(*swimProtocol).setUp(&swimMember{}, &self, &swim.DenseTable{})
 	if how.SameIncarnation {
 		node.Restore(had)
 	}

@@ -22,6 +22,9 @@ func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool
 	if c.links.host != nil && replaces != scenario.Nobody {
 		c.links.host[id] = c.links.host[replaces]
 	}
+	if c.links.site != nil && replaces != scenario.Nobody {
+		c.links.site[id] = c.links.site[replaces]
+	}
 	c.members[id] = c.newMember(id)
 	return true
 }

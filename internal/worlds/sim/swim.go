@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds/sim/roster"
 	"github.com/swimlab/swimlab/lifeguard"
@@ -15,8 +16,9 @@ import (
 // swimProtocol makes the members of a group that speaks SWIM.
 type swimProtocol struct {
 	*scenario.System
-	config swim.Config
-	roster *roster.Roster // nil if every member has a list of its own
+	config   swim.Config
+	policies []added.NewPolicy
+	roster   *roster.Roster // nil if every member has a list of its own
 	// founders are the members on the roster, in their first lives.
 	founders []rosterMember
 }
@@ -26,27 +28,31 @@ func newSWIM(s *scenario.System) *swimProtocol {
 }
 
 // NewMember implements [scenario.Detector].
-func (p *swimProtocol) NewMember(id uint32, rng *rand.Rand) scenario.Member {
+func (p *swimProtocol) NewMember(self scenario.Self) scenario.Member {
+	id, rng := self.ID, self.Rand
 	if p.roster == nil && p.SharesRoster() {
 		p.roster, p.founders = roster.New(p.Members), inLargePages[rosterMember](p.Members)
 	}
 	if int(id) < len(p.founders) {
 		m := &p.founders[id]
-		m.list = *roster.NewTable(swim.ID(id), p.roster, rng)
-		return p.setUp(&m.swimMember, id, rng, &m.list)
+		m.list = *roster.NewTable(id, p.roster, rng)
+		return p.setUp(&m.swimMember, &self, &m.list)
 	}
-	return p.setUp(&swimMember{}, id, rng, p.table(swim.ID(id), rng))
+	return p.setUp(&swimMember{}, &self, p.table(id, rng))
 }
 
-func (p *swimProtocol) setUp(m *swimMember, id uint32, rng *rand.Rand, list swim.Table) *swimMember {
-	*m = swimMember{Node: *swim.NewNode(swim.ID(id), &p.config, list, rng)}
+func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table) *swimMember {
+	*m = swimMember{Node: *swim.NewNode(self.ID, &p.config, list, self.Rand)}
 	var policies []swim.Policy
 	if p.Lifeguard.On() {
 		m.lifeguard = lifeguard.New(p.config, p.Lifeguard.Config())
 		policies = append(policies, m.lifeguard.Policy)
 	}
+	for _, policy := range p.policies {
+		policies = append(policies, policy(*self))
+	}
 	if err := m.SetPolicy(policies...); err != nil {
-		panic(err) // a slip in the code above: two policies that contradict each other
+		panic(err) // two policies contradict each other; the lab reports it in one line
 	}
 	m.announces = p.config.Precedence == swim.DeployedPrecedence
 	return m
@@ -96,6 +102,14 @@ func (m *swimMember) PushPull(now time.Duration, to uint32, out *scenario.Output
 func (m *member) swim() *swimMember {
 	s, _ := m.node.(*swimMember)
 	return s
+}
+
+// node is a member's; nil if it has not started, or speaks another protocol.
+func (c *Cluster) node(id swim.ID) *swim.Node {
+	if m := c.members[id].swim(); m != nil {
+		return &m.Node
+	}
+	return nil
 }
 
 // BlockSends implements [blocker].

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
@@ -27,9 +28,9 @@ func WorldOf(open trial.Open, detector func() scenario.Detector) *World {
 // Measures lists what can be observed, sorted by name.
 func (w *World) Measures() []trial.Measure {
 	if w.detector != nil {
-		return measure.List(measure.Sending | measure.Reading)
+		return measure.List(measure.Sending|measure.Reading|measure.Places, added.Measures()...)
 	}
-	return measure.List(measure.Everything, coordinateMeasures(nil)...)
+	return measure.List(measure.Everything, append(coordinateMeasures(nil), added.Measures()...)...)
 }
 
 // DatasetNames lists the datasets that a trial needs.
@@ -46,6 +47,9 @@ func (w *World) Check(spec trial.Spec) error {
 	if err == nil {
 		_, err = w.hosts(s)
 	}
+	if err == nil {
+		_, err = added.Wanted(s.Measure, s.Run.Measures)
+	}
 	if err != nil {
 		return err
 	}
@@ -58,7 +62,11 @@ func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, e
 	if err != nil {
 		return trial.Observations{}, err
 	}
-	observe := measure.Observe(c.measured, c.scenario.Measure, coordinateMeasures(c)...)
+	own, err := added.Wanted(c.scenario.Measure, c.scenario.Run.Measures)
+	if err != nil {
+		return trial.Observations{}, err
+	}
+	observe := measure.Observe(c.measured, c.scenario.Measure, append(coordinateMeasures(c), own...)...)
 	if err := c.run(ctx); err != nil {
 		return trial.Observations{}, err
 	}
@@ -73,7 +81,9 @@ func (w *World) read(spec trial.Spec) (s *scenario.Scenario, detector scenario.D
 		detector = w.detector()
 		s, err = scenario.DecodeGroup(spec, detector)
 	} else if s, err = scenario.Decode(spec); err == nil {
-		detector = newSWIM(&s.System)
+		protocol := newSWIM(&s.System)
+		protocol.policies, err = added.Policies(s.System.Policies)
+		detector = protocol
 	}
 	if err != nil {
 		return nil, nil, err
@@ -93,7 +103,8 @@ func (w *World) cluster(spec trial.Spec) (*Cluster, error) {
 	}
 	c := newCluster(s, detector, rtts)
 	c.measured = measure.Of(c.faults, func() { c.over = true })
-	c.measured.Sizes = c.sizeOfMessages
+	c.measured.Sizes, c.measured.Node = c.sizeOfMessages, c.node
+	c.measured.Site, c.measured.RoundTrip = c.self.Site, c.self.RoundTrip
 	if s.System.Lifeguard.LHAProbe {
 		c.measured.Health = func(id uint32) int { return c.members[id].swim().HealthScore() }
 	}

@@ -1,0 +1,28 @@
+version: 1
+title: SWIM under churn
+source: {paper: churn}
+question: How much of a member list is out of date when members live for minutes?
+method: Each of 48 members departs after an exponential lifetime, by a crash or with a goodbye. A new one takes its place 5 s later.
+worlds: [simulation]
+system: {protocol: swim, preset: deployed, members: 48}
+network: {latency: {uniform: [200us, 800us]}}
+faults: [{at: 0s, churn: {lifetime: {exponential: 10m}, down: 5s, leaves: 0%}}]
+run: {warmup: 30s, duration: 300s}
+sweep:
+  faults.0.churn.lifetime.exponential: [2m, 5m, 15m]
+  faults.0.churn.leaves: [0%, 100%]
+trials: {smoke: 1, standard: 10, full: 100}
+measure: [stale, queue_mean]
+figures:
+  - name: lifetime
+    x: exponential
+    y: [{label: stale, value: 100 * mean(stale)}]
+    series: [leaves]
+    levels: {leaves: "{} say goodbye"}
+    x_axis: {label: Mean lifetime}
+    y_axis: {label: Stale entries, unit: "%", min: 0}
+tables:
+  - name: lists
+    columns:
+      - {label: Stale entries, unit: "%", value: 100 * mean(stale), digits: 2, interval: true}
+      - {label: Gossip queue, unit: updates, value: mean(queue_mean), digits: 2}

@@ -1,0 +1,26 @@
+package workspace
+
+import (
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
+	of := func(code, table string) string {
+		p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\n" + code)}, "weights.csv": {Data: []byte(table)}})
+		require.NoError(t, err)
+		return p.Fingerprint
+	}
+	first := of("const gain = 4", "1")
+	assert.Equal(t, first, of("// a comment\nconst gain =   4", "1"))
+	assert.NotEqual(t, first, of("const gain = 5", "1"))
+	assert.NotEqual(t, first, of("const gain = 4", "2"))
+
+	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}})
+	assert.ErrorContains(t, err, "want its folder in the //go:embed line")
+	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}})
+	assert.ErrorContains(t, err, "has no Go file")
+}

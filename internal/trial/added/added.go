@@ -1,0 +1,145 @@
+// Package added has what a program adds to the laboratory: policies, failure detectors, measures,
+// coordinate algorithms and worlds, each with typed keys. Package experiments is its public face;
+// swimlab's own detectors are added here, too.
+//
+// A program registers its additions before any trial runs. From then on they are only read.
+package added
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// Kind is what an addition is, as messages call it.
+type Kind string
+
+// The kinds. Each has names of its own.
+const (
+	APolicy   Kind = "policy"
+	AProtocol Kind = "protocol"
+	AMeasure  Kind = "measure"
+	AMethod   Kind = "method"
+	AWorld    Kind = "world"
+)
+
+// Addition is one named thing that definitions can use.
+type Addition struct {
+	kind    Kind
+	name    string
+	entry   any    // by kind: policyEntry, detectorEntry, measureEntry, methodEntry, worldEntry
+	in      string // the package of its code
+	wrong   error  // with its keys or its function
+	builtIn bool
+	code    string // the fingerprint of the program's own source
+}
+
+var registered []Addition
+
+var nameForm = regexp.MustCompile(`^[a-z][a-z0-9_]*$`)
+
+// addition describes one. function is the one that its author wrote, by which panics are placed.
+func addition(kind Kind, name string, keys, function, entry any) Addition {
+	a := Addition{kind: kind, name: name, entry: entry, wrong: checkTags(reflect.TypeOf(keys))}
+	if f := reflect.ValueOf(function); f.IsNil() {
+		a.wrong = errors.New("its function is nil")
+	} else {
+		a.in = packageOf(runtime.FuncForPC(f.Pointer()).Name())
+	}
+	return a
+}
+
+// BuiltIn registers one of swimlab's own, from an init function.
+func BuiltIn(a Addition) {
+	a.builtIn = true
+	if _, err := Register([]Addition{a}, "", nil); err != nil {
+		panic(err)
+	}
+}
+
+// Register makes additions known, all or none, until remove is called. code is the fingerprint of
+// their source, and taken has the names that swimlab uses without registering them.
+func Register(additions []Addition, code string, taken map[Kind][]string) (remove func(), err error) {
+	before := registered
+	all := slices.Clone(before)
+	for _, a := range additions {
+		twin := slices.IndexFunc(all, func(b Addition) bool { return b.kind == a.kind && b.name == a.name })
+		switch {
+		case a.kind == "":
+			return nil, errors.New("an addition is empty; want what Policy, Detector, Measure, Coordinates or World returns")
+		case !nameForm.MatchString(a.name):
+			return nil, fmt.Errorf("%s %q: the name is not valid; want lower_snake", a.kind, a.name)
+		case a.wrong != nil:
+			return nil, fmt.Errorf("%s %s: %w", a.kind, a.name, a.wrong)
+		case twin >= 0 && all[twin].builtIn, slices.Contains(taken[a.kind], a.name):
+			return nil, fmt.Errorf("%s %s is registered twice: swimlab has one of that name; want another name", a.kind, a.name)
+		case twin >= 0:
+			return nil, fmt.Errorf("%s %s is registered twice; want each name once", a.kind, a.name)
+		}
+		a.code = code
+		all = append(all, a)
+	}
+	registered = all
+	return func() { registered = before }, nil
+}
+
+// Names lists the registered names of a kind, sorted.
+func Names(kind Kind) []string {
+	var names []string
+	for _, a := range registered {
+		if a.kind == kind {
+			names = append(names, a.name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func find[E any](kind Kind, name string) (entry E, found bool) {
+	for _, a := range registered {
+		if a.kind == kind && a.name == name {
+			return a.entry.(E), true
+		}
+	}
+	return entry, false
+}
+
+// unknown blames a key that names no addition of a kind.
+func unknown(key string, kind Kind, name string) error {
+	want := "one of " + strings.Join(Names(kind), ", ")
+	if Names(kind) == nil {
+		want = "the program that adds it: `go run .` in a workspace with a main.go"
+	}
+	return &trial.KeyError{Key: key, Err: fmt.Errorf("this program adds no %s %s", kind, name), Want: want}
+}
+
+// CodeOf is the fingerprint of the program's own source if a trial runs any of it, and else empty.
+func CodeOf(spec trial.Spec) string {
+	for _, a := range registered {
+		if !a.builtIn && a.runsIn(spec) {
+			return a.code
+		}
+	}
+	return ""
+}
+
+func (a Addition) runsIn(spec trial.Spec) bool {
+	switch a.kind {
+	case APolicy:
+		keys := spec.Given("system.policies." + a.name)
+		return keys != nil && keys != false
+	case AProtocol:
+		return spec.System["protocol"] == a.name
+	case AMeasure:
+		return slices.Contains(spec.Measure, a.name)
+	case AMethod:
+		return spec.System["method"] == a.name
+	}
+	return false // a world's results are recordings
+}

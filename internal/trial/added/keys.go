@@ -1,0 +1,98 @@
+package added
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// checkTags refuses a type of keys of which a definition could not set every exported field.
+func checkTags(t reflect.Type) error {
+	if t == nil || t.Kind() != reflect.Struct {
+		return fmt.Errorf("its keys are of type %v; want a struct, or struct{}{} for none", t)
+	}
+	for field := range t.Fields() {
+		name, squash, _ := strings.Cut(field.Tag.Get("key"), ",")
+		if field.IsExported() && squash == "" && name != "-" && !nameForm.MatchString(name) {
+			return fmt.Errorf("field %s of its keys has no name for definitions; want a tag such as `key:%q`", field.Name, strings.ToLower(field.Name))
+		}
+		if !field.IsExported() && name != "" {
+			return fmt.Errorf("field %s of its keys cannot be set; want its name to begin with a capital", field.Name)
+		}
+	}
+	return nil
+}
+
+// Keys returns the defaults with a section of a definition over them, checked. place is the
+// section's key. true stands for a section without keys.
+func Keys[K any](place string, section any, defaults K) (*K, error) {
+	keys := fresh(defaults)
+	if section == true {
+		section = nil
+	}
+	if _, is := section.(map[string]any); !is && section != nil {
+		return nil, &trial.KeyError{Key: place, Got: section, Want: "its keys, or true for their defaults"}
+	}
+	if err := trial.Decode(place, section, keys); err != nil {
+		if key, is := errors.AsType[*trial.KeyError](err); is && key.Want == "one of " {
+			key.Want = "true: it has no keys"
+		}
+		return nil, err
+	}
+	return keys, check(place, keys)
+}
+
+// check calls the keys' method Check, if they have one.
+func check(place string, keys any) (err error) {
+	checker, has := keys.(interface{ Check() error })
+	if !has {
+		return nil
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = Panic(r)
+		}
+	}()
+	err = checker.Check()
+	if _, blames := errors.AsType[*trial.KeyError](err); err != nil && !blames {
+		return &trial.KeyError{Key: place, Err: err}
+	}
+	return err
+}
+
+// fresh copies the defaults so deeply that decoding into the copy leaves them alone.
+func fresh[K any](defaults K) *K {
+	detach(reflect.ValueOf(&defaults).Elem())
+	return &defaults
+}
+
+func detach(v reflect.Value) {
+	if !v.CanSet() || v.IsZero() {
+		return
+	}
+	switch v.Kind() {
+	case reflect.Struct:
+		for _, field := range v.Fields() {
+			detach(field)
+		}
+	case reflect.Pointer:
+		own := reflect.New(v.Type().Elem())
+		own.Elem().Set(v.Elem())
+		detach(own.Elem())
+		v.Set(own)
+	case reflect.Slice:
+		v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
+		for i := range v.Len() {
+			detach(v.Index(i))
+		}
+	case reflect.Map:
+		own := reflect.MakeMap(v.Type())
+		for key, value := range v.Seq2() {
+			own.SetMapIndex(key, value)
+		}
+		v.Set(own)
+	}
+}

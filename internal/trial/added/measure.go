@@ -1,0 +1,124 @@
+package added
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// Trial is a simulated group as an added measure sees it; experiments.Trial explains the fields.
+type Trial struct {
+	Period, Warmup time.Duration
+	Site           func(swim.ID) string
+	RoundTrip      func(a, b swim.ID) time.Duration
+	Running        func() []swim.ID
+	Node           func(swim.ID) *swim.Node
+	Every          func(interval time.Duration, look func(now time.Duration))
+	OnEvent        func(kind string, hear func(now time.Duration, observer, subject swim.ID))
+	OnMessage      func(hear func(now time.Duration, from, to swim.ID, bytes int, content any))
+}
+
+type listen = func(*measure.Source) func() []float64
+
+type measureEntry struct {
+	measure.Measure
+	read func(place string, section any) (listen, error)
+}
+
+// Measure is a measure of simulated groups, whose keys stand below run.measures.NAME.
+func Measure[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() []float64) Addition {
+	read := func(place string, section any) (listen, error) {
+		keys, err := Keys(place, section, defaults)
+		return func(s *measure.Source) func() []float64 { return begin(keys, trialOf(s)) }, err
+	}
+	return addition(AMeasure, name, defaults, own, measureEntry{measure.Measure{Name: name, Unit: unit, Doc: doc}, read})
+}
+
+// Measures describes the registered measures. They cannot listen; those of [Wanted] can.
+func Measures() []measure.Measure {
+	var all []measure.Measure
+	for _, a := range registered {
+		if a.kind == AMeasure {
+			all = append(all, a.entry.(measureEntry).Measure)
+		}
+	}
+	return all
+}
+
+// Wanted returns the registered measures among wanted, with their keys from the section run.measures.
+func Wanted(wanted []string, section map[string]any) ([]measure.Measure, error) {
+	for _, name := range slices.Sorted(maps.Keys(section)) {
+		if _, known := find[measureEntry](AMeasure, name); !known {
+			return nil, unknown("run.measures."+name, AMeasure, name)
+		}
+		if !slices.Contains(wanted, name) {
+			return nil, &trial.KeyError{Key: "run.measures." + name, Err: errors.New("nothing reads it"), Want: name + " under measure"}
+		}
+	}
+	var all []measure.Measure
+	for _, name := range wanted {
+		if entry, known := find[measureEntry](AMeasure, name); known {
+			var err error
+			if entry.Of, err = entry.read("run.measures."+name, section[name]); err != nil {
+				return nil, err
+			}
+			all = append(all, entry.Measure)
+		}
+	}
+	return all, nil
+}
+
+func trialOf(s *measure.Source) Trial {
+	return Trial{
+		Period: s.Period, Warmup: s.Warmup, Site: s.Site, RoundTrip: s.RoundTrip, Node: s.Node,
+		Running: func() (ids []swim.ID) {
+			for _, id := range s.Running() {
+				ids = append(ids, swim.ID(id))
+			}
+			return ids
+		},
+		Every: func(interval time.Duration, look func(time.Duration)) {
+			if interval <= 0 {
+				panic(fmt.Sprintf("an interval of %v is not valid; want more than 0", interval))
+			}
+			s.Every(interval, func() { look(s.Now()) })
+		},
+		OnEvent: func(name string, hear func(time.Duration, swim.ID, swim.ID)) {
+			kind := kindNamed(name)
+			s.Listen(func(e *scenario.Event) {
+				if e.Kind == kind {
+					hear(e.At, swim.ID(e.Observer), swim.ID(e.Subject))
+				}
+			})
+		},
+		OnMessage: func(hear func(time.Duration, swim.ID, swim.ID, int, any)) {
+			size := s.Sizes()
+			if size == nil {
+				size = func(*scenario.Message) int { return 0 }
+			}
+			s.OnMessage(scenario.Sent, func(now time.Duration, m *scenario.Message) {
+				hear(now, swim.ID(m.From), swim.ID(m.To), size(m), m.Content)
+			})
+		},
+	}
+}
+
+// kindNamed panics with the right names if there is no such kind: a slip would count nothing.
+func kindNamed(name string) scenario.Kind {
+	var names []string
+	for kind := scenario.ProbeFailed; scenario.AllKinds.Has(kind); kind++ {
+		if kind.String() == name {
+			return kind
+		}
+		names = append(names, kind.String())
+	}
+	panic(fmt.Sprintf("no event is called %q; want one of %s", name, strings.Join(names, ", ")))
+}

@@ -1,0 +1,98 @@
+package measure
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// Load by distance: what crosses between sites, and how far messages go. A multicast counts once
+// for each receiver.
+var distance = slices.Concat(
+	byDistance("messages", "Messages", func(*Source) func(*scenario.Message) int { return func(*scenario.Message) int { return 1 } }),
+	byDistance("bytes", "Bytes (as bytes_sent counts them)", func(s *Source) func(*scenario.Message) int { return s.Sizes() }),
+)
+
+// byDistance are the measures of one unit. weigher returns what a message counts, or nil.
+func byDistance(unit, what string, weigher func(*Source) func(*scenario.Message) int) []Measure {
+	// follow tells of each message after the warm-up, and says whether messages have a weight.
+	follow := func(s *Source, count func(from, to swim.ID, weight float64)) bool {
+		weigh := weigher(s)
+		if weigh != nil {
+			s.OnMessage(scenario.Sent, func(now time.Duration, m *scenario.Message) {
+				if now >= s.Warmup {
+					count(swim.ID(m.From), swim.ID(m.To), float64(weigh(m)))
+				}
+			})
+		}
+		return weigh != nil
+	}
+	return []Measure{
+		{
+			Name: unit + "_between_sites", Unit: unit, Needs: Places,
+			Doc: what + " sent from one site to another after the warm-up; no value without network.sites.",
+			Of: func(s *Source) func() []float64 {
+				total := 0.0
+				if s.Site(0) == "" || !follow(s, func(from, to swim.ID, weight float64) {
+					if s.Site(from) != s.Site(to) {
+						total += weight
+					}
+				}) {
+					return func() []float64 { return nil }
+				}
+				return func() []float64 { return one(total) }
+			},
+		},
+		{
+			Name: unit + "_distance_ms", Unit: "ms", Needs: Places,
+			Doc: what + " sent after the warm-up: their mean distance, as the round trip between sender and receiver.",
+			Of: func(s *Source) func() []float64 {
+				far, total := 0.0, 0.0
+				follow(s, func(from, to swim.ID, weight float64) {
+					far, total = far+float64(weight*inMs(s.RoundTrip(from, to))), total+weight
+				})
+				return func() []float64 {
+					if total == 0 {
+						return nil
+					}
+					return one(far / total)
+				}
+			},
+		},
+		{
+			Name: unit + "_by_distance", Unit: unit, Needs: Places,
+			Doc: what + " sent after the warm-up to a member within a round trip of x ms, at 10 distances a decade from 0.1 ms to 1 s.",
+			Curve: func(s *Source) func() trial.Series {
+				at := map[time.Duration]float64{}
+				if !follow(s, func(from, to swim.ID, weight float64) { at[s.RoundTrip(from, to)] += weight }) {
+					return func() trial.Series { return trial.Series{X: []float64{}, Y: []float64{}} }
+				}
+				return func() trial.Series { return cumulative(at) }
+			},
+		},
+	}
+}
+
+func inMs(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
+
+// cumulative sums weights up to distances that are the same in every trial.
+func cumulative(at map[time.Duration]float64) (curve trial.Series) {
+	rest, total := slices.Sorted(maps.Keys(at)), 0.0
+	for decade := time.Microsecond; decade <= 10*time.Millisecond; decade *= 10 {
+		for _, step := range []time.Duration{100, 125, 160, 200, 250, 315, 400, 500, 630, 800} {
+			within := step * decade
+			if within > time.Second {
+				break
+			}
+			for ; len(rest) > 0 && rest[0] <= within; rest = rest[1:] {
+				total += at[rest[0]]
+			}
+			curve.X, curve.Y = append(curve.X, inMs(within)), append(curve.Y, total)
+		}
+	}
+	return curve
+}

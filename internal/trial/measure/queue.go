@@ -1,0 +1,67 @@
+package measure
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// The gossip queue: the updates that a member has yet to send again.
+var queue = []Measure{
+	{
+		Name: "queue_mean", Unit: "updates", Needs: Nodes, Doc: "Updates in a running member's gossip queue: the mean over members, looked at every 100 ms after the warm-up.",
+		Of: func(s *Source) func() []float64 { return share(s, watchQueues).all.result },
+	},
+	{
+		Name: "queue_max", Unit: "updates", Needs: Nodes, Doc: "The longest gossip queue of any running member, looked at every 100 ms after the warm-up.",
+		Of: func(s *Source) func() []float64 {
+			q := share(s, watchQueues)
+			return func() []float64 { return one(q.longest) }
+		},
+	},
+	{
+		Name: "queue_length", Unit: "updates", Needs: Nodes, Doc: "Updates in the gossip queue: the mean over running members. Over seconds, from the warm-up on.",
+		Curve: func(s *Source) func() trial.Series {
+			var curve trial.Series
+			s.Every(time.Second, func() {
+				var now tally
+				s.eachQueue(now.add)
+				curve.X, curve.Y = append(curve.X, s.Now().Seconds()), append(curve.Y, now.mean)
+			})
+			return func() trial.Series { return curve }
+		},
+	},
+}
+
+type queues struct {
+	all     tally
+	longest float64
+}
+
+func watchQueues(s *Source) *queues {
+	q := &queues{}
+	s.Every(100*time.Millisecond, func() {
+		s.eachQueue(func(length float64) {
+			q.all.add(length)
+			q.longest = max(q.longest, length)
+		})
+	})
+	return q
+}
+
+func (s *Source) eachQueue(f func(length float64)) {
+	for _, id := range s.Running() {
+		f(float64(s.Node(swim.ID(id)).Queued()))
+	}
+}
+
+// Every has f called when the warm-up ends, and then at an interval.
+func (s *Source) Every(interval time.Duration, f func()) {
+	var next func()
+	next = func() {
+		f()
+		s.At(s.Now()+interval, next)
+	}
+	s.At(s.Warmup, next)
+}

@@ -1,0 +1,44 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// Bandwidth is in bytes a second; 0 is no limit. A definition writes it "10Mbit/s" or "125kB/s".
+type Bandwidth float64
+
+// UnmarshalKey reads a bandwidth from a definition.
+func (b *Bandwidth) UnmarshalKey(value any) error {
+	text, _ := value.(string)
+	for _, unit := range []struct {
+		name  string
+		bytes float64
+	}{{"Gbit/s", 125e6}, {"Mbit/s", 125e3}, {"kbit/s", 125}, {"bit/s", 0.125}, {"GB/s", 1e9}, {"MB/s", 1e6}, {"kB/s", 1e3}, {"B/s", 1}} {
+		digits, is := strings.CutSuffix(text, unit.name)
+		if x, err := strconv.ParseFloat(strings.TrimSpace(digits), 64); is && err == nil && x*unit.bytes >= 1 && x*unit.bytes <= 1e15 {
+			*b = Bandwidth(x * unit.bytes)
+			return nil
+		}
+	}
+	return fmt.Errorf(`%v is not valid; want 1 byte a second or more, with its unit, such as "10Mbit/s" or "125kB/s"`, value)
+}
+
+// Takes is how long a message of a size occupies a link, with UDP's and IP's headers.
+func (b Bandwidth) Takes(bytes int) time.Duration {
+	const headers = 28
+	return time.Duration(float64(bytes+headers) / float64(b) * float64(time.Second))
+}
+
+// checkBandwidth refuses a limit for messages that have no size.
+func (s *Scenario) checkBandwidth() error {
+	if _, isSWIM := s.settings.(*System); isSWIM && s.Network.Bandwidth+s.Network.BandwidthBetweenSites > 0 && s.System.Sizes() == nil {
+		return &trial.KeyError{Key: "system.wire.codec", Err: errors.New("the network has a bandwidth, and messages have no size"), Want: "a codec, such as memberlist"}
+	}
+	return nil
+}

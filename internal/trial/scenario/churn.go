@@ -1,0 +1,132 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/wiresize"
+)
+
+// ChurnFault has members depart for For; 0 is to the end. After Down a new member takes each
+// one's place, on its host and at its site, and joins through a random other.
+type ChurnFault struct {
+	// Rate is departures a second in the whole group: a Poisson process, of random members.
+	Rate float64 `key:"rate"`
+	// Lifetime, instead, is how long each member stays. The first ones' begin with the fault.
+	Lifetime Distribution `key:"lifetime"`
+	Down     Distribution `key:"down"`
+	// Leaves is the share that says goodbye. The others crash.
+	Leaves Fraction      `key:"leaves"`
+	For    time.Duration `key:"for"`
+
+	// turns are drawn before a trial begins, as its log needs the number of members.
+	turns []turn
+}
+
+// turn is one departure from the place of a founder, and the arrival of the next member there.
+type turn struct {
+	place    int
+	at, back time.Duration // from the fault's beginning
+	leaves   bool
+}
+
+// maxTurns bounds a fault's departures. Every list keeps room for all who were ever there.
+const maxTurns = 5000
+
+func (f ChurnFault) check(key string) error {
+	switch {
+	case (f.Rate == 0) == f.Lifetime.Zero():
+		return &trial.KeyError{Key: key, Err: errors.New("how often members depart is not clear"), Want: "either rate, such as 0.1 a second, or lifetime, such as {exponential: 10m}"}
+	case f.Rate < 0 || f.Rate > 0 && f.Rate < 1e-6:
+		return &trial.KeyError{Key: key + ".rate", Got: f.Rate, Want: "departures a second, 0.000001 or more"}
+	}
+	return notBelow0(key+".for", f.For)
+}
+
+// drawChurn draws who departs when in this trial. It replaces the faults, which other trials share.
+func (s *Scenario) drawChurn() error {
+	const churnStream = 0xc4 << 56 // far from the streams of worlds
+	for i, f := range s.Faults {
+		if f.Churn == nil {
+			continue
+		}
+		own, span := *f.Churn, s.Run.Duration-f.At.earliest()
+		if own.For > 0 {
+			span = min(span, own.For)
+		}
+		own.draw(s.System.Members, span, rand.New(rand.NewPCG(s.Seed, churnStream+uint64(i))))
+		s.Faults = slices.Clone(s.Faults)
+		s.Faults[i].Churn = &own
+		if len(own.turns) > maxTurns || s.System.Wire.Contents != "" && s.Capacity() > wiresize.MaxNamed {
+			return &trial.KeyError{Key: fmt.Sprintf("faults.%d.churn", i), Err: errors.New("too many members depart"), Want: fmt.Sprintf("at most %d in a trial: less churn, or a shorter run", maxTurns)}
+		}
+	}
+	return nil
+}
+
+// draw stops one turn after maxTurns.
+func (f *ChurnFault) draw(members int, span time.Duration, rng *rand.Rand) {
+	depart := func(place int, at time.Duration) (back time.Duration) {
+		back = at + max(f.Down.Sample(rng), time.Millisecond) // the log has the end before the start
+		f.turns = append(f.turns, turn{place, at, back, rng.Float64() < float64(f.Leaves)})
+		return back
+	}
+	if f.Rate == 0 {
+		for place := range members {
+			for at := f.Lifetime.Sample(rng); at < span && len(f.turns) <= maxTurns; {
+				at = depart(place, at) + max(f.Lifetime.Sample(rng), time.Millisecond)
+			}
+		}
+		return
+	}
+	gap, back := Distribution{exponential, float64(time.Second) / f.Rate, 0}, make([]time.Duration, members)
+	var occupied []int
+	for at := gap.Sample(rng); at < span && len(f.turns) <= maxTurns; at += gap.Sample(rng) {
+		occupied = occupied[:0]
+		for place := range members {
+			if back[place] < at {
+				occupied = append(occupied, place)
+			}
+		}
+		if len(occupied) == 0 {
+			at = max(at, slices.Min(back))
+			continue
+		}
+		place := occupied[rng.IntN(len(occupied))]
+		back[place] = depart(place, at)
+	}
+}
+
+// churn schedules a fault's turns; new members are numbered from first. A member that another
+// fault has ended is replaced at its turn all the same, unless a restart has replaced it.
+func (s *Schedule) churn(f *ChurnFault, first uint32) {
+	for id := len(s.occupants); id < s.System.Members; id++ {
+		s.occupants = append(s.occupants, uint32(id))
+	}
+	began := s.Environment.Now()
+	for k, t := range f.turns {
+		s.Environment.At(began+t.at, func() {
+			old := s.occupants[t.place]
+			switch {
+			case !s.Log.Histories[old].Running():
+			case t.leaves:
+				s.Tell(old, Leaving, "leaves")
+				s.Environment.Leave(old)
+			default:
+				s.Tell(old, Crashed, "crashes")
+				s.Environment.Crash(old)
+			}
+			s.Environment.At(began+t.back, func() {
+				if id := first + uint32(k); !s.Log.Histories[old].Replaced {
+					if s.join(id, old, "random", &RestartFault{}); s.Log.Histories[id].Started != Never {
+						s.occupants[t.place] = id
+					}
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,113 @@
+package worlds
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates"
+	"github.com/swimlab/swimlab/internal/worlds/external"
+)
+
+// Add registers a program's additions, unless a world has one of their names already. code is
+// the fingerprint of their source.
+func Add(additions []added.Addition, code string) (remove func(), err error) {
+	taken := map[added.Kind][]string{added.AMethod: coordinates.Methods}
+	if len(additions) > 0 {
+		for _, w := range All("", nil) {
+			taken[added.AWorld] = append(taken[added.AWorld], w.Name())
+			for _, protocol := range w.Protocols() {
+				taken[added.AProtocol] = append(taken[added.AProtocol], protocol)
+				for _, m := range w.Measures(protocol) {
+					taken[added.AMeasure] = append(taken[added.AMeasure], m.Name)
+				}
+			}
+		}
+	}
+	return added.Register(additions, code, taken)
+}
+
+// Program describes an external program; experiments.Program explains the fields.
+type Program struct {
+	Command  []string
+	Version  string
+	Protocol string
+	Measures map[string]string
+}
+
+// OfProgram is a world whose trials a program runs. Its keys are those of the section system.
+func OfProgram[K any](name string, defaults K, p Program) added.Addition {
+	wrong := ""
+	if len(p.Command) == 0 || p.Version == "" || p.Protocol == "" || len(p.Measures) == 0 {
+		wrong = "its program is not described; want Command, Version, Protocol and Measures"
+	}
+	var measures []trial.Measure
+	for _, measure := range slices.Sorted(maps.Keys(p.Measures)) {
+		measures = append(measures, trial.Measure{Name: measure, Unit: p.Measures[measure], Doc: "As " + p.Version + " observes it."})
+	}
+	return added.World(name, defaults, wrong, func(root string) trial.World {
+		return &typed[K]{defaults: defaults, World: &external.World{
+			Called: name, Runs: p.Version, Observes: map[string][]trial.Measure{p.Protocol: measures}, Dir: root,
+			Program: func(context.Context) (string, error) { return p.Command[0], nil }, Arguments: p.Command[1:],
+		}}
+	})
+}
+
+// typed checks a trial's section system before the program sees it, and fills in its defaults.
+type typed[K any] struct {
+	*external.World
+	defaults K
+}
+
+func (w *typed[K]) Check(spec trial.Spec) error {
+	spec, err := w.complete(spec)
+	if err != nil {
+		return err
+	}
+	return w.World.Check(spec)
+}
+
+func (w *typed[K]) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
+	spec, err := w.complete(spec)
+	if err != nil {
+		return trial.Observations{}, err
+	}
+	return w.World.Run(ctx, spec)
+}
+
+func (w *typed[K]) complete(spec trial.Spec) (trial.Spec, error) {
+	system := maps.Clone(spec.System)
+	delete(system, "protocol")
+	keys, err := added.Keys("system", system, w.defaults)
+	if err != nil {
+		return spec, err
+	}
+	system = sectionOf(reflect.ValueOf(keys).Elem())
+	system["protocol"] = spec.System["protocol"]
+	spec.System = system
+	return spec, nil
+}
+
+// sectionOf writes keys as a definition would.
+func sectionOf(keys reflect.Value) map[string]any {
+	section := map[string]any{}
+	for field, value := range keys.Fields() {
+		switch name, squash, _ := strings.Cut(field.Tag.Get("key"), ","); {
+		case squash != "":
+			maps.Copy(section, sectionOf(value))
+		case name == "" || name == "-":
+		case field.Type == reflect.TypeFor[time.Duration]():
+			section[name] = time.Duration(value.Int()).String()
+		case value.Kind() == reflect.Struct:
+			section[name] = sectionOf(value)
+		default:
+			section[name] = value.Interface()
+		}
+	}
+	return section
+}

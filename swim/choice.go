@@ -1,0 +1,118 @@
+package swim
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+)
+
+// A Choice returns up to k different members of candidates, whom the member then contacts. It
+// may reorder candidates, and return a part of them. They come in the order of their handles, and
+// never include the member itself. target is whom helpers are to ping, and otherwise Nobody.
+//
+// A Node panics if its Choice returns anything else.
+type Choice func(candidates []ID, k int, target ID) []ID
+
+// Weighted is the Choice that draws candidates with probabilities in proportion to their weights.
+// A weight is finite, and 0 or more; a candidate of weight 0 is never drawn.
+func Weighted(rng *rand.Rand, weight func(ID) float64) Choice {
+	var weights []float64
+	return func(candidates []ID, k int, _ ID) []ID {
+		weights = weights[:0]
+		for _, id := range candidates {
+			w := weight(id)
+			if !(w >= 0) || math.IsInf(w, 0) {
+				panic(fmt.Errorf("swim: a policy gives member %d the weight %v; want a finite number, 0 or more", id, w))
+			}
+			weights = append(weights, w)
+		}
+		var chosen []ID
+		for len(chosen) < k {
+			at := draw(weights, rng)
+			if at < 0 {
+				break
+			}
+			chosen, weights[at] = append(chosen, candidates[at]), 0
+		}
+		return chosen
+	}
+}
+
+// draw picks an index in proportion to its weight; -1 if all are 0.
+func draw(weights []float64, rng *rand.Rand) (at int) {
+	total := 0.0
+	for _, w := range weights {
+		total += w
+	}
+	at = -1
+	left := float64(rng.Float64() * total)
+	for i, w := range weights {
+		if w > 0 {
+			if at, left = i, left-w; left < 0 {
+				break
+			}
+		}
+	}
+	return at
+}
+
+// choose has a policy pick among the live members other than target, and some that have departed.
+func (n *Node) choose(choice Choice, k int, target ID, departed []departed) []ID {
+	candidates := make([]ID, 0, n.table.Live()+len(departed))
+	n.table.Each(func(id ID, e Entry) {
+		if e.State.InGroup() && id != target {
+			candidates = append(candidates, id)
+		}
+	})
+	for _, d := range departed {
+		candidates = append(candidates, d.id)
+	}
+	if len(candidates) == 0 || k == 0 {
+		return nil
+	}
+	slices.Sort(candidates)
+	chosen := choice(slices.Clone(candidates), k, target)
+	for i, id := range chosen {
+		if _, is := slices.BinarySearch(candidates, id); !is || i >= k || slices.Contains(chosen[:i], id) {
+			panic(fmt.Errorf("swim: a policy of member %d chose %v; want at most %d different members of its candidates", n.id, chosen, k))
+		}
+	}
+	return chosen
+}
+
+func (n *Node) chooseOne(choice Choice) (ID, bool) {
+	if chosen := n.choose(choice, 1, Nobody, nil); len(chosen) > 0 {
+		return chosen[0], true
+	}
+	return Nobody, false
+}
+
+// probeTarget is whom the member pings in this period.
+func (n *Node) probeTarget() (ID, bool) {
+	switch {
+	case n.policy.ChooseTarget != nil:
+		return n.chooseOne(n.policy.ChooseTarget)
+	case n.cfg.Selection == RandomTarget:
+		return n.table.Pick(n.rng)
+	}
+	return n.table.Next(n.rng)
+}
+
+// helpers appends to dst those whom the member asks to ping its target.
+func (n *Node) helpers(dst []ID) []ID {
+	if choice := n.policy.ChooseHelpers; choice != nil {
+		return append(dst, n.choose(choice, n.cfg.PingReqMembers, n.probe.target, nil)...)
+	}
+	return sample(n.table, dst, n.cfg.PingReqMembers, n.probe.target, n.rng)
+}
+
+func (n *Node) pushPullPartner() (ID, bool) {
+	if choice := n.policy.ChoosePushPull; choice != nil {
+		return n.chooseOne(choice)
+	}
+	return n.table.Pick(n.rng)
+}
+
+// Queued is how many updates wait in the gossip queue, to be sent once more at least.
+func (n *Node) Queued() int { return len(n.gossip.queue) }
