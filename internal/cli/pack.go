@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -13,21 +12,17 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/google/renameio/v2/maybe"
 	"github.com/spf13/cobra"
 
-	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/archive"
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
-	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
 func newPackCommand(s *session) *cobra.Command {
@@ -137,140 +132,22 @@ func upToDate(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, a
 
 // pack fills the archive.
 func (s *session) pack(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, to *archive.Writer) error {
-	claims, err := l.Judge(plans)
+	store, err := s.store()
 	if err != nil {
-		return err
-	}
-	guide := archive.Guide{Commit: run.Commit(s.root)}
-	if guide.Experiments, err = s.described(cmd, l, plans, claims); err != nil {
-		return err
-	}
-	guide.Smallest = slices.MinFunc(guide.Experiments, func(a, b archive.Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
-
-	guide.Program, guide.Swimlab = s.packedProgram()
-	if guide.Go, err = to.AddProgram(cmd.Context(), guide.Program); err != nil {
-		return err
-	}
-	if err := to.AddFolder(cmd.Context(), ".", s.root); err != nil {
-		return err
-	}
-	scratch, err := os.MkdirTemp("", "repro-pack-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
-	site := publish.Site(l, plans, claims, publish.Evaluator(l))
-	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: s.assets()}); err != nil {
-		return err
-	}
-	if err := to.AddTree("", scratch); err != nil {
-		return err
-	}
-	for _, p := range plans {
-		for _, file := range l.Files(p) {
-			name := path.Join(".repro", "results", filepath.Base(filepath.Dir(file)), filepath.Base(file))
-			if err := to.AddFile(name, file); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return err
-			}
-		}
-	}
-	if guide.Datasets, err = s.packDatasets(plans, to); err != nil {
 		return err
 	}
 	lock, err := l.Lock()
-	if err == nil {
-		guide.Warnings, err = s.notes(l, plans, claims, lock)
-	}
 	if err != nil {
 		return err
 	}
-	_, missing := os.Stat(filepath.Join(s.assets(), report.ScriptName))
-	guide.Script, guide.Title, guide.Disk = missing == nil, strings.Join(publish.Titles(l, plans), "; "), to.Size()
-	text, err := guide.Text()
-	if err == nil {
-		err = to.Add("ARTIFACT.md", text, 0o644)
+	c := archive.Contents{
+		Lab: l, Plans: plans, Datasets: store, Assets: s.assets(),
+		Repeat:   func(p *run.Plan, sample int) error { return s.repeat(cmd, l, []*run.Plan{p}, sample) },
+		Warnings: func(claims []judge.Claim) ([]string, error) { return s.notes(l, plans, claims, lock) },
 	}
-	if err != nil {
-		return err
-	}
-	if text, err = guide.Reproduce(); err == nil {
-		err = to.Add("reproduce.sh", text, 0o755)
-	}
-	return errors.Join(err, to.Close())
+	c.Program, c.Swimlab = s.packedProgram()
+	return to.Pack(cmd.Context(), c)
 }
-
-// described lists the experiments with their claims. A few trials of each run again: they
-// prove the results, and tell how long all of them take.
-func (s *session) described(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, claims []judge.Claim) ([]archive.Experiment, error) {
-	const sample = 16
-	var all []archive.Experiment
-	number := 0
-	for _, p := range plans {
-		began := time.Now()
-		if err := s.repeat(cmd, l, []*run.Plan{p}, sample); err != nil {
-			return nil, err
-		}
-		e := archive.Experiment{Address: p.Definition.Address(), Question: strings.Join(strings.Fields(p.Definition.Question), " "), Trials: len(p.Cells) * p.Trials}
-		e.Processor = time.Since(began) * time.Duration(min(l.Workers, sample)*e.Trials) / time.Duration(min(sample, max(e.Trials, 1)))
-		for _, c := range claims {
-			if c.Experiment == e.Address {
-				number++
-				published, measured := c.Texts()
-				e.Claims = append(e.Claims, archive.Claim{
-					Number: number, Statement: c.Statement, Location: c.Location, Published: published, Measured: measured, Verdict: c.Verdict.Words(),
-				})
-			}
-		}
-		all = append(all, e)
-	}
-	return all, nil
-}
-
-// packDatasets packs those that are not computed, as far as their licences are stated, and
-// describes all.
-func (s *session) packDatasets(plans []*run.Plan, to *archive.Writer) ([]string, error) {
-	used := map[string]bool{}
-	for _, p := range plans {
-		for _, c := range p.Cells {
-			for name := range c.Spec.Datasets {
-				name, _, _ = strings.Cut(name, ":")
-				used[name] = true
-			}
-			for _, name := range c.Missing {
-				name, _, _ = strings.Cut(name, ":")
-				used[name] = true
-			}
-		}
-	}
-	store, err := s.store()
-	if err != nil {
-		return nil, err
-	}
-	lines := []string{}
-	for _, name := range slices.Sorted(maps.Keys(used)) {
-		set, err := store.Dataset(name)
-		if err != nil {
-			return nil, err
-		}
-		line := fmt.Sprintf("`%s`: %s. Licence: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
-		dir, err := store.Folder(name)
-		switch {
-		case dir == "" && set.Kind == datasets.KindIncluded:
-			line += fmt.Sprintf(" It is not in this archive: its trials are read, not recomputed, until `repro datasets fetch %s` has run.", set.Name)
-		case err != nil || dir != "" && strings.HasPrefix(set.Licence, notStated):
-			line += " It is not in this archive, and experiments that need it are skipped."
-		case dir != "":
-			if err := to.AddTree(path.Join("imported", set.Name), dir); err != nil {
-				return nil, err
-			}
-		}
-		lines = append(lines, line)
-	}
-	return lines, nil
-}
-
-// notStated begins the licence of a dataset of which nobody knows it.
-const notStated = "not stated"
 
 func newUnpackCommand() *cobra.Command {
 	return &cobra.Command{

@@ -1,0 +1,164 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/report"
+)
+
+// Contents are experiments whose trials have run, and what a reviewer needs to run them again.
+type Contents struct {
+	Lab      *lab.Lab
+	Plans    []*run.Plan
+	Datasets *datasets.Store
+	Program  Program
+	Swimlab  string // see [Guide]
+	Assets   string // the folder of the report's chart script
+	// Repeat runs so many of a plan's trials again, and fails if one gives another result.
+	Repeat func(p *run.Plan, sample int) error
+	// Warnings are what a run of the plans says beside its results.
+	Warnings func([]judge.Claim) ([]string, error)
+}
+
+// Pack writes the whole archive, and closes it.
+func (w *Writer) Pack(ctx context.Context, c Contents) error {
+	claims, err := c.Lab.Judge(c.Plans)
+	if err != nil {
+		return err
+	}
+	guide := Guide{Commit: run.Commit(c.Lab.Root), Program: c.Program, Swimlab: c.Swimlab}
+	if guide.Experiments, err = c.described(claims); err != nil {
+		return err
+	}
+	guide.Smallest = slices.MinFunc(guide.Experiments, func(a, b Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
+	if guide.Go, err = w.AddProgram(ctx, c.Program); err != nil {
+		return err
+	}
+	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
+		return err
+	}
+	if guide.Datasets, err = w.addDatasets(c.Datasets, c.Plans); err != nil {
+		return err
+	}
+	if guide.Warnings, err = c.Warnings(claims); err != nil {
+		return err
+	}
+	_, missing := os.Stat(filepath.Join(c.Assets, report.ScriptName))
+	guide.Script, guide.Title, guide.Disk = missing == nil, strings.Join(publish.Titles(c.Lab, c.Plans), "; "), w.Size()
+	text, err := guide.Text()
+	if err != nil {
+		return err
+	}
+	script, err := guide.Reproduce()
+	if err != nil {
+		return err
+	}
+	return errors.Join(w.Add("ARTIFACT.md", text, 0o644), w.Add("reproduce.sh", script, 0o755), w.Close())
+}
+
+// addResults writes the report, and the files of the trials.
+func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
+	scratch, err := os.MkdirTemp("", "repro-pack-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	site := publish.Site(c.Lab, c.Plans, claims, publish.Evaluator(c.Lab))
+	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: c.Assets}); err != nil {
+		return err
+	}
+	for _, p := range c.Plans {
+		for _, file := range c.Lab.Files(p) {
+			name := path.Join(".repro", "results", filepath.Base(filepath.Dir(file)), filepath.Base(file))
+			if err := w.AddFile(name, file); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return err
+			}
+		}
+	}
+	return w.AddTree("", scratch)
+}
+
+// described lists the experiments with their claims. A few trials of each run again: they
+// prove the results, and tell how long all of them take.
+func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
+	const sample = 16
+	var all []Experiment
+	number := 0
+	for _, p := range of.Plans {
+		began := time.Now()
+		if err := of.Repeat(p, sample); err != nil {
+			return nil, err
+		}
+		e := Experiment{Address: p.Definition.Address(), Question: strings.Join(strings.Fields(p.Definition.Question), " "), Trials: len(p.Cells) * p.Trials}
+		e.Processor = time.Since(began) * time.Duration(min(of.Lab.Workers, sample)*e.Trials) / time.Duration(min(sample, max(e.Trials, 1)))
+		for _, c := range claims {
+			if c.Experiment == e.Address {
+				number++
+				published, measured := c.Texts()
+				e.Claims = append(e.Claims, Claim{
+					Number: number, Statement: c.Statement, Location: c.Location, Published: published, Measured: measured, Verdict: c.Verdict.Words(),
+				})
+			}
+		}
+		all = append(all, e)
+	}
+	return all, nil
+}
+
+// addDatasets packs those that are not computed, as far as their licences are stated, and
+// describes all.
+func (w *Writer) addDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
+	used := map[string]bool{}
+	for _, p := range plans {
+		for _, c := range p.Cells {
+			for name := range c.Spec.Datasets {
+				name, _, _ = strings.Cut(name, ":")
+				used[name] = true
+			}
+			for _, name := range c.Missing {
+				name, _, _ = strings.Cut(name, ":")
+				used[name] = true
+			}
+		}
+	}
+	lines := []string{}
+	for _, name := range slices.Sorted(maps.Keys(used)) {
+		set, err := store.Dataset(name)
+		if err != nil {
+			return nil, err
+		}
+		line := fmt.Sprintf("`%s`: %s. Licence: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
+		dir, err := store.Folder(name)
+		switch {
+		case dir == "" && set.Kind == datasets.KindIncluded:
+			line += fmt.Sprintf(" It is not in this archive: its trials are read, not recomputed, until `repro datasets fetch %s` has run.", set.Name)
+		case err != nil || dir != "" && strings.HasPrefix(set.Licence, notStated):
+			line += " It is not in this archive, and experiments that need it are skipped."
+		case dir != "":
+			if err := w.AddTree(path.Join("imported", set.Name), dir); err != nil {
+				return nil, err
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+// notStated begins the licence of a dataset of which nobody knows it.
+const notStated = "not stated"
