@@ -1,0 +1,48 @@
+package doctest
+
+import (
+	"os/exec"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+var (
+	mapRow      = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\|(.*)\\|$")
+	inBackticks = regexp.MustCompile("`([^`]+)`")
+	below       = regexp.MustCompile("\\((`[^)]*`)\\)")
+)
+
+// The map in CONTRIBUTING.md names every package, and no folder that is not there.
+func TestTheMapNamesEveryPackage(t *testing.T) {
+	files, err := exec.Command("git", "ls-files", "*.go").Output()
+	if err != nil {
+		t.Skip("no Git here to tell the project's files")
+	}
+	section, _, _ := strings.Cut(read(t, "CONTRIBUTING.md"), "## Rules")
+	var mapped []string
+	for _, row := range mapRow.FindAllStringSubmatch(section, -1) {
+		for _, top := range inBackticks.FindAllStringSubmatch(row[1], -1) {
+			mapped = append(mapped, top[1])
+			for _, list := range below.FindAllStringSubmatch(row[2], -1) {
+				for _, name := range inBackticks.FindAllStringSubmatch(list[1], -1) {
+					mapped = append(mapped, path.Join(top[1], name[1]))
+				}
+			}
+		}
+	}
+	for _, folder := range mapped {
+		assert.DirExists(t, folder)
+	}
+	var missing []string
+	for _, file := range strings.Fields(string(files)) {
+		if folder := path.Dir(file); !strings.Contains(file, "testdata/") && !slices.Contains(mapped, folder) && !slices.Contains(missing, folder) {
+			missing = append(missing, folder)
+		}
+	}
+	assert.Empty(t, missing, "packages that CONTRIBUTING.md does not name")
+}
