@@ -110,7 +110,7 @@ controls:
     fails: [accurate, height, beyond-3d, sphere, plateau, steps]
 scorecard:
   - item: Abstract
-    shows: Coordinates predict round trips among 1,740 hosts with a median error of 11 %
+    shows: Coordinates predict round trips among 1,740 hosts with a low error
     effect: [accurate]
     numbers: [headline]
     setup: changed
