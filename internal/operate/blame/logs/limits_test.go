@@ -61,6 +61,17 @@ func TestTooManyWritersAreRefused(t *testing.T) {
 	assert.EqualError(t, reader.Read("all.log", strings.NewReader(text.String())), "all.log: line 1001 is by one more than 1000 writers; --max-events raises the limit")
 }
 
+func TestTooManyNamesAreRefused(t *testing.T) {
+	var text strings.Builder
+	for i := range 1001 {
+		fmt.Fprintf(&text, "2026/12/18 12:00:05 [INFO] serf: EventMemberJoin: db-%d 10.0.0.1\n", i)
+	}
+	reader := logs.Reader{MaxEvents: 4000}
+	require.NoError(t, reader.Read("all.log", strings.NewReader(text.String())))
+	_, err := reader.Report("")
+	assert.EqualError(t, err, "all.log: the lines name more than 1000 members; --max-events raises the limit")
+}
+
 // BenchmarkDenseLog reports, as peak-MB, the memory that the process has taken from the system.
 func BenchmarkDenseLog(b *testing.B) {
 	for _, megabytes := range []int{3, 30, 1024} {

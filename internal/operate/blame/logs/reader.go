@@ -23,7 +23,7 @@ import (
 )
 
 // MaxEvents is the default of [Reader.MaxEvents].
-const MaxEvents = 400_000
+const MaxEvents = 200_000
 
 // Reader reads agents' logs: in any order, several agents in one or one in several, whatever
 // a collector has put around the lines. Its memory does not depend on their size.
@@ -31,7 +31,7 @@ type Reader struct {
 	// Name is whose log it is, if its lines do not tell.
 	Name string
 	// MaxEvents is how many accusations, joins, failures and starts are judged. Of more, the latest
-	// are, and the report says so. A quarter of it bounds the number of writers.
+	// are, and the report says so. A quarter of it bounds the number of writers, and that of names.
 	MaxEvents int
 	// CheckNesting, if set, can refuse a file by the depth of its JSON.
 	CheckNesting func(file string, depth int) error
@@ -174,7 +174,7 @@ func (r *Reader) streamOf(file string, rec *envelope.Record) (*stream, error) {
 	}
 	if r.latest == nil || r.latest.source != key {
 		if r.latest = r.streams[key]; r.latest == nil {
-			if most := max(r.MaxEvents/4, 1000); len(r.streams) >= most {
+			if most := r.mostMembers(); len(r.streams) >= most {
 				return nil, fmt.Errorf("%s: line %d is by one more than %d writers; --max-events raises the limit", shown(file), rec.Line, most)
 			}
 			r.latest = &stream{source: key, id: len(r.streams)}
@@ -182,6 +182,19 @@ func (r *Reader) streamOf(file string, rec *envelope.Record) (*stream, error) {
 		}
 	}
 	return r.latest, nil
+}
+
+func (r *Reader) mostMembers() int { return max(r.MaxEvents/4, 1000) }
+
+// checkNames refuses entries that name more members than any group has: the cost of judging grows with them.
+func (r *Reader) checkNames() error {
+	names := map[string]bool{}
+	for i := range r.entries {
+		if names[r.entries[i].name] = true; len(names) > r.mostMembers() {
+			return r.errorf("the lines name more than %d members; --max-events raises the limit", r.mostMembers())
+		}
+	}
+	return nil
 }
 
 // engineSelf is how Docker's engine tells its host's name and its own.

@@ -238,6 +238,9 @@ func nameByDenials(writers []*writer, names *roster) {
 // findWriters gives all entries their writers and their true times, and puts each writer's in order.
 func (r *Reader) findWriters() (writers []*writer, names *roster, notes []string, err error) {
 	r.thin()
+	if err := r.checkNames(); err != nil {
+		return nil, nil, nil, err
+	}
 	entries := slices.Concat(r.entries, r.tallies.entries())
 	if err := checkDates(entries); err != nil {
 		return nil, nil, nil, err
