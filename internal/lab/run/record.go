@@ -50,6 +50,9 @@ func (l *Runner) Recordable(plans []*Plan) error {
 
 func (l *Runner) recordPlan(ctx context.Context, p *Plan, commit string, progress Progress) error {
 	session := filepath.Join(l.Root, ".repro", "recording", fmt.Sprintf("%s-%s", strings.ReplaceAll(p.Definition.Address(), "/", "-"), short12(commit)))
+	if l.World != "" { // another world may be recorded meanwhile, and removes its folder when it ends
+		session += "-" + l.World
+	}
 	recorder := *l
 	recorder.Store = OpenStore(session)
 	if err := recorder.Run(ctx, []*Plan{p}, progress); err != nil {
@@ -108,6 +111,9 @@ func (l *Runner) recording(p *Plan, w trial.Recorded, commit string) ([]byte, er
 			return nil, err
 		}
 		for number := 1; number <= p.Trials; number++ {
+			if f.lines[number] == nil {
+				return nil, fmt.Errorf("%s: trial %d of %s was removed while it was recorded; the former recording stays, and the same command measures what is missing", p.Definition.Address(), number, p.Name(c))
+			}
 			out.Write(f.lines[number])
 		}
 	}

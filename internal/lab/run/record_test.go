@@ -229,3 +229,10 @@ func TestATrialThatNeedsTheMachineHasIt(t *testing.T) {
 		assert.Equal(t, alone, w.beside.Load() == 1)
 	}
 }
+
+func TestTrialsThatAreGoneMakeNoRecording(t *testing.T) {
+	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": sideBySide}), newTaped()
+	l, p := sideLab(t, root, w, recording)
+	_, err := l.recording(p, w, "")
+	assert.ErrorContains(t, err, "trial 1 of world=table sides=2 variant=fair was removed")
+}
