@@ -103,7 +103,7 @@ func newGroup(s *plan) *group {
 func (g *group) run(ctx context.Context) (trial.Observations, error) {
 	defer g.end()
 	go g.form()
-	first := g.schedule.Begin()
+	first := g.schedule.Begin() - 1 // a member that leaves is off its own list at that very instant
 	if g.Run.Warmup > 0 {
 		first = min(first, g.Run.Warmup)
 	}

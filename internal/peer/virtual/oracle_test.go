@@ -142,6 +142,14 @@ func TestTheNetworksFaultsAreThoseOfAllWorlds(t *testing.T) {
 	assert.Equal(t, map[string][]float64{"join_missed": {0}, "undetected": {0}}, seen.Samples)
 }
 
+func TestMembersMayLeaveAsTheWarmUpEnds(t *testing.T) {
+	spec := aCrash(1)
+	spec.Faults = []any{map[string]any{"at": "10s", "leave": map[string]any{"members": 8}}}
+	spec.Run, spec.Measure = map[string]any{"warmup": "10s", "duration": "15s"}, []string{"false_positives"}
+	_, err := virtual.Run(context.Background(), t, spec)
+	assert.NoError(t, err)
+}
+
 func TestAGoodbyeReachesEverybodyBeforeItsSenderStops(t *testing.T) {
 	spec := aCrash(1)
 	spec.Faults = []any{map[string]any{"at": "20s", "leave": map[string]any{"members": 1}}}
