@@ -12,6 +12,8 @@ method: |
 
   The tolerance was set from the simulation alone, before memberlist ran. It is three standard errors of the difference
   of two means of 40 trials, with a standard deviation of 1.07 periods.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -23,7 +25,7 @@ faults: [{at: {uniform: [30s, 31s]}, crash: {members: 1}}]
 run: {warmup: 15s, duration: 120s, stop_when: removed}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   members: [8, 32, 128]
 trials: {smoke: 3, standard: 40, full: 400}
@@ -53,7 +55,7 @@ tables:
     columns:
       - {label: First detection, value: mean(first_detection), digits: 2, interval: true}
       - {label: Removal, value: mean(removal), digits: 2, interval: true}
-      - {label: Undetected, value: sum(undetected), digits: 0}
+      - {label: Undetected, value: mean(undetected), digits: 2}
 claims:
   - id: first-detection
     statement: memberlist detects a crash as fast as the simulation, in groups of 8, 32 and 128
@@ -77,7 +79,7 @@ claims:
     statement: memberlist detects every crash
     location: the library at v0.7.0
     known: expected
-    expect: 'sum(where(undetected, {world: simulation}))'
-    measured: 'sum(where(undetected, {world: memberlist}))'
+    expect: '100 * (1 - mean(where(undetected, {world: simulation})))'
+    measured: '100 * (1 - mean(where(undetected, {world: memberlist})))'
     kind: exact
-    unit: crashes
+    unit: "% of crashes"

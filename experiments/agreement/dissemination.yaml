@@ -10,6 +10,8 @@ method: |
 
   The tolerance is three standard errors of the difference of two means of 40 medians, with a standard deviation of
   0.068 periods in the simulation. It was set before memberlist ran.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -21,7 +23,7 @@ faults: [{at: {uniform: [30s, 31s]}, leave: {members: 1}}]
 run: {warmup: 15s, duration: 50s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   members: [8, 32, 128]
 trials: {smoke: 3, standard: 40, full: 400}
@@ -42,7 +44,7 @@ tables:
     columns:
       - {label: Half of the members, value: mean(infection_median), digits: 3, interval: true}
       - {label: All members (median), value: median(infection_max), digits: 3, interval: true}
-      - {label: Missed, value: sum(infection_missed), digits: 0}
+      - {label: Missed, value: mean(infection_missed), digits: 2}
 claims:
   - id: half
     statement: Half of the members learn of a leave as fast in memberlist as in the simulation, in groups of 8, 32 and 128

@@ -12,6 +12,8 @@ method: |
 
   The tolerance is three standard errors of the difference of two shares of 1,000 groups, at the 7 % that a few hundred
   simulated groups had. It was set before memberlist was recorded.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -25,7 +27,7 @@ faults: [{at: 2s, join: {members: 7, every: 10ms}}]
 run: {warmup: 1s, duration: 10s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   every:
     - {name: 10ms, set: {faults.0.join.every: 10ms, run.duration: 7060ms}}

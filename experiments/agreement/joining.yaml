@@ -12,6 +12,8 @@ method: |
   The tolerances are three standard errors of the difference of two samples of 400 trials. For the missed members, they
   follow from the closed form (closedform.Unreached); for the median time, from 4,000 simulated trials. They were set
   before memberlist was recorded.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -24,7 +26,7 @@ faults: [{at: {uniform: [10s, 11s]}, join: {members: 1}}]
 run: {warmup: 10s, duration: 20s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   members: [8, 32]
   retransmit_mult: [1, 2, 4]

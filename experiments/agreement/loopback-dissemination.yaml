@@ -11,6 +11,8 @@ method: |
 
   The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 medians,
   with the standard deviation of agreement/dissemination, 0.068 periods.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -27,7 +29,7 @@ faults: [{at: {uniform: [6s, 6500ms]}, leave: {members: 1}}]
 run: {warmup: 5s, duration: 10s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
   members: [8, 32]
@@ -49,7 +51,7 @@ tables:
     columns:
       - {label: Half of the members, value: mean(infection_median), digits: 3, interval: true}
       - {label: All members (median), value: median(infection_max), digits: 3, interval: true}
-      - {label: Missed, value: sum(infection_missed), digits: 0}
+      - {label: Missed, value: mean(infection_missed), digits: 2}
 claims:
   - id: half
     statement: Half of the real processes learn of a leave as fast as in the simulation, in groups of 8 and 32

@@ -20,6 +20,8 @@ method: |
   The tolerances are three standard errors of the difference of two means of 5 trials, with the spread of 40 simulated
   trials. They were set again, before anything was recorded, when the end of a block was modelled on memberlist's source
   (swim/DEPLOYED.md).
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -38,7 +40,7 @@ faults: [{at: 3s, slow: {members: 8, blocked: 2048ms, normal: 35ms, for: 24s}}]
 run: {warmup: 3s, duration: 27s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: real_time, label: memberlist in real time, style: memberlist-real-time, set: {world: memberlist, system.peer.real_time: true}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}

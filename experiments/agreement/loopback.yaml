@@ -11,6 +11,8 @@ method: |
 
   The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 trials,
   with the standard deviation of agreement/detection, 1.07 periods. It applies to memberlist as well.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -25,7 +27,7 @@ faults: [{at: {uniform: [2s, 3s]}, crash: {members: 1}}]
 run: {warmup: 1s, duration: 40s, stop_when: removed}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
   members: [8, 16]
@@ -48,8 +50,8 @@ tables:
     columns:
       - {label: First detection, value: mean(first_detection), digits: 2, interval: true}
       - {label: Removal, value: mean(removal), digits: 2, interval: true}
-      - {label: Undetected, value: sum(undetected), digits: 0}
-      - {label: FP, value: sum(false_positives), digits: 0}
+      - {label: Undetected, value: mean(undetected), digits: 2}
+      - {label: FP, value: mean(false_positives), digits: 2}
 claims:
   - id: first-detection
     statement: Real processes detect a crash as fast as the simulation, in groups of 8 and 16
@@ -82,6 +84,7 @@ claims:
     statement: Real processes detect every crash
     location: this repository
     known: expected
-    expect: 'sum(where(undetected, {world: simulation}))'
-    measured: 'sum(where(undetected, {world: loopback}))'
+    expect: '100 * (1 - mean(where(undetected, {world: simulation})))'
+    measured: '100 * (1 - mean(where(undetected, {world: loopback})))'
     kind: exact
+    unit: "% of crashes"

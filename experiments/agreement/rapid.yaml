@@ -6,6 +6,8 @@ method: |
   The situations of detectors/forming, ten-crash and settling, small enough for the library itself: 49 processes join a first one; five
   of 50 crash; two receive nothing for 20 s of every 40; two lose 80 % of what they receive. No parameter was fitted, and the tolerances
   were set before memberlist ran. The recording is the third: the first two had other members crash, or counted flaps in another way.
+
+  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -31,7 +33,7 @@ sweep:
         faults.0: {at: 10s, rule: {to: {ids: [15, 35]}, lose: 80%}}
         faults.1: {at: 10s, rule: {to: {ids: [15, 35]}, block: connections}}
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
 trials: {smoke: 1, standard: 20, full: 20}
 measure: [group_sizes, verdict_s, flaps, group_size_first_end, sent_mean]

@@ -15,6 +15,8 @@ method: |
 
   The tolerance of 14 % for false positives was set before memberlist ran. It is three standard errors of the difference
   of two means of 4 trials, with the spread that the simulator had then.
+
+  Each simulated trial pools 4 runs, so that most of the remaining error is that of the recorded trials.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -28,7 +30,7 @@ faults: [{at: 15s, slow: {members: 16, blocked: 32768ms, normal: 64ms, for: 120s
 run: {warmup: 15s, duration: 135s}
 sweep:
   world:
-    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 4}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   faults.0.slow.members: [4, 16]
   faults.0.slow.blocked: [8192ms, 32768ms]

@@ -1,0 +1,121 @@
+id: agreement/versions
+version: 1
+title: Each preset beside its version of memberlist, in twelve cells
+source: {paper: hashicorp-memberlist, section: state.go}
+question: Do slow members cause as many false positives in memberlist v0.1.0 and v0.7.0 as in the presets that model them?
+method: |
+  For 66 s, C of 32 members are slow. Their messages are blocked for a time D and then pass for a time I, in turns. In
+  ten cells the health score cannot rise and time-outs do not stretch (α = 5). Two cells have Lifeguard with α = 4 and
+  β = 2, which leaves enough false positives to compare. Both versions of memberlist run unmodified, in virtual time.
+
+  Only false positives at slow members are judged. Those at healthy members come from rare avalanches. Each simulated
+  trial pools 3 runs.
+
+  Cells, numbers of trials and tolerances were fixed before any of these trials ran. In virtual time a member reads its
+  whole backlog during any delay, so agreement here does not show how much of it a real process reads.
+worlds: [simulation, memberlist, memberlist-2017]
+system:
+  protocol: swim
+  members: 32
+  suspicion_mult: 5
+  wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}
+  lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true, s: 0, beta: 1}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: 10s, slow: {members: 8, blocked: 16384ms, normal: 64ms, for: 66s}}]
+run: {warmup: 10s, duration: 76s}
+sweep:
+  cell:
+    - {name: d8-i16, label: "C 8, D 8.2 s, I 16 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 16ms}}
+    - {name: d8-i256, label: "C 8, D 8.2 s, I 256 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 256ms}}
+    - {name: d16-i1, label: "C 8, D 16.4 s, I 1 ms", set: {faults.0.slow.normal: 1ms}}
+    - {name: d16-i16, label: "C 8, D 16.4 s, I 16 ms", set: {faults.0.slow.normal: 16ms}}
+    - {name: d16-i256, label: "C 8, D 16.4 s, I 256 ms", set: {faults.0.slow.normal: 256ms}}
+    - {name: d16-i1024, label: "C 8, D 16.4 s, I 1,024 ms", set: {faults.0.slow.normal: 1024ms}}
+    - {name: d32-i16, label: "C 8, D 32.8 s, I 16 ms", set: {faults.0.slow.blocked: 32768ms, faults.0.slow.normal: 16ms}}
+    - {name: d32-i256, label: "C 8, D 32.8 s, I 256 ms", set: {faults.0.slow.blocked: 32768ms, faults.0.slow.normal: 256ms}}
+    - {name: c4, label: "C 4, D 16.4 s, I 64 ms", set: {faults.0.slow.members: 4}}
+    - {name: c12, label: "C 12, D 16.4 s, I 64 ms", set: {faults.0.slow.members: 12}}
+    - name: lifeguard-i16
+      label: C 8, D 16.4 s, I 16 ms, Lifeguard
+      set: {faults.0.slow.normal: 16ms, system.suspicion_mult: 4, system.lifeguard.s: 7, system.lifeguard.beta: 2}
+    - name: lifeguard-i256
+      label: C 8, D 16.4 s, I 256 ms, Lifeguard
+      set: {faults.0.slow.normal: 256ms, system.suspicion_mult: 4, system.lifeguard.s: 7, system.lifeguard.beta: 2}
+  code:
+    - {name: preset-2017, label: preset memberlist-2017, set: {world: simulation, run.pool: 3, system.preset: memberlist-2017}}
+    - {name: library-2017, label: memberlist v0.1.0, set: {world: memberlist-2017, system.preset: memberlist-2017}}
+    - {name: preset-today, label: preset deployed, set: {world: simulation, run.pool: 3, system.preset: deployed}}
+    - {name: library-today, label: memberlist v0.7.0, set: {world: memberlist, system.preset: deployed}}
+trials: {smoke: 1, standard: 20, full: 20}
+measure: [false_positives, false_positives_at_healthy, probe_failures, refutations, messages_sent]
+tables:
+  - name: versions
+    title: False positives and load per trial, in a group of 32
+    rows: [cell, code]
+    columns:
+      - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}
+      - {label: FP−, value: mean(false_positives_at_healthy), digits: 1}
+      - {label: Failed probes, value: mean(probe_failures), digits: 1}
+      - {label: Refutations, value: mean(refutations), digits: 1}
+      - {label: Messages, value: mean(messages_sent), digits: 0}
+  - name: versions-ratios
+    title: False positives at slow members, memberlist's divided by its preset's
+    rows: [cell]
+    columns:
+      - {label: v0.1.0, value: '(mean(where(false_positives, {code: library-2017})) - mean(where(false_positives_at_healthy, {code: library-2017}))) / (mean(where(false_positives, {code: preset-2017})) - mean(where(false_positives_at_healthy, {code: preset-2017})))', digits: 2, interval: true}
+      - {label: v0.7.0, value: '(mean(where(false_positives, {code: library-today})) - mean(where(false_positives_at_healthy, {code: library-today}))) / (mean(where(false_positives, {code: preset-today})) - mean(where(false_positives_at_healthy, {code: preset-today})))', digits: 2, interval: true}
+claims:
+  - id: fp-2017
+    statement: In each of twelve cells, memberlist v0.1.0 has as many false positives at slow members as its preset
+    location: the library at v0.1.0
+    known: expected
+    expect: 'mean(by(where(false_positives, {code: preset-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017}), "cell"))'
+    measured: 'mean(by(where(false_positives, {code: library-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017}), "cell"))'
+    kind: relative
+    tolerance: 20%
+    unit: events
+  - id: probe-failures-2017
+    statement: In each of twelve cells, memberlist v0.1.0 has as many failed probes as its preset
+    location: the library at v0.1.0
+    known: expected
+    expect: 'mean(by(where(probe_failures, {code: preset-2017}), "cell"))'
+    measured: 'mean(by(where(probe_failures, {code: library-2017}), "cell"))'
+    kind: relative
+    tolerance: 10%
+    unit: events
+  - id: messages-2017
+    statement: In each of twelve cells, memberlist v0.1.0 sends as many messages as its preset
+    location: the library at v0.1.0
+    known: expected
+    expect: 'mean(by(where(messages_sent, {code: preset-2017}), "cell"))'
+    measured: 'mean(by(where(messages_sent, {code: library-2017}), "cell"))'
+    kind: relative
+    tolerance: 10%
+    unit: messages
+  - id: fp-today
+    statement: In each of twelve cells, memberlist v0.7.0 has as many false positives at slow members as its preset
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(false_positives, {code: preset-today}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today}), "cell"))'
+    measured: 'mean(by(where(false_positives, {code: library-today}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today}), "cell"))'
+    kind: relative
+    tolerance: 20%
+    unit: events
+  - id: probe-failures-today
+    statement: In each of twelve cells, memberlist v0.7.0 has as many failed probes as its preset
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(probe_failures, {code: preset-today}), "cell"))'
+    measured: 'mean(by(where(probe_failures, {code: library-today}), "cell"))'
+    kind: relative
+    tolerance: 10%
+    unit: events
+  - id: messages-today
+    statement: In each of twelve cells, memberlist v0.7.0 sends as many messages as its preset
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(messages_sent, {code: preset-today}), "cell"))'
+    measured: 'mean(by(where(messages_sent, {code: library-today}), "cell"))'
+    kind: relative
+    tolerance: 10%
+    unit: messages
