@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"io"
+	"os"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -41,6 +43,10 @@ swim/live/BLAME.md has the forms and limits, and swim/live/LOGS.md explains each
 			}
 			if reader.MaxEvents < 1 {
 				return fmt.Errorf("--max-events %d judges nothing; want at least 1", reader.MaxEvents)
+			}
+			if reader.MaxEvents <= logs.MaxEvents && os.Getenv("GOMEMLIMIT") == "" {
+				// So many events fit; without a limit the collector lets the heap grow to twice their size.
+				defer debug.SetMemoryLimit(debug.SetMemoryLimit(int64(400 * input.MB)))
 			}
 			if err := readLogs(cmd, &reader, limits, args); err != nil {
 				return err
