@@ -225,9 +225,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	for _, line := range left {
 		done = append(done, "not in the report: "+line)
 	}
-	if len(changed) > 0 {
-		done = append(done, "changed in the repository: "+publish.InShort(changed))
-	}
+	done = append(done, publish.Changes(changed)...)
 	writeNotes(cmd.ErrOrStderr(), done)
 	shown := lab.Experiments(plans)
 	byClaims := func() error { return s.printRun(cmd.OutOrStdout(), l, shown, claims) }

@@ -139,12 +139,10 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 		changed = append(changed, f.path)
 	}
 	l.Lock = func() (*lab.Lock, error) { return p.after, nil }
-	kept, before := checksums(p.after), checksums(p.before)
+	before := checksums(p.before)
 	for _, path := range slices.Sorted(maps.Keys(before)) {
-		if _, drawn := kept[path]; !drawn || !p.used[path] {
-			if removeGenerated(l.Root, path, before[path]) {
-				changed = append(changed, path+" (removed)")
-			}
+		if !p.used[path] && removeGenerated(l.Root, path, before[path]) {
+			changed = append(changed, path+removedMark)
 		}
 	}
 	if state, err = stateOf(l, definitions); err != nil {
@@ -241,7 +239,10 @@ func usedFiles(root string) (map[string]bool, error) {
 			}
 		}
 	}
-	return used, usedByLaTeX(root, used)
+	if err := usedByLaTeX(root, used); err != nil {
+		return nil, err
+	}
+	return used, addMentioned(root, used)
 }
 
 func sha(data []byte) string {

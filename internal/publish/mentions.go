@@ -1,0 +1,113 @@
+package publish
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// documentKinds are the extensions of files that can include a figure or a table.
+var documentKinds = []string{".tex", ".ltx", ".sty", ".cls", ".lyx", ".typ", ".md", ".qmd", ".rmd", ".rnw", ".rst", ".adoc", ".org", ".ipynb"}
+
+var (
+	nameInDocument = regexp.MustCompile(`[a-z0-9][a-z0-9_-]*(?:\.[0-9][a-z0-9_-]*)*`)
+	// nameFromMacro is the beginning of a name that a macro completes: tables/mine-#1, figures/\name.
+	nameFromMacro = regexp.MustCompile(`\b((?:figures|tables)/[a-z0-9._-]*)(?:#[1-9]|\\[a-zA-Z])`)
+)
+
+// addMentioned adds to used the figures and tables in paper/ whose names any document below root
+// mentions. A document can include a file by a macro, or from anywhere, and keeping a file too
+// many costs less than removing one that it needs.
+func addMentioned(root string, used map[string]bool) error {
+	files := os.DirFS(root)
+	figures, _ := fs.Glob(files, "paper/figures/*") // the patterns are valid
+	tables, _ := fs.Glob(files, "paper/tables/*")
+	others := slices.DeleteFunc(slices.Concat(figures, tables), func(file string) bool { return used[file] })
+	if len(others) == 0 {
+		return nil
+	}
+	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if isGenerated(files, name, entry) {
+			if entry.IsDir() {
+				return fs.SkipDir
+			}
+			return nil
+		}
+		kind := strings.ToLower(path.Ext(name))
+		if entry.IsDir() || !slices.Contains(documentKinds, kind) {
+			return nil
+		}
+		data, err := fs.ReadFile(files, name)
+		if err != nil {
+			return nil // a dangling link, as editors leave them
+		}
+		text := string(data)
+		if kind == ".tex" {
+			text = texComment.ReplaceAllString(text, "$1")
+		}
+		included, text := takeInclusions(text)
+		names, beginnings := nameInDocument.FindAllString(text, -1), nameFromMacro.FindAllStringSubmatch(text, -1)
+		for _, file := range others {
+			completed := slices.ContainsFunc(beginnings, func(m []string) bool { return strings.HasPrefix(file, "paper/"+m[1]) })
+			if completed || included[file] || slices.Contains(names, strings.TrimSuffix(path.Base(file), path.Ext(file))) {
+				used[file] = true
+			}
+		}
+		return nil
+	})
+}
+
+// takeInclusions finds the files that a text includes in a known way, and returns the rest of the
+// text. These say whether a figure is meant or the table of the same name.
+func takeInclusions(text string) (files map[string]bool, rest string) {
+	files = map[string]bool{}
+	for _, m := range usage.FindAllStringSubmatch(text, -1) {
+		files["paper/figures/"+m[1]+".svg"], files["paper/tables/"+m[2]+".typ"], files["paper/"+m[3]] = true, true, true
+	}
+	for _, m := range texFigure.FindAllStringSubmatch(text, -1) {
+		name := "paper/figures/" + path.Base(strings.TrimSpace(m[1]))
+		files[name], files[name+".pdf"] = true, true
+	}
+	for _, m := range texTable.FindAllStringSubmatch(text, -1) {
+		files["paper/tables/"+strings.TrimSuffix(m[1], ".tex")+".tex"] = true
+	}
+	for _, known := range []*regexp.Regexp{texFigure, texTable, usage} {
+		text = known.ReplaceAllString(text, " ")
+	}
+	return files, text
+}
+
+// isGenerated says whether repro or another tool wrote a file or folder, which is then no document.
+func isGenerated(files fs.FS, name string, entry fs.DirEntry) bool {
+	if !entry.IsDir() {
+		return name == "paper/claims.md" || strings.HasPrefix(name, "paper/values.")
+	}
+	_, noReport := fs.Stat(files, path.Join(name, ".swimlab-report"))
+	return name != "." && (noReport == nil || entry.Name()[0] == '.' ||
+		slices.Contains([]string{"paper/figures", "paper/tables"}, name) || slices.Contains([]string{"node_modules", "vendor", "testdata"}, entry.Name()))
+}
+
+// removedMark follows the name of a file that [Write] has removed.
+const removedMark = " (removed)"
+
+// Changes says what [Write] changed: a few of the files that it wrote, and all that it removed.
+func Changes(changed []string) (lines []string) {
+	var written []string
+	for _, file := range changed {
+		if name, removed := strings.CutSuffix(file, removedMark); removed {
+			lines = append(lines, "removed, as no document uses it: "+name)
+		} else {
+			written = append(written, file)
+		}
+	}
+	if written != nil {
+		lines = slices.Insert(lines, 0, "changed in the repository: "+InShort(written))
+	}
+	return lines
+}
