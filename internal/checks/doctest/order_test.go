@@ -48,7 +48,7 @@ func floorOf(of string) int {
 }
 
 // Nobody has to read a long file, or choose among many in one folder; tests aside, which are
-// beside what they test. The commands of repro have a file each.
+// beside what they test. The commands of repro have a file each; nobody need read a deprecated.go.
 func TestFilesAreShortAndPackagesSmall(t *testing.T) {
 	files, err := exec.Command("git", "ls-files", "*.go").Output()
 	if err != nil {
@@ -62,7 +62,7 @@ func TestFilesAreShortAndPackagesSmall(t *testing.T) {
 		}
 		require.NoError(t, err)
 		assert.LessOrEqual(t, bytes.Count(text, []byte("\n")), 500, "lines of %s", name)
-		if folder := path.Dir(name); folder != "internal/cli" && !strings.HasSuffix(name, "_test.go") {
+		if folder := path.Dir(name); folder != "internal/cli" && path.Base(name) != "deprecated.go" && !strings.HasSuffix(name, "_test.go") {
 			inPackage[folder]++
 			assert.LessOrEqual(t, inPackage[folder], 25, "files in %s", folder)
 		}
