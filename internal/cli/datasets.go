@@ -32,7 +32,6 @@ REPRO_DATASETS. datasets/README.md describes their files.`,
 		s.heeds(newDatasetsNearestCommand(s, open), "format"),
 		newDatasetsFetchCommand(s, open),
 		newDatasetsImportCommand(open),
-		renamed("datasets verify", "datasets show"),
 	)
 	return cmd
 }
@@ -43,6 +42,8 @@ type listedDataset struct {
 	Kind      datasets.Kind   `json:"kind"`
 	Nodes     int             `json:"nodes"`
 	Slices    int             `json:"slices,omitempty"`
+	Unit      string          `json:"unit"`
+	Quantity  string          `json:"quantity"`
 	Origin    datasets.Origin `json:"origin"`
 	Citation  string          `json:"citation,omitempty"`
 	Licence   string          `json:"licence"`
@@ -57,6 +58,7 @@ func describedDataset(store *datasets.Store, name string, d datasets.Dataset) li
 	return listedDataset{
 		Name: name, Title: d.Title, Kind: d.Kind, Nodes: d.Shape.Nodes, Slices: d.Shape.Frames, Origin: d.Origin, Citation: d.Citation,
 		Licence: d.Licence, Measured: d.Measured, Traps: d.Traps, Available: available, Reason: why,
+		Unit: string(d.Unit), Quantity: string(d.Quantity),
 	}
 }
 

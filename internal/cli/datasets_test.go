@@ -99,7 +99,6 @@ func TestBadDatasetRequestsGetOneLineAndLeaveNothing(t *testing.T) {
 		{[]string{"import", "office", short, "--unit", "ms"}, short + ": has 2 rows of 3 numbers; want as many rows, or a header"},
 		{[]string{"show", "planetlab"}, `no dataset is called "planetlab"; want one of`},
 		{[]string{"list", "planetlab490"}, "wants no arguments (`repro datasets show NAME` tells more of a dataset)"},
-		{[]string{"verify", "--format", "json"}, "`repro datasets verify` is now `repro datasets show`"},
 		{[]string{"import", "office", good}, `no unit is stated, and the median is 15; want --unit ms, us or s`},
 		{[]string{"import", "office", file, "--unit", "minutes"}, `--unit "minutes" is not valid; want us, ms or s`},
 		{[]string{"import", "office", file, "--unit", "s", "--quantity", "ping"}, `--quantity "ping" is not valid; want rtt (there and back) or one_way`},

@@ -102,7 +102,7 @@ the unit, what is counted, and the worlds that observe it.`,
 			if err != nil {
 				return err
 			}
-			protocols, all := observables(s.worlds(s.root, store))
+			protocols, all := observables(s.worlds(s.root, store), args...)
 			if len(args) == 1 {
 				if !slices.Contains(protocols, args[0]) {
 					return fmt.Errorf("protocol %q is not known%s; want one of %s", args[0], define.DidYouMean(args[0], protocols), strings.Join(protocols, ", "))
@@ -119,9 +119,13 @@ the unit, what is counted, and the worlds that observe it.`,
 }
 
 // observables lists every protocol, and every measure by protocol and name.
-func observables(worlds []trial.World) (protocols []string, all []observable) {
+// Of the former protocols it has those that are asked for.
+func observables(worlds []trial.World, asked ...string) (protocols []string, all []observable) {
 	for _, w := range worlds {
-		for _, protocol := range w.Protocols() {
+		for _, protocol := range trial.AllProtocols(w) {
+			if trial.FormerProtocols[protocol] != "" && !slices.Contains(asked, protocol) {
+				continue
+			}
 			if !slices.Contains(protocols, protocol) {
 				protocols = append(protocols, protocol)
 			}

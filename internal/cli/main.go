@@ -111,7 +111,7 @@ func newRootCommand(s *session) *cobra.Command {
 		Args:              knownCommand,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
-			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") == nil {
+			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") != s.flags.Lookup("root") {
 				return err
 			}
 			return s.unpack()
@@ -132,7 +132,8 @@ func newRootCommand(s *session) *cobra.Command {
 	group("Live clusters", newClusterCommand(), newJoinCommand(), newBlameCommand(s), newCaptureCommand(), newQueryCommand(s))
 	group("Data and settings", newDatasetsCommand(s, datasets.Default), newExportCommand(s), newReferenceCommand(s), newMergeCommand(s), newPackCommand(s), newUnpackCommand(), newAssetsCommand(s), newSettingsCommand())
 	root.SetHelpCommandGroupID("Data and settings")
-	root.AddCommand(newMemberCommand(), renamed("record", "capture"))
+	root.AddCommand(newMemberCommand())
+	s.keepFormer(root)
 	return root
 }
 

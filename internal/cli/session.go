@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -245,14 +244,12 @@ func (s *session) explainFlag(cmd *cobra.Command, err error) error {
 	if s.flags.Lookup(name) != nil {
 		return fmt.Errorf("flag --%s does nothing in `%s`; `%[2]s --help` names those that do", name, cmd.CommandPath())
 	}
-	if name == "record" && cmd.Flags().Lookup("rerecord") != nil {
-		return errors.New("flag --record is now --rerecord")
-	}
-	if key := map[string]string{"alpha": "suspicion_mult", "beta": "system.lifeguard.beta", "period": "protocol_period", "helpers": "ping_req_members"}[name]; key != "" && cmd.Name() == "expect" {
-		return fmt.Errorf("flag --%s is now --set %s=VALUE", name, key)
-	}
 	var names []string
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			names = append(names, f.Name)
+		}
+	})
 	return fmt.Errorf("flag --%s is not known%s; `%s --help` names them all", name, define.DidYouMean(name, names), cmd.CommandPath())
 }
 
@@ -280,14 +277,4 @@ func knownCommand(cmd *cobra.Command, args []string) error {
 		names = append(names, c.Name())
 	}
 	return fmt.Errorf("command %q is not known%s; `%s --help` names them all", args[0], define.DidYouMean(args[0], names), cmd.CommandPath())
-}
-
-// renamed answers to a command's old name with the new one.
-func renamed(old, now string) *cobra.Command {
-	return &cobra.Command{
-		Use: old[strings.LastIndexByte(old, ' ')+1:], Hidden: true, DisableFlagParsing: true,
-		RunE: func(*cobra.Command, []string) error {
-			return errors.New("`repro " + old + "` is now `repro " + now + "`")
-		},
-	}
 }

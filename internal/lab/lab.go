@@ -40,7 +40,7 @@ func (l *Lab) Unchanged() *Lab {
 func curvesOf(worlds []trial.World) map[string]bool {
 	curves := map[string]bool{}
 	for _, world := range worlds {
-		for _, protocol := range world.Protocols() {
+		for _, protocol := range trial.AllProtocols(world) {
 			for _, m := range world.Measures(protocol) {
 				curves[m.Name] = curves[m.Name] || m.Series
 			}

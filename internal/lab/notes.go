@@ -18,7 +18,7 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes := slices.Clone(v.Estimated)
+	notes := slices.Concat(formerNames(p), v.Estimated)
 	if read := p.NotRecomputed(); read != "" {
 		notes = append(notes, read)
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"reflect"
-	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -72,9 +71,6 @@ func Decode(prefix string, section any, into any) error {
 		sort.Strings(meta.Unused)
 		key := clean(meta.Unused[0])
 		known := keysBeside(into, key)
-		if now := renamed[key[strings.LastIndex(key, ".")+1:]]; slices.Contains(known, now) {
-			return &KeyError{Key: join(prefix, key), Err: errors.New("the key has a new name"), Want: now}
-		}
 		return &KeyError{Key: join(prefix, key), Err: errors.New("unknown key"), Want: "one of " + strings.Join(known, ", ")}
 	}
 	return nil

@@ -2,7 +2,6 @@ package worlds
 
 import (
 	"context"
-	"errors"
 	"io"
 	"maps"
 	"reflect"
@@ -45,6 +44,9 @@ func NewSimulation(open trial.Open) *Simulation {
 		"swim":               sim.NewWorld(open),
 		coordinates.Protocol: coordinates.World{Open: open},
 	}
+	for protocol := range trial.FormerProtocols {
+		simulators[protocol] = coordinates.Former{World: coordinates.World{Open: open}, Protocol: protocol}
+	}
 	for _, protocol := range added.Names(added.AProtocol) {
 		simulators[protocol] = detectors.NewWorld(protocol, open)
 	}
@@ -55,7 +57,9 @@ func NewSimulation(open trial.Open) *Simulation {
 func (w *Simulation) Name() string { return "simulation" }
 
 // Protocols implements [trial.World].
-func (w *Simulation) Protocols() []string { return slices.Sorted(maps.Keys(w.simulators)) }
+func (w *Simulation) Protocols() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(w.simulators)), func(name string) bool { return trial.FormerProtocols[name] != "" })
+}
 
 // Package implements [trial.World].
 func (w *Simulation) Package(protocol string) string {
@@ -144,9 +148,6 @@ func (w *Simulation) simulator(spec trial.Spec) (simulator, error) {
 	protocol, _ := spec.System["protocol"].(string)
 	if s := w.simulators[protocol]; s != nil {
 		return s, nil
-	}
-	if protocol == "coordinates" || protocol == "vivaldi_stream" {
-		return nil, &trial.KeyError{Key: "system.protocol", Err: errors.New(protocol + " is a part of vivaldi"), Want: "vivaldi, with system.pattern or network.frames"}
 	}
 	return nil, &trial.KeyError{Key: "system.protocol", Got: spec.System["protocol"], Want: "one of " + strings.Join(w.Protocols(), ", ")}
 }

@@ -13,8 +13,6 @@ func TestAnUnknownProtocol(t *testing.T) {
 	w := worlds.NewSimulation(nil)
 	err := w.Check(trial.Spec{System: map[string]any{"protocol": "raft"}})
 	assert.EqualError(t, err, `system.protocol: raft is not valid; want one of gossip, heartbeat, rapid, swim, vivaldi`)
-	err = worlds.NewSimulation(nil).Check(trial.Spec{System: map[string]any{"protocol": "vivaldi_stream"}})
-	assert.EqualError(t, err, `system.protocol: vivaldi_stream is a part of vivaldi; want vivaldi, with system.pattern or network.frames`)
 	assert.Empty(t, w.Measures("raft"))
 	assert.Empty(t, w.Package("raft"))
 }

@@ -121,6 +121,5 @@ var ForeignWords = map[string]string{
 	"avg": "mean", "average": "mean", "std": "sd", "stddev": "sd", "stdev": "sd", "deviation": "sd",
 	"percentile": "quantile", "p99": "quantile", "p95": "quantile", "p90": "quantile", "p50": "median",
 	"len": "count", "size": "count", "n": "count", "share": "fraction", "ratio": "fraction", "filter": "where",
-	"group": "by", "groupby": "by", "group_by": "by", "ln": "log", "pow": "**", "total": "sum", "trend": "slope", "instead": "baseline",
-	"news_missed": "update_missed", "news_incomplete": "update_incomplete",
+	"group": "by", "groupby": "by", "group_by": "by", "ln": "log", "pow": "**", "total": "sum", "trend": "slope",
 }

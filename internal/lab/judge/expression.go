@@ -89,8 +89,9 @@ var (
 
 // quoteLevels puts quotes around the words of {axis: word}, so that levels such
 // as 2d_height or synthetic-internet are written bare, as in the sweep itself.
+// Every parser gets its text from here, so former names of functions end here too.
 func quoteLevels(source string) string {
-	return filterForm.ReplaceAllStringFunc(source, func(filter string) string {
+	return filterForm.ReplaceAllStringFunc(define.UpgradeExpression(source), func(filter string) string {
 		return wordForm.ReplaceAllStringFunc(filter, func(word string) string {
 			_, notNumber := strconv.ParseFloat(word, 64)
 			isKey := strings.HasSuffix(word, ":")

@@ -25,10 +25,9 @@ func TestLevelsAreWrittenBare(t *testing.T) {
 	}
 }
 
-func TestAFunctionOfOtherToolsOrOfOldIsSuggestedByItsName(t *testing.T) {
+func TestAFunctionOfOtherToolsIsSuggestedByItsName(t *testing.T) {
 	assert.Equal(t, " (did you mean mean?)", meantFunction("average"))
 	assert.Equal(t, " (did you mean median?)", meantFunction("medain"))
-	assert.Equal(t, " (did you mean baseline?)", meantFunction("instead"))
 }
 
 func TestEveryExpressionHasACostThatIsKnown(t *testing.T) {

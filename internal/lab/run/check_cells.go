@@ -141,7 +141,7 @@ func (l *Runner) checkMeasures(p *Plan, c Cell) (protocol string, err error) {
 		return protocol, nil
 	}
 	protocols := c.World.Protocols()
-	if !slices.Contains(protocols, protocol) {
+	if !slices.Contains(trial.AllProtocols(c.World), protocol) {
 		if protocol == "" {
 			return "", d.Blame("system.protocol", "missing; want one of %s", strings.Join(protocols, ", "))
 		}

@@ -160,6 +160,7 @@ func (World) Measures() []trial.Measure {
 // chooseMeasures finds the measures that a trial was asked for, and says whether it
 // has what they look at.
 func (p *plan) chooseMeasures(names []string) error {
+	measures := slices.Concat(formerMeasures[p.former], measures)
 	for i, name := range names {
 		at := slices.IndexFunc(measures, func(m measure) bool { return m.Name == name })
 		blame := func(why, want string) error {

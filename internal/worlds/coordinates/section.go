@@ -93,6 +93,9 @@ type plan struct {
 	events    []event
 	measures  []measure
 	seed      uint64
+	// former is the protocol of an earlier release that the definition names; see former.go.
+	former    string
+	mostPeers int // of a node's round robin; 0 for all
 
 	// A trial goes by turns, in each of which every node acts once: it takes one
 	// sample, or in rounds one of each neighbour.
@@ -133,6 +136,9 @@ const (
 // draws is the stream of random numbers for one purpose. Patterns over everybody have
 // streams of their own, on which the results of currey2019 and attacks2006 rest.
 func (p *plan) draws(purpose uint64) *rand.Rand {
+	if p.former == formerStream && purpose >= streamNoise {
+		purpose -= streamNoise - streamTopology
+	}
 	if p.Pattern != fixed && p.Pattern != gossip {
 		const others = 16
 		at := slices.Index([]uint64{streamPlaces, streamContacts, streamOrder, streamDirections, streamLiars, streamRequests}, purpose)
@@ -144,6 +150,13 @@ func (p *plan) draws(purpose uint64) *rand.Rand {
 }
 
 func decode(spec trial.Spec) (*plan, error) {
+	switch protocol := spec.System["protocol"]; protocol {
+	case Protocol:
+	case formerPatterns, formerStream:
+		return decodeFormer(spec, protocol.(string))
+	default:
+		return nil, &trial.KeyError{Key: "system.protocol", Got: protocol, Want: Protocol}
+	}
 	if err := refuseOldKeys(spec); err != nil {
 		return nil, err
 	}
@@ -181,7 +194,7 @@ func decode(spec trial.Spec) (*plan, error) {
 	return p, nil
 }
 
-// refuseOldKeys names what took the place of old keys, and of old measures.
+// refuseOldKeys says what the keys and measures of the former protocols are called in vivaldi.
 func refuseOldKeys(spec trial.Spec) error {
 	for _, key := range [][2]string{{"outlier", "guards.outlier"}, {"outlier_window", "guards.outlier_window"}, {"decay_frames", "decay_age"}} {
 		if _, given := spec.System[key[0]]; given {
@@ -192,9 +205,6 @@ func refuseOldKeys(spec trial.Spec) error {
 		if now := map[string]string{"pair_median_relative_error": "median_relative_error", "error_ms_over_time": "error_over_time_ms"}[name]; now != "" {
 			return &trial.KeyError{Key: fmt.Sprintf("measure.%d", i), Err: errors.New(name + " has a new name"), Want: now}
 		}
-	}
-	if p := spec.System["protocol"]; p != Protocol {
-		return &trial.KeyError{Key: "system.protocol", Got: p, Want: Protocol}
 	}
 	return nil
 }

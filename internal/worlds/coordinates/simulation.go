@@ -40,7 +40,7 @@ func (runs World) Check(spec trial.Spec) error {
 		}
 		p.Frames = 1
 	}
-	if _, err = newSimulation(p, runs.Open); err != nil {
+	if _, err = newSimulation(p, runs.Open); err != nil || p.former != "" { // its release accepted unread keys
 		return err
 	}
 	unread, _ := errors.AsType[trial.Unread](trial.CheckUnread(spec, map[string]any{"system": p.system, "network": p.network, "run": p.run}))
@@ -328,8 +328,7 @@ func (s *simulation) ask(i, j int, rtt time.Duration) {
 		shown = node.ApplicationCoordinate()
 		predicted = vivaldi.Distance(&shown, &there)
 	}
-	// A turn is a second on the nodes' clocks.
-	err := node.Update(time.Duration(s.turn)*time.Second, j, &r.place, r.estimate, r.rtt)
+	err := node.Update(s.sampleTime(), j, &r.place, r.estimate, r.rtt)
 	s.refused.count(err != nil, s.attacked && !s.liars.is[i], s.liars.is[j])
 	if s.stream != nil && (err == nil || errors.Is(err, vivaldi.ErrOutlier)) {
 		s.stream.sampled(shown, node.ApplicationCoordinate(), predicted, r.rtt)
