@@ -69,6 +69,9 @@ func today(t *testing.T) compat.Program {
 // release is a folder of testdata/releases.
 type release string
 
+// firstRelease has definitions whose profiles and measures the next release changed at the same version.
+const firstRelease release = "179c4b91"
+
 func (r release) file(name string) string {
 	return filepath.Join("testdata", "releases", string(r), name)
 }
@@ -222,7 +225,11 @@ func TestResults(t *testing.T) {
 			address := fmt.Sprintf("%s@%d", d.ID, d.Version)
 			t.Run(address, func(t *testing.T) {
 				t.Parallel()
-				plan, err := l.Plan(d)
+				check := l.Plan
+				if testing.Short() {
+					check = l.Lookup
+				}
+				plan, err := check(d)
 				require.NoError(t, err)
 				same, err := lab.Find(current, address)
 				require.NoError(t, err, "a new version keeps the former as NAME.v%d.yaml", d.Version)
@@ -243,7 +250,7 @@ func TestResults(t *testing.T) {
 						}
 					}
 					reproduces(t, corrections, was, cell, d.Measure, "the release's definition")
-					if now, found := findCell(todaysPlan, was.Cell); found && corrections.Parameters(now) != corrections.Parameters(cell) {
+					if now, found := findCell(todaysPlan, was.Cell); found && r != firstRelease && corrections.Parameters(now) != corrections.Parameters(cell) {
 						reproduces(t, corrections, was, now, d.Measure, same.File())
 					}
 				}
@@ -260,8 +267,14 @@ func findCell(p *run.Plan, name string) (run.Cell, bool) {
 	return p.Cells[at], true
 }
 
+// reproduced has the trials that have run: releases have many in common.
+var reproduced sync.Map
+
 func reproduces(t *testing.T, corrections compat.Corrections, was compat.Trial, cell run.Cell, measures []string, from string) {
 	t.Helper()
+	if _, held := reproduced.LoadOrStore(was.Digest+corrections.Parameters(cell), true); held {
+		return
+	}
 	same, now, err := corrections.Reproduce(t.Context(), cell, measures, was.Digest)
 	require.NoError(t, err)
 	if !same {

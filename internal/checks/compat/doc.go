@@ -9,7 +9,8 @@
 //	results.txt       the digests of a few trials of each
 //	stored.zip        a workspace with the files that it wrote
 //
-// [Record] writes such a folder, and the tests hold today's code against each. Two files beside
-// them are edited by hand, and need an entry in CHANGELOG.md: corrected.txt has the digests of
-// corrected trials that no key restores, and gone.txt what could not be kept.
+// [Record] writes such a folder, and the tests hold today's code against each. Of the first release
+// it has no keys, answers or stored files. Two more files are edited by hand, and need an entry in
+// CHANGELOG.md: corrected.txt has the digests of corrected trials that no key restores, and
+// gone.txt what could not be kept.
 package compat
