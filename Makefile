@@ -77,9 +77,10 @@ profile: ## profile the simulator for the compiler, on a machine that is otherwi
 	$(GO) test -trimpath -pgo=off -run '^$$' -bench PartOfAllTrials -benchtime 1x -cpuprofile .repro/profile/cpu -o .repro/profile/repro.test ./internal/cli
 	$(GO) tool pprof -proto -output cmd/repro/default.pgo .repro/profile/cpu
 
-lint: ## formatting and vet
+lint: ## formatting, vet, and linters on the files that internal/checks/lint/exempt.txt does not name
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || (echo "run gofmt -w on the files above" >&2; exit 1)
 	$(GO) vet ./...
+	internal/checks/lint/lint.sh
 
 site: ## write the live pages and the report to site/, for any host of static files
 	@$(REPRO) site site

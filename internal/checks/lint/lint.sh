@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Lints the Go and JavaScript files that exempt.txt does not name, or only those that are given:
+# staticcheck for Go; ESLint, and TypeScript on the JSDoc types, for JavaScript. go.mod and
+# package-lock.json beside this file pin the tools.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+root=$PWD tools=internal/checks/lint
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+
+git ls-files --cached --others --exclude-standard -- "${@:-.}" | grep -vxFf $tools/exempt.txt | grep -v "/testdata/\|^$tools/" |
+  while read -r file; do [ ! -f "$file" ] || echo "$file"; done >"$scratch/new" || true
+status=0
+
+# Tools check whole packages and follow imports. Findings in exempt files do not count; all else does.
+report() {
+  if awk -F'[:(]' 'NR == FNR { exempt[$0]; next } /^[^ \t]/ { skip = $1 in exempt && !/\(compile\)$/ } !skip' $tools/exempt.txt "$scratch/findings" | grep .; then
+    status=1
+  fi
+}
+
+module_of() {
+  local dir=$1
+  while [ ! -f "$dir/go.mod" ]; do dir=$(dirname "$dir"); done
+  echo "$dir"
+}
+
+grep '\.go$' "$scratch/new" | sed 's,^,./,; s,/[^/]*$,,' | sort -u |
+  while read -r dir; do echo "$(module_of "$dir") $root/$dir"; done >"$scratch/packages" || true
+if [ -s "$scratch/packages" ]; then
+  staticcheck=$(go -C $tools tool -n staticcheck)
+  for module in $(cut -d' ' -f1 "$scratch/packages" | sort -u); do
+    prefix=${module#.}/
+    mapfile -t packages < <(awk -v module="$module" '$1 == module { sub(/^[^ ]* /, ""); print }' "$scratch/packages")
+    # With no check that fails it, staticcheck's exit status says whether it could run.
+    (cd "$module" && "$staticcheck" -fail none "${packages[@]}") >"$scratch/found" || status=1
+    sed "s,^\([^ 	]\),${prefix#/}\1," "$scratch/found" >"$scratch/findings"
+    report
+  done
+fi
+
+mapfile -t scripts < <(grep '\.m\?js$' "$scratch/new")
+if [ "${#scripts[@]}" -gt 0 ]; then
+  cmp -s $tools/package-lock.json $tools/node_modules/.installed ||
+    (cd $tools && npm ci --silent --no-audit --no-fund && cp package-lock.json node_modules/.installed)
+  $tools/node_modules/.bin/eslint --config $tools/eslint.config.mjs "${scripts[@]}" || status=1
+  $tools/node_modules/.bin/tsc --noEmit --allowJs --checkJs --strict --skipLibCheck --target es2023 --module esnext --moduleResolution bundler \
+    --typeRoots $tools/none --pretty false "${scripts[@]}" >"$scratch/findings" 2>&1 || true
+  report
+fi
+exit $status
