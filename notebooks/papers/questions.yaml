@@ -12,7 +12,7 @@
   answer: >-
     Everybody is watched by everybody in turn. So a crash is found although many members have failed. If each is watched by
     its next three neighbours and a rack of four dies, one death is never noticed.
-  papers: [swim2002, gupta2001, gupta2002, currey2019]
+  papers: [swim2002, gupta2001, currey2019]
   run: repro run detectors/compare
 - id: how-fast
   question: How long until a crash is noticed?
@@ -40,7 +40,7 @@
   answer: >-
     Yes. Adaptive detectors learn from past heartbeats how long silence may last, and notice a crash sooner. They adjust to a
     slow network and not to a slow observer, and where delays are steady, one lost packet can mislead them.
-  papers: [hayashibara2004, chen2000, bertier2002, liu2017, cassandra2009, akka]
+  papers: [hayashibara2004, chen2000, bertier2002, cassandra2009, akka]
   run: repro run detectors/compare
 - id: half-dead
   question: A node answers pings, and its users complain. Why is it not declared failed?
@@ -54,21 +54,21 @@
   answer: >-
     Members pass updates on with their probes, as people pass on rumours. A few members can be missed: in 5.6 % of the joins
     that make a group of nine. Comparing whole lists now and then repairs this.
-  papers: [demers1987, karp2000, bailey1975, plumtree2007, scuttlebutt2008, memberlist]
+  papers: [demers1987, karp2000, bailey1975, scuttlebutt2008, memberlist]
   run: repro run joining/missed
 - id: agreement
   question: Can all members agree on one list?
   answer: >-
     Gossip lets lists differ for a while. Rapid changes the list by consensus: its members see the same few lists, and every
     change involves all of them. Or a few servers keep the list for everybody.
-  papers: [rapid2018, raft2014, zookeeper2010, flp1985, chandra1996]
+  papers: [rapid2018, zookeeper2010, flp1985, chandra1996]
   run: repro run detectors/forming
 - id: large-groups
   question: How large can a group be?
   answer: >-
     The load of a member does not grow with the group, except for its list and for comparing whole lists. Consul's users run
     groups of tens of thousands. Beyond that, members can know a part of the others only.
-  papers: [memberlist, currey2019, hyparview2007, cyclon2005, scamp2003, peersampling2007]
+  papers: [memberlist, currey2019]
   run: repro run swim2002/fig2
 - id: nearest
   question: How do I find the nearest server without measuring them all?
@@ -89,7 +89,7 @@
   answer: >-
     SWIM and Vivaldi believe what they are told. If 5 % of hosts lie about their place, everybody's error is three to five times
     as large. Refusing outliers helps, except perhaps against patient liars. Encryption keeps strangers out, not members.
-  papers: [kaafar2006, zage2007, frogboiling2011, veracity2009, fireflies2006]
+  papers: [kaafar2006, zage2007, frogboiling2011, fireflies2006]
   run: repro run attacks2006/...
 - id: running-it
   question: What did practice add to the papers?
