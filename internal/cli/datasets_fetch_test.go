@@ -111,7 +111,9 @@ func TestAnArchiveHasTheFetchedSetsThatItsExperimentsNeed(t *testing.T) {
 		t.Helper()
 		var out bytes.Buffer
 		to := archive.New(&out, "artifact")
-		lines, err := (&session{}).packDatasets(plans, to)
+		store, err := datasets.Default()
+		require.NoError(t, err)
+		lines, err := to.AddDatasets(store, plans)
 		require.NoError(t, err)
 		require.NoError(t, to.Close())
 		files, err = zip.NewReader(bytes.NewReader(out.Bytes()), int64(out.Len()))

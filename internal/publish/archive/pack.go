@@ -53,7 +53,7 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
-	if guide.Datasets, err = w.addDatasets(c.Datasets, c.Plans); err != nil {
+	if guide.Datasets, err = w.AddDatasets(c.Datasets, c.Plans); err != nil {
 		return err
 	}
 	if guide.Warnings, err = c.Warnings(claims); err != nil {
@@ -121,9 +121,9 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 	return all, nil
 }
 
-// addDatasets packs those that are not computed, as far as their licences are stated, and
+// AddDatasets packs those that are not computed, as far as their licences are stated, and
 // describes all.
-func (w *Writer) addDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
+func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
 	used := map[string]bool{}
 	for _, p := range plans {
 		for _, c := range p.Cells {
