@@ -1,42 +1,48 @@
 id: lifeguard2018/fig1
-version: 2
+version: 3
 title: False positives from CPU exhaustion
 source: {paper: lifeguard2018, figure: 1}
-question: How many healthy members are declared failed because a few others are short of processor time?
+question: How many healthy members are declared failed because a few others are short of CPU time?
 method: |
-  The paper ran one agent on each of 100 machines with one processor, and on 1 to 32 of them the stress tool with 128 processor-bound processes, for 5 minutes. Here 100 members run
-  HashiCorp's SWIM with α = 5, and after 15 s some are short of processor time for 5 minutes. How Linux shared out the time is not published. With the first model, an overloaded
-  member runs for 50 ms on average and stalls for 200 ms; while it runs it handles a message in 10 ms, from a socket buffer that holds 256. This one of four models was chosen in
-  version 1 after seeing the results of all, and claims are judged with it. The last two are made from the set-up alone: with 128 others, a process that has used up its time slice, the 4 ms of one tick, runs
-  again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Claims judge the shape and rough ratios.
-  The standard profile runs the first model; `--set distress=slices_1ms` runs another, and the full profile all four.
+  The paper ran one agent on each of 100 machines with one core, and 128 busy processes on 1 to 32 of them, for 5 minutes. Here 100 members are configured as in
+  lifeguard2018/interval, and some run and stall by turns. The times are measured: we starved processes of memberlist v0.1.0 beside 128 busy ones
+  (../agreement/README.md). That was on Linux 7.3, whose scheduler is not that of 2017. Starved processes in a quiet group are not hurt at all, so the model is that of a group with
+  two updates a second. It was fixed before this experiment ran. The other levels of distress show how much it matters. We take the paper to have run each point once.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system:
+  protocol: swim
+  preset: memberlist-2017
+  members: 100
+  reconnect_interval: 30s
+  keep_pace: false
+  wire: {codec: memberlist, contents: consul-0.8}
+  lifeguard: {s: 8, every_nack: false, nacks_excuse: false, keep_timeout: false, nack_share: 0.8, k_from_alpha: false, own_pings_only: false}
 network: {latency: {uniform: [200us, 1ms]}}
-faults: [{at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 50ms}, stall: {exponential: 200ms}, per_message: 10ms, backlog: 256, for: 300s}}]
-run: {duration: 315s}
+faults: [{at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 2200us}, stall: {normal: [330ms, 220ms]}, per_message: 620us, for: 300s}}]
+run: {duration: 315s, seed_by_faults: true}
 sweep:
   faults.0.cpu_exhaustion.members: [1, 2, 4, 8, 16, 32]
   config:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
   distress:
-    - {name: barely, label: "stalls 200 ms, 10 ms a message"}
-    - {name: behind, label: "stalls 500 ms, 20 ms a message", set: {faults.0.cpu_exhaustion.stall: {exponential: 500ms}, faults.0.cpu_exhaustion.per_message: 20ms}}
-    - {name: slices, label: "a slice of 4 ms in 516 ms, 0.5 ms a message", set: {faults.0.cpu_exhaustion.run: 4ms, faults.0.cpu_exhaustion.stall: 512ms, faults.0.cpu_exhaustion.per_message: 500us}}
-    - {name: slices_1ms, label: "a slice of 4 ms in 516 ms, 1 ms a message", set: {faults.0.cpu_exhaustion.run: 4ms, faults.0.cpu_exhaustion.stall: 512ms, faults.0.cpu_exhaustion.per_message: 1ms}}
-trials: {smoke: 1, standard: 12, full: 40}
+    - {name: measured, label: "as measured"}
+    - {name: own_core, label: "stalls scaled to a core of its own", set: {faults.0.cpu_exhaustion.stall: {normal: [175ms, 120ms]}}}
+    - {name: quiet, label: "as measured in a quiet group", set: {faults.0.cpu_exhaustion.run: {exponential: 418ms}, faults.0.cpu_exhaustion.stall: {lognormal: [12ms, 1.3]}}}
+    - {name: barely, label: "chosen to fit SWIM's curve", set: {faults.0.cpu_exhaustion.run: {exponential: 50ms}, faults.0.cpu_exhaustion.stall: {exponential: 200ms}, faults.0.cpu_exhaustion.per_message: 10ms, faults.0.cpu_exhaustion.backlog: 256}}
+trials: {smoke: 1, standard: 10, full: 10}
+recompute: 10 trials
 profiles:
-  smoke: {sweep: {faults.0.cpu_exhaustion.members: [4], distress: [barely]}}
-  standard: {sweep: {distress: [barely]}}
+  smoke: {sweep: {faults.0.cpu_exhaustion.members: [4], distress: [measured]}}
 measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: fig1
-    title: Mean false positives at any member; simulated overload chosen to fit
+    title: False positives by number of overloaded members
+    caption: Overload as measured on starved processes of memberlist v0.1.0.
     x: members
     y: [false_positives]
     series: [config]
-    where: {distress: barely}
+    where: {distress: measured}
     statistic: mean
     show: [interval]
     x_axis: {label: Overloaded members, unit: of 100, min: 0, max: 34}
@@ -45,11 +51,12 @@ figures:
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
   - name: fig1-healthy
-    title: Mean false positives at healthy members; simulated overload chosen to fit
+    title: False positives at healthy members by number of overloaded members
+    caption: Overload as measured on starved processes of memberlist v0.1.0.
     x: members
     y: [false_positives_at_healthy]
     series: [config]
-    where: {distress: barely}
+    where: {distress: measured}
     statistic: mean
     show: [interval]
     x_axis: {label: Overloaded members, unit: of 100, min: 0, max: 34}
@@ -59,93 +66,68 @@ figures:
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}
 pictures:
   - name: false-positive
-    title: How a false positive comes about at a member that is short of processor time
+    title: How a false positive comes about at a member that is short of CPU time
     caption: >-
-      The acks have arrived long before the probe fails; the member has not yet read them. It does not read the later refutation in time, either.
-    where: {members: 4, config: swim, distress: barely}
+      The overloaded member reads its messages too late: first the ack, and then the refutation.
+    where: {members: 4, config: swim, distress: measured}
     seed: 1
 tables:
   - name: fig1
-    title: False positives in 5 minutes by depth of overload
+    title: False positives in 5 minutes by model of overload
     rows: [distress, config, members]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 1, interval: true}
     notes:
       - Members are the overloaded ones. FP counts false positives at any member, FP− at healthy ones.
-      - The model of overload that claims use was chosen after seeing the results. Other models give other verdicts.
 claims:
-  - id: one-is-enough
-    statement: For SWIM, even a single overloaded member causes false positives, one in every second run or more
-    location: section II
-    published: 8
-    known: digitised
-    measured: 'mean(where(false_positives, {config: swim, members: 1, distress: barely}))'
-    kind: range
-    tolerance: [0.5, 100]
-    unit: events
-    finding: >-
-      At this depth of overload a single member keeps up with its messages most of the time; from two on, and in the two deeper models from
-      one on, SWIM has false positives (table fig1 of the full profile).
-  - id: rises
-    statement: SWIM's false positives rise with the number of overloaded members
+  - id: prevents
+    statement: "Over all numbers of overloaded members, Lifeguard has at most half of SWIM's false positives"
     location: figure 1
-    published: 8, 39, 361, 952, 1773, 3307
-    known: digitised
-    measured: 'mean(by(where(false_positives, {config: swim, distress: barely}), "members"))'
-    kind: order
-    order: rising
-    unit: events
-  - id: healthy-4
-    statement: With 4 overloaded members, SWIM has 215 false positives at healthy members, within a factor of two
-    location: figure 1
-    published: 215
-    known: digitised
-    measured: 'mean(where(false_positives_at_healthy, {config: swim, members: 4, distress: barely}))'
-    kind: range
-    tolerance: [107, 430]
-    unit: events
-    finding: >-
-      This claim was added after the figure showed the gap. The other three models have at most 34, and we have not found the cause.
-  - id: lifeguard-none-up-to-8
-    statement: With up to 8 overloaded members, Lifeguard has no false positives (in the chosen model of overload; not in the two deeper ones)
-    location: figure 1
-    published: 0
-    known: digitised
-    measured: 'mean(where(false_positives, {config: lifeguard, members: [1, 2, 4, 8], distress: barely}))'
+    published: 21
+    known: derived
+    measured: '100 * mean(where(false_positives, {config: lifeguard, distress: measured})) / mean(where(false_positives, {config: swim, distress: measured}))'
     kind: at_most
-    tolerance: 1
+    expect: "50"
+    unit: "% of SWIM"
+  - id: fp
+    each: config
+    statement: "{}: false positives with 1, 2, 4, 8, 16 and 32 overloaded members"
+    location: figure 1
+    published:
+      swim: [8, 39, 361, 952, 1773, 3307]
+      lifeguard: [0, 0, 0, 0, 94, 1267]
+    known: digitised
+    measured: 'mean(by(where(false_positives, {config: {}, distress: measured}), "members"))'
+    kind: agrees
+    repetitions: 1
+    reading_error: 5
     unit: events
-  - id: ratio-16
-    statement: With 16 overloaded members, Lifeguard has 5.3 % of SWIM's false positives
+  - id: fpm
+    each: config
+    statement: "{}: false positives at healthy members with 1, 2, 4, 8, 16 and 32 overloaded members"
     location: figure 1
-    published: 5.3
-    known: derived
-    measured: '100 * mean(where(false_positives, {config: lifeguard, members: 16, distress: barely})) / mean(where(false_positives, {config: swim, members: 16, distress: barely}))'
-    kind: range
-    tolerance: [2.6, 10]
-    unit: "% of SWIM"
-    finding: >-
-      Lifeguard removes nearly all of them at this depth of overload. With a slice of 4 ms in 516 ms and 1 ms a message it leaves 3.7 %, and SWIM then has twice the published number.
-  - id: ratio-32
-    statement: With 32 overloaded members, Lifeguard has 38 % of SWIM's false positives
-    location: figure 1
-    published: 38
-    known: derived
-    measured: '100 * mean(where(false_positives, {config: lifeguard, members: 32, distress: barely})) / mean(where(false_positives, {config: swim, members: 32, distress: barely}))'
-    kind: range
-    tolerance: [19, 60]
-    unit: "% of SWIM"
-    finding: >-
-      No depth of overload that we tried makes Lifeguard fail so often (table fig1 of the full profile).
-  - id: healthy-ratio-32
-    statement: With 32 overloaded members, Lifeguard has 8.7 % of SWIM's false positives at healthy members
-    location: figure 1
-    published: 8.7
-    known: derived
-    measured: '100 * mean(where(false_positives_at_healthy, {config: lifeguard, members: 32, distress: barely})) / mean(where(false_positives_at_healthy, {config: swim, members: 32, distress: barely}))'
-    kind: range
-    tolerance: [4.3, 20]
-    unit: "% of SWIM"
-    finding: >-
-      With a slice of 4 ms in 516 ms and 1 ms a message it has 4.5 % (`--set distress=slices_1ms`).
+    published:
+      swim: [0, 0, 215, 325, 361, 607]
+      lifeguard: [0, 0, 0, 0, 0, 53]
+    known: digitised
+    measured: 'mean(by(where(false_positives_at_healthy, {config: {}, distress: measured}), "members"))'
+    kind: agrees
+    repetitions: 1
+    reading_error: 5
+    unit: events
+controls:
+  - name: plain-swim
+    change: Lifeguard switched off
+    set: {system.lifeguard.lha_probe: false, system.lifeguard.lha_suspicion: false, system.lifeguard.buddy: false}
+    where: {config: lifeguard}
+    sweep: {faults.0.cpu_exhaustion.members: [16], config: [swim, lifeguard], distress: [measured]}
+    trials: 5
+    fails: [prevents]
+scorecard:
+  - item: Figure 1
+    shows: Lifeguard prevents most false positives of overloaded members
+    effect: [prevents]
+    numbers: [fp, fpm]
+    setup: changed
+    note: Overload as we measured it on memberlist without Consul, under today's Linux.
