@@ -18,7 +18,7 @@ sweep:
   config:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
-trials: {smoke: 1, standard: 4, full: 1}
+trials: {smoke: 1, standard: 4, full: 4}
 profiles:
   smoke: {sweep: {members: [32, 64], faults.0.slow.fraction: [0.125]}}
   standard: {sweep: {members: [32, 64, 128, 256]}}
