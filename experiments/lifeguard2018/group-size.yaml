@@ -5,7 +5,7 @@ source: {paper: lifeguard2018, section: V}
 question: Does the gain that the paper shows at 128 members hold in smaller and larger groups, and with more or fewer slow members?
 method: |
   SWIM and Lifeguard with a share of the members slow (16.4 s of every 17.4 s, three times); false positives per trial and
-  member. The standard profile goes up to 256 members with four seeds, full up to 4,096 with one, and so without intervals: a trial with
+  member. The standard profile goes up to 256 members, and full up to 4,096: a trial with
   4,096 members and a quarter of them slow takes minutes. Nobody has published numbers on this.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
