@@ -4,7 +4,7 @@
 GO ?= go
 REPRO = $(GO) run ./cmd/repro
 
-.PHONY: repro smoke full test test32 check compat release chaos planted king bench profile lint clean verify site notebooks assets paper
+.PHONY: repro smoke full test test32 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -69,6 +69,10 @@ king: ## run Vivaldi on King's matrix, which you have downloaded: make king KING
 bench: ## the benchmarks of the simulator and the coordinate update, with their alternatives
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
+
+speed: ## measure experiments/SPEED.md anew: three minutes on a machine that is otherwise idle
+	@mkdir -p .repro
+	$(GO) run ./internal/checks/speed > .repro/SPEED.md && mv .repro/SPEED.md experiments/SPEED.md
 
 # The compiler goes by cmd/repro/default.pgo when it builds repro. It says where the time
 # went, and changes no result: make it anew after the simulator has changed much.

@@ -34,7 +34,7 @@ sweep:
   config:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
-trials: {smoke: 1, standard: 5, full: 5}
+trials: {smoke: 1, standard: 3, full: 10}
 recompute: 20 trials
 profiles:
   smoke: {sweep: {faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms], assumption: [base, living]}}

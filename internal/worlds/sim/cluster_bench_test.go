@@ -105,7 +105,7 @@ measure: [false_positives, false_positives_at_healthy, messages_sent, bytes_sent
 	const (
 		sizes    = `system: {wire: {name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}`
 		contents = `system: {wire: {contents: consul-0.8, compress: true}}`
-		sampled  = `system: {wire: {contents: consul-0.8, compress: true, compress_every: 64}}`
+		sampled  = `system: {wire: {contents: consul-0.8, compress: true, compress_every: 128}}`
 		all      = `system: {lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}`
 	)
 	for _, variant := range []struct{ name, wire, lifeguard string }{
