@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+
+	"github.com/swimlab/swimlab/internal/trial/spreadsheet"
 )
 
 // Location is where a node stands.
@@ -34,6 +36,7 @@ func readNodes(file string, table []byte) (nodes []Node, more [][]string, err er
 		return nil, nil, fmt.Errorf("%s: no table of nodes; want the columns name, region, latitude and longitude", file)
 	}
 	for _, row := range rows[1:] {
+		row[0] = spreadsheet.Plain(row[0])
 		n := Node{Name: row[0]}
 		if row[2] != "" {
 			latitude, err1 := strconv.ParseFloat(row[2], 64)
@@ -58,7 +61,7 @@ func writeNodes(nodes []Node) []byte {
 		if n.City != "" {
 			latitude, longitude = fmt.Sprint(n.Latitude), fmt.Sprint(n.Longitude)
 		}
-		_ = w.Write([]string{n.Name, n.Region, latitude, longitude})
+		_ = w.Write([]string{spreadsheet.Text(n.Name), n.Region, latitude, longitude})
 	}
 	w.Flush()
 	return table.Bytes()

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/trial/spreadsheet"
 )
 
 // readDelimited reads cells between tabs, semicolons, commas, bars or spaces. It recognises
@@ -273,9 +275,7 @@ func (t *table) readCSV(text string, comma rune) (commented []string) {
 func (t *table) addCells(line int, cells []string) {
 	filled := false
 	for c, cell := range cells {
-		if cell = strings.TrimSpace(cell); len(cell) > 1 && cell[0] == '\'' && strings.Contains("=+-@", cell[1:2]) {
-			cell = cell[1:]
-		}
+		cell = spreadsheet.Plain(strings.TrimSpace(cell))
 		cells[c], filled = cell, filled || cell != ""
 	}
 	if filled {

@@ -181,7 +181,7 @@ func (e *ends) remoteness(c int) int {
 	switch h := e.header(c); {
 	case h.has(groupNoun):
 		return 3
-	case e.profile(c).address() && h.senses != 0 || e.profile(c).integers() && h.senses != 0:
+	case e.profile(c).address() && h.senses != 0 || e.profile(c).integers() && h.has(noun):
 		return 2
 	}
 	return 0
@@ -375,7 +375,7 @@ func (e *ends) checkPooling(values []int, unitColumn int) error {
 	for c := range e.widest() {
 		h, p := e.header(c), e.profile(c)
 		used := slices.Concat(values, e.source.columns, e.destination.columns, e.spent, []int{unitColumn})
-		if slices.Contains(used, c) || e.to != "" || p.stamped() || h.has(stamp|side|loss) || !h.has(kind) && (p.names == 0 || p.numeric()) || len(e.distinct(c, 2)) < 2 {
+		if slices.Contains(used, c) || e.to != "" || p.stamped() || h.has(stamp|side|loss|foreign) || !h.has(kind) && (p.names == 0 || p.numeric()) || len(e.distinct(c, 2)) < 2 {
 			continue
 		}
 		seen := map[[2]string]string{}

@@ -1,6 +1,8 @@
 package importing
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,10 +21,22 @@ func FuzzRead(f *testing.F) {
 		"b : xmt/rcv/%loss = 5/5/0%, min/avg/max = 11.0/12.0/13.1\n", "64 bytes from b (10.0.0.2): icmp_seq=1 ttl=64 time=12.0 ms\n",
 		`[{"Node":"a","Coord":{"Vec":[0,0],"Error":1,"Adjustment":0,"Height":1e-5}},{"Node":"b","Coord":{"Vec":[0.01,0],"Error":1,"Adjustment":0,"Height":1e-5}}]`,
 	} {
-		f.Add([]byte(text))
+		f.Add([]byte(text), uint8(0))
 	}
-	f.Fuzz(func(t *testing.T, text []byte) {
-		found, err := Read([]File{{"f.txt", text}}, Options{Unit: "ms", From: "x"})
+	options := []Options{{}, {From: "x"}, {To: "y"}, {From: "2", To: "1", Value: "3"}, {Layout: "square"}, {Layout: "named"}, {Layout: "pairs"}, {Layout: "series"},
+		{Where: []string{"1=a"}}, {Loss: "count", Decimal: "comma"}}
+	for i, name := range slices.Sorted(maps.Keys(writers)) {
+		for seed := range uint64(3) {
+			f.Add(writers[name].write(draw(f, seed, writers[name]))[0].Data, uint8(i*int(seed)))
+		}
+	}
+	for _, text := range []string{"a,20,80\nb,40\n", "src,dst,metric,value,unit\na,b,rtt,2,ms\na,b,loss,1,\n", "time,b,c\n2030-05-01,20,80\n", "node 1\n1,2 3\n2,1 4\n", `[{"Datacenter":"a","Coordinates":[]}]`} {
+		f.Add([]byte(text), uint8(0))
+	}
+	f.Fuzz(func(t *testing.T, text []byte, option uint8) {
+		o := options[int(option)%len(options)]
+		o.Unit, o.Limits = "ms", Limits{Unpacked: 1 << 22, Cells: 1 << 20}
+		found, err := Read([]File{{"f.txt", text}}, o)
 		if err != nil {
 			require.Less(t, strings.Count(err.Error(), "\n"), 1, "%q", err)
 			return

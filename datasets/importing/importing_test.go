@@ -152,7 +152,7 @@ func TestPingsOfSeveralHostsAreOneSet(t *testing.T) {
 	assert.Equal(t, "a: - 12 / b: 13 -", written(got.Matrix))
 }
 
-func zipped(t *testing.T, text string) []byte {
+func zipped(t testing.TB, text string) []byte {
 	t.Helper()
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)

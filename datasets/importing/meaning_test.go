@@ -63,6 +63,7 @@ func TestColumnsGoByWholeWordsAndByTheirCells(t *testing.T) {
 		{"joined columns", "src_cloud,src_zone,dst,ms\nx,1,q,7\ny,1,q,9\nx,2,q,5\n", Options{From: "src_cloud+src_zone"}, "q: - 7 5 9 / x 1: 7 - - - / x 2: 5 - - - / y 1: 9 - - -"},
 		{"a node's address and country", "name,address,country,ms\nq,192.0.2.1,DE,7\nr,192.0.2.2,DE,9\n", fromP, star},
 		{"numbers that are no times", "src,dst,timeout_ms,km,avg_kbps,dns_ms,rtt\np,q,500,30,900,2,7\n", inMS, pq},
+		{"words without a break", "targetid,sourceid,Total Delay (ms)\n2,1,7\n1,2,6\n3,1,Request timed out.\n", Options{}, "1: - 7 / 2: 6 -"},
 		{"latitudes", "src,dst,lat,lon,time_ms\np,q,48.1,11.5,7\n", Options{}, pq},
 		{"numbered repetitions", "src,dst,rtt1,rtt2,rtt3\np,q,6,30,7\n", inMS, pq},
 		{"a long table", "src,dst,variable,value\np,q,jitter,1\np,q,latency_ms,7\np,q,loss_pct,2\n", Options{}, pq + "; p-q 2% q-p 2%"},
@@ -94,6 +95,7 @@ func TestSquaresKeepTheirLabels(t *testing.T) {
 		{"numbers as names", ",44,17\n44,0,7\n17,6,0\n", inMS, "44: - 7 / 17: 6 -"},
 		{"names like keywords", "ping-1,ping-2\n0,7\n6,0\n", inMS, "ping-1: - 7 / ping-2: 6 -"},
 		{"clients and servers", "client,q,r\np,7,9\n", inMS, "q: - - 7 / r: - - 9 / p: 7 9 -"},
+		{"a node called like a margin", ",p,MIN\np,0,7\nMIN,6,0\n", inMS, "p: - 7 / MIN: 6 -"},
 		{"a bound", ",p,q\np,,<14\nq,7,\n", inMS, pq},
 		{"beside another subject", "## Throughput\n\n| |p|q|\n|--|--|--|\n|p||900|\n\n## Latency (ms)\n\n| |p|q|\n|--|--|--|\n|p||7|\n", Options{}, pq},
 	})

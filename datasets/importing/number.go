@@ -95,7 +95,7 @@ func (s style) number(cell string) (n number, ok bool) {
 		n.gap = n.value == -1 || slices.Contains(s.missing, n.value)
 		return n, true
 	}
-	if datasets.IsGap(cell) || noAnswer[strings.ToLower(cell)] {
+	if datasets.IsGap(cell) || noAnswer[strings.ToLower(cell)] || len(cell) > 5 && cell[0] > '9' && failure.MatchString(cell) {
 		return number{gap: true}, true
 	}
 	cell, n.below = strings.CutPrefix(cell, "<")
@@ -115,6 +115,9 @@ func (s style) number(cell string) (n number, ok bool) {
 // noAnswer are words that tools write in place of a round trip.
 var noAnswer = map[string]bool{"timeout": true, "timed out": true, "unreachable": true, "failed": true, "error": true, "x": true, "inf": true, "+inf": true, "infinity": true, "∞": true, "<na>": true, "nil": true, "lost": true, "?": true, "no data": true, "n.a.": true,
 	"#div/0!": true, "#value!": true, "#ref!": true, "#num!": true, "#name?": true, "#null!": true}
+
+// failure is several such words: "Request timed out.", "Timeout/Failed".
+var failure = regexp.MustCompile(`(?i)^(?:(?:request |host )?(?:time(?:d |d|)out|failed|unreachable|offline|no (?:response|reply|answer))[/ .]*)+$`)
 
 func plain(digits string) (float64, bool) {
 	if digits == "" || digits[0] > '9' || strings.ContainsAny(digits, "xX_") {

@@ -23,7 +23,7 @@ import (
 // drawn is a random matrix, and the random choices with which it is written.
 type drawn struct {
 	*rand.Rand
-	t     *testing.T
+	t     testing.TB
 	names []string
 	rtt   [][]time.Duration // 0 is a gap
 	unit  string
@@ -32,7 +32,7 @@ type drawn struct {
 
 func pick[T any](d *drawn, choices ...T) T { return choices[d.IntN(len(choices))] }
 
-func draw(t *testing.T, seed uint64, form writer) *drawn {
+func draw(t testing.TB, seed uint64, form writer) *drawn {
 	d := &drawn{Rand: rand.New(rand.NewPCG(seed, 0)), t: t}
 	pattern := pick(d, "us-east-%d", "10.0.0.%d", "node%d", "db%d.example.org", "vm-4%d", "Zürich-%d", "client-%d", "ping-%d", "10%d", "São Paulo %d", "Perth, WA %d", "東京%d")
 	for form.hosts && strings.ContainsAny(pattern, " ü東") {

@@ -335,10 +335,17 @@ func (t *table) hasListHeader() bool {
 
 // dropMargins leaves out what stands beside the nodes' cells: averages, an index, and columns of text.
 func (t *table) dropMargins(s *square, label int) {
+	margins := map[string]bool{}
+	for _, name := range slices.Concat(s.from, s.to) {
+		if t.heading(name).namesMargin() { // unless it is 0 from itself, as a node called MIN is
+			i, c := slices.Index(s.from, name), slices.Index(s.to, name)
+			margins[name] = margins[name] || i < 0 || c < 0 || !isNumber(t.cell(i, c)) || !isNothing(t.cell(i, c))
+		}
+	}
 	var left []string
 	for c, name := range s.to {
 		p := t.profile(c)
-		beside := c < label && !t.sparse || p.names > 0 && !p.numeric() || t.heading(name).namesMargin()
+		beside := c < label && !t.sparse || p.names > 0 && !p.numeric() || margins[name]
 		if c == label || beside || name == "" {
 			s.to[c] = ""
 		}
@@ -347,7 +354,7 @@ func (t *table) dropMargins(s *square, label int) {
 		}
 	}
 	for i, name := range s.from {
-		if name == "" || t.heading(name).namesMargin() {
+		if name == "" || margins[name] {
 			s.from[i] = ""
 			t.leave(isOtherMatter, t.line(i))
 			if name != "" && !slices.Contains(left, name) {

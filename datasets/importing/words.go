@@ -95,6 +95,11 @@ func init() {
 		compounds[word+"rtt"], compounds["rtt"+word] = []string{word, "rtt"}, []string{"rtt", word}
 		compounds[word+"latency"] = []string{word, "latency"}
 	}
+	for _, end := range []string{"source", "src", "target", "dest", "dst"} {
+		for _, what := range []string{"id", "ip", "name", "node", "host"} {
+			compounds[end+what] = []string{end, what}
+		}
+	}
 	for _, unit := range []string{"ms", "us"} {
 		compounds["rtt"+unit], compounds["latency"+unit] = []string{"rtt", unit}, []string{"latency", unit}
 	}
@@ -179,6 +184,8 @@ func parseHeading(name string) *heading {
 			}
 		case h.isUnit(name, i):
 			s, h.unit = unitWord, units[word]
+		case word == "total" && i == 0 && len(h.words) > 1: // the whole delay, and no sum of delays
+			s = filler
 		case (word == "start" || word == "end") && slices.Contains(h.words, "time"):
 			s = stamp
 		case i > 0 && last && (len(word) == 1 && word >= "a" && word <= "b" || strings.Trim(word, "0123456789") == ""):

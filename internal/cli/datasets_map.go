@@ -53,6 +53,9 @@ func (s *session) mapped(cmd *cobra.Command, store *datasets.Store, name, file s
 	if err != nil {
 		return err
 	}
+	if warning := drawing.PDFWarning(); warning != "" && filepath.Ext(file) == ".pdf" {
+		fmt.Fprintln(cmd.ErrOrStderr(), "WARNING:", printable(warning))
+	}
 	return os.WriteFile(file, picture, 0o644)
 }
 

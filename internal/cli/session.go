@@ -46,6 +46,7 @@ type session struct {
 	share     run.Share // of the trials, for this machine
 	format    string
 	overrides []define.Override
+	limits    run.Limits
 
 	noReference bool   // every trial is computed here
 	mirror      string // where datasets are fetched from; empty for their origins
@@ -78,6 +79,9 @@ func (s *session) configure() error {
 	}
 	if s.workers, err = strconv.Atoi(v.GetString("workers")); err != nil || s.workers < 0 {
 		return fmt.Errorf("workers %s is not valid; want 0 (one a core) or more", v.GetString("workers"))
+	}
+	if s.limits, err = readLimits(v); err != nil {
+		return err
 	}
 	formats := []string{"text", "json", "markdown"}
 	if s.format = v.GetString("format"); !slices.Contains(formats, s.format) {
@@ -147,7 +151,7 @@ func (s *session) open() (*lab.Lab, []*define.Definition, error) {
 	store = store.WithoutFetching() // see [session.plannedToRun]
 	l := lab.New(run.Config{
 		Root: s.root, Swimlab: swimlab, Results: s.results, Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code,
-		Profile: s.profile, Overrides: s.overrides, Workers: s.workers,
+		Profile: s.profile, Overrides: s.overrides, Workers: s.workers, Limits: s.limits,
 		World: s.world, Rerecord: s.rerecord, Share: s.share, NoReference: s.noReference,
 	}, figure.Keys())
 	if swimlab != "" {
@@ -216,6 +220,8 @@ func sharedFlags() *pflag.FlagSet {
 	flags := pflag.NewFlagSet("shared", pflag.ContinueOnError)
 	flags.String("profile", string(define.Standard), "how much to run: smoke (seconds), standard (minutes) or full (the published repetitions)")
 	flags.Int("workers", 0, "trials to run at a time; 0 is one a core")
+	flags.Int("max-trials", run.UsualMaxTrials, "refuse an experiment whose cells have more trials than this together")
+	flags.String("max-memory", "", "refuse a group that needs more memory than this, such as 16GB (default: what the machine has)")
 	flags.StringArray("set", nil, "change a parameter for this call: an axis (members=8,16), trials=20, or a path (system.suspicion=false; null takes a key away)")
 	flags.String("format", "text", "how to print: text, json or markdown")
 	flags.String("root", "", "the workspace (default: found from the current folder upwards, or else that folder)")
@@ -229,6 +235,9 @@ func sharedFlags() *pflag.FlagSet {
 
 // heeds gives a command the shared flags that it heeds, by their names.
 func (s *session) heeds(cmd *cobra.Command, names string) *cobra.Command {
+	if strings.Contains(names, "workers") { // it runs trials
+		names += " max-trials max-memory"
+	}
 	for _, name := range strings.Fields(names) {
 		cmd.Flags().AddFlag(s.flags.Lookup(name))
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/spreadsheet"
 )
 
 // The columns before and after those of the axes. README.md of experiments/ explains them:
@@ -28,7 +29,7 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 	axes := axisColumns(results)
 	columns := slices.Concat(exportedFirst, axes, exportedLast)
 	table := csv.NewWriter(w)
-	write := table.Write
+	write := func(row []string) error { return table.Write(spreadsheet.Row(row)) }
 	if asJSON {
 		write = func(row []string) error {
 			_, err := w.Write(jsonLine(columns, row))

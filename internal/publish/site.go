@@ -167,6 +167,9 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	for _, f := range o.Figures {
 		figures[f.Name] = true
 		page.Figures = append(page.Figures, f.What)
+		if warning := f.What.PDFWarning(); warning != "" {
+			page.Warnings = append(page.Warnings, "Note that "+warning+".")
+		}
 	}
 	page.Change = o.change()
 	for _, d := range o.Pictures {

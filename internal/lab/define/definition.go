@@ -377,7 +377,7 @@ func decodeError(err error) error {
 	cause := key.Unwrap()
 	var inner *mapstructure.UnconvertibleTypeError
 	if errors.As(cause, &inner) {
-		return &trial.KeyError{Key: name, Got: inner.Value, Want: TypeInWords(inner.Expected.Type().Kind().String())}
+		return &trial.KeyError{Key: name, Got: inner.Value, Want: TypeWanted(inner.Expected.Type().Kind().String(), inner.Value)}
 	}
 	message, _, _ := strings.Cut(cause.Error(), "\n")
 	return &trial.KeyError{Key: name, Err: errors.New(message)}

@@ -110,8 +110,19 @@ type bundle struct {
 // levelForm is what expressions take for one word, see wordForm.
 var levelForm = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.:-]*$`)
 
-// maxCells bounds the product of the axes; a sweep of more is surely a slip.
-const maxCells = 100_000
+// MaxCells bounds the product of the axes; a sweep of more is surely a slip.
+const MaxCells = 100_000
+
+// TooMany reports whether the axes multiply to more than [MaxCells].
+func (axes Axes) TooMany() bool {
+	cells := 1
+	for _, axis := range axes {
+		if cells *= len(axis.Levels); cells > MaxCells {
+			return true
+		}
+	}
+	return false
+}
 
 // readSweep reads the axes in the order they are written.
 //
@@ -139,11 +150,8 @@ func (d *Definition) readSweep() (Axes, error) {
 		}
 		axes = append(axes, axis)
 	}
-	cells := 1
-	for _, axis := range axes {
-		if cells *= len(axis.Levels); cells > maxCells {
-			return nil, d.Blame("sweep", "the axes multiply to more than %d cells; want fewer values", maxCells)
-		}
+	if axes.TooMany() {
+		return nil, d.Blame("sweep", "the axes multiply to more than %d cells; want fewer values", MaxCells)
 	}
 	return axes, nil
 }

@@ -25,6 +25,18 @@ func TypeInWords(name string) string {
 	return "a section of keys"
 }
 
+// TypeWanted is [TypeInWords] for a value of another type. It names the quotes that make a number text.
+func TypeWanted(name string, given any) string {
+	var bare any
+	if text, is := given.(string); is && yaml.Unmarshal([]byte(text), &bare) == nil {
+		switch bare.(type) {
+		case int, float64, bool:
+			return TypeInWords(name) + ", without quotes"
+		}
+	}
+	return TypeInWords(name)
+}
+
 // InYAML writes a value as a definition would, in one line.
 func InYAML(value any) string {
 	var n yaml.Node

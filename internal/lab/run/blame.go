@@ -37,7 +37,7 @@ func clearer(key *trial.KeyError, given any) *trial.KeyError {
 		return &plain
 	}
 	if words := decoderWords.FindStringSubmatch(message); words != nil {
-		plain.Err, plain.Want = fmt.Errorf("%s is not valid", define.InYAML(given)), define.TypeInWords(words[1])
+		plain.Err, plain.Want = fmt.Errorf("%s is not valid", define.InYAML(given)), define.TypeWanted(words[1], given)
 		return &plain
 	}
 	if text := define.InYAML(given); text != fmt.Sprint(given) {

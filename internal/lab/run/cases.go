@@ -136,6 +136,9 @@ func (l *Runner) Trace(ctx context.Context, p *Plan, number int, options trial.T
 	if err != nil {
 		return "", err
 	}
+	if _, err := l.memoryOf(p, c); err != nil {
+		return "", err
+	}
 	return p.Name(c), tracer.Trace(ctx, c.trial(number), options, w)
 }
 
@@ -148,6 +151,9 @@ func (l *Runner) SpaceTime(ctx context.Context, p *Plan, number int, members []i
 	}
 	c, err := p.firstHere()
 	if err != nil {
+		return "", seen, err
+	}
+	if _, err := l.memoryOf(p, c); err != nil {
 		return "", seen, err
 	}
 	if seen, err = world.SpaceTime(ctx, c.trial(number), members); err != nil {

@@ -88,6 +88,9 @@ func (l *Runner) keyed(d *define.Definition, check bool) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := l.checkTrials(p); err != nil {
+		return nil, err
+	}
 	p.fits = l.fits
 	if err := l.finish(p, check); err != nil {
 		if smaller, failed := l.fitted(p, d, check); smaller != nil || failed != nil {
@@ -211,6 +214,9 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 
 // multiply makes the cells.
 func (p *Plan) multiply(base trial.Spec) error {
+	if p.Axes.TooMany() {
+		return fmt.Errorf("%s: the axes multiply to more than %d cells; want fewer values", p.Definition.Address(), define.MaxCells)
+	}
 	for _, levels := range p.Axes.Multiply() {
 		spec := base
 		for a, level := range levels {

@@ -9,11 +9,13 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
@@ -98,6 +100,17 @@ func (l *Runner) Try(ctx context.Context, p *Plan) (*Results, error) {
 // each runs trials on all the lab's workers, and hands on what they observed. The first
 // failure, or the end of ctx, stops it.
 func (l *Runner) each(ctx context.Context, jobs []job, progress Progress, done func(context.Context, job, trial.Observations) error) error {
+	needs := map[*Cell]int64{}
+	for _, j := range jobs {
+		cell := &j.plan.Cells[j.cell]
+		if _, known := needs[cell]; !known {
+			var err error
+			if needs[cell], err = l.memoryOf(j.plan, *cell); err != nil {
+				return err
+			}
+		}
+	}
+	memory := semaphore.NewWeighted(l.Limits.Memory) // large groups take turns
 	pacer, paced := progress.(Pacer)
 	if paced {
 		jobs = sampleFirst(jobs)
@@ -106,12 +119,17 @@ func (l *Runner) each(ctx context.Context, jobs []job, progress Progress, done f
 	group, running := errgroup.WithContext(ctx)
 	group.SetLimit(l.Workers)
 	for _, j := range jobs {
-		if running.Err() != nil {
+		need := needs[&j.plan.Cells[j.cell]]
+		if running.Err() != nil || memory.Acquire(running, need) != nil {
 			break
 		}
 		group.Go(func() error {
+			defer memory.Release(need)
 			began := time.Now()
 			seen, err := l.runOne(running, j)
+			if need > l.Limits.Memory/8 {
+				runtime.GC() // the collector would wait until the next group is there, too
+			}
 			if err == nil {
 				err = done(running, j, seen)
 			}

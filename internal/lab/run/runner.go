@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -39,6 +40,7 @@ type Config struct {
 	Profile   define.Profile
 	Overrides []define.Override
 	Workers   int // 0 means one for each core
+	Limits    Limits
 	// Share is the part of the missing trials that [Runner.Run] runs here.
 	Share Share
 	// World, unless empty, is where experiments run, instead of the first world
@@ -51,6 +53,38 @@ type Config struct {
 	Swimlab string
 	// NoReference computes every trial here, as the profiles smoke and full do anyway.
 	NoReference bool
+}
+
+// Limits keep a slip of the keyboard from exhausting the machine.
+type Limits struct {
+	Trials int   // of all cells of an experiment; 0 is [UsualMaxTrials]
+	Memory int64 // bytes for the groups that run at one time; 0 is no limit
+}
+
+// UsualMaxTrials is as many trials as can be planned and judged in a few gigabytes.
+const UsualMaxTrials = 5_000_000
+
+// checkTrials refuses a plan with too many trials, before room is made for them.
+func (l *Runner) checkTrials(p *Plan) error {
+	most := cmp.Or(l.Limits.Trials, UsualMaxTrials)
+	if p.Trials <= most/max(len(p.Cells), 1) {
+		return nil
+	}
+	return fmt.Errorf("%s: %d trials in each of %d cells are more than %d together; want fewer, or a higher --max-trials", p.Definition.Address(), p.Trials, len(p.Cells), most)
+}
+
+// memoryOf is what a trial of a cell needs, where its world can tell. It refuses a cell past the limit.
+func (l *Runner) memoryOf(p *Plan, c Cell) (int64, error) {
+	world, tells := c.World.(interface{ Memory(trial.Spec) int64 })
+	if !tells || l.Limits.Memory == 0 {
+		return 0, nil
+	}
+	need := world.Memory(c.Spec)
+	if need > l.Limits.Memory {
+		return 0, fmt.Errorf("%s: a group of %v members needs about %.3g GB of memory, and there are %.3g GB; want fewer members, or a higher --max-memory",
+			p.Definition.Address()+", "+p.Name(c), c.Spec.System["members"], float64(need)/(1<<30), float64(l.Limits.Memory)/(1<<30))
+	}
+	return need, nil
 }
 
 // Runner turns definitions into plans, and plans into results.

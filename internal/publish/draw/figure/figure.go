@@ -37,6 +37,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/draw/number"
 	"github.com/swimlab/swimlab/internal/publish/draw/provenance"
 	"github.com/swimlab/swimlab/internal/trial/portable"
+	"github.com/swimlab/swimlab/internal/trial/spreadsheet"
 )
 
 // Figure is the neutral description of one figure.
@@ -243,7 +244,7 @@ func (f Figure) CSV() ([]byte, error) {
 	var out bytes.Buffer
 	comment := func(name, value string) {
 		if value = provenance.OneLine(value); value != "" {
-			fmt.Fprintf(&out, "# %s: %s\n", name, value)
+			out.WriteString(spreadsheet.Comments("# " + name + ": " + value + "\n"))
 		}
 	}
 	comment("figure", f.ID)
@@ -255,10 +256,13 @@ func (f Figure) CSV() ([]byte, error) {
 	}
 	comment("low, high", f.Interval)
 	comment("watermark", f.Watermark)
-	out.WriteString(f.Provenance.Comments("# "))
+	out.WriteString(spreadsheet.Comments(f.Provenance.Comments("# ")))
 	rows := f.rows()
 	if f.Map != nil {
 		rows = f.Map.rows()
+	}
+	for i, row := range rows {
+		rows[i] = spreadsheet.Row(row)
 	}
 	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
 		return nil, fmt.Errorf("figure %s: %w", f.ID, err)

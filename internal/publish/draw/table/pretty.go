@@ -8,6 +8,8 @@ import (
 
 	pretty "github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
+
+	"github.com/swimlab/swimlab/internal/trial/spreadsheet"
 )
 
 // writer hands the table to go-pretty. cell gives each cell's text and escape
@@ -199,10 +201,10 @@ func (t Table) CSV() (string, error) {
 	var b strings.Builder
 	b.WriteString("# table: " + t.ID + "\n")
 	if t.Title != "" {
-		b.WriteString("# title: " + t.Title + "\n")
+		b.WriteString(spreadsheet.Comments("# title: " + t.Title + "\n"))
 	}
-	b.WriteString(t.Provenance.Comments("# "))
-	b.WriteString(hashFirst.ReplaceAllString(t.apart().writer(Cell.exact, verbatim).RenderCSV()+"\n", `"$0"`))
+	b.WriteString(spreadsheet.Comments(t.Provenance.Comments("# ")))
+	b.WriteString(hashFirst.ReplaceAllString(t.apart().writer(Cell.exact, spreadsheet.Text).RenderCSV()+"\n", `"$0"`))
 	return b.String(), nil
 }
 
