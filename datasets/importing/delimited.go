@@ -173,7 +173,7 @@ func (t *table) readSpaced(text string, split func(string, []string) []string) (
 			continue
 		}
 		cells = split(line, cells[:0])
-		if t.add(number, cells...); t.err != nil {
+		if t.addCells(number, cells); t.err != nil {
 			break
 		}
 	}

@@ -30,7 +30,7 @@ func FuzzRead(f *testing.F) {
 			f.Add(writers[name].write(draw(f, seed, writers[name]))[0].Data, uint8(i*int(seed)))
 		}
 	}
-	for _, text := range []string{"a,20,80\nb,40\n", "src,dst,metric,value,unit\na,b,rtt,2,ms\na,b,loss,1,\n", "time,b,c\n2030-05-01,20,80\n", "node 1\n1,2 3\n2,1 4\n", `[{"Datacenter":"a","Coordinates":[]}]`} {
+	for _, text := range []string{"a,20,80\nb,40\n", "src,dst,metric,value,unit\na,b,rtt,2,ms\na,b,loss,1,\n", "time,b,c\n2030-05-01,20,80\n", ",a,b\na,1,2,3,4\nb,1,2,3\n", "node 1\n1,2 3\n2,1 4\n", `[{"Datacenter":"a","Coordinates":[]}]`} {
 		f.Add([]byte(text), uint8(0))
 	}
 	f.Fuzz(func(t *testing.T, text []byte, option uint8) {

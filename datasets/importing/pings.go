@@ -124,7 +124,8 @@ var pingLines = []pingLine{
 	}),
 	toolLine("%", `^\d+ [^\d,]+, \d+ .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) { r.summary().loss = f[1] + "%" }),
 	toolLine("Success rate", `\((\d+)/(\d+)\)(?:, round-trip min/avg/max = \d+/(\d+)/)?`, func(r *pingReader, f []string) {
-		r.summary().received, r.run.sent, r.run.average = f[1], f[2], f[3]
+		run := r.summary()
+		run.received, run.sent, run.average = f[1], f[2], f[3]
 	}),
 	toolLine("min/", `min/\S+ ?= [\d.,]+/`+decimal+`/`, func(r *pingReader, f []string) { r.summary().average = f[1] }),
 	toolLine("=", `^[^=]+= ?\d+ ?(?:ms|мс)[^=]*= ?\d+ ?(?:ms|мс)[^=]*= ?(\d+) ?(?:ms|мс)`, func(r *pingReader, f []string) {
@@ -132,7 +133,10 @@ var pingLines = []pingLine{
 			r.run.average = "<1"
 		}
 	}),
-	toolLine("=", `^[^=,]+[:：][^=,]+= ?(\d+)[,，][^=]+= ?(\d+)[,，][^=]+= ?\d+`, func(r *pingReader, f []string) { r.summary().sent, r.run.received = f[1], f[2] }),
+	toolLine("=", `^[^=,]+[:：][^=,]+= ?(\d+)[,，][^=]+= ?(\d+)[,，][^=]+= ?\d+`, func(r *pingReader, f []string) {
+		run := r.summary()
+		run.sent, run.received = f[1], f[2]
+	}),
 }
 
 var (

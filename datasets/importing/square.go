@@ -422,7 +422,7 @@ func (g *gatherer) addSquare(t *table, s *square) error {
 	r, err := g.begin(t, -1, func(yield func(string) bool) {
 		for i := range t.rows {
 			for c := s.start; c < t.width(i); c++ {
-				if at := c - s.start + s.shift(i); at < len(s.to) && s.to[at] != "" && !yield(t.cell(i, c)) {
+				if at := c - s.start + s.shift(i); at >= 0 && at < len(s.to) && s.to[at] != "" && !yield(t.cell(i, c)) {
 					return
 				}
 			}
@@ -443,7 +443,7 @@ func (g *gatherer) addSquare(t *table, s *square) error {
 	}
 	g.sorted = false
 	g.samples = slices.Grow(g.samples, len(t.ends))
-	half := t.growth(t.width) != 0
+	half := t.growth(t.width) > 0 || t.growth(t.width) < 0 && len(t.rows) > 2 // of two rows, the last may be cut off
 	var strangers []string
 	rows := 0
 	for i, name := range s.from {
