@@ -104,6 +104,8 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 		h, p := t.header(c), t.profile(c)
 		named := p.names > 0 && !p.stamped() && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
 		switch {
+		case p.empty() && !t.sparse && t.o.From == "" && len(h.words) == 1 && h.senses&side == source:
+			return nil, t.errorf(0, "its column %s is empty; want the nodes there, or --from with the host that measured", t.name(c))
 		case slices.Contains(slices.Concat(values, from, to, t.spent), c) || p.empty() || len(sources)+len(destinations)+len(neutral) == 24:
 		case !named && !slices.Contains(ids, c) && !(h.namesNode() && (p.names > 0 || p.fractions == 0 || h.has(side))):
 		case h.senses&side == source:

@@ -42,7 +42,7 @@ func newJob(ctx context.Context, o Options) *job {
 func (j *job) step(doing string, done int) bool {
 	if j.steps++; j.steps%64 == 0 && j.err == nil {
 		j.err = j.ctx.Err()
-		j.tell("%s %d", doing, done)
+		j.tell("reading %s: %s %d", j.file, doing, done)
 	}
 	return j.err == nil
 }

@@ -15,11 +15,11 @@ import (
 // items are the elements of a list, or the values of a file that has one a line.
 type items = iter.Seq[gjson.Result]
 
-var jsonStart = regexp.MustCompile(`^\s*(?:\{|\[\s*(?:[\[{"\]]|$|(?:-?[\d.]+|null|NaN)\s*,))`)
+var jsonStart = regexp.MustCompile(`^\s*(?:(?:#|//).*\n\s*)*(?:\{|\[\s*(?:[\[{"\]]|$|(?:-?[\d.]+|null|NaN)\s*,))`)
 
 // readJSON reads one value, or one a line.
 func readJSON(j *job, text string) ([]*table, error) {
-	if !jsonStart.MatchString(text) {
+	if !jsonStart.MatchString(text[:min(len(text), 1<<16)]) {
 		return nil, nil
 	}
 	values, err := j.splitJSON(text)
@@ -61,6 +61,10 @@ func (j *job) splitJSON(text string) (values []string, err error) {
 			if err := j.limits.CheckNesting(j.file, depth); err != nil {
 				return nil, err
 			}
+		case depth == 0 && (c == '#' || strings.HasPrefix(text[i:], "//")):
+			line, _, _ := strings.Cut(text[i:], "\n")
+			j.leave(isRemark, 0)
+			i += len(line)
 		case depth == 0:
 			if c > ' ' && c != ',' {
 				return nil, j.errorf(lineAt(i), "is no valid JSON here (%s follows a value); want the whole file", short(text[i:]))

@@ -96,6 +96,7 @@ func TestSquaresKeepTheirLabels(t *testing.T) {
 		{"names like keywords", "ping-1,ping-2\n0,7\n6,0\n", inMS, "ping-1: - 7 / ping-2: 6 -"},
 		{"clients and servers", "client,q,r\np,7,9\n", inMS, "q: - - 7 / r: - - 9 / p: 7 9 -"},
 		{"a node called like a margin", ",p,MIN\np,0,7\nMIN,6,0\n", inMS, "p: - 7 / MIN: 6 -"},
+		{"labels in the last column", "q,p,\n7,0,p\n0,6,q\n", inMS, "q: - 6 / p: 7 -"},
 		{"a bound", ",p,q\np,,<14\nq,7,\n", inMS, pq},
 		{"beside another subject", "## Throughput\n\n| |p|q|\n|--|--|--|\n|p||900|\n\n## Latency (ms)\n\n| |p|q|\n|--|--|--|\n|p||7|\n", Options{}, pq},
 	})
@@ -152,6 +153,7 @@ func TestToolsOfTheUsualSystems(t *testing.T) {
 			Options{Unit: "us"}, star},
 		{"a link that a detour beats", `{"nodes":[{"id":"p"}],"links":[{"source":"p","target":"q","rtt_ms":1},{"source":"q","target":"r","rtt_ms":1},{"source":"p","target":"r","rtt_ms":9}]}`, Options{}, "p: - 1 9 / q: 1 - 1 / r: 9 1 -"},
 		{"a host's results", `{"host":"p","started":"2030-05-01","results":[{"target":"q","rtt_ms":7,"wait_ms":100},{"target":"r","rtt_ms":9},{"target":"s","rtt_ms":NaN}]}`, Options{}, star},
+		{"a comment above JSON", "// by night\n[{\"from\":\"p\",\"to\":\"q\",\"ms\":7}]", Options{}, pq},
 		{"statistics above the nodes", `{"unit":"ms","p99":{"p":{"q":70}},"p50":{"p":{"q":7}}}`, Options{}, pq},
 	})
 }
@@ -168,6 +170,7 @@ func TestTwoReadingsAreAQuestionThatAnOptionAnswers(t *testing.T) {
 		{"# RTT; one-way times are half of it\np,q,7\n", "want --quantity rtt or --quantity one_way", Options{Quantity: datasets.RTT}, pq},
 		{"1 2 7\n1 3 9\n2 3 5\n", "want --layout pairs or --layout square", Options{Layout: "pairs"}, "1: - 7 9 / 2: 7 - 5 / 3: 9 5 -"},
 		{"# May\n| |p|q|\n|--|--|--|\n|p||8|\n\n# June\n| |p|q|\n|--|--|--|\n|p||7|\n", `tables "1 May" and "2 June" give different times`, Options{Table: "june"}, pq},
+		{"src,dst,rtt\n,q,7\n", "its column src is empty", fromP, pq},
 		{"src,dst,bandwidth\np,q,7\n", "has bandwidth and no round trips; want --value", Options{Value: "bandwidth"}, pq},
 		{"q,r\n7,9\n7,9\n7,9\n", "--layout series", Options{Layout: "series", From: "p"}, star},
 	} {

@@ -298,7 +298,7 @@ func (t *table) headedSquare() (*square, error) {
 	if t.growth(t.width) < 0 && !t.sparse { // the upper half
 		s.shift = func(row int) int { return len(t.columns) - t.width(row) }
 	}
-	if s.start = label + 1; t.sparse {
+	if s.start = label + 1; t.sparse || slices.ContainsFunc(s.to[:label], func(name string) bool { return name != "" }) {
 		s.start = 0
 	}
 	s.to = s.to[s.start:]
@@ -345,7 +345,7 @@ func (t *table) dropMargins(s *square, label int) {
 	var left []string
 	for c, name := range s.to {
 		p := t.profile(c)
-		beside := c < label && !t.sparse || p.names > 0 && !p.numeric() || margins[name]
+		beside := c < label && !t.sparse && !slices.Contains(s.from, name) || p.names > 0 && !p.numeric() || margins[name]
 		if c == label || beside || name == "" {
 			s.to[c] = ""
 		}
