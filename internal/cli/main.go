@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
@@ -88,7 +89,7 @@ func (s *session) execute(args []string, out, problems io.Writer) (code int) {
 	case ctx.Err() != nil:
 		fmt.Fprintln(problems, "repro: interrupted")
 		return exitInterrupted
-	case errors.As(err, &failed):
+	case errors.As(err, &failed) && !errors.Is(err, run.ErrMemory):
 		fmt.Fprintln(problems, "repro:", err)
 		return exitFailed
 	}

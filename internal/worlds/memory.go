@@ -1,9 +1,11 @@
 package worlds
 
 import (
+	"slices"
+
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
-	"github.com/swimlab/swimlab/internal/worlds/detectors"
 )
 
 // bytesPerPair is what a member keeps of each other member, where each has a list of its own.
@@ -21,8 +23,8 @@ func (w *Simulation) Memory(spec trial.Spec) int64 {
 	}
 	var s *scenario.Scenario
 	protocol, _ := spec.System["protocol"].(string)
-	if detector := detectors.All[protocol]; detector != nil {
-		s, _ = scenario.DecodeGroup(spec, detector())
+	if slices.Contains(added.Names(added.AProtocol), protocol) {
+		s, _ = scenario.DecodeGroup(spec, added.DetectorOf(protocol)())
 	} else if protocol == "swim" {
 		s, _ = scenario.Decode(spec)
 	}

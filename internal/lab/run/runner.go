@@ -73,6 +73,9 @@ func (l *Runner) checkTrials(p *Plan) error {
 	return fmt.Errorf("%s: %d trials in each of %d cells are more than %d together; want fewer, or a higher --max-trials", p.Definition.Address(), p.Trials, len(p.Cells), most)
 }
 
+// ErrMemory is part of the error about a group that cannot fit. No trial has failed then.
+var ErrMemory = errors.New("want fewer members, or a higher --max-memory")
+
 // memoryOf is what a trial of a cell needs, where its world can tell. It refuses a cell past the limit.
 func (l *Runner) memoryOf(p *Plan, c Cell) (int64, error) {
 	world, tells := c.World.(interface{ Memory(trial.Spec) int64 })
@@ -81,8 +84,8 @@ func (l *Runner) memoryOf(p *Plan, c Cell) (int64, error) {
 	}
 	need := world.Memory(c.Spec)
 	if need > l.Limits.Memory {
-		return 0, fmt.Errorf("%s: a group of %v members needs about %.3g GB of memory, and there are %.3g GB; want fewer members, or a higher --max-memory",
-			p.Definition.Address()+", "+p.Name(c), c.Spec.System["members"], float64(need)/(1<<30), float64(l.Limits.Memory)/(1<<30))
+		return 0, fmt.Errorf("%s: a group of %v members needs about %.3g GB of memory, and there are %.3g GB; %w",
+			p.Definition.Address()+", "+p.Name(c), c.Spec.System["members"], float64(need)/(1<<30), float64(l.Limits.Memory)/(1<<30), ErrMemory)
 	}
 	return need, nil
 }
