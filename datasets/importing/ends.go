@@ -193,7 +193,11 @@ func (e *ends) remoteness(c int) int {
 func (e *ends) samePopulation(columns []int) (a, b int, found bool) {
 	for i, a := range columns {
 		for _, b := range columns[i+1:] {
-			if !e.header(a).has(groupNoun) && !e.header(b).has(groupNoun) && (len(columns) == 2 && e.header(a).senses|e.header(b).senses == 0 || e.crosses(a, b)) {
+			unheaded := len(columns) == 2 && e.header(a).senses|e.header(b).senses == 0
+			if unheaded && len(e.rows) > 1 && e.profile(a).address() != e.profile(b).address() {
+				unheaded = !e.determines(a, b) || !e.determines(b, a) // else a name and its address
+			}
+			if !e.header(a).has(groupNoun) && !e.header(b).has(groupNoun) && (unheaded || e.crosses(a, b)) {
 				return a, b, true
 			}
 		}

@@ -64,6 +64,8 @@ func TestColumnsGoByWholeWordsAndByTheirCells(t *testing.T) {
 		{"a node's address and country", "name,address,country,ms\nq,192.0.2.1,DE,7\nr,192.0.2.2,DE,9\n", fromP, star},
 		{"numbers that are no times", "src,dst,timeout_ms,km,avg_kbps,dns_ms,rtt\np,q,500,30,900,2,7\n", inMS, pq},
 		{"words without a break", "targetid,sourceid,Total Delay (ms)\n2,1,7\n1,2,6\n3,1,Request timed out.\n", Options{}, "1: - 7 / 2: 6 -"},
+		{"names and addresses below unknown words", "Seite,Adresse,ms\nq,192.0.2.1,7\nr,192.0.2.2,9\n", fromP, star},
+		{"a place's code", "Region code,ms\nq,7\nr,9\n", fromP, star},
 		{"latitudes", "src,dst,lat,lon,time_ms\np,q,48.1,11.5,7\n", Options{}, pq},
 		{"numbered repetitions", "src,dst,rtt1,rtt2,rtt3\np,q,6,30,7\n", inMS, pq},
 		{"a long table", "src,dst,variable,value\np,q,jitter,1\np,q,latency_ms,7\np,q,loss_pct,2\n", Options{}, pq + "; p-q 2% q-p 2%"},

@@ -73,7 +73,7 @@ func init() {
 		vague:       "value time duration weight distance lat elapsed",
 		foreign: `jitter stddev stdev sd std dev deviation mdev mad iqr variance var error err ttl bandwidth bw capacity speed throughput bitrate
 			size byte bit mbps gbps kbps bps mbit gbit kbit mb gb kb km mile meter lon lng longitude latitude port status up version
-			interval timeout period cost price cpu total sum dup duplicate success code resolve setup dns lookup offset hops age uptime`,
+			interval timeout period cost price cpu total sum dup duplicate success resolve setup dns lookup offset hops age uptime`,
 		stamp:    "timestamp ts date datetime day hour epoch seq sequence run iteration trial attempt index idx unnamed",
 		kind:     "metric phase type kind protocol proto test method measure measurement variable field stat statistic direction mode tier module scenario hop quantile percentile",
 		loss:     "loss",
@@ -84,7 +84,7 @@ func init() {
 		share:    "ratio fraction share probability",
 		count:    "count cnt num number",
 		filler: `data result response stats summary item record measurement matrix row link edge report sample packet pkt network net
-			round one way in of the between rate measured unit metrics`,
+			round one way in of the between rate measured unit metrics code`,
 	} {
 		for word := range strings.FieldsSeq(words) {
 			vocabulary[word] |= s
