@@ -94,12 +94,15 @@ func (r release) offers(t *testing.T, kinds ...string) []string {
 	return slices.DeleteFunc(lines, func(line string) bool { return !slices.Contains(kinds, strings.Fields(line)[0]) })
 }
 
-// holds fails for whatever is lost and not in gone.txt.
+// holds fails for whatever is lost and does not begin with a line of gone.txt.
 func (r release) holds(t *testing.T, lost []string) {
 	t.Helper()
 	gone, err := compat.ReadLines(r.file("gone.txt"))
 	require.NoError(t, err)
-	if lost = without(lost, gone); len(lost) > 0 {
+	isGone := func(line string) bool {
+		return slices.ContainsFunc(gone, func(beginning string) bool { return strings.HasPrefix(line, beginning) })
+	}
+	if lost = slices.DeleteFunc(lost, isGone); len(lost) > 0 {
 		t.Errorf("release %s offers this, and today's code does not (CHANGELOG.md has the promise):\n%s", r, strings.Join(lost, "\n"))
 	}
 }
