@@ -143,8 +143,8 @@ expected number of pings in a period belongs.
 
 #tally("lifeguard2018")
 
-The authors blocked the messages of up to 32 among 128 Consul agents, again and again. We run their whole grid, with
-#v("lifeguard2018/interval.trials") repetitions; they ran ten. Our members follow memberlist as it was in spring 2017. The paper does not say how a slow member
+The authors blocked the messages of up to 32 among 128 Consul agents, again and again. We run their whole grids, with
+#v("lifeguard2018/interval.trials") repetitions as they did; the false positives of Table VII have #v("lifeguard2018/tuning.trials"). Our members follow memberlist as it was in spring 2017. The paper does not say how a slow member
 works off its backlog of messages. We chose that part of the model with Figure 2 and Table IV in view.
 
 == False positives (Table IV, Figures 2 and 3)
@@ -158,7 +158,8 @@ works off its backlog of messages. We chose that part of the model with Figure 2
 At healthy members, SWIM has #v("lifeguard2018/interval.fpm-count-swim", digits: 2) false positives in a run, against
 #pub("lifeguard2018/interval.fpm-count-swim", digits: 2). The Buddy System alone leaves #v("lifeguard2018/interval.fpm-buddy") % of these here, and
 #pub("lifeguard2018/interval.fpm-buddy") % in the paper; this number #verdict("lifeguard2018/interval.fpm-buddy"). Of all false positives it leaves
-#v("lifeguard2018/interval.fp-buddy") %, against #pub("lifeguard2018/interval.fp-buddy") %.
+#v("lifeguard2018/interval.fp-buddy") %, against #pub("lifeguard2018/interval.fp-buddy") %. So we see no effect of the Buddy System, although
+our helpers tell a suspect too, as the paper says. We have not found why healthy members have more false positives here.
 
 *Figure 2* has the same counts by number of slow members (@fig:fp). #answer("lifeguard2018", "Figure 2") From 4 to 32 slow members, SWIM's
 false positives grow #v("lifeguard2018/interval.growth")-fold here, and 14-fold in the paper. *Figure 3* has those at healthy members.
@@ -191,7 +192,7 @@ messages contained, which the paper does not say.
 == Starved processes (Figure 1)
 
 #answer("lifeguard2018", "Figure 1") The authors ran 128 busy processes beside some agents. The paper does not say how much processor time
-these agents got, so @fig:cpu rests on a model of ours. #note("lifeguard2018", "Figure 1")
+these agents got, so we starved real processes of memberlist v0.1.0 and took the model of @fig:cpu from how they ran and stalled. #note("lifeguard2018", "Figure 1")
 
 #plot("lifeguard2018-fig1", [False positives in five minutes, by number of members that are short of processor time. Lines are our simulation, hollow points the published counts.]) <fig:cpu>
 
