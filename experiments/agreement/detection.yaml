@@ -1,5 +1,5 @@
 id: agreement/detection
-version: 1
+version: 2
 title: Time to detect a crash, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Does the simulation detect and remove a crashed member as fast as memberlist?

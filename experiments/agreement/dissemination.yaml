@@ -1,5 +1,5 @@
 id: agreement/dissemination
-version: 1
+version: 2
 title: Spread of a leave, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Does an update spread in the simulation as fast as in memberlist?

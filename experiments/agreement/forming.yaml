@@ -1,5 +1,5 @@
 id: agreement/forming
-version: 1
+version: 2
 title: Incomplete groups of eight, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: How often does a member of a new group still not know another one?

@@ -1,5 +1,5 @@
 id: agreement/joining
-version: 1
+version: 2
 title: Members that miss a join, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Does gossip miss as many members in memberlist as in the simulation?

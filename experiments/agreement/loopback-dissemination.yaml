@@ -1,5 +1,5 @@
 id: agreement/loopback-dissemination
-version: 1
+version: 2
 title: Spread of a leave, in the simulation, memberlist and real processes
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Does an update spread among real processes as fast as in the simulation?

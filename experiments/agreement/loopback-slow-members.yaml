@@ -1,5 +1,5 @@
 id: agreement/loopback-slow-members
-version: 1
+version: 2
 title: False positives with slow members, in the simulation, memberlist and real processes
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do slow members cause as many false positives among real processes as in the simulation?

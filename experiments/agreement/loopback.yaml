@@ -1,5 +1,5 @@
 id: agreement/loopback
-version: 2
+version: 3
 title: Time to detect a crash, in the simulation, memberlist and real processes
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do real processes detect and remove a crashed member as fast as the simulation?

@@ -1,4 +1,4 @@
-version: 1
+version: 2
 title: The experiments of Rapid's paper in a group of 50, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Does the simulation stand in fairly for memberlist where we compare it with Rapid?

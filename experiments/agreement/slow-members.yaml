@@ -1,5 +1,5 @@
 id: agreement/slow-members
-version: 2
+version: 3
 title: False positives with slow members, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do slow members cause as many false positives in memberlist as in the simulation?

@@ -143,6 +143,9 @@ func (l *Runner) readRecordings(p *Plan) error {
 	p.recordings = map[string]*Recording{}
 	for _, w := range p.recordedWorlds() {
 		r, err := readRecording(l.RootOf(p.Definition), recordingFile(p.Definition, w.Name()))
+		if errors.Is(err, fs.ErrNotExist) {
+			r, err = l.successorsRecording(p, w.Name())
+		}
 		for base := p.Definition.Base(); base != nil && errors.Is(err, fs.ErrNotExist); base = base.Base() {
 			r, err = readRecording(base.Root(), recordingFile(base, w.Name()))
 		}
@@ -170,6 +173,23 @@ func (l *Runner) readRecordings(p *Plan) error {
 		c.Code = recordedCode + " " + string(checksum(found.text))
 	}
 	return nil
+}
+
+// successorsRecording is the recording of an old version's current one, if it has all the old
+// version's cells in that world.
+func (l *Runner) successorsRecording(p *Plan, world string) (*Recording, error) {
+	d := p.Definition
+	file := strings.Replace(recordingFile(d, world), fmt.Sprintf(".v%d.", d.Version), ".", 1)
+	r, err := readRecording(l.RootOf(d), file)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range p.Cells {
+		if found, _ := r.find(p, c); found == nil && c.Spec.World == world {
+			return nil, fs.ErrNotExist
+		}
+	}
+	return r, nil
 }
 
 // find finds a cell with all its trials, or says why it is not there.

@@ -1,0 +1,55 @@
+id: agreement/dissemination
+version: 1
+title: Spread of a leave, in the simulation and in memberlist
+source: {paper: hashicorp-memberlist, section: state.go}
+question: Does an update spread in the simulation as fast as in memberlist?
+method: |
+  One of N members leaves voluntarily. The experiment measures the time until each other member has received the update.
+  A leave has a single source and a known start. For a crash, memberlist does not report when a member begins to
+  suspect.
+
+  The tolerance is three standard errors of the difference of two means of 40 medians, with a standard deviation of
+  0.068 periods in the simulation. It was set before memberlist ran.
+worlds: [simulation, memberlist]
+system:
+  protocol: swim
+  preset: deployed
+  wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}
+  lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: {uniform: [30s, 31s]}, leave: {members: 1}}]
+run: {warmup: 15s, duration: 50s}
+sweep:
+  world:
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
+  members: [8, 32, 128]
+trials: {smoke: 3, standard: 40, full: 400}
+measure: [infection_latency, infection_median, infection_max, infection_missed]
+figures:
+  - name: dissemination
+    title: Time until the members learn of a leave
+    kind: cdf
+    y: [infection_latency]
+    series: [world]
+    facet: members
+    levels: {members: "{} members"}
+    x_axis: {label: Time since the leave, unit: s, min: 0, max: 1.2}
+tables:
+  - name: dissemination
+    title: Time until the members learn of a leave, in protocol periods of 1 s
+    rows: [members, world]
+    columns:
+      - {label: Half of the members, value: mean(infection_median), digits: 3, interval: true}
+      - {label: All members (median), value: median(infection_max), digits: 3, interval: true}
+      - {label: Missed, value: sum(infection_missed), digits: 0}
+claims:
+  - id: half
+    statement: Half of the members learn of a leave as fast in memberlist as in the simulation, in groups of 8, 32 and 128
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(infection_median, {world: simulation}), "members"))'
+    measured: 'mean(by(where(infection_median, {world: memberlist}), "members"))'
+    kind: absolute
+    tolerance: 0.045
+    unit: periods

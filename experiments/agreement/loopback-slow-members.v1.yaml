@@ -1,0 +1,104 @@
+id: agreement/loopback-slow-members
+version: 1
+title: False positives with slow members, in the simulation, memberlist and real processes
+source: {paper: hashicorp-memberlist, section: state.go}
+question: Do slow members cause as many false positives among real processes as in the simulation?
+method: |
+  The experiment repeats agreement/slow-members with a group that fits on one machine. For 24 s, 8 of 32 members are
+  slow. Their messages are blocked for 2,048 ms and then pass for 35 ms, in turns. All intervals are a fifth of the
+  preset's, so a block lasts ten protocol periods of 200 ms. This is longer than a suspicion time-out at α = 5. In plain
+  SWIM, a slow member therefore declares the members faulty that it began to suspect when it was blocked. A blocked
+  process holds its outgoing and incoming messages while its timers run.
+
+  The time between two blocks matters. The simulation has 290 false positives with 5 ms and 96 with 64 ms, so processes
+  need an otherwise idle machine. We chose 35 ms after trials of processes with 64 ms and with 20 ms, which a busy
+  machine can miss altogether.
+
+  memberlist runs in virtual time, and also in real time. In virtual time, it handles each datagram before it reads the
+  next. In real time, one goroutine reads and another one handles what was read, refutations first.
+
+  The tolerances are three standard errors of the difference of two means of 5 trials, with the spread of 40 simulated
+  trials. They were set again, before anything was recorded, when the end of a block was modelled on memberlist's source
+  (swim/DEPLOYED.md).
+worlds: [simulation, memberlist, loopback]
+system:
+  protocol: swim
+  preset: deployed
+  members: 32
+  suspicion_mult: 5
+  protocol_period: 200ms
+  ping_timeout: 100ms
+  gossip_interval: 40ms
+  gossip_to_the_dead: 6s
+  push_pull_interval: 6s
+  wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}
+  lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: 3s, slow: {members: 8, blocked: 2048ms, normal: 35ms, for: 24s}}]
+run: {warmup: 3s, duration: 27s}
+sweep:
+  world:
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
+    - {name: real_time, label: memberlist in real time, style: memberlist-real-time, set: {world: memberlist, system.peer.real_time: true}}
+    - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
+  variant:
+    - {name: plain, label: plain, style: swim, set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}}
+    - {name: lifeguard, label: Lifeguard, style: lifeguard}
+trials: {smoke: 1, standard: 5, full: 10}
+measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
+figures:
+  - name: loopback-slow-members
+    title: False positives per trial, with 8 of 32 members slow
+    x: variant
+    y: [{label: false positives, value: mean(false_positives)}]
+    series: [world]
+    show: [interval]
+    x_axis: {label: Variant}
+    y_axis: {label: False positives, unit: per trial, min: 0}
+tables:
+  - name: loopback-slow-members
+    title: False positives and load per trial, with 8 of 32 members slow
+    rows: [variant, world]
+    columns:
+      - {label: FP, value: mean(false_positives), digits: 1, interval: true}
+      - {label: FP−, value: mean(false_positives_at_healthy), digits: 1}
+      - {label: Failed probes, value: mean(probe_failures), digits: 0}
+      - {label: Messages, value: mean(messages_sent), digits: 0}
+      - {label: Slow members detected, value: mean(anomaly_detected), digits: 2}
+claims:
+  - id: fp
+    statement: With 8 of 32 members slow, real processes without Lifeguard have as many false positives as the simulation
+    location: this repository
+    known: expected
+    expect: 'mean(where(false_positives, {world: simulation, variant: plain}))'
+    measured: 'mean(where(false_positives, {world: loopback, variant: plain}))'
+    kind: relative
+    tolerance: 22%
+    unit: events
+  - id: memberlist-fp
+    statement: With 8 of 32 members slow, memberlist without Lifeguard has as many false positives as the simulation
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(where(false_positives, {world: simulation, variant: plain}))'
+    measured: 'mean(where(false_positives, {world: memberlist, variant: plain}))'
+    kind: relative
+    tolerance: 22%
+    unit: events
+  - id: probe-failures
+    statement: With 8 of 32 members slow, as many probes of healthy members fail among real processes as in the simulation
+    location: this repository
+    known: expected
+    expect: 'mean(where(probe_failures, {world: simulation, variant: plain}))'
+    measured: 'mean(where(probe_failures, {world: loopback, variant: plain}))'
+    kind: relative
+    tolerance: 12%
+    unit: events
+  - id: lifeguard-helps
+    statement: With 8 of 32 members slow, Lifeguard prevents at least 95 % of the false positives among real processes
+    location: this repository
+    known: expected
+    published: 5
+    measured: '100 * mean(where(false_positives, {variant: lifeguard, world: loopback})) / mean(where(false_positives, {variant: plain, world: loopback}))'
+    kind: at_most
+    unit: "% of plain"

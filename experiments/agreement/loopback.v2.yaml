@@ -1,0 +1,87 @@
+id: agreement/loopback
+version: 2
+title: Time to detect a crash, in the simulation, memberlist and real processes
+source: {paper: hashicorp-memberlist, section: state.go}
+question: Do real processes detect and remove a crashed member as fast as the simulation?
+method: |
+  One of N members crashes; a process is killed by SIGKILL. The simulation and the processes run the same protocol core
+  with the same configuration. Everything around the core differs, which is the sockets, the encoding, the scheduling
+  and the clock. The protocol period is half a second, so that trials are short. The processes add the configured
+  latency themselves. HashiCorp's memberlist runs the same cells in virtual time.
+
+  The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 trials,
+  with the standard deviation of agreement/detection, 1.07 periods. It applies to memberlist as well.
+worlds: [simulation, memberlist, loopback]
+system:
+  protocol: swim
+  preset: deployed
+  protocol_period: 500ms
+  ping_timeout: 250ms
+  gossip_interval: 100ms
+  wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}
+  lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: {uniform: [2s, 3s]}, crash: {members: 1}}]
+run: {warmup: 1s, duration: 40s, stop_when: removed}
+sweep:
+  world:
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
+    - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
+  members: [8, 16]
+trials: {smoke: 3, standard: 6, full: 6}
+measure: [first_detection, removal, undetected, false_positives]
+figures:
+  - name: loopback
+    title: Time from a crash to its first detection and to its removal by all members
+    x: members
+    y:
+      - {label: removed, value: mean(removal)}
+      - {label: detected, value: mean(first_detection)}
+    series: [world]
+    x_axis: {label: Group size, unit: members, scale: log, min: 6, max: 20}
+    y_axis: {label: Time since the crash, unit: periods, min: 0}
+tables:
+  - name: loopback
+    title: Time to detect and remove a crashed member, in protocol periods of 0.5 s
+    rows: [members, world]
+    columns:
+      - {label: First detection, value: mean(first_detection), digits: 2, interval: true}
+      - {label: Removal, value: mean(removal), digits: 2, interval: true}
+      - {label: Undetected, value: sum(undetected), digits: 0}
+      - {label: FP, value: sum(false_positives), digits: 0}
+claims:
+  - id: first-detection
+    statement: Real processes detect a crash as fast as the simulation, in groups of 8 and 16
+    location: this repository
+    known: expected
+    expect: 'mean(by(where(first_detection, {world: simulation}), "members"))'
+    measured: 'mean(by(where(first_detection, {world: loopback}), "members"))'
+    kind: absolute
+    tolerance: 1.85
+    unit: periods
+  - id: removal
+    statement: All real processes remove a crashed one as fast as the simulation's members, in groups of 8 and 16
+    location: this repository
+    known: expected
+    expect: 'mean(by(where(removal, {world: simulation}), "members"))'
+    measured: 'mean(by(where(removal, {world: loopback}), "members"))'
+    kind: absolute
+    tolerance: 1.85
+    unit: periods
+  - id: memberlist-removal
+    statement: All members of memberlist remove a crashed one as fast as real processes, in groups of 8 and 16
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(removal, {world: loopback}), "members"))'
+    measured: 'mean(by(where(removal, {world: memberlist}), "members"))'
+    kind: absolute
+    tolerance: 1.85
+    unit: periods
+  - id: undetected
+    statement: Real processes detect every crash
+    location: this repository
+    known: expected
+    expect: 'sum(where(undetected, {world: simulation}))'
+    measured: 'sum(where(undetected, {world: loopback}))'
+    kind: exact

@@ -1,0 +1,101 @@
+id: agreement/slow-members
+version: 2
+title: False positives with slow members, in the simulation and in memberlist
+source: {paper: hashicorp-memberlist, section: state.go}
+question: Do slow members cause as many false positives in memberlist as in the simulation?
+method: |
+  The experiment repeats some cells of lifeguard2018/interval. For 120 s, C of 128 members are slow. Their messages are
+  blocked for a time D and then pass for 64 ms, in turns. Suspicion time-outs have α = 5 and β = 6. memberlist cannot
+  turn Lifeguard off. In the variant "plain", its health score cannot rise and its time-outs do not stretch, so only
+  Lifeguard's extra messages remain. A blocked member of memberlist stops where it sends and after it has received. Its
+  socket buffer is as large as Linux makes it (internal/peer/virtual).
+
+  Only false positives at slow members are compared; version 1 compared all. Those at healthy members come from rare
+  avalanches, in which all healthy members declare one of them faulty. Four trials say nothing about them.
+
+  The tolerance of 14 % for false positives was set before memberlist ran. It is three standard errors of the difference
+  of two means of 4 trials, with the spread that the simulator had then.
+worlds: [simulation, memberlist]
+system:
+  protocol: swim
+  preset: deployed
+  members: 128
+  suspicion_mult: 5
+  wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}
+  lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: 15s, slow: {members: 16, blocked: 32768ms, normal: 64ms, for: 120s}}]
+run: {warmup: 15s, duration: 135s}
+sweep:
+  world:
+    - {name: simulation, label: simulation, style: simulation, set: {world: simulation}}
+    - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
+  faults.0.slow.members: [4, 16]
+  faults.0.slow.blocked: [8192ms, 32768ms]
+  variant:
+    - {name: plain, label: plain, style: swim, set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}}
+    - {name: lifeguard, label: Lifeguard, style: lifeguard}
+trials: {smoke: 1, standard: 4, full: 20}
+profiles:
+  smoke: {sweep: {faults.0.slow.members: [4]}}
+measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
+figures:
+  - name: slow-members
+    title: False positives at slow members per trial, with blocks of 32.8 s
+    x: members
+    y: [{label: at slow members, value: 'mean(false_positives) - mean(false_positives_at_healthy)'}]
+    series: [world]
+    facet: variant
+    where: {blocked: 32768ms}
+    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 18}
+    y_axis: {label: False positives, unit: per trial, min: 0}
+tables:
+  - name: slow-members
+    title: False positives and load per trial, by slow members and block length
+    rows: [variant, members, blocked, world]
+    columns:
+      - {label: FP, value: mean(false_positives), digits: 1, interval: true}
+      - {label: FP−, value: mean(false_positives_at_healthy), digits: 1}
+      - {label: Failed probes, value: mean(probe_failures), digits: 0}
+      - {label: Messages, value: mean(messages_sent), digits: 0}
+      - {label: Slow members detected, value: mean(anomaly_detected), digits: 2}
+claims:
+  - id: probe-failures
+    statement: As many probes of healthy members fail in memberlist as in the simulation
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(where(probe_failures, {world: simulation, variant: plain}))'
+    measured: 'mean(where(probe_failures, {world: memberlist, variant: plain}))'
+    kind: relative
+    tolerance: 6%
+    unit: events
+  - id: fp
+    statement: With 16 members blocked for 32.8 s, memberlist without Lifeguard has as many false positives at slow members as the simulation
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(where(false_positives, {world: simulation, variant: plain, members: 16, blocked: 32768ms})) - mean(where(false_positives_at_healthy, {world: simulation, variant: plain, members: 16, blocked: 32768ms}))'
+    measured: 'mean(where(false_positives, {world: memberlist, variant: plain, members: 16, blocked: 32768ms})) - mean(where(false_positives_at_healthy, {world: memberlist, variant: plain, members: 16, blocked: 32768ms}))'
+    kind: relative
+    tolerance: 14%
+    unit: events
+    finding: >-
+      The simulation first had fewer false positives than memberlist, and its model of a block's end was then changed after
+      the library's source (swim/DEPLOYED.md, "When sends block"). A member now continues its blocked tasks before it reads
+      its backlog. This order matters, and the source leaves it open.
+  - id: lifeguard-helps
+    statement: In memberlist, Lifeguard prevents at least 95 % of the false positives with 16 members blocked for 32.8 s
+    location: the library at v0.7.0
+    known: expected
+    published: 5
+    measured: '100 * mean(where(false_positives, {variant: lifeguard, members: 16, blocked: 32768ms, world: memberlist})) / mean(where(false_positives, {variant: plain, members: 16, blocked: 32768ms, world: memberlist}))'
+    kind: at_most
+    unit: "% of plain"
+  - id: messages
+    statement: memberlist sends as many messages as the simulation, with and without Lifeguard
+    location: the library at v0.7.0
+    known: expected
+    expect: 'mean(by(where(messages_sent, {world: simulation}), "variant"))'
+    measured: 'mean(by(where(messages_sent, {world: memberlist}), "variant"))'
+    kind: relative
+    tolerance: 5%
+    unit: messages
