@@ -158,8 +158,7 @@ func TestNomadAdmitsServersOnlyAndItsLogsAreRead(t *testing.T) {
 	second.awaitLine(t, "Refuting a", 1)
 	code, out, problems = repro("blame", first.log, second.log)
 	require.Equal(t, exitOK, code, problems)
-	assert.Contains(t, out, "n1.global")
-	assert.Contains(t, out, "accus")
+	assert.Regexp(t, `│ n0 +│ n1 +│`, out, "accuser and accused, without their region")
 }
 
 func TestConsulAdmitsAVisitorToItsLANAlone(t *testing.T) {

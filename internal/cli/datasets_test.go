@@ -102,7 +102,7 @@ func TestBadDatasetRequestsGetOneLineAndLeaveNothing(t *testing.T) {
 		{[]string{"import", "office", good}, `no unit is stated, and the median is 15; want --unit ms, us or s`},
 		{[]string{"import", "office", file, "--unit", "minutes"}, `--unit "minutes" is not valid; want us, ms or s`},
 		{[]string{"import", "office", file, "--unit", "s", "--quantity", "ping"}, `--quantity "ping" is not valid; want rtt (there and back) or one_way`},
-		{[]string{"import", "office", file, "--unit", "ms"}, file + `:1: from "0" to "1": "-5"; want a positive time, or a gap such as -`},
+		{[]string{"import", "office", file, "--unit", "ms"}, file + `:1: from "0" to "1": "-5"; want a positive time, or --missing -5 if it stands for a gap`},
 		{[]string{"import", "king1740", good}, "the file has 2 nodes; want 1740, as king1740 has"},
 		{[]string{"import", "king1740", good, "--unit", "ms"}, "king1740 is known to be in us, rtt; want no other --unit or --quantity"},
 		{[]string{"import", "office", file + "x", "--unit", "ms", "--quantity", "rtt"}, "no such file"},

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/checks/recorded"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/serve"
@@ -156,6 +157,7 @@ func TestLiarsAndSlowLinksAreMarkedInABrowser(t *testing.T) {
 }
 
 func TestThePageSaysOfWhichExperimentsThereIsNoReplay(t *testing.T) {
+	recorded.Store(t) // without the sets, their experiments have no replay either
 	b := newBrowser(t)
 	b.do(chromedp.Navigate(b.base+"/coordinates?experiment=vivaldi2004/triangle-inequality"), chromedp.WaitReady(`html[data-state="wrong"]`, chromedp.ByQuery))
 	assert.Contains(t, b.text("#notice"), "the trial asks about round trips alone and embeds nothing")
@@ -171,7 +173,7 @@ func TestThePageSaysOfWhichExperimentsThereIsNoReplay(t *testing.T) {
 	require.Len(t, listed, len(cannot))
 	why := map[string]string{
 		"currey2019/free-coordinates": "the page Membership", "ledlie2007/detours": "embeds nothing",
-		"vivaldi2004/eigenvalues": "embeds nothing", "vivaldi2004/triangle-inequality": "embeds nothing",
+		"vivaldi2004/eigenvalues": "embeds nothing", "vivaldi2004/triangle-inequality": "embeds nothing", "vivaldi2004/king": "king1740",
 	}
 	for i, id := range cannot {
 		reason, known := why[id]
@@ -187,7 +189,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
 	_, definitions, err := s.open()
 	require.NoError(t, err)
-	pages, err := s.livePages(datasets.Computed())
+	pages, err := s.livePages(recorded.Store(t))
 	require.NoError(t, err)
 	list, err := pages.Catalogue()
 	require.NoError(t, err)
@@ -197,7 +199,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 		listed = append(listed, e.ID)
 	}
 	for _, d := range lab.Current(definitions) {
-		if d.System["protocol"] == "vivaldi" {
+		if d.System["protocol"] == "vivaldi" && d.Control() == nil {
 			assert.Contains(t, listed, d.ID)
 		}
 	}
