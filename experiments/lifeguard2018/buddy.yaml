@@ -29,6 +29,7 @@ sweep:
     - {name: swim, label: SWIM, style: swim}
     - {name: buddy, label: Buddy System, style: buddy, set: {system.lifeguard.buddy: true}}
     - {name: own_pings, label: "Buddy System, own pings only", set: {system.lifeguard.buddy: true, system.lifeguard.own_pings_only: true}}
+    - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
 trials: {smoke: 1, standard: 10, full: 10}
 recompute: 10 trials
 profiles:
