@@ -159,7 +159,7 @@ func TestLogsOfOtherHoursAreNotShifted(t *testing.T) {
 	files := map[string]string{}
 	for name, hour := range map[string]int{"ada.log": 9, "bert.log": 14} {
 		for minute := range 50 {
-			files[name] += log(t, fmt.Sprintf("%02d:%02d:05 fail cleo,%[1]02d:%02d:09 join cleo", hour, minute))
+			files[name] += log(t, fmt.Sprintf("%02d:%02d:05 fail cleo,%02[1]d:%02[2]d:09 join cleo", hour, minute))
 		}
 	}
 	notes := read(t, files, "").Notes
