@@ -25,7 +25,7 @@ sweep:
     - {name: rho256, label: "256", set: {system.gravity_rho: 256ms}}
     - {name: rho64, label: "64", set: {system.gravity_rho: 64ms}}
 trials: {smoke: 1, standard: 20, full: 30}
-recompute: 3 repetitions
+recompute: all
 profiles:
   smoke: {sweep: {gravity: [none, rho256]}, set: {run.passes: 2}}
 measure: [centroid_drift_ms, median_sample_error, median_relative_error]

@@ -24,7 +24,7 @@ sweep:
     - {name: sphere_200, label: 200 ms, style: level-6, set: {system.space: sphere, system.radius: 200ms}}
     - {name: sphere_400, label: 400 ms, style: level-7, set: {system.space: sphere, system.radius: 400ms}}
 trials: {smoke: 1, standard: 10, full: 30}
-recompute: 3 repetitions
+recompute: all
 profiles:
   smoke: {sweep: {space: [plane, sphere_90], network.dataset: [synthetic-internet]}, set: {run.rounds: 30}}
 measure: [median_relative_error, p90_relative_error, node_median_absolute_error_ms, relative_error_cdf]

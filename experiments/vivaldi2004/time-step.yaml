@@ -30,7 +30,7 @@ sweep:
     - {name: adaptive_0.5, label: c_c = 0.5, style: level-4, set: {system.time_step: adaptive, system.cc: 0.5}}
     - {name: adaptive_1, label: c_c = 1.0, style: level-5, set: {system.time_step: adaptive, system.cc: 1.0}}
 trials: {smoke: 1, standard: 12, full: 30}
-recompute: 2 repetitions
+recompute: all
 profiles:
   smoke: {sweep: {step: [constant_0.01, adaptive_0.25], network.dataset: [synthetic-internet]}, set: {run.duration: 120s}}
   standard: {sweep: {network.dataset: [planetlab490, king1740]}}
