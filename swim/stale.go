@@ -1,7 +1,7 @@
 package swim
 
 // In a storm nine updates in ten say what the member knows already. Telling them from the rest in
-// one step, without the Table's interface, saves a fifth of a simulation's time.
+// one step, without the Table's interface, spares each of them four calls.
 
 // staleAtSameIncarnation has, for each state of an update, a bit for each state on the list at which
 // [DeployedPrecedence] ignores it, no policy counts it, and no reconnecting member follows it up.
