@@ -4,7 +4,7 @@ title: False positives with other suspicion time-outs
 source: {paper: lifeguard2018, table: VII}
 question: How many false positives does Lifeguard have with shorter time-outs?
 method: |
-  lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β. The committed results have three of its ten repetitions; `make full` runs all.
+  lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β.
   A suspicion lasts at least α · log10(n) periods, and β times as
   long without confirmations. SWIM has α = 5. The last row is Table IV's, and is judged there. The bound of the main check was chosen with earlier runs in view.
 worlds: [simulation]
@@ -37,7 +37,7 @@ sweep:
     - {name: l5b2, label: "α = 5, β = 2", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.lifeguard.beta: 2}}
     - {name: l5b4, label: "α = 5, β = 4", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.lifeguard.beta: 4}}
     - {name: l5b6, label: "α = 5, β = 6", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
-trials: {smoke: 1, standard: 3, full: 10}
+trials: {smoke: 1, standard: 10, full: 10}
 recompute: 100 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms], setting: [swim, l2b2, l2b6, l5b6]}}
