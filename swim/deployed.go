@@ -50,6 +50,8 @@ type Memberlist struct {
 	LargestFirst           bool // of the updates sent equally often, the largest goes first
 	LossyQueue             bool // updates are lost as by the queue that sends the largest first
 	CountDead              bool // n in the formulas includes members that have gone, until a pass through the list ends
+	ShortRelay             bool // a helper waits for the target's ack for PingTimeout, not for a period; in no preset
+	NoGossipToLeft         bool // GossipToTheDead leaves out members that have left; in no preset
 	// FallbackDial is how long a probe that is overdue still waits for the connection of its StreamFallback
 	// before it accuses: a round trip until November 2017, and 0 since.
 	FallbackDial time.Duration

@@ -269,6 +269,32 @@ func TestGossipToTheDead(t *testing.T) {
 	}
 }
 
+func TestNoGossipToLeft(t *testing.T) {
+	for spared, want := range map[bool][]swim.ID{false: {1, 2, 3}, true: {1, 2}} {
+		s := newSubject(t, 4, paper(gossips(3), forever, func(cfg *swim.Config) { cfg.GossipToTheDead, cfg.NoGossipToLeft = 3*T, spared }))
+		s.learn(0, 1, faulty(2, 0), left(3, 0))
+
+		var to []swim.ID
+		for _, m := range ofKind(s.live(T), swim.Gossip)[:len(want)] {
+			to = append(to, m.To)
+		}
+
+		assert.ElementsMatch(t, want, to)
+	}
+}
+
+func TestShortRelay(t *testing.T) {
+	for short, want := range map[bool]int{false: 1, true: 0} {
+		cfg := paper(func(cfg *swim.Config) { cfg.ShortRelay = short })
+		s := newSubject(t, 3, cfg)
+		ping := s.hear(0, 1, swim.Message{Kind: swim.PingReq, Seq: 7, Target: 2}).Sends[0].Message
+
+		relayed := s.hear(cfg.PingTimeout, 2, swim.Message{Kind: swim.Ack, Seq: ping.Seq, Target: 2}).Sends
+
+		assert.Len(t, relayed, want, "short: %v", short)
+	}
+}
+
 // Even one that believes itself alone tells the others, who may believe the same.
 func TestGossipToTheDeadByTheLast(t *testing.T) {
 	s := newSubject(t, 2, paper(gossips(3), func(c *swim.Config) { c.GossipToTheDead = 30 * T }))

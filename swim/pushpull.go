@@ -39,6 +39,9 @@ func (n *Node) tell(listeners []ID, now time.Duration, out *Output) {
 func (n *Node) pickListeners(now time.Duration, out *Output) {
 	out.chosen = out.chosen[:0]
 	departed := n.mourned(now)
+	if n.cfg.NoGossipToLeft {
+		departed = n.withoutLeft(departed)
+	}
 	if choice := n.policy.ChooseGossip; choice != nil {
 		out.chosen = append(out.chosen, n.choose(choice, n.cfg.GossipNodes, Nobody, departed)...)
 		return
@@ -109,6 +112,11 @@ func (n *Node) mourned(now time.Duration) []departed {
 		return nil
 	}
 	return n.departed[first:]
+}
+
+// withoutLeft are those of some departed that were declared faulty.
+func (n *Node) withoutLeft(all []departed) []departed {
+	return slices.DeleteFunc(slices.Clone(all), func(d departed) bool { return n.table.Lookup(d.id).State == Left })
 }
 
 // ReapOldest reaps who has been gone for longest, with a ReapAfter; Nobody if none has gone.

@@ -78,6 +78,8 @@ type System struct {
 	LargestFirst           bool          `key:"largest_first"`
 	LossyQueue             bool          `key:"lossy_queue" when:"largest_first"`
 	CountDead              bool          `key:"count_dead"`
+	ShortRelay             bool          `key:"short_relay"`
+	NoGossipToLeft         bool          `key:"no_gossip_to_left" when:"gossip_interval"`
 	FallbackDial           time.Duration `key:"fallback_dial" when:"stream_fallback"`
 
 	// StreamTimeout is how long an exchange over a stream may take; one that
