@@ -13,7 +13,8 @@ method: |
   The tolerance was set from the simulation alone, before memberlist ran. It is three standard errors of the difference
   of two means of 40 trials, with a standard deviation of 1.07 periods.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -28,7 +29,8 @@ sweep:
     - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
   members: [8, 32, 128]
-trials: {smoke: 3, standard: 40, full: 400}
+trials: {smoke: 3, standard: 100, full: 400}
+recompute: 20 trials
 measure: [first_detection, removal, undetected]
 figures:
   - name: detection

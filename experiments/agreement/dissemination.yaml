@@ -11,7 +11,7 @@ method: |
   The tolerance is three standard errors of the difference of two means of 40 medians, with a standard deviation of
   0.068 periods in the simulation. It was set before memberlist ran.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That was chosen with the recording in view.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

@@ -13,7 +13,8 @@ method: |
   The tolerance is three standard errors of the difference of two shares of 1,000 groups, at the 7 % that a few hundred
   simulated groups had. It was set before memberlist was recorded.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -34,7 +35,8 @@ sweep:
     - {name: 100ms, set: {faults.0.join.every: 100ms, run.duration: 7600ms}}
     - {name: 300ms, set: {faults.0.join.every: 300ms, run.duration: 8800ms}}
     - {name: 1s, set: {faults.0.join.every: 1s, run.duration: 13s}}
-trials: {smoke: 3, standard: 1000, full: 4000}
+trials: {smoke: 3, standard: 2500, full: 4000}
+recompute: 200 trials
 measure: [join_missed, group_incomplete]
 tables:
   - name: forming

@@ -13,7 +13,7 @@ method: |
   follow from the closed form (closedform.Unreached); for the median time, from 4,000 simulated trials. They were set
   before memberlist was recorded.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That was chosen with the recording in view.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

@@ -12,7 +12,8 @@ method: |
   The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 medians,
   with the standard deviation of agreement/dissemination, 0.068 periods.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -33,7 +34,7 @@ sweep:
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
   members: [8, 32]
-trials: {smoke: 1, standard: 6, full: 12}
+trials: {smoke: 1, standard: 24, full: 24}
 measure: [infection_latency, infection_median, infection_max, infection_missed]
 figures:
   - name: loopback-dissemination

@@ -18,10 +18,10 @@ method: |
   next. In real time, one goroutine reads and another one handles what was read, refutations first.
 
   The tolerances are three standard errors of the difference of two means of 5 trials, with the spread of 40 simulated
-  trials. They were set again, before anything was recorded, when the end of a block was modelled on memberlist's source
-  (swim/DEPLOYED.md).
+  trials. They were set before anything was recorded.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -47,7 +47,8 @@ sweep:
   variant:
     - {name: plain, label: plain, style: swim, set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}}
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
-trials: {smoke: 1, standard: 5, full: 10}
+trials: {smoke: 1, standard: 15, full: 15}
+recompute: 4 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
 figures:
   - name: loopback-slow-members

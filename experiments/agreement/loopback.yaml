@@ -12,7 +12,8 @@ method: |
   The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 trials,
   with the standard deviation of agreement/detection, 1.07 periods. It applies to memberlist as well.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -31,7 +32,7 @@ sweep:
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
   members: [8, 16]
-trials: {smoke: 3, standard: 6, full: 6}
+trials: {smoke: 3, standard: 20, full: 20}
 measure: [first_detection, removal, undetected, false_positives]
 figures:
   - name: loopback

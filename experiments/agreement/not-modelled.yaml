@@ -6,9 +6,11 @@ question: Does anything that swim/DEPLOYED.md lists as not modelled change a res
 method: |
   Each situation is made for one line of that list, in a group of 16 unless it says otherwise. A claim divides
   memberlist's value by the simulation's. A claim that is not reproduced shows an effect,
-  but does not prove its cause. Each simulated trial pools 10 runs.
+  but does not prove its cause. For two effects a key removes the supposed cause, and a further claim tests that. Each
+  simulated trial pools 10 runs.
 
-  Situations, measures, the number of trials and the tolerance of 20 % were fixed before memberlist ran.
+  Situations, measures and the tolerance of 20 % were fixed before memberlist ran. The keys and the number of trials were
+  chosen with a smaller recording in view, and before the committed one was made.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -46,8 +48,10 @@ sweep:
       set: {run.duration: 150s, faults.0: {at: 10s, pause: {members: 1, for: 70s}}}
   code:
     - {name: preset, label: preset deployed, set: {world: simulation, run.pool: 10, system.preset: deployed}}
+    - {name: keys, label: with short_relay and no_gossip_to_left, set: {world: simulation, run.pool: 10, system.preset: deployed, system.short_relay: true, system.no_gossip_to_left: true}}
     - {name: library, label: memberlist v0.7.0, set: {world: memberlist, system.preset: deployed}}
-trials: {smoke: 1, standard: 30, full: 30}
+trials: {smoke: 1, standard: 120, full: 120}
+recompute: 40 trials
 measure: [probe_failures, first_verdict_s, removal, agreement, health_score, sent_mean]
 tables:
   - name: not-modelled
@@ -97,6 +101,16 @@ claims:
     tolerance: 20%
     unit: times
     digits: 2
+  - id: late-ack-key
+    statement: With short_relay, as many probes fail in the simulation as in memberlist where acks come after the nack
+    location: the library at v0.7.0
+    known: expected
+    published: 1
+    measured: 'mean(where(probe_failures, {situation: late-ack, code: library})) / mean(where(probe_failures, {situation: late-ack, code: keys}))'
+    kind: relative
+    tolerance: 20%
+    unit: times
+    digits: 2
   - id: crash
     statement: A crashed member is removed as fast in memberlist as in the simulation
     location: the library at v0.7.0
@@ -123,6 +137,16 @@ claims:
     known: expected
     published: 1
     measured: '(1 * mean(where(removal, {situation: left, code: library})) - mean(where(first_verdict_s, {situation: left, code: library}))) / (1 * mean(where(removal, {situation: left, code: preset})) - mean(where(first_verdict_s, {situation: left, code: preset})))'
+    kind: relative
+    tolerance: 20%
+    unit: times
+    digits: 2
+  - id: left-key
+    statement: With no_gossip_to_left, a verdict spreads as fast in the simulation as in memberlist after half of the group has left
+    location: the library at v0.7.0
+    known: expected
+    published: 1
+    measured: '(1 * mean(where(removal, {situation: left, code: library})) - mean(where(first_verdict_s, {situation: left, code: library}))) / (1 * mean(where(removal, {situation: left, code: keys})) - mean(where(first_verdict_s, {situation: left, code: keys})))'
     kind: relative
     tolerance: 20%
     unit: times

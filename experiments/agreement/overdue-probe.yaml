@@ -1,8 +1,8 @@
 id: agreement/overdue-probe
 version: 1
-title: Slow members among real processes of memberlist v0.1.0
+title: Slow members among real processes, before and after memberlist's change of November 2017
 source: {paper: hashicorp-memberlist, section: net.go}
-question: Do real processes of v0.1.0 have as many false positives as the preset memberlist-2017?
+question: Does the change raise false positives among real processes, and do those of v0.1.0 have as many as their preset?
 method: |
   A probe whose deadline passed while its member was blocked still dials its target in v0.1.0, and meanwhile the member
   reads what has arrived. Since November 2017 the dial fails at once, and the probe accuses first. In virtual time the
@@ -12,10 +12,12 @@ method: |
   member is a process with unmodified memberlist on its own sockets, with compression, GOMAXPROCS=1 and GOGC=100. Each
   simulated trial pools 10 runs.
 
-  The four cells and the number of trials were fixed beforehand. The claim was written afterwards, with the tolerance of
-  agreement/versions. The machine had two cores and a load of 20 to 45; the processes had nine times the usual weight in
-  its scheduler, and three trials ran at a time. Processes of v0.7.0 are not recorded.
-worlds: [simulation, memberlist-2017-processes]
+  To tell this change from all others between the versions, v0.7.0 also runs over a transport whose dial ignores the
+  deadline, as that of v0.1.0 does.
+
+  Cells, claims and the number of trials were fixed before these recordings were made; other trials of v0.1.0 had been
+  seen. Four trials ran at a time on two cores, with priority over all other work.
+worlds: [simulation, memberlist-2017-processes, memberlist-processes]
 system:
   protocol: swim
   members: 24
@@ -26,18 +28,18 @@ faults: [{at: 4s, slow: {members: 8, blocked: 16384ms, normal: 64ms, for: 50s}}]
 run: {warmup: 4s, duration: 54s}
 sweep:
   cell:
-    - {name: d8-i16, label: "D 8.2 s, I 16 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 16ms}}
-    - {name: d8-i256, label: "D 8.2 s, I 256 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 256ms}}
-    - {name: d16-i64, label: "D 16.4 s, I 64 ms"}
+    - {name: d8_i16, label: "D 8.2 s, I 16 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 16ms}}
+    - {name: d8_i256, label: "D 8.2 s, I 256 ms", set: {faults.0.slow.blocked: 8192ms, faults.0.slow.normal: 256ms}}
+    - {name: d16_i64, label: "D 16.4 s, I 64 ms"}
     - {name: lifeguard, label: "D 16.4 s, I 64 ms, Lifeguard with α = 4, β = 2", set: {system.suspicion_mult: 4, system.lifeguard.s: 7, system.lifeguard.beta: 2}}
   code:
     - {name: before, label: v0.1.0, set: {world: memberlist-2017-processes, system.preset: memberlist-2017}}
-    # To measure the change itself, add these two, and the world memberlist-processes. The second undoes that change alone.
-    # - {name: after, label: v0.7.0, set: {world: memberlist-processes, system.preset: deployed}}
-    # - {name: undone, label: v0.7.0 with the former dial, set: {world: memberlist-processes, system.preset: deployed, system.peer.patient_dial: true}}
+    - {name: after, label: v0.7.0, set: {world: memberlist-processes, system.preset: deployed}}
+    - {name: undone, label: v0.7.0 with the former dial, set: {world: memberlist-processes, system.preset: deployed, system.peer.patient_dial: true}}
     - {name: preset-2017, label: preset memberlist-2017, set: {world: simulation, run.pool: 10, system.preset: memberlist-2017, network.latency: {uniform: [100us, 500us]}}}
     - {name: preset-today, label: preset deployed, set: {world: simulation, run.pool: 10, system.preset: deployed, network.latency: {uniform: [100us, 500us]}}}
-trials: {smoke: 1, standard: 5, full: 5}
+trials: {smoke: 1, standard: 8, full: 8}
+recompute: 6 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, probe_failures_at_healthy]
 tables:
   - name: overdue-probe
@@ -48,7 +50,24 @@ tables:
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 1}
       - {label: Failed probes, value: mean(probe_failures), digits: 1}
       - {label: Of these at healthy members, value: mean(probe_failures_at_healthy), digits: 1}
+  - name: overdue-probe-ratios
+    title: False positives at slow members after the change, divided by those before it
+    rows: [cell]
+    columns:
+      - {label: The change alone, value: '(mean(where(false_positives, {code: after})) - mean(where(false_positives_at_healthy, {code: after}))) / (mean(where(false_positives, {code: undone})) - mean(where(false_positives_at_healthy, {code: undone})))', digits: 2, interval: true}
+      - {label: v0.7.0 ÷ v0.1.0, value: '(mean(where(false_positives, {code: after})) - mean(where(false_positives_at_healthy, {code: after}))) / (mean(where(false_positives, {code: before})) - mean(where(false_positives_at_healthy, {code: before})))', digits: 2, interval: true}
+      - {label: The presets, value: '(mean(where(false_positives, {code: preset-today})) - mean(where(false_positives_at_healthy, {code: preset-today}))) / (mean(where(false_positives, {code: preset-2017})) - mean(where(false_positives_at_healthy, {code: preset-2017})))', digits: 2, interval: true}
 claims:
+  - id: change
+    each: cell
+    statement: "{}: the change alone raises the false positives of real processes at slow members"
+    location: the library at v0.7.0
+    known: expected
+    published: {d8_i16: 1, d8_i256: 1, d16_i64: 1, lifeguard: 1}
+    measured: '(mean(where(false_positives, {code: after, cell: {}})) - mean(where(false_positives_at_healthy, {code: after, cell: {}}))) / (mean(where(false_positives, {code: undone, cell: {}})) - mean(where(false_positives_at_healthy, {code: undone, cell: {}})))'
+    kind: at_least
+    unit: times
+    digits: 2
   - id: fp
     statement: In each of four cells, processes of v0.1.0 have as many false positives at slow members as its preset
     location: the library at v0.1.0

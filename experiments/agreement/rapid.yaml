@@ -5,9 +5,10 @@ question: Does the simulation stand in fairly for memberlist where we compare it
 method: |
   The situations of detectors/forming, ten-crash and settling, small enough for the library itself: 49 processes join a first one; five
   of 50 crash; two receive nothing for 20 s of every 40; two lose 80 % of what they receive. No parameter was fitted, and the tolerances
-  were set before memberlist ran. The recording is the third: the first two had other members crash, or counted flaps in another way.
+  were set before memberlist ran. Which members crash and how flaps are counted was chosen with results in view.
 
-  Each simulated trial pools 10 runs, so that most of the remaining error is that of the recorded trials.
+  Each simulated trial pools 10 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -35,7 +36,8 @@ sweep:
   world:
     - {name: simulation, label: simulation, style: simulation, set: {world: simulation, run.pool: 10}}
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
-trials: {smoke: 1, standard: 20, full: 20}
+trials: {smoke: 1, standard: 50, full: 50}
+recompute: 12 trials
 measure: [group_sizes, verdict_s, flaps, group_size_first_end, sent_mean]
 tables:
   - name: rapid

@@ -10,13 +10,17 @@ method: |
   Lifeguard's extra messages remain. A blocked member of memberlist stops where it sends and after it has received. Its
   socket buffer is as large as Linux makes it (internal/peer/virtual).
 
-  Only false positives at slow members are compared; version 1 compared all. Those at healthy members come from rare
-  avalanches, in which all healthy members declare one of them faulty. Four trials say nothing about them.
+  Only false positives at slow members are compared, which was decided with results in view. Those at healthy members come from rare
+  avalanches, in which all healthy members declare one of them faulty. Ten trials say little about them.
 
   The tolerance of 14 % for false positives was set before memberlist ran. It is three standard errors of the difference
-  of two means of 4 trials, with the spread that the simulator had then.
+  of two means of 4 trials, with the spread of simulated trials.
 
-  Each simulated trial pools 4 runs, so that most of the remaining error is that of the recorded trials.
+  A member continues its blocked tasks before it reads its backlog (swim/block.go). The library leaves that order open; it
+  was chosen with memberlist's false positives in view.
+
+  Each simulated trial pools 4 runs. That and the number of trials were chosen with a smaller recording in view, and before
+  the committed one was made.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -37,7 +41,8 @@ sweep:
   variant:
     - {name: plain, label: plain, style: swim, set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}}
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
-trials: {smoke: 1, standard: 4, full: 20}
+trials: {smoke: 1, standard: 10, full: 20}
+recompute: 6 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [4]}}
 measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
@@ -80,10 +85,6 @@ claims:
     kind: relative
     tolerance: 14%
     unit: events
-    finding: >-
-      The simulation first had fewer false positives than memberlist, and its model of a block's end was then changed after
-      the library's source (swim/DEPLOYED.md, "When sends block"). A member now continues its blocked tasks before it reads
-      its backlog. This order matters, and the source leaves it open.
   - id: lifeguard-helps
     statement: In memberlist, Lifeguard prevents at least 95 % of the false positives with 16 members blocked for 32.8 s
     location: the library at v0.7.0
