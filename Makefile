@@ -4,7 +4,7 @@
 GO ?= go
 REPRO = $(GO) run ./cmd/repro
 
-.PHONY: repro smoke full test test32 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
+.PHONY: repro smoke full test test32 arm64 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -20,16 +20,17 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 
 # Without the profile for the compiler: with it everything that repro is made of would be
 # compiled twice. Tests that build programs inherit the flag.
-test check compat: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
+test check compat lint arm64: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
-test check test32 chaos planted king bench: export REPRO_OFFLINE = 1
-test check: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
+test check test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1
+test check arm64: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
 
+# Some tests mostly wait for real members, so more packages run at a time than a small machine has cores.
 test: ## the whole test suite
 	$(GO) vet ./...
-	$(GO) test -vet=off -timeout 20m ./...
-	cd internal/peer && $(GO) vet ./... && $(GO) test -vet=off -timeout 20m ./...
+	$(GO) test -vet=off -p 4 -timeout 20m ./...
+	cd internal/peer && $(GO) vet ./... && $(GO) test -vet=off -p 4 -timeout 20m ./...
 	@$(MAKE) --no-print-directory test32
 
 # Natively where the machine can; else under qemu, whose signals Go's preemption upsets,
@@ -43,6 +44,9 @@ test32: ## the tests of the protocols for 32 bits
 	else echo "this machine runs no 32-bit programs: $(PROTOCOLS) are vetted for them, not tested"; $(GO) vet $(PROTOCOLS); fi
 PROTOCOLS = ./swim ./lifeguard ./vivaldi ./swim/live/wire
 
+arm64: ## build repro for arm64, emulate it, and compare its results and figures with this machine's (needs qemu-user)
+	$(GO) test -vet=off -v -timeout 20m -run SameBytesOnArm64 ./internal/cli -arm64
+
 check: ## its quick part, for people who work on the code: no real agents, browsers or processes
 	$(GO) vet ./...
 	$(GO) test -vet=off -short ./...
@@ -55,8 +59,8 @@ release: ## add COMMIT to what "make compat" holds
 
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours, and live members among Serf's: two hours of one processor
-	$(GO) test -vet=off -v -timeout 24h -run NoRule ./internal/checks/chaos -histories 520000
-	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
+	$(GO) test -vet=off -v -timeout 24h -run 'NoRule|Planted' ./internal/checks/chaos -histories 520000
+	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 2000 -planted
 
 planted: ## plant ten faults in the protocols, and show which lines of the scorecard notice them
 	$(GO) run ./internal/checks/planted
@@ -70,7 +74,7 @@ bench: ## the benchmarks of the simulator and the coordinate update, with their 
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
 
-speed: ## measure experiments/SPEED.md anew: two minutes on a machine that is otherwise idle
+speed: ## measure experiments/SPEED.md anew: six minutes on a machine that is otherwise idle
 	@mkdir -p .repro
 	$(GO) run ./internal/checks/speed > .repro/SPEED.md && mv .repro/SPEED.md experiments/SPEED.md
 

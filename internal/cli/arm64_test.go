@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"flag"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -12,14 +13,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+var arm64 = flag.Bool("arm64", false, "compare the bytes of repro for arm64 with those of this machine")
+
 // On arm64, which is every new Mac, the same results, figures and tables come out to the byte.
 // The experiments have a simulated group, coordinates, matrices, a search for minima and turned text. Without the
 // rules of internal/trial/portable each of them differs in last digits.
 func TestTheSameBytesOnArm64(t *testing.T) {
 	qemu, err := exec.LookPath("qemu-aarch64")
 	switch {
-	case testing.Short():
-		t.Skip("builds repro for arm64 and emulates it")
+	case !*arm64:
+		t.Skip("compiles all of repro for arm64 and emulates it; make arm64 does")
 	case err != nil || runtime.GOARCH != "amd64":
 		t.Skip("no amd64 with qemu-aarch64 here: the bytes are not compared with those of arm64")
 	}

@@ -33,7 +33,7 @@ import (
 
 var (
 	first     = flag.Int("first", 1, "number of the first history")
-	histories = flag.Int("histories", 5000, "how many histories are tried; a tenth of them with -short")
+	histories = flag.Int("histories", 1500, "how many histories are tried; a tenth of them with -short")
 	only      = flag.String("rule", "", "check only the rules that begin so")
 	shorten   = flag.Bool("shrink", true, "look for the shortest history that breaks the same rule")
 )

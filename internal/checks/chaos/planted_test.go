@@ -78,6 +78,15 @@ var planted = []struct{ fault, file, sound, faulty, rule string }{
 		"time passes: nobody sends without end"},
 }
 
+// rare are the faults that take thousands of histories to find.
+var rare = map[string]bool{
+	"the queue loses a refutation, as memberlist's does":     true,
+	"a member whose contact has gone joins for ever":         true,
+	"a member gives up its contact when another welcomes it": true,
+}
+
+const mostSearched = 20000
+
 // The faults are all built into one copy of the protocol, each with a switch: so the test
 // compiles once and not a dozen times.
 func TestPlantedFaultsAreFound(t *testing.T) {
@@ -87,8 +96,11 @@ func TestPlantedFaultsAreFound(t *testing.T) {
 	program := buildPlanted(t)
 	for _, p := range planted {
 		t.Run(p.fault, func(t *testing.T) {
+			if rare[p.fault] && *histories < mostSearched {
+				t.Skip("it takes thousands of histories; make chaos looks for it")
+			}
 			t.Parallel()
-			test := exec.Command(program, "-test.run", "^TestNoRuleIsBroken$", "-shrink=false", "-histories", "20000", "-rule", p.rule)
+			test := exec.Command(program, "-test.run", "^TestNoRuleIsBroken$", "-shrink=false", "-histories", fmt.Sprint(mostSearched), "-rule", p.rule)
 			test.Env = append(os.Environ(), "PLANTED="+p.fault)
 			said, err := test.CombinedOutput()
 			require.Error(t, err, "%s", said)
