@@ -231,6 +231,7 @@ func (m *Member) Leave(ctx context.Context) error {
 	if wait := m.sayLeaving(); wait != nil {
 		select {
 		case <-wait:
+			m.letIntentSpread(ctx)
 		case <-ctx.Done():
 		case <-m.closed.Done():
 			return net.ErrClosed
@@ -251,6 +252,23 @@ func (m *Member) Leave(ctx context.Context) error {
 		return fmt.Errorf("live: leaving: the word is not yet out: %w", ctx.Err())
 	case <-m.closed.Done():
 		return net.ErrClosed
+	}
+}
+
+// intentLead is by how many rounds of gossip the intent to leave runs ahead of the leave.
+const intentLead = 3
+
+// letIntentSpread waits while others pass the intent on: an agent that hears of the leave first
+// reports a failure. It takes at most half of the time that ctx has left.
+func (m *Member) letIntentSpread(ctx context.Context) {
+	lead := intentLead * m.cfg.Protocol.GossipInterval
+	if end, has := ctx.Deadline(); has {
+		lead = min(lead, time.Until(end)/2)
+	}
+	select {
+	case <-time.After(lead):
+	case <-ctx.Done():
+	case <-m.closed.Done():
 	}
 }
 

@@ -67,6 +67,21 @@ func TestKnownCasesDoNoHarm(t *testing.T) {
 	}
 }
 
+// An agent that hears of a leave before Serf's intent reports a failure, and runs its handlers for one.
+// Gossip may miss an agent, so a few are allowed; without a lead for the intent, half of the runs have one.
+func TestALeaveIsSeldomTakenForAFailure(t *testing.T) {
+	h := history{long: make([]bool, 6), steps: []step{{does: tags, then: 5 * second}, {does: guestLeaves}}}
+	for _, g := range []guest{fullMember, visitor} {
+		failed := 0
+		for range 20 {
+			if play(t, h, g).guestFailed {
+				failed++
+			}
+		}
+		assert.LessOrEqual(t, failed, 5, "of 20 leaves of guest %s", g)
+	}
+}
+
 func TestGentleHistoriesDoNoHarm(t *testing.T) {
 	n := *gentle
 	if testing.Short() {
@@ -89,14 +104,22 @@ func TestRatesOfHarmAreNoHigherWithOurs(t *testing.T) {
 		harmed, onlyTheirs int
 		onlyOurs           []uint64
 	}
+	leaves, failures := 0, map[guest]int{}
 	tallies := map[guest]*[numHarms]tally{theirs: {}, fullMember: {}, visitor: {}}
 	for s := *first; s < *first+uint64(*histories); s++ {
 		h := historyOf(s)
 		control := play(t, h, theirs)
+		endsWithLeave := !h.plain && h.steps[len(h.steps)-1].does == guestLeaves
+		if endsWithLeave {
+			leaves++
+		}
 		for g, all := range tallies {
 			o := control
 			if g != theirs {
 				o = play(t, h, g)
+			}
+			if endsWithLeave && o.guestFailed {
+				failures[g]++
 			}
 			for kind := range all {
 				x, ours, theirs := &all[kind], o.harms[kind] > 0, control.harms[kind] > 0
@@ -111,6 +134,7 @@ func TestRatesOfHarmAreNoHigherWithOurs(t *testing.T) {
 			}
 		}
 	}
+	t.Logf("the guest was reported as failed in %v of %d histories in which it leaves Serf's agents", failures, leaves)
 	for kind, name := range harmNames {
 		t.Logf("%s: %d of %d histories with theirs", name, tallies[theirs][kind].harmed, *histories)
 		for _, g := range []guest{fullMember, visitor} {

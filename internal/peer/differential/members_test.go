@@ -97,6 +97,9 @@ func (r *run) serfEvent(at string, e serf.Event) {
 			if e.Type == serf.EventMemberFailed || e.Type == serf.EventMemberLeave {
 				r.verdict(at, m.Name)
 			}
+			if e.Type == serf.EventMemberFailed && m.Name == guestName {
+				r.change(func() { r.guestFailed = true })
+			}
 		}
 	}
 }

@@ -41,8 +41,9 @@ var harmNames = [numHarms]string{"false verdicts", "conflicts", "lost events", "
 
 // outcome is the harm of one run, and its story.
 type outcome struct {
-	harms [numHarms]int
-	story []string
+	harms       [numHarms]int
+	story       []string
+	guestFailed bool // an agent of Serf has reported the guest as failed
 }
 
 func (o outcome) isHarmless() bool { return o.harms == [numHarms]int{} }
@@ -281,6 +282,6 @@ func (r *run) judge() (o outcome) {
 	if r.visiting != nil {
 		r.note("the guest lists %v", r.visiting.view())
 	}
-	r.change(func() { o = outcome{r.harms, slices.Clone(r.story)} })
+	r.change(func() { o = outcome{r.harms, slices.Clone(r.story), r.guestFailed} })
 	return o
 }
