@@ -18,7 +18,8 @@ type burst struct {
 func atOnce(all []*accusation) (largest burst) {
 	recent := map[string][]*accusation{} // by accuser, each accused once
 	for _, a := range all {
-		if a.by == somebody || a.others || a.outcome == restarted {
+		// A denial shows who passed an accusation on, and not that the accuser got no answer.
+		if a.by == somebody || a.others || a.outcome == restarted || a.observer == a.of {
 			continue
 		}
 		window := slices.DeleteFunc(recent[a.by], func(b *accusation) bool {

@@ -14,6 +14,7 @@ const lead = 4
 type record struct {
 	by, of      map[string]int // by the other member
 	first, last time.Time
+	accusing    [2]time.Time // its first and its last accusation of another
 	// accusals and denials are when it accused and when it was accused, as its own log has them.
 	accusals, denials []time.Time
 }
@@ -74,6 +75,10 @@ func (g *graph) vet(worst []suspect, all []*accusation) []suspect {
 			}
 			records[name].last = a.at
 		}
+		if len(records[a.by].by) == 0 {
+			records[a.by].accusing[0] = a.at
+		}
+		records[a.by].accusing[1] = a.at
 		records[a.by].by[a.of]++
 		records[a.of].of[a.by]++
 		if a.observer == a.by {
@@ -89,6 +94,9 @@ func (g *graph) vet(worst []suspect, all []*accusation) []suspect {
 		r := records[s.name]
 		if !g.tells[s.name] && !g.allTell && len(r.by) == 0 {
 			return r.last.Sub(r.first) <= inFlight/2 // a single restart looks the same
+		}
+		if !g.tells[s.name] && !g.allTell && missed[s.name] == 0 && r.accusing[1].Sub(r.accusing[0]) <= settling {
+			return true // whoever meets the other side when a cut ends passes on all its verdicts at once, in its own name
 		}
 		// Across a cut in the network, those at the other end are missed by others, too.
 		balance := 0

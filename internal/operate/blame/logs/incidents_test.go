@@ -227,7 +227,7 @@ func report(files map[string]string) (blame.Report, error) {
 }
 
 // The shares of right, undecided and wrong verdicts, from logs in a random form and order. A refusal is undecided.
-// swim/live/BLAME.md has those of -first 100000 -incidents 1000 -v.
+// swim/live/BLAME.md has those of -first 300000 -incidents 1000 -v.
 func TestVerdictsOnSimulatedIncidents(t *testing.T) {
 	parts := []string{"all logs", "half of them", "one log"}
 	grades := map[[3]string]int{}
@@ -265,6 +265,17 @@ func TestVerdictsOnSimulatedIncidents(t *testing.T) {
 		assert.LessOrEqual(t, 100*grades[[3]string{part, "all", "wrong"}], *incidents, "wrong verdicts with %s", part)
 	}
 	assert.GreaterOrEqual(t, 100*grades[[3]string{parts[0], "all", "right"}], 85**incidents, "right verdicts with all logs")
+}
+
+// When a cut ends, a healthy member may pass on the other side's verdicts in its own name.
+func TestWhoEndsACutIsNoCulprit(t *testing.T) {
+	for _, seed := range []int{100007, 100097, 100777} {
+		in := simulate(t, seed)
+		writers := in.writers()
+		r, err := report(forms[0].files(in.logsOf(writers[:(len(writers)+1)/2]...)))
+		require.NoError(t, err)
+		assert.NotEqual(t, "wrong", in.grade(r), "seed %d: %s", seed, r.Verdict)
+	}
 }
 
 // An incident gets the same verdict in every form and order, across New Year, and with a member in another
