@@ -19,7 +19,7 @@ import (
 func TestTheTutorialWorks(t *testing.T) {
 	w := newWalk(t)
 	w.command("go build -C '"+w.checkout+"' -ldflags=-s -o '"+w.bin+"/' ./cmd/repro", 0)
-	for _, b := range blocksOf(read(t, "experiments/EXTENDING.md")) {
+	for _, b := range blocksOf(read(t, tutorial)) {
 		if b.language == "console" {
 			w.run(b)
 			continue
@@ -27,6 +27,10 @@ func TestTheTutorialWorks(t *testing.T) {
 		require.NotEmpty(t, b.path, "EXTENDING.md, line %d: a block of %s without a path; want one, or commands", b.line, b.language)
 		require.NoError(t, os.WriteFile(filepath.Join(w.dir, b.path), []byte(strings.Join(b.lines, "\n")+"\n"), 0o644))
 	}
+
+	checked, problems := readResults(t, filepath.Join(w.dir, "paper", "values.json")).checkPage(tutorial, read(t, tutorial))
+	assert.Positive(t, checked)
+	assert.Empty(t, problems)
 
 	w.dir = t.TempDir() // and the workspace without Go, as init writes it
 	w.run(block{lines: []string{"$ repro init plain", "$ cd plain", "$ repro all", "plain/accused: 60 trials to run", "$ repro verify", "different: 0", "$ make"}})
