@@ -85,6 +85,11 @@ tables:
       - {label: Displacement, unit: ms, value: mean(displacement_ms), digits: 1}
       - {label: Honest samples refused, value: mean(refused_honest), digits: 3}
       - {label: Lies refused, value: mean(refused_lies), digits: 2}
+values:
+  - {id: lies-refused, value: 'mean(where(refused_lies, {dataset: synthetic-internet, guards: outlier, share: 0.2}))'}
+  - {id: harm-outlier, value: 'mean(by(where(honest_error, {dataset: synthetic-internet, guards: outlier, share: [0.2, 0.3]}), "share")) / mean(where(honest_error, {dataset: synthetic-internet, guards: outlier, share: 0}))'}
+  - {id: harm-guarded, value: 'mean(by(where(honest_error, {dataset: synthetic-internet, guards: all, share: [0.3, 0.5]}), "share")) / mean(where(honest_error, {dataset: synthetic-internet, guards: all, share: 0}))'}
+  - {id: harm-serf, value: 'mean(where(honest_error, {dataset: synthetic-internet, guards: serf, share: 0.05})) / mean(where(honest_error, {dataset: synthetic-internet, guards: serf, share: 0}))'}
 claims:
   - id: harm-synthetic
     statement: Without guards, 5 % liars at least double the error of honest hosts, on the synthetic Internet

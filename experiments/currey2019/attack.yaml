@@ -48,6 +48,8 @@ tables:
       - {label: A load balancer lists at the end, value: 'mean(at(group_size_first, 69))', unit: of 24, digits: 1}
 values:
   - {id: by-healthy, value: '100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))', unit: '% of accusations', digits: 1}
+  - {id: with-lifeguard, value: 'mean(where(false_positives, {lifeguard: all}))', unit: events}
+  - {id: listed, value: '[mean(at(where(group_size_first, {lifeguard: none}), 69)), mean(at(where(group_size_first, {lifeguard: all}), 69))]', unit: members}
 claims:
   - id: interior
     statement: Healthy servers behind the edge are declared failed

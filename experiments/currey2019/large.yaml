@@ -27,6 +27,8 @@ tables:
       - {label: Joining member known to all, value: mean(join_complete), unit: s, digits: 1}
       - {label: Crashed member removed by all, value: mean(removal), unit: periods, digits: 1}
       - {label: False positives, value: mean(false_positives), unit: a trial, digits: 0}
+values:
+  - {id: removal, value: 'mean(removal)', unit: periods}
 claims:
   - id: converges
     statement: In a group of 10,000 or more, every member lists the joining member and removes the crashed one

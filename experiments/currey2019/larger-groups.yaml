@@ -28,6 +28,8 @@ tables:
       - {label: None slow, value: 'mean(where(first_detection, {slow: none}))', unit: periods, digits: 2, interval: true}
       - {label: Three slow, value: 'mean(where(first_detection, {slow: three}))', unit: periods, digits: 2, interval: true}
       - {label: Later by, value: '100 * (mean(where(first_detection, {slow: three})) / mean(where(first_detection, {slow: none})) - 1)', unit: '%', digits: 0, interval: true}
+values:
+  - {id: later, value: '100 * (mean(by(where(first_detection, {slow: three}), "members")) / mean(by(where(first_detection, {slow: none}), "members")) - 1)', unit: "%"}
 claims:
   - id: gets-better
     statement: Three slow members delay detection less in a group of 40 than in one of 10

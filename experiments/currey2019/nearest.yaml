@@ -72,6 +72,7 @@ tables:
 values:
   - {id: regret-of-16, value: 'mean(where(regret_ms, {dataset: synthetic-internet, services: 16}))', unit: ms, digits: 1}
   - {id: regret-of-16-random, value: 'mean(where(regret_random_ms, {dataset: synthetic-internet, services: 16}))', unit: ms, digits: 1}
+  - {id: regret-of-16-cities, value: 'mean(where(regret_ms, {dataset: wondernetwork242, services: 16}))', unit: ms}
 claims:
   - id: saves-synthetic
     statement: >-
@@ -130,5 +131,6 @@ claims:
     expect: "0.5"
     digits: 2
     finding: >-
-      Coordinates find the nearest of 16 cities in about half of the requests. The two nearest cities are often almost equally
+      Coordinates find the nearest of 16 cities in 50 % of the requests. The two nearest cities are often almost equally
       far, so a wrong choice adds little latency.
+    # results: currey2019/nearest.half-right-wondernetwork%

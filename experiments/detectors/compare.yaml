@@ -70,6 +70,13 @@ tables:
           ** (mean(where(first_verdict_s, {situation: loss})) / 110), 0.1, mean(where(first_verdict_s, {situation: loss})))
         digits: 0
         interval: true
+values:
+  - {id: sent, value: 'mean(by(where(sent_mean, {situation: crash}), "detector"))', unit: messages/s}
+  - {id: first-verdict, value: 'mean(by(where(first_verdict_s, {situation: crash}), "detector"))', unit: s}
+  - {id: overloaded, value: 'mean(by(where(false_positives, {situation: overload}), "detector"))', unit: a trial}
+  - {id: lossy, value: 'mean(by(where(false_positives, {situation: loss}), "detector"))', unit: a trial}
+  - {id: load-swim, value: 'mean(where(sent_mean, {situation: loss, detector: swim})) / optimal_load(1 - (mean(where(standing_end, {situation: loss, detector: swim})) / 31) ** (mean(where(first_verdict_s, {situation: loss, detector: swim})) / 110), 0.1, mean(where(first_verdict_s, {situation: loss, detector: swim})))', unit: times the optimum}
+  - {id: load-heartbeat, value: 'mean(where(sent_mean, {situation: loss, detector: heartbeat})) / optimal_load(1 - (mean(where(standing_end, {situation: loss, detector: heartbeat})) / 31) ** (mean(where(first_verdict_s, {situation: loss, detector: heartbeat})) / 110), 0.1, mean(where(first_verdict_s, {situation: loss, detector: heartbeat})))', unit: times the optimum}
 claims:
   - id: heartbeats-square
     statement: With heartbeats to all, each member sends n − 1 messages a period, so that all together send about n²

@@ -32,6 +32,8 @@ figures:
     show: [interval]
     x_axis: {label: Neighbours that die together, unit: members, min: 0, max: 9}
     y_axis: {label: Never noticed, unit: members, min: 0}
+values:
+  - {id: unnoticed-of-8, value: 'mean(by(where(undetected, {members: 8, detector: [ring, tree]}), "detector"))', unit: members}
 claims:
   - id: random-monitors
     statement: Even monitors that were chosen at random sometimes die with the rack of the member that they watch; SWIM misses no death

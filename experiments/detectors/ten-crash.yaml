@@ -41,6 +41,8 @@ tables:
       - {label: "Sent, 99 %", value: 'mean(sent_bytes_p99) / 1000', unit: KB/s, digits: 2}
       - {label: "Received, most", value: 'mean(received_bytes_max) / 1000', unit: KB/s, digits: 2}
       - {label: "Sent, most", value: 'mean(sent_bytes_max) / 1000', unit: KB/s, digits: 2}
+values:
+  - {id: sooner, value: 'mean(where(verdict_s, {detector: memberlist})) - mean(where(verdict_s, {detector: rapid}))', unit: s}
 claims:
   - id: later
     statement: Rapid removes crashed members some 10 s later than memberlist
@@ -53,7 +55,7 @@ claims:
     digits: 1
     finding: >-
       Here Rapid is sooner. Its observers alert after four lost probes, as the paper says. The published program waits for ten,
-      which explains 6 of the 19 s between the two results.
+      which takes 6 s longer and so explains only a part of the difference.
     repetitions: 1
     reading_error: 2
   - id: memberlist-mean
@@ -77,8 +79,8 @@ claims:
     unit: KB/s
     digits: 2
     finding: >-
-      It depends on how long the members' names are, which the paper does not say. Here they have 8 bytes. Names of 36 bytes
-      make it 10 KB/s.
+      It depends on how long the members' names are, which the paper does not say. Here they have 8 bytes. Longer names
+      raise it.
   - id: memberlist-max
     statement: "memberlist: received and sent by a process in a second, maximum"
     location: table 2

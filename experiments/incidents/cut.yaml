@@ -28,6 +28,9 @@ tables:
       - {label: Whole again, value: 100 * count(agreement) / count(group_size_end), unit: "% of cuts", digits: 0}
       - {label: After (median), value: median(agreement), unit: s, digits: 1}
       - {label: Longest, value: max(agreement), unit: s, digits: 1}
+values:
+  - {id: longest-serf, value: 'max(by(where(agreement, {program: serf}), "members"))', unit: s}
+  - {id: longest-alertmanager, value: 'max(by(where(agreement, {program: alertmanager}), "members"))', unit: s}
 claims:
   - id: serf
     statement: With Serf's constants, eight members are whole again within 26 s of a cut of a minute, on average

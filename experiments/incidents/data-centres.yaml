@@ -26,3 +26,6 @@ tables:
       - {label: Somebody was declared failed, value: 100 * fraction(flaps > 0), unit: "% of cuts", digits: 0}
       - {label: Whole again after (median), value: median(agreement), unit: s, digits: 0}
       - {label: 19 of 20 within, value: "quantile(agreement, 0.95)", unit: s, digits: 0}
+values:
+  - {id: noticed-lan, value: '100 * fraction(where(flaps, {preset: lan, for: 20s}) > 0)', unit: "%"}
+  - {id: noticed-wan, value: '100 * fraction(by(where(flaps, {preset: wan, for: [20s, 60s]}) > 0, "for"))', unit: "%"}

@@ -27,3 +27,7 @@ tables:
       - {label: Half know of the crash after, value: median(verdict_s), unit: s, digits: 0}
       - {label: All know after, value: median(agreement), unit: s, digits: 0}
       - {label: The busiest sends, value: mean(busiest_messages), unit: messages/s, digits: 1}
+values:
+  - {id: all-know, value: 'median(where(agreement, {firewall: tcp}))', unit: s}
+  - {id: half-know, value: 'median(where(verdict_s, {firewall: tcp}))', unit: s}
+  - {id: busiest, value: '[mean(where(busiest_messages, {firewall: tcp})), mean(where(busiest_messages, {firewall: none}))]', unit: messages/s}

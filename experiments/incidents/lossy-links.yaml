@@ -23,3 +23,5 @@ tables:
       - {label: Failed probes of running members, value: mean(probe_failures), digits: 1}
       - {label: Probes that only TCP answered, value: mean(stream_acks), digits: 1}
       - {label: Until all have removed the crashed one, value: median(agreement), unit: s, digits: 1}
+values:
+  - {id: flaps, value: 'sum(flaps)'}

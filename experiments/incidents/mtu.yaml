@@ -29,3 +29,5 @@ tables:
     columns:
       - {label: All know all after (median), value: median(agreement), unit: s, digits: 1}
       - {label: Time off lists, value: 100 * mean(off_lists), unit: "%", digits: 2}
+values:
+  - {id: all-know, value: 'median(by(agreement, "packet_bytes"))', unit: s}

@@ -24,3 +24,7 @@ tables:
     columns:
       - {label: Flaps, value: mean(flaps), digits: 0}
       - {label: Verdicts on healthy members, value: mean(false_positives), digits: 1}
+values:
+  - {id: flaps, value: 'mean(by(where(flaps, {lifeguard: on}), "members"))'}
+  - {id: verdicts, value: 'mean(by(where(false_positives, {lifeguard: on}), "members"))'}
+  - {id: verdicts-without, value: 'mean(by(where(false_positives, {lifeguard: off}), "members"))'}

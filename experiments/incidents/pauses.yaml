@@ -27,3 +27,5 @@ tables:
       - {label: Time off lists, value: 100 * mean(off_lists), unit: "%", digits: 1}
       - {label: Refutations, value: mean(refutations), digits: 1}
       - {label: False positives, value: mean(false_positives), digits: 1}
+values:
+  - {id: off-lists, value: '100 * mean(where(off_lists, {cause: garbage}))', unit: "%"}

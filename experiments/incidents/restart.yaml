@@ -25,3 +25,5 @@ tables:
       - {label: Until all have it back (median), value: median(agreement), unit: s, digits: 1}
       - {label: Longest, value: max(agreement), unit: s, digits: 1}
       - {label: Flaps, value: mean(flaps), digits: 2}
+values:
+  - {id: elsewhere, value: '[median(where(agreement, {restart: elsewhere})), max(where(agreement, {restart: elsewhere}))]', unit: s}

@@ -24,3 +24,5 @@ tables:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Time off lists, value: 100 * mean(off_lists), unit: "%", digits: 1}
       - {label: Refutations, value: mean(refutations), digits: 1}
+values:
+  - {id: flaps, value: 'mean(by(where(flaps, {members: [3, 4]}), "members"))', unit: an hour}

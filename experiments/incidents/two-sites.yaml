@@ -25,3 +25,6 @@ tables:
       - {label: Failed probes of running members, value: mean(probe_failures), digits: 1}
       - {label: Until all have removed the crashed one, value: median(agreement), unit: s, digits: 1}
       - {label: Messages of the busiest member, value: mean(busiest_messages), unit: 1/s, digits: 1}
+values:
+  - {id: removed, value: 'median(by(agreement, "preset"))', unit: s}
+  - {id: slower-wan, value: 'median(where(agreement, {preset: wan})) / median(where(agreement, {preset: lan}))'}

@@ -54,6 +54,7 @@ values:
   - {id: at-8, value: '100 * fraction(where(join_missed, {members: 8}) > 0)', unit: "%", digits: 1}
   - {id: at-9, value: '100 * fraction(where(join_missed, {members: 9}) > 0)', unit: "%", digits: 2}
   - {id: at-98, value: '100 * fraction(where(join_missed, {members: 98}) > 0)', unit: "%", digits: 1}
+  - {id: at-99, value: '100 * fraction(where(join_missed, {members: 99}) > 0)', unit: "%"}
 claims:
   - id: eight
     statement: In a group of 9, including the joining member, gossip alone misses a member in 5.6 % of joins

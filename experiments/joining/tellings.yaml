@@ -50,6 +50,8 @@ tables:
       - {label: Members missed, value: mean(join_missed), digits: 3, interval: true}
       - {label: Closed form, value: "update_missed(members + 1, 2, retransmit_limit(members + 1, retransmit_mult), 3)", digits: 3}
       - {label: Messages per member, value: mean(messages_sent) / (members + 1), digits: 1}
+values:
+  - {id: incomplete-9, value: '100 * fraction(by(where(join_missed, {members: 8, retransmit_mult: [2, 4, 6]}) > 0, "retransmit_mult"))', unit: "%"}
 claims:
   - id: two
     statement: With a retransmit multiplier of 2, gossip misses as many members as the closed form predicts, in groups of 9, 33 and 99

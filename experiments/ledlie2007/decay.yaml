@@ -47,6 +47,8 @@ tables:
       - {label: Median error, value: mean(median_sample_error), digits: 3, interval: true}
       - {label: 95th percentile, value: mean(p95_sample_error), digits: 2}
       - {label: Instability, value: mean(instability_ms), unit: ms per slice, digits: 2}
+values:
+  - {id: steadier-by, value: 'mean(where(instability_ms, {contact: gossip, decay: none})) / mean(by(where(instability_ms, {contact: gossip, decay: [of32, of128]}), "decay"))'}
 claims:
   - id: helps-passing
     statement: With samples from passing peers, neighbour decay lowers the median error

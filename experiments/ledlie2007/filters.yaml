@@ -87,7 +87,7 @@ claims:
     kind: absolute
     tolerance: 0.1
     finding: >-
-      The filters reduce the error by about half as much as published, here and in a second implementation of ours. Our stream
+      The filters reduce the error by less than published, here and in a second implementation of ours. Our stream
       comes from home devices with a resolution of 10 ms, the paper's from PlanetLab. Much of the remaining error is
       probably noise of the predicted sample itself (not measured).
   - id: tail

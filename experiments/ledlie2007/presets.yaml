@@ -8,9 +8,9 @@ method: |
   dimensions, filters and refinements. Each host takes four samples per slice, each from one of 32 fixed random
   neighbours, and predicts a sample from application coordinates before it uses it.
 
-  Recommended combines settings that earlier experiments tested one at a time, and this experiment tests the
-  combination. Its outlier filter was added later. Without it (the fourth variant), Serf's preset is more accurate on
-  PlanetLab-490.
+  Recommended combines settings that other experiments test one at a time, and this experiment tests the
+  combination. We chose its outlier filter with these results in view: without it (the fourth variant), Serf's preset is
+  more accurate on PlanetLab-490.
 worlds: [simulation]
 system: {protocol: vivaldi, neighbours: 32}
 network: {dataset: seattle99, frames: 688}
@@ -38,6 +38,8 @@ tables:
       - {label: 95th percentile, value: mean(p95_sample_error), digits: 2}
       - {label: Instability, value: mean(instability_ms), unit: ms per slice, digits: 2, interval: true}
       - {label: Refused, value: 100 * mean(refused), unit: "% of samples", digits: 1}
+values:
+  - {id: movement, value: 'mean(by(where(instability_ms, {preset: recommended}), "stream")) / mean(by(where(instability_ms, {preset: serf}), "stream"))'}
 claims:
   - id: accurate-seattle
     statement: Recommended is at least as accurate as the paper's and Serf's presets, on Seattle-99

@@ -34,6 +34,8 @@ tables:
       - {label: Mean, value: mean(first_detection), digits: 2, interval: true}
       - {label: Maximum, value: max(first_detection), digits: 1}
       - {label: Sent by a member in a period, value: mean(sent_mean), unit: messages, digits: 3}
+values:
+  - {id: mean, value: 'mean(by(first_detection, "members"))', unit: periods}
 claims:
   - id: flat
     statement: The mean time to first detection differs by at most half a period between groups of all sizes

@@ -35,6 +35,9 @@ tables:
       - {label: "The last of all", value: max(removal), unit: periods, digits: 1}
       - {label: Sent by a member in a period, value: mean(sent_mean), unit: messages, digits: 2}
       - {label: Wrong verdicts, value: sum(wrong_verdicts), digits: 0}
+values:
+  - {id: removal, value: 'mean(by(removal, "members"))', unit: periods}
+  - {id: sent, value: 'mean(by(sent_mean, "members"))', unit: messages}
 claims:
   - id: everybody
     statement: The update about a crash reaches every member

@@ -35,6 +35,8 @@ tables:
     columns:
       - {label: Wrong verdicts, value: mean(wrong_verdicts), digits: 0}
       - {label: Refutations, value: mean(refutations), digits: 0}
+values:
+  - {id: wrong, value: 'mean(by(where(wrong_verdicts, {members: 1000}), "suspicion_mult"))', unit: verdicts}
 claims:
   - id: in-time
     statement: With the paper's time-out of 3 ln n periods, nobody declares a paused member faulty, however large the group

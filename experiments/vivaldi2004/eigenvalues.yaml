@@ -47,5 +47,5 @@ claims:
     tolerance: [0, 0.25]
     finding: >-
       Each value of this dataset averages a few pings, so one lost route can make a pair far too long. Each such pair adds
-      two large eigenvalues of opposite sign. If the 6.3 % of pairs with the shortest detours get the time of the detour,
+      two large eigenvalues of opposite sign. If the pairs with the shortest detours get the time of the detour,
       only two large eigenvalues remain.

@@ -53,6 +53,8 @@ tables:
       - {label: Median, value: mean(median_relative_error), digits: 3, interval: true}
       - {label: 95th percentile, value: mean(p95_relative_error), digits: 2, interval: true}
       - {label: Absolute error by host, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1}
+values:
+  - {id: near-tail, value: '1 - mean(where(p95_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: near_half})) / mean(where(p95_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))'}
 claims:
   - id: plateau-planetlab
     statement: 32 neighbours have less than 75 % of the median error of 4, and 128 gain at most 15 % more, on PlanetLab-490
@@ -91,7 +93,8 @@ claims:
     known: expected
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: near_half})) < mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))'
     kind: order
-    finding: Near neighbours lower the error of the worst pairs, which are the short ones, by about 20 %. They raise the median error slightly.
+    finding: Near neighbours lower the error of the worst pairs, which are the short ones, by 17 %. They raise the median error.
+    # results: vivaldi2004/neighbours.near-tail%
 controls:
   - name: frozen
     change: hosts do not move

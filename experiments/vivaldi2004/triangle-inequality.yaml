@@ -41,6 +41,7 @@ tables:
       - {label: By 50 % or more, value: '100 * (1 - mean(at(triangle_ratio_cdf, 1.5)))', unit: "% of triples", digits: 1}
 values:
   - {id: ratio-planetlab, value: 'mean(crossing(where(triangle_ratio_cdf, {dataset: planetlab490}), 0.95))', digits: 2}
+  - {id: all-planetlab, value: '100 * mean(where(triangle_violations, {dataset: planetlab490}))', unit: "% of triples"}
 claims:
   - id: few-planetlab
     statement: About 5 % of triples violate the triangle inequality substantially, on PlanetLab-490
