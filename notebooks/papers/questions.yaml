@@ -54,6 +54,7 @@
   answer: >-
     Members pass updates on with their probes, as people pass on rumours. A few members can be missed: in 5.6 % of the joins
     that make a group of nine. Comparing whole lists now and then repairs this.
+  # results: joining/missed.eight:published
   papers: [demers1987, karp2000, bailey1975, scuttlebutt2008, memberlist]
   run: repro run joining/missed
 - id: agreement
@@ -75,6 +76,7 @@
   answer: >-
     Give each host a place on a map, so that distances are round-trip times. A host needs to measure some 32 others to find its
     place. Among 490 hosts the median error is 8 %.
+  # results: vivaldi2004/neighbours.up-to-32-planetlab[3]%
   papers: [vivaldi2004, gnp2002, meridian2005, king2002, serf]
   run: repro run vivaldi2004/neighbours
 - id: trust-coordinates
@@ -87,8 +89,9 @@
 - id: liars
   question: What if some members lie?
   answer: >-
-    SWIM and Vivaldi believe what they are told. If 5 % of hosts lie about their place, everybody's error is three to five times
+    SWIM and Vivaldi believe what they are told. If 5 % of hosts lie about their place, everybody's error is 3 to 5 times
     as large. Refusing outliers helps, except perhaps against patient liars. Encryption keeps strangers out, not members.
+  # results: attacks2006/disorder.harm-synthetic attacks2006/lure.harm-wondernetwork
   papers: [kaafar2006, zage2007, frogboiling2011, fireflies2006]
   run: repro run attacks2006/...
 - id: running-it
