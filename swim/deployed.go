@@ -76,6 +76,15 @@ func Recommended() Config {
 	return c
 }
 
+// Unhurried is Recommended with a probe that, when it is overdue, lets its member read for 100 ms before
+// it accuses. That spares simulated groups with slow members most false positives
+// (lifeguard2018/recommended-dial), and delays no probe that is on time. Real processes have not confirmed the gain.
+func Unhurried() Config {
+	c := Recommended()
+	c.FallbackDial = 100 * time.Millisecond
+	return c
+}
+
 // Deployed is what HashiCorp's memberlist makes of SWIM in a LAN, without Lifeguard, which is
 // package lifeguard's. SuspicionMult is 4 there since 2017, and was 5 before.
 func Deployed() Config {

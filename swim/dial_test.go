@@ -43,6 +43,24 @@ func TestAnOverdueProbeOf2017AccusesOnlyAfterItsConnection(t *testing.T) {
 	assert.True(t, accuses(out), "the ack came too late to count")
 }
 
+func TestAnUnhurriedProbeWaitsOnlyWhenItIsOverdue(t *testing.T) {
+	cfg := swim.Unhurried()
+	require.NoError(t, cfg.Validate())
+	n, _, out := overdue(t, cfg)
+	n.Tick(5*time.Second+99*time.Millisecond, out)
+	assert.False(t, accuses(out))
+	n.Tick(5*time.Second+100*time.Millisecond, out)
+	assert.True(t, accuses(out))
+
+	rng := rand.New(rand.NewPCG(1, 2))
+	n, out = swim.NewNode(0, &cfg, swim.NewDenseTableOf(0, 8, rng), rng), &swim.Output{}
+	n.Start(0)
+	for n.Deadline() <= cfg.ProtocolPeriod {
+		n.Tick(n.Deadline(), out)
+	}
+	assert.True(t, accuses(out), "a probe that is on time accuses when its period ends")
+}
+
 func TestABusyMemberNoticesItsConnectionLate(t *testing.T) {
 	cfg := swim.Deployed2017()
 	n, _, out := overdue(t, cfg)

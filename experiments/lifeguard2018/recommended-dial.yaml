@@ -6,7 +6,7 @@ question: Would a product gain if an overdue probe waited a moment, as memberlis
 method: |
   16 of 64 members are slow for a minute, with blocks D and gaps I from the paper's grid. Messages cost what they cost in
   lifeguard2018/interval. The wait is a fixed timer, as a product would have it, so the choice of how long the probe of
-  2017 waited plays no part. The grid, the waits and the claim were fixed before any trial ran.
+  2017 waited plays no part. The grid, the waits and the claim were fixed before any trial ran. The preset unhurried has this wait.
 worlds: [simulation]
 system: {protocol: swim, preset: recommended, members: 64, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network: {latency: {uniform: [100us, 500us]}}

@@ -124,6 +124,7 @@ var (
 		"deployed":        off(swim.Deployed(), lifeguard.Deployed()),
 		"memberlist-2017": off(swim.Deployed2017(), lifeguard.Deployed()),
 		"recommended":     off(swim.Recommended(), lifeguard.Paper()),
+		"unhurried":       off(swim.Unhurried(), lifeguard.Paper()),
 		"lan":             profile.LAN(),
 		"wan":             profile.WAN(),
 		"local":           profile.Local(),
