@@ -16,7 +16,7 @@ var (
 	gentle    = flag.Uint64("gentle", 40, "how many gentle histories must do no harm")
 	first     = flag.Uint64("first", 1, "the seed of the first of them")
 	seed      = flag.Uint64("seed", 0, "the history that TestOneHistory shows")
-	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours or visitor")
+	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours, visitor or nobody")
 )
 
 // repeats is how often in a row a run must do harm to fail a test. Agents alone come to harm now and then, when

@@ -22,6 +22,7 @@ const (
 	theirs     guest = "theirs"
 	fullMember guest = "ours"
 	visitor    guest = "visitor"
+	nobody     guest = "nobody" // the group stays by itself
 
 	guestName = "guest"
 )
@@ -128,9 +129,12 @@ func (r *run) startAgent(name string, h host, long bool, tag string) (a agent) {
 
 func (r *run) invite() {
 	h := r.net.listen(netip.AddrPort{})
-	if r.guestAddr = h.Addr(); r.guest == theirs {
+	switch r.guestAddr = h.Addr(); r.guest {
+	case nobody:
+		return
+	case theirs:
 		r.visiting = r.startAgent(guestName, h, false, "")
-	} else {
+	default:
 		r.visiting = r.startOurs(guestName, h)
 		r.started = append(r.started, r.visiting)
 	}
@@ -183,10 +187,11 @@ func (r *run) do(s step) {
 	case sendsEvents:
 		r.sendEvents(l, s.events)
 	case guestLeaves:
-		time.Sleep(100 * time.Millisecond)
-		r.visiting.leave()
-		r.visiting.stop()
-		r.visiting = nil
+		if time.Sleep(100 * time.Millisecond); r.guest != nobody {
+			r.visiting.leave()
+			r.visiting.stop()
+			r.visiting = nil
+		}
 	}
 	time.Sleep(s.then)
 }
@@ -207,7 +212,7 @@ func (r *run) begin(name string, former *life, s step) {
 	if s.does == startsAlone || contact == nil {
 		return
 	}
-	if s.withGuest && l.join(r.guestAddr) == nil {
+	if s.withGuest && r.guest != nobody && l.join(r.guestAddr) == nil {
 		return
 	}
 	if err := l.join(contact.addr); err != nil {
