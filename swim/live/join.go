@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
@@ -183,6 +184,7 @@ func (m *Member) joined() {
 	defer m.mu.Unlock()
 	now := m.now()
 	m.serf.Join()
+	m.tellEach(swim.Alive, now)
 	m.settle(now)
 }
 
@@ -241,6 +243,7 @@ func (m *Member) Leave(ctx context.Context) error {
 	if !m.farewell { // asked again, the core would fall silent before the word is out
 		m.farewell = true
 		now := m.now()
+		m.tellEach(swim.Left, now)
 		m.node.Leave(now, &m.out)
 		m.settle(now)
 	}

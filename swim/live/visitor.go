@@ -50,6 +50,21 @@ func (m *Member) loneMember(list *wire.PushPull) swim.ID {
 	return id
 }
 
+// mostTold is the largest group whose members a visitor tells one by one. Larger ones repeat an update more often.
+const mostTold = 128
+
+// tellEach has a visitor say to each member that it is here, or has left. Its visit may be over before a push/pull
+// reaches whom gossip has missed; that member would not answer its query, or would declare it failed.
+func (m *Member) tellEach(state swim.State, now time.Duration) {
+	if !m.cfg.Visitor || m.node.Stopped() || m.node.GroupSize() > mostTold {
+		return
+	}
+	own := swim.Update{Member: self, Incarnation: m.node.Lookup(self).Incarnation, From: self, State: state}
+	for _, id := range m.some(mostTold) {
+		m.sendDatagram(&swim.Send{To: id, Message: swim.Message{Kind: swim.Gossip, Updates: []swim.Update{own}}}, now)
+	}
+}
+
 // doubts are the members that a visitor suspects by its own probe. They never hear of it and cannot refute, so
 // the visitor pings them every protocol period, and an ack clears them.
 type doubts struct {

@@ -68,6 +68,30 @@ func TestAVisitorClearsItsOwnSuspicionByAPing(t *testing.T) {
 	})
 }
 
+// Gossip takes longer than this, and now and then misses a member.
+func TestEveryMemberHearsOfAShortVisit(t *testing.T) {
+	inWorld(t, 8, nil, func(w *world) {
+		time.Sleep(time.Minute)
+		for range 20 {
+			w.edit = func(c *live.Config) { c.Visitor = true }
+			v := w.start()
+			_, err := v.Join(w.Context(), w.members[0].Addr().String())
+			require.NoError(w, err)
+			time.Sleep(50 * time.Millisecond)
+			for _, m := range w.members[:8] {
+				p, _ := m.Lookup(v.Name())
+				require.True(w, p.State.InGroup(), "%s lists %s", m.Name(), v.Name())
+			}
+			require.NoError(w, v.Leave(w.Context()))
+			time.Sleep(50 * time.Millisecond)
+			for _, m := range w.members[:8] {
+				p, _ := m.Lookup(v.Name())
+				require.False(w, p.State.InGroup(), "%s still lists %s", m.Name(), v.Name())
+			}
+		}
+	})
+}
+
 func TestAVisitorBringsNobodyBack(t *testing.T) {
 	alone := func(c *live.Config) { c.Protocol.ReconnectInterval = 0 }
 	inWorld(t, 3, alone, func(w *world) {

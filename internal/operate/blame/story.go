@@ -80,7 +80,7 @@ func (a *accusation) end() time.Time {
 func (e Event) tell() string {
 	switch e.Kind {
 	case Accused:
-		return fmt.Sprintf("%s gets no answer from %s and tells the group", e.Source, e.Subject)
+		return fmt.Sprintf("%s gets no answer from %s and accuses it", e.Source, e.Subject)
 	case Cleared:
 		return fmt.Sprintf("%s no longer suspects %s", e.Observer, e.Subject)
 	case Failed:

@@ -106,7 +106,7 @@ func TestAMemberThatFlapsIsTheCulprit(t *testing.T) {
 		"12:00:29 fail bert,12:00:30 join bert,12:01:05 suspect bert,12:01:09 confirm bert,12:01:09 fail bert,12:01:20 join bert")}, "")
 	assert.Equal(t, []string{"bert"}, r.Culprits)
 	assert.Contains(t, r.Verdict, "Logs of other members would make that surer.")
-	assert.Equal(t, []string{"12:00:05  ada gets no answer from bert and tells the group", "12:00:09  ada declares bert failed, as nobody has cleared it in time", "12:00:10  ada lists bert again"},
+	assert.Equal(t, []string{"12:00:05  ada gets no answer from bert and accuses it", "12:00:09  ada declares bert failed, as nobody has cleared it in time", "12:00:10  ada lists bert again"},
 		r.Story, "of one incident, at the times that the log has")
 }
 
@@ -116,9 +116,9 @@ func TestTheStoryIsOfTheMemberAskedFor(t *testing.T) {
 		"ada.log":  log(t, group+"12:00:05 suspect bert,12:00:09 mark bert,12:00:09 fail bert,12:00:10 join bert"),
 		"bert.log": log(t, "12:10:05 suspect cleo,12:10:09 mark cleo,12:10:09 fail cleo,12:10:10 join cleo"),
 	}
-	assert.Equal(t, "12:00:05  ada gets no answer from bert and tells the group", read(t, logs, "bert").Story[0])
-	assert.Equal(t, "12:10:05  bert gets no answer from cleo and tells the group", read(t, logs, "cleo").Story[0])
-	assert.Equal(t, "12:00:05  ada gets no answer from bert and tells the group", read(t, logs, "ada").Story[0])
+	assert.Equal(t, "12:00:05  ada gets no answer from bert and accuses it", read(t, logs, "bert").Story[0])
+	assert.Equal(t, "12:10:05  bert gets no answer from cleo and accuses it", read(t, logs, "cleo").Story[0])
+	assert.Equal(t, "12:00:05  ada gets no answer from bert and accuses it", read(t, logs, "ada").Story[0])
 }
 
 // A firewall loses every datagram. One that is lost is no firewall, and neither is a member that did not
