@@ -144,7 +144,7 @@ expected number of pings in a period belongs.
 #tally("lifeguard2018")
 
 The authors blocked the messages of up to 32 among 128 Consul agents, again and again. We run their whole grids, with
-#v("lifeguard2018/interval.trials") repetitions as they did; the false positives of Table VII have #v("lifeguard2018/tuning.trials"). Our members follow memberlist as it was in spring 2017. The paper does not say how a slow member
+#v("lifeguard2018/interval.trials") repetitions as they did. Our members follow memberlist as it was in spring 2017. The paper does not say how a slow member
 works off its backlog of messages. We chose that part of the model with Figure 2 and Table IV in view.
 
 == False positives (Table IV, Figures 2 and 3)
@@ -214,7 +214,9 @@ We test the effects that readers' notes report on round trips among 490 PlanetLa
 accused, and the member read its backlog meanwhile. Since then the probe accuses at once. On average over Lifeguard's grid in the simulator, this multiplies the false positives by
 #vi("lifeguard2018/dial.swim") without Lifeguard, and by #vi("lifeguard2018/dial.lifeguard") with it (@fig:dial). These factors rest on our model of a slow
 member, and the direction depends on the cell. In virtual time, unmodified memberlist of today has more false positives at slow members than that of 2017 if the
-pauses between blocks last 16 ms or less. With pauses of 256 ms it has fewer (`agreement/versions`). We have not compared the two versions as real processes.
+pauses between blocks last 16 ms or less. With pauses of 256 ms it has fewer (`agreement/versions`). Real processes do not confirm the effect. In four cells named beforehand, the change alone multiplies their false positives at slow members by
+#vi("agreement/overdue-probe.change-d8-i16"), #vi("agreement/overdue-probe.change-d8-i256"), #vi("agreement/overdue-probe.change-d16-i64") and, with Lifeguard,
+#vi("agreement/overdue-probe.change-lifeguard").
 
 #plot("lifeguard2018-dial", [False positives in the simulator, before and after the change of November 2017.]) <fig:dial>
 
@@ -231,7 +233,8 @@ counts these comparisons. Only those that hold support the simulation, each with
 #comparisons("agreement", caption: [Checks of the simulation against real code, by experiment. _Open_ means that other seeds could turn the verdict, or that it has not run.]) <tab:agreement>
 
 We corrected the simulation after earlier comparisons, so these are not all independent tests. In virtual time, a member reads its whole backlog during any delay.
-Agreement there does not confirm our model of a slow member.
+Agreement there does not confirm our model of a slow member. Two disagreements bear on @sec:lifeguard. Real processes of 2017 have fewer false positives
+than our preset for them. And in one cell with 128 members and Lifeguard, the library of 2017 has several times as many as the preset.
 
 = Questions for the authors <sec:questions>
 

@@ -3,7 +3,7 @@
 // version: 3
 // profile: standard
 // seeds: 1-10
-// key: ef2c6918fc60487e352cc58b1e66e679
+// key: 8d24021f01fe6e5c58a12f7a1469a36d
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right, right, right, right, right, right, right,),

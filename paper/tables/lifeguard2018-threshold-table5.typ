@@ -3,7 +3,7 @@
 // version: 3
 // profile: standard
 // seeds: 1-10
-// key: 4aeee001c52038410d23bb4abd7c17e2
+// key: d188546c27663cfdc84fbd8d7aa9baea
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right, right, right, right,),

@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-100
-// key: da74758dd36b397e937cac3c9307aa01
+// key: 53b9d6fe1fbe988718e7d82b9824f5b1
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right,),
