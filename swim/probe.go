@@ -86,12 +86,8 @@ func (n *Node) pingFor(now time.Duration, origin ID, m *Message, out *Output) {
 	}
 	n.relays = slices.DeleteFunc(n.relays, func(r relay) bool { return r.expires <= now })
 	n.seq++
-	wait := n.cfg.ProtocolPeriod
-	if n.cfg.ShortRelay {
-		wait = n.cfg.PingTimeout
-	}
 	n.relays = append(n.relays, relay{seq: n.seq, origin: origin, originSeq: m.Seq, target: m.Target,
-		expires: now + wait, nackAt: n.nackAt(m, now)})
+		expires: now + n.relayTime(), nackAt: n.nackAt(m, now)})
 	if ping := (Message{Kind: Ping, Seq: n.seq, Target: m.Target}); !n.policy.TellSuspectForOthers || !n.tellSuspect(ping, out) {
 		n.send(m.Target, ping, out)
 	}

@@ -158,6 +158,14 @@ func (n *Node) incarnationAccused(p *probe, e Entry) uint32 {
 	return e.Incarnation
 }
 
+// relayTime is for how long a helper passes the target's ack on.
+func (n *Node) relayTime() time.Duration {
+	if n.cfg.ShortRelay {
+		return n.cfg.PingTimeout
+	}
+	return n.cfg.ProtocolPeriod
+}
+
 // pingOverStream is called when helpers have been asked.
 func (n *Node) pingOverStream(now time.Duration, out *Output) {
 	if n.cfg.StreamFallback && !n.dialsLate(now) {
