@@ -3,7 +3,7 @@
 // version: 3
 // profile: standard
 // seeds: 1-10
-// key: 8d24021f01fe6e5c58a12f7a1469a36d
+// key: 737010674f987ff2b621528f9e75faa7
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right, right, right, right, right, right, right,),

@@ -3,7 +3,7 @@
 // version: 3
 // profile: standard
 // seeds: 1-10
-// key: d188546c27663cfdc84fbd8d7aa9baea
+// key: 7fe681b8bf2263974ea8e1f0b7b9290f
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right, right, right, right,),

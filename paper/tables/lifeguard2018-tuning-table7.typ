@@ -3,7 +3,7 @@
 // version: 3
 // profile: standard
 // seeds: 1-10
-// key: 415c5733f915079992dfc305cdc2ef55
+// key: a16015b45bfaff1448f2af9774aacc71
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right,),

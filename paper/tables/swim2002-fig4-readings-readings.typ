@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-100
-// key: 53b9d6fe1fbe988718e7d82b9824f5b1
+// key: d650de2843c37a3b67aa313fd735b38f
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right,),
