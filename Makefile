@@ -60,7 +60,7 @@ release: ## add COMMIT to what "make compat" holds
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours, and live members among Serf's: two hours of one processor
 	$(GO) test -vet=off -v -timeout 24h -run 'NoRule|Planted' ./internal/checks/chaos -histories 520000
-	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 2000 -planted
+	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
 
 planted: ## plant ten faults in the protocols, and show which lines of the scorecard notice them
 	$(GO) run ./internal/checks/planted
