@@ -15,8 +15,8 @@ method: |
   To tell this change from all others between the versions, v0.7.0 also runs over a transport whose dial ignores the
   deadline, as that of v0.1.0 does.
 
-  Cells, claims and the number of trials were fixed before these recordings were made; other trials of v0.1.0 had been
-  seen. Four trials ran at a time on two cores, with priority over all other work.
+  Cells, claims and the number of trials were fixed before these recordings were made. The claim about the preset was
+  written with other trials of v0.1.0 in view. Four trials ran at a time on two cores, with priority over all other work.
 worlds: [simulation, memberlist-2017-processes, memberlist-processes]
 system:
   protocol: swim

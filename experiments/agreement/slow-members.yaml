@@ -11,7 +11,7 @@ method: |
   socket buffer is as large as Linux makes it (internal/peer/virtual).
 
   Only false positives at slow members are compared, which was decided with results in view. Those at healthy members come from rare
-  avalanches, in which all healthy members declare one of them faulty. Four trials say nothing about them.
+  avalanches, in which all healthy members declare one of them faulty. Twelve trials say little about them.
 
   The tolerance of 14 % for false positives was set before memberlist ran. It is three standard errors of the difference
   of two means of 4 trials, with the spread of simulated trials.
@@ -19,7 +19,7 @@ method: |
   A member continues its blocked tasks before it reads its backlog (swim/block.go). The library leaves that order open; it
   was chosen with memberlist's false positives in view.
 
-  Each simulated trial pools 4 runs. That was chosen with the recording in view.
+  Each simulated trial pools 4 runs. That and the number of trials were chosen with other trials of memberlist in view.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -40,7 +40,8 @@ sweep:
   variant:
     - {name: plain, label: plain, style: swim, set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}}
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
-trials: {smoke: 1, standard: 4, full: 20}
+trials: {smoke: 1, standard: 12, full: 20}
+recompute: 8 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [4]}}
 measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]

@@ -11,8 +11,9 @@ method: |
   Only false positives at slow members are judged. Those at healthy members come from rare avalanches. Each simulated
   trial pools 3 runs.
 
-  Cells, numbers of trials and tolerances were fixed before any of these trials ran. In virtual time a member reads its
-  whole backlog during any delay, so agreement here does not show how much of it a real process reads.
+  Cells and tolerances were fixed before any trial ran. The number of trials was chosen with 20 other trials in view,
+  which are not counted. In virtual time a member reads its whole backlog during any delay, so agreement here does not
+  show how much of it a real process reads.
 worlds: [simulation, memberlist, memberlist-2017]
 system:
   protocol: swim
@@ -46,7 +47,8 @@ sweep:
     - {name: library-2017, label: memberlist v0.1.0, set: {world: memberlist-2017, system.preset: memberlist-2017}}
     - {name: preset-today, label: preset deployed, set: {world: simulation, run.pool: 3, system.preset: deployed}}
     - {name: library-today, label: memberlist v0.7.0, set: {world: memberlist, system.preset: deployed}}
-trials: {smoke: 1, standard: 20, full: 20}
+trials: {smoke: 1, standard: 60, full: 60}
+recompute: 48 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, refutations, messages_sent]
 tables:
   - name: versions
