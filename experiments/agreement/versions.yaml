@@ -8,12 +8,12 @@ method: |
   ten cells the health score cannot rise and time-outs do not stretch (α = 5). Two cells have Lifeguard with α = 4 and
   β = 2, which leaves enough false positives to compare. Both versions of memberlist run unmodified, in virtual time.
 
-  Only false positives at slow members are judged. Those at healthy members come from rare avalanches. Each simulated
-  trial pools 3 runs.
+  Only false positives at slow members are judged, and not with I = 1,024 ms, where there are next to none. Those at
+  healthy members come from rare avalanches. Each simulated trial pools 3 runs.
 
-  Cells and tolerances were fixed before any trial ran. The number of trials was chosen with 20 other trials in view,
-  which are not counted. In virtual time a member reads its whole backlog during any delay, so agreement here does not
-  show how much of it a real process reads.
+  Cells and tolerances were fixed before any trial ran. The number of trials and the cell to leave out were chosen with
+  20 other trials in view, which are not counted. In virtual time a member reads its whole backlog during any delay, so
+  agreement here does not show how much of it a real process reads.
 worlds: [simulation, memberlist, memberlist-2017]
 system:
   protocol: swim
@@ -66,13 +66,22 @@ tables:
     columns:
       - {label: v0.1.0, value: '(mean(where(false_positives, {code: library-2017})) - mean(where(false_positives_at_healthy, {code: library-2017}))) / (mean(where(false_positives, {code: preset-2017})) - mean(where(false_positives_at_healthy, {code: preset-2017})))', digits: 2, interval: true}
       - {label: v0.7.0, value: '(mean(where(false_positives, {code: library-today})) - mean(where(false_positives_at_healthy, {code: library-today}))) / (mean(where(false_positives, {code: preset-today})) - mean(where(false_positives_at_healthy, {code: preset-today})))', digits: 2, interval: true}
+values:
+  - {id: least-2017, digits: 2, value: 'min((mean(by(where(false_positives, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}
+  - {id: most-2017, digits: 2, value: 'max((mean(by(where(false_positives, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}
+  - {id: gaps-2017, digits: 1, value: 'mean(by(where(false_positives, {code: library-2017, cell: [d16-i1, d16-i16, d16-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d16-i1, d16-i16, d16-i256]}), "cell"))'}
+  - {id: least-today, digits: 2, value: 'min((mean(by(where(false_positives, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}
+  - {id: most-today, digits: 2, value: 'max((mean(by(where(false_positives, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}
+  - {id: gaps-today, digits: 1, value: 'mean(by(where(false_positives, {code: library-today, cell: [d16-i1, d16-i16, d16-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today, cell: [d16-i1, d16-i16, d16-i256]}), "cell"))'}
+  - {id: more-failed-probes, digits: 2, value: 'max(mean(by(where(probe_failures, {code: library-today}), "cell")) / mean(by(where(probe_failures, {code: preset-today}), "cell"))) - 1'}
+  - {id: at-healthy, digits: 1, value: 'mean(by(where(false_positives_at_healthy, {cell: d8-i16, code: [preset-2017, library-2017]}), "code"))'}
 claims:
   - id: fp-2017
-    statement: In each of twelve cells, memberlist v0.1.0 has as many false positives at slow members as its preset
+    statement: In each of eleven cells, memberlist v0.1.0 has as many false positives at slow members as its preset
     location: the library at v0.1.0
     known: expected
-    expect: 'mean(by(where(false_positives, {code: preset-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017}), "cell"))'
-    measured: 'mean(by(where(false_positives, {code: library-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017}), "cell"))'
+    expect: 'mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
+    measured: 'mean(by(where(false_positives, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
     kind: relative
     tolerance: 20%
     unit: events
@@ -95,11 +104,11 @@ claims:
     tolerance: 10%
     unit: messages
   - id: fp-today
-    statement: In each of twelve cells, memberlist v0.7.0 has as many false positives at slow members as its preset
+    statement: In each of eleven cells, memberlist v0.7.0 has as many false positives at slow members as its preset
     location: the library at v0.7.0
     known: expected
-    expect: 'mean(by(where(false_positives, {code: preset-today}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today}), "cell"))'
-    measured: 'mean(by(where(false_positives, {code: library-today}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today}), "cell"))'
+    expect: 'mean(by(where(false_positives, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
+    measured: 'mean(by(where(false_positives, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
     kind: relative
     tolerance: 20%
     unit: events
