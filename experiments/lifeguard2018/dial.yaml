@@ -32,7 +32,7 @@ sweep:
   probe:
     - {name: waits, label: "until November 2017"}
     - {name: at_once, label: "since then", set: {system.fallback_dial: 0s}}
-trials: {smoke: 1, standard: 10, full: 10}
+trials: {smoke: 1, standard: 5, full: 10}
 recompute: 20 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms]}}
