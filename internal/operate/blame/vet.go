@@ -98,6 +98,9 @@ func (g *graph) vet(worst []suspect, all []*accusation) []suspect {
 		if !g.tells[s.name] && !g.allTell && missed[s.name] == 0 && r.accusing[1].Sub(r.accusing[0]) <= settling {
 			return true // whoever meets the other side when a cut ends passes on all its verdicts at once, in its own name
 		}
+		if s.wrong < 3*fewest && g.halfTold(s.name, r) {
+			return true
+		}
 		// Across a cut in the network, those at the other end are missed by others, too.
 		balance := 0
 		for _, others := range []map[string]int{r.by, r.of} {
@@ -117,6 +120,18 @@ func (g *graph) vet(worst []suspect, all []*accusation) []suspect {
 		return worst
 	}
 	return nil
+}
+
+// halfTold says whether missing logs leave a member's part in doubt. Without a third of the logs, a few accusations
+// by it and of it look the same after a cut in the network. And a denial names only who passed an accusation on.
+func (g *graph) halfTold(name string, r *record) bool {
+	if g.allTell || !g.tells[name] {
+		return false
+	}
+	if len(r.by) > 0 && len(r.of) > 0 {
+		return 3*len(g.tells) <= 2*len(g.members)
+	}
+	return slices.ContainsFunc(slices.Collect(maps.Keys(r.of)), func(accuser string) bool { return accuser != somebody && !g.tells[accuser] })
 }
 
 // standOut says whether pairs with a suspect have far more wrong accusations than other pairs that the logs
@@ -156,5 +171,6 @@ func (g *graph) standOut(worst []suspect, records map[string]*record) bool {
 			rest += row.Wrong
 		}
 	}
-	return explained*without >= lead*rest*(pairs(members)-pairs(silent)-without)
+	// Several suspects can be chosen in many ways, some of which leave little over by chance.
+	return explained*without >= lead*(rest+len(worst)-1)*(pairs(members)-pairs(silent)-without)
 }

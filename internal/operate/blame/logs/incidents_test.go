@@ -227,7 +227,7 @@ func report(files map[string]string) (blame.Report, error) {
 }
 
 // The shares of right, undecided and wrong verdicts, from logs in a random form and order. A refusal is undecided.
-// swim/live/BLAME.md has those of -first 200000 -incidents 1000 -v.
+// swim/live/BLAME.md has those of -first 400000 -incidents 1000 -v.
 func TestVerdictsOnSimulatedIncidents(t *testing.T) {
 	parts := []string{"all logs", "half of them", "one log"}
 	grades := map[[3]string]int{}
@@ -262,14 +262,15 @@ func TestVerdictsOnSimulatedIncidents(t *testing.T) {
 	}
 	t.Log(text)
 	for _, part := range parts {
-		assert.LessOrEqual(t, 100*grades[[3]string{part, "all", "wrong"}], *incidents, "wrong verdicts with %s", part)
+		assert.Less(t, 100*grades[[3]string{part, "all", "wrong"}], *incidents, "wrong verdicts with %s", part)
 	}
 	assert.GreaterOrEqual(t, 100*grades[[3]string{parts[0], "all", "right"}], 85**incidents, "right verdicts with all logs")
 }
 
-// When a cut ends, a healthy member may pass on the other side's verdicts in its own name.
-func TestWhoEndsACutIsNoCulprit(t *testing.T) {
-	for _, seed := range []int{100007, 100097, 100777} {
+// When a cut ends, a healthy member may pass on the other side's verdicts in its own name. Under loss
+// everywhere, some members have bad luck.
+func TestAPartOfTheLogsBlamesNoHealthyMember(t *testing.T) {
+	for _, seed := range []int{100007, 100097, 100777, 200029, 200147, 200219, 200907} {
 		in := simulate(t, seed)
 		writers := in.writers()
 		r, err := report(forms[0].files(in.logsOf(writers[:(len(writers)+1)/2]...)))
