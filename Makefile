@@ -4,7 +4,7 @@
 GO ?= go
 REPRO = $(GO) run ./cmd/repro
 
-.PHONY: repro smoke full test test32 arm64 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
+.PHONY: repro smoke full test platforms test32 arm64 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -20,18 +20,22 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 
 # Without the profile for the compiler: with it everything that repro is made of would be
 # compiled twice. Tests that build programs inherit the flag.
-test check compat lint arm64: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
+test check compat lint platforms arm64: export GOFLAGS = $(shell $(GO) env GOFLAGS) -pgo=off
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
-test check test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1
-test check arm64: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
+test check platforms test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1
+test check platforms arm64: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
 
 # Some tests mostly wait for real members, so more packages run at a time than a small machine has cores.
-test: ## the whole test suite
+test: ## the test suite, for this machine
 	$(GO) vet ./...
 	$(GO) test -vet=off -p 4 -timeout 20m ./...
 	cd internal/peer && $(GO) vet ./... && $(GO) test -vet=off -p 4 -timeout 20m ./...
+
+# Each of these compiles the standard library once more.
+platforms: ## the tests for other targets: 32 bits, arm64's arithmetic, and the site's WebAssembly in a browser
 	@$(MAKE) --no-print-directory test32
+	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 20m -run 'Fused|Emulated|WithoutAServer|Frames' ./internal/trial/portable ./internal/cli
 
 # Natively where the machine can; else under qemu, whose signals Go's preemption upsets,
 # with few random schedules, the same each time; else the packages are only vetted.
@@ -74,7 +78,7 @@ bench: ## the benchmarks of the simulator and the coordinate update, with their 
 	$(GO) test -run '^$$' -bench . -benchmem ./swim ./lifeguard ./vivaldi ./internal/worlds/sim ./internal/worlds/coordinates
 	cd internal/peer && $(GO) test -run '^$$' -bench . -benchmem ./...
 
-speed: ## measure experiments/SPEED.md anew: two minutes on a machine that is otherwise idle
+speed: ## measure experiments/SPEED.md anew: five minutes on a machine that is otherwise idle
 	@mkdir -p .repro
 	$(GO) run ./internal/checks/speed > .repro/SPEED.md && mv .repro/SPEED.md experiments/SPEED.md
 

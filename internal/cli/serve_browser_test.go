@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http/httptest"
 	"net/url"
+	"os"
 	"os/exec"
 	"slices"
 	"sync"
@@ -278,8 +279,8 @@ const countFrames = `new Promise(done => {
 // A picture has to be smooth with 500 nodes; what this machine makes of it is told,
 // and judges nothing.
 func TestFramesOfFiveHundredNodesAreCounted(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it measures a browser; make platforms runs it")
 	}
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-internet&hosts=500&samples=60&t=0")

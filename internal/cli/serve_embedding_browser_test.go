@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"net/url"
+	"os"
 	"slices"
 	"strconv"
 	"testing"
@@ -241,8 +242,8 @@ func TestStoriesAreOfTrialsThatThereAre(t *testing.T) {
 
 // A globe has to be as smooth as a plane.
 func TestFramesOfAGlobeWithFiveHundredNodesAreCounted(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it measures a browser; make platforms runs it")
 	}
 	b := newBrowser(t)
 	b.open("/coordinates?dataset=synthetic-internet:500&hosts=500&samples=60&space=sphere&t=0")

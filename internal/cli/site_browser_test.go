@@ -28,6 +28,9 @@ func (b *browser) tries(parameter, value string) string {
 // Somebody who has installed nothing opens the site from a folder, and a group runs: the
 // same one that the server would send. So do trials with other parameters, below a figure.
 func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it compiles the simulator for WebAssembly; make platforms runs it")
+	}
 	b := newBrowser(t)
 	var said bytes.Buffer
 	require.Zero(t, execute([]string{"run", "swim2002/fig3a", "--profile", "smoke", "--root", "../..", "--report", b.report, "--results", t.TempDir()}, &said, &said, allWorlds, sources()), &said)

@@ -92,8 +92,8 @@ func TestSameBitsOnAnEmulatedProcessor(t *testing.T) {
 	if err != nil {
 		t.Skip("no qemu-aarch64 here: the bits are not compared with those of arm64")
 	}
-	if testing.Short() {
-		t.Skip("it compiles for arm64; run without -short")
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it compiles for arm64; make platforms runs it")
 	}
 	program := filepath.Join(t.TempDir(), "portable.test")
 	build := exec.Command("go", "test", "-vet=off", "-c", "-o", program, ".")
@@ -116,8 +116,8 @@ var fusedAt = regexp.MustCompile(`\(([^ ()]+\.go:\d+)\)\s+FN?M(?:ADD|SUB)[SD]\s`
 
 // The compiler fuses no product with a sum there, as it would on arm64 without a conversion.
 func TestNothingIsFused(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it compiles the simulators for arm64, some 20 s of processor time; run without -short")
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it compiles the simulators for arm64; make platforms runs it")
 	}
 	build := exec.Command("go", append([]string{"build", "-pgo=off", "-gcflags=-S"}, exact...)...)
 	build.Dir = "../../.."
