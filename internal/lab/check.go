@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -36,6 +37,9 @@ func (l *Lab) check(d *define.Definition) error {
 	if err := c.Err(); err != nil {
 		return err
 	}
+	if err := l.Limits.CheckCells(d, d.Axes); err != nil {
+		return err
+	}
 	try := judge.Rehearse(d, l.curves())
 	for i, f := range d.Figures {
 		l.checkFigure(c, f, fmt.Sprintf("figures.%d.", i), try)
@@ -55,6 +59,15 @@ func (l *Lab) check(d *define.Definition) error {
 		c.Try(claim.Path+"."+key, err)
 	}
 	return c.Err()
+}
+
+// mistakes has all that is wrong with a definition that makes no sense. A swept key that its world
+// refuses stands alone: the figures and claims that spell it rightly would only hide it.
+func (l *Lab) mistakes(d *define.Definition, found error) error {
+	if err := l.CheckSweep(d); err != nil {
+		return err
+	}
+	return errors.Join(found, l.check(d))
 }
 
 // checkFigure checks what a figure draws; key is where it stands.

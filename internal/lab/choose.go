@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -97,7 +96,7 @@ func (l *Lab) ofFile(definitions []*define.Definition, name string, file os.File
 	}
 	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), l.Root, l.Swimlab)
 	if err != nil && d != nil {
-		err = errors.Join(err, l.check(d))
+		err = l.mistakes(d, err)
 	}
 	return d, err
 }

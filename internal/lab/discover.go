@@ -30,7 +30,7 @@ func (l *Lab) discover(root string) ([]*define.Definition, error) {
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
 		d, err := define.Read(root, file, l.Swimlab)
 		if err != nil && d != nil { // one message has all that is wrong
-			err = errors.Join(err, l.check(d))
+			err = l.mistakes(d, err)
 		}
 		return d, err
 	})

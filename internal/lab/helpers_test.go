@@ -28,7 +28,7 @@ func parse(text string, curves map[string]bool) (*define.Definition, error) {
 		return nil, err
 	}
 	l := &Lab{
-		styles: figure.Keys(), curves: func() map[string]bool { return curves },
+		Runner: &run.Runner{}, styles: figure.Keys(), curves: func() map[string]bool { return curves },
 		Lock: func() (*Lock, error) { return &Lock{}, nil },
 	}
 	return d, l.check(d)

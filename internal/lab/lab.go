@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"sync"
 
@@ -65,7 +66,7 @@ func (l *Lab) Plan(d *define.Definition) (*run.Plan, error) {
 		}
 	}
 	if err := l.check(d); err != nil {
-		return nil, err
+		return nil, cmp.Or(l.CheckSweep(d), err)
 	}
 	p, err := l.Runner.Plan(d)
 	if err == nil {

@@ -110,14 +110,11 @@ type bundle struct {
 // levelForm is what expressions take for one word, see wordForm.
 var levelForm = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.:-]*$`)
 
-// MaxCells bounds the product of the axes; a sweep of more is surely a slip.
-const MaxCells = 100_000
-
-// TooMany reports whether the axes multiply to more than [MaxCells].
-func (axes Axes) TooMany() bool {
+// Exceed reports whether the axes multiply to more than so many cells.
+func (axes Axes) Exceed(most int) bool {
 	cells := 1
 	for _, axis := range axes {
-		if cells *= len(axis.Levels); cells > MaxCells {
+		if cells *= len(axis.Levels); cells > most {
 			return true
 		}
 	}
@@ -149,9 +146,6 @@ func (d *Definition) readSweep() (Axes, error) {
 			}
 		}
 		axes = append(axes, axis)
-	}
-	if axes.TooMany() {
-		return nil, d.Blame("sweep", "the axes multiply to more than %d cells; want fewer values", MaxCells)
 	}
 	return axes, nil
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -96,4 +97,19 @@ func (p *Plan) blameSetter(place, path string, key *trial.KeyError) error {
 		at.Err = &named
 	}
 	return at
+}
+
+// CheckSweep asks the world of a definition's first cell about the swept keys, and blames one that it refuses.
+// It passes over all other mistakes.
+func (l *Runner) CheckSweep(d *define.Definition) error {
+	p, err := l.Outline(d)
+	if err != nil || len(p.Cells) == 0 || l.findDatasets(p, &p.Cells[0]) != nil || p.Cells[0].Unavailable() {
+		return nil
+	}
+	first := p.Cells[0]
+	_, err = inquire(first.World, first.Spec)
+	if key, is := errors.AsType[*trial.KeyError](err); is && slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return a.Key == key.Key }) {
+		return p.cellError(first, err)
+	}
+	return nil
 }

@@ -144,6 +144,9 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 			_ = setPath(&base, "network."+other, nil) // fails only if it is not there
 		}
 	}
+	if err := l.Limits.CheckCells(d, p.Axes); err != nil {
+		return nil, err
+	}
 	if err := p.multiply(base); err != nil {
 		return nil, err
 	}
@@ -214,9 +217,6 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 
 // multiply makes the cells.
 func (p *Plan) multiply(base trial.Spec) error {
-	if p.Axes.TooMany() {
-		return fmt.Errorf("%s: the axes multiply to more than %d cells; want fewer values", p.Definition.Address(), define.MaxCells)
-	}
 	for _, levels := range p.Axes.Multiply() {
 		spec := base
 		for a, level := range levels {

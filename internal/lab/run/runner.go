@@ -64,6 +64,17 @@ type Limits struct {
 // UsualMaxTrials is as many trials as can be planned and judged in a few gigabytes.
 const UsualMaxTrials = 5_000_000
 
+// trialsACell is how many trials take as much room as one cell.
+const trialsACell = 50
+
+// CheckCells refuses a sweep with too many cells, before room is made for them.
+func (l Limits) CheckCells(d *define.Definition, axes define.Axes) error {
+	if most := max(l.Trials, UsualMaxTrials) / trialsACell; axes.Exceed(most) {
+		return d.Blame("sweep", "the axes multiply to more than %d cells; want fewer values, or a --max-trials of %d for each cell", most, trialsACell)
+	}
+	return nil
+}
+
 // checkTrials refuses a plan with too many trials, before room is made for them.
 func (l *Runner) checkTrials(p *Plan) error {
 	most := cmp.Or(l.Limits.Trials, UsualMaxTrials)
