@@ -30,7 +30,7 @@ reasons: it is a simulation, some numbers differ, and Vivaldi was tested on othe
 #scorecard(
   "swim2002", "lifeguard2018", "vivaldi2004",
   caption: [The scorecard. The counts are of published numbers that agree, differ and are undecided. A ratio is ours ÷ published.
-    A control removes the effect, so "fails" is what it must show. @sec:numbers lists every number.],
+    A control removes the effect, so the check must fail under it. A _fitted_ set-up has a model that we chose with the published values in view. @sec:numbers lists every number.],
 ) <tab:scorecard>
 
 = The three protocols
@@ -97,7 +97,7 @@ those of a single member over 40 periods do, so we compare them with one member 
 rounds: with all members in step, we get #v("swim2002/fig3a.rounds"). By the clock we get #v("swim2002/fig3a.elapsed") (@fig:fig3a). The first ping reaches the
 crashed member after about one period, and its sender judges only when its own period ends. Together that is $2 - 1\/n$ periods in a group of $n$.
 
-#plot("swim2002-fig3a", [Time from a crash to its first detection. The hollow points are the 29 crashes that the authors timed.]) <fig:fig3a>
+#plot("swim2002-fig3a", [Time from a crash to its first detection. Each of our points is a mean; the hollow points are the 29 crashes that the authors timed.]) <fig:fig3a>
 
 The 29 published crashes have a mean of #pub("swim2002/fig3a.sample-mean") periods; the ratio is #ratio("swim2002/fig3a.sample-mean"). But seven of them were detected in less than one period, which a
 member that waits for the end of its period cannot do (@fig:distribution). Either the program of 2002 judged earlier than the paper says, or its clock
@@ -111,7 +111,7 @@ started later than the crash.
 #pub("swim2002/fig3b.mean-of-medians") (@fig:fig3b). Many of our members detect the crash themselves before the update reaches them. An update with a single source takes
 #v("swim2002/fig3b.single-source") periods. That is a sufficient cause; it does not show what happened in 2002.
 
-#plot("swim2002-fig3b", [Time until half of the members know of a crash or a leave. Each hollow point is one published crash.]) <fig:fig3b>
+#plot("swim2002-fig3b", [Time until half of the members know of a crash or a leave. The two lines for a crash coincide. Each hollow point is one published crash.]) <fig:fig3b>
 
 Figure 3(c) shows the suspicion time-out, which is a setting. Its agreement says only that we implemented the same formula.
 
@@ -124,8 +124,8 @@ Figure 3(c) shows the suspicion time-out, which is a setting. Its agreement says
 #plot("swim2002-fig4", [Group size while 17 processes join at 10 % loss. Bands hold the middle 80 % of our runs; the paper shows one run.]) <fig:fig4>
 
 We tried nine other readings of the protocol (@tab:readings). Half the suspicion time-out and half the repeats give about the published size with suspicion,
-but Figure 3(c) shows the longer time-out. Half the loss gives about the published size with infection alone. Under the best reading, all three sizes come near
-the published ones with a probability of #v("swim2002/fig4-readings.best") %. We have not found the cause.
+but Figure 3(c) shows the longer time-out. Half the loss gives about the published size with infection alone. But even under the best reading, #v("swim2002/fig4-readings.best") % of the runs come near
+all three published sizes. We have not found the cause.
 
 #generated-table("swim2002-fig4-readings-readings", wide: true, [Other readings of SWIM's Figure 4: the mean group size after 175 s, and the share of runs near the published size, which stands in parentheses.]) <tab:readings>
 
@@ -136,7 +136,7 @@ at fixed intervals, and one that learned the update from an ack has just sent it
 knows after #v("swim2002/infection.periodic") periods; the paper's model says #pub("swim2002/infection.growth"), the corrected one #pub("swim2002/infection.periodic").
 
 For the probability that a healthy member is falsely detected in a period at 10 % loss, the paper's formula gives
-#pub("swim2002/false-detection.formula"), and we measure #v("swim2002/false-detection.formula"). The formula multiplies by $e\/(e-1)$, the expected time until a member is pinged, where the
+#pub("swim2002/false-detection.formula"), and we measure #v("swim2002/false-detection.formula"). The formula multiplies by #box[$e\/(e-1)$], the expected time until a member is pinged, where the
 expected number of pings in a period belongs.
 
 = Lifeguard <sec:lifeguard>
@@ -153,7 +153,7 @@ works off its backlog of messages. We chose that part of the model with Figure 2
 #pub("lifeguard2018/interval.fp-count-swim") (@tab:fp). Lifeguard leaves #v("lifeguard2018/interval.fp-lifeguard", digits: 2) % of them, against
 #pub("lifeguard2018/interval.fp-lifeguard") %; the ratio is #ratio("lifeguard2018/interval.fp-lifeguard").
 
-#generated-table("lifeguard2018-interval-table4", wide: true, [Lifeguard's Table IV: false positives in a run, at any member (FP) and at healthy members (FP−).]) <tab:fp>
+#generated-table("lifeguard2018-interval-table4", wide: true, size: 6.3pt, [Lifeguard's Table IV: false positives in a run, at any member (FP) and at healthy members (FP−).]) <tab:fp>
 
 At healthy members, SWIM has #v("lifeguard2018/interval.fpm-count-swim", digits: 2) false positives in a run, against
 #pub("lifeguard2018/interval.fpm-count-swim", digits: 2). The Buddy System alone leaves #v("lifeguard2018/interval.fpm-buddy") % of these here, and
@@ -184,7 +184,7 @@ messages contained, which the paper does not say.
 
 == Tuning (Table VII)
 
-#answer("lifeguard2018", "Table VII") With α = 2 and β = 6, the median detection takes #v("lifeguard2018/tuning-latency.first-median-l2b6") % of SWIM's time, against a published
+#answer("lifeguard2018", "Table VII") With #box[α = 2] and #box[β = 6], the median detection takes #v("lifeguard2018/tuning-latency.first-median-l2b6") % of SWIM's time, against a published
 #pub("lifeguard2018/tuning-latency.first-median-l2b6") %. @tab:tuning has the false positives.
 
 #generated-table("lifeguard2018-tuning-table7", wide: true, [Lifeguard's Table VII: false positives by α and β, in per cent of SWIM's.]) <tab:tuning>
@@ -193,6 +193,7 @@ messages contained, which the paper does not say.
 
 #answer("lifeguard2018", "Figure 1") The authors ran 128 busy processes beside some agents. The paper does not say how much processor time
 these agents got, so we starved real processes of memberlist v0.1.0 and took the model of @fig:cpu from how they ran and stalled. #note("lifeguard2018", "Figure 1")
+With 32 overloaded members, SWIM has #v("lifeguard2018/fig1.swim-of-32") false positives and Lifeguard #v("lifeguard2018/fig1.lifeguard-of-32"); the figure has 3,307 and 1,267.
 
 #plot("lifeguard2018-fig1", [False positives in five minutes, by number of members that are short of processor time. Lines are our simulation, hollow points the published counts.]) <fig:cpu>
 
@@ -221,8 +222,8 @@ pauses between blocks last 16 ms or less. With pauses of 256 ms it has fewer (`a
 #plot("lifeguard2018-dial", [False positives in the simulator, before and after the change of November 2017.]) <fig:dial>
 
 *Push/pull passes for a confirmation.* Now and then, two members of memberlist exchange their whole lists. A member that finds a suspicion in the other's
-list adopts and gossips it. To Lifeguard this looks like an independent confirmation, although the member has probed nobody. We checked in the simulator whether this adds
-false positives under LHA-Suspicion with an exchange every 5 s. The check #verdict("lifeguard2018/laundering.costs-accuracy").
+list adopts and gossips it. To Lifeguard this looks like an independent confirmation, although the member has probed nobody. In the simulator, the claim that this adds
+false positives under LHA-Suspicion with an exchange every 5 s #verdict("lifeguard2018/laundering.costs-accuracy").
 
 = Is the simulation right? <sec:trust>
 

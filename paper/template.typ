@@ -42,6 +42,7 @@
       let exponent = m.captures.at(1).replace("+", "") + m.captures.at(2)
       m.captures.at(0) + "·10" + exponent.clusters().map(c => raised.at(c)).join()
     })
+    .replace(regex("^\\d{4,}$"), m => m.text.clusters().rev().chunks(3).map(c => c.rev().join()).rev().join(","))
     .replace(">=", "≥")
     .replace(">>", "≫")
     .replace(regex("(^|[ \\[])-(\\d)"), m => m.captures.at(0) + "−" + m.captures.at(1))
@@ -140,7 +141,7 @@
     card.at(p).lines.map(l => if l.effect == "not scored" {
       (l.item, table.cell(colspan: 8, emph[Not scored. #l.note]))
     } else {
-      (l.item, l.shows, l.effect, l.numbers, l.counts, l.ratios, l.setup, l.source, l.control)
+      (l.item, l.shows, l.effect, l.numbers, l.counts, l.ratios, l.setup, l.source, if l.control == "fails" { [rightly~fails] } else { l.control })
     }),
   )),
   columns: (auto, 1fr) + (auto,) * 7,
@@ -170,8 +171,8 @@
       table.cell(colspan: 4, (emph(c.statement + "."), ..c.controls.map(k => upper(k.first()) + typeset(k.slice(1)) + ".")).join(" ")),
       mark.at(c.verdict),
     )),
-    l.values.map(n => (
-      n.statement + if n.label != "" { ": " + n.label },
+    l.values.enumerate().map(((i, n)) => (
+      if n.label == "" { n.statement } else if i > 0 and l.values.at(i - 1).claim == n.claim { h(1em) + n.label } else { n.statement + ": " + n.label },
       typeset(n.published), typeset(n.measured), n.ratio,
       if n.verdict == "differs" { strong(n.verdict) } else { n.verdict },
     )),
@@ -215,15 +216,19 @@
 
 // generated-table is a generated table, by the name of its file; a wide one
 // takes both columns.
-#let generated-table(name, caption, wide: false) = figure(
+#let generated-table(name, caption, wide: false, size: 7pt) = figure(
   kind: table,
   placement: auto,
   scope: if wide { "parent" } else { "column" },
   caption: caption,
   {
-    set text(size: 7pt, hyphenate: false)
+    set text(size: size, hyphenate: false)
     set par(justify: false)
     set table(inset: (x: 2.5pt, y: 2pt))
+    show table.cell.where(y: 0): it => { // narrow heads leave room for whole intervals
+      show regex(", | \\(second-hand\\)"): m => if m.text == ", " { [,] + linebreak() } else { linebreak() + m.text.trim() }
+      it
+    }
     include "tables/" + name + ".typ"
   },
 )

@@ -81,7 +81,7 @@ Lifeguard is no cure. With 32 of 100 machines overloaded, its authors still coun
 
 *What to do.* Find the accuser, not the accused. Count who accuses over the logs of all agents:
 
-#block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("go run ./cmd/repro blame agents/*.log")))
+#block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("repro blame agents/*.log")))
 
 It names the machine that most wrong accusations have in common. Look for processor quotas, throttling, noisy neighbours and long garbage collections. If you cannot repair it,
 raise the suspicion multiplier, and accept that every crash is declared later.
@@ -102,7 +102,7 @@ raise the suspicion multiplier, and accept that every crash is declared later.
 
 Serf and Consul also estimate the latency between any two machines, with Vivaldi @vivaldi. The estimates travel on the probes, and cost
 #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes a second for each member. Use them to send a request to a near server. @fig:nearest shows what this saves: among 16 servers, the chosen one is
-#v("currey2019/nearest.regret-of-16") ms farther than the nearest on average, and a random one #v("currey2019/nearest.regret-of-16-random") ms.
+#v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther than the nearest on average, and a random one #v("currey2019/nearest.regret-of-16-cities-random") ms.
 
 #plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one.]) <fig:nearest>
 
@@ -143,7 +143,7 @@ We implemented the protocols and repeated their papers' figures and tables in si
 The advice on overload rests on the published measurements and on real processes, not on our fitted model of a slow machine. The other numbers here come
 from simulation. The choice among products and the settings to change are our judgement; we have not compared products. We have not measured your network: try the settings there first.
 
-The repository has two commands for you. `go run ./cmd/repro serve` shows an overloaded machine that accuses its neighbours.
-`go run ./cmd/repro blame agents/*.log` finds such a machine in your own logs. The guide `swim/live/OPERATING.md` leads from symptoms to settings.
+The repository has two commands for you. `repro serve` shows an overloaded machine that accuses its neighbours.
+`repro blame agents/*.log` finds such a machine in your own logs. The guide `swim/live/OPERATING.md` leads from symptoms to settings.
 
 #bibliography("refs.bib")

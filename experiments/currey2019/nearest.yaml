@@ -73,6 +73,7 @@ values:
   - {id: regret-of-16, value: 'mean(where(regret_ms, {dataset: synthetic-internet, services: 16}))', unit: ms, digits: 1}
   - {id: regret-of-16-random, value: 'mean(where(regret_random_ms, {dataset: synthetic-internet, services: 16}))', unit: ms, digits: 1}
   - {id: regret-of-16-cities, value: 'mean(where(regret_ms, {dataset: wondernetwork242, services: 16}))', unit: ms}
+  - {id: regret-of-16-cities-random, value: 'mean(where(regret_random_ms, {dataset: wondernetwork242, services: 16}))', unit: ms}
 claims:
   - id: saves-synthetic
     statement: >-

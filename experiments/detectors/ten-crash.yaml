@@ -44,6 +44,16 @@ tables:
 values:
   - {id: sooner, value: 'mean(where(verdict_s, {detector: memberlist})) - mean(where(verdict_s, {detector: rapid}))', unit: s}
 claims:
+  - id: not-sooner
+    statement: Rapid removes crashed members later than memberlist
+    location: figure 8 and its text
+    published: 10
+    known: read
+    measured: 'mean(where(verdict_s, {detector: rapid})) - mean(where(verdict_s, {detector: memberlist}))'
+    kind: at_least
+    expect: "0"
+    unit: s
+    digits: 1
   - id: later
     statement: Rapid removes crashed members some 10 s later than memberlist
     location: figure 8 and its text
@@ -123,9 +133,17 @@ claims:
     digits: 2
     finding: >-
       Here alerts and votes travel on probes. In the paper they are broadcast in messages of their own, whose sizes it does not give.
+controls:
+  - name: patient-memberlist
+    change: memberlist's suspicions last twice as long
+    set: {system.suspicion_mult: 8}
+    where: {detector: memberlist}
+    trials: 2
+    fails: [not-sooner]
 scorecard:
   - item: Figure 8
     shows: After ten crashes, Rapid removes them later than memberlist
+    effect: [not-sooner]
     numbers: [later]
     setup: changed
     note: Ours has the opposite sign. Our Rapid is sooner than memberlist.

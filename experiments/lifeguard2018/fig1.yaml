@@ -80,6 +80,9 @@ tables:
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 1, interval: true}
     notes:
       - Members are the overloaded ones. FP counts false positives at any member, FP− at healthy ones.
+values:
+  - {id: swim-of-32, value: 'mean(where(false_positives, {config: swim, members: 32, distress: measured}))', digits: 0}
+  - {id: lifeguard-of-32, value: 'mean(where(false_positives, {config: lifeguard, members: 32, distress: measured}))', digits: 0}
 claims:
   - id: prevents
     statement: "Over all numbers of overloaded members, Lifeguard has at most half of SWIM's false positives"
@@ -92,7 +95,7 @@ claims:
     unit: "% of SWIM"
   - id: fp
     each: config
-    statement: "{}: false positives with 1, 2, 4, 8, 16 and 32 overloaded members"
+    statement: "{}: false positives, by number of overloaded members"
     location: figure 1
     published:
       swim: [8, 39, 361, 952, 1773, 3307]
@@ -105,7 +108,7 @@ claims:
     unit: events
   - id: fpm
     each: config
-    statement: "{}: false positives at healthy members with 1, 2, 4, 8, 16 and 32 overloaded members"
+    statement: "{}: false positives at healthy members, by number of overloaded members"
     location: figure 1
     published:
       swim: [0, 0, 215, 325, 361, 607]
@@ -130,4 +133,4 @@ scorecard:
     effect: [prevents]
     numbers: [fp, fpm]
     setup: changed
-    note: Overload as we measured it on memberlist without Consul, under today's Linux.
+    note: The overload is that which we measured on memberlist without Consul, under today's Linux.

@@ -122,6 +122,7 @@ tables:
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 2}
 values:
   - {id: growth, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))', digits: 1}
+  - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
 claims:
   - id: prevents
     statement: "Lifeguard has at most a tenth of SWIM's false positives"

@@ -10,7 +10,7 @@ method: |
   "Rounds" follows the analysis. All members start their periods together and choose targets at random, the crash falls
   just before a period, and the result is a number of periods.
 
-  "Elapsed" follows the implementation. Members start their periods at independent times and choose targets round-robin
+  "By the clock" follows the implementation. Members start their periods at independent times and choose targets round-robin
   (section 4.3), the crash happens at any time, and the result is clock time.
 
   The group sizes are those of the 29 published crashes, one crash each.
@@ -27,7 +27,7 @@ sweep:
       style: swim-infection
       set: {system.phases: synchronised, system.selection: random, faults.0.at: 59.99s}
     - name: elapsed
-      label: elapsed, round-robin
+      label: by the clock, round-robin
       style: swim-infection-suspicion
       set: {system.phases: uniform, system.selection: round_robin}
 trials: {smoke: 5, standard: 200, full: 2000}
@@ -37,7 +37,9 @@ measure: [first_detection, undetected]
 figures:
   - name: fig3a
     title: Mean time from a crash to its first detection
-    caption: Each published point is a single crash.
+    caption: >-
+      Each published point is a single crash; each of ours is the mean of many. "Rounds" counts whole periods, as the paper's
+      analysis does. "By the clock" is the time that passes, as its test bed measured it.
     x: members
     y: [first_detection]
     series: [timing]
@@ -45,7 +47,7 @@ figures:
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 4, max: 44}
     y_axis: {label: First detection, unit: protocol periods, min: 0, max: 5}
-    reference: [{label: "predicted mean, e/(e−1)", y: detection_time(1)}]
+    reference: [{label: "predicted mean, e/(e−1)", y: detection_time(1)}, {label: "mean of the published crashes", y: "1.757"}]
     published:
       - label: single crashes, published
         known: digitised
@@ -73,8 +75,8 @@ tables:
     rows: [members]
     columns:
       - {label: Rounds, value: 'mean(where(first_detection, {timing: rounds}))', digits: 3, interval: true}
-      - {label: Elapsed, value: 'mean(where(first_detection, {timing: elapsed}))', digits: 3, interval: true}
-      - {label: "Elapsed, shortest", value: 'min(where(first_detection, {timing: elapsed}))', digits: 2}
+      - {label: By the clock, value: 'mean(where(first_detection, {timing: elapsed}))', digits: 3, interval: true}
+      - {label: "By the clock, shortest", value: 'min(where(first_detection, {timing: elapsed}))', digits: 2}
 values:
   - {id: elapsed-min, value: 'min(where(first_detection, {timing: elapsed}))', unit: periods, digits: 2}
 claims:

@@ -109,12 +109,12 @@ controls:
     trials: 2
     fails: [accurate, height, beyond-3d, sphere, plateau, steps]
 scorecard:
-  - item: Abstract
+  - item: Accuracy on King
     shows: Coordinates predict round trips among 1,740 hosts with a low error
     effect: [accurate]
     numbers: [headline]
     setup: changed
-    note: We have not read the paper's text, so its lines have no figure numbers. Its data, King's matrix, are not in the repository.
+    note: The number is the abstract's. We have not read the paper's text, so its lines have no figure numbers. Its data, King's matrix, are not in the repository.
   - {item: Height, shows: "A height beats a third dimension", effect: height, setup: changed}
   - {item: Dimensions, shows: "More than three dimensions gain little", effect: beyond-3d, setup: changed}
   - {item: Spheres, shows: "A sphere is no better than a plane", effect: sphere, setup: changed}

@@ -244,14 +244,18 @@ func (s *sketch) caption() string {
 			parts = append(parts, recording.World+": "+recording.String()+".")
 		}
 	}
+	var labelled, sources []string
 	for _, p := range spec.Published {
 		source := p.Known
 		if p.Source != "" {
 			source += ", " + provenance.OneLine(p.Source)
 		}
-		parts = append(parts, upperFirst(p.Label)+": "+source+".")
+		labelled, sources = append(labelled, upperFirst(p.Label)+": "+source+"."), append(sources, source)
 	}
-	return strings.Join(parts, " ")
+	if len(sources) > 1 && len(slices.Compact(sources)) == 1 {
+		labelled = []string{"Published values: " + sources[0] + "."}
+	}
+	return strings.Join(append(parts, labelled...), " ")
 }
 
 // band says what the band around a curve holds; nothing without one.

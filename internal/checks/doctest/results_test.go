@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
 	"path/filepath"
 	"regexp"
@@ -32,6 +33,7 @@ import (
 //	results by column:        reads a table downwards
 func TestPagesQuoteTheResults(t *testing.T) {
 	known := readResults(t, "paper/values.json")
+	maps.Copy(known, starvedResults(t))
 	definitions, err := filepath.Glob("experiments/*/*.yaml")
 	require.NoError(t, err)
 	total := 0

@@ -23,7 +23,7 @@ type section struct {
 	title, text string
 	dir         string // of the module
 	command     string
-	columns     []column
+	columns     []column // of a benchmark; without any, the command's output is shown as it is
 }
 
 // column is one of a benchmark's metrics. With a base, it is the metric divided by that of the
@@ -58,6 +58,10 @@ var sections = []section{
 		dir: "internal/peer", command: bench + "Update$ .",
 		columns: []column{{label: "Serf's time ÷ ours", unit: "serf/ours"}},
 	},
+	{
+		title: "A live member", text: "Ours and memberlist v0.7.0 run in turns on loopback. Wake-ups dominate an idle member's CPU time, and ours sleeps through gossip rounds without updates.",
+		dir: "internal/peer", command: "go run ./sidebyside -members 64",
+	},
 }
 
 func main() {
@@ -65,7 +69,6 @@ func main() {
 
 `+"`make speed`"+` writes this page from one run. Machine: %s; %s.
 A virtual machine's speed drifts, so trust the ratios more than the times. The [README](../README.md) has the time of a whole reproduction.
-[sidebyside](../internal/peer/sidebyside/main.go) measures a live member beside memberlist.
 `, run.Machine(), runtime.Version())
 	for _, s := range sections {
 		body, err := s.measure()
@@ -84,6 +87,9 @@ func (s section) measure() (string, error) {
 	output, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("%w\n%s", err, output)
+	}
+	if s.columns == nil {
+		return "```\n" + strings.TrimSpace(string(output)) + "\n```", nil
 	}
 	return tabulate(output, s.columns)
 }

@@ -165,7 +165,10 @@ func lineOf(paper, item string, parts []part) Line {
 	for _, c := range numbers {
 		line.Values = append(line.Values, valuesOf(c)...)
 	}
-	line.Control, line.Source = controlOf(effect), sourceOf(slices.Concat(effect, numbers))
+	line.Control, line.Source = controlOf(effect), sourceOf(effect)
+	if len(numbers) > 0 {
+		line.Source = sourceOf(numbers)
+	}
 	line.Effect, line.Numbers = effectOf(effect), numbersOf(line.Values)
 	if line.Control == string(judge.Survives) {
 		line.Effect = NoEvidence

@@ -11,8 +11,8 @@ import (
 )
 
 // Key explains the columns.
-const Key = "A ratio is ours ÷ published. A number agrees if the ratio's 95 % interval holds 1 and is narrow. " +
-	"A control removes the effect, so \"fails\" is what it must show."
+const Key = "A ratio is ours ÷ published. A number agrees if the ratio's 95 % interval holds 1 and is narrow, differs if the interval clearly misses 1, and is open otherwise. " +
+	"A fitted set-up has a model that we chose with the published values in view. A control removes the effect, so the check must fail under it."
 
 // Paper is the lines of one paper.
 type Paper struct {
@@ -137,6 +137,14 @@ func (l Line) Details() string {
 	return strings.TrimSpace(fmt.Sprintf("%sSet-up: %s. Source: %s. Control: %s. %s", text, l.Setup, l.Source, control, l.Note))
 }
 
+// ControlText is the outcome of the line's controls, so that a good one does not read as a failure.
+func (l Line) ControlText() string {
+	if l.Control == string(judge.Fails) {
+		return "fails ✓"
+	}
+	return l.Control
+}
+
 // Heading names the line and what it shows.
 func (l Line) Heading() string {
 	return strings.TrimSuffix(Title(l.Paper)+", "+l.Item+": "+l.Shows, ": ")
@@ -148,7 +156,7 @@ func (p Paper) Table(shows bool) table.Table {
 	t := table.New("scorecard", "item", "shows", "effect", "numbers", "agree / differ / open", "ratio", "set-up", "source", "control")
 	for _, l := range p.Lines {
 		if l.Effect != NotScored {
-			t.Add(l.Item, l.Shows, l.Effect, l.Numbers, l.Counts(), l.Ratios(), l.Setup, l.Source, l.Control)
+			t.Add(l.Item, l.Shows, l.Effect, l.Numbers, l.Counts(), l.Ratios(), l.Setup, l.Source, l.ControlText())
 		}
 		if l.Effect == NotScored || l.Effect == NotRun && l.Note != "" {
 			t.Notes = append(t.Notes, l.Item+", "+l.Effect+": "+l.Note)

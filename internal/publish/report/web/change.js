@@ -10,7 +10,7 @@
   function plain(value) { return /^[\w.,:=%+-]+$/.test(value) ? value : "'" + value.replace(/'/g, "'\\''") + "'"; }
 
   function write() {
-    form.querySelector("code").textContent = "go run ./cmd/repro run " + form.dataset.experiment +
+    form.querySelector("code").textContent = "repro run " + form.dataset.experiment +
       " --set " + plain(field.key.value + "=" + field.value.value) + " --set trials=" + field.trials.value;
     form.querySelector("[data-says=time]").textContent = Math.max(1, Math.round(form.dataset.seconds * field.trials.value)) + " s";
   }
@@ -55,7 +55,7 @@
   field.trials.value = Math.min(field.trials.max, Math.max(3, Math.floor(5 / form.dataset.seconds))); // what five seconds allow
   if (!globalThis.swimlabSite) {
     field.run.disabled = true;
-    answer.textContent = "Run the command. To run it on this page, open the report with: go run ./cmd/repro serve";
+    answer.textContent = "Run the command. To run it on this page, open the report with: repro serve";
   }
   choose();
 })();
