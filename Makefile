@@ -33,9 +33,9 @@ test: ## the test suite, for this machine
 	cd internal/peer && $(GO) vet ./... && $(GO) test -vet=off -p 4 -timeout 20m ./...
 
 # Each of these compiles the standard library once more.
-platforms: ## the tests for other targets: 32 bits, arm64's arithmetic, and the site's WebAssembly in a browser
+platforms: ## the tests for other targets: macOS and Windows, 32 bits, arm64's arithmetic, and the site's WebAssembly in a browser
 	@$(MAKE) --no-print-directory test32
-	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 20m -run 'Fused|Emulated|WithoutAServer|Frames' ./internal/trial/portable ./internal/cli
+	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 20m -run 'OtherSystems|Fused|Emulated|WithoutAServer|Frames' ./internal ./internal/trial/portable ./internal/cli
 
 # Natively where the machine can; else under qemu, whose signals Go's preemption upsets,
 # with few random schedules, the same each time; else the packages are only vetted.
@@ -64,6 +64,7 @@ release: ## add COMMIT to what "make compat" holds
 chaos: export GOGC = 400
 chaos: ## random groups under random faults for a million member-hours, and live members among Serf's: two hours of one processor
 	$(GO) test -vet=off -v -timeout 24h -run 'NoRule|Planted' ./internal/checks/chaos -histories 520000
+	SWIMLAB_SOAK=45s $(GO) test -vet=off -v -run Soak ./internal/worlds/loopback
 	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
 
 planted: ## plant ten faults in the protocols, and show which lines of the scorecard notice them

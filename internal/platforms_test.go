@@ -19,8 +19,8 @@ import (
 // time of `GOOS=darwin go vet ./...` and finds the same mistakes: what vet finds beyond types
 // does not depend on the system.
 func TestOtherSystemsCompileEverything(t *testing.T) {
-	if testing.Short() {
-		t.Skip("type-checks both modules for two systems, some 20 s of processor time; run without -short")
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("it type-checks both modules for two systems; make platforms runs it")
 	}
 	root, err := filepath.Abs("..")
 	require.NoError(t, err)

@@ -125,10 +125,10 @@ func (g *graph) vet(worst []suspect, all []*accusation) []suspect {
 // halfTold says whether missing logs leave a member's part in doubt. Without a third of the logs, a few accusations
 // by it and of it look the same after a cut in the network. And a denial names only who passed an accusation on.
 func (g *graph) halfTold(name string, r *record) bool {
-	if g.allTell || !g.tells[name] {
+	if g.allTell || !g.tells[name] || total(r.by) >= 3*total(r.of) {
 		return false
 	}
-	if len(r.by) > 0 && len(r.of) > 0 {
+	if len(r.by) > 0 {
 		return 3*len(g.tells) <= 2*len(g.members)
 	}
 	return slices.ContainsFunc(slices.Collect(maps.Keys(r.of)), func(accuser string) bool { return accuser != somebody && !g.tells[accuser] })

@@ -39,11 +39,10 @@ func network(n scenario.Network) loopback.Command {
 // packets. Its clock runs soakScale times as fast as a local network's, a protocol
 // period of 50 ms in the place of 1 s: a minute stands for 20. In that time each member is
 // disturbed 3 times on average.
-// SWIMLAB_SOAK is another duration of the chaos, such as 10m.
+// SWIMLAB_SOAK is the duration of the chaos, such as 10m.
 const (
 	soakMembers = 32
 	soakScale   = 20
-	soakChaos   = 45 * time.Second
 	soakSeed    = 1
 	// disturbed is how many members may be down, stopped, gone or lossy at a time.
 	disturbed = 5
@@ -406,15 +405,12 @@ func (s *soak) noCrash() {
 }
 
 func TestSoak(t *testing.T) {
-	if testing.Short() {
-		t.Skip("a minute of real time with 32 processes; run without -short")
+	text := os.Getenv("SWIMLAB_SOAK")
+	if text == "" {
+		t.Skip("32 processes in real time; make chaos runs it")
 	}
-	chaos := soakChaos
-	if text := os.Getenv("SWIMLAB_SOAK"); text != "" {
-		d, err := time.ParseDuration(text)
-		require.NoError(t, err, "SWIMLAB_SOAK; want a duration such as 10m")
-		chaos = d
-	}
+	chaos, err := time.ParseDuration(text)
+	require.NoError(t, err, "SWIMLAB_SOAK; want a duration such as 10m")
 	s := newSoak(t)
 	began := time.Now()
 	s.form(t.Context())

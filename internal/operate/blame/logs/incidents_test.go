@@ -227,7 +227,7 @@ func report(files map[string]string) (blame.Report, error) {
 }
 
 // The shares of right, undecided and wrong verdicts, from logs in a random form and order. A refusal is undecided.
-// swim/live/BLAME.md has those of -first 400000 -incidents 1000 -v.
+// swim/live/BLAME.md has those of -first 500000 -incidents 1000 -v.
 func TestVerdictsOnSimulatedIncidents(t *testing.T) {
 	parts := []string{"all logs", "half of them", "one log"}
 	grades := map[[3]string]int{}
