@@ -39,6 +39,6 @@
 //
 // # The soak
 //
-// TestSoak is a group of 64 under all of this at once, and under what nobody honest
-// sends. It takes some three minutes; SWIMLAB_SOAK=10m has its chaos last for ten.
+// TestSoak is a group under all of this at once, and under what nobody honest
+// sends. `make chaos` runs it; SWIMLAB_SOAK=10m has its chaos last for ten minutes.
 package loopback
