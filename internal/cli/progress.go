@@ -103,7 +103,11 @@ func (w *watcher) Advance(experiment string) {
 			return
 		}
 	}
-	if all.done == all.total || silent < redrawEvery || !w.terminal && silent < max(tellEvery, (spent+left)/10) {
+	pause := (spent + left) / 10
+	if !known {
+		pause = spent / 2 // the sample of a run of hours takes minutes
+	}
+	if all.done == all.total || silent < redrawEvery || !w.terminal && silent < max(tellEvery, pause) {
 		return
 	}
 	w.told = now
