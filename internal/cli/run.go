@@ -215,7 +215,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	}
 	report, _ := filepath.Abs(s.report)
 	done := []string{fmt.Sprintf("%s run in %s", number.Counted(ran, "trial"), time.Since(began).Round(100*time.Millisecond)), "report: " + filepath.Join(report, "index.html")}
-	if len(lab.Experiments(plans)) == 1 {
+	if len(lab.Experiments(plans)) == 1 && plans[0].Definition.Control() == nil { // a control has no page
 		page := filepath.Join(report, publish.PageID(plans[0].Definition))
 		done = append(done, "its page: "+page+".html")
 		if drawn, _ := os.ReadDir(page); len(drawn) > 0 {

@@ -46,7 +46,11 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if guide.Experiments, err = c.described(claims); err != nil {
 		return err
 	}
-	guide.Smallest = slices.MinFunc(guide.Experiments, func(a, b Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
+	whole := slices.DeleteFunc(slices.Clone(guide.Experiments), func(e Experiment) bool { return strings.Contains(e.Address, "~") })
+	if len(whole) == 0 { // only controls were asked for
+		whole = guide.Experiments
+	}
+	guide.Smallest = slices.MinFunc(whole, func(a, b Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
 	if guide.Go, err = w.AddProgram(ctx, c.Program); err != nil {
 		return err
 	}

@@ -103,7 +103,8 @@ func (r Record) Comments(mark string) string {
 	return b.String()
 }
 
-var wellFormedID = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*$`)
+// A tilde stands before the name of a control.
+var wellFormedID = regexp.MustCompile(`^[a-z0-9][a-z0-9._~-]*(/[a-z0-9][a-z0-9._~-]*)*$`)
 
 // CheckID says whether id can name a figure, a table or a page: it becomes part
 // of file names and of addresses.
