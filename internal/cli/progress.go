@@ -103,11 +103,7 @@ func (w *watcher) Advance(experiment string) {
 			return
 		}
 	}
-	pause := (spent + left) / 10
-	if !known {
-		pause = spent / 2 // the sample of a run of hours takes minutes
-	}
-	if all.done == all.total || silent < redrawEvery || !w.terminal && silent < max(tellEvery, pause) {
+	if all.done == all.total || silent < redrawEvery || !w.terminal && silent < max(tellEvery, (spent+left)/10) {
 		return
 	}
 	w.told = now
