@@ -9,6 +9,8 @@ method: |
 
   The paper does not say for how long it measured, or what Rapid's messages contain. Here it is a minute. Rapid's messages carry a type, the sender,
   alerts of six bytes, and a bit for each vote. Every message has 28 bytes of headers.
+
+  The main check and its control were written with the results in view. The check fails without the control too, so the control shows nothing.
 worlds: [simulation]
 system: {protocol: swim, members: 1000, protocol_period: 1s}
 network: {latency: {uniform: [200us, 800us]}}

@@ -7,6 +7,7 @@ method: |
   Until November 2017 (memberlist 9f5b38f), a probe that was overdue connected for its ping over TCP before it accused. Since then it accuses at once, ahead of the member's
   backlog, and the answers to that backlog carry the suspicion to other slow members. Both run over the whole grid of lifeguard2018/interval, in its model. How long
   the probe of 2017 waited is chosen there; lifeguard2018/handling varies it. The effect had been seen in other trials when the claims were written.
+  The number of repetitions was chosen with the first two in view, which are among the five.
 worlds: [simulation]
 system:
   protocol: swim
