@@ -1,11 +1,11 @@
 id: lifeguard2018/dial
-version: 1
+version: 2
 title: What memberlist's change of November 2017 does to false positives
 source: {paper: lifeguard2018, section: V}
 question: Does a slow member accuse more healthy ones since its overdue probe no longer waits for a connection?
 method: |
   Until November 2017 (memberlist 9f5b38f), a probe that was overdue connected for its ping over TCP before it accused. Since then it accuses at once, ahead of the member's
-  backlog, and the answers to that backlog carry the suspicion to other slow members. Both run over the whole grid of lifeguard2018/interval@3, in its model. How long
+  backlog, and the answers to that backlog carry the suspicion to other slow members. Both run over the whole grid of lifeguard2018/interval, in its model. How long
   the probe of 2017 waited is chosen there; lifeguard2018/handling varies it. The effect had been seen in other trials when the claims were written.
   The number of repetitions was chosen with the first two in view, which are among the five.
 worlds: [simulation]
@@ -14,7 +14,7 @@ system:
   preset: memberlist-2017
   members: 128
   reconnect_interval: 30s
-  keep_pace: false
+  keep_pace: true
   wire: {codec: memberlist, contents: consul-0.8, compress: true, compress_every: 128}
   lifeguard: {s: 8, every_nack: false, nacks_excuse: false, keep_timeout: false, nack_share: 0.8, k_from_alpha: false, own_pings_only: false}
 network: {latency: {uniform: [100us, 500us]}}
@@ -37,7 +37,7 @@ trials: {smoke: 1, standard: 5, full: 10}
 recompute: 20 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms]}}
-measure: [false_positives, false_positives_at_healthy, messages_sent, bytes_sent]
+measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 figures:
   - name: dial
     title: False positives before and after the change of November 2017

@@ -1,19 +1,19 @@
 id: lifeguard2018/tuning-latency
-version: 2
+version: 3
 title: Latency with other suspicion time-outs
 source: {paper: lifeguard2018, table: VII}
 question: How much sooner does Lifeguard detect real failures with shorter time-outs?
 method: |
-  lifeguard2018/threshold@3, with its whole grid, its model and ten repetitions, for the paper's nine pairs of α and β. SWIM has α = 5. The last row is not scored, since
-  Table V has the same setting. The bound of the main check was chosen with earlier runs in view.
-  Unlike in the current version of that experiment, the probe ticker slows down as in the paper's formula (keep_pace: false).
+  lifeguard2018/threshold, with its whole grid, its model and ten repetitions, for the paper's nine pairs of α and β. SWIM has α = 5. The last row follows from Table V, and
+  is judged there. The bound of the main check was chosen with earlier runs in view.
+  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
 worlds: [simulation]
 system:
   protocol: swim
   preset: memberlist-2017
   members: 128
   reconnect_interval: 30s
-  keep_pace: false
+  keep_pace: true
   wire: {codec: memberlist, contents: consul-0.8, compress: true, compress_every: 128}
   lifeguard: {s: 8, every_nack: false, nacks_excuse: false, keep_timeout: false, nack_share: 0.8, k_from_alpha: false, own_pings_only: false}
 network: {latency: {uniform: [100us, 500us]}}

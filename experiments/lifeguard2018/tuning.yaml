@@ -1,13 +1,13 @@
 id: lifeguard2018/tuning
-version: 3
+version: 4
 title: False positives with other suspicion time-outs
 source: {paper: lifeguard2018, table: VII}
 question: How many false positives does Lifeguard have with shorter time-outs?
 method: |
-  lifeguard2018/interval@3, with its whole grid, its model and the paper's nine pairs of α and β.
+  lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β.
   A suspicion lasts at least α · log10(n) periods, and β times as
-  long without confirmations. SWIM has α = 5. The last row is not scored, since Table IV has the same setting. The bound of the main check was chosen with earlier runs in view.
-  Unlike in the current version of that experiment, the probe ticker slows down as in the paper's formula (keep_pace: false).
+  long without confirmations. SWIM has α = 5. The last row is Table IV's, and is judged there. The bound of the main check was chosen with earlier runs in view.
+  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
   The number of repetitions was once cut from ten to three, and went back to ten after those three had been judged. The line's verdict was the same with both.
 worlds: [simulation]
 system:
@@ -15,7 +15,7 @@ system:
   preset: memberlist-2017
   members: 128
   reconnect_interval: 30s
-  keep_pace: false
+  keep_pace: true
   wire: {codec: memberlist, contents: consul-0.8, compress: true, compress_every: 128}
   lifeguard: {s: 8, every_nack: false, nacks_excuse: false, keep_timeout: false, nack_share: 0.8, k_from_alpha: false, own_pings_only: false}
 network: {latency: {uniform: [100us, 500us]}}
@@ -43,7 +43,7 @@ trials: {smoke: 1, standard: 10, full: 10}
 recompute: 100 trials
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms], setting: [swim, l2b2, l2b6, l5b6]}}
-measure: [false_positives, false_positives_at_healthy]
+measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: table7
     title: False positives in percent of SWIM's with α = 5
@@ -53,6 +53,19 @@ tables:
       - {label: "FP, published", unit: "%", published: [[l2b2, 98.37], [l2b4, 43.64], [l2b6, 24.16], [l4b2, 37.72], [l4b4, 8.04], [l4b6, 3.18], [l5b2, 26.61], [l5b4, 5.43], [l5b6, 1.53]], known: second-hand, digits: 2}
       - {label: "FP−", unit: "%", value: '100 * mean(false_positives_at_healthy) / mean(baseline(false_positives_at_healthy, {setting: swim}))', digits: 2, interval: true}
       - {label: "FP−, published", unit: "%", published: [[l2b2, 31.15], [l2b4, 22.47], [l2b6, 13.65], [l4b2, 20.29], [l4b4, 9.5], [l4b6, 4.83], [l5b2, 15.38], [l5b4, 5.05], [l5b6, 1.89]], known: second-hand, digits: 2}
+  - name: own
+    title: False positives at healthy members in a run, counted in two ways
+    caption: >-
+      The first count has every verdict that a healthy member lists, also one that it heard from another. The second has only those of its own timeouts.
+      The paper does not say which it counted. The first is scored; the second was added with the first one's results in view.
+    rows: [setting]
+    columns:
+      - {label: Published, published: [[swim, 0.3069], [l2b2, 0.0956], [l2b4, 0.0690], [l2b6, 0.0419], [l4b2, 0.0623], [l4b4, 0.0292], [l4b6, 0.0148], [l5b2, 0.0472], [l5b4, 0.0155], [l5b6, 0.0058]], known: derived, digits: 4}
+      - {label: All verdicts, value: mean(false_positives_at_healthy), digits: 4, interval: true}
+      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 4, interval: true}
+values:
+  - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "setting")) / [0.3069, 0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155, 0.0058]', digits: 1}
+  - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "setting")) / [0.3069, 0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155, 0.0058]', digits: 2}
 claims:
   - id: beta-protects
     statement: "With α = 2, raising β from 2 to 6 at least halves the false positives"
@@ -98,4 +111,4 @@ scorecard:
     quantities:
       - {name: "α = β = 2: false positives left at healthy members", claim: fpm-l2b2, unit: "%", digits: 0}
     setup: fitted
-    note: The published design, with the model chosen for Figure 2. We know the table from a translation. Unlike in Tables IV to VI, the probe ticker slows down as in the paper's formula.
+    note: The published design, with the model chosen for Figure 2. We know the table from a translation.

@@ -1,0 +1,97 @@
+id: lifeguard2018/tuning
+version: 3
+title: False positives with other suspicion time-outs
+source: {paper: lifeguard2018, table: VII}
+question: How many false positives does Lifeguard have with shorter time-outs?
+method: |
+  lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β.
+  A suspicion lasts at least α · log10(n) periods, and β times as
+  long without confirmations. SWIM has α = 5. The last row is Table IV's, and is judged there. The bound of the main check was chosen with earlier runs in view.
+worlds: [simulation]
+system:
+  protocol: swim
+  preset: memberlist-2017
+  members: 128
+  reconnect_interval: 30s
+  keep_pace: false
+  wire: {codec: memberlist, contents: consul-0.8, compress: true, compress_every: 128}
+  lifeguard: {s: 8, every_nack: false, nacks_excuse: false, keep_timeout: false, nack_share: 0.8, k_from_alpha: false, own_pings_only: false}
+network: {latency: {uniform: [100us, 500us]}}
+faults:
+  - at: 15s
+    slow: {members: 16, blocked: 1s, normal: 1s, for: 105s, whole_blocks: true,
+           per_message: 80us, per_update: 4us, per_send: 70us, send_first: true, streams_apart: true, per_core: 8, backlog: 250, dial_wait: 10s}
+run: {warmup: 15s, seed_by_faults: true}
+sweep:
+  faults.0.slow.members: [1, 4, 8, 12, 16, 20, 24, 28, 32]
+  faults.0.slow.blocked: [128ms, 512ms, 2048ms, 8192ms, 16384ms, 32768ms]
+  faults.0.slow.normal: [1ms, 4ms, 16ms, 64ms, 256ms, 1024ms, 4096ms, 16384ms]
+  setting:
+    - {name: swim, label: SWIM, style: swim}
+    - {name: l2b2, label: "α = 2, β = 2", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 2, system.lifeguard.beta: 2}}
+    - {name: l2b4, label: "α = 2, β = 4", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 2, system.lifeguard.beta: 4}}
+    - {name: l2b6, label: "α = 2, β = 6", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 2}}
+    - {name: l4b2, label: "α = 4, β = 2", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 4, system.lifeguard.beta: 2}}
+    - {name: l4b4, label: "α = 4, β = 4", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 4, system.lifeguard.beta: 4}}
+    - {name: l4b6, label: "α = 4, β = 6", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.suspicion_mult: 4}}
+    - {name: l5b2, label: "α = 5, β = 2", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.lifeguard.beta: 2}}
+    - {name: l5b4, label: "α = 5, β = 4", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true, system.lifeguard.beta: 4}}
+    - {name: l5b6, label: "α = 5, β = 6", set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
+trials: {smoke: 1, standard: 10, full: 10}
+recompute: 100 trials
+profiles:
+  smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms], setting: [swim, l2b2, l2b6, l5b6]}}
+measure: [false_positives, false_positives_at_healthy]
+tables:
+  - name: table7
+    title: False positives in percent of SWIM's with α = 5
+    rows: [setting]
+    columns:
+      - {label: "FP", unit: "%", value: '100 * mean(false_positives) / mean(baseline(false_positives, {setting: swim}))', digits: 2, interval: true}
+      - {label: "FP, published", unit: "%", published: [[l2b2, 98.37], [l2b4, 43.64], [l2b6, 24.16], [l4b2, 37.72], [l4b4, 8.04], [l4b6, 3.18], [l5b2, 26.61], [l5b4, 5.43], [l5b6, 1.53]], known: second-hand, digits: 2}
+      - {label: "FP−", unit: "%", value: '100 * mean(false_positives_at_healthy) / mean(baseline(false_positives_at_healthy, {setting: swim}))', digits: 2, interval: true}
+      - {label: "FP−, published", unit: "%", published: [[l2b2, 31.15], [l2b4, 22.47], [l2b6, 13.65], [l4b2, 20.29], [l4b4, 9.5], [l4b6, 4.83], [l5b2, 15.38], [l5b4, 5.05], [l5b6, 1.89]], known: second-hand, digits: 2}
+claims:
+  - id: beta-protects
+    statement: "With α = 2, raising β from 2 to 6 at least halves the false positives"
+    location: table VII
+    published: 24.56
+    known: derived
+    measured: '100 * mean(where(false_positives, {setting: l2b6})) / mean(where(false_positives, {setting: l2b2}))'
+    kind: at_most
+    expect: "50"
+    unit: "% of β = 2"
+  - id: fp
+    each: setting
+    statement: "{}: false positives, as a share of those with SWIM"
+    location: table VII
+    published: {l2b2: 98.37, l2b4: 43.64, l2b6: 24.16, l4b2: 37.72, l4b4: 8.04, l4b6: 3.18, l5b2: 26.61, l5b4: 5.43}
+    known: second-hand
+    measured: '100 * mean(where(false_positives, {setting: {}})) / mean(where(false_positives, {setting: swim}))'
+    kind: agrees
+    repetitions: 10
+    unit: "% of SWIM"
+  - id: fpm
+    each: setting
+    statement: "{}: false positives at healthy members, as a share of those with SWIM"
+    location: table VII
+    published: {l2b2: 31.15, l2b4: 22.47, l2b6: 13.65, l4b2: 20.29, l4b4: 9.5, l4b6: 4.83, l5b2: 15.38, l5b4: 5.05}
+    known: second-hand
+    measured: '100 * mean(where(false_positives_at_healthy, {setting: {}})) / mean(where(false_positives_at_healthy, {setting: swim}))'
+    kind: agrees
+    repetitions: 10
+    unit: "% of SWIM"
+controls:
+  - name: plain-swim
+    change: Lifeguard switched off, α kept
+    set: {system.lifeguard.lha_probe: false, system.lifeguard.lha_suspicion: false, system.lifeguard.buddy: false}
+    sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [2048ms, 8192ms, 16384ms], faults.0.slow.normal: [1ms, 256ms], setting: [l2b2, l2b6]}
+    trials: 5
+    fails: [beta-protects]
+scorecard:
+  - item: Table VII
+    shows: A lower α detects sooner, and a higher β keeps false positives down
+    effect: [beta-protects]
+    numbers: [fp, fpm]
+    setup: fitted
+    note: The published design, with the model chosen for Figure 2. We know the table from a translation.
