@@ -16,7 +16,7 @@ func (l *Lab) BuiltIn() ([]*define.Definition, error) {
 	if l.Swimlab == "" {
 		return nil, nil
 	}
-	return l.discover(l.Swimlab)
+	return l.discover(l.Swimlab, anyFile)
 }
 
 // Owns says whether a definition is one of the workspace's own, which its paper/ may hold.

@@ -17,26 +17,29 @@ import (
 // Discover reads every definition below root, superseded ones too (see [define.Files]). They come
 // sorted by id, newest version first, each followed by its controls. All files that are no definitions are
 // reported, not the first alone. [Lab.Plan] finds what else is wrong with one.
-func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root) }
+func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root, anyFile) }
+
+func anyFile(string) bool { return true }
 
 // DiscoverScored is [Lab.Discover] without the files that cannot declare a line of the scorecard,
-// which are most. Lines are not inherited, so a file with one has the key's name in it. A file in
-// which no key can be seen, such as one in UTF-16, is read.
+// which are most. Lines are not inherited, so a file with one has the key's name in it, and those of
+// superseded versions do not count. A file in which no key can be seen, such as one in UTF-16, is read.
 func (l *Lab) DiscoverScored() ([]*define.Definition, error) {
 	return l.discover(l.Root, func(file string) bool {
+		if define.IsSuperseded(file) {
+			return false
+		}
 		text, err := os.ReadFile(filepath.Join(l.Root, filepath.FromSlash(file)))
-		return err == nil && bytes.Contains(text, []byte("version")) && !bytes.Contains(text, []byte("scorecard"))
+		return err != nil || !bytes.Contains(text, []byte("version")) || bytes.Contains(text, []byte("scorecard"))
 	})
 }
 
-func (l *Lab) discover(root string, skip ...func(file string) bool) ([]*define.Definition, error) {
+func (l *Lab) discover(root string, wanted func(file string) bool) ([]*define.Definition, error) {
 	files := define.Files(root)
 	if len(files) == 0 {
 		return nil, fmt.Errorf("no definition in %s; want experiments/<paper>/<name>.yaml", root)
 	}
-	for _, skipped := range skip {
-		files = slices.DeleteFunc(files, skipped)
-	}
+	files = slices.DeleteFunc(files, func(file string) bool { return !wanted(file) })
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
 		d, err := define.Read(root, file, l.Swimlab)
 		if err != nil && d != nil { // one message has all that is wrong

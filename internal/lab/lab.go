@@ -22,7 +22,6 @@ type Lab struct {
 
 	styles   []string
 	lockText func() ([]byte, error)
-	outcomes func() (*Lock, error) // the lock without its cells, which is read ten times as fast
 	// curves names every measure of any world, and says which are curves.
 	curves func() map[string]bool
 }

@@ -5,8 +5,12 @@ import (
 	"errors"
 	"io/fs"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
 	"sync"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
@@ -31,15 +35,17 @@ func lockOf(text []byte, unreadable error) (*Lock, error) {
 func (l *Lab) openLock() {
 	root := l.Root
 	text := sync.OnceValues(func() ([]byte, error) { return readLockText(root) })
-	whole := sync.OnceValues(func() (*Lock, error) { return lockOf(text()) })
-	l.lockText, l.Lock = text, whole
-	l.outcomes = sync.OnceValues(func() (*Lock, error) {
-		text, err := text()
-		if lock, err := lockOf(withoutCells(text), err); err == nil {
-			return lock, nil
-		}
-		return whole() // its message has the right line
-	})
+	l.lockText, l.Lock = text, sync.OnceValues(func() (*Lock, error) { return lockOf(text()) })
+}
+
+// lockOfClaims is the part of the lock that has the claims of some definitions and of their controls.
+// It is read twenty times as fast as the whole.
+func (l *Lab) lockOfClaims(definitions []*define.Definition) (*Lock, error) {
+	text, err := l.lockText()
+	if lock, err := lockOf(onlyClaims(text, definitions), err); err == nil {
+		return lock, nil
+	}
+	return l.Lock() // its message has the right line
 }
 
 // RereadLock takes in what has been written to the lock since it was read, and says whether
@@ -53,12 +59,22 @@ func (l *Lab) RereadLock() bool {
 	return true
 }
 
-// withoutCells leaves out the lists of cells, as [Lock.Text] writes them.
-func withoutCells(text []byte) (rest []byte) {
-	inCells := false
+// experimentStart finds the id in an entry's first line. For a control it is that of its experiment.
+var experimentStart = regexp.MustCompile(`^  - \{?id: ([\w.-]+/[\w.-]+)`)
+
+// onlyClaims leaves out the other experiments, and the lists of cells, artifacts and values, where
+// these stand as [Lock.Text] writes them.
+func onlyClaims(text []byte, of []*define.Definition) (rest []byte) {
+	otherExperiment, otherList := false, false
 	for line := range bytes.Lines(text) {
-		inCells = string(line) == "    cells:\n" || inCells && bytes.HasPrefix(line, []byte("      "))
-		if !inCells {
+		if bytes.HasPrefix(line, []byte("  - ")) {
+			id := experimentStart.FindSubmatch(line)
+			otherExperiment = id != nil && !slices.ContainsFunc(of, func(d *define.Definition) bool { return strings.HasPrefix(d.ID, string(id[1])) })
+		}
+		if !bytes.HasPrefix(line, []byte("      ")) {
+			otherList = slices.Contains([]string{"    cells:\n", "    artifacts:\n", "    values:\n"}, string(line))
+		}
+		if !otherExperiment && !otherList {
 			rest = append(rest, line...)
 		}
 	}

@@ -37,7 +37,7 @@ func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
 	if err != nil || !locked {
 		return claims, err
 	}
-	lock, err := l.outcomes()
+	lock, err := l.lockOfClaims(definitions)
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +144,7 @@ func (l *Lab) recall(d *define.Definition) (v Verdicts, current bool) {
 
 // LockedClaims are the claims of definitions as the lock has them, whatever the store holds.
 func (l *Lab) LockedClaims(definitions []*define.Definition) ([]judge.Claim, error) {
-	lock, err := l.outcomes()
+	lock, err := l.lockOfClaims(definitions)
 	if err != nil {
 		return nil, err
 	}

@@ -49,6 +49,12 @@ func placeOf(file string) (id string, version int) {
 	return id, version
 }
 
+// IsSuperseded says that a file is named as a version that a newer one has replaced.
+func IsSuperseded(file string) bool {
+	_, version := placeOf(file)
+	return version > 0
+}
+
 // Superseded says that a newer version of the definition exists.
 func (d *Definition) Superseded() bool { return d.old }
 

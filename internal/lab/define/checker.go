@@ -22,6 +22,18 @@ func (c *Checker) Want(ok bool, key, format string, args ...any) {
 	}
 }
 
+// asYAML and meant are arguments of [Checker.Want] that are worked out only if it blames a key.
+type (
+	asYAML struct{ value any }
+	meant  struct {
+		name  string
+		known []string
+	}
+)
+
+func (a asYAML) String() string { return InYAML(a.value) }
+func (m meant) String() string  { return DidYouMean(m.name, m.known) }
+
 // Try blames a key for an error, if there is one.
 func (c *Checker) Try(key string, err error) { c.Want(err == nil, key, "%v", err) }
 

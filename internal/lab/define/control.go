@@ -128,8 +128,8 @@ func (c *Checker) part(key, written string, levels any) {
 	}
 	at := slices.Index(known, written)
 	list, _ := levels.([]any)
-	c.Want(at >= 0, key, "the sweep has no axis %s%s; want one of %s", written, DidYouMean(written, known), strings.Join(known, ", "))
-	c.Want(len(list) > 0, key, "%s is not valid; want a list of levels", InYAML(levels))
+	c.Want(at >= 0, key, "the sweep has no axis %s%s; want one of %s", written, meant{written, known}, strings.Join(known, ", "))
+	c.Want(len(list) > 0, key, "%s is not valid; want a list of levels", asYAML{levels})
 	if at >= 0 {
 		c.filter(key, map[string]any{c.Axes[at].Name: levels})
 	}
@@ -142,6 +142,6 @@ func (c *Checker) claimIDs(key string, ids []string) {
 		known = append(known, claim.Entry, claim.ID)
 	}
 	for _, id := range ids {
-		c.Want(slices.Contains(known, id), key, "no claim has the id %s%s; want one of this definition's", id, DidYouMean(id, known))
+		c.Want(slices.Contains(known, id), key, "no claim has the id %s%s; want one of this definition's", id, meant{id, known})
 	}
 }

@@ -76,7 +76,7 @@ func (c *Checker) profiles() {
 		c.Try(path, err)
 		for written := range change.Sweep {
 			known := c.doc.keys("sweep")
-			c.Want(slices.Contains(known, written), path+".sweep."+written, "the sweep has no axis %s%s; want one of %s", written, DidYouMean(written, known), strings.Join(known, ", "))
+			c.Want(slices.Contains(known, written), path+".sweep."+written, "the sweep has no axis %s%s; want one of %s", written, meant{written, known}, strings.Join(known, ", "))
 		}
 		for target := range change.Set {
 			if err := CheckSectionPath(path+".set."+target, target); err != nil {

@@ -17,7 +17,7 @@ func (c *Checker) figures() {
 		c.bounds(at("x_axis"), f.XAxis)
 		c.bounds(at("y_axis"), f.YAxis)
 		c.Want(len(f.Band) == 2 && f.Band[0] >= 0 && f.Band[0] < f.Band[1] && f.Band[1] <= 1, at("band"),
-			"%s is not valid; want two quantiles, the lower first, such as [0.05, 0.95]", InYAML(f.Band))
+			"%s is not valid; want two quantiles, the lower first, such as [0.05, 0.95]", asYAML{f.Band})
 		c.figureAxes(f, at)
 		c.Want(f.Bins >= 0 && f.Bins <= 1000, at("bins"), "%d is not valid; want 1 to 1000", f.Bins)
 		c.Want(f.Kind != "map" || len(f.Y) == 1, at("y"), "%d lines; want one measure that is a map", len(f.Y))
@@ -40,7 +40,7 @@ func (c *Checker) lines(f FigureSpec, at func(string) string) {
 		c.filter(key+"where", p.Where)
 		for n, point := range p.Points {
 			c.Want(len(point) == len(p.Points[0]) && (len(point) == 2 || len(point) == 4), fmt.Sprintf("%spoints.%d", key, n),
-				"%s is not valid; want [x, y] or [x, y, low, high], the same in all points", InYAML(point))
+				"%s is not valid; want [x, y] or [x, y, low, high], the same in all points", asYAML{point})
 		}
 	}
 }

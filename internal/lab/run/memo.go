@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -33,6 +34,7 @@ func ProgramOf(source fs.FS) (string, error) {
 			fmt.Fprintln(h, m.Path, m.Version)
 		}
 	}
+	buffer := make([]byte, 32<<10)
 	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -42,9 +44,13 @@ func ProgramOf(source fs.FS) (string, error) {
 		case entry.IsDir() || strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".md" || path.Dir(name) == "." && path.Ext(name) != ".go":
 			return nil
 		}
-		data, err := fs.ReadFile(source, name)
-		fmt.Fprintln(h, name, len(data))
-		h.Write(data)
+		file, err := source.Open(name)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		length, err := io.CopyBuffer(h, file, buffer)
+		fmt.Fprintln(h, name, length)
 		return err
 	})
 	return hex.EncodeToString(h.Sum(nil)[:16]), err

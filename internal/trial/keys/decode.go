@@ -127,10 +127,10 @@ func blame(prefix string, err error) *Error {
 	return &Error{Key: prefix, Err: errors.New(first)}
 }
 
+var brackets = strings.NewReplacer("[", ".", "]", "")
+
 // dotted turns the library's "a[0].b" into "a.0.b".
-func dotted(name string) string {
-	return strings.Trim(strings.NewReplacer("[", ".", "]", "").Replace(name), ".")
-}
+func dotted(name string) string { return strings.Trim(brackets.Replace(name), ".") }
 
 // unknownKey lists the keys beside an unknown one: those of the deepest decoded section above it.
 func unknownKey(prefix, path string, into any) *Error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // Field is a struct's field that a key sets.
@@ -32,18 +33,41 @@ func appendFields(fields []Field, section reflect.Value, when []string) []Field 
 	if section = reflect.Indirect(section); section.Kind() != reflect.Struct {
 		return fields
 	}
-	for f, value := range section.Fields() {
-		conditions := when
-		if own := f.Tag.Get("when"); own != "" {
-			conditions = slices.Concat(when, strings.Split(own, ","))
-		}
-		switch key, option := Name(f); {
-		case option == "squash":
-			fields = appendFields(fields, value, conditions)
-		case key != "" && key != "-":
-			fields = append(fields, Field{key, f.Tag, conditions, value})
+	own := taggedOf(section.Type())
+	fields = slices.Grow(fields, len(own))
+	for _, f := range own {
+		f.When, f.Value = slices.Concat(when, f.When), section.Field(f.index)
+		if f.squashed {
+			fields = appendFields(fields, f.Value, f.When)
+		} else {
+			fields = append(fields, f.Field)
 		}
 	}
+	return fields
+}
+
+// tagged is what its tags say of a field that has a key or is squashed.
+type tagged struct {
+	Field
+	index    int
+	squashed bool
+}
+
+var taggedByType sync.Map
+
+// taggedOf reads a struct's tags once.
+func taggedOf(t reflect.Type) []tagged {
+	if known, is := taggedByType.Load(t); is {
+		return known.([]tagged)
+	}
+	var fields []tagged
+	for f := range t.Fields() {
+		if key, option := Name(f); option == "squash" || key != "" && key != "-" {
+			when := strings.FieldsFunc(f.Tag.Get("when"), func(r rune) bool { return r == ',' })
+			fields = append(fields, tagged{Field{Key: key, Tag: f.Tag, When: when}, f.Index[0], option == "squash"})
+		}
+	}
+	taggedByType.Store(t, fields)
 	return fields
 }
 
@@ -69,8 +93,9 @@ func Walk(place string, section reflect.Value, visit func(path string, f Field))
 		}
 	default:
 		for _, f := range Fields(section) {
-			visit(Join(place, f.Key), f)
-			Walk(Join(place, f.Key), f.Value, visit)
+			path := Join(place, f.Key)
+			visit(path, f)
+			Walk(path, f.Value, visit)
 		}
 	}
 }
