@@ -17,8 +17,8 @@ func TestValidateNamesWhatIsWrong(t *testing.T) {
 		want   string
 	}{
 		{func(c *swim.Config) { c.ProtocolPeriod = 0 }, "swim: protocol period 0s is not valid; want more than 0 and at most 8760h0m0s"},
-		{func(c *swim.Config) { c.PingTimeout = -time.Second }, "swim: ping time-out -1s is not valid; want more than 0 and less than the protocol period 2s"},
-		{func(c *swim.Config) { c.PingTimeout = 2 * time.Second }, "swim: ping time-out 2s is not valid; want more than 0 and less than the protocol period 2s"},
+		{func(c *swim.Config) { c.PingTimeout = -time.Second }, "swim: ping timeout -1s is not valid; want more than 0 and less than the protocol period 2s"},
+		{func(c *swim.Config) { c.PingTimeout = 2 * time.Second }, "swim: ping timeout 2s is not valid; want more than 0 and less than the protocol period 2s"},
 		{func(c *swim.Config) { c.PingReqMembers = -1 }, "swim: -1 ping-req members is not valid; want 0 to 255"},
 		{func(c *swim.Config) { c.PingReqMembers = 256 }, "swim: 256 ping-req members is not valid; want 0 to 255"},
 		{func(c *swim.Config) { c.Selection = 9 }, "swim: selection 9 is not valid; want RoundRobin or RandomTarget"},

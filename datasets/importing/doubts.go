@@ -152,7 +152,7 @@ func (o *outcome) checkTimeouts(c int) error {
 			continue
 		}
 		if s := o.spreadOf(c, false); s == nil || !s.counts || len(values) <= 3 { // one slow turn of many is no kind of row
-			return o.errorf(0, "all rows with %s %s take %v or more, as time-outs would; want --where %s=%s to leave them out, or --repeated median if they are round trips",
+			return o.errorf(0, "all rows with %s %s take %v or more, as timeouts would; want --where %s=%s to leave them out, or --repeated median if they are round trips",
 				o.describe(c), short(slow), time.Duration(shortest[slow]), o.flagName(c), quick)
 		}
 	}

@@ -28,7 +28,7 @@ func TestAReadingThatItsOutcomeContradictsIsAQuestion(t *testing.T) {
 		{"src,dst,src_tier,ms\n" + fmt.Sprintf(twice, "gold", "tin"), "want --where src_tier=gold", where("src_tier=gold"), star},
 		{"src,dst,weg,ms\n" + fmt.Sprintf(twice, "kurz", "lang"), "want --where weg=kurz", where("weg=kurz"), star},
 		{"src,dst,stufe,ms\n" + fmt.Sprintf(twice, "1", "2"), "want --where stufe=1", where("stufe=1"), star},
-		{"src,dst,code,ms\np,q,200,7\np,r,200,9\nq,r,504,3000\nq,s,200,\nr,p,504,3001\n", `all rows with code "504" take 3s or more, as time-outs would; want --where code=200`, where("code=200"), star},
+		{"src,dst,code,ms\np,q,200,7\np,r,200,9\nq,r,504,3000\nq,s,200,\nr,p,504,3001\n", `all rows with code "504" take 3s or more, as timeouts would; want --where code=200`, where("code=200"), star},
 		{"sonde,target,ms\n71,q,7\n94,q,90\n71,r,9\n94,r,70\n", "--from sonde if these are sources", Options{From: "sonde"}, "71: - - 7 9 / 94: - - 90 70 / q: 7 90 - - / r: 9 70 - -"},
 		{"src,dst,status,ms\np,q,1,7\np,q,0,500\n", "want --where status=1", where("status=1"), pq},
 		{"src,dst,size,ms\np,q,64,7\np,q,9000,9\n", "want --where size=64", where("size=64"), pq},
@@ -95,7 +95,7 @@ func TestFailedProbesAreLossAndNeverATime(t *testing.T) {
 		{"in JSON", `[{"from":"p","to":"q","ok":true,"ms":7},{"from":"p","to":"q","ok":false}]`, Options{}, pq + "; p-q 50% q-p 50%"},
 		{"unless the row counts its loss", "src,dst,status,loss%,ms\np,q,error,75,7\n", Options{}, lossy},
 		{"with --loss none", "src,dst,status,ms\np,q,ok,7\np,q,timeout,900\n", Options{Loss: "none"}, pq},
-		{"a time-out that is a setting", "src,dst,timeout,ms\np,q,1,7\n", Options{}, pq},
+		{"a timeout that is a setting", "src,dst,timeout,ms\np,q,1,7\n", Options{}, pq},
 		{"another measurement's failure", "src,dst,dns,ms\np,q,timeout,7\np,r,3,9\n", Options{}, star},
 	})
 }

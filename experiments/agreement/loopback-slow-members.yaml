@@ -6,7 +6,7 @@ question: Do slow members cause as many false positives among real processes as 
 method: |
   The experiment repeats agreement/slow-members with a group that fits on one machine. For 24 s, 8 of 32 members are
   slow. Their messages are blocked for 2,048 ms and then pass for 35 ms, in turns. All intervals are a fifth of the
-  preset's, so a block lasts ten protocol periods of 200 ms. This is longer than a suspicion time-out at α = 5. In plain
+  preset's, so a block lasts ten protocol periods of 200 ms. This is longer than a suspicion timeout at α = 5. In plain
   SWIM, a slow member therefore declares the members faulty that it began to suspect when it was blocked. A blocked
   process holds its outgoing and incoming messages while its timers run.
 

@@ -7,7 +7,7 @@ method: |
   One of N members crashes; a process is killed by SIGKILL. The simulation and the processes run the same protocol core
   with the same configuration. Everything around the core differs, which is the sockets, the encoding, the scheduling
   and the clock. The protocol period is half a second, so that trials are short. The processes add the configured
-  latency themselves. HashiCorp's memberlist runs the same cells in virtual time.
+  latency themselves. HashiCorp's memberlist runs the same configurations in virtual time.
 
   The tolerance was set before any process ran. It is three standard errors of the difference of two means of 6 trials,
   with the standard deviation of agreement/detection, 1.07 periods. It applies to memberlist as well.

@@ -15,7 +15,7 @@ method: |
   To tell this change from all others between the versions, v0.7.0 also runs over a transport whose dial ignores the
   deadline, as that of v0.1.0 does.
 
-  Cells, claims and the number of trials were fixed before these recordings were made. The claim about the preset was
+  Configurations, claims and the number of trials were fixed before these recordings were made. The claim about the preset was
   written with other trials of v0.1.0 in view. Four trials ran at a time on two cores, with priority over all other work.
 
   The presets here handle a message in no time. agreement/message-cost shows that this is why they have more false positives than real processes.
@@ -71,7 +71,7 @@ claims:
     unit: times
     digits: 2
   - id: fp
-    statement: In each of four cells, processes of v0.1.0 have as many false positives at slow members as its preset
+    statement: In each of four configurations, processes of v0.1.0 have as many false positives at slow members as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(false_positives, {code: preset-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017}), "cell"))'

@@ -4,9 +4,9 @@ title: False positives with slow members, in the simulation and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do slow members cause as many false positives in memberlist as in the simulation?
 method: |
-  The experiment repeats some cells of lifeguard2018/interval. For 120 s, C of 128 members are slow. Their messages are
-  blocked for a time D and then pass for 64 ms, in turns. Suspicion time-outs have α = 5 and β = 6. memberlist cannot
-  turn Lifeguard off. In the variant "plain", its health score cannot rise and its time-outs do not stretch, so only
+  The experiment repeats some configurations of lifeguard2018/interval. For 120 s, C of 128 members are slow. Their messages are
+  blocked for a time D and then pass for 64 ms, in turns. Suspicion timeouts have α = 5 and β = 6. memberlist cannot
+  turn Lifeguard off. In the variant "plain", its health score cannot rise and its timeouts do not stretch, so only
   Lifeguard's extra messages remain. A blocked member of memberlist stops where it sends and after it has received. Its
   socket buffer is as large as Linux makes it (internal/peer/virtual).
 

@@ -5,11 +5,11 @@ source: {paper: hashicorp-memberlist, section: state.go}
 question: Do the presets agree with memberlist v0.1.0 and v0.7.0 in a group of 128, too?
 method: |
   The experiment repeats agreement/versions with the group and the 120 s of lifeguard2018/interval, and blocks of 32.8 s.
-  One cell has no Lifeguard. The other has α = β = 4, so that the longest time-out, 33.7 s, is just longer than a block.
+  One configuration has no Lifeguard. The other has α = β = 4, so that the longest timeout, 33.7 s, is just longer than a block.
   It would be shorter if members declared faulty did not count in the group's size. Each simulated trial pools 3 runs.
 
-  Cells, numbers of trials and tolerances were fixed before these trials ran. A few other trials of memberlist in these
-  cells were in view when the presets were made.
+  Configurations, numbers of trials and tolerances were fixed before these trials ran. A few other trials of memberlist in these
+  configurations were in view when the presets were made.
 
   In virtual time memberlist handles one datagram at a time, so a suspicion can time out between two of them. With
   per_message: 1ns the presets do the same, as in Lifeguard's experiments. That key was set with the recorded runs in view.
@@ -55,7 +55,7 @@ tables:
       - {label: v0.7.0, value: '(mean(where(false_positives, {code: library-today})) - mean(where(false_positives_at_healthy, {code: library-today}))) / (mean(where(false_positives, {code: preset-today})) - mean(where(false_positives_at_healthy, {code: preset-today})))', digits: 2, interval: true}
 claims:
   - id: fp-2017
-    statement: In both cells, memberlist v0.1.0 has as many false positives at slow members as its preset
+    statement: In both configurations, memberlist v0.1.0 has as many false positives at slow members as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(false_positives, {code: preset-2017}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017}), "cell"))'
@@ -64,7 +64,7 @@ claims:
     tolerance: 20%
     unit: events
   - id: probe-failures-2017
-    statement: In both cells, memberlist v0.1.0 has as many failed probes as its preset
+    statement: In both configurations, memberlist v0.1.0 has as many failed probes as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(probe_failures, {code: preset-2017}), "cell"))'
@@ -73,7 +73,7 @@ claims:
     tolerance: 10%
     unit: events
   - id: messages-2017
-    statement: In both cells, memberlist v0.1.0 sends as many messages as its preset
+    statement: In both configurations, memberlist v0.1.0 sends as many messages as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(messages_sent, {code: preset-2017}), "cell"))'
@@ -82,7 +82,7 @@ claims:
     tolerance: 10%
     unit: messages
   - id: fp-today
-    statement: In both cells, memberlist v0.7.0 has as many false positives at slow members as its preset
+    statement: In both configurations, memberlist v0.7.0 has as many false positives at slow members as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(false_positives, {code: preset-today}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today}), "cell"))'
@@ -91,7 +91,7 @@ claims:
     tolerance: 20%
     unit: events
   - id: probe-failures-today
-    statement: In both cells, memberlist v0.7.0 has as many failed probes as its preset
+    statement: In both configurations, memberlist v0.7.0 has as many failed probes as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(probe_failures, {code: preset-today}), "cell"))'
@@ -100,7 +100,7 @@ claims:
     tolerance: 10%
     unit: events
   - id: messages-today
-    statement: In both cells, memberlist v0.7.0 sends as many messages as its preset
+    statement: In both configurations, memberlist v0.7.0 sends as many messages as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(messages_sent, {code: preset-today}), "cell"))'

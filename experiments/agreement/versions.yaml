@@ -1,17 +1,17 @@
 id: agreement/versions
 version: 1
-title: Each preset beside its version of memberlist, in twelve cells
+title: Each preset beside its version of memberlist, in twelve configurations
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do slow members cause as many false positives in memberlist v0.1.0 and v0.7.0 as in the presets that model them?
 method: |
   For 66 s, C of 32 members are slow. Their messages are blocked for a time D and then pass for a time I, in turns. In
-  ten cells the health score cannot rise and time-outs do not stretch (α = 5). Two cells have Lifeguard with α = 4 and
+  ten configurations the health score cannot rise and timeouts do not stretch (α = 5). Two configurations have Lifeguard with α = 4 and
   β = 2, which leaves enough false positives to compare. Both versions of memberlist run unmodified, in virtual time.
 
   Only false positives at slow members are judged, and not with I = 1,024 ms, where there are next to none. Those at
   healthy members come from rare avalanches. Each simulated trial pools 3 runs.
 
-  Cells and tolerances were fixed before any trial ran. The number of trials and the cell to leave out were chosen with
+  Configurations and tolerances were fixed before any trial ran. The number of trials and the configuration to leave out were chosen with
   20 other trials in view, which are not counted. In virtual time a member reads its whole backlog during any delay, so
   agreement here does not show how much of it a real process reads.
 worlds: [simulation, memberlist, memberlist-2017]
@@ -87,7 +87,7 @@ values:
   - {id: at-healthy, digits: 1, value: 'mean(by(where(false_positives_at_healthy, {cell: d8-i16, code: [preset-2017, library-2017]}), "code"))'}
 claims:
   - id: fp-2017
-    statement: In each of eleven cells, memberlist v0.1.0 has as many false positives at slow members as its preset
+    statement: In each of eleven configurations, memberlist v0.1.0 has as many false positives at slow members as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
@@ -96,7 +96,7 @@ claims:
     tolerance: 20%
     unit: events
   - id: probe-failures-2017
-    statement: In each of twelve cells, memberlist v0.1.0 has as many failed probes as its preset
+    statement: In each of twelve configurations, memberlist v0.1.0 has as many failed probes as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(probe_failures, {code: preset-2017}), "cell"))'
@@ -105,7 +105,7 @@ claims:
     tolerance: 10%
     unit: events
   - id: messages-2017
-    statement: In each of twelve cells, memberlist v0.1.0 sends as many messages as its preset
+    statement: In each of twelve configurations, memberlist v0.1.0 sends as many messages as its preset
     location: the library at v0.1.0
     known: expected
     expect: 'mean(by(where(messages_sent, {code: preset-2017}), "cell"))'
@@ -114,7 +114,7 @@ claims:
     tolerance: 10%
     unit: messages
   - id: fp-today
-    statement: In each of eleven cells, memberlist v0.7.0 has as many false positives at slow members as its preset
+    statement: In each of eleven configurations, memberlist v0.7.0 has as many false positives at slow members as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(false_positives, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-today, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))'
@@ -123,7 +123,7 @@ claims:
     tolerance: 20%
     unit: events
   - id: probe-failures-today
-    statement: In each of twelve cells, memberlist v0.7.0 has as many failed probes as its preset
+    statement: In each of twelve configurations, memberlist v0.7.0 has as many failed probes as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(probe_failures, {code: preset-today}), "cell"))'
@@ -132,7 +132,7 @@ claims:
     tolerance: 10%
     unit: events
   - id: messages-today
-    statement: In each of twelve cells, memberlist v0.7.0 sends as many messages as its preset
+    statement: In each of twelve configurations, memberlist v0.7.0 sends as many messages as its preset
     location: the library at v0.7.0
     known: expected
     expect: 'mean(by(where(messages_sent, {code: preset-today}), "cell"))'

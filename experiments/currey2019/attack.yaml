@@ -2,10 +2,10 @@ id: currey2019/attack
 version: 2
 title: An attack on the edge makes healthy servers flap
 source: {paper: currey2019, section: "the opening story, and on Lifeguard"}
-question: Load balancers under attack are short of processor time. Whom does the group declare failed?
+question: Load balancers under attack are short of CPU time. Whom does the group declare failed?
 method: |
   The talk tells of an attack on the edge of a deployment, during which healthy nodes in the interior were marked as failed
-  and came back. It gives no numbers. Here an attack lasts for a minute. Four load balancers then get the processor for 4 ms
+  and came back. It gives no numbers. Here an attack lasts for a minute. Four load balancers then get the CPU for 4 ms
   and wait 512 ms for it, and reading a message takes 1 ms. This is one of the models of lifeguard2018/fig1, made from what a
   process gets beside 128 busy ones. Nothing is done to the twelve web servers and eight databases. All run memberlist's
   protocol, first without Lifeguard, then with each of its parts, then with all. The last level adds our own
@@ -72,7 +72,7 @@ claims:
     expect: 1
     unit: events
   - id: culprits
-    statement: The members short of processor time accuse them
+    statement: The members short of CPU time accuse them
     location: transcript, opening
     published: it was those nodes
     known: read

@@ -12,7 +12,7 @@ method: |
   - a rack of four members loses power. They are neighbours on the ring and in the tree.
 
   All detectors do their work once a second. Heartbeats may be missing for 4.5 s, gossiped counters may stand still for 15 s.
-  φ accrual has the threshold 8. Chen's detector waits until 3.5 s after the expected arrival, as long as fixed time-outs do. On a ring,
+  φ accrual has the threshold 8. Chen's detector waits until 3.5 s after the expected arrival, as long as fixed timeouts do. On a ring,
   the next three watch a member; in a tree, its parent and at most two children. All know the whole list, and so close the ring
   or the tree themselves once they know of a death. SWIM has the paper's constants; memberlist has its constants for a LAN, with Lifeguard.
   Rapid has its paper's constants, too: nine of ten observers must agree. Each asks up to four times a second, because Rapid

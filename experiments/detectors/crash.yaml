@@ -9,7 +9,7 @@ method: |
   faulty after 4.5 periods of silence. SWIM has the paper's constants. The trial ends when all members have removed the
   crashed one.
 
-  φ accrual sends the same heartbeats and learns the time-out from them. Few monitors get a member's heartbeats and tell the others:
+  φ accrual sends the same heartbeats and learns the timeout from them. Few monitors get a member's heartbeats and tell the others:
   the next three on a ring, its parent and two children in a tree, or three random members. Gossiped counters may stand still for 20 periods. With Rapid, ten observers probe each member, and alerts and
   proposals travel on their probes.
 worlds: [simulation]
@@ -113,8 +113,8 @@ claims:
     unit: messages
     digits: 2
   - id: heartbeat-detection
-    statement: With heartbeats, a crash is detected half a period before the time-out of 4.5 periods has passed, on average
-    location: derived from the time-out (timeout_mult)
+    statement: With heartbeats, a crash is detected half a period before the timeout of 4.5 periods has passed, on average
+    location: derived from the timeout (timeout_mult)
     known: expected
     expect: "4.5 - 0.5"
     measured: 'mean(where(first_detection, {detector: heartbeat}))'

@@ -8,7 +8,7 @@ method: |
   gossips less often. A member whose counter stands still for too long is declared faulty. The paper computes how long that must
   be, so that the probability of a mistake stays below a limit. `gossip_heartbeat_periods` is the same computation.
 
-  The simulation runs three of these groups with the time-out for a probability of 0.1. One member crashes. Published values are
+  The simulation runs three of these groups with the timeout for a probability of 0.1. One member crashes. Published values are
   read from the paper's plots, second-hand.
 worlds: [simulation]
 system: {protocol: gossip, members: 50}
@@ -46,7 +46,7 @@ claims:
     unit: s
     digits: 0
   - id: simulated
-    statement: A simulated group of 50, 100 or 150 waits for the time-out that we set from that formula
+    statement: A simulated group of 50, 100 or 150 waits for the timeout that we set from that formula
     location: our check of the implementation
     published: [25, 60, 95]
     known: expected

@@ -11,7 +11,7 @@ method: |
   can end in 100 of the 104 periods.
 
   With SWIM, a probe fails if neither the direct ping nor an indirect one is answered. The suspected member can refute
-  the suspicion until the time-out ends.
+  the suspicion until the timeout ends.
 worlds: [simulation]
 system: {protocol: swim, members: 32}
 network: {latency: {uniform: [200us, 800us]}, loss: 10%}
@@ -32,7 +32,7 @@ tables:
 claims:
   - id: heartbeat
     statement: With heartbeats, each member has a false positive about each other one with probability (1 − q)q⁴ per period
-    location: derived from the time-out (timeout_mult)
+    location: derived from the timeout (timeout_mult)
     known: expected
     expect: "32 * 31 * 100 * 0.9 * 0.1^4"
     measured: 'mean(where(false_positives, {detector: heartbeat}))'

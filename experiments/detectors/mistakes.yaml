@@ -7,7 +7,7 @@ method: |
   No member crashes, and 10 % of packets are lost.
 
   With SWIM, a probe fails if neither the direct ping nor an indirect one is answered. The suspected member can refute
-  the suspicion until the time-out ends. memberlist has its own protocol period of 1 s, all others 2 s.
+  the suspicion until the timeout ends. memberlist has its own protocol period of 1 s, all others 2 s.
 worlds: [simulation]
 system: {protocol: swim}
 network: {latency: {uniform: [200us, 800us]}, loss: 10%}

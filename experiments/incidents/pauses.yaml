@@ -3,7 +3,7 @@ title: Members that stand still now and then
 source: {paper: hashicorp-memberlist, section: "state.go, probeNode"}
 question: Do members flap that are throttled, collect garbage, or run on a laptop?
 method: |
-  For an hour each of four members has a processor quota of a tenth, as Kubernetes makes of a limit of 100m, or the
+  For an hour each of four members has a CPU quota of a tenth, as Kubernetes makes of a limit of 100m, or the
   garbage collections of a Java process whose heap is nearly full. Or one of the four is a laptop that sleeps for ten
   minutes.
 worlds: [simulation]
@@ -14,7 +14,7 @@ faults:
 run: {warmup: 60s, duration: 3720s}
 sweep:
   cause:
-    - {name: quota, label: processor quota}
+    - {name: quota, label: CPU quota}
     - {name: garbage, label: garbage collection, set: {faults.0.cpu_exhaustion.preset: garbage_collection}}
     - {name: laptop, label: one sleeping laptop, set: {faults.0: {at: 600s, pause: {members: 1, for: 600s, suspend: true}}}}
 trials: {smoke: 1, standard: 10, full: 100}

@@ -39,7 +39,7 @@ values:
   - {id: wrong, value: 'mean(by(where(wrong_verdicts, {members: 1000}), "suspicion_mult"))', unit: verdicts}
 claims:
   - id: in-time
-    statement: With the paper's time-out of 3 ln n periods, nobody declares a paused member faulty, however large the group
+    statement: With the paper's timeout of 3 ln n periods, nobody declares a paused member faulty, however large the group
     location: section 4.2
     known: expected
     expect: '0'

@@ -10,7 +10,7 @@ method: |
   The paper does not say whose messages it counted. Its means scatter as those of a single member do, and its sent and
   received means are nearly equal. We therefore judge them against one member of ours, a reading chosen with the published values in view.
 
-  The paper's ping time-out was the average round trip, of unknown length. In the simulation no ping times out.
+  The paper's ping timeout was the average round trip, of unknown length. In the simulation no ping times out.
 worlds: [simulation]
 system: {protocol: swim, preset: paper}
 network: {latency: {uniform: [200us, 800us]}}

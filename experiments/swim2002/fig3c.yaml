@@ -1,12 +1,12 @@
 id: swim2002/fig3c
 version: 2
-title: Suspicion time-out by group size
+title: Suspicion timeout by group size
 source: {paper: swim2002, figure: "3(c)"}
 question: How much time does a suspected member have to refute the suspicion?
 method: |
   One of N members crashes. The simulation measures, at each other member, the time from that member's own suspicion to
   its own decision that the suspect is faulty. It leaves out suspicions that were refuted, and decisions that another
-  member's message caused. The time-out is a formula of the protocol, so the experiment checks the implementation
+  member's message caused. The timeout is a formula of the protocol, so the experiment checks the implementation
   against the paper's figure. The figure's second step can be read only to within one member, so 53 members are not judged.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
@@ -19,13 +19,13 @@ trials: {smoke: 2, standard: 20, full: 100}
 measure: [suspicion_time, removal]
 figures:
   - name: fig3c
-    title: Suspicion time-out by group size
+    title: Suspicion timeout by group size
     x: members
     y: [{label: SWIM+Inf.+Susp., value: suspicion_time, style: swim-infection-suspicion}]
     statistic: median
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}
-    y_axis: {label: Suspicion time-out, unit: protocol periods, min: 0, max: 20}
+    y_axis: {label: Suspicion timeout, unit: protocol periods, min: 0, max: 20}
     reference: [{label: "3⌈ln(n+1)⌉", y: "piggyback_limit(x, 3)", draw: step}]
     published:
       - label: published
@@ -35,14 +35,14 @@ figures:
         points: [[8, 9], [18.9, 9], [18.9, 12], [52.4, 12], [52.4, 15], [56, 15]]
 tables:
   - name: timeout
-    title: Suspicion time-out and time until all members have removed the crashed one, in protocol periods
+    title: Suspicion timeout and time until all members have removed the crashed one, in protocol periods
     rows: [members]
     columns:
-      - {label: Time-out, value: median(suspicion_time), digits: 0}
+      - {label: Timeout, value: median(suspicion_time), digits: 0}
       - {label: Removal, value: mean(removal), digits: 2, interval: true}
 claims:
   - id: small
-    statement: In groups of up to 19 members, the suspicion time-out is 9 periods
+    statement: In groups of up to 19 members, the suspicion timeout is 9 periods
     location: figure 3(c)
     published: 9
     known: digitised
@@ -52,7 +52,7 @@ claims:
     repetitions: 1
     reading_error: 0.02
   - id: middle
-    statement: In groups of 20 to 52 members, the suspicion time-out is 12 periods
+    statement: In groups of 20 to 52 members, the suspicion timeout is 12 periods
     location: figure 3(c)
     published: 12
     known: digitised
@@ -62,7 +62,7 @@ claims:
     repetitions: 1
     reading_error: 0.02
   - id: large
-    statement: In groups of 54 or more members, the suspicion time-out is 15 periods
+    statement: In groups of 54 or more members, the suspicion timeout is 15 periods
     location: figure 3(c)
     published: 15
     known: digitised
@@ -72,7 +72,7 @@ claims:
     repetitions: 1
     reading_error: 0.02
   - id: rises
-    statement: The suspicion time-out rises in steps with the group size
+    statement: The suspicion timeout rises in steps with the group size
     location: figure 3(c)
     published: 9, 12, 15
     known: digitised

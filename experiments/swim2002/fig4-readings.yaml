@@ -22,8 +22,8 @@ sweep:
     - {name: via_first, label: all join through the first, set: {faults.0.join.via: first}}
     - {name: random, label: random ping targets, set: {system.selection: random}}
     - {name: self_only, label: only the suspect clears itself, set: {system.pinger_clears: false}}
-    - {name: half, label: half the time-out and repeats (log to base 10), set: {system.suspicion_mult: 1.5, system.retransmit_mult: 1.5}}
-    - {name: third, label: a third of the time-out and repeats, set: {system.suspicion_mult: 1, system.retransmit_mult: 1}}
+    - {name: half, label: half the timeout and repeats (log to base 10), set: {system.suspicion_mult: 1.5, system.retransmit_mult: 1.5}}
+    - {name: third, label: a third of the timeout and repeats, set: {system.suspicion_mult: 1, system.retransmit_mult: 1}}
     - {name: one_update, label: one update a message, set: {system.max_updates: 1}}
     - {name: round_trip, label: 10 % loss a round trip, set: {network.loss: 5.13%}}
     - {name: helpers, label: three helpers, set: {system.ping_req_members: 3}}

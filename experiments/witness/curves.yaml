@@ -1,11 +1,11 @@
 id: witness/curves
 version: 1
 extends: witness/held-out
-title: False positives against detection time, as Lifeguard's time-outs grow
-question: Can a longer time-out buy what witnesses do, for the same delay?
+title: False positives against detection time, as Lifeguard's timeouts grow
+question: Can a longer timeout buy what witnesses do, for the same delay?
 method: |
-  The families of witness/held-out, with its first 20 seeds. Two curves pass through lan: one raises β, the longest time-out, and one
-  raises α, the shortest. With 200 crashes a cell, the tail here is the 95th percentile.
+  The families of witness/held-out, with its first 20 seeds. Two curves pass through lan: one raises β, the longest timeout, and one
+  raises α, the shortest. With 200 crashes per configuration, the tail here is the 95th percentile.
 sweep:
   config:
     - {name: a4-b3, label: "α = 4, β = 3", set: {system.suspicion_mult: 4, system.lifeguard.beta: 3}}

@@ -6,10 +6,10 @@ question: Do witnessed verdicts prevent Lifeguard's false positives, and what do
 method: |
   A program drew the size of each group and the numbers of its fault from one seed (internal/checks/heldout). We chose the kinds of fault
   and the ranges. Several kinds also occur in witness/tuning, with other numbers, and the last four are those in which we expected the
-  rule to lose. Ten members crash over the two minutes that most faults last, so a cell has 1,000 crashes. Loss harms streams.
+  rule to lose. Ten members crash over the two minutes that most faults last, so a configuration has 1,000 crashes. Loss harms streams.
 
   The rule, the families and the claims were committed before this ran, and it ran once. Before that, the definition was tried with
-  one trial in each cell of another seed's families, to find errors. witness/tuning chose the tuned baseline.
+  one trial in each configuration of another seed's families, to find errors. witness/tuning chose the tuned baseline.
 
   The two claims about false positives are aims only in families where lan has more than one false positive a trial. By that rule, they
   were taken out afterwards for the three families in which no setting has any. The control was changed after the run: it named

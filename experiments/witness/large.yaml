@@ -4,8 +4,8 @@ title: Witnessed verdicts among 1,000 members
 source: {paper: witness}
 question: Do the gain and the cost stay the same in a large group?
 method: |
-  Ten of 1,000 members crash during a fault, or 100 at once. Time-outs grow with the group, so blocks and cuts are longer than in the
-  smaller groups. The cells and claims were committed with witness/held-out, before they ran.
+  Ten of 1,000 members crash during a fault, or 100 at once. Timeouts grow with the group, so blocks and cuts are longer than in the
+  smaller groups. The configurations and claims were committed with witness/held-out, before they ran.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 1000, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}

@@ -10,7 +10,7 @@ method: |
   remedy for late wake-ups (live.Lateness), so that only witnesses differ between our two groups.
 
   The machine was not idle: other programs kept both of its cores busy, several trials ran side by side, and the members had a higher
-  priority than those programs. The cells and claims were committed before they ran. A first attempt with intervals a fifth as long
+  priority than those programs. The configurations and claims were committed before they ran. A first attempt with intervals a fifth as long
   ended without results, because the groups did not form under that load.
 worlds: [memberlist-mixed]
 system:

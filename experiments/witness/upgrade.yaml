@@ -6,7 +6,7 @@ question: Does a running group stay whole while witnessed verdicts replace unmod
 method: |
   32 processes of memberlist v0.7.0 form a group. Every 2 s one is killed, and is started again 300 ms later under its name and at its
   address: as memberlist again, or as a member of ours with witnesses. One more member crashes halfway through, for good.
-  The cells and claims were committed before they ran. The machine was not idle: other
+  The configurations and claims were committed before they ran. The machine was not idle: other
   programs kept both of its cores busy, and the members ran at a higher priority than those.
 worlds: [memberlist-mixed]
 system:

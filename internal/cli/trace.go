@@ -110,7 +110,7 @@ func choice(p *run.Plan) string {
 	if axes == nil {
 		return ""
 	}
-	return fmt.Sprintf(". This is the first of %d variants; choose another by %s", len(p.Cells), strings.Join(axes, " "))
+	return fmt.Sprintf(". This is the first of %d configurations; choose another by %s", len(p.Cells), strings.Join(axes, " "))
 }
 
 // somethingTold finds a line about a member; those about the trial as a whole begin with #.

@@ -24,7 +24,7 @@ func (s *sketch) caption() string {
 	case spec.Kind == "map":
 		runs = "Places of the first trial"
 	case spec.Kind == "cdf" || spec.Kind == "histogram": // which draw every value
-		runs += " in each cell"
+		runs += " in each configuration"
 	case s.cellsAPoint > 1:
 		runs += fmt.Sprintf(" of each of the %d combinations at a point", s.cellsAPoint)
 	default:

@@ -22,7 +22,7 @@ func (s *sketch) drawMap(facet *define.Level) (Drawing[figure.Figure], error) {
 	var known []string
 	for _, l := range lines {
 		if len(l.cells) != 1 {
-			return Drawing[figure.Figure]{}, fmt.Errorf("%d cells for one panel; want series, facet or where to leave one", len(l.cells))
+			return Drawing[figure.Figure]{}, fmt.Errorf("%d configurations for one panel; want series, facet or where to leave one", len(l.cells))
 		}
 		places, ok := s.Trials[l.cells[0]][0].Maps[measure]
 		if !ok {

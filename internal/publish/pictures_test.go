@@ -111,7 +111,7 @@ func TestAProfileMayLeaveAPicturedCellOut(t *testing.T) {
 	runAll(t, l, p)
 	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
 	require.NoError(t, err)
-	assert.Equal(t, "profile smoke has no cell with sides=6 variant=fair", outcomes[0].Missing["dice-wait-quarrel"])
+	assert.Equal(t, "profile smoke has no configuration with sides=6 variant=fair", outcomes[0].Missing["dice-wait-quarrel"])
 }
 
 func TestAPictureIsOfOneTrial(t *testing.T) {

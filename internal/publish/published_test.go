@@ -190,7 +190,7 @@ func TestMistakesShowBeforeTheTrials(t *testing.T) {
 		`figures: [{name: f, x: sides, y: wait, y_axis: {label: "a\nb"}}]`:                                            `x.yaml:2: figures.0.y_axis.label: "a\nb" has a line break`,
 		`figures: [{name: f, x: sides, y: wait, levels: {players: "a\n{}"}}]`:                                         "x.yaml:2: figures.0: ",
 		"figures: [{name: f, kind: map, y: wait}]":                                                                    "x.yaml:2: figures.0: wait is no map",
-		"measure: [wait, seats]\nfigures: [{name: f, kind: map, y: seats, series: [variant]}]":                        "x.yaml:3: figures.0: 6 cells for one panel",
+		"measure: [wait, seats]\nfigures: [{name: f, kind: map, y: seats, series: [variant]}]":                        "x.yaml:3: figures.0: 6 configurations for one panel",
 		"figures: [{name: f, x: sides, y: wait, published: [{label: P, known: read, points: [[2, 2, 3, 1]]}]}]":       "low[0] 3 is above high[0] 1",
 		`tables: [{name: t, rows: [variant], columns: [{label: c, value: 'sum(mean(by(wait, "sides")) / [1, 2])'}]}]`: "x.yaml:2: tables.0",
 	} {
@@ -206,8 +206,8 @@ func TestTheRehearsalSaysWhatWillBeMissing(t *testing.T) {
 	for _, c := range []struct{ mine, set, want string }{
 		{},
 		{mine: `sweep: {sides: [6, 2], variant: [{name: v, label: "#helpers ≠ Δ"}]}` + "\ntitle: >\n  Folded\n"},
-		{set: "variant=loaded", want: "dice-pooled-shares is left out: this call, with its --set or --world, has no cell with variant=fair"},
-		{mine: "sweep: {variant: [loaded]}", want: "mine-x-shares is left out: profile standard has no cell with variant=fair"},
+		{set: "variant=loaded", want: "dice-pooled-shares is left out: this call, with its --set or --world, has no configuration with variant=fair"},
+		{mine: "sweep: {variant: [loaded]}", want: "mine-x-shares is left out: profile standard has no configuration with variant=fair"},
 		{mine: "sweep: {variant: [{name: v, label: 大阪}]}", want: "the PDF of mine-x-lines has empty boxes in 大阪"},
 		{mine: "sweep: {variant: [{name: v, label: Київ}]}", want: "pdflatex shows К и ї в in the tables and values of mine/x as code points"},
 	} {

@@ -35,7 +35,7 @@ func Setup(p *run.Plan) table.Table {
 	for _, fault := range first.Faults {
 		name := "fault"
 		if slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return varies(a, "faults") }) {
-			name = "fault, in the first cell"
+			name = "fault, in the first configuration"
 		}
 		t.Add(name, strings.TrimSuffix(strings.TrimPrefix(define.InYAML(fault), "{"), "}"))
 	}
@@ -51,9 +51,9 @@ func Setup(p *run.Plan) table.Table {
 		}
 		t.Add("varies: "+strings.ReplaceAll(axis.Name, "_", " "), strings.Join(labels, between))
 	}
-	t.Add("trials", fmt.Sprintf("%d in each of %s", p.Trials, number.Counted(len(p.Cells), "cell")))
+	t.Add("trials", fmt.Sprintf("%d in each of %s", p.Trials, number.Counted(len(p.Cells), "configuration")))
 	for _, control := range p.Definition.Controls {
-		t.Add("control", fmt.Sprintf("%s (%s a cell)", control.Change, number.Counted(control.Trials, "trial")))
+		t.Add("control", fmt.Sprintf("%s (%s per configuration)", control.Change, number.Counted(control.Trials, "trial")))
 	}
 	return t
 }

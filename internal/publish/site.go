@@ -157,7 +157,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	page.Provenance = []provenance.Field{
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "world", Value: strings.Join(p.Worlds(), ", ")},
-		{Name: "cells", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per cell", Value: strconv.Itoa(p.Trials)},
+		{Name: "configurations", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per configuration", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
 	}
 	if origins := p.Origins(); origins.Referenced() > 0 && o.results.Need(p.Referenced()) == nil {
@@ -197,7 +197,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 func (o *Outcome) warnings() []string {
 	var warnings []string
 	if !o.Plan.Profile.Binding() {
-		warnings = append(warnings, fmt.Sprintf("This is a %s run with %s a cell. It shows that everything works; its numbers mean nothing.", o.Plan.Profile, number.Counted(o.Plan.Trials, "trial")))
+		warnings = append(warnings, fmt.Sprintf("This is a %s run with %s per configuration. It shows that everything works; its numbers mean nothing.", o.Plan.Profile, number.Counted(o.Plan.Trials, "trial")))
 	}
 	for _, set := range o.Plan.Changes {
 		warnings = append(warnings, fmt.Sprintf("Changed for this run: %s=%s.", set.Key, set.Value))

@@ -36,7 +36,7 @@
   papers: [vanrenesse1998, chen2000, swim2002, lifeguard2018]
   run: repro run detectors/compare
 - id: adaptive
-  question: Can a time-out set itself?
+  question: Can a timeout set itself?
   answer: >-
     Yes. Adaptive detectors learn from past heartbeats how long silence may last, and notice a crash sooner. They adjust to a
     slow network and not to a slow observer, and where delays are steady, one lost packet can mislead them.

@@ -288,7 +288,7 @@ func (c *Config) Validate() error {
 	case c.KeyringFile != "" && c.Keys == nil:
 		return fmt.Errorf("live: %s: a keyring file %s and no keys; want Keys, such as LoadKeyring gives", c.Name, c.KeyringFile)
 	case c.StreamTimeout <= 0:
-		return fmt.Errorf("live: %s: a stream time-out of %v is not valid; want more than 0", c.Name, c.StreamTimeout)
+		return fmt.Errorf("live: %s: a stream timeout of %v is not valid; want more than 0", c.Name, c.StreamTimeout)
 	case c.Limits.Datagram < c.PacketBytes || c.Limits.Datagram > wire.MaxPacket:
 		return fmt.Errorf("live: %s: datagrams of at most %d bytes are not valid; want %d, what is sent, to %d", c.Name, c.Limits.Datagram, c.PacketBytes, wire.MaxPacket)
 	case c.Limits.StreamBytes < sendBuffer || c.Limits.StreamBytes > MaxStreamBytes:

@@ -39,7 +39,7 @@ var faults = []fault{
 	{name: "a member passes on its own updates only", file: "swim/spread.go", part: spreading,
 		sound:  "func (n *Node) broadcast(u Update, own bool, out *Output) {\n",
 		faulty: "func (n *Node) broadcast(u Update, own bool, out *Output) {\n	if PLANTED && !own { return }\n"},
-	{name: "the suspicion time-out is a period too long", file: "swim/suspicion.go", part: timeout,
+	{name: "the suspicion timeout is a period too long", file: "swim/suspicion.go", part: timeout,
 		sound:  "	timeout := n.timeout\n",
 		faulty: "	timeout := n.timeout\n	if PLANTED { timeout += n.cfg.ProtocolPeriod }\n"},
 	{name: "a suspect does not refute", file: "swim/membership.go", part: interval,

@@ -69,10 +69,10 @@ func (g *Group) Expect() []Expectation {
 		}
 		longest, shortest := g.policy.TimeoutAfter(g.members, 0), g.policy.TimeoutAfter(g.members, g.confirmations())
 		if longest > shortest {
-			add("suspicion time-out once confirmed", shortest.Seconds(), "s", formula, "swim2002/fig3c")
-			add("suspicion time-out, nobody confirming", longest.Seconds(), "s", "β times as long", "lifeguard2018/threshold")
+			add("suspicion timeout once confirmed", shortest.Seconds(), "s", formula, "swim2002/fig3c")
+			add("suspicion timeout, nobody confirming", longest.Seconds(), "s", "β times as long", "lifeguard2018/threshold")
 		} else {
-			add("suspicion time-out", shortest.Seconds(), "s", formula, "swim2002/fig3c")
+			add("suspicion timeout", shortest.Seconds(), "s", formula, "swim2002/fig3c")
 		}
 	}
 	add("crash to its first verdict", g.verdict(g.failedProbe(1)).Seconds(), "s", "failed probes and suspicion", "lifeguard2018/threshold")
@@ -105,7 +105,7 @@ func (g *Group) Expect() []Expectation {
 		add("between a member's push/pulls", c.PushPullEvery(g.members).Seconds(), "s", formula, "agreement/load")
 	}
 	if c.StreamFallback {
-		add("pings repeated over a stream, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
+		add("pings repeated over TCP, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
 	} else {
 		add("failed probes of healthy members, by loss", n*FailedProbes(1-g.loss, float64(helpers))*3600/period, "an hour", "n·(1−q²)(1−q⁴)^k·3600 s/T'", "swim2002/false-detection")
 	}
@@ -172,7 +172,7 @@ func (g *Group) Symbols() []string {
 		}
 	}
 	add(c.Suspicion, "α = %v, the suspicion multiplier", c.SuspicionMult)
-	add(c.Suspicion && g.confirmations() > 0, "β = %v, the longest suspicion time-out over the shortest", g.lifeguard.Beta)
+	add(c.Suspicion && g.confirmations() > 0, "β = %v, the longest suspicion timeout over the shortest", g.lifeguard.Beta)
 	add(c.Dissemination == swim.Infection, "λ = %v, the retransmit multiplier", c.RetransmitMult)
 	add(c.GossipInterval > 0, "g = %v, the members that a member gossips to at a time", c.GossipNodes)
 	add(c.GossipInterval > 0, "G = %v s, the gossip interval", c.GossipInterval.Seconds())

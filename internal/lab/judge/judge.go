@@ -52,7 +52,7 @@ func (r *Evidence) judge(at int) (Claim, error) {
 	if want := len(expected.values); err == nil && want > 1 && want != len(estimates) {
 		err = fmt.Errorf("gives %d numbers, and %d are published", len(estimates), want)
 		if r.partial() && want > len(estimates) {
-			err = &run.NotRun{Reason: fmt.Sprintf("profile %s has %d of the %d cells that the claim compares", r.Plan.Profile, len(estimates), want)}
+			err = &run.NotRun{Reason: fmt.Sprintf("profile %s has %d of the %d configurations that the claim compares", r.Plan.Profile, len(estimates), want)}
 		}
 	}
 	if err != nil {

@@ -159,7 +159,7 @@ func TestAListThatAProfileHasOnlyPartOfIsNotRun(t *testing.T) {
 	claims, err := r.Judge()
 	require.NoError(t, err)
 	assert.Equal(t, NotRunVerdict, claims[0].Verdict)
-	assert.Equal(t, "profile smoke has 2 of the 3 cells that the claim compares", claims[0].Reason)
+	assert.Equal(t, "profile smoke has 2 of the 3 configurations that the claim compares", claims[0].Reason)
 }
 
 func TestAPartOfAGridIsNotJudgedAgainstTheWhole(t *testing.T) {

@@ -87,7 +87,7 @@ func (d *Difference) String() string {
 	const few = 3
 	switch n := len(d.Keys); {
 	case n == 0:
-		return "other cells"
+		return "other configurations"
 	case n > few+1:
 		return fmt.Sprintf("other values of %s and %d more parameters", strings.Join(d.Keys[:few], ", "), n-few)
 	}
@@ -227,7 +227,7 @@ func (r *Evidence) notPublished(spec define.ClaimSpec) error {
 		}
 	}
 	if found := d.difference(ours, published); found != nil && (found.Levels || spec.Kind == define.Agrees) {
-		return &run.NotRun{Reason: "this call, with its --set or --world, has cells that were not published: the published numbers stand for " + found.String()}
+		return &run.NotRun{Reason: "this call, with its --set or --world, has configurations that were not published: the published numbers stand for " + found.String()}
 	}
 	return nil
 }

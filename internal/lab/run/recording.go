@@ -301,7 +301,7 @@ func readRecording(root, file string) (*Recording, error) {
 			continue
 		}
 		if len(r.cells) == 0 {
-			return nil, damaged("a trial before its cell")
+			return nil, damaged("a trial before its configuration")
 		}
 		cell := &r.cells[len(r.cells)-1]
 		n, whole := trialOf(line, key)

@@ -298,7 +298,7 @@ func (c Cell) addRead(trials map[int]trial.Observations) error {
 		}
 		var seen trial.Observations
 		if err := json.Unmarshal(line, &seen); err != nil {
-			return fmt.Errorf("%s: seed %d of cell %s: %w", c.reference.file.Path, i+1, c.reference.id, err)
+			return fmt.Errorf("%s: seed %d of configuration %s: %w", c.reference.file.Path, i+1, c.reference.id, err)
 		}
 		trials[i+1] = seen
 	}

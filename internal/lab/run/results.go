@@ -135,5 +135,5 @@ func (p *Plan) Lacks(wanted map[string][]string) error {
 	if p.Overridden {
 		who = "this call, with its --set or --world,"
 	}
-	return &NotRun{who + " has no cell with " + strings.Join(parts, " ")}
+	return &NotRun{who + " has no configuration with " + strings.Join(parts, " ")}
 }

@@ -80,7 +80,7 @@ const trialsACell = 50
 // CheckCells refuses a sweep with too many cells, before room is made for them.
 func (l Limits) CheckCells(d *define.Definition, axes define.Axes) error {
 	if most := max(l.Trials, UsualMaxTrials) / trialsACell; axes.Exceed(most) {
-		return d.Blame("sweep", "the axes multiply to more than %d cells; want fewer values, or a --max-trials of %d for each cell", most, trialsACell)
+		return d.Blame("sweep", "the axes multiply to more than %d configurations; want fewer values, or a --max-trials of %d for each configuration", most, trialsACell)
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func (l *Runner) checkTrials(p *Plan) error {
 	if p.Trials <= most/max(len(p.Cells), 1) {
 		return nil
 	}
-	return fmt.Errorf("%s: %d trials in each of %d cells are more than %d together; want fewer, or a higher --max-trials", p.Definition.Address(), p.Trials, len(p.Cells), most)
+	return fmt.Errorf("%s: %d trials in each of %d configurations are more than %d together; want fewer, or a higher --max-trials", p.Definition.Address(), p.Trials, len(p.Cells), most)
 }
 
 // ErrMemory is part of the error about a group that cannot fit. No trial has failed then.

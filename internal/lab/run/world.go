@@ -65,7 +65,7 @@ func (p *Plan) narrowToWorld() {
 // placeCells gives each cell the world that its sweep puts it in.
 func (l *Runner) placeCells(p *Plan) error {
 	if len(p.Cells) == 0 {
-		return fmt.Errorf("--world %s: no cell of %s is there", p.World.Name(), p.Definition.Address())
+		return fmt.Errorf("--world %s: no configuration of %s runs there", p.World.Name(), p.Definition.Address())
 	}
 	for i := range p.Cells {
 		c := &p.Cells[i]

@@ -66,7 +66,7 @@ func main() {
 	flag.DurationVar(&s.patience, "patience", 2*time.Minute, "how long a group may take to converge")
 	flag.DurationVar(&s.over, "over", time.Second, "over how long the members of a group are started")
 	flag.IntVar(&s.doubt, "doubt", -1, "first doubt of our members; below 0 for the default")
-	flag.StringVar(&s.profiles, "profiles", "", "directory for profiles of each quiet group: of its processor, and of its heap")
+	flag.StringVar(&s.profiles, "profiles", "", "directory for profiles of each quiet group: of its CPU, and of its heap")
 	flag.BoolVar(&s.alone, "alone", false, "measure one member in a process of its own, and the others in another")
 	flag.StringVar(&s.contact, "contact", "", "for the program itself: whom a member in a process of its own joins")
 	flag.IntVar(&s.size, "size", 0, "for the program itself: how many it is then one of")

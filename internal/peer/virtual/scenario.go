@@ -114,7 +114,7 @@ var Limits = scenario.Limits{
 		"system.wire.payload_bytes":       scenario.Any,
 		"system.wire.packet_bytes":        scenario.Any,
 		"system.lifeguard.lha_probe":      scenario.Always(true, "memberlist always has it; with s: 0 the score never moves"),
-		"system.lifeguard.lha_suspicion":  scenario.Always(true, "memberlist always has it; with beta: 1 the time-outs do not stretch"),
+		"system.lifeguard.lha_suspicion":  scenario.Always(true, "memberlist always has it; with beta: 1 the timeouts do not stretch"),
 		"system.lifeguard.buddy":          scenario.Always(true, "memberlist always tells a suspect with the ping"),
 		"system.lifeguard.s":              scenario.Any,
 		"system.lifeguard.beta":           whole,

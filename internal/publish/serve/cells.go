@@ -43,6 +43,6 @@ func (c Cells) Resolver(seed func(number int) uint64) func(experiment, cell stri
 				return spec, nil
 			}
 		}
-		return trial.Spec{}, &trial.KeyError{Key: "cell", Got: fmt.Sprintf("%q", cell), Want: fmt.Sprintf("a cell of %s such as %q", experiment, named[0].Name)}
+		return trial.Spec{}, &trial.KeyError{Key: "cell", Got: fmt.Sprintf("%q", cell), Want: fmt.Sprintf("a configuration of %s such as %q", experiment, named[0].Name)}
 	}
 }

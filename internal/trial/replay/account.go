@@ -266,7 +266,7 @@ func (t *Incidents) runsOut(a *incident) string {
 	text := fmt.Sprintf("the suspicion of it by %d runs out, %s after it began with %s", d.by, short(d.at-s.since), why)
 	switch n := len(s.confirmers); {
 	case n > 0:
-		text += fmt.Sprintf("; confirmed by %d more (%s), time-out cut from %s to %s", n, list(s.confirmers, d.by), short(t.timeout(s, 0)), short(t.timeout(s, n)))
+		text += fmt.Sprintf("; confirmed by %d more (%s), timeout cut from %s to %s", n, list(s.confirmers, d.by), short(t.timeout(s, 0)), short(t.timeout(s, n)))
 		if hearsay := a.withoutProbe(s.confirmers); hearsay > 0 {
 			text += fmt.Sprintf(", though %d of the confirmers had not probed it", hearsay)
 		}

@@ -200,7 +200,7 @@ func (v *viewer) event(e *scenario.Event) {
 	case e.Kind == scenario.Confirmation && !own:
 		text = fmt.Sprintf("confirmed by %d", e.Source)
 	case e.Kind == scenario.Faulty && own && v.suspicion:
-		text = "time-out: declares it faulty"
+		text = "timeout: declares it faulty"
 	case e.Kind == scenario.Faulty && own:
 		text = "declares it faulty"
 	}

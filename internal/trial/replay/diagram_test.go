@@ -56,7 +56,7 @@ func TestASpaceTimePictureShowsHowAFalsePositiveCameAbout(t *testing.T) {
 		if i > 0 {
 			assert.GreaterOrEqual(t, m.At, s.Marks[i-1].At)
 		}
-		if m.Text == "time-out: declares it faulty" {
+		if m.Text == "timeout: declares it faulty" {
 			declared = m
 		}
 	}

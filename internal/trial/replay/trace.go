@@ -92,7 +92,7 @@ func newTracer(s *scenario.Session, opts trial.TraceOptions, out *bufio.Writer) 
 func (t *tracer) head(spec trial.Spec) {
 	fmt.Fprintf(t.out, "# %s, seed %d. Protocol period %v", spec.Experiment, spec.Seed, t.period)
 	if t.protocol.Probes {
-		fmt.Fprintf(t.out, ", ping time-out %v, ping-req to %d", t.protocol.PingTimeout, t.protocol.PingReqMembers)
+		fmt.Fprintf(t.out, ", ping timeout %v, ping-req to %d", t.protocol.PingTimeout, t.protocol.PingReqMembers)
 	}
 	fmt.Fprintln(t.out, ".")
 	fmt.Fprintf(t.out, "# Seconds, member, what it does. * is the schedule's doing. A message: a %s b sends, b %s a reads, b %s a waits unread, a %s b is lost.\n",

@@ -51,7 +51,7 @@ func (s *System) readMixed(section map[string]any) error {
 		case part.System.Precedence != s.Precedence:
 			return &trial.KeyError{Key: key + ".preset", Err: errors.New("its members order updates in another way than the group's"), Want: "a preset with precedence " + s.Precedence}
 		case part.System.ProtocolPeriod != s.ProtocolPeriod || part.System.StreamTimeout != s.StreamTimeout:
-			return &trial.KeyError{Key: key + ".preset", Err: errors.New("its protocol period or stream time-out is not the group's"), Want: "system.protocol_period and system.stream_timeout given for all"}
+			return &trial.KeyError{Key: key + ".preset", Err: errors.New("its protocol period or stream timeout is not the group's"), Want: "system.protocol_period and system.stream_timeout given for all"}
 		}
 	}
 	return nil

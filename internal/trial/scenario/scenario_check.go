@@ -74,7 +74,7 @@ func (s System) check() error {
 	case s.PingReqMembers < 0:
 		return &trial.KeyError{Key: "system.ping_req_members", Got: s.PingReqMembers, Want: "0 or more"}
 	case s.Suspicion && (!usable(s.SuspicionMult) || s.SuspicionMult*float64(s.ProtocolPeriod)*math.Ceil(math.Log(maxMembers)) > float64(longest)):
-		return &trial.KeyError{Key: "system.suspicion_mult", Got: s.SuspicionMult, Want: "a number above 0, and a time-out within 36 years"}
+		return &trial.KeyError{Key: "system.suspicion_mult", Got: s.SuspicionMult, Want: "a number above 0, and a timeout within 36 years"}
 	case s.Dissemination == "infection" && !usable(s.RetransmitMult):
 		return &trial.KeyError{Key: "system.retransmit_mult", Got: s.RetransmitMult, Want: "a number above 0, such as 3"}
 	case s.Dissemination == "infection" && s.MaxUpdates < 1:

@@ -29,7 +29,7 @@ func (f *Fault) Words() (begins, ends string, lasts time.Duration) {
 	case f.Slow != nil:
 		return "becomes slow", "is no longer slow", f.Slow.For
 	case f.CPU != nil:
-		return "is short of processor time", "has the processor again", f.CPU.For
+		return "is short of CPU time", "has enough CPU time again", f.CPU.For
 	case f.Rule != nil:
 		return "gets a network that " + f.Rule.Words(), "has the usual network again", f.Rule.For
 	case f.Partition != nil:

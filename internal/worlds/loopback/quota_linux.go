@@ -64,7 +64,7 @@ func findHierarchy(mounts, memberships string) (hierarchy, error) {
 		}
 	}
 	if found.own == "" {
-		return found, errors.New("no control groups for the processor are mounted: no cgroup file system has the controller cpu")
+		return found, errors.New("no control groups for the CPU are mounted: no cgroup file system has the controller cpu")
 	}
 	return found, nil
 }

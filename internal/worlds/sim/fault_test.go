@@ -241,12 +241,12 @@ faults: [{at: 5s, cpu_exhaustion: {ids: [1], run: 300ms, stall: 900ms, for: 6050
 	require.NoError(t, k.run(t.Context()))
 	assert.Zero(t, turns[0], "read during a stall")
 	assert.Greater(t, turns[1], 50)
-	assert.Equal(t, []string{"5s: 1 is short of processor time", "1m5.5s: 1 has the processor again"}, k.faults)
+	assert.Equal(t, []string{"5s: 1 is short of CPU time", "1m5.5s: 1 has enough CPU time again"}, k.faults)
 }
 
 func TestAStarvedProcessThatNeverRunsStillEnds(t *testing.T) {
 	k := play(t, specOf(t, 1, lan, `faults: [{at: 5s, cpu_exhaustion: {ids: [1], run: {uniform: [0s, 1ns]}, stall: 5s, for: 10s}}]`))
-	assert.Contains(t, k.faults, "15s: 1 has the processor again")
+	assert.Contains(t, k.faults, "15s: 1 has enough CPU time again")
 }
 
 func TestAPartitionCutsBothWaysAndHeals(t *testing.T) {

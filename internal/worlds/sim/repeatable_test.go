@@ -104,7 +104,7 @@ func TestTheChaosReallyHappens(t *testing.T) {
 	}
 	for _, what := range []string{
 		"crashes", "restarted, and joins through", "leaves", "joins through", "is paused", "goes on",
-		"becomes slow", "is no longer slow", "is short of processor time", "has the processor again",
+		"becomes slow", "is no longer slow", "is short of CPU time", "has enough CPU time again",
 		"is cut off by a partition", "is no longer cut off", "is no longer heard by some", "is heard by all again",
 		"begins to lose messages it sends", "begins to lose messages it is sent", "begins to lose messages both ways", "loses none any more",
 	} {

@@ -123,7 +123,7 @@ faults:
   - {at: 5s, cpu_exhaustion: {ids: [1], run: 1s, stall: 200ms, for: 10s, per_message: 30ms}}
   - {at: 8s, crash: {ids: [1]}}`))
 	assert.Positive(t, k.count("not read before the crash"))
-	assert.Equal(t, []string{"5s: 1 is short of processor time", "8s: 1 crashes"}, k.faults)
+	assert.Equal(t, []string{"5s: 1 is short of CPU time", "8s: 1 crashes"}, k.faults)
 }
 
 // Members 1 and 2 wake up at 15 s, with far more than 20 ms of work waiting.

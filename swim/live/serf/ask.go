@@ -103,7 +103,7 @@ func (q *Question) Validate() error {
 	case q.Relays < 0 || q.Relays > math.MaxUint8:
 		return fmt.Errorf("live: question %s: answers through %d others are not valid; want 0 to %d", q.Name, q.Relays, math.MaxUint8)
 	case q.Timeout < 0:
-		return fmt.Errorf("live: question %s: a time-out of %v is not valid; want more than 0, or 0 for Serf's", q.Name, q.Timeout)
+		return fmt.Errorf("live: question %s: a timeout of %v is not valid; want more than 0, or 0 for Serf's", q.Name, q.Timeout)
 	}
 	for tag, expr := range q.Tags {
 		if _, err := regexp.Compile(expr); err != nil {

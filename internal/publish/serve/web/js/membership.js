@@ -103,7 +103,7 @@ function member() {
   const some = (l) => l.length ? l.slice(0, 12).join(", ") + (l.length > 12 ? ` and ${l.length - 12} more` : "") : "nobody";
   list(dl, [
     ["in truth", ["not started", "running", "crashed", "has stopped"][group.life[i]] + (group.stalled[i] && group.life[i] === life.running ? ", reads and sends nothing now" : group.touched[i] ? ", touched by the schedule" : "")],
-    replay.lifeguard && ["health score", `${group.health[i]}: time-outs × ${group.health[i] + 1}`],
+    replay.lifeguard && ["health score", `${group.health[i]}: timeouts × ${group.health[i] + 1}`],
     ["suspected by", `${group.suspects[i]} members`],
     ["declared failed by", `${group.faulties[i]} members`],
     ["suspects", some(suspects)],

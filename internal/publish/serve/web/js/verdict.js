@@ -7,14 +7,14 @@ import { lowerBound } from "./ring.js";
 // and what is said of the member. Those that end one are null.
 const troubles = {
   "becomes slow": ["overloaded", "overloaded"],
-  "is short of processor time": ["overloaded", "short of processor time"],
+  "is short of CPU time": ["overloaded", "short of CPU time"],
   "is paused": ["paused", "paused"],
   "is cut off by a partition": ["cut off", "cut off from the others by a partition"],
   "is no longer heard by some": ["not heard by all", "no longer heard by some"],
   "begins to lose messages it sends": ["loses messages", "losing messages that it sends"],
   "begins to lose messages it is sent": ["loses messages", "losing messages sent to it"],
   "begins to lose messages both ways": ["loses messages", "losing messages both ways"],
-  "is no longer slow": null, "has the processor again": null, "goes on": null, "is no longer cut off": null, "is heard by all again": null, "loses none any more": null,
+  "is no longer slow": null, "has enough CPU time again": null, "goes on": null, "is no longer cut off": null, "is heard by all again": null, "loses none any more": null,
 };
 const late = ["overloaded", "paused"]; // such a member misses answers that did come
 
