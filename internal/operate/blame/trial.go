@@ -25,6 +25,8 @@ type Trial struct {
 	relisted  map[[2]uint32]time.Duration
 	// faults are whom the schedule has done something to, by its words for that.
 	faults map[string][]string
+	// falsePositives are all of the trial, and hearsay those that the observer heard from another member.
+	falsePositives, hearsay int
 }
 
 // Watch follows a trial that is yet to run.
@@ -50,6 +52,12 @@ func (t *Trial) hear(e *scenario.Event) {
 	pair := [2]uint32{e.Observer, e.Subject}
 	if e.Kind == scenario.Joined || e.Kind == scenario.Cleared {
 		t.relisted[pair] = e.At
+	}
+	if e.Kind == scenario.Faulty && e.SubjectHealthy {
+		t.falsePositives++
+		if e.Source != e.Observer {
+			t.hearsay++
+		}
 	}
 	switch {
 	case e.Kind == scenario.FaultBegan, e.Kind == scenario.Crashed:
@@ -120,7 +128,7 @@ func Summary(ctx context.Context, w replay.World, spec trial.Spec, members []int
 	}
 	r := t.Report()
 	r.Story = nil // the incidents tell more
-	r.Notes = append(r.Notes, lost()...)
+	r.Notes = slices.Concat(r.Notes, t.bothCounts(r), lost())
 	if err := r.Write(out, 100); err != nil {
 		return err
 	}
@@ -137,6 +145,24 @@ func Summary(ctx context.Context, w replay.World, spec trial.Spec, members []int
 		return err
 	}
 	return incidents.Tell(ctx, w, spec, members, most, out)
+}
+
+// bothCounts says how the wrong accusations of a report relate to the false positives that experiments measure.
+func (t *Trial) bothCounts(r Report) []string {
+	wrong := 0
+	for _, row := range r.Rows {
+		wrong += row.Wrong
+	}
+	if wrong == 0 {
+		return nil
+	}
+	text := fmt.Sprintf("The trial has %s and %s. An accusation is wrong whenever the accused was running, even if it was slow or refuted in time. "+
+		"A false positive is counted each time a member marks as faulty one that no fault has touched.",
+		number.Counted(wrong, "wrong accusation"), number.Counted(t.falsePositives, "false positive"))
+	if t.hearsay > 0 {
+		text += fmt.Sprintf(" In %d of these cases the member took over another's verdict from gossip.", t.hearsay)
+	}
+	return []string{text}
 }
 
 // watchLosses counts the messages of a trial that are not read, and says why.

@@ -3,6 +3,7 @@ package blame_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -78,4 +79,18 @@ func TestSlowMembersAreNoCut(t *testing.T) {
 		require.Len(t, r.Faults, 1, r.Verdict)
 		assert.Equal(t, blame.Slow, r.Faults[0].Kind, r.Verdict)
 	}
+}
+
+func TestASummaryRelatesWrongAccusationsToFalsePositives(t *testing.T) {
+	world, spec := worlds.NewSimulation(nil), trial.Spec{
+		Experiment: "blame", World: "simulation", Seed: 1, Measure: []string{"false_positives"},
+		System:  map[string]any{"protocol": "swim", "members": 8, "protocol_period": "1s"},
+		Network: map[string]any{"latency": "300us", "loss": 0.3}, Run: map[string]any{"duration": "90s"},
+	}
+	var out strings.Builder
+	require.NoError(t, blame.Summary(t.Context(), world, spec, nil, &out))
+	observed, err := world.Run(t.Context(), spec)
+	require.NoError(t, err)
+	assert.Regexp(t, fmt.Sprintf(`The trial has \d+ wrong accusations and %v false positives\. .* In \d+ of these cases the member took over`, observed.Samples["false_positives"][0]),
+		strings.Join(strings.Fields(out.String()), " "))
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
@@ -41,7 +42,7 @@ func (t *Incidents) Tell(ctx context.Context, w World, spec trial.Spec, members 
 		}
 	}
 	if t.baseline != nil {
-		fmt.Fprintf(out, "\nFalse positives in the whole trial: %d. With all of Lifeguard on: %d.\n", *t.falsePositives, *t.ofBaseline)
+		fmt.Fprintf(out, "\nThe whole trial has %s. With all of Lifeguard on, it has %d.\n", number.Counted(*t.falsePositives, "false positive"), *t.ofBaseline)
 	}
 	switch {
 	case len(told) < all && len(members) == 1:
@@ -306,7 +307,7 @@ func (f failedProbe) tell(m *scenario.MessageRecord) string {
 		outcome = "held back by its sender; " + outcome
 	}
 	if is.stream {
-		outcome = "over a stream; " + outcome
+		outcome = "over TCP; " + outcome
 	}
 	return fmt.Sprintf("%s  %d %s %d  %-8v  %s", seconds(m.Written), m.From, sends, m.To, is.Kind, outcome)
 }

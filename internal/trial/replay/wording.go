@@ -25,7 +25,7 @@ func title(sent *scenario.Message) string {
 	case !is:
 		return reflect.TypeOf(sent.Content).Name()
 	case m.Kind == swim.Ping && m.Stream:
-		return fmt.Sprintf("ping #%d over a stream", m.Seq)
+		return fmt.Sprintf("ping #%d over TCP", m.Seq)
 	case m.Kind == swim.Ping && !sent.BeginsProbe:
 		return fmt.Sprintf("ping #%d on behalf of %d", m.Seq, sent.Probe.Prober)
 	case m.Kind == swim.Ping:
@@ -109,7 +109,7 @@ func conclusion(e *scenario.Event, probed bool, p scenario.Protocol) string {
 	case scenario.Left:
 		return fmt.Sprintf("removes %d from its list: it has left", e.Subject)
 	case scenario.StreamAcked:
-		return fmt.Sprintf("got the ack of %d over a stream, and none by datagrams", e.Subject)
+		return fmt.Sprintf("got the ack of %d over TCP, and none over UDP", e.Subject)
 	case scenario.Refuted:
 		return fmt.Sprintf("hears that it is accused by %d, and refutes that with incarnation %d", e.Source, e.Incarnation)
 	case scenario.Excluded:

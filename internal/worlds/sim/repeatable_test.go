@@ -114,7 +114,7 @@ func TestTheChaosReallyHappens(t *testing.T) {
 
 func TestTheChaosOfADeploymentTakesItsOwnWays(t *testing.T) {
 	k := play(t, specOf(t, 7, chaos, chaosOf["deployed, with Lifeguard"]))
-	for _, became := range []string{"gossip read", "nack read", "push/pull read", "push/pull reply read", "on a stream that has timed out"} {
+	for _, became := range []string{"gossip read", "nack read", "push/pull read", "push/pull reply read", "not read before the TCP connection timed out"} {
 		assert.Positive(t, k.count(became), "messages: %s", became)
 	}
 	assert.False(t, k.none(swim.Confirmation))
