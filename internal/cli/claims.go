@@ -189,13 +189,15 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 		} else if published != "" {
 			lines = append(lines, "published "+published)
 		}
-		if c.Verdict == judge.Reproduced && c.Comparisons == nil {
-			if allowed := c.Allowed(); allowed != "" {
-				measured += "; this claim allows " + allowed
-			}
+		switch {
+		case c.Verdict != judge.Reproduced || c.Comparisons != nil: // the reason has the numbers
+			lines = append(lines, c.Explanation())
+		case c.Condition() != "":
+			lines = append(lines, measured)
+		case c.Allowed() != "":
+			lines = append(lines, "measured "+measured+"; this claim allows "+c.Allowed())
+		default:
 			lines = append(lines, "measured "+measured)
-		} else { // the reason has the numbers
-			lines = append(lines, c.Reason)
 		}
 		for _, control := range c.Controls {
 			lines = append(lines, control.Text())

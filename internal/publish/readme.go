@@ -123,11 +123,11 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	for _, part := range []struct {
 		head    string
 		verdict judge.Verdict
-	}{{"What differs, and why", judge.NotReproduced}, {"What other seeds could turn", judge.Undecided}} {
+	}{{"What is not reproduced, and why", judge.NotReproduced}, {"What is inconclusive, and why", judge.Undecided}} {
 		b.WriteString("\n## " + part.head + "\n")
 		for _, c := range claims {
 			if c.Verdict == part.verdict {
-				b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Reason)) + "\n")
+				b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Explanation())) + "\n")
 			}
 		}
 	}

@@ -1,7 +1,9 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,7 +124,7 @@ func Count(claims []Claim) map[Verdict]int {
 	return counts
 }
 
-// CountText is "3 reproduced, 1 not reproduced, 0 undecided, 2 not run".
+// CountText is "3 reproduced, 1 not reproduced, 0 inconclusive, 2 not run".
 func CountText(claims []Claim) string {
 	var parts []string
 	for _, v := range Verdicts {
@@ -186,11 +188,43 @@ func (c Claim) Texts() (published, measured string) {
 	if _, err := strconv.ParseFloat(c.Spec.Expect, 64); err == nil && !c.Spec.Published.IsZero() {
 		published += "; judged against our " + c.Spec.Expect
 	}
-	measured = Short(c.Measured, c.Spec)
-	if interval := c.Interval(); interval != "" {
-		measured += " " + interval
+	return published, cmp.Or(c.Condition(), c.StoredMeasurement())
+}
+
+// StoredMeasurement is the measured value with its interval, as sentences in JSON have it.
+func (c Claim) StoredMeasurement() string {
+	return strings.TrimSpace(Short(c.Measured, c.Spec) + " " + c.Interval())
+}
+
+// Condition says whether a claim's condition is met, or in what share of the seeds. It is empty
+// if the claim measures a quantity.
+func (c Claim) Condition() string {
+	switch measured := c.Measured.(type) {
+	case bool:
+		if measured {
+			return "condition met"
+		}
+		return "condition not met"
+	case float64:
+		if c.Kind == "order" && c.Spec.Share.Given {
+			return "condition met in " + number.Rounded(100*measured, 3) + " % of seeds"
+		}
 	}
-	return published, measured
+	return ""
+}
+
+// storedOutcomes finds the verdicts on published numbers in a reason, with what follows each.
+var storedOutcomes = regexp.MustCompile(`(: agrees|: differs|: undecided|values agree)($|[;.]|, as )`)
+
+// Explanation is the reason for people. The lock and JSON have other words for the outcomes.
+func (c Claim) Explanation() string {
+	if c.Kind != define.Agrees {
+		return c.Reason
+	}
+	return storedOutcomes.ReplaceAllStringFunc(c.Reason, strings.NewReplacer(
+		"agrees", "reproduced within sampling error", "agree", "are reproduced within sampling error",
+		"differs", "not reproduced within sampling error", "undecided", Undecided.Words(),
+	).Replace)
 }
 
 // Interval is that of a single measured number: "[1.5, 1.7]".

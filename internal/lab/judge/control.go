@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -73,7 +74,7 @@ func (c Control) Text() string {
 	default:
 		text += ": other seeds could turn the check under this change"
 	}
-	return text + c.bothValues()
+	return text + c.bothValues(func(side Claim) string { return cmp.Or(side.Condition(), side.StoredMeasurement()) })
 }
 
 // String is what became of the claim under the control, as JSON has it.
@@ -81,9 +82,9 @@ func (c Control) String() string {
 	text := "control (" + c.Change + "): "
 	switch c.Outcome {
 	case Fails:
-		return text + "the check fails, as it must" + c.bothValues()
+		return text + "the check fails, as it must" + c.bothValues(Claim.StoredMeasurement)
 	case Survives:
-		return text + "the check survives, so it is no evidence" + c.bothValues()
+		return text + "the check survives, so it is no evidence" + c.bothValues(Claim.StoredMeasurement)
 	case Inconclusive:
 		return text + "inconclusive; " + c.Changed.Verdict.stored() + " with the change, " + c.Intact.Verdict.stored() + " without"
 	}
@@ -91,9 +92,8 @@ func (c Control) String() string {
 }
 
 // bothValues ends a sentence with what was measured on the two sides, if these are numbers.
-func (c Control) bothValues() string {
-	_, changed := c.Changed.Texts()
-	_, intact := c.Intact.Texts()
+func (c Control) bothValues(measured func(Claim) string) string {
+	changed, intact := measured(c.Changed), measured(c.Intact)
 	if _, condition := c.Changed.Measured.(bool); condition || changed == "" {
 		return ""
 	}
