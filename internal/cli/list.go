@@ -55,8 +55,8 @@ func newListCommand(s *session) *cobra.Command {
 				return err
 			}
 			all := []listed{}
-			t := table.New("experiments", "experiment", "title", "cells", "trials", "to run", "claims")
-			t.Columns[4].Align = table.Right
+			t := table.New("experiments", "experiment", "title", "configurations", "trials", "to run", "claims")
+			t.Columns[1].Prose, t.Columns[4].Align = true, table.Right
 			for i, d := range definitions {
 				size := sizes[i]
 				e := listed{d.Address(), d.Version, d.Title, d.Source.String(), d.Question, d.File(),
@@ -66,7 +66,8 @@ func newListCommand(s *session) *cobra.Command {
 				if size.Unavailable == size.Cells {
 					toRun = "no data"
 				} else if size.Unavailable > 0 {
-					toRun += ", some lack data"
+					toRun += "*"
+					t.Notes = []string{"* Other trials need a dataset that is not here; `repro datasets list` says how to get it."}
 				}
 				t.Add(e.ID, e.Title, e.Cells, e.Trials, toRun, e.Claims)
 			}
@@ -92,7 +93,7 @@ func newMeasuresCommand(s *session) *cobra.Command {
 		Use:   "measures [PROTOCOL]",
 		Short: "List the measures that experiments can observe",
 		Long: `List what can be measured of a protocol, or of all: the name that definitions use,
-the unit, what is counted, and the worlds (backends, such as the simulator) that observe it.`,
+the unit, what is counted, and the backends (a definition's worlds, such as the simulator) that observe it.`,
 		Example: `  repro measures swim
   repro measures vivaldi --format json`,
 		Args: wants(0, 1, "a protocol, such as swim"),
@@ -108,7 +109,7 @@ the unit, what is counted, and the worlds (backends, such as the simulator) that
 				}
 				all = slices.DeleteFunc(all, func(o observable) bool { return o.Protocol != args[0] })
 			}
-			t := table.New("measures", "protocol", "measure", "unit", "kind", "what", "worlds")
+			t := table.New("measures", "protocol", "measure", "unit", "kind", "what", "backends")
 			for _, o := range all {
 				t.Add(o.Protocol, o.Name, o.Unit, o.Kind, o.Doc, strings.Join(o.Worlds, ", "))
 			}
@@ -178,13 +179,21 @@ definition. A figure or table is named by its file: swim2002-fig3a.`,
 			if err != nil {
 				return err
 			}
-			t := table.New("why", "cell", "cached", "to run", "why")
+			t := table.New("why", "configuration", "cached", "to run", "why")
 			for _, c := range why.Cells {
-				t.Add(c.Cell, c.Cached, c.Pending, c.Reason)
+				t.Add(configuration(c.Cell), c.Cached, c.Pending, c.Reason)
 			}
 			t.Caption = fmt.Sprintf("%s version %d: %s would run", why.Experiment, why.Version, number.Counted(why.Pending(), "trial"))
 			return s.print(cmd.OutOrStdout(), why, t)
 		},
 	}
 	return s.heeds(cmd, "profile set world format root results")
+}
+
+// configuration is the name of a cell for people.
+func configuration(cell string) string {
+	if cell == run.OnlyCell {
+		return "the only configuration"
+	}
+	return cell
 }

@@ -61,7 +61,7 @@ member declared faulty, or else suspected.`,
 				return err
 			}
 			told := somethingTold.Match(out.Bytes())
-			fmt.Fprintf(cmd.ErrOrStderr(), "%s, %s, seed %d%s\n", p.Definition.Address(), cell, seed, choice(p))
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s, %s, seed %d%s\n", p.Definition.Address(), configuration(cell), seed, choice(p))
 			if _, err := out.WriteTo(cmd.OutOrStdout()); err != nil {
 				return err
 			}
@@ -125,6 +125,6 @@ func drawAccusation(cmd *cobra.Command, l *lab.Lab, p *run.Plan, seed int, membe
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s, %s, seed %d: %s. Drawn in %s.\n", p.Definition.Address(), cell, seed, title, file)
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s, %s, seed %d: %s. Drawn in %s.\n", p.Definition.Address(), configuration(cell), seed, title, file)
 	return err
 }

@@ -29,7 +29,7 @@ func Setup(p *run.Plan) table.Table {
 			t.Add(name, strings.Join(parts, ", "))
 		}
 	}
-	t.Add("world", strings.Join(p.Worlds(), ", "))
+	t.Add("backend", strings.Join(p.Worlds(), ", "))
 	common("system", first.System)
 	common("network", first.Network)
 	for _, fault := range first.Faults {

@@ -156,7 +156,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	page.Setup = Setup(p)
 	page.Provenance = []provenance.Field{
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
-		{Name: "profile", Value: string(p.Profile)}, {Name: "world", Value: strings.Join(p.Worlds(), ", ")},
+		{Name: "profile", Value: string(p.Profile)}, {Name: "backend", Value: strings.Join(p.Worlds(), ", ")},
 		{Name: "configurations", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per configuration", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
 	}

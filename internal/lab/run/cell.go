@@ -68,6 +68,9 @@ func (c Cell) trial(number int) trial.Spec {
 	return spec
 }
 
+// OnlyCell names the cell of a plan without axes. Locks, recordings and stored results contain it.
+const OnlyCell = "the only cell"
+
 // Name says which cell it is: "members=8 variant=basic".
 func (p *Plan) Name(c Cell) string {
 	parts := make([]string, len(p.Axes))
@@ -75,7 +78,7 @@ func (p *Plan) Name(c Cell) string {
 		parts[i] = axis.Name + "=" + c.Levels[i].Name
 	}
 	if len(parts) == 0 {
-		return "the only cell"
+		return OnlyCell
 	}
 	return strings.Join(parts, " ")
 }

@@ -79,14 +79,7 @@ func (t Table) TextIn(width int) (string, error) {
 	if t.Title != "" {
 		b.WriteString(t.Title + "\n")
 	}
-	framed := t.writer(shown, verbatim).Render() + "\n"
-	if width > 0 && text.LongestLineLen(framed) > width {
-		framed = ""
-		for _, part := range t.together().parts(width) {
-			framed += part.narrowed(width).Render() + "\n"
-		}
-	}
-	b.WriteString(framed)
+	b.WriteString(t.rowsIn(width))
 	for _, p := range t.paragraphs() {
 		if width > 0 {
 			p = Wrap(p, width)
@@ -97,6 +90,21 @@ func (t Table) TextIn(width int) (string, error) {
 		b.WriteString("[" + line + "]\n")
 	}
 	return b.String(), nil
+}
+
+// rowsIn is the heads and the rows in the first form that fits the width.
+func (t Table) rowsIn(width int) string {
+	if listing, fits := t.listing(width); fits {
+		return listing
+	}
+	framed := t.writer(shown, verbatim).Render() + "\n"
+	if width > 0 && text.LongestLineLen(framed) > width {
+		framed = ""
+		for _, part := range t.together().parts(width) {
+			framed += part.narrowed(width).Render() + "\n"
+		}
+	}
+	return framed
 }
 
 // Markdown is the table in GitHub's Markdown.

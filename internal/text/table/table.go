@@ -69,6 +69,8 @@ type Column struct {
 	Align Align
 	// Interval says that the cells are of [Interval], about the column before.
 	Interval bool
+	// Prose marks the column of long texts, for which a terminal leaves out the frame.
+	Prose bool
 }
 
 // Align is where a column's cells stand.
