@@ -100,3 +100,27 @@ func TestEveryTerminalShowsTheFindingAndBothValues(t *testing.T) {
 		assert.Regexp(t, ` 6 +5.7 +1 of 1\n`, brief)
 	}
 }
+
+func TestNumbersPublishedAsZeroSayWhyTheyHaveNoRatio(t *testing.T) {
+	line := measured(t, waiting, 6, [2]float64{6, 6}, [2]float64{0, 5.3}, [2]float64{0, 0})[0]
+	line.Values[2].Verdict = open
+	text, err := line.ValuesTable().TextIn(80)
+	require.NoError(t, err)
+	assert.Regexp(t, ` 0 +5.3 +no ratio to 0 +beyond\n +0 +0 +both are 0 +no test\n`, text)
+	assert.Contains(t, line.Marks(), "not counted: 2 numbers published as 0")
+	assert.Contains(t, line.Details(), "sampling error: 2 beyond. For 1 number, both values are 0")
+	assert.Equal(t, "both are 0, inconclusive", OutcomeOf(judge.Claim{Verdict: open, Comparisons: []judge.Comparison{line.Values[2].Comparison}}))
+}
+
+func TestFindingsSayWhichWeHaveNotReadInThePaper(t *testing.T) {
+	d := experiment(t, "wait", "  - {item: Table I, shows: Waits, effect: longer, numbers: six, setup: same}\n  - {item: Table II, shows: Loads, effect: loaded_never_waits, setup: same}\n")
+	for known, want := range map[[2]string]string{
+		{"read", "read"}:               "",
+		{"second-hand", "second-hand"}: " We know them from others' notes or translations, not from the paper's text.",
+		{"read", "remembered"}:         " We know 1 of them from memory, not from the paper's text.",
+	} {
+		claims := judged(d, yes, yes, judge.Fails, yes)
+		claims[1].Known, claims[2].Known = known[0], known[1]
+		assert.Equal(t, "All 2 findings are reproduced qualitatively."+want, Of([]*define.Definition{d}, claims).Papers()[0].Findings())
+	}
+}

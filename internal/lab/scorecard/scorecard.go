@@ -58,6 +58,8 @@ type Line struct {
 	Bands      Bands      `json:"bands,omitzero"`
 	// Against is the origin of the line's numbers if the paper did not publish them.
 	Against string `json:"against,omitempty"`
+
+	findingSource string // how the finding is known, which may differ from its numbers
 }
 
 // Check is a main check.
@@ -69,6 +71,8 @@ type Check struct {
 	Controls  []string      `json:"controls"` // what became of it under each
 	// ControlTexts say the same for people.
 	ControlTexts []string `json:"control_texts,omitempty"`
+
+	condition string
 }
 
 // Value is a published number beside ours.
@@ -189,7 +193,8 @@ func lineOf(paper, item string, parts []part) Line {
 		line.Quantities = []Quantity{line.Values[0].quantity()}
 	}
 	line.Bands = bandsOf(line.Values)
-	line.Control, line.Source = controlOf(effect), sourceOf(effect)
+	line.Control, line.findingSource = controlOf(effect), sourceOf(effect)
+	line.Source = line.findingSource
 	if len(numbers) > 0 {
 		line.Source = sourceOf(numbers)
 	}
@@ -201,8 +206,7 @@ func lineOf(paper, item string, parts []part) Line {
 }
 
 func checkOf(c judge.Claim) Check {
-	_, measured := c.Texts()
-	check := Check{Claim: c.ID, Statement: c.Statement, Measured: measured, Verdict: c.Verdict, Controls: []string{}}
+	check := Check{Claim: c.ID, Statement: c.Statement, Measured: c.StoredMeasurement(), Verdict: c.Verdict, Controls: []string{}, condition: c.Condition()}
 	for _, control := range c.Controls {
 		check.Controls, check.ControlTexts = append(check.Controls, control.String()), append(check.ControlTexts, control.Text())
 	}

@@ -87,16 +87,37 @@ func (p Paper) Answer() string {
 	return cmp.Or(joined(p.Closeness(), p.Findings()), "Nothing has a result.")
 }
 
-// Findings counts what became of the findings that have been checked.
+// Findings counts what became of the findings that have been checked, and those that we have not read in the paper.
 func (p Paper) Findings() string {
 	checked := p.Scored().Where(func(l Line) bool { return l.Against == "" && l.Effect != NotChecked && l.Effect != NotRun })
+	return joined(checked.outcomes(),
+		checked.knownAs("second-hand", "from others' notes or translations"), checked.knownAs("remembered", "from memory"))
+}
+
+// knownAs says how many of the findings have a source other than the paper; nothing if none has.
+func (c Card) knownAs(source, words string) string {
+	n := len(c.Where(func(l Line) bool { return l.findingSource == source }))
+	which := fmt.Sprint(n, " of them")
+	switch {
+	case n == 0:
+		return ""
+	case len(c) == 1:
+		which = "it"
+	case n == len(c):
+		which = "them"
+	}
+	return "We know " + which + " " + words + ", not from the paper's text."
+}
+
+// outcomes counts what became of the findings.
+func (c Card) outcomes() string {
 	var parts []string
 	for _, outcome := range []string{reproduced, "partly reproduced", "not reproduced", "inconclusive"} {
-		switch n := len(checked.Where(func(l Line) bool { return l.Outcome() == outcome })); {
+		switch n := len(c.Where(func(l Line) bool { return l.Outcome() == outcome })); {
 		case n == 0:
-		case len(checked) == 1:
+		case len(c) == 1:
 			return "Its finding is " + outcome + "."
-		case n == len(checked):
+		case n == len(c):
 			return fmt.Sprintf("All %d findings are %s.", n, outcome)
 		default:
 			parts = append(parts, withVerb(n)+" "+outcome)
@@ -105,7 +126,7 @@ func (p Paper) Findings() string {
 	if parts == nil {
 		return ""
 	}
-	return fmt.Sprintf("Of %d findings, %s.", len(checked), listed(parts))
+	return fmt.Sprintf("Of %d findings, %s.", len(c), listed(parts))
 }
 
 const reproduced = "reproduced qualitatively"
@@ -136,7 +157,7 @@ func (l Line) Marks() (marks []string) {
 		marks = append(marks, otherData)
 	}
 	if l.Bands.Zeros > 0 {
-		marks = append(marks, number.Counted(l.Bands.Zeros, "zero")+" apart")
+		marks = append(marks, "not counted: "+number.Counted(l.Bands.Zeros, "number")+" published as 0")
 	}
 	return marks
 }
@@ -198,18 +219,34 @@ func (l Line) Details() string {
 	return joined(finding, l.samplingErrors(), setup, source, l.Note)
 }
 
+// Text is the check with its verdict and what it measured, in sentences.
+func (c Check) Text() string {
+	text := "Check, " + c.Verdict.Words() + ": " + c.Statement + "."
+	if measured := cmp.Or(c.condition, c.Measured); measured != "" {
+		text += " Result: " + measured + "."
+	}
+	return text
+}
+
 // samplingErrors counts RFC-11's verdicts on the line's numbers.
 func (l Line) samplingErrors() string {
 	if l.Bands.Total() == 0 {
 		return ""
 	}
-	var parts []string
+	tested := slices.DeleteFunc(slices.Clone(l.Values), Value.bothZero)
+	var parts, sentences []string
 	for _, verdict := range []judge.Verdict{judge.Reproduced, judge.NotReproduced, judge.Undecided} {
-		if n := countValues(l.Values)[verdict]; n > 0 {
+		if n := countValues(tested)[verdict]; n > 0 {
 			parts = append(parts, fmt.Sprint(n, " ", samplingError(verdict)))
 		}
 	}
-	return "Differences tested against sampling error: " + strings.Join(parts, ", ") + "."
+	if parts != nil {
+		sentences = append(sentences, "Differences tested against sampling error: "+strings.Join(parts, ", ")+".")
+	}
+	if n := len(l.Values) - len(tested); n > 0 {
+		sentences = append(sentences, "For "+number.Counted(n, "number")+", both values are 0, which leaves nothing to test.")
+	}
+	return joined(sentences...)
 }
 
 func samplingError(verdict judge.Verdict) string {
@@ -231,6 +268,8 @@ func OutcomeOf(c judge.Claim) string {
 	}
 	b := bandsOf(valuesOf(c))
 	switch {
+	case !slices.ContainsFunc(valuesOf(c), func(v Value) bool { return !v.bothZero() }):
+		return "both are 0, " + test
 	case b.Compared == 0:
 		return test
 	case len(c.Comparisons) == 1:
@@ -286,27 +325,50 @@ func (v Value) Texts() (published, measured string) {
 	return number.Measured(v.Published, nil), measured
 }
 
-// ValuesTable has each published number of the line beside ours.
+// ValuesTable has each published number of the line beside ours. Numbers of one quantity share its name.
 func (l Line) ValuesTable() table.Table {
-	t := table.New("numbers", "number", l.Theirs(), "ours", "ours ÷ "+l.Theirs()+" [95 % interval]", "sampling error")
-	for i := 1; i <= 2; i++ {
-		t.Columns[i].Align = table.Right
-	}
-	for i, v := range l.Values {
-		name := v.Name()
-		if i > 0 && l.Values[i-1].Claim == v.Claim && v.Label != "" {
-			name = v.Label
+	t := table.New("numbers", "quantity", "case", l.Theirs(), "ours", "ours ÷ "+l.Theirs()+" [95 %]", "sampling error")
+	t.Columns[0].Prose, t.Columns[2].Align, t.Columns[3].Align = true, table.Right, table.Right
+	previous := ""
+	for _, v := range l.Values {
+		quantity, which := v.quantityAndCase()
+		if quantity == previous {
+			quantity = ""
+		} else {
+			previous = quantity
+		}
+		ratio, test := v.RatioText(), v.SamplingError()
+		if v.bothZero() {
+			ratio, test = "both are 0", "no test"
+		} else if v.Published == 0 && v.isMeasured() {
+			ratio = "no ratio to 0"
 		}
 		published, measured := v.Texts()
-		t.Add(name, published, measured, v.RatioText(), v.SamplingError())
+		t.Add(quantity, which, published, measured, ratio, test)
 	}
 	if l.Against != "" && l.Numbers == NotComparable { // the rule has not judged them
-		t.Columns[3].Name, t.Columns = "ours ÷ theirs", t.Columns[:4]
+		t.Columns[4].Name, t.Columns = "ours ÷ theirs", t.Columns[:5]
 		for i := range t.Rows {
-			t.Rows[i] = t.Rows[i][:4]
+			t.Rows[i] = t.Rows[i][:5]
 		}
 	}
 	return t
+}
+
+// quantityAndCase splits a number's name into what is measured and where: its label, or else a
+// short beginning of its statement, as in "SWIM: first detection".
+func (v Value) quantityAndCase() (quantity, which string) {
+	const longestCase = 20
+	quantity, which = v.Statement, v.Label
+	if before, after, found := strings.Cut(quantity, ": "); found && which == "" && length(before) <= longestCase {
+		quantity, which = after, before
+	}
+	return quantity, which
+}
+
+// bothZero says that nothing happened in the paper or in our trials, so there is no difference to test.
+func (v Value) bothZero() bool {
+	return v.Published == 0 && v.Measured == 0 && v.Verdict == judge.Undecided
 }
 
 // withVerb is "1 is" or "2 are".

@@ -116,7 +116,7 @@ func RatiosPicture(card scorecard.Card) ([]byte, error) {
 		}
 		group := figure.RatioGroup{Title: p.Title}
 		if p.Lines.Bands().Total() == 0 {
-			group.Note = "No published number has been compared. " + p.Findings()
+			group.Note = "No number has been compared. " + p.Findings()
 			picture.Groups = append(picture.Groups, group)
 			continue
 		}
