@@ -14,5 +14,5 @@ traps:
   - The origin does not state the unit; seconds is inferred (in slice 1 the median is 0.21, the largest 9.16). Read as milliseconds it would be a LAN.
   - 0 off the diagonal (0.7 % of slice 1) is missing or below 5 ms; it is taken as missing.
   - The resolution is 10 ms, so relative errors of short links mean nothing.
-  - The largest value, 90.5 s, stands in several slices and looks like a time-out.
+  - The largest value, 90.5 s, stands in several slices and looks like a timeout.
   - Noisy, heavy-tailed and asymmetric; single slices are for filters, the median over slices for static experiments.
