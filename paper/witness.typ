@@ -98,10 +98,10 @@ Lifeguard has the α and β with the fewest false positives, among those that we
 On the families used for tuning, that is α = 4 and β = 12. @fig:curves also shows settings that are much slower.
 
 *Held-out faults.* We designed the rule on one set of faults. We then committed its constants, our aims and a seeded generator of #families.len() other families, and
-ran these once, after a rehearsal with another seed and one trial a cell. The generator draws each group's size and the numbers of its fault. We chose the kinds of fault and the ranges. Several kinds also occur in the first
+ran these once, after a rehearsal with another seed and one trial of each. The generator draws each group's size and the numbers of its fault. We chose the kinds of fault and the ranges. Several kinds also occur in the first
 set, with other numbers. We added four in which we expected to lose: heavy loss, a long cut, most members blocked, and most members crashed.
 
-Each cell has #v(held("trials")) trials of 240 s. Ten members crash over the two minutes that most faults last, so a cell has 1,000 crashes, and a detector cannot win by waiting. The mass crash has more
+Each configuration has #v(held("trials")) trials of 240 s. Ten members crash over the two minutes that most faults last, so a configuration has 1,000 crashes, and a detector cannot win by waiting. The mass crash has more
 crashes and a longer trial. Intervals are 95 % intervals over trials, because mistakes come in bursts.
 
 *Aims.* Where Lifeguard has more than one false positive a trial, witnesses should leave a hundredth of them, and fewer than tuned Lifeguard has. In every family, the median
@@ -182,7 +182,7 @@ The bytes are #vi("witness/large.bytes-cut") % of Lifeguard's, which probably mi
 == Real processes
 
 We ran groups of 32 processes on one machine, with the timings of a LAN: unmodified memberlist v0.7.0, our members with and without witnesses, and a mixed group.
-For 100 s, signals kept 8 processes stopped for 10 to 20 s at a time, or starved them to about a millisecond in 3 s. Two others crashed meanwhile. The cells were committed before they ran.
+For 100 s, signals kept 8 processes stopped for 10 to 20 s at a time, or starved them to about a millisecond in 3 s. Two others crashed meanwhile. The configurations were committed before they ran.
 The machine was busy with other work.
 
 #let real(id, at) = list-of("witness/processes." + id).at(at)

@@ -4,7 +4,7 @@ title: How much the assumed parameters matter
 source: {paper: lifeguard2018, table: IV}
 question: Does the result depend on what the paper does not say of its agents?
 method: |
-  Twelve cells of lifeguard2018/interval that have many false positives, with one assumption about the agents changed at a time. README.md says where each comes from.
+  Twelve configurations of lifeguard2018/interval that have many false positives, with one assumption about the agents changed at a time. README.md says where each comes from.
 worlds: [simulation]
 system:
   protocol: swim
@@ -43,7 +43,7 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 tables:
   - name: assumptions
     title: False positives in a run under other assumptions about the agents
-    caption: Means over twelve cells with 16 slow members. FP at any member, FP− at healthy ones.
+    caption: Means over twelve configurations with 16 slow members. FP at any member, FP− at healthy ones.
     rows: [config, assumption]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}

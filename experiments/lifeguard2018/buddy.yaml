@@ -4,7 +4,7 @@ title: Whom the Buddy System tells
 source: {paper: lifeguard2018, table: IV}
 question: Does the Buddy System prevent more false positives if helpers tell a suspect, too?
 method: |
-  By the paper, a member tells a suspect in every ping, also in one that it sends for another. memberlist does so only in its own. Both run in twelve cells of
+  By the paper, a member tells a suspect in every ping, also in one that it sends for another. memberlist does so only in its own. Both run in twelve configurations of
   lifeguard2018/interval that have many false positives.
 worlds: [simulation]
 system:

@@ -4,7 +4,7 @@ title: Bytes before and after compression
 source: {paper: lifeguard2018, table: VI}
 question: How much does compression save, and does a sample of the datagrams tell the compressed bytes?
 method: |
-  Four cells of lifeguard2018/interval. The same trials count their bytes in three ways: with one datagram in 128 of each shape compressed, as that experiment does; with
+  Four configurations of lifeguard2018/interval. The same trials count their bytes in three ways: with one datagram in 128 of each shape compressed, as that experiment does; with
   every datagram compressed; and without compression.
 worlds: [simulation]
 system:

@@ -4,7 +4,7 @@ title: How much the chosen model of a slow member matters
 source: {paper: lifeguard2018, table: IV}
 question: How do false positives depend on the values that we chose for the handling of messages?
 method: |
-  Twelve cells of lifeguard2018/interval that have many false positives, with one chosen value changed at a time. README.md says where each value comes from.
+  Twelve configurations of lifeguard2018/interval that have many false positives, with one chosen value changed at a time. README.md says where each value comes from.
 worlds: [simulation]
 system:
   protocol: swim
@@ -45,7 +45,7 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 tables:
   - name: handling
     title: False positives in a run under other models of a slow member
-    caption: Means over twelve cells with 16 slow members. FP at any member, FP− at healthy ones.
+    caption: Means over twelve configurations with 16 slow members. FP at any member, FP− at healthy ones.
     rows: [config, handling]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}

@@ -79,7 +79,7 @@ pictures:
   - name: false-positive
     title: How a false positive comes about in SWIM
     caption: >-
-      A slow member suspects a healthy one, and is blocked again before it reads the refutation. Its time-out runs out during the block.
+      A slow member suspects a healthy one, and is blocked again before it reads the refutation. Its timeout runs out during the block.
     where: {members: 16, blocked: 32768ms, normal: 256ms, config: swim}
     seed: 1
   - name: burst
@@ -299,7 +299,7 @@ controls:
     trials: 5
     fails: [prevents, every-c, protects-healthy]
   - name: same-messages
-    change: Lifeguard switched off, in cells spread over the whole grid
+    change: Lifeguard switched off, in configurations spread over the whole grid
     set: {system.lifeguard.lha_probe: false, system.lifeguard.lha_suspicion: false, system.lifeguard.buddy: false}
     where: {config: lifeguard}
     sweep: {faults.0.slow.members: [8, 24], faults.0.slow.normal: [4ms, 256ms, 4096ms], config: [swim, lifeguard]}

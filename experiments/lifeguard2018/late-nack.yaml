@@ -2,9 +2,9 @@ id: lifeguard2018/late-nack
 version: 1
 title: What a nack that always comes too late costs
 source: {paper: lifeguard2018, section: IV-A}
-question: memberlist's helpers send their nack after the whole probe time-out, when the prober no longer listens. What does that cost?
+question: memberlist's helpers send their nack after the whole probe timeout, when the prober no longer listens. What does that cost?
 method: |
-  Lifeguard with helpers that send a nack after 50, 80 (the paper) or 100 % (memberlist) of the ping time-out. With 100 %, the nack
+  Lifeguard with helpers that send a nack after 50, 80 (the paper) or 100 % (memberlist) of the ping timeout. With 100 %, the nack
   of a helper that was asked at 500 ms leaves at 1 s and can only arrive after the prober's period has ended, so every failed
   probe counts three missed nacks. First, one member crashes in a healthy group, and the mean health score of the others is taken over 15 s:
   they have no reason to doubt themselves. Second, 24 members are slow, and false positives are counted. Nobody has
@@ -33,7 +33,7 @@ figures:
     where: {anomaly: crash}
     statistic: mean
     show: [interval]
-    x_axis: {label: When a helper sends its nack, unit: share of the ping time-out, min: 0.4, max: 1.1}
+    x_axis: {label: When a helper sends its nack, unit: share of the ping timeout, min: 0.4, max: 1.1}
     y_axis: {label: Mean health score, unit: of 0 to 7, min: 0}
 tables:
   - name: late-nack
@@ -45,7 +45,7 @@ tables:
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 2, interval: true}
 claims:
   - id: healthy-doubt
-    statement: A nack after the whole time-out makes healthy members doubt themselves after one crash, and a nack at 80 % does not
+    statement: A nack after the whole timeout makes healthy members doubt themselves after one crash, and a nack at 80 % does not
     location: derived from the protocol and memberlist's code
     published: late > early
     known: expected

@@ -49,7 +49,7 @@ tables:
 claims:
   - id: k-matters
     statement: With K = 1, one further suspicion ends the wait, and false positives rise
-    location: derived from the time-out's formula
+    location: derived from the timeout's formula
     published: K = 1 > K = 3
     known: expected
     measured: 'sum(where(false_positives, {setting: k1})) > sum(where(false_positives, {setting: base}))'

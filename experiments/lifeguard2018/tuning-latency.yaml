@@ -1,8 +1,8 @@
 id: lifeguard2018/tuning-latency
 version: 3
-title: Latency with other suspicion time-outs
+title: Latency with other suspicion timeouts
 source: {paper: lifeguard2018, table: VII}
-question: How much sooner does Lifeguard detect real failures with shorter time-outs?
+question: How much sooner does Lifeguard detect real failures with shorter timeouts?
 method: |
   lifeguard2018/threshold, with its whole grid, its model and ten repetitions, for the paper's nine pairs of α and β. SWIM has α = 5. The last row follows from Table V, and
   is judged there. The bound of the main check was chosen with earlier runs in view.

@@ -1,8 +1,8 @@
 id: lifeguard2018/tuning
 version: 4
-title: False positives with other suspicion time-outs
+title: False positives with other suspicion timeouts
 source: {paper: lifeguard2018, table: VII}
-question: How many false positives does Lifeguard have with shorter time-outs?
+question: How many false positives does Lifeguard have with shorter timeouts?
 method: |
   lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β.
   A suspicion lasts at least α · log10(n) periods, and β times as

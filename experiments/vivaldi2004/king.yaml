@@ -114,7 +114,7 @@ scorecard:
     effect: [accurate]
     numbers: [headline]
     quantities:
-      - {name: Median error on the King dataset, claim: headline, unit: "%", scale: 100, digits: 0, headline: true}
+      - {name: Median error on the King dataset, claim: headline, unit: "%", scale: 100, digits: 0}
     setup: changed
     note: The number is the abstract's. We have not read the paper's text, so its lines have no figure numbers. We do not have its data, the King dataset of round-trip times.
   - {item: Height, shows: "A height beats a third dimension", effect: height, setup: changed}

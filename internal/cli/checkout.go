@@ -6,7 +6,6 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 )
 
@@ -21,11 +20,6 @@ func (c Checkout) session() *session {
 // LivePages are those of `repro serve`, with the datasets of store.
 func (c Checkout) LivePages(store *datasets.Store) (serve.Config, error) {
 	return c.session().livePages(store)
-}
-
-// LiteratureOfReport is the report's page of papers.
-func (c Checkout) LiteratureOfReport(claims []judge.Claim) (string, error) {
-	return c.session().literatureOfReport(claims)
 }
 
 // Environment is what the live pages replay trials in.

@@ -68,7 +68,7 @@ The values are means in a group without slow members. No formula predicts what s
 				} else {
 					value += " " + e.Unit
 				}
-				t.Add(e.Quantity, value, e.Formula)
+				t.Add(e.Words(), value, e.Formula)
 			}
 			t.Notes = group.Symbols()
 			return s.print(cmd.OutOrStdout(), all, t)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -38,7 +39,12 @@ func newListCommand(s *session) *cobra.Command {
   repro list --profile full --format json`,
 		Args: wants(0, 0, "no arguments"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			l, definitions, err := s.open()
+			superseded = superseded || s.format == "json"
+			discover := (*lab.Lab).DiscoverCurrent
+			if superseded {
+				discover = (*lab.Lab).Discover
+			}
+			l, definitions, err := s.openWith(discover)
 			if err == nil && builtIn && l.Swimlab != "" {
 				definitions, err = l.BuiltIn()
 			} else if err == nil && l.Swimlab != "" {
@@ -48,7 +54,7 @@ func newListCommand(s *session) *cobra.Command {
 				return err
 			}
 			definitions = slices.DeleteFunc(definitions, func(d *define.Definition) bool {
-				return d.Control() != nil || d.Superseded() && !superseded && s.format != "json"
+				return d.Control() != nil || d.Superseded() && !superseded
 			})
 			sizes, err := run.Each(definitions, l.Size)
 			if err != nil {

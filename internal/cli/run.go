@@ -203,7 +203,7 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 		return err
 	}
 	publisher := &publish.Publisher{
-		Lab: l, Definitions: definitions, Evaluate: s.evaluate, Report: s.report, Assets: s.assets(), Literature: s.literatureOfReport, Accept: accept,
+		Lab: l, Definitions: definitions, Evaluate: s.evaluate, Report: s.report, Assets: s.assets(), Accept: accept,
 	}
 	papers, rest := []*run.Plan(nil), plans
 	if all {

@@ -166,7 +166,7 @@ func (s *session) printSections(w io.Writer, card scorecard.Card) error {
 func (s *session) printLine(w io.Writer, l scorecard.Line) error {
 	s.printAnswer(w, l)
 	for _, c := range l.Checks {
-		s.printParagraph(w, fmt.Sprintf("Check, %s: %s.", c.Verdict.Words(), strings.TrimSuffix(c.Statement+". Measured: "+c.Measured, ". Measured: ")))
+		s.printParagraph(w, c.Text())
 		for _, control := range c.ControlTexts {
 			s.printItem(w, control+".")
 		}

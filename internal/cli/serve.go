@@ -9,18 +9,14 @@ import (
 	"maps"
 	"net/url"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
-	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish"
-	"github.com/swimlab/swimlab/internal/publish/literature"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -95,7 +91,7 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 			if err != nil {
 				return "", err
 			}
-			return s.literature("source", "report", lock.Verdicts())
+			return publish.Literature(s.swimlab(), "source", "report", lock.Verdicts())
 		}
 		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
 			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
@@ -109,61 +105,6 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 	maps.Copy(replays, pages.Replays)
 	pages.Replays = replays
 	return pages, nil
-}
-
-// literature is the map of papers, with what became of their claims. Its links lead to the
-// repository at source and to the report.
-func (s *session) literature(source, report string, verdicts map[string]judge.Verdict) (template.HTML, error) {
-	library, err := literature.Read(s.swimlab())
-	if err != nil {
-		return "", err
-	}
-	return library.Page(literature.Links{Source: source, Report: report, Verdicts: func(experiment string) string {
-		return countClaims(verdicts, experiment)
-	}})
-}
-
-// countClaims counts the verdicts of an experiment or of a folder. The lock also has those of
-// controls, such as swim2002/fig4~no-loss, which are meant to fail and are no claims.
-func countClaims(verdicts map[string]judge.Verdict, experiment string) string {
-	count := map[judge.Verdict]int{}
-	for claim, verdict := range verdicts {
-		if (strings.HasPrefix(claim, experiment+"/") || strings.HasPrefix(claim, experiment+".")) && !strings.Contains(claim, "~") {
-			count[verdict]++
-		}
-	}
-	if len(count) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("claims: %d reproduced, %d not, %d inconclusive", count[judge.Reproduced], count[judge.NotReproduced], count[judge.Undecided])
-}
-
-// literatureOfReport is the report's page of papers; empty in a repository without notes on any.
-func (s *session) literatureOfReport(claims []judge.Claim) (string, error) {
-	if _, err := os.Stat(filepath.Join(s.root, literature.Dir)); errors.Is(err, os.ErrNotExist) {
-		return "", nil
-	}
-	from, err := filepath.Abs(s.report)
-	if err != nil {
-		return "", err
-	}
-	root, err := filepath.Abs(s.root)
-	if err != nil {
-		return "", err
-	}
-	source, err := filepath.Rel(from, root)
-	if err != nil { // on another drive
-		source = "/" + root
-	}
-	verdicts := map[string]judge.Verdict{}
-	for _, c := range claims {
-		verdicts[c.ID] = c.Verdict
-	}
-	papers, err := s.literature(filepath.ToSlash(source), ".", verdicts)
-	if err != nil {
-		return "", err
-	}
-	return serve.LiteratureOfReport(papers)
 }
 
 func environment(store *datasets.Store, cells serve.Cells) serve.Environment {

@@ -86,7 +86,7 @@ func TestMistakesInControlsAndLines(t *testing.T) {
 		{"setup: same", "setup: same, quantities: [{name: Slope, claim: longer, scale: -1}]", "want a factor above 0"},
 		{"effect: longer", "against: a friend's dice, numbers: longer", "longer has no number to compare with"},
 		{"kind: relative", "kind: agrees", "kind agrees takes no tolerance"},
-		{"kind: relative\n    tolerance: 40%", "kind: agrees", "repetitions: want how often the paper ran each cell"},
+		{"kind: relative\n    tolerance: 40%", "kind: agrees", "repetitions: want how often the paper ran each configuration"},
 	} {
 		_, err := parse(strings.Replace(toy.Definition+controlled, c.old, c.new, 1), map[string]bool{"total": true})
 		assert.ErrorContains(t, err, c.message)

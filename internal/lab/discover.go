@@ -21,9 +21,14 @@ func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Roo
 
 func anyFile(string) bool { return true }
 
-// DiscoverScored is [Lab.Discover] without the files that cannot declare a line of the scorecard,
-// which are most. Lines are not inherited, so a file with one has the key's name in it, and those of
-// superseded versions do not count. A file in which no key can be seen, such as one in UTF-16, is read.
+// DiscoverCurrent is [Lab.Discover] without the superseded versions.
+func (l *Lab) DiscoverCurrent() ([]*define.Definition, error) {
+	return l.discover(l.Root, func(file string) bool { return !define.IsSuperseded(file) })
+}
+
+// DiscoverScored is [Lab.DiscoverCurrent] without the files that cannot declare a line of the scorecard,
+// which are most. Lines are not inherited, so a file with one has the key's name in it. A file in
+// which no key can be seen, such as one in UTF-16, is read.
 func (l *Lab) DiscoverScored() ([]*define.Definition, error) {
 	return l.discover(l.Root, func(file string) bool {
 		if define.IsSuperseded(file) {

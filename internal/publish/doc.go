@@ -5,7 +5,7 @@
 //	      ▼
 //	Outcome
 //	      │ Update       update.go since.go       after a run: the report, the check for regressions, paper/
-//	      ├ Site         site.go                  report/: every figure and table, a page an experiment
+//	      ├ Site.Write   site.go                  report/: every figure and table, a page an experiment
 //	      ├ Write        artifacts.go locking.go  paper/figures, paper/tables, paper/repro.lock
 //	      │              values.go readme.go      paper/values.*, paper/claims.md, README.md
 //	      ├ Verify       verify.go                the same, compared instead of written

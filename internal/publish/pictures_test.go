@@ -79,7 +79,7 @@ func TestAPictureIsDrawnOnceAndPublishedLikeAFigure(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []FileProblem{{"paper/figures/dice-wait-quarrel.txt", "differs from what the results give, first at line 1"}}, v.Different)
 
-	page, err := Site(l, []*run.Plan{p}, nil, Evaluator(l)).Pages[0].Draw()
+	page, err := SiteOf(l, []*run.Plan{p}, nil).whole(0, Evaluator(l))
 	require.NoError(t, err)
 	require.Len(t, page.Pictures, 1)
 	assert.Equal(t, "Two of them. sides=4 variant=fair.", page.Pictures[0].Caption)

@@ -8,9 +8,12 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -22,15 +25,56 @@ import (
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
-// Site is the report of plans with their claims: an overview and one page an experiment,
-// folder by folder, which evaluate works out if the earlier report does not have it.
-func Site(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, evaluate func(*run.Plan) (*Outcome, error)) report.Site {
-	return siteWith(l, plans, claims, claims, evaluate)
+// Site is a report whose pages have only what its overview shows.
+type Site struct {
+	report.Site
+
+	lab    *lab.Lab
+	plans  []*run.Plan // one for each page
+	commit string
 }
 
-// siteWith is [Site] with a scorecard of other claims than the pages have: those of the experiments
+// SiteOf is the report of plans with their claims: an overview and one page an experiment, folder
+// by folder.
+func SiteOf(l *lab.Lab, plans []*run.Plan, claims []judge.Claim) Site {
+	return siteWith(l, plans, claims, claims)
+}
+
+// Write writes the report into dir. It evaluates the plans whose pages the earlier report lacks.
+func (s Site) Write(dir string, o report.Options, evaluate func(*run.Plan) (*Outcome, error)) error {
+	draft, err := s.Begin(dir, o)
+	if err != nil {
+		return err
+	}
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for _, place := range draft.Lacking {
+		group.Go(func() error {
+			page, err := s.whole(place, evaluate)
+			if err != nil {
+				return err
+			}
+			return draft.Add(place, page)
+		})
+	}
+	return draft.Finish(group.Wait())
+}
+
+// whole is a page with its figures, tables and notes.
+func (s Site) whole(place int, evaluate func(*run.Plan) (*Outcome, error)) (report.Page, error) {
+	o, err := evaluate(s.plans[place])
+	if err != nil {
+		return report.Page{}, err
+	}
+	notes, err := s.lab.Notes(s.plans[place])
+	page := o.fill(s.Pages[place], s.commit)
+	page.Warnings = append(page.Warnings, notes...)
+	return page, err
+}
+
+// siteWith is [SiteOf] with a scorecard of other claims than the pages have: those of the experiments
 // as they are written.
-func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim, evaluate func(*run.Plan) (*Outcome, error)) report.Site {
+func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim) Site {
 	commit := run.Commit(l.Root)
 	s := report.Site{
 		Title:      "swimlab: what was published, and what we measured",
@@ -70,19 +114,9 @@ func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim, ev
 				}
 			}
 		}
-		page.Draw = func() (report.Page, error) {
-			o, err := evaluate(p)
-			if err != nil {
-				return page, err
-			}
-			notes, err := l.Notes(p)
-			page = o.fill(page, commit)
-			page.Warnings = append(page.Warnings, notes...)
-			return page, err
-		}
 		s.Pages = append(s.Pages, page)
 	}
-	return s
+	return Site{s, l, ordered, commit}
 }
 
 // PageID is the address of an experiment's page in the report, without .html, and the folder of its files.

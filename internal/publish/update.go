@@ -27,8 +27,6 @@ type Publisher struct {
 	Evaluate    func(*run.Plan) (*Outcome, error)
 
 	Report, Assets string // the folders of the report and of the chart script
-	// Literature is the report's page of papers, with what became of their claims; empty for none.
-	Literature func([]judge.Claim) (string, error)
 	// Accept writes paper/ even if a claim has regressed, and takes in experiments that it does not have.
 	Accept bool
 }
@@ -140,14 +138,14 @@ func (u *Publisher) WriteReport(plans []*run.Plan, claims []judge.Claim) (leftOu
 	}
 	claims = slices.Concat(claims, judged)
 	asWritten := claimsAsWritten(plain, plans, claims)
-	site := siteWith(u.Lab, slices.Concat(plans, looked), claims, asWritten, u.Evaluate)
+	site := siteWith(u.Lab, slices.Concat(plans, looked), claims, asWritten)
 	for i, page := range site.Pages {
 		site.Pages[i].Aside = slices.ContainsFunc(others, func(d *define.Definition) bool { return d.ID == page.ID })
 	}
-	if site.Literature, err = u.Literature(asWritten); err != nil { // a broken note does not stop the report
+	if site.Literature, err = LiteratureOfReport(u.Lab.Root, u.Report, asWritten); err != nil { // a broken note does not stop the report
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
-	return leftOut, site.Write(u.Report, report.Options{AssetsDir: u.Assets})
+	return leftOut, site.Write(u.Report, report.Options{AssetsDir: u.Assets}, u.Evaluate)
 }
 
 // claimsAsWritten replaces the claims of plans that were changed for this call by those of their

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab"
-	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
@@ -30,7 +29,6 @@ func begun(t *testing.T, root, address string) (end func() Updated) {
 	runAll(t, l, p)
 	u := &Publisher{
 		Lab: l, Definitions: definitions, Evaluate: Evaluator(l), Report: t.TempDir(), Accept: true,
-		Literature: func([]judge.Claim) (string, error) { return "", nil },
 	}
 	return func() Updated {
 		claims, err := l.Judge([]*run.Plan{p})

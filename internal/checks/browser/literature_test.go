@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/cli"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish"
 )
 
 // A reader begins with a question, goes to a paper and on to one that it cites, by mouse and
@@ -63,7 +63,7 @@ func TestTheMapOfCitationsHasAnAddressInABrowser(t *testing.T) {
 
 func TestTheReportsLiteratureWorksFromADiskInABrowser(t *testing.T) {
 	b := newBrowser(t)
-	page, err := cli.Checkout{Root: root, Report: root + "/report"}.LiteratureOfReport([]judge.Claim{{ID: "swim2002/fig3a.rounds", Verdict: judge.Reproduced}})
+	page, err := publish.LiteratureOfReport(root, root+"/report", []judge.Claim{{ID: "swim2002/fig3a.rounds", Verdict: judge.Reproduced}})
 	require.NoError(t, err)
 	assert.Contains(t, page, `href="../RFC.md#`)
 	file := filepath.Join(t.TempDir(), "literature.html")

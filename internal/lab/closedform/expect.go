@@ -2,6 +2,7 @@ package closedform
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -31,6 +32,11 @@ type Expectation struct {
 	Formula string `json:"formula"`
 	// Experiment holds the formula against measurements.
 	Experiment string `json:"experiment"`
+}
+
+// Words name the quantity for people. Programs find it in JSON by Quantity, which therefore never changes.
+func (e Expectation) Words() string {
+	return strings.NewReplacer("time-out", "timeout", "over a stream", "over TCP").Replace(e.Quantity)
 }
 
 // NewGroup returns the group of the `system` section of a definition. loss is the share of
@@ -69,10 +75,10 @@ func (g *Group) Expect() []Expectation {
 		}
 		longest, shortest := g.policy.TimeoutAfter(g.members, 0), g.policy.TimeoutAfter(g.members, g.confirmations())
 		if longest > shortest {
-			add("suspicion timeout once confirmed", shortest.Seconds(), "s", formula, "swim2002/fig3c")
-			add("suspicion timeout, nobody confirming", longest.Seconds(), "s", "β times as long", "lifeguard2018/threshold")
+			add("suspicion time-out once confirmed", shortest.Seconds(), "s", formula, "swim2002/fig3c")
+			add("suspicion time-out, nobody confirming", longest.Seconds(), "s", "β times as long", "lifeguard2018/threshold")
 		} else {
-			add("suspicion timeout", shortest.Seconds(), "s", formula, "swim2002/fig3c")
+			add("suspicion time-out", shortest.Seconds(), "s", formula, "swim2002/fig3c")
 		}
 	}
 	add("crash to its first verdict", g.verdict(g.failedProbe(1)).Seconds(), "s", "failed probes and suspicion", "lifeguard2018/threshold")
@@ -105,7 +111,7 @@ func (g *Group) Expect() []Expectation {
 		add("between a member's push/pulls", c.PushPullEvery(g.members).Seconds(), "s", formula, "agreement/load")
 	}
 	if c.StreamFallback {
-		add("pings repeated over TCP, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
+		add("pings repeated over a stream, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
 	} else {
 		add("failed probes of healthy members, by loss", n*FailedProbes(1-g.loss, float64(helpers))*3600/period, "an hour", "n·(1−q²)(1−q⁴)^k·3600 s/T'", "swim2002/false-detection")
 	}

@@ -39,22 +39,22 @@ func TestTheGroupOfLifeguardsEvaluation(t *testing.T) {
 	g, _ := group(t, "lan", 128, 0.01, map[string]any{"suspicion_mult": 5})
 	is := expectations(g)
 	assert.InDelta(t, 1.992, is["crash to its first failed probe"], 0.001)
-	assert.InDelta(t, 10.535, is["suspicion timeout once confirmed"], 0.001)
-	assert.InDelta(t, 63.21, is["suspicion timeout, nobody confirming"], 0.01)
+	assert.InDelta(t, 10.535, is["suspicion time-out once confirmed"], 0.001)
+	assert.InDelta(t, 63.21, is["suspicion time-out, nobody confirming"], 0.01)
 	assert.InDelta(t, 12.4, is[verdict], 0.2)
 	assert.InDelta(t, 0.323, is["an update to half the group"], 0.001)
 	assert.InDelta(t, 2, is["messages that an idle member sends"], 0)
 	assert.InDelta(t, 90, is["between a member's push/pulls"], 0) // ⌈7−5⌉+1 = 3 times 30 s
 	assert.InDelta(t, 8, is["period of a member that doubts itself most"], 0)
-	assert.InDelta(t, 128*0.0199*3600, is["pings repeated over TCP, by loss alone"], 1e-6)
+	assert.InDelta(t, 128*0.0199*3600, is["pings repeated over a stream, by loss alone"], 1e-6)
 }
 
 // The paper's prototype: T' = 2 s, k = 1, multipliers of 3, here with 10 % loss.
 func TestTheGroupOfThePaper(t *testing.T) {
 	g, _ := group(t, "paper", 56, 0.1, nil)
 	is := expectations(g)
-	assert.InDelta(t, 30, is["suspicion timeout"], 0) // 15 periods
-	assert.NotContains(t, is, "suspicion timeout, nobody confirming")
+	assert.InDelta(t, 30, is["suspicion time-out"], 0) // 15 periods
+	assert.NotContains(t, is, "suspicion time-out, nobody confirming")
 	assert.InDelta(t, 222, is["longest wait for a probe by a given member"], 0) // 111 periods
 	assert.InDelta(t, 6, is["messages in the group for a failed probe"], 0)
 	assert.InDelta(t, 56*0.06534*1800, is["failed probes of healthy members, by loss"], 1)
@@ -73,14 +73,14 @@ func TestASuspicionIsShortWhereNobodyCanConfirmIt(t *testing.T) {
 		g, _ := group(t, "lan", c.members, 0, map[string]any{"suspicion_mult": c.alpha})
 		is := expectations(g)
 		if c.waits {
-			assert.InDelta(t, 6*is["suspicion timeout once confirmed"], is["suspicion timeout, nobody confirming"], 1e-6, "%+v", c)
+			assert.InDelta(t, 6*is["suspicion time-out once confirmed"], is["suspicion time-out, nobody confirming"], 1e-6, "%+v", c)
 		} else {
-			assert.NotContains(t, is, "suspicion timeout, nobody confirming", "%+v", c)
-			assert.Positive(t, is["suspicion timeout"])
+			assert.NotContains(t, is, "suspicion time-out, nobody confirming", "%+v", c)
+			assert.Positive(t, is["suspicion time-out"])
 		}
 	}
 	pair, _ := group(t, "lan", 2, 0, nil)
-	assert.InDelta(t, 4, expectations(pair)["suspicion timeout"], 0)
+	assert.InDelta(t, 4, expectations(pair)["suspicion time-out"], 0)
 	assert.Contains(t, strings.Join(pair.Symbols(), "\n"), "k = 0,", "there is nobody to ask for an indirect probe")
 	assert.NotContains(t, strings.Join(pair.Symbols(), "\n"), "β")
 }

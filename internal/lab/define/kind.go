@@ -154,7 +154,7 @@ func (c ClaimSpec) checkAgrees() (key string, err error) {
 	case c.Known == "remembered":
 		return "known", errors.New("a remembered value is not judged against; want another kind, with expect")
 	case c.Repetitions < 0 || c.Repetitions > maxRepetitions || c.Repetitions == 0 && c.Known != "analytic":
-		return "repetitions", fmt.Errorf("want how often the paper ran each cell, from 1 to %d; only a value known as analytic needs none", maxRepetitions)
+		return "repetitions", fmt.Errorf("want how often the paper ran each configuration, from 1 to %d; only a value known as analytic needs none", maxRepetitions)
 	case c.ReadingError.Range != nil || c.Known == "digitised" && !c.ReadingError.Given:
 		return "reading_error", errors.New(`want by how much the value may be misread: a number in its unit, or a share such as "3%"`)
 	}

@@ -83,8 +83,8 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	site := publish.Site(c.Lab, c.Plans, claims, publish.Evaluator(c.Lab))
-	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: c.Assets}); err != nil {
+	site := publish.SiteOf(c.Lab, c.Plans, claims)
+	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: c.Assets}, publish.Evaluator(c.Lab)); err != nil {
 		return err
 	}
 	for _, p := range c.Plans {

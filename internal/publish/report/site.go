@@ -82,9 +82,6 @@ type Page struct {
 
 	// MadeOf changes whenever the page may; it is always drawn if that is empty.
 	MadeOf string
-	// Draw gives the page whole, if what the overview does not need is left out above. It is
-	// asked when the earlier report does not have the page.
-	Draw func() (Page, error)
 
 	// Changed says what the user changed for the call that the page shows:
 	// "--set network.dataset=office". Such a page stays as it is when a later report has the

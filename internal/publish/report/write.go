@@ -13,7 +13,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -21,7 +20,6 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
-	"golang.org/x/sync/errgroup"
 )
 
 var (
@@ -61,34 +59,62 @@ type Options struct {
 	AssetsDir string
 }
 
-// Write writes the report into dir, replacing an earlier report there and no other file.
-// When a page fails, the earlier report is still whole. Pages that the earlier report has of the
-// same are kept, and the others drawn.
-func (s Site) Write(dir string, o Options) error {
+// Draft is a report that is being written. Until [Draft.Finish], an earlier report in its place is whole.
+type Draft struct {
+	// Lacking are the places, among the site's pages, of those that the earlier report does not have.
+	Lacking []int
+
+	site   Site
+	folder *folder // nil if the earlier report shows all this already
+	dir    string
+	script []byte
+}
+
+// Begin begins a report in dir, where it will replace an earlier report and no other file. The site's
+// pages need only what the overview shows.
+func (s Site) Begin(dir string, o Options) (*Draft, error) {
 	if err := s.check(); err != nil {
-		return err
+		return nil, err
 	}
 	script, err := localScript(o.AssetsDir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	f, err := findFolder(dir)
 	if err != nil {
-		return fmt.Errorf("report: cannot write to %s: %w", dir, cause(err))
+		return nil, fmt.Errorf("report: cannot write to %s: %w", dir, cause(err))
 	}
 	s.Pages = slices.Clone(s.Pages)
 	s.findKept(f.earlier, script != nil)
 	if same, err := s.isShown(f); same || err != nil {
-		return err
+		return &Draft{}, err
 	}
 	if err := f.begin(); err != nil {
-		return fmt.Errorf("report: cannot write to %s: %w", dir, cause(err))
+		return nil, fmt.Errorf("report: cannot write to %s: %w", dir, cause(err))
 	}
-	if err := s.build(f, script); err != nil {
-		return errors.Join(err, f.abandon())
+	d := &Draft{site: s, folder: &f, dir: dir, script: script}
+	for i, p := range s.Pages {
+		if !p.kept || f.keep(p.ID) != nil {
+			d.Lacking = append(d.Lacking, i)
+		}
 	}
-	if err := f.install(); err != nil {
-		return errors.Join(fmt.Errorf("report: cannot write to %s: %w", dir, cause(err)), f.abandon())
+	return d, nil
+}
+
+// Finish puts the report in its place, once each lacking page has been added. If that has failed,
+// Finish takes the error, removes the draft, and returns the error.
+func (d *Draft) Finish(failed error) error {
+	if d.folder == nil {
+		return failed
+	}
+	if failed == nil {
+		failed = d.site.writeOverview(*d.folder, d.script)
+	}
+	if failed != nil {
+		return errors.Join(failed, d.folder.abandon())
+	}
+	if err := d.folder.install(); err != nil {
+		return errors.Join(fmt.Errorf("report: cannot write to %s: %w", d.dir, cause(err)), d.folder.abandon())
 	}
 	return nil
 }
@@ -130,22 +156,7 @@ func (s Site) isShown(f folder) (bool, error) {
 	}), err
 }
 
-func (s Site) build(f folder, script []byte) error {
-	drawn := make([]Page, len(s.Pages))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, p := range s.Pages {
-		group.Go(func() (err error) {
-			if drawn[i] = p; !p.kept || f.keep(p.ID) != nil {
-				drawn[i], err = s.draw(f, i, script != nil)
-			}
-			return err
-		})
-	}
-	if err := group.Wait(); err != nil {
-		return err
-	}
-	s.Pages = drawn
+func (s Site) writeOverview(f folder, script []byte) error {
 	files, err := s.overviewFiles()
 	if err != nil {
 		return err
@@ -168,32 +179,25 @@ func (s Site) build(f folder, script []byte) error {
 	return f.write(files)
 }
 
-// draw writes a page with its figures, pictures and tables.
-func (s Site) draw(f folder, i int, localScript bool) (Page, error) {
-	p := s.Pages[i]
-	if p.Draw != nil {
-		whole, err := p.Draw()
-		if err != nil {
-			return p, err
-		}
-		whole.mark = p.mark
-		p = whole
-	}
+// Add writes the whole of a lacking page, with its figures, pictures and tables. Several may be
+// added at a time.
+func (d *Draft) Add(place int, p Page) error {
 	if err := p.check(); err != nil {
-		return p, err
+		return err
 	}
+	mark := &d.site.Pages[place].mark
 	if len(p.Figures) > 0 {
-		p.mark.Thumbnail = path.Base(p.Figures[0].ID)
+		mark.Thumbnail = path.Base(p.Figures[0].ID)
 	}
 	files, err := p.files()
 	if err != nil {
-		return p, fmt.Errorf("report: page %s: %w", p.ID, err)
+		return fmt.Errorf("report: page %s: %w", p.ID, err)
 	}
-	html, err := render("page.gohtml", s.view(i, p, localScript))
+	html, err := render("page.gohtml", d.site.view(place, p, d.script != nil))
 	if err != nil {
-		return p, err
+		return err
 	}
-	return p, f.write(append(files, file{p.ID + ".html", html}))
+	return d.folder.write(append(files, file{p.ID + ".html", html}))
 }
 
 // file is one file of the report, named from its root with slashes.
