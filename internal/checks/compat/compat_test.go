@@ -207,7 +207,7 @@ func TestStoredRaftFolder(t *testing.T) {
 func TestResults(t *testing.T) {
 	changelog, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
 	require.NoError(t, err)
-	corrections := compat.ReadCorrections(string(changelog))
+	all := compat.ReadCorrections(string(changelog))
 	store := datasets.NewStore("").WithoutFetching()
 	if os.Getenv("SWIMLAB_SHARED") != "" {
 		store = recorded.Store(t)
@@ -215,6 +215,8 @@ func TestResults(t *testing.T) {
 	todays, current, err := compat.OpenLab(root, t.TempDir(), store)
 	require.NoError(t, err)
 	eachRelease(t, "results.txt", func(t *testing.T, r release) {
+		later, _, _ := strings.Cut(string(changelog), "\n## "+string(r)+"\n")
+		corrections := compat.ReadCorrections(later) // its own and earlier ones excuse nothing
 		l, definitions, err := compat.OpenLab(r.unzip(t, "definitions.zip"), t.TempDir(), store)
 		require.NoError(t, err)
 		trials, err := compat.ReadTrials(r.file("results.txt"))
@@ -232,7 +234,7 @@ func TestResults(t *testing.T) {
 			t.Run(address, func(t *testing.T) {
 				t.Parallel()
 				check := l.Plan
-				if testing.Short() {
+				if _, done := checked.LoadOrStore(d.ID+d.Text(), true); done || testing.Short() {
 					check = l.Lookup
 				}
 				plan, err := check(d)
@@ -255,9 +257,9 @@ func TestResults(t *testing.T) {
 							was = c
 						}
 					}
-					reproduces(t, corrections, was, cell, d.Measure, "the release's definition")
+					reproduces(t, corrections, all.Parameters(cell), was, cell, d.Measure, "the release's definition")
 					if now, found := findCell(todaysPlan, was.Cell); found && r != firstRelease && corrections.Parameters(now) != corrections.Parameters(cell) {
-						reproduces(t, corrections, was, now, d.Measure, same.File())
+						reproduces(t, corrections, all.Parameters(now), was, now, d.Measure, same.File())
 					}
 				}
 			})
@@ -273,12 +275,13 @@ func findCell(p *run.Plan, name string) (run.Cell, bool) {
 	return p.Cells[at], true
 }
 
-// reproduced has the trials that have run: releases have many in common.
-var reproduced sync.Map
+// checked has the definitions whose every cell was checked, and reproduced the trials that have run:
+// releases have many in common.
+var checked, reproduced sync.Map
 
-func reproduces(t *testing.T, corrections compat.Corrections, was compat.Trial, cell run.Cell, measures []string, from string) {
+func reproduces(t *testing.T, corrections compat.Corrections, parameters string, was compat.Trial, cell run.Cell, measures []string, from string) {
 	t.Helper()
-	if _, held := reproduced.LoadOrStore(was.Digest+corrections.Parameters(cell), true); held {
+	if _, held := reproduced.LoadOrStore(was.Digest+parameters, true); held {
 		return
 	}
 	same, now, err := corrections.Reproduce(t.Context(), cell, measures, was.Digest)

@@ -28,7 +28,9 @@ module_of() {
 grep '\.go$' "$scratch/new" | sed 's,^,./,; s,/[^/]*$,,' | sort -u |
   while read -r dir; do echo "$(module_of "$dir") $root/$dir"; done >"$scratch/packages" || true
 if [ -s "$scratch/packages" ]; then
-  staticcheck=$(go -C $tools tool -n staticcheck)
+  # "go tool" would ignore GOFLAGS, and compile the standard library once more.
+  staticcheck=$scratch/staticcheck
+  go -C $tools build -o "$staticcheck" honnef.co/go/tools/cmd/staticcheck
   for module in $(cut -d' ' -f1 "$scratch/packages" | sort -u); do
     prefix=${module#.}/
     mapfile -t packages < <(awk -v module="$module" '$1 == module { sub(/^[^ ]* /, ""); print }' "$scratch/packages")
