@@ -3,13 +3,13 @@ version: 1
 extends: lifeguard2018/tuning@4
 title: Whether the cost of a message explains Lifeguard's excess of false positives
 source: {paper: lifeguard2018, table: "IV and VII"}
-question: Why does Lifeguard with β = 6 leave a larger share of SWIM's false positives here than in the paper?
+question: Why does Lifeguard in four settings leave over 25 % more of SWIM's false positives here than in the paper?
 method: |
-  Most of our false positives with Lifeguard arise when only 1 or 4 ms pass between two blocks. There the CPU cost of a message decides how much of its backlog a slow member
-  reads, and the paper does not give that cost. So the whole grid of lifeguard2018/tuning runs again with half the costs, and with a core for each slow member.
-  We chose both variants with the results of lifeguard2018/interval and lifeguard2018/handling in view, and fixed the checks and seeds before they ran. Neither replaces the scored model.
+  Many of our false positives with Lifeguard arise when only 1 or 4 ms pass between two blocks. There the CPU cost of a message decides how much of its backlog a slow member
+  reads, and the paper does not give that cost. So these settings of lifeguard2018/tuning run again, over the whole grid, with half the costs, and with a core for each slow member.
+  We chose both variants with the results of that experiment and of lifeguard2018/handling in view, and fixed the checks and seeds before they ran. Neither replaces the scored model.
 sweep:
-  setting: [swim, l4b6, l5b6]
+  setting: [swim, l2b6, l4b6, l5b2, l5b6]
   costs:
     - {name: model, label: "the model"}
     - {name: half, label: "half the costs", set: {faults.0.slow.per_message: 40us, faults.0.slow.per_update: 2us, faults.0.slow.per_send: 35us}}
@@ -21,7 +21,7 @@ profiles:
 tables:
   - name: shares
     title: False positives under other costs of a message
-    caption: Means over the whole grid, from five repetitions. The paper has 78.5 false positives per run with SWIM, and shares of 3.18 % with α = 4 and 1.53 % with α = 5.
+    caption: Means over the whole grid, from five repetitions. The paper has 78.5 false positives per run with SWIM, and shares of 24.16, 3.18, 26.61 and 1.53 %, in the order of the rows.
     rows: [setting, costs]
     columns:
       - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
@@ -37,23 +37,23 @@ values:
   - {id: of-4, value: 'mean(by(where(false_positives, {setting: l5b6, members: 4}), "costs"))', digits: 2}
   - {id: of-32, value: 'mean(by(where(false_positives, {setting: l5b6, members: 32}), "costs"))', digits: 2}
 claims:
-  - id: alpha-5
-    each: costs
-    statement: "With α = 5 and β = 6, Lifeguard's share of SWIM's false positives is within 25 % of the published one: {}"
-    location: table IV
-    published: {half: 1.53, own_core: 1.53}
-    known: read
-    measured: '100 * mean(where(false_positives, {setting: l5b6, costs: {}})) / mean(where(false_positives, {setting: swim, costs: {}}))'
+  - id: half
+    each: setting
+    statement: "With half the costs, the share of SWIM's false positives is within 25 % of the published one: {}"
+    location: tables IV and VII
+    published: {l2b6: 24.16, l4b6: 3.18, l5b2: 26.61, l5b6: 1.53}
+    known: second-hand
+    measured: '100 * mean(where(false_positives, {setting: {}, costs: half})) / mean(where(false_positives, {setting: swim, costs: half}))'
     kind: relative
     tolerance: 25%
     unit: "% of SWIM"
-  - id: alpha-4
-    each: costs
-    statement: "With α = 4 and β = 6, Lifeguard's share of SWIM's false positives is within 25 % of the published one: {}"
-    location: table VII
-    published: {half: 3.18, own_core: 3.18}
+  - id: own-core
+    each: setting
+    statement: "With a core for each slow member, the share of SWIM's false positives is within 25 % of the published one: {}"
+    location: tables IV and VII
+    published: {l2b6: 24.16, l4b6: 3.18, l5b2: 26.61, l5b6: 1.53}
     known: second-hand
-    measured: '100 * mean(where(false_positives, {setting: l4b6, costs: {}})) / mean(where(false_positives, {setting: swim, costs: {}}))'
+    measured: '100 * mean(where(false_positives, {setting: {}, costs: own_core})) / mean(where(false_positives, {setting: swim, costs: own_core}))'
     kind: relative
     tolerance: 25%
     unit: "% of SWIM"
