@@ -3,7 +3,7 @@
 // version: 4
 // profile: standard
 // seeds: 1-10
-// key: ca93f25228c81a1567b7fb6eaa031101
+// key: 71af86ab756e84fd26810dc68867db99
 #table(
   columns: (auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right,),

@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-100
-// key: 9be82f82dc53ddc37748624e77d7e96e
+// key: a3c00f6faaf0af6f6534dd5910ea2fd1
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right,),
@@ -16,8 +16,8 @@
   "all join through the first", "16.9", "0", "1.0", "0", "1.0", "0",
   "random ping targets", "16.9", "0", "1.0", "0", "1.0", "0",
   "only the suspect clears itself", "16.9", "0", "1.0", "0", "1.0", "0",
-  "half the time-out and repeats (log to base 10)", "10.1", "63", "1.0", "0", "1.0", "0",
-  "a third of the time-out and repeats", "2.6", "0", "1.1", "0", "1.0", "0",
+  "half the timeout and repeats (log to base 10)", "10.1", "63", "1.0", "0", "1.0", "0",
+  "a third of the timeout and repeats", "2.6", "0", "1.1", "0", "1.0", "0",
   "one update a message", "5.7", "0", "1.0", "0", "1.0", "0",
   "10 % loss a round trip", "17.0", "0", "4.4", "55", "4.4", "17",
   "three helpers", "17.0", "0", "5.7", "12", "7.3", "3",

@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-10
-// key: 620342515c88edef7708ac61635293e8
+// key: 60d94047fd7d4948d5613eb5bb57902a
 #table(
   columns: (auto, auto, auto, auto,),
   align: (left, right, right, right,),
