@@ -33,9 +33,8 @@ tables:
       - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
 values:
   - {id: in-short-gaps, value: '100 * sum(where(false_positives, {setting: l5b6, costs: model, normal: [1ms, 4ms]})) / sum(where(false_positives, {setting: l5b6, costs: model}))', unit: "%", digits: 0}
-  - {id: swim, value: 'mean(by(where(false_positives, {setting: swim}), "costs"))', digits: 1}
-  - {id: of-4, value: 'mean(by(where(false_positives, {setting: l5b6, members: 4}), "costs"))', digits: 2}
-  - {id: of-32, value: 'mean(by(where(false_positives, {setting: l5b6, members: 32}), "costs"))', digits: 2}
+  - {id: swim-of-4, value: 'mean(by(where(false_positives, {setting: swim, members: 4}), "costs"))', digits: 1}
+  - {id: lifeguard-of-32, value: 'mean(by(where(false_positives, {setting: l5b6, members: 32}), "costs"))', digits: 1}
 claims:
   - id: half
     each: setting
