@@ -11,7 +11,6 @@ method: |
 sweep:
   setting: [swim, l2b6, l4b6, l5b2, l5b6]
   costs:
-    - {name: model, label: "the model"}
     - {name: half, label: "half the costs", set: {faults.0.slow.per_message: 40us, faults.0.slow.per_update: 2us, faults.0.slow.per_send: 35us}}
     - {name: own_core, label: "no shared cores", set: {faults.0.slow.per_core: 0}}
 trials: {smoke: 1, standard: 5, full: 10}
@@ -21,7 +20,7 @@ profiles:
 tables:
   - name: shares
     title: False positives under other costs of a message
-    caption: Means over the whole grid, from five repetitions. The paper has 78.5 false positives per run with SWIM, and shares of 24.16, 3.18, 26.61 and 1.53 %, in the order of the rows.
+    caption: Means over the whole grid, from five repetitions. The paper has 78.5 false positives per run with SWIM, and shares of 24.16, 3.18, 26.61 and 1.53 %, in the order of the rows. lifeguard2018/tuning has ours under the scored model.
     rows: [setting, costs]
     columns:
       - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
@@ -32,7 +31,6 @@ tables:
     columns:
       - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
 values:
-  - {id: in-short-gaps, value: '100 * sum(where(false_positives, {setting: l5b6, costs: model, normal: [1ms, 4ms]})) / sum(where(false_positives, {setting: l5b6, costs: model}))', unit: "%", digits: 0}
   - {id: swim-of-4, value: 'mean(by(where(false_positives, {setting: swim, members: 4}), "costs"))', digits: 1}
   - {id: lifeguard-of-32, value: 'mean(by(where(false_positives, {setting: l5b6, members: 32}), "costs"))', digits: 1}
 claims:

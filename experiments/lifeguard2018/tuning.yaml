@@ -69,6 +69,7 @@ values:
   - {id: times-own-least, value: 'min(mean(by(where(own_verdicts_at_healthy, {setting: [l2b2, l2b4, l2b6, l4b2, l4b4, l4b6, l5b2, l5b4]}), "setting")) / [0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155])', digits: 1}
   - {id: times-own-most, value: 'max(mean(by(where(own_verdicts_at_healthy, {setting: [l2b2, l2b4, l2b6, l4b2, l4b4, l4b6, l5b2, l5b4]}), "setting")) / [0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155])', digits: 1}
   - {id: share-at-healthy, value: 'max(100 * mean(by(false_positives_at_healthy, "setting")) / mean(by(false_positives, "setting")))', unit: "%", digits: 0}
+  - {id: in-short-gaps, value: '100 * sum(where(false_positives, {setting: l5b6, normal: [1ms, 4ms]})) / sum(where(false_positives, {setting: l5b6}))', unit: "%", digits: 0}
 claims:
   - id: beta-protects
     statement: "With α = 2, raising β from 2 to 6 at least halves the false positives"

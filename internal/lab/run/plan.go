@@ -217,24 +217,42 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 	return sets, nil
 }
 
-// multiply makes the cells.
+// multiply makes the cells. Neighbours differ in their last axes, and share what the first ones set.
 func (p *Plan) multiply(base trial.Spec) error {
+	type step struct {
+		level   string
+		changes bool
+		spec    trial.Spec // after this step
+	}
+	var steps []step // of the cell before, one for each axis
 	for _, levels := range p.Axes.Multiply() {
 		spec := base
 		for a, level := range levels {
-			if !level.Changes(p.Axes, levels) {
+			changes := level.Changes(p.Axes, levels)
+			if a < len(steps) && steps[a].level == level.Name && steps[a].changes == changes {
+				spec = steps[a].spec
 				continue
 			}
-			for _, path := range slices.Sorted(maps.Keys(level.Set)) {
-				if err := setPath(&spec, path, level.Set[path]); err != nil {
-					if p.Axes[a].Key == "" {
-						return p.Definition.Blame(level.Path+".set."+path, "%v", err)
-					}
-					return p.Definition.Blame(p.Axes[a].Path, "%s: %v", level.Name, err)
+			if changes {
+				if err := p.setLevel(&spec, p.Axes[a], level); err != nil {
+					return err
 				}
 			}
+			steps = append(steps[:a], step{level.Name, changes, spec})
 		}
 		p.Cells = append(p.Cells, Cell{Levels: levels, Spec: spec, decoded: &trial.Decoded{}})
+	}
+	return nil
+}
+
+func (p *Plan) setLevel(spec *trial.Spec, axis define.Axis, level define.Level) error {
+	for _, path := range slices.Sorted(maps.Keys(level.Set)) {
+		switch err := setPath(spec, path, level.Set[path]); {
+		case err != nil && axis.Key == "":
+			return p.Definition.Blame(level.Path+".set."+path, "%v", err)
+		case err != nil:
+			return p.Definition.Blame(axis.Path, "%s: %v", level.Name, err)
+		}
 	}
 	return nil
 }
