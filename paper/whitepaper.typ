@@ -109,7 +109,7 @@ Serf and Consul also estimate the latency between any two machines, with Vivaldi
 #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes a second for each member. Use them to send a request to a near server. @fig:nearest shows what this saves: among 16 servers, the chosen one is
 #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther than the nearest on average, and a random one #v("currey2019/nearest.regret-of-16-cities-random") ms.
 
-#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one.]) <fig:nearest>
+#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one. The curves of a random choice and of round-robin coincide.]) <fig:nearest>
 
 Do not build on single estimates. The chosen server is often not the very nearest, and a machine that lies about its place
 misleads the others.
@@ -146,7 +146,7 @@ We implemented the protocols and repeated their papers' figures and tables in si
   The experiment on packet loss does not reproduce: of 17 members, #v("swim2002/fig4.suspicion", digits: 2) remain, where the paper has #pub("swim2002/fig4.suspicion").
 - *Lifeguard* leaves #v("lifeguard2018/interval.fp-lifeguard", digits: 2) % of SWIM's false positives (published: #pub("lifeguard2018/interval.fp-lifeguard", digits: 2) %), in a model that we calibrated on the paper's results.
   Its counts under CPU starvation do not reproduce.
-- *Vivaldi* predicts round trips on PlanetLab with a median error of #share("vivaldi2004/dimensions.planetlab-reference"). We lack the dataset on which the paper reports #published-share("vivaldi2004/king.headline").
+- *Vivaldi* predicts round trips on PlanetLab with a median error of #v("vivaldi2004/authors.error-height", digits: 2) %, and its authors' simulator with #pub("vivaldi2004/authors.error-height", digits: 2) %. We lack the dataset on which the paper reports #published-share("vivaldi2004/king.headline").
 
 The advice on overload rests on the published measurements and on real processes, not on our calibrated model of a slow machine. The other numbers here come
 from simulation. The choice among products and the settings to change are our judgement; we have not compared products. We have not measured your network: try the settings there first.

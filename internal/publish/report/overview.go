@@ -128,7 +128,7 @@ func RatiosPicture(card scorecard.Card) ([]byte, error) {
 			case l.Numbers == scorecard.NotRun:
 				row.Note = scorecard.NotRun
 			case l.Bands.Zeros == 0:
-				row.Note = "no published values at hand"
+				row.Note = "no exact published values at hand"
 			}
 			group.Rows = append(group.Rows, row)
 		}
