@@ -177,7 +177,7 @@ func TestQuestionsThatCannotBeAreRefused(t *testing.T) {
 			"without a name":                    {},
 			"are Serf's own":                    {Name: "_serf_ping"},
 			"through 256 others":                {Name: "q", Relays: 256},
-			"timeout of -1s":                   {Name: "q", Timeout: -time.Second},
+			"timeout of -1s":                    {Name: "q", Timeout: -time.Second},
 			"tag dc: error parsing regexp":      {Name: "q", Tags: map[string]string{"dc": "d("}},
 			"with its filters; want at most 10": {Name: "q", Payload: make([]byte, 1000)},
 		} {

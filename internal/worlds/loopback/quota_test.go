@@ -67,7 +67,7 @@ func TestControlGroupsAreFoundInBothVersions(t *testing.T) {
 
 	file("v2/me/cgroup.controllers", "io\n")
 	_, err = findHierarchy(two, filepath.Join(dir, "member2"))
-	assert.ErrorContains(t, err, "no control groups for the processor")
+	assert.ErrorContains(t, err, "no control groups for the CPU")
 }
 
 // A control group file system of version 2, as far as files can stand for it: what is
