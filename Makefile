@@ -22,8 +22,9 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 	@$(REPRO) verify
 
 # Without the profile for the compiler: with it everything that repro is made of would be
-# compiled twice. Without debugging data, too. Tests that build programs inherit the flags.
-TEST_GOFLAGS := $(shell $(GO) env GOFLAGS) -pgo=off -gcflags=all=-dwarf=false -ldflags=-w
+# compiled twice. Without debugging data, too, and with one thread a package, which takes a sixth
+# less CPU time. Tests that build programs inherit the flags.
+TEST_GOFLAGS := $(shell $(GO) env GOFLAGS) -pgo=off '-gcflags=all=-dwarf=false -c=1' -ldflags=-w
 test check compat lint platforms arm64: export GOFLAGS = $(TEST_GOFLAGS)
 test check compat lint: export GOGC ?= 300
 
@@ -33,7 +34,7 @@ test check platforms arm64: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wil
 
 # Some tests mostly wait for real members, so more packages run at a time than a small machine has
 # cores. Go starts packages in the order in which they are named: the longest come first.
-LONGEST = ./internal/worlds/loopback ./swim/live ./internal/cli ./internal/checks/browser ./internal/checks/doctest ./internal/checks/compat
+LONGEST = ./internal/worlds/loopback ./swim/live ./internal/cli ./internal/checks/browser ./internal/checks/doctest ./internal/checks/compat ./internal/publish
 test: ## the test suite, for this machine
 	$(GO) vet ./...
 	@$(MAKE) --no-print-directory -k -j2 test-main test-peer

@@ -108,8 +108,10 @@ func (l *Runner) sameParameters() bool {
 
 // checkOtherProfiles checks the cells that only another profile has, so that a
 // definition which passes as smoke does not fail as standard. What the user
-// changes for one call says nothing of those. It returns the cells of all profiles.
-func (l *Runner) checkOtherProfiles(p *Plan) ([]Cell, error) {
+// changes for one call says nothing of those. It returns the cells that have been checked, and the plan's.
+// Unless all are wanted, it takes enough of a grid to have each pair of levels once. The others
+// are checked when their profile runs.
+func (l *Runner) checkOtherProfiles(p *Plan, all bool) ([]Cell, error) {
 	cells := slices.Clone(p.Cells)
 	if !l.sameParameters() {
 		return cells, nil
@@ -134,6 +136,9 @@ func (l *Runner) checkOtherProfiles(p *Plan) ([]Cell, error) {
 		if err != nil {
 			return nil, err
 		}
+		if !all {
+			q.Cells = pairwise(q.Cells)
+		}
 		q.Cells = slices.DeleteFunc(q.Cells, isKnown)
 		if err := other.finish(q, true); err != nil {
 			return nil, err
@@ -141,6 +146,24 @@ func (l *Runner) checkOtherProfiles(p *Plan) ([]Cell, error) {
 		cells = append(cells, q.Cells...)
 	}
 	return cells, nil
+}
+
+// pairwise leaves out the cells of which earlier ones have each level, and each pair of levels.
+func pairwise(cells []Cell) []Cell {
+	type pair struct {
+		axes   [2]int
+		levels [2]string
+	}
+	seen := map[pair]bool{}
+	return slices.DeleteFunc(cells, func(c Cell) bool {
+		before := len(seen)
+		for a, one := range c.Levels {
+			for b, other := range c.Levels[:a+1] {
+				seen[pair{[2]int{a, b}, [2]string{one.Name, other.Name}}] = true
+			}
+		}
+		return len(seen) == before && len(c.Levels) > 0
+	})
 }
 
 // checkMeasures compares the definition's protocol and measures with what the

@@ -72,11 +72,16 @@ func (l *Runner) Plan(d *define.Definition) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	cells, err := l.checkOtherProfiles(p)
-	if err != nil {
-		return nil, err
+	for _, all := range []bool{false, true} { // a key is unread only if no cell at all reads it
+		var cells []Cell
+		if cells, err = l.checkOtherProfiles(p, all); err != nil {
+			return nil, err
+		}
+		if err = l.checkUnread(p, cells); err == nil {
+			break
+		}
 	}
-	return p, l.checkUnread(p, cells)
+	return p, err
 }
 
 // Lookup is the plan for those who look at results and run nothing. No world checks
