@@ -26,8 +26,7 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 # less CPU time. Tests that build programs inherit the flags.
 TEST_GOFLAGS := $(shell $(GO) env GOFLAGS) -pgo=off '-gcflags=all=-dwarf=false -c=1' -ldflags=-w
 test check compat lint platforms arm64: export GOFLAGS = $(TEST_GOFLAGS)
-test check compat lint: export GOGC ?= 800
-test check compat lint: export GOMEMLIMIT ?= 1GiB
+test check compat lint: export GOGC ?= 300
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
 test check platforms test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1

@@ -52,6 +52,7 @@ tables:
       - {label: Failed probes, value: mean(probe_failures), digits: 1}
 values:
   - {id: real, value: 'mean(by(where(false_positives, {code: real}), "cell")) - mean(by(where(false_positives_at_healthy, {code: real}), "cell"))', digits: 0}
+  - {id: real-burst, value: 'max(where(false_positives_at_healthy, {code: real}))', digits: 0}
   - {id: free, value: 'mean(by(where(false_positives, {code: free}), "cell")) - mean(by(where(false_positives_at_healthy, {code: free}), "cell"))', digits: 0}
   - {id: costs, value: 'mean(by(where(false_positives, {code: costs}), "cell")) - mean(by(where(false_positives_at_healthy, {code: costs}), "cell"))', digits: 0}
   - {id: twice, value: 'mean(by(where(false_positives, {code: twice}), "cell")) - mean(by(where(false_positives_at_healthy, {code: twice}), "cell"))', digits: 0}

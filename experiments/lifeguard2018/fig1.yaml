@@ -9,7 +9,7 @@ method: |
   (../agreement/README.md). That was on Linux 7.3, whose scheduler is not that of 2017. Starved processes in a quiet group are not hurt at all, so the model is that of a group with
   two updates a second. It was fixed before this experiment ran. The other levels of distress show how much it matters. We take the paper to have run each point once.
   As in lifeguard2018/interval, at most 250 datagrams wait at an overloaded member. Lifeguard's count depends on that bound, which was set with its effect known; the level `unbounded` has none.
-  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
+  The probe ticker keeps its pace, as in memberlist v0.1.0. We found that key with Table VI in view.
 worlds: [simulation]
 system:
   protocol: swim
@@ -88,6 +88,7 @@ values:
   - {id: lifeguard-of-32, value: 'mean(where(false_positives, {config: lifeguard, members: 32, distress: measured}))', digits: 0}
   - {id: swim-unbounded, value: 'mean(where(false_positives, {config: swim, members: 32, distress: unbounded}))', digits: 0}
   - {id: lifeguard-unbounded, value: 'mean(where(false_positives, {config: lifeguard, members: 32, distress: unbounded}))', digits: 0}
+  - {id: swim-own-core-of-1, value: 'mean(where(false_positives, {config: swim, members: 1, distress: own_core}))', digits: 0}
   - {id: swim-own-core, value: 'mean(where(false_positives, {config: swim, members: 32, distress: own_core}))', digits: 0}
   - {id: lifeguard-own-core, value: 'mean(where(false_positives, {config: lifeguard, members: 32, distress: own_core}))', digits: 0}
 claims:

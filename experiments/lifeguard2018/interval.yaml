@@ -9,7 +9,7 @@ method: |
   first block that ends 120 s or more after its beginning. A false positive is a verdict "faulty" about a member that is not slow. FP counts those at any member, FP− those at
   members that are not slow either. The paper's sums are divided by its 4,320 runs a configuration. Bytes are Consul 0.8's, after compression.
   The model of a slow member was chosen with Figure 2 and Table IV in view, and the bounds of the main checks with earlier runs in view. README.md marks each assumption.
-  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
+  The probe ticker keeps its pace, as in memberlist v0.1.0. We found that key with Table VI in view.
 worlds: [simulation]
 system:
   protocol: swim
@@ -144,6 +144,7 @@ values:
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
   - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 2}
   - {id: own, value: 'mean(by(own_verdicts_at_healthy, "config"))', digits: 3}
+  - {id: own-share-lha-probe, value: '100 * mean(where(own_verdicts_at_healthy, {config: lha_probe})) / mean(where(own_verdicts_at_healthy, {config: swim}))', unit: "%", digits: 0}
   - {id: heard, value: '100 * (1 - mean(where(own_verdicts_at_healthy, {config: swim})) / mean(where(false_positives_at_healthy, {config: swim})))', unit: "%", digits: 0}
   - {id: runs-with-burst, value: '100 * fraction(where(false_positives_at_healthy, {config: swim}) > 50)', unit: "%", digits: 1}
 claims:

@@ -7,7 +7,7 @@ method: |
   The paper's Threshold experiment: its whole grid C × D, the five configurations and the model of lifeguard2018/interval, and ten repetitions. After 15 s, C of 128 members
   have their messages blocked once, for D. A run goes on until all members are healthy again, or until 120 s are over. Times run from the beginning of the block to the
   first verdict "faulty" at a member that is not blocked, and to the last such member's. The bound of the main check was chosen with earlier runs in view.
-  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
+  The probe ticker keeps its pace, as in memberlist v0.1.0. We found that key with Table VI in view.
 worlds: [simulation]
 system:
   protocol: swim
@@ -158,4 +158,4 @@ scorecard:
     quantities:
       - {name: Median time to detect a failure, claim: first-median-lifeguard, digits: 2, headline: true}
     setup: same
-    note: The published design. The model is that of Table IV, and none of its values was chosen to fit this table. We know the table from a translation.
+    note: The model is that of Table IV, and none of its values was chosen to fit this table. Our source is a translation.

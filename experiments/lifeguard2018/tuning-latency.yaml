@@ -6,7 +6,7 @@ question: How much sooner does Lifeguard detect real failures with shorter timeo
 method: |
   lifeguard2018/threshold, with its whole grid, its model and ten repetitions, for the paper's nine pairs of α and β. SWIM has α = 5. The last row follows from Table V, and
   is judged there. The bound of the main check was chosen with earlier runs in view.
-  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
+  The probe ticker keeps its pace, as in memberlist v0.1.0. We found that key with Table VI in view.
 worlds: [simulation]
 system:
   protocol: swim

@@ -7,7 +7,7 @@ method: |
   lifeguard2018/interval, with its whole grid, its model and the paper's nine pairs of α and β.
   A suspicion lasts at least α · log10(n) periods, and β times as
   long without confirmations. SWIM has α = 5. The last row is Table IV's, and is judged there. The bound of the main check was chosen with earlier runs in view.
-  The probe ticker keeps its pace, as in the memberlist that the authors ran. We found that key with Table VI in view.
+  The probe ticker keeps its pace, as in memberlist v0.1.0. We found that key with Table VI in view.
   The number of repetitions was once cut from ten to three, and went back to ten after those three had been judged. The line's verdict was the same with both.
 worlds: [simulation]
 system:
@@ -70,6 +70,7 @@ values:
   - {id: times-own-most, value: 'max(mean(by(where(own_verdicts_at_healthy, {setting: [l2b2, l2b4, l2b6, l4b2, l4b4, l4b6, l5b2, l5b4]}), "setting")) / [0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155])', digits: 1}
   - {id: share-at-healthy, value: 'max(100 * mean(by(false_positives_at_healthy, "setting")) / mean(by(false_positives, "setting")))', unit: "%", digits: 0}
   - {id: in-short-gaps, value: '100 * sum(where(false_positives, {setting: l5b6, normal: [1ms, 4ms]})) / sum(where(false_positives, {setting: l5b6}))', unit: "%", digits: 0}
+  - {id: own-share-l2b2, value: '100 * mean(where(own_verdicts_at_healthy, {setting: l2b2})) / mean(where(own_verdicts_at_healthy, {setting: swim}))', unit: "%", digits: 0}
 claims:
   - id: beta-protects
     statement: "With α = 2, raising β from 2 to 6 at least halves the false positives"

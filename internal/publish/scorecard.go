@@ -112,6 +112,9 @@ func summary(card scorecard.Card) string {
 			name, published, difference := h.Label(), h.PublishedText(), h.Difference()
 			if h.Line.Against != "" { // its number must not stand under "paper"
 				name, published = name+"; "+h.Line.Against+" has "+published, "–"
+				if h.OursText() == h.PublishedText() {
+					difference = "equal to that"
+				}
 			} else if strings.ContainsAny(h.Line.Item, "0123456789") || strings.HasPrefix(h.Line.Item, "Table") {
 				name = h.Line.Item + ": " + name
 			}

@@ -62,17 +62,15 @@ func newBrowser(t *testing.T) *browser {
 	if err != nil {
 		t.Skip("chromium is not installed or does not start here; the live pages stay unopened: ", err)
 	}
-	s := checkout(t)
-	store, err := datasets.Default()
+	pages, err := livePages()
 	require.NoError(t, err)
-	pages, err := s.LivePages(store.WithoutFetching())
-	require.NoError(t, err)
+	pages.Report = t.TempDir()
 	server := httptest.NewServer(serve.Handler(pages))
 	t.Cleanup(server.Close)
 
 	tab, closeTab := chromedp.NewContext(shared)
 	t.Cleanup(closeTab)
-	b := &browser{T: t, tab: tab, base: server.URL, report: s.Report}
+	b := &browser{T: t, tab: tab, base: server.URL, report: pages.Report}
 	chromedp.ListenTarget(tab, func(event any) {
 		b.mu.Lock()
 		defer b.mu.Unlock()
