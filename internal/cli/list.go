@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -56,6 +58,9 @@ func newListCommand(s *session) *cobra.Command {
 			definitions = slices.DeleteFunc(definitions, func(d *define.Definition) bool {
 				return d.Control() != nil || d.Superseded() && !superseded
 			})
+			if s.format != "json" {
+				definitions = mainPapersFirst(definitions)
+			}
 			sizes, err := run.Each(definitions, l.Size)
 			if err != nil {
 				return err
@@ -83,6 +88,19 @@ func newListCommand(s *session) *cobra.Command {
 	cmd.Flags().BoolVar(&superseded, "superseded", false, "also list the versions that a newer one has superseded, such as swim2002/fig3a@1")
 	cmd.Flags().BoolVar(&builtIn, "built-in", false, "in a workspace of your own, list swimlab's experiments")
 	return s.heeds(cmd, "profile set format root results")
+}
+
+// mainPapersFirst moves the folders of the replicated papers to the front.
+func mainPapersFirst(definitions []*define.Definition) []*define.Definition {
+	var first, others []*define.Definition
+	for _, d := range definitions {
+		if scorecard.IsMain(path.Dir(d.ID)) {
+			first = append(first, d)
+		} else {
+			others = append(others, d)
+		}
+	}
+	return append(first, others...)
 }
 
 type observable struct {

@@ -19,7 +19,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 )
 
