@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -74,6 +75,10 @@ const (
 
 func freePortAt(t *testing.T, ip net.IP) int {
 	t.Helper()
+	// A program that another test starts meanwhile would keep the trial listener open for a moment,
+	// and the agent would seem to listen before it does.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
 	for range 1000 {
 		port := int(firstPort + (atomic.AddUint32(&nextPort, 1)-firstPort)%portRange)
 		l, err := net.Listen("tcp", net.JoinHostPort(ip.String(), strconv.Itoa(port)))
@@ -154,6 +159,10 @@ func serfAt(t *testing.T, program, name, gossip string, join *agent, more ...str
 		args = append(args, "-join="+join.gossip)
 	}
 	a.start(args...)
+	require.Eventually(t, func() bool {
+		said, _ := os.ReadFile(a.log)
+		return strings.Contains(string(said), "Serf agent running!")
+	}, repaired, 10*time.Millisecond, "%s has not started", name)
 	return a
 }
 
