@@ -39,7 +39,7 @@ func (l *Lab) openLock() {
 }
 
 // lockOfClaims is the part of the lock that has the claims of some definitions and of their controls.
-// It is read twenty times as fast as the whole.
+// It leaves the lists of cells unread, which are most of the file.
 func (l *Lab) lockOfClaims(definitions []*define.Definition) (*Lock, error) {
 	text, err := l.lockText()
 	if lock, err := lockOf(onlyClaims(text, definitions), err); err == nil {

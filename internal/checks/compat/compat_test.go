@@ -234,7 +234,7 @@ func TestResults(t *testing.T) {
 			t.Run(address, func(t *testing.T) {
 				t.Parallel()
 				check := l.Plan
-				if _, done := checked.LoadOrStore(d.ID+d.Text(), true); done || testing.Short() {
+				if testing.Short() {
 					check = l.Lookup
 				}
 				plan, err := check(d)
@@ -275,9 +275,8 @@ func findCell(p *run.Plan, name string) (run.Cell, bool) {
 	return p.Cells[at], true
 }
 
-// checked has the definitions whose every cell was checked, and reproduced the trials that have run:
-// releases have many in common.
-var checked, reproduced sync.Map
+// reproduced has the trials that have run: releases have many in common.
+var reproduced sync.Map
 
 func reproduces(t *testing.T, corrections compat.Corrections, parameters string, was compat.Trial, cell run.Cell, measures []string, from string) {
 	t.Helper()
