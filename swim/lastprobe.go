@@ -40,16 +40,16 @@ const MaxWitnesses = 8
 // lastProbe is the latest one of a member.
 type lastProbe struct {
 	target            ID
-	seq               uint32 // of its ping. Helper i is asked under seq+1+i, because a nack names no sender.
 	asked             uint8
 	nacked            uint8 // a bit for each helper, so that a duplicate counts once
 	open              bool  // it is neither acked nor judged
 	began, ends, next time.Duration
+	// seqs are the numbers of the ping and then of each ping-req, because an answer names no sender.
+	// They are drawn at random, so that a helper cannot answer for the suspect or for another helper.
+	seqs [1 + MaxWitnesses]uint32
 }
 
-func (p *lastProbe) hasWitnesses(needed int) bool {
-	return bits.OnesCount8(p.nacked) >= min(needed, int(p.asked))
-}
+func (p *lastProbe) witnesses() int { return bits.OnesCount8(p.nacked) }
 
 // lastProbeLength is a protocol period, or longer where a nack may take longer.
 func (n *Node) lastProbeLength() time.Duration {
@@ -59,6 +59,14 @@ func (n *Node) lastProbeLength() time.Duration {
 // timesOut is when a suspicion's time-out ends.
 func (n *Node) timesOut(x *suspicion) time.Duration {
 	return x.began + n.suspicionTimeout(int(x.size), x.confirmations())
+}
+
+// keepTimeoutOutOfThePast is called when a confirmation has just shortened a suspicion. The last probes, the
+// falling demand and the deadline all count from the time-out, so it ends no earlier than the member learns of it.
+func (n *Node) keepTimeoutOutOfThePast(x *suspicion, now time.Duration) {
+	before := *x
+	before.count--
+	x.began += max(min(now, n.timesOut(&before))-n.timesOut(x), 0)
 }
 
 // lastDeadline is when a suspect is declared faulty without witnesses.
@@ -93,9 +101,9 @@ func (n *Node) judgeFirstSuspicion(now time.Duration, out *Output) {
 	fresh := probed && p.ends <= now && now < p.ends+n.cfg.ProtocolPeriod
 	last, again := n.lastDeadline(x), p.next
 	switch {
-	case fresh && p.hasWitnesses(needed):
+	case fresh && p.witnesses() >= min(needed, int(p.asked)): // a member does not wait for helpers that it lacks
 		p.open = false
-		n.declare(x.member, p.hasWitnesses(atFirst), now, out)
+		n.declare(x.member, p.witnesses() >= atFirst, now, out)
 		return
 	case now >= last:
 		n.declare(x.member, false, now, out)
@@ -126,10 +134,10 @@ func (n *Node) declare(suspect ID, witnessed bool, now time.Duration, out *Outpu
 
 // beginLastProbe pings a suspect in all ways at once.
 func (n *Node) beginLastProbe(suspect ID, witnesses int, now time.Duration, out *Output) {
-	n.seq++
 	ends := now + n.lastProbeLength()
-	*n.last = lastProbe{target: suspect, seq: n.seq, open: true, began: now, ends: ends, next: ends}
-	ping := Message{Kind: Ping, Seq: n.seq, Target: suspect}
+	*n.last = lastProbe{target: suspect, open: true, began: now, ends: ends, next: ends}
+	n.last.seqs[0] = n.rng.Uint32()
+	ping := Message{Kind: Ping, Seq: n.last.seqs[0], Target: suspect}
 	if !n.tellSuspect(ping, out) {
 		n.send(suspect, ping, out)
 	}
@@ -140,17 +148,17 @@ func (n *Node) beginLastProbe(suspect ID, witnesses int, now time.Duration, out 
 	out.chosen = sample(n.table, out.chosen[:0], k+max(n.policy.LastProbe.Spares, 0), suspect, n.rng)
 	slices.SortStableFunc(out.chosen, func(a, b ID) int { return int(n.table.Lookup(a).State) - int(n.table.Lookup(b).State) })
 	for _, helper := range out.chosen[:min(k, len(out.chosen))] {
-		n.seq++
 		n.last.asked++
-		n.send(helper, Message{Kind: PingReq, Seq: n.seq, Target: suspect, Nack: true}, out)
+		n.last.seqs[n.last.asked] = n.rng.Uint32()
+		n.send(helper, Message{Kind: PingReq, Seq: n.last.seqs[n.last.asked], Target: suspect, Nack: true}, out)
 	}
 }
 
 // lastProbeAnswered takes in an ack or a nack, if it belongs to the last probe.
 func (n *Node) lastProbeAnswered(now time.Duration, m *Message, out *Output) {
 	p := n.last
-	helper := m.Seq - p.seq // counted from 1; 0 is the suspect itself
-	if p.ends == 0 || helper > uint32(p.asked) || !m.answers(m.Seq, p.target) {
+	helper := slices.Index(p.seqs[:1+p.asked], m.Seq) // counted from 1; 0 is the suspect itself
+	if p.ends == 0 || helper < 0 || !m.answers(m.Seq, p.target) {
 		return
 	}
 	if m.Kind == Nack {

@@ -11,7 +11,9 @@
 //
 // No verdict of a member's own comes before Lifeguard's time-out, and none comes more than [Delay] after it,
 // whatever the helpers send or fail to send. The time-out counts from the start of the suspicion, or from the
-// suspect's own latest ack to a last probe.
+// suspect's own latest ack to a last probe. If a late confirmation would end it in the past, it ends with that
+// confirmation, as in Lifeguard. A member that has fewer helpers left than it needs witnesses declares once
+// all of them have sent a nack, and does not gossip that verdict.
 package witness
 
 import (
