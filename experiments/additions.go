@@ -25,13 +25,28 @@ type Member struct {
 	RoundTrip func(a, b swim.ID) time.Duration
 }
 
+// Layer adds an idea or a fault to SWIM's members, in the worlds simulation and loopback; [swim.Layer] says what it
+// can do. Each member gets its own copy of the keys. A definition names it in a list:
+//
+//	system: {layers: [candid, {damping: {half_life: 2m}}]}                                 # all members
+//	system: {mixed: [{members: 8, layers: [candid]}]}                                      # some of them
+//	faults: [{at: 5s, behave: {members: 2, for: 30s, layers: [liar], healthy: false}}]     # as a fault
+//
+// newLayer is also called once before the first trial, so that its error stops the run early.
+func Layer[K any](name string, defaults K, newLayer func(*K, *swim.Env) (swim.Layer, error)) Addition {
+	return Addition{added.Layer(name, defaults, newLayer)}
+}
+
 // Policy changes how SWIM's members time their probes and suspicions, and whom they contact.
-// A definition turns it on with system.policies.NAME: its keys, or true.
+// A definition turns it on with system.policies.NAME: its keys, or true. It runs in the simulator alone, and
+// may read the true round trips there. A [Layer] can do all else that a policy can, and more.
 func Policy[K any](name string, defaults K, policy func(*K, Member) swim.Policy) Addition {
 	return Addition{added.Policy(name, defaults, policy, func(keys *K, m scenario.Self) swim.Policy { return policy(keys, Member(m)) })}
 }
 
-// Detector is a failure detector: system.protocol: NAME, with its keys beside that.
+// Detector is a failure detector other than SWIM: system.protocol: NAME, with its keys beside that.
+// To change SWIM, write a [Layer]. A Detector that wraps a [swim.Node] has no presets, TCP or sizes of messages,
+// and so meets faults differently than the built-in protocol does. A run warns of that.
 func Detector[K any](protocol string, defaults K, process func(*K, Member) Process) Addition {
 	return Addition{added.Detector(protocol, defaults, process, func(keys *K, m scenario.Self) scenario.Member { return process(keys, Member(m)) })}
 }
@@ -53,6 +68,14 @@ type Process interface {
 	Stopped() bool
 }
 
+// Blocker is a [Process] whose tasks wait where they send, as memberlist's do. The fault slow calls BlockSends when
+// a block begins, and UnblockSends when it ends. A process without these methods runs on during a block, and only its
+// messages wait, which gives SWIM many more false positives.
+type Blocker interface {
+	BlockSends()
+	UnblockSends(now time.Duration, out *Output)
+}
+
 // Output takes what a [Process] does, by two methods:
 //
 //	Send(to uint32, content any, bytes int)         // content must not change afterwards
@@ -62,13 +85,14 @@ type Process interface {
 // another as faulty, swim.Joined when it lists one, and swim.Departed when it hears a goodbye.
 type Output = scenario.Output
 
-// Measure observes simulated groups: measure: [NAME], with its keys below run.measures.NAME.
+// Measure observes groups in the worlds simulation and loopback: measure: [NAME], with its keys below run.measures.NAME.
 // listen is called before a trial, and what it returns gives the values afterwards.
 func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() []float64) Addition {
 	return Addition{added.Measure(name, unit, doc, defaults, listen, func(keys *K, t added.Trial) func() []float64 { return listen(keys, Trial(t)) })}
 }
 
-// Trial is a simulated group, as a [Measure] sees it.
+// Trial is a group, as a [Measure] sees it. Among real processes it has no Site, RoundTrip, Node or OnMessage,
+// and the events of different members may be heard a little out of order.
 type Trial struct {
 	Period, Warmup time.Duration
 	Site           func(swim.ID) string
@@ -88,6 +112,10 @@ type Trial struct {
 	// OnMessage hears every message as it is sent. SWIM's content is a *swim.Message, valid
 	// during the call, and has bytes only with system.wire.codec.
 	OnMessage func(hear func(now time.Duration, from, to swim.ID, bytes int, content any))
+	// OnEmit hears what layers report under a name, by swim.Env.Emit or swim.Env.Mark.
+	OnEmit func(name string, hear func(now time.Duration, by, about swim.ID, value float64))
+	// Now is the trial's time. When the measure is asked for its values, it is the time at which the trial ended.
+	Now func() time.Duration
 }
 
 // Coordinates is an algorithm that gets the samples which Vivaldi would: protocol vivaldi with

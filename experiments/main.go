@@ -1,16 +1,16 @@
 // Package experiments is the laboratory as a library. A program that calls [Main] is repro,
-// with policies, detectors, measures, coordinate algorithms or worlds of its own:
+// with layers, policies, detectors, measures, coordinate algorithms or worlds of its own:
 //
 //	//go:embed *.go
 //	var source embed.FS
 //
-//	func main() { experiments.Main(source, experiments.Policy("nearby", keys{}, nearby)) }
+//	func main() { experiments.Main(source, experiments.Layer("candid", keys{}, candid)) }
 //
 // `repro init FOLDER --go` writes such a program, and EXTENDING.md is its tutorial.
 //
-// Each addition has keys: a struct whose fields have tags such as `key:"exponent"`. The value
+// Each addition has keys: a struct whose fields have tags such as `key:"gain"`. The value
 // that is passed has their defaults. If the keys have a method Check() error, it is called before
-// any trial runs. Each trial gets a copy of its own, which all of its members share.
+// any trial runs. Each trial gets a copy of its own, which all of its members share unless it is a layer's.
 //
 // Trials run concurrently and must be repeatable. Use no global variable, no clock, no order of
 // a map, and no random source but the one that is handed over.

@@ -73,12 +73,20 @@ func (n *Node) choose(choice Choice, k int, target ID, departed []departed) []ID
 	}
 	slices.Sort(candidates)
 	chosen := choice(slices.Clone(candidates), k, target)
-	for i, id := range chosen {
-		if _, is := slices.BinarySearch(candidates, id); !is || i >= k || slices.Contains(chosen[:i], id) {
-			panic(fmt.Errorf("swim: a policy of member %d chose %v; want at most %d different members of its candidates", n.id, chosen, k))
-		}
+	if !isChoiceOf(candidates, k, chosen) {
+		panic(fmt.Errorf("swim: a policy of member %d chose %v; want at most %d different members of its candidates", n.id, chosen, k))
 	}
 	return chosen
+}
+
+// isChoiceOf says whether chosen has at most k different members of candidates, which are sorted.
+func isChoiceOf(candidates []ID, k int, chosen []ID) bool {
+	for i, id := range chosen {
+		if _, is := slices.BinarySearch(candidates, id); !is || i >= k || slices.Contains(chosen[:i], id) {
+			return false
+		}
+	}
+	return true
 }
 
 func (n *Node) chooseOne(choice Choice) (ID, bool) {

@@ -8,7 +8,8 @@
 //  4. Give members dense handles ([ID]), and reuse a handle only once it is reaped.
 //  5. Start a process again with the incarnation that it had ([Node.Restore]), or with none.
 //
-// [EventKind] says in which order events come, [Policy] how package lifeguard plugs in.
+// [EventKind] says in which order events come, [Policy] how package lifeguard plugs in. To add an idea
+// or a fault of your own, write a [Layer]. Package experiments and package live run layers.
 package swim
 
 import "embed"

@@ -58,7 +58,11 @@ func (n *Node) lastProbeLength() time.Duration {
 
 // timesOut is when a suspicion's time-out ends.
 func (n *Node) timesOut(x *suspicion) time.Duration {
-	return x.began + n.suspicionTimeout(int(x.size), x.confirmations())
+	timeout := n.suspicionTimeout(int(x.size), x.confirmations())
+	if n.layers != nil {
+		timeout = n.layers.timeout(SuspicionTimeout, x.member, timeout)
+	}
+	return x.began + timeout
 }
 
 // keepTimeoutOutOfThePast is called when a confirmation has just shortened a suspicion. The last probes, the
@@ -127,6 +131,8 @@ func (n *Node) declare(suspect ID, witnessed bool, now time.Duration, out *Outpu
 	u := Update{Member: suspect, Incarnation: n.table.Lookup(suspect).Incarnation, From: n.id, State: Faulty}
 	if witnessed || !n.policy.LastProbe.KeepUnwitnessed {
 		n.decide(u, now, out)
+	} else if n.layers != nil {
+		n.layers.decide(u, true)
 	} else if n.apply(u, now, out) {
 		n.departed[len(n.departed)-1].kept = true
 	}

@@ -32,6 +32,8 @@ type Message struct {
 	Stream bool // it goes over a reliable stream, not as a datagram
 	// Updates are those on board; in a Welcome, PushPull or PushPullReply, the whole list.
 	Updates []Update
+
+	attachment *attachment // what layers have added; nearly always nil
 }
 
 // answers says whether an Ack or Nack belongs to a ping of target.

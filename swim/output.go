@@ -18,12 +18,9 @@ func (o *Output) Reset() {
 	o.Sends, o.Events, o.updates = o.Sends[:0], o.Events[:0], o.updates[:0]
 }
 
-// send copies field by field: a processor stalls when it reads as a whole what was just written in parts.
 func (o *Output) send(to ID, m *Message, updates []Update) {
-	o.Sends = append(o.Sends, Send{})
-	s := &o.Sends[len(o.Sends)-1]
-	s.To, s.Message.Kind, s.Message.Seq, s.Message.Target = to, m.Kind, m.Seq, m.Target
-	s.Message.Nack, s.Message.Stream, s.Message.Updates = m.Nack, m.Stream, updates
+	o.Sends = append(o.Sends, Send{to, *m})
+	o.Sends[len(o.Sends)-1].Message.Updates = updates
 }
 
 // sendFrom sends a message with the updates from first on on board.

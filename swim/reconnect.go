@@ -59,10 +59,24 @@ func (n *Node) hearsay(u Update, now time.Duration, out *Output) {
 // answered takes back a member that has acked the ping of hearsay.
 func (n *Node) answered(member ID, now time.Duration, out *Output) {
 	e := n.table.Lookup(member)
-	if d := n.goneSince(member); e.State == Faulty && d != nil && d.pinged > 0 {
-		n.Reap(member)
-		n.learn(Update{Member: member, Incarnation: e.Incarnation, From: member, State: Alive}, now, Ack, out)
+	if d := n.goneSince(member); e.State != Faulty || d == nil || d.pinged == 0 {
+		return
 	}
+	alive := Update{Member: member, Incarnation: e.Incarnation, From: member, State: Alive}
+	if n.layers == nil {
+		n.takeBack(alive, now, out)
+		return
+	}
+	n.layers.Propose(alive, "", func(u Update) {
+		if u.State == Alive && n.table.Lookup(u.Member) == e { // a layer may have changed or delayed it
+			n.takeBack(u, n.layers.host.Now(), out)
+		}
+	})
+}
+
+func (n *Node) takeBack(alive Update, now time.Duration, out *Output) {
+	n.Reap(alive.Member)
+	n.learn(alive, now, Ack, out)
 }
 
 func (n *Node) goneSince(id ID) *departed {

@@ -1,6 +1,9 @@
 package swim
 
-import "time"
+import (
+	"math"
+	"time"
+)
 
 // The one seam between the paper's protocol and what deployments made of it. The paper's files call
 // these functions and read no option of [Deployment] or [Memberlist]. Without any of the options
@@ -11,6 +14,7 @@ type tasks struct {
 	nextGossip    time.Duration // when updates are next sent by themselves
 	nextPushPull  time.Duration
 	nextReconnect time.Duration
+	nextTimer     time.Duration // of a layer
 	nextTick      time.Duration // of the clock of KeepPace
 	blocked       *blocked      // nil unless its sends are
 	dial          dial
@@ -35,6 +39,7 @@ func (n *Node) startTasks(now time.Duration) {
 // endTasks leaves nothing due.
 func (n *Node) endTasks() {
 	n.nextPeriod, n.nextGossip, n.nextPushPull, n.nextReconnect, n.probe.helpAt = never, never, never, never, never
+	n.nextTimer = never
 	if n.blocked != nil {
 		n.blocked = &blocked{}
 	}
@@ -42,9 +47,9 @@ func (n *Node) endTasks() {
 
 // nextTask is when the first of the tasks is due that the paper does not have.
 func (n *Node) nextTask() time.Duration {
-	due := never
+	due := n.nextTimer
 	if len(n.gossip.queue) > 0 { // or else there is nothing to send: in a quiet group five wake-ups out of six
-		due = n.nextGossip
+		due = min(due, n.nextGossip)
 	}
 	if n.blocked == nil {
 		due = min(due, n.nextPushPull, n.nextReconnect)
@@ -69,6 +74,8 @@ func (n *Node) doTask(due, now time.Duration, out *Output) bool {
 		n.reconnect(now, out)
 	case due == n.nextPeriod && n.dial.is && n.blocked != nil: // the write to the connection waits
 		n.probeBlocked(nil, now)
+	case due == n.nextTimer:
+		n.layers.fireTimer()
 	default:
 		return n.sendNack(due, now, out)
 	}
@@ -158,6 +165,37 @@ func (n *Node) incarnationAccused(p *probe, e Entry) uint32 {
 	return e.Incarnation
 }
 
+// layersTake says whether the layers have taken over an update that came with a message.
+func (n *Node) layersTake(u Update, m *Message) bool {
+	return n.layers != nil && n.layers.takesHeard(u, m)
+}
+
+// timeProbeOf lets the layers change the period that begins now, and returns its ping time-out.
+func (n *Node) timeProbeOf(target ID, period, timeout, now time.Duration) time.Duration {
+	if n.layers == nil {
+		return timeout
+	}
+	return n.layers.timeProbeOf(target, period, timeout, now)
+}
+
+// expireSuspicion ends the suspicion that is due, unless a layer holds its verdict back.
+func (n *Node) expireSuspicion(now time.Duration, out *Output) {
+	if n.layers == nil {
+		n.suspicionExpired(now, out)
+	} else {
+		n.layers.expireSuspicion(now, out)
+	}
+}
+
+// raiseIncarnation takes the member to its next incarnation, if it can have one.
+func (n *Node) raiseIncarnation() bool {
+	if n.lifecycle == leaving || n.lifecycle == stopped || n.incarnation == math.MaxUint32 {
+		return false
+	}
+	n.incarnation++
+	return true
+}
+
 // suspicionDue is when a suspicion is first looked at: at its time-out, or for its last probe.
 func (n *Node) suspicionDue(x *suspicion) time.Duration {
 	if n.policy.LastProbe != nil {
@@ -209,13 +247,20 @@ func (n *Node) packetBudget(k Kind) packetBudget {
 	if n.cfg.Sizer == nil {
 		return packetBudget{updates: n.cfg.MaxUpdates}
 	}
-	return packetBudget{updates: maxUpdates, bytes: n.cfg.PacketBytes - n.cfg.Sizer.MessageBytes(k)}
+	room := n.cfg.PacketBytes - n.cfg.Sizer.MessageBytes(k)
+	if n.layers != nil {
+		room -= n.layers.room
+	}
+	return packetBudget{updates: maxUpdates, bytes: room}
 }
 
 // size is what the Sizer says of an update.
 func (n *Node) size(u Update) int {
 	if n.cfg.Sizer == nil {
 		return 0
+	}
+	if n.layers != nil {
+		return n.cfg.Sizer.UpdateBytes(u) + n.layers.payloadBytes(u)
 	}
 	return n.cfg.Sizer.UpdateBytes(u)
 }

@@ -2,6 +2,9 @@ package swim
 
 // broadcast spreads an update: by multicast (§3.2) only if it is one's own, by infection (§4.1) always.
 func (n *Node) broadcast(u Update, own bool, out *Output) {
+	if n.layers != nil && n.layers.holdsBack(u) {
+		return
+	}
 	switch n.cfg.Dissemination {
 	case Infection:
 		n.gossip.put(u, n.size(u))

@@ -21,7 +21,7 @@ import (
 // floors are folders, from the ground up: a package imports its own floor and those below it, never
 // one above. Whatever lies in none of them is a program or a check, and stands on top.
 var floors = [][]string{
-	{"swim", "lifeguard", "vivaldi"},
+	{"swim", "lifeguard", "vivaldi", "internal/shell"},
 	{"swim/live"},
 	{"internal/text"},
 	{"internal/trial"},

@@ -119,6 +119,7 @@ var Limits = scenario.Limits{
 		"system.lifeguard.s":              scenario.Any,
 		"system.lifeguard.beta":           whole,
 		"network":                         scenario.Any,
+		"network.hosts":                   scenario.Unread,
 		"network.loss_harms_streams":      scenario.Unread,
 		"network.bandwidth":               scenario.Unread,
 		"network.bandwidth_between_sites": scenario.Unread,

@@ -1,4 +1,4 @@
-// Package added has what a program adds to the laboratory: policies, failure detectors, measures,
+// Package added has what a program adds to the laboratory: layers, policies, failure detectors, measures,
 // coordinate algorithms and worlds, each with typed keys. Package experiments is its public face;
 // swimlab's own detectors are added here, too.
 //
@@ -14,7 +14,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // Kind is what an addition is, as messages call it.
@@ -23,6 +25,7 @@ type Kind string
 // The kinds. Each has names of its own.
 const (
 	APolicy   Kind = "policy"
+	ALayer    Kind = "layer"
 	AProtocol Kind = "protocol"
 	AMeasure  Kind = "measure"
 	AMethod   Kind = "method"
@@ -33,7 +36,7 @@ const (
 type Addition struct {
 	kind    Kind
 	name    string
-	entry   any    // by kind: policyEntry, detectorEntry, measureEntry, methodEntry, worldEntry
+	entry   any    // by kind: layerEntry, policyEntry, detectorEntry, measureEntry, methodEntry, worldEntry
 	in      string // the package of its code
 	wrong   error  // with its keys or its function
 	builtIn bool
@@ -50,7 +53,7 @@ func addition(kind Kind, name string, keys, function, entry any) Addition {
 	if f := reflect.ValueOf(function); f.IsNil() {
 		a.wrong = errors.New("its function is nil")
 	} else {
-		a.in = packageOf(runtime.FuncForPC(f.Pointer()).Name())
+		a.in = shell.PackageOf(runtime.FuncForPC(f.Pointer()).Name())
 	}
 	return a
 }
@@ -72,7 +75,7 @@ func Register(additions []Addition, code string, taken map[Kind][]string) (remov
 		twin := slices.IndexFunc(all, func(b Addition) bool { return b.kind == a.kind && b.name == a.name })
 		switch {
 		case a.kind == "":
-			return nil, errors.New("an addition is empty; want what Policy, Detector, Measure, Coordinates or World returns")
+			return nil, errors.New("an addition is empty; want what Layer, Policy, Detector, Measure, Coordinates or World returns")
 		case !nameForm.MatchString(a.name):
 			return nil, fmt.Errorf("%s %q: the name is not valid; want lower_snake", a.kind, a.name)
 		case a.wrong != nil:
@@ -134,6 +137,8 @@ func (a Addition) runsIn(spec trial.Spec) bool {
 	case APolicy:
 		keys := spec.Given("system.policies." + a.name)
 		return keys != nil && keys != false
+	case ALayer:
+		return scenario.NamesLayer(spec, a.name)
 	case AProtocol:
 		return spec.System["protocol"] == a.name
 	case AMeasure:

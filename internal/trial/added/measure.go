@@ -25,6 +25,8 @@ type Trial struct {
 	OnEvent        func(kind string, hear func(now time.Duration, observer, subject swim.ID))
 	OnEventBy      func(kind string, hear func(now time.Duration, observer, subject, author swim.ID, fault string))
 	OnMessage      func(hear func(now time.Duration, from, to swim.ID, bytes int, content any))
+	OnEmit         func(name string, hear func(now time.Duration, by, about swim.ID, value float64))
+	Now            func() time.Duration
 }
 
 type listen = func(*measure.Source) func() []float64
@@ -79,7 +81,7 @@ func Wanted(wanted []string, section map[string]any) ([]measure.Measure, error) 
 
 func trialOf(s *measure.Source) Trial {
 	return Trial{
-		Period: s.Period, Warmup: s.Warmup, Site: s.Site, RoundTrip: s.RoundTrip, Node: s.Node,
+		Period: s.Period, Warmup: s.Warmup, Site: s.Site, RoundTrip: s.RoundTrip, Node: s.Node, Now: s.Now,
 		Running: func() (ids []swim.ID) {
 			for _, id := range s.Running() {
 				ids = append(ids, swim.ID(id))
@@ -108,7 +110,13 @@ func trialOf(s *measure.Source) Trial {
 				}
 			})
 		},
+		OnEmit: func(name string, hear func(time.Duration, swim.ID, swim.ID, float64)) {
+			s.OnEmit(name, func(e scenario.Emission) { hear(e.At, swim.ID(e.By), swim.ID(e.About), e.Value) })
+		},
 		OnMessage: func(hear func(time.Duration, swim.ID, swim.ID, int, any)) {
+			if s.Sizes == nil {
+				panic("Trial.OnMessage hears nothing among real processes; want the world simulation, or a layer that emits what it sends")
+			}
 			size := s.Sizes()
 			if size == nil {
 				size = func(*scenario.Message) int { return 0 }

@@ -32,6 +32,8 @@ type Fault struct {
 	Slow *SlowFault `key:"slow"`
 	// CPU starves processes: they run and stall by turns of random length.
 	CPU *CPUFault `key:"cpu_exhaustion"`
+	// Behave has members run layers that the program adds.
+	Behave *BehaveFault `key:"behave"`
 	// Clock has members' clocks go wrong.
 	Clock *ClockFault `key:"clock"`
 	// Rule has the network treat messages from some members to others in its own way. The three
@@ -227,6 +229,8 @@ func (f *Fault) target() (name string, t *Target) {
 		return "slow", &f.Slow.Target
 	case f.CPU != nil:
 		return "cpu_exhaustion", &f.CPU.Target
+	case f.Behave != nil:
+		return "behave", &f.Behave.Target
 	case f.Clock != nil:
 		return "clock", &f.Clock.Target
 	case f.Restart != nil && f.Restart.Down > 0:

@@ -37,6 +37,11 @@ func newFault(key string, section any) (Fault, error) {
 	if f.CPU != nil {
 		f.CPU.complete()
 	}
+	if f.Behave != nil {
+		if err := f.Behave.readLayers(key + ".behave"); err != nil {
+			return f, err
+		}
+	}
 	return f, checkTargets(key, m)
 }
 
@@ -99,6 +104,8 @@ func (f Fault) check(key string, s *Scenario) error {
 		return f.Slow.checkCycle(key+".slow", s)
 	case f.CPU != nil:
 		return f.CPU.checkTimes(key+".cpu_exhaustion", s)
+	case f.Behave != nil:
+		return f.Behave.checkIn(key+".behave", s)
 	case f.Clock != nil:
 		return f.Clock.check(key+".clock", s)
 	case f.Partition != nil:
@@ -110,7 +117,7 @@ func (f Fault) check(key string, s *Scenario) error {
 	case f.Rule != nil:
 		return f.Rule.check(key+".rule", s)
 	}
-	return &trial.KeyError{Key: key, Err: errors.New("no fault is given"), Want: "one of crash, restart, leave, join, churn, pause, slow, cpu_exhaustion, clock, rule, partition, one_way, loss"}
+	return &trial.KeyError{Key: key, Err: errors.New("no fault is given"), Want: "one of crash, restart, leave, join, churn, pause, slow, cpu_exhaustion, behave, clock, rule, partition, one_way, loss"}
 }
 
 func (t Target) check(key string, s *Scenario) error {

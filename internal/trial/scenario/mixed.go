@@ -8,12 +8,13 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// Part is an entry of system.mixed: so many of the first members start from another preset. The section's
-// other keys hold for them, too. A process that joins or is restarted runs the group's own preset, so
+// Part is an entry of system.mixed: so many of the first members start from another preset, or run other layers
+// than system.layers. The section's other keys hold for them, too. A process that joins or is restarted runs the group's own preset, so
 // restarting the members one by one is a rolling upgrade.
 type Part struct {
 	Members int    `key:"members"`
 	Preset  string `key:"preset"`
+	Layers  any    `key:"layers"`
 	// System is what these members run.
 	System *System `key:"-"`
 }
@@ -37,6 +38,9 @@ func (s *System) readMixed(section map[string]any) error {
 			return &trial.KeyError{Key: key + ".members", Got: part.Members, Want: fmt.Sprintf("0 to %d, which is what is left of the %d members", left, s.Members)}
 		}
 		left -= part.Members
+		if part.Preset == "" && part.Layers != nil {
+			part.Preset = s.Preset
+		}
 		if _, known := findPreset(part.Preset); !known {
 			return &trial.KeyError{Key: key + ".preset", Got: quoted(part.Preset), Want: oneOfPresets()}
 		}
@@ -46,6 +50,12 @@ func (s *System) readMixed(section map[string]any) error {
 		part.System = &System{}
 		if err := part.System.Read(own); err != nil {
 			return &trial.KeyError{Key: key + ".preset", Err: fmt.Errorf("with %s, %w", part.Preset, err)}
+		}
+		if part.Layers != nil {
+			part.System.Layers = part.Layers
+			if err := part.System.readLayers(key + ".layers"); err != nil {
+				return err
+			}
 		}
 		switch {
 		case part.System.Precedence != s.Precedence:

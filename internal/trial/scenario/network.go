@@ -24,6 +24,8 @@ type Network struct {
 	// LossHarmsStreams has every loss, a rule's and a dataset's too, hit the segments of streams, which
 	// are then sent again. Without it a stream works at full speed unless it is blocked.
 	LossHarmsStreams bool `key:"loss_harms_streams"`
+	// Hosts is what a TCP ping meets.
+	Hosts Hosts `key:"hosts"`
 	// Duplicate is the share of messages that arrive twice, the copy with a
 	// delay of its own.
 	Duplicate Fraction `key:"duplicate"`

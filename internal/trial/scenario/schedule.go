@@ -24,7 +24,7 @@ type Environment interface {
 	// Leave has a member say goodbye; Crash ends its process without a word.
 	Leave(id uint32)
 	Crash(id uint32)
-	// Impair has a member suffer a Pause, Slow, CPU or Clock until relieve is called.
+	// Impair has a member suffer a Pause, Slow, CPU, Behave or Clock until relieve is called.
 	Impair(id uint32, f *Fault) (relieve func())
 	// Rule has the network begin to keep some rules and no longer keep others.
 	Rule(begin, end []*Rule)
@@ -210,6 +210,8 @@ func (s *Schedule) happen(f *Fault) {
 		s.impair(f, f.Pause.Target)
 	case f.CPU != nil:
 		s.impair(f, f.CPU.Target)
+	case f.Behave != nil:
+		s.impair(f, f.Behave.Target)
 	case f.Clock != nil:
 		s.impair(f, f.Clock.Target)
 	case f.Slow != nil:
@@ -227,7 +229,11 @@ func (s *Schedule) impair(f *Fault, t Target) []uint32 {
 	begins, ends, lasts := f.Words()
 	who := s.choose(t)
 	for _, id := range who {
-		s.Tell(id, FaultBegan, begins)
+		if f.Behave != nil && *f.Behave.Healthy {
+			s.locked(func() { s.Log.beginHarmless(s.Environment.Now(), id, begins) })
+		} else {
+			s.Tell(id, FaultBegan, begins)
+		}
 		if lasts == 0 {
 			s.Environment.Impair(id, f)
 			continue

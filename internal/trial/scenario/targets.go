@@ -22,6 +22,8 @@ func (f *Fault) Words() (begins, ends string, lasts time.Duration) {
 		return "", "", f.Churn.For
 	case f.Pause != nil:
 		return "is paused", "goes on", f.Pause.For
+	case f.Behave != nil:
+		return "begins to run " + f.Behave.names(), "no longer runs " + f.Behave.names(), f.Behave.For
 	case f.Clock != nil && f.Clock.Speed == 0:
 		return "has its clock jump", "goes on", 0
 	case f.Clock != nil:
@@ -64,7 +66,7 @@ func (l *Log) Choose(now time.Duration, t Target, rng *rand.Rand) (able []uint32
 			if h.Started != Never && h.Crashed == Never {
 				up++
 			}
-			if h.Healthy() || t.Overlap && h.Running() {
+			if h.Healthy() && !h.Hit || t.Overlap && h.Running() {
 				able = append(able, uint32(id))
 			}
 		}

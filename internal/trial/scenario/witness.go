@@ -45,6 +45,18 @@ func (s *System) WitnessesInForce() int {
 	return s.Witnesses
 }
 
+// OwnPolicies makes Lifeguard and witnesses for one member that runs the protocol c. l is nil if Lifeguard is off.
+func (s *System) OwnPolicies(c swim.Config) (policies []swim.Policy, l *lifeguard.Policy) {
+	if s.Lifeguard.On() {
+		l = lifeguard.New(c, s.Lifeguard.Config())
+		policies = append(policies, l.Policy)
+	}
+	if s.WitnessesInForce() > 0 {
+		policies = append(policies, s.WitnessPolicy(c, l))
+	}
+	return policies, l
+}
+
 // WitnessPolicy is the policy of a member that runs the protocol c with the Lifeguard l, and has witnesses in force.
 func (s *System) WitnessPolicy(c swim.Config, l *lifeguard.Policy) swim.Policy {
 	policy := witness.New(c, l, s.Witnesses)

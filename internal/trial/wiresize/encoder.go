@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
@@ -76,7 +77,7 @@ func (e *Encoder) Bytes(from uint32, m *swim.Message) int {
 		return e.stream(e.appendList(e.message[:0], m))
 	case m.Stream:
 		return e.stream(e.appendProbe(e.message[:0], from, m))
-	case m.Kind != swim.Gossip:
+	case m.Kind != swim.Gossip, shell.AttachmentOf(m) != nil:
 		return e.datagram(from, m)
 	}
 	if !slices.Equal(m.Updates, e.gossip) {
@@ -96,12 +97,13 @@ func (e *Encoder) stream(message []byte) int {
 // datagram is the size of a message with its updates.
 func (e *Encoder) datagram(from uint32, m *swim.Message) int {
 	e.packet.Reset()
-	if m.Kind != swim.Gossip {
-		e.message = e.appendProbe(e.message[:0], from, m)
+	attached := shell.AttachmentOf(m)
+	if payload := attached.OnMessage(); m.Kind != swim.Gossip || payload != "" { // the payload of gossip travels on a nack
+		e.message = wire.AppendLayerPayloads(e.appendProbe(e.message[:0], from, m), payload)
 		e.packet.Add(e.message)
 	}
 	for i := range m.Updates {
-		e.message = e.appendUpdate(e.message[:0], &m.Updates[i])
+		e.message = wire.AppendLayerPayloads(e.appendUpdate(e.message[:0], &m.Updates[i]), attached.OnUpdate(m.Updates[i]))
 		e.packet.Add(e.message)
 	}
 	packet, err := e.packet.Seal(false)

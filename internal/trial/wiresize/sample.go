@@ -1,6 +1,9 @@
 package wiresize
 
-import "github.com/swimlab/swimlab/swim"
+import (
+	"github.com/swimlab/swimlab/internal/shell"
+	"github.com/swimlab/swimlab/swim"
+)
 
 // Sampler estimates compressed sizes. Messages of one shape compress nearly alike, so it encodes
 // one in so many of each shape, and gives those that follow the same size.
@@ -9,7 +12,9 @@ type Sampler struct {
 	every   int32
 	// datagrams has the samples by kind, then by the updates that say Alive, then by the others.
 	datagrams [2 * (swim.PushPullReply + 1)][][]sample
-	streams   map[[2]int]*sample // by kind and number of rows
+	// attached has the samples of datagrams with payloads of layers, by the same three and by the bytes of the payloads.
+	attached map[[4]int]*sample
+	streams  map[[2]int]*sample // by kind and number of rows
 }
 
 // sample is the last size measured of a shape, and for how many more messages it stands.
@@ -17,7 +22,7 @@ type sample struct{ bytes, left int32 }
 
 // Sampled returns a Sampler that encodes one message in every.
 func (e *Encoder) Sampled(every int) *Sampler {
-	return &Sampler{encoder: e, every: int32(every), streams: map[[2]int]*sample{}}
+	return &Sampler{encoder: e, every: int32(every), streams: map[[2]int]*sample{}, attached: map[[4]int]*sample{}}
 }
 
 // Bytes is the estimated size of a message that a member sends.
@@ -46,6 +51,13 @@ func (s *Sampler) sampleOf(from uint32, m *swim.Message) *sample {
 		if m.Updates[i].State == swim.Alive {
 			alive++
 		}
+	}
+	if a := shell.AttachmentOf(m); a != nil {
+		shape := [4]int{kind, alive, len(m.Updates), payloadBytes(a, m.Updates)}
+		if s.attached[shape] == nil {
+			s.attached[shape] = &sample{}
+		}
+		return s.attached[shape]
 	}
 	return at(at(&s.datagrams[kind], alive), len(m.Updates)-alive)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/netip"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/wire"
@@ -169,8 +170,23 @@ func (s *Sizes) Bytes(m *swim.Message) int {
 		n += s.update(&m.Updates[i])
 		parts++
 	}
+	if a := shell.AttachmentOf(m); a != nil {
+		n += payloadBytes(a, m.Updates)
+		if m.Kind == swim.Gossip && a.Payload != "" { // it travels on a nack
+			n, parts = n+s.kinds[swim.Nack], parts+1
+		}
+	}
 	if parts > 1 {
 		n += compoundHeader + parts*partHeader
+	}
+	return n
+}
+
+// payloadBytes is what the payloads of layers add to a message with these updates.
+func payloadBytes(a *shell.Attachment, updates []swim.Update) int {
+	n := wire.LayerPayloadBytes(a.Payload)
+	for _, u := range updates {
+		n += wire.LayerPayloadBytes(a.OnUpdate(u))
 	}
 	return n
 }

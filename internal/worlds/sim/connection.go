@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -44,7 +45,11 @@ func (c *Cluster) writeList(from, to uint32) {
 	if !m.up {
 		return
 	}
-	m.node.(pushPuller).PushPull(m.time(c.now), to, &c.out)
+	writer, can := m.node.(pushPuller)
+	if !can {
+		panic(errors.New("swim: a Detector asks for a push/pull through the Output of a swim.Node; want a Layer in its place, or Output.Send for each message"))
+	}
+	writer.PushPull(m.time(c.now), to, &c.out)
 	for i := range c.out.Sends {
 		c.put(from, &c.out.Sends[i], noProbe)
 	}

@@ -30,6 +30,8 @@ type tracker struct {
 	nodes   []*vivaldi.Member[uint32]
 	probes  []directProbe
 	samples []int
+	// heard has, by member and peer, the coordinate on the peer's last ack. It is nil without layers.
+	heard   map[[2]uint32]vivaldi.Coordinate
 	doubled *dedicated // nil unless a measure asked for it
 	// onSample are called when a member has learnt from a probe.
 	onSample []func(id uint32)
@@ -48,6 +50,9 @@ type directProbe struct {
 // trackCoordinates has the members keep the coordinates that the scenario asks for.
 func (c *Cluster) trackCoordinates() {
 	c.tracker = c.newTracker(c.scenario.System.Coordinates.Config())
+	if c.layered {
+		c.tracker.heard = map[[2]uint32]vivaldi.Coordinate{}
+	}
 }
 
 // newTracker has the members keep coordinates.
@@ -99,6 +104,9 @@ func (s *tracker) received(now time.Duration, m *scenario.Message) {
 		return
 	}
 	s.samples[m.To]++
+	if s.heard != nil {
+		s.heard[[2]uint32{m.To, p.target}] = p.place
+	}
 	for _, f := range s.onSample {
 		f(m.To)
 	}

@@ -16,12 +16,11 @@ type held struct {
 }
 
 // slot is a message on its way, or waiting. It is kept until every copy of it
-// has arrived.
+// has arrived. It fills two cache lines.
 type slot struct {
 	message swim.Message
 	updates []swim.Update // backing store of message.Updates
 	other   any           // what a member of another protocol than SWIM sends, in place of message
-	bytes   int           // of other
 	from    uint32
 	copies  int32
 	serial  uint64        // of the message, from the trial's beginning
@@ -48,6 +47,14 @@ func (s *slot) content() any {
 	return &s.message
 }
 
+// otherBytes is the size of other, and 0 without one. The unused message holds it, to keep the slot small.
+func (s *slot) otherBytes() int {
+	if s.other == nil {
+		return 0
+	}
+	return int(s.message.Seq)
+}
+
 // beginsProbe says whether the message is the first of a probe, the ping of the
 // member whose probe it is, and not a helper's, nor the same again over a stream.
 func (s *slot) beginsProbe() bool {
@@ -67,14 +74,16 @@ func (c *Cluster) send(from uint32, s *swim.Send, cause probeID) {
 func (c *Cluster) put(from uint32, s *swim.Send, cause probeID) {
 	if cause == noProbe && (s.Message.Kind == swim.Ping || s.Message.Kind == swim.PingReq) {
 		cause = probeID{from, s.Message.Seq}
+	} else if c.layered && cause == noProbe && s.Message.Kind == swim.Ack { // a layer has delayed it
+		cause = probeID{uint32(s.To), s.Message.Seq}
 	}
 	c.dispatch(c.hold(from, &s.Message, cause), uint32(s.To))
 }
 
 // post puts the message of a protocol other than SWIM on its way.
 func (c *Cluster) post(from uint32, m *scenario.Outgoing) {
-	slot := c.hold(from, &swim.Message{}, noProbe)
-	c.slots[slot].other, c.slots[slot].bytes = m.Content, m.Bytes
+	slot := c.hold(from, &swim.Message{Seq: uint32(m.Bytes)}, noProbe)
+	c.slots[slot].other = m.Content
 	c.dispatch(slot, m.To)
 }
 

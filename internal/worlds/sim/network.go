@@ -42,8 +42,14 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 	from := c.slots[slot].from
 	c.pass(scenario.Sent, to, &c.slots[slot], "")
 	delay, again, lost := time.Duration(0), never, ""
+	var followed *conn
+	if c.layered {
+		followed = c.follow(&c.slots[slot], to)
+	}
 	if m := &c.slots[slot].message; c.misses(&c.slots[slot], to) {
 		lost = toFormerAddress
+	} else if followed != nil {
+		delay, lost = c.dial(followed)
 	} else if m.Stream {
 		delay, lost = c.links.stream(from, to, m.Kind)
 		if c.links.LossHarmsStreams && lost == "" {
@@ -82,7 +88,7 @@ func (c *Cluster) weigh(slot uint32) int {
 func (c *Cluster) size(slot uint32) int {
 	s := &c.slots[slot]
 	if s.other != nil {
-		return s.bytes
+		return s.otherBytes()
 	}
 	if c.sizes == nil {
 		c.sizes = c.scenario.System.Sizes()

@@ -24,6 +24,7 @@ func (c *Cluster) restart(id uint32, how *scenario.RestartFault) {
 		node.Restore(had)
 	}
 	*m = member{node: node, up: true, wake: never, lives: lives}
+	c.startLayers(id)
 	if how.NewAddress {
 		if c.moved == nil {
 			c.moved = map[uint32]*move{}

@@ -26,6 +26,7 @@ func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool
 		c.links.site[id] = c.links.site[replaces]
 	}
 	c.members[id] = c.newMember(id)
+	c.startLayers(id)
 	return true
 }
 
@@ -58,6 +59,7 @@ func (c environment) Crash(id uint32) {
 		c.release(h.slot)
 	}
 	m.inbox, m.outbox, m.cpuBacklog = nil, nil, nil
+	c.closeConnsTo(id)
 }
 
 func (c environment) Impair(id uint32, f *scenario.Fault) (relieve func()) {
@@ -76,6 +78,8 @@ func (c *Cluster) inThisLife(id uint32, f func()) func() {
 
 func (c *Cluster) impair(id uint32, f *scenario.Fault) (relieve func()) {
 	switch {
+	case f.Behave != nil:
+		return c.behave(id, f.Behave)
 	case f.Clock != nil:
 		speed := f.Clock.Speed
 		if speed == 0 {

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds/sim/roster"
@@ -55,13 +56,7 @@ func (p *swimProtocol) NewMember(self scenario.Self) scenario.Member {
 func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table) *swimMember {
 	*m = swimMember{Node: *swim.NewNode(self.ID, &p.config, list, self.Rand)}
 	var policies []swim.Policy
-	if p.Lifeguard.On() {
-		m.lifeguard = lifeguard.New(p.config, p.Lifeguard.Config())
-		policies = append(policies, m.lifeguard.Policy)
-	}
-	if p.WitnessesInForce() > 0 {
-		policies = append(policies, p.WitnessPolicy(p.config, m.lifeguard))
-	}
+	policies, m.lifeguard = p.OwnPolicies(p.config)
 	for _, policy := range p.policies {
 		policies = append(policies, policy(*self))
 	}
@@ -87,6 +82,7 @@ func (p *swimProtocol) table(id swim.ID, rng *rand.Rand) swim.Table {
 type swimMember struct {
 	swim.Node                   // and not a pointer: in a large group each step to another place costs a cache miss
 	lifeguard *lifeguard.Policy // nil if Lifeguard is off
+	layers    shell.Stack       // nil until it has a layer
 	// announces: a joining member of the deployed protocol tells of itself as soon as it
 	// knows whom to tell (memberlist.go: setAlive); by the paper the contact does.
 	announces bool
@@ -102,6 +98,10 @@ func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Outpu
 func (m *swimMember) Leave(now time.Duration, out *scenario.Output) { m.Node.Leave(now, &out.Output) }
 
 func (m *swimMember) Handle(now time.Duration, from uint32, content any, out *scenario.Output) {
+	if m.layers != nil {
+		m.layers.Handle(swim.ID(from), content.(*swim.Message))
+		return
+	}
 	m.Node.Handle(now, swim.ID(from), content.(*swim.Message), &out.Output)
 }
 

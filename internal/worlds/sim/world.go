@@ -50,6 +50,9 @@ func (w *World) Check(spec trial.Spec) error {
 	if err == nil {
 		_, err = added.Wanted(s.Measure, s.Run.Measures)
 	}
+	if err == nil {
+		err = added.CheckLayers(s)
+	}
 	if err != nil {
 		return err
 	}

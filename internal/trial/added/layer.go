@@ -1,0 +1,95 @@
+package added
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/shell"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+)
+
+type layerEntry func(place string, section any) (swim.NewLayer, error)
+
+// Layer is a layer of SWIM's members. Each member gets a copy of the keys, as a process of its own would.
+func Layer[K any](name string, defaults K, newLayer func(*K, *swim.Env) (swim.Layer, error)) Addition {
+	return addition(ALayer, name, defaults, newLayer, layerEntry(func(place string, section any) (swim.NewLayer, error) {
+		keys, err := Keys(place, section, defaults)
+		return func(env *swim.Env) (swim.Layer, error) { return newLayer(fresh(*keys), env) }, err
+	}))
+}
+
+// NewLayer finds a layer of a definition's list, and reads its keys.
+func NewLayer(l scenario.Layer) (swim.NewLayer, error) {
+	read, known := find[layerEntry](ALayer, l.Name)
+	if !known {
+		err := unknown(l.Place, ALayer, l.Name).(*trial.KeyError)
+		err.Want += ", or the program that adds it: `go run .` in a workspace with a main.go"
+		return nil, err
+	}
+	return read(l.Place, l.Keys)
+}
+
+// CheckLayers makes one member of each kind that a scenario has, with and without the layers of each fault. So wrong
+// keys, errors of the layers and conflicts between them show before any trial runs.
+func CheckLayers(s *scenario.Scenario) error {
+	if !s.HasLayers() {
+		return nil
+	}
+	systems := []*scenario.System{&s.System}
+	for _, part := range s.System.Mixed {
+		systems = append(systems, part.System)
+	}
+	for _, system := range systems {
+		if err := tryLayers(system, system.Stack); err != nil {
+			return err
+		}
+		for _, f := range s.Faults {
+			if f.Behave == nil {
+				continue
+			}
+			if err := tryLayers(system, slices.Concat(system.Stack, f.Behave.Stack)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// tryLayers gives layers to the first member of a group, which never runs.
+func tryLayers(system *scenario.System, layers []scenario.Layer) (err error) {
+	config, rng := system.Config(), rand.New(rand.NewPCG(1, 1))
+	node := swim.NewNode(0, &config, swim.NewDenseTableOf(0, system.Members, rng), rng)
+	policies, _ := system.OwnPolicies(config)
+	if err := node.SetPolicy(policies...); err != nil {
+		return err
+	}
+	stack := shell.NewStack(node, shell.Host{
+		Output:      &swim.Output{},
+		Now:         func() time.Duration { return 0 },
+		NewRand:     func(string) *rand.Rand { return rng },
+		Name:        func(id swim.ID) string { return system.NameOf(id, system.Members) },
+		HealthScore: func() int { return 0 },
+		Distance:    func(swim.ID) (time.Duration, bool) { return 0, false },
+	})
+	var place string
+	defer func() {
+		if r := recover(); r != nil {
+			err = &trial.KeyError{Key: place, Err: Panic(r)}
+		}
+	}()
+	for _, l := range layers {
+		place = l.Place
+		newLayer, err := NewLayer(l)
+		if err != nil {
+			return err
+		}
+		if _, err := stack.Add(l.Name, newLayer); err != nil {
+			return &trial.KeyError{Key: place, Err: fmt.Errorf("the layer %s cannot run: %w", l.Name, err)}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+package sim
+
+import (
+	"errors"
+	"hash/crc32"
+	"math/rand/v2"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/shell"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// This file is the simulator as the shell of its members' layers.
+
+// layerStream is the first of the streams of random numbers that layers draw from, one for each process.
+const layerStream uint64 = 1 << 62
+
+// addLayers has a member run some layers, which have been checked, until remove is called.
+func (c *Cluster) addLayers(id uint32, layers []scenario.Layer) (remove func()) {
+	m := c.members[id].swim()
+	var removes []func()
+	for _, layer := range layers {
+		if m.layers == nil {
+			m.layers = shell.NewStack(&m.Node, c.hostOf(id))
+		}
+		newLayer, err := added.NewLayer(layer)
+		if err == nil {
+			remove, err = m.layers.Add(layer.Name, newLayer)
+		}
+		if err != nil { // two faults overlap, or the layer refuses this member alone; the lab reports it in one line
+			panic(errors.New("swim: the layer " + layer.Name + " cannot run: " + err.Error()))
+		}
+		removes = append(removes, remove)
+	}
+	return func() {
+		for _, remove := range removes {
+			remove()
+		}
+	}
+}
+
+// startLayers gives a process that has just been made the layers of its system.
+func (c *Cluster) startLayers(id uint32) {
+	if !c.layered {
+		return
+	}
+	system := &c.scenario.System
+	if part := system.PartOf(int(id)); part >= 0 && c.members[id].lives == 0 {
+		system = system.Mixed[part].System
+	}
+	c.addLayers(id, system.Stack)
+}
+
+func (c *Cluster) hostOf(id uint32) shell.Host {
+	m, capacity := &c.members[id], len(c.members)
+	emit := func(name string, about swim.ID, value float64) {
+		c.log.Emit(scenario.Emission{At: c.now, Name: name, By: id, About: uint32(about), Value: value})
+	}
+	names := map[swim.ID]string{}
+	return shell.Host{
+		Output:        &c.out.Output,
+		Now:           func() time.Duration { return m.time(c.now) },
+		StreamTimeout: c.scenario.System.StreamTimeout,
+		NewRand: func(layer string) *rand.Rand {
+			seed := c.scenario.Seed ^ uint64(crc32.ChecksumIEEE([]byte(layer)))<<32 ^ uint64(c.now)
+			return stream(seed, layerStream+uint64(id))
+		},
+		Name: func(member swim.ID) string {
+			if names[member] == "" {
+				names[member] = c.scenario.System.NameOf(member, capacity)
+			}
+			return names[member]
+		},
+		HealthScore: m.swim().HealthScore,
+		Distance:    func(peer swim.ID) (time.Duration, bool) { return c.predict(id, uint32(peer)) },
+		Emit:        emit,
+		Mark: func(peer swim.ID, name string, on bool) {
+			value := 0.0
+			if on {
+				value = 1
+			}
+			emit(name, peer, value)
+		},
+		Crash: func() {
+			c.at(c.now, c.inThisLife(id, func() {
+				if m.up {
+					c.tell(id, scenario.Crashed, "is crashed by a layer")
+					environment{c}.Crash(id)
+				}
+			}))
+		},
+	}
+}
+
+// flushLayers passes what a member wants done through its layers, if it has any.
+func (c *Cluster) flushLayers(id uint32) {
+	if layers := c.members[id].swim().layers; layers != nil {
+		layers.Flush()
+	}
+}
+
+// behave has a member run the layers of a fault.
+func (c *Cluster) behave(id uint32, f *scenario.BehaveFault) (relieve func()) {
+	remove := c.addLayers(id, f.Stack)
+	c.schedule(id)
+	return remove
+}
+
+// predict is the round trip between a member's coordinate and the last one that it has heard from a peer.
+func (c *Cluster) predict(id, peer uint32) (rtt time.Duration, known bool) {
+	if c.scenario.System.Coordinates == nil {
+		panic("Env.Distance needs coordinates; want system.coordinates: {preset: serf}")
+	}
+	if c.tracker == nil { // the group is being made
+		return 0, false
+	}
+	place, known := c.tracker.heard[[2]uint32{id, peer}]
+	if !known {
+		return 0, false
+	}
+	return c.tracker.nodes[id].Distance(&place), true
+}

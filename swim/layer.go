@@ -1,0 +1,130 @@
+package swim
+
+import "time"
+
+// NewLayer makes the layer of one member, anew for each process. The layer keeps its state in the variables that
+// its hooks share. An error refuses the layer's settings.
+type NewLayer func(*Env) (Layer, error)
+
+// A Layer adds an idea to the protocol, or a fault. It stands between one member's protocol and the network, and
+// a field that is left out changes nothing. The same layer runs in the simulator and among real processes
+// (experiments.Layer), and in a service (live.Config.Layers).
+//
+// # Order
+//
+// Layers form a list. The protocol, with Lifeguard and witnesses, comes before the first layer, and the network
+// after the last. Send runs from first to last. Receive and Apply run from last to first. The other hooks run from
+// first to last. The layers of a fault come after all others.
+//
+// # Passing on
+//
+// Send, Receive and Apply work like HTTP middleware. A hook passes its argument on by calling next, as it is or
+// changed. It drops the argument by not calling next, and delays it by calling next from [Env.AfterFunc]. It may keep
+// the argument. What a hook passes on, sends or applies takes effect when the hook returns, in the order of the calls.
+// So one member's hooks never run inside each other, and need no lock. They must not block.
+//
+// # Handles
+//
+// An [ID] means one member only at the member that holds it, and only until the event [Reaped]. Name members by
+// [Env.Name] in payloads, and delete what you keep about a member on Reaped. What you pass on about it afterwards is dropped.
+//
+// # Where the worlds differ
+//
+// In the simulator, the first members know each other from the start, without the event [Joined]. A real member
+// starts alone. It has Nobody as the Peer of a packet from an address that it does not list, and it may refuse a packet
+// after Receive has passed it. A simulated member learns its coordinate from an ack even if Receive drops that ack.
+type Layer struct {
+	// Send gets each packet that the member is about to send, with the updates on board.
+	Send func(p Packet, next func(Packet))
+	// Receive gets each packet that arrives. Its Updates are hidden: they share the packet's fate, and go to Apply
+	// once it has passed. Joins and push/pulls are no packets, so only Apply sees their updates.
+	Receive func(p Packet, next func(Packet))
+	// Apply gets each update that is about to take effect: news from others, a further member's suspicion where
+	// Lifeguard counts it, an accusation that this member would refute, and its own suspicions and verdicts.
+	// An alive member's new incarnation shows only here; no event reports it.
+	//
+	// If the member's own verdict is not passed on at once, the suspicion's timeout starts again. A member that wakes
+	// from a stall may reach that verdict without a fresh probe.
+	//
+	// What the member says of itself, such as a refutation, comes here before it is gossiped.
+	Apply func(c Change, next func(Change))
+	// Timeout returns how long the member waits for one peer. d is what the configuration, Lifeguard and earlier
+	// layers have made of it. Return d for the kinds that you leave alone.
+	Timeout func(t Timeout, peer ID, d time.Duration) time.Duration
+	// Event is told what the member has concluded.
+	Event func(Event)
+	// ConnState is told how each TCP ping goes, the protocol's or a layer's. seq is the ping's number.
+	ConnState func(peer ID, seq uint32, s ConnState)
+	// MaxPayload is the length of the layer's longest payload, for which each datagram keeps room. The layers of
+	// a member have 255 bytes together. A longer payload from the network is ignored.
+	MaxPayload int
+	// Policy chooses whom the member probes, asks for help and gossips to. It joins Lifeguard's policy and those of
+	// other layers, and it is an error if two set the same field.
+	Policy Policy
+}
+
+// Packet is a Ping, PingReq, Ack, Nack or Gossip, as one layer sees it. With Stream it is a TCP ping or its
+// ack, which carry neither updates nor payloads.
+//
+// A Ping is the member's own probe, or one on behalf of a PingReq. An Ack comes from the probed member itself if its
+// Peer is its Target, and else from a helper. The Seq of an Ack or Nack is that of the Ping or PingReq that it answers.
+type Packet struct {
+	Peer ID // whom it goes to, or comes from
+	Message
+	// Payload goes to the layer of the same name at the peer. Members without that layer ignore it, as do memberlist
+	// and Serf. Anybody who can reach the member can write it, so check it before you use it.
+	Payload []byte
+}
+
+// Change is an update on its way into the member's list.
+type Change struct {
+	Update
+	Local    bool // this member concluded it; it did not hear it
+	NoGossip bool // it takes effect here, and is not gossiped
+	// Payload is gossiped with the update, by the members that run the same layer. Joins and push/pulls carry
+	// none, so a member may get the update without it.
+	Payload []byte
+}
+
+// Timeout is a kind of wait that a layer can change for one peer.
+type Timeout uint8
+
+const (
+	// PingTimeout lasts from a ping until helpers are asked and the TCP ping is sent. If it is longer than the
+	// ProtocolPeriod, neither happens. Both are asked for once, when a probe begins.
+	PingTimeout Timeout = iota + 1
+	// ProtocolPeriod lasts from a ping until the probe has failed, and the next one begins.
+	ProtocolPeriod
+	// SuspicionTimeout lasts from the start of a suspicion until the verdict. It is asked for when the suspicion
+	// starts, at each confirmation, and at each step of a last probe.
+	SuspicionTimeout
+	// StreamTimeout lasts from the start of a TCP ping until its connection is closed without an ack. To establish
+	// the connection never takes longer than the member's usual stream timeout.
+	StreamTimeout
+)
+
+func (t Timeout) String() string {
+	return nameOf(uint8(t), "no timeout", "ping timeout", "protocol period", "suspicion timeout", "stream timeout")
+}
+
+// ConnState is how far the connection of a TCP ping has come. Each goes one of three ways:
+//
+//	ConnDialing, ConnEstablished, ConnClosed
+//	ConnDialing, ConnRefused
+//	ConnDialing, ConnFailed
+//
+// Its ack, if there is one, goes to [Layer.Receive] before ConnClosed. Layers can follow 128 connections at a time.
+// A further ping is sent as it is without layers, and is reported as ConnFailed after the ping timeout.
+type ConnState uint8
+
+const (
+	ConnDialing     ConnState = iota + 1 // the ping is on its way
+	ConnEstablished                      // the peer's kernel or a proxy has accepted it; the process may be stalled
+	ConnRefused                          // nothing listens at the address, or a firewall says so
+	ConnFailed                           // silence until the stream timeout, or any other error
+	ConnClosed                           // after the ack, after the [StreamTimeout], or by the peer
+)
+
+func (s ConnState) String() string {
+	return nameOf(uint8(s), "no connection", "dialing", "established", "refused", "failed", "closed")
+}

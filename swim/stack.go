@@ -1,0 +1,268 @@
+package swim
+
+import (
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/shell/link"
+)
+
+// This file runs a node's layers: it adds and removes them, calls their hooks, and keeps their timers and marks.
+// The exported methods of stack are for shells, and internal/shell documents them.
+
+type attachment = link.Attachment[Update]
+
+func init() { link.Swim = forShells{} }
+
+// forShells is what internal/shell reaches of this package.
+type forShells struct{}
+
+func (forShells) NewStack(n *Node, host link.Host[ID, Output]) any {
+	n.layers = &stack{node: n, host: host, policies: n.watching}
+	return n.layers
+}
+
+func (forShells) AttachmentOf(m *Message) *attachment { return m.attachment }
+
+func (forShells) Attach(m *Message, a *attachment) { m.attachment = a }
+
+// stack is the layers of one node.
+type stack struct {
+	node     *Node
+	host     link.Host[ID, Output]
+	envs     []*Env   // from the protocol to the network; the slice is replaced, never changed
+	policies []Policy // the node's own, without those of layers
+	timers   []*timer // the first is due first
+	marks    []mark
+	crashed  bool
+
+	inHook  bool     // a layer's code is running
+	actions []func() // what hooks have asked for, to be done when they return
+	depth   int      // of hooks whose actions are being done
+	runaway bool     // the depth has passed maxDepth, and has not been 0 since
+	told    int      // the layers have been told of so many events of the Output
+	leaving []Send   // what has passed all layers since the last Flush
+
+	settling  *settling       // the change that has passed all layers, while it takes effect
+	gossiped  map[ID]settling // by member, the update that was last queued for gossip, if it has a payload
+	room      int             // bytes that each datagram keeps free for payloads
+	reaps     uint64          // how many members were reaped
+	reapedAt  map[ID]uint64   // by handle, the value of reaps after its last holder was reaped
+	following int             // TCP pings whose end has yet to be reported
+}
+
+type timer struct {
+	at time.Duration
+	f  func()
+}
+
+type mark struct {
+	member ID
+	name   string
+	by     *Env
+}
+
+// maxDepth bounds how often what one hook does may call the next hook. Only a loop reaches it.
+const maxDepth = 256
+
+func (s *stack) Add(name string, newLayer NewLayer) (remove func(), err error) {
+	e := &Env{stack: s, name: name, tag: tagOf(name), rand: s.host.NewRand(name)}
+	timers := slices.Clone(s.timers)
+	if !e.run(func() { e.layer, err = newLayer(e) }) {
+		err = e.errorf("panicked while it was made")
+	}
+	if err == nil {
+		err = s.setLayers(append(slices.Clone(s.envs), e))
+	}
+	if err != nil {
+		s.timers = timers
+		s.armTimer()
+		return nil, err
+	}
+	e.made = true
+	return func() { s.remove(e) }, nil
+}
+
+func (s *stack) remove(e *Env) {
+	e.removed = true
+	_ = s.setLayers(slices.DeleteFunc(slices.Clone(s.envs), func(other *Env) bool { return other == e })) // fewer cannot conflict
+	s.clearMarks(func(m mark) bool { return m.by == e })
+}
+
+// setLayers changes nothing if the layers cannot run together.
+func (s *stack) setLayers(envs []*Env) error {
+	room, err := roomForPayloads(envs)
+	if err != nil {
+		return err
+	}
+	if err := s.setPolicies(envs); err != nil {
+		_ = s.setPolicies(s.envs) // they were in force until now
+		return err
+	}
+	s.envs, s.room = envs, room
+	return nil
+}
+
+// ended says whether the member has stopped or crashed. Layers can then do nothing any more.
+func (s *stack) ended() bool { return s.crashed || s.node.lifecycle == stopped }
+
+// run calls a layer's code, and leaves its actions to be done later. If the shell has caught a panic
+// in that code, run forgets these actions and returns false.
+func (e *Env) run(hook func()) (returned bool) {
+	s, first := e.stack, len(e.stack.actions)
+	if s.inHook = true; s.host.Guard == nil {
+		hook()
+		returned = true
+	} else {
+		returned = s.host.Guard(e.name, hook)
+	}
+	if s.inHook = false; !returned {
+		s.actions = s.actions[:first]
+	}
+	return returned
+}
+
+// callHook is run, and then does the hook's actions.
+func (e *Env) callHook(hook func()) (returned bool) {
+	s, first := e.stack, len(e.stack.actions)
+	if s.depth >= maxDepth {
+		s.runaway = true
+		return e.run(func() { panic(e.errorf("calls itself without end; want a timer between an effect and its repetition")) })
+	}
+	returned = e.run(hook)
+	s.depth++
+	s.doActions(first)
+	s.depth--
+	s.runaway = s.runaway && s.depth > 0
+	return returned
+}
+
+// doActions does the actions from first on, and those that they add.
+func (s *stack) doActions(first int) {
+	for i := first; i < len(s.actions) && !s.ended() && !s.runaway; i++ {
+		s.actions[i]()
+	}
+	clear(s.actions[first:])
+	s.actions = s.actions[:first]
+}
+
+func (s *stack) Flush() {
+	out := s.host.Output
+	for len(out.Sends) > 0 || s.told < len(out.Events) || len(s.actions) > 0 {
+		s.tellEvents()
+		s.doActions(0)
+		sends := slices.Clone(out.Sends)
+		out.Sends = out.Sends[:0]
+		for _, send := range sends {
+			s.sendFromProtocol(send)
+		}
+	}
+	out.Sends = append(out.Sends, s.leaving...)
+	clear(s.leaving)
+	s.leaving, s.told = s.leaving[:0], 0
+}
+
+// tellEvents tells the layers of the events that they have not heard yet.
+func (s *stack) tellEvents() {
+	for out := s.host.Output; s.told < len(out.Events); {
+		event := out.Events[s.told]
+		s.told++
+		switch event.Kind {
+		case Reaped:
+			continue // reaped has told them
+		case DeclaredFaulty, Departed:
+			s.clearMarks(func(m mark) bool { return m.member == event.Member })
+		}
+		for _, e := range s.envs {
+			if e.layer.Event != nil {
+				e.callHook(func() { e.layer.Event(event) })
+			}
+		}
+	}
+}
+
+// reaped tells the layers at once that a handle is free, because the shell may give it away before the next Flush.
+func (s *stack) reaped(member ID) {
+	if s.reapedAt == nil {
+		s.reapedAt = map[ID]uint64{}
+	}
+	s.reaps++
+	s.reapedAt[member] = s.reaps
+	delete(s.gossiped, member)
+	for _, e := range s.envs {
+		if e.layer.Event != nil {
+			e.run(func() { e.layer.Event(Event{Kind: Reaped, Member: member, By: s.node.id}) })
+		}
+	}
+}
+
+// reapedSince says whether one of some members was reaped since s.reaps had that value.
+func (s *stack) reapedSince(reaps uint64, members ...ID) bool {
+	return s.reaps > reaps && slices.ContainsFunc(members, func(member ID) bool { return s.reapedAt[member] > reaps })
+}
+
+// timeout is what the layers make of a wait.
+func (s *stack) timeout(t Timeout, peer ID, d time.Duration) time.Duration {
+	for _, e := range s.envs {
+		if hook := e.layer.Timeout; hook != nil {
+			e.run(func() { d = e.checkWait(hook, t.String(), hook(t, peer, d), d) })
+		}
+	}
+	return d
+}
+
+// timeProbeOf sets the end of the period that begins now, and returns its ping time-out.
+func (s *stack) timeProbeOf(target ID, period, timeout, now time.Duration) time.Duration {
+	if changed := s.timeout(ProtocolPeriod, target, period); changed != period {
+		s.node.nextPeriod = now + changed
+	}
+	return s.timeout(PingTimeout, target, timeout)
+}
+
+func (s *stack) setTimer(d time.Duration, f func()) (stop func()) {
+	t := &timer{s.host.Now() + d, f}
+	at := len(s.timers)
+	for at > 0 && s.timers[at-1].at > t.at {
+		at--
+	}
+	s.timers = slices.Insert(s.timers, at, t)
+	s.armTimer()
+	return func() {
+		s.timers = slices.DeleteFunc(s.timers, func(other *timer) bool { return other == t })
+		s.armTimer()
+	}
+}
+
+// armTimer tells the node when the first timer is due.
+func (s *stack) armTimer() {
+	s.node.nextTimer = never
+	if len(s.timers) > 0 && !s.ended() {
+		s.node.nextTimer = s.timers[0].at
+	}
+}
+
+func (s *stack) fireTimer() {
+	f := s.timers[0].f
+	s.timers = slices.Delete(s.timers, 0, 1)
+	s.armTimer()
+	f()
+}
+
+func (s *stack) setMark(by *Env, member ID, name string, on bool) {
+	isThatMark := func(m mark) bool { return m.member == member && m.name == name }
+	switch {
+	case !on:
+		s.clearMarks(isThatMark)
+	case s.node.Lookup(member).State.InGroup() && !slices.ContainsFunc(s.marks, isThatMark):
+		s.marks = append(s.marks, mark{member, name, by})
+		s.host.Mark(member, name, true)
+	}
+}
+
+func (s *stack) clearMarks(which func(mark) bool) {
+	for at := slices.IndexFunc(s.marks, which); at >= 0; at = slices.IndexFunc(s.marks, which) {
+		m := s.marks[at]
+		s.marks = slices.Delete(s.marks, at, at+1)
+		s.host.Mark(m.member, m.name, false)
+	}
+}
