@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/netip"
 	"slices"
+	"sync"
 
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/guard"
@@ -182,36 +183,40 @@ func (m *Member) deliver() {
 	}
 }
 
-// answerWithState completes the answer to a push/pull with the application's state. One asker at a time has a copy
-// that does not count towards the memory of streams yet.
+// answerWithState completes the answer to a push/pull with the application's state, and then has the asker's merged.
+// One asker at a time has a copy that does not count towards the memory of streams yet.
 func (m *Member) answerWithState(own *list, theirs *wire.PushPull, l *link) []byte {
-	join := theirs.Join
+	m.stating <- struct{}{}
+	counted := sync.OnceFunc(func() { <-m.stating })
+	defer counted()
+	answer := own.with(m.cfg.Application.State(theirs.Join))
+	if l.lendAtOnce(len(answer)) { // then a slow Merge holds up nobody else
+		counted()
+	}
 	if len(theirs.UserState) > 0 {
-		m.cfg.Application.Merge(theirs.UserState, join)
+		m.cfg.Application.Merge(theirs.UserState, theirs.Join)
 	}
 	*theirs = wire.PushPull{}
 	l.release()
-	m.stating <- struct{}{}
-	defer func() { <-m.stating }()
-	return m.lentAnswer(own, m.cfg.Application.State(join), l)
+	return m.lentAnswer(own, answer, l)
 }
 
 // lentAnswer is the answer with a state, once there is memory for it. A state beyond this member's own limit is
 // reported, and still sent if it fits: the asker may have a higher limit.
-func (m *Member) lentAnswer(own *list, state []byte, l *link) []byte {
-	size := len(own.message) + len(state)
+func (m *Member) lentAnswer(own *list, answer []byte, l *link) []byte {
+	size := len(answer)
 	if err := m.checkOwnSize(size); err != nil {
 		m.reportTooLarge(l.remote(), err)
 		if m.env.Wraps() || size > 2*m.cfg.Limits.StreamBytes { // wrapping takes a second copy
 			return refusalOf(err)
 		}
 	}
-	if len(state) > 0 {
+	if size > len(own.message) {
 		if err := l.Lend(size, true); err != nil {
 			return refusalOf(err) // the asker tries again
 		}
 	}
-	return own.with(state)
+	return answer
 }
 
 // noteState takes in whether the member at an address has answered with an application's state.
@@ -257,7 +262,7 @@ func (m *Member) answerWithRelayedState(own *list, theirs *wire.PushPull, l *lin
 		if err == nil {
 			*theirs = wire.PushPull{}
 			l.release()
-			return m.lentAnswer(own, answer.UserState, l)
+			return m.lentAnswer(own, own.with(answer.UserState), l)
 		}
 	}
 	if m.cfg.Visitor && theirs.Join && len(instances) > 0 {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"net/netip"
+	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
@@ -40,16 +41,16 @@ const (
 
 // isProven says whether an update's member is known to live at its address; where whoever can
 // speak is trusted, it is. If not, it is pinged, and the update taken in with the ack.
-func (m *Member) isProven(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, trusted bool, now time.Duration) bool {
-	if m.proven && !m.trusts && m.isCrowded(addr) {
+func (m *Member) isProven(via origin, a *wire.Alive, addr netip.AddrPort, trusted bool, now time.Duration) bool {
+	if via.trust == proven && !m.trusts && m.isCrowded(addr) {
 		m.refuse(guard.TooMany)
 		return false
 	}
-	if m.vouched || m.proven || trusted {
+	if via.trust != hearsay || trusted {
 		return true
 	}
 	m.refuse(guard.Unproven)
-	m.challenge(kind, a, addr, now)
+	m.challenge(via.kind, a, addr, now)
 	return false
 }
 
@@ -66,17 +67,29 @@ func (m *Member) isCrowded(addr netip.AddrPort) bool {
 
 // challenge pings the address in an update, and has the update taken in with the ack.
 func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, now time.Duration) {
-	// Without a source the ack comes back to where the ping came from.
 	c := claim{m.rng.Uint32(), kind, a.Append(nil), addr, now}
-	pings := 0
+	pings, unanswered := 0, 0
 	for i := range m.claims {
-		if x := &m.claims[i]; x.addr == addr && now-x.at < m.cfg.Protocol.GossipInterval {
-			if pings++; pings == maxPings || bytes.Equal(x.alive, c.alive) {
-				return // that ping, or enough of them, is on its way
-			}
+		x := &m.claims[i]
+		if x.addr != addr {
+			continue
+		}
+		if now-x.at >= m.cfg.Protocol.GossipInterval {
+			unanswered++
+			continue
+		}
+		pings++
+		if pings == maxPings || bytes.Equal(x.alive, c.alive) {
+			return // that ping, or enough of them, is on its way
 		}
 	}
-	m.body = (&wire.Ping{SeqNo: c.seq, Node: a.Node}).Append(m.body[:0])
+	// Without a source the ping is shortest, and its ack comes back to where it came from. Some gateways pass nothing
+	// back, so every other try asks for the ack at the advertised address.
+	ping := wire.Ping{SeqNo: c.seq, Node: a.Node}
+	if unanswered%2 == 1 {
+		ping.Source = m.advertise
+	}
+	m.body = ping.Append(m.body[:0])
 	if !m.affords(len(m.body)) {
 		return
 	}
@@ -91,6 +104,11 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	m.sealTo(addr, swim.Ping, now)
 }
 
+// awaitsAck says whether a claim for an address has been waiting since the given time or later.
+func (m *Member) awaitsAck(addr netip.AddrPort, since time.Duration) bool {
+	return slices.ContainsFunc(m.claims, func(c claim) bool { return c.addr == addr && c.at >= since })
+}
+
 // proves takes in the claim that an ack proves, and says whether there is one.
 func (m *Member) proves(seq uint32, now time.Duration) bool {
 	for i, c := range m.claims {
@@ -98,10 +116,8 @@ func (m *Member) proves(seq uint32, now time.Duration) bool {
 			m.claims[i] = claim{}
 			var a wire.Alive
 			if a.Decode(c.alive[1:]) == nil { // it was written here
-				m.proven = true
-				m.handleAlive(c.kind, &a, now)
-				m.proven = false
-				if id, known := m.dir.find(a.Node); known {
+				m.handleAlive(origin{kind: c.kind, trust: proven}, &a, now)
+				if id, known := m.dir.find(a.Node); known && m.dir.at(id).addr() == c.addr {
 					m.dir.at(id).heard = now
 				}
 			}

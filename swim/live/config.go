@@ -148,8 +148,8 @@ type Config struct {
 	// StreamTimeout is how long a whole exchange over a stream may take.
 	StreamTimeout time.Duration
 
-	// FirstDoubt is Lifeguard's health score that the member begins with: it knows
-	// nothing of how it fares yet, and where many start together all of them fare
+	// FirstDoubt is Lifeguard's health score that the member takes on when it gets company; alone it has 0.
+	// It knows nothing of how it fares yet, and where many start together all of them fare
 	// badly. Each probe that is acked takes one off, as ever, so that 3 are gone
 	// after 9 protocol periods; until then it detects failures later. 0 is the
 	// paper's.

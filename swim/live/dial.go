@@ -8,7 +8,9 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"slices"
 	"syscall"
+	"time"
 
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/wire"
@@ -26,10 +28,7 @@ func (m *Member) exchangeWith(id swim.ID, updates []swim.Update) {
 	}
 	mustAck := false
 	if !m.node.Lookup(id).State.InGroup() {
-		if !m.trusts && p.heard == 0 {
-			return // its address may be made up
-		}
-		if m.serf.HasLeft(id) || m.cfg.Visitor && m.node.GroupSize() > 1 { // a visitor seeks only its own way back
+		if m.mayBeMadeUp(id) || !m.seeks(id) {
 			return
 		}
 		mustAck = p.vsn.UnderstandsStreamPing()
@@ -46,25 +45,43 @@ func (m *Member) exchangeWith(id swim.ID, updates []swim.Update) {
 		if mustAck && !m.isAt(ctx, to, name) {
 			return
 		}
-		if err := m.exchange(ctx, to, &own, false, func() {}); err != nil && m.closed.Err() == nil {
+		if err := m.exchange(ctx, to, &own, routine, func() {}); err != nil && m.closed.Err() == nil {
 			m.log.Warn("push/pull failed", "member", string(name), "addr", to.String(), "error", err)
 		}
 	})
 }
 
+// probeKind tells apart the probes that a member may have out at the same time.
+type probeKind uint8
+
+const (
+	regularProbe probeKind = iota
+	lastProbe              // of a suspect, with Witnesses
+	probeKinds
+)
+
+// kindOfProbe says which probe a ping over a stream belongs to. A last probe has just sent the same ping as a datagram;
+// a regular probe has first waited for the ack.
+func (m *Member) kindOfProbe(seq uint32, now time.Duration) probeKind {
+	if slices.ContainsFunc(m.flights[:], func(f flight) bool { return f.seq == seq && f.at == now }) {
+		return lastProbe
+	}
+	return regularProbe
+}
+
 // pingOverStream pings a target that did not answer in time where datagrams may not get through. It ends the
-// previous such ping, whose probe is over.
-func (m *Member) pingOverStream(id swim.ID, seq uint32) {
+// previous ping of this kind, whose probe is over.
+func (m *Member) pingOverStream(id swim.ID, seq uint32, kind probeKind) {
 	p := m.dir.at(id)
 	if p == nil || !p.vsn.UnderstandsStreamPing() || m.isEnd {
 		return
 	}
-	if m.endStreamPing != nil {
-		m.endStreamPing()
+	if m.endStreamPing[kind] != nil {
+		m.endStreamPing[kind]()
 	}
 	to := p.addr()
 	ping := (&wire.Ping{SeqNo: seq + m.seqBase, Node: p.name(), Source: m.advertise, SourceNode: m.name}).Append(nil)
-	m.endStreamPing = m.stream(func(ctx context.Context) {
+	m.endStreamPing[kind] = m.stream(func(ctx context.Context) {
 		in, err := m.ask(ctx, to, ping)
 		if err != nil || in.Type != wire.TypeAck || in.Ack.SeqNo != seq+m.seqBase {
 			return
@@ -168,8 +185,11 @@ func (m *Member) unanswered(ctx context.Context, err error) error {
 
 // exchange exchanges lists with whoever is at an address. Where the application has asked for it, their list is taken
 // at its word. The application's state is made only once the stream is open, which connected is told.
-func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, vouched bool, connected func()) error {
+func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why purpose, connected func()) error {
 	app := m.cfg.Application
+	if why == listsOnly {
+		app = nil
+	}
 	var theirs *wire.PushPull
 	var tooLarge error
 	err := m.connect(ctx, to, func(l *link) (err error) {
@@ -195,9 +215,14 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, vou
 	m.mu.Lock()
 	now := m.now()
 	m.allowance = 4 * maxAllowance // it was asked for
-	if err = m.merge(theirs, vouched, now); err == nil {
+	err = m.merge(theirs, why.origin(), now)
+	if err == nil {
+		m.mergeSerf(theirs, why, now)
 		m.listedBy(to, row, now)
 		m.noteState(to, theirs)
+		if why == joining {
+			m.noteContact(to, now)
+		}
 	}
 	m.settle(m.now())
 	m.mu.Unlock()

@@ -305,6 +305,9 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 	case Joined, Suspected, Cleared, Failed, Left, Ended:
 		m.changed(e.Member)
 	}
+	if x.Kind == Joined || x.Kind == Failed || x.Kind == Left {
+		m.trackCompany(x.Kind, e.Member, now)
+	}
 	m.tell(x, e, now)
 }
 

@@ -148,7 +148,7 @@ func (f *faults) take(m *Member, packet []byte, to netip.AddrPort, now time.Dura
 		return true
 	case f.Cut != nil || f.Network != nil:
 		set, kept := f.Faults, copied(packet)
-		if !m.outgoing.add(maxOutgoing, func() { f.route(m, set, kept, to) }) {
+		if !m.outgoing.calls.add(maxOutgoing, func() { f.route(m, set, kept, to) }) {
 			m.stats.lost++
 		}
 		return true

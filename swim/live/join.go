@@ -70,11 +70,11 @@ func (e *JoinError) Unwrap() []error {
 // If none answers, all are tried again, less and less often, until ctx is done or all fail for a reason that no waiting
 // repairs: other keys or none, another label, versions of another family, a state that is too large, another refusal,
 // or a port that nobody can have. What went wrong with each is then a [JoinError]. A member that has left cannot join
-// again.
+// again. If every address is the member's own, as for the first member of a shared seed list, Join returns 0 and no error.
 //
 // The member knows the group when Join returns, and not yet the group the member. Gossip
-// takes less than a second, but now and then misses somebody, who learns of the
-// member from the next push/pull (experiments/joining).
+// takes less than a second, but now and then misses somebody. So a member that is no visitor exchanges
+// lists with its contact once more, two protocol periods later.
 func (m *Member) Join(ctx context.Context, addresses ...string) (int, error) {
 	ctx, done := m.whileMember(ctx)
 	defer done()
@@ -87,7 +87,7 @@ func (m *Member) Join(ctx context.Context, addresses ...string) (int, error) {
 	}
 	const first, longest = 100 * time.Millisecond, 5 * time.Second
 	for wait := first; ; wait = min(2*wait, longest) {
-		errs, open := m.joinEach(ctx, addresses, joinGrace)
+		errs, open := m.joinEach(ctx, addresses, joining)
 		joined := 0
 		for i, err := range errs {
 			failed[i].Tries, failed[i].Err = failed[i].Tries+1, err
@@ -100,12 +100,15 @@ func (m *Member) Join(ctx context.Context, addresses ...string) (int, error) {
 			m.joinLater(open)
 			return joined, nil
 		}
+		if endedBy(ctx) == nil && all(errs, isOwnAddress) {
+			return 0, nil
+		}
 		if wait == first && endedBy(ctx) == nil {
 			for _, a := range failed {
 				m.log.Warn("join failed", "addr", a.Address, "error", a.Err)
 			}
 		}
-		if !slices.ContainsFunc(errs, func(err error) bool { return !isLasting(err) }) || !m.backOff(ctx, wait) {
+		if all(errs, isLasting) || !m.backOff(ctx, wait) {
 			break
 		}
 	}
@@ -132,12 +135,35 @@ func (m *Member) backOff(ctx context.Context, wait time.Duration) bool {
 	}
 }
 
-// isLasting says whether it takes another configuration, or address, to join.
+// hostError has an error for each address of a host.
+type hostError struct{ each []error }
+
+func (e *hostError) Error() string   { return errors.Join(e.each...).Error() }
+func (e *hostError) Unwrap() []error { return e.each }
+
+var errOwnAddress = errors.New("is this member itself")
+
+func all(errs []error, is func(error) bool) bool {
+	return !slices.ContainsFunc(errs, func(err error) bool { return !is(err) })
+}
+
+// isOwnAddress says whether a host has no address but this member's.
+func isOwnAddress(err error) bool {
+	if host, is := err.(*hostError); is {
+		return all(host.each, isOwnAddress)
+	}
+	return err == errOwnAddress
+}
+
+// isLasting says whether it takes another configuration, or address, to join. For a host that must hold of all addresses.
 func isLasting(err error) bool {
+	if host, is := err.(*hostError); is {
+		return all(host.each, isLasting)
+	}
 	var no refused
 	var port badPort
 	return errors.Is(err, wire.NotDecrypted) || errors.Is(err, wire.Incompatible) || isTooLarge(err) ||
-		errors.As(err, &no) && !isBusy(err) || errors.As(err, &port)
+		errors.As(err, &no) && !isBusy(err) || errors.As(err, &port) || err == errOwnAddress
 }
 
 // whileMember is a context that also ends when Leave or Shutdown begins.
@@ -186,7 +212,7 @@ func (m *Member) joinLater(addresses []string) {
 	m.work.Go(func() {
 		ctx, done := m.whileMember(context.Background())
 		defer done()
-		if errs, _ := m.joinEach(ctx, addresses, never); slices.Contains(errs, nil) {
+		if errs, _ := m.joinEach(ctx, addresses, lateJoin); slices.Contains(errs, nil) {
 			m.joined()
 		}
 	})
@@ -195,6 +221,7 @@ func (m *Member) joinLater(addresses []string) {
 // joinRound is one try of all addresses.
 type joinRound struct {
 	m        *Member
+	why      purpose
 	own      list
 	pace     *pace
 	answered func()
@@ -203,14 +230,19 @@ type joinRound struct {
 	open []string // addresses whose attempt was cut short
 }
 
-// joinEach tries each address once, and gives its error. Grace after the first answer it ends the attempts that
-// remain, and returns their addresses as open.
-func (m *Member) joinEach(ctx context.Context, addresses []string, grace time.Duration) (errs []error, open []string) {
+// joinEach tries each address once, and gives its error. While Join waits, it ends the attempts that remain
+// joinGrace after the first answer, and returns their addresses as open.
+func (m *Member) joinEach(ctx context.Context, addresses []string, why purpose) (errs []error, open []string) {
+	grace := never
+	if why == joining {
+		grace = joinGrace
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	cutOff := time.AfterFunc(never, cancel)
 	defer cutOff.Stop()
-	r := &joinRound{m: m, own: m.joiningList(), pace: newPace(m.cfg.Limits.Outbound), answered: sync.OnceFunc(func() { cutOff.Reset(grace) })}
+	r := &joinRound{m: m, why: why, own: m.joiningList(), pace: newPace(m.cfg.Limits.Outbound)}
+	r.answered = sync.OnceFunc(func() { cutOff.Reset(grace) })
 	errs = inParallel(addresses, func(address string) error { return r.joinHost(ctx, address) })
 	return errs, r.open
 }
@@ -251,22 +283,22 @@ func (r *joinRound) joinHost(ctx context.Context, address string) error {
 	}
 	errs := inParallel(addrs, func(to netip.AddrPort) error {
 		if to == r.m.advertise {
-			return errors.New("is this member itself")
+			return errOwnAddress
 		}
 		return r.attempt(ctx, to.String(), func(connected func()) error {
 			ctx, cancel := context.WithTimeout(ctx, r.m.cfg.StreamTimeout)
 			defer cancel()
-			err := r.m.exchange(ctx, to, &r.own, true, connected)
+			err := r.m.exchange(ctx, to, &r.own, r.why, connected)
 			if err == nil {
 				r.answered()
 			}
 			return err
 		})
 	})
-	if slices.Contains(errs, nil) {
+	if len(errs) == 0 || slices.Contains(errs, nil) {
 		return nil
 	}
-	return errors.Join(errs...)
+	return &hostError{errs}
 }
 
 // attempt takes one step towards an address in its turn, and notes the address as open if ctx cuts the step short.

@@ -85,12 +85,8 @@ func (l *link) Lend(bytes int, complete bool) error {
 	}
 	for began := m.now(); ; {
 		m.mu.Lock()
-		more := max(l.held+bytes, share) - max(l.held, share)
-		fits := more <= 0 || m.lent+more <= most
-		if fits {
-			m.lent += more
-			l.held += bytes
-		} else {
+		fits := l.take(bytes, most)
+		if !fits {
 			m.evict(patience)
 		}
 		ended := l.ended
@@ -105,6 +101,24 @@ func (l *link) Lend(bytes int, complete bool) error {
 			return net.ErrClosed
 		}
 	}
+}
+
+// take counts memory as the stream's if all streams then hold no more than most. The lock is held.
+func (l *link) take(bytes, most int) (fits bool) {
+	more := max(l.held+bytes, share) - max(l.held, share)
+	if more > 0 && l.m.lent+more > most {
+		return false
+	}
+	l.m.lent += more
+	l.held += bytes
+	return true
+}
+
+// lendAtOnce lends memory for an answer if it is free now, and would leave a request of the largest size its room.
+func (l *link) lendAtOnce(bytes int) bool {
+	l.m.mu.Lock()
+	defer l.m.mu.Unlock()
+	return l.take(bytes, l.m.cfg.Limits.StreamBytes)
 }
 
 // evict ends inbound streams for others that wait: all that are idle, or the one that holds most. Its place and

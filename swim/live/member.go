@@ -47,7 +47,7 @@ type Member struct {
 	closed   context.Context
 	close    context.CancelFunc
 	stopped  chan struct{} // closed when the core has stopped
-	outgoing callQueue     // datagrams for the user's transport, or for the functions of Faults
+	outgoing outbox        // datagrams for the user's transport, or for the functions of Faults
 
 	mu        sync.Mutex
 	unblocked sync.Cond // on mu: Block has ended
@@ -74,7 +74,7 @@ type Member struct {
 	links         map[*link]struct{}
 	serving       int                      // links that are inbound
 	sending       map[netip.AddrPort]turns // for an application's streams
-	endStreamPing context.CancelFunc
+	endStreamPing [probeKinds]context.CancelFunc
 	lent          int // bytes of memory to all links, beyond the share that each has
 	// siege is when a silent stream was last ended for its place, and how long the next may be silent.
 	siege struct{ last, patience time.Duration }
@@ -98,10 +98,11 @@ type Member struct {
 	claims    []claim // a ring
 	nextClaim int
 	trusts    bool // whoever can speak is a member
-	vouched   bool // whom the update being read is about is vouched for, by a list that was asked for
-	proven    bool // or has acked, at the address in the update
 	allowance int  // bytes that what is being read may have sent to who has not acked
 
+	translated map[swim.ID]netip.AddrPort // source addresses of members behind NAT; only with RefuseMerge
+
+	company  company
 	gossip   broadcasts
 	mailbox  mailbox
 	doubts   doubts
@@ -206,7 +207,6 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.cfg.Protocol.PingerClears = cfg.Protocol.PingerClears || cfg.Visitor // nobody refutes what a visitor keeps to itself
 	m.node = swim.NewNode(self, &m.cfg.Protocol, &swim.DenseTable{}, m.rng)
 	m.policy.Policy = lifeguard.New(m.cfg.Protocol, cfg.Lifeguard)
-	m.policy.AdjustHealth(cfg.FirstDoubt)
 	watch := swim.Policy{Name: "live", ProbeEnded: func(r swim.ProbeResult) { m.policy.last = r }}
 	if err := m.node.SetPolicy(m.policy.Policy.Policy, witness.New(m.cfg.Protocol, m.policy.Policy, cfg.Witnesses), watch); err != nil {
 		return nil, err
@@ -221,8 +221,11 @@ func (m *Member) begin() {
 	defer m.mu.Unlock()
 	m.logStart()
 	m.node.Restore(m.cfg.Incarnation)
-	// At any phase: members that are started together do not probe together.
-	m.node.Start(time.Duration(m.rng.Int64N(int64(m.cfg.Protocol.ProtocolPeriod))))
+	// The member begins in the middle of a period in which it had nobody to probe. So members that are started together
+	// do not probe together, and gossip does not wait for the first probe.
+	began := -time.Duration(m.rng.Int64N(int64(m.cfg.Protocol.ProtocolPeriod)))
+	m.node.Start(began)
+	m.node.Tick(began, &m.out)
 	m.node.BumpIncarnation(m.now(), &m.out)
 	m.timer, m.spare = time.AfterFunc(time.Hour, m.wake), time.AfterFunc(time.Hour, m.wake)
 	m.timer.Stop()
@@ -266,7 +269,7 @@ func (m *Member) settle(now time.Duration) {
 // is stopped is taken out: so it is stopped, and the spare one is set.
 func (m *Member) arm(now time.Duration) {
 	// What is overdue waits while a member that was late reads first.
-	due := max(min(m.node.Deadline(), m.gossip.deadline(), m.doubts.deadline(), m.faults.deadline()), m.drainUntil)
+	due := max(min(m.node.Deadline(), m.gossip.deadline(), m.doubts.deadline(), m.company.deadline(), m.faults.deadline()), m.drainUntil)
 	if due == m.armed || m.isEnd {
 		return
 	}
@@ -303,6 +306,7 @@ func (m *Member) wake() {
 	m.spreadBroadcasts(now)
 	m.askForPlace(now)
 	m.pingDoubted(now)
+	m.followUpJoins(now)
 	m.node.Tick(now, &m.out)
 	m.settle(now)
 	m.trim(now)
@@ -340,7 +344,9 @@ func (m *Member) late(now, by time.Duration) {
 	if by > m.cfg.Lateness.After {
 		drain = m.cfg.Lateness.Drain
 		m.stats.late++
-		m.policy.AdjustHealth(m.cfg.Lateness.Doubt)
+		if m.node.GroupSize() > 1 { // or no ack would lower the score again
+			m.policy.AdjustHealth(m.cfg.Lateness.Doubt)
+		}
 		m.publish(Event{Kind: Late, Member: m.cfg.Name, By: m.cfg.Name, Delay: by}, now)
 	}
 	m.drainUntil = now + drain

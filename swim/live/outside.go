@@ -57,15 +57,21 @@ func (q *callQueue) close() {
 	q.mu.Lock()
 	idle := q.idle
 	q.mu.Unlock()
-	if idle != nil {
-		t := time.NewTimer(flushWithin)
-		defer t.Stop()
-		select {
-		case <-idle:
-		case <-t.C:
-		}
-	}
+	waitAtMost(idle, flushWithin)
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.closed, q.waiting = true, nil
+}
+
+// waitAtMost waits until done is closed or the time is over. A nil channel is not waited for.
+func waitAtMost(done <-chan struct{}, limit time.Duration) {
+	if done == nil {
+		return
+	}
+	t := time.NewTimer(limit)
+	defer t.Stop()
+	select {
+	case <-done:
+	case <-t.C:
+	}
 }

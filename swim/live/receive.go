@@ -43,14 +43,12 @@ type query struct {
 func (m *Member) readPackets() {
 	defer m.work.Done()
 	reader := m.env.NewPacketReader()
-	// One byte more than is taken tells what was cut off.
-	size := m.cfg.Limits.Datagram
-	if m.cfg.Application == nil && !m.cfg.Visitor {
-		size = min(size, m.cfg.PacketBytes+wire.ChecksumBytes)
-	}
-	buf := make([]byte, size+1)
+	buf, fitsNext := m.firstBuffer()
 	var trouble error
 	for {
+		if fitsNext != nil && !fitsNext(buf) {
+			buf, fitsNext = make([]byte, m.cfg.Limits.Datagram+1), nil
+		}
 		n, from, err := m.transport.ReadPacket(buf)
 		if m.closed.Err() != nil {
 			return
@@ -71,6 +69,21 @@ func (m *Member) readPackets() {
 			buf = make([]byte, m.cfg.Limits.Datagram+1)
 		}
 	}
+}
+
+// firstBuffer is where datagrams are read until a longer one comes; one byte more than is taken tells what was cut off.
+// A member that must not lose that longer one asks fitsNext before each read, or has room for it from the start.
+func (m *Member) firstBuffer() (buf []byte, fitsNext func([]byte) bool) {
+	size := min(m.cfg.Limits.Datagram, m.cfg.PacketBytes+wire.ChecksumBytes)
+	if m.cfg.Application != nil || m.cfg.Visitor {
+		if s, isOurs := m.transport.(*sockets); isOurs {
+			fitsNext = s.peeker()
+		}
+		if fitsNext == nil {
+			size = m.cfg.Limits.Datagram
+		}
+	}
+	return make([]byte, size+1), fitsNext
 }
 
 // troubled logs an error of the transport when it begins, and not each time that it comes back.
@@ -123,6 +136,7 @@ func (m *Member) packet(reader *wire.PacketReader, b []byte, cut bool, from neti
 func (m *Member) message(t wire.Type, body []byte) {
 	in := &m.inbound
 	m.stats.heard[kindOf(t)]++
+	via := origin{kind: swim.Gossip, sender: in.from}
 	var err error
 	switch t {
 	case wire.TypePing:
@@ -146,7 +160,7 @@ func (m *Member) message(t wire.Type, body []byte) {
 	case wire.TypeSuspect:
 		if err = in.suspect.Decode(body); err == nil {
 			s := &in.suspect
-			m.accusation(swim.Gossip, s.Node, s.From, s.Incarnation, swim.Suspect, in.now)
+			m.accusation(via, s.Node, s.From, s.Incarnation, swim.Suspect, in.now)
 		}
 	case wire.TypeDead:
 		if err = in.dead.Decode(body); err == nil {
@@ -154,11 +168,11 @@ func (m *Member) message(t wire.Type, body []byte) {
 			if d.Left() {
 				state = swim.Left
 			}
-			m.accusation(swim.Gossip, d.Node, d.From, d.Incarnation, state, in.now)
+			m.accusation(via, d.Node, d.From, d.Incarnation, state, in.now)
 		}
 	case wire.TypeAlive:
 		if err = in.alive.Decode(body); err == nil {
-			m.handleAlive(swim.Gossip, &in.alive, in.now)
+			m.handleAlive(via, &in.alive, in.now)
 		}
 	case wire.TypeUser:
 		m.userMessage(body, in.now)
@@ -217,27 +231,14 @@ func (m *Member) pinged(q *query, now time.Duration) {
 		return
 	}
 	to := m.inbound.from
-	if q.source.IsValid() && unmap(q.source).Addr() == to.Addr() && q.source.Port() != 0 {
+	if ok {
+		to = m.dir.at(id).addr()
+	} else if q.source.IsValid() && unmap(q.source).Addr() == to.Addr() && q.source.Port() != 0 {
 		to = unmap(q.source) // another port of the same machine
 	}
 	m.writer.Reset()
 	m.writer.Add(m.body)
 	m.sealTo(to, swim.Ack, now)
-}
-
-// asker is the member that a question comes from: one on the list, and from its address.
-// Anybody can say a member's name. Whoever is too old to say its own is looked for by its
-// address, which takes time and is done so often in a second.
-func (m *Member) asker(q *query, now time.Duration) (swim.ID, bool) {
-	from := m.inbound.from
-	if len(q.asker) == 0 {
-		if !m.limits.relays.Take(now) {
-			return swim.Nobody, false
-		}
-		return m.dir.byAddr(from)
-	}
-	id, ok := m.dir.find(q.asker)
-	return id, ok && id != self && m.dir.at(id).addr() == from
 }
 
 // askedToPing pings one member for another. memberlist pings any address for

@@ -25,7 +25,7 @@ func (m *Member) send(s *swim.Send, now time.Duration) {
 	case msg.Kind == swim.PushPull:
 		m.exchangeWith(s.To, m.shown(msg.Updates, nil))
 	case msg.Kind == swim.Ping && msg.Stream:
-		m.pingOverStream(s.To, msg.Seq)
+		m.pingOverStream(s.To, msg.Seq, m.kindOfProbe(msg.Seq, now))
 	default:
 		m.sendDatagram(s, now)
 	}
@@ -87,9 +87,6 @@ func (m *Member) sealTo(to netip.AddrPort, kind swim.Kind, now time.Duration) {
 	m.write(packet, to)
 }
 
-// maxOutgoing is how many datagrams wait for the user's transport. More are lost, as in a socket's buffer.
-const maxOutgoing = 4096
-
 // write sends a datagram. Only our own sockets are called with the lock held.
 func (m *Member) write(packet []byte, to netip.AddrPort) {
 	if s, isOurs := m.transport.(*sockets); isOurs {
@@ -99,13 +96,14 @@ func (m *Member) write(packet []byte, to netip.AddrPort) {
 		return
 	}
 	kept := copied(packet)
-	queued := m.outgoing.add(maxOutgoing, func() {
-		if err := m.transport.WritePacket(kept, to); err != nil {
+	report := func(err error) {
+		if err != nil {
 			m.mu.Lock()
 			defer m.mu.Unlock()
 			m.notSent(to, err)
 		}
-	})
+	}
+	queued := m.outgoing.send(to, func() { report(m.transport.WritePacket(kept, to)) }, func() { report(errBacklog) })
 	if !queued {
 		m.notSent(to, errBacklog)
 	}
@@ -218,8 +216,12 @@ func (m *Member) takeList() list {
 
 // listOf is a list of members as a push/pull has it.
 func (m *Member) listOf(updates []swim.Update, join bool) list {
+	return m.listWith(updates, join, m.serf.State())
+}
+
+// listWith is listOf with the given state in place of Serf's.
+func (m *Member) listWith(updates []swim.Update, join bool, user []byte) list {
 	const room = 64 // for the header, which counts the rows
-	user := m.serf.State()
 	b, n := make([]byte, room, room+128*len(updates)+len(user)), 0
 	for _, u := range updates {
 		p := m.dir.at(u.Member)

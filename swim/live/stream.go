@@ -154,18 +154,26 @@ func (m *Member) answerStream(in *wire.Incoming) []byte {
 	return nil
 }
 
-// answerList takes in another's list and gives the answer; nil is none, since this member has left.
+// answerList takes in another's list and gives the answer; nil is none, since this member has left. The answer has
+// Serf's and the application's state from before the exchange, as memberlist's does. Its rows are from after it, so
+// that members that join at the same time learn of each other.
 func (m *Member) answerList(theirs *wire.PushPull, l *link) []byte {
 	now := m.enterStream()
 	m.allow(l.got)
-	err := m.merge(theirs, false, now)
+	m.noteGuest(theirs) // before one that was lost returns
+	err := m.merge(theirs, routine.origin(), now)
 	if errors.Is(err, errOtherGroup) { // the answer would have them join this one
 		m.mu.Unlock()
 		return refusalOf(err)
 	}
 	m.settle(m.now())
-	m.awaitJoining(theirs)
+	m.awaitJoining(theirs, now)
+	m.noteGuest(theirs) // a new one has a handle only now
 	own, relays := m.listFor(theirs, m.now()), m.sawState
+	if err == nil {
+		m.mergeSerf(theirs, routine, m.now())
+		m.settle(m.now())
+	}
 	m.mu.Unlock()
 	switch {
 	case err != nil || own.message == nil:
@@ -179,18 +187,16 @@ func (m *Member) answerList(theirs *wire.PushPull, l *link) []byte {
 
 // awaitJoining waits for the ack of whoever joins alone, without the lock: it is then on the lists of all
 // who join after it, and gossip need not tell them.
-func (m *Member) awaitJoining(p *wire.PushPull) {
+func (m *Member) awaitJoining(p *wire.PushPull, arrived time.Duration) {
 	if p.Nodes != 1 {
 		return
 	}
-	m.mu.Unlock()
-	defer m.mu.Lock()
+	since := arrived - m.cfg.Protocol.GossipInterval // a ping that recent is not sent again
 	for row := range p.Rows() {
-		for wait := time.Millisecond; wait < 100*time.Millisecond; wait *= 2 {
-			if x, _ := m.Lookup(string(row.Name)); x.State.InGroup() {
-				return
-			}
+		for wait := time.Millisecond; wait < 100*time.Millisecond && m.awaitsAck(unmap(row.Addr), since); wait *= 2 {
+			m.mu.Unlock()
 			time.Sleep(wait)
+			m.mu.Lock()
 		}
 	}
 }
@@ -221,8 +227,8 @@ const atATime = 1000
 
 // merge takes in another's list. Rows that no member here can be are passed over
 // one by one; memberlist refuses the list for one of them, and so one odd member
-// stops every exchange of a group. Where the list is vouched for, nobody on it need prove its address.
-func (m *Member) merge(p *wire.PushPull, vouched bool, now time.Duration) error {
+// stops every exchange of a group.
+func (m *Member) merge(p *wire.PushPull, via origin, now time.Duration) error {
 	if err := m.keepApart(p, now); err != nil {
 		return err
 	}
@@ -246,13 +252,11 @@ func (m *Member) merge(p *wire.PushPull, vouched bool, now time.Duration) error 
 		good++
 		switch row.State {
 		case wire.StateAlive:
-			m.vouched = vouched
-			m.handleAlive(swim.PushPullReply, &wire.Alive{Incarnation: row.Incarnation, Node: row.Name, Addr: row.Addr, Meta: row.Meta, Vsn: row.Vsn}, now)
-			m.vouched = false
+			m.handleAlive(via, &wire.Alive{Incarnation: row.Incarnation, Node: row.Name, Addr: row.Addr, Meta: row.Meta, Vsn: row.Vsn}, now)
 		case wire.StateSuspect, wire.StateDead:
-			m.accusation(swim.PushPullReply, row.Name, nil, row.Incarnation, swim.Suspect, now)
+			m.accusation(via, row.Name, nil, row.Incarnation, swim.Suspect, now)
 		case wire.StateLeft:
-			m.accusation(swim.PushPullReply, row.Name, row.Name, row.Incarnation, swim.Left, now)
+			m.accusation(via, row.Name, row.Name, row.Incarnation, swim.Left, now)
 		default:
 			m.refuse(guard.NotValid)
 		}
@@ -260,10 +264,16 @@ func (m *Member) merge(p *wire.PushPull, vouched bool, now time.Duration) error 
 	if good == 0 && odd != nil {
 		return odd
 	}
-	m.serf.Merge(p.UserState, vouched)
-	m.serf.Repair(p.UserState, now)
 	m.stats.exchanges++
 	return nil
+}
+
+// mergeSerf takes in Serf's part of a push/pull whose list was merged.
+func (m *Member) mergeSerf(p *wire.PushPull, why purpose, now time.Duration) {
+	if why != listsOnly {
+		m.serf.Merge(p.UserState, why == joining)
+		m.serf.Repair(p.UserState, now)
+	}
 }
 
 // otherVersions is an error that errors.Is takes for wire.Incompatible.

@@ -16,7 +16,8 @@ import (
 type Transport interface {
 	// ReadPacket waits for a datagram and puts as much of it into p as fits.
 	ReadPacket(p []byte) (n int, from netip.AddrPort, err error)
-	// WritePacket sends a datagram. It must not keep p. Calls come one at a time, and the next datagram waits.
+	// WritePacket sends a datagram. It must not keep p. Calls come one at a time, unless one blocks for 100 ms:
+	// calls for other addresses then go ahead. Those for one address always come one at a time, and in order.
 	WritePacket(p []byte, to netip.AddrPort) error
 	// Dial opens a stream.
 	Dial(ctx context.Context, to netip.AddrPort) (net.Conn, error)

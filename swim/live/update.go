@@ -22,24 +22,24 @@ func (m *Member) handle(kind swim.Kind, u swim.Update, now time.Duration) {
 // accusation takes in an update that a member is suspected, faulty, or has left. A
 // suspicion counts as one more only if its author is a member: otherwise two
 // made-up names would end it at its shortest time-out.
-func (m *Member) accusation(kind swim.Kind, node, from []byte, incarnation uint32, state swim.State, now time.Duration) {
+func (m *Member) accusation(via origin, node, from []byte, incarnation uint32, state swim.State, now time.Duration) {
 	id, ok := m.dir.find(node)
 	if !ok {
 		m.refuse(guard.UnknownMember)
 		return
 	}
-	by := m.source(kind, id)
+	by := m.source(via.kind, id)
 	if state != swim.Left {
 		by = swim.Nobody
 		if author, ok := m.dir.find(from); ok && m.node.Lookup(author).State.InGroup() {
 			by = author
 		}
 	}
-	m.handle(kind, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
+	m.handle(via.kind, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
 }
 
 // handleAlive takes in an update that a member is alive, and where, and with what metadata.
-func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
+func (m *Member) handleAlive(via origin, a *wire.Alive, now time.Duration) {
 	addr, vsn := unmap(a.Addr), wire.ParseVersions(a.Vsn)
 	switch {
 	case len(a.Node) == 0 || len(a.Node) > MaxName || len(a.Meta) > wire.MaxMeta,
@@ -52,16 +52,14 @@ func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
 		return
 	}
 	if id, known := m.dir.find(a.Node); known {
-		m.aliveAgain(kind, id, a, addr, vsn, now)
+		m.aliveAgain(via, id, a, addr, vsn, now)
 		return
 	}
-	if m.cfg.RefuseMerge && kind == swim.Gossip && !m.proven {
-		if _, member := m.dir.byAddr(m.inbound.from); !member {
-			m.refuse(guard.OtherGroup)
-			return
-		}
+	if m.cfg.RefuseMerge && via.sender.IsValid() && !m.isMemberSource(via.sender) {
+		m.refuse(guard.OtherGroup)
+		return
 	}
-	if !m.isProven(kind, a, addr, m.trusts, now) {
+	if !m.isProven(via, a, addr, m.trusts, now) {
 		return
 	}
 	if m.dir.full() {
@@ -74,31 +72,31 @@ func (m *Member) handleAlive(kind swim.Kind, a *wire.Alive, now time.Duration) {
 	}
 	id := m.dir.add(a.Node)
 	m.dir.at(id).is(a.Addr, vsn, a.Meta)
-	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(kind, id), State: swim.Alive}, now)
+	m.handle(via.kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}, now)
 }
 
 // aliveAgain takes in an update about a member that is on the list. Only a new incarnation
 // changes what is known of it; and its address only if it had gone.
-func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
+func (m *Member) aliveAgain(via origin, id swim.ID, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
 	e, p := m.node.Lookup(id), m.dir.at(id)
 	if id == self {
-		m.aliveSelf(kind, e, p, a, addr, vsn, now)
+		m.aliveSelf(via, e, p, a, addr, vsn, now)
 		return
 	}
-	pardoned := a.Incarnation <= e.Incarnation && m.mayBePardoned(kind, e, p, addr, now)
-	if a.Incarnation <= e.Incarnation && !pardoned {
-		return
-	}
-	if addr != p.addr() && !m.mayMove(e, p, now) {
+	if addr != p.addr() && !m.mayMove(e, p, now) { // in any incarnation: a second member of this name begins with 1
 		m.conflict(p, addr, now)
 		return
 	}
-	if !e.State.InGroup() && !m.isProven(kind, a, addr, m.trusts && !pardoned, now) {
+	pardoned := a.Incarnation <= e.Incarnation && m.mayBePardoned(via.kind, e, p, addr, now)
+	if a.Incarnation <= e.Incarnation && !pardoned {
+		return
+	}
+	if !e.State.InGroup() && !m.isProven(via, a, addr, m.trusts && !pardoned, now) {
 		return
 	}
 	if pardoned {
 		m.node.Reap(id)
-		kind = swim.PushPullReply // it may be hearsay, as a row of a list is
+		via.kind = swim.PushPullReply // it may be hearsay, as a row of a list is
 	}
 	changed := addr != p.addr() || vsn != p.vsn || string(a.Meta) != string(p.meta())
 	if addr != p.addr() {
@@ -110,7 +108,7 @@ func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr neti
 	}
 	p.is(announced, vsn, a.Meta)
 	p.told = false // it may have been started again
-	m.handle(kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(kind, id), State: swim.Alive}, now)
+	m.handle(via.kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}, now)
 	if changed && m.node.Lookup(id).State == e.State { // or the core has an event
 		m.changed(id)
 	}
@@ -122,27 +120,27 @@ func (m *Member) aliveAgain(kind swim.Kind, id swim.ID, a *wire.Alive, addr neti
 // aliveSelf takes in what others say of this member. What it has not said is of a
 // former life, and is refuted: the core does it for a newer incarnation, and here
 // the same incarnation with other metadata is.
-func (m *Member) aliveSelf(kind swim.Kind, e swim.Entry, p *peer, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
+func (m *Member) aliveSelf(via origin, e swim.Entry, p *peer, a *wire.Alive, addr netip.AddrPort, vsn wire.Versions, now time.Duration) {
 	switch {
-	case addr != p.addr() && !m.proven:
-		m.challenge(kind, a, addr, now) // it may be this member's own, of a former life
+	case addr != p.addr() && via.trust != proven:
+		m.challenge(via.kind, a, addr, now) // it may be this member's own, of a former life
 	case addr != p.addr():
 		m.standing.retell = 0
 		m.conflict(p, addr, now)
-	case m.vouched && a.Addr.Addr().Is4In6() && !p.long:
+	case via.trust == vouched && a.Addr.Addr().Is4In6() && !p.long:
 		// This member replaces an agent that the group still lists in the long form, and in no other.
 		p.long = true
-		m.handle(kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+		m.handle(via.kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
 		m.announceAgain(now)
 	case a.Incarnation == e.Incarnation && (vsn != p.vsn || string(a.Meta) != string(p.meta())):
 		m.announceAgain(now)
 	case a.Incarnation == e.Incarnation:
 		m.echoed(now)
-		if !m.vouched {
+		if via.trust != vouched {
 			m.isListed(self, now)
 		}
 	default:
-		m.handle(kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+		m.handle(via.kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
 	}
 }
 
@@ -188,6 +186,8 @@ func oneHost(a netip.Addr) bool {
 func (m *Member) forget(id swim.ID) {
 	m.unlisted(id)
 	m.dir.remove(id)
+	m.company.forget(id)
+	delete(m.translated, id)
 	m.serf.Forget(id)
 	if m.vivaldi != nil {
 		m.vivaldi.Forget(id)

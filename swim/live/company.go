@@ -1,0 +1,148 @@
+package live
+
+import (
+	"context"
+	"net/netip"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// What a member does when it gets company, and when it loses all of it.
+
+// company is a member's state for that.
+type company struct {
+	hasDoubted bool // FirstDoubt was applied, and the member has not been left alone since
+
+	followUp time.Duration  // when the next lists are due, for contact or guests; 0: none are
+	contact  netip.AddrPort // the address that answered the latest Join
+
+	// A visitor that has declared all members failed is stranded until one of the lost returns. The guests have joined
+	// through it meanwhile, and know nothing of the group. No member is in both.
+	stranded     bool
+	lost, guests []swim.ID
+}
+
+func (c *company) deadline() time.Duration {
+	if c.followUp == 0 {
+		return never
+	}
+	return c.followUp
+}
+
+// forget drops a handle that may be given to another member.
+func (c *company) forget(id swim.ID) {
+	isIt := func(other swim.ID) bool { return other == id }
+	c.lost, c.guests = slices.DeleteFunc(c.lost, isIt), slices.DeleteFunc(c.guests, isIt)
+}
+
+// trackCompany takes in that a member has joined, failed or left.
+func (m *Member) trackCompany(kind EventKind, id swim.ID, now time.Duration) {
+	c, alone := &m.company, m.node.GroupSize() == 1
+	switch {
+	case kind == Joined:
+		if !c.hasDoubted {
+			c.hasDoubted = true
+			m.policy.AdjustHealth(m.cfg.FirstDoubt)
+		}
+		if slices.Contains(c.lost, id) {
+			m.endSearch(now)
+		}
+	case kind == Left && alone: // no ack would ever lower the score
+		c.hasDoubted = false
+		m.policy.AdjustHealth(-m.policy.Health().Score())
+	}
+	if kind != Joined && alone && m.cfg.Visitor && !c.stranded {
+		m.beginSearch()
+	}
+}
+
+// beginSearch has a visitor that is alone seek the members that it has declared failed.
+func (m *Member) beginSearch() {
+	c := &m.company
+	m.node.Each(func(id swim.ID, e swim.Entry) {
+		if e.State == swim.Faulty && !m.serf.HasLeft(id) {
+			c.lost = append(c.lost, id)
+		}
+	})
+	c.stranded = len(c.lost) > 0
+}
+
+// endSearch takes in that a visitor is back in its group.
+func (m *Member) endSearch(now time.Duration) {
+	c := &m.company
+	c.stranded, c.lost = false, nil
+	if len(c.guests) > 0 {
+		c.followUp = now + m.followUpAfter()
+	}
+}
+
+// seeks says whether the member tries to reconnect to a failed one. A visitor seeks only its own way back.
+func (m *Member) seeks(id swim.ID) bool {
+	return !m.serf.HasLeft(id) && (!m.cfg.Visitor || m.node.GroupSize() == 1 || slices.Contains(m.company.lost, id))
+}
+
+// noteGuest takes in the list of a member that joins through a stranded visitor. If it is one of the lost, it was
+// started again, and its return does not show that the group is found.
+func (m *Member) noteGuest(theirs *wire.PushPull) {
+	c := &m.company
+	if !c.stranded || !theirs.Join {
+		return
+	}
+	if id := m.loneMember(theirs); id != swim.Nobody && id != self {
+		c.forget(id)
+		c.guests = append(c.guests, id)
+	}
+}
+
+// followUpAfter is the time in which members that start together have joined, and their gossip has ended.
+func (m *Member) followUpAfter() time.Duration { return 2 * m.cfg.Protocol.ProtocolPeriod }
+
+// noteContact takes in that the member at an address has answered a Join.
+func (m *Member) noteContact(at netip.AddrPort, now time.Duration) {
+	switch {
+	case m.cfg.Visitor:
+		m.endSearch(now)
+	case m.cfg.Protocol.PushPullInterval > 0:
+		m.company.contact, m.company.followUp = at, now+m.followUpAfter()
+	}
+}
+
+// followUpJoins completes joins by one more exchange of lists. Gossip misses some of many members that join at once,
+// and their contact knows them all. A visitor gives its guests the list that it could not give when they joined.
+func (m *Member) followUpJoins(now time.Duration) {
+	c := &m.company
+	if now < c.deadline() {
+		return
+	}
+	c.followUp = 0
+	if m.isLeaving || m.hasEnded() || c.stranded {
+		return
+	}
+	partners := c.guests
+	if id, known := m.dir.byAddr(c.contact); known {
+		partners = append(partners, id)
+	}
+	c.guests = nil
+	partners = slices.DeleteFunc(partners, func(id swim.ID) bool { return id == self || !m.node.Lookup(id).State.InGroup() })
+	own := m.listWith(m.aliveRows(), false, nil)
+	for _, id := range partners[:min(len(partners), m.cfg.Limits.Outbound)] { // guests pass the list on to each other
+		to := m.dir.at(id).addr()
+		m.stream(func(ctx context.Context) {
+			_ = m.exchange(ctx, to, &own, listsOnly, func() {}) // the regular push/pulls remain, and log their failures
+		})
+	}
+}
+
+// aliveRows are this member and those that it does not suspect.
+func (m *Member) aliveRows() []swim.Update {
+	rows := []swim.Update{{Member: self, Incarnation: m.node.Incarnation(), State: swim.Alive}}
+	m.node.Each(func(id swim.ID, e swim.Entry) {
+		if e.State == swim.Alive {
+			rows = append(rows, swim.Update{Member: id, Incarnation: e.Incarnation, State: swim.Alive})
+		}
+	})
+	return rows
+}

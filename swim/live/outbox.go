@@ -1,0 +1,107 @@
+package live
+
+import (
+	"net/netip"
+	"sync"
+	"time"
+)
+
+// outbox hands datagrams to the user's transport without the member's lock. The writes come one at a time and in
+// order until one of them blocks, as a transport does that dials a dead host. While a write is blocked, each address has
+// a queue of its own, so that the datagrams for other addresses go ahead.
+type outbox struct {
+	calls callQueue // in the order of sending
+
+	mu     sync.Mutex
+	queues map[netip.AddrPort][]func() // the first write of each is under way; none is empty
+	queued int                         // in all queues
+	idle   chan struct{}               // closed when the last queue ends; nil if there is none
+	closed bool
+}
+
+const (
+	// blockedAfter is how long a write may take before others pass it.
+	blockedAfter = 100 * time.Millisecond
+	// maxOutgoing is how many datagrams wait for the user's transport. More are lost, as in a socket's buffer.
+	maxOutgoing = 4096
+	// maxPerAddress is how many wait for one address while a write is blocked, and maxAddresses for how many addresses.
+	maxPerAddress, maxAddresses = 256, 1024
+)
+
+// send queues a write to an address, and says whether there was room. If the address turns out to have none, lost is
+// called instead, without the member's lock.
+func (o *outbox) send(to netip.AddrPort, write, lost func()) bool {
+	return o.calls.add(maxOutgoing, func() {
+		done, queued := o.enqueue(to, write)
+		if !queued {
+			lost()
+		}
+		waitAtMost(done, blockedAfter)
+	})
+}
+
+// enqueue adds a write to the queue of its address. If no other write is under way, done tells when this one ends.
+func (o *outbox) enqueue(to netip.AddrPort, write func()) (done <-chan struct{}, queued bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	queue := o.queues[to]
+	if o.closed || !o.hasRoom(len(queue)) {
+		return nil, false
+	}
+	if o.idle == nil {
+		o.queues, o.idle = map[netip.AddrPort][]func(){}, make(chan struct{})
+		done = o.idle
+	}
+	o.queues[to] = append(queue, write)
+	o.queued++
+	if len(queue) == 0 {
+		go o.drain(to, write)
+	}
+	return done, true
+}
+
+// hasRoom says whether a queue of this length may grow. Full queues of dead hosts keep no other address from its turn.
+func (o *outbox) hasRoom(length int) bool {
+	if length == 0 {
+		return len(o.queues) < maxAddresses
+	}
+	return length < maxPerAddress && o.queued < maxOutgoing
+}
+
+func (o *outbox) drain(to netip.AddrPort, first func()) {
+	for write := first; write != nil; write = o.finishWrite(to) {
+		write()
+	}
+}
+
+// finishWrite takes the first write off a queue and returns the next; nil ends the queue.
+func (o *outbox) finishWrite(to netip.AddrPort) func() {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	queue := o.queues[to]
+	queue[0], queue = nil, queue[1:]
+	o.queued--
+	if len(queue) > 0 && !o.closed {
+		o.queues[to] = queue
+		return queue[0]
+	}
+	delete(o.queues, to)
+	if len(o.queues) == 0 {
+		close(o.idle)
+		o.queues, o.idle = nil, nil
+	}
+	return nil
+}
+
+// close lets the queued writes finish. It drops those that have not begun after flushWithin, and all later ones.
+func (o *outbox) close() {
+	began := time.Now()
+	o.calls.close()
+	o.mu.Lock()
+	idle := o.idle
+	o.mu.Unlock()
+	waitAtMost(idle, flushWithin-time.Since(began))
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.closed = true
+}
