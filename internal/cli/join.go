@@ -39,7 +39,8 @@ type joining struct {
 func (j *joining) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&j.family, "family", "serf", "whose group it is: serf, consul or plain (memberlist alone, as Alertmanager)")
 	cmd.Flags().StringVar(&j.preset, "preset", "", "the group's timeouts: lan, wan or local, as Serf's profiles; nomad is wan (default: lan; wan among servers of Nomad or Consul's WAN)")
-	cmd.Flags().BoolVar(&j.fullMember, "full-member", false, "spread own suspicions and verdicts, reconnect to failed members and pass on events, as an agent does; give the right --preset")
+	cmd.Flags().BoolVar(&j.fullMember, "full-member", false, "spread own suspicions and verdicts, reconnect to failed members and pass on events, as an agent does; "+
+		"agents that all restart meanwhile may run old events again; give the right --preset")
 	cmd.Flags().BoolVar(&j.passEvents, "pass-events", false, "pass on Serf's user events; agents that all restart meanwhile may run old events again")
 	cmd.Flags().StringVar(&j.name, "name", "", "own name, which nobody else in the group may have (default: repro-HOST-PORT)")
 	cmd.Flags().StringVar(&j.bind, "bind", "", `own address, "ip:port" (default: that from which the other is reached, and any port)`)
@@ -142,7 +143,12 @@ func (j *joining) begin(ctx context.Context, problems io.Writer, address string)
 	defer joining.Close()
 	within, cancel := context.WithTimeout(ctx, joinWithin)
 	defer cancel()
-	if _, err := m.Join(within, address); err != nil {
+	joined, err := m.Join(within, address)
+	if err == nil && joined == 0 {
+		_ = m.Shutdown()
+		return nil, nil, failure{fmt.Errorf("%s is this command's own address; want that of a member of the group, or another --bind", address)}
+	}
+	if err != nil {
 		_ = m.Shutdown()
 		if ctx.Err() != nil {
 			return nil, nil, ctx.Err()
@@ -222,11 +228,17 @@ func (j *joining) hint(err error) string {
 	return fmt.Sprintf("\nIs this the address of its gossip, whose port is usually %d? Has the group a --label?", live.DefaultPort)
 }
 
+const replaysEvents = "note: this member passes on user events; if all agents restart without snapshots, they run the recent ones again\n"
+
 // join is a member for as long as do takes, whose context ends with --for, and then says
 // goodbye, however the command was ended.
 func (j *joining) join(cmd *cobra.Command, address string, do func(context.Context, *live.Member, *live.Subscription) error) error {
-	if family, _ := live.ParseFamily(j.family); family == live.Plain {
+	family, _ := live.ParseFamily(j.family)
+	if family == live.Plain {
 		fmt.Fprint(cmd.ErrOrStderr(), countsAsInstance)
+	}
+	if family != live.Plain && (j.fullMember || j.passEvents) {
+		fmt.Fprint(cmd.ErrOrStderr(), replaysEvents)
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "joining by way of %s, within %v\n", address, joinWithin)
 	m, events, err := j.begin(cmd.Context(), cmd.ErrOrStderr(), address)

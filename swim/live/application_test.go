@@ -173,6 +173,28 @@ func TestAnApplicationGetsTheFirstLongDatagramToo(t *testing.T) {
 	})
 }
 
+// At real sockets the member has a short buffer, and looks at each datagram before it reads it.
+func TestAnApplicationAtASocketGetsDatagramsOfEveryLength(t *testing.T) {
+	t.Parallel()
+	for _, size := range []int{1403, 1404, 1405, 1406, 9000} { // around the short buffer, and within every system's limit
+		apps, cfg := recorders{}, live.LAN("m0")
+		cfg.Bind = "127.0.0.1:0"
+		apps.edit(&cfg)
+		m, err := live.Start(cfg)
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = m.Shutdown() })
+		want, sender := map[string]int{}, stranger(t)
+		for _, message := range [][]byte{[]byte("before"), bytes.Repeat([]byte{7}, size), []byte("after")} {
+			_, err := sender.WriteToUDPAddrPort(wire.AppendUser(nil, message), m.Addr())
+			require.NoError(t, err)
+			want[string(message)] = 1
+		}
+		require.Eventually(t, func() bool { got, _ := apps["m0"].got(); return got["after"] > 0 }, repaired, time.Millisecond)
+		got, _ := apps["m0"].got()
+		assert.Equal(t, want, got, "%d bytes", size)
+	}
+}
+
 // m0 is an instance of the application, m1 only a visitor, and m2 an instance that joins through the visitor.
 func TestAMemberWithoutTheApplicationRelaysItsState(t *testing.T) {
 	apps := recorders{}

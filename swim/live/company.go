@@ -17,10 +17,10 @@ type company struct {
 	hasDoubted bool // FirstDoubt was applied, and the member has not been left alone since
 
 	followUp time.Duration  // when the next lists are due, for contact or guests; 0: none are
-	contact  netip.AddrPort // the address that answered the latest Join
+	contact  netip.AddrPort // the address that answered the latest Join; not valid once it was followed up
 
-	// A visitor that has declared all members failed is stranded until one of the lost returns. The guests have joined
-	// through it meanwhile, and know nothing of the group. No member is in both.
+	// guests have joined through a visitor since any other member last acked, and may know nothing of the group. When
+	// only guests are left, the visitor is stranded until one of the lost returns. No member is in both.
 	stranded     bool
 	lost, guests []swim.ID
 }
@@ -40,7 +40,7 @@ func (c *company) forget(id swim.ID) {
 
 // trackCompany takes in that a member has joined, failed or left.
 func (m *Member) trackCompany(kind EventKind, id swim.ID, now time.Duration) {
-	c, alone := &m.company, m.node.GroupSize() == 1
+	c := &m.company
 	switch {
 	case kind == Joined:
 		if !c.hasDoubted {
@@ -49,19 +49,25 @@ func (m *Member) trackCompany(kind EventKind, id swim.ID, now time.Duration) {
 		}
 		if slices.Contains(c.lost, id) {
 			m.endSearch(now)
+		} else if c.stranded && !slices.Contains(c.guests, id) {
+			c.guests = append(c.guests, id)
 		}
-	case kind == Left && alone: // no ack would ever lower the score
+	case kind == Left && m.node.GroupSize() == 1: // no ack would ever lower the score
 		c.hasDoubted = false
 		m.policy.AdjustHealth(-m.policy.Health().Score())
 	}
-	if kind != Joined && alone && m.cfg.Visitor && !c.stranded {
-		m.beginSearch()
+	if kind != Joined && m.cfg.Visitor && !c.stranded {
+		m.searchIfStranded()
 	}
 }
 
-// beginSearch has a visitor that is alone seek the members that it has declared failed.
-func (m *Member) beginSearch() {
+// searchIfStranded has a visitor with no company but guests seek the members that it has declared failed.
+func (m *Member) searchIfStranded() {
 	c := &m.company
+	c.guests = slices.DeleteFunc(c.guests, func(id swim.ID) bool { return !m.node.Lookup(id).State.InGroup() })
+	if m.node.GroupSize() > 1+len(c.guests) {
+		return
+	}
 	m.node.Each(func(id swim.ID, e swim.Entry) {
 		if e.State == swim.Faulty && !m.serf.HasLeft(id) {
 			c.lost = append(c.lost, id)
@@ -73,9 +79,16 @@ func (m *Member) beginSearch() {
 // endSearch takes in that a visitor is back in its group.
 func (m *Member) endSearch(now time.Duration) {
 	c := &m.company
-	c.stranded, c.lost = false, nil
-	if len(c.guests) > 0 {
+	if c.stranded {
+		c.stranded, c.lost = false, nil
 		c.followUp = now + m.followUpAfter()
+	}
+}
+
+// noteAck takes in a member's ack. One from the group shows that a visitor's guests got a list of live members.
+func (c *company) noteAck(by swim.ID) {
+	if !c.stranded && c.followUp == 0 && !slices.Contains(c.guests, by) {
+		c.guests = nil
 	}
 }
 
@@ -84,11 +97,11 @@ func (m *Member) seeks(id swim.ID) bool {
 	return !m.serf.HasLeft(id) && (!m.cfg.Visitor || m.node.GroupSize() == 1 || slices.Contains(m.company.lost, id))
 }
 
-// noteGuest takes in the list of a member that joins through a stranded visitor. If it is one of the lost, it was
+// noteGuest takes in the list of a member that joins through a visitor. If it is one of the lost, it was
 // started again, and its return does not show that the group is found.
 func (m *Member) noteGuest(theirs *wire.PushPull) {
 	c := &m.company
-	if !c.stranded || !theirs.Join {
+	if !m.cfg.Visitor || !theirs.Join {
 		return
 	}
 	if id := m.loneMember(theirs); id != swim.Nobody && id != self {
@@ -121,19 +134,32 @@ func (m *Member) followUpJoins(now time.Duration) {
 	if m.isLeaving || m.hasEnded() || c.stranded {
 		return
 	}
-	partners := c.guests
-	if id, known := m.dir.byAddr(c.contact); known {
-		partners = append(partners, id)
+	partners := m.takePartners()
+	if len(partners) == 0 {
+		return
 	}
-	c.guests = nil
-	partners = slices.DeleteFunc(partners, func(id swim.ID) bool { return id == self || !m.node.Lookup(id).State.InGroup() })
 	own := m.listWith(m.aliveRows(), false, nil)
-	for _, id := range partners[:min(len(partners), m.cfg.Limits.Outbound)] { // guests pass the list on to each other
-		to := m.dir.at(id).addr()
+	for _, to := range partners {
 		m.stream(func(ctx context.Context) {
 			_ = m.exchange(ctx, to, &own, listsOnly, func() {}) // the regular push/pulls remain, and log their failures
 		})
 	}
+}
+
+// takePartners are the addresses to follow up with. A contact may be listed at another address than Join was given.
+func (m *Member) takePartners() (partners []netip.AddrPort) {
+	c := &m.company
+	id, known := m.dir.byAddr(c.contact)
+	if c.contact.IsValid() && (!known || m.node.Lookup(id).State.InGroup()) {
+		partners = append(partners, c.contact)
+	}
+	for _, id := range c.guests {
+		if m.node.Lookup(id).State.InGroup() && len(partners) < m.cfg.Limits.Outbound { // guests pass the list on
+			partners = append(partners, m.dir.at(id).addr())
+		}
+	}
+	c.contact, c.guests = netip.AddrPort{}, nil
+	return partners
 }
 
 // aliveRows are this member and those that it does not suspect.

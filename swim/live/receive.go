@@ -269,6 +269,7 @@ func (m *Member) acked(q *query, now time.Duration) {
 	if f != nil {
 		if p := m.dir.at(f.target); p != nil {
 			p.heard = now
+			m.company.noteAck(f.target)
 			if len(q.payload) > 0 {
 				p.rtt = now - f.at
 				m.measured(f.target, p, q.payload)

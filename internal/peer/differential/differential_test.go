@@ -16,6 +16,7 @@ var (
 	gentle    = flag.Uint64("gentle", 40, "how many gentle histories must do no harm")
 	first     = flag.Uint64("first", 1, "the seed of the first of them")
 	seed      = flag.Uint64("seed", 0, "the history that TestOneHistory shows")
+	nat       = flag.Bool("nat", false, "play the random histories behind source NAT")
 	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours, witness, visitor or nobody")
 )
 
@@ -57,6 +58,10 @@ var knownCases = map[string]history{
 	"restart of all after an event": {long: make([]bool, 3), steps: []step{
 		{does: sendsEvents, events: 1, then: 10 * second}, {does: allRestart},
 	}},
+	"join through a guest that has lost the group": {long: make([]bool, 3), steps: []step{
+		{agent: 0, does: crashes}, {agent: 1, does: crashes}, {agent: 2, does: crashes, then: 2 * time.Minute},
+		{agent: 0, does: returns}, {agent: 1, does: returns}, {agent: 3, does: returns, withGuest: true, then: 3 * time.Minute},
+	}},
 	"force-leave with prune": {long: make([]bool, 2), steps: []step{
 		{agent: 1, does: crashes, then: 40 * second}, {agent: 1, does: isPruned, then: 45 * second}, {agent: 1, does: startsAlone, then: 5 * time.Minute},
 	}},
@@ -85,14 +90,25 @@ func TestALeaveIsSeldomTakenForAFailure(t *testing.T) {
 	}
 }
 
+func TestAgentsBehindNATGetHelp(t *testing.T) {
+	for _, keyed := range []bool{false, true} {
+		h := history{nat: true, keyed: keyed, long: make([]bool, 3), steps: []step{{agent: 2, does: crashes}}}
+		for _, g := range []guest{fullMember, visitor} {
+			assert.Zero(t, play(t, h, g).unhelped, "keys %v, guest %s", keyed, g)
+		}
+	}
+}
+
 func TestGentleHistoriesDoNoHarm(t *testing.T) {
 	n := *gentle
 	if testing.Short() {
 		n = 4
 	}
 	for i := range n {
+		h := historyOf(2*i + 1)
+		h.nat = h.nat || i%4 >= 2
 		for _, g := range []guest{[]guest{fullMember, witnessing}[i%2], visitor} {
-			t.Run(fmt.Sprintf("seed %d/%s", 2*i+1, g), func(t *testing.T) { requireHarmless(t, historyOf(2*i+1), g) })
+			t.Run(fmt.Sprintf("seed %d/%s", 2*i+1, g), func(t *testing.T) { requireHarmless(t, h, g) })
 		}
 	}
 }

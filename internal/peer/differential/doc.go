@@ -9,6 +9,7 @@
 //
 //	go test ./differential                                        # what must always hold
 //	go test ./differential -v -run Rates -histories 2000          # the rates of harm, by guest
+//	go test ./differential -v -run Rates -histories 2000 -nat     # the same behind source NAT
 //	go test ./differential -v -run Planted -planted               # five known faults are found
 //	go test ./differential -v -run History -seed 17 -guest ours   # one history, with the agents' logs
 //

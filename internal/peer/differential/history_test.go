@@ -10,6 +10,7 @@ import (
 // history is what happens to a group, whoever its guest is.
 type history struct {
 	plain, wan, keyed, compress bool
+	nat                         bool // all datagrams come from another address than their sender advertises
 	// visitorKnowsProfile says that a visitor of a WAN group was told so.
 	visitorKnowsProfile bool
 	long                []bool // for each agent of the beginning: its address has 16 bytes
@@ -61,7 +62,8 @@ func (h history) String() string {
 	for _, s := range h.steps {
 		steps = append(steps, s.String())
 	}
-	return fmt.Sprintf("plain %v, WAN %v, keys %v, long addresses %v: %s", h.plain, h.wan, h.keyed, h.long, strings.Join(steps, "; "))
+	return fmt.Sprintf("plain %v, WAN %v, keys %v, NAT %v, long addresses %v: %s",
+		h.plain, h.wan, h.keyed, h.nat, h.long, strings.Join(steps, "; "))
 }
 
 const second = time.Second
@@ -80,6 +82,7 @@ type author struct {
 func historyOf(seed uint64) history {
 	a := author{Rand: rand.New(rand.NewPCG(seed, 29)), gentle: seed%2 == 1}
 	a.plain, a.wan, a.keyed, a.compress = a.IntN(4) == 0, a.IntN(3) == 0, a.IntN(4) == 0, a.IntN(8) == 0
+	a.nat = *nat
 	a.visitorKnowsProfile = a.IntN(3) == 0
 	for range 1 + a.IntN(6) {
 		a.long, a.running = append(a.long, a.IntN(2) == 0), append(a.running, a.agents)

@@ -18,6 +18,7 @@ import (
 type network struct {
 	live.Network
 	sent atomic.Int64 // bytes of datagrams
+	nat  bool         // source addresses are translated, and what is sent to a translated address is passed back
 
 	mu     sync.Mutex
 	cutOff map[netip.AddrPort]bool // the other side of a cut
@@ -68,7 +69,25 @@ func (n *network) listen(at netip.AddrPort) host {
 	return host{n.Listen(), n}
 }
 
+// translate maps the network's 10.0.x.y to a gateway's 10.1.x.y, and back.
+func translate(a netip.AddrPort) netip.AddrPort {
+	ip := a.Addr().As4()
+	ip[1] ^= 1
+	return netip.AddrPortFrom(netip.AddrFrom4(ip), a.Port())
+}
+
+func (h host) ReadPacket(p []byte) (int, netip.AddrPort, error) {
+	n, from, err := h.Transport.ReadPacket(p)
+	if err == nil && h.net.nat {
+		from = translate(from)
+	}
+	return n, from, err
+}
+
 func (h host) WritePacket(p []byte, to netip.AddrPort) error {
+	if h.net.nat && to.Addr().As4()[1] == 1 {
+		to = translate(to)
+	}
 	h.net.sent.Add(int64(len(p)))
 	switch wait, open := h.net.way(h.Addr(), to); {
 	case !open:

@@ -31,7 +31,7 @@ var faults = map[string][]edit{
 	"shortens addresses":               {{"directory.go", "if p.long {", "if false {"}},
 	"visitor spreads its LAN verdicts": {{"visitor.go", "return !m.cfg.Visitor ||", "return true ||"}},
 	"visitor passes on events":         {{"serf.go", "c.Visitor && !c.VisitorPassesEvents", "false"}},
-	"ignores force-leave":              {{"stream.go", "if m.serf.HasLeft(id) ||", "if false ||"}},
+	"ignores force-leave":              {{"company.go", "return !m.serf.HasLeft(id) &&", "return true &&"}},
 }
 
 // The random histories alone must find each fault, without the known cases.

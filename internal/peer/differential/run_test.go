@@ -46,7 +46,8 @@ var harmNames = [numHarms]string{"false verdicts", "conflicts", "lost events", "
 type outcome struct {
 	harms       [numHarms]int
 	story       []string
-	guestFailed bool // an agent of Serf has reported the guest as failed
+	guestFailed bool   // an agent of Serf has reported the guest as failed
+	unhelped    uint64 // requests for help, and updates, that a guest of ours has refused as a stranger's
 }
 
 func (o outcome) isHarmless() bool { return o.harms == [numHarms]int{} }
@@ -96,6 +97,7 @@ func play(t *testing.T, h history, g guest) (o outcome) {
 		if h.wan {
 			r.net, settle, quiet = newNetwork(20*time.Millisecond), 200*second, 15*second
 		}
+		r.net.nat = h.nat
 		defer r.end()
 		for i, long := range h.long {
 			r.do(step{agent: i, does: returns, long: long, then: 700 * time.Millisecond})
@@ -318,6 +320,9 @@ func (r *run) judge() (o outcome) {
 	if r.visiting != nil {
 		r.note("the guest lists %v", r.visiting.view())
 	}
-	r.change(func() { o = outcome{r.harms, slices.Clone(r.story), r.guestFailed} })
+	r.change(func() { o = outcome{r.harms, slices.Clone(r.story), r.guestFailed, 0} })
+	if m, isOurs := r.visiting.(ours); isOurs {
+		o.unhelped = m.Status().Refused["unknown_member"]
+	}
 	return o
 }

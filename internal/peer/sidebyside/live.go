@@ -16,6 +16,9 @@ func startLive(i int, s settings) (member, error) {
 	if s.doubt >= 0 {
 		c.FirstDoubt = s.doubt
 	}
+	if s.application {
+		c.Application = application{}
+	}
 	m, err := live.Start(c)
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@
 //
 //	go run ./sidebyside                    # 64 and 128 members
 //	go run ./sidebyside -members 512 -quiet 0s -patience 6m   # all joining at once, and no more
+//	go run ./sidebyside -application       # each member has an application
 //
 // Each group is a process of its own with all its members, so that nothing of the
 // one falls on the other. Both have memberlist's LAN profile, without compression;
@@ -55,6 +56,7 @@ type settings struct {
 	doubt           int
 	profiles        string
 	alone           bool
+	application     bool
 	contact         string // a member in another process, of a group of size
 	size            int
 }
@@ -68,6 +70,7 @@ func main() {
 	flag.IntVar(&s.doubt, "doubt", -1, "first doubt of our members; below 0 for the default")
 	flag.StringVar(&s.profiles, "profiles", "", "directory for profiles of each quiet group: of its CPU, and of its heap")
 	flag.BoolVar(&s.alone, "alone", false, "measure one member in a process of its own, and the others in another")
+	flag.BoolVar(&s.application, "application", false, "give each member an application with a small state: an Application, or a Delegate")
 	flag.StringVar(&s.contact, "contact", "", "for the program itself: whom a member in a process of its own joins")
 	flag.IntVar(&s.size, "size", 0, "for the program itself: how many it is then one of")
 	child := flag.String("child", "", "for the program itself: the implementation to run, and print its figures as JSON")
@@ -202,7 +205,7 @@ func measureOne(name, size string, s settings) error {
 	if s.alone && f.Known == all {
 		f, err = runChild(name, []string{
 			"-child", name, "-members", "1", "-contact", contact, "-size", strconv.Itoa(s.size),
-			"-quiet", s.quiet.String(), "-profiles", s.profiles, "-doubt", strconv.Itoa(s.doubt),
+			"-quiet", s.quiet.String(), "-profiles", s.profiles, "-doubt", strconv.Itoa(s.doubt), "-application=" + strconv.FormatBool(s.application),
 		})
 		if err != nil {
 			return err

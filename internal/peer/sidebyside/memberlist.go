@@ -19,7 +19,7 @@ type theirs struct {
 	removals       atomic.Uint64
 }
 
-func startMemberlist(i int, _ settings) (member, error) {
+func startMemberlist(i int, s settings) (member, error) {
 	quietly := log.New(io.Discard, "", 0)
 	sockets, err := memberlist.NewNetTransport(&memberlist.NetTransportConfig{BindAddrs: []string{"127.0.0.1"}, Logger: quietly})
 	if err != nil {
@@ -31,6 +31,9 @@ func startMemberlist(i int, _ settings) (member, error) {
 	c.BindAddr, c.BindPort = "127.0.0.1", sockets.GetAutoBindPort()
 	c.AdvertiseAddr, c.AdvertisePort = c.BindAddr, c.BindPort
 	c.EnableCompression = false
+	if s.application {
+		c.Delegate = application{}
+	}
 	m.list, err = memberlist.Create(c)
 	return m, err
 }
