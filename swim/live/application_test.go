@@ -183,14 +183,19 @@ func TestAnApplicationAtASocketGetsDatagramsOfEveryLength(t *testing.T) {
 		m, err := live.Start(cfg)
 		require.NoError(t, err)
 		t.Cleanup(func() { _ = m.Shutdown() })
-		want, sender := map[string]int{}, stranger(t)
-		for _, message := range [][]byte{[]byte("before"), bytes.Repeat([]byte{7}, size), []byte("after")} {
-			_, err := sender.WriteToUDPAddrPort(wire.AppendUser(nil, message), m.Addr())
+		want, sender := map[int]int{1: 1, size: 1, 2: 1}, stranger(t)
+		for _, length := range []int{1, size, 2} {
+			_, err := sender.WriteToUDPAddrPort(wire.AppendUser(nil, make([]byte, length)), m.Addr())
 			require.NoError(t, err)
-			want[string(message)] = 1
 		}
-		require.Eventually(t, func() bool { got, _ := apps["m0"].got(); return got["after"] > 0 }, repaired, time.Millisecond)
-		got, _ := apps["m0"].got()
+		got := map[int]int{} // messages by their length
+		require.Eventually(t, func() bool {
+			messages, _ := apps["m0"].got()
+			for message, n := range messages {
+				got[len(message)] += n
+			}
+			return got[2] > 0
+		}, repaired, time.Millisecond)
 		assert.Equal(t, want, got, "%d bytes", size)
 	}
 }
