@@ -46,7 +46,7 @@
 //	Leave, Shutdown                       Member.Leave, Member.Shutdown
 //	Members                               Member.Members, where State.InGroup: it has the failed and left, too
 //	LocalNode, NumMembers                 Member.Lookup(Member.Name()), Member.GroupSize
-//	GetHealthScore                        Member.Status().Health
+//	GetHealthScore                        Member.Status().Health: Config.FirstDoubt once the member has company, and then falling
 //	EventDelegate                         Member.Follow: a slow reader gets each member's latest state
 //	ConflictDelegate                      Member.Subscribe, for the event NameConflict
 //	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta
@@ -85,14 +85,15 @@
 // # Cost
 //
 // A member has two goroutines and one timer, however large its group is, and one more goroutine for
-// each open stream. While lines wait for the log, or datagrams for a Transport of yours, one more hands
-// them over. In a quiet group a member wakes three times in a protocol period: for its probe, for
+// each open stream. While lines wait for the log, or datagrams for a Transport of yours, one or two more hand
+// them over, and one for each address at which that Transport blocks. In a quiet group a member wakes three times in a protocol period: for its probe, for
 // the ack, and for another member's ping. It skips gossip rounds without updates. Wake-ups dominate
 // the CPU cost of an idle member.
 //
 // A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. The member itself
 // takes some 12 kB, a buffer for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
-// within ten seconds.
+// within ten seconds. The buffer has 1.4 kB until a longer datagram comes, and then 64 kB. With an Application, or in a
+// visitor, it has 64 kB from the start if the Transport is yours or the system is not Unix.
 //
 // A member that wakes late reads what has arrived before it judges others, and lowers its own local
 // health ([Lateness]).
@@ -118,6 +119,10 @@
 //   - A logical time far ahead of the member's own is refused as a forgery.
 //   - Serf's events from before a member joined are ignored, whichever members it joins later.
 //   - Join dials its addresses side by side, and waits at most two seconds after the first answer.
+//   - Two protocol periods after a join, a member exchanges lists with its contact once more, without events or state.
+//   - The answer to a push/pull lists the members that the request brought. Serf's and the application's state are
+//     from before the exchange, as in memberlist.
+//   - A ping is answered at the address that it names only if the list has its sender there, or on the same host.
 //   - State beyond 6 MiB is refused unless Limits.StreamBytes is raised. memberlist takes 20 MiB.
 //   - The last transmission of a broadcast goes to the next member by name, so that none is missed.
 //   - A member that has gone is remembered for a day, not half a minute, so that a late update does
