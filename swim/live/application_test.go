@@ -173,6 +173,33 @@ func TestAnApplicationGetsTheFirstLongDatagramToo(t *testing.T) {
 	})
 }
 
+// At real sockets the member has a short buffer, and looks at each datagram before it reads it.
+func TestAnApplicationAtASocketGetsDatagramsOfEveryLength(t *testing.T) {
+	t.Parallel()
+	for _, size := range []int{1403, 1404, 1405, 1406, 9000} { // around the short buffer, and within every system's limit
+		apps, cfg := recorders{}, live.LAN("m0")
+		cfg.Bind = "127.0.0.1:0"
+		apps.edit(&cfg)
+		m, err := live.Start(cfg)
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = m.Shutdown() })
+		want, sender := map[int]int{1: 1, size: 1, 2: 1}, stranger(t)
+		for _, length := range []int{1, size, 2} {
+			_, err := sender.WriteToUDPAddrPort(wire.AppendUser(nil, make([]byte, length)), m.Addr())
+			require.NoError(t, err)
+		}
+		got := map[int]int{} // messages by their length
+		require.Eventually(t, func() bool {
+			messages, _ := apps["m0"].got()
+			for message, n := range messages {
+				got[len(message)] += n
+			}
+			return got[2] > 0
+		}, repaired, time.Millisecond)
+		assert.Equal(t, want, got, "%d bytes", size)
+	}
+}
+
 // m0 is an instance of the application, m1 only a visitor, and m2 an instance that joins through the visitor.
 func TestAMemberWithoutTheApplicationRelaysItsState(t *testing.T) {
 	apps := recorders{}
