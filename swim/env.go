@@ -75,9 +75,12 @@ func (e *Env) AfterFunc(d time.Duration, f func()) (stop func()) {
 
 // Send sends a packet through the layers after this one. It needs a Peer and a Kind, and a PingReq, Ack or Nack
 // needs its Target. If Updates is nil, the packet takes waiting updates on board, as any other does.
-// A Gossip is the packet for a payload alone.
+// A Gossip is the packet for a payload alone. A packet to Nobody, such as the answer to a stranger, is dropped.
 func (e *Env) Send(p Packet) {
 	e.checkMade()
+	if p.Peer == Nobody {
+		return
+	}
 	if p.Kind == Ping || p.Kind == Gossip {
 		p.Target = p.Peer
 	}
@@ -89,6 +92,7 @@ func (e *Env) Send(p Packet) {
 		if p.Updates == nil && !p.Stream {
 			p.Updates = s.takeWaitingUpdates(p)
 		}
+		s.followsAll = s.followsAll || p.Stream
 		s.send(s.envs[slices.Index(s.envs, e)+1:], p, payload)
 	})
 }
@@ -133,10 +137,14 @@ func (e *Env) Emit(name string, about ID, value float64) {
 	e.act(func() { e.stack.host.Emit(name, about, value) })
 }
 
-// Mark sets or clears a mark, such as "stalled", on a member of the group. The mark changes no state, and is not
-// gossiped. It tells this member's application, by live.Peer.Marks. Measures hear it like a value that was emitted
-// under that name: 1 when it is set, and 0 when it is cleared. It is cleared when its member is declared faulty or leaves.
+// Mark sets or clears a mark that says what is wrong with a member of the group, such as "stalled". The mark changes
+// no state, and is not gossiped. This member's application sees it in live.Peer.Marks. Measures hear it like a value
+// that was emitted under that name: 1 when it is set, and 0 when it is cleared. It is cleared when its member is
+// declared faulty or leaves.
 func (e *Env) Mark(member ID, name string, on bool) {
+	if member == Nobody {
+		return
+	}
 	e.checkMember("marks", member)
 	if name == "" {
 		panic(e.errorf(`sets a mark without a name; want one, such as "stalled"`))

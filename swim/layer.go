@@ -26,13 +26,14 @@ type NewLayer func(*Env) (Layer, error)
 // # Handles
 //
 // An [ID] means one member only at the member that holds it, and only until the event [Reaped]. Name members by
-// [Env.Name] in payloads, and delete what you keep about a member on Reaped. What you pass on about it afterwards is dropped.
+// [Env.Name] in payloads, and delete what you keep about a member on Reaped, during which it still has its name. What you pass on about it afterwards is dropped.
 //
 // # Where the worlds differ
 //
 // In the simulator, the first members know each other from the start, without the event [Joined]. A real member
 // starts alone. It has Nobody as the Peer of a packet from an address that it does not list, and it may refuse a packet
-// after Receive has passed it. A simulated member learns its coordinate from an ack even if Receive drops that ack.
+// after Receive has passed it. Its pings that test a joining member's address, and its acks to strangers, do not pass Send.
+// A simulated member learns its coordinate from an ack even if Receive drops that ack.
 type Layer struct {
 	// Send gets each packet that the member is about to send, with the updates on board.
 	Send func(p Packet, next func(Packet))

@@ -43,12 +43,14 @@ type stack struct {
 	told    int      // the layers have been told of so many events of the Output
 	leaving []Send   // what has passed all layers since the last Flush
 
-	settling  *settling       // the change that has passed all layers, while it takes effect
-	gossiped  map[ID]settling // by member, the update that was last queued for gossip, if it has a payload
-	room      int             // bytes that each datagram keeps free for payloads
-	reaps     uint64          // how many members were reaped
-	reapedAt  map[ID]uint64   // by handle, the value of reaps after its last holder was reaped
-	following int             // TCP pings whose end has yet to be reported
+	settling *settling       // the change that has passed all layers, while it takes effect
+	gossiped map[ID]settling // by member, the update that was last queued for gossip, if it has a payload
+	room     int             // bytes that each datagram keeps free for payloads
+	reaps    uint64          // how many members were reaped
+	reapedAt map[ID]uint64   // by handle, the value of reaps after its last holder was reaped
+	// followsAll is set once a layer has sent a TCP ping. A shell may end an unfollowed ping when the next one begins.
+	followsAll bool
+	following  int // TCP pings whose end has yet to be reported
 }
 
 type timer struct {

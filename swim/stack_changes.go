@@ -112,14 +112,15 @@ func (s *stack) settle(change settling, take func(Update)) {
 
 // holdsBack is asked before the node gossips an update. It says whether the layers keep it out of gossip, or have yet to see it.
 func (s *stack) holdsBack(u Update) bool {
-	switch hasPassed := s.settling != nil && s.settling.update == u; {
+	hasPassed := s.isSettling(u.Member) && s.settling.update.State == u.State && s.settling.update.Incarnation == u.Incarnation
+	switch {
 	case hasPassed && s.settling.noGossip:
 		return true
 	case hasPassed && s.settling.payloads != "":
 		if s.gossiped == nil {
 			s.gossiped = map[ID]settling{}
 		}
-		s.gossiped[u.Member] = *s.settling
+		s.gossiped[u.Member] = settling{update: u, payloads: s.settling.payloads}
 	case !hasPassed && u.Member == s.node.id:
 		s.apply(s.envs, Change{Update: u, Local: true}, "", s.announce)
 		return true

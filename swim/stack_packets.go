@@ -80,7 +80,8 @@ func (s *stack) leave(p Packet, payloads string) {
 // followPing has the shell report the connection of a TCP ping if a layer cares, and says whether one does.
 func (s *stack) followPing(p *Packet) bool {
 	keepOpen := s.timeout(StreamTimeout, p.Peer, s.host.StreamTimeout)
-	if keepOpen == s.host.StreamTimeout && !slices.ContainsFunc(s.envs, func(e *Env) bool { return e.layer.ConnState != nil }) {
+	hasHook := slices.ContainsFunc(s.envs, func(e *Env) bool { return e.layer.ConnState != nil })
+	if keepOpen == s.host.StreamTimeout && !hasHook && !s.followsAll {
 		return false
 	}
 	if s.following >= maxFollowed { // a layer that tried again at once on failure would never return

@@ -150,7 +150,7 @@ trials: {smoke: 1, standard: 100, full: 100}
 recompute: 20 trials
 profiles:
   smoke: {sweep: {family: [one_way, rack]}}
-measure: [false_positives, own_verdicts_at_healthy, own_verdicts_at_impaired, verdicts_on_impaired, flaps, verdict_s, healthy_removal_s, unremoved, bytes_sent]
+measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, own_verdicts_at_impaired, verdicts_on_impaired, flaps, verdict_s, healthy_removal_s, unremoved, bytes_sent]
 tables:
   - name: verdicts
     title: Verdicts on running members, per trial

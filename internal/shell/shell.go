@@ -49,3 +49,6 @@ func AttachmentOf(m *swim.Message) *Attachment { return hidden.AttachmentOf(m) }
 
 // Attach gives a message the payloads that a codec has read.
 func Attach(m *swim.Message, a *Attachment) { hidden.Attach(m, a) }
+
+// AddToLiveMember gives a running *live.Member a layer, as a fault does among real processes. Package live sets it.
+var AddToLiveMember func(member any, name string, newLayer swim.NewLayer) (remove func(), err error)

@@ -97,6 +97,9 @@ type Config struct {
 	// Witnesses is how many other members must nack a last probe before this one declares a suspect faulty:
 	// 0 for none, or [witness.Recommended]. The others need no such setting. OPERATING.md says when it helps.
 	Witnesses int
+	// Layers add ideas to the protocol, in this order from the protocol to the network; see [swim.Layer].
+	// Members without them ignore their payloads.
+	Layers []Layer `json:"-"`
 	// NoCoordinates leaves Vivaldi out: no coordinate is sent, none is kept.
 	NoCoordinates bool
 	// Incarnation is the one before the first, for a member that remembers it.
@@ -295,6 +298,9 @@ func (c *Config) Validate() error {
 		return fmt.Errorf("live: %s: streams of at most %d bytes are not valid; want %d to %d", c.Name, c.Limits.StreamBytes, sendBuffer, MaxStreamBytes)
 	case c.Limits.Members < 1 || c.Limits.Outbound < 1:
 		return fmt.Errorf("live: %s: limits of %d members and %d outbound streams are not both valid; want 1 or more", c.Name, c.Limits.Members, c.Limits.Outbound)
+	}
+	if err := validateLayers(c.Layers); err != nil {
+		return fmt.Errorf("live: %s: %w", c.Name, err)
 	}
 	if err := c.Protocol.Validate(); err != nil {
 		return err

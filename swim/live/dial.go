@@ -88,10 +88,8 @@ func (m *Member) pingOverStream(id swim.ID, seq uint32, kind probeKind) {
 		}
 		m.mu.Lock()
 		defer m.mu.Unlock()
-		now := m.now()
-		m.reaches(now)
-		m.node.Handle(now, id, &swim.Message{Kind: swim.Ack, Seq: seq, Target: id, Stream: true}, &m.out)
-		m.settle(now)
+		m.ackedOverStream(id, seq)
+		m.settle(m.now())
 	})
 }
 

@@ -12,8 +12,8 @@ import (
 type Query struct {
 	// Tags must all be a member's. An empty value asks for the tag alone.
 	Tags map[string]string
-	// Healthy leaves out all but those that are alive and neither suspected nor
-	// about to leave.
+	// Healthy leaves out all but those that are alive and neither suspected, nor
+	// about to leave, nor marked by a layer.
 	Healthy bool
 	// Near sorts by the estimated round trip to the member of that name, those
 	// without a coordinate last; empty sorts by name.
@@ -24,7 +24,7 @@ type Query struct {
 func (m *Member) Find(q Query) ([]Peer, error) {
 	all := m.Members()
 	found := slices.DeleteFunc(slices.Clone(all), func(p Peer) bool {
-		if q.Healthy && p.Status() != "alive" {
+		if q.Healthy && (p.Status() != "alive" || len(p.Marks) > 0) {
 			return true
 		}
 		for tag, want := range q.Tags {

@@ -32,8 +32,15 @@
 //
 // Set [Config].Log to log joins, suspicions, failures and refusals; repro blame reads that log.
 //
-// None of your code runs under the member's lock: not the log, an [Application], a [Transport] or a loop over Follow.
-// All of it may call the member, and only a slow Transport delays a probe.
+// The log, an [Application], a [Transport] and a loop over Follow run without the member's lock. They may call the
+// member, and only a slow Transport delays a probe.
+//
+// # Layers
+//
+// [Config].Layers adds ideas to the protocol: the same [swim.Layer] that an experiment runs. Layers are the one kind of
+// your code that runs under the member's lock. They must not block, and must not call the [Member]. A slow or panicking
+// one is logged and counted ([Layer]). A layer tells your application what it finds by marks ([Peer].Marks), which
+// Follow, Find, the log and the metrics show, and by the event [Emitted].
 //
 // # Coming from memberlist
 //

@@ -68,6 +68,15 @@ const (
 	// at which. While an application's state is too large, no push/pull repairs anything and nobody can join.
 	// Member is the other end, if that is known. The event comes at most once a second.
 	TooLarge
+	// Marked: a layer has set the mark Name on Member; see [Peer].Marks.
+	Marked
+	// Unmarked: Member no longer has the mark Name.
+	Unmarked
+	// Emitted: a layer reports Value under Name, about Member if that is not empty.
+	Emitted
+	// LayerFailed: a call of the layer Name has panicked with Err, or has held the member's lock for Delay.
+	// Beside each layer's first panic, the event comes at most once a second.
+	LayerFailed
 )
 
 var kindNames = [...]string{
@@ -75,7 +84,7 @@ var kindNames = [...]string{
 	Failed: "failed", Left: "left", Refuted: "refuted", ProbeFailed: "probe failed", NameConflict: "name conflict",
 	Late: "late", UserMessage: "user message", Ended: "ended", Queried: "query",
 	Listed: "listed", Unlisted: "unlisted", Unreached: "unreached", OtherGroup: "other group", StreamAcked: "answers over TCP only",
-	TooLarge: "too large",
+	TooLarge: "too large", Marked: "marked", Unmarked: "unmarked", Emitted: "emitted", LayerFailed: "layer failed",
 }
 
 func (k EventKind) String() string {
@@ -106,7 +115,10 @@ type Event struct {
 	FalsePositive bool
 	// Payload is that of a UserMessage or of Queried. Each subscriber has its own copy.
 	Payload []byte
-	Err     error // of TooLarge
+	Err     error // of TooLarge and LayerFailed
+	// Name is that of a mark, of an emitted Value, or of a layer that has failed.
+	Name  string  `json:",omitempty"`
+	Value float64 `json:",omitempty"`
 }
 
 // Cause is why a member came to be suspected.
@@ -129,6 +141,14 @@ func (e Event) String() string {
 	switch {
 	case e.Kind == Suspected && e.Cause.Probe:
 		s += fmt.Sprintf(": no ack of a probe, %d of %d helpers sent a nack, own health score %d", e.Cause.Nacks, e.Cause.Helpers, e.Cause.Health)
+	case e.Kind == Marked || e.Kind == Unmarked:
+		s += ": " + e.Name
+	case e.Kind == Emitted:
+		s += fmt.Sprintf(": %s = %v", e.Name, e.Value)
+	case e.Kind == LayerFailed && e.Err != nil:
+		s += fmt.Sprintf(": %s: %v", e.Name, e.Err)
+	case e.Kind == LayerFailed:
+		s += fmt.Sprintf(": %s held the member's lock for %v", e.Name, e.Delay.Round(time.Millisecond))
 	case e.Kind == NameConflict:
 		s += fmt.Sprintf(": another is at %v", e.Addr)
 	case e.Kind == Unlisted:

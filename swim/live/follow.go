@@ -21,7 +21,7 @@ type Change struct {
 }
 
 // Follow yields the membership in batches, each sorted by name. The first batch is the whole list, as
-// [Member.Members] has it. Each later one has the members whose status, address, tags, metadata or versions have
+// [Member.Members] has it. Each later one has the members whose status, marks, address, tags, metadata or versions have
 // changed since. A program that applies a whole batch has the list as it was when that batch was made.
 //
 //	for changes := range m.Follow(ctx) {

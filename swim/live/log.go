@@ -99,6 +99,10 @@ var eventLines = [len(kindNames)]struct {
 	Unreached:    {slog.LevelWarn, "no ping arrives at the advertised address"},
 	OtherGroup:   {slog.LevelWarn, "two groups meet"},
 	TooLarge:     {slog.LevelWarn, "state or message too large"},
+	LayerFailed:  {slog.LevelWarn, "a layer panicked or was slow"},
+	Marked:       {slog.LevelInfo, "member marked"},
+	Unmarked:     {slog.LevelInfo, "member unmarked"},
+	Emitted:      {slog.LevelDebug, "emitted by a layer"},
 	UserMessage:  {slog.LevelDebug, "user message"},
 	Queried:      {slog.LevelDebug, "query"},
 }
@@ -121,6 +125,9 @@ func (m *Member) logEvent(e *Event) {
 	add(e.Delay > 0, slog.String("after", e.Delay.Round(time.Millisecond).String()))
 	add(e.FalsePositive, slog.Bool("was_failed", true))
 	add(e.Err != nil, slog.Any("error", e.Err))
+	add(e.Kind == Marked || e.Kind == Unmarked, slog.String("mark", e.Name))
+	add(e.Kind == Emitted, slog.String("name", e.Name), slog.Float64("value", e.Value))
+	add(e.Kind == LayerFailed, slog.String("layer", e.Name))
 	add(e.Kind == OtherGroup, slog.Bool("refused", m.cfg.RefuseMerge))
 	if e.Kind == NameConflict {
 		id, _ := m.dir.find([]byte(e.Member))

@@ -53,6 +53,7 @@ type Member struct {
 	unblocked sync.Cond // on mu: Block has ended
 	node      *swim.Node
 	policy    watcher
+	layers    *layers // nil until it has a layer
 	rng       *rand.Rand
 	out       swim.Output
 	dir       directory
@@ -93,6 +94,7 @@ type Member struct {
 	shareUntil time.Duration
 	asking     *wire.PushPull // whose list is being answered
 	update     [1]swim.Update
+	carrier    swim.Message // of update
 	inbound    inbound
 
 	claims    []claim // a ring
@@ -211,6 +213,11 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	if err := m.node.SetPolicy(m.policy.Policy.Policy, witness.New(m.cfg.Protocol, m.policy.Policy, cfg.Witnesses), watch); err != nil {
 		return nil, err
 	}
+	for _, l := range cfg.Layers {
+		if _, err := m.addLayer(l); err != nil {
+			return nil, err
+		}
+	}
 	return m, nil
 }
 
@@ -253,6 +260,15 @@ const never = time.Duration(1<<63 - 1)
 
 // settle does what the core wants done after an input, and sets the timer.
 func (m *Member) settle(now time.Duration) {
+	if m.layers != nil {
+		m.settleThroughLayers(now)
+	} else {
+		m.act(now)
+	}
+}
+
+// act sends the core's messages, takes in its events, and sets the timer.
+func (m *Member) act(now time.Duration) {
 	for i := range m.out.Sends {
 		m.send(&m.out.Sends[i], now)
 	}

@@ -27,6 +27,8 @@ type Peer struct {
 	// Coordinate is where it said it is, if HasCoordinate.
 	Coordinate    wire.Coordinate
 	HasCoordinate bool
+	// Marks are what this member's layers find wrong with it, such as "stalled", sorted. They do not change its State.
+	Marks []string `json:",omitempty"`
 }
 
 // Status is the state that Serf's users know: alive, suspect, leaving, left, failed.
@@ -93,7 +95,7 @@ func (m *Member) peer(id swim.ID, now time.Duration) (Peer, bool) {
 	}
 	x := Peer{
 		Name: string(p.name()), Addr: p.addr(), State: e.State, Leaving: m.serf.IsLeaving(id, now), Incarnation: e.Incarnation,
-		Meta: copied(p.meta()), Versions: p.vsn, Since: now - p.since, RTT: p.rtt,
+		Meta: copied(p.meta()), Versions: p.vsn, Since: now - p.since, RTT: p.rtt, Marks: m.layers.marksOf(id),
 	}
 	if c := m.dir.place(id); c != nil {
 		x.Coordinate, x.HasCoordinate = *c, true

@@ -85,6 +85,7 @@ func (m *Member) WriteMetrics(w io.Writer) error {
 	if m.standing.listed && !m.hasEnded() {
 		listed = 1
 	}
+	layers := m.layers.counts()
 	if m.vivaldi != nil {
 		estimate = m.vivaldi.ErrorEstimate()
 	}
@@ -168,6 +169,7 @@ func (m *Member) WriteMetrics(w io.Writer) error {
 	x.counter("coordinates_refused_total", "Round trips and coordinates that cannot be.", s.coordinatesRefused)
 	x.gauge("coordinate_error", "Mean relative error of the last predictions of a round trip.", s.coordinateError)
 	x.gauge("coordinate_error_estimate", "This member's own estimate of its coordinate's error.", estimate)
+	layers.write(&x)
 	return x.flush()
 }
 
@@ -214,7 +216,7 @@ func (x *exposition) histogram(name, help string, h *histogram) {
 
 func (x *exposition) flush() error { return x.w.Flush() }
 
-var asLabel = strings.NewReplacer(" ", "_", "-", "_", `"`, "")
+var asLabel = strings.NewReplacer(" ", "_", "-", "_", `"`, "", `\`, "", "\n", "")
 
 func label(name, value string) string { return "{" + name + `="` + asLabel.Replace(value) + `"}` }
 

@@ -12,6 +12,9 @@ type origin struct {
 	kind   swim.Kind // Gossip for a datagram, PushPullReply for a row of a list
 	trust  trust
 	sender netip.AddrPort // the datagram's source address; not valid for a list
+
+	payloads string // those of layers on the update
+	admitted bool   // the layers have passed the update on
 }
 
 // trust is the evidence that a member lives at the address in an update.

@@ -121,6 +121,11 @@ func (m *Member) packet(reader *wire.PacketReader, b []byte, cut bool, from neti
 	if m.faults.active && m.faults.loses(m, from) {
 		return
 	}
+	if m.layers != nil {
+		m.receiveThroughLayers(reader, b)
+		m.settle(now)
+		return
+	}
 	in.now, in.waiting = now, 0
 	m.allow(len(b))
 	if err := reader.Read(b, in.visit); err != nil {
@@ -137,6 +142,9 @@ func (m *Member) message(t wire.Type, body []byte) {
 	in := &m.inbound
 	m.stats.heard[kindOf(t)]++
 	via := origin{kind: swim.Gossip, sender: in.from}
+	if m.layers != nil && (t == wire.TypeSuspect || t == wire.TypeDead || t == wire.TypeAlive) {
+		via.payloads = wire.LayerPayloads(body)
+	}
 	var err error
 	switch t {
 	case wire.TypePing:

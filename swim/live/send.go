@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
@@ -24,6 +25,10 @@ func (m *Member) send(s *swim.Send, now time.Duration) {
 		m.list = m.listOf(m.shown(msg.Updates, nil), true)
 	case msg.Kind == swim.PushPull:
 		m.exchangeWith(s.To, m.shown(msg.Updates, nil))
+	case msg.Kind == swim.Ack && msg.Stream: // the core answers a TCP ping only if there are layers
+		m.layers.ackTCPPing(s.To, msg.Seq)
+	case msg.Kind == swim.Ping && msg.Stream && shell.AttachmentOf(msg) != nil:
+		m.followedPing(s.To, msg.Seq, shell.AttachmentOf(msg).KeepOpen)
 	case msg.Kind == swim.Ping && msg.Stream:
 		m.pingOverStream(s.To, msg.Seq, m.kindOfProbe(msg.Seq, now))
 	default:
@@ -37,6 +42,10 @@ func (m *Member) sendDatagram(s *swim.Send, now time.Duration) {
 		return // forgotten meanwhile
 	}
 	msg := &s.Message
+	attached := shell.AttachmentOf(msg)
+	if m.layers != nil && (msg.Kind == swim.Ping || msg.Kind == swim.PingReq) {
+		m.layers.asked.add(msg.Seq, msg.Target)
+	}
 	m.writer.Reset()
 	switch msg.Kind {
 	case swim.Ping:
@@ -62,12 +71,16 @@ func (m *Member) sendDatagram(s *swim.Send, now time.Duration) {
 		m.body = (&wire.Nack{SeqNo: msg.Seq}).Append(m.body[:0])
 	case swim.Gossip:
 		m.body = m.body[:0]
+		if attached.OnMessage() != "" {
+			m.body = (&wire.Nack{}).Append(m.body)
+		}
 	default:
 		return
 	}
+	m.body = wire.AppendLayerPayloads(m.body, attached.OnMessage())
 	m.writer.Add(m.body)
 	for _, u := range msg.Updates {
-		m.body = m.appendUpdate(m.body[:0], u)
+		m.body = wire.AppendLayerPayloads(m.appendUpdate(m.body[:0], u), attached.OnUpdate(u))
 		m.writer.Add(m.body)
 	}
 	m.gossip.fill(m.writer)

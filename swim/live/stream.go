@@ -144,6 +144,9 @@ func (m *Member) answerStream(in *wire.Incoming) []byte {
 			return nil
 		}
 		m.wasPingedOverStream(now)
+		if m.layers != nil && !m.layersAck(&in.Ping) {
+			return nil
+		}
 		return (&wire.Ack{SeqNo: in.Ping.SeqNo}).Append(nil)
 	case wire.TypeUser:
 		m.userMessage(in.User.Data, now)

@@ -4,16 +4,21 @@ import (
 	"net/netip"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/guard"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
 // handle gives the core one update.
-func (m *Member) handle(kind swim.Kind, u swim.Update, now time.Duration) {
+func (m *Member) handle(via origin, u swim.Update, now time.Duration) {
 	was := m.node.Lookup(u.Member).State
 	m.update[0] = u
-	m.node.Handle(now, stranger, &swim.Message{Kind: kind, Updates: m.update[:]}, &m.out)
+	m.carrier = swim.Message{Kind: via.kind, Updates: m.update[:]}
+	if via.payloads != "" {
+		shell.Attach(&m.carrier, &shell.Attachment{Updates: map[swim.Update]string{u: via.payloads}})
+	}
+	m.node.Handle(now, stranger, &m.carrier, &m.out)
 	if is := m.node.Lookup(u.Member).State; is != was && !was.InGroup() && !is.InGroup() {
 		m.changed(u.Member) // the core has no event for a failed member that turns out to have left
 	}
@@ -35,7 +40,7 @@ func (m *Member) accusation(via origin, node, from []byte, incarnation uint32, s
 			by = author
 		}
 	}
-	m.handle(via.kind, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
+	m.handle(via, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
 }
 
 // handleAlive takes in an update that a member is alive, and where, and with what metadata.
@@ -64,6 +69,9 @@ func (m *Member) handleAlive(via origin, a *wire.Alive, now time.Duration) {
 	}
 	if m.dir.full() {
 		gone := m.node.ReapOldest()
+		if gone == swim.Nobody && m.layers != nil {
+			gone = m.reapUnadmitted()
+		}
 		if gone == swim.Nobody {
 			m.refuseAbout(guard.Full, a.Node)
 			return
@@ -72,7 +80,12 @@ func (m *Member) handleAlive(via origin, a *wire.Alive, now time.Duration) {
 	}
 	id := m.dir.add(a.Node)
 	m.dir.at(id).is(a.Addr, vsn, a.Meta)
-	m.handle(via.kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}, now)
+	u := swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}
+	if m.layers != nil && !via.admitted {
+		m.proposeAlive(via, a, u)
+		return
+	}
+	m.handle(via, u, now)
 }
 
 // aliveAgain takes in an update about a member that is on the list. Only a new incarnation
@@ -94,6 +107,10 @@ func (m *Member) aliveAgain(via origin, id swim.ID, a *wire.Alive, addr netip.Ad
 	if !e.State.InGroup() && !m.isProven(via, a, addr, m.trusts && !pardoned, now) {
 		return
 	}
+	if m.layers != nil && !via.admitted {
+		m.proposeAlive(via, a, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive})
+		return
+	}
 	if pardoned {
 		m.node.Reap(id)
 		via.kind = swim.PushPullReply // it may be hearsay, as a row of a list is
@@ -108,7 +125,7 @@ func (m *Member) aliveAgain(via origin, id swim.ID, a *wire.Alive, addr netip.Ad
 	}
 	p.is(announced, vsn, a.Meta)
 	p.told = false // it may have been started again
-	m.handle(via.kind, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}, now)
+	m.handle(via, swim.Update{Member: id, Incarnation: a.Incarnation, From: m.source(via.kind, id), State: swim.Alive}, now)
 	if changed && m.node.Lookup(id).State == e.State { // or the core has an event
 		m.changed(id)
 	}
@@ -130,7 +147,7 @@ func (m *Member) aliveSelf(via origin, e swim.Entry, p *peer, a *wire.Alive, add
 	case via.trust == vouched && a.Addr.Addr().Is4In6() && !p.long:
 		// This member replaces an agent that the group still lists in the long form, and in no other.
 		p.long = true
-		m.handle(via.kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+		m.handle(via, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
 		m.announceAgain(now)
 	case a.Incarnation == e.Incarnation && (vsn != p.vsn || string(a.Meta) != string(p.meta())):
 		m.announceAgain(now)
@@ -140,7 +157,7 @@ func (m *Member) aliveSelf(via origin, e swim.Entry, p *peer, a *wire.Alive, add
 			m.isListed(self, now)
 		}
 	default:
-		m.handle(via.kind, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
+		m.handle(via, swim.Update{Member: self, Incarnation: a.Incarnation, From: self, State: swim.Alive}, now)
 	}
 }
 
@@ -157,7 +174,7 @@ func (m *Member) mayBePardoned(kind swim.Kind, e swim.Entry, p *peer, addr netip
 }
 
 func (m *Member) mayMove(e swim.Entry, p *peer, now time.Duration) bool {
-	return e.State == swim.Left ||
+	return e.State == swim.Left || e.State == swim.Unknown && m.layers != nil || // a layer has kept it off the list
 		e.State == swim.Faulty && m.cfg.ReclaimAfter > 0 && now-p.since >= m.cfg.ReclaimAfter
 }
 
@@ -186,6 +203,9 @@ func oneHost(a netip.Addr) bool {
 func (m *Member) forget(id swim.ID) {
 	m.unlisted(id)
 	m.dir.remove(id)
+	if m.layers != nil {
+		m.layers.asked.forget(id)
+	}
 	m.company.forget(id)
 	delete(m.translated, id)
 	m.serf.Forget(id)

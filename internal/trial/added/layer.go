@@ -9,8 +9,13 @@ import (
 	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/lifeguard/patience"
 	"github.com/swimlab/swimlab/swim"
 )
+
+func init() {
+	BuiltIn(Layer(patience.Name, patience.Default(), (*patience.Config).NewLayer))
+}
 
 type layerEntry func(place string, section any) (swim.NewLayer, error)
 

@@ -14,7 +14,7 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// Trial is a simulated group as an added measure sees it; experiments.Trial explains the fields.
+// Trial is a group as an added measure sees it; experiments.Trial explains the fields.
 type Trial struct {
 	Period, Warmup time.Duration
 	Site           func(swim.ID) string
@@ -36,7 +36,7 @@ type measureEntry struct {
 	read func(place string, section any) (listen, error)
 }
 
-// Measure is a measure of simulated groups, whose keys stand below run.measures.NAME.
+// Measure is a measure of groups, whose keys stand below run.measures.NAME.
 func Measure[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() []float64) Addition {
 	read := func(place string, section any) (listen, error) {
 		keys, err := Keys(place, section, defaults)
@@ -80,7 +80,7 @@ func Wanted(wanted []string, section map[string]any) ([]measure.Measure, error) 
 }
 
 func trialOf(s *measure.Source) Trial {
-	return Trial{
+	t := Trial{
 		Period: s.Period, Warmup: s.Warmup, Site: s.Site, RoundTrip: s.RoundTrip, Node: s.Node, Now: s.Now,
 		Running: func() (ids []swim.ID) {
 			for _, id := range s.Running() {
@@ -115,7 +115,7 @@ func trialOf(s *measure.Source) Trial {
 		},
 		OnMessage: func(hear func(time.Duration, swim.ID, swim.ID, int, any)) {
 			if s.Sizes == nil {
-				panic("Trial.OnMessage hears nothing among real processes; want the world simulation, or a layer that emits what it sends")
+				panic(simulatedOnly("OnMessage"))
 			}
 			size := s.Sizes()
 			if size == nil {
@@ -126,6 +126,16 @@ func trialOf(s *measure.Source) Trial {
 			})
 		},
 	}
+	if s.Node == nil {
+		t.Site = func(swim.ID) string { panic(simulatedOnly("Site")) }
+		t.RoundTrip = func(_, _ swim.ID) time.Duration { panic(simulatedOnly("RoundTrip")) }
+		t.Node = func(swim.ID) *swim.Node { panic(simulatedOnly("Node")) }
+	}
+	return t
+}
+
+func simulatedOnly(field string) string {
+	return "real processes have no Trial." + field + "; want the world simulation, or a layer that emits what the measure needs"
 }
 
 // kindNamed panics with the right names if there is no such kind: a slip would count nothing.

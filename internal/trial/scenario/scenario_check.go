@@ -25,7 +25,7 @@ func (s *Scenario) check() error {
 			return err
 		}
 	}
-	if s.System.Coordinates != nil && s.Network.Dataset == "" {
+	if s.System.Coordinates != nil && s.Network.Dataset == "" && !s.HasLayers() { // layers may read coordinates on any network
 		return &trial.KeyError{Key: "system.coordinates", Err: errors.New("coordinates without recorded round trips"), Want: "network.dataset"}
 	}
 	if n := s.Capacity(); s.System.Wire.Contents != "" && n > wiresize.MaxNamed {
@@ -111,7 +111,7 @@ func (n Network) check() error {
 	case n.Reorder > 0 && n.ReorderDelay.Zero():
 		return &trial.KeyError{Key: "network.reorder_delay", Want: "how long reordered messages are held back"}
 	}
-	return firstError(trial.CheckUnmeasured(n.Unmeasured, n.Dataset), n.checkWithinSite())
+	return firstError(trial.CheckUnmeasured(n.Unmeasured, n.Dataset), n.checkWithinSite(), n.Hosts.check())
 }
 
 func (r Run) check() error {

@@ -66,6 +66,9 @@ func (g *group) Impair(id uint32, f *scenario.Fault) (relieve func()) {
 		return func() { g.stop(id, -1) }
 	case f.CPU != nil:
 		return g.starve(id, f.CPU)
+	case f.Behave != nil:
+		g.process(id).Tell(Command{Behave: &Behave{f.Behave.Stack, f.Behave.For}})
+		return func() {}
 	}
 	g.schedule.Tell(id, scenario.Blocked, "")
 	g.process(id).Tell(Command{Blocks: &Blocks{Start: time.Now().UnixNano(), Blocked: f.Slow.Blocked, Normal: f.Slow.Normal, For: f.Slow.For}})

@@ -17,6 +17,8 @@ type Settings struct {
 	// Preset is the name of what the configuration started from, in a trial.
 	Preset  string
 	Network Network
+	// Stack names the member's layers, with their keys.
+	Stack []scenario.Layer `json:",omitempty"`
 	// Every is how often it reports its status by itself.
 	Every time.Duration
 }
@@ -79,6 +81,7 @@ func (n *Network) live(self netip.AddrPort) live.Faults {
 type Command struct {
 	Join    string          `json:",omitempty"` // the address of a member
 	Leave   bool            `json:",omitempty"`
+	Behave  *Behave         `json:",omitempty"`
 	Blocks  *Blocks         `json:",omitempty"`
 	Network json.RawMessage `json:",omitempty"` // a [Network]
 	Status  bool            `json:",omitempty"` // report it now
@@ -100,6 +103,9 @@ type Report struct {
 	Event  *Event  `json:",omitempty"`
 	Status *Status `json:",omitempty"`
 	Left   bool    `json:",omitempty"` // it has said goodbye
+	// Crashed says that a layer has ended the member. Failure is a layer's panic or error, which ends the trial.
+	Crashed bool   `json:",omitempty"`
+	Failure string `json:",omitempty"`
 }
 
 // Event is a [live.Event] and its instant, in nanoseconds of the machine's clock.
@@ -108,6 +114,9 @@ type Event struct {
 	Kind       string
 	Member, By string
 	Text       string
+	// Name and Value are those of an emission or a mark. Value has the bits of a float64, since JSON has no infinity.
+	Name  string `json:",omitempty"`
+	Value uint64 `json:",omitempty"`
 }
 
 // Status is how a member is.

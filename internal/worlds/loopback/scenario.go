@@ -2,10 +2,13 @@ package loopback
 
 import (
 	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/trial/preset"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim/live"
 	"github.com/swimlab/swimlab/swim/live/wire"
@@ -20,11 +23,13 @@ func newScenario(spec trial.Spec) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, limits.Check(s)
+	own := limits
+	own.Measures = measures() // with those that the program has added by now
+	return s, own.Check(s)
 }
 
 var limits = scenario.Limits{
-	World: "loopback", Members: maxMembers, Measures: measures(),
+	World: "loopback", Members: maxMembers,
 	Keys: map[string]scenario.Limit{
 		"system":                            scenario.Any,
 		"system.members":                    scenario.Only(func(n int) bool { return n > 1 }, "2 or more"),
@@ -32,7 +37,7 @@ var limits = scenario.Limits{
 		"system.precedence":                 scenario.Always("deployed", "memberlist's protocol needs it (as in presets deployed and recommended)"),
 		"system.dissemination":              scenario.Only(func(d string) bool { return d != "multicast" }, "infection or none"),
 		"system.phases":                     scenario.Always("uniform", "processes do not start at one instant"),
-		"system.coordinates":                scenario.Unread,
+		"system.coordinates":                scenario.Only(areSerfs, "{preset: serf}, which real members keep"),
 		"system.wire.name_bytes":            scenario.Only(func(n int) bool { return n == 0 || n >= 5 && n <= live.MaxName }, fmt.Sprintf("5 to %d, for names that differ", live.MaxName)),
 		"system.wire.meta_bytes":            scenario.Only(func(n int) bool { return n <= wire.MaxMeta }, fmt.Sprintf("at most %d", wire.MaxMeta)),
 		"system.wire.payload_bytes":         scenario.Only(func(n int) bool { return n == 0 || n == wire.CoordinateSize }, fmt.Sprintf("0, for acks as Alertmanager's, or %d, for those of Serf with a coordinate", wire.CoordinateSize)),
@@ -42,6 +47,7 @@ var limits = scenario.Limits{
 		"system.wire.disable_coordinates":   scenario.Unread,
 		"network":                           scenario.Any,
 		"system.witnesses_without":          scenario.Unread,
+		"network.hosts":                     scenario.Unread,
 		"network.loss_harms_streams":        scenario.Unread,
 		"system.policies":                   scenario.Unread,
 		"system.fixed_suspicion_timeout":    scenario.Unread,
@@ -49,7 +55,6 @@ var limits = scenario.Limits{
 		"network.bandwidth":                 scenario.Unread,
 		"network.bandwidth_between_sites":   scenario.Unread,
 		"faults.churn":                      scenario.Unread,
-		"run.measures":                      scenario.Unread,
 		"network.dataset":                   scenario.Unread,
 		"faults":                            scenario.Any,
 		"faults.slow.backlog":               scenario.Unread,
@@ -71,7 +76,14 @@ var limits = scenario.Limits{
 }
 
 // measures are what can be observed here.
-func measures() []trial.Measure { return measure.List(measure.Suspicions, ownMeasures(nil)...) }
+func measures() []trial.Measure {
+	return measure.List(measure.Suspicions, append(ownMeasures(nil), added.Measures()...)...)
+}
+
+func areSerfs(coordinates *preset.Vivaldi) bool {
+	serfs, err := preset.VivaldiOf("", map[string]any{"preset": "serf"})
+	return err == nil && reflect.DeepEqual(serfs.Config(), coordinates.Config())
+}
 
 // quotaExists is the limit of a shortage of processor time.
 func quotaExists(fault any) (want string) {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
@@ -29,7 +30,11 @@ func Serve(in io.Reader, out io.Writer) error {
 	}
 	var err error
 	s.began = time.Now()
-	if s.member, err = live.Start(settings.Config); err != nil {
+	settings.Layers, err = makeLayers(settings.Stack)
+	if err == nil {
+		s.member, err = live.Start(settings.Config)
+	}
+	if err != nil {
 		s.report(Report{Error: err.Error()})
 		return err
 	}
@@ -40,7 +45,12 @@ func Serve(in io.Reader, out io.Writer) error {
 	events := s.member.Subscribe(4096)
 	s.events = events
 	s.report(Report{Ready: s.member.Addr().String()}) // before anything else, such as an event of this very moment
-	go s.tell(events)
+	go func() {
+		s.tell(events)
+		if ctx.Err() == nil {
+			s.report(Report{Crashed: true})
+		}
+	}()
 	if settings.Every > 0 {
 		go s.reportEvery(ctx, settings.Every)
 	}
@@ -75,7 +85,14 @@ func (s *server) report(r Report) {
 
 func (s *server) tell(events *live.Subscription) {
 	for e := range events.C {
-		s.report(Report{Event: &Event{At: s.began.Add(e.At).UnixNano(), Kind: e.Kind.String(), Member: e.Member, By: e.By, Text: e.String()}})
+		if e.Kind == live.LayerFailed && e.Err != nil {
+			s.report(Report{Failure: e.Err.Error()})
+		}
+		name, value := emissionOf(&e)
+		s.report(Report{Event: &Event{
+			At: s.began.Add(e.At).UnixNano(), Kind: e.Kind.String(), Member: e.Member, By: e.By, Text: e.String(),
+			Name: name, Value: math.Float64bits(value),
+		}})
 	}
 }
 
@@ -109,6 +126,10 @@ func (s *server) obey(ctx context.Context, c Command) {
 				s.report(Report{Left: true})
 			}
 		}()
+	case c.Behave != nil:
+		if err := s.behave(c.Behave); err != nil {
+			s.report(Report{Failure: err.Error()})
+		}
 	case c.Blocks != nil:
 		go s.block(ctx, *c.Blocks)
 	case c.Network != nil:

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim/live"
@@ -69,9 +70,10 @@ func (g *group) settings(id int, system *scenario.System) Settings {
 	s.Protocol.Sizer, s.Protocol.PacketBytes = nil, 0 // the shell measures its own messages
 	s.PacketBytes, s.StreamTimeout = cmp.Or(w.PacketBytes, s.PacketBytes), g.System.StreamTimeout
 	s.FirstDoubt, s.Lateness, s.Seed = 0, live.Lateness{}, g.Seed*uint64(maxMembers)+uint64(id)+1
+	s.Stack = system.Stack
 	const around = 8 // the encoding of a tag, without its value
 	switch {
-	case w.PayloadBytes == 0:
+	case w.PayloadBytes == 0 && system.Coordinates == nil:
 		s.Family, s.Meta = live.Plain, make([]byte, w.MetaBytes)
 	case w.MetaBytes > around:
 		s.Tags = map[string]string{"pad": strings.Repeat("x", w.MetaBytes-around)}
@@ -97,11 +99,13 @@ func (g *group) run(ctx context.Context, command []string) (trial.Observations, 
 	defer g.cluster.Close()
 	defer g.end()
 	copy(g.processes, g.cluster.Members)
-	if err := g.cluster.Form(ctx, time.Minute+time.Duration(g.System.Members)*time.Second); err != nil {
+	if err := g.form(ctx); err != nil {
 		return trial.Observations{}, err
 	}
 	g.tellOfRules()
-	g.begin()
+	if err := g.begin(); err != nil {
+		return trial.Observations{}, err
+	}
 	select {
 	case <-ctx.Done():
 		return trial.Observations{}, ctx.Err()
@@ -112,15 +116,45 @@ func (g *group) run(ctx context.Context, command []string) (trial.Observations, 
 	return g.result()
 }
 
-// begin is time 0: it puts the warm-up's end and the faults on the schedule.
-func (g *group) begin() {
+// form returns when all members know each other, or as soon as one has failed.
+func (g *group) form(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		select {
+		case <-g.over:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	err := g.cluster.Form(ctx, time.Minute+time.Duration(g.System.Members)*time.Second)
 	g.mu.Lock()
+	defer g.mu.Unlock()
+	return cmp.Or(g.err, err)
+}
+
+// begin is time 0: it puts the warm-up's end and the faults on the schedule.
+func (g *group) begin() error {
+	own, err := added.Wanted(g.Measure, g.Run.Measures)
+	if err != nil {
+		return err
+	}
+	g.listen(own)
+	g.schedule.Begin()
+	return nil
+}
+
+// listen has the measures begin, with those of the program's own.
+func (g *group) listen(own []measure.Measure) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.began = time.Now()
 	source := measure.Of(g.schedule, func() { g.ends.Do(func() { close(g.over) }) })
+	source.At = func(t time.Duration, f func()) { g.schedule.At(t, func() { g.guarded(f) }) }
 	if g.System.Lifeguard.LHAProbe {
 		source.Health = func(id uint32) int { return g.last[id].Health }
 	}
-	g.observe = measure.Observe(source, g.Measure, ownMeasures(g)...)
+	g.observe = measure.Observe(source, g.Measure, append(ownMeasures(g), own...)...)
 	if g.Run.Warmup == 0 {
 		copy(g.base, g.last)
 	} else {
@@ -131,8 +165,6 @@ func (g *group) begin() {
 			g.mu.Unlock()
 		})
 	}
-	g.mu.Unlock()
-	g.schedule.Begin()
 }
 
 // askAll has every member report, and gives those that can the time to.
@@ -172,9 +204,25 @@ func (g *group) failed(err error) {
 		return
 	}
 	g.mu.Lock()
-	g.err = err
-	g.mu.Unlock()
+	defer g.mu.Unlock()
+	g.fail(err)
+}
+
+// fail ends the trial with its first error. The lock is held.
+func (g *group) fail(err error) {
+	g.err = cmp.Or(g.err, err)
 	g.ends.Do(func() { close(g.over) })
+}
+
+// guarded calls f, which may run a program's own measure, outside the trial's goroutine. A panic ends the trial,
+// and not the program. The lock is held.
+func (g *group) guarded(f func()) {
+	defer func() {
+		if r := recover(); r != nil {
+			g.fail(added.Panic(r))
+		}
+	}()
+	f()
 }
 
 var kinds = map[string]scenario.Kind{
@@ -187,8 +235,20 @@ var kinds = map[string]scenario.Kind{
 func (g *group) heard(process int, r Report) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	by := g.ids[process]
+	g.guarded(func() { g.takeReport(g.ids[process], r) })
+}
+
+func (g *group) takeReport(by int, r Report) {
 	switch {
+	case r.Failure != "":
+		g.fail(fmt.Errorf("member %s: %s", g.name(by), r.Failure))
+	case r.Crashed && g.began.IsZero():
+		g.fail(fmt.Errorf("a layer has crashed member %s before the group had formed; want it to do that as a fault, under behave", g.name(by)))
+	case r.Crashed && g.log.Histories[by].Running():
+		g.log.Schedule(g.Now(), scenario.Crashed, uint32(by), "is crashed by a layer")
+		go g.processes[by].Kill() // it waits for this report to be heard
+	case r.Event != nil && r.Event.Name != "" && !g.began.IsZero():
+		g.heardEmission(by, r.Event)
 	case r.Status != nil:
 		g.dropped += r.Status.Dropped - g.last[by].Dropped
 		g.last[by] = *r.Status

@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // World is the world "loopback". Its trials never give the same result twice.
@@ -46,6 +47,12 @@ func (w *World) DatasetNames(trial.Spec) []string { return nil }
 // Check implements [trial.World].
 func (w *World) Check(spec trial.Spec) error {
 	s, err := newScenario(spec)
+	if err == nil {
+		_, err = added.Wanted(s.Measure, s.Run.Measures)
+	}
+	if err == nil {
+		err = added.CheckLayers(s)
+	}
 	if err != nil {
 		return err
 	}

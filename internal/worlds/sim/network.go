@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/swim"
 )
 
 // links is the network at work: who can reach whom, and how fast.
@@ -101,7 +102,10 @@ type leaky interface {
 	Loss(i, j int) (share float64, told bool)
 }
 
-// roundTrip is the recorded way there and back between two members.
+// roundTrip is the recorded way there and back between two members, or without a dataset the mean one.
 func (l *links) roundTrip(a, b uint32) time.Duration {
+	if l.rtts == nil {
+		return l.distance(swim.ID(a), swim.ID(b))
+	}
 	return l.rtts.oneWay(l.host[a], l.host[b]) + l.rtts.oneWay(l.host[b], l.host[a])
 }

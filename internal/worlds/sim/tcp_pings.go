@@ -31,10 +31,11 @@ func (c *Cluster) follow(s *slot, to uint32) *conn {
 	k := &conn{connID{s.from, to, s.message.Seq}, c.members[s.from].lives, swim.ConnDialing}
 	c.conns = append(c.conns, k)
 	dialing := min(c.scenario.System.StreamTimeout, attached.KeepOpen)
-	c.at(c.now+dialing, func() {
+	closes := s.written + attached.KeepOpen
+	c.at(s.written+dialing, func() {
 		c.advance(k, swim.ConnFailed)
 		if k.state == swim.ConnEstablished {
-			c.at(c.now+attached.KeepOpen-dialing, func() { c.advance(k, swim.ConnClosed) })
+			c.at(closes, func() { c.advance(k, swim.ConnClosed) })
 		}
 	})
 	return k

@@ -1,0 +1,222 @@
+// Package patience tells a stalled member from a dead one. It is not part of Lifeguard's paper: it is a [swim.Layer]
+// that uses the public API alone, and it is meant to run with package witness.
+//
+// A failed ping is repeated over TCP. The kernel of a stalled process still accepts that connection. The kernel of a
+// crashed process refuses it, and a dead machine is silent. So a prober whose connection is accepted waits for the ack
+// on it, and accuses nobody. Every member's application learns of the stall by the mark [Stalled].
+//
+//	cfg.Witnesses = witness.Recommended
+//	cfg.Layers = []live.Layer{{Name: patience.Name, New: patience.Default().NewLayer}}
+//
+// Patience needs TCP pings, and every member must run it: a verdict that a member hears from another is never held back.
+// It does nothing for a machine that is frozen as a whole.
+//
+// # The bound
+//
+// A member that runs without stalling puts off its own verdict on a crashed process or a dead machine by at most
+// [Config].Silence. It waits for a hung process for [Config].For from the first connection that was accepted, and so it
+// does for a dead one behind a proxy that accepts connections. It then suspects it as usual, and holds back no verdict.
+// Only an ack or a new incarnation of the peer renews that time.
+package patience
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+)
+
+const (
+	// Name is the layer's name. All members of a group must use the same one.
+	Name = "patience"
+	// Stalled is the mark on a member whose kernel accepts connections, and whose process does not answer.
+	Stalled = "stalled"
+)
+
+// Config has the layer's settings. The tags are their keys in an experiment's definition.
+type Config struct {
+	// For is how long a member whose kernel accepts connections may go without an ack.
+	For time.Duration `key:"for"`
+	// Silence is how long connections must have failed before a verdict, because a handshake may be lost.
+	Silence time.Duration `key:"silence"`
+}
+
+// Default is what was evaluated. Its Silence covers two lost handshakes, which TCP repeats after 1 s and 3 s.
+func Default() Config { return Config{For: time.Minute, Silence: 4 * time.Second} }
+
+// NewLayer is the [swim.NewLayer] with these settings.
+func (c Config) NewLayer(env *swim.Env) (swim.Layer, error) {
+	switch {
+	case c.For <= 0 || c.For > time.Hour:
+		return swim.Layer{}, fmt.Errorf("patience for %v is not valid; want more than 0s, and at most 1h", c.For)
+	case c.Silence < 0 || c.Silence > c.For:
+		return swim.Layer{}, fmt.Errorf("a silence of %v is not valid; want 0s to %v, the length of the patience", c.Silence, c.For)
+	case !env.Config().StreamFallback:
+		return swim.Layer{}, errors.New("patience needs TCP pings; want StreamFallback, which a definition calls system.stream_fallback")
+	}
+	p := &patient{Config: c, env: env, period: env.Config().ProtocolPeriod, peers: map[swim.ID]*peer{}, stalls: newStalls(env)}
+	return swim.Layer{
+		Receive: p.receive, Apply: p.apply, Timeout: p.timeout, Event: p.event, ConnState: p.connState, MaxPayload: noticeBytes,
+	}, nil
+}
+
+// patient is the layer of one member.
+type patient struct {
+	Config
+	env    *swim.Env
+	period time.Duration
+	peers  map[swim.ID]*peer
+	stalls *stalls
+}
+
+// peer is what TCP pings have shown of a member since it last proved that it runs.
+type peer struct {
+	seq  uint32 // of the latest TCP ping
+	open bool   // a connection was accepted since that ping was dialed, and it has not been closed
+	// failingSince is when the first of the pings was dialed that have found no open connection since.
+	failingSince time.Duration
+	phase        phase
+	spared       bool // an accusation was dropped, and has to be made up for when the wait ends
+	judging      bool // a verdict waits for Silence
+}
+
+// phase is how far patience with a peer has gone. It only advances.
+type phase uint8
+
+const (
+	unaccepted phase = iota // no connection has been accepted
+	waiting                 // one has, less than For ago
+	exhausted
+)
+
+func (x *peer) isStalled() bool { return x.open && x.phase == waiting }
+
+// timeout keeps a TCP ping open until the patience that it may begin has ended.
+func (p *patient) timeout(t swim.Timeout, _ swim.ID, d time.Duration) time.Duration {
+	if t == swim.StreamTimeout {
+		return d + p.For
+	}
+	return d
+}
+
+func (p *patient) connState(id swim.ID, seq uint32, s swim.ConnState) {
+	x := p.peers[id]
+	switch {
+	case s == swim.ConnDialing:
+		if x = p.peerOf(id); x.open {
+			x.failingSince = p.env.Now()
+		}
+		x.seq, x.open = seq, false // the machine may have died since the last one, which an open connection does not show
+	case x == nil:
+	case s == swim.ConnEstablished:
+		x.open = true
+		if x.phase == unaccepted {
+			x.phase = waiting
+			p.waitFor(id, x)
+		}
+	case s == swim.ConnClosed && seq == x.seq: // without an ack: the process has crashed, or a proxy has given up
+		x.open = false
+		p.accuseIfSpared(id, x)
+	}
+}
+
+func (p *patient) peerOf(id swim.ID) *peer {
+	if p.peers[id] == nil {
+		p.peers[id] = &peer{failingSince: p.env.Now()}
+	}
+	return p.peers[id]
+}
+
+// waitFor ends the patience with a peer after For. If this member was stalled itself by then, it first reads what has come.
+func (p *patient) waitFor(id swim.ID, x *peer) {
+	giveUp := func() {
+		x.phase = exhausted
+		p.accuseIfSpared(id, x)
+	}
+	p.afterFunc(p.For, func(late bool) {
+		if late {
+			p.env.AfterFunc(p.period, giveUp)
+		} else {
+			giveUp()
+		}
+	})
+}
+
+// afterFunc calls f after d. It is late if this member was stalled for more than a protocol period beyond that.
+func (p *patient) afterFunc(d time.Duration, f func(late bool)) {
+	due := p.env.Now() + d
+	p.env.AfterFunc(d, func() { f(p.env.Now() > due+p.period) })
+}
+
+func (p *patient) accuseIfSpared(id swim.ID, x *peer) {
+	if p.peers[id] == x && x.spared {
+		x.spared = false
+		p.env.Apply(swim.Change{Update: swim.Update{Member: id, Incarnation: p.env.Lookup(id).Incarnation, State: swim.Suspect}})
+	}
+}
+
+func (p *patient) apply(c swim.Change, next func(swim.Change)) {
+	x := p.peers[c.Member]
+	switch {
+	case c.Member == p.env.ID():
+		next(c)
+	case !c.Local || c.State == swim.Alive || c.State == swim.Left:
+		if c.Incarnation > p.env.Lookup(c.Member).Incarnation { // only the member itself raises it
+			delete(p.peers, c.Member)
+			p.stalls.clearBefore(c.Member, c.Incarnation)
+		}
+		next(c)
+	case x != nil && x.isStalled():
+		p.spare(c.Member, x) // a verdict that is dropped starts its suspicion again
+	case c.State == swim.Suspect:
+		next(c)
+	case x == nil || !x.judging: // without a connection so far, as when this member was stalled itself
+		p.judge(c, p.peerOf(c.Member), next)
+	}
+}
+
+func (p *patient) spare(id swim.ID, x *peer) {
+	x.spared = true
+	p.stalls.report(id)
+}
+
+// judge passes a verdict on once connections have failed for Silence, and dials once a period until then.
+func (p *patient) judge(verdict swim.Change, x *peer, next func(swim.Change)) {
+	left := x.failingSince + p.Silence - p.env.Now()
+	if left <= 0 || x.phase == exhausted {
+		next(verdict)
+		return
+	}
+	x.judging = true
+	p.env.PingTCP(verdict.Member)
+	p.afterFunc(min(left, p.period), func(late bool) {
+		x.judging = false
+		switch {
+		case p.peers[verdict.Member] != x, late: // it has answered, or the verdict's evidence is old
+		case x.isStalled():
+			p.spare(verdict.Member, x)
+		default:
+			p.judge(verdict, x, next)
+		}
+	})
+}
+
+func (p *patient) receive(packet swim.Packet, next func(swim.Packet)) {
+	next(packet)
+	p.stalls.hear(packet.Payload)
+	if packet.Kind == swim.Ack {
+		for _, running := range []swim.ID{packet.Peer, packet.Target} {
+			delete(p.peers, running)
+			p.stalls.clearOnAck(running)
+		}
+	}
+}
+
+func (p *patient) event(e swim.Event) {
+	switch e.Kind {
+	case swim.Joined, swim.DeclaredFaulty, swim.Departed, swim.Reaped:
+		delete(p.peers, e.Member)
+		p.stalls.forget(e)
+	}
+}

@@ -1,0 +1,219 @@
+package live
+
+import (
+	"net/netip"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/guard"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// This file has layers see datagrams and updates before the member acts on them.
+
+// part is one message of a datagram.
+type part struct {
+	kind wire.Type
+	body []byte
+}
+
+func (p part) isProbe() bool {
+	return p.kind == wire.TypePing || p.kind == wire.TypeIndirectPing || p.kind == wire.TypeAck || p.kind == wire.TypeNack
+}
+
+// heldDatagram is one that the layers have yet to pass on.
+type heldDatagram struct {
+	from  netip.AddrPort
+	size  int
+	head  *part // its ping, ping-req, ack or nack; nil for gossip
+	parts []part
+	seen  swim.Packet // what the layers were given
+}
+
+// receiveThroughLayers shows the layers a datagram. The member reads it when they pass it on.
+func (m *Member) receiveThroughLayers(reader *wire.PacketReader, b []byte) {
+	d := &heldDatagram{from: m.inbound.from, size: len(b)}
+	err := reader.Read(b, func(t wire.Type, body []byte) {
+		switch p := (part{t, copied(body)}); {
+		case !p.isProbe():
+			d.parts = append(d.parts, p)
+		case d.head == nil:
+			d.head = &p
+		default: // no member sends two, and the second must not get past the layers
+			m.refuse(guard.TooMany)
+		}
+	})
+	if err != nil {
+		m.unread(err)
+	}
+	if d.head == nil && d.parts == nil {
+		return
+	}
+	var payloads string
+	if d.head != nil {
+		payloads = wire.LayerPayloads(d.head.body)
+	}
+	if d.seen, err = m.packetOf(d, payloads); err != nil {
+		m.unread(err)
+		return
+	}
+	m.layers.Receive(d.seen, payloads, func(passed swim.Packet) {
+		m.layers.passed = append(m.layers.passed, func() { m.readHeld(d, passed) })
+	})
+}
+
+// packetOf is a datagram as layers see it. It changes nothing.
+func (m *Member) packetOf(d *heldDatagram, payloads string) (p swim.Packet, err error) {
+	p = swim.Packet{Peer: swim.Nobody, Message: swim.Message{Kind: swim.Gossip, Target: self}}
+	in := &m.inbound
+	switch {
+	case d.head == nil:
+	case d.head.kind == wire.TypePing:
+		err = in.ping.Decode(d.head.body)
+		p.Kind, p.Seq, p.Peer = swim.Ping, in.ping.SeqNo, m.namedPeer(in.ping.SourceNode, d.from, in.ping.Source)
+	case d.head.kind == wire.TypeIndirectPing:
+		err = in.indirect.Decode(d.head.body)
+		p.Kind, p.Seq, p.Nack = swim.PingReq, in.indirect.SeqNo, in.indirect.Nack
+		p.Peer = m.namedPeer(in.indirect.SourceNode, d.from, in.indirect.Source)
+		p.Target, _ = m.dir.find(in.indirect.Node)
+	case d.head.kind == wire.TypeAck:
+		err = in.ack.Decode(d.head.body)
+		p.Kind, p.Seq = swim.Ack, in.ack.SeqNo-m.seqBase
+		p.Target = m.layers.asked.targetOf(p.Seq)
+	default:
+		err = in.nack.Decode(d.head.body)
+		if in.nack.SeqNo == 0 && payloads != "" { // it only carries the payloads of gossip
+			d.head = nil
+			break
+		}
+		p.Kind, p.Seq = swim.Nack, in.nack.SeqNo-m.seqBase
+		p.Target = m.layers.asked.targetOf(p.Seq)
+	}
+	if p.Peer == swim.Nobody {
+		p.Peer = m.peerAt(d.from)
+	}
+	return p, err
+}
+
+// namedPeer is the other member of a name, if it is listed at one of some addresses; else Nobody.
+func (m *Member) namedPeer(name []byte, addresses ...netip.AddrPort) swim.ID {
+	id, known := m.dir.find(name)
+	if known && id != self && slices.ContainsFunc(addresses, func(a netip.AddrPort) bool { return unmap(a) == m.dir.at(id).addr() }) {
+		return id
+	}
+	return swim.Nobody
+}
+
+// peerAt is the other member at an address, or Nobody. One in the group comes before one that has gone from there.
+func (m *Member) peerAt(addr netip.AddrPort) swim.ID {
+	found := swim.Nobody
+	for i := range m.dir.peers {
+		id, p := swim.ID(i), &m.dir.peers[i]
+		if p.port != addr.Port() || p.text == nil || id == self || p.addr() != addr {
+			continue
+		}
+		if found = id; m.node.Lookup(id).State.InGroup() {
+			break
+		}
+	}
+	return found
+}
+
+// readHeld reads a datagram that the layers have passed on. If they have changed its head, the core gets theirs.
+func (m *Member) readHeld(d *heldDatagram, passed swim.Packet) {
+	in, seen := &m.inbound, d.seen
+	from := in.from
+	defer func() { in.from = from }()
+	in.from, in.now, in.waiting = d.from, m.now(), 0
+	m.allow(d.size)
+	isUnchanged := passed.Peer == seen.Peer && passed.Kind == seen.Kind && passed.Seq == seen.Seq &&
+		passed.Target == seen.Target && passed.Nack == seen.Nack
+	if isUnchanged && d.head != nil {
+		m.message(d.head.kind, d.head.body)
+	}
+	for _, p := range d.parts {
+		m.message(p.kind, p.body)
+	}
+	for i := range in.waiting {
+		m.answer(&in.queries[i])
+	}
+	if !isUnchanged {
+		m.node.Handle(in.now, passed.Peer, &passed.Message, &m.out)
+	}
+}
+
+// proposeAlive shows the layers an update that a member is alive. Its address and metadata are stored when they pass it on.
+func (m *Member) proposeAlive(via origin, a *wire.Alive, u swim.Update) {
+	encoded := a.Append(nil)
+	m.layers.Propose(u, via.payloads, func(passed swim.Update) {
+		if passed.Member != u.Member || passed.State != swim.Alive {
+			m.handle(via, passed, m.now())
+			return
+		}
+		var a wire.Alive
+		if a.Decode(encoded[1:]) == nil { // it was written here
+			a.Incarnation, via.admitted = passed.Incarnation, true
+			m.handleAlive(via, &a, m.now())
+		}
+	})
+}
+
+// reapUnadmitted frees the handle of a joining member that a layer has kept off the list; Nobody if there is none.
+func (m *Member) reapUnadmitted() swim.ID {
+	for _, id := range m.dir.byName {
+		if m.node.Lookup(id).State == swim.Unknown {
+			m.node.Reap(id)
+			return id
+		}
+	}
+	return swim.Nobody
+}
+
+// askedRing has the targets of the latest pings and ping-reqs. An ack or nack on the wire names none.
+type askedRing struct {
+	asked [256]struct {
+		seq    uint32
+		target swim.ID
+	}
+	count uint64
+}
+
+func (r *askedRing) add(seq uint32, target swim.ID) {
+	at := &r.asked[r.count%uint64(len(r.asked))]
+	at.seq, at.target = seq, target
+	r.count++
+}
+
+// targetOf is Nobody for a number that is not among the latest.
+func (r *askedRing) targetOf(seq uint32) swim.ID {
+	for _, a := range r.asked[:min(r.count, uint64(len(r.asked)))] {
+		if a.seq == seq {
+			return a.target
+		}
+	}
+	return swim.Nobody
+}
+
+// forget is called when a handle is freed.
+func (r *askedRing) forget(id swim.ID) {
+	for i := range r.asked {
+		if r.asked[i].target == id {
+			r.asked[i].target = swim.Nobody
+		}
+	}
+}
+
+// settleThroughLayers is settle for a member with layers. It also reads what they have passed on.
+func (m *Member) settleThroughLayers(now time.Duration) {
+	for l := m.layers; ; now = m.now() {
+		l.Flush()
+		m.act(now)
+		if len(l.passed) == 0 || m.isEnd {
+			return
+		}
+		next := l.passed[0]
+		l.passed = slices.Delete(l.passed, 0, 1)
+		next()
+	}
+}

@@ -1,0 +1,126 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/swimlab/swimlab/swim"
+	"github.com/swimlab/swimlab/swim/live/wire"
+)
+
+// This file has layers see TCP pings: the member's own with their connections, and those of others.
+
+// followedPing pings over TCP, keeps the connection open for as long as the layers want, and tells them how it goes.
+// The lock is held.
+func (m *Member) followedPing(id swim.ID, seq uint32, keepOpen time.Duration) {
+	p := m.dir.at(id)
+	if p == nil || !p.vsn.UnderstandsStreamPing() || m.isEnd {
+		m.layers.passed = append(m.layers.passed, func() { m.layers.SetConnState(m.ifListed(id, m.dir.name(id)), seq, swim.ConnFailed) })
+		return
+	}
+	name, to := p.name(), p.addr()
+	ping := (&wire.Ping{SeqNo: seq + m.seqBase, Node: name, Source: m.advertise, SourceNode: m.name}).Append(nil)
+	report := func(s swim.ConnState) {
+		m.whenUnblocked(func() { m.layers.SetConnState(m.ifListed(id, name), seq, s) })
+	}
+	ctx, cancel := context.WithTimeout(m.closed, keepOpen)
+	dialing := time.AfterFunc(m.cfg.StreamTimeout, cancel)
+	m.work.Go(func() {
+		defer cancel()
+		defer dialing.Stop()
+		m.waitWhileBlocked()
+		end := swim.ConnFailed
+		err := m.connect(ctx, to, func(l *link) error {
+			dialing.Stop()
+			_ = l.SetDeadline(time.Time{}) // the end of ctx closes it
+			end = swim.ConnClosed
+			report(swim.ConnEstablished)
+			in, err := m.askOn(ctx, l, ping)
+			if err == nil && in.Type == wire.TypeAck && in.Ack.SeqNo == seq+m.seqBase {
+				m.whenUnblocked(func() { m.ackedOverStream(m.ifListed(id, name), seq) })
+			}
+			return nil
+		})
+		if isRefusal(err) {
+			end = swim.ConnRefused
+		}
+		report(end)
+	})
+}
+
+func isRefusal(err error) bool {
+	const onWindows = syscall.Errno(10061) // WSAECONNREFUSED
+	return errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, onWindows) || errors.Is(err, errRefused)
+}
+
+// ifListed is a handle if it still belongs to the member of that name, and else Nobody.
+func (m *Member) ifListed(id swim.ID, name []byte) swim.ID {
+	if len(name) == 0 || string(m.dir.name(id)) != string(name) {
+		return swim.Nobody
+	}
+	return id
+}
+
+// whenUnblocked gives the core what a stream's goroutine has learnt, unless the member ends first.
+func (m *Member) whenUnblocked(input func()) {
+	m.waitWhileBlocked()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.isEnd {
+		input()
+		m.settle(m.now())
+	}
+}
+
+// ackedOverStream takes in the ack of a TCP ping. The lock is held.
+func (m *Member) ackedOverStream(id swim.ID, seq uint32) {
+	m.reaches(m.now())
+	ack := swim.Message{Kind: swim.Ack, Seq: seq, Target: id, Stream: true}
+	if m.layers == nil {
+		m.node.Handle(m.now(), id, &ack, &m.out)
+	} else {
+		m.layers.Handle(id, &ack)
+	}
+}
+
+// tcpPing is one that another member has sent.
+type tcpPing struct {
+	from  swim.ID
+	seq   uint32
+	acked chan struct{} // closed when the layers have passed its ack on
+}
+
+// layersAck passes a TCP ping and its ack through the layers, and says whether the ack came out in time.
+// It is called with the lock, and waits without it.
+func (m *Member) layersAck(ping *wire.Ping) bool {
+	l := m.layers
+	w := &tcpPing{m.namedPeer(ping.SourceNode, ping.Source), ping.SeqNo, make(chan struct{})}
+	l.tcpPings = append(l.tcpPings, w)
+	l.Handle(w.from, &swim.Message{Kind: swim.Ping, Seq: w.seq, Target: self, Stream: true})
+	m.settle(m.now())
+	m.mu.Unlock()
+	timeout := time.NewTimer(m.cfg.StreamTimeout)
+	defer timeout.Stop()
+	acked := false
+	select {
+	case <-w.acked:
+		acked = true
+	case <-timeout.C:
+	case <-m.closed.Done():
+	}
+	m.mu.Lock()
+	l.tcpPings = slices.DeleteFunc(l.tcpPings, func(other *tcpPing) bool { return other == w })
+	return acked
+}
+
+// ackTCPPing lets the stream of a TCP ping write its ack.
+func (l *layers) ackTCPPing(to swim.ID, seq uint32) {
+	at := slices.IndexFunc(l.tcpPings, func(w *tcpPing) bool { return w.from == to && w.seq == seq })
+	if at >= 0 {
+		close(l.tcpPings[at].acked)
+		l.tcpPings = slices.Delete(l.tcpPings, at, at+1)
+	}
+}
