@@ -211,6 +211,16 @@ func TestJoinWarnsFirstThatAnApplicationCountsItAsAnInstance(t *testing.T) {
 	assert.True(t, strings.HasPrefix(problems, "note: some programs count every member as one of their instances"), problems)
 }
 
+func TestJoinSaysThatAFullMemberMayReplayEventsAndRefusesItsOwnAddress(t *testing.T) {
+	free, err := live.Listen("127.0.0.1:0")
+	require.NoError(t, err)
+	own := free.Addr().String()
+	require.NoError(t, free.Close())
+	_, _, problems := repro("join", own, "--bind", own, "--full-member", "--for", "100ms")
+	assert.Contains(t, problems, "they run the recent ones again")
+	assert.Contains(t, problems, own+" is this command's own address")
+}
+
 func TestAVisitorSaysThatItsVerdictIsItsOwn(t *testing.T) {
 	verdict := live.Event{Kind: live.Failed, Member: "ada", By: "guest"}
 	text, _ := (&joining{}).describe(verdict, "guest")

@@ -39,8 +39,8 @@ type joining struct {
 func (j *joining) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&j.family, "family", "serf", "whose group it is: serf, consul or plain (memberlist alone, as Alertmanager)")
 	cmd.Flags().StringVar(&j.preset, "preset", "", "the group's timeouts: lan, wan or local, as Serf's profiles; nomad is wan (default: lan; wan among servers of Nomad or Consul's WAN)")
-	cmd.Flags().BoolVar(&j.fullMember, "full-member", false, "spread own suspicions and verdicts, reconnect to failed members and pass on events, as an agent does; "+
-		"agents that all restart meanwhile may run old events again; give the right --preset")
+	cmd.Flags().BoolVar(&j.fullMember, "full-member", false, "spread own suspicions and verdicts, reconnect to failed members and "+
+		"pass on events, as an agent does; agents that all restart meanwhile may run old events again; give the right --preset")
 	cmd.Flags().BoolVar(&j.passEvents, "pass-events", false, "pass on Serf's user events; agents that all restart meanwhile may run old events again")
 	cmd.Flags().StringVar(&j.name, "name", "", "own name, which nobody else in the group may have (default: repro-HOST-PORT)")
 	cmd.Flags().StringVar(&j.bind, "bind", "", `own address, "ip:port" (default: that from which the other is reached, and any port)`)
@@ -146,7 +146,7 @@ func (j *joining) begin(ctx context.Context, problems io.Writer, address string)
 	joined, err := m.Join(within, address)
 	if err == nil && joined == 0 {
 		_ = m.Shutdown()
-		return nil, nil, failure{fmt.Errorf("%s is this command's own address; want that of a member of the group, or another --bind", address)}
+		return nil, nil, failure{fmt.Errorf("%s is this command's own address; want a member's, or another --bind", address)}
 	}
 	if err != nil {
 		_ = m.Shutdown()

@@ -83,13 +83,7 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 			return // that ping, or enough of them, is on its way
 		}
 	}
-	// Without a source the ping is shortest, and its ack comes back to where it came from. Some gateways pass nothing
-	// back, so every other try asks for the ack at the advertised address.
-	ping := wire.Ping{SeqNo: c.seq, Node: a.Node}
-	if unanswered%2 == 1 {
-		ping.Source = m.advertise
-	}
-	m.body = ping.Append(m.body[:0])
+	m.body = m.appendChallenge(m.body[:0], &c, a.Node, unanswered)
 	if !m.affords(len(m.body)) {
 		return
 	}
@@ -102,6 +96,19 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	m.writer.Reset()
 	m.writer.Add(m.body)
 	m.sealTo(addr, swim.Ping, now)
+}
+
+// appendChallenge appends the ping for a claim. Without a source it is shortest, and its ack comes back to where it
+// came from. Some gateways pass nothing back, so every other try asks for the ack at the advertised address, if the
+// ping is then still shorter than the claim.
+func (m *Member) appendChallenge(b []byte, c *claim, name []byte, unanswered int) []byte {
+	if unanswered%2 == 1 {
+		long := (&wire.Ping{SeqNo: c.seq, Node: name, Source: m.advertise}).Append(b)
+		if len(long)-len(b) < len(c.alive) {
+			return long
+		}
+	}
+	return (&wire.Ping{SeqNo: c.seq, Node: name}).Append(b)
 }
 
 // awaitsAck says whether a claim for an address has been waiting since the given time or later.

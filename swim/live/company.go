@@ -52,12 +52,20 @@ func (m *Member) trackCompany(kind EventKind, id swim.ID, now time.Duration) {
 		} else if c.stranded && !slices.Contains(c.guests, id) {
 			c.guests = append(c.guests, id)
 		}
-	case kind == Left && m.node.GroupSize() == 1: // no ack would ever lower the score
+	case kind == Left && m.node.GroupSize() == 1:
 		c.hasDoubted = false
-		m.policy.AdjustHealth(-m.policy.Health().Score())
+		m.clearDoubtIfAlone()
 	}
 	if kind != Joined && m.cfg.Visitor && !c.stranded {
 		m.searchIfStranded()
+	}
+}
+
+// clearDoubtIfAlone sets the health score to 0 in a member that has had no company, or whose last has left: no ack
+// would ever lower it. A member that has declared all others failed keeps its score, since the fault may be its own.
+func (m *Member) clearDoubtIfAlone() {
+	if !m.company.hasDoubted {
+		m.policy.AdjustHealth(-m.policy.Health().Score())
 	}
 }
 

@@ -200,7 +200,8 @@ func TestTheFollowUpOfAJoinRepairsTheListAndReplaysNoEvent(t *testing.T) {
 			events := m.Subscribe(100)
 			toJoiner := func(to netip.AddrPort) bool { return to == m.Addr() }
 			contact.SetFaults(live.Faults{Cut: toJoiner}) // so only a push/pull tells it of anything
-			agent.send(contact, (&wire.Alive{Incarnation: 1, Node: []byte("agent"), Addr: agent.host.Addr(), Vsn: wire.SerfVersions.Bytes()}).Append(nil))
+			alive := wire.Alive{Incarnation: 1, Node: []byte("agent"), Addr: agent.host.Addr(), Vsn: wire.SerfVersions.Bytes()}
+			agent.send(contact, alive.Append(nil))
 			agent.send(contact, wire.AppendUser(nil, serf.Encode(&serf.UserEvent{LTime: 7, Name: "deploy"})))
 			time.Sleep(5 * time.Second)
 			_, listed := m.Lookup("agent")

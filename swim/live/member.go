@@ -309,6 +309,7 @@ func (m *Member) wake() {
 	m.followUpJoins(now)
 	m.node.Tick(now, &m.out)
 	m.settle(now)
+	m.clearDoubtIfAlone() // a probe of the last to leave may have failed
 	m.trim(now)
 }
 

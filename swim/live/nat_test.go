@@ -140,7 +140,8 @@ func TestAttackAPingInAMembersNameIsAnsweredToThatMemberAlone(t *testing.T) {
 				stranger.send(m, (&wire.Ping{SeqNo: 7, Node: []byte("m0"), Source: source, SourceNode: []byte(name)}).Append(nil))
 			}
 			time.Sleep(10 * time.Millisecond)
-			return []int{packetsOf(listed) - before[0], packetsOf(stranger) - before[1], packetsOf(third) - before[2]}, m.Traffic().BytesOut - bytes
+			got := []int{packetsOf(listed) - before[0], packetsOf(stranger) - before[1], packetsOf(third) - before[2]}
+			return got, m.Traffic().BytesOut - bytes
 		}
 		bare := uint64(len((&wire.Ack{SeqNo: 7}).Append(nil)))
 		for name, source := range map[string]netip.AddrPort{"listed": third.host.Addr(), "nobody": listed.host.Addr(), "m0": m.Addr()} {

@@ -205,7 +205,8 @@ func measureOne(name, size string, s settings) error {
 	if s.alone && f.Known == all {
 		f, err = runChild(name, []string{
 			"-child", name, "-members", "1", "-contact", contact, "-size", strconv.Itoa(s.size),
-			"-quiet", s.quiet.String(), "-profiles", s.profiles, "-doubt", strconv.Itoa(s.doubt), "-application=" + strconv.FormatBool(s.application),
+			"-quiet", s.quiet.String(), "-profiles", s.profiles, "-doubt", strconv.Itoa(s.doubt),
+			"-application=" + strconv.FormatBool(s.application),
 		})
 		if err != nil {
 			return err
