@@ -15,7 +15,7 @@ import "embed"
 // Code. [^._]*.go is what the compiler reads. internal/peer is a module of its own, which Go cannot embed.
 //go:embed cmd/repro/[^._]*.go cmd/repro/default.pgo experiments/[^._]*.go notebooks/nb/[^._]*.go
 //go:embed swim/[^._]*.go swim/live/[^._]*.go swim/live/[a-z]*/[^._]*.go swim/live/[a-z]*/[a-z]*/[^._]*.go
-//go:embed lifeguard/[^._]*.go lifeguard/witness/[^._]*.go vivaldi/[^._]*.go datasets/[^._]*.go datasets/importing/[^._]*.go
+//go:embed lifeguard/[^._]*.go lifeguard/[a-z]*/[^._]*.go vivaldi/[^._]*.go datasets/[^._]*.go datasets/importing/[^._]*.go
 //go:embed internal/[a-oq-z]*/[^._]*.go internal/[a-oq-z]*/[a-z]*/[^._]*.go internal/[a-oq-z]*/[a-z]*/[a-z]*/[^._]*.go
 //go:embed internal/publish/[^._]*.go internal/publish/[a-z]*/[^._]*.go internal/publish/[a-z]*/[a-z]*/[^._]*.go
 
