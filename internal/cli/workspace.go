@@ -17,8 +17,8 @@ func newInitCommand(s *session) *cobra.Command {
 		Use:   "init FOLDER",
 		Short: "Begin a paper of your own",
 		Long: `Make a workspace: a definition, a LaTeX paper that uses its figure, table and numbers,
-and a Makefile. With --go it is also a Go module with a policy of its own and a copy of
-swimlab's source; "go run ." there is repro with that policy in it.`,
+and a Makefile. With --go it is also a Go module with a layer of its own and a copy of
+swimlab's source; "go run ." there is repro with that layer in it.`,
 		Example: "  repro init mypaper\n  repro init mypaper --go\n  make -C mypaper",
 		Args:    wants(1, 1, "a new folder, such as mypaper"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -33,7 +33,7 @@ swimlab's source; "go run ." there is repro with that policy in it.`,
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&withGo, "go", false, "also write a Go module, for policies, detectors and measures of your own")
+	cmd.Flags().BoolVar(&withGo, "go", false, "also write a Go module, for layers, detectors and measures of your own")
 	return cmd
 }
 

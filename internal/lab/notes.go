@@ -8,6 +8,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
 )
 
@@ -23,6 +24,11 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	}
 	if fits := p.Fits(); fits != "" {
 		notes = append(notes, fits)
+	}
+	for _, c := range p.Cells {
+		if warning := added.DetectorWarning(c.Spec); warning != "" && !slices.Contains(notes, warning) {
+			notes = append(notes, warning)
+		}
 	}
 	if slices.ContainsFunc(p.Cells, instantaneous) {
 		notes = append(notes, "Messages take no time, because network has neither latency nor dataset.")

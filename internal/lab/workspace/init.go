@@ -28,7 +28,7 @@ const SourceFolder = "swimlab"
 var nameForm = regexp.MustCompile(`^[a-z][a-z0-9]*([-_][a-z0-9]+)*$`)
 
 // Init makes dir, which must be new or empty but for hidden files, a workspace with one
-// experiment and a paper about it. With source, swimlab's, it is also a Go module with a policy.
+// experiment and a paper about it. With source, swimlab's, it is also a Go module with a layer.
 func Init(dir string, source fs.FS) error {
 	whole, err := filepath.Abs(dir)
 	if err != nil {
