@@ -39,6 +39,16 @@ func (l *Lab) DiscoverScored() ([]*define.Definition, error) {
 	})
 }
 
+// lockedVersion is the version that an experiment was published with; 0 if it never was.
+func (l *Lab) lockedVersion(id string) int {
+	lock, err := l.Lock()
+	if err != nil {
+		return 0 // who needs the lock complains of it
+	}
+	entry, _ := lock.Experiment(id)
+	return entry.Version
+}
+
 func (l *Lab) discover(root string, wanted func(file string) bool) ([]*define.Definition, error) {
 	files := define.Files(root)
 	if len(files) == 0 {
@@ -47,6 +57,9 @@ func (l *Lab) discover(root string, wanted func(file string) bool) ([]*define.De
 	files = slices.DeleteFunc(files, func(file string) bool { return !wanted(file) })
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
 		d, err := define.Read(root, file, l.Swimlab)
+		if d != nil {
+			d.KeepLockedVersion(l.lockedVersion)
+		}
 		if err != nil && d != nil { // one message has all that is wrong
 			err = l.mistakes(d, err)
 		}
@@ -99,6 +112,11 @@ func Find(definitions []*define.Definition, address string) (*define.Definition,
 			return d, nil
 		}
 		known = append(known, d.Address())
+	}
+	if number, err := strconv.Atoi(version); err == nil {
+		if at := slices.IndexFunc(definitions, func(d *define.Definition) bool { return d.ID == id && d.HasVersion(number) }); at >= 0 {
+			return definitions[at], nil
+		}
 	}
 	return nil, errors.New(fmt.Sprintf("experiment %q is not known", address) + meantAddress(address, known) + "; `repro list` names them all")
 }

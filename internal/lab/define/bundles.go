@@ -13,7 +13,7 @@ import (
 
 // inheritBundles completes the document's axes of bundles by those of base. Its own bundles follow
 // the inherited ones and replace their namesakes. A list with bare names has only what it lists:
-// those inherited bundles, and its own.
+// those inherited bundles, and its own. A list that begins with null has its own alone.
 func (d *document) inheritBundles(base *yaml.Node) error {
 	for axis, own := range pairs(valueAt(d.root, "sweep")) {
 		inherited := valueAt(base, "sweep", axis)
@@ -21,6 +21,9 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 			continue
 		}
 		selects := slices.ContainsFunc(own.Content, isScalar)
+		if isNull(own.Content[0]) && len(own.Content) > 1 {
+			own.Content = own.Content[1:]
+		}
 		for i, item := range own.Content {
 			if isScalar(item) {
 				if own.Content[i] = bundleNamed(inherited.Content, item.Value); own.Content[i] == nil {
@@ -114,14 +117,38 @@ func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node)
 		}
 		set = copyAt(set, name.Line)
 		if own := valueAt(bundle, "set"); own != nil {
+			removeBelowNulls(set, own)
 			set = merge(set, own)
 			remove(bundle, "set")
 		}
 		if set.Kind != yaml.MappingNode || len(set.Content) > 0 {
-			bundle.Content = append(bundle.Content, &yaml.Node{Kind: yaml.ScalarNode, Value: "set", Line: name.Line}, set)
+			bundle.Content = append(bundle.Content, scalarAt("set", name.Line), set)
 		}
 	}
 	return nil
+}
+
+// removeBelowNulls removes the paths of an inherited set that lie below a key which own takes away.
+func removeBelowNulls(inherited, own *yaml.Node) {
+	for taken, value := range pairs(own) {
+		for path := range pairs(copyAt(inherited, 0)) {
+			if isNull(value) && strings.HasPrefix(path, taken+".") {
+				remove(inherited, path)
+			}
+		}
+	}
+}
+
+// isSetByVariant says that a node is the whole value of a path in some bundle's set.
+func (d *document) isSetByVariant(n *yaml.Node) bool {
+	for _, bundles := range pairs(valueAt(d.root, "sweep")) {
+		for _, bundle := range bundles.Content {
+			if set := valueAt(bundle, "set"); set != nil && slices.Contains(set.Content, n) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // noBundle blames a name that none of the bundles has.

@@ -284,6 +284,9 @@ func definitionOf(doc *document, base *Definition) (*Definition, error) {
 	if d.ID == "" {
 		d.ID, _ = placeOf(file)
 	}
+	if d.Extends != "" && !d.statesVersion() {
+		d.Version = 1
+	}
 	d.fillIn()
 	if err := d.eachLevel(); err != nil {
 		return nil, err

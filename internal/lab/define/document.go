@@ -43,6 +43,8 @@ type document struct {
 	root *yaml.Node
 	// inherited are the top-level keys that it has from the definition that it extends, unchanged.
 	inherited []string
+	// leftOut has a note for each inherited figure or table that needs a measure which is gone.
+	leftOut []string
 }
 
 // largest bounds numbers: beyond it a float64 skips whole ones, and what was written
@@ -167,7 +169,9 @@ func (d *document) lint(n *yaml.Node, path string) error {
 		}
 		switch n.ShortTag() {
 		case "!!null":
-			return blame(n, "no value; want one, or leave the key out")
+			if !isNull(n) || !d.isSetByVariant(n) {
+				return blame(n, "no value; want one, or leave the key out")
+			}
 		case "!!float":
 			var f float64
 			if err := n.Decode(&f); err != nil || math.IsNaN(f) || math.IsInf(f, 0) {
@@ -226,6 +230,14 @@ func descend(n *yaml.Node, segments []string) (value, line *yaml.Node, used int)
 	case yaml.SequenceNode:
 		if i, err := strconv.Atoi(segments[0]); err == nil && i >= 0 && i < len(n.Content) {
 			return n.Content[i], n.Content[i], 1
+		}
+		for _, item := range n.Content { // a name, or a section with one name
+			if isScalar(item) && item.Value == segments[0] {
+				return item, item, 1
+			}
+			if len(item.Content) == 2 && place(item, segments[0]) == 0 {
+				return item.Content[1], item.Content[0], 1
+			}
 		}
 	}
 	return nil, nil, 0

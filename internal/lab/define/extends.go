@@ -17,7 +17,7 @@ import (
 
 // notInherited are the keys that speak of one definition alone. A claim about five lines of a
 // figure is no claim about six.
-var notInherited = []string{"id", "extends", "claims", "controls", "scorecard", "values", "pictures"}
+var notInherited = []string{"id", "extends", "claims", "controls", "scorecard", "values", "pictures", "question"}
 
 // inherit completes a document that extends another, which it returns; nil without one.
 func (d *document) inherit(s search) (*Definition, error) {
@@ -43,7 +43,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	}
 	_, filed := placeOf(file)
 	base.old = filed > 0
-	if version > 0 && base.Version != version {
+	if version > 0 && !base.HasVersion(version) {
 		return nil, d.blame(&trial.KeyError{Key: "extends", Err: base.noSuchVersion(version)})
 	}
 	inherited := copyAt(base.doc.root, key.Line)
@@ -55,11 +55,15 @@ func (d *document) inherit(s search) (*Definition, error) {
 			d.inherited = append(d.inherited, key)
 		}
 	}
+	remove(inherited, "version") // see version.go
+	question := fmt.Sprintf("This experiment extends %s, and states no question of its own.", base.ID)
+	inherited.Content = append(inherited.Content, scalarAt("question", key.Line), scalarAt(question, key.Line))
 	forgetAxes(inherited, d.root)
 	if err := d.inheritBundles(inherited); err != nil {
 		return nil, err
 	}
 	d.root = merge(inherited, d.root)
+	d.leaveOutUnmeasured(base)
 	// Which published values are shown depends on all of the base, also on what this document replaces.
 	var text bytes.Buffer
 	fmt.Fprintf(&text, "# Written out from %s, whose text has the checksum %.6x.\n", base.Pinned(), sha256.Sum256(base.doc.text))
@@ -79,6 +83,13 @@ func copyAt(n *yaml.Node, line int) *yaml.Node {
 	}
 	return c
 }
+
+func scalarAt(text string, line int) *yaml.Node {
+	return &yaml.Node{Kind: yaml.ScalarNode, Value: text, Line: line}
+}
+
+// isNull tells a null that is written out from a value that was forgotten.
+func isNull(n *yaml.Node) bool { return n.ShortTag() == "!!null" && n.Value != "" }
 
 // place is the index of a key in a mapping's content, -1 without it.
 func place(mapping *yaml.Node, key string) int {
@@ -120,7 +131,7 @@ func merge(base, own *yaml.Node) *yaml.Node {
 		switch at := place(merged, key.Value); {
 		case at < 0 || place(own, key.Value) < i:
 			merged.Content = append(merged.Content, key, value)
-		case value.ShortTag() == "!!null" && value.Value != "":
+		case isNull(value) && !isNull(merged.Content[at+1]):
 			remove(merged, key.Value)
 		case isDistribution(value):
 			merged.Content[at], merged.Content[at+1] = key, value

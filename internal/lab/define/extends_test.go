@@ -46,7 +46,7 @@ sweep:
   variant: [{name: mine, set: {system.players: 1}}, {name: b, label: other}]
 `)
 	require.NoError(t, err)
-	assert.Equal(t, []string{"mine/x", "Mine", "Why?", "theirs/x"}, []string{d.ID, d.Title, d.Question, d.Base().ID})
+	assert.Equal(t, []string{"mine/x", "Mine", "So.", "theirs/x"}, []string{d.ID, d.Title, d.Method, d.Base().ID})
 	assert.Equal(t, map[string]any{"protocol": "dice", "players": 6}, d.System)
 	assert.Equal(t, map[string]any{"latency": map[string]any{"exponential": "1ms"}}, d.Network)
 	assert.Equal(t, []string{"4", "6"}, d.Axes[0].names())
@@ -89,6 +89,47 @@ sweep:
 	d, err = Parse("experiments/a/b.yaml", []byte(strings.Replace(original, "2}}]", "2}}, {name: c, extends: b}]", 1)))
 	require.NoError(t, err)
 	assert.Equal(t, map[string]any{"system.players": 2}, d.Axes[1].Levels[2].Set, "a variant may build on another of the same file")
+}
+
+func TestNullDropsAllInheritedVariants(t *testing.T) {
+	d, err := extending(t, `extends: theirs/x
+sweep:
+  variant:
+    - null
+    - {name: c, extends: b, set: {system.loaded: null, system.layers.a.x: 1}}
+    - {name: d, extends: c, set: {system.loaded: null, system.layers.a: null}}
+`)
+	require.NoError(t, err)
+	smoke, err := d.AxesIn(Smoke)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"c", "d"}, d.Axes[1].names())
+	assert.Equal(t, []string{"c", "d"}, smoke[1].names())
+	assert.Equal(t, map[string]any{"system.players": 2, "system.loaded": nil, "system.layers.a": nil}, d.Axes[1].Levels[1].Set)
+
+	for _, set := range []string{"{system.loaded: }", "{system.wire: {codec: null}}"} {
+		_, err = extending(t, "extends: theirs/x\nsweep: {variant: [{name: c, set: "+set+"}]}")
+		assert.ErrorContains(t, err, "no value", set)
+	}
+}
+
+func TestInheritedFiguresGoWithTheirMeasures(t *testing.T) {
+	root := toy.Repository(t, map[string]string{
+		"dice/wait.yaml": toy.Definition, "mine/x.yaml": "extends: dice/wait\nmeasure: [total]",
+		"mine/y.yaml": "extends: dice/wait\nmeasure: [wait, total]", "mine/own.yaml": "extends: mine/x\nfigures: {name: f, x: sides, y: wait}",
+	})
+	d, err := Read(root, "experiments/mine/x.yaml")
+	require.NoError(t, err)
+	require.Len(t, d.Figures, 1)
+	assert.Equal(t, "total", d.Figures[0].Name)
+	assert.Empty(t, d.Tables)
+	require.Len(t, d.LeftOut(), 3)
+	assert.Equal(t, "The inherited table wait is left out: it needs wait, which is not in measure.", d.LeftOut()[2])
+	for file, figures := range map[string]int{"y": 3, "own": 1} {
+		d, err = Read(root, "experiments/mine/"+file+".yaml")
+		require.NoError(t, err)
+		assert.Len(t, d.Figures, figures)
+		assert.Empty(t, d.LeftOut())
+	}
 }
 
 func TestValuesOfAParameterReplaceTheVariantsThatSetIt(t *testing.T) {

@@ -100,6 +100,7 @@ func read(root, file string, s search) (*Definition, error) {
 	d, err := parse(file, text, s)
 	if d != nil {
 		d.root, d.roots = root, s.roots
+		d.keepFiledVersion()
 	}
 	return d, err
 }

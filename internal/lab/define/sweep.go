@@ -145,6 +145,11 @@ func (d *Definition) readSweep() (Axes, error) {
 				if _, sets := level.Set[other.Key]; sets {
 					return nil, d.Blame(level.Path, "%s sets %s, so that the axis %s would show values that were not used; want one of the two", level.Name, other.Key, other.Name)
 				}
+				for _, path := range slices.Sorted(maps.Keys(level.Set)) {
+					if strings.Contains(path+".", ".layers.") && strings.HasPrefix(other.Key, path+".") && level.Set[path] != nil {
+						return nil, d.Blame(level.Path, "%s sets %s, which undoes the axis %s; want that axis after %s", level.Name, path, other.Name, axis.Name)
+					}
+				}
 			}
 		}
 		axes = append(axes, axis)
@@ -349,5 +354,8 @@ func (d *Definition) hasLevel(axis Axis, name string) error {
 // Sets says whether every level of an axis of variants sets a parameter, so that no other
 // value of it counts.
 func (a Axis) Sets(path string) bool {
-	return a.Key == "" && len(a.Levels) > 0 && !slices.ContainsFunc(a.Levels, func(l Level) bool { return l.Set[path] == nil })
+	return a.Key == "" && len(a.Levels) > 0 && !slices.ContainsFunc(a.Levels, func(l Level) bool {
+		_, sets := l.Set[path]
+		return !sets
+	})
 }

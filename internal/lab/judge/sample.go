@@ -130,7 +130,14 @@ func (s *sample) usable() error {
 	if s.eval.results.MadeUp {
 		s.eval.used = append(s.eval.used, s.cells)
 	}
-	return s.eval.results.Need(s.cells)
+	if err := s.eval.results.Need(s.cells); err != nil {
+		return err
+	}
+	measures := func(cell int) bool { return s.eval.results.Plan.Cells[cell].Measures(s.measure) }
+	if len(s.cells) > 0 && !slices.ContainsFunc(s.cells, measures) { // a sum or a count would be 0
+		return NoValue(s.measure + " cannot be measured of this protocol")
+	}
+	return nil
 }
 
 // form returns a reduced form of the sample, computed once for all samples with

@@ -19,10 +19,13 @@ func (p *Plan) cellError(c Cell, err error) error {
 	}
 	clear := define.Explain(key, c.Spec.Given(key.Key))
 	err = clear
-	sets := func(path string) bool { return key.Key == path || strings.HasPrefix(key.Key, path+".") }
+	named := byLayerName(c.Spec, key.Key)
+	sets := func(path string) bool {
+		return isAtOrBelow(key.Key, path) || isAtOrBelow(named, path) || layerPlace.MatchString(named) && isAtOrBelow(path, named)
+	}
 	for _, o := range p.Changes {
-		text, _ := c.Spec.Given(o.Key).(string)
-		if key.Key == o.Key && text == o.Value && strings.Contains(text, ",") {
+		text, _ := c.Spec.Given(key.Key).(string)
+		if (key.Key == o.Key || named == o.Key) && text == o.Value && strings.Contains(text, ",") {
 			return fmt.Errorf("--set %s=%s: %s does not sweep %[1]s; want one value, or the key under sweep in the definition: %[1]s: [%[4]s]",
 				o.Key, o.Value, p.Definition.ID, strings.ReplaceAll(text, ",", ", "))
 		}
@@ -30,20 +33,32 @@ func (p *Plan) cellError(c Cell, err error) error {
 			return fmt.Errorf("--set %s=%s: %s: %w", o.Key, o.Value, p.Definition.ID, err)
 		}
 	}
+	place, setter := "", "" // of the longest path that sets the key
 	for i, axis := range p.Axes {
-		for path := range c.Levels[i].Set {
-			if sets(path) && axis.Key == "" {
-				return p.blameSetter(c.Levels[i].Path+".set."+path, path, clear)
+		for _, path := range inOrder(c.Levels[i].Set) {
+			if !sets(path) || len(path) <= len(setter) {
+				continue
 			}
-			if sets(path) {
-				return p.blameSetter(axis.Path, path, clear)
+			place, setter = axis.Path, path
+			if axis.Key == "" {
+				place = c.Levels[i].Path + ".set." + path
 			}
 		}
 	}
-	for path := range p.Definition.Profiles[string(p.Profile)].Set {
-		if sets(path) {
-			return p.blameSetter("profiles."+string(p.Profile)+".set."+path, path, clear)
+	for _, path := range inOrder(p.Definition.Profiles[string(p.Profile)].Set) {
+		if sets(path) && setter == "" {
+			place, setter = "profiles."+string(p.Profile)+".set."+path, path
 		}
+	}
+	switch {
+	case setter != "" && !isAtOrBelow(key.Key, setter):
+		byName := *clear
+		byName.Key = named
+		return p.blameSetter(place, setter, &byName)
+	case setter != "":
+		return p.blameSetter(place, setter, clear)
+	case named != key.Key: // a variant may have moved the layer in its list
+		return &define.FileError{File: p.Definition.File(), Line: p.Definition.Line(named), Err: err}
 	}
 	return p.Definition.Wrap(err)
 }
@@ -52,10 +67,13 @@ func (p *Plan) cellError(c Cell, err error) error {
 // with a key there.
 func (p *Plan) blameSetter(place, path string, key *trial.KeyError) error {
 	at := &define.FileError{File: p.Definition.File(), Line: p.Definition.Line(place), Err: fmt.Errorf("%s: %w", place, key)}
-	if strings.HasSuffix(place, ".set."+path) { // the place names the key already
+	if strings.HasSuffix(place, ".set."+path) && isAtOrBelow(key.Key, path) { // the place names the key already
 		named := *key
 		named.Key = place + strings.TrimPrefix(key.Key, path)
 		at.Err = &named
+		if layersPlace.MatchString(path) {
+			at.Line = p.Definition.Line(named.Key)
+		}
 	}
 	return at
 }

@@ -57,9 +57,9 @@ func (l *Runner) findKey(c *Cell) (err error) {
 		c.Code += added.CodeOf(c.Spec)
 		c.Key = hashKey(c.canonical, c.Code)
 	case Recorded:
-		c.Code, c.Key = recordedCode+" "+string(checksum(c.recorded.text)), hashKey(c.canonical, recordedCode)
+		c.Code, c.Key = recordedCode+" "+string(checksum(c.recorded.text)), recordedKey(c.canonical, c.recorded.code)
 	case Unrecorded:
-		c.Key = hashKey(c.canonical, recordedCode)
+		c.Key = recordedKey(c.canonical, added.CodeOf(c.Spec))
 	}
 	return err
 }
@@ -188,6 +188,9 @@ func (l *Runner) checkMeasures(p *Plan, c Cell) error {
 		offered[m.Name] = m
 	}
 	for i, name := range d.Measure {
+		if !c.Measures(name) {
+			continue
+		}
 		m, ok := offered[name]
 		if !ok {
 			known := slices.Sorted(maps.Keys(offered))

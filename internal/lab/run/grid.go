@@ -1,9 +1,6 @@
 package run
 
 import (
-	"maps"
-	"slices"
-
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -14,12 +11,14 @@ func Grid(d *define.Definition, profile define.Profile, axes define.Axes) (*Plan
 	p := &Plan{Definition: d, Profile: profile, Trials: d.Trials[string(profile)], Axes: axes}
 	base := trial.Spec{Measure: d.Measure, System: d.System, Network: d.Network, Faults: d.Faults, Run: d.Run}
 	set := d.Profiles[string(profile)].Set
-	for _, path := range slices.Sorted(maps.Keys(set)) {
+	for _, path := range inOrder(set) {
 		if err := setPath(&base, path, set[path]); err != nil {
 			return nil, d.Blame("profiles."+string(profile)+".set."+path, "%v", err)
 		}
 	}
-	return p, p.multiply(base)
+	err := p.multiply(base)
+	p.shedKeys(protocolOf(base.System))
+	return p, err
 }
 
 // KeyWithCode is the key that the cell's results have if code with this fingerprint computed them.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -133,7 +132,7 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	base := trial.Spec{
 		Experiment: d.ID, World: p.World.Name(), Measure: d.Measure, System: d.System, Network: d.Network, Faults: d.Faults, Run: d.Run,
 	}
-	for _, path := range slices.Sorted(maps.Keys(change.Set)) {
+	for _, path := range inOrder(change.Set) {
 		if err := setPath(&base, path, change.Set[path]); err != nil {
 			return nil, d.Blame("profiles."+string(l.Profile)+".set."+path, "%v", err)
 		}
@@ -141,6 +140,9 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	for _, set := range sets {
 		if at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Sets(set.path) }); at >= 0 {
 			return nil, fmt.Errorf("--set %s does nothing in %s, whose axis %s sets it; want --set %[3]s=%s", set.path, d.ID, p.Axes[at].Name, p.Axes[at].Levels[0].Name)
+		}
+		if belowLayers.MatchString(set.path) {
+			continue
 		}
 		if err := setPath(&base, set.path, set.value); err != nil {
 			return nil, fmt.Errorf("--set %s: %w", set.path, err)
@@ -157,7 +159,45 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	if err := p.multiply(base); err != nil {
 		return nil, err
 	}
-	return p, l.placeCells(p)
+	if err := p.finishOverrides(sets); err != nil {
+		return nil, err
+	}
+	p.shedKeys(protocolOf(base.System))
+	if err := p.checkShed(sets); err != nil {
+		return nil, err
+	}
+	if err := l.placeCells(p); err != nil {
+		return p, err
+	}
+	p.dropMeasures()
+	return p, nil
+}
+
+// finishOverrides applies those that wait for the levels.
+func (p *Plan) finishOverrides(sets []pathValue) error {
+	for _, set := range sets {
+		if !belowLayers.MatchString(set.path) {
+			continue
+		}
+		if err := p.setInLayers(set); err != nil {
+			return fmt.Errorf("--set %s: %w", set.path, err)
+		}
+	}
+	return nil
+}
+
+// checkShed refuses an override of a key that every cell has lost to its variant.
+func (p *Plan) checkShed(sets []pathValue) error {
+	for _, set := range sets {
+		below, ofSystem := strings.CutPrefix(set.path, "system.")
+		key, _, _ := strings.Cut(below, ".")
+		has := func(c Cell) bool { return c.Spec.System[key] != nil }
+		if ofSystem && set.value != nil && len(p.Cells) > 0 && !slices.ContainsFunc(p.Cells, has) {
+			return fmt.Errorf("--set %s does nothing in %s: no configuration of this call has the key %s; want a variant that has it",
+				set.path, p.Definition.ID, key)
+		}
+	}
+	return nil
 }
 
 // Chosen says whether the user chose the levels of an axis for this call.
@@ -246,18 +286,6 @@ func (p *Plan) multiply(base trial.Spec) error {
 			steps = append(steps[:a], step{level.Name, changes, spec})
 		}
 		p.Cells = append(p.Cells, Cell{Levels: levels, Spec: spec, decoded: &trial.Decoded{}})
-	}
-	return nil
-}
-
-func (p *Plan) setLevel(spec *trial.Spec, axis define.Axis, level define.Level) error {
-	for _, path := range slices.Sorted(maps.Keys(level.Set)) {
-		switch err := setPath(spec, path, level.Set[path]); {
-		case err != nil && axis.Key == "":
-			return p.Definition.Blame(level.Path+".set."+path, "%v", err)
-		case err != nil:
-			return p.Definition.Blame(axis.Path, "%s: %v", level.Name, err)
-		}
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // Record measures, in those worlds of the plans that cannot be repeated, every
@@ -101,7 +102,7 @@ func (l *Runner) recording(p *Plan, w trial.Recorded, commit string) ([]byte, er
 		}
 		spec, err := c.Spec.Canonical()
 		if err == nil {
-			err = comment(recordedHeader{p.Name(c), spec})
+			err = comment(recordedHeader{p.Name(c), spec, added.CodeOf(c.Spec)})
 		}
 		if err != nil {
 			return nil, err

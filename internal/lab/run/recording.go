@@ -15,6 +15,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // Recording is what one experiment observed in one world whose trials cannot be
@@ -55,6 +56,7 @@ type Provenance struct {
 type recordedCell struct {
 	name  string
 	spec  []byte         // canonical
+	code  string         // see [recordedHeader]
 	lines map[int][]byte // by the trial's number, as in the store
 	text  []byte         // all of them, for their digest
 }
@@ -63,11 +65,16 @@ type recordedCell struct {
 type recordedHeader struct {
 	Cell string          `json:"cell"`
 	Spec json.RawMessage `json:"spec"`
+	// Code is the fingerprint of the program's own source, if the trials ran any. Releases up to 907882e7 wrote none.
+	Code string `json:"code,omitempty"`
 }
 
 // recordedCode takes the code's place in the keys of cells that are recorded: a
-// recording stays what it is when code changes.
+// recording stays what it is when swimlab's code changes.
 const recordedCode = "recorded"
+
+// recordedKey is the key of trials that cannot be repeated. code is that of [added.CodeOf].
+func recordedKey(canonical []byte, code string) Key { return hashKey(canonical, recordedCode+code) }
 
 // String says in one line where the recording comes from.
 func (p Provenance) String() string {
@@ -158,12 +165,15 @@ func (l *Runner) readRecordings(p *Plan) error {
 
 // checkRecordings refuses a recording of other parameters than the definition's, because its
 // figures would be of something else than they say. A smaller profile, or a call with --set, takes
-// what there is.
+// what there is. With --world, trials of a program's own code run if they are not recorded as it is now.
 func (l *Runner) checkRecordings(p *Plan) error {
 	if p.Profile != define.Standard || len(l.Overrides) > 0 {
 		return nil
 	}
 	for _, c := range p.Cells {
+		if l.World != "" && added.CodeOf(c.Spec) != "" {
+			continue
+		}
 		if r := p.recordings[c.Spec.World]; r != nil && c.Source == Unrecorded {
 			_, why := r.find(p, c)
 			return fmt.Errorf("%s: %s; `repro run %s --rerecord` measures again", r.file, why, p.Definition.Address())
@@ -199,6 +209,8 @@ func (r *Recording) find(p *Plan, c Cell) (found *recordedCell, why string) {
 	for i := range r.cells {
 		k := &r.cells[i]
 		switch {
+		case bytes.Equal(k.spec, spec) && k.code != "" && k.code != added.CodeOf(c.Spec):
+			return nil, fmt.Sprintf("your program's code has changed since %s was recorded", p.Name(c))
 		case bytes.Equal(k.spec, spec) && len(k.lines) >= p.Trials:
 			return k, ""
 		case bytes.Equal(k.spec, spec):
@@ -296,8 +308,8 @@ func readRecording(root, file string) (*Recording, error) {
 			if err := strictJSON(comment, &h); err != nil {
 				return nil, damaged(err.Error())
 			}
-			r.cells = append(r.cells, recordedCell{name: h.Cell, spec: h.Spec, lines: map[int][]byte{}})
-			key = hashKey(h.Spec, recordedCode)
+			r.cells = append(r.cells, recordedCell{name: h.Cell, spec: h.Spec, code: h.Code, lines: map[int][]byte{}})
+			key = recordedKey(h.Spec, h.Code)
 			continue
 		}
 		if len(r.cells) == 0 {

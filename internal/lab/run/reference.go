@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run/reference"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // referenced is a cell's part of a reference.
@@ -46,10 +47,25 @@ func referencePath(d *define.Definition) string {
 	return reference.PathOf(d.Home())
 }
 
+// referenceID names a cell in a reference. A program's own code is part of the name, because a sample of
+// recomputed trials may miss the cells that run it. code is that of [added.CodeOf].
+func referenceID(canonical []byte, code string) reference.ID {
+	if code == "" {
+		return reference.IDOf(canonical)
+	}
+	return reference.IDOf(slices.Concat(canonical, []byte(code)))
+}
+
+// readsReference says whether a plan takes trials from references. A smoke run does so only for an
+// extension, whose first look should cost no more than its new lines.
+func (l *Runner) readsReference(d *define.Definition) bool {
+	return d.ReadsReference() && !l.NoReference && (l.Profile == define.Standard || l.Profile == define.Smoke && d.Base() != nil)
+}
+
 // findReference looks for a cell in the definition's own reference, and then in those of others.
 // A cell that lacks datasets gets their checksums from the reference that has all its trials.
 func (l *Runner) findReference(p *Plan, c *Cell) error {
-	if !p.Definition.ReadsReference() || l.Profile != define.Standard || l.NoReference {
+	if !l.readsReference(p.Definition) {
 		return nil
 	}
 	files, err := l.references()
@@ -60,7 +76,8 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 	if len(c.Missing) > 0 {
 		least = p.Trials
 	}
-	canonical, id := c.canonical, reference.IDOf(c.canonical)
+	code := added.CodeOf(c.Spec)
+	canonical, wanted := c.canonical, referenceID(c.canonical, code)
 	for _, f := range files {
 		if slices.ContainsFunc(c.Missing, func(name string) bool { return f.Datasets[name] == "" }) {
 			continue
@@ -73,7 +90,11 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 			if canonical, err = spec.Canonical(); err != nil {
 				return p.Definition.Wrap(err)
 			}
-			id = reference.IDOf(canonical)
+			wanted = referenceID(canonical, code)
+		}
+		id := wanted
+		if code != "" && f.Trials(id) == 0 {
+			id = reference.IDOf(canonical) // as releases up to 907882e7 named it; see [Plan.UnknownCode]
 		}
 		trials, best := min(f.Trials(id), p.Trials), c.reference
 		if trials >= least && (best == nil || trials > best.trials || trials == best.trials && f.Path == own) {

@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run/reference"
+	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // WrittenReference is what [Runner.WriteReference] did.
@@ -120,7 +121,7 @@ func (l *Runner) WriteReference(commit string, p *Plan) (WrittenReference, error
 }
 
 func (l *Runner) referenceCell(p *Plan, c Cell) (cell reference.Cell, err error) {
-	cell = reference.Cell{ID: reference.IDOf(c.canonical), Name: p.Name(c), Lines: make([][]byte, p.Trials)}
+	cell = reference.Cell{ID: referenceID(c.canonical, added.CodeOf(c.Spec)), Name: p.Name(c), Lines: make([][]byte, p.Trials)}
 	own, err := l.Store.Load(c)
 	if err != nil {
 		return cell, err

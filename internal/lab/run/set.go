@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/keys"
 )
 
 // Set gives a trial that no definition has the values of --set. A plain name is a key of the
@@ -52,45 +54,96 @@ func setPath(spec *trial.Spec, path string, value any) error {
 	return nil
 }
 
-// replace returns a section or list, called name, with another value at a path.
-func replace(name string, section any, path []string, value any) (any, error) {
+// inOrder lists the paths of a set as they are applied: by the alphabet, and faults.9 before faults.10.
+func inOrder(set map[string]any) []string {
+	compareSteps := func(a, b string) int {
+		x, xErr := strconv.Atoi(a)
+		y, yErr := strconv.Atoi(b)
+		switch {
+		case xErr == nil && yErr == nil:
+			return cmp.Or(cmp.Compare(x, y), strings.Compare(a, b))
+		case xErr == nil:
+			return -1
+		case yErr == nil:
+			return 1
+		}
+		return strings.Compare(a, b)
+	}
+	return slices.SortedFunc(maps.Keys(set), func(a, b string) int {
+		return slices.CompareFunc(strings.Split(a, "."), strings.Split(b, "."), compareSteps)
+	})
+}
+
+// errNotGiven ends the error about a null that has nothing to take away.
+var errNotGiven = errors.New("is not given, and null takes away; want a key that is")
+
+// replace returns the section or list at a dotted place with another value at a path below it.
+func replace(place string, section any, path []string, value any) (any, error) {
 	if len(path) == 0 {
 		return value, nil
 	}
-	key, takeAway := path[0], value == nil && len(path) == 1
+	if layersPlace.MatchString(place) {
+		return replaceLayer(place, section, path, value)
+	}
+	key := path[0]
 	switch s := section.(type) {
 	case nil:
-		return replace(name, map[string]any{}, path, value)
+		return replace(place, map[string]any{}, path, value)
 	case map[string]any:
 		old, given := s[key]
 		if value == nil && !given {
-			return nil, errors.New(key + " is not given, and null takes away; want a key that is")
+			return nil, fmt.Errorf("%s %w", key, errNotGiven)
 		}
 		changed := maps.Clone(s)
 		if changed == nil {
 			changed = map[string]any{}
 		}
-		if takeAway {
-			delete(changed, key)
-			return changed, nil
-		}
-		fresh, err := replace(key, old, path[1:], value)
+		fresh, err := replace(keys.Join(place, key), old, path[1:], value)
 		changed[key] = fresh
+		if fresh == nil {
+			delete(changed, key)
+		}
 		return changed, err
 	case []any:
-		item := strings.TrimSuffix(name, "s") // faults hold a fault
-		i, err := strconv.Atoi(key)
-		switch {
-		case err == nil && i == len(s) && len(path) == 1 && value != nil:
-			return append(slices.Clone(s), value), nil
-		case err != nil || i < 0 || i >= len(s):
-			return nil, fmt.Errorf("there is no %s %s; want %s.%d=… to add one, or a number below %d", item, key, name, len(s), len(s))
-		case takeAway:
-			return nil, fmt.Errorf("a %s is not taken away by null; want its keys", item)
+		if at := indexOfName(s, key); at >= 0 {
+			return replaceNamed(place, s, at, path, value)
 		}
-		changed := slices.Clone(s)
-		changed[i], err = replace(item+" "+key, s[i], path[1:], value)
-		return changed, err
+		return replaceNumbered(place, s, path, value)
 	}
-	return nil, errors.New(name + " holds a plain value, not a section")
+	return nil, errors.New(nameOfPlace(place) + " holds a plain value, not a section")
+}
+
+// nameOfPlace is how messages call a place: "throws" for run.throws, "fault 2" for faults.2.
+func nameOfPlace(place string) string {
+	at := strings.LastIndexByte(place, '.')
+	if last := place[at+1:]; at < 0 || !isNumber(last) {
+		return last
+	}
+	return strings.TrimSuffix(nameOfPlace(place[:at]), "s") + " " + place[at+1:]
+}
+
+func isNumber(step string) bool {
+	_, err := strconv.Atoi(step)
+	return err == nil
+}
+
+// replaceNumbered is [replace] for a path that begins with the number of an item. The next free number adds one.
+func replaceNumbered(place string, list []any, path []string, value any) (any, error) {
+	name := nameOfPlace(place)
+	item := strings.TrimSuffix(name, "s") // faults hold a fault
+	i, err := strconv.Atoi(path[0])
+	switch {
+	case err == nil && i == len(list) && len(path) == 1 && value != nil:
+		return append(slices.Clone(list), value), nil
+	case err != nil || i < 0 || i >= len(list):
+		return nil, fmt.Errorf("there is no %s %s; want %s.%d=… to add one, or a number below %d", item, path[0], name, len(list), len(list))
+	case value == nil && len(path) == 1:
+		return nil, fmt.Errorf("a %s is not taken away by null; want its keys", item)
+	}
+	if len(path) > 1 && layersPlace.MatchString(place) && nameOfItem(list[i]) == path[1] {
+		return replaceNamed(place, list, i, path[1:], value)
+	}
+	changed := slices.Clone(list)
+	changed[i], err = replace(keys.Join(place, path[0]), list[i], path[1:], value)
+	return changed, err
 }

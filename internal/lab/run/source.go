@@ -1,6 +1,12 @@
 package run
 
-import "github.com/swimlab/swimlab/internal/trial"
+import (
+	"fmt"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
+)
 
 // Source says where a cell's trials come from. Planning decides it once, in [Runner.findSource].
 type Source int
@@ -42,6 +48,23 @@ func (l *Runner) findSource(p *Plan, c *Cell) (err error) {
 		c.Source = Unrecorded
 	}
 	return err
+}
+
+// UnknownCode has a note for each recording or reference that has trials of a program's own code and does not
+// say which code that was. Earlier releases wrote such files, and they are still drawn from.
+func (p *Plan) UnknownCode() (notes []string) {
+	const form = "%s does not say which code of your program it was made with; if that has changed since, run `repro %s`."
+	for _, c := range p.Cells {
+		switch {
+		case added.CodeOf(c.Spec) == "":
+		case c.Source == Recorded && c.recorded.code == "":
+			notes = append(notes, fmt.Sprintf(form, p.recordings[c.Spec.World].file, "run "+p.Definition.Address()+" --rerecord"))
+		case c.Source == Referenced && c.reference.id == referenceID(c.canonical, ""):
+			notes = append(notes, fmt.Sprintf(form, c.reference.file.Path, "reference "+c.reference.file.Experiment))
+		}
+	}
+	slices.Sort(notes)
+	return slices.Compact(notes)
 }
 
 // Unavailable says that a cell can be neither computed nor read, for lack of a dataset.

@@ -1,0 +1,106 @@
+package run
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/trial/added"
+)
+
+// addMeasure makes the measure sixes a program's own, whose source has a fingerprint.
+func addMeasure(t *testing.T, code string) (remove func()) {
+	t.Helper()
+	listen := func(*struct{}, added.Trial) func() []float64 { return nil }
+	remove, err := added.Register([]added.Addition{added.Measure("sixes", "1", "Sixes.", struct{}{}, listen, listen)}, code, nil)
+	require.NoError(t, err)
+	return remove
+}
+
+func TestARecordingIsOfOneVersionOfAProgramsCode(t *testing.T) {
+	remove := addMeasure(t, "first")
+	root, w := recordedRepository(t)
+	l, p := sideLab(t, root, w, nil)
+	assert.Equal(t, 240, p.Origins().Recorded)
+	assert.Empty(t, p.UnknownCode())
+	results, err := l.Load(p)
+	require.NoError(t, err)
+	assert.NoError(t, results.Need([]int{6, 11}))
+	remove()
+
+	inWorld := func(c *Config) { c.World = "table" }
+	for _, code := range []string{"second", "third"} {
+		remove = addMeasure(t, code)
+		_, _, err = trySideLab(t, root, w, nil)
+		assert.ErrorContains(t, err, "your program's code has changed since world=table sides=2 variant=fair was recorded; `repro run dice/wait --rerecord`")
+		l, p = sideLab(t, root, w, inWorld)
+		assert.Equal(t, toy.Progress{Total: 240}, *runAll(t, l, p), "nothing comes from the recording or from the cache")
+		assert.Equal(t, 240, runAll(t, l, p).Cached)
+		remove()
+	}
+}
+
+func TestStoredResultsAreOfOneVersionOfAProgramsCode(t *testing.T) {
+	remove := addMeasure(t, "first")
+	root, _ := withReference(t, "1 trial")
+	_, p := planOn(t, root, "wait.yaml", nil)
+	assert.Equal(t, Origins{Recomputed: 1, Read: 239}, p.Origins())
+	assert.Empty(t, p.UnknownCode())
+	remove()
+
+	defer addMeasure(t, "second")()
+	_, p = planOn(t, root, "wait.yaml", nil)
+	assert.Equal(t, Origins{Computed: 240}, p.Origins())
+}
+
+func TestFilesThatNameNoCodeAreReadWithANote(t *testing.T) {
+	recorded, w := recordedRepository(t)
+	stored, _ := withReference(t, "1 trial")
+	text, err := os.ReadFile(filepath.Join(recorded, tape))
+	require.NoError(t, err)
+	assert.NotContains(t, string(text), `"code"`)
+
+	defer addMeasure(t, "first")()
+	_, p := sideLab(t, recorded, w, nil)
+	assert.Equal(t, 240, p.Origins().Recorded)
+	require.Len(t, p.UnknownCode(), 1)
+	assert.Contains(t, p.UnknownCode()[0], "`repro run dice/wait --rerecord`")
+	_, p = planOn(t, stored, "wait.yaml", nil)
+	assert.Equal(t, 239, p.Origins().Read)
+	require.Len(t, p.UnknownCode(), 1)
+	assert.Contains(t, p.UnknownCode()[0], "`repro reference dice/wait`")
+}
+
+func TestAWorkspaceComputesOnlyItsNewLine(t *testing.T) {
+	swimlab, _ := withReference(t, "5 trials")
+	const mine = `extends: dice/wait@1
+profiles: {smoke: {set: null}}
+sweep:
+  variant:
+    - {name: mine, extends: fair, set: {system.players: 2}}
+`
+	root := toy.Repository(t, map[string]string{"mine/x.yaml": mine})
+	d, err := define.Read(root, "experiments/mine/x.yaml", swimlab)
+	require.NoError(t, err)
+	for profile, want := range map[define.Profile]Origins{
+		define.Standard: {Computed: 3 * 40, Recomputed: 5, Read: 6*40 - 5},
+		define.Smoke:    {Computed: 2 * 2, Recomputed: 5, Read: 4*2 - 5},
+	} {
+		l := newLab(t, root, func(c *Config) { c.Swimlab, c.Profile, c.Results = swimlab, profile, t.TempDir() })
+		p, err := l.Plan(d)
+		require.NoError(t, err)
+		assert.Equal(t, want, p.Origins(), profile)
+		watch := &toy.Progress{}
+		require.NoError(t, l.Run(context.Background(), []*Plan{p}, watch))
+		assert.Equal(t, want.Computed+want.Recomputed, watch.Total)
+		results, err := l.Load(p)
+		require.NoError(t, err)
+		assert.NoError(t, results.Need(p.All()))
+	}
+}

@@ -1,0 +1,221 @@
+package run
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/trial/keys"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// setLevel applies what a level sets. A null may find nothing to take away if other cells can have the key.
+func (p *Plan) setLevel(spec *trial.Spec, axis define.Axis, level define.Level) error {
+	for _, path := range inOrder(level.Set) {
+		switch err := setPath(spec, path, level.Set[path]); {
+		case errors.Is(err, errNotGiven) && p.isGivenElsewhere(path):
+		case err != nil && axis.Key == "":
+			return p.Definition.Blame(level.Path+".set."+path, "%v", err)
+		case err != nil:
+			return p.Definition.Blame(axis.Path, "%s: %v", level.Name, err)
+		}
+	}
+	return nil
+}
+
+// isGivenElsewhere says whether the definition, one that it extends, a profile or a level gives a key a value.
+func (p *Plan) isGivenElsewhere(path string) bool {
+	for d := p.Definition; d != nil; d = d.Base() {
+		sets := []map[string]any{{"system": d.System, "network": d.Network, "faults": d.Faults, "run": d.Run}}
+		for _, change := range d.Profiles {
+			sets = append(sets, change.Set)
+		}
+		for _, axis := range d.Axes {
+			for _, level := range axis.Levels {
+				sets = append(sets, level.Set)
+			}
+		}
+		if slices.ContainsFunc(sets, func(set map[string]any) bool { return givesKey(set, path) }) {
+			return true
+		}
+	}
+	return false
+}
+
+func givesKey(set map[string]any, key string) bool {
+	for path, value := range set {
+		if isAtOrBelow(path, key) && value != nil {
+			return true
+		}
+		if rest, above := strings.CutPrefix(key, path+"."); above {
+			if _, err := replace(path, value, strings.Split(rest, "."), nil); err == nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func isAtOrBelow(key, section string) bool {
+	return key == section || strings.HasPrefix(key, section+".")
+}
+
+func protocolOf(system map[string]any) string {
+	protocol, _ := system["protocol"].(string)
+	return protocol
+}
+
+// systemKeys are the keys of `system` that SWIM or a failure detector has; nil for any other protocol.
+func systemKeys(protocol string) (names []string) {
+	var settings any
+	if detector := added.DetectorOf(protocol); detector != nil {
+		settings = detector()
+	} else if protocol == "swim" {
+		settings, names = &scenario.System{}, slices.Collect(maps.Keys(trial.FormerKeys))
+	}
+	for _, f := range keys.Fields(reflect.ValueOf(settings)) {
+		names = append(names, f.Key)
+	}
+	return names
+}
+
+// shedKeys removes from the cells whose level has changed the protocol those keys that the former protocol
+// has and the new one lacks. What that level sets itself stays, for the world to refuse.
+func (p *Plan) shedKeys(former string) {
+	foreign := map[string][]string{former: nil} // by protocol
+	for i := range p.Cells {
+		c := &p.Cells[i]
+		protocol := protocolOf(c.Spec.System)
+		if _, known := foreign[protocol]; !known {
+			own := systemKeys(protocol)
+			foreign[protocol] = slices.DeleteFunc(systemKeys(former), func(key string) bool { return own == nil || slices.Contains(own, key) })
+		}
+		if len(foreign[protocol]) == 0 || slices.Contains(added.Names(added.AWorld), c.Spec.World) { // an added world has its own keys
+			continue
+		}
+		c.Spec.System = maps.Clone(c.Spec.System)
+		maps.DeleteFunc(c.Spec.System, func(key string, _ any) bool {
+			setsBoth := func(l define.Level) bool {
+				return l.Set["system.protocol"] == protocol && givesKey(l.Set, "system."+key)
+			}
+			return slices.Contains(foreign[protocol], key) && !slices.ContainsFunc(c.Levels, setsBoth)
+		})
+	}
+}
+
+// setInLayers applies a --set below a list of layers. It comes after the levels, which may give the whole list.
+// A level that sets the very key keeps its value, as it does elsewhere.
+func (p *Plan) setInLayers(set pathValue) error {
+	var absent error
+	applied := false
+	for i := range p.Cells {
+		c := &p.Cells[i]
+		if slices.ContainsFunc(c.Levels, func(l define.Level) bool { return l.Set[set.path] != nil }) && set.value != nil {
+			continue
+		}
+		switch err := setPath(&c.Spec, set.path, set.value); {
+		case errors.Is(err, errNotGiven):
+			absent = err
+		case err != nil:
+			return err
+		default:
+			applied = true
+		}
+	}
+	if applied {
+		return nil
+	}
+	return absent
+}
+
+// dropMeasures takes from the cells of an extension the measures that their protocol cannot make and another
+// of the definition's protocols can. The other cells keep their list, and so their stored results.
+func (p *Plan) dropMeasures() {
+	if p.Definition.Base() == nil {
+		return
+	}
+	protocols := protocolsOf(p.Definition)
+	kept := map[[2]string][]string{} // by world and protocol
+	for i := range p.Cells {
+		c := &p.Cells[i]
+		protocol := protocolOf(c.Spec.System)
+		kind := [2]string{c.Spec.World, protocol}
+		if _, known := kept[kind]; !known {
+			kept[kind] = p.keptMeasures(c.World, protocol, protocols)
+		}
+		if len(kept[kind]) > 0 { // a line without any value is a mistake
+			c.Spec.Measure = kept[kind]
+		}
+	}
+}
+
+// keptMeasures are the definition's measures without those that only other protocols can make, whose units it notes.
+func (p *Plan) keptMeasures(world trial.World, protocol string, others []string) []string {
+	find := func(protocol, name string) (m trial.Measure, found bool) {
+		if !slices.Contains(trial.AllProtocols(world), protocol) {
+			return m, false
+		}
+		all := world.Measures(protocol)
+		if at := slices.IndexFunc(all, func(m trial.Measure) bool { return m.Name == name }); at >= 0 {
+			return all[at], true
+		}
+		return m, false
+	}
+	return slices.DeleteFunc(slices.Clone(p.Definition.Measure), func(name string) bool {
+		if _, found := find(protocol, name); found {
+			return false
+		}
+		for _, other := range others {
+			if m, found := find(other, name); found {
+				p.Units[name], p.Curves[name] = m.Unit, m.Series
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// protocolsOf lists the protocols that a definition's cells have in any profile.
+func protocolsOf(d *define.Definition) []string {
+	protocols := []string{protocolOf(d.System)}
+	for _, axis := range d.Axes {
+		var set []string
+		levels := d.EveryLevel(axis).Levels
+		for _, level := range levels {
+			if protocol, sets := level.Set["system.protocol"].(string); sets {
+				set = append(set, protocol)
+			}
+		}
+		if len(set) == len(levels) {
+			protocols = nil
+		}
+		protocols = append(protocols, set...)
+	}
+	return protocols
+}
+
+// Measures says whether a cell's protocol makes one of the definition's measures.
+func (c Cell) Measures(name string) bool {
+	return c.Spec.Measure == nil || slices.Contains(c.Spec.Measure, name) // the cells of a rehearsal have no parameters
+}
+
+// Unmeasured has a note for each protocol whose lines have no values of some measures.
+func (p *Plan) Unmeasured() (notes []string) {
+	for _, c := range p.Cells {
+		if len(c.Spec.Measure) == len(p.Definition.Measure) {
+			continue
+		}
+		lacking := slices.DeleteFunc(slices.Clone(p.Definition.Measure), c.Measures)
+		note := fmt.Sprintf("%s cannot be measured of %s, whose configurations have no such values.", strings.Join(lacking, " and "), protocolOf(c.Spec.System))
+		if !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	return notes
+}

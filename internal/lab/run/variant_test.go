@@ -1,0 +1,195 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// groupWorld has the protocols swim and ring, of which ring cannot measure sixes. It accepts all keys.
+type groupWorld struct{ toy.World }
+
+func (groupWorld) Protocols() []string    { return []string{"ring", "swim"} }
+func (groupWorld) Check(trial.Spec) error { return nil }
+
+func (w groupWorld) Measures(protocol string) []trial.Measure {
+	return slices.DeleteFunc(w.World.Measures(protocol), func(m trial.Measure) bool { return protocol == "ring" && m.Name == "sixes" })
+}
+
+const groupBase = `version: 1
+title: Groups
+source: {paper: ours}
+question: Why?
+method: So.
+worlds: [toy]
+system:
+  protocol: swim
+  members: 8
+  preset: lan
+  suspicion_mult: 4
+  layers:
+    - candid
+    - damping:
+        half_life: 2m
+sweep:
+  keep_pace: [true]
+  config: [{name: swim}]
+trials: {smoke: 1, standard: 2, full: 2}
+measure: [wait, sixes]
+`
+
+// planGroups plans a text as dice/x.yaml, which may extend groupBase as dice/base.
+func planGroups(t *testing.T, text string, sets ...string) (*Plan, error) {
+	t.Helper()
+	type ringKeys struct {
+		SuspicionMult int `key:"suspicion_mult"`
+	}
+	member := func(*ringKeys, scenario.Self) scenario.Member { return nil }
+	remove, err := added.Register([]added.Addition{added.Detector("ring", ringKeys{}, member, member)}, "code", nil)
+	require.NoError(t, err)
+	defer remove()
+	root := toy.Repository(t, map[string]string{"dice/base.yaml": groupBase, "dice/x.yaml": text})
+	d, err := define.Read(root, "experiments/dice/x.yaml")
+	if err != nil {
+		return nil, err
+	}
+	return newLab(t, root, func(c *Config) {
+		c.Worlds = []trial.World{groupWorld{}}
+		for _, text := range sets {
+			o, err := define.ParseOverride(text)
+			require.NoError(t, err)
+			c.Overrides = append(c.Overrides, o)
+		}
+	}).Plan(d)
+}
+
+func withVariant(set string) string {
+	return "extends: dice/base\nsweep: {config: [{name: mine, set: {" + set + "}}]}\n"
+}
+
+func TestAVariantTakesAKeyAway(t *testing.T) {
+	p, err := planGroups(t, withVariant("system.preset: null"))
+	require.NoError(t, err)
+	assert.Contains(t, p.Cells[0].Spec.System, "preset")
+	assert.NotContains(t, p.Cells[1].Spec.System, "preset")
+	_, err = planGroups(t, withVariant("system.preset: null"), "system.preset=null")
+	assert.NoError(t, err, "the key is gone already")
+	_, err = planGroups(t, withVariant("system.prest: null"))
+	assert.ErrorContains(t, err, "x.yaml:2: sweep.config.1.set.system.prest: prest is not given")
+}
+
+func TestAnotherProtocolIsALineOfAnExtension(t *testing.T) {
+	base, err := planGroups(t, groupBase)
+	require.NoError(t, err)
+	ring := withVariant("system.protocol: ring")
+	p, err := planGroups(t, ring)
+	require.NoError(t, err)
+	assert.Equal(t, base.Cells[0].Key, p.Cells[0].Key)
+	assert.Equal(t, map[string]any{"protocol": "ring", "members": 8, "suspicion_mult": 4}, p.Cells[1].Spec.System)
+	assert.Equal(t, []string{"wait"}, p.Cells[1].Spec.Measure)
+	assert.Equal(t, []string{"sixes cannot be measured of ring, whose configurations have no such values."}, p.Unmeasured())
+
+	alone, err := planGroups(t, ring, "config=mine")
+	require.NoError(t, err)
+	assert.Equal(t, p.Cells[1].Key, alone.Cells[0].Key)
+	_, err = planGroups(t, ring, "config=mine", "system.preset=wan")
+	assert.ErrorContains(t, err, "--set system.preset does nothing")
+
+	p, err = planGroups(t, withVariant("system.protocol: ring, system.preset: wan"))
+	require.NoError(t, err)
+	assert.Equal(t, "wan", p.Cells[1].Spec.System["preset"], "the world sees the variant's own mistake")
+
+	for _, text := range []string{
+		strings.Replace(ring, "[{name: mine", "[null, {name: mine", 1),
+		strings.Replace(groupBase, "{name: swim}", "{name: swim}, {name: ring, set: {system.protocol: ring}}", 1),
+	} {
+		_, err = planGroups(t, text)
+		assert.ErrorContains(t, err, "sixes cannot be measured of ring")
+	}
+}
+
+func TestAVariantAddsMoreThanTenFaults(t *testing.T) {
+	var set []string
+	var want []any
+	for i := range 12 {
+		set, want = append(set, fmt.Sprintf("faults.%d: {at: %[1]d}", i)), append(want, map[string]any{"at": i})
+	}
+	p, err := planGroups(t, withVariant(strings.Join(set, ", ")))
+	require.NoError(t, err)
+	assert.Equal(t, want, p.Cells[1].Spec.Faults)
+}
+
+func TestPathsFindLayersByName(t *testing.T) {
+	read := func(text string) (value any) {
+		require.NoError(t, yaml.Unmarshal([]byte(text), &value))
+		return value
+	}
+	for _, c := range []struct{ before, path, value, after string }{
+		{"[a, {b: {x: 1}}]", "b.x", "2", "[a, {b: {x: 2}}]"},
+		{"[a, {b: {x: 1}}]", "1.b.x", "2", "[a, {b: {x: 2}}]"},
+		{"[a, {b: {x: 1}}]", "b.x", "null", "[a, b]"},
+		{"[a, b]", "a.x", "2", "[{a: {x: 2}}, b]"},
+		{"[a, b]", "0.a.x", "2", "[{a: {x: 2}}, b]"},
+		{"[{a: true}]", "a.x", "2", "[{a: {x: 2}}]"},
+		{"[b]", "a.x", "2", "[b, {a: {x: 2}}]"},
+		{"[a, b]", "a", "null", "[b]"},
+		{"[a]", "a", "null", "null"},
+		{"[a]", "1", "b", "[a, b]"},
+		{"null", "a.x", "2", "{a: {x: 2}}"},
+		{"{b: {x: 1}}", "a", "true", "[{b: {x: 1}}, {a: true}]"},
+		{"b", "a.x", "2", "[b, {a: {x: 2}}]"},
+	} {
+		for _, place := range []string{"system.layers", "system.mixed.0.layers", "faults.0.behave.layers"} {
+			spec := trial.Spec{System: map[string]any{"mixed": []any{map[string]any{}}}, Faults: []any{map[string]any{}}}
+			if c.before != "null" {
+				require.NoError(t, setPath(&spec, place, read(c.before)))
+			}
+			shared := spec
+			require.NoError(t, setPath(&spec, place+"."+c.path, read(c.value)), c)
+			assert.Equal(t, read(c.after), spec.Given(place), c)
+			assert.Equal(t, read(c.before), shared.Given(place), "other cells keep their list")
+		}
+	}
+
+	p, err := planGroups(t, withVariant("system.layers: [a, b]"), "system.layers.a.x=1", "config=mine")
+	require.NoError(t, err)
+	assert.Equal(t, read("[{a: {x: 1}}, b]"), p.Cells[0].Spec.System["layers"])
+	p, err = planGroups(t, groupBase, "system.layers=[a,b]")
+	require.NoError(t, err)
+	assert.Equal(t, read("[a, b]"), p.Cells[0].Spec.System["layers"])
+	_, err = planGroups(t, groupBase, "system.layers.z=null")
+	assert.ErrorContains(t, err, "z is not given")
+	_, err = planGroups(t, withVariant("system.layers: [a]"), "system.layers.a=null")
+	assert.NoError(t, err, "one line has that layer")
+	_, err = planGroups(t, strings.NewReplacer("keep_pace", "system.layers.a.x", "name: swim", "name: a, set: {system.layers: [a]}").Replace(groupBase))
+	assert.ErrorContains(t, err, "a sets system.layers, which undoes the axis x; want that axis after config")
+}
+
+func TestALayersMistakeIsBlamedOnItsLine(t *testing.T) {
+	own := func(set string) string {
+		return strings.Replace(groupBase, "name: swim", "name: swim, set: {"+set+"}", 1)
+	}
+	const halfLife = "system.layers.1.damping.half_life"
+	for _, c := range []struct{ text, key, want string }{
+		{groupBase, halfLife, "x.yaml:15: " + halfLife},
+		{own("system.layers.candid: null"), "system.layers.0.damping.half_life", "x.yaml:15: "},
+		{own("system.layers.damping.half_life: 3"), halfLife, "x.yaml:18: sweep.config.0.set.system.layers.damping.half_life: "},
+		{own("system.layers.dampng.x: 3"), "system.layers.2.dampng", "x.yaml:18: sweep.config.0.set.system.layers.dampng.x: system.layers.dampng: "},
+		{strings.Replace(groupBase, "keep_pace", "system.layers.damping.half_life", 1), halfLife, "x.yaml:17: "},
+	} {
+		p, err := planGroups(t, c.text)
+		require.NoError(t, err)
+		assert.ErrorContains(t, p.cellError(p.Cells[0], &trial.KeyError{Key: c.key, Got: 3, Want: "a time"}), c.want)
+	}
+}
