@@ -115,7 +115,8 @@ sweep:
 func TestInheritedFiguresGoWithTheirMeasures(t *testing.T) {
 	root := toy.Repository(t, map[string]string{
 		"dice/wait.yaml": toy.Definition, "mine/x.yaml": "extends: dice/wait\nmeasure: [total]",
-		"mine/y.yaml": "extends: dice/wait\nmeasure: [wait, total]", "mine/own.yaml": "extends: mine/x\nfigures: {name: f, x: sides, y: wait}",
+		"mine/y.yaml":   "extends: dice/wait\nmeasure: [wait, total]",
+		"mine/own.yaml": "extends: mine/x\nfigures: {name: f, x: sides, y: wait}",
 	})
 	d, err := Read(root, "experiments/mine/x.yaml")
 	require.NoError(t, err)

@@ -147,7 +147,8 @@ func (d *Definition) readSweep() (Axes, error) {
 				}
 				for _, path := range slices.Sorted(maps.Keys(level.Set)) {
 					if strings.Contains(path+".", ".layers.") && strings.HasPrefix(other.Key, path+".") && level.Set[path] != nil {
-						return nil, d.Blame(level.Path, "%s sets %s, which undoes the axis %s; want that axis after %s", level.Name, path, other.Name, axis.Name)
+						return nil, d.Blame(level.Path, "%s sets %s, which undoes the axis %s; want that axis after %s",
+							level.Name, path, other.Name, axis.Name)
 					}
 				}
 			}

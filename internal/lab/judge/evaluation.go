@@ -199,6 +199,9 @@ func (e *Evaluation) Values(x *Expression) ([]float64, error) {
 	if !ok {
 		return nil, fmt.Errorf("%s gives %s; want a measure", x.source, describe(value))
 	}
+	if s.isUnmeasured() {
+		return nil, nil
+	}
 	all, err := s.sorted()
 	return all.value, err
 }
@@ -206,7 +209,11 @@ func (e *Evaluation) Values(x *Expression) ([]float64, error) {
 // PerTrial is the mean of each trial's values of a measure, by cell and seed; NaN
 // where a trial has none.
 func (e *Evaluation) PerTrial(measure string) ([][]float64, error) {
-	return e.names[measure].(*sample).perTrial()
+	s := e.names[measure].(*sample)
+	if s.isUnmeasured() {
+		return nil, nil
+	}
+	return s.perTrial()
 }
 
 // Curve evaluates a closed form at each of several x.

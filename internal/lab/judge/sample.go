@@ -133,11 +133,16 @@ func (s *sample) usable() error {
 	if err := s.eval.results.Need(s.cells); err != nil {
 		return err
 	}
-	measures := func(cell int) bool { return s.eval.results.Plan.Cells[cell].Measures(s.measure) }
-	if len(s.cells) > 0 && !slices.ContainsFunc(s.cells, measures) { // a sum or a count would be 0
+	if s.isUnmeasured() { // a sum or a count would be 0
 		return NoValue(s.measure + " cannot be measured of this protocol")
 	}
 	return nil
+}
+
+// isUnmeasured says that none of the sample's cells has a protocol which makes its measure.
+func (s *sample) isUnmeasured() bool {
+	measures := func(cell int) bool { return s.eval.results.Plan.Cells[cell].Measures(s.measure) }
+	return len(s.cells) > 0 && !slices.ContainsFunc(s.cells, measures)
 }
 
 // form returns a reduced form of the sample, computed once for all samples with

@@ -38,7 +38,8 @@ func TestARecordingIsOfOneVersionOfAProgramsCode(t *testing.T) {
 	for _, code := range []string{"second", "third"} {
 		remove = addMeasure(t, code)
 		_, _, err = trySideLab(t, root, w, nil)
-		assert.ErrorContains(t, err, "your program's code has changed since world=table sides=2 variant=fair was recorded; `repro run dice/wait --rerecord`")
+		assert.ErrorContains(t, err, "your program's code has changed since world=table sides=2 variant=fair was recorded")
+		assert.ErrorContains(t, err, "`repro run dice/wait --rerecord`")
 		l, p = sideLab(t, root, w, inWorld)
 		assert.Equal(t, toy.Progress{Total: 240}, *runAll(t, l, p), "nothing comes from the recording or from the cache")
 		assert.Equal(t, 240, runAll(t, l, p).Cached)

@@ -51,7 +51,7 @@ type Config struct {
 	Rerecord bool
 	// Swimlab is the folder of swimlab's own definitions where Root is a user's workspace.
 	Swimlab string
-	// NoReference computes every trial here, as the profiles smoke and full do anyway.
+	// NoReference computes every trial here, as the profile full does anyway.
 	NoReference bool
 	// Program tells this program's code from any other's; see [ProgramOf]. Without it there are no memos.
 	Program string

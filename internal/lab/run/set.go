@@ -136,7 +136,8 @@ func replaceNumbered(place string, list []any, path []string, value any) (any, e
 	case err == nil && i == len(list) && len(path) == 1 && value != nil:
 		return append(slices.Clone(list), value), nil
 	case err != nil || i < 0 || i >= len(list):
-		return nil, fmt.Errorf("there is no %s %s; want %s.%d=… to add one, or a number below %d", item, path[0], name, len(list), len(list))
+		return nil, fmt.Errorf("there is no %s %s; want %s.%d=… to add one, or a number below %d",
+			item, path[0], name, len(list), len(list))
 	case value == nil && len(path) == 1:
 		return nil, fmt.Errorf("a %s is not taken away by null; want its keys", item)
 	}

@@ -94,7 +94,8 @@ func (p *Plan) shedKeys(former string) {
 		protocol := protocolOf(c.Spec.System)
 		if _, known := foreign[protocol]; !known {
 			own := systemKeys(protocol)
-			foreign[protocol] = slices.DeleteFunc(systemKeys(former), func(key string) bool { return own == nil || slices.Contains(own, key) })
+			mayHave := func(key string) bool { return own == nil || slices.Contains(own, key) }
+			foreign[protocol] = slices.DeleteFunc(systemKeys(former), mayHave)
 		}
 		if len(foreign[protocol]) == 0 || slices.Contains(added.Names(added.AWorld), c.Spec.World) { // an added world has its own keys
 			continue
@@ -212,7 +213,8 @@ func (p *Plan) Unmeasured() (notes []string) {
 			continue
 		}
 		lacking := slices.DeleteFunc(slices.Clone(p.Definition.Measure), c.Measures)
-		note := fmt.Sprintf("%s cannot be measured of %s, whose configurations have no such values.", strings.Join(lacking, " and "), protocolOf(c.Spec.System))
+		note := fmt.Sprintf("%s cannot be measured of %s, whose configurations have no such values.",
+			strings.Join(lacking, " and "), protocolOf(c.Spec.System))
 		if !slices.Contains(notes, note) {
 			notes = append(notes, note)
 		}

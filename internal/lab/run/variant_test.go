@@ -172,7 +172,8 @@ func TestPathsFindLayersByName(t *testing.T) {
 	assert.ErrorContains(t, err, "z is not given")
 	_, err = planGroups(t, withVariant("system.layers: [a]"), "system.layers.a=null")
 	assert.NoError(t, err, "one line has that layer")
-	_, err = planGroups(t, strings.NewReplacer("keep_pace", "system.layers.a.x", "name: swim", "name: a, set: {system.layers: [a]}").Replace(groupBase))
+	undone := strings.NewReplacer("keep_pace", "system.layers.a.x", "name: swim", "name: a, set: {system.layers: [a]}")
+	_, err = planGroups(t, undone.Replace(groupBase))
 	assert.ErrorContains(t, err, "a sets system.layers, which undoes the axis x; want that axis after config")
 }
 
@@ -185,7 +186,8 @@ func TestALayersMistakeIsBlamedOnItsLine(t *testing.T) {
 		{groupBase, halfLife, "x.yaml:15: " + halfLife},
 		{own("system.layers.candid: null"), "system.layers.0.damping.half_life", "x.yaml:15: "},
 		{own("system.layers.damping.half_life: 3"), halfLife, "x.yaml:18: sweep.config.0.set.system.layers.damping.half_life: "},
-		{own("system.layers.dampng.x: 3"), "system.layers.2.dampng", "x.yaml:18: sweep.config.0.set.system.layers.dampng.x: system.layers.dampng: "},
+		{own("system.layers.dampng.x: 3"), "system.layers.2.dampng",
+			"x.yaml:18: sweep.config.0.set.system.layers.dampng.x: system.layers.dampng: "},
 		{strings.Replace(groupBase, "keep_pace", "system.layers.damping.half_life", 1), halfLife, "x.yaml:17: "},
 	} {
 		p, err := planGroups(t, c.text)
