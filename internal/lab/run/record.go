@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,14 +20,18 @@ import (
 // Record measures, in those worlds of the plans that cannot be repeated, every
 // cell anew, and then replaces the recordings. Until a plan is through, its trials
 // lie in a folder of their own, so that a recording that was interrupted goes on
-// where it stopped, on the same commit.
+// where it stopped, on the same commit. An experiment and its controls have one recording.
 func (l *Runner) Record(ctx context.Context, plans []*Plan, progress Progress) error {
 	if err := l.Recordable(plans); err != nil {
 		return err
 	}
 	commit := Commit(l.Root)
 	for _, p := range plans {
-		if err := l.recordPlan(ctx, p, commit, progress); err != nil {
+		if p.Definition.ControlOf() != nil {
+			continue
+		}
+		controls := slices.DeleteFunc(slices.Clone(plans), func(c *Plan) bool { return c.Definition.ControlOf() != p.Definition })
+		if err := l.recordPlan(ctx, p, controls, commit, progress); err != nil {
 			return err
 		}
 	}
@@ -36,7 +41,12 @@ func (l *Runner) Record(ctx context.Context, plans []*Plan, progress Progress) e
 // Recordable says why plans cannot be recorded, if one cannot.
 func (l *Runner) Recordable(plans []*Plan) error {
 	for _, p := range plans {
+		experiment := p.Definition.ControlOf()
+		controlAlone := experiment != nil && !slices.ContainsFunc(plans, func(of *Plan) bool { return of.Definition == experiment })
 		switch {
+		case controlAlone:
+			return fmt.Errorf("%s: a control is recorded with its experiment; want `repro run %s --rerecord`",
+				p.Definition.Address(), experiment.Address())
 		case !l.Rerecord:
 			return fmt.Errorf("%s: the plan is not one for recording", p.Definition.Address())
 		case len(p.recordedWorlds()) == 0:
@@ -48,18 +58,20 @@ func (l *Runner) Recordable(plans []*Plan) error {
 	return nil
 }
 
-func (l *Runner) recordPlan(ctx context.Context, p *Plan, commit string, progress Progress) error {
+func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, commit string, progress Progress) error {
 	session := filepath.Join(l.Root, ".repro", "recording", fmt.Sprintf("%s-%s", strings.ReplaceAll(p.Definition.Address(), "/", "-"), short12(commit)))
 	if l.World != "" { // another world may be recorded meanwhile, and removes its folder when it ends
 		session += "-" + l.World
 	}
 	recorder := *l
 	recorder.Store = OpenStore(session)
-	if err := recorder.Run(ctx, []*Plan{p}, progress); err != nil {
-		return err
+	for _, one := range append([]*Plan{p}, controls...) { // in turn, so that a control finds the trials that it shares
+		if err := recorder.Run(ctx, []*Plan{one}, progress); err != nil {
+			return err
+		}
 	}
 	for _, w := range p.recordedWorlds() {
-		data, err := recorder.recording(p, w, commit)
+		data, err := recorder.recording(p, controls, w, commit)
 		if err != nil {
 			return err
 		}
@@ -71,8 +83,8 @@ func (l *Runner) recordPlan(ctx context.Context, p *Plan, commit string, progres
 	return os.RemoveAll(session)
 }
 
-// recording is the file's bytes for one world of a plan whose trials have all run.
-func (l *Runner) recording(p *Plan, w trial.Recorded, commit string) ([]byte, error) {
+// recording is the file's bytes for one world of a plan and its controls, whose trials have all run.
+func (l *Runner) recording(p *Plan, controls []*Plan, w trial.Recorded, commit string) ([]byte, error) {
 	command := "repro run " + p.Definition.Address() + " --rerecord"
 	if l.World != "" {
 		command += " --world " + l.World
@@ -81,43 +93,56 @@ func (l *Runner) recording(p *Plan, w trial.Recorded, commit string) ([]byte, er
 		command += " --profile " + string(p.Profile)
 	}
 	var out bytes.Buffer
-	comment := func(v any) error {
-		text, err := json.Marshal(v)
-		if err == nil {
-			fmt.Fprintf(&out, "# %s\n", text)
-		}
-		return err
-	}
-	err := comment(Provenance{
+	err := writeComment(&out, Provenance{
 		Experiment: p.Definition.ID, Version: p.Definition.Version, Profile: string(p.Profile), World: w.Name(), With: w.With(),
 		Date: time.Now().UTC().Format(time.DateOnly), Commit: commit, Machine: Machine(), Go: runtime.Version(), Command: command,
 	})
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range p.Cells {
-		if c.World.Name() != w.Name() {
-			continue
-		}
-		spec, err := c.Spec.Canonical()
-		if err == nil {
-			err = comment(recordedHeader{p.Name(c), spec})
-		}
-		if err != nil {
-			return nil, err
-		}
-		f, err := l.Store.file(c)
-		if err != nil {
-			return nil, err
-		}
-		for number := 1; number <= p.Trials; number++ {
-			if f.lines[number] == nil {
-				return nil, fmt.Errorf("%s: trial %d of %s was removed while it was recorded; the former recording stays, and the same command measures what is missing", p.Definition.Address(), number, p.Name(c))
+	written := map[Key]int{} // trials of each configuration
+	for _, one := range append([]*Plan{p}, controls...) {
+		for _, c := range one.Cells {
+			if c.World.Name() != w.Name() || one != p && written[c.Key] >= one.Trials {
+				continue
 			}
-			out.Write(f.lines[number])
+			if err := l.writeRecordedCell(&out, one, c); err != nil {
+				return nil, err
+			}
+			written[c.Key] = one.Trials
 		}
 	}
 	return out.Bytes(), nil
+}
+
+func writeComment(out *bytes.Buffer, v any) error {
+	text, err := json.Marshal(v)
+	if err == nil {
+		fmt.Fprintf(out, "# %s\n", text)
+	}
+	return err
+}
+
+func (l *Runner) writeRecordedCell(out *bytes.Buffer, p *Plan, c Cell) error {
+	spec, err := c.Spec.Canonical()
+	if err == nil {
+		err = writeComment(out, recordedHeader{p.Name(c), spec})
+	}
+	if err != nil {
+		return err
+	}
+	f, err := l.Store.file(c)
+	if err != nil {
+		return err
+	}
+	for number := 1; number <= p.Trials; number++ {
+		if f.lines[number] == nil {
+			return fmt.Errorf("%s: trial %d of %s was removed while it was recorded; the former recording stays, "+
+				"and the same command measures what is missing", p.Definition.Address(), number, p.Name(c))
+		}
+		out.Write(f.lines[number])
+	}
+	return nil
 }
 
 func short12(commit string) string {

@@ -192,6 +192,28 @@ func TestATrialThatNeedsTheMachineHasIt(t *testing.T) {
 func TestTrialsThatAreGoneMakeNoRecording(t *testing.T) {
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
 	l, p := sideLab(t, root, w, recording)
-	_, err := l.recording(p, w, "")
+	_, err := l.recording(p, nil, w, "")
 	assert.ErrorContains(t, err, "trial 1 of world=table sides=2 variant=fair was removed")
+}
+
+func TestAnExperimentAndItsControlShareOneRecording(t *testing.T) {
+	const control = "controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
+	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide + control}), toy.NewTaped()
+	planBoth := func(change func(*Config)) (finder, []*Plan) {
+		l, p := sideLab(t, root, w, change)
+		ofControl, err := l.Plan(p.Definition.ControlDefinitions()[0])
+		require.NoError(t, err)
+		return l, []*Plan{p, ofControl}
+	}
+	l, plans := planBoth(recording)
+	assert.ErrorContains(t, l.Record(t.Context(), plans[1:], &toy.Progress{}), "a control is recorded with its experiment")
+	require.NoError(t, l.Record(t.Context(), plans, &toy.Progress{}))
+	assert.EqualValues(t, 6*40+6*3, w.Trials.Load(), "the control's intact half is the experiment's own trials")
+
+	_, plans = planBoth(nil)
+	for _, p := range plans {
+		for _, c := range p.Cells {
+			assert.Equal(t, c.IsRecorded(), c.Source == Recorded, p.Name(c))
+		}
+	}
 }

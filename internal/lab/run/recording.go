@@ -69,6 +69,9 @@ type recordedHeader struct {
 // recording stays what it is when code changes.
 const recordedCode = "recorded"
 
+// IsRecordedCode says that a cell's code, as the lock has it, is that of a recorded run.
+func IsRecordedCode(code string) bool { return strings.HasPrefix(code, recordedCode) }
+
 // String says in one line where the recording comes from.
 func (p Provenance) String() string {
 	return fmt.Sprintf("recorded on %s with %s, on %s", p.Date, p.With, p.Machine)
