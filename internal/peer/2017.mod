@@ -13,6 +13,7 @@ require (
 	github.com/hashicorp/memberlist v0.1.0
 	github.com/miekg/dns v1.1.73
 	github.com/sean-/seed v0.0.0-20170313163322-e2103e2c3529
+	github.com/stretchr/testify v1.12.1
 	github.com/swimlab/swimlab v0.0.0
 )
 
