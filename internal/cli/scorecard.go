@@ -104,8 +104,19 @@ func (s *session) printSummary(w io.Writer, card scorecard.Card) error {
 		return s.printSections(w, main)
 	}
 	fmt.Fprintln(w, main.Brief(columns(w)))
-	s.printParagraph(w, main.Summary()+" `repro scorecard` has more.")
+	s.printGrades(w, main.Summary(), " `repro scorecard` has more.")
 	return nil
+}
+
+// printGrades prints which figures and tables reproduce, and then more.
+func (s *session) printGrades(w io.Writer, summary scorecard.Summary, more string) {
+	s.printParagraph(w, summary.Count)
+	for _, grade := range summary.Grades {
+		s.printItem(w, grade)
+	}
+	if notes := strings.TrimSpace(summary.Notes + more); notes != "" {
+		s.printParagraph(w, notes)
+	}
 }
 
 // printScorecard prints a table for each paper, and with whole all that stands behind its lines.
@@ -126,7 +137,8 @@ func (s *session) printScorecard(w io.Writer, card scorecard.Card, whole bool) e
 	}
 	main, others := card.Split()
 	if len(main.Papers()) > 1 {
-		s.printBlock(w, main.Summary())
+		s.printGrades(w, main.Summary(), "")
+		fmt.Fprintln(w)
 	}
 	if err := s.printSections(w, main); err != nil {
 		return err

@@ -51,6 +51,7 @@ func (l *Lab) check(d *define.Definition) error {
 			}
 		}
 	}
+	findQuoted(c)
 	for i, v := range d.Values {
 		c.Try(fmt.Sprintf("values.%d.value", i), try.Numbers(v.Value))
 	}
@@ -84,6 +85,9 @@ func (l *Lab) checkFigure(c *define.Checker, f define.FigureSpec, key string, tr
 	}
 	for k, p := range f.Published {
 		l.checkStyle(c, fmt.Sprintf("%spublished.%d.style", key, k), p.Style)
+	}
+	for k, q := range f.Quoted {
+		l.checkStyle(c, fmt.Sprintf("%squoted.%d.style", key, k), q.Style)
 	}
 }
 

@@ -194,7 +194,7 @@ func (s state) of(p *run.Plan) (name, stamp string) {
 	}
 	entry, _ := s.lock.Experiment(p.Definition.ID)
 	text, _ := json.Marshal(entry)
-	fmt.Fprintln(h, s.l.Stamp(p), string(text))
+	fmt.Fprintln(h, s.l.Stamp(p), string(text), stampQuotes(s.l, p.Definition))
 	for _, a := range entry.Artifacts {
 		if fmt.Fprintln(h, s.used[a.Path]); s.used[a.Path] {
 			file(a.Path)

@@ -33,6 +33,9 @@ func (s *sketch) caption() string {
 	if s.interval != "" {
 		runs += ", with the " + s.interval
 	}
+	if s.interval != "" && r.ResamplesGrid() {
+		runs += " from resampling the combinations"
+	}
 	if band := s.band(); band != "" {
 		runs += "; the band holds " + band
 	}

@@ -42,7 +42,7 @@ func (s *sketch) drawXY() error {
 		if s.ticks() != nil {
 			curve.Kind = figure.Bars
 		}
-		if s.spec.Shows("interval") && s.Plan.Trials > 1 {
+		if s.spec.Shows("interval") && s.HasIntervals() {
 			curve.Low, curve.High = []float64{}, []float64{}
 			if label := x.Bound(slices.Concat(places...)); !strings.Contains(s.interval, label) {
 				s.interval = strings.TrimPrefix(s.interval+" or "+label, " or ")

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -23,6 +24,8 @@ import (
 type drawer struct {
 	*judge.Evidence
 	missing map[string]string // see [Outcome.Missing]
+	// quotes are nil for results without a workspace. Quoted lines and columns are then left out.
+	quotes map[string]lab.Quote
 }
 
 // Drawing is a figure or table with the cells it was drawn from.
@@ -84,7 +87,7 @@ func (r *drawer) ofChosen(spec define.FigureSpec) (define.FigureSpec, bool) {
 			}
 			spec.Where = maps.Clone(spec.Where)
 			delete(spec.Where, axis.Name)
-			spec.Title, spec.Caption, spec.Labels, spec.Published = "", "", nil, nil
+			spec.Title, spec.Caption, spec.Labels, spec.Published, spec.Quoted = "", "", nil, nil, nil
 			return spec, true
 		}
 	}
@@ -144,7 +147,7 @@ type sketch struct {
 	// interval says what the measured series' bounds are.
 	interval    string
 	cellsAPoint int    // most cells that one point takes together
-	note        string // for the caption, on what is left out
+	note        string // for the caption, on what is left out or quoted
 }
 
 func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[figure.Figure], error) {
@@ -170,7 +173,7 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 		return Drawing[figure.Figure]{}, err
 	}
 	draw := map[string]func() error{"xy": s.drawXY, "curve": s.drawCurves, "cdf": s.drawDistributions, "histogram": s.drawHistograms}[spec.Kind]
-	for _, part := range []func() error{draw, s.drawReferences, s.drawPublished} {
+	for _, part := range []func() error{draw, s.drawQuoted, s.drawReferences, s.drawPublished} {
 		if err := part(); err != nil {
 			return Drawing[figure.Figure]{}, err
 		}

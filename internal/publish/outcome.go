@@ -39,8 +39,10 @@ func Evaluator(l *lab.Lab) func(*run.Plan) (*Outcome, error) {
 
 // OutcomeOf draws the figures and fills the tables of results. It is the only way to them: the
 // report, paper/, the terminal, notebooks and a reader's own trials all take it.
-func OutcomeOf(results *run.Results) (o *Outcome, err error) {
-	r := &drawer{judge.EvidenceOf(results), map[string]string{}}
+func OutcomeOf(results *run.Results) (*Outcome, error) { return outcomeWithQuotes(results, nil) }
+
+func outcomeWithQuotes(results *run.Results, quotes map[string]lab.Quote) (o *Outcome, err error) {
+	r := &drawer{judge.EvidenceOf(results), map[string]string{}, quotes}
 	o = &Outcome{Plan: results.Plan, results: r, Missing: r.missing}
 	if o.Figures, err = r.figures(); err != nil {
 		return nil, err
@@ -55,7 +57,11 @@ func evaluate(l *lab.Lab, p *run.Plan) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	o, err := OutcomeOf(loaded)
+	quotes, err := l.Quotes(p.Definition)
+	if err != nil {
+		return nil, err
+	}
+	o, err := outcomeWithQuotes(loaded, quotes)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -54,16 +55,27 @@ func scorecardJSON(card scorecard.Card) ([]byte, error) {
 				values = append(values, fields{"claim": v.Claim, "statement": v.Statement, "label": v.Label, "published": published, "measured": measured, "ratio": v.RatioText(), "verdict": v.Words(), "sampling_error": v.SamplingError()})
 			}
 			quantities := []fields{}
-			for _, q := range l.Quantities {
-				quantities = append(quantities, fields{"label": q.Label(), "claim": q.Claim, "published": q.PublishedText(), "ours": q.OursText(), "difference": q.Difference(), "far": q.IsFar()})
+			for i, q := range l.Quantities {
+				quantities = append(quantities, fields{
+					"label": q.Label(), "claim": q.Claim, "published": q.PublishedText(), "ours": q.OursText(),
+					"difference": q.Difference(), "far": q.IsFar(), "bands": l.BandsBeside(i),
+				})
 			}
 			lines = append(lines, fields{
 				"item": l.Item, "shows": l.Shows, "effect": l.Effect, "numbers": l.Numbers, "counts": l.Counts(), "ratios": l.Ratios(),
 				"setup": l.Setup, "source": l.Source, "control": l.Control, "note": l.Note, "checks": append([]scorecard.Check{}, l.Checks...), "values": values,
 				"quantities": quantities, "bands": l.Bands, "closeness": l.Closeness(), "outcome": l.Outcome(), "marks": append([]string{}, l.Marks()...), "details": l.Details(), "against": l.Against,
+				"topic": l.Topic, "repeats": l.Repeats, "reproduced": l.Reproduced,
 			})
 		}
-		papers[p.Name] = fields{"title": p.Title, "tally": p.Tally(), "lines": lines, "bands": p.Lines.Bands(), "closeness": p.Closeness(), "findings": p.Findings()}
+		named := fields{}
+		for _, grade := range []string{scorecard.Wholly, scorecard.InPart, scorecard.NotAtAll} {
+			named[grade] = p.Lines.Named(grade)
+		}
+		papers[p.Name] = fields{
+			"title": p.Title, "tally": p.Tally(), "lines": lines, "bands": p.Lines.Bands(), "closeness": p.Closeness(), "findings": p.Findings(),
+			"reproduced": named, "rule": scorecard.Rule,
+		}
 	}
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -84,6 +96,11 @@ func backgroundValues(card scorecard.Card, lock *lab.Lock, claims []judge.Claim)
 			}
 			if all += e.Trials * len(e.Cells); e.Reference != nil {
 				read += e.Reference.Read
+			}
+			for _, c := range e.Cells {
+				if run.IsRecordedCode(c.Code) {
+					read += e.Trials
+				}
 			}
 		}
 		if read > 0 {
@@ -116,7 +133,7 @@ func summary(card scorecard.Card) string {
 					difference = "equal to that"
 				}
 			} else if strings.ContainsAny(h.Line.Item, "0123456789") || strings.HasPrefix(h.Line.Item, "Table") {
-				name = h.Line.Item + ": " + name
+				name = h.Line.PublishedItem() + ": " + name
 			}
 			if h.Line.Calibrated() {
 				name, calibrated = name+" ¹", true
@@ -135,7 +152,7 @@ func summary(card scorecard.Card) string {
 	if calibrated {
 		text += "¹ From a model that we calibrated on the paper's results, so a match is no independent confirmation.\n\n"
 	}
-	text += main.Summary() + " The [scorecard](paper/claims.md) has every figure and table."
+	text += main.Summary().Markdown() + " The [scorecard](paper/claims.md) has every figure and table."
 	if main.Bands().Compared > 0 {
 		text += "\n\n" + pictureText + "(" + scorecardPicture + ")"
 	}
@@ -154,9 +171,9 @@ func SectionMarkdown(p scorecard.Paper) (string, error) {
 func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
-	b.WriteString(main.Summary() + "\n\n")
+	b.WriteString(main.Summary().Markdown() + "\n\n")
 	if main.Bands().Compared > 0 {
-		b.WriteString(pictureText + "(scorecard.svg)\n\n")
+		b.WriteString(main.Closeness() + "\n\n" + pictureText + "(scorecard.svg)\n\n")
 	}
 	b.WriteString(scorecard.Key + "\n\n")
 	for i, p := range card.Sections() {

@@ -104,7 +104,7 @@ func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim) Si
 		}
 		if l.Program != "" {
 			answers, _ := json.Marshal(page.Answers) // as `repro scorecard --format json` does
-			page.MadeOf = strings.Join([]string{l.Program, l.Stamp(p), page.Paper, string(answers)}, " ")
+			page.MadeOf = strings.Join([]string{l.Program, l.Stamp(p), page.Paper, string(answers), stampQuotes(l, d)}, " ")
 			for _, c := range page.Claims {
 				for _, control := range c.Controls {
 					page.MadeOf += control.String()

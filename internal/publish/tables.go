@@ -110,6 +110,13 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 	if len(cells) == 0 {
 		return d, r.Plan.Lacks(where).Error(), nil
 	}
+	spec, err = r.fillQuoted(spec)
+	if notRun, absent := errors.AsType[*run.NotRun](err); absent {
+		return d, notRun.Reason, nil
+	}
+	if err != nil {
+		return d, "", err
+	}
 	return r.tableOf(spec, cells)
 }
 
@@ -170,7 +177,7 @@ func (r *drawer) columns(spec define.TableSpec, rows []tableLine) ([]table.Colum
 		if expressions[i], err = judge.Compile(c.Value, r.Plan.Definition.Names()); err != nil {
 			return nil, nil, fmt.Errorf("column %q: %w", c.Label, err)
 		}
-		if c.Interval && r.Plan.Trials > 1 {
+		if c.Interval && r.HasIntervals() {
 			columns = append(columns, table.Column{Name: expressions[i].Bound(places), Interval: true})
 		}
 	}
@@ -242,7 +249,7 @@ func (r *drawer) measuredCells(c define.ColumnSpec, x *judge.Expression, row tab
 	if err := r.Need(row.cells); err != nil {
 		return nil, err
 	}
-	withInterval := c.Interval && r.Plan.Trials > 1
+	withInterval := c.Interval && r.HasIntervals()
 	if value, err := row.at.Run(x); err == nil && !withInterval {
 		if text, is := value.(string); is {
 			return []table.Cell{table.Text(text)}, nil

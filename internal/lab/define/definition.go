@@ -38,6 +38,8 @@ type Definition struct {
 	Measure  []string                 `key:"measure" need:"a list of measures"`
 
 	Recompute Recompute `key:"recompute"`
+	// Resample names the axes whose combinations intervals resample where each configuration has one trial.
+	Resample []string `key:"resample"`
 
 	Figures  []FigureSpec  `key:"figures"`
 	Pictures []PictureSpec `key:"pictures"`
@@ -124,6 +126,7 @@ type FigureSpec struct {
 	YAxis     AxisSpec          `key:"y_axis"`
 	Reference []ReferenceSpec   `key:"reference"`
 	Published []PublishedSpec   `key:"published"`
+	Quoted    []QuotedSpec      `key:"quoted"`
 }
 
 // Line is one measured line of a figure. A bare string is its Value.
@@ -174,7 +177,8 @@ type TableSpec struct {
 }
 
 // ColumnSpec is one column: measured (Value) or from the literature (Published:
-// lists that hold the row's axis values and then the number).
+// lists that hold the row's axis values and then the number). Quoted is like Published,
+// with the id of another experiment's claim in the place of each number.
 type ColumnSpec struct {
 	Label     string  `key:"label" need:"the column's head"`
 	Unit      string  `key:"unit"`
@@ -182,6 +186,7 @@ type ColumnSpec struct {
 	Digits    *int    `key:"digits"`
 	Interval  bool    `key:"interval"`
 	Published [][]any `key:"published"`
+	Quoted    [][]any `key:"quoted"`
 	Known     string  `key:"known" one:"read second-hand digitised derived analytic remembered"`
 }
 

@@ -10,6 +10,7 @@ import (
 type LineSpec struct {
 	Item    string   `key:"item" need:"the figure or table as the paper calls it, such as Table IV"`
 	Shows   string   `key:"shows"`   // the effect, in a few words
+	Topic   string   `key:"topic"`   // what its numbers are about, for the summary: "packet loss"
 	Effect  []string `key:"effect"`  // ids of the main checks
 	Numbers []string `key:"numbers"` // ids of claims of kind agrees
 	Setup   string   `key:"setup" one:"same changed fitted other_data"`
@@ -19,6 +20,8 @@ type LineSpec struct {
 	// Against names the origin of numbers that the paper did not publish: "the authors' simulator".
 	// Such a line is shown apart, and none of its numbers counts as published.
 	Against string `key:"against"`
+	// Repeats names the item whose experiment this line repeats by other means. Its finding and its numbers count there.
+	Repeats string `key:"repeats"`
 	// Missing says why the item is not regenerated.
 	Missing string `key:"missing"`
 }
@@ -68,6 +71,8 @@ func (c *Checker) scorecard() {
 		}
 		c.Want(checks, at("effect"), "missing; want the id of the main check, or numbers, or missing with the reason")
 		c.Want(line.Setup != "", at("setup"), "missing; want same, changed, fitted or other_data")
+		c.Want(line.Repeats != line.Item, at("repeats"), "%s is this line's own item; want another item for the line that repeats it", line.Item)
+		c.Want(line.Repeats == "" || line.Numbers == nil, at("numbers"), "they count for %s already; want quantities to show them", line.Repeats)
 		c.claimIDs(at("effect"), line.Effect)
 		c.claimIDs(at("numbers"), line.Numbers)
 		for _, id := range line.Effect {

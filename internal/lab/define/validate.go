@@ -23,7 +23,10 @@ const maxTrials = 1_000_000
 func (d *Definition) validate() error {
 	c := &Checker{Definition: d, ids: owners{}}
 	c.Want(c.Version >= 1, "version", "%d is not valid; want 1 or more", c.Version)
-	for _, part := range []func(){c.trials, c.members, c.names, c.profiles, c.labels, c.figures, c.pictures, c.tables, c.values, c.claims, c.controls, c.scorecard} {
+	for _, part := range []func(){
+		c.trials, c.checkResample, c.members, c.names, c.profiles, c.labels,
+		c.figures, c.pictures, c.tables, c.values, c.claims, c.controls, c.scorecard,
+	} {
 		part()
 	}
 	return c.Err()
@@ -38,6 +41,16 @@ func (c *Checker) trials() {
 	for name := range c.Trials {
 		_, err := ParseProfile(name)
 		c.Try("trials."+name, err)
+	}
+}
+
+// checkResample blames an axis to resample that the sweep lacks, or that is named twice.
+func (c *Checker) checkResample() {
+	for i, axis := range c.Resample {
+		key := fmt.Sprint("resample.", i)
+		c.Want(axis != "", key, "missing; want an axis of the sweep")
+		c.axis(key, axis)
+		c.Want(!slices.Contains(c.Resample[:i], axis), key, "%s is listed twice; want each axis once", axis)
 	}
 }
 
@@ -99,11 +112,16 @@ func (c *Checker) tables() {
 		c.filter(at("where"), t.Where)
 		for k, column := range t.Columns {
 			key := at(fmt.Sprintf("columns.%d.", k))
-			c.Want((column.Value == "") != (column.Published == nil), key+"value", "want either value or published")
+			c.Want(column.Quoted != nil || (column.Value == "") != (column.Published == nil), key+"value", "want either value or published")
+			c.Want(column.Quoted == nil || column.Value == "" && column.Published == nil, key+"quoted",
+				"want only one of value, published and quoted")
 			c.Want(column.Published == nil || column.Known != "", key+"known", "missing; want how the column is known")
 			c.digits(key+"digits", column.Digits)
 			for n, row := range column.Published {
 				c.Try(fmt.Sprintf("%spublished.%d", key, n), c.checkRow(t, row))
+			}
+			for n, row := range column.Quoted {
+				c.Try(fmt.Sprintf("%squoted.%d", key, n), c.checkQuotedRow(t, row))
 			}
 		}
 	}

@@ -26,6 +26,7 @@ func (c *Checker) figures() {
 			c.axis(at("levels."+axis), axis)
 			c.Want(strings.Contains(f.Levels[axis], "{}"), at("levels."+axis), "%q has no place for the value; want {} in it", f.Levels[axis])
 		}
+		c.Want(f.Kind == "xy" || f.Quoted == nil, at("quoted"), "kind %s has no axis to draw a claim along; want kind xy", f.Kind)
 		c.lines(f, at)
 	}
 }

@@ -6,7 +6,7 @@
 //	Evidence ── Evaluate ──▶ Evaluation: what a measure's name and an axis's are worth in some cells
 //	      │                  evaluation.go sample.go (a measure's values, reduced once) value.go (numbers, lists)
 //	      │ Compile          expression.go functions.go statistic.go     the language of definitions
-//	      │                  interval.go                                 how sure each number is
+//	      │                  interval.go grid.go                         how sure each number is
 //	      ▼
 //	Claim                    claim.go judge.go order.go
 //	                         agreement.go papers.go                      the one rule for published numbers (RFC-11)

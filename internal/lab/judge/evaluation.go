@@ -20,7 +20,8 @@ type Evidence struct {
 	*run.Results
 	MadeUp bool // see [MakeUp]
 
-	design func() (*Design, error) // of the plan against its own definition
+	design       func() (*Design, error) // of the plan against its own definition
+	combinations func() []int            // see [numberCombinations]
 
 	mu    sync.Mutex
 	forms map[string]any // reduced samples, see form
@@ -29,7 +30,8 @@ type Evidence struct {
 // EvidenceOf begins to ask results.
 func EvidenceOf(r *run.Results) *Evidence {
 	design := sync.OnceValues(func() (*Design, error) { return DesignOf(r.Plan, r.Plan.Definition, "") })
-	return &Evidence{Results: r, design: design, forms: map[string]any{}}
+	combinations := sync.OnceValue(func() []int { return numberCombinations(r.Plan) })
+	return &Evidence{Results: r, design: design, combinations: combinations, forms: map[string]any{}}
 }
 
 // evaluation is one place where expressions are worth something: results,
@@ -168,7 +170,7 @@ func (x *Expression) Bound(places []*Evaluation) string {
 	var label Interval
 	for _, e := range places {
 		e.edge = false
-		if _, err := e.Run(x); err == nil && e.edge {
+		if _, err := e.Run(x); err == nil && e.edge && !e.results.ResamplesGrid() {
 			x.byRuns, label.Runs = true, e.results.Plan.Trials
 		}
 	}

@@ -127,14 +127,17 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 }
 
 // intervals returns one interval for each number that evaluate gives; nil where there is
-// only one seed, or all agree.
+// nothing to resample, or all seeds agree.
 func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
 	seeds := e.results.Plan.Trials
 	e.cost, e.edge, e.signed = 0, false, false
 	first, err := evaluate()
 	found := make([]*Interval, len(first))
-	if err != nil || seeds < 2 {
+	if err != nil || !e.results.HasIntervals() {
 		return found, err
+	}
+	if e.results.ResamplesGrid() {
+		return e.intervalsOverGrid(first, evaluate), nil
 	}
 	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
 	if e.edge {

@@ -4,7 +4,11 @@ import "math"
 
 // paper is one simulated paper: its authors ran every cell so many times. Unlike our trials,
 // their runs shared no random numbers, so each cell draws its seeds by itself.
-type paper struct{ number, repetitions int }
+type paper struct {
+	number, repetitions int
+	// grid, if set, takes the place of those draws: it is a resample of a grid that ran once.
+	grid *resampledGrid
+}
 
 // asPapers evaluates in each simulated paper, and returns for each of n numbers what it came
 // to, as often as it had a value.
@@ -12,7 +16,7 @@ func (e *Evaluation) asPapers(repetitions, n int, evaluate func() ([]float64, er
 	found := make([][]float64, n)
 	defer func() { e.paper = nil }()
 	for number := range simulatedPapers {
-		e.paper = &paper{number, repetitions}
+		e.paper = &paper{number: number, repetitions: repetitions}
 		collect(found, evaluate)
 	}
 	return found
@@ -33,6 +37,10 @@ func collect(found [][]float64, evaluate func() ([]float64, error)) {
 // same ones in a cell and none are stored.
 func (s *sample) drawn(visit func(place, seed int)) {
 	p, plan := s.eval.paper, s.eval.results.Plan
+	if p.grid != nil {
+		p.grid.visitDrawn(s, visit)
+		return
+	}
 	for place, cell := range s.cells {
 		first := (uint64(p.number)*uint64(len(plan.Cells)) + uint64(cell)) * uint64(p.repetitions)
 		for k := range uint64(p.repetitions) {
@@ -88,6 +96,10 @@ func tallyPaper(s *sample, centre float64) (total sums, err error) {
 		total.sum += one.sum
 		total.squares += one.squares
 	})
+	if g := s.eval.paper.grid; g != nil && g.raised == s {
+		d := g.unseenSize - centre
+		total = sums{total.n + unseenEvents, total.sum + float64(unseenEvents*d), total.squares + float64(unseenEvents*d*d)}
+	}
 	return total, nil
 }
 

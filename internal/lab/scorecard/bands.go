@@ -94,9 +94,6 @@ func (b Bands) sentence(numbers string) string {
 	return text
 }
 
-// Closeness says how near the line's numbers are; it is empty if it has none.
-func (l Line) Closeness() string { return Card{l}.Sections()[0].Closeness() }
-
 // Closeness says how near the numbers of a section are; it is empty if it has none.
 func (p Paper) Closeness() string {
 	if p.Against != "" {
@@ -107,14 +104,12 @@ func (p Paper) Closeness() string {
 	return b.sentence(number.Counted(b.Total(), "published number"))
 }
 
-// Summary says of all papers together how near our numbers are to the published ones.
-func (c Card) Summary() string {
-	var compared, without []string
+// Closeness says of all papers together how near our numbers are to the published ones.
+func (c Card) Closeness() string {
+	var compared []string
 	for _, p := range c.Papers() {
 		if p.Lines.Bands().Total() > 0 {
 			compared = append(compared, p.Title)
-		} else {
-			without = append(without, p.Title)
 		}
 	}
 	b := c.Bands()
@@ -122,10 +117,21 @@ func (c Card) Summary() string {
 	if n := c.Where(Line.Calibrated).Bands().Within10; n > 0 {
 		sentences = append(sentences, fmt.Sprintf("A calibrated model gives %d of the matches within 10 %%.", n))
 	}
-	if without != nil {
-		sentences = append(sentences, "No published number of "+strings.Join(without, " or ")+" has been compared.")
+	return joined(joined(sentences...), c.nameUncompared())
+}
+
+// nameUncompared names the papers of which no number has been compared; it is empty if there is none.
+func (c Card) nameUncompared() string {
+	var without []string
+	for _, p := range c.Papers() {
+		if p.Lines.Bands().Total() == 0 {
+			without = append(without, p.Title)
+		}
 	}
-	return joined(sentences...)
+	if without == nil {
+		return ""
+	}
+	return "No published number of " + strings.Join(without, " or ") + " has been compared."
 }
 
 // AllRatios are ours ÷ published of the line's numbers, from the least to the largest.

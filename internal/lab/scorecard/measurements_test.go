@@ -40,7 +40,7 @@ func TestBandsIncludeTheirEdgesAndCountZerosApart(t *testing.T) {
 	card := measured(t, waiting, 6.6, [2]float64{10, 11}, [2]float64{10, 9}, [2]float64{10, 7.5}, [2]float64{10, 20}, [2]float64{10, 5},
 		[2]float64{10, 4.9}, [2]float64{10, 0}, [2]float64{10, -10}, [2]float64{0, 55.8}, [2]float64{0, 0})
 	assert.Equal(t, Bands{Within10: 2, Within25: 3, WithinFactor: 5, Compared: 8, Zeros: 2, OursAtZeros: 55.8}, card.Bands())
-	assert.Contains(t, card.Summary(), "we match 2 within 10 %, 3 within 25 % and 5 within a factor of two. We miss 3 by more. The other 2 are published as 0; there we measure up to 55.8. "+
+	assert.Contains(t, card.Closeness(), "we match 2 within 10 %, 3 within 25 % and 5 within a factor of two. We miss 3 by more. The other 2 are published as 0; there we measure up to 55.8. "+
 		"A calibrated model gives 2 of the matches within 10 %.")
 }
 

@@ -42,6 +42,7 @@ type Line struct {
 	Paper   string `json:"paper"`
 	Item    string `json:"item"`
 	Shows   string `json:"shows,omitempty"`
+	Topic   string `json:"topic,omitempty"`
 	Effect  string `json:"effect"`
 	Numbers string `json:"numbers"`
 	Setup   string `json:"setup"`
@@ -58,7 +59,12 @@ type Line struct {
 	Bands      Bands      `json:"bands,omitzero"`
 	// Against is the origin of the line's numbers if the paper did not publish them.
 	Against string `json:"against,omitempty"`
+	// Repeats is the item under which the line's finding and numbers are counted, if not its own.
+	Repeats string `json:"repeats,omitempty"`
+	// Reproduced is [Wholly], [InPart] or [NotAtAll]; empty if the line counts in no total of figures.
+	Reproduced string `json:"reproduced,omitempty"`
 
+	parts         Card   // see [Line.Parts]
 	findingSource string // how the finding is known, which may differ from its numbers
 }
 
@@ -174,6 +180,7 @@ func lineOf(paper, item string, parts []part) Line {
 		}
 		effect, numbers = append(effect, p.effect...), append(numbers, p.numbers...)
 		line.Quantities, line.Against = append(line.Quantities, p.quantities...), cmp.Or(line.Against, provenance.OneLine(p.Against))
+		line.Repeats = cmp.Or(line.Repeats, p.Repeats)
 	}
 	if line.Experiments == nil {
 		return line
@@ -202,6 +209,8 @@ func lineOf(paper, item string, parts []part) Line {
 	if line.Control == string(judge.Survives) {
 		line.Effect = NoEvidence
 	}
+	line.Topic, line.Reproduced = joinTopics(parts), line.gradeNumbers()
+	line.parts = line.splitByTopic(parts)
 	return line
 }
 

@@ -14,7 +14,7 @@ import (
 // Tally counts a paper's verdicts: "Of 5 results, the effect holds in 5.
 // The numbers agree in 1, partly agree in 2 and differ in 2."
 func (p Paper) Tally() string {
-	scored := p.Lines.Where(func(l Line) bool { return l.Effect != NotScored && l.Against == "" })
+	scored := p.Lines.Where(func(l Line) bool { return l.Effect != NotScored && l.Against == "" && l.Repeats == "" })
 	ran := scored.Where(func(l Line) bool { return l.Effect != NotRun })
 	var sentences []string
 	if len(ran) > 0 {

@@ -65,10 +65,8 @@ func (p Paper) Text(width int) string {
 	}
 	for _, l := range p.Scored() {
 		out.row("", strings.TrimSuffix(l.Item+": "+l.Finding(), ": "), "")
-		bands := l.Bands
-		for _, q := range l.Quantities {
-			out.row("    ", q.Label(), cells(valueWidth, q.PublishedText(), q.OursText())+counts(bands.cells()...))
-			bands = Bands{}
+		for i, q := range l.Quantities {
+			out.row("    ", q.Label(), cells(valueWidth, q.PublishedText(), q.OursText())+counts(l.BandsBeside(i).cells()...))
 		}
 	}
 	if len(p.Scored()) > 0 {
@@ -80,7 +78,7 @@ func (p Paper) Text(width int) string {
 	return out.String()
 }
 
-// Brief is the card for one screen: a row for each line, with its main quantity.
+// Brief is the card for one screen: a row for each line or part of one, with its main quantity.
 func (c Card) Brief(width int) string {
 	const bandWidth = 10
 	out, itemWidth, calibrated := newPage(width), 0, false
@@ -100,10 +98,10 @@ func (c Card) Brief(width int) string {
 		heads := cells(valueWidth, p.Theirs(), "ours") + cells(bandWidth, head)
 		title := p.Heading() + " "
 		out.row("", title+strings.Repeat("─", max(out.width-length(heads)-length(title), 0)), heads)
-		for _, l := range p.Scored() {
+		for _, l := range p.ScoredParts() {
 			lead, name, values, bands := "", l.Shows, "", ""
-			if length(l.Item) <= itemWidth && head != "" {
-				lead = fmt.Sprintf("%-*s ", itemWidth, l.Item)
+			if length(l.PublishedItem()) <= itemWidth && head != "" {
+				lead = fmt.Sprintf("%-*s ", itemWidth, l.PublishedItem())
 			}
 			if l.Bands.Compared > 0 {
 				bands = fmt.Sprint(l.Bands.Within10, " of ", l.Bands.Compared)

@@ -12,7 +12,8 @@ import (
 )
 
 // Key explains the scorecard.
-const Key = "The bands of 10 %, 25 % and a factor of two only describe; we chose them with the results in view. " +
+const Key = "The bands of 10 %, 25 % and a factor of two only describe; " +
+	"we chose them and the rule for whole figures with the results in view. " +
 	"A calibrated model was chosen with the published values in view, so its match is no independent confirmation. " +
 	"A finding is reproduced qualitatively if its check passes. Its control has passed if that check fails without the mechanism."
 
@@ -89,7 +90,9 @@ func (p Paper) Answer() string {
 
 // Findings counts what became of the findings that have been checked, and those that we have not read in the paper.
 func (p Paper) Findings() string {
-	checked := p.Scored().Where(func(l Line) bool { return l.Against == "" && l.Effect != NotChecked && l.Effect != NotRun })
+	checked := p.Scored().Where(func(l Line) bool {
+		return l.Against == "" && l.Repeats == "" && l.Effect != NotChecked && l.Effect != NotRun
+	})
 	return joined(checked.outcomes(),
 		checked.knownAs("second-hand", "from others' notes or translations"), checked.knownAs("remembered", "from memory"))
 }
@@ -155,6 +158,9 @@ func (l Line) Marks() (marks []string) {
 	}
 	if l.Setup == otherData {
 		marks = append(marks, otherData)
+	}
+	if l.Repeats != "" {
+		marks = append(marks, "counted under "+l.Repeats)
 	}
 	if l.Bands.Zeros > 0 {
 		marks = append(marks, "not counted: "+number.Counted(l.Bands.Zeros, "number")+" published as 0")
@@ -287,14 +293,15 @@ func (p Paper) Table() table.Table {
 		t.Columns[i].Align = table.Right
 	}
 	for _, l := range p.Scored() {
-		item, finding, bands := l.Item, l.Finding(), l.Bands.cells()
+		item, finding := l.Item, l.Finding()
 		for i := range max(len(l.Quantities), 1) {
 			name, published, ours := "", "", ""
 			if i < len(l.Quantities) {
 				name, published, ours = l.Quantities[i].Label(), l.Quantities[i].PublishedText(), l.Quantities[i].OursText()
 			}
+			bands := l.BandsBeside(i).cells()
 			t.Add(item, finding, name, published, ours, bands[0], bands[1], bands[2], bands[3])
-			item, finding, bands = "", "", Bands{}.cells()
+			item, finding = "", ""
 		}
 	}
 	t.Notes = p.Omissions()

@@ -109,7 +109,7 @@ func RatiosPicture(card scorecard.Card) ([]byte, error) {
 	if main.Bands().Compared == 0 {
 		return nil, nil
 	}
-	picture := figure.Ratios{Title: "Each published number beside ours", Caption: main.Summary()}
+	picture := figure.Ratios{Title: "Each published number beside ours", Caption: main.Closeness()}
 	for _, p := range main.Sections() {
 		if p.Against != "" {
 			continue
@@ -120,21 +120,30 @@ func RatiosPicture(card scorecard.Card) ([]byte, error) {
 			picture.Groups = append(picture.Groups, group)
 			continue
 		}
-		for _, l := range p.Scored() {
-			row := figure.RatioRow{Name: l.Item, Finding: l.Shows, Ratios: l.AllRatios(), Zeros: l.Bands.Zeros, Calibrated: l.Calibrated()}
-			switch {
-			case l.Bands.Compared > 0:
-				row.Close = fmt.Sprint(l.Bands.Within10, " of ", l.Bands.Compared)
-			case l.Numbers == scorecard.NotRun:
-				row.Note = scorecard.NotRun
-			case l.Bands.Zeros == 0:
-				row.Note = "no exact published values at hand"
+		for _, l := range p.Scored().Where(func(l scorecard.Line) bool { return l.Repeats == "" }) {
+			for _, part := range l.Parts() {
+				if len(l.Parts()) > 1 {
+					part.Shows = "Its " + part.Topic
+				}
+				group.Rows = append(group.Rows, ratioRowOf(part))
 			}
-			group.Rows = append(group.Rows, row)
 		}
 		picture.Groups = append(picture.Groups, group)
 	}
 	return picture.SVG()
+}
+
+func ratioRowOf(l scorecard.Line) figure.RatioRow {
+	row := figure.RatioRow{Name: l.Item, Finding: l.Shows, Ratios: l.AllRatios(), Zeros: l.Bands.Zeros, Calibrated: l.Calibrated()}
+	switch {
+	case l.Bands.Compared > 0:
+		row.Close = fmt.Sprint(l.Bands.Within10, " of ", l.Bands.Compared)
+	case l.Numbers == scorecard.NotRun:
+		row.Note = scorecard.NotRun
+	case l.Bands.Zeros == 0:
+		row.Note = "no exact published values at hand"
+	}
+	return row
 }
 
 var quotedCode = regexp.MustCompile("`([^`]+)`")

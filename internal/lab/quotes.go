@@ -1,0 +1,75 @@
+package lab
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+)
+
+// Quote is a claim of another experiment that a figure or table shows, as the standard profile measured it.
+type Quote struct {
+	judge.Claim
+	Axes define.Axes // of its experiment
+}
+
+// Quotes are those of a definition, by the claim's id. They cost no trial: each is what the store's trials give,
+// or else what the lock has.
+func (l *Lab) Quotes(d *define.Definition) (map[string]Quote, error) {
+	c := &define.Checker{Definition: d}
+	sources := findQuoted(c)
+	if err := c.Err(); err != nil {
+		return nil, err
+	}
+	quotes := map[string]Quote{}
+	for _, source := range sources {
+		axes, err := source.AxesIn(define.Standard)
+		if err != nil {
+			return nil, err
+		}
+		claims, err := l.standardClaims(source)
+		if err != nil {
+			return nil, err
+		}
+		for _, claim := range claims {
+			if slices.ContainsFunc(d.Quotations(), func(q define.Quotation) bool { return q.Claim == claim.ID }) {
+				quotes[claim.ID] = Quote{claim, axes}
+			}
+		}
+	}
+	return quotes, nil
+}
+
+// findQuoted reads each definition that the checked one quotes once, and blames quotations that lead nowhere.
+func findQuoted(c *define.Checker) (sources []*define.Definition) {
+	for _, q := range c.Quotations() {
+		at := slices.IndexFunc(sources, func(d *define.Definition) bool { return strings.HasPrefix(q.Claim, d.ID+".") })
+		if at < 0 {
+			source, err := c.ReadQuoted(q)
+			c.Try(q.Key, err)
+			if err != nil {
+				continue
+			}
+			at, sources = len(sources), append(sources, source)
+		}
+		c.Try(q.Key, sources[at].CheckQuoted(q))
+	}
+	return sources
+}
+
+// standardClaims are a definition's claims in the standard profile, whatever this call's profile and changes are.
+func (l *Lab) standardClaims(d *define.Definition) ([]judge.Claim, error) {
+	one := []*define.Definition{d}
+	switch {
+	case l.Swimlab != "" && d.Root() == l.Swimlab:
+		lock, err := ReadLock(l.Swimlab)
+		if err != nil {
+			return nil, err
+		}
+		return lock.Claims(one), nil
+	case l.Profile != define.Standard:
+		return l.LockedClaims(one)
+	}
+	return l.Unchanged().Claims(one)
+}

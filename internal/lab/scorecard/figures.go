@@ -1,0 +1,183 @@
+package scorecard
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/text/provenance"
+)
+
+// The summary counts figures and tables, not numbers: a table of 48 timeouts would outweigh four figures.
+
+// How much of a figure or table is reproduced, as JSON has it.
+const (
+	Wholly   = "yes"
+	InPart   = "in part"
+	NotAtAll = "no"
+)
+
+// Rule is what [Line.gradeNumbers] applies.
+const Rule = "A figure or table reproduces if we match at least 90 % of its numbers within 25 %, and does not if we match none."
+
+// grades have a verb for one figure, a verb for several, and the beginning of the sentence that names them.
+var grades = []struct{ grade, one, several, lead string }{
+	{Wholly, "reproduces", "reproduce", "We reproduce"},
+	{InPart, "reproduces in part", "reproduce in part", "We reproduce in part"},
+	{NotAtAll, "does not reproduce", "do not reproduce", "We do not reproduce"},
+}
+
+// gradeNumbers applies [Rule]. A line has no grade until all its numbers have been measured.
+func (l Line) gradeNumbers() string {
+	switch b := l.Bands; {
+	case b.Compared == 0 || l.Against != "" || l.Numbers == NotRun:
+		return ""
+	case 10*b.Within25 >= 9*b.Compared:
+		return Wholly
+	case b.Within25 == 0:
+		return NotAtAll
+	}
+	return InPart
+}
+
+func (c Card) withGrade(grade string) Card {
+	return c.Where(func(l Line) bool { return l.Reproduced == grade })
+}
+
+// Named names the figures and tables with a grade: "SWIM's load (Figure 2) and suspicion timeout (Figure 3(c))".
+func (c Card) Named(grade string) string {
+	return c.withGrade(grade).listByPaper(func(l Line) string {
+		if l.Topic == "" {
+			return l.Item
+		}
+		return l.Topic + " (" + l.Item + ")"
+	})
+}
+
+func (c Card) listByPaper(name func(Line) string) string {
+	var papers []string
+	for _, p := range c.Papers() {
+		var names []string
+		for _, l := range p.Lines {
+			names = append(names, name(l))
+		}
+		papers = append(papers, p.Title+"'s "+listed(names))
+	}
+	return strings.Join(papers, ", and ")
+}
+
+// Summary says of all papers together which figures and tables reproduce.
+type Summary struct {
+	Count  string   // how many have each grade
+	Grades []string // a sentence that names those of each grade
+	Notes  string   // the rule, which are calibrated, and which papers have no numbers
+}
+
+// Markdown has the grades as a list between two paragraphs.
+func (s Summary) Markdown() string {
+	if s.Grades == nil {
+		return s.Count
+	}
+	return s.Count + "\n\n- " + strings.Join(s.Grades, "\n- ") + "\n\n" + s.Notes
+}
+
+// Summary applies [Rule] to the whole card.
+func (c Card) Summary() Summary {
+	graded := c.Where(func(l Line) bool { return l.Reproduced != "" })
+	if len(graded) == 0 {
+		return Summary{Count: cmp.Or(c.nameUncompared(), "No figure or table has been compared as a whole.")}
+	}
+	var counts, sentences []string
+	for _, g := range grades {
+		n, verb := len(c.withGrade(g.grade)), g.several
+		if n == 1 {
+			verb = g.one
+		}
+		if n > 0 {
+			counts, sentences = append(counts, fmt.Sprint(n, " ", verb)), append(sentences, g.lead+" "+c.Named(g.grade)+".")
+		}
+	}
+	calibrated := graded.Where(Line.Calibrated).listByPaper(func(l Line) string { return l.Item })
+	if calibrated != "" {
+		calibrated = "A calibrated model gives " + calibrated + "."
+	}
+	all := fmt.Sprint(len(graded), " figures and tables")
+	if len(graded) == 1 {
+		all = "1 figure or table"
+	}
+	count := fmt.Sprintf("Of %s with published numbers, %s.", all, listed(counts))
+	return Summary{count, sentences, joined(Rule, calibrated, c.nameUncompared())}
+}
+
+func joinTopics(parts []part) string {
+	var topics []string
+	for _, p := range parts {
+		if topic := provenance.OneLine(p.Topic); topic != "" && !slices.Contains(topics, topic) {
+			topics = append(topics, topic)
+		}
+	}
+	return listed(topics)
+}
+
+// splitByTopic makes a line of each part, if there are several and each has a topic, numbers and a quantity.
+func (l Line) splitByTopic(parts []part) (split Card) {
+	incomplete := func(p part) bool { return p.Topic == "" || len(p.numbers) == 0 || len(p.quantities) == 0 }
+	if len(parts) < 2 || slices.ContainsFunc(parts, incomplete) {
+		return nil
+	}
+	for _, p := range parts {
+		one := l
+		one.Topic, one.Quantities, one.Values = provenance.OneLine(p.Topic), p.quantities, nil
+		for _, c := range p.numbers {
+			one.Values = append(one.Values, valuesOf(c)...)
+		}
+		one.Bands, one.Numbers = bandsOf(one.Values), numbersOf(one.Values)
+		split = append(split, one)
+	}
+	return split
+}
+
+// Parts are the topics of a line whose numbers are counted apart, each as a line; or else the line itself.
+func (l Line) Parts() Card {
+	if l.parts == nil {
+		return Card{l}
+	}
+	return l.parts
+}
+
+// ScoredParts are the parts of all scored lines.
+func (p Paper) ScoredParts() (parts Card) {
+	for _, l := range p.Scored() {
+		parts = append(parts, l.Parts()...)
+	}
+	return parts
+}
+
+// BandsBeside are the counts in the row of a quantity, from 0: those of a part stand beside its first quantity.
+func (l Line) BandsBeside(quantity int) Bands {
+	first := 0
+	for _, p := range l.Parts() {
+		if first == quantity {
+			return p.Bands
+		}
+		first += len(p.Quantities)
+	}
+	return Bands{}
+}
+
+// Closeness says how near the line's numbers are, topic by topic; it is empty if it has none.
+func (l Line) Closeness() string {
+	if l.parts == nil {
+		return Card{l}.Sections()[0].Closeness()
+	}
+	var sentences []string
+	for _, p := range l.parts {
+		sentences = append(sentences, p.Bands.sentence(number.Counted(p.Bands.Total(), "number")+" on "+p.Topic))
+	}
+	return joined(sentences...)
+}
+
+// PublishedItem is the figure or table as its paper calls it.
+func (l Line) PublishedItem() string { return cmp.Or(l.Repeats, l.Item) }

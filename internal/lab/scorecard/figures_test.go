@@ -1,0 +1,70 @@
+package scorecard
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+)
+
+// withMatches is an experiment with one line, and so many numbers that are 20 % off and 30 % off.
+type withMatches struct {
+	name, line string
+	near, far  int
+}
+
+func cardOf(t *testing.T, experiments ...withMatches) Card {
+	t.Helper()
+	var definitions []*define.Definition
+	var claims []judge.Claim
+	for _, e := range experiments {
+		d := experiment(t, e.name, "  - {effect: longer, quantities: [{name: "+e.name+", claim: six}], "+e.line+"}\n")
+		own := judged(d, yes, yes, judge.Fails)
+		for _, ratio := range slices.Concat(slices.Repeat([]float64{1.2}, e.near), slices.Repeat([]float64{1.3}, e.far)) {
+			own[3].Verdict = no
+			own[3].Comparisons = append(own[3].Comparisons, judge.Comparison{Published: 1, Measured: ratio, Ratio: []float64{ratio}, Verdict: no})
+		}
+		definitions, claims = append(definitions, d), append(claims, own...)
+	}
+	return Of(definitions, claims)
+}
+
+func TestTheSummaryNamesFiguresByOneRule(t *testing.T) {
+	card := cardOf(t,
+		withMatches{"a", "item: Figure 1, topic: waits, numbers: six, setup: same", 9, 1},
+		withMatches{"b", "item: Figure 2, topic: loads, numbers: six, setup: fitted", 8, 1},
+		withMatches{"c", "item: Figure 3, numbers: six, setup: same", 1, 40},
+		withMatches{"d", "item: Table I, topic: sums, numbers: six, setup: same", 0, 2},
+		withMatches{"e", "item: Table II, setup: same", 0, 0},
+		withMatches{"f", "item: Replica, against: a replica, numbers: six, setup: same", 5, 0})
+	assert.Equal(t, "Of 4 figures and tables with published numbers, 1 reproduces, 2 reproduce in part and 1 does not reproduce.\n\n"+
+		"- We reproduce pascal1654's waits (Figure 1).\n- We reproduce in part pascal1654's loads (Figure 2) and Figure 3.\n"+
+		"- We do not reproduce pascal1654's sums (Table I).\n\n"+Rule+
+		" A calibrated model gives pascal1654's Figure 2.", card.Summary().Markdown())
+}
+
+func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
+	first := withMatches{"a", "item: Table I, numbers: six, setup: same", 3, 1}
+	alone, both := cardOf(t, first), cardOf(t, first, withMatches{"b", "item: Table I with real dice, repeats: Table I, setup: same", 1, 0})
+	require.Len(t, both, 2)
+	assert.Equal(t, alone.Summary(), both.Summary())
+	assert.Equal(t, alone.Papers()[0].Answer(), both.Papers()[0].Answer())
+	assert.Equal(t, alone.Papers()[0].Tally(), both.Papers()[0].Tally())
+	assert.Equal(t, []string{"counted under Table I"}, both[1].Marks())
+}
+
+func TestTopicsOfOneTableAreCountedApartAndGradedTogether(t *testing.T) {
+	waits := withMatches{"a", "item: Table I, topic: waits, numbers: six, setup: same", 48, 0}
+	card := cardOf(t, waits, withMatches{"b", "item: Table I, topic: loads, numbers: six, setup: same", 7, 9})
+	assert.Contains(t, card.Summary().Grades, "We reproduce in part pascal1654's waits and loads (Table I).")
+	assert.Regexp(t, "^Of 48 numbers on waits, .* 48 within 25 %. Of 16 numbers on loads, .* 7 within 25 %", card[0].Closeness())
+	assert.Regexp(t, ` 0 +48 +48 +48\n.* 0 +7 +16 +16\n`, card.Sections()[0].Text(80))
+	assert.Regexp(t, ` 0 of 48\n.* 0 of 16\n`, card.Brief(80))
+
+	half := cardOf(t, waits, withMatches{"b", "item: Table I, numbers: six, setup: same", 0, 0})
+	assert.Empty(t, half[0].Reproduced, "half of it has not run")
+}

@@ -1,0 +1,97 @@
+package publish
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+)
+
+// stampQuotes changes whenever a claim does that the definition's figures and tables quote.
+func stampQuotes(l *lab.Lab, d *define.Definition) (stamp string) {
+	quotes, err := l.Quotes(d)
+	if err != nil {
+		return err.Error() // which makes the caller evaluate, and fail there
+	}
+	for _, id := range slices.Sorted(maps.Keys(quotes)) {
+		q := quotes[id]
+		stamp += fmt.Sprintln(id, q.Version, q.Measured, q.Low, q.High)
+	}
+	return stamp
+}
+
+// findQuote is a quoted claim that has been measured.
+func (r *drawer) findQuote(id string) (lab.Quote, error) {
+	q := r.quotes[id]
+	if q.Verdict == judge.NotRunVerdict || q.Measured == nil {
+		return q, &run.NotRun{Reason: fmt.Sprintf("it quotes %s, which has no value; `repro run %s` measures it", id, q.Experiment)}
+	}
+	return q, nil
+}
+
+// drawQuoted draws each quoted claim along the figure's x axis, at the levels of its own experiment.
+func (s *sketch) drawQuoted() error {
+	if s.quotes == nil {
+		return nil
+	}
+	for _, spec := range s.spec.Quoted {
+		q, err := s.findQuote(spec.Claim)
+		if err != nil {
+			return err
+		}
+		at, err := q.Axes.Find(s.spec.X)
+		if err != nil {
+			return fmt.Errorf("%s: %w", spec.Claim, err)
+		}
+		line := figure.Series{Name: spec.Label, Key: spec.Style, Role: figure.Measured, Kind: figure.Line}
+		for _, level := range q.Axes[at].Levels {
+			x, numeric := level.Number()
+			if !numeric {
+				return fmt.Errorf("%s has the level %s of %s; want an axis of numbers", spec.Claim, level.Name, s.spec.X)
+			}
+			line.X = append(line.X, x)
+		}
+		line.Y, _ = q.Measured.([]float64)
+		if len(line.Y) != len(line.X) {
+			return fmt.Errorf("%s does not have %d numbers; want one for each level of %s", spec.Claim, len(line.X), s.spec.X)
+		}
+		if s.spec.Shows("interval") {
+			line.Low, _ = q.Low.([]float64)
+			line.High, _ = q.High.([]float64)
+		}
+		s.series = append(s.series, inOrder(line))
+		s.note = strings.TrimSpace(s.note + " " + upperFirst(spec.Label) + ": " + spec.Claim + ".")
+	}
+	return nil
+}
+
+// fillQuoted puts the quoted claims' values into a table's columns. They are then treated as published
+// numbers are, and stand only beside the configurations that the table was written for.
+func (r *drawer) fillQuoted(spec define.TableSpec) (define.TableSpec, error) {
+	var columns []define.ColumnSpec
+	for _, c := range spec.Columns {
+		if c.Quoted != nil && (r.quotes == nil || len(c.Quoted) == 0) {
+			continue
+		}
+		for _, row := range c.Quoted {
+			q, err := r.findQuote(define.ClaimOfRow(row))
+			if err != nil {
+				return spec, err
+			}
+			value, single := q.Measured.(float64)
+			if !single {
+				return spec, fmt.Errorf("column %q: %s is not one number; want a claim that measures one", c.Label, q.ID)
+			}
+			c.Published = append(c.Published, append(slices.Clone(row[:len(row)-1]), value))
+		}
+		columns = append(columns, c)
+	}
+	spec.Columns = columns
+	return spec, nil
+}
