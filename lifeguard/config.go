@@ -63,7 +63,7 @@ func Deployed() Config {
 }
 
 // Recommended is what a product should run beside [swim.Recommended]: Lifeguard as
-// published. memberlist's nacks come too late to count.
+// published. On a LAN, memberlist's nacks come too late for a prober whose health score is 0.
 func Recommended() Config { return Paper() }
 
 // maxFactor bounds what S and Beta multiply the durations of a valid swim.Config by:

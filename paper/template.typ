@@ -103,6 +103,12 @@
 // "within_factor_2", "compared" (all that have a ratio) or "zeros".
 #let band(name, ..papers) = papers.pos().map(p => card.at(p).bands.at(name)).sum()
 
+// figures counts the papers' figures and tables that reproduce to one of the grades "yes", "in part" and "no",
+// and named names them. rule says how they are graded.
+#let figures(grades, papers) = papers.map(p => card.at(p).lines.filter(l => l.reproduced in grades).len()).sum()
+#let named(grade, papers) = papers.map(p => card.at(p).reproduced.at(grade)).filter(names => names != "").join(", and ")
+#let rule = card.values().first().rule
+
 // compared is a published number under the rule for agreement, or none.
 #let compared(id) = card.values().map(p => p.lines).flatten().map(l => l.values).flatten().find(n => n.claim == id)
 #let ratio(id) = {
@@ -146,10 +152,10 @@
   let rows(l) = {
     let marks = if l.marks != () { [ #text(fill: luma(90), "[" + l.marks.join(", ") + "]")] }
     let spanning = table.cell.with(rowspan: calc.max(l.quantities.len(), 1))
-    let quantity(q) = (q.label, typeset(q.published), if q.far { strong(typeset(q.ours)) } else { typeset(q.ours) })
-    let counts = ("within_10_percent", "within_25_percent", "within_factor_2", "compared").map(b => spanning(if l.bands.compared > 0 { str(l.bands.at(b)) }))
-    let first = if l.quantities == () { table.cell(colspan: 3, text(fill: luma(90), l.outcome + "; no number")) } else { quantity(l.quantities.first()) }
-    (table.hline(stroke: 0.2pt + luma(190)), spanning(l.item), spanning(l.shows + marks), first, counts, l.quantities.slice(calc.min(1, l.quantities.len())).map(quantity))
+    let counts(bands) = ("within_10_percent", "within_25_percent", "within_factor_2", "compared").map(b => if bands.compared > 0 { str(bands.at(b)) })
+    let quantity(q) = (q.label, typeset(q.published), if q.far { strong(typeset(q.ours)) } else { typeset(q.ours) }, counts(q.bands))
+    let quantities = if l.quantities == () { table.cell(colspan: 7, text(fill: luma(90), l.outcome + "; no number")) } else { l.quantities.map(quantity) }
+    (table.hline(stroke: 0.2pt + luma(190)), spanning(l.item), spanning(l.shows + marks), quantities)
   }
   let head(title, theirs) = (table.cell(colspan: 3, inset: (top: 5pt), strong(title)), table.cell(inset: (top: 5pt), emph(theirs)), table.cell(colspan: 5, none))
   let paper(p) = {

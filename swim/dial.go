@@ -2,7 +2,7 @@ package swim
 
 import "time"
 
-// Until November 2017 (memberlist 9f5b38f) a probe connected for its ping over a stream even if its
+// From March to November 2017 (memberlist 1a7d249 to 9f5b38f) a probe connected for its ping over a stream even if its
 // period was over. The write then failed, and only then did the probe accuse. A member that was held
 // back therefore read and answered its backlog first, and the answers carried no new suspicion.
 

@@ -4,7 +4,8 @@ title: What memberlist's change of November 2017 does to false positives
 source: {paper: lifeguard2018, section: V}
 question: Does a slow member accuse more healthy ones since its overdue probe no longer waits for a connection?
 method: |
-  Until November 2017 (memberlist 9f5b38f), a probe that was overdue connected for its ping over TCP before it accused. Since then it accuses at once, ahead of the member's
+  From March to November 2017 (memberlist 1a7d249 to 9f5b38f), a probe that was overdue connected for its ping over TCP before it accused.
+  The authors' build may be older. Before and since, the probe accuses at once, ahead of the member's
   backlog, and the answers to that backlog carry the suspicion to other slow members. Both run over the whole grid of lifeguard2018/interval, in its model. How long
   the probe of 2017 waited is chosen there; lifeguard2018/handling varies it. The effect had been seen in other trials when the claims were written.
   The number of repetitions was chosen with the first two in view, which are among the five.
@@ -31,8 +32,8 @@ sweep:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
   probe:
-    - {name: waits, label: "until November 2017"}
-    - {name: at_once, label: "since then", set: {system.fallback_dial: 0s}}
+    - {name: waits, label: "March to November 2017"}
+    - {name: at_once, label: "before and since", set: {system.fallback_dial: 0s}}
 trials: {smoke: 1, standard: 5, full: 10}
 recompute: 20 trials
 profiles:
@@ -40,7 +41,7 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 figures:
   - name: dial
-    title: False positives before and after the change of November 2017
+    title: False positives with and without the wait of an overdue probe
     caption: A run's mean over D and I.
     x: members
     y: [false_positives]
@@ -55,8 +56,20 @@ tables:
     rows: [config, probe]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2, interval: true}
-      - {label: "FP, times those of 2017", value: 'mean(false_positives) / mean(baseline(false_positives, {probe: waits}))', digits: 2, interval: true}
+      - {label: "FP, times those with the wait", value: 'mean(false_positives) / mean(baseline(false_positives, {probe: waits}))', digits: 2, interval: true}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 3, interval: true}
+values:                                    # each with the wait, and then without it
+  - {id: fp-swim, value: 'mean(by(where(false_positives, {config: swim}), "probe"))', digits: 1}
+  - {id: fpm-swim, value: 'mean(by(where(false_positives_at_healthy, {config: swim}), "probe"))', digits: 2}
+  - id: share
+    value: '100 * mean(by(where(false_positives, {config: lifeguard}), "probe")) / mean(by(where(false_positives, {config: swim}), "probe"))'
+    unit: "%"
+    digits: 2
+  - id: growth
+    value: >-
+      mean(by(where(false_positives, {config: swim, members: 32}), "probe"))
+      / mean(by(where(false_positives, {config: swim, members: 4}), "probe"))
+    digits: 1
 claims:
   - id: swim
     statement: "Without Lifeguard, the change raises false positives by half or more"

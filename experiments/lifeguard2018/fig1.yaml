@@ -137,6 +137,7 @@ controls:
     fails: [prevents]
 scorecard:
   - item: Figure 1
+    topic: false positives under CPU starvation
     shows: Lifeguard prevents most false positives of overloaded members
     effect: [prevents]
     numbers: [fp, fpm]

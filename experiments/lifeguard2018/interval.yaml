@@ -308,6 +308,7 @@ controls:
     fails: [costs-messages]
 scorecard:
   - item: Figure 2
+    topic: false positives by number of slow members
     shows: Lifeguard prevents most false positives with any number of slow members
     effect: [every-c]
     numbers: [by-members]
@@ -324,6 +325,7 @@ scorecard:
     setup: fitted
     note: We have not obtained the figure's values; Table IV has their sums.
   - item: Table IV
+    topic: false positives by component
     shows: Lifeguard prevents most false positives
     effect: [prevents]
     numbers: [fp-count-swim, fp, fpm-count-swim, fpm]
@@ -333,6 +335,7 @@ scorecard:
     setup: fitted
     note: The published design. The table had been seen when the model of a slow member was chosen.
   - item: Table VI
+    topic: message load
     shows: Lifeguard costs some more messages
     effect: [costs-messages]
     numbers: [messages-count-swim, messages, bytes-count-swim, bytes]

@@ -1,12 +1,12 @@
 id: lifeguard2018/late-nack
 version: 1
-title: What a nack that always comes too late costs
+title: What a late nack costs
 source: {paper: lifeguard2018, section: IV-A}
-question: memberlist's helpers send their nack after the whole probe timeout, when the prober no longer listens. What does that cost?
+question: memberlist's helpers send their nack after the whole probe timeout, when a prober with a health score of 0 no longer listens. What does that cost?
 method: |
   Lifeguard with helpers that send a nack after 50, 80 (the paper) or 100 % (memberlist) of the ping timeout. With 100 %, the nack
-  of a helper that was asked at 500 ms leaves at 1 s and can only arrive after the prober's period has ended, so every failed
-  probe counts three missed nacks. First, one member crashes in a healthy group, and the mean health score of the others is taken over 15 s:
+  of a helper that was asked at 500 ms leaves at 1 s and arrives after a period of 1 s has ended. So a failed
+  probe counts three missed nacks if the prober's health score is 0; a higher score stretches the period. First, one member crashes in a healthy group, and the mean health score of the others is taken over 15 s:
   they have no reason to doubt themselves. Second, 24 members are slow, and false positives are counted. Nobody has
   published numbers on this.
 worlds: [simulation]

@@ -2,7 +2,7 @@ id: lifeguard2018/laundering
 version: 1
 title: Suspicions from push/pull that count as confirmations
 source: {paper: lifeguard2018, section: IV-B}
-question: memberlist makes every suspicion found in another's list one's own, an independent confirmation by a member that never probed. What does that do to LHA-Suspicion?
+question: memberlist adopts a suspicion found in another's list in its own name, which can count as a confirmation without a failed probe. What does that do to LHA-Suspicion?
 method: |
   LHA-Suspicion and full Lifeguard under slow members, with and without laundering, at several push/pull intervals. Counted are false
   positives. Nobody has published numbers on this. Full runs 12 seeds, three times standard's: what is asked is whether

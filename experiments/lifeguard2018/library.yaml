@@ -10,8 +10,10 @@ method: |
 
   Each of the 432 combinations has one trial, with a seed of its own. Intervals therefore resample the combinations, with SWIM and Lifeguard in pairs.
   This counts the differences between combinations as noise, so the intervals are wider than repeated runs of the grid would give.
+  Where less than a tenth of the combinations saw an event, an interval also allows for three unseen events of the largest size in these combinations.
+  We chose this allowance on the simulator's stored trials, while the grid ran and before we saw any of its results.
 
-  The checks and this rule were committed before the grid ran. A part of it was in view: 24 combinations with 16 slow members and the three longest
+  The checks and the rule of resampling were committed before the grid ran. A part of it was in view: 24 combinations with 16 slow members and the three longest
   blocks, in which Lifeguard left 1.9 % and SWIM had 0.6 times the published false positives. Its trials are not used.
 worlds: [memberlist-2017]
 system:
@@ -33,9 +35,69 @@ sweep:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.s: 7, system.lifeguard.beta: 6}}
 trials: {smoke: 1, standard: 1, full: 1}
+resample: [members, blocked, normal]
 profiles:
   smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms]}}
 measure: [false_positives, false_positives_at_healthy, messages_sent]
+figures:
+  - name: fig2
+    title: False positives by number of slow members, in the paper, the library and the simulator
+    caption: >-
+      A run's mean over D and I. The simulator's model is calibrated on this figure, and has ten repetitions.
+      The library's band is widest where few combinations saw a false positive.
+    x: members
+    y:
+      - {label: "SWIM, memberlist v0.1.0", value: 'mean(where(false_positives, {config: swim}))', style: swim}
+      - {label: "Lifeguard, memberlist v0.1.0", value: 'mean(where(false_positives, {config: lifeguard}))', style: lifeguard}
+    series: []
+    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
+    y_axis: {label: False positives, unit: per run, scale: log}
+    quoted:
+      - {label: "SWIM, simulator", claim: lifeguard2018/interval.by-members-swim, style: swim}
+      - {label: "Lifeguard, simulator", claim: lifeguard2018/interval.by-members-lifeguard, style: lifeguard}
+    published:
+      - {label: "SWIM, published", known: digitised, source: figure 2, style: swim,
+         points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
+      - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard,
+         points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
+tables:
+  - name: table4
+    title: False positives in a run, means over the grid
+    caption: >-
+      The library is unmodified memberlist v0.1.0, and the simulator has the calibrated model of lifeguard2018/interval.
+      Published are the sums of table IV, divided by 4,320 runs.
+    rows: [config]
+    columns:
+      - {label: "FP, library", value: mean(false_positives), digits: 2, interval: true}
+      - {label: "FP, published", published: [[swim, 78.47], [lifeguard, 1.202]], known: read, digits: 2}
+      - label: "FP, simulator"
+        quoted: [[swim, lifeguard2018/interval.fp-count-swim], [lifeguard, lifeguard2018/interval.fp-count-lifeguard]]
+        digits: 2
+      - label: "% of SWIM, library"
+        value: '100 * mean(false_positives) / mean(baseline(false_positives, {config: swim}))'
+        digits: 2
+        interval: true
+      - {label: "% of SWIM, published", published: [[lifeguard, 1.53]], known: read, digits: 2}
+      - {label: "% of SWIM, simulator", quoted: [[lifeguard, lifeguard2018/interval.fp-lifeguard]], digits: 2}
+  - name: healthy
+    title: False positives at healthy members in a run, means over the grid
+    rows: [config]
+    columns:
+      - {label: "FP−, library", value: mean(false_positives_at_healthy), digits: 3, interval: true}
+      - {label: "FP−, published", published: [[swim, 0.3069], [lifeguard, 0.0058]], known: read, digits: 3}
+      - label: "FP−, simulator"
+        quoted: [[swim, lifeguard2018/interval.fpm-count-swim], [lifeguard, lifeguard2018/interval.fpm-count-lifeguard]]
+        digits: 3
+      - {label: Runs with any, value: count(false_positives_at_healthy > 0), digits: 0}
+      - {label: Runs with over 50, value: count(false_positives_at_healthy > 50), digits: 0}
+values:
+  - {id: fp, value: 'mean(by(false_positives, "config"))', digits: 2}
+  - {id: fp-at-healthy, value: 'mean(by(false_positives_at_healthy, "config"))', digits: 3}
+  - {id: runs-with-any, value: 'count(by(false_positives, "config") > 0)', digits: 0}
+  - {id: runs-with-burst, value: 'count(by(false_positives_at_healthy, "config") > 50)', digits: 0}
+  - id: growth
+    value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))'
+    digits: 1
 claims:
   - id: prevents
     statement: "In memberlist v0.1.0, Lifeguard has at most a tenth of SWIM's false positives"
@@ -90,3 +152,13 @@ controls:
     sweep: {faults.0.slow.members: [8, 16], faults.0.slow.blocked: [16384ms, 32768ms], faults.0.slow.normal: [4ms, 64ms, 256ms]}
     trials: 1
     fails: [prevents]
+scorecard:
+  - item: Table IV on memberlist
+    repeats: Table IV
+    shows: Lifeguard prevents most false positives in the authors' library, without calibration
+    effect: [prevents]
+    quantities:
+      - {name: "Share left in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
+      - {name: "SWIM's false positives per run", claim: swim-count, unit: "1", digits: 1}
+    setup: changed
+    note: One run of the published grid, on the library without Consul. Its SWIM keeps nacks, confirmations and the Buddy System.

@@ -2,7 +2,7 @@ id: lifeguard2018/recommended-dial
 version: 1
 title: The recommended configuration, if an overdue probe waits before it accuses
 source: {paper: lifeguard2018, section: V}
-question: Would a product gain if an overdue probe waited a moment, as memberlist's did until November 2017?
+question: Would a product gain if an overdue probe waited a moment, as memberlist's did from March to November 2017?
 method: |
   16 of 64 members are slow for a minute, with blocks D and gaps I from the paper's grid. Messages cost what they cost in
   lifeguard2018/interval. The wait is a fixed timer, as a product would have it, so the choice of how long the probe of

@@ -152,6 +152,7 @@ controls:
     fails: [as-fast]
 scorecard:
   - item: Table V
+    topic: detection times
     shows: Lifeguard detects real failures as fast as SWIM
     effect: [as-fast]
     numbers: [first-median, first-99, first-999, full-median, full-99, full-999]

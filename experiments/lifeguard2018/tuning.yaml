@@ -110,6 +110,7 @@ controls:
     fails: [beta-protects]
 scorecard:
   - item: Table VII
+    topic: tuned false positives
     shows: A lower α detects sooner, and a higher β keeps false positives down
     effect: [beta-protects]
     numbers: [fp, fpm]

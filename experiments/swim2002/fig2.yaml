@@ -149,6 +149,7 @@ controls:
     fails: [growth, mean, received]
 scorecard:
   - item: Figure 2
+    topic: message load
     shows: A member's load does not grow with the group
     effect: [growth, mean]
     numbers: [sent-by-size, received-by-size, spread, received-spread, below-5]

@@ -140,6 +140,7 @@ controls:
     fails: [no-trend]
 scorecard:
   - item: Figure 3(a)
+    topic: detection time
     shows: A crash is detected equally soon in any group
     effect: [no-trend]
     numbers: [sample-mean, sooner-than-a-period]

@@ -148,6 +148,7 @@ controls:
     fails: [everybody-hears]
 scorecard:
   - item: Figure 3(b)
+    topic: dissemination
     shows: An update reaches the group within a few periods
     effect: [few-periods, slow-rise]
     numbers: [mean-of-medians, largest]

@@ -90,6 +90,7 @@ controls:
     fails: [rises, middle, large]
 scorecard:
   - item: Figure 3(c)
+    topic: suspicion timeout
     shows: The suspicion timeout grows with the logarithm of the group
     effect: [rises]
     numbers: [small, middle, large]

@@ -6,7 +6,7 @@ question: Does Figure 4 count running processes, and not the members on their li
 method: |
   The experiment repeats swim2002/fig4 under two further readings of the paper. Both were chosen with results in view, and neither replaces the scored one.
   In both, the group's size is the number of processes that still run, whatever their lists hold. In the second, a process also gives up if its
-  request to join, or the answer, is lost: the paper says that 17 processes "attempted" to join, and its curve peaks at 14.
+  request to join, or the answer, is lost. The figure itself refutes the second reading: its three curves rise at 47 of the 48 joins.
 
   A run counts as near the published size by the bounds of swim2002/fig4-readings.
 worlds: [simulation]
@@ -17,7 +17,7 @@ run: {duration: 175s}
 sweep:
   reading:
     - {name: processes, label: running processes are counted}
-    - {name: once, label: "the same, and a lost join is not repeated", set: {faults.0.join.give_up_after: 1s}}
+    - {name: once, label: "the same, and a lost join is not repeated (refuted)", set: {faults.0.join.give_up_after: 1s}}
   variant:
     - {name: basic, label: "SWIM:Basic", style: swim-basic, set: {system.dissemination: multicast, system.suspicion: false}}
     - {name: infection, label: SWIM+Inf., style: swim-infection, set: {system.suspicion: false}}

@@ -147,6 +147,7 @@ controls:
     fails: [order, others-collapse]
 scorecard:
   - item: Figure 4
+    topic: group sizes under packet loss
     shows: Suspicion keeps a group together when packets are lost
     effect: [order]
     numbers: [suspicion, infection, basic]
