@@ -76,6 +76,9 @@ const recordedCode = "recorded"
 // recordedKey is the key of trials that cannot be repeated. code is that of [added.CodeOf].
 func recordedKey(canonical []byte, code string) Key { return hashKey(canonical, recordedCode+code) }
 
+// IsRecordedCode says that a cell's code, as the lock has it, is that of a recorded run.
+func IsRecordedCode(code string) bool { return strings.HasPrefix(code, recordedCode) }
+
 // String says in one line where the recording comes from.
 func (p Provenance) String() string {
 	return fmt.Sprintf("recorded on %s with %s, on %s", p.Date, p.With, p.Machine)
