@@ -91,7 +91,7 @@ func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) f
 	return Addition{added.Measure(name, unit, doc, defaults, listen, func(keys *K, t added.Trial) func() []float64 { return listen(keys, Trial(t)) })}
 }
 
-// Trial is a group, as a [Measure] sees it. Among real processes it has no Site, RoundTrip, Node or OnMessage,
+// Trial is a group, as a [Measure] sees it. Its On functions hear the warm-up, too. Among real processes it has no Site, RoundTrip, Node or OnMessage,
 // and the events of different members may be heard a little out of order.
 type Trial struct {
 	Period, Warmup time.Duration
@@ -112,7 +112,7 @@ type Trial struct {
 	// OnMessage hears every message as it is sent. SWIM's content is a *swim.Message, valid
 	// during the call, and has bytes only with system.wire.codec.
 	OnMessage func(hear func(now time.Duration, from, to swim.ID, bytes int, content any))
-	// OnEmit hears what layers report under a name, by swim.Env.Emit or swim.Env.Mark.
+	// OnEmit hears what layers report under a name, by swim.Env.Emit or swim.Env.Mark. `repro trace` shows the names.
 	OnEmit func(name string, hear func(now time.Duration, by, about swim.ID, value float64))
 	// Now is the trial's time. When the measure is asked for its values, it is the time at which the trial ended.
 	Now func() time.Duration

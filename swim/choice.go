@@ -23,7 +23,7 @@ func Weighted(rng *rand.Rand, weight func(ID) float64) Choice {
 		for _, id := range candidates {
 			w := weight(id)
 			if !(w >= 0) || math.IsInf(w, 0) {
-				panic(fmt.Errorf("swim: a policy gives member %d the weight %v; want a finite number, 0 or more", id, w))
+				panic(fmt.Errorf("swim: a policy gives member %d the weight %v at %s; want a finite number, 0 or more", id, w, placeOf(weight)))
 			}
 			weights = append(weights, w)
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // Env is what a [Layer] can read of its member, and what it can have the member do. Call it from hooks and from the
-// functions of [Env.AfterFunc], and never from a goroutine of your own. A [NewLayer] may read it, and set timers.
+// functions of [Env.AfterFunc]; other goroutines may only call [Env.Post]. A [NewLayer] may read it, and set timers.
 // A call with an argument that cannot be right panics, and says what would be.
 type Env struct {
 	stack   *stack
@@ -25,6 +25,12 @@ func (e *Env) ID() ID { return e.stack.node.id }
 
 // Name is a member's name, which is the same at all members. It is empty for Nobody.
 func (e *Env) Name(member ID) string { return e.stack.host.Name(member) }
+
+// Find is the handle of the member of a name, if it is known.
+func (e *Env) Find(name string) (member ID, known bool) { return e.stack.host.Find(name) }
+
+// GroupSize is the number of members in the group, this one included.
+func (e *Env) GroupSize() int { return e.stack.node.GroupSize() }
 
 // Config is the protocol's configuration.
 func (e *Env) Config() Config {
@@ -48,9 +54,9 @@ func (e *Env) Each(f func(ID, Entry)) { e.stack.node.Each(f) }
 // HealthScore is Lifeguard's local health score: 0 in good health, and always without LHA-Probe.
 func (e *Env) HealthScore() int { return e.stack.host.HealthScore() }
 
-// Distance is the round trip to a peer that Vivaldi's coordinates predict. It is not known until the peer has
-// acked a direct ping, because the ack carries its coordinate. An experiment needs system.coordinates for it,
-// and a service a member with coordinates.
+// Distance is the round trip to a peer that Vivaldi's coordinates predict. The peer's coordinate is the one on its last
+// ack of a direct ping. So the distance is unknown until the peer is probed, and grows stale while it is not.
+// Distance panics if the member keeps no coordinates: an experiment needs system.coordinates, and a service a family with them.
 func (e *Env) Distance(peer ID) (rtt time.Duration, known bool) { return e.stack.host.Distance(peer) }
 
 // NextSeq returns a number for a Ping or PingReq of the layer's own. The answers go to Receive, and the protocol
@@ -60,7 +66,7 @@ func (e *Env) NextSeq() uint32 {
 	return e.stack.node.seq
 }
 
-// AfterFunc has f called once, d from now, unless stop is called before. When a fault ends, the timers that
+// AfterFunc has f called once, d from now or as soon as possible, unless stop is called before. When a fault ends, the timers that
 // its layer has set still fire and may call next. The layer's calls of Env then do nothing.
 func (e *Env) AfterFunc(d time.Duration, f func()) (stop func()) {
 	e.checkTurn()
@@ -71,6 +77,16 @@ func (e *Env) AfterFunc(d time.Duration, f func()) (stop func()) {
 		return func() {}
 	}
 	return e.stack.setTimer(min(max(d, 1), longest), func() { e.callHook(f) })
+}
+
+// Post has f called soon, as a function of [Env.AfterFunc] is. Any goroutine may call it, and it does not block. So an
+// application reaches its layer, for example to confirm that a member is dead. f is not called once the member has ended.
+func (e *Env) Post(f func()) {
+	e.stack.host.Post(func() {
+		if !e.removed {
+			e.stack.setTimer(1, func() { e.callHook(f) })
+		}
+	})
 }
 
 // Send sends a packet through the layers after this one. It needs a Peer and a Kind, and a PingReq, Ack or Nack
@@ -107,7 +123,7 @@ func (e *Env) PingTCP(peer ID) (seq uint32) {
 // Apply has the member conclude something: a Member, its State and its Incarnation, usually the one of [Env.Lookup].
 // From and Local are filled in. The change passes the layers before this one, and takes effect and is gossiped if it is news.
 //
-// Of itself a member can only conclude Alive. It then takes its next incarnation, which spreads the change's payload.
+// It does not pass this layer's own hook. Of itself a member can only conclude Alive. It then takes its next incarnation, which spreads the change's payload.
 func (e *Env) Apply(c Change) {
 	e.checkMade()
 	s := e.stack
@@ -115,6 +131,9 @@ func (e *Env) Apply(c Change) {
 	e.checkUpdate(c.Update)
 	if c.Member == e.ID() && c.State != Alive {
 		panic(e.errorf("applies %v to its own member; want Alive, or Env.Crash", c.State))
+	}
+	if c.Member != e.ID() && c.Incarnation < s.host.FirstIncarnation {
+		panic(e.errorf("applies %v to incarnation %d, which no real member has; want the Incarnation of Env.Lookup", c.State, c.Incarnation))
 	}
 	payload := e.encodePayload(c.Payload)
 	e.act(func() {
@@ -133,6 +152,9 @@ func (e *Env) Apply(c Change) {
 func (e *Env) Emit(name string, about ID, value float64) {
 	if about != Nobody {
 		e.checkMember("emits a value about", about)
+	}
+	if name == "" {
+		panic(e.errorf(`emits a value without a name; want one, such as "rtt"`))
 	}
 	e.act(func() { e.stack.host.Emit(name, about, value) })
 }
@@ -182,7 +204,7 @@ func (e *Env) errorf(format string, args ...any) error {
 
 func (e *Env) checkTurn() {
 	if !e.stack.inHook {
-		panic(e.errorf("acts outside its hooks; want that from a hook, or from a function of its own Env.AfterFunc"))
+		panic(e.errorf("acts outside its hooks; want that from a hook, or from a function of its own Env.AfterFunc or Env.Post"))
 	}
 }
 
@@ -216,7 +238,7 @@ func (e *Env) checkPacket(p, given Packet) {
 	case p.Stream && p.Kind != Ping && (!given.Stream || p.Kind != given.Kind):
 		panic(e.errorf("sends a packet of the kind %q over TCP; want a Ping, or a datagram", p.Kind))
 	case p.Peer == e.ID() && (p.Peer != given.Peer || given.Kind == 0):
-		panic(e.errorf("makes a packet whose Peer is its own member; want another member"))
+		panic(e.errorf("makes a packet whose Peer is its own member; want another member's handle in Peer"))
 	}
 	if p.Peer != given.Peer {
 		e.checkMember("makes a packet for", p.Peer)

@@ -23,6 +23,10 @@ type NewLayer func(*Env) (Layer, error)
 // the argument. What a hook passes on, sends or applies takes effect when the hook returns, in the order of the calls.
 // So one member's hooks never run inside each other, and need no lock. They must not block.
 //
+// # Mixed groups
+//
+// A layer acts on its own member alone. Members that lack it still suspect, declare and gossip as usual.
+//
 // # Handles
 //
 // An [ID] means one member only at the member that holds it, and only until the event [Reaped]. Name members by
@@ -30,8 +34,8 @@ type NewLayer func(*Env) (Layer, error)
 //
 // # Where the worlds differ
 //
-// In the simulator, the first members know each other from the start, without the event [Joined]. A real member
-// starts alone. It has Nobody as the Peer of a packet from an address that it does not list, and it may refuse a packet
+// In the simulator, the first members know each other from the start, without the event [Joined], and in incarnation 0.
+// A real member starts alone, in incarnation 1. It has Nobody as the Peer of a packet from an address that it does not list, and it may refuse a packet
 // after Receive has passed it. Its pings that test a joining member's address, and its acks to strangers, do not pass Send.
 // A simulated member learns its coordinate from an ack even if Receive drops that ack.
 type Layer struct {
@@ -50,8 +54,8 @@ type Layer struct {
 	// What the member says of itself, such as a refutation, comes here before it is gossiped.
 	Apply func(c Change, next func(Change))
 	// Timeout returns how long the member waits for one peer. d is what the configuration, Lifeguard and earlier
-	// layers have made of it. Return d for the kinds that you leave alone.
-	Timeout func(t Timeout, peer ID, d time.Duration) time.Duration
+	// layers have made of it, so scale d if you want to keep their effect. Return d for the kinds that you leave alone.
+	Timeout func(t TimeoutKind, peer ID, d time.Duration) time.Duration
 	// Event is told what the member has concluded.
 	Event func(Event)
 	// ConnState is told how each TCP ping goes, the protocol's or a layer's. seq is the ping's number.
@@ -59,8 +63,9 @@ type Layer struct {
 	// MaxPayload is the length of the layer's longest payload, for which each datagram keeps room. The layers of
 	// a member have 255 bytes together. A longer payload from the network is ignored.
 	MaxPayload int
-	// Policy chooses whom the member probes, asks for help and gossips to. It joins Lifeguard's policy and those of
-	// other layers, and it is an error if two set the same field.
+	// Policy chooses whom the member probes (ChooseTarget, in place of the configured selection), asks for help and
+	// gossips to; see [Weighted]. It joins Lifeguard's policy and those of other layers. All are told of ProbeEnded
+	// and Refuted, and it is an error if two set any other field.
 	Policy Policy
 }
 
@@ -81,31 +86,37 @@ type Packet struct {
 type Change struct {
 	Update
 	Local    bool // this member concluded it; it did not hear it
-	NoGossip bool // it takes effect here, and is not gossiped
+	NoGossip bool // it takes effect here and is not gossiped, as with a verdict that lacks witnesses
 	// Payload is gossiped with the update, by the members that run the same layer. Joins and push/pulls carry
-	// none, so a member may get the update without it.
+	// none, so a member may get the update without it. A change that is no news is dropped with its payload, also a
+	// further suspicion of a suspect. To spread a fact of your own, put it on packets, as package patience does.
 	Payload []byte
 }
 
-// Timeout is a kind of wait that a layer can change for one peer.
-type Timeout uint8
+// TimeoutKind is a kind of wait that a layer can change for one peer. More kinds may be added.
+type TimeoutKind uint8
 
 const (
 	// PingTimeout lasts from a ping until helpers are asked and the TCP ping is sent. If it is longer than the
-	// ProtocolPeriod, neither happens. Both are asked for once, when a probe begins.
-	PingTimeout Timeout = iota + 1
+	// ProtocolPeriod, neither happens. Lifeguard multiplies the period by its health score plus one, and the ping
+	// timeout too unless it has KeepTimeout, as the presets lan and wan do. Layers are asked when a probe begins.
+	PingTimeout TimeoutKind = iota + 1
 	// ProtocolPeriod lasts from a ping until the probe has failed, and the next one begins.
 	ProtocolPeriod
 	// SuspicionTimeout lasts from the start of a suspicion until the verdict. It is asked for when the suspicion
-	// starts, at each confirmation, and at each step of a last probe.
+	// starts, at each confirmation, and at each step of a last probe. To put a verdict off for long, return a long
+	// time here: a verdict that Apply drops comes again after each timeout, with another last probe.
 	SuspicionTimeout
 	// StreamTimeout lasts from the start of a TCP ping until its connection is closed without an ack. To establish
 	// the connection never takes longer than the member's usual stream timeout.
 	StreamTimeout
+	// NackTimeout lasts from a helper's ping of the peer until the helper sends its nack. It should end before the
+	// period of the member that has asked. A helper passes an ack on for one configured protocol period at most.
+	NackTimeout
 )
 
-func (t Timeout) String() string {
-	return nameOf(uint8(t), "no timeout", "ping timeout", "protocol period", "suspicion timeout", "stream timeout")
+func (t TimeoutKind) String() string {
+	return nameOf(uint8(t), "no timeout", "ping timeout", "protocol period", "suspicion timeout", "stream timeout", "nack timeout")
 }
 
 // ConnState is how far the connection of a TCP ping has come. Each goes one of three ways:

@@ -204,7 +204,7 @@ func (s *stack) reapedSince(reaps uint64, members ...ID) bool {
 }
 
 // timeout is what the layers make of a wait.
-func (s *stack) timeout(t Timeout, peer ID, d time.Duration) time.Duration {
+func (s *stack) timeout(t TimeoutKind, peer ID, d time.Duration) time.Duration {
 	for _, e := range s.envs {
 		if hook := e.layer.Timeout; hook != nil {
 			e.run(func() { d = e.checkWait(hook, t.String(), hook(t, peer, d), d) })

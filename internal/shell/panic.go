@@ -24,7 +24,9 @@ func PlaceOfPanic() (place string, inLayer bool) {
 		if !more {
 			return "", false
 		}
-		inner = append(inner, frame)
+		if !strings.Contains(frame.Function, ".Weighted.") { // swim's, although inlining gives it its caller's package
+			inner = append(inner, frame)
+		}
 		if frame.Function == "runtime.gopanic" {
 			inner = inner[:0] // the deferred function and its callees
 		}

@@ -93,7 +93,7 @@ const (
 func (x *peer) isStalled() bool { return x.open && x.phase == waiting }
 
 // timeout keeps a TCP ping open until the patience that it may begin has ended.
-func (p *patient) timeout(t swim.Timeout, _ swim.ID, d time.Duration) time.Duration {
+func (p *patient) timeout(t swim.TimeoutKind, _ swim.ID, d time.Duration) time.Duration {
 	if t == swim.StreamTimeout {
 		return d + p.For
 	}

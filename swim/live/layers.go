@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"sync/atomic"
@@ -41,7 +42,7 @@ func validateLayers(layers []Layer) error {
 	return nil
 }
 
-// layers is what a member keeps for its layers. The member's lock guards it, except for running.
+// layers is what a member keeps for its layers. The member's lock guards it, except for running and posted.
 type layers struct {
 	shell.Stack
 	marks map[swim.ID][]string // sorted
@@ -57,6 +58,7 @@ type layers struct {
 	panicked error // the latest
 	running  atomic.Pointer[string]
 	watchdog *time.Timer
+	posted   callQueue // functions that other goroutines have for the layers
 }
 
 type layerFailures struct{ panics, slow uint64 }
@@ -116,9 +118,12 @@ func (m *Member) newLayers() *layers {
 			seed, stream := seeds(m.cfg.Seed)
 			return rand.New(rand.NewPCG(seed, stream+1+uint64(crc32.ChecksumIEEE([]byte(layer)))))
 		},
-		Name:        func(id swim.ID) string { return string(m.dir.name(id)) },
-		HealthScore: func() int { return m.policy.Health().Score() },
-		Distance:    m.predict,
+		Name:             func(id swim.ID) string { return string(m.dir.name(id)) },
+		FirstIncarnation: 1,
+		Find:             func(name string) (swim.ID, bool) { return m.dir.find([]byte(name)) },
+		Post:             func(f func()) { l.posted.add(math.MaxInt, func() { m.runPosted(f) }) },
+		HealthScore:      func() int { return m.policy.Health().Score() },
+		Distance:         m.predict,
 		Emit: func(name string, about swim.ID, value float64) {
 			m.publish(Event{Kind: Emitted, Member: string(m.dir.name(about)), By: m.cfg.Name, Name: name, Value: value}, m.now())
 		},
@@ -129,9 +134,25 @@ func (m *Member) newLayers() *layers {
 	return l
 }
 
+// runPosted gives the layers an input from another goroutine.
+func (m *Member) runPosted(f func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.isEnd {
+		return
+	}
+	f() // it only sets a timer of the core's
+	if hasBegun := m.timer != nil; hasBegun {
+		m.arm(m.now())
+	}
+}
+
 // predict is the round trip between this member's coordinate and the last one that it has heard from a peer.
 func (m *Member) predict(peer swim.ID) (rtt time.Duration, known bool) {
-	if m.vivaldi == nil || m.dir.at(peer) == nil || m.dir.place(peer) == nil {
+	if m.vivaldi == nil {
+		panic("Env.Distance needs coordinates; want system.coordinates: {preset: serf}, or a live.Config with a family that has them")
+	}
+	if m.dir.at(peer) == nil || m.dir.place(peer) == nil {
 		return 0, false
 	}
 	place := offWire(m.dir.place(peer))
@@ -151,7 +172,8 @@ func (m *Member) mark(id swim.ID, name string, on bool) {
 		delete(l.marks, id)
 	}
 	m.changed(id)
-	m.publish(Event{Kind: kind, Member: string(m.dir.name(id)), By: m.cfg.Name, Name: name}, m.now())
+	incarnation := m.node.Lookup(id).Incarnation
+	m.publish(Event{Kind: kind, Member: string(m.dir.name(id)), By: m.cfg.Name, Name: name, Incarnation: incarnation}, m.now())
 }
 
 // marksOf is a copy of a member's marks. l may be nil.

@@ -207,7 +207,7 @@ func TestAPanickingLayerIsReportedAndTheMemberGoesOn(t *testing.T) {
 					Send:    func(p swim.Packet, next func(swim.Packet)) { next(p); _ = p.Payload[0] },
 					Receive: func(p swim.Packet, _ func(swim.Packet)) { _ = p.Payload[0] },
 					Apply:   func(c swim.Change, _ func(swim.Change)) { _ = c.Payload[0] },
-					Timeout: func(swim.Timeout, swim.ID, time.Duration) time.Duration { return -1 },
+					Timeout: func(swim.TimeoutKind, swim.ID, time.Duration) time.Duration { return -1 },
 					Policy:  swim.Policy{ChooseTarget: func([]swim.ID, int, swim.ID) []swim.ID { return []swim.ID{99} }},
 				}
 			})
@@ -301,7 +301,7 @@ func TestEveryApplicationLearnsOfAStallAndOfItsEnd(t *testing.T) {
 
 // Over real sockets, a member that runs acks, a blocked one only accepts, and one that has ended refuses.
 func TestALayerHearsHowARealConnectionGoes(t *testing.T) {
-	var dial atomic.Bool
+	var dial func()
 	start := func(name string, layers []live.Layer) *live.Member {
 		cfg := live.Local(name)
 		cfg.Bind, cfg.Family, cfg.StreamTimeout, cfg.Layers = "127.0.0.1:0", live.Plain, time.Minute, layers
@@ -313,14 +313,12 @@ func TestALayerHearsHowARealConnectionGoes(t *testing.T) {
 	b := start("b", nil)
 	a := start("a", layerOf("dial", func(env *swim.Env) swim.Layer {
 		var own uint32
-		var poll func()
-		poll = func() {
-			if dial.Swap(false) {
-				env.Each(func(id swim.ID, _ swim.Entry) { own = env.PingTCP(id) })
-			}
-			env.AfterFunc(10*time.Millisecond, poll)
+		dial = func() {
+			env.Post(func() {
+				peer, _ := env.Find("b")
+				own = env.PingTCP(peer)
+			})
 		}
-		env.AfterFunc(0, poll)
 		return swim.Layer{
 			ConnState: func(id swim.ID, seq uint32, s swim.ConnState) {
 				if seq == own {
@@ -348,11 +346,11 @@ func TestALayerHearsHowARealConnectionGoes(t *testing.T) {
 		}
 	}
 	b.Block()
-	dial.Store(true)
+	dial()
 	hear("dialing", "established")
 	b.Unblock()
 	hear("ack", "closed")
 	require.NoError(t, b.Shutdown())
-	dial.Store(true)
+	dial()
 	hear("dialing", "refused")
 }

@@ -213,6 +213,8 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	if err := m.node.SetPolicy(m.policy.Policy.Policy, witness.New(m.cfg.Protocol, m.policy.Policy, cfg.Witnesses), watch); err != nil {
 		return nil, err
 	}
+	m.mu.Lock() // a layer may hand its Env to a goroutine
+	defer m.mu.Unlock()
 	for _, l := range cfg.Layers {
 		if _, err := m.addLayer(l); err != nil {
 			return nil, err

@@ -155,7 +155,8 @@ func (d *document) lint(n *yaml.Node, path string) error {
 		}
 	case yaml.SequenceNode:
 		root, _, _ := strings.Cut(path, ".")
-		if len(n.Content) == 0 && root != path && slices.Contains(sections, root) {
+		meansNone := strings.HasSuffix(path, ".layers") // a part of the group that runs none of the group's layers
+		if len(n.Content) == 0 && !meansNone && root != path && slices.Contains(sections, root) {
 			return blame(n, "an empty list; want values, or leave the key out")
 		}
 		for i, item := range n.Content {

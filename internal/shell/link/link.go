@@ -17,10 +17,15 @@ type Host[ID, Output any] struct {
 	Now    func() time.Duration
 	// StreamTimeout is how long the program lets a TCP ping take.
 	StreamTimeout time.Duration
+	// FirstIncarnation is the lowest that a member can have.
+	FirstIncarnation uint32
+	// Post has f called soon, as an input of the node's. It may be called by any goroutine, also from a hook.
+	Post func(f func())
 	// NewRand returns the random source of a layer.
 	NewRand func(layer string) *rand.Rand
 	// Name is empty for a handle that belongs to no member.
 	Name        func(ID) string
+	Find        func(name string) (ID, bool)
 	HealthScore func() int
 	Distance    func(ID) (time.Duration, bool)
 	Emit        func(name string, about ID, value float64)

@@ -18,7 +18,7 @@ func checkTags(t reflect.Type) error {
 	for field := range t.Fields() {
 		name, option := keys.Name(field)
 		if field.IsExported() && option == "" && name != "-" && !nameForm.MatchString(name) {
-			return fmt.Errorf("field %s of its keys has no name for definitions; want a tag such as `key:%q`", field.Name, strings.ToLower(field.Name))
+			return fmt.Errorf("field %s of its keys has no name for definitions; want a tag such as `key:%q`, or `key:\"-\"` if it is no key", field.Name, strings.ToLower(field.Name))
 		}
 		if !field.IsExported() && name != "" {
 			return fmt.Errorf("field %s of its keys cannot be set; want its name to begin with a capital", field.Name)

@@ -36,6 +36,9 @@ func Policies(section map[string]any) ([]NewPolicy, error) {
 	for _, name := range slices.Sorted(maps.Keys(section)) {
 		place := "system.policies." + name
 		read, known := find[policyEntry](APolicy, name)
+		if !known && slices.Contains(Names(ALayer), name) {
+			return nil, &trial.KeyError{Key: place, Err: errors.New(name + " is a layer, and no policy"), Want: "system.layers: [" + name + "]"}
+		}
 		if !known {
 			return nil, unknown(place, APolicy, name)
 		}

@@ -77,6 +77,8 @@ func tryLayers(system *scenario.System, layers []scenario.Layer) (err error) {
 		Now:         func() time.Duration { return 0 },
 		NewRand:     func(string) *rand.Rand { return rng },
 		Name:        func(id swim.ID) string { return system.NameOf(id, system.Members) },
+		Find:        func(name string) (swim.ID, bool) { return system.Named(name, system.Members) },
+		Post:        func(func()) {},
 		HealthScore: func() int { return 0 },
 		Distance:    func(swim.ID) (time.Duration, bool) { return 0, false },
 	})

@@ -66,6 +66,7 @@ const (
 func newTracer(s *scenario.Session, opts trial.TraceOptions, out *bufio.Writer) *tracer {
 	t := &tracer{out: out, members: opts.Members, period: s.Log.Period, protocol: s.Protocol, digits: len(fmt.Sprint(len(s.Log.Histories) - 1))}
 	s.Log.Listen(t.event)
+	s.Log.OnEmit("", t.emission)
 	if !opts.Messages {
 		return t
 	}
@@ -118,6 +119,22 @@ func (t *tracer) event(e *scenario.Event) {
 			who = "all"
 		}
 		fmt.Fprintf(t.out, "%s %10.6f  %*s  %s\n", mark, e.At.Seconds(), 2*t.digits+3, who, what)
+	}
+}
+
+// emission writes a line about what a member's layer has reported.
+func (t *tracer) emission(e scenario.Emission) {
+	what := fmt.Sprintf("emits %s = %v", e.Name, e.Value)
+	switch {
+	case e.IsMark && e.Value == 0:
+		what = fmt.Sprintf("no longer marks %d as %s", e.About, e.Name)
+	case e.IsMark:
+		what = fmt.Sprintf("marks %d as %s", e.About, e.Name)
+	case e.About != scenario.Nobody:
+		what += fmt.Sprintf(" about %d", e.About)
+	}
+	if t.wanted(e.By, e.About) {
+		fmt.Fprintf(t.out, "  %10.6f  %*d  %s\n", e.At.Seconds(), 2*t.digits+3, e.By, what)
 	}
 }
 

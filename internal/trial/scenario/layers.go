@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -116,6 +117,15 @@ func (s *System) NameOf(id swim.ID, members int) string {
 	return fmt.Sprintf("m%0*d", max(s.Wire.NameBytes, 5)-1, id)
 }
 
+// Named is the inverse of NameOf.
+func (s *System) Named(name string, members int) (id swim.ID, known bool) {
+	number, err := strconv.ParseUint(strings.TrimPrefix(name, "m"), 10, 32)
+	if err != nil || s.NameOf(swim.ID(number), members) != name {
+		return swim.Nobody, false
+	}
+	return swim.ID(number), true
+}
+
 // BehaveFault has members run some layers for a while, between their other layers and the network.
 type BehaveFault struct {
 	TimedTarget `key:",squash"`
@@ -168,9 +178,10 @@ type Emission struct {
 	Name      string
 	By, About uint32
 	Value     float64
+	IsMark    bool
 }
 
-// OnEmit has f called for each emission of a name.
+// OnEmit has f called for each emission of a name; with an empty name, for all.
 func (l *Log) OnEmit(name string, f func(Emission)) {
 	if l.emissions == nil {
 		l.emissions = map[string][]func(Emission){}
@@ -180,7 +191,7 @@ func (l *Log) OnEmit(name string, f func(Emission)) {
 
 // Emit tells those who listen of an emission.
 func (l *Log) Emit(e Emission) {
-	for _, f := range l.emissions[e.Name] {
+	for _, f := range slices.Concat(l.emissions[e.Name], l.emissions[""]) {
 		f(e)
 	}
 }

@@ -25,8 +25,8 @@ func (s *Scenario) check() error {
 			return err
 		}
 	}
-	if s.System.Coordinates != nil && s.Network.Dataset == "" && !s.HasLayers() { // layers may read coordinates on any network
-		return &trial.KeyError{Key: "system.coordinates", Err: errors.New("coordinates without recorded round trips"), Want: "network.dataset"}
+	if n := &s.Network; s.System.Coordinates != nil && n.Dataset == "" && n.Latency.Zero() {
+		return &trial.KeyError{Key: "system.coordinates", Err: errors.New("coordinates without round trips"), Want: "network.dataset or network.latency"}
 	}
 	if n := s.Capacity(); s.System.Wire.Contents != "" && n > wiresize.MaxNamed {
 		return &trial.KeyError{Key: "system.wire.contents", Err: fmt.Errorf("with joins and restarts there are %d members", n), Want: fmt.Sprintf("at most %d, whose names have one length", wiresize.MaxNamed)}

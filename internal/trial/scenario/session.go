@@ -21,6 +21,8 @@ type Session struct {
 
 // Protocol is what readers of a log need to know of the protocol's parameters.
 type Protocol struct {
+	// Layers says that members have layers, which may hold a verdict back or make one.
+	Layers         bool
 	Probes         bool // a member's failed probes are why it declares another faulty, as in SWIM
 	PingTimeout    time.Duration
 	PingReqMembers int

@@ -55,8 +55,8 @@ func (c *Cluster) startLayers(id uint32) {
 
 func (c *Cluster) hostOf(id uint32) shell.Host {
 	m, capacity := &c.members[id], len(c.members)
-	emit := func(name string, about swim.ID, value float64) {
-		c.log.Emit(scenario.Emission{At: c.now, Name: name, By: id, About: uint32(about), Value: value})
+	emit := func(name string, about swim.ID, value float64, isMark bool) {
+		c.log.Emit(scenario.Emission{At: c.now, Name: name, By: id, About: uint32(about), Value: value, IsMark: isMark})
 	}
 	names := map[swim.ID]string{}
 	return shell.Host{
@@ -75,13 +75,26 @@ func (c *Cluster) hostOf(id uint32) shell.Host {
 		},
 		HealthScore: m.swim().HealthScore,
 		Distance:    func(peer swim.ID) (time.Duration, bool) { return c.predict(id, uint32(peer)) },
-		Emit:        emit,
+		Emit:        func(name string, about swim.ID, value float64) { emit(name, about, value, false) },
+		Find: func(name string) (swim.ID, bool) {
+			member, exists := c.scenario.System.Named(name, capacity)
+			if !exists || m.swim().Lookup(member).State == swim.Unknown {
+				return swim.Nobody, false
+			}
+			return member, true
+		},
+		Post: func(f func()) { // a trial has one goroutine, so a hook or a measure is calling
+			c.at(c.now, c.inThisLife(id, func() {
+				f()
+				c.schedule(id)
+			}))
+		},
 		Mark: func(peer swim.ID, name string, on bool) {
 			value := 0.0
 			if on {
 				value = 1
 			}
-			emit(name, peer, value)
+			emit(name, peer, value, true)
 		},
 		Crash: func() {
 			c.at(c.now, c.inThisLife(id, func() {

@@ -30,7 +30,7 @@ func passAll(env *swim.Env) swim.Layer {
 		Send:      func(p swim.Packet, next func(swim.Packet)) { next(p) },
 		Receive:   func(p swim.Packet, next func(swim.Packet)) { next(p) },
 		Apply:     func(c swim.Change, next func(swim.Change)) { next(c) },
-		Timeout:   func(_ swim.Timeout, _ swim.ID, d time.Duration) time.Duration { return d },
+		Timeout:   func(_ swim.TimeoutKind, _ swim.ID, d time.Duration) time.Duration { return d },
 		Event:     func(swim.Event) { env.Rand().Uint64() },
 		ConnState: func(swim.ID, uint32, swim.ConnState) {},
 	}
@@ -45,7 +45,8 @@ measure: [false_positives, verdicts_on_impaired, verdict_s, bytes_sent, flaps]`
 func TestLayersThatDoNothingChangeNoByte(t *testing.T) {
 	addLayer(t, "one", passAll)
 	addLayer(t, "two", passAll)
-	steps := regexp.MustCompile(`after \d+ events|"events":\d+`) // the simulator's own, of which a connection takes some
+	// A connection takes some of the simulator's own events, and a trace words a verdict more carefully.
+	steps := regexp.MustCompile(`after \d+ events|"events":\d+|, or a layer has decided so`)
 	variants := maps.Clone(chaosOf)
 	delete(variants, "deployed, with Lifeguard, and contents")
 	variants["witnesses"] = `system: {preset: witness, protocol_period: 500ms, ping_timeout: 100ms}`
@@ -92,7 +93,7 @@ func TestHooksRunInTheOrderOfTheList(t *testing.T) {
 				Send:    func(p swim.Packet, next func(swim.Packet)) { next(p); note("send") },
 				Receive: func(p swim.Packet, next func(swim.Packet)) { next(p); note("receive") },
 				Apply:   func(c swim.Change, next func(swim.Change)) { next(c); note("apply") },
-				Timeout: func(_ swim.Timeout, _ swim.ID, d time.Duration) time.Duration { note("timeout"); return d },
+				Timeout: func(_ swim.TimeoutKind, _ swim.ID, d time.Duration) time.Duration { note("timeout"); return d },
 			}
 		})
 	}
@@ -240,7 +241,7 @@ func TestAVerdictThatIsDroppedComesAgain(t *testing.T) {
 
 func TestATimeoutIsChangedForOnePeer(t *testing.T) {
 	addLayer(t, "lenient", func(*swim.Env) swim.Layer {
-		return swim.Layer{Timeout: func(t swim.Timeout, peer swim.ID, d time.Duration) time.Duration {
+		return swim.Layer{Timeout: func(t swim.TimeoutKind, peer swim.ID, d time.Duration) time.Duration {
 			if t == swim.SuspicionTimeout && peer == 1 {
 				return d + 20*time.Second
 			}
@@ -327,7 +328,7 @@ func TestWhatBecomesOfAConnection(t *testing.T) {
 			env.AfterFunc(2*time.Second, func() { own = env.PingTCP(1) })
 		}
 		return swim.Layer{
-			Timeout: func(t swim.Timeout, _ swim.ID, d time.Duration) time.Duration {
+			Timeout: func(t swim.TimeoutKind, _ swim.ID, d time.Duration) time.Duration {
 				if t == swim.StreamTimeout {
 					return 40 * time.Second
 				}

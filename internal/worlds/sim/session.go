@@ -24,7 +24,7 @@ func (w *World) Session(spec trial.Spec) (*scenario.Session, error) {
 		return s, nil
 	}
 	l := c.scenario.System.Lifeguard
-	s.Protocol = scenario.Protocol{
+	s.Protocol = scenario.Protocol{Layers: c.layered,
 		Probes: true, PingTimeout: c.config.PingTimeout, PingReqMembers: c.config.PingReqMembers,
 		Suspicion: c.config.Suspicion, Confirmations: l.LHASuspicion,
 		TimeoutAfter: lifeguard.New(c.config, l.Config()).TimeoutAfter,
