@@ -109,10 +109,11 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	var sources, destinations, neutral []int
 	for c := range t.widest() {
 		h, p := t.header(c), t.profile(c)
-		named := p.names > 0 && !p.stamped() && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
+		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
 		switch {
 		case p.empty() && !t.sparse && t.o.From == "" && len(h.words) == 1 && h.senses&side == source:
 			return nil, t.errorf(0, "its column %s is empty; want the nodes there, or --from with the host that measured", t.name(c))
+		case t.holdsInstants(c):
 		case slices.Contains(slices.Concat(values, from, to, t.spent), c) || p.empty() || t.isFlag(c) || len(sources)+len(destinations)+len(neutral) == 24:
 		case !named && !slices.Contains(ids, c) && !(h.namesNode() && (p.names > 0 || p.fractions == 0 || h.has(side))):
 		case h.senses&side == source:
@@ -123,6 +124,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 			neutral = append(neutral, c)
 		}
 	}
+	neutral = e.dropRowNumbers(neutral, slices.Concat(sources, destinations, neutral))
 	for _, option := range []struct {
 		flag, name         string
 		chosen, recognised []int
@@ -142,7 +144,11 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	if err := cmp.Or(errFrom, errTo); err != nil {
 		return nil, err
 	}
+	guessed := sources == nil && destinations == nil && t.o.To == ""
 	sources, destinations, err := e.complete(sources, destinations, neutral)
+	if err == nil && guessed && sources != nil {
+		sources, destinations, err = e.dropLabel(sources, destinations)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -49,9 +49,31 @@ func (m *metrics) findEnds(t *table) {
 	}
 }
 
+// subtractLookup takes the look-up of the target's name out of blackbox_exporter's probe_duration_seconds (prober/handler.go).
+func (m *metrics) subtractLookup(row []field) []field {
+	whole, lookup := findField(row, "probe_duration_seconds"), findField(row, "probe_dns_lookup_time_seconds")
+	switch {
+	case whole < 0 || m.names["probe_icmp_duration_seconds_rtt"]: // which is taken instead
+	case lookup < 0:
+		m.warn("probe_duration_seconds includes the look-up of a target's name; add probe_dns_lookup_time_seconds to the query to subtract it")
+	default:
+		duration, _ := strconv.ParseFloat(row[whole].cell, 64)
+		spent, _ := strconv.ParseFloat(row[lookup].cell, 64)
+		if duration > spent {
+			row[whole].cell = strconv.FormatFloat(duration-spent, 'f', 9, 64)
+			m.note("probe_dns_lookup_time_seconds is subtracted from probe_duration_seconds")
+		}
+	}
+	return row
+}
+
+func findField(row []field, name string) int {
+	return slices.IndexFunc(row, func(f field) bool { return f.name == name })
+}
+
 // completeLoss rewrites the loss of a row as its exporter defines it.
 func (m *metrics) completeLoss(row []field) []field {
-	find := func(name string) int { return slices.IndexFunc(row, func(f field) bool { return f.name == name }) }
+	find := func(name string) int { return findField(row, name) }
 	if sent, received := find("smokeping_requests_total"), find("smokeping_response_duration_seconds_count"); sent >= 0 && received >= 0 {
 		m.names["sent"], m.names["received"] = true, true
 		return append(row, field{"sent", row[sent].cell}, field{"received", row[received].cell})

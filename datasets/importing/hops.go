@@ -51,7 +51,10 @@ func (t *table) hopColumn() int {
 		before, least, up, down := 0, 2, 0, 0
 		for cell := range t.column(c) {
 			hop, _ := strconv.Atoi(cell)
-			if least = min(least, hop); hop > before { // silent routers may have no row
+			if hop > 0 { // the TTL of a reply is empty or 0 where a ping was lost
+				least = min(least, hop)
+			}
+			if hop > before { // silent routers may have no row
 				up++
 			} else if hop < before && hop > 2 {
 				down++

@@ -17,9 +17,13 @@ type items = iter.Seq[gjson.Result]
 
 var jsonStart = regexp.MustCompile(`^\s*(?:(?:#|//).*\n\s*)*(?:\{|\[\s*(?:[\[{"\]]|$|(?:-?[\d.]+|null|NaN)\s*,))`)
 
+// markdownRule is the line below a table's header. A page may begin with braces, as in "{: #march}", but JSON never has this.
+var markdownRule = regexp.MustCompile(`(?m)^ *\|? *:?-+:? *\|`)
+
 // readJSON reads one value, or one a line.
 func readJSON(j *job, text string) ([]*table, error) {
-	if !jsonStart.MatchString(text[:min(len(text), 1<<16)]) {
+	head := text[:min(len(text), 1<<16)]
+	if !jsonStart.MatchString(head) || markdownRule.MatchString(head) {
 		return nil, nil
 	}
 	values, err := j.splitJSON(text)

@@ -19,8 +19,9 @@ type lossColumns struct {
 type lossSample struct {
 	pair
 	share  float64
-	oneWay bool // the share is that of messages in one direction
-	probe  bool // it is one failed probe; the pair's times are those that got an answer
+	sent   float64 // the number of probes; 0 if the row does not state it
+	oneWay bool    // the share is that of messages in one direction
+	probe  bool    // it is one failed probe; the pair's times are those that got an answer
 }
 
 // lossColumns finds a loss, or the counts that it follows from.
@@ -139,7 +140,8 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 		return l.errorf(l.line(i), "%s: %s is no %s of lost probes; want one, or --loss percent, share, count or none", l.name(column), short(l.cell(i, column)), cmp.Or(l.scale, "count"))
 	}
 	g.lossy = g.lossy || column == l.loss || lost > 0
-	g.addLoss(r, lossSample{pair: p, share: lost})
+	sent, _ := style{}.number(l.cell(i, l.sent))
+	g.addLoss(r, lossSample{pair: p, share: lost, sent: sent.value})
 	return nil
 }
 
@@ -147,7 +149,7 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 func (g *gatherer) takeFailure(r *reading, p pair) {
 	if g.o.Loss != "none" {
 		g.lossy = true
-		g.addLoss(r, lossSample{pair: p, share: 1, probe: true})
+		g.addLoss(r, lossSample{pair: p, share: 1, sent: 1, probe: true})
 	}
 }
 
@@ -172,7 +174,7 @@ func (g *gatherer) takeLossRows(r *reading, e *ends, t *table) error {
 }
 
 // settleLosses gives each pair its loss in one direction. A round trip needs both to arrive,
-// and they are taken as equal.
+// and they are taken as equal. Rows weigh as much as they have probes, if all of a pair's rows state that.
 func (g *gatherer) settleLosses(n int) []float32 {
 	if !g.lossy {
 		return nil
@@ -182,14 +184,18 @@ func (g *gatherer) settleLosses(n int) []float32 {
 		answered[int(s.from)*n+int(s.to)]++
 	}
 	for run := range runs(g.losses, n, func(s lossSample) pair { return s.pair }) {
-		cell, sum, rows := int(run[0].from)*n+int(run[0].to), 0.0, len(run)
+		cell, sum, probes := int(run[0].from)*n+int(run[0].to), 0.0, 0.0
+		uncounted := slices.ContainsFunc(run, func(s lossSample) bool { return s.sent <= 0 })
 		for _, s := range run {
-			sum += s.share
+			if uncounted {
+				s.sent = 1
+			}
+			sum, probes = sum+float64(s.share*s.sent), probes+s.sent
 		}
 		if !slices.ContainsFunc(run, func(s lossSample) bool { return !s.probe }) {
-			rows += int(answered[cell])
+			probes += float64(answered[cell])
 		}
-		lost := sum / float64(rows)
+		lost := sum / probes
 		if !run[0].oneWay {
 			lost = 1 - math.Sqrt(1-lost)
 		}

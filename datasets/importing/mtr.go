@@ -17,24 +17,31 @@ type mtrReport struct {
 	columns []string // of that header
 	line    int
 
-	source, destination string
-	hop, average, loss  string // of the last hop
-	cut                 bool   // the hop's name fills its column
+	source, destination      string
+	hop, average, loss, sent string // of the last hop
+	cut                      bool   // the hop's name fills its column
 }
 
-// row is the source, the destination, the round trip and the loss.
+// row is the source, the destination, the round trip, the loss and the number of probes.
 func (m *mtrReport) row(j *job) []string {
 	name, address, _ := strings.Cut(strings.TrimSuffix(m.hop, ")"), " (") // as --show-ips prints it
-	reached := []string{m.source, cmp.Or(m.destination, name), m.average, m.loss}
+	reached := []string{m.source, cmp.Or(m.destination, name), m.average, m.loss, m.sent}
+	failed := strings.HasPrefix(m.hop, "(") // an error in place of the hop: "(no route to host)"
+	if failed {
+		name = m.hop
+	}
 	switch address = cmp.Or(address, name); {
+	case m.destination == "" && failed:
+		j.warn("a report of mtr ends at %s and names no destination, so it is left out; mtr --json names it, and the probes count as lost", name)
+		return []string{m.source, "", "-"}
 	case m.destination == "" && (name == "???" || m.average == ""):
 		return []string{m.source, "", "-"}
 	case m.destination == "":
 		m.checkCut(j)
 	case strings.EqualFold(m.destination, name) || m.destination == address:
-	case name == "???" || isAddress(m.destination) && isAddress(address) && !sameAddress(m.destination, address):
+	case name == "???", failed, isAddress(m.destination) && isAddress(address) && !sameAddress(m.destination, address):
 		j.warn("mtr did not reach %s, but ended at %s; its probes count as lost", m.destination, name)
-		return []string{m.source, m.destination, "-", "100%"}
+		return []string{m.source, m.destination, "-", "100%", m.sent}
 	case !isAddress(m.destination) || !isAddress(address):
 		j.warn("mtr's last hops are taken for the destinations, although their names differ and an unreachable host ends at a router, too; mtr --no-dns with addresses leaves no doubt")
 	}
@@ -66,6 +73,10 @@ func (m *mtrReport) readHop(number, line, name, rest string) {
 		return ""
 	}
 	m.hop, m.average, m.loss = name, cell("Avg"), strings.TrimSuffix(cell("Loss%"), "%")+"%"
+	m.sent = cell("Snt")
+	if words, _, found := strings.Cut(name+rest, ")"); found && name[0] == '(' {
+		m.hop = words + ")"
+	}
 	// Without --report-wide, the numbers overwrite each line from column 33 on (report_close in
 	// mtr's ui/report.c). The line has lost the indent of its number, which is three wide.
 	indent := max(3-len(number), 0)
@@ -74,12 +85,13 @@ func (m *mtrReport) readHop(number, line, name, rest string) {
 
 // readMTR reads reports of mtr --json.
 func readMTR(j *job, all items) []*table {
-	t := j.newProbeTable("reports of mtr", "ms", "source", "destination", "rtt", "loss%")
+	t := j.newProbeTable("reports of mtr", "ms", "source", "destination", "rtt", "loss%", "sent")
 	for item := range all {
 		report := item.Get("report")
 		m := mtrReport{source: report.Get("mtr.src").Str, destination: report.Get("mtr.dst").Str, hop: "???"}
 		for hub := range elements(report.Get("hubs")) {
 			m.hop, m.average, m.loss = hub.Get("host").Str, cellOf(hub.Get("Avg")), cellOf(hub.Get(gjson.Escape("Loss%")))
+			m.sent = cellOf(hub.Get("Snt"))
 		}
 		if t.add(0, m.row(j)...); j.err != nil {
 			break

@@ -29,6 +29,8 @@ type pingRun struct {
 	average, loss  string
 	sent, received string
 	over           bool // its summary has begun
+	// lastSeq is the latest icmp_seq, and numbered is how many probes these numbers show to have been sent.
+	lastSeq, numbered int
 }
 
 // A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
@@ -64,8 +66,8 @@ var pingLines = []pingLine{
 	toolLine("/", `^[\d.]+/([\d.]+)/[\d.]+/[\d.]+:(\S+)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[2], f[1]) }),
 
 	// fping
-	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = \d+/\d+/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
-		r.add(r.line, r.host, f[1], f[3], f[2])
+	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/\d+/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
+		r.add(r.line, r.host, f[1], f[4], f[3], f[2])
 	}),
 	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
 		r.add(r.line, r.host, f[1], cmp.Or(f[2], "-"), "", "1", strconv.Itoa(min(len(f[2]), 1)))
@@ -88,11 +90,11 @@ var pingLines = []pingLine{
 		r.hops.line = r.line
 		r.hops.readHop(f[1], f[0], f[2], f[3])
 	}),
-	toolLine("MTR.", `^MTR\.[^,]*,(\d+,\w+,([^,]+)),\d+,([^,]*),(?:[^\d,][^,]*,)?([\d.]+),\d+,\d*,[\d.]+,([\d.]+),`, func(r *pingReader, f []string) {
+	toolLine("MTR.", `^MTR\.[^,]*,(\d+,\w+,([^,]+)),\d+,([^,]*),(?:[^\d,][^,]*,)?([\d.]+),(\d+),\d*,[\d.]+,([\d.]+),`, func(r *pingReader, f []string) {
 		if r.hops == nil || r.hops.id != f[1] {
 			r.end()
 		}
-		r.hops = &mtrReport{id: f[1], line: r.line, source: r.host, destination: f[2], hop: f[3], average: f[5], loss: f[4] + "%"}
+		r.hops = &mtrReport{id: f[1], line: r.line, source: r.host, destination: f[2], hop: f[3], average: f[6], loss: f[4] + "%", sent: f[5]}
 	}),
 
 	// The first line of ping: macOS over IPv6, Unix, Cisco, Windows.
@@ -113,12 +115,15 @@ var pingLines = []pingLine{
 
 	// The summary: Unix, Cisco, Windows.
 	toolLine("--- ", `^--- (\S+) .* ---$`, func(r *pingReader, f []string) {
-		if r.run == nil || r.run.over { // grep may have left only the summaries
+		if r.run == nil || r.run.over && !r.run.brokeOff(f[1]) { // grep may have left only the summaries
 			r.begin(f[1], "")
 		}
 		r.run.over = true
 	}),
-	toolLine("%", `^\d+ [^\d,]+, \d+ .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) { r.summary().loss = f[1] + "%" }),
+	toolLine("%", `^(\d+) [^\d,]+, \d+ .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) {
+		run := r.summary()
+		run.sent, run.loss = f[1], f[2]+"%"
+	}),
 	toolLine("Success rate", `\((\d+)/(\d+)\)(?:, round-trip min/avg/max = \d+/(\d+)/)?`, func(r *pingReader, f []string) {
 		run := r.summary()
 		run.received, run.sent, run.average = f[1], f[2], f[3]
@@ -175,6 +180,7 @@ func (r *pingReader) readLine(line string) bool {
 		}
 		if found := known.pattern.FindStringSubmatch(line); found != nil && (known.sure != "." || r.hops != nil) {
 			known.read(r, found)
+			r.countSequence(line)
 			return true
 		}
 	}
@@ -210,6 +216,31 @@ func (r *pingReader) reply(name, address, relation, rtt string) {
 	}
 }
 
+// countSequence follows icmp_seq, whose gaps are lost probes. It wraps at 65536, and replies may overtake one another.
+func (r *pingReader) countSequence(line string) {
+	_, rest, _ := strings.Cut(line, "seq")
+	digits, _, _ := strings.Cut(strings.TrimLeft(rest, "= "), " ")
+	seq, err := strconv.Atoi(digits)
+	if err != nil || r.run == nil {
+		return
+	}
+	run := r.run
+	switch step := int(int16(seq - run.lastSeq)); {
+	case run.numbered == 0 && run.line < r.line: // the run's first line is there, so none was cut off
+		run.numbered = max(seq, 1)
+	case run.numbered == 0, step < 0 && seq <= 1: // the first line of a run is missing
+		run.numbered++
+	case step < 0:
+		return
+	default:
+		run.numbered += step
+	}
+	run.lastSeq = seq
+}
+
+// brokeOff reports whether the run's summary stated nothing, so that another of the same destination takes its place.
+func (run *pingRun) brokeOff(name string) bool { return run.name == name && run.loss+run.average == "" }
+
 // summary is the run that a line of a summary belongs to. Without one, the line belongs to nobody.
 func (r *pingReader) summary() *pingRun {
 	if r.run == nil {
@@ -231,8 +262,8 @@ func (r *pingReader) end() {
 }
 
 func (r *pingReader) finish(run *pingRun) {
-	if run.sent == "" && len(run.replies)+run.timeouts > 0 {
-		run.sent, run.received = strconv.Itoa(len(run.replies)+run.timeouts), strconv.Itoa(len(run.replies))
+	if sent := max(len(run.replies)+run.timeouts, run.numbered); run.sent == "" && sent > 0 {
+		run.sent, run.received = strconv.Itoa(sent), strconv.Itoa(len(run.replies))
 	}
 	if len(run.replies) == 0 {
 		run.replies = []string{strings.Replace(run.average, ",", ".", 1)}

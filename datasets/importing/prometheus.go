@@ -67,7 +67,7 @@ func (m *metrics) table() []*table {
 				m.names[row[i].name] = true
 			}
 		}
-		t.addRecord(0, m.completeLoss(row))
+		t.addRecord(0, m.completeLoss(m.subtractLookup(row)))
 	}
 	for c, name := range t.columns {
 		if m.names[name] {

@@ -25,7 +25,7 @@ func (t *table) isSeries() bool {
 // tellsWhen reports whether a column holds instants, or is called so.
 func (t *table) tellsWhen(c int) bool {
 	h, p := t.header(c), t.profile(c)
-	return p.stamped() && !h.namesNode() || h.pure() && p.numeric() && (h.has(stamp) && !slices.Contains(h.words, "unnamed") && !slices.Contains(h.words, "index") || h.words[0] == "time")
+	return t.holdsInstants(c) || h.pure() && p.numeric() && (h.has(stamp) && !slices.Contains(h.words, "unnamed") && !slices.Contains(h.words, "index") || h.words[0] == "time")
 }
 
 func (g *gatherer) addSeries(t *table) error {

@@ -1,0 +1,96 @@
+package importing
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// One host's log has no column for its source, so other columns stand where the nodes would: times, row numbers and labels.
+
+// holdsInstants reports whether a column has dates or times, whatever it is called:
+//
+//	start,target,rtt_ms
+//	2026-03-01 10:00,rome,43
+//
+// Numbers as large as Unix times may also name nodes, so they count only below a header that does not, or "start" or "end".
+func (t *table) holdsInstants(c int) bool {
+	h, p := t.header(c), t.profile(c)
+	bound := slices.Contains(h.words, "start") || slices.Contains(h.words, "end")
+	return p.stamped() && (p.names > 0 || !h.namesNode() || bound && !h.has(noun))
+}
+
+// dropRowNumbers removes the columns that count rows beside a timestamp, unless another candidate has the same numbers:
+//
+//	id,timestamp,target,rtt_ms
+//	14,2026-03-01 10:05:00,rome,42
+//	18,2026-03-01 10:06:00,rome,43
+func (e *ends) dropRowNumbers(columns, candidates []int) []int {
+	timed := false
+	for c := range e.widest() {
+		timed = timed || e.holdsInstants(c)
+	}
+	var kept []int
+	for _, c := range columns {
+		called := slices.ContainsFunc(e.header(c).words, func(w string) bool { return w != "id" && senseOf(w)&noun != 0 })
+		crosses := func(other int) bool { return e.crosses(c, other) }
+		if timed && !called && e.isMonotonic(c) && !slices.ContainsFunc(candidates, crosses) {
+			e.spent = append(slices.Clip(e.spent), c)
+		} else {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+// isMonotonic reports whether a column has integers that rise from each row to the next, or fall.
+func (t *table) isMonotonic(c int) bool {
+	before, steps := 0, 0
+	for i := range t.rows {
+		n, err := strconv.Atoi(t.cell(i, c))
+		if err != nil {
+			return false
+		}
+		if i > 0 {
+			steps += min(max(n-before, -1), 1)
+		}
+		before = n
+	}
+	return len(t.rows) > 2 && max(steps, -steps) == len(t.rows)-1
+}
+
+// mayBeLabel reports whether a column has a few plain words below a header that names no node, as condition here:
+//
+//	website,rtt_ms,condition
+//	a.example,53,wifi
+func (e *ends) mayBeLabel(c int) bool {
+	const few = 8
+	h, cells := e.header(c), e.distinct(c, few+1)
+	hostLike := func(cell string) bool { return strings.ContainsAny(cell, ".:") || isNumber(cell) }
+	return len(h.words) > 0 && !h.has(noun) && len(cells) <= few && !slices.ContainsFunc(cells, hostLike)
+}
+
+// dropLabel checks two ends that no header calls a source or a destination. If they share no name, one may be a label of the
+// other's rows. That is a question, unless an option has treated the column as a label, or it only names the one source.
+func (e *ends) dropLabel(sources, destinations []int) (_, _ []int, err error) {
+	from, to := sources[0], destinations[0]
+	label, nodes := to, from
+	if e.mayBeLabel(from) && (!e.mayBeLabel(to) || len(e.set(from).ids) < len(e.set(to).ids)) {
+		label, nodes = from, to
+	}
+	selected := slices.ContainsFunc(e.o.Where, func(condition string) bool {
+		name, _, _ := strings.Cut(condition, "=")
+		return slices.Equal(e.chosen(name), []int{label})
+	})
+	onlySource := label == from && len(e.set(label).ids) == 1 && !selected
+	switch {
+	case !e.mayBeLabel(label) || e.crosses(from, to) || onlySource:
+		return sources, destinations, nil
+	case selected || e.o.From != "" || e.o.Repeated != "":
+		e.note("%s is taken for a label (--from %s --to %s takes it for nodes)", e.name(label), e.flagName(from), e.flagName(to))
+		return nil, []int{nodes}, nil
+	}
+	return nil, nil, e.errorf(0, "%s may name nodes, or only label the rows of %s; want --from %s --to %s if both are nodes, "+
+		"--where %s=%s for one label, or --repeated median to pool them",
+		e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(label), e.distinct(label, 1)[0])
+}
