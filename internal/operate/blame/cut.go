@@ -396,6 +396,7 @@ func (c *cut) fault(t *timeline, at func(time.Time) string, advise bool) Fault {
 	case c.state == StillOut:
 		f.Evidence = fmt.Sprintf("%s %s been cut off from %s since %s, and %s still out at the end, at %s.", who, has, rest, f.Since, map[string]string{"was": "is", "were": "are"}[was], at(t.end))
 	case c.state == Back:
+		f.Until = at(c.until)
 		f.Evidence = fmt.Sprintf("%s %s cut off from %s at %s, and back in contact at %s.", who, was, rest, f.Since, at(c.until))
 	case c.until != never && c.met():
 		f.Evidence = fmt.Sprintf("%s %s cut off from %s at %s. Messages got through again at %s, but no line shows that all are listed again: compare their lists of members.", who, was, rest, f.Since, at(c.until))

@@ -5,7 +5,8 @@
 //	agents' logs ─ logs.Reader ─┘
 //
 // Cuts in the network are found first (cut.go), by timers that are read from the events (timers.go).
-// The other accusations name slow members, and what remains is who restarted and who is still out.
+// The other accusations name slow members. What remains is who is still out (out.go), also because a start did not
+// bring it back (split.go), and who was restarted, alone (lives.go) or with all others (outage.go).
 //
 // Who accused whom does not tell by itself who was wrong. What followed does: a member that
 // denied it, or was listed again, had been running. Of two members between which there was a

@@ -76,9 +76,15 @@ type timeline struct {
 	lastLine map[string]time.Time
 	// rejoined is when a member last started or joined anew, which can end an episode without a line about it.
 	rejoined map[string]time.Time
-	members  map[string]bool
-	timers   map[string]timers
-	end      time.Time
+	// inContact is when a member last listed another, was listed, or refuted an accusation.
+	inContact map[string]time.Time
+	// stopped is when a member was last shut down without a leave, and removed when it was first forced to leave after that.
+	stopped, removed map[string]time.Time
+	// apart is since when a start has left a member outside the group.
+	apart   map[string]time.Time
+	members map[string]bool
+	timers  map[string]timers
+	end     time.Time
 }
 
 // attempt is a miss and the episode that it belongs to.
@@ -90,6 +96,7 @@ type attempt struct {
 func timelineOf(events []Event, timers map[string]timers) *timeline {
 	t := &timeline{
 		of: map[string][]*episode{}, by: map[string][]attempt{}, lastLine: map[string]time.Time{}, rejoined: map[string]time.Time{},
+		inContact: map[string]time.Time{}, stopped: map[string]time.Time{}, removed: map[string]time.Time{}, apart: map[string]time.Time{},
 		members: map[string]bool{}, timers: timers,
 	}
 	open := map[[2]string]*episode{}
@@ -119,11 +126,19 @@ func timelineOf(events []Event, timers map[string]timers) *timeline {
 			}
 			t.add(ep, e)
 		case Returned, Cleared:
+			t.inContact[e.Subject], t.inContact[e.Observer] = e.At, e.At
 			if ep != nil && ep.missedBy(e.Observer) { // whoever joins lists all of its own side
 				finish(e, e.Pool, Returned)
 			}
 		case Refuted, RefutedDeath:
+			t.inContact[e.Subject] = e.At
 			finish(e, e.Pool, Refuted)
+		case Stopped:
+			t.stopped[e.Observer] = e.At
+		case Removed:
+			if !t.removed[e.Subject].After(t.inContact[e.Subject]) {
+				t.removed[e.Subject] = e.At
+			}
 		case Left:
 			finish(e, e.Pool, Left)
 		case Rejoined:

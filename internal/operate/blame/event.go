@@ -1,6 +1,9 @@
 package blame
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Event is something that a member noted about another, whoever wrote it down.
 type Event struct {
@@ -44,7 +47,7 @@ const (
 	Failed
 	// Returned: the observer lists the subject, for the first time or again.
 	Returned
-	// Left: the subject left of its own will, or was removed by an operator.
+	// Left: the subject left of its own will.
 	Left
 	// Refuted: the subject, who is the observer, denied what the source said of it.
 	Refuted
@@ -62,4 +65,16 @@ const (
 	Claimed
 	// Rejoined: the observer has joined the group anew, without a restart.
 	Rejoined
+	// SelfListed: the observer lists itself, as it does at its start, and logs each member that it lists from then on.
+	SelfListed
+	// JoinFailed: the observer could not join an address, for the reason in Words.
+	JoinFailed
+	// Stopped: the observer was shut down without a leave.
+	Stopped
+	// Removed: the subject was listed as failed, and somebody has forced it to leave.
+	Removed
 )
+
+func (e Event) isOwnStart() bool {
+	return e.Kind == Started && e.Observer == e.Subject && !strings.HasPrefix(e.Words, TurnedUp)
+}

@@ -15,6 +15,8 @@ type Fault struct {
 	Evidence string `json:"evidence"`
 	// Since is when members that are or were out of the group were first missed, as the evidence writes it.
 	Since string `json:"since,omitempty"`
+	// Until is when the last of them was back, likewise.
+	Until string `json:"until,omitempty"`
 	// State says whether they are out where the events end. It is empty if the events do not tell.
 	State State `json:"state,omitempty"`
 	// Symptom says that a cut in the network, blocked UDP or a wrong address causes the same errors. Beside these, the fault is only a note.
@@ -51,11 +53,14 @@ const (
 	BadPackets     FaultKind = "bad_packets"
 	UDPBlocked     FaultKind = "udp_blocked"
 	Cut            FaultKind = "cut"
+	Split          FaultKind = "split"    // a start has left members outside the group
+	Outage         FaultKind = "outage"   // all members were down at once
 	Slow           FaultKind = "slow"     // or its packets are late or lost again and again
 	Flapping       FaultKind = "flapping" // slow or in a crash loop, which only its own log tells apart
 	CrashLoop      FaultKind = "crash_loop"
 	Dead           FaultKind = "dead"
 	Overloaded     FaultKind = "overloaded"
+	NoSnapshot     FaultKind = "no_snapshot"
 	Unreachable    FaultKind = "unreachable" // down or cut off, which only its own log tells apart
 	Unclear        FaultKind = "unclear"     // something is wrong, and the events do not tell whose fault it is
 	RollingRestart FaultKind = "rolling_restart"
@@ -69,10 +74,19 @@ const (
 // FaultKinds are all kinds, the worst first.
 var FaultKinds = []FaultKind{
 	Unread, MergedGroups, WrongKey, WrongLabel, WrongAddress, CannotStart, SharedName, OutOfFiles, CannotSend, BadPackets, UDPBlocked,
-	Cut, Slow, Flapping, CrashLoop, Dead, Overloaded, Unreachable, Unclear, RollingRestart, Restart, Scraper, UnknownErrors, Remark,
+	Cut, Split, Outage, Slow, Flapping, CrashLoop, Dead, Overloaded, NoSnapshot,
+	Unreachable, Unclear, RollingRestart, Restart, Scraper, UnknownErrors, Remark,
 }
 
 func (k FaultKind) rank() int { return slices.Index(FaultKinds, k) }
+
+// urgency orders faults: doubts about the whole verdict, then who is out now, then all others.
+func (f Fault) urgency() int {
+	if f.Kind == Unread || f.State == StillOut && f.Kind != Remark {
+		return f.Kind.rank()
+	}
+	return len(FaultKinds) + f.Kind.rank()
+}
 
 // concerned is the set of members that have any of the faults, or that one keeps out.
 func concerned(faults []Fault) map[string]bool {

@@ -33,21 +33,24 @@ func Judge(events []Event, about string, known ...Fault) Report {
 	own := Report{Culprits: slow, Rows: f.takeRows(g, slow), known: r.known}
 	r.Culprits, r.Rows = append(r.Culprits, slow...), append(r.Rows, own.Rows...)
 
-	found, explain := circumstances(rest, timers[""].period, len(all), slow)
+	found, explain := circumstances(rest, timers, len(all), slow)
 	faults = append(faults, found...)
-	if !r.known && len(events) > 0 {
-		doubted := slices.Clone(slow)
-		if f.twoSided {
-			doubted = append(doubted, f.author)
-		}
-		causes := slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.Symptom || f.Kind == Remark || f.Kind == Cut })
-		restarts := restartsIn(rest, causes, doubted)
-		loops := slices.DeleteFunc(slices.Clone(restarts), func(f Fault) bool { return f.Kind != CrashLoop })
-		faults = slices.Concat(faults, restarts, t.outAtTheEnd(append(causes, loops...), doubted, at))
+	doubted := slices.Clone(slow)
+	if f.twoSided {
+		doubted = append(doubted, f.author)
+	}
+	var lives []*life
+	if !r.known {
+		lives = livesOf(rest, membersOf([]Fault{{Members: doubted}}))
+		faults = t.addAbsences(faults, events, lives, doubted, at)
 	}
 	faults = append(faults, faultsOf(Remark, retries(rest, membersOf(faults))...)...)
 
-	f.outcomes = outcomes(all, concerned(faults), at)
+	told := concerned(faults)
+	for name := range t.removed {
+		told[name] = told[name] || t.wasRemoved(name)
+	}
+	f.outcomes = outcomes(all, told, at)
 	accusations := Fault{Kind: own.kind(f, g), Members: slow, Evidence: own.verdict(f)}
 	misaddressed := slices.ContainsFunc(faults, func(f Fault) bool { return f.Kind == WrongAddress })
 	out := membersOf(slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.State != StillOut }))
@@ -58,15 +61,15 @@ func Judge(events []Event, about string, known ...Fault) Report {
 	firewall := slices.ContainsFunc(found, func(f Fault) bool { return f.Kind == UDPBlocked && !f.Symptom })
 	faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Symptom && f.Kind == UDPBlocked && misaddressed })
 	for i, fault := range faults {
-		if fault.Symptom && (len(cuts) > 0 || misaddressed || firewall && fault.Kind == Unreachable) {
+		if fault.Symptom && (len(cuts)+len(t.apart) > 0 || misaddressed || firewall && fault.Kind == Unreachable) {
 			faults[i].Kind = Remark
 		}
 	}
 	if !r.known {
 		for i := range faults {
-			t.addWhoIsOut(&faults[i], at)
+			t.addTimes(&faults[i], lives, out, at)
 		}
-		t.addWhoIsOut(&accusations, at)
+		t.addTimes(&accusations, lives, out, at)
 	}
 	r.state(faults, accusations, len(all) > 0)
 	if len(r.Culprits) == 0 && len(cuts) == 0 && !r.known && !g.allTell && !explain && (f.outcomes != "" || accusations.Kind == Unclear) {
@@ -176,7 +179,7 @@ func (r *Report) state(faults []Fault, accusations Fault, accused bool) {
 	if accusations.Kind != "" {
 		faults = append(faults, accusations)
 	}
-	slices.SortStableFunc(faults, func(a, b Fault) int { return a.Kind.rank() - b.Kind.rank() })
+	slices.SortStableFunc(faults, func(a, b Fault) int { return a.urgency() - b.urgency() })
 	r.Faults = []Fault{}
 	for len(faults) > 0 && faults[0].Kind != Remark {
 		f := faults[0]

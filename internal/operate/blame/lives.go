@@ -22,18 +22,18 @@ const (
 
 // life is when a member was away and when it was started, by all observers together.
 type life struct {
-	name    string
-	seen    time.Time          // first
-	born    time.Time          // its start, if nothing shows that it had run before
-	starts  map[string][]Event // by observer
-	outages []*outage
+	name      string
+	seen      time.Time          // first
+	born      time.Time          // its start, if nothing shows that it had run before
+	starts    map[string][]Event // by observer
+	downtimes []*downtime
 	// missed is who last got no answer from it, and when.
 	missed []Event
 	denied bool // it refuted an accusation that no start explains
 }
 
-// outage lasts from when a member is first listed as failed or left until it is seen again.
-type outage struct {
+// downtime lasts from when a member is first listed as failed or left until it is seen again.
+type downtime struct {
 	from, until time.Time
 	left        bool
 	// agreed says that at least two members missed it, and heard that an observer had it from others.
@@ -41,9 +41,9 @@ type outage struct {
 	declarer      string
 }
 
-func (l *life) open() *outage {
-	if n := len(l.outages); n > 0 && l.outages[n-1].until.IsZero() {
-		return l.outages[n-1]
+func (l *life) open() *downtime {
+	if n := len(l.downtimes); n > 0 && l.downtimes[n-1].until.IsZero() {
+		return l.downtimes[n-1]
 	}
 	return nil
 }
@@ -61,7 +61,7 @@ func livesOf(events []Event, culprits map[string]bool) []*life {
 		if o := of(e.Observer, e.At).open(); o != nil && e.At.Sub(o.from) > 2*settling {
 			o.until = e.At
 		}
-		if e.Kind != Known && (!culprits[e.Observer] || e.Kind != Accused && e.Kind != Failed) {
+		if e.Kind != Known && e.Kind < SelfListed && (!culprits[e.Observer] || e.Kind != Accused && e.Kind != Failed) {
 			of(e.Subject, e.At).take(e)
 		}
 	}
@@ -77,12 +77,12 @@ func (l *life) take(e Event) {
 		}
 		l.missed = append(l.missed[max(0, len(l.missed)-1):], e)
 	case Failed, Left:
-		if n := len(l.outages); o == nil && n > 0 && e.At.Sub(l.outages[n-1].until) <= settling/2 && !e.Confirmed {
+		if n := len(l.downtimes); o == nil && n > 0 && e.At.Sub(l.downtimes[n-1].until) <= settling/2 && !e.Confirmed {
 			return // an observer that lags
 		}
 		if o == nil {
-			o = &outage{from: e.At}
-			l.outages = append(l.outages, o)
+			o = &downtime{from: e.At}
+			l.downtimes = append(l.downtimes, o)
 		}
 		o.left, o.agreed = o.left || e.Kind == Left, o.agreed || e.Confirmed
 		if e.Source == e.Observer {
@@ -97,7 +97,7 @@ func (l *life) take(e Event) {
 		if l.starts == nil {
 			l.starts = map[string][]Event{}
 		}
-		if e.Words == "" && len(l.starts)+len(l.missed)+len(l.outages) == 0 && e.At.Sub(l.seen) <= startup && (l.born.IsZero() || e.Observer != l.name) {
+		if e.Words == "" && len(l.starts)+len(l.missed)+len(l.downtimes) == 0 && e.At.Sub(l.seen) <= startup && (l.born.IsZero() || e.Observer != l.name) {
 			l.born = e.At
 			return
 		}
@@ -124,7 +124,7 @@ func (l *life) take(e Event) {
 
 // restarts are the starts of a member that had run before, by the observer that knows most.
 func (l *life) restarts() (most []Event) {
-	for _, o := range l.outages {
+	for _, o := range l.downtimes {
 		if o.left && !o.until.IsZero() {
 			most = append(most, Event{At: o.until, Words: "left and came back"})
 		}
@@ -151,12 +151,10 @@ func longestRun(events []Event, gap time.Duration) (longest []Event) {
 	return longest
 }
 
-// restartsIn finds members that were restarted. It leaves out those that have a known fault or are still out.
-func restartsIn(events []Event, known []Fault, culprits []string) (faults []Fault) {
-	at, explained := clock(events), membersOf(known)
+// restartsIn finds members that were restarted. It leaves out those that another fault explains or that are still out.
+func restartsIn(lives []*life, explained map[string]bool, calm bool, at func(time.Time) string) (faults []Fault) {
 	var restarted, away []Event
-	lives := livesOf(events, membersOf([]Fault{{Members: culprits}}))
-	calm := len(culprits) == 0 && !slices.ContainsFunc(lives, func(l *life) bool { return l.denied })
+	calm = calm && !slices.ContainsFunc(lives, func(l *life) bool { return l.denied })
 	for _, l := range lives {
 		restarts := l.restarts()
 		switch o, loop := l.open(), longestRun(restarts, loopGap); {
@@ -172,8 +170,8 @@ func restartsIn(events []Event, known []Fault, culprits []string) (faults []Faul
 		case len(restarts) > 0:
 			last := restarts[len(restarts)-1]
 			restarted = append(restarted, Event{At: last.At, Subject: l.name, Words: last.Words, Confirmed: true})
-		case o == nil && len(l.outages) == 1 && calm:
-			o = l.outages[0]
+		case o == nil && len(l.downtimes) == 1 && calm:
+			o = l.downtimes[0]
 			away = append(away, Event{At: o.from, Subject: l.name, Confirmed: o.agreed})
 		}
 	}

@@ -1,6 +1,7 @@
 package blame
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -23,6 +24,7 @@ type claim struct {
 func claims(events []Event) map[string]*claim {
 	all := map[string]*claim{}
 	since, failed, informed := map[pair]time.Time{}, map[pair]bool{}, map[string]bool{}
+	contested := map[string]time.Time{} // since when a member has heard of another with its own name
 	answered := func(p pair, until time.Time) {
 		if from, is := since[p]; is && informed[p.by] && until.Sub(from) > absence {
 			all[p.of].shared = true
@@ -40,12 +42,19 @@ func claims(events []Event) map[string]*claim {
 			delete(failed, p)
 			informed[e.Observer] = true
 		case Claimed:
+			if e.Observer == e.Subject {
+				contested[e.Subject] = cmp.Or(contested[e.Subject], e.At)
+				if c != nil && e.At.Sub(contested[e.Subject]) > longestMove {
+					c.shared = true
+				}
+			}
 			if _, is := since[p]; !is && !failed[p] && e.Observer != e.Subject {
 				since[p] = e.At
 			}
 		case Started:
 			switch {
 			case e.Words == "":
+				delete(contested, e.Subject)
 			case c == nil:
 				all[e.Subject] = &claim{heard: e.At, words: e.Words, own: e.Observer == e.Subject}
 			case strings.HasPrefix(e.Words, MovedTo) && c.taken.IsZero() && c.words != e.Words:
@@ -63,6 +72,9 @@ func claims(events []Event) map[string]*claim {
 	}
 	return all
 }
+
+// longestMove is how long others go on listing a member at the address that it had before.
+const longestMove = 3 * time.Minute
 
 // soon is when a member is listed at its new address.
 const soon = "and will be listed there within a minute, or three in groups of hundreds."

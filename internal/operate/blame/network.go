@@ -13,8 +13,8 @@ import (
 
 // circumstances are what the events show besides accusations. They take the place of the
 // culprits if they explain more than so many accusations with these culprits do.
-func circumstances(events []Event, period time.Duration, accusations int, culprits []string) (faults []Fault, explain bool) {
-	blocked, probes, lost := overStreams(events, period)
+func circumstances(events []Event, timers map[string]timers, accusations int, culprits []string) (faults []Fault, explain bool) {
+	blocked, probes, lost := overStreams(events, timers)
 	names, shared, moved := moves(events)
 	explain = len(shared) > 0 && !slices.ContainsFunc(culprits, func(name string) bool { return !slices.Contains(names, name) })
 	faults = faultsOf(SharedName, shared...)
@@ -40,33 +40,39 @@ func circumstances(events []Event, period time.Duration, accusations int, culpri
 
 // overStreams tells of members that answered over TCP and not over UDP. Now and then that is a lost
 // packet. Where it happens at each probe, UDP is blocked, and probes counts these.
-func overStreams(events []Event, period time.Duration) (blocked Fault, probes int, lost []string) {
+func overStreams(events []Event, timers map[string]timers) (blocked Fault, probes int, lost []string) {
 	members := map[string]bool{}
 	seen := map[pair][]time.Time{}
 	silent := map[pair]bool{} // over TCP, too, which no firewall for UDP explains
+	inLAN := map[pair]bool{}
+	period := map[pair]time.Duration{}
 	for _, e := range events {
 		members[e.Observer], members[e.Subject] = true, true
 		switch p := (pair{e.Observer, e.Subject}); e.Kind {
 		case OnlyStreams:
-			seen[p] = append(seen[p], e.At)
+			seen[p], period[p], inLAN[p] = append(seen[p], e.At), max(period[p], timers[e.Pool].period), inLAN[p] || e.Pool == ""
 		case Accused, Failed:
 			silent[p] = true
 		}
 	}
 	// A member probes each other once in as many periods as there are members, some of which are not known.
-	round := max(10, 2*time.Duration(len(members))) * period
+	round := max(10, 2*time.Duration(len(members)))
 	kinds := [2]map[pair]int{{}, {}}
+	advice := " Only the WAN pool shows that: open UDP on its port (8302 in Consul, 4648 in Nomad), also within one data centre."
 	for p, at := range seen {
 		kind := 0
-		if n := len(at); n >= fewest && !silent[p] && at[n-1].Sub(at[0]) <= time.Duration(n-1)*round {
+		if n := len(at); n >= fewest && !silent[p] && at[n-1].Sub(at[0]) <= time.Duration(n-1)*round*period[p] {
 			kind = 1
 			probes += n
+			if inLAN[p] {
+				advice = ""
+			}
 		}
 		kinds[kind][p] = len(at)
 	}
 	if between, times := sides(kinds[1]); times > 0 {
 		blocked = Fault{Kind: UDPBlocked, Members: behindFirewall(kinds[1]), Evidence: fmt.Sprintf(
-			"UDP is blocked or mostly lost between %s: they reached each other over TCP only, %s.", between, number.Counted(times, "time"))}
+			"UDP is blocked or mostly lost between %s: they reached each other over TCP only, %s.", between, number.Counted(times, "time")) + advice}
 	}
 	if between, times := sides(kinds[0]); times > 0 {
 		lost = append(lost, fmt.Sprintf("Only TCP answered %s between %s: UDP packets were lost, or a host stood still for a moment.", number.Counted(times, "probe"), between))

@@ -1,10 +1,65 @@
 package blame
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 )
+
+// addAbsences adds to the faults who is out at the end, and then the restarts that these faults do not explain.
+func (t *timeline) addAbsences(faults []Fault, events []Event, lives []*life, culprits []string, at func(time.Time) string) []Fault {
+	causes := slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.Symptom || f.Kind == Remark || f.Kind == Cut })
+	splits := t.findSplits(events, at)
+	gone := membersOf(slices.DeleteFunc(slices.Clone(splits), func(f Fault) bool { return f.Kind != Dead }))
+	for _, l := range lives {
+		if o := l.open(); o != nil {
+			gone[l.name] = true
+		}
+	}
+	outages, explained := t.findOutages(events, gone, at)
+	maps.Copy(explained, membersOf(slices.Concat(causes, splits)))
+	restarts := restartsIn(lives, explained, len(culprits) == 0, at)
+	causes = append(causes, slices.DeleteFunc(slices.Clone(restarts), func(f Fault) bool { return f.Kind != CrashLoop })...)
+	told := concerned(causes)
+	// Another key or label is why a member cannot join, even if the logs do not tell who has it.
+	barrier := slices.IndexFunc(faults, func(f Fault) bool { return f.Kind == WrongKey || f.Kind == WrongLabel })
+	var unexplained []Fault
+	for _, f := range splits {
+		untold := slices.DeleteFunc(slices.Concat(f.Members, f.Concerns), func(name string) bool { return told[name] })
+		if barrier >= 0 && (f.Kind == Unclear || f.Kind == Split && len(f.Members) == 1) {
+			faults[barrier].Concerns = append(faults[barrier].Concerns, untold...)
+		} else if len(untold) > 0 {
+			unexplained = append(unexplained, f)
+		}
+	}
+	out := t.outAtTheEnd(append(causes, splits...), culprits, at)
+	return slices.Concat(t.describeRemovals(at), faults, Shorten(unexplained), outages, restarts, out)
+}
+
+// wasRemoved says whether a member was forced to leave, and has shown no sign of life since.
+func (t *timeline) wasRemoved(name string) bool {
+	return t.removed[name].After(t.inContact[name]) && !t.ranAfter(name, t.removed[name])
+}
+
+// describeRemovals tells of the members that were removed on purpose, which is no fault.
+func (t *timeline) describeRemovals(at func(time.Time) string) []Fault {
+	var lines []string
+	for _, name := range slices.Sorted(maps.Keys(t.removed)) {
+		if !t.wasRemoved(name) {
+			continue
+		}
+		before := ""
+		if t.stopped[name].After(t.inContact[name]) {
+			before = "stopped without a leave at " + at(t.stopped[name]) + " and "
+		} else if ep := t.at(name, t.removed[name]); ep != nil {
+			before = "first missed at " + at(ep.from()) + " and "
+		}
+		lines = append(lines, fmt.Sprintf("%s was %sremoved at %s, by force-leave or by Consul's autopilot.", name, before, at(t.removed[name])))
+	}
+	return faultsOf(Remark, lines...)
+}
 
 // outAtTheEnd tells of the members that were declared failed and are not known to be back, unless a known fault explains that.
 // Only a member's own log tells a crash from a cut: it ends, or it goes on.
@@ -13,7 +68,7 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 	var unseen []*episode // whose logs are missing
 	var dead, running, doubtful []Fault
 	for _, ep := range t.episodes {
-		if !ep.lasts() || told[ep.of] {
+		if !ep.lasts() || told[ep.of] || t.wasRemoved(ep.of) {
 			continue
 		}
 		told[ep.of] = true
@@ -21,8 +76,10 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 		trusted := slices.DeleteFunc(slices.Clone(accusers), func(name string) bool { return blamed[name] })
 		agreed := len(trusted) > 1 || ep.confirmed || ep.listed && len(ep.observers) > 1
 		f := Fault{Members: []string{ep.of}, Since: at(ep.from()), State: StillOut}
+		logEnds := t.hasLog(ep.of) && !t.ranAfter(ep.of, ep.from())
+		mayReturn := t.end.Sub(ep.declared) < 2*timers.patience && (blamed[ep.of] || t.flaps(ep))
 		switch {
-		case t.end.Sub(ep.declared) < 2*timers.patience && (blamed[ep.of] || t.flaps(ep)), !ep.listed && len(trusted) == 0:
+		case mayReturn && !(logEnds && t.outlastsPauses(ep)), !ep.listed && len(trusted) == 0:
 			if ep.listed && !blamed[ep.of] {
 				f.Kind, f.Members, f.Concerns = Unclear, nil, f.Members
 				f.Evidence = fmt.Sprintf("%s has been out since %s, and still is at the end, at %s. It was out before and came back, so later lines may show it back again.", ep.of, f.Since, at(t.end))
@@ -34,7 +91,7 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 			f.Kind, f.Evidence = Unreachable, fmt.Sprintf("%s has been out since %s, and still is at the end, at %s, although its own log goes on until %s. Look whether its gossip has stopped, and whether others can reach it.",
 				ep.of, f.Since, at(t.end), at(t.lastLine[ep.of]))
 			running = append(running, f)
-		case t.hasLog(ep.of) && !t.ranAfter(ep.of, ep.from()) && (agreed || len(t.members) <= fewest || ep.listed && t.end.Sub(ep.declared) > timers.together()):
+		case logEnds && (agreed || len(t.members) <= fewest || ep.listed && t.end.Sub(ep.declared) > timers.together()):
 			f.Kind, f.Evidence = Dead, fmt.Sprintf("%s is down: it has not answered since %s, its own log has no later line, and it is still out at the end, at %s. Look whether its host and its agent run.", ep.of, f.Since, at(t.end))
 			dead = append(dead, f)
 		}
@@ -42,31 +99,101 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 	return slices.Concat(Shorten(dead), Shorten(running), t.unseen(unseen, at), Shorten(doubtful))
 }
 
-// addWhoIsOut says of a fault that explains its members' absence which of them are still out.
-func (t *timeline) addWhoIsOut(f *Fault, at func(time.Time) string) {
-	if f.Since != "" || f.Kind == Remark || f.Symptom || f.Kind == Restart || f.Kind == RollingRestart {
+// outlastsPauses says whether a member had come back at most once before an episode, or each time in half as long as this one has lasted.
+func (t *timeline) outlastsPauses(ep *episode) bool {
+	pauses, longest := 0, time.Duration(0)
+	for _, before := range t.of[ep.of] {
+		if before.answered() {
+			pauses, longest = pauses+1, max(longest, before.until.Sub(before.from()))
+		}
+	}
+	return pauses <= 1 || t.end.Sub(ep.from()) > 2*longest
+}
+
+// outSince is since when a member has been out of the group, if it is at the end.
+func (t *timeline) outSince(name string) (since time.Time, out bool) {
+	if ep := t.at(name, t.end); ep != nil && ep.lasts() && ep.listed {
+		return ep.from(), true
+	}
+	since, out = t.apart[name]
+	return since, out
+}
+
+// areBack says whether each member has been in contact with another since its latest start, and is not missed at the end.
+func (t *timeline) areBack(members []string) bool {
+	return !slices.ContainsFunc(members, func(name string) bool {
+		ep := t.at(name, t.end)
+		return ep != nil && ep.end == 0 || t.inContact[name].IsZero() || t.rejoined[name].Sub(t.inContact[name]) > settling
+	})
+}
+
+// addTimes says of a fault which of its members are still out, unless another fault has told that, or else when they were out.
+func (t *timeline) addTimes(f *Fault, lives []*life, told map[string]bool, at func(time.Time) string) {
+	if f.Since+f.Until != "" || f.Kind == Remark || f.Symptom {
 		return
 	}
 	var out []string
 	since := never
 	for _, name := range slices.Concat(f.Members, f.Concerns) {
-		if ep := t.at(name, t.end); ep != nil && ep.lasts() && ep.listed {
-			if out = append(out, name); ep.from().Before(since) {
-				since = ep.from()
-			}
+		if from, is := t.outSince(name); is && !told[name] && !t.wasRemoved(name) {
+			out, since = append(out, name), slices.MinFunc([]time.Time{since, from}, time.Time.Compare)
 		}
 	}
 	switch len(out) {
 	case 0:
+		t.addPastAbsences(f, lives, at)
 		return
 	case 1:
 		f.Evidence += " " + Sentence(fmt.Sprintf("%s has been out since %s, and still is at the end, at %s.", out[0], at(since), at(t.end)))
 	default:
 		f.Evidence += " " + Sentence(fmt.Sprintf("%s have been out since %s, and still are at the end, at %s.", List(out), at(since), at(t.end)))
 	}
-	if len(out) == len(f.Members) {
+	if slices.Equal(out, f.Members) {
 		f.Since, f.State = at(since), StillOut
 	}
+}
+
+// addPastAbsences says when the members of a pause or a restart were out, and whether they are back.
+func (t *timeline) addPastAbsences(f *Fault, lives []*life, at func(time.Time) string) {
+	if !slices.Contains([]FaultKind{Slow, Flapping, CrashLoop, RollingRestart, Restart}, f.Kind) {
+		return
+	}
+	var froms, untils []time.Time
+	back := t.areBack(f.Members)
+	for _, name := range f.Members {
+		i, found := slices.BinarySearchFunc(lives, name, func(l *life, name string) int { return cmp.Compare(l.name, name) })
+		if !found {
+			continue
+		}
+		for _, o := range lives[i].downtimes {
+			from, over := o.from, !o.until.IsZero()
+			if ep := t.at(name, from); ep != nil {
+				from, over = ep.from(), over && !ep.lasts() // its own log may go on while it is out
+			}
+			if !over {
+				back = false
+			} else {
+				froms, untils = append(froms, from), append(untils, o.until)
+			}
+		}
+	}
+	if len(froms) == 0 {
+		return
+	}
+	from, until := slices.MinFunc(froms, time.Time.Compare), slices.MaxFunc(untils, time.Time.Compare)
+	f.Since, f.Until = at(from), at(until)
+	who, are, how := "It was", "is", fmt.Sprintf("for %v", until.Sub(from).Round(time.Second))
+	if len(f.Members) > 1 {
+		who, are = "They were", "are"
+	}
+	if len(froms) > 1 {
+		how = fmt.Sprintf("%d times", len(froms))
+	}
+	f.Evidence += fmt.Sprintf(" %s out %s, from %s to %s", who, how, f.Since, f.Until)
+	if back {
+		f.State, f.Evidence = Back, f.Evidence+", and "+are+" back"
+	}
+	f.Evidence += "."
 }
 
 // flaps says whether a member had been declared failed shortly before an episode, and had come back without a restart.

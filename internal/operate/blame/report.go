@@ -16,7 +16,7 @@ import (
 type Report struct {
 	// Verdict has a line for each fault, or says that there is none.
 	Verdict string `json:"verdict"`
-	// Faults are all that were found, the worst first.
+	// Faults are all that were found: those of members that are still out, then the others, each the worst first.
 	Faults []Fault `json:"faults"`
 	// Culprits are the members that explain most wrong accusations, the worst first.
 	Culprits []string `json:"culprits"`

@@ -23,6 +23,10 @@ type incident struct {
 	Cause, Program string
 	// Faults are the members that have each kind of fault. Of a cut, that is the smaller side.
 	Faults map[blame.FaultKind][]string
+	// Optional are faults that the members had, too, and that a right verdict need not name.
+	Optional map[blame.FaultKind][]string
+	// Harmless says that a right verdict has no fault.
+	Harmless bool
 	// Out are the members that others do not list at the end.
 	Out []string
 	// One is the member whose log is graded alone. It is drawn from all.
@@ -34,6 +38,7 @@ type member struct {
 	*host
 	group   *group
 	name    string
+	side    int      // at its start it joins only a member of the same side
 	running *process // the latest
 	log     strings.Builder
 }
@@ -47,6 +52,7 @@ type group struct {
 	draw      *rand.Rand
 	period    time.Duration
 	logsBegin time.Time
+	debug     bool // the logs have the lines of that level
 	faults    sync.WaitGroup
 }
 
@@ -60,10 +66,11 @@ func (g *group) periods(low, high float64) time.Duration {
 }
 
 func (g *group) have(kind blame.FaultKind, members ...*member) {
+	names := g.Faults[kind]
 	for _, m := range members {
-		g.Faults[kind] = append(g.Faults[kind], m.name)
+		names = append(names, m.name)
 	}
-	slices.Sort(g.Faults[kind])
+	g.Faults[kind] = slices.Sorted(slices.Values(names))
 }
 
 func (g *group) change(f func()) { g.members[0].net.change(f) }
@@ -133,6 +140,29 @@ func (g *group) restart(kind blame.FaultKind, graceful bool, members ...*member)
 	})
 }
 
+// allow notes a fault that is optional.
+func (g *group) allow(kind blame.FaultKind, members ...*member) {
+	g.have(kind, members...)
+	g.Optional[kind] = g.Faults[kind]
+	delete(g.Faults, kind)
+}
+
+// restartAll ends all processes at once, and starts them again within a few seconds, 3 to 100 probe intervals later.
+// The first members then join only one another.
+func (g *group) restartAll(apart int) {
+	for i, m := range g.members {
+		m.end()
+		if i < apart {
+			m.side = 1
+		}
+	}
+	time.Sleep(g.periods(3, 100))
+	for _, i := range g.draw.Perm(len(g.members)) {
+		require.NoError(g.t, g.members[i].start())
+		time.Sleep(time.Duration(g.between(200, 1800)) * time.Millisecond)
+	}
+}
+
 var causes = []struct {
 	name   string
 	fewest int // members
@@ -164,15 +194,53 @@ var causes = []struct {
 	{"packet loss everywhere", 4, func(g *group) {
 		g.change(func() { g.members[0].net.loss = float64(g.between(15, 35)) / 100 })
 	}},
+	{"all down at once", 3, func(g *group) {
+		g.have(blame.Outage, g.members...)
+		g.restartAll(0)
+	}},
+	{"all restarted as two groups", 5, func(g *group) {
+		apart := g.between(2, (len(g.members)-1)/2)
+		g.have(blame.Split, g.members[:apart]...)
+		g.allow(blame.Outage, g.members...)
+		g.restartAll(apart)
+	}},
+	{"one restarted, and joins nobody", 3, func(g *group) {
+		g.members[0].side = 1
+		g.restart(blame.Split, true, g.members[0])
+	}},
+	{"pause, then crash, at level debug", 4, func(g *group) {
+		m, pause := g.members[0], g.periods(15, 45)
+		g.allow(blame.Slow, m)
+		g.change(func() { g.debug, m.stalled, m.blocks = true, time.Now().Add(pause), true })
+		g.crash(m, pause+g.periods(30, 200))
+	}},
+	{"crash, then force-leave", 3, func(g *group) {
+		g.Harmless = true
+		g.members[0].end()
+		time.Sleep(g.periods(80, 150))
+		assert.NoError(g.t, g.members[1].current().remove(g.members[0].name))
+	}},
+	{"health check that resets", 2, func(g *group) {
+		g.have(blame.Scraper)
+		for range 20 {
+			g.members[0].checkHealth()
+			time.Sleep(g.period)
+		}
+	}},
 }
 
 // play runs the incident of a seed. Consecutive seeds go through all causes with one program, then with the next.
 func play(t *testing.T, seed int) *incident {
 	cause, program := causes[seed%len(causes)], programs[seed/len(causes)%len(programs)]
-	if cause.name == "UDP blocked" && program.config().DisableTcpPings { // Mimir uses no UDP
+	// Mimir uses no UDP, and a transport of its own accepts its connections.
+	if (cause.name == "UDP blocked" || cause.name == "health check that resets") && program.config().DisableTcpPings {
 		program = programs[0]
 	}
+	if cause.name == "crash, then force-leave" { // only Serf has that
+		program = programs[seed/len(causes)%2]
+	}
 	in := &incident{Seed: seed, Cause: cause.name, Program: program.name, Faults: map[blame.FaultKind][]string{}, Logs: map[string]string{}}
+	in.Optional = map[blame.FaultKind][]string{}
 	synctest.Test(t, func(t *testing.T) {
 		g := &group{incident: in, t: t, program: program, period: program.config().ProbeInterval, draw: rand.New(rand.NewPCG(uint64(seed), 42))}
 		g.form(g.between(cause.fewest, *most))

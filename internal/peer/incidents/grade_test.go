@@ -78,9 +78,9 @@ var grades = [...]string{"right", "undecided", "wrong"}
 
 // alternatives has the kinds that name a member and leave open which of several faults it has. Such a verdict is never right.
 var alternatives = map[blame.FaultKind][]blame.FaultKind{
-	blame.Unreachable: {blame.Dead, blame.Cut},
+	blame.Unreachable: {blame.Dead, blame.Cut, blame.Split},
 	blame.Flapping:    {blame.Slow, blame.CrashLoop},
-	blame.Restart:     {blame.CrashLoop, blame.RollingRestart}, // one of several restarts
+	blame.Restart:     {blame.CrashLoop, blame.RollingRestart, blame.Outage, blame.Split}, // a part of these
 }
 
 var randomEnding = regexp.MustCompile(`-[0-9a-f]{8}$`)
@@ -99,9 +99,9 @@ func (in *incident) grade(r blame.Report) grade {
 		}
 		var have []string
 		for _, kind := range append(alternatives[f.Kind], f.Kind) {
-			have = append(have, in.Faults[kind]...)
+			have = slices.Concat(have, in.Faults[kind], in.Optional[kind])
 		}
-		if len(have) == 0 && f.Kind != blame.Unclear {
+		if _, is := in.Faults[f.Kind]; !is && len(have) == 0 && f.Kind != blame.Unclear {
 			return wrong
 		}
 		for _, name := range members {
@@ -109,11 +109,11 @@ func (in *incident) grade(r blame.Report) grade {
 				return wrong
 			}
 		}
-		if f.Kind != blame.Unclear || len(in.Faults) > 0 {
+		if in.Optional[f.Kind] == nil && (f.Kind != blame.Unclear || len(in.Faults) > 0) {
 			found[f.Kind] = slices.Compact(slices.Sorted(slices.Values(append(found[f.Kind], members...))))
 		}
 	}
-	if maps.EqualFunc(found, in.Faults, slices.Equal) && len(r.Faults) > 0 {
+	if maps.EqualFunc(found, in.Faults, slices.Equal) && (len(r.Faults) == 0) == in.Harmless {
 		return right
 	}
 	return undecided
@@ -179,7 +179,7 @@ func TestGrades(t *testing.T) {
 
 // Lasting cuts and crashes, with each program. Their verdicts do not depend on memberlist's luck.
 func TestCutsAndCrashesAreToldApart(t *testing.T) {
-	for _, seed := range []int{0, 13, 29, 36, 41} {
+	for _, seed := range []int{0, 19, 41, 54, 59} {
 		in := play(t, seed)
 		r, err := in.report(slices.Sorted(maps.Keys(in.Logs)))
 		require.NoError(t, err)

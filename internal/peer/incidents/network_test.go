@@ -185,3 +185,15 @@ func (s *stream) RemoteAddr() net.Addr               { return s.there.address() 
 func (s *stream) SetDeadline(t time.Time) error      { s.deadline = t; return nil }
 func (s *stream) SetReadDeadline(t time.Time) error  { return s.SetDeadline(t) }
 func (s *stream) SetWriteDeadline(t time.Time) error { return s.SetDeadline(t) }
+
+// checkHealth connects to a host from an address that no member has, and resets the connection.
+func (h *host) checkHealth() {
+	to, checker := h.state(), &socket{host: &host{net: h.net, ip: net.IPv4(10, 9, 0, 1)}}
+	deliver[net.Conn](to, time.Now(), to.process.streams, resetStream{&stream{here: to.process, there: checker}})
+}
+
+type resetStream struct{ *stream }
+
+func (s resetStream) Read([]byte) (int, error) {
+	return 0, &net.OpError{Op: "read", Net: "tcp", Source: s.LocalAddr(), Addr: s.RemoteAddr(), Err: os.NewSyscallError("read", syscall.ECONNRESET)}
+}

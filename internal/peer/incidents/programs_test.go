@@ -50,16 +50,17 @@ type process struct {
 	socket      *socket
 	list        *memberlist.Memberlist
 	leave, stop func() error
+	remove      func(name string) error // Serf's force-leave
 	join        func(addresses []string) (int, error)
 }
 
 // say logs a line. A tab precedes its structured fields.
 func (p *process) say(level, text string) {
-	if level == "DEBUG" || p.socket.isClosed() { // timers outlive a process
+	if p.socket.isClosed() { // timers outlive a process
 		return
 	}
 	p.net.change(func() {
-		if now := time.Now(); !now.Before(p.group.logsBegin) {
+		if now := time.Now(); !now.Before(p.group.logsBegin) && (level != "DEBUG" || p.group.debug) {
 			p.log.WriteString(p.group.program.line(now.AddDate(26, 2, 9).Add(9*time.Hour).UTC(), level, text) + "\n")
 		}
 	})
@@ -82,7 +83,7 @@ func (m *member) start() error {
 	}
 	m.net.change(func() { m.running = p })
 	for _, other := range m.group.members {
-		if other != m && other.state().process != nil {
+		if other != m && other.side == m.side && other.state().process != nil {
 			_, err := p.join([]string{other.address().String()})
 			return err
 		}
@@ -98,7 +99,7 @@ func startSerf(p *process, list *memberlist.Config) error {
 	if err != nil {
 		return err
 	}
-	p.list, p.leave, p.stop = s.Memberlist(), s.Leave, s.Shutdown
+	p.list, p.leave, p.stop, p.remove = s.Memberlist(), s.Leave, s.Shutdown, s.RemoveFailedNode
 	p.join = func(addresses []string) (int, error) { return s.Join(addresses, true) }
 	return nil
 }

@@ -134,7 +134,11 @@ func (r *Reader) open(rec Record, fields []field) {
 		case f.meaning == labelsKey:
 			rec.addWriters(r.labelsOf(f.value))
 		case f.meaning != writerKey && f.meaning != messageKey && others.Len()+len(f.key)+len(f.value) < longestFields:
-			for _, part := range [...]string{" ", f.key, "=", f.value} {
+			quote := ""
+			if strings.Contains(f.value, " ") && !strings.HasPrefix(f.key, "err") { // an error is read to the end of its line
+				quote = `"`
+			}
+			for _, part := range [...]string{" ", f.key, "=", quote, f.value, quote} {
 				others.WriteString(part)
 			}
 		}

@@ -43,6 +43,14 @@ const (
 	longestQuote    = 160
 )
 
+// quote leaves out the middle of a long line, since an error has its cause at the end.
+func quote(text string) string {
+	if runes := []rune(text); len(runes) > longestQuote {
+		text = string(runes[:longestQuote*2/5]) + "…" + string(runes[len(runes)-longestQuote*3/5:])
+	}
+	return `"` + clean(text) + `"`
+}
+
 func (c *coverage) noteDamage(file string, line int) {
 	if len(c.damage) < mostErrorsShown {
 		c.damage = append(c.damage, fmt.Sprintf("The JSON of %s breaks off at line %d.", shown(file), line))
@@ -57,7 +65,7 @@ func (c *coverage) noteUnknown(rec *envelope.Record, text string) {
 		c.noteError(rec, gossip)
 	case library:
 		if c.foreign++; c.example == "" {
-			c.example = fmt.Sprintf("%.*q", longestQuote, rec.Message)
+			c.example = quote(rec.Message)
 		}
 	case rec.Known == envelope.Untimed:
 		c.formless++
@@ -72,6 +80,7 @@ func (c *coverage) noteError(rec *envelope.Record, gossip bool) {
 		}
 	}
 	text = strings.TrimSpace(cmp.Or(text, rec.Fields))
+	whole := text
 	text = text[:min(len(text), 2*longestQuote)]
 	var words strings.Builder
 	for word := range strings.FieldsSeq(text[:min(len(text), longestQuote)]) {
@@ -88,7 +97,7 @@ func (c *coverage) noteError(rec *envelope.Record, gossip bool) {
 		if len(c.errors) >= mostErrorGroups && (!gossip || len(c.errors) >= 2*mostErrorGroups) {
 			return
 		}
-		group = &unknownError{example: fmt.Sprintf("%.*q", longestQuote, text), gossip: gossip, first: strings.Clone(text)}
+		group = &unknownError{example: quote(whole), gossip: gossip, first: strings.Clone(text)}
 		c.errors[words.String()] = group
 	}
 	group.times, group.varies = group.times+1, group.varies || text != group.first

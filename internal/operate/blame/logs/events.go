@@ -30,7 +30,7 @@ func (e entry) same(other entry) bool {
 // causalOrder is the order of entries with the same time, whichever order the file has.
 var causalOrder = []blame.Kind{
 	starts, selfNamed, claimed, keyedPing, blame.OnlyStreams, blame.Accused, overheard, blame.Failed, blame.Left, blame.Retried,
-	blame.Refuted, blame.RefutedDeath, blame.Cleared, blame.Returned, joins,
+	blame.Removed, blame.Refuted, blame.RefutedDeath, blame.Cleared, blame.Returned, joins,
 }
 
 func (e *entry) rank() int {
@@ -121,13 +121,15 @@ type narrator struct {
 	former    map[view]bool
 	// otherKeys are pairs of a writer and a member that answered with another key.
 	otherKeys map[[2]string]bool
+	// awaited has the errors that are over when an agent lists a member. A member without a name stands for any.
+	awaited map[view][]*tally
 }
 
 // narrate returns what the writers tell, in the order of time and each line once.
 func narrate(writers []*writer, names *roster) *narrator {
 	n := &narrator{
 		names: names, zone: time.UTC, listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
-		lives: map[string]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{},
+		lives: map[string]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{}, firstListed: map[string]int64{}, firstMissed: map[string]int64{}, overheard: map[view]bool{},
 		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
 	}
@@ -168,7 +170,7 @@ func narrate(writers []*writer, names *roster) *narrator {
 	}
 	n.events = make([]blame.Event, 0, len(all))
 	for _, e := range all {
-		if e.by.last == nil || !e.same(*e.by.last) {
+		if e.by.last == nil || !e.same(*e.by.last) || e.tally != e.by.last.tally {
 			n.take(e.by, e.entry)
 		}
 		e.by.last = e.entry
@@ -202,7 +204,8 @@ func (n *narrator) take(a *agent, in *entry) {
 		if in.kind != blame.Known || !n.names.members[subject] {
 			subject = a.name
 		}
-		n.add(e, blame.Known, subject, "")
+		n.add(e, cmp.Or(in.line.counted, blame.Known), subject, in.tally.reason)
+		n.awaitListing(a, in)
 	case in.kind == starts, in.kind == blame.Returned && subject == a.name && !in.line.again: // an agent lists itself when it starts
 		since := in.at - a.started
 		if a.started == 0 || !(a.starting && since <= 2*second || in.kind != starts && (a.starting && since <= minute || since <= 2*second || e.Pool == wan && since <= startup)) {
@@ -212,6 +215,9 @@ func (n *narrator) take(a *agent, in *entry) {
 				words, n.ranBefore[a.name] = "was started again", false
 			}
 			n.add(e, blame.Started, a.name, words)
+		}
+		if in.kind != starts || in.from.self != "" { // swim/live logs each join, and not its own
+			n.add(e, blame.SelfListed, a.name, "")
 		}
 		if a.starting = in.kind == starts; in.address != "" && !isRandom(in.name) {
 			n.listed[v] = in.address
@@ -240,6 +246,8 @@ func (n *narrator) take(a *agent, in *entry) {
 		first := n.firstMissed
 		if in.kind == blame.Returned {
 			first = n.firstListed
+			n.endErrors(view{a, member{in.pool(), subject}})
+			n.endErrors(view{a, member{pool: in.pool()}})
 		}
 		if _, is := first[subject]; !is && (listing || in.kind == blame.Accused) {
 			first[subject] = in.at
@@ -257,6 +265,29 @@ func (n *narrator) take(a *agent, in *entry) {
 		e.Reconnects = in.line.reconnects
 		n.events = append(n.events, e)
 	}
+}
+
+// awaitListing notes a failed attempt to join. It is over when its writer lists the member at that address. If no member has
+// the address and the log has the writer's start, any member will do.
+func (n *narrator) awaitListing(a *agent, in *entry) {
+	if in.line.counted != blame.JoinFailed {
+		return
+	}
+	v := view{a, member{in.pool(), in.tally.member(n.names)}}
+	if !n.names.members[v.member.name] && a.started != 0 {
+		v.member.name = ""
+	}
+	in.tally.over = false
+	if v.member.name != "" || a.started != 0 {
+		n.awaited[v] = append(n.awaited[v], in.tally)
+	}
+}
+
+func (n *narrator) endErrors(v view) {
+	for _, t := range n.awaited[v] {
+		t.over = true
+	}
+	delete(n.awaited, v)
 }
 
 // isLife says whether a name is a member's with a random ending, which is new at each start.

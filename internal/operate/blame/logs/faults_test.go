@@ -74,7 +74,7 @@ func TestAllFaultsAreListedTheWorstFirst(t *testing.T) {
 	files["dora.log"] = log(t, "12:00:00 join emil")
 	files["ada.log"] += "2026/12/18 12:06:01 [ERR] memberlist: Received invalid msgType (71) from=192.0.2.9:40000\n"
 	r := read(t, files, "")
-	assert.Equal(t, []string{"slow cleo", "dead dora", "scraper"}, kinds(r))
+	assert.Equal(t, []string{"dead dora", "slow cleo", "scraper"}, kinds(r))
 	for i, line := range strings.Split(r.Verdict, "\n") {
 		assert.Equal(t, r.Faults[i].Evidence, line)
 	}

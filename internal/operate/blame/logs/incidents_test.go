@@ -24,7 +24,7 @@ var recorded = map[string][]string{
 	"healed-one":        {"cut web-2"},
 	"healed-several":    {"cut web-2 web-3"},
 	"slow":              {"slow web-2"},
-	"crash-beside-slow": {"slow web-9", "dead web-5"},
+	"crash-beside-slow": {"dead web-5", "slow web-9"},
 	"crash-loop":        {"crash_loop web-5"},
 	"rolling-restart":   {"rolling_restart web-1 web-3 web-4"},
 }

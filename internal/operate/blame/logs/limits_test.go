@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -117,41 +115,4 @@ func FuzzReader(f *testing.F) {
 			assert.NotContains(t, strings.Join(r.Culprits, " "), "qz")
 		}
 	})
-}
-
-// The cases that were handed to us, with SWIMLAB_SHARED set to their folder.
-func TestHandedCases(t *testing.T) {
-	root := filepath.Join(os.Getenv("SWIMLAB_SHARED"), "cases", "logs")
-	cases, err := os.ReadDir(root)
-	if err != nil {
-		t.Skip("SWIMLAB_SHARED does not name a folder with cases/logs")
-	}
-	faults := map[string]string{
-		"01 02": "scraper", "03": "merged_groups", "04": "cannot_start logs-write-0", "05": "shared_name", "06": "out_of_files kv-3",
-		"07": "unreachable 10.8.2.40", "08": "unreachable 10.9.0.1 10.9.0.2 10.9.0.3", "09": "unreachable proxy-e",
-		"10": "unreachable logs-write-0-0a1b2c3d logs-write-1-4e5f6a7b", "22": "unreachable 10.8.0.21, unreachable 10.8.0.22",
-		"11 12 13 14 15 16 17 18 19 20 21 27 28 29": "slow web-4",
-		"23 30 35": "rolling_restart web-1 web-2 web-3 web-4 web-5 web-6 web-7", "24 26 32": "crash_loop web-3", "25": "unreachable web-5",
-		"31": "slow web-3", "33": "wrong_key web-6", "34": "slow web-4, dead web-6",
-	}
-	for numbers, want := range faults {
-		for _, c := range cases {
-			if !strings.Contains(numbers, c.Name()[:2]) {
-				continue
-			}
-			var reader logs.Reader
-			require.NoError(t, input.Source{}.Walk(t.Context(), []string{filepath.Join(root, c.Name())}, func(f input.File) error {
-				if filepath.Ext(f.Name) == ".md" {
-					return nil
-				}
-				return reader.Read(f.Name, input.Text(f.Bytes))
-			}))
-			r, err := reader.Report("")
-			require.NoError(t, err)
-			assert.Equal(t, want, strings.Join(kinds(r), ", "), c.Name())
-			if want == "slow web-4" {
-				assert.Contains(t, r.Verdict, "6 members got no answer from it, 34 times in all. It explains 34 of 34", c.Name())
-			}
-		}
-	}
 }

@@ -13,6 +13,8 @@ type Line struct {
 	Means, Do string
 
 	kind       blame.Kind // the event that it is, if any
+	counted    blame.Kind // the event that the first and the last of such lines are, if they are only counted
+	opening    bool       // it tells of the first read from a connection
 	own        bool       // the agent found it out itself
 	again      bool       // Serf has said it, unless its lines are left out
 	cause      bool       // it stands within other lines, and says more than they do
@@ -62,9 +64,7 @@ var Lines = []Section{
 			Means: "NAME did not answer within the probe timeout. Helpers are asked next.",
 			Do:    "Nothing, unless `Suspect NAME has failed` follows."},
 		{Forms: []string{"Failed fallback TCP ping: ERROR", "Failed fallback ping: ERROR", "Failed TCP fallback ping: ERROR"},
-			sign: &sign{fault: blame.Unreachable, of: everybody, names: true, secondary: true, least: 3,
-				says:  "Direct pings of WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON), though nobody is accused yet. Look at the firewall for both.",
-				aside: "Direct pings of WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON)."},
+			sign:  fallbackFailed,
 			Means: "A ping over UDP timed out, and the attempt over TCP failed, too.",
 			Do:    "Once: nothing. Often: look at the firewall for UDP and TCP, even if helpers still reach the member."},
 		{Forms: []string{"sendto: ERROR", "sendmsg: ERROR", "wsasendto: ERROR"}, cause: true, loose: true,
@@ -110,15 +110,20 @@ var Lines = []Section{
 		{Forms: []string{"Updating address for left or failed node NAME from ADDRESS to ADDRESS"}, kind: claimed,
 			Means: "NAME is back at another address, and this agent has taken that in.",
 			Do:    "Nothing."},
-		{Forms: []string{"Failed to join ADDRESS: ERROR connection refused"}, loose: true,
+		{Forms: []string{"Failed to join ADDRESS: ERROR connection refused"}, loose: true, counted: blame.JoinFailed,
 			sign:  &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, says: "SUBJECTS refused #connection: no agent listens there, or a firewall rejects it."},
 			Means: "The host at ADDRESS runs, and no agent listens there, or a firewall rejects it.",
 			Do:    "Start the agent there, or correct the address and port."},
 		{Forms: []string{"Failed to join ADDRESS: ERROR i/o timeout", "Failed to join ADDRESS: ERROR no route to host"}, loose: true,
-			sign:  &sign{fault: blame.Unreachable, of: subjects, names: true, says: "SUBJECTS did not answer #connection: it is behind a firewall or gone, or its agent advertises an address that others cannot reach."},
-			Means: "Nothing answers at ADDRESS.",
-			Do:    "Look for a firewall, for a host that is gone, and for an address that members advertise and nobody else can reach."},
-		{Forms: []string{"Failed to resolve ADDRESS: ERROR"}, loose: true,
+			counted: blame.JoinFailed,
+			sign:    &sign{fault: blame.Unreachable, of: subjects, names: true, says: "SUBJECTS did not answer #connection: it is behind a firewall or gone, or its agent advertises an address that others cannot reach."},
+			Means:   "Nothing answers at ADDRESS.",
+			Do:      "Look for a firewall, for a host that is gone, and for an address that members advertise and nobody else can reach."},
+		{Forms: []string{"Failed to resolve ADDRESS: lookup : ERROR"}, loose: true, counted: blame.JoinFailed,
+			sign:  &sign{fault: blame.Unreachable, of: writers, says: "An address that WRITERS is to join is empty: correct the list."},
+			Means: "One of the addresses to join is empty, as after a comma too many or a variable that is not set.",
+			Do:    "Correct the list."},
+		{Forms: []string{"Failed to resolve ADDRESS: ERROR"}, loose: true, counted: blame.JoinFailed,
 			sign:  &sign{fault: blame.Unreachable, of: subjects, says: "The name service did not know SUBJECTS, TIMES. In Kubernetes that is normal while pods start. If it goes on, correct the name, or set publishNotReadyAddresses in the headless service."},
 			Means: "The name service knows no such host, so this agent cannot join it.",
 			Do:    "In Kubernetes, this is normal while pods start. If it goes on, correct the name, or set `publishNotReadyAddresses` in the headless service."},
@@ -135,7 +140,7 @@ var Lines = []Section{
 		{Forms: []string{"discarding stream with unacceptable label", "discarding packet with unacceptable label", "unexpected double stream label header", "unexpected double packet label header"}, sign: otherLabel,
 			Means: "The sender has another label: it belongs to another group, or is configured wrongly.",
 			Do:    "Compare the labels of both. Another group may still list an address that this agent has now."},
-		{Forms: []string{"Failed to join ADDRESS: ERROR"}, loose: true,
+		{Forms: []string{"Failed to join ADDRESS: ERROR"}, loose: true, counted: blame.JoinFailed,
 			sign:  notJoined,
 			Means: "This agent could not exchange its list of members with ADDRESS.",
 			Do:    "Go by the error behind it."},
@@ -172,7 +177,12 @@ var Lines = []Section{
 		{Forms: []string{"failed to receive: EOF", "Failed to receive remote state: EOF", "failed to receive and remove the stream label header: EOF"}, loose: true, sign: hangsUp,
 			Means: "Somebody opened a connection to the gossip port and closed it: mostly a health check or a port scan.",
 			Do:    "Have health checks ask another port."},
-		{Forms: []string{"failed to receive: ERROR", "Failed to receive remote state: ERROR", "Failed to read remote state: ERROR", "Failed to push local state: ERROR", "Failed to send error: ERROR", "failed to receive and remove the stream label header: ERROR"}, loose: true,
+		{Forms: []string{
+			"failed to receive: ERROR", "failed to receive and remove the stream label header: ERROR",
+		}, loose: true, opening: true, sign: brokenOff,
+			Means: "A connection to the gossip port broke off before its first message. If no member has reset it, that was a health check.",
+			Do:    "Go by the error behind it."},
+		{Forms: []string{"Failed to receive remote state: ERROR", "Failed to read remote state: ERROR", "Failed to push local state: ERROR", "Failed to send error: ERROR"}, loose: true,
 			sign:  brokenOff,
 			Means: "A connection to the gossip port broke off.",
 			Do:    "Go by the error behind it."},
@@ -192,7 +202,8 @@ var Lines = []Section{
 			Means: "NAME is new, or back.",
 			Do:    "Seconds after `EventMemberFailed`: NAME had been running all the time."},
 		{Forms: []string{"EventMemberLeave: NAME ADDRESS"}, kind: blame.Left, Means: "NAME left of its own will.", Do: "Nothing."},
-		{Forms: []string{"EventMemberLeave (forced): NAME ADDRESS"}, Means: "An operator removed a failed member.", Do: "Nothing."},
+		{Forms: []string{"EventMemberLeave (forced): NAME ADDRESS"}, kind: blame.Removed,
+			Means: "An operator or Consul's autopilot removed a failed member.", Do: "Nothing."},
 		{Forms: []string{"EventMemberReap: NAME"}, Means: "NAME has been gone for a day or more and is forgotten.", Do: "Nothing."},
 		{Forms: []string{"EventMemberUpdate: NAME"}, kind: blame.Known, Means: "NAME has new tags.", Do: "Nothing."},
 		{Forms: []string{"attempting reconnect to NAME ADDRESS"}, kind: blame.Retried,
@@ -216,12 +227,22 @@ var Lines = []Section{
 			sign:  &sign{fault: blame.Overloaded, of: writers, blames: true, secondary: true, least: 3, says: "WRITERS has a long queue of messages to spread, and logged so TIMES: look for many events, or for members that flap."},
 			Means: "Messages wait to be spread: many events, or a group in turmoil.",
 			Do:    "Look for members that flap."},
+		{Forms: []string{"queue depth (COUNT) exceeds limit"}, loose: true,
+			sign: &sign{fault: blame.Overloaded, of: writers, blames: true, says: "WRITERS dropped messages from a full queue, TIMES. " +
+				"Intents are joins and leaves, so for that queue look for churn. For the Event or Query queue, look for who sends so many."},
+			Means: "More messages wait to be spread than the queue holds, so the oldest are dropped. Intents are joins and leaves.",
+			Do:    "Look for churn, or for who sends so many events or queries."},
+		{Forms: []string{"Failed to update snapshot: ERROR", "failed to flush snapshot: ERROR", "failed to sync snapshot: ERROR"}, loose: true,
+			sign: &sign{fault: blame.NoSnapshot, of: writers, blames: true, says: "WRITERS could not write its snapshot, TIMES (REASON). " +
+				"After a restart it may not find the group, and may run old events again."},
+			Means: "This agent cannot save the members and events that it knows. After a restart it may not find the group.",
+			Do:    "Look for a full disk, missing rights, or a program that holds the file open."},
 		{Forms: []string{"messageJoinType: NAME"}, kind: joins, Means: "The agent passes on that NAME joins, as it does after each start.", Do: "Nothing."},
 		{Forms: []string{"messageLeaveType: NAME"}, Means: "The agent passes on that NAME leaves.", Do: "Nothing."},
-		{Forms: []string{"Shutdown without a Leave"},
+		{Forms: []string{"Shutdown without a Leave"}, counted: blame.Stopped,
 			Means: "This agent stopped and told nobody. The group will declare it failed.",
 			Do:    "Stop agents by `serf leave` or `consul leave`, if they are not to come back at once."},
-		{Forms: []string{"Failed to re-join any previously known node"},
+		{Forms: []string{"Failed to re-join any previously known node"}, counted: blame.JoinFailed,
 			sign:  &sign{fault: blame.Unreachable, of: writers, secondary: true, says: "WRITERS reached none of the members that it knew before its start, TIMES. Unless it has joined since, join it to a running member."},
 			Means: "After its start this agent reached nobody that it knew.",
 			Do:    "Join it to a running member."},
@@ -264,6 +285,8 @@ var Lines = []Section{
 			Do:    "It is harmless. Have the metrics scraper ask another port."},
 		{Forms: []string{"unknown message type"}, loose: true, sign: speaksOtherwise, Means: "Something speaks another protocol to the gossip port.", Do: "Find it by the address behind `remote`."},
 		{Forms: []string{"failed to read message type err=EOF"}, sign: hangsUp, Means: "Somebody opened a connection to the gossip port and closed it.", Do: "Have health checks ask another port."},
+		{Forms: []string{"failed to read message type"}, loose: true, opening: true, sign: brokenOff,
+			Means: "A connection to the gossip port broke off before its first message.", Do: "Go by `err`."},
 		{Forms: []string{"failed to parse remote state: unknown codec for key", "failed to decode received value, unknown codec"},
 			sign:  &sign{fault: blame.MergedGroups, of: everybody, says: "Two groups have merged: WRITERS got another program's data, TIMES. Give each group its own cluster_label."},
 			Means: "This process gets another program's data. Two groups have merged, as when a pod gets an address that the other group still lists.",
@@ -277,6 +300,11 @@ var Lines = []Section{
 		{Forms: []string{"NotifyJoin node=NAME addr=ADDRESS"}, kind: blame.Returned,
 			Means: "NAME is new, or back.",
 			Do:    "Seconds after `NotifyLeave`: NAME had been running all the time."},
+		{Forms: []string{"dropping messages because too many are queued"},
+			sign: &sign{fault: blame.Overloaded, of: writers, blames: true, says: "WRITERS dropped messages from a full queue, TIMES. " +
+				"Without peers that is harmless: turn clustering off with an empty --cluster.listen-address. With peers, look whether it reaches them."},
+			Means: "More silences and notifications wait to be spread than the queue holds. Without peers, nothing empties it.",
+			Do:    "Without peers: turn clustering off. With peers: look whether it reaches them."},
 		{Forms: []string{"reconnect result=failure"}, Means: "It tried a failed member again, as it does every 10 s.", Do: "Nothing, if the member is gone."},
 	}},
 	{"Docker Swarm", []*Line{
@@ -316,7 +344,14 @@ var (
 	pushPull    = &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, least: 3,
 		says:  "TCP to SUBJECTS is broken: WRITERS failed TIMES to exchange lists with it (REASON). Open TCP on its gossip port, and look at proxies on the way.",
 		aside: "WRITERS logged a failed push/pull, TIMES (REASON)."}
-	brokenOff = &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, least: 3,
+	fallbackFailed = &sign{fault: blame.Unreachable, of: everybody, names: true, secondary: true, least: 3,
+		says:  "Direct pings of WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON), though nobody is accused yet. Look at the firewall for both.",
+		aside: "Direct pings of WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON)."}
+	fallbackFailedWithoutUDP = &sign{fault: blame.Unreachable, of: everybody, names: true, secondary: true, least: 3,
+		says:  "Direct pings of WRITERS to SUBJECTS failed TIMES (REASON), though nobody is accused yet. Look at the firewall for TCP.",
+		aside: "Direct pings of WRITERS to SUBJECTS failed TIMES (REASON)."}
+	joinedLater = &sign{fault: blame.Remark, of: everybody, says: "WRITERS could not join SUBJECTS, TIMES (REASON), and joined later."}
+	brokenOff   = &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, least: 3,
 		says:  "Connections from SUBJECTS to WRITERS broke off, TIMES (REASON). Look at proxies and the MTU on the way, and for a lack of CPU at either end.",
 		aside: "Connections from SUBJECTS to WRITERS broke off, TIMES (REASON)."}
 	notJoined       = &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, says: "WRITERS could not join SUBJECTS, TIMES (REASON)."}

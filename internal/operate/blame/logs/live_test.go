@@ -61,7 +61,7 @@ func TestTheLogsOfLiveMembersShowTheirFaults(t *testing.T) {
 				m.SetFaults(live.Faults{})
 			}
 		}},
-		{"a slow member", "slow db-3", "", func(g *liveGroup) {
+		{"a slow member", "slow db-3", blame.Back, func(g *liveGroup) {
 			for range 8 {
 				g.members[3].Block()
 				time.Sleep(10 * time.Second)

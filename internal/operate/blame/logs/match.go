@@ -2,6 +2,7 @@ package logs
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 )
@@ -202,7 +203,7 @@ func wordEnd(text string, at int) int {
 	return at
 }
 
-// valueOf finds the first word of the value of " key=".
+// valueOf finds the value of " key=": what stands in quotes, or else its first word.
 func valueOf(low, key string) (from, to int) {
 	for {
 		at := strings.Index(low[from:], key)
@@ -211,6 +212,9 @@ func valueOf(low, key string) (from, to int) {
 		}
 		at += from
 		if from = at + len(key); at > 0 && (low[at-1] == ' ' || low[at-1] == '.' && strings.Contains(low, "swim: ")) { // slog puts a group's name before its keys
+			if quoted, err := strconv.QuotedPrefix(low[from:min(len(low), from+longestName)]); err == nil && quoted[0] == '"' {
+				return from + 1, from + len(quoted) - 1
+			}
 			if strings.HasPrefix(low[from:], `"`) {
 				from++
 			}

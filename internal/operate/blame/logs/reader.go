@@ -288,6 +288,7 @@ func marksOf(line *Line, text string) (m marks) {
 		mark(unconfirmed, strings.Contains(text, "(0 peer confirmation"))
 		mark(confirmed, m&unconfirmed == 0 && strings.Contains(text, " peer confirmation"))
 	case line.kind == claimed:
+		mark(conflicts, strings.Contains(text, "name conflicts with"))
 		mark(conflicts, strings.Contains(text, "swim: ") || strings.Contains(text, "Conflicting") && !strings.Contains(text, "Old state: 2") && !strings.Contains(text, "Old state: 3"))
 	}
 	return m

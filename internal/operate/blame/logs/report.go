@@ -24,10 +24,12 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	if about = names.member(clean(about)); about != "" && !slices.ContainsFunc(n.events, func(e blame.Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {
 		return blame.Report{}, r.errorf("no line is about or by a member %q", about)
 	}
-	seen := trouble{map[string]bool{}, map[string]bool{}}
+	seen := trouble{map[string]bool{}, map[string]bool{}, map[string]bool{}}
 	for _, e := range n.events {
 		if e.Kind == blame.Accused || e.Kind == blame.Failed {
 			seen.accused[e.Subject], seen.accusers[e.Source] = true, true
+		} else if e.Kind == blame.Retried {
+			seen.retried[e.Subject] = true
 		}
 	}
 	known := slices.Concat(r.coverage.faults(n.events), keyFaults(r.all, n), r.tallies.faults(names, seen), n.addressFaults(seen.accused, r.misdirected(names)))

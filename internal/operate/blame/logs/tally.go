@@ -57,6 +57,7 @@ type tally struct {
 	first, last entry
 	quote       string
 	writer      *writer
+	over        bool // it counts failed attempts to join, and a later one has succeeded
 }
 
 // tallies count the lines that are no events.
@@ -99,6 +100,9 @@ func (r *Reader) count(e entry, m Match, text string) {
 	if e.line.sign != nil {
 		low := lower(text)
 		address, reason := m.Address, m.Error
+		if strings.HasSuffix(reason, ":") { // the line's form has the innermost part
+			reason = text[m.At:]
+		}
 		for _, sender := range [...]string{"from=", "remote="} {
 			if from, to := valueOf(low, sender); address == "" {
 				address = hostOf(text[from:to]) // its port is a new one each time
@@ -146,7 +150,7 @@ func reasonIn(text string) string {
 	if at := strings.LastIndex(text, ": "); at >= 0 {
 		text = text[at+2:]
 	}
-	return strings.Trim(text[:min(len(text), 80)], ` ".`)
+	return strings.Trim(text[:min(len(text), longestQuote)], ` ".`)
 }
 
 // entries are the first and last line of each tally, which show when its writer ran.
@@ -227,14 +231,29 @@ func (s *sum) sentence(says string) string {
 	return blame.Sentence(strings.NewReplacer(parts...).Replace(says))
 }
 
-// trouble is the members that somebody missed, and those that missed somebody.
-type trouble struct{ accused, accusers map[string]bool }
+// trouble is the members that somebody missed, those that missed somebody, and the failed ones that somebody tried again.
+type trouble struct{ accused, accusers, retried map[string]bool }
+
+// sign is that of a tally's line, unless its writer or its peer gives it another meaning.
+func (t *tally) sign(names *roster) *sign {
+	reset := strings.Contains(t.reason, "connection reset") || strings.Contains(t.reason, "forcibly closed") // the latter on Windows
+	switch {
+	case t.over:
+		return joinedLater
+	case t.line.opening && reset && !names.members[t.member(names)]:
+		return hangsUp
+	case t.line.sign == fallbackFailed && t.from.transport == overTCP:
+		return fallbackFailedWithoutUDP
+	}
+	return t.line.sign
+}
 
 // faults are what the tallies show.
 func (t *tallies) faults(names *roster, seen trouble) (faults []blame.Fault) {
 	bySign, byLine := map[*sign][]*tally{}, map[*Line][]*tally{}
 	for _, one := range t.all {
-		bySign[one.line.sign], byLine[one.line] = append(bySign[one.line.sign], one), append(byLine[one.line], one)
+		g := one.sign(names)
+		bySign[g], byLine[one.line] = append(bySign[g], one), append(byLine[one.line], one)
 	}
 	var warnings []*tally
 	for _, section := range Lines {
@@ -247,7 +266,7 @@ func (t *tallies) faults(names *roster, seen trouble) (faults []blame.Fault) {
 			}
 		}
 	}
-	for _, g := range []*sign{withoutUDP[overTCP], withoutUDP[unknownTransport]} {
+	for _, g := range []*sign{joinedLater, fallbackFailedWithoutUDP, withoutUDP[overTCP], withoutUDP[unknownTransport]} {
 		faults = append(faults, g.faults(bySign[g], names, seen)...)
 	}
 	named := strings.NewReplacer("NAME ", "That member ", " NAME", " that member", "ADDRESS", "that address")
@@ -273,7 +292,8 @@ func (g *sign) faults(all []*tally, names *roster, seen trouble) []blame.Fault {
 		f := blame.Fault{Kind: g.fault, Evidence: s.sentence(g.says), Symptom: g.fault == blame.Unreachable}
 		members, unexplained := map[string]bool{}, 0
 		for _, t := range s.all {
-			if !g.secondary || !seen.explains(t, names) {
+			reconnect := t.line.counted == blame.JoinFailed && seen.retried[t.member(names)]
+			if !reconnect && (!g.secondary || !seen.explains(t, names)) {
 				unexplained += t.times
 			}
 			if g.blames {

@@ -1,0 +1,84 @@
+package blame
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/text/number"
+)
+
+// skew is how much earlier than a member's own start others may log that they list it.
+const skew = 2 * time.Second
+
+// findOutages tells of the times at which all members that have a log were down at once: they started in a row, and no process
+// from before was listed or spoke of others meanwhile. Members that are gone for good need not have started.
+// It also returns the members whose latest start ended an outage.
+func (t *timeline) findOutages(events []Event, gone map[string]bool, at func(time.Time) string) (faults []Fault, told map[string]bool) {
+	starts := slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return !e.isOwnStart() })
+	firstLine, firstStart := map[string]time.Time{}, map[string]time.Time{}
+	for _, e := range slices.Backward(events) {
+		firstLine[e.Observer] = e.At
+		if e.isOwnStart() {
+			firstStart[e.Observer] = e.At
+		}
+	}
+	arrivals := slices.SortedFunc(maps.Values(firstLine), time.Time.Compare)
+	var departures []time.Time
+	for name := range gone {
+		if t.hasLog(name) {
+			departures = append(departures, t.lastLine[name])
+		}
+	}
+	slices.SortFunc(departures, time.Time.Compare)
+	// Without all logs and their joins, only haste tells an outage from a rolling restart.
+	gap := 2 * settling
+	if len(t.lastLine) == len(t.members) && slices.ContainsFunc(events, func(e Event) bool { return e.Kind == SelfListed }) {
+		gap = rolloutGap
+	}
+	var row []Event
+	inRow, told := map[string]bool{}, map[string]bool{}
+	ranBefore := func(e Event) bool {
+		return e.Words != "" || e.At.After(firstStart[e.Observer]) || e.At.Sub(firstLine[e.Observer]) > startup
+	}
+	for _, e := range events {
+		for ; len(starts) > 0 && starts[0].At.Sub(e.At) <= skew; starts = starts[1:] {
+			start := starts[0]
+			if inRow[start.Observer] || len(row) > 0 && start.At.Sub(row[len(row)-1].At) > gap {
+				row, inRow = nil, map[string]bool{}
+			}
+			row, inRow[start.Observer], told[start.Observer] = append(row, start), true, false
+			arrived, _ := slices.BinarySearchFunc(arrivals, start.At.Add(startup), time.Time.Compare)
+			departed, _ := slices.BinarySearchFunc(departures, row[0].At, time.Time.Compare)
+			if len(row) < max(2, arrived-departed) {
+				continue
+			}
+			if slices.ContainsFunc(row, ranBefore) {
+				faults = append(faults, t.describeOutage(row, at))
+				maps.Copy(told, inRow)
+			}
+			row, inRow = nil, map[string]bool{}
+		}
+		survives := func(name string) bool { return t.hasLog(name) && !inRow[name] }
+		listed, spoke := e.Kind == Returned && survives(e.Subject), e.Kind < Started && survives(e.Observer)
+		if len(row) > 0 && !e.At.Before(row[0].At) && (listed || spoke) {
+			row, inRow = nil, map[string]bool{}
+		}
+	}
+	return Shorten(faults), told
+}
+
+func (t *timeline) describeOutage(starts []Event, at func(time.Time) string) Fault {
+	who, until := number.Counted(len(starts), "member"), at(starts[len(starts)-1].At)
+	if len(t.lastLine) < len(t.members) {
+		who += " whose logs are here"
+	}
+	f := Fault{Kind: Outage, Members: subjects(starts), Until: until, Evidence: fmt.Sprintf(
+		"An outage: all %s were down at once, and were started again from %s to %s. Look for what they share: power, a host, a deployment.",
+		who, at(starts[0].At), until)}
+	if len(t.apart) == 0 && t.areBack(f.Members) {
+		f.State = Back
+	}
+	return f
+}

@@ -1,0 +1,176 @@
+package blame
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+)
+
+// A start is no return. An agent that logs each join begins its list with itself, so the joins since its last start are all
+// that it knows. Members between which no such join runs are on different sides of a split.
+
+// partition is a union-find structure over names.
+type partition map[string]string
+
+func (p partition) root(name string) string {
+	for p[name] != "" && p[name] != name {
+		p[name], name = p[p[name]], p[name]
+	}
+	return name
+}
+
+func (p partition) merge(a, b string) {
+	a, b = p.root(a), p.root(b)
+	p[a], p[b] = min(a, b), min(a, b)
+}
+
+// lists is what the logs say last of the members of one pool.
+type lists struct {
+	*timeline
+	// started is the latest start of each member whose log has its whole list since then.
+	started map[string]time.Time
+	// now connects members by the joins of their present processes, and ever by any line of one about the other.
+	now, ever partition
+	// last is the latest join, failure or leave of a member since its start, and joinError its latest failed attempt to join.
+	last, joinError map[string]Event
+	// newcomers counts the members without a log that no earlier process had listed.
+	newcomers int
+}
+
+func (t *timeline) listsOf(events []Event, pool string) *lists {
+	l := &lists{timeline: t, started: map[string]time.Time{}, now: partition{}, ever: partition{}}
+	l.last, l.joinError = map[string]Event{}, map[string]Event{}
+	for _, e := range events {
+		if e.Kind == SelfListed && e.Pool == pool {
+			l.started[e.Observer] = e.At
+			l.ever.merge(e.Observer, e.Observer)
+		}
+	}
+	for _, e := range events {
+		sinceStart := !e.At.Before(l.started[e.Observer])
+		if e.Kind == JoinFailed && sinceStart {
+			l.joinError[e.Observer] = e
+		}
+		if e.Pool != pool || !slices.Contains([]Kind{Returned, Failed, Left, Removed}, e.Kind) {
+			continue
+		}
+		if e.Kind == Returned && sinceStart && l.started[e.Subject].Sub(e.At) <= settling {
+			if l.ever[e.Subject] == "" && !t.hasLog(e.Subject) {
+				l.newcomers++
+			}
+			l.now.merge(e.Observer, e.Subject)
+		}
+		if e.At.After(l.started[e.Subject]) {
+			l.last[e.Subject] = e
+		}
+		l.ever.merge(e.Observer, e.Subject)
+	}
+	return l
+}
+
+// isGone says whether a member has left, or was declared failed and has logged nothing since.
+func (l *lists) isGone(name string) bool {
+	e := l.last[name]
+	return e.Kind == Left || e.Kind == Removed || e.Kind == Failed && !l.ranAfter(name, e.At)
+}
+
+// side is members that list one another.
+type side struct {
+	members []string
+	// began is the earliest start among them. It is zero if one of them has run since before the logs begin.
+	began time.Time
+}
+
+// sides divides the members that are not gone, the group itself first: that is the largest side, or else the oldest.
+// Members whom no start connects are one side, unless as many new names have taken their place.
+func (l *lists) sides() []side {
+	fresh, related, byRoot := map[string]bool{}, map[string]bool{}, map[string]side{}
+	for name := range l.started {
+		fresh[l.now.root(name)], related[l.ever.root(name)] = true, true
+	}
+	for _, name := range slices.Sorted(maps.Keys(l.ever)) {
+		if l.isGone(name) || !related[l.ever.root(name)] {
+			continue
+		}
+		root := l.now.root(name)
+		if !fresh[root] {
+			root = ""
+		}
+		s, is := byRoot[root]
+		if !is && root != "" {
+			s.began = never
+		}
+		if l.hasLog(name) && l.started[name].Before(s.began) {
+			s.began = l.started[name]
+		}
+		byRoot[root] = side{append(s.members, name), s.began}
+	}
+	maps.DeleteFunc(byRoot, func(root string, s side) bool { return s.began == never || root == "" && len(s.members) <= l.newcomers })
+	return slices.SortedFunc(maps.Values(byRoot), func(a, b side) int {
+		return cmp.Or(len(b.members)-len(a.members), a.began.Compare(b.began), cmp.Compare(a.members[0], b.members[0]))
+	})
+}
+
+// findSplits tells of the members that a start has left outside the group, and notes them in t.apart.
+func (t *timeline) findSplits(events []Event, at func(time.Time) string) (faults []Fault) {
+	for _, pool := range slices.Sorted(maps.Keys(t.timers)) {
+		l := t.listsOf(events, pool)
+		sides := l.sides()
+		for _, s := range sides {
+			f, since := l.explainSide(s, sides[0], at)
+			// The data centres of Consul share only the WAN pool, and its servers see one split in both of their pools.
+			otherCentre := f.Kind == Unclear && pool == "" && len(t.timers) > 1
+			if _, told := t.apart[s.members[0]]; f.Kind == "" || told || otherCentre {
+				continue
+			}
+			for _, name := range s.members {
+				t.apart[name] = since
+				if ep := t.at(name, since.Add(-skew)); ep != nil {
+					t.apart[name] = ep.from()
+				}
+			}
+			f.Since, f.State = at(since), StillOut
+			faults = append(faults, f)
+		}
+	}
+	return faults
+}
+
+// explainSide is the fault that keeps a side from the group, and its beginning. The fault has no kind if there is none.
+func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, since time.Time) {
+	first, who, others := s.members[0], List(s.members), List(group.members)
+	since = slices.MaxFunc([]time.Time{s.began, group.began}, time.Time.Compare)
+	runs := slices.ContainsFunc(s.members, func(name string) bool { return !l.lastLine[name].Before(since) })
+	// A member that outlived the others would have missed them.
+	silent := !slices.ContainsFunc(s.members, func(name string) bool {
+		return !l.hasLog(name) || len(l.attempts(name, since.Add(-rolloutGap), never)) > 0
+	})
+	failed, tried := l.joinError[first]
+	f = Fault{Kind: Split, Members: s.members}
+	switch {
+	case tried && l.now[first] == "" && !s.began.IsZero():
+		since = s.began
+		f.Evidence = fmt.Sprintf("%s has not joined since its start at %s, and lists only itself at the end, at %s. Its attempts failed (%s): "+
+			"correct the addresses that it joins, and have it try again until one answers.", who, at(since), at(l.end), failed.Words)
+	case first == group.members[0]:
+		return Fault{}, since
+	case l.ever.root(first) != l.ever.root(group.members[0]):
+		f = Fault{Kind: Unclear, Concerns: s.members, Evidence: fmt.Sprintf("These logs are of separate groups since %s: %s on one side, "+
+			"%s on the other. If they are meant to be one, join a member of one to the other.", at(since), who, others)}
+	case runs && len(s.members) == 1:
+		f.Evidence = fmt.Sprintf("%s has run alone since a restart at %s, and is still out at the end, at %s: no join has connected it with %s. "+
+			"Join it to a running member, and look at the addresses that agents join at their start.", who, at(since), at(l.end), others)
+	case runs:
+		f.Evidence = fmt.Sprintf("The group is split since a restart at %s, and still is at the end, at %s: %s on one side, %s on the other. "+
+			"Neither has listed the other since: join a member of one to the other.", at(since), at(l.end), who, others)
+	case silent:
+		f.Kind, f.Evidence = Dead, fmt.Sprintf("%s did not come back when the others were started again at %s, and logged nothing "+
+			"until the end, at %s. Look there whether host and agent run.", who, at(since), at(l.end))
+	default:
+		f.Kind, f.Evidence = Unreachable, fmt.Sprintf("No log has listed %s since a restart at %s, and none does at the end, at %s. "+
+			"Look there whether the agent is down, or runs in a group of its own.", who, at(since), at(l.end))
+	}
+	return f, since
+}
