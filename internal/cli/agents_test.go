@@ -210,11 +210,3 @@ func TestJoinWarnsFirstThatAnApplicationCountsItAsAnInstance(t *testing.T) {
 	_, _, problems := repro("join", m.Addr().String(), "--family", "plain", "--for", "100ms")
 	assert.True(t, strings.HasPrefix(problems, "note: some programs count every member as one of their instances"), problems)
 }
-
-func TestAVisitorSaysThatItsVerdictIsItsOwn(t *testing.T) {
-	verdict := live.Event{Kind: live.Failed, Member: "ada", By: "guest"}
-	text, _ := (&joining{}).describe(verdict, "guest")
-	assert.Equal(t, "0s failed ada by guest (not told to the group)", text)
-	text, _ = (&joining{fullMember: true}).describe(verdict, "guest")
-	assert.Equal(t, "0s failed ada by guest", text)
-}

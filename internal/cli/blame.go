@@ -6,14 +6,12 @@ import (
 	"os"
 	"runtime/debug"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
 	"github.com/swimlab/swimlab/internal/operate/blame/logs"
 	"github.com/swimlab/swimlab/internal/text/input"
-	"github.com/swimlab/swimlab/swim/live"
 )
 
 func newBlameCommand(s *session) *cobra.Command {
@@ -91,70 +89,4 @@ func (s *session) printBlame(w io.Writer, r blame.Report) error {
 		return r.Write(w, columns(w))
 	}
 	return s.print(w, r, r.Table())
-}
-
-// witness remembers what a live member hears of accusations: its own, and by gossip
-// everybody's.
-type witness struct {
-	self    string
-	events  []blame.Event
-	foreign string // a member of another group that has made contact
-}
-
-// mostHeard is how many events a witness remembers; then it forgets the older half.
-const mostHeard = 1 << 20
-
-func newWitness(m *live.Member) *witness {
-	w := &witness{self: printable(m.Name())}
-	for _, p := range m.Members() {
-		w.add(blame.Returned, p.Name, "")
-	}
-	return w
-}
-
-func (w *witness) add(kind blame.Kind, about, by string) {
-	if len(w.events) == mostHeard {
-		w.events = append([]blame.Event(nil), w.events[mostHeard/2:]...)
-	}
-	w.events = append(w.events, blame.Event{At: time.Now(), Kind: kind, Observer: w.self, Subject: printable(about), Source: printable(by), Reconnects: true})
-}
-
-func (w *witness) hear(e live.Event) {
-	switch e.Kind {
-	case live.ProbeFailed:
-		w.add(blame.Accused, e.Member, w.self)
-	case live.Suspected, live.Confirmed:
-		if e.By != "" && e.By != w.self { // its own began with a failed probe
-			w.add(blame.Accused, e.Member, e.By)
-		}
-	case live.OtherGroup:
-		w.foreign = printable(fmt.Sprintf("%s at %v", e.Member, e.Addr))
-	case live.Cleared:
-		w.add(blame.Cleared, e.Member, "")
-	case live.Failed:
-		if w.add(blame.Failed, e.Member, e.By); e.By == w.self { // a verdict, and then the list, which would show a return
-			w.add(blame.Failed, e.Member, "")
-		}
-	case live.Joined:
-		w.add(blame.Returned, e.Member, "")
-	case live.Left:
-		w.add(blame.Left, e.Member, "")
-	case live.Refuted:
-		w.add(blame.Refuted, w.self, e.By)
-	case live.StreamAcked:
-		w.add(blame.OnlyStreams, e.Member, "")
-	case live.NameConflict:
-		w.add(blame.Started, e.Member, "")
-		w.events[len(w.events)-1].Words = blame.TurnedUp + e.Addr.String()
-		w.add(blame.Claimed, e.Member, "")
-	}
-}
-
-// report writes who is to blame for what was heard.
-func (w *witness) report(out io.Writer) error {
-	r := blame.Judge(w.events, "")
-	if w.foreign != "" {
-		r.Notes = append(r.Notes, "Another group, with "+w.foreign+", made contact. It probably still lists a failed member at this address: force-leave that one there, or give each group a label.")
-	}
-	return r.Write(out, columns(out))
 }

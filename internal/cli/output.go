@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
-	"unicode"
 
 	"golang.org/x/term"
 
@@ -99,15 +98,7 @@ func writeNotes(w io.Writer, notes []string) {
 	}
 }
 
-// printable is text of strangers', without what could steer a terminal.
-func printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return '\uFFFD'
-	}, s)
-}
+var printable = table.Printable
 
 func tagsOf(tags map[string]string) string {
 	var parts []string

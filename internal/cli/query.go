@@ -63,8 +63,8 @@ match in the tag; several filters must all pass.`,
 			if err := j.check(args[0]); err != nil {
 				return err
 			}
-			if j.family == "plain" || j.family == "alertmanager" || j.family == "memberlist" {
-				return fmt.Errorf("--family %s is not valid here: its members know no queries; want serf or consul", j.family)
+			if j.Family == "plain" || j.Family == "alertmanager" || j.Family == "memberlist" {
+				return fmt.Errorf("--family %s is not valid here: its members know no queries; want serf or consul", j.Family)
 			}
 			out := cmd.OutOrStdout()
 			if s.format != "text" {

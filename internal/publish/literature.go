@@ -10,7 +10,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/literature"
-	"github.com/swimlab/swimlab/internal/publish/serve"
+	"github.com/swimlab/swimlab/internal/publish/serve/web"
 )
 
 // Literature is the map of the papers that root has notes on, with what became of their claims. Its links lead to the
@@ -64,5 +64,5 @@ func LiteratureOfReport(root, report string, claims []judge.Claim) (string, erro
 	if err != nil {
 		return "", err
 	}
-	return serve.LiteratureOfReport(papers)
+	return web.LiteratureOfReport(papers)
 }

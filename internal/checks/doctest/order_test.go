@@ -97,3 +97,15 @@ func TestImportsRunDownwards(t *testing.T) {
 		return nil
 	}))
 }
+
+// Writing the papers and the report needs neither the web server nor the operators' tools.
+func TestPublishImportsNoServer(t *testing.T) {
+	const module = "github.com/swimlab/swimlab/"
+	listed, err := exec.Command("go", "list", "-deps", module+"internal/publish").Output()
+	require.NoError(t, err)
+	packages := strings.Fields(string(listed))
+	require.Contains(t, packages, module+"internal/lab/judge")
+	for _, name := range packages {
+		assert.NotRegexp(t, "^"+module+"internal/(operate/|publish/serve$)", name, "publish imports it")
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/publish/serve/web"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds/sim"
@@ -68,7 +69,7 @@ func TestCopiesOfAMulticastAreSeenOneByOne(t *testing.T) {
 
 // The page reads events by their numbers.
 func TestThePageKnowsEventsByTheirNumbers(t *testing.T) {
-	page, err := web.ReadFile("web/js/group.js")
+	page, err := web.Files.ReadFile("js/group.js")
 	require.NoError(t, err)
 	assert.Contains(t, string(page), fmt.Sprintf(
 		"{ probeFailed: %d, suspected: %d, cleared: %d, faulty: %d, confirmation: %d, joined: %d, left: %d, streamAcked: %d, refuted: %d, excluded: %d, stopped: %d }",

@@ -2,7 +2,6 @@ package serve
 
 import (
 	"context"
-	"embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -17,11 +16,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/publish/serve/web"
 	"github.com/swimlab/swimlab/internal/trial"
 )
-
-//go:embed web/[a-z]*.html web/style.css web/js/[a-z]*.js
-var web embed.FS
 
 // Config says what the pages show.
 type Config struct {
@@ -46,11 +43,7 @@ type Config struct {
 // Handler is the whole site.
 func Handler(c Config) http.Handler {
 	mux := http.NewServeMux()
-	files, err := fs.Sub(web, "web")
-	if err != nil {
-		panic(err) // the folder is built in
-	}
-	mux.Handle("GET /", pages(files))
+	mux.Handle("GET /", pages(web.Files))
 	for _, address := range []string{"GET /literature", "GET /literature.html"} {
 		mux.HandleFunc(address, func(w http.ResponseWriter, _ *http.Request) {
 			page, err := literaturePage(c)
@@ -91,19 +84,17 @@ func Handler(c Config) http.Handler {
 
 // literaturePage is the page with the map of papers in it.
 func literaturePage(c Config) (string, error) {
-	page, err := web.ReadFile("web/literature.html")
+	page, err := web.Files.ReadFile("literature.html")
 	if err != nil || c.Literature == nil {
-		return strings.Replace(string(page), literatureMark, "<p class=home>The notes on papers are in the repository; run this there.</p>", 1), err
+		return strings.Replace(string(page), web.LiteratureMark, "<p class=home>The notes on papers are in the repository; run this there.</p>", 1), err
 	}
 	papers, err := c.Literature()
-	return strings.Replace(string(page), literatureMark, string(papers), 1), err
+	return strings.Replace(string(page), web.LiteratureMark, string(papers), 1), err
 }
-
-const literatureMark = "<!-- literature -->"
 
 // pages serves the built-in files; a page's address has no .html.
 func pages(files fs.FS) http.Handler {
-	server := http.FileServerFS(files)
+	server := http.FileServerFS(web.Files)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-cache")
 		name := r.URL.Path
@@ -139,7 +130,7 @@ func report(dir string) http.Handler {
 		if err != nil {
 			w.Header().Set("Content-Type", "text/html; charset=utf-8")
 			w.WriteHeader(http.StatusNotFound)
-			page, _ := web.ReadFile("web/noreport.html")
+			page, _ := web.Files.ReadFile("noreport.html")
 			_, _ = w.Write(page)
 			return
 		}

@@ -8,15 +8,13 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"html/template"
 	"io/fs"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/publish/serve/web"
 )
 
 //go:embed static/[a-z]*.js static/[a-z]*.html
@@ -27,7 +25,7 @@ func Replaceable(dir string) error {
 	if data, _ := os.ReadFile(filepath.Join(dir, "data.js")); bytes.HasPrefix(data, []byte("globalThis.swimlab")) {
 		return nil
 	}
-	pages, err := fs.Glob(web, "web/*.html")
+	pages, err := fs.Glob(web.Files, "*.html")
 	for _, name := range append(pages, "data.js", "style.css", "report") {
 		file := filepath.Join(dir, filepath.Base(name))
 		if _, absent := os.Stat(file); absent == nil {
@@ -60,13 +58,17 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 	if err != nil {
 		return err
 	}
-	pages, err := fs.Glob(web, "web/*.html")
+	pages, err := fs.Glob(web.Files, "*.html")
+	if err != nil {
+		return err
+	}
+	lab, err := static.ReadFile("static/lab.js")
 	if err != nil {
 		return err
 	}
 	over := map[string][]byte{} // files of report/ that the report does not give
 	for _, name := range pages {
-		page, err := fs.ReadFile(web, name)
+		page, err := web.Files.ReadFile(name)
 		if filepath.Base(name) == "literature.html" {
 			var filled string
 			filled, err = literaturePage(c)
@@ -75,7 +77,7 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 		if err != nil {
 			return err
 		}
-		text, err := standalone(string(page))
+		text, err := web.Standalone(string(page), lab)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
@@ -85,7 +87,7 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 			return err
 		}
 	}
-	style, err := fs.ReadFile(web, "web/style.css")
+	style, err := web.Files.ReadFile("style.css")
 	if err == nil {
 		err = os.WriteFile(filepath.Join(dir, "style.css"), style, 0o644)
 	}
@@ -104,23 +106,6 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 		}
 	}
 	return copyReport(c.Report, filepath.Join(dir, "report"), over)
-}
-
-// LiteratureOfReport is the page around a map of papers for a report without live pages: one file
-// that needs no other.
-func LiteratureOfReport(papers template.HTML) (string, error) {
-	frame, err := web.ReadFile("web/literature.html")
-	if err != nil {
-		return "", err
-	}
-	style, err := web.ReadFile("web/style.css")
-	if err != nil {
-		return "", err
-	}
-	page, err := standalone(aLivePage.ReplaceAllString(string(frame), ""))
-	return strings.NewReplacer(
-		`<link rel="stylesheet" href="style.css">`, "<style>"+string(style)+"</style>", `href="report/`, `href="`, literatureMark, string(papers),
-	).Replace(page), err
 }
 
 // simulatorScript is a script with all that static/lab.js needs, and with that itself for
@@ -158,7 +143,7 @@ func simulatorScript(ctx context.Context, root, tags string, given, list any) ([
 	}
 	script := fmt.Sprintf("globalThis.swimlab = Object.assign(globalThis.swimlab ?? {}, %s);\n", text)
 	if tags != "" {
-		script += fmt.Sprintf("swimlab.simulator = import(%q);\n", moduleAddress(lab))
+		script += fmt.Sprintf("swimlab.simulator = import(%q);\n", web.ModuleAddress(lab))
 	}
 	return []byte(script), nil
 }
@@ -185,63 +170,3 @@ func packed(data []byte) string {
 	_ = z.Close()
 	return base64.StdEncoding.EncodeToString(out.Bytes())
 }
-
-// moduleAddress is an address that a script can be imported from, wherever its page lies.
-func moduleAddress(script []byte) string {
-	return "data:text/javascript;base64," + base64.StdEncoding.EncodeToString(script)
-}
-
-var (
-	aModule   = regexp.MustCompile(`(?:<script type="module" src="(?:\.\./)?js/\w+\.js"></script>\s*)+`)
-	aLivePage = regexp.MustCompile(`<a href="(\./|coordinates\.html|membership\.html)">\w+</a>`)
-	itsName   = regexp.MustCompile(`js/(\w+)\.js`)
-	anImport  = regexp.MustCompile(`from "\./(\w+)\.js"`)
-)
-
-// standalone puts a page's modules into the page, because a browser loads none from a
-// folder: an import map has each under a name of its own.
-func standalone(page string) (string, error) {
-	scripts := aModule.FindString(page)
-	modules := map[string]string{}
-	var add func(name string) error
-	add = func(name string) error {
-		if _, known := modules["lab/"+name]; known {
-			return nil
-		}
-		text, err := fs.ReadFile(web, "web/js/"+name+".js")
-		if name == "lab" {
-			text, err = static.ReadFile("static/lab.js")
-		}
-		if err != nil {
-			return err
-		}
-		modules["lab/"+name] = moduleAddress(anImport.ReplaceAll(text, []byte(`from "lab/$1"`)))
-		for _, found := range anImport.FindAllSubmatch(text, -1) {
-			if err := add(string(found[1])); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	var begin strings.Builder
-	for _, found := range itsName.FindAllStringSubmatch(scripts, -1) {
-		if err := add(found[1]); err != nil {
-			return "", err
-		}
-		fmt.Fprintf(&begin, "import \"lab/%s\";\n", found[1])
-	}
-	imports, err := json.Marshal(map[string]any{"imports": modules})
-	if err != nil {
-		return "", err
-	}
-	within := fmt.Sprintf("<script type=\"importmap\">%s</script>\n<script type=\"module\">\n%s</script>\n", imports, begin.String())
-	if slices.Contains(slices.Collect(maps.Keys(modules)), "lab/lab") {
-		within = "<script src=\"data.js\"></script>\n" + within
-	}
-	page = strings.Replace(page, scripts, within, 1)
-	page = sourceLink.ReplaceAllString(page, `title="$1 in the repository"`)
-	return strings.NewReplacer(`href="./"`, `href="index.html"`, `href="../"`, `href="../index.html"`).Replace(page), nil
-}
-
-// sourceLink leads to a file of the repository. That has no public address, so a site only names the file.
-var sourceLink = regexp.MustCompile(`href="(?:\.\./)?source/([^"#]*)[^"]*"`)

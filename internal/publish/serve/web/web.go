@@ -1,0 +1,99 @@
+// Package web holds the files of the live pages, and makes of a page one file that works from a disk. It knows no server.
+package web
+
+import (
+	"embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Files are the pages, their style and their scripts.
+//
+//go:embed [a-z]*.html style.css js/[a-z]*.js
+var Files embed.FS
+
+// LiteratureMark is where literature.html takes the map of papers.
+const LiteratureMark = "<!-- literature -->"
+
+// LiteratureOfReport is the page around a map of papers for a report without live pages: one file
+// that needs no other.
+func LiteratureOfReport(papers template.HTML) (string, error) {
+	frame, err := Files.ReadFile("literature.html")
+	if err != nil {
+		return "", err
+	}
+	style, err := Files.ReadFile("style.css")
+	if err != nil {
+		return "", err
+	}
+	page, err := Standalone(aLivePage.ReplaceAllString(string(frame), ""), nil)
+	return strings.NewReplacer(
+		`<link rel="stylesheet" href="style.css">`, "<style>"+string(style)+"</style>", `href="report/`, `href="`, LiteratureMark, string(papers),
+	).Replace(page), err
+}
+
+// ModuleAddress is an address that a script can be imported from, wherever its page lies.
+func ModuleAddress(script []byte) string {
+	return "data:text/javascript;base64," + base64.StdEncoding.EncodeToString(script)
+}
+
+var (
+	aModule   = regexp.MustCompile(`(?:<script type="module" src="(?:\.\./)?js/\w+\.js"></script>\s*)+`)
+	aLivePage = regexp.MustCompile(`<a href="(\./|coordinates\.html|membership\.html)">\w+</a>`)
+	itsName   = regexp.MustCompile(`js/(\w+)\.js`)
+	anImport  = regexp.MustCompile(`from "\./(\w+)\.js"`)
+)
+
+// Standalone puts a page's modules into the page, because a browser loads none from a
+// folder: an import map has each under a name of its own. Lab takes the place of js/lab.js, which asks a server.
+func Standalone(page string, lab []byte) (string, error) {
+	scripts := aModule.FindString(page)
+	modules := map[string]string{}
+	var add func(name string) error
+	add = func(name string) error {
+		if _, known := modules["lab/"+name]; known {
+			return nil
+		}
+		text, err := Files.ReadFile("js/" + name + ".js")
+		if name == "lab" {
+			text = lab
+		}
+		if err != nil {
+			return err
+		}
+		modules["lab/"+name] = ModuleAddress(anImport.ReplaceAll(text, []byte(`from "lab/$1"`)))
+		for _, found := range anImport.FindAllSubmatch(text, -1) {
+			if err := add(string(found[1])); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	var begin strings.Builder
+	for _, found := range itsName.FindAllStringSubmatch(scripts, -1) {
+		if err := add(found[1]); err != nil {
+			return "", err
+		}
+		fmt.Fprintf(&begin, "import \"lab/%s\";\n", found[1])
+	}
+	imports, err := json.Marshal(map[string]any{"imports": modules})
+	if err != nil {
+		return "", err
+	}
+	within := fmt.Sprintf("<script type=\"importmap\">%s</script>\n<script type=\"module\">\n%s</script>\n", imports, begin.String())
+	if slices.Contains(slices.Collect(maps.Keys(modules)), "lab/lab") {
+		within = "<script src=\"data.js\"></script>\n" + within
+	}
+	page = strings.Replace(page, scripts, within, 1)
+	page = sourceLink.ReplaceAllString(page, `title="$1 in the repository"`)
+	return strings.NewReplacer(`href="./"`, `href="index.html"`, `href="../"`, `href="../index.html"`).Replace(page), nil
+}
+
+// sourceLink leads to a file of the repository. That has no public address, so a site only names the file.
+var sourceLink = regexp.MustCompile(`href="(?:\.\./)?source/([^"#]*)[^"]*"`)
