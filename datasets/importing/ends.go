@@ -146,7 +146,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	}
 	guessed := sources == nil && destinations == nil && t.o.To == ""
 	sources, destinations, err := e.complete(sources, destinations, neutral)
-	if err == nil && guessed && sources != nil {
+	if guessed && sources != nil {
 		sources, destinations, err = e.dropLabel(sources, destinations)
 	}
 	if err != nil {

@@ -74,7 +74,8 @@ func (m *mtrReport) readHop(number, line, name, rest string) {
 	}
 	m.hop, m.average, m.loss = name, cell("Avg"), strings.TrimSuffix(cell("Loss%"), "%")+"%"
 	m.sent = cell("Snt")
-	if words, _, found := strings.Cut(name+rest, ")"); found && name[0] == '(' {
+	if name[0] == '(' {
+		words, _, _ := strings.Cut(name+rest, ")")
 		m.hop = words + ")"
 	}
 	// Without --report-wide, the numbers overwrite each line from column 33 on (report_close in

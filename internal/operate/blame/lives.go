@@ -61,7 +61,7 @@ func livesOf(events []Event, culprits map[string]bool) []*life {
 		if o := of(e.Observer, e.At).open(); o != nil && e.At.Sub(o.from) > 2*settling {
 			o.until = e.At
 		}
-		if e.Kind != Known && e.Kind < SelfListed && (!culprits[e.Observer] || e.Kind != Accused && e.Kind != Failed) {
+		if e.Kind != Known && (!culprits[e.Observer] || e.Kind != Accused && e.Kind != Failed) {
 			of(e.Subject, e.At).take(e)
 		}
 	}

@@ -123,7 +123,7 @@ func (t *timeline) outSince(name string) (since time.Time, out bool) {
 func (t *timeline) areBack(members []string) bool {
 	return !slices.ContainsFunc(members, func(name string) bool {
 		ep := t.at(name, t.end)
-		return ep != nil && ep.end == 0 || t.inContact[name].IsZero() || t.rejoined[name].Sub(t.inContact[name]) > settling
+		return ep != nil && ep.end == 0 || t.rejoined[name].Sub(t.inContact[name]) > settling
 	})
 }
 

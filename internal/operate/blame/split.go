@@ -35,7 +35,7 @@ type lists struct {
 	now, ever partition
 	// last is the latest join, failure or leave of a member since its start, and joinError its latest failed attempt to join.
 	last, joinError map[string]Event
-	// newcomers counts the members without a log that no earlier process had listed.
+	// newcomers counts the members that were first named when a member listed them after its start.
 	newcomers int
 }
 
@@ -57,7 +57,7 @@ func (t *timeline) listsOf(events []Event, pool string) *lists {
 			continue
 		}
 		if e.Kind == Returned && sinceStart && l.started[e.Subject].Sub(e.At) <= settling {
-			if l.ever[e.Subject] == "" && !t.hasLog(e.Subject) {
+			if l.ever[e.Subject] == "" && !l.started[e.Observer].IsZero() {
 				l.newcomers++
 			}
 			l.now.merge(e.Observer, e.Subject)
@@ -138,11 +138,17 @@ func (t *timeline) findSplits(events []Event, at func(time.Time) string) (faults
 	return faults
 }
 
+func (l *lists) hasLineSince(s side, since time.Time) bool {
+	return slices.ContainsFunc(s.members, func(name string) bool { return !l.lastLine[name].Before(since) })
+}
+
 // explainSide is the fault that keeps a side from the group, and its beginning. The fault has no kind if there is none.
 func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, since time.Time) {
 	first, who, others := s.members[0], List(s.members), List(group.members)
 	since = slices.MaxFunc([]time.Time{s.began, group.began}, time.Time.Compare)
-	runs := slices.ContainsFunc(s.members, func(name string) bool { return !l.lastLine[name].Before(since) })
+	runs, related := l.hasLineSince(s, since), l.ever.root(first) == l.ever.root(group.members[0])
+	// Pods that are made anew have other names, and their predecessors' logs end before.
+	replaced := !related && len(s.members) == len(group.members) && !l.hasLineSince(group, since.Add(-startup))
 	// A member that outlived the others would have missed them.
 	silent := !slices.ContainsFunc(s.members, func(name string) bool {
 		return !l.hasLog(name) || len(l.attempts(name, since.Add(-rolloutGap), never)) > 0
@@ -154,9 +160,9 @@ func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, 
 		since = s.began
 		f.Evidence = fmt.Sprintf("%s has not joined since its start at %s, and lists only itself at the end, at %s. Its attempts failed (%s): "+
 			"correct the addresses that it joins, and have it try again until one answers.", who, at(since), at(l.end), failed.Words)
-	case first == group.members[0]:
+	case first == group.members[0], replaced:
 		return Fault{}, since
-	case l.ever.root(first) != l.ever.root(group.members[0]):
+	case !related:
 		f = Fault{Kind: Unclear, Concerns: s.members, Evidence: fmt.Sprintf("These logs are of separate groups since %s: %s on one side, "+
 			"%s on the other. If they are meant to be one, join a member of one to the other.", at(since), who, others)}
 	case runs && len(s.members) == 1:

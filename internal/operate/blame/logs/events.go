@@ -274,13 +274,13 @@ func (n *narrator) awaitListing(a *agent, in *entry) {
 		return
 	}
 	v := view{a, member{in.pool(), in.tally.member(n.names)}}
-	if !n.names.members[v.member.name] && a.started != 0 {
+	if !n.names.members[v.member.name] {
+		if a.started == 0 {
+			return
+		}
 		v.member.name = ""
 	}
-	in.tally.over = false
-	if v.member.name != "" || a.started != 0 {
-		n.awaited[v] = append(n.awaited[v], in.tally)
-	}
+	in.tally.over, n.awaited[v] = false, append(n.awaited[v], in.tally)
 }
 
 func (n *narrator) endErrors(v view) {

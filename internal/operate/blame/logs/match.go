@@ -212,10 +212,10 @@ func valueOf(low, key string) (from, to int) {
 		}
 		at += from
 		if from = at + len(key); at > 0 && (low[at-1] == ' ' || low[at-1] == '.' && strings.Contains(low, "swim: ")) { // slog puts a group's name before its keys
-			if quoted, err := strconv.QuotedPrefix(low[from:min(len(low), from+longestName)]); err == nil && quoted[0] == '"' {
-				return from + 1, from + len(quoted) - 1
-			}
 			if strings.HasPrefix(low[from:], `"`) {
+				if quoted, err := strconv.QuotedPrefix(low[from:min(len(low), from+longestName)]); err == nil {
+					return from + 1, from + len(quoted) - 1
+				}
 				from++
 			}
 			return from, wordEnd(low, from)
