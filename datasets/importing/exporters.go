@@ -55,7 +55,8 @@ func (m *metrics) subtractLookup(row []field) []field {
 	switch {
 	case whole < 0 || m.names["probe_icmp_duration_seconds_rtt"]: // which is taken instead
 	case lookup < 0:
-		m.warn("probe_duration_seconds includes the look-up of a target's name; add probe_dns_lookup_time_seconds to the query to subtract it")
+		m.warn("probe_duration_seconds includes the look-up of a target's name; " +
+			"add probe_dns_lookup_time_seconds to the query to subtract it")
 	default:
 		duration, _ := strconv.ParseFloat(row[whole].cell, 64)
 		spent, _ := strconv.ParseFloat(row[lookup].cell, 64)

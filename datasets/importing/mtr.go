@@ -32,7 +32,8 @@ func (m *mtrReport) row(j *job) []string {
 	}
 	switch address = cmp.Or(address, name); {
 	case m.destination == "" && failed:
-		j.warn("a report of mtr ends at %s and names no destination, so it is left out; mtr --json names it, and the probes count as lost", name)
+		j.warn("a report of mtr ends at %s and names no destination, so it is left out; "+
+			"mtr --json names it, and the probes count as lost", name)
 		return []string{m.source, "", "-"}
 	case m.destination == "" && (name == "???" || m.average == ""):
 		return []string{m.source, "", "-"}

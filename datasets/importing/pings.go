@@ -94,7 +94,8 @@ var pingLines = []pingLine{
 		if r.hops == nil || r.hops.id != f[1] {
 			r.end()
 		}
-		r.hops = &mtrReport{id: f[1], line: r.line, source: r.host, destination: f[2], hop: f[3], average: f[6], loss: f[4] + "%", sent: f[5]}
+		r.hops = &mtrReport{id: f[1], line: r.line, source: r.host, destination: f[2]}
+		r.hops.hop, r.hops.loss, r.hops.sent, r.hops.average = f[3], f[4]+"%", f[5], f[6]
 	}),
 
 	// The first line of ping: macOS over IPv6, Unix, Cisco, Windows.

@@ -72,7 +72,8 @@ func overStreams(events []Event, timers map[string]timers) (blocked Fault, probe
 	}
 	if between, times := sides(kinds[1]); times > 0 {
 		blocked = Fault{Kind: UDPBlocked, Members: behindFirewall(kinds[1]), Evidence: fmt.Sprintf(
-			"UDP is blocked or mostly lost between %s: they reached each other over TCP only, %s.", between, number.Counted(times, "time")) + advice}
+			"UDP is blocked or mostly lost between %s: they reached each other over TCP only, %s.",
+			between, number.Counted(times, "time")) + advice}
 	}
 	if between, times := sides(kinds[0]); times > 0 {
 		lost = append(lost, fmt.Sprintf("Only TCP answered %s between %s: UDP packets were lost, or a host stood still for a moment.", number.Counted(times, "probe"), between))

@@ -56,7 +56,7 @@ func (t *timeline) describeRemovals(at func(time.Time) string) []Fault {
 		} else if ep := t.at(name, t.removed[name]); ep != nil {
 			before = "first missed at " + at(ep.from()) + " and "
 		}
-		lines = append(lines, fmt.Sprintf("%s was %sremoved at %s, by force-leave or by Consul's autopilot.", name, before, at(t.removed[name])))
+		lines = append(lines, name+" was "+before+"removed at "+at(t.removed[name])+", by force-leave or by Consul's autopilot.")
 	}
 	return faultsOf(Remark, lines...)
 }

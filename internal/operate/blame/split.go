@@ -35,13 +35,15 @@ type lists struct {
 	now, ever partition
 	// last is the latest join, failure or leave of a member since its start, and joinError its latest failed attempt to join.
 	last, joinError map[string]Event
+	// outdated has, for each member, those that it has listed since its start and that were started again later.
+	outdated map[string][]string
 	// newcomers counts the members that were first named when a member listed them after its start.
 	newcomers int
 }
 
 func (t *timeline) listsOf(events []Event, pool string) *lists {
 	l := &lists{timeline: t, started: map[string]time.Time{}, now: partition{}, ever: partition{}}
-	l.last, l.joinError = map[string]Event{}, map[string]Event{}
+	l.last, l.joinError, l.outdated = map[string]Event{}, map[string]Event{}, map[string][]string{}
 	for _, e := range events {
 		if e.Kind == SelfListed && e.Pool == pool {
 			l.started[e.Observer] = e.At
@@ -56,7 +58,11 @@ func (t *timeline) listsOf(events []Event, pool string) *lists {
 		if e.Pool != pool || !slices.Contains([]Kind{Returned, Failed, Left, Removed}, e.Kind) {
 			continue
 		}
-		if e.Kind == Returned && sinceStart && l.started[e.Subject].Sub(e.At) <= settling {
+		switch {
+		case e.Kind != Returned || !sinceStart:
+		case l.started[e.Subject].Sub(e.At) > settling:
+			l.outdated[e.Observer] = append(l.outdated[e.Observer], e.Subject)
+		default:
 			if l.ever[e.Subject] == "" && !l.started[e.Observer].IsZero() {
 				l.newcomers++
 			}
@@ -142,11 +148,18 @@ func (l *lists) hasLineSince(s side, since time.Time) bool {
 	return slices.ContainsFunc(s.members, func(name string) bool { return !l.lastLine[name].Before(since) })
 }
 
+// beganApart says whether a side was started, and has never listed a member outside it. Then its silence does not mean that it is down.
+func (l *lists) beganApart(s side) bool {
+	outside := func(name string) bool { return l.now.root(name) != l.now.root(s.members[0]) }
+	listedOutside := func(name string) bool { return slices.ContainsFunc(l.outdated[name], outside) }
+	return !s.began.IsZero() && !slices.ContainsFunc(s.members, listedOutside)
+}
+
 // explainSide is the fault that keeps a side from the group, and its beginning. The fault has no kind if there is none.
 func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, since time.Time) {
 	first, who, others := s.members[0], List(s.members), List(group.members)
 	since = slices.MaxFunc([]time.Time{s.began, group.began}, time.Time.Compare)
-	runs, related := l.hasLineSince(s, since), l.ever.root(first) == l.ever.root(group.members[0])
+	runs, related := l.hasLineSince(s, since) || l.beganApart(s), l.ever.root(first) == l.ever.root(group.members[0])
 	// Pods that are made anew have other names, and their predecessors' logs end before.
 	replaced := !related && len(s.members) == len(group.members) && !l.hasLineSince(group, since.Add(-startup))
 	// A member that outlived the others would have missed them.
@@ -158,19 +171,21 @@ func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, 
 	switch {
 	case tried && l.now[first] == "" && !s.began.IsZero():
 		since = s.began
-		f.Evidence = fmt.Sprintf("%s has not joined since its start at %s, and lists only itself at the end, at %s. Its attempts failed (%s): "+
-			"correct the addresses that it joins, and have it try again until one answers.", who, at(since), at(l.end), failed.Words)
+		f.Evidence = fmt.Sprintf("%s has not joined since its start at %s, and lists only itself at the end, at %s. "+
+			"Its attempts failed (%s): correct the addresses that it joins, and have it try again until one answers.",
+			who, at(since), at(l.end), failed.Words)
 	case first == group.members[0], replaced:
 		return Fault{}, since
 	case !related:
 		f = Fault{Kind: Unclear, Concerns: s.members, Evidence: fmt.Sprintf("These logs are of separate groups since %s: %s on one side, "+
 			"%s on the other. If they are meant to be one, join a member of one to the other.", at(since), who, others)}
 	case runs && len(s.members) == 1:
-		f.Evidence = fmt.Sprintf("%s has run alone since a restart at %s, and is still out at the end, at %s: no join has connected it with %s. "+
-			"Join it to a running member, and look at the addresses that agents join at their start.", who, at(since), at(l.end), others)
+		f.Evidence = fmt.Sprintf("%s has run alone since a restart at %s, and is still out at the end, at %s: "+
+			"no join has connected it with %s. Join it to a running member, and look at the addresses that agents join at their start.",
+			who, at(since), at(l.end), others)
 	case runs:
-		f.Evidence = fmt.Sprintf("The group is split since a restart at %s, and still is at the end, at %s: %s on one side, %s on the other. "+
-			"Neither has listed the other since: join a member of one to the other.", at(since), at(l.end), who, others)
+		f.Evidence = fmt.Sprintf("The group is split since a restart at %s, and still is at the end, at %s: %s on one side, "+
+			"%s on the other. Neither has listed the other since: join a member of one to the other.", at(since), at(l.end), who, others)
 	case silent:
 		f.Kind, f.Evidence = Dead, fmt.Sprintf("%s did not come back when the others were started again at %s, and logged nothing "+
 			"until the end, at %s. Look there whether host and agent run.", who, at(since), at(l.end))

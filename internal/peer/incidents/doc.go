@@ -1,7 +1,7 @@
 // Package incidents grades `repro blame` on logs that unmodified Serf and memberlist write in virtual time, under
 // faults of known cause. The package has only tests. swim/live/BLAME.md has the results of this command:
 //
-//	go test ./incidents -v -run Grades -first 100000 -incidents 500 -logs /tmp/incidents
+//	go test ./incidents -v -run Grades -first 200016 -incidents 216 -logs /tmp/incidents
 //
 // A seed decides the program, the group's size and the fault. memberlist draws from Go's global random source, so a
 // seed does not give the same logs twice. With -logs they are kept, a folder for each seed, and a later run reads them again.

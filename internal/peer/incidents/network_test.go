@@ -195,5 +195,6 @@ func (h *host) checkHealth() {
 type resetStream struct{ *stream }
 
 func (s resetStream) Read([]byte) (int, error) {
-	return 0, &net.OpError{Op: "read", Net: "tcp", Source: s.LocalAddr(), Addr: s.RemoteAddr(), Err: os.NewSyscallError("read", syscall.ECONNRESET)}
+	reset := os.NewSyscallError("read", syscall.ECONNRESET)
+	return 0, &net.OpError{Op: "read", Net: "tcp", Source: s.LocalAddr(), Addr: s.RemoteAddr(), Err: reset}
 }

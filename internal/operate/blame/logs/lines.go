@@ -232,7 +232,8 @@ var Lines = []Section{
 				"Intents are joins and leaves, so for that queue look for churn. For the Event or Query queue, look for who sends so many."},
 			Means: "More messages wait to be spread than the queue holds, so the oldest are dropped. Intents are joins and leaves.",
 			Do:    "Look for churn, or for who sends so many events or queries."},
-		{Forms: []string{"Failed to update snapshot: ERROR", "failed to flush snapshot: ERROR", "failed to sync snapshot: ERROR"}, loose: true,
+		{Forms: []string{"Failed to update snapshot: ERROR", "failed to flush snapshot: ERROR", "failed to sync snapshot: ERROR"},
+			loose: true,
 			sign: &sign{fault: blame.NoSnapshot, of: writers, blames: true, says: "WRITERS could not write its snapshot, TIMES (REASON). " +
 				"After a restart it may not find the group, and may run old events again."},
 			Means: "This agent cannot save the members and events that it knows. After a restart it may not find the group.",
@@ -302,7 +303,8 @@ var Lines = []Section{
 			Do:    "Seconds after `NotifyLeave`: NAME had been running all the time."},
 		{Forms: []string{"dropping messages because too many are queued"},
 			sign: &sign{fault: blame.Overloaded, of: writers, blames: true, says: "WRITERS dropped messages from a full queue, TIMES. " +
-				"Without peers that is harmless: turn clustering off with an empty --cluster.listen-address. With peers, look whether it reaches them."},
+				"Without peers that is harmless: turn clustering off with an empty --cluster.listen-address. " +
+				"With peers, look whether it reaches them."},
 			Means: "More silences and notifications wait to be spread than the queue holds. Without peers, nothing empties it.",
 			Do:    "Without peers: turn clustering off. With peers: look whether it reaches them."},
 		{Forms: []string{"reconnect result=failure"}, Means: "It tried a failed member again, as it does every 10 s.", Do: "Nothing, if the member is gone."},
