@@ -14,10 +14,13 @@ import (
 //	2026-03-01 10:00,rome,43
 //
 // Numbers as large as Unix times may also name nodes, so they count only below a header that does not, or "start" or "end".
+// Below these two, so do fractions, as in a spreadsheet's dates.
 func (t *table) holdsInstants(c int) bool {
 	h, p := t.header(c), t.profile(c)
-	bound := slices.Contains(h.words, "start") || slices.Contains(h.words, "end")
-	return p.stamped() && (p.names > 0 || !h.namesNode() || bound && !h.has(noun))
+	if (slices.Contains(h.words, "start") || slices.Contains(h.words, "end")) && !h.has(noun) {
+		return p.stamped() || p.fractions > 0
+	}
+	return p.stamped() && (p.names > 0 || !h.namesNode())
 }
 
 // dropRowNumbers removes the columns that count rows beside a timestamp, unless another candidate has the same numbers:
