@@ -104,7 +104,7 @@ func (e *Env) Send(p Packet) {
 	e.checkPacket(p, Packet{})
 	s, payload := e.stack, e.encodePayload(p.Payload)
 	p.Updates = slices.Clone(p.Updates)
-	e.act(func() {
+	e.act([]ID{p.Peer, p.Target}, func() {
 		if p.Updates == nil && !p.Stream {
 			p.Updates = s.takeWaitingUpdates(p)
 		}
@@ -136,7 +136,7 @@ func (e *Env) Apply(c Change) {
 		panic(e.errorf("applies %v to incarnation %d, which no real member has; want the Incarnation of Env.Lookup", c.State, c.Incarnation))
 	}
 	payload := e.encodePayload(c.Payload)
-	e.act(func() {
+	e.act([]ID{c.Member}, func() {
 		before := s.envs[:slices.Index(s.envs, e)]
 		if c.Member != e.ID() {
 			s.apply(before, c, payload, s.conclude)
@@ -156,7 +156,11 @@ func (e *Env) Emit(name string, about ID, value float64) {
 	if name == "" {
 		panic(e.errorf(`emits a value without a name; want one, such as "rtt"`))
 	}
-	e.act(func() { e.stack.host.Emit(name, about, value) })
+	e.checkMade()
+	e.checkTurn()
+	if !e.removed { // at once, while a member that is being reaped still has its name
+		e.stack.host.Emit(name, about, value)
+	}
 }
 
 // Mark sets or clears a mark that says what is wrong with a member of the group, such as "stalled". The mark changes
@@ -171,31 +175,36 @@ func (e *Env) Mark(member ID, name string, on bool) {
 	if name == "" {
 		panic(e.errorf(`sets a mark without a name; want one, such as "stalled"`))
 	}
-	e.act(func() { e.stack.setMark(e, member, name, on) })
+	e.act([]ID{member}, func() { e.stack.setMark(e, member, name, on) })
 }
 
 // Crash ends the member without a goodbye. In a service it shuts the member down, and the process goes on.
 func (e *Env) Crash() {
-	e.act(func() {
+	e.act(nil, func() {
 		e.stack.crashed = true
 		e.stack.host.Crash()
 	})
 }
 
-// act has f done when the present hook has returned, unless the layer is gone by then.
-func (e *Env) act(f func()) {
+// act has f done when the present hook has returned, unless the layer, its member, or a member that f is about is gone by then.
+func (e *Env) act(about []ID, f func()) {
 	e.checkMade()
-	e.later(func() {
-		if !e.removed {
+	e.later(e.stack.reaps, about, func() {
+		if !e.removed && !e.stack.ended() {
 			f()
 		}
 	})
 }
 
-// later has f done when the present hook has returned, unless the member has ended by then.
-func (e *Env) later(f func()) {
+// later has f done when the present hook has returned, unless a member that f is about was reaped since the stack had so many reaps.
+func (e *Env) later(reaps uint64, about []ID, f func()) {
 	e.checkTurn()
-	e.stack.actions = append(e.stack.actions, f)
+	s := e.stack
+	s.actions = append(s.actions, func() {
+		if !s.reapedSince(reaps, about...) {
+			f()
+		}
+	})
 }
 
 func (e *Env) errorf(format string, args ...any) error {

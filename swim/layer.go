@@ -34,10 +34,14 @@ type NewLayer func(*Env) (Layer, error)
 //
 // # Where the worlds differ
 //
-// In the simulator, the first members know each other from the start, without the event [Joined], and in incarnation 0.
-// A real member starts alone, in incarnation 1. It has Nobody as the Peer of a packet from an address that it does not list, and it may refuse a packet
-// after Receive has passed it. Its pings that test a joining member's address, and its acks to strangers, do not pass Send.
-// A simulated member learns its coordinate from an ack even if Receive drops that ack.
+//   - In the simulator, the first members know each other from the start, without the event [Joined], and in
+//     incarnation 0. A real member starts alone, in incarnation 1.
+//   - A real member has Nobody as the Peer of a packet from an address that it does not list, and as the Target of an
+//     answer that it has not asked for. Without keys, a stranger can forge any of it.
+//   - A real member may refuse a packet after Receive has passed it. It tests the address of a joining member by a ping
+//     before Apply sees that update, which then has no payload.
+//   - Send does not see those pings, the bare acks to strangers, or the datagrams of Serf and of an application.
+//   - A simulated member learns its coordinate from an ack even if Receive drops that ack.
 type Layer struct {
 	// Send gets each packet that the member is about to send, with the updates on board.
 	Send func(p Packet, next func(Packet))
@@ -51,7 +55,8 @@ type Layer struct {
 	// If the member's own verdict is not passed on at once, the suspicion's timeout starts again. A member that wakes
 	// from a stall may reach that verdict without a fresh probe.
 	//
-	// What the member says of itself, such as a refutation, comes here before it is gossiped.
+	// What the member says of itself, such as a refutation, comes here before it is gossiped. Its goodbye cannot be
+	// delayed. Where [Config].PingerClears lets an ack end a suspicion, only Receive sees that ack.
 	Apply func(c Change, next func(Change))
 	// Timeout returns how long the member waits for one peer. d is what the configuration, Lifeguard and earlier
 	// layers have made of it, so scale d if you want to keep their effect. Return d for the kinds that you leave alone.
@@ -73,7 +78,7 @@ type Layer struct {
 // ack, which carry neither updates nor payloads.
 //
 // A Ping is the member's own probe, or one on behalf of a PingReq. An Ack comes from the probed member itself if its
-// Peer is its Target, and else from a helper. The Seq of an Ack or Nack is that of the Ping or PingReq that it answers.
+// Peer is its Target and not Nobody, and else from a helper. The Seq of an Ack or Nack is that of the Ping or PingReq that it answers.
 type Packet struct {
 	Peer ID // whom it goes to, or comes from
 	Message
@@ -125,7 +130,7 @@ func (t TimeoutKind) String() string {
 //	ConnDialing, ConnRefused
 //	ConnDialing, ConnFailed
 //
-// Its ack, if there is one, goes to [Layer.Receive] before ConnClosed. Layers can follow 128 connections at a time.
+// Its ack goes to [Layer.Receive] before ConnClosed, unless it comes just as the stream timeout ends. Layers can follow 128 connections at a time.
 // A further ping is sent as it is without layers, and is reported as ConnFailed after the ping timeout.
 type ConnState uint8
 

@@ -28,13 +28,14 @@ func (forShells) Attach(m *Message, a *attachment) { m.attachment = a }
 
 // stack is the layers of one node.
 type stack struct {
-	node     *Node
-	host     link.Host[ID, Output]
-	envs     []*Env   // from the protocol to the network; the slice is replaced, never changed
-	policies []Policy // the node's own, without those of layers
-	timers   []*timer // the first is due first
-	marks    []mark
-	crashed  bool
+	node      *Node
+	host      link.Host[ID, Output]
+	envs      []*Env   // from the protocol to the network; the slice is replaced, never changed
+	policies  []Policy // the node's own, without those of layers
+	timers    []*timer // the first is due first
+	timersSet uint64
+	marks     []mark
+	crashed   bool
 
 	inHook  bool     // a layer's code is running
 	actions []func() // what hooks have asked for, to be done when they return
@@ -54,8 +55,9 @@ type stack struct {
 }
 
 type timer struct {
-	at time.Duration
-	f  func()
+	at     time.Duration
+	f      func()
+	number uint64 // in the order of setting, from 1
 }
 
 type mark struct {
@@ -69,7 +71,7 @@ const maxDepth = 256
 
 func (s *stack) Add(name string, newLayer NewLayer) (remove func(), err error) {
 	e := &Env{stack: s, name: name, tag: tagOf(name), rand: s.host.NewRand(name)}
-	timers := slices.Clone(s.timers)
+	timersSet := s.timersSet
 	if !e.run(func() { e.layer, err = newLayer(e) }) {
 		err = e.errorf("panicked while it was made")
 	}
@@ -77,8 +79,7 @@ func (s *stack) Add(name string, newLayer NewLayer) (remove func(), err error) {
 		err = s.setLayers(append(slices.Clone(s.envs), e))
 	}
 	if err != nil {
-		s.timers = timers
-		s.armTimer()
+		s.stopTimers(func(t *timer) bool { return t.number > timersSet })
 		return nil, err
 	}
 	e.made = true
@@ -105,13 +106,13 @@ func (s *stack) setLayers(envs []*Env) error {
 	return nil
 }
 
-// ended says whether the member has stopped or crashed. Layers can then do nothing any more.
+// ended says whether the member has stopped or crashed. Layers can then only pass on its last packets.
 func (s *stack) ended() bool { return s.crashed || s.node.lifecycle == stopped }
 
 // run calls a layer's code, and leaves its actions to be done later. If the shell has caught a panic
-// in that code, run forgets these actions and returns false.
+// in that code, run forgets these actions and its timers, and returns false.
 func (e *Env) run(hook func()) (returned bool) {
-	s, first := e.stack, len(e.stack.actions)
+	s, first, timersSet := e.stack, len(e.stack.actions), e.stack.timersSet
 	if s.inHook = true; s.host.Guard == nil {
 		hook()
 		returned = true
@@ -120,6 +121,7 @@ func (e *Env) run(hook func()) (returned bool) {
 	}
 	if s.inHook = false; !returned {
 		s.actions = s.actions[:first]
+		s.stopTimers(func(t *timer) bool { return t.number > timersSet })
 	}
 	return returned
 }
@@ -141,7 +143,7 @@ func (e *Env) callHook(hook func()) (returned bool) {
 
 // doActions does the actions from first on, and those that they add.
 func (s *stack) doActions(first int) {
-	for i := first; i < len(s.actions) && !s.ended() && !s.runaway; i++ {
+	for i := first; i < len(s.actions) && !s.crashed && !s.runaway; i++ {
 		s.actions[i]()
 	}
 	clear(s.actions[first:])
@@ -185,17 +187,17 @@ func (s *stack) tellEvents() {
 
 // reaped tells the layers at once that a handle is free, because the shell may give it away before the next Flush.
 func (s *stack) reaped(member ID) {
-	if s.reapedAt == nil {
-		s.reapedAt = map[ID]uint64{}
-	}
-	s.reaps++
-	s.reapedAt[member] = s.reaps
-	delete(s.gossiped, member)
 	for _, e := range s.envs {
 		if e.layer.Event != nil {
 			e.run(func() { e.layer.Event(Event{Kind: Reaped, Member: member, By: s.node.id}) })
 		}
 	}
+	if s.reapedAt == nil {
+		s.reapedAt = map[ID]uint64{}
+	}
+	s.reaps++ // only now, so that what the hooks have just asked for about it is dropped, too
+	s.reapedAt[member] = s.reaps
+	delete(s.gossiped, member)
 }
 
 // reapedSince says whether one of some members was reaped since s.reaps had that value.
@@ -222,17 +224,20 @@ func (s *stack) timeProbeOf(target ID, period, timeout, now time.Duration) time.
 }
 
 func (s *stack) setTimer(d time.Duration, f func()) (stop func()) {
-	t := &timer{s.host.Now() + d, f}
+	s.timersSet++
+	t := &timer{s.host.Now() + d, f, s.timersSet}
 	at := len(s.timers)
 	for at > 0 && s.timers[at-1].at > t.at {
 		at--
 	}
 	s.timers = slices.Insert(s.timers, at, t)
 	s.armTimer()
-	return func() {
-		s.timers = slices.DeleteFunc(s.timers, func(other *timer) bool { return other == t })
-		s.armTimer()
-	}
+	return func() { s.stopTimers(func(other *timer) bool { return other == t }) }
+}
+
+func (s *stack) stopTimers(which func(*timer) bool) {
+	s.timers = slices.DeleteFunc(s.timers, which)
+	s.armTimer()
 }
 
 // armTimer tells the node when the first timer is due.

@@ -89,7 +89,7 @@ func (s *stack) apply(envs []*Env, c Change, payloads string, take func(Update))
 			e.checkUpdate(c.Update)
 		}
 		payloads := others + e.encodePayload(c.Payload)
-		e.later(func() { s.apply(rest, c, payloads, take) })
+		e.later(reaps, []ID{given.Member}, func() { s.apply(rest, c, payloads, take) })
 	}
 	if !e.callHook(func() { e.layer.Apply(c, next) }) {
 		s.apply(rest, given, payloads, take)
@@ -122,8 +122,12 @@ func (s *stack) holdsBack(u Update) bool {
 		}
 		s.gossiped[u.Member] = settling{update: u, payloads: s.settling.payloads}
 	case !hasPassed && u.Member == s.node.id:
-		s.apply(s.envs, Change{Update: u, Local: true}, "", s.announce)
-		return true
+		passed := false
+		s.apply(s.envs, Change{Update: u, Local: true}, "", func(u Update) {
+			passed = true
+			s.announce(u)
+		})
+		return passed || u.State != Left // a member stops if no goodbye is queued, so none can be passed on later
 	default:
 		delete(s.gossiped, u.Member)
 	}

@@ -18,8 +18,6 @@ func (s *stack) sendFromProtocol(send Send) {
 	case s.crashed:
 	case !send.Message.Kind.isPacket():
 		s.leaving = append(s.leaving, send)
-	case s.node.lifecycle == stopped: // its last words, which no layer could pass on any more
-		s.send(nil, Packet{Peer: send.To, Message: send.Message}, "")
 	default:
 		s.send(s.envs, Packet{Peer: send.To, Message: send.Message}, "")
 	}
@@ -55,7 +53,7 @@ func (s *stack) send(envs []*Env, p Packet, payloads string) {
 		p.Updates = slices.DeleteFunc(slices.Clone(p.Updates), func(u Update) bool { return s.reapedSince(reaps, u.Member, u.From) })
 		e.checkPacket(p, given)
 		payloads := others + e.encodePayload(p.Payload)
-		e.later(func() { s.send(rest, p, payloads) })
+		e.later(reaps, []ID{given.Peer, given.Target}, func() { s.send(rest, p, payloads) })
 	}
 	if !e.callHook(func() { e.layer.Send(p, next) }) {
 		s.send(rest, given, payloads)
@@ -150,7 +148,7 @@ func (s *stack) receive(envs []*Env, p Packet, payloads string, deliver func(Pac
 			panic(e.errorf("adds updates to a packet that it has received; want Env.Apply for them"))
 		}
 		e.checkPacket(p, given)
-		e.later(func() { s.receive(rest, p, others, deliver) })
+		e.later(reaps, []ID{given.Peer, given.Target}, func() { s.receive(rest, p, others, deliver) })
 	}
 	if !e.callHook(func() { e.layer.Receive(p, next) }) {
 		s.receive(rest, given, others, deliver)

@@ -52,3 +52,6 @@ func Attach(m *swim.Message, a *Attachment) { hidden.Attach(m, a) }
 
 // AddToLiveMember gives a running *live.Member a layer, as a fault does among real processes. Package live sets it.
 var AddToLiveMember func(member any, name string, newLayer swim.NewLayer) (remove func(), err error)
+
+// PanicOfLiveMember is the latest panic of a *live.Member's layers, or nil. Package live sets it.
+var PanicOfLiveMember func(member any) error

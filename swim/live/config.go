@@ -97,6 +97,9 @@ type Config struct {
 	// Witnesses is how many other members must nack a last probe before this one declares a suspect faulty:
 	// 0 for none, or [witness.Recommended]. The others need no such setting. OPERATING.md says when it helps.
 	Witnesses int
+	// SerialWrites has calls of your Transport's WritePacket come strictly one at a time. A write that blocks, as to
+	// a dead host, then holds up all acks, and the group suspects this member.
+	SerialWrites bool
 	// Layers add ideas to the protocol, in this order from the protocol to the network; see [swim.Layer].
 	// Members without them ignore their payloads.
 	Layers []Layer `json:"-"`

@@ -67,6 +67,15 @@ func init() {
 	shell.AddToLiveMember = func(member any, name string, newLayer swim.NewLayer) (remove func(), err error) {
 		return member.(*Member).addLayerWhileRunning(Layer{name, newLayer})
 	}
+	shell.PanicOfLiveMember = func(member any) error {
+		m := member.(*Member)
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if m.layers == nil {
+			return nil
+		}
+		return m.layers.panicked
+	}
 }
 
 func (m *Member) addLayerWhileRunning(l Layer) (remove func(), err error) {

@@ -120,27 +120,42 @@ func (m *Member) peerAt(addr netip.AddrPort) swim.ID {
 	return found
 }
 
-// readHeld reads a datagram that the layers have passed on. If they have changed its head, the core gets theirs.
+// readHeld reads a datagram that the layers have passed on.
 func (m *Member) readHeld(d *heldDatagram, passed swim.Packet) {
-	in, seen := &m.inbound, d.seen
+	in := &m.inbound
 	from := in.from
 	defer func() { in.from = from }()
 	in.from, in.now, in.waiting = d.from, m.now(), 0
 	m.allow(d.size)
-	isUnchanged := passed.Peer == seen.Peer && passed.Kind == seen.Kind && passed.Seq == seen.Seq &&
-		passed.Target == seen.Target && passed.Nack == seen.Nack
-	if isUnchanged && d.head != nil {
+	var q query
+	if d.head != nil {
 		m.message(d.head.kind, d.head.body)
+		q = in.queries[0]
 	}
 	for _, p := range d.parts {
 		m.message(p.kind, p.body)
 	}
-	for i := range in.waiting {
-		m.answer(&in.queries[i])
+	m.changeQuery(&q, d.seen, passed)
+	m.answer(&q)
+}
+
+// changeQuery writes into a datagram's query what the layers have changed, so that it still meets the member's limits.
+func (m *Member) changeQuery(q *query, seen, passed swim.Packet) {
+	q.kind, q.seq, q.nack = probeTypes[passed.Kind], passed.Seq, passed.Nack
+	if passed.Kind == swim.Ack || passed.Kind == swim.Nack {
+		q.seq += m.seqBase
 	}
-	if !isUnchanged {
-		m.node.Handle(in.now, passed.Peer, &passed.Message, &m.out)
+	if passed.Kind != seen.Kind || passed.Target != seen.Target {
+		q.node = m.dir.name(passed.Target)
 	}
+	if p := m.dir.at(passed.Peer); p != nil && passed.Peer != seen.Peer {
+		q.asker, q.source = p.name(), p.addr()
+	}
+}
+
+// probeTypes are the types on the wire of the kinds of packet. Gossip has one that asks for nothing.
+var probeTypes = map[swim.Kind]wire.Type{
+	swim.Ping: wire.TypePing, swim.PingReq: wire.TypeIndirectPing, swim.Ack: wire.TypeAck, swim.Nack: wire.TypeNack, swim.Gossip: wire.TypeCompound,
 }
 
 // proposeAlive shows the layers an update that a member is alive. Its address and metadata are stored when they pass it on.

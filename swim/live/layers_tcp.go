@@ -16,16 +16,22 @@ import (
 // followedPing pings over TCP, keeps the connection open for as long as the layers want, and tells them how it goes.
 // The lock is held.
 func (m *Member) followedPing(id swim.ID, seq uint32, keepOpen time.Duration) {
-	p := m.dir.at(id)
-	if p == nil || !p.vsn.UnderstandsStreamPing() || m.isEnd {
-		m.layers.passed = append(m.layers.passed, func() { m.layers.SetConnState(m.ifListed(id, m.dir.name(id)), seq, swim.ConnFailed) })
-		return
-	}
-	name, to := p.name(), p.addr()
-	ping := (&wire.Ping{SeqNo: seq + m.seqBase, Node: name, Source: m.advertise, SourceNode: m.name}).Append(nil)
+	p, name := m.dir.at(id), m.dir.name(id)
 	report := func(s swim.ConnState) {
 		m.whenUnblocked(func() { m.layers.SetConnState(m.ifListed(id, name), seq, s) })
 	}
+	if m.isEnd {
+		return
+	}
+	if p == nil || !p.vsn.UnderstandsStreamPing() {
+		m.work.Go(func() {
+			m.pause(m.cfg.Protocol.PingTimeout) // a layer may try again at once
+			report(swim.ConnFailed)
+		})
+		return
+	}
+	to := p.addr()
+	ping := (&wire.Ping{SeqNo: seq + m.seqBase, Node: name, Source: m.advertise, SourceNode: m.name}).Append(nil)
 	ctx, cancel := context.WithTimeout(m.closed, keepOpen)
 	dialing := time.AfterFunc(m.cfg.StreamTimeout, cancel)
 	m.work.Go(func() {
@@ -90,14 +96,20 @@ func (m *Member) ackedOverStream(id swim.ID, seq uint32) {
 type tcpPing struct {
 	from  swim.ID
 	seq   uint32
-	acked chan struct{} // closed when the layers have passed its ack on
+	acked chan bool // gets true when the layers have passed its ack on, and false when it must make room
 }
+
+// maxTCPPings is how many TCP pings wait for the layers. Those that a layer drops must not take all places for streams.
+const maxTCPPings = 16
 
 // layersAck passes a TCP ping and its ack through the layers, and says whether the ack came out in time.
 // It is called with the lock, and waits without it.
 func (m *Member) layersAck(ping *wire.Ping) bool {
 	l := m.layers
-	w := &tcpPing{m.namedPeer(ping.SourceNode, ping.Source), ping.SeqNo, make(chan struct{})}
+	w := &tcpPing{m.namedPeer(ping.SourceNode, ping.Source), ping.SeqNo, make(chan bool, 1)}
+	if len(l.tcpPings) == maxTCPPings {
+		l.endTCPPing(0, false)
+	}
 	l.tcpPings = append(l.tcpPings, w)
 	l.Handle(w.from, &swim.Message{Kind: swim.Ping, Seq: w.seq, Target: self, Stream: true})
 	m.settle(m.now())
@@ -106,8 +118,7 @@ func (m *Member) layersAck(ping *wire.Ping) bool {
 	defer timeout.Stop()
 	acked := false
 	select {
-	case <-w.acked:
-		acked = true
+	case acked = <-w.acked:
 	case <-timeout.C:
 	case <-m.closed.Done():
 	}
@@ -120,7 +131,11 @@ func (m *Member) layersAck(ping *wire.Ping) bool {
 func (l *layers) ackTCPPing(to swim.ID, seq uint32) {
 	at := slices.IndexFunc(l.tcpPings, func(w *tcpPing) bool { return w.from == to && w.seq == seq })
 	if at >= 0 {
-		close(l.tcpPings[at].acked)
-		l.tcpPings = slices.Delete(l.tcpPings, at, at+1)
+		l.endTCPPing(at, true)
 	}
+}
+
+func (l *layers) endTCPPing(at int, acked bool) {
+	l.tcpPings[at].acked <- acked
+	l.tcpPings = slices.Delete(l.tcpPings, at, at+1)
 }

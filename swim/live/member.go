@@ -175,6 +175,7 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 		dir: directory{limit: cfg.Limits.Members},
 	}
 	m.log, m.logs = newLog(&cfg)
+	m.outgoing.serial = cfg.SerialWrites
 	var err error
 	if m.advertise, err = advertised(&cfg, transport.Addr()); err != nil {
 		return nil, err

@@ -10,7 +10,8 @@ import (
 // order until one of them blocks, as a transport does that dials a dead host. While a write is blocked, each address has
 // a queue of its own, so that the datagrams for other addresses go ahead.
 type outbox struct {
-	calls callQueue // in the order of sending
+	calls  callQueue // in the order of sending
+	serial bool      // no write passes another
 
 	mu     sync.Mutex
 	queues map[netip.AddrPort][]func() // the first write of each is under way; none is empty
@@ -32,6 +33,10 @@ const (
 // called instead, without the member's lock.
 func (o *outbox) send(to netip.AddrPort, write, lost func()) bool {
 	return o.calls.add(maxOutgoing, func() {
+		if o.serial {
+			write()
+			return
+		}
 		done, queued := o.enqueue(to, write)
 		if !queued {
 			lost()

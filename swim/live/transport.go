@@ -18,6 +18,7 @@ type Transport interface {
 	ReadPacket(p []byte) (n int, from netip.AddrPort, err error)
 	// WritePacket sends a datagram. It must not keep p. Calls come one at a time, unless one blocks for 100 ms:
 	// calls for other addresses then go ahead. Those for one address always come one at a time, and in order.
+	// With [Config].SerialWrites, all do.
 	WritePacket(p []byte, to netip.AddrPort) error
 	// Dial opens a stream.
 	Dial(ctx context.Context, to netip.AddrPort) (net.Conn, error)

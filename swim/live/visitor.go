@@ -93,7 +93,7 @@ func (m *Member) pingDoubted(now time.Duration) {
 	d.next = now + m.cfg.Protocol.ProtocolPeriod
 	d.members = slices.DeleteFunc(d.members, func(id swim.ID) bool { return m.node.Stopped() || m.node.Lookup(id).State != swim.Suspect })
 	for _, id := range d.members {
-		// The core pings for whoever asks; the ack that it passes on to a stranger goes nowhere.
-		m.node.Handle(now, stranger, &swim.Message{Kind: swim.PingReq, Target: id}, &m.out)
+		// The core pings for whoever asks; the ack that it passes on to Nobody goes nowhere.
+		m.node.Handle(now, swim.Nobody, &swim.Message{Kind: swim.PingReq, Target: id}, &m.out)
 	}
 }

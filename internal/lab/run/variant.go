@@ -111,13 +111,21 @@ func (p *Plan) shedKeys(former string) {
 }
 
 // setInLayers applies a --set below a list of layers. It comes after the levels, which may give the whole list.
-// A level that sets the very key keeps its value, as it does elsewhere.
+// A level that sets the very key keeps its value, as it does elsewhere. If some configurations list the layer,
+// it is not added to the others, which may be the baseline.
 func (p *Plan) setInLayers(set pathValue) error {
+	_, below, _ := strings.Cut(set.path, "layers.")
+	name, _, _ := strings.Cut(below, ".")
+	listsLayer := func(c Cell) bool { return scenario.NamesLayer(c.Spec, name) }
+	someListIt := slices.ContainsFunc(p.Cells, listsLayer)
 	var absent error
 	applied := false
 	for i := range p.Cells {
 		c := &p.Cells[i]
 		if slices.ContainsFunc(c.Levels, func(l define.Level) bool { return l.Set[set.path] != nil }) && set.value != nil {
+			continue
+		}
+		if someListIt && !listsLayer(*c) {
 			continue
 		}
 		switch err := setPath(&c.Spec, set.path, set.value); {

@@ -90,7 +90,7 @@ func conclusion(e *scenario.Event, probed bool, p scenario.Protocol) string {
 	case scenario.Faulty:
 		itself := "it has been silent for too long"
 		switch {
-		case p.Layers:
+		case p.Suspicion && p.Layers:
 			itself = "the suspicion has run out, or a layer has decided so"
 		case p.Suspicion:
 			itself = "the suspicion has run out"

@@ -3,7 +3,7 @@ package scenario
 import "github.com/swimlab/swimlab/internal/trial"
 
 // Hosts says how kernels, firewalls and proxies answer a TCP ping that its target does not ack.
-// The protocol waits for the ack alone, so only layers that follow connections can tell these apart.
+// The protocol waits for the ack alone, so it notices only a full accept queue.
 type Hosts struct {
 	// Crash says what a crash ends. A machine is silent, which is the default. The kernel of a process refuses, and
 	// closes the connections that stood.

@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/worlds/process"
 	"github.com/swimlab/swimlab/swim/live"
 )
@@ -44,7 +45,10 @@ func Serve(in io.Reader, out io.Writer) error {
 	defer cancel()
 	events := s.member.Subscribe(4096)
 	s.events = events
-	s.report(Report{Ready: s.member.Addr().String()}) // before anything else, such as an event of this very moment
+	s.report(Report{Ready: s.member.Addr().String()})         // before anything else, such as an event of this very moment
+	if err := shell.PanicOfLiveMember(s.member); err != nil { // while it started, before anybody listened
+		s.report(Report{Failure: err.Error()})
+	}
 	go func() {
 		s.tell(events)
 		if ctx.Err() == nil {

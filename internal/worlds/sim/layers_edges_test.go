@@ -35,7 +35,7 @@ func TestNoAckComesOverAConnectionThatIsClosed(t *testing.T) {
 		}
 		env.AfterFunc(time.Second, func() { env.PingTCP(1) })
 		return swim.Layer{
-			Timeout: func(kind swim.Timeout, _ swim.ID, d time.Duration) time.Duration {
+			Timeout: func(kind swim.TimeoutKind, _ swim.ID, d time.Duration) time.Duration {
 				if kind == swim.StreamTimeout {
 					return 3500 * time.Microsecond
 				}

@@ -58,6 +58,9 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 			resent, lost = c.lossDelay(slot, to)
 			delay += resent
 		}
+		if lost == "" && m.Kind == swim.Ping && c.acceptsNoMore(to) {
+			lost = atFullQueue
+		}
 	} else {
 		delay, again, lost = c.links.Datagram(from, to, c.weigh(slot))
 	}

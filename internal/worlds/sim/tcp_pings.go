@@ -20,6 +20,8 @@ type conn struct {
 	connID
 	life  uint16 // of the process that opened it
 	state swim.ConnState
+	// hasOwnTimeout says that a layer has changed how long it stays open.
+	hasOwnTimeout bool
 }
 
 // follow returns the connection of a message that is being sent; nil unless that is a TCP ping which a layer follows.
@@ -28,7 +30,7 @@ func (c *Cluster) follow(s *slot, to uint32) *conn {
 	if attached == nil || attached.KeepOpen == 0 {
 		return nil
 	}
-	k := &conn{connID{s.from, to, s.message.Seq}, c.members[s.from].lives, swim.ConnDialing}
+	k := &conn{connID{s.from, to, s.message.Seq}, c.members[s.from].lives, swim.ConnDialing, attached.KeepOpen != c.scenario.System.StreamTimeout}
 	c.conns = append(c.conns, k)
 	dialing := min(c.scenario.System.StreamTimeout, attached.KeepOpen)
 	closes := s.written + attached.KeepOpen
@@ -46,7 +48,7 @@ func (c *Cluster) dial(k *conn) (delay time.Duration, lost string) {
 	hosts := c.links.Hosts
 	if lost = c.links.Stream(k.from, k.to); lost != "" {
 		if hosts.Firewall == "reject" {
-			c.at(c.now+c.links.Travel(k.from, k.to), func() { c.advance(k, swim.ConnRefused) })
+			c.at(c.now+c.links.distance(swim.ID(k.from), swim.ID(k.to))/2, func() { c.advance(k, swim.ConnRefused) })
 		}
 		return 0, lost
 	}
@@ -59,8 +61,8 @@ func (c *Cluster) dial(k *conn) (delay time.Duration, lost string) {
 	if opening == never {
 		return 0, lostOnStream
 	}
-	if !hosts.Proxy && hosts.AcceptQueue > 0 && c.waitingStreams(k.to) >= hosts.AcceptQueue {
-		return 0, "lost at a full accept queue"
+	if c.acceptsNoMore(k.to) {
+		return 0, atFullQueue
 	}
 	c.at(c.now+opening+there, func() {
 		if answer := c.answerToHandshake(k.to); answer != swim.ConnDialing {
@@ -87,16 +89,21 @@ func (c *Cluster) answerToHandshake(id uint32) swim.ConnState {
 	return swim.ConnEstablished
 }
 
-// waitingStreams counts the connections that wait for a member to read them, also those that their openers have closed.
-func (c *Cluster) waitingStreams(id uint32) (n int) {
-	if m := &c.members[id]; m.waiting != nil {
-		for _, slot := range m.inbox {
-			if c.slots[slot].message.Stream {
-				n++
-			}
+const atFullQueue = "lost at a full accept queue"
+
+// acceptsNoMore says whether a member's accept queue is full. Connections that their openers have closed stay in it.
+func (c *Cluster) acceptsNoMore(id uint32) bool {
+	m, hosts := &c.members[id], &c.links.Hosts
+	if hosts.AcceptQueue == 0 || hosts.Proxy || m.waiting == nil {
+		return false
+	}
+	waiting := 0
+	for _, slot := range m.inbox {
+		if c.slots[slot].message.Stream {
+			waiting++
 		}
 	}
-	return n
+	return waiting >= hosts.AcceptQueue
 }
 
 // closeConnsTo has the kernel of a process that has crashed close its connections.
@@ -169,13 +176,21 @@ func (c *Cluster) connOf(s *slot, reader uint32) *conn {
 func (c *Cluster) handleOnConn(id, slot uint32) bool {
 	s := &c.slots[slot]
 	k := c.connOf(s, id)
+	isFollowed := s.message.Stream && shell.AttachmentOf(&s.message) != nil
+	if asked := (connID{id, s.from, s.message.Seq}); s.message.Stream && s.message.Kind == swim.Ack {
+		isFollowed = c.answered[asked]
+		delete(c.answered, asked)
+	}
 	switch {
-	case k == nil && s.message.Kind == swim.Ping && s.message.Stream && shell.AttachmentOf(&s.message) != nil:
+	case k == nil && isFollowed:
 		c.pass(scenario.Lost, id, s, "not read before the TCP connection timed out")
 		c.release(slot)
 	case k == nil:
 		return false
 	case k.from != id:
+		if k.hasOwnTimeout {
+			c.answered[k.connID] = true
+		}
 		c.read(id, slot, false)
 	default:
 		c.advance(k, swim.ConnEstablished) // a machine that was stalled accepts it as it goes on
