@@ -44,6 +44,7 @@ import "embed"
 //go:embed experiments/attacks2006/README.md experiments/attacks2006/[a-z]*[a-z0-9].yaml
 //go:embed experiments/currey2019/README.md experiments/currey2019/[a-z]*[a-z0-9].yaml
 //go:embed experiments/detectors/README.md experiments/detectors/[a-z]*[a-z0-9].yaml
+//go:embed experiments/ideas/README.md experiments/ideas/[a-z]*[a-z0-9].yaml
 //go:embed experiments/incidents/README.md experiments/incidents/[a-z]*[a-z0-9].yaml
 //go:embed experiments/joining/README.md experiments/joining/[a-z]*[a-z0-9].yaml
 //go:embed experiments/ledlie2007/README.md experiments/ledlie2007/[a-z]*[a-z0-9].yaml

@@ -92,13 +92,17 @@ func estimated(r *run.Results) []string {
 
 // leftOut says of measures that leave out whom a fault has touched where that is most members.
 func leftOut(r *run.Results) (notes []string) {
+	advice := "To count everybody, add flaps and off_lists to the definition's measure."
+	if slices.Contains(r.Plan.Definition.Measure, "flaps") { // another list of measures would find no stored results
+		advice = "Flaps count everybody."
+	}
 	for _, name := range r.Plan.Definition.Measure {
 		if !slices.Contains(measure.OfUntouched, name) {
 			continue
 		}
 		for _, trials := range r.Trials {
 			if slices.ContainsFunc(trials, func(seen trial.Observations) bool { return seen.MostTouched }) {
-				notes = append(notes, name+" leaves out members that a fault has touched: here more than half. So 0 does not mean a quiet group, and – means that nobody is left. To count everybody, add flaps and off_lists to the definition's measure.")
+				notes = append(notes, name+" leaves out members that a fault has touched: here more than half. So 0 does not mean a quiet group, and – means that nobody is left. "+advice)
 				break
 			}
 		}

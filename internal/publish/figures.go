@@ -141,6 +141,7 @@ type sketch struct {
 	fixed  map[string]define.Level // the facet's level
 	cells  []int
 	series []figure.Series
+	dots   *figure.Dots // of kind dots: the same series, by panel
 	// interval says what the measured series' bounds are.
 	interval    string
 	cellsAPoint int    // most cells that one point takes together
@@ -170,6 +171,9 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 		return Drawing[figure.Figure]{}, err
 	}
 	draw := map[string]func() error{"xy": s.drawXY, "curve": s.drawCurves, "cdf": s.drawDistributions, "histogram": s.drawHistograms}[spec.Kind]
+	if spec.Kind == "dots" {
+		draw = s.drawDots
+	}
 	for _, part := range []func() error{draw, s.drawReferences, s.drawPublished} {
 		if err := part(); err != nil {
 			return Drawing[figure.Figure]{}, err
@@ -184,6 +188,9 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 			return Drawing[figure.Figure]{}, &run.NotRun{Reason: why}
 		}
 		return Drawing[figure.Figure]{}, errors.New(why)
+	}
+	if s.dots != nil && !r.MadeUp {
+		return s.finish(figure.Figure{Dots: s.dots, Interval: s.interval}, facet)
 	}
 	return s.finish(figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}, facet)
 }

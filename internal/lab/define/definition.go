@@ -106,8 +106,8 @@ type FigureSpec struct {
 	Name      string         `key:"name"`
 	Title     string         `key:"title"`
 	Caption   string         `key:"caption"`
-	Kind      string         `key:"kind" one:"xy curve cdf histogram map"` // "xy" by default
-	X         string         `key:"x"`                                     // the sweep axis of an xy figure
+	Kind      string         `key:"kind" one:"xy curve cdf histogram map dots"` // "xy" by default
+	X         string         `key:"x"`                                          // the sweep axis of an xy figure, or the rows of dots
 	Y         []Line         `key:"y" need:"a measure or a list of them"`
 	Series    []string       `key:"series"`
 	Facet     string         `key:"facet"`
@@ -339,11 +339,14 @@ func writeOut(to reflect.Type, value any) any {
 // Expression is what a line shows at each point: a bare measure goes through the
 // figure's statistic.
 func (f FigureSpec) Expression(l Line) string {
-	if f.Kind == "xy" && IsName(l.Value) {
+	if f.HasPoints() && IsName(l.Value) {
 		return f.Statistic + "(" + l.Value + ")"
 	}
 	return l.Value
 }
+
+// HasPoints says that each line gives one number for each level of the axis X.
+func (f FigureSpec) HasPoints() bool { return f.Kind == "xy" || f.Kind == "dots" }
 
 // Shows says whether the figure shows trials, intervals or bands.
 func (f FigureSpec) Shows(what string) bool { return slices.Contains(f.Show, what) }

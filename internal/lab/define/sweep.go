@@ -239,7 +239,7 @@ var sections = []string{"system", "network", "faults", "run"}
 
 // checkSectionPath says whether target may be set; path is who asks.
 func CheckSectionPath(path, target string) error {
-	if target == "world" && strings.HasPrefix(path, "sweep.") {
+	if target == "world" && strings.HasPrefix(path, "sweep.") || target == "faults" && strings.HasSuffix(path, ".set.faults") {
 		return nil
 	}
 	root, rest, _ := strings.Cut(target, ".")

@@ -12,7 +12,7 @@ func (c *Checker) figures() {
 	for i, f := range c.Figures {
 		at := func(key string) string { return fmt.Sprintf("figures.%d.%s", i, key) }
 		c.id(names, at("name"), f.Name)
-		c.Want(f.Kind != "xy" || f.X != "", at("x"), "missing; want an axis of the sweep")
+		c.Want(!f.HasPoints() || f.X != "", at("x"), "missing; want an axis of the sweep")
 		c.filter(at("where"), f.Where)
 		c.bounds(at("x_axis"), f.XAxis)
 		c.bounds(at("y_axis"), f.YAxis)
@@ -27,6 +27,21 @@ func (c *Checker) figures() {
 			c.Want(strings.Contains(f.Levels[axis], "{}"), at("levels."+axis), "%q has no place for the value; want {} in it", f.Levels[axis])
 		}
 		c.lines(f, at)
+		if f.Kind == "dots" {
+			c.checkDots(f, at)
+		}
+	}
+}
+
+// checkDots blames the keys that a dot plot has no use for.
+func (c *Checker) checkDots(f FigureSpec, at func(string) string) {
+	c.Want(f.Reference == nil, at("reference"), "kind dots draws no formulas; want kind xy")
+	c.Want(f.Published == nil, at("published"), "kind dots draws no published points; want kind xy")
+	c.Want(!f.Shows("trials") && !f.Shows("band"), at("show"), "kind dots shows only intervals; want [interval] or []")
+	c.Want(f.XAxis == AxisSpec{}, at("x_axis"), "x names the rows of kind dots; want y_axis for the scale of its panels")
+	c.Want(f.YAxis.Label == "", at("y_axis.label"), "each panel of kind dots has its own label; want it in y")
+	for i, line := range f.Y {
+		c.Want(line.Style == "", at(fmt.Sprintf("y.%d.style", i)), "a panel has no style; want it in a variant")
 	}
 }
 

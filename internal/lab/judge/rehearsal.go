@@ -98,7 +98,7 @@ func (r *Rehearsal) Line(f define.FigureSpec, line define.Line) error {
 	if err != nil {
 		return err
 	}
-	if f.Kind != "xy" {
+	if !f.HasPoints() {
 		if _, ok := value.(*sample); !ok && value != nil {
 			return fmt.Errorf("%s gives %s; want a measure, whole or by where", line.Value, describe(value))
 		}

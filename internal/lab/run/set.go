@@ -47,6 +47,9 @@ func setPath(spec *trial.Spec, path string, value any) error {
 	if spec.World, isName = sections["world"].(string); !isName {
 		return fmt.Errorf("%v is not valid; want the name of a world", value)
 	}
+	if _, isList := value.([]any); path == "faults" && value != nil && !isList {
+		return errors.New("is no list; want all faults in brackets, or faults.0 for the first one")
+	}
 	spec.System, _ = sections["system"].(map[string]any)
 	spec.Network, _ = sections["network"].(map[string]any)
 	spec.Faults, _ = sections["faults"].([]any)

@@ -89,6 +89,16 @@ func TestAVariantTakesAKeyAway(t *testing.T) {
 	assert.ErrorContains(t, err, "x.yaml:2: sweep.config.1.set.system.prest: prest is not given")
 }
 
+func TestAVariantReplacesAllFaults(t *testing.T) {
+	const faults = "faults: [{at: 1s}, {at: 2s}, {at: 3s}]\n"
+	p, err := planGroups(t, faults+withVariant("faults: [{at: 4s}], faults.1: {at: 5s}"))
+	require.NoError(t, err)
+	assert.Len(t, p.Cells[0].Spec.Faults, 3)
+	assert.Equal(t, []any{map[string]any{"at": "4s"}, map[string]any{"at": "5s"}}, p.Cells[1].Spec.Faults)
+	_, err = planGroups(t, faults+withVariant("faults: {at: 4s}"))
+	assert.ErrorContains(t, err, "x.yaml:3: sweep.config.1.set.faults: is no list")
+}
+
 func TestAnotherProtocolIsALineOfAnExtension(t *testing.T) {
 	base, err := planGroups(t, groupBase)
 	require.NoError(t, err)

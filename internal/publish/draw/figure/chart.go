@@ -49,6 +49,9 @@ func (f Figure) Chart() (Chart, error) {
 		legend.Right = "10"
 		fill = f.fillMapChart
 	}
+	if f.Dots != nil {
+		fill = f.fillDotsChart
+	}
 	base := charts.NewLine()
 	base.SetGlobalOptions(
 		charts.WithInitializationOpts(opts.Initialization{ChartID: id}),

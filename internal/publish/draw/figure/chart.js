@@ -184,6 +184,16 @@ var swimlab = (function () {
     };
   }
 
+  // across is the interval of a dot plot's mark. Rows are [x, y, low, high, text].
+  function across(color) {
+    return function (params, api) {
+      var low = api.coord([api.value(2), api.value(1)]), high = api.coord([api.value(3), api.value(1)]);
+      return { type: "line", style: { stroke: color, lineWidth: 1.2 }, shape: { x1: low[0], y1: low[1], x2: high[0], y2: high[1] } };
+    };
+  }
+
+  function dotTip(p) { return dot(p) + "<b>" + html(p.seriesName) + "</b><br>" + html(p.value[4]); }
+
   // legendRows is how many rows a legend takes in a width.
   function legendRows(names, width) {
     var pen = document.createElement("canvas").getContext("2d");
@@ -216,11 +226,16 @@ var swimlab = (function () {
       var used = Math.min(width, height / option.swimlabAspect);
       change.grid = [{ left: 10 + (width - used) / 2, top: top, width: used, height: used * option.swimlabAspect }];
     }
+    if (option.swimlabHeight) { // a dot plot, whose axes stand above its rows
+      change.grid = option.grid.map(function () { return { top: top + 40 }; });
+      chart.getDom().style.height = top + 50 + option.swimlabHeight + "px";
+      chart.resize();
+    }
     if (option.swimlabTicks) {
       change.xAxis = [{ axisLabel: { customValues: option.swimlabTicks }, axisTick: { customValues: option.swimlabTicks } }];
     }
     chart.setOption(change);
   }
 
-  return { place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
+  return { across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
 })();

@@ -12,7 +12,7 @@ import (
 const columnWidth = 240.0
 
 // ColumnPDF draws the figure for a paper: as wide as a column, and without the title and the
-// small print, which a caption replaces. The PDF's properties keep both.
+// small print, which a caption replaces. The PDF's properties keep both. A dot plot is as wide as its panels need.
 func (f Figure) ColumnPDF() ([]byte, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err
@@ -21,11 +21,11 @@ func (f Figure) ColumnPDF() ([]byte, error) {
 	p.height -= rows(len(p.title), titleSize) + rows(len(p.print), printSize)
 	p.title, p.print = nil, nil
 	const scale = columnWidth / pageWidth
-	return Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, columnWidth, scale * p.height, func(c draw.Canvas) {
+	return Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, scale * p.width, scale * p.height, func(c draw.Canvas) {
 		c.Push()
 		defer c.Pop()
 		c.Scale(scale, scale)
-		c.Max = vg.Point{X: pageWidth, Y: vg.Length(p.height)}
+		c.Max = vg.Point{X: vg.Length(p.width), Y: vg.Length(p.height)}
 		p.draw(c)
 	}}.PDF()
 }

@@ -36,7 +36,7 @@ func (f Figure) drawn(as func(Drawing) ([]byte, error)) ([]byte, error) {
 		return nil, err
 	}
 	p := layOut(f)
-	return as(Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, pageWidth, p.height, p.draw})
+	return as(Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, p.width, p.height, p.draw})
 }
 
 // SVG draws an SVG image. Title and caption are in it as text for screen readers,

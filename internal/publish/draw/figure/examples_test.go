@@ -151,6 +151,24 @@ func placements() figure.Figure {
 	return figure.Figure{ID: "example/placements", Title: "Where hosts come to lie", Caption: "Bars are heights.", Map: m, Watermark: "SMOKE RUN", Provenance: origin}
 }
 
+// families is a dot plot with zeros, equal values and a missing one.
+func families() figure.Figure {
+	rows := []float64{0, 1}
+	return figure.Figure{ID: "example/families", Title: "Two families of faults", Provenance: origin, Dots: &figure.Dots{
+		Rows: []string{"rack", "firewall"},
+		Panels: []figure.DotPanel{
+			{Axis: figure.Axis{Label: "false positives", Scale: figure.Log}, Series: []figure.Series{
+				{Key: "lifeguard", X: rows, Y: []float64{130, 0}, Low: []float64{100, 0}, High: []float64{160, 0}},
+				{Name: "mine", X: rows, Y: []float64{0.1, 0}, Low: []float64{-0.1, 0}, High: []float64{0.3, 0}},
+			}},
+			{Axis: figure.Axis{Label: "verdict", Unit: "s"}, Series: []figure.Series{
+				{Key: "lifeguard", X: rows, Y: []float64{8.4, 9}},
+				{Name: "mine", X: rows[1:], Y: []float64{9}},
+			}},
+		},
+	}}
+}
+
 func examples() []figure.Figure {
-	return []figure.Figure{detection(), errorCDF(), infection(), scaling(), configurations(), placements()}
+	return []figure.Figure{detection(), errorCDF(), infection(), scaling(), configurations(), placements(), families()}
 }

@@ -58,6 +58,8 @@ type Figure struct {
 	// Map, if there is one, is shown in place of axes and series, which it must
 	// then be without.
 	Map *Map
+	// Dots, like a Map, take the place of axes and series.
+	Dots *Dots
 	// Watermark is written large and pale behind the data, for runs that must
 	// not be mistaken for results: "SMOKE RUN".
 	Watermark  string
@@ -159,6 +161,9 @@ func (f Figure) withDefaults() Figure {
 	f.X.Scale, f.Y.Scale = cmp.Or(f.X.Scale, Linear), cmp.Or(f.Y.Scale, Linear)
 	if f.Map != nil {
 		f.Series = f.Map.series()
+	}
+	if f.Dots != nil {
+		f.Series = f.Dots.series()
 	}
 	series := slices.Clone(f.Series)
 	for i := range series {
@@ -267,6 +272,9 @@ func (f Figure) CSV() ([]byte, error) {
 	if f.Map != nil {
 		rows = f.Map.rows()
 	}
+	if f.Dots != nil {
+		rows = f.Dots.rows()
+	}
 	for i, row := range rows {
 		rows[i] = spreadsheet.Row(row)
 	}
@@ -339,6 +347,14 @@ func (f Figure) check(own int) error {
 			return fmt.Errorf("has a map and %d series beside it; want one or the other", own)
 		}
 		if err := f.Map.check(); err != nil {
+			return err
+		}
+	}
+	if f.Dots != nil {
+		if own > 0 || f.Map != nil {
+			return errors.New("has a dot plot and series or a map beside it; want one of them")
+		}
+		if err := f.Dots.check(); err != nil {
 			return err
 		}
 	}

@@ -59,6 +59,7 @@ type page struct {
 	title  []string
 	legend [][]legendEntry
 	print  []string
+	width  float64
 	height float64
 	// plotHeight is that of the plot area or the map.
 	plotHeight float64
@@ -91,14 +92,16 @@ var (
 // layOut measures f, which must be valid.
 func layOut(f Figure) page {
 	f = f.drawable()
-	p := page{fig: f, looks: f.looks()}
-	p.title = wrapTo(f.Title, titleStyle, pageWidth-2*pageMargin)
-	p.print = wrapTo(f.Provenance.Line(), printStyle, pageWidth-2*pageMargin)
+	p := page{fig: f, looks: f.looks(), width: pageWidth, plotHeight: plotHeight}
+	if f.Dots != nil {
+		p.width, p.plotHeight = f.Dots.size()
+	}
+	p.title = wrapTo(f.Title, titleStyle, p.width-2*pageMargin)
+	p.print = wrapTo(f.Provenance.Line(), printStyle, p.width-2*pageMargin)
 	if f.Interval != "" {
-		p.print = append(wrapTo("Error bars or bands: "+f.Interval, printStyle, pageWidth-2*pageMargin), p.print...)
+		p.print = append(wrapTo("Error bars or bands: "+f.Interval, printStyle, p.width-2*pageMargin), p.print...)
 	}
 	p.layOutLegend()
-	p.plotHeight = plotHeight
 	if f.Map != nil {
 		p.plotHeight = f.Map.sheet(pageWidth - 2*pageMargin).total()
 	}
@@ -133,7 +136,7 @@ func (p *page) layOutLegend() {
 		}
 		seen[l.label] = true
 		width := legendHand + 4 + fontSlack*legendStyle.Width(l.label).Points()
-		if len(p.legend) == 0 || x+width > pageWidth-pageMargin && x > pageMargin {
+		if len(p.legend) == 0 || x+width > p.width-pageMargin && x > pageMargin {
 			p.legend = append(p.legend, nil)
 			x = pageMargin
 		}
@@ -222,10 +225,14 @@ func (p page) draw(c draw.Canvas) {
 	}
 	area := draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{
 		Min: vg.Point{X: pageMargin, Y: bottom},
-		Max: vg.Point{X: pageWidth - pageMargin, Y: bottom + vg.Length(p.plotHeight)},
+		Max: vg.Point{X: vg.Length(p.width - pageMargin), Y: bottom + vg.Length(p.plotHeight)},
 	}}
 	if p.fig.Map != nil {
 		p.drawMap(area)
+		return
+	}
+	if p.fig.Dots != nil {
+		p.drawDots(area)
 		return
 	}
 	p.drawPlot(area)

@@ -255,10 +255,21 @@ func (f Figure) looks() []look {
 		}
 	}
 	for i, s := range f.Series {
-		style := worn.dress(s, f.isTrials(s))
+		style := worn.dress(s, f.Dots == nil && f.isTrials(s))
 		l := look{label: s.Label(), color: style.Color, marker: style.Marker, dash: style.Dash, alpha: 1}
 		if f.Map != nil {
 			l.radius = dotRadius
+			looks[i] = l
+			continue
+		}
+		if f.Dots != nil {
+			isTaken := func(m Marker) bool {
+				return slices.ContainsFunc(looks[:i], func(other look) bool { return other.marker == m })
+			}
+			if free := slices.DeleteFunc(slices.Clone(markers), isTaken); isTaken(l.marker) && len(free) > 0 {
+				l.marker = free[0]
+			}
+			l.radius = dotMarkRadius
 			looks[i] = l
 			continue
 		}

@@ -1,0 +1,58 @@
+package figure
+
+import (
+	"fmt"
+
+	"github.com/go-echarts/go-echarts/v2/charts"
+)
+
+// fillDotsChart is fillChart for a dot plot. Its axes hold places, not values, so that ticks and
+// zeros stand where the drawn figure has them. "swimlabHeight" tells swimlab.fit how many pixels the rows need.
+func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
+	type object = map[string]any
+	const names = 32.0 // the percentage of the width that the names of the rows take
+	d, off := f.Dots, object{"show": false}
+	var rows, grids, xAxes, yAxes, series []any
+	var middles []float64
+	for i, row := range d.Rows {
+		rows, middles = append(rows, []any{float64(i) + 0.5, row}), append(middles, float64(i)+0.5)
+	}
+	width := (100 - names) / float64(len(d.Panels))
+	for p, panel := range d.Panels {
+		placed, ticks, places := d.place(panel), []any{}, []float64{}
+		for _, tick := range placed.ticks {
+			ticks, places = append(ticks, []any{tick.value, tick.label}), append(places, tick.value)
+		}
+		left := names + float64(float64(p)*width)
+		grids = append(grids, object{
+			"left": fmt.Sprintf("%.2f%%", left), "width": fmt.Sprintf("%.2f%%", width-1.5), "bottom": 10, "show": true, "borderColor": hex(grey),
+		})
+		xAxes = append(xAxes, object{
+			"gridIndex": p, "min": -0.06, "max": 1.06, "position": "top", "name": panel.Axis.Title(), "nameLocation": "middle", "nameGap": 26,
+			"axisLine": object{"onZero": false}, "axisTick": object{"customValues": places},
+			"axisLabel": object{"customValues": places, "formatter": script("swimlab.names(%s)", ticks), "hideOverlap": true, "fontSize": 11},
+		})
+		yAxes = append(yAxes, object{
+			"gridIndex": p, "min": 0, "max": len(d.Rows), "interval": 1, "inverse": true, "axisLine": off, "axisTick": off,
+			"axisLabel": object{"show": p == 0, "customValues": middles, "formatter": script("swimlab.names(%s)", rows), "fontSize": 11},
+		})
+		for i, dots := range placed.dots {
+			l, data := looks[i], []any{}
+			for _, dot := range dots {
+				data = append(data, []any{dot.at, dot.depth, dot.low, dot.high, dot.text})
+			}
+			series = append(series, object{
+				"type": "scatter", "name": l.label, "xAxisIndex": p, "yAxisIndex": p, "data": data,
+				"itemStyle": l.chartItem(), "symbol": l.marker.chartSymbol(), "symbolSize": 1.2 * symbolScale * l.radius,
+			}, object{
+				"type": "custom", "name": l.label, "xAxisIndex": p, "yAxisIndex": p, "data": data, "silent": true,
+				"renderItem": script("swimlab.across(%s)", hex(l.color)),
+			})
+		}
+	}
+	return object{
+		"grid": grids, "xAxis": xAxes, "yAxis": yAxes, "series": series,
+		"tooltip":       object{"trigger": "item", "confine": true, "formatter": script("swimlab.dotTip")},
+		"swimlabHeight": int(pixelsPerPoint * float64(len(d.Rows)) * d.rowHeight()),
+	}
+}

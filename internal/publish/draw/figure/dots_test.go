@@ -1,0 +1,74 @@
+package figure
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// equalDots has five series with the same values: 0, 0.1, 10 and 1000.
+func equalDots() *Dots {
+	panel := DotPanel{Axis: Axis{Label: "flaps", Scale: Log}}
+	for _, name := range []string{"a", "b", "c", "d", "e"} {
+		panel.Series = append(panel.Series, Series{
+			Name: name, X: []float64{0, 1, 2, 3}, Y: []float64{0, 0.1, 10, 1000},
+			Low: []float64{0, -0.1, 5, 1000}, High: []float64{0, 0.3, 20, 1000},
+		})
+	}
+	return &Dots{Rows: []string{"none", "few", "some", "many"}, Panels: []DotPanel{panel}}
+}
+
+func TestADotPlotKeepsZeroApartFromItsLogarithmicAxis(t *testing.T) {
+	d := equalDots()
+	placed := d.place(d.Panels[0])
+	dots := placed.dots[0]
+	require.Len(t, dots, 4)
+	assert.Equal(t, mark{0, "0"}, placed.ticks[0])
+	assert.Zero(t, dots[0].at)
+	assert.Positive(t, placed.gap)
+	assert.Greater(t, dots[1].at, placed.gap)
+	assert.Zero(t, dots[1].low, "an interval that includes 0 reaches it")
+	assert.InDelta(t, dots[2].at-dots[1].at, dots[3].at-dots[2].at, 1e-3)
+	assert.Contains(t, placed.ticks, mark{dots[2].at, "10"})
+
+	zeros := d.place(DotPanel{Axis: Axis{Scale: Log}, Series: []Series{{X: []float64{0}, Y: []float64{0}}}})
+	assert.Equal(t, []placedDot{{depth: 0.5, text: "none: 0"}}, zeros.dots[0])
+}
+
+func TestNoMarkOfADotPlotHidesAnother(t *testing.T) {
+	d := equalDots()
+	var heights []float64
+	for _, dots := range d.place(d.Panels[0]).dots {
+		for row, dot := range dots {
+			assert.Equal(t, row, int(dot.depth))
+			heights = append(heights, dot.depth*d.rowHeight())
+		}
+	}
+	slices.Sort(heights)
+	for i := 1; i < len(heights); i++ {
+		assert.Greater(t, heights[i]-heights[i-1], 2*dotMarkRadius)
+	}
+	shapes := map[Marker]bool{}
+	for _, l := range (Figure{Dots: d}).drawable().looks() {
+		shapes[l.marker] = true
+	}
+	assert.Len(t, shapes, 5)
+}
+
+func TestADotPlotNamesItsRowsInEveryFormat(t *testing.T) {
+	f := Figure{ID: "example/dots", Dots: equalDots()}
+	csv, err := f.CSV()
+	require.NoError(t, err)
+	assert.Contains(t, string(csv), "panel,row,series,value,low,high\nflaps,none,a,0,,\nflaps,few,a,0.1,-0.1,0.3\n")
+	svg, err := f.SVG()
+	require.NoError(t, err)
+	assert.Contains(t, string(svg), ">many<")
+	chart, err := f.Chart()
+	require.NoError(t, err)
+	assert.Contains(t, chart.Option, `[3.5,"many"]`)
+
+	f.Dots.Rows = f.Dots.Rows[:3]
+	assert.ErrorContains(t, f.Validate(), "has an x that is no row; want 0 to 2")
+}
