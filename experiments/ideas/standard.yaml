@@ -178,7 +178,7 @@ sweep:
     - null # none of the inherited variants
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
     - {name: witness, label: witnesses, set: {system.witnesses: 3}}
-trials: {smoke: 1, standard: 10, full: 100}
+trials: {smoke: 1, standard: 20, full: 200}
 recompute: 2 trials
 measure: [false_positives, false_positives_at_healthy, flaps, verdict_s, bytes_sent]
 tables:
@@ -195,8 +195,8 @@ figures:
     kind: dots
     x: family
     y:
-      - {label: False positives per trial, value: false_positives}
-      - {label: Flaps per trial, value: flaps}
+      - {label: False positives per trial, value: mean(false_positives)}
+      - {label: Flaps per trial, value: mean(flaps)}
       - {label: "Median verdict (s)", value: median(verdict_s)}
       - {label: "Bytes (% of Lifeguard)", value: '100 * mean(bytes_sent) / mean(baseline(bytes_sent, {config: lifeguard}))'}
     y_axis: {scale: log}
