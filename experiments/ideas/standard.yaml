@@ -180,6 +180,8 @@ sweep:
     - {name: witness, label: witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 20, full: 200}
 recompute: 2 trials
+profiles:
+  smoke: {sweep: {family: [one_way, swapping]}}
 measure: [false_positives, false_positives_at_healthy, flaps, verdict_s, bytes_sent]
 tables:
   - name: standard

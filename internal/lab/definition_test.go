@@ -97,7 +97,7 @@ func TestMistakesAreBlamedOnTheirLine(t *testing.T) {
 		{"zero on a logarithmic axis", "unit: throws}\n    reference", "unit: throws, scale: log, min: 0}\n    reference", `figures.0.y_axis.min: 0 is not valid on a logarithmic axis; want a number above 0`},
 		{"names on a logarithmic axis", "    x: sides", "    x: variant\n    x_axis: {scale: log}", `figures.0.x_axis.scale: log is not valid: variant has the level fair, which is no number`},
 		{"a dot plot without rows", "kind: cdf", "kind: dots", `figures.2.x: missing; want an axis of the sweep`},
-		{"formulas in a dot plot", "    x: sides", "    x: sides\n    kind: dots", `figures.0.reference: kind dots draws no formulas; want kind xy`},
+		{"trials in a dot plot", "kind: cdf", "kind: dots, x: sides, series: [], show: [trials]", `figures.2.show: kind dots shows only intervals`},
 		{"a histogram of less than nothing", "kind: cdf", "kind: histogram, bins: -3", `figures.2.bins: -3 is not valid; want 1 to 1000`},
 		{"quantiles in the wrong order", "show: [band]}", "show: [band], band: [0.9, 0.1]}", `figures.1.band: [0.9, 0.1] is not valid; want two quantiles, the lower first`},
 		{"a curve of values", "kind: cdf", "kind: curve", `figures.2.y.0.value: wait is no curve; want kind xy, cdf or histogram for its values`},

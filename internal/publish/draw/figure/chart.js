@@ -227,8 +227,8 @@ var swimlab = (function () {
       change.grid = [{ left: 10 + (width - used) / 2, top: top, width: used, height: used * option.swimlabAspect }];
     }
     if (option.swimlabHeight) { // a dot plot, whose axes stand above its rows
-      change.grid = option.grid.map(function () { return { top: top + 40 }; });
-      chart.getDom().style.height = top + 50 + option.swimlabHeight + "px";
+      change.grid = option.grid.map(function () { return { top: top + 50 }; });
+      chart.getDom().style.height = top + 60 + option.swimlabHeight + "px";
       chart.resize();
     }
     if (option.swimlabTicks) {

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
 )
@@ -10,7 +11,7 @@ import (
 // zeros stand where the drawn figure has them. "swimlabHeight" tells swimlab.fit how many pixels the rows need.
 func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 	type object = map[string]any
-	const names = 32.0 // the percentage of the width that the names of the rows take
+	const names = 28.0 // the percentage of the width that the names of the rows take
 	d, off := f.Dots, object{"show": false}
 	var rows, grids, xAxes, yAxes, series []any
 	var middles []float64
@@ -28,7 +29,8 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 			"left": fmt.Sprintf("%.2f%%", left), "width": fmt.Sprintf("%.2f%%", width-1.5), "bottom": 10, "show": true, "borderColor": hex(grey),
 		})
 		xAxes = append(xAxes, object{
-			"gridIndex": p, "min": -0.06, "max": 1.06, "position": "top", "name": panel.Axis.Title(), "nameLocation": "middle", "nameGap": 26,
+			"gridIndex": p, "min": -0.06, "max": 1.06, "position": "top", "nameLocation": "middle", "nameGap": 26,
+			"name":     strings.Join(fillLines(panel.Axis.Title(), legendStyle, 0.9*dotPanelWidth), "\n"),
 			"axisLine": object{"onZero": false}, "axisTick": object{"customValues": places},
 			"axisLabel": object{"customValues": places, "formatter": script("swimlab.names(%s)", ticks), "hideOverlap": true, "fontSize": 11},
 		})
@@ -36,6 +38,12 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 			"gridIndex": p, "min": 0, "max": len(d.Rows), "interval": 1, "inverse": true, "axisLine": off, "axisTick": off,
 			"axisLabel": object{"show": p == 0, "customValues": middles, "formatter": script("swimlab.names(%s)", rows), "fontSize": 11},
 		})
+		if placed.gap > 0 {
+			series = append(series, object{"type": "scatter", "xAxisIndex": p, "yAxisIndex": p, "markLine": object{
+				"silent": true, "symbol": "none", "label": off, "data": []object{{"xAxis": placed.gap}},
+				"lineStyle": object{"type": "dotted", "color": hex(grey)},
+			}})
+		}
 		for i, dots := range placed.dots {
 			l, data := looks[i], []any{}
 			for _, dot := range dots {
