@@ -178,7 +178,7 @@ sweep:
     - null # none of the inherited variants
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
     - {name: witness, label: witnesses, set: {system.witnesses: 3}}
-trials: {smoke: 1, standard: 20, full: 200}
+trials: {smoke: 1, standard: 15, full: 150}
 recompute: 2 trials
 profiles:
   smoke: {sweep: {family: [one_way, swapping]}}
