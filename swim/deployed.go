@@ -53,7 +53,7 @@ type Memberlist struct {
 	ShortRelay             bool // a helper waits for the target's ack for PingTimeout, not for a period; in no preset
 	NoGossipToLeft         bool // GossipToTheDead leaves out members that have left; in no preset
 	// FallbackDial is how long a probe that is overdue still waits for the connection of its StreamFallback
-	// before it accuses: a round trip until November 2017, and 0 since.
+	// before it accuses: a round trip from March to November 2017, and 0 before and since.
 	FallbackDial time.Duration
 }
 

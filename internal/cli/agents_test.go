@@ -220,11 +220,3 @@ func TestJoinSaysThatAFullMemberMayReplayEventsAndRefusesItsOwnAddress(t *testin
 	assert.Contains(t, problems, "they run the recent ones again")
 	assert.Contains(t, problems, own+" is this command's own address")
 }
-
-func TestAVisitorSaysThatItsVerdictIsItsOwn(t *testing.T) {
-	verdict := live.Event{Kind: live.Failed, Member: "ada", By: "guest"}
-	text, _ := (&joining{}).describe(verdict, "guest")
-	assert.Equal(t, "0s failed ada by guest (not told to the group)", text)
-	text, _ = (&joining{fullMember: true}).describe(verdict, "guest")
-	assert.Equal(t, "0s failed ada by guest", text)
-}

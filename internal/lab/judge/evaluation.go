@@ -20,7 +20,8 @@ type Evidence struct {
 	*run.Results
 	MadeUp bool // see [MakeUp]
 
-	design func() (*Design, error) // of the plan against its own definition
+	design       func() (*Design, error) // of the plan against its own definition
+	combinations func() []int            // see [numberCombinations]
 
 	mu    sync.Mutex
 	forms map[string]any // reduced samples, see form
@@ -29,7 +30,8 @@ type Evidence struct {
 // EvidenceOf begins to ask results.
 func EvidenceOf(r *run.Results) *Evidence {
 	design := sync.OnceValues(func() (*Design, error) { return DesignOf(r.Plan, r.Plan.Definition, "") })
-	return &Evidence{Results: r, design: design, forms: map[string]any{}}
+	combinations := sync.OnceValue(func() []int { return numberCombinations(r.Plan) })
+	return &Evidence{Results: r, design: design, combinations: combinations, forms: map[string]any{}}
 }
 
 // evaluation is one place where expressions are worth something: results,
@@ -168,7 +170,7 @@ func (x *Expression) Bound(places []*Evaluation) string {
 	var label Interval
 	for _, e := range places {
 		e.edge = false
-		if _, err := e.Run(x); err == nil && e.edge {
+		if _, err := e.Run(x); err == nil && e.edge && !e.results.ResamplesGrid() {
 			x.byRuns, label.Runs = true, e.results.Plan.Trials
 		}
 	}
@@ -199,6 +201,9 @@ func (e *Evaluation) Values(x *Expression) ([]float64, error) {
 	if !ok {
 		return nil, fmt.Errorf("%s gives %s; want a measure", x.source, describe(value))
 	}
+	if s.isUnmeasured() {
+		return nil, nil
+	}
 	all, err := s.sorted()
 	return all.value, err
 }
@@ -206,7 +211,11 @@ func (e *Evaluation) Values(x *Expression) ([]float64, error) {
 // PerTrial is the mean of each trial's values of a measure, by cell and seed; NaN
 // where a trial has none.
 func (e *Evaluation) PerTrial(measure string) ([][]float64, error) {
-	return e.names[measure].(*sample).perTrial()
+	s := e.names[measure].(*sample)
+	if s.isUnmeasured() {
+		return nil, nil
+	}
+	return s.perTrial()
 }
 
 // Curve evaluates a closed form at each of several x.
