@@ -71,10 +71,8 @@ check: ## its quick part, for people who work on the code: no real agents, brows
 compat: ## the part of it that holds what releases offer: names, flags, keys, results, stored files
 	$(GO) test -vet=off ./internal/checks/compat
 
-# A Go package is listed as its folder, so that a new Go file changes nothing.
-files: ## after "git add" of a file that is no test or Go code, or of a package: list the project's own files in source.txt
-	@mkdir -p .repro && git -c core.quotePath=false ls-files > .repro/files
-	@grep -v 'testdata/' .repro/files | sed -e 's,^[^/]*\.go$$,./,' -e 's,[^/]*\.go$$,,' | LC_ALL=C sort -u > source.txt
+files: ## after "git add" or "git rm" of a package, or of a file that is no test or Go code: write source.txt and source.go
+	@sh source.sh
 
 release: ## add COMMIT to what "make compat" holds
 	$(GO) run ./internal/checks/compat/add $(COMMIT)

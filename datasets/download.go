@@ -41,6 +41,9 @@ const (
 // firstPause is the time before the second attempt. It doubles with each.
 var firstPause = 500 * time.Millisecond
 
+// longestSilence is how long a download may stall before it is given up and tried again.
+var longestSilence = 30 * time.Second
+
 var impatientClient = &http.Client{Timeout: longestFetch, Transport: &http.Transport{
 	Proxy:       http.ProxyFromEnvironment,
 	DialContext: (&net.Dialer{Timeout: 5 * time.Second}).DialContext, ForceAttemptHTTP2: true,
@@ -63,13 +66,13 @@ func (o FetchOptions) get(ctx context.Context, address string, read func(io.Read
 		if response.StatusCode != http.StatusOK {
 			return refusal(address, response)
 		}
-		if err := read(response.Body); err != nil {
+		if err := read(stallGuard{response.Body}); err != nil {
 			return passingError{err}
 		}
 		return nil
 	})
 	client := retryablehttp.Client{
-		HTTPClient: cmp.Or(o.Client, impatientClient), Backoff: retryablehttp.DefaultBackoff,
+		HTTPClient: cmp.Or(o.Client, impatientClient), Backoff: pauseBeforeRetry,
 		RetryMax: attempts - 1, RetryWaitMin: firstPause, RetryWaitMax: longestPause,
 		CheckRetry: func(ctx context.Context, _ *http.Response, err error) (bool, error) {
 			return ctx.Err() == nil && mayPass(err), nil
@@ -86,6 +89,26 @@ func (o FetchOptions) get(ctx context.Context, address string, read func(io.Read
 		_ = response.Body.Close() // it has been read
 	}
 	return err
+}
+
+// stallGuard ends a read that gets no byte for [longestSilence].
+type stallGuard struct{ body io.ReadCloser }
+
+func (g stallGuard) Read(p []byte) (int, error) {
+	timer := time.AfterFunc(longestSilence, func() { _ = g.body.Close() })
+	n, err := g.body.Read(p)
+	if inTime := timer.Stop(); !inTime {
+		err = fmt.Errorf("the server has sent nothing for %s", longestSilence)
+	}
+	return n, err
+}
+
+// pauseBeforeRetry heeds Retry-After with every status: GitHub sends it with 403, too.
+func pauseBeforeRetry(least, most time.Duration, attempt int, response *http.Response) time.Duration {
+	if response != nil && response.StatusCode != http.StatusOK && askedPause(response.Header) > 0 {
+		return askedPause(response.Header)
+	}
+	return retryablehttp.DefaultBackoff(least, most, attempt, nil)
 }
 
 func mayPass(err error) bool {

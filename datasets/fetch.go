@@ -2,6 +2,7 @@ package datasets
 
 import (
 	"archive/tar"
+	"bufio"
 	"cmp"
 	"compress/gzip"
 	"context"
@@ -19,6 +20,8 @@ import (
 	"sync"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 const (
@@ -185,7 +188,7 @@ func (d *downloading) take(remote string, f originFile, place string, r io.Reade
 func (d *downloading) fromArchive(ctx context.Context) error {
 	var wrong error // a file that differs: downloading the same archive again would not mend it
 	err := d.options.get(ctx, d.archive, func(body io.Reader) error {
-		unzipped, err := gzip.NewReader(body)
+		unzipped, err := gunzipIfCompressed(body)
 		if err != nil {
 			return fmt.Errorf("%s: %w", d.archive, err)
 		}
@@ -214,6 +217,21 @@ func (d *downloading) fromArchive(ctx context.Context) error {
 	return cmp.Or(wrong, fmt.Errorf("%s does not hold FOLDER/%s", d.archive, slices.Min(slices.Collect(maps.Keys(d.lacking)))))
 }
 
+// gunzipIfCompressed passes on an archive that is uncompressed already. The client uncompresses
+// a .tar.gz that a server sends with Content-Encoding: gzip.
+func gunzipIfCompressed(body io.Reader) (io.Reader, error) {
+	const magicAt, magic = 257, "ustar" // in the header of a tar archive
+	buffered := bufio.NewReader(body)
+	start, err := buffered.Peek(magicAt + len(magic))
+	switch {
+	case err == nil && string(start[magicAt:]) == magic:
+		return buffered, nil
+	case err != nil && err != io.EOF:
+		return nil, err
+	}
+	return gzip.NewReader(buffered)
+}
+
 // singly downloads the lacking files, several at a time. The first failure stops it.
 func (d *downloading) singly(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
@@ -233,14 +251,5 @@ func writeWhole(name string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(name), ".partial-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	_, err = f.Write(data)
-	if err := errors.Join(err, f.Chmod(0o644), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), name)
+	return atomicfile.Write(name, data)
 }

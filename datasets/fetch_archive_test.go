@@ -124,3 +124,42 @@ func TestALateAnswerIsAskedForAgain(t *testing.T) {
 func TestAPlusSignInAPathIsEscaped(t *testing.T) {
 	assert.Equal(t, "https://mirror.example.org/Cape%2BTown/a%20b.csv", fileAddress("https://mirror.example.org/", "Cape+Town/a b.csv"))
 }
+
+func TestAStalledDownloadIsTriedAgain(t *testing.T) {
+	usual := longestSilence
+	longestSilence = 500 * time.Millisecond
+	t.Cleanup(func() { longestSilence = usual })
+	o := newTinyOrigin(t, nil)
+	whole, fetched := o.tarball(t, nil), make(chan struct{})
+	defer close(fetched)
+	fetch, requests := o.withArchive(t, func(w http.ResponseWriter, n int32) {
+		if n > 1 {
+			_, _ = w.Write(whole)
+			return
+		}
+		_, _ = w.Write(whole[:2])
+		_ = http.NewResponseController(w).Flush()
+		<-fetched
+	})
+	require.NoError(t, fetch())
+	assert.Greater(t, requests.Load(), int32(1))
+}
+
+func TestAnArchiveMayBeSentAsGzipEncoded(t *testing.T) {
+	o := newTinyOrigin(t, nil)
+	whole := o.tarball(t, nil)
+	fetch, _ := o.withArchive(t, func(w http.ResponseWriter, _ int32) {
+		w.Header().Set("Content-Encoding", "gzip")
+		_, _ = w.Write(whole)
+	})
+	require.NoError(t, fetch())
+	assert.Empty(t, o.requests, "no file is fetched singly")
+}
+
+func TestRetryAfterIsHeededWithEveryStatus(t *testing.T) {
+	for _, status := range []int{http.StatusForbidden, http.StatusTooManyRequests, http.StatusBadGateway} {
+		response := &http.Response{StatusCode: status, Header: http.Header{"Retry-After": {"3"}}}
+		assert.Equal(t, 3*time.Second, pauseBeforeRetry(time.Millisecond, time.Minute, 0, response), status)
+	}
+	assert.Equal(t, 4*time.Millisecond, pauseBeforeRetry(time.Millisecond, time.Minute, 2, nil))
+}

@@ -47,7 +47,7 @@ func install(source fs.FS, additions []Addition) (*workspace.Program, error) {
 	if source == nil {
 		return nil, errors.New("the program has additions and no source; want its files from `//go:embed *.go` as Main's first argument")
 	}
-	program, err := workspace.ReadProgram(source)
+	program, err := workspace.ReadProgram(source, swimlab.Source)
 	if err == nil {
 		_, err = register(additions, program.Fingerprint)
 	}

@@ -48,7 +48,11 @@ compared with it.`,
 				}
 				return fmt.Errorf("--verdict %q is not known%s; want one of %s", verdict, define.DidYouMean(verdict, known), strings.Join(known, ", "))
 			}
-			l, definitions, err := s.open()
+			discover := (*lab.Lab).Discover
+			if len(args) == 0 {
+				discover = (*lab.Lab).DiscoverCurrent
+			}
+			l, definitions, err := s.openWith(discover)
 			if err == nil {
 				definitions, err = l.Choose(definitions, args)
 			}

@@ -45,6 +45,9 @@ Lines. Trials that have not run yet run first.
 				return err
 			}
 			plans = lab.Experiments(plans)
+			if err := checkLockedReferences(l, plans); err != nil {
+				return err
+			}
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}

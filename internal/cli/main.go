@@ -34,14 +34,16 @@ func Main(carried fs.FS, program *workspace.Program) {
 var reserve []byte
 
 // paceCollector trades memory for time. Trials make garbage and leave little behind: collecting
-// only at 640 MB saves a tenth of a run. Commands that run none stay small.
+// only at 640 MB saves a tenth of a run. A call that runs none stays small.
 func paceCollector(runsTrials bool) {
-	if os.Getenv("GOGC") != "" || reserve != nil {
-		return
-	}
 	megabytes := 16
 	if runsTrials {
 		megabytes = 128
+	}
+	if os.Getenv("GOGC") != "" || len(reserve) >= megabytes<<20 {
+		return
+	}
+	if runsTrials {
 		debug.SetGCPercent(400)
 	}
 	reserve = make([]byte, megabytes<<20)
@@ -123,7 +125,8 @@ func newRootCommand(s *session) *cobra.Command {
 		Args:              knownCommand,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
-			paceCollector(cmd.Flags().Lookup("workers") == s.flags.Lookup("workers"))
+			mayRunTrials := cmd.Flags().Lookup("workers") == s.flags.Lookup("workers")
+			paceCollector(mayRunTrials && cmd.Name() != "all" && cmd.Name() != "run") // these two wait until a trial is missing
 			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") != s.flags.Lookup("root") {
 				return err
 			}

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -34,7 +35,10 @@ something else than is recorded; --write records what it shows now.`,
 				return err
 			}
 			if len(args) == 0 {
-				args, _ = filepath.Glob(filepath.Join(s.root, "notebooks", "*.ipynb"))
+				names, _ := fs.Glob(os.DirFS(s.root), "notebooks/*.ipynb") // the pattern is valid
+				for _, name := range names {
+					args = append(args, filepath.Join(s.root, name))
+				}
 			}
 			if len(args) == 0 {
 				return fmt.Errorf("%s has no notebooks/*.ipynb; want the files to execute", s.root)

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -13,7 +14,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/google/renameio/v2/maybe"
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/lab"
@@ -23,6 +23,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/archive"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
@@ -35,9 +36,10 @@ func newPackCommand(s *session) *cobra.Command {
 results, figures, tables, the datasets that they use, a guide with the
 claims, and a script that builds and checks all of it without a network.
 
-It takes the files of the workspace that Git does not ignore, and lists them. Hidden files
+It takes the files of the workspace that no .gitignore names, and lists them. Hidden files
 stay out unless Git tracks them. In a checkout of swimlab, so do untracked files outside
-experiments/ and paper/, except Go code. A link is replaced by the file that it leads to.`,
+experiments/ and paper/, except Go code. A link is replaced by the file that it leads to.
+If you have edited swimlab, the guide says so, and swimlab.diff shows how.`,
 		Example: `  repro pack lifeguard2018/... -o artifact.zip
   repro unpack artifact.zip`,
 		Args:              wants(1, -1, "the experiments to pack, such as lifeguard2018/..."),
@@ -46,7 +48,7 @@ experiments/ and paper/, except Go code. A link is replaced by the file that it 
 			if !s.publishes() {
 				return fmt.Errorf("pack is about the standard profile, and the profile is set to %s", s.profile)
 			}
-			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
+			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot(cmd.Context())); err != nil {
 				return err
 			}
 			l, definitions, plans, err := s.plannedToRun(cmd, args, everyCell)
@@ -55,6 +57,9 @@ experiments/ and paper/, except Go code. A link is replaced by the file that it 
 			}
 			if at := slices.IndexFunc(plans, func(p *run.Plan) bool { return p.Definition.Loose() }); at >= 0 {
 				return fmt.Errorf("%s is in no workspace; want it below experiments/FOLDER/ of one, which `repro init` makes", plans[at].Definition.File())
+			}
+			if err := checkLockedReferences(l, plans); err != nil {
+				return err
 			}
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
@@ -68,7 +73,7 @@ experiments/ and paper/, except Go code. A link is replaced by the file that it 
 			if err := s.pack(cmd, l, plans, packed); err != nil {
 				return failure{err}
 			}
-			if err := maybe.WriteFile(file, out.Bytes(), 0o644); err != nil {
+			if err := atomicfile.Write(file, out.Bytes()); err != nil {
 				return failure{err}
 			}
 			fmt.Fprintln(cmd.OutOrStdout(), strings.Join(packed.Inventory(), "\n"))
@@ -83,7 +88,11 @@ experiments/ and paper/, except Go code. A link is replaced by the file that it 
 // packedProgram is the program that a reviewer builds, and where the archive has swimlab's files.
 func (s *session) packedProgram() (program archive.Program, swimlab string) {
 	if s.program != nil {
-		return archive.Program{Module: s.root, Place: ".", Package: "./" + s.program.Folder}, "vendor/" + workspace.Module + "/"
+		program = archive.Program{Module: s.root, Place: ".", Package: "./" + s.program.Folder}
+		if s.program.IsOfExecutable {
+			program.Linker = run.PackedLinkerFlag(workspace.Module)
+		}
+		return program, "vendor/" + workspace.Module + "/"
 	}
 	if s.workspace.Kind == workspace.Own {
 		return archive.Program{Module: s.home, Place: "swimlab", Package: "./cmd/repro"}, "swimlab/"
@@ -93,9 +102,18 @@ func (s *session) packedProgram() (program archive.Program, swimlab string) {
 
 // builtFromRoot refuses to pack if this program was built from other source than the archive
 // gets: a reviewer would compute other results.
-func (s *session) builtFromRoot() error {
+func (s *session) builtFromRoot(ctx context.Context) error {
+	swimlab, command := s.swimlab(), "go run ./cmd/repro pack"
 	if s.program != nil {
-		return s.program.BuiltFrom(s.workspace)
+		if err := s.program.BuiltFrom(s.workspace); err != nil {
+			return err
+		}
+		program, _ := s.packedProgram()
+		dir, err := program.FindSwimlab(ctx)
+		if err != nil {
+			return err
+		}
+		swimlab, command = cmp.Or(dir, swimlab), "go run . pack"
 	}
 	for _, folder := range slices.Sorted(maps.Keys(s.code.Trees)) {
 		tree := s.code.Trees[folder]
@@ -108,8 +126,8 @@ func (s *session) builtFromRoot() error {
 				return err
 			}
 			name = path.Join(folder, name)
-			if here, err := os.ReadFile(filepath.Join(s.swimlab(), name)); err == nil && !bytes.Equal(here, built) {
-				return fmt.Errorf("%s has changed since this program was built; want `go run ./cmd/repro pack`, or a new build", name)
+			if here, err := os.ReadFile(filepath.Join(swimlab, name)); err == nil && !bytes.Equal(here, built) {
+				return fmt.Errorf("%s has changed since this program was built; want `%s`, or a new build", name, command)
 			}
 			return nil
 		})

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -57,11 +56,8 @@ Nothing runs. What is not in the cache comes from paper/repro.lock.`,
 
 // scorecard computes the lines from the cache, and from the lock where the cache has no trials.
 func (s *session) scorecard(l *lab.Lab, definitions []*define.Definition) (scorecard.Card, error) {
-	scored, claimsOf := scorecard.Scored(definitions), l.Claims
-	if _, err := os.Stat(s.results); err != nil && s.profile == define.Standard {
-		claimsOf = l.LockedClaims
-	}
-	claims, err := claimsOf(scored)
+	scored := scorecard.Scored(definitions)
+	claims, err := l.Claims(scored)
 	return scorecard.Of(scored, claims), err
 }
 
@@ -223,7 +219,7 @@ func (s *session) printAnswers(w io.Writer, l *lab.Lab, p *run.Plan, card scorec
 
 func (s *session) printParagraph(w io.Writer, text string) {
 	if s.format == "markdown" {
-		fmt.Fprintf(w, "%s\n\n", text)
+		fmt.Fprintf(w, "%s\n\n", table.EscapeMarkdownProse(text))
 		return
 	}
 	fmt.Fprintln(w, table.WrapWords(text, columns(w)))

@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -128,11 +127,7 @@ func readConfig(v *viper.Viper, path string) error {
 // sourcesIn gives the code that trials run, as this very program was built from it.
 func sourcesIn(carried fs.FS) run.Sources {
 	s := run.SourcesOf(workspace.Module, carried)
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, m := range info.Deps {
-			s.Versions[m.Path] = m.Version
-		}
-	}
+	s.Versions = run.ModuleVersions(workspace.Module)
 	return s
 }
 
@@ -166,7 +161,7 @@ func (s *session) openWith(discover func(*lab.Lab) ([]*define.Definition, error)
 	c := s.config()
 	c.Worlds, c.Datasets = s.worlds(s.root, store), store
 	if s.carried != nil {
-		if c.Program, err = run.ProgramOf(s.carried); err != nil {
+		if c.Program, err = run.ProgramOf(s.carried, workspace.Module); err != nil {
 			return nil, nil, err
 		}
 		if s.program != nil {

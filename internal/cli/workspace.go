@@ -29,6 +29,9 @@ swimlab's source; "go run ." there is repro with that policy in it.`,
 			if err := workspace.Init(args[0], source); err != nil {
 				return err
 			}
+			if source != nil { // pack compares the copy with this original; without it, pack only names the edited files
+				_, _ = workspace.Workspace{Dir: args[0]}.Unpack(source)
+			}
 			fmt.Fprintf(cmd.OutOrStdout(), "%s is a workspace. `make` there runs its experiment and builds paper/paper.pdf\n", args[0])
 			return nil
 		},

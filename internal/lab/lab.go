@@ -61,7 +61,7 @@ func (l *Lab) Plan(d *define.Definition) (*run.Plan, error) {
 		p, err := l.Lookup(d)
 		if lock, wrong := l.Lock(); err == nil && wrong == nil {
 			entry, _ := lock.Experiment(d.ID)
-			stamp = fmt.Sprint(entry.Version, p.Missing(), "\n", d.Text())
+			stamp = fmt.Sprintln(entry.Version, l.Limits.Trials, p.Stamp())
 			if _, checked := l.Recall(memo, stamp); checked {
 				return p, nil
 			}

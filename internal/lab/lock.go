@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -60,6 +61,7 @@ type LockedArtifact struct {
 // LockedOutcome is what came of a claim, or of a value for prose, which has no verdict.
 type LockedOutcome struct {
 	ID        string        `yaml:"id"`
+	Meaning   string        `yaml:"meaning,omitempty"` // of a claim; see [MeaningOf]. Earlier releases wrote none.
 	Verdict   judge.Verdict `yaml:"verdict,omitempty"`
 	Published any           `yaml:"published,flow,omitempty"`
 	Measured  any           `yaml:"measured,flow,omitempty"`
@@ -73,10 +75,8 @@ type LockedOutcome struct {
 
 // ParseLock reads a lock; name is for messages.
 func ParseLock(name string, text []byte) (*Lock, error) {
-	lock := &Lock{}
-	dec := yaml.NewDecoder(bytes.NewReader(text))
-	dec.KnownFields(true)
-	if err := dec.Decode(lock); err != nil {
+	lock, err := decodeLock(text)
+	if err != nil {
 		what := strings.ReplaceAll(err.Error(), "\n", " ")
 		if errors.Is(err, io.EOF) {
 			what = "the file is empty"
@@ -150,14 +150,16 @@ func (l *Lock) Verdicts() map[string]judge.Verdict {
 	return verdicts
 }
 
-// Fill gives claims that could not be judged here what the lock has of them.
-func (l *Lock) Fill(claims []judge.Claim) {
+// fill gives the claims of a definition that could not be judged here what the lock has of them.
+func (l *Lock) fill(d *define.Definition, claims []judge.Claim) {
+	controls := d.ControlDefinitions()
 	for i := range claims {
-		l.fill(&claims[i])
+		l.fillClaim(d, &claims[i])
 		for k := range claims[i].Controls {
 			control := &claims[i].Controls[k]
-			l.fill(&control.Changed)
-			l.fill(&control.Intact)
+			at := slices.IndexFunc(controls, func(c *define.Definition) bool { return c.ID == control.ID })
+			l.fillClaim(controls[at], &control.Changed)
+			l.fillClaim(controls[at], &control.Intact)
 		}
 		claims[i].WeighControls()
 	}
@@ -171,22 +173,31 @@ func (l *Lock) Claims(definitions []*define.Definition) []judge.Claim {
 		for _, control := range d.ControlDefinitions() {
 			judge.Attach(own, control, judge.Unjudged(control))
 		}
+		l.fill(d, own)
 		claims = append(claims, own...)
 	}
-	l.Fill(claims)
 	return claims
 }
 
-func (l *Lock) fill(c *judge.Claim) {
-	entry, _ := l.Experiment(c.Experiment)
-	if entry.Version != c.Version { // its verdicts are of another meaning
-		return
+// outcome is what the lock has of a claim of this version of a definition.
+func (l *Lock) outcome(d *define.Definition, claim string) (LockedOutcome, bool) {
+	entry, _ := l.Experiment(d.Address())
+	at := slices.IndexFunc(entry.Claims, func(o LockedOutcome) bool { return o.ID == claim })
+	if at < 0 || entry.Version != d.Version {
+		return LockedOutcome{}, false
 	}
-	for _, o := range entry.Claims {
-		if o.ID == c.Spec.ID && c.Verdict == judge.NotRunVerdict {
-			o.Recall(c)
-			c.Locked = true
-		}
+	return entry.Claims[at], true
+}
+
+func (l *Lock) fillClaim(d *define.Definition, c *judge.Claim) {
+	o, found := l.outcome(d, c.Spec.ID)
+	switch {
+	case !found || c.Verdict != judge.NotRunVerdict:
+	case o.IsOutdated(d, c.Spec):
+		c.Reason = WhyOutdated(d)
+	default:
+		o.Recall(c)
+		c.Locked = true
 	}
 }
 

@@ -5,12 +5,11 @@ import (
 	"errors"
 	"io/fs"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 
-	"github.com/swimlab/swimlab/internal/lab/define"
+	"go.yaml.in/yaml/v3"
+
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
@@ -38,16 +37,6 @@ func (l *Lab) openLock() {
 	l.lockText, l.Lock = text, sync.OnceValues(func() (*Lock, error) { return lockOf(text()) })
 }
 
-// lockOfClaims is the part of the lock that has the claims of some definitions and of their controls.
-// It leaves the lists of cells unread, which are most of the file.
-func (l *Lab) lockOfClaims(definitions []*define.Definition) (*Lock, error) {
-	text, err := l.lockText()
-	if lock, err := lockOf(onlyClaims(text, definitions), err); err == nil {
-		return lock, nil
-	}
-	return l.Lock() // its message has the right line
-}
-
 // RereadLock takes in what has been written to the lock since it was read, and says whether
 // anything was.
 func (l *Lab) RereadLock() bool {
@@ -59,24 +48,75 @@ func (l *Lab) RereadLock() bool {
 	return true
 }
 
-// experimentStart finds the id in an entry's first line. For a control it is that of its experiment.
-var experimentStart = regexp.MustCompile(`^  - \{?id: ([\w.-]+/[\w.-]+)`)
-
-// onlyClaims leaves out the other experiments, and the lists of cells, artifacts and values, where
-// these stand as [Lock.Text] writes them.
-func onlyClaims(text []byte, of []*define.Definition) (rest []byte) {
-	otherExperiment, otherList := false, false
-	for line := range bytes.Lines(text) {
-		if bytes.HasPrefix(line, []byte("  - ")) {
-			id := experimentStart.FindSubmatch(line)
-			otherExperiment = id != nil && !slices.ContainsFunc(of, func(d *define.Definition) bool { return strings.HasPrefix(d.ID, string(id[1])) })
-		}
-		if !bytes.HasPrefix(line, []byte("      ")) {
-			otherList = slices.Contains([]string{"    cells:\n", "    artifacts:\n", "    values:\n"}, string(line))
-		}
-		if !otherExperiment && !otherList {
-			rest = append(rest, line...)
+// decodeLock reads the lists of cells itself where they stand as [Lock.Text] writes them. They are most
+// of the file, and YAML's decoder takes a hundred megabytes for those of swimlab's own lock.
+func decodeLock(text []byte) (*Lock, error) {
+	if rest, cells, ok := cutCells(text); ok {
+		lock, err := decodeYAML(rest)
+		if err == nil && len(lock.Experiments) == len(cells) {
+			for i := range cells {
+				lock.Experiments[i].Cells = append(lock.Experiments[i].Cells, cells[i]...)
+			}
+			return lock, nil
 		}
 	}
-	return rest
+	return decodeYAML(text) // its messages have the right line
+}
+
+func decodeYAML(text []byte) (*Lock, error) {
+	lock := &Lock{}
+	dec := yaml.NewDecoder(bytes.NewReader(text))
+	dec.KnownFields(true)
+	return lock, dec.Decode(lock)
+}
+
+// cutCells takes the items out of each experiment's list of cells. It is not ok if an item is written in another way.
+func cutCells(text []byte) (rest []byte, cells [][]LockedCell, ok bool) {
+	inList := false
+	for lines := string(text); lines != ""; {
+		if inList && strings.HasPrefix(lines, "      ") {
+			var c LockedCell
+			if c, lines, ok = cutCell(lines); !ok {
+				return nil, nil, false
+			}
+			cells[len(cells)-1] = append(cells[len(cells)-1], c)
+			continue
+		}
+		var line string
+		line, lines, _ = strings.Cut(lines, "\n")
+		if strings.HasPrefix(line, "  - ") {
+			cells = append(cells, nil)
+		}
+		inList = line == "    cells:" && len(cells) > 0
+		rest = append(append(rest, line...), '\n')
+	}
+	return rest, cells, true
+}
+
+// cutCell reads the three lines of a cell.
+func cutCell(lines string) (c LockedCell, rest string, ok bool) {
+	var values [3]string
+	for i, prefix := range []string{"      - cell: ", "        key: ", "        code: "} {
+		var line string
+		line, lines, _ = strings.Cut(lines, "\n")
+		value, found := strings.CutPrefix(line, prefix)
+		if !found {
+			return c, "", false
+		}
+		if values[i], ok = decodeScalar(value); !ok {
+			return c, "", false
+		}
+	}
+	return LockedCell{values[0], run.Key(values[1]), values[2]}, lines, true
+}
+
+// decodeScalar asks YAML's decoder only about text that may not stand for itself.
+func decodeScalar(text string) (string, bool) {
+	if text != "" && !strings.ContainsAny(text, "\"'#:\t") && !strings.ContainsAny(text[:1], " -?,[]{}&*!|>%@`~") &&
+		!strings.HasSuffix(text, " ") && !strings.EqualFold(text, "null") {
+		return text, true
+	}
+	var value string
+	err := yaml.Unmarshal([]byte(text), &value)
+	return value, err == nil
 }

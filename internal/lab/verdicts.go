@@ -23,26 +23,28 @@ func (l *Lab) Judge(plans []*run.Plan) ([]judge.Claim, error) {
 }
 
 // Claims is [Lab.Judge] for those who run nothing. A claim whose trials are not in the store is as
-// the lock has it, if the lock is of such a call as this one.
+// the lock has it, if the lock is of such a call as this one, and of the claim as it is now defined.
 func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
-	locked := l.Profile == define.Standard && !l.Changed()
+	lock := &Lock{}
+	if l.Profile == define.Standard && !l.Changed() {
+		var err error
+		if lock, err = l.Lock(); err != nil {
+			return nil, err
+		}
+	}
 	each, err := run.Each(withoutControls(definitions), func(d *define.Definition) ([]judge.Claim, error) {
+		if !l.HasResults() && l.lockAnswers(lock, d) {
+			return lock.Claims([]*define.Definition{d}), nil
+		}
 		v, err := l.verdictsOf(d)
 		if err != nil || l.Changed() {
 			return v.Claims, err
 		}
-		return v.Claims, l.attachControls(d, v.Claims)
+		err = l.attachControls(d, v.Claims)
+		lock.fill(d, v.Claims)
+		return v.Claims, err
 	})
-	claims := slices.Concat(each...)
-	if err != nil || !locked {
-		return claims, err
-	}
-	lock, err := l.lockOfClaims(definitions)
-	if err != nil {
-		return nil, err
-	}
-	lock.Fill(claims)
-	return claims, nil
+	return slices.Concat(each...), err
 }
 
 // withoutControls is [Experiments] for definitions.
@@ -88,9 +90,11 @@ func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) 
 			return v, err
 		}
 	}
+	// A caller's evidence may be older than the stamp, and another process may have written results meanwhile.
+	isOfStamp := v.Stamp == stamp || evidence == nil && l.Stamp(p) == stamp
 	v.Inputs, v.Stamp = inputs, stamp
 	text, err := json.Marshal(v)
-	if err == nil {
+	if err == nil && isOfStamp {
 		l.Remember(l.verdictsMemo(p.Definition), "", text)
 	}
 	return v, err
@@ -140,13 +144,4 @@ func (l *Lab) recall(d *define.Definition) (v Verdicts, current bool) {
 		plainNumbers(&c.Published, &c.Measured, &c.Low, &c.High)
 	}
 	return v, l.Current(d, v.Inputs)
-}
-
-// LockedClaims are the claims of definitions as the lock has them, whatever the store holds.
-func (l *Lab) LockedClaims(definitions []*define.Definition) ([]judge.Claim, error) {
-	lock, err := l.lockOfClaims(definitions)
-	if err != nil {
-		return nil, err
-	}
-	return lock.Claims(definitions), nil
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -65,15 +66,15 @@ type publication struct {
 }
 
 // publish draws everything. definitions are all current ones; experiments without an
-// outcome keep what is recorded. version is swimlab's, for the lock.
-func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, version string) (p publication, err error) {
+// outcome keep what is recorded. While verifying, the lock stays that of the release which wrote it.
+func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, verifying bool) (p publication, err error) {
 	if p.used, err = usedFiles(l.Root); err != nil {
 		return p, err
 	}
 	if p.before, err = l.Lock(); err != nil {
 		return p, err
 	}
-	p.after = &lab.Lock{Format: p.before.Format, Swimlab: version, Experiments: slices.Clone(p.before.Experiments)}
+	p.after = &lab.Lock{Format: p.before.Format, Swimlab: l.Version, Experiments: slices.Clone(p.before.Experiments)}
 	for _, o := range outcomes {
 		if o.Plan.Profile != define.Standard || o.Plan.Overridden || o.Plan.Definition.Superseded() {
 			return p, fmt.Errorf("%s: only the standard profile without --set is published", o.Plan.Definition.Address())
@@ -98,6 +99,10 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 		update(p.after, o, locked)
 	}
 	keepOnly(p.after, definitions)
+	if verifying {
+		p.after.Swimlab = p.before.Swimlab
+		omitNewMeanings(p.after, p.before)
+	}
 	shared, err := sharedFiles(l, p.after, definitions, p.used)
 	p.files = append(p.files, shared...)
 	return p, err
@@ -120,7 +125,7 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 	if err != nil {
 		return nil, err
 	}
-	p, err := publish(l, definitions, outcomes, l.Version)
+	p, err := publish(l, definitions, outcomes, false)
 	if err == nil {
 		err = p.checkReplaceable(l)
 	}
@@ -174,7 +179,7 @@ func (s state) of(p *run.Plan) (name, stamp string) {
 	h := sha256.New()
 	file := func(path string) {
 		data, _ := readKept(s.l.Root, path)
-		fmt.Fprintln(h, path, sha(data))
+		fmt.Fprintln(h, path, run.ContentSum(data))
 	}
 	for _, path := range slices.Sorted(maps.Keys(s.used)) { // LaTeX's are in the lock only while they are used
 		if ext := filepath.Ext(path); ext == ".pdf" || ext == ".tex" {
@@ -183,7 +188,7 @@ func (s state) of(p *run.Plan) (name, stamp string) {
 	}
 	if p == nil {
 		file(valuesTeX)
-		fmt.Fprintln(h, s.l.Version)
+		fmt.Fprintln(h, s.l.Version, s.used)
 		for _, d := range s.definitions {
 			fmt.Fprintln(h, d.ID, d.Text())
 		}
@@ -217,12 +222,12 @@ var usage = regexp.MustCompile(`\bplot\(\s*"([^"]+)"|\bgenerated-table\(\s*"([^"
 func usedFiles(root string) (map[string]bool, error) {
 	used := map[string]bool{}
 	for _, pattern := range []string{"*.md", "paper/*.typ", "experiments/*/README.md"} {
-		documents, err := filepath.Glob(filepath.Join(root, filepath.FromSlash(pattern)))
+		documents, err := fs.Glob(os.DirFS(root), pattern)
 		if err != nil {
 			return nil, err
 		}
 		for _, document := range documents {
-			text, err := os.ReadFile(document)
+			text, err := os.ReadFile(filepath.Join(root, document))
 			if err != nil {
 				return nil, err
 			}

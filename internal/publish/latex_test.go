@@ -65,9 +65,13 @@ func TestAResultIsANumberForOtherMacros(t *testing.T) {
 \MakeUppercase{\result{a/b.mean_wait}} \result[low]{a/b.mean_wait} $\result[low]{a/b.mean_wait}\,\result[unit]{a/b.mean_wait}$
 \num{\result{a/b.mean_wait}} \num[round-mode=places]{\result[low]{a/b.mean_wait}} \qty{\result{a/b.mean_wait}}{\second}
 \typeout{twice \fpeval{2 * \result{a/b.mean_wait}}}
+\typeout{negative \fpeval{\result[low]{a/b.mean_wait} * 3 - \result[low]{a/b.mean_wait}} \fpeval{\textwidth > 1} \fpeval{\fpeval{1-2}}}
+\pdfstringdef\bookmark{\result[unit]{a/b.mean_wait}}\pdfstringdef\wanted{µs}\typeout{bookmark \ifx\bookmark\wanted whole\fi}
 \setbox0\hbox{\result[low]{a/b.mean_wait}}\setbox1\hbox{$-$0.5}\typeout{minus \ifdim\wd0=\wd1 true\fi}`)
 	require.NoError(t, err, log)
 	assert.Contains(t, log, "twice 24691.2")
+	assert.Contains(t, log, "negative -1 1 -1")
+	assert.Contains(t, log, "bookmark whole")
 	assert.Contains(t, log, "minus true")
 	assert.NotContains(t, log, "Token not allowed in a PDF string")
 

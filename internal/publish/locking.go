@@ -39,14 +39,14 @@ func update(l *lab.Lock, o *Outcome, artifacts []lab.LockedArtifact) {
 		old.Artifacts = nil
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)
-	entry.Claims, entry.Values = outcomes(o.Claims, old.Claims), outcomes(o.Numbers, old.Values)
+	entry.Claims, entry.Values = outcomes(d, o.Claims, old.Claims), outcomes(d, o.Numbers, old.Values)
 	l.Experiments = slices.DeleteFunc(l.Experiments, func(e lab.LockedExperiment) bool { return e.ID == d.ID })
 	l.Experiments = append(l.Experiments, entry)
 	slices.SortFunc(l.Experiments, func(a, b lab.LockedExperiment) int { return strings.Compare(a.ID, b.ID) })
 }
 
 // outcomes are the fresh ones, except that what could not be had this time keeps its record.
-func outcomes(fresh []judge.Claim, old []lab.LockedOutcome) []lab.LockedOutcome {
+func outcomes(d *define.Definition, fresh []judge.Claim, old []lab.LockedOutcome) []lab.LockedOutcome {
 	var all []lab.LockedOutcome
 	for _, c := range fresh {
 		at := slices.IndexFunc(old, func(k lab.LockedOutcome) bool { return k.ID == c.Spec.ID })
@@ -54,10 +54,30 @@ func outcomes(fresh []judge.Claim, old []lab.LockedOutcome) []lab.LockedOutcome 
 		case c.Verdict == judge.NotRunVerdict && at >= 0:
 			all = append(all, old[at])
 		case c.Verdict != judge.NotRunVerdict || c.Kind != "": // a number for prose needs a value
-			all = append(all, lab.LockedOutcome{ID: c.Spec.ID, Verdict: c.Verdict, Published: c.Published, Measured: c.Measured, Low: c.Low, High: c.High, Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons})
+			o := lab.LockedOutcome{
+				ID: c.Spec.ID, Verdict: c.Verdict, Published: c.Published, Measured: c.Measured, Low: c.Low, High: c.High,
+				Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons,
+			}
+			if c.Kind != "" {
+				o.Meaning = lab.MeaningOf(d, c.Spec)
+			}
+			all = append(all, o)
 		}
 	}
 	return all
+}
+
+// omitNewMeanings takes the meaning from each claim that has none in the lock of an earlier release,
+// so that such a lock can be verified.
+func omitNewMeanings(after, before *lab.Lock) {
+	for _, e := range after.Experiments {
+		old, _ := before.Experiment(e.ID)
+		for i, c := range e.Claims {
+			if slices.ContainsFunc(old.Claims, func(o lab.LockedOutcome) bool { return o.ID == c.ID && o.Meaning == "" }) {
+				e.Claims[i].Meaning = ""
+			}
+		}
+	}
 }
 
 // addDatasets records datasets' checksums; those already there stay.
@@ -143,6 +163,10 @@ func recorded(l *lab.Lock, definitions []*define.Definition) ([]judge.Claim, []V
 				c := judge.ClaimOf(d, spec)
 				k.Recall(&c)
 				values = append(values, valueOf(c))
+				if k.IsOutdated(d, spec) { // its numbers stay, since documents need them
+					c = judge.ClaimOf(d, spec)
+					c.Verdict, c.Reason = judge.NotRunVerdict, lab.WhyOutdated(d)
+				}
 				if c.Verdict != "" {
 					claims = append(claims, c)
 				}

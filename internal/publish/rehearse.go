@@ -24,18 +24,12 @@ func Prepare(l *lab.Lab, plans []*run.Plan) ([]string, error) {
 				return nil, err
 			}
 		}
-		memo, stamp := l.MemoName("rehearsed", p.Definition.Address()), fmt.Sprint(l.Overrides, l.World, p.Missing(), p.Definition.Text())
-		rehearsed, known := l.Recall(memo, stamp)
-		if !known {
-			notes, err := rehearse(l, p)
-			if err != nil {
-				return nil, err
-			}
-			rehearsed = []byte(strings.Join(notes, "\n"))
-			l.Remember(memo, stamp, rehearsed)
+		notes, err := rehearse(l, p)
+		if err != nil {
+			return nil, err
 		}
 		cost, err := l.CostOfMeasures(p)
-		return strings.FieldsFunc(string(rehearsed)+"\n"+cost, func(r rune) bool { return r == '\n' }), err
+		return append(notes, strings.FieldsFunc(cost, func(r rune) bool { return r == '\n' })...), err
 	})
 	return slices.Concat(notes...), err
 }

@@ -105,9 +105,10 @@ func backgroundValues(card scorecard.Card, lock *lab.Lock, claims []judge.Claim)
 func summary(card scorecard.Card) string {
 	main, _ := card.Split()
 	var rows strings.Builder
+	cell := func(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 	calibrated := false
 	for _, p := range main.Papers() {
-		title := "**" + table.EscapeMarkdown(p.Title) + "**"
+		title := "**" + cell(p.Title) + "**"
 		for _, h := range p.Headlines() {
 			name, published, difference := h.Label(), h.PublishedText(), h.Difference()
 			if h.Line.Against != "" { // its number must not stand under "paper"
@@ -121,10 +122,11 @@ func summary(card scorecard.Card) string {
 			if h.Line.Calibrated() {
 				name, calibrated = name+" ¹", true
 			}
+			difference = cell(difference)
 			if h.IsFar() {
 				difference = "**" + difference + "**"
 			}
-			fmt.Fprintf(&rows, "| %s | %s | %s | %s | %s |\n", title, strings.ReplaceAll(table.EscapeMarkdown(name), "|", `\|`), published, h.OursText(), difference)
+			fmt.Fprintf(&rows, "| %s | %s | %s | %s | %s |\n", title, cell(name), cell(published), cell(h.OursText()), difference)
 			title = ""
 		}
 	}
@@ -135,7 +137,7 @@ func summary(card scorecard.Card) string {
 	if calibrated {
 		text += "¹ From a model that we calibrated on the paper's results, so a match is no independent confirmation.\n\n"
 	}
-	text += main.Summary() + " The [scorecard](paper/claims.md) has every figure and table."
+	text += table.EscapeMarkdown(main.Summary()) + " The [scorecard](paper/claims.md) has every figure and table."
 	if main.Bands().Compared > 0 {
 		text += "\n\n" + pictureText + "(" + scorecardPicture + ")"
 	}
@@ -147,14 +149,14 @@ func SectionMarkdown(p scorecard.Paper) (string, error) {
 	if t := p.Table(); len(t.Rows) > 0 {
 		return t.Markdown()
 	}
-	return strings.Join(p.Omissions(), "\n\n") + "\n", nil
+	return table.EscapeMarkdownProse(strings.Join(p.Omissions(), "\n\n")) + "\n", nil
 }
 
 // scorecardMarkdown has a section for each paper.
 func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
-	b.WriteString(main.Summary() + "\n\n")
+	b.WriteString(table.EscapeMarkdown(main.Summary()) + "\n\n")
 	if main.Bands().Compared > 0 {
 		b.WriteString(pictureText + "(scorecard.svg)\n\n")
 	}
@@ -167,7 +169,7 @@ func scorecardMarkdown(card scorecard.Card) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		fmt.Fprintf(&b, "## %s\n\n%s\n\n%s\n", p.Heading(), p.Answer(), text)
+		fmt.Fprintf(&b, "## %s\n\n%s\n\n%s\n", table.EscapeMarkdown(p.Heading()), table.EscapeMarkdown(p.Answer()), text)
 	}
 	return b.String(), nil
 }

@@ -109,9 +109,7 @@ func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim) Si
 				for _, control := range c.Controls {
 					page.MadeOf += control.String()
 				}
-				if c.Locked {
-					page.MadeOf += fmt.Sprint(" ", c.ID, c.Verdict, c.Measured, c.Reason)
-				}
+				page.MadeOf += fmt.Sprint(" ", c.ID, c.Locked, c.Verdict, c.Published, c.Measured, c.Low, c.High, c.Reason)
 			}
 		}
 		s.Pages = append(s.Pages, page)

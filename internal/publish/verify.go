@@ -43,11 +43,7 @@ func Published(lock *lab.Lock, plans []*run.Plan) []*run.Plan {
 // Verify redraws everything that outcomes allow and compares it with the files in paper/ and
 // README.md, and what only the report shows with its checksum in the lock. It writes nothing.
 func Verify(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) (*Verification, error) {
-	lock, err := l.Lock()
-	if err != nil {
-		return nil, err
-	}
-	p, err := publish(l, definitions, outcomes, lock.Swimlab) // another build may verify
+	p, err := publish(l, definitions, outcomes, true)
 	if err != nil {
 		return nil, err
 	}

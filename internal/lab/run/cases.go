@@ -68,6 +68,7 @@ func (s *Store) KeepCase(key Key, seen trial.SpaceTime) error {
 	if err != nil {
 		return err
 	}
+	defer s.sums.Delete(s.casePath(key))
 	return WriteFile(s.casePath(key), append(append(checksum(payload), ' '), payload...))
 }
 

@@ -14,7 +14,6 @@ import (
 )
 
 // finish gives the cells their sources and keys, and has their worlds check them if that is wanted.
-// A cell that has results was checked before they were made.
 func (l *Runner) finish(p *Plan, check bool) error {
 	for i := range p.Cells {
 		if err := l.checkMeasures(p, p.Cells[i]); err != nil {
@@ -36,7 +35,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 		if err != nil {
 			return err
 		}
-		if !check || c.Source == Referenced || !l.mayCheck(*c) || l.Store.has(c.Key) {
+		if !check || c.Source == Referenced || !l.mayCheck(*c) {
 			continue
 		}
 		if c.unread, err = inquire(c.World, c.Spec); err != nil {
@@ -60,6 +59,9 @@ func (l *Runner) findKey(c *Cell) (err error) {
 		c.Code, c.Key = recordedCode+" "+string(checksum(c.recorded.text)), hashKey(c.canonical, recordedCode)
 	case Unrecorded:
 		c.Key = hashKey(c.canonical, recordedCode)
+		if !l.Rerecord { // these trials stay in the store, where they must not outlive the code that they measured
+			c.Key = hashKey(c.canonical, recordedCode+l.Program)
+		}
 	}
 	return err
 }
@@ -80,7 +82,7 @@ func (l *Runner) checkUnread(p *Plan, cells []Cell) error {
 		if c.Spec.Given(key) == nil || !l.mayCheck(c) {
 			return false
 		}
-		unread, err := inquire(c.World, c.Spec) // again: a cell that has results was not asked
+		unread, err := inquire(c.World, c.Spec) // again: a cell with stored results was not asked
 		return err == nil && !unread.Has(key)
 	}
 	read := map[string]bool{}

@@ -5,77 +5,50 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
-	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
 
-// A memo is work that repro need not do again. It lies in .repro/remembered, and counts as long as
-// the program's code and the memo's stamp are the same. A stamp is a digest of all else that the
-// work depends on.
+// A memo is work that repro need not do again. It lies in .repro/remembered. Its first line is a checksum
+// of the program's code, the memo's stamp and its body, and it counts as long as all three are the same.
+// A stamp is a digest of the content of all else that the work depends on: never of a length or a time alone.
 
-// ProgramOf is the digest of the code that judges and draws: the Go files and assets of the source
-// that the running program was built from, its libraries, and its compiler. Pages, definitions and
-// results are in the source too, and do not count.
-func ProgramOf(source fs.FS) (string, error) {
-	h := sha256.New()
-	fmt.Fprintln(h, runtime.Version(), runtime.GOARCH)
-	if build, ok := debug.ReadBuildInfo(); ok {
-		for _, m := range build.Deps {
-			fmt.Fprintln(h, m.Path, m.Version)
-		}
-	}
-	buffer := make([]byte, 32<<10)
-	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && (name == "paper" || name == "notebooks" || path.Dir(name) == "experiments" || entry.Name() == "testdata"):
-			return fs.SkipDir
-		case entry.IsDir() || strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".md" || path.Dir(name) == "." && path.Ext(name) != ".go":
-			return nil
-		}
-		file, err := source.Open(name)
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		length, err := io.CopyBuffer(h, file, buffer)
-		fmt.Fprintln(h, name, length)
-		return err
-	})
-	return hex.EncodeToString(h.Sum(nil)[:16]), err
+func (l *Runner) memoFile(name string) string {
+	return filepath.Join(l.Root, ".repro", "remembered", name)
 }
 
-// memoFile is where a memo lies, and the line that it begins with.
-func (l *Runner) memoFile(name, stamp string) (file string, first []byte) {
-	return filepath.Join(l.Root, ".repro", "remembered", name), append(checksum([]byte(l.Program), []byte(stamp)), '\n')
+func (l *Runner) memoHead(stamp string, body []byte) []byte {
+	return append(checksum([]byte(l.Program), []byte(stamp), []byte(ContentSum(body))), '\n')
 }
 
-// Recall reads the memo with a name, if it has the stamp.
+// Recall reads the memo with a name, if it has the stamp and is undamaged.
 func (l *Runner) Recall(name, stamp string) (data []byte, found bool) {
-	file, first := l.memoFile(name, stamp)
-	text, _ := os.ReadFile(file) // what cannot be read is worked out again
-	data, found = bytes.CutPrefix(text, first)
-	return data, found && l.Program != ""
+	text, _ := os.ReadFile(l.memoFile(name)) // what cannot be read is worked out again
+	_, body, _ := bytes.Cut(text, []byte("\n"))
+	if l.Program == "" || !bytes.HasPrefix(text, l.memoHead(stamp, body)) {
+		return nil, false
+	}
+	return body, true
 }
 
 // Remember writes a memo, once there are results. A folder that cannot be written to costs time,
 // and nothing else.
 func (l *Runner) Remember(name, stamp string, data []byte) {
-	if _, none := os.Stat(l.Results); none == nil && l.Program != "" {
-		file, first := l.memoFile(name, stamp)
-		_ = WriteFile(file, append(first, data...))
+	if l.HasResults() && l.Program != "" {
+		_ = WriteFile(l.memoFile(name), append(l.memoHead(stamp, data), data...))
 	}
+}
+
+// HasResults says whether a trial has ever been stored here.
+func (l *Runner) HasResults() bool {
+	_, err := os.Stat(l.Results)
+	return err == nil
 }
 
 // MemoName is the name of a memo about a definition. Calls with --set or --world have their own,
@@ -88,27 +61,43 @@ func (l *Runner) MemoName(kind, address string) string {
 	return name
 }
 
-// Stamp changes whenever what follows from a plan's results may: with the definition, the
-// cells, and the length of the files that hold their trials: those only grow. It reads
-// no result.
-func (l *Runner) Stamp(p *Plan) string {
+// Stamp changes whenever the plan does: with the definition, the call's settings, the cells with
+// their datasets and code, and the references and recordings that they are read from.
+func (p *Plan) Stamp() string {
 	h := sha256.New()
-	fmt.Fprintln(h, p.Definition.Text(), p.Profile, p.Trials, p.Changes, p.Overridden)
+	fmt.Fprintln(h, identityOf(p.Definition), p.settings, p.Trials, p.Changes)
 	for _, c := range p.Cells {
-		fmt.Fprintln(h, p.Name(c), c.Key, c.Code, c.Missing)
+		fmt.Fprintln(h, c.Key, c.Code, int(c.Source), c.Missing)
 	}
 	for _, f := range p.References() {
-		fmt.Fprintln(h, f.Stamp())
+		fmt.Fprintln(h, f.Path, f.Stamp())
 	}
-	h.Write(l.sizes(l.fileNames(p)))
+	for _, r := range p.Recordings() {
+		fmt.Fprintf(h, "%s %#v\n", r.file, r.Provenance)
+	}
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
-// sizes lists those of the named files of the store that exist, with their lengths.
-func (l *Runner) sizes(names []string) (list []byte) {
+// identityOf is a definition's text, with its name and those of its bases.
+func identityOf(d *define.Definition) string {
+	identity := fmt.Sprintln(d.Address(), d.File(), d.Text())
+	for base := d.Base(); base != nil; base = base.Base() {
+		identity += fmt.Sprintln(base.Pinned())
+	}
+	return identity
+}
+
+// Stamp changes whenever what follows from a plan's results may: with the plan, and with each byte
+// of the files that hold its trials.
+func (l *Runner) Stamp(p *Plan) string {
+	return p.Stamp() + string(checksum(l.contents(l.fileNames(p))))
+}
+
+// contents lists those of the named files of the store that exist, with their checksums.
+func (l *Runner) contents(names []string) (list []byte) {
 	for _, name := range names {
-		if info, err := os.Stat(l.Store.named(name)); err == nil {
-			list = fmt.Appendln(list, name, info.Size())
+		if sum := l.Store.sum(l.Store.named(name)); sum != "" {
+			list = fmt.Appendln(list, name, sum)
 		}
 	}
 	return list
@@ -147,12 +136,12 @@ func (c Config) settings() string {
 
 func (l *Runner) digestOf(d *define.Definition, settings string, in Inputs) string {
 	h := sha256.New()
-	fmt.Fprintln(h, d.Text(), settings, l.committed())
+	fmt.Fprintln(h, identityOf(d), settings, l.committed())
 	for _, name := range in.Datasets {
 		sum, err := l.datasetSum(name)
 		fmt.Fprintln(h, name, sum, err)
 	}
-	h.Write(l.sizes(in.Files))
+	h.Write(l.contents(in.Files))
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
@@ -165,9 +154,7 @@ func committedState(roots ...string) string {
 		}
 		files, _ := fs.Glob(os.DirFS(root), "experiments/*/*/*.jsonl*") // the pattern is valid
 		for _, name := range files {
-			if info, err := os.Stat(filepath.Join(root, name)); err == nil {
-				fmt.Fprintln(h, name, info.Size(), info.ModTime().UnixNano())
-			}
+			fmt.Fprintln(h, name, FileSum(filepath.Join(root, name)))
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil))

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,10 +19,10 @@ type Kept []map[string]any
 
 // Kept reads the first line of each file.
 func (s *Store) Kept() Kept {
-	files, _ := filepath.Glob(filepath.Join(s.dir, "*", "*.jsonl")) // the pattern is a good one
+	files, _ := fs.Glob(os.DirFS(s.dir), "*/*.jsonl") // the pattern is a good one
 	all := make(Kept, len(files))
 	for i, name := range files {
-		all[i] = leaves(firstLine(name))
+		all[i] = leaves(firstLine(filepath.Join(s.dir, name)))
 	}
 	return all
 }

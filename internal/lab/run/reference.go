@@ -269,7 +269,9 @@ func (l *Runner) checkReferences(p *Plan) error {
 			return err
 		}
 	}
-	l.Remember(memo, stamp, nil)
+	if l.Stamp(p) == stamp { // no other process has written meanwhile
+		l.Remember(memo, stamp, nil)
+	}
 	return nil
 }
 

@@ -14,8 +14,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/google/renameio/v2/maybe"
-
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -42,6 +41,8 @@ type Store struct {
 
 	dir string
 	mu  sync.Mutex // a file's lock is the process's, whichever goroutine asks
+
+	sums sync.Map // a summedFile for each path
 }
 
 // OpenStore names the folder of a store; it is made when the first trial ends.
@@ -144,6 +145,7 @@ func (s *Store) Append(ctx context.Context, c Cell, number int, seen trial.Obser
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
+	defer s.sums.Delete(path)
 	return s.alone(ctx, func() error {
 		f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
 		if err != nil {
@@ -208,6 +210,7 @@ func (s *Store) Settle(ctx context.Context, c Cell) error {
 	if f, err := s.file(c); err != nil || f.settled {
 		return err
 	}
+	defer s.sums.Delete(s.path(c.Key))
 	return s.alone(ctx, func() error {
 		f, err := s.file(c)
 		if err != nil || f.settled {
@@ -232,7 +235,7 @@ func ReadText(path string) ([]byte, error) {
 func WriteFile(path string, data []byte) error {
 	err := os.MkdirAll(filepath.Dir(path), 0o755)
 	if err == nil {
-		err = maybe.WriteFile(path, data, 0o644)
+		err = atomicfile.Write(path, data)
 	}
 	if err == nil {
 		return nil
@@ -240,6 +243,9 @@ func WriteFile(path string, data []byte) error {
 	// The temporary file's name says nothing to who reads the message.
 	if p, is := errors.AsType[*fs.PathError](err); is {
 		err = p.Err
+	}
+	if l, is := errors.AsType[*os.LinkError](err); is {
+		err = l.Err
 	}
 	return fmt.Errorf("cannot write %s: %w; want a folder that can be written to", path, err)
 }

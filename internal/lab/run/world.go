@@ -41,6 +41,15 @@ func (l *Runner) worldNamed(name string) (trial.World, bool) {
 	return l.Worlds[at], true
 }
 
+// MayBeRecorded says that a definition lists a world whose trials cannot be repeated.
+func (l *Runner) MayBeRecorded(d *define.Definition) bool {
+	return slices.ContainsFunc(d.Worlds, func(name string) bool {
+		world, _ := l.worldNamed(name)
+		_, recorded := world.(trial.Recorded)
+		return recorded
+	})
+}
+
 func (l *Runner) worldNames() []string {
 	names := make([]string, len(l.Worlds))
 	for i, w := range l.Worlds {

@@ -75,7 +75,11 @@ func write(dir string, files map[string][]byte, source fs.FS) error {
 	if source == nil {
 		return nil
 	}
-	return WriteSource(source, filepath.Join(dir, SourceFolder))
+	dir = filepath.Join(dir, SourceFolder)
+	if err := WriteSource(source, dir); err != nil {
+		return err
+	}
+	return writeOriginalSums(source, dir)
 }
 
 // skeleton are the files of a new workspace, by their paths.

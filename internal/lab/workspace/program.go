@@ -11,6 +11,7 @@ import (
 	"path"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -20,28 +21,27 @@ import (
 type Program struct {
 	Source fs.FS  // embedded in it
 	Folder string // its place in its module: "." or "cmd/lab"
-	// Fingerprint is of its declarations, its other embedded files, and the versions of the
-	// modules that it imports. Comments and layout do not count.
+	// Fingerprint is of its declarations, its other embedded files, the packages of swimlab and the versions
+	// of the other modules that it imports. Comments and layout do not count, unless IsOfExecutable.
 	Fingerprint string
+	// IsOfExecutable says that the fingerprint is of the program's file too, as some of its code is neither
+	// embedded nor of a published version.
+	IsOfExecutable bool
 }
 
-// ReadProgram fingerprints the running program's own source.
-func ReadProgram(source fs.FS) (*Program, error) {
-	p := &Program{Source: source, Folder: "."}
-	from := run.Sources{Module: "main", Versions: map[string]string{}}
+// ReadProgram fingerprints the running program's own source. carried is swimlab's.
+func ReadProgram(source, carried fs.FS) (*Program, error) {
+	from := run.Sources{Module: "main", Versions: run.ModuleVersions(Module)}
+	p := &Program{Source: source, Folder: ".", IsOfExecutable: run.HasFolderModule(from.Versions)}
 	if info, ok := debug.ReadBuildInfo(); ok {
 		if below, is := strings.CutPrefix(info.Path+"/", info.Main.Path+"/"); is && info.Main.Path != Module {
 			from.Module, p.Folder = info.Main.Path, path.Clean(below)
-		}
-		for _, m := range info.Deps {
-			if m.Path != Module { // the worlds' fingerprints cover swimlab's code
-				from.Versions[m.Path] = m.Version
-			}
 		}
 	}
 	from.Trees = map[string]fs.FS{p.Folder: source}
 	code := run.NewCode(from)
 	h, packages := sha256.New(), map[string]bool{}
+	var imported []string // swimlab's packages
 	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch dir := path.Dir(name); {
 		case err != nil || entry.IsDir() || strings.HasSuffix(name, "_test.go"):
@@ -58,13 +58,41 @@ func ReadProgram(source fs.FS) (*Program, error) {
 			}
 			fmt.Fprintln(h, fingerprint)
 		}
-		return nil
+		text, err := fs.ReadFile(source, name)
+		imported = append(imported, run.ImportsFrom(Module, text)...)
+		return err
 	})
 	if err == nil && !packages["."] {
 		err = errors.New("the program's source has no Go file; want `//go:embed *.go` above its variable")
 	}
+	ofSwimlab, embedded := fingerprintImports(carried, imported, from.Versions)
+	h.Write([]byte(ofSwimlab))
+	p.IsOfExecutable = p.IsOfExecutable || !embedded
+	if p.IsOfExecutable {
+		fmt.Fprintln(h, run.Executable())
+	}
 	p.Fingerprint = hex.EncodeToString(h.Sum(nil)[:16])
 	return p, err
+}
+
+// fingerprintImports covers those of swimlab's packages that a program calls, which a world's fingerprint need not
+// reach. Package experiments is left out: it imports all of repro, and only hands the program's values to a world.
+func fingerprintImports(carried fs.FS, imported []string, versions map[string]string) (fingerprints string, embedded bool) {
+	from := run.SourcesOf(Module, carried)
+	from.Versions = versions
+	code := run.NewCode(from)
+	slices.Sort(imported)
+	for _, name := range slices.Compact(imported) {
+		if name == Module+"/experiments" {
+			continue
+		}
+		fingerprint, err := code.Fingerprint(name)
+		if err != nil {
+			return "", false
+		}
+		fingerprints += fingerprint
+	}
+	return fingerprints, true
 }
 
 // BuiltFrom says why a workspace's files would not build this program, if they would not.

@@ -10,7 +10,7 @@ import (
 
 func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	of := func(code, table string) string {
-		p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\n" + code)}, "weights.csv": {Data: []byte(table)}})
+		p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\n" + code)}, "weights.csv": {Data: []byte(table)}}, fstest.MapFS{})
 		require.NoError(t, err)
 		return p.Fingerprint
 	}
@@ -19,8 +19,8 @@ func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	assert.NotEqual(t, first, of("const gain = 5", "1"))
 	assert.NotEqual(t, first, of("const gain = 4", "2"))
 
-	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}})
+	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "want its folder in the //go:embed line")
-	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}})
+	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "has no Go file")
 }

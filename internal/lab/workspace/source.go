@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 // Digest tells one state of swimlab's source from another. A copy by [WriteSource] has the same.
@@ -54,16 +56,20 @@ func (w Workspace) Unpack(source fs.FS) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if cache, err := os.UserCacheDir(); err == nil {
-		if dir := filepath.Join(cache, "swimlab", "source", digest); unpack(source, dir) == nil {
+	for _, cache := range w.sourceCaches() {
+		dir := filepath.Join(cache, digest)
+		if err = unpack(source, dir); err == nil {
 			return dir, nil
 		}
 	}
-	dir := filepath.Join(w.Dir, ".repro", "source", digest)
-	if err := unpack(source, dir); err != nil {
-		return "", fmt.Errorf("cannot unpack swimlab's definitions: %w; want XDG_CACHE_HOME or the current folder to be writable", err)
+	return "", fmt.Errorf("cannot unpack swimlab's definitions: %w; want XDG_CACHE_HOME or the current folder to be writable", err)
+}
+
+func (w Workspace) sourceCaches() (folders []string) {
+	if cache, err := os.UserCacheDir(); err == nil {
+		folders = append(folders, filepath.Join(cache, "swimlab", "source"))
 	}
-	return dir, nil
+	return append(folders, filepath.Join(w.Dir, ".repro", "source"))
 }
 
 // unpack makes dir appear whole or not at all: the parts of a job array start together.
@@ -109,15 +115,11 @@ func removeAbandoned(cache string) {
 	}
 }
 
-// whole says whether dir has every file at its size. Cleaners of caches delete single files.
+// whole says whether dir has every file, unchanged. Cleaners of caches delete single files.
 func whole(source fs.FS, dir string) bool {
 	return eachFile(source, func(name string) error {
-		carried, err := fs.Stat(source, name)
-		if err != nil {
-			return err
-		}
-		unpacked, err := os.Stat(filepath.Join(dir, filepath.FromSlash(name)))
-		if err == nil && unpacked.Size() != carried.Size() {
+		carried, err := fs.ReadFile(source, name)
+		if err == nil && run.FileSum(filepath.Join(dir, filepath.FromSlash(name))) != run.ContentSum(carried) {
 			return fs.ErrInvalid
 		}
 		return err

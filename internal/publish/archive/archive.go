@@ -5,6 +5,7 @@
 //	NAME/ARTIFACT.md      the guide, with claims C1… and experiments E1…
 //	     reproduce.sh     checks the sums, builds, runs the smallest experiment, repeats some trials
 //	     SHA256SUMS       of every other file
+//	     swimlab.diff     how the authors edited swimlab, if they did
 //	     report/          figures and tables
 //	     .repro/results/  what every trial measured
 //	     imported/        datasets of one's own
@@ -30,31 +31,39 @@ type Writer struct {
 	name string
 	sums []string // a line each
 	size int64
-	had  map[string]bool
+	had  map[string][sha256.Size]byte
 	date time.Time // of every file
 
 	named   map[string]string // files that [Writer.Inventory] names, with a note
 	left    map[string]string // why files were left out
+	renamed map[string]string // see [Writer.avoidReserved]
 	entered []fs.FileInfo     // the folders that are being packed, outermost first
 }
 
 // New begins an archive whose files stand below the folder name.
 func New(w io.Writer, name string) *Writer {
-	return &Writer{zip: zip.NewWriter(w), name: name, had: map[string]bool{}, date: time.Now(), named: map[string]string{}, left: map[string]string{}}
+	return &Writer{
+		zip: zip.NewWriter(w), name: name, had: map[string][sha256.Size]byte{}, date: time.Now(),
+		named: map[string]string{}, left: map[string]string{}, renamed: map[string]string{},
+	}
 }
 
 // Size is what the files take on a disk, in bytes.
 func (w *Writer) Size() int64 { return w.size }
 
-// Add writes a file. What is there already stays.
+// Add writes a file. What is there already stays, and [Writer.Inventory] says so if it differs.
 func (w *Writer) Add(name string, data []byte, mode fs.FileMode) error {
 	name = filepath.ToSlash(name)
-	if w.had[name] {
+	sum := sha256.Sum256(data)
+	if first, had := w.had[name]; had {
+		if first != sum {
+			w.left[name] = "the archive has another file of this name"
+		}
 		return nil
 	}
-	w.had[name] = true
+	w.had[name] = sum
 	w.size += int64(len(data))
-	w.sums = append(w.sums, fmt.Sprintf("%x  %s\n", sha256.Sum256(data), name))
+	w.sums = append(w.sums, fmt.Sprintf("%x  %s\n", sum, name))
 	return w.write(name, data, mode)
 }
 
@@ -108,8 +117,6 @@ func (w *Writer) Close() error {
 	}
 	return w.zip.Close()
 }
-
-const sumsFile = "SHA256SUMS"
 
 func isArchive(file string) bool {
 	z, err := zip.OpenReader(file)

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -32,14 +31,14 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 	if !swimlab["cmd/repro/"] {
 		swimlab = nil
 	}
-	for _, file := range files {
+	for _, file := range w.leaveOutUnpacked(name, dir, files) {
 		top := topOf(file)
-		generated := slices.Contains([]string{".repro", "report", "site", "bin", "vendor"}, top) || path.Ext(top) == ".zip"
-		if generated && (len(w.entered) == 0 || swimlab != nil) {
+		if why := whyGenerated(dir, top, tracked[file]); why != "" && (len(w.entered) == 0 || swimlab != nil) {
+			w.leaveOutGenerated(path.Join(name, top), filepath.Join(dir, top), why)
 			continue
 		}
-		entry := entry{name: path.Join(name, file), file: filepath.Join(dir, file)}
-		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && strings.Contains(file, "testdata/")
+		entry := entry{name: w.avoidReserved(path.Join(name, file)), file: filepath.Join(dir, file)}
+		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && (file == workspace.OriginalSums || strings.Contains(file, "testdata/"))
 		switch {
 		case entry.known, file == ".gitignore": // repro init writes it
 		case isHidden(file):
@@ -88,6 +87,8 @@ func (w *Writer) addEntry(ctx context.Context, e entry) error {
 		return w.AddFolder(ctx, e.name, e.file)
 	case !info.Mode().IsRegular():
 		w.leaveOut(e, "not a regular file")
+	case path.Ext(e.name) == ".zip" && isArchive(e.file):
+		w.leaveOut(e, "an archive of repro pack")
 	case noLink == nil:
 		w.named[e.name] = " (the contents of " + target + ")"
 		return w.AddFile(e.name, e.file)
@@ -110,44 +111,11 @@ func holds(outer, inner string) bool {
 
 func (w *Writer) leaveOut(e entry, why string) { w.left[e.name] = why }
 
-// candidates lists what Git does not ignore in dir, and without Git all that is there. A link, a
-// hidden folder, another repository or a copy of swimlab's source is one entry.
-func candidates(ctx context.Context, dir string) (files []string, tracked map[string]bool, err error) {
-	git := func(args ...string) []string {
-		out, _ := exec.CommandContext(ctx, "git", append([]string{"-C", dir, "ls-files", "-z"}, args...)...).Output()
-		return strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 })
+func (w *Writer) leaveOutGenerated(name, file, why string) {
+	if isFolder(file) {
+		name += "/"
 	}
-	files, tracked = git("--cached"), map[string]bool{}
-	for _, file := range files {
-		tracked[file] = true
-	}
-	for _, file := range git("--others", "--exclude-standard") {
-		files = append(files, strings.TrimSuffix(file, "/"))
-	}
-	if len(files) == 0 {
-		here := os.DirFS(dir)
-		err = fs.WalkDir(here, ".", func(file string, entry fs.DirEntry, err error) error {
-			if err != nil || file == "." {
-				return err
-			}
-			if entry.Name() == ".git" || entry.Name() == "node_modules" {
-				return skip(entry)
-			}
-			if _, noClone := fs.Stat(here, file+"/.git"); !entry.IsDir() || isHidden(file) || noClone == nil {
-				files = append(files, file)
-				return skip(entry)
-			}
-			return nil
-		})
-	}
-	_, noCopy := os.Stat(filepath.Join(dir, workspace.SourceFolder, workspace.ListFile))
-	for i, file := range files {
-		if noCopy == nil && topOf(file) == workspace.SourceFolder {
-			files[i] = workspace.SourceFolder
-		}
-	}
-	slices.Sort(files)
-	return slices.Compact(files), tracked, err
+	w.left[name] = why
 }
 
 // skip lets a walk go on behind an entry.
@@ -185,6 +153,12 @@ func (w *Writer) Inventory() (lines []string) {
 	}
 	slices.Sort(taken)
 	lines = append([]string{"Packed:"}, taken...)
+	if len(w.renamed) > 0 {
+		lines = append(lines, "Renamed, as the archive needs the name:")
+	}
+	for _, name := range slices.Sorted(maps.Keys(w.renamed)) {
+		lines = append(lines, fmt.Sprintf("  %s is packed as %s", name, w.renamed[name]))
+	}
 	if len(w.left) > 0 {
 		lines = append(lines, "Left out:")
 	}

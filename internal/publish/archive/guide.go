@@ -6,6 +6,8 @@ import (
 	"strings"
 	"text/template"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // Guide is what ARTIFACT.md tells a reviewer.
@@ -21,6 +23,7 @@ type Guide struct {
 	Datasets    []string // one line each: name, origin, licence
 	Warnings    []string // that a reviewer will see, and need not mind
 	Script      bool     // the report's charts need no network
+	Edits       Edits
 }
 
 // Experiment is one of the archive's, E1, E2 ….
@@ -55,7 +58,10 @@ var guideText string
 var scriptText string
 
 var functions = template.FuncMap{
-	"cell": func(s string) string { return strings.NewReplacer("|", `\|`, "\n", " ").Replace(s) },
+	"cell": func(s string) string {
+		return strings.NewReplacer("|", `\|`, "\n", " ").Replace(table.EscapeMarkdown(s))
+	},
+	"prose": table.EscapeMarkdownProse,
 	"commit": func(commit string) string {
 		if clean, changed := strings.CutSuffix(commit, "+"); changed {
 			return clean + ", with changes that are not committed"

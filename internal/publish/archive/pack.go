@@ -18,6 +18,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
@@ -57,6 +58,9 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
+	if guide.Edits, err = w.addEdits(ctx, c); err != nil {
+		return err
+	}
 	if guide.Datasets, err = w.AddDatasets(c.Datasets, c.Plans); err != nil {
 		return err
 	}
@@ -73,7 +77,20 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(w.Add("ARTIFACT.md", text, 0o644), w.Add("reproduce.sh", script, 0o755), w.Close())
+	return errors.Join(w.Add(guideFile, text, 0o644), w.Add(scriptFile, script, 0o755), w.Close())
+}
+
+// addEdits writes how the program's copy of swimlab was edited.
+func (w *Writer) addEdits(ctx context.Context, c Contents) (Edits, error) {
+	dir, err := c.Program.FindSwimlab(ctx)
+	if err != nil {
+		return Edits{}, err
+	}
+	edits, err := findEdits(ctx, c.Lab.Root, cmp.Or(dir, filepath.Join(c.Lab.Root, workspace.SourceFolder)))
+	if err != nil || edits.Diff == nil {
+		return edits, err
+	}
+	return edits, w.Add(diffFile, edits.Diff, 0o644)
 }
 
 // addResults writes the report, and the files of the trials.
@@ -84,7 +101,7 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 	}
 	defer os.RemoveAll(scratch)
 	site := publish.SiteOf(c.Lab, c.Plans, claims)
-	if err := site.Write(filepath.Join(scratch, "report"), report.Options{AssetsDir: c.Assets}, publish.Evaluator(c.Lab)); err != nil {
+	if err := site.Write(filepath.Join(scratch, reportDir), report.Options{AssetsDir: c.Assets}, publish.Evaluator(c.Lab)); err != nil {
 		return err
 	}
 	for _, p := range c.Plans {

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
 
 // Program is a main package that an archive holds the source of.
@@ -15,6 +17,12 @@ type Program struct {
 	Module  string // the module's folder on this machine
 	Place   string // that folder in the archive: "." or a name
 	Package string // within the module: "./cmd/repro"
+	Linker  string // flags for its build; usually none
+}
+
+// FindSwimlab is the folder from which a program's module takes swimlab; empty if that is vendored.
+func (p Program) FindSwimlab(ctx context.Context) (string, error) {
+	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.Dir}}", workspace.Module)
 }
 
 // AddProgram writes a program's module with the modules that it needs. It returns the oldest Go

@@ -74,11 +74,12 @@ type Library struct {
 // Read reads and checks the notes of a repository.
 func Read(root string) (*Library, error) {
 	l := &Library{}
-	files, err := filepath.Glob(filepath.Join(root, Dir, "*.md"))
+	files, err := fs.Glob(os.DirFS(filepath.Join(root, Dir)), "*.md")
 	if err != nil {
 		return nil, err
 	}
-	for _, file := range files {
+	for _, name := range files {
+		file := filepath.Join(root, Dir, name)
 		p, err := readPaper(file)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)

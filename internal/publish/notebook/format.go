@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/google/renameio/v2/maybe"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 // Notebook is a document in nbformat 4.5, the version that gives each cell an id.
@@ -121,7 +121,7 @@ func (n *Notebook) Write(path string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	return maybe.WriteFile(path, data, 0o644)
+	return atomicfile.Write(path, data)
 }
 
 // Text is one text, which nbformat holds as a list of lines, each with its newline, or as a

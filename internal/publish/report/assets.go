@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/renameio/v2/maybe"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 // ScriptName is the chart script's file name in an assets folder.
@@ -43,7 +43,7 @@ func InstallAssets(ctx context.Context, from, dir string) error {
 		return err
 	}
 	if err = os.MkdirAll(dir, 0o755); err == nil {
-		err = maybe.WriteFile(filepath.Join(dir, ScriptName), script, 0o644)
+		err = atomicfile.Write(filepath.Join(dir, ScriptName), script)
 	}
 	if err != nil {
 		return fmt.Errorf("assets: cannot write to %s: %w", dir, cause(err))

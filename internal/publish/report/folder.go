@@ -15,7 +15,9 @@ import (
 	"sync"
 
 	"github.com/gofrs/flock"
-	"github.com/google/renameio/v2/maybe"
+
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 const (
@@ -35,12 +37,38 @@ type pageMark struct {
 	MadeOf    string `json:"made_of"`
 	Thumbnail string `json:"thumbnail,omitempty"`
 	Changed   string `json:"changed,omitempty"` // see [Page.Changed]
+	Sum       string `json:"sum"`               // see [pageMark.sumWith]
+}
+
+// sumWith is a checksum of the mark's other fields and of the page's files, whose own checksums are given by name.
+func (m pageMark) sumWith(files map[string]string) string {
+	return run.ContentSum(fmt.Appendln(nil, m.MadeOf, m.Thumbnail, m.Changed, files))
+}
+
+// intactPages are those of the report in a place whose marks and files are as they were written.
+func intactPages(place string) map[string]pageMark {
+	marks, sums := readMarks(place), map[string]map[string]string{}
+	for id := range marks {
+		sums[id] = map[string]string{}
+	}
+	names, _ := ownFiles(place)
+	for _, name := range names {
+		ofPage := sums[path.Dir(name)]
+		if ofPage == nil {
+			ofPage = sums[strings.TrimSuffix(name, ".html")]
+		}
+		if ofPage != nil {
+			ofPage[name] = run.FileSum(filepath.Join(place, filepath.FromSlash(name)))
+		}
+	}
+	maps.DeleteFunc(marks, func(id string, m pageMark) bool { return m.Sum != m.sumWith(sums[id]) })
+	return marks
 }
 
 // folder is the place of a report, and the next report while it is built.
 type folder struct {
 	place   string
-	earlier map[string]pageMark // the pages of the report that is there, by their IDs
+	earlier map[string]pageMark // the intact pages of the report that is there, by their IDs
 
 	// These are set by begin.
 	build   string
@@ -57,7 +85,7 @@ func findFolder(dir string) (f folder, err error) {
 	if f.place, err = filepath.Abs(dir); err != nil {
 		return f, err
 	}
-	f.earlier = readMarks(f.place)
+	f.earlier = intactPages(f.place)
 	return f, replaceable(f.place)
 }
 
@@ -68,13 +96,20 @@ func readMarks(place string) (pages map[string]pageMark) {
 	return pages
 }
 
+// IsIn says whether repro has written a report into a folder.
+func IsIn(dir string) bool {
+	_, unmarked := os.Stat(filepath.Join(dir, markFile))
+	_, unlisted := os.Stat(filepath.Join(dir, listFile))
+	return unmarked == nil || unlisted == nil
+}
+
 // replaceable refuses a folder that holds files and no report.
 func replaceable(place string) error {
 	entries, err := os.ReadDir(place)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	if _, unmarked := os.Stat(filepath.Join(place, markFile)); err != nil || unmarked == nil {
+	if err != nil || IsIn(place) {
 		return err
 	}
 	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") }) {
@@ -212,7 +247,9 @@ func (f folder) built() (map[string]bool, error) {
 		if err != nil || entry.IsDir() || name == markFile {
 			return err
 		}
-		if _, free := os.Lstat(f.path(name)); free == nil && f.listed && !slices.Contains(f.own, name) {
+		_, free := os.Lstat(f.path(name))
+		isForeign := free == nil && f.listed && !slices.Contains(f.own, name)
+		if isForeign && run.FileSum(f.path(name)) != run.FileSum(filepath.Join(f.build, name)) {
 			return fmt.Errorf("the report needs the name %s, and repro did not write the file that has it; want that file renamed", name)
 		}
 		names[name] = true
@@ -221,7 +258,7 @@ func (f folder) built() (map[string]bool, error) {
 }
 
 func (f folder) record(name, text string) error {
-	return maybe.WriteFile(f.path(name), []byte(text), 0o644)
+	return atomicfile.Write(f.path(name), []byte(text))
 }
 
 func (f folder) recordList(names []string) error {

@@ -10,12 +10,11 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
-	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -86,7 +85,7 @@ func (s Site) Begin(dir string, o Options) (*Draft, error) {
 	}
 	s.Pages = slices.Clone(s.Pages)
 	s.findKept(f.earlier, script != nil)
-	if same, err := s.isShown(f); same || err != nil {
+	if same, err := s.isShown(f, script); same || err != nil {
 		return &Draft{}, err
 	}
 	if err := f.begin(); err != nil {
@@ -145,21 +144,27 @@ func (s Site) findKept(earlier map[string]pageMark, localScript bool) {
 }
 
 // isShown says whether the report that is there shows all this already, and no more.
-func (s Site) isShown(f folder) (bool, error) {
-	if len(s.Pages) == 0 || len(f.earlier) != len(s.Pages) || slices.ContainsFunc(s.Pages, func(p Page) bool { return !p.kept }) {
+func (s Site) isShown(f folder, script []byte) (bool, error) {
+	if len(s.Pages) == 0 || slices.ContainsFunc(s.Pages, func(p Page) bool { return !p.kept }) {
 		return false, nil
 	}
-	files, err := s.overviewFiles()
-	return !slices.ContainsFunc(append(files, file{"literature.html", []byte(s.Literature)}), func(wanted file) bool {
-		shown, _ := os.ReadFile(filepath.Join(f.place, wanted.name))
-		return !bytes.Equal(shown, wanted.content)
-	}), err
+	files, err := s.sharedFiles(script) // the mark is one of them, and names the pages
+	return !slices.ContainsFunc(files, func(wanted file) bool { return run.FileSum(f.path(wanted.name)) != run.ContentSum(wanted.content) }), err
 }
 
 func (s Site) writeOverview(f folder, script []byte) error {
-	files, err := s.overviewFiles()
+	files, err := s.sharedFiles(script)
 	if err != nil {
 		return err
+	}
+	return f.write(files)
+}
+
+// sharedFiles are those of the report that belong to no single page.
+func (s Site) sharedFiles(script []byte) ([]file, error) {
+	files, err := s.overviewFiles()
+	if err != nil {
+		return nil, err
 	}
 	marks := map[string]pageMark{}
 	for _, p := range s.Pages {
@@ -167,7 +172,7 @@ func (s Site) writeOverview(f folder, script []byte) error {
 	}
 	pages, err := json.Marshal(marks)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	files = append(files, []file{{"style.css", style}, {"charts.js", append([]byte(figure.ChartScript), charts...)}, {"change.js", change}, {"site.js", []byte(noSite)}, {markFile, append([]byte(mark), pages...)}}...)
 	if s.Literature != "" {
@@ -176,7 +181,7 @@ func (s Site) writeOverview(f folder, script []byte) error {
 	if script != nil {
 		files = append(files, file{"assets/" + ScriptName, script})
 	}
-	return f.write(files)
+	return files, nil
 }
 
 // Add writes the whole of a lacking page, with its figures, pictures and tables. Several may be
@@ -197,7 +202,13 @@ func (d *Draft) Add(place int, p Page) error {
 	if err != nil {
 		return err
 	}
-	return d.folder.write(append(files, file{p.ID + ".html", html}))
+	files = append(files, file{p.ID + ".html", html})
+	sums := map[string]string{}
+	for _, f := range files {
+		sums[f.name] = run.ContentSum(f.content)
+	}
+	mark.Sum = mark.sumWith(sums)
+	return d.folder.write(files)
 }
 
 // file is one file of the report, named from its root with slashes.

@@ -143,6 +143,20 @@ func EscapeMarkdown(s string) string {
 	return b.String()
 }
 
+// codeSpan is a command or a name between backticks. A tag there could still be read as markup.
+var codeSpan = regexp.MustCompile("`[^`<>\n]+`")
+
+// EscapeMarkdownProse is [EscapeMarkdown] for a message, whose words between backticks stay code.
+func EscapeMarkdownProse(s string) string {
+	var b strings.Builder
+	end := 0
+	for _, span := range codeSpan.FindAllStringIndex(s, -1) {
+		b.WriteString(EscapeMarkdown(s[end:span[0]]) + s[span[0]:span[1]])
+		end = span[1]
+	}
+	return b.String() + EscapeMarkdown(s[end:])
+}
+
 func escapeMarkdownPipes(s string) string {
 	return strings.ReplaceAll(EscapeMarkdown(s), "|", `\|`)
 }

@@ -1,0 +1,113 @@
+package lab
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+// notJudged are the keys of a definition and of a claim that a claim's verdict does not depend on.
+var notJudged = []string{
+	"-", "id", "extends", "version", "title", "source", "question", "method", "datasets", "recompute",
+	"figures", "pictures", "tables", "values", "claims", "controls", "scorecard",
+	"statement", "location", "finding", "change", "fails",
+}
+
+// MeaningOf is a digest of all that a definition says about a claim's trials in the standard profile, and about
+// how they are judged. Comments and wording do not count. Keys that are not given do not count either, so
+// a later release with more keys finds the same digest.
+func MeaningOf(d *define.Definition, claim define.ClaimSpec) string {
+	const profile = string(define.Standard)
+	standard := *d
+	standard.Trials = map[string]int{profile: d.Trials[profile]}
+	standard.Profiles = map[string]define.ProfileChange{profile: d.Profiles[profile]}
+	text := appendMeaning(appendMeaning(nil, reflect.ValueOf(standard)), reflect.ValueOf(claim))
+	for _, axis := range d.Axes { // in their order, which the map of the sweep has lost
+		text = fmt.Appendf(text, "%q", axis.Name)
+	}
+	if control := d.Control(); control != nil {
+		text = appendMeaning(text, reflect.ValueOf(control))
+	}
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:6])
+}
+
+func appendMeaning(text []byte, v reflect.Value) []byte {
+	switch v.Kind() {
+	case reflect.Pointer, reflect.Interface:
+		return appendMeaning(text, v.Elem())
+	case reflect.Struct:
+		for field, value := range v.Fields() {
+			key := field.Tag.Get("key")
+			if field.IsExported() && !value.IsZero() && !slices.Contains(notJudged, key) {
+				text = appendMeaning(fmt.Appendf(text, "%s:", cmp.Or(key, field.Name)), value)
+			}
+		}
+	case reflect.Map:
+		values := map[string]reflect.Value{}
+		for key, value := range v.Seq2() {
+			values[fmt.Sprint(key)] = value
+		}
+		for _, key := range slices.Sorted(maps.Keys(values)) {
+			text = appendMeaning(fmt.Appendf(text, "%q:", key), values[key])
+		}
+	case reflect.Slice:
+		for i := range v.Len() {
+			text = appendMeaning(text, v.Index(i))
+		}
+	case reflect.Invalid:
+		return append(text, "null,"...)
+	default:
+		return fmt.Appendf(text, "%q,", fmt.Sprint(v))
+	}
+	return append(text, ';')
+}
+
+// IsOutdated says that the claim or its experiment has been edited since the outcome was written.
+// A lock of an earlier release cannot tell, and is believed.
+func (o LockedOutcome) IsOutdated(d *define.Definition, claim define.ClaimSpec) bool {
+	return o.Meaning != "" && o.Meaning != MeaningOf(d, claim)
+}
+
+// WhyOutdated is the reason of a claim whose outcome [LockedOutcome.IsOutdated].
+func WhyOutdated(d *define.Definition) string {
+	return fmt.Sprintf("its definition has changed since %s was written; `repro run %s` judges it", LockFile, d.Address())
+}
+
+// lockAnswers says that the lock has every claim of a definition and of its controls as they are now defined and
+// recorded. Where no trial has run, planning and judging would add nothing to that.
+func (l *Lab) lockAnswers(lock *Lock, d *define.Definition) bool {
+	if len(d.Claims) == 0 {
+		return false // planning finds its mistakes
+	}
+	for _, d := range append(d.ControlDefinitions(), d) {
+		for _, claim := range d.Claims {
+			if o, found := lock.outcome(d, claim.ID); !found || o.Meaning != MeaningOf(d, claim) {
+				return false
+			}
+		}
+		if l.MayBeRecorded(d) && !l.hasLockedRecordings(lock, d) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasLockedRecordings says that the recorded trials of a definition are those that the lock names.
+func (l *Lab) hasLockedRecordings(lock *Lock, d *define.Definition) bool {
+	p, err := l.Lookup(d)
+	if err != nil {
+		return false
+	}
+	entry, _ := lock.Experiment(d.ID)
+	return !slices.ContainsFunc(p.Cells, func(c run.Cell) bool {
+		return c.Source == run.Recorded && !slices.Contains(entry.Cells, LockedCell{p.Name(c), c.Key, c.Code})
+	})
+}

@@ -1,0 +1,145 @@
+package run
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"go/parser"
+	"go/token"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+// ProgramOf is the digest of the code that judges and draws: the Go files and assets of the source
+// that the running program was built from, its libraries, and its compiler. Pages, definitions and
+// results are in the source too, and do not count. module is the source's module path.
+func ProgramOf(source fs.FS, module string) (string, error) {
+	h := sha256.New()
+	fmt.Fprintln(h, runtime.Version(), runtime.GOARCH, ModuleVersions(module))
+	embedded, imported := map[string]bool{}, map[string]bool{} // packages
+	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && (name == "paper" || name == "notebooks" || path.Dir(name) == "experiments" || entry.Name() == "testdata"):
+			return fs.SkipDir
+		case entry.IsDir() || strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".md" || path.Dir(name) == "." && path.Ext(name) != ".go":
+			return nil
+		}
+		text, err := fs.ReadFile(source, name)
+		fmt.Fprintln(h, name, ContentSum(text))
+		if path.Ext(name) == ".go" {
+			embedded[path.Join(module, path.Dir(name))] = true
+			for _, p := range ImportsFrom(module, text) {
+				imported[p] = true
+			}
+		}
+		return err
+	})
+	for p := range imported {
+		if !embedded[p] { // a new package, before `make files`
+			fmt.Fprintln(h, Executable())
+			break
+		}
+	}
+	return hex.EncodeToString(h.Sum(nil)[:16]), err
+}
+
+// ImportsFrom lists the packages of a module that a Go file imports.
+func ImportsFrom(module string, text []byte) (packages []string) {
+	file, _ := parser.ParseFile(token.NewFileSet(), "", text, parser.ImportsOnly) // of a faulty file it returns a part
+	for _, spec := range file.Imports {
+		imported, _ := strconv.Unquote(spec.Path.Value)
+		if strings.HasPrefix(imported+"/", module+"/") {
+			packages = append(packages, imported)
+		}
+	}
+	return packages
+}
+
+// ModuleVersions identifies the code of each module that the running program depends on, by its path.
+// It leaves out the module whose source the program embeds.
+func ModuleVersions(embedded string) map[string]string {
+	return versionsOf(dependencies(), embedded, Executable)
+}
+
+func dependencies() []*debug.Module {
+	if build, ok := debug.ReadBuildInfo(); ok {
+		return build.Deps
+	}
+	return nil
+}
+
+// folderMark begins the version of a module that was built from a folder, by `replace` or go.work.
+// The folder may have been edited since the build, so only the executable identifies that code.
+const folderMark = "a folder, built into "
+
+func versionsOf(modules []*debug.Module, embedded string, executable func() string) map[string]string {
+	versions := map[string]string{}
+	for _, m := range modules {
+		switch {
+		case m.Path == embedded:
+		case m.Version == "(devel)" || m.Replace != nil && (m.Replace.Version == "" || m.Replace.Version == "(devel)"):
+			versions[m.Path] = folderMark + executable()
+		case m.Replace != nil:
+			versions[m.Path] = m.Replace.Path + " " + m.Replace.Version
+		default:
+			versions[m.Path] = m.Version
+		}
+	}
+	return versions
+}
+
+// HasFolderModule says whether one of the [ModuleVersions] is that of a module that was built from a folder.
+func HasFolderModule(versions map[string]string) bool {
+	for _, version := range versions {
+		if strings.HasPrefix(version, folderMark) {
+			return true
+		}
+	}
+	return false
+}
+
+// packedExecutable is set by the linker; see [PackedLinkerFlag].
+var packedExecutable string
+
+// Executable is the digest of the running program's file. It identifies code whose source is not embedded.
+var Executable = sync.OnceValue(func() string {
+	if packedExecutable != "" {
+		return packedExecutable
+	}
+	digest, err := hashExecutable()
+	if err != nil {
+		return rand.Text() // then no earlier result counts
+	}
+	return digest
+})
+
+func hashExecutable() (string, error) {
+	name, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer f.Close()
+	h := sha256.New()
+	_, err = io.Copy(h, f)
+	return hex.EncodeToString(h.Sum(nil)[:16]), err
+}
+
+// PackedLinkerFlag gives another build of this program's source the same [Executable], so that it finds this
+// program's results. An archive's script uses it, after it has checked that no file has changed.
+func PackedLinkerFlag(module string) string {
+	return "-X " + module + "/internal/lab/run.packedExecutable=" + Executable()
+}

@@ -1,0 +1,161 @@
+package archive
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+)
+
+// candidates lists what Git does not ignore in dir, and without Git what no .gitignore there names. A link,
+// a hidden folder, another repository or a copy of swimlab's source is one entry.
+func candidates(ctx context.Context, dir string) (files []string, tracked map[string]bool, err error) {
+	tracked = map[string]bool{}
+	if isInRepository(dir) {
+		if files, err = listByGit(ctx, dir, "--cached"); err != nil {
+			return nil, nil, err
+		}
+		for _, file := range files {
+			tracked[file] = true
+		}
+		others, err := listByGit(ctx, dir, "--others", "--exclude-standard")
+		if err != nil {
+			return nil, nil, err
+		}
+		files = append(files, others...)
+	}
+	if len(files) == 0 { // also if a repository above ignores the whole folder
+		files, err = listUnignored(os.DirFS(dir))
+	}
+	_, noCopy := os.Stat(filepath.Join(dir, workspace.SourceFolder, workspace.ListFile))
+	for i, file := range files {
+		if noCopy == nil && topOf(file) == workspace.SourceFolder {
+			files[i] = workspace.SourceFolder
+		}
+	}
+	slices.Sort(files)
+	return slices.Compact(files), tracked, err
+}
+
+// isInRepository does not ask Git, which may be unable to answer.
+func isInRepository(dir string) bool {
+	at, _ := filepath.Abs(dir)
+	if resolved, err := filepath.EvalSymlinks(at); err == nil {
+		at = resolved
+	}
+	for ; !exists(at, ".git"); at = filepath.Dir(at) {
+		if filepath.Dir(at) == at {
+			return false
+		}
+	}
+	return true
+}
+
+func exists(dir, name string) bool {
+	_, err := os.Lstat(filepath.Join(dir, name))
+	return err == nil
+}
+
+func listByGit(ctx context.Context, dir string, flags ...string) (files []string, err error) {
+	out, err := runGit(ctx, dir, append([]string{"ls-files", "-z"}, flags...)...)
+	if err != nil {
+		return nil, fmt.Errorf("%s is in a Git repository, and Git cannot tell which files it ignores: %w; want `git status` to work there", dir, err)
+	}
+	for _, file := range splitNames(out) {
+		files = append(files, strings.TrimSuffix(file, "/"))
+	}
+	return files, nil
+}
+
+func splitNames(out []byte) []string {
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 })
+}
+
+// runGit returns Git's output. Its error is the first line of Git's message.
+func runGit(ctx context.Context, dir string, args ...string) ([]byte, error) {
+	var problems strings.Builder
+	cmd := exec.CommandContext(ctx, "git", append([]string{"-C", dir}, args...)...)
+	cmd.Stderr = &problems
+	out, err := cmd.Output()
+	if first, _, _ := strings.Cut(problems.String(), "\n"); err != nil && first != "" {
+		err = fmt.Errorf("%s", first)
+	}
+	return out, err
+}
+
+func listUnignored(here fs.FS) (files []string, err error) {
+	var rules []ignoreRule
+	err = fs.WalkDir(here, ".", func(file string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if file != "." {
+			if entry.Name() == ".git" || entry.Name() == "node_modules" || isIgnored(rules, file, entry.IsDir()) {
+				return skip(entry)
+			}
+			if _, noClone := fs.Stat(here, file+"/.git"); !entry.IsDir() || isHidden(file) || noClone == nil {
+				files = append(files, file)
+				return skip(entry)
+			}
+		}
+		text, _ := fs.ReadFile(here, path.Join(file, ".gitignore")) // most folders have none
+		rules = append(rules, parseIgnoreRules(file, string(text))...)
+		return nil
+	})
+	return files, err
+}
+
+// ignoreRule is a line of a .gitignore, as gitignore(5) describes it.
+type ignoreRule struct {
+	folder      string   // of the .gitignore, with a final slash; empty for the top
+	parts       []string // of the pattern, between its slashes
+	negated     bool
+	foldersOnly bool
+}
+
+func parseIgnoreRules(folder, text string) (rules []ignoreRule) {
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		line = strings.TrimRight(line, " \r\n")
+		if line == "" || line[0] == '#' {
+			continue
+		}
+		rule := ignoreRule{folder: strings.TrimPrefix(folder+"/", "./")}
+		line, rule.negated = strings.CutPrefix(line, "!")
+		line, rule.foldersOnly = strings.CutSuffix(line, "/")
+		if !strings.Contains(line, "/") {
+			line = "**/" + line
+		}
+		rule.parts = strings.Split(strings.ReplaceAll(strings.TrimPrefix(line, "/"), "[!", "[^"), "/")
+		rules = append(rules, rule)
+	}
+	return rules
+}
+
+// isIgnored applies the last rule that matches a file.
+func isIgnored(rules []ignoreRule, file string, isFolder bool) bool {
+	for _, rule := range slices.Backward(rules) {
+		below, within := strings.CutPrefix(file, rule.folder)
+		if within && (isFolder || !rule.foldersOnly) && matchParts(rule.parts, strings.Split(below, "/")) {
+			return !rule.negated
+		}
+	}
+	return false
+}
+
+func matchParts(pattern, name []string) bool {
+	switch {
+	case len(pattern) == 0 || len(name) == 0:
+		return len(pattern) == len(name)
+	case pattern[0] == "**":
+		return len(pattern) == 1 || matchParts(pattern[1:], name) || matchParts(pattern, name[1:])
+	}
+	matches, _ := path.Match(pattern[0], name[0]) // a malformed pattern matches nothing, as in Git
+	return matches && matchParts(pattern[1:], name[1:])
+}

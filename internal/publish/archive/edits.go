@@ -1,0 +1,97 @@
+package archive
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+)
+
+// Edits tell a reviewer how the archive's copy of swimlab differs from the one that its authors got.
+type Edits struct {
+	Since   string // names the original
+	Files   []EditedFile
+	Diff    []byte // unified, of the files that are InDiff
+	Unknown string // why the edits cannot be listed; empty if they can
+}
+
+// EditedFile is one of swimlab's files that was "changed", "added" or "removed".
+type EditedFile struct {
+	Name, How string
+	InDiff    bool // it is text, and its original is at hand
+}
+
+// findEdits compares the copy of swimlab in dir with its original. The workspace's folder is root.
+func findEdits(ctx context.Context, root, dir string) (Edits, error) {
+	edited, err := workspace.Workspace{Dir: root}.EditsOf(dir)
+	switch {
+	case err == nil:
+		return describeEdits("`repro init` copied it", dir, edited), nil
+	case !errors.Is(err, fs.ErrNotExist):
+		return Edits{}, err
+	case exists(dir, ".git"):
+		return findEditsByGit(ctx, dir)
+	case holds(root, dir) && !holds(filepath.Join(root, ".repro"), dir):
+		return Edits{Unknown: "This copy of swimlab has no record of its original, so we cannot tell whether it was edited."}, nil
+	case workspace.WasBuiltFromEdits():
+		return Edits{Unknown: "The program was built from a checkout of swimlab with uncommitted edits. The original is not at hand to list them."}, nil
+	}
+	return Edits{}, nil
+}
+
+// findEditsByGit compares a checkout with the last commit that it shares with its origin, or else with its own last one.
+// paper/ has results, and does not count.
+func findEditsByGit(ctx context.Context, dir string) (Edits, error) {
+	out, err := runGit(ctx, dir, "merge-base", "HEAD", "origin/HEAD")
+	if err != nil {
+		out, err = runGit(ctx, dir, "rev-parse", "--verify", "HEAD")
+	}
+	if err != nil {
+		return Edits{Unknown: "This checkout of swimlab has no commit, so we cannot tell whether it was edited."}, nil
+	}
+	base := strings.TrimSpace(string(out))
+	changed, err := runGit(ctx, dir, "diff", "--name-only", "--no-renames", "-z", base, "--", ".", ":!paper")
+	if err != nil {
+		return Edits{}, err
+	}
+	untracked, err := listByGit(ctx, dir, "--others", "--exclude-standard", "*.go")
+	if err != nil {
+		return Edits{}, err
+	}
+	untracked = slices.DeleteFunc(untracked, func(name string) bool { return isHidden(name) || isUnpacked(filepath.Join(dir, topOf(name))) })
+	var edited []workspace.Edit
+	for _, name := range slices.Sorted(slices.Values(append(splitNames(changed), untracked...))) {
+		original, absent := runGit(ctx, dir, "cat-file", "blob", base+":"+name)
+		edited = append(edited, workspace.Edit{Name: name, IsNew: absent != nil, Original: original, HasOriginal: absent == nil})
+	}
+	return describeEdits("commit "+base, dir, edited), nil
+}
+
+func describeEdits(since, dir string, edited []workspace.Edit) Edits {
+	edits := Edits{Since: since}
+	for _, e := range edited {
+		now, absent := os.ReadFile(filepath.Join(dir, filepath.FromSlash(e.Name)))
+		file, from, to := EditedFile{Name: e.Name, How: "changed"}, "a/"+e.Name, "b/"+e.Name
+		switch {
+		case e.IsNew:
+			file.How, from = "added", "/dev/null"
+		case absent != nil:
+			file.How, to = "removed", "/dev/null"
+		}
+		isText := bytes.IndexByte(now, 0) < 0 && bytes.IndexByte(e.Original, 0) < 0
+		file.InDiff = isText && (e.IsNew || e.HasOriginal)
+		if file.InDiff {
+			edits.Diff = append(edits.Diff, diff.Diff(from, e.Original, to, now)...)
+		}
+		edits.Files = append(edits.Files, file)
+	}
+	return edits
+}

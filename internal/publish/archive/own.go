@@ -1,0 +1,83 @@
+package archive
+
+import (
+	"bytes"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/publish/report"
+)
+
+// The names at the top of an archive that pack or its script writes.
+const (
+	guideFile   = "ARTIFACT.md"
+	scriptFile  = "reproduce.sh"
+	sumsFile    = "SHA256SUMS"
+	diffFile    = "swimlab.diff"
+	reportDir   = "report"
+	programFile = "repro"
+)
+
+// isReserved ignores case, as the file systems of macOS and Windows do.
+func isReserved(top string) bool {
+	reserved := []string{guideFile, scriptFile, sumsFile, diffFile, reportDir, programFile}
+	return slices.ContainsFunc(reserved, func(name string) bool { return strings.EqualFold(name, top) })
+}
+
+// isUnpacked says whether a folder is an archive that has been unpacked.
+func isUnpacked(dir string) bool {
+	script, _ := os.ReadFile(filepath.Join(dir, scriptFile))
+	return bytes.Contains(script, []byte("./repro verify")) && exists(dir, sumsFile) && exists(dir, guideFile)
+}
+
+// leaveOutUnpacked removes from the files of a folder those of the archives that were unpacked below it.
+func (w *Writer) leaveOutUnpacked(name, dir string, files []string) []string {
+	unpacked := map[string]bool{}
+	return slices.DeleteFunc(files, func(file string) bool {
+		for at := file; at != "."; at = path.Dir(at) {
+			if _, known := unpacked[at]; !known {
+				unpacked[at] = isUnpacked(filepath.Join(dir, at))
+			}
+			if unpacked[at] {
+				w.left[path.Join(name, at)+"/"] = "an unpacked archive"
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// whyGenerated says why the file or folder at the top of dir is a product and no part of the project; empty if it is one.
+func whyGenerated(dir, top string, tracked bool) string {
+	switch {
+	case top == ".repro":
+		return "the cache; the archive has the results of its experiments"
+	case top == "vendor" && exists(dir, "go.mod"),
+		top == reportDir && report.IsIn(filepath.Join(dir, top)),
+		isReserved(top) && isUnpacked(dir):
+		return "the archive has a new one"
+	case tracked:
+	case slices.Contains([]string{reportDir, "site", "bin"}, top), path.Ext(top) == ".zip",
+		top == programFile && !isFolder(filepath.Join(dir, top)):
+		return "usually generated, so only what Git tracks of it is packed"
+	}
+	return ""
+}
+
+func isFolder(file string) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.IsDir()
+}
+
+// avoidReserved gives another name to a user's file or folder whose name the archive needs.
+func (w *Writer) avoidReserved(name string) string {
+	top := topOf(name)
+	if !isReserved(top) {
+		return name
+	}
+	w.renamed[top] = top + ".own"
+	return w.renamed[top] + strings.TrimPrefix(name, top)
+}

@@ -1,0 +1,45 @@
+// Package atomicfile replaces files so that a reader sees the old bytes or the new ones, and a
+// crash leaves one of the two. It works the same way on Windows, where renameio writes in place.
+package atomicfile
+
+import (
+	"crypto/rand"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"time"
+)
+
+// Write writes data to a temporary file beside name, and renames that. A file that exists keeps its permissions.
+func Write(name string, data []byte) error {
+	temporary := filepath.Join(filepath.Dir(name), ".new-"+rand.Text())
+	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		return err
+	}
+	if old, absent := os.Stat(name); absent == nil && old.Mode().IsRegular() {
+		_ = f.Chmod(old.Mode().Perm()) // some file systems have no permissions
+	}
+	_, err = f.Write(data)
+	err = errors.Join(err, f.Sync(), f.Close())
+	if err == nil {
+		err = rename(temporary, name)
+	}
+	if err != nil {
+		_ = os.Remove(temporary)
+	}
+	return err
+}
+
+// rename tries for two seconds on Windows, which refuses to replace a file while a reader or a virus scanner has it open.
+func rename(from, to string) error {
+	for pause := time.Millisecond; ; pause *= 2 {
+		err := os.Rename(from, to)
+		if runtime.GOOS != "windows" || err == nil || errors.Is(err, fs.ErrNotExist) || pause > time.Second {
+			return err
+		}
+		time.Sleep(pause)
+	}
+}
