@@ -35,7 +35,7 @@ func TestTheProgramCarriesTheTrackedFilesAndNoOthers(t *testing.T) {
 			continue
 		}
 		if _, err := fs.Stat(swimlab.Source, name); err != nil {
-			t.Errorf("%s is not embedded; want a pattern for it in source.go, and then `make files`", name)
+			t.Errorf("%s is not embedded; want `make files`", name)
 		} else {
 			t.Errorf("%s is not in source.txt; want `make files`", name)
 		}
@@ -68,10 +68,11 @@ func TestStrayFilesAreNotEmbeddedAndStopNoBuild(t *testing.T) {
 	strays := []string{
 		"Bob's notes.ipynb", "Bob's notes.md", "Bob's idea.yaml", "notes.md", "customer-hosts.csv", ".env", "plan – draft.txt",
 		"Screenshot 2026-01-01 at 9.41.00\u202fAM.png", "fig3a (Bob's conflicted copy).yaml", "mine/dataset.yaml", "mine/a.yaml", "mine/go.mod",
+		"reviewer's-reply.typ", "o'hearn2019.md", "01-swim – copy.ipynb", "fig3a – copy.svg", "bob's.json", "bob's.yaml",
 	}
 	for _, folder := range []string{
 		".", "cmd/repro", "swim", "swim/live", "lifeguard", "vivaldi", "datasets", "experiments", "experiments/swim2002", "experiments/vivaldi2004/reference",
-		"notebooks", "paper", "paper/figures", "internal", "internal/lab/workspace/template", "internal/publish/serve/web", "internal/publish/serve/static",
+		"notebooks", "notebooks/papers", "paper", "paper/figures", "internal", "internal/lab/workspace/template", "internal/publish/serve/web", "internal/publish/serve/static",
 	} {
 		at := func(name string) string { return filepath.Join(dir, folder, name) }
 		entries, err := os.ReadDir(at("."))
@@ -84,13 +85,14 @@ func TestStrayFilesAreNotEmbeddedAndStopNoBuild(t *testing.T) {
 		require.NoError(t, os.Mkdir(at("empty"), 0o755))
 		require.NoError(t, os.Mkdir(at("mine"), 0o755))
 		_ = os.Symlink("mine", at("linked"))
+		_ = os.Symlink("fig3a.yaml", at("linked.yaml"))
 		for _, name := range strays {
 			_ = os.WriteFile(at(name), nil, 0o644)
 		}
 	}
 	assert.Equal(t, before, embedded(t, dir))
 
-	for _, pattern := range []string{"paper/figures", "paper/tables", "paper/values.*", "paper/claims.md", "paper/repro.lock", "paper/scorecard.json", "experiments/*/reference"} {
+	for _, pattern := range []string{"paper/figures", "paper/tables", "paper/values.*", "paper/claims.md", "paper/repro.lock", "paper/scorecard.*", "experiments/[a-z]*/reference"} {
 		generated, err := filepath.Glob(filepath.Join(dir, pattern))
 		require.NoError(t, err)
 		for _, name := range generated {

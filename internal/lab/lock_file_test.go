@@ -1,30 +1,67 @@
 package lab
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/toy"
 )
 
-// The repository's lock has entries in lines and in braces, with and without controls.
-func TestAPartOfTheLockHasTheClaimsOfTheWhole(t *testing.T) {
-	const root = "../.."
-	l := newLab(t, root, nil)
-	whole, err := l.Lock()
-	require.NoError(t, err)
-	for _, file := range define.Files(root) {
-		if define.IsSuperseded(file) {
-			continue
+func TestCellsAreReadAsYAMLReadsThem(t *testing.T) {
+	lockWith := func(names ...string) []byte {
+		e := LockedExperiment{ID: "a/b"}
+		for _, name := range names {
+			e.Cells = append(e.Cells, LockedCell{name, "1234e567", "recorded 00"})
 		}
-		d, err := define.Read(root, file)
+		text, err := (&Lock{Format: lockFormat, Experiments: []LockedExperiment{{ID: "a/a"}, e}}).Text()
 		require.NoError(t, err)
-		one := []*define.Definition{d}
-		part, err := l.lockOfClaims(one)
+		return text
+	}
+	ours, err := readLockText("../..")
+	require.NoError(t, err)
+	odd := lockWith("the only cell", "", "null", "~", "a: b", "a #b", "[a]", "it's", " a ", "- a", "µ=1", "dataset=x:n=3", "12", "true")
+	for _, text := range [][]byte{ours, odd} {
+		_, _, quick := cutCells(text)
+		assert.True(t, quick)
+	}
+	for _, text := range [][]byte{ours, odd, lockWith("two\nlines"), []byte("experiments:\n- id: a/b\n  cells: [{cell: a, key: b, code: c}]\n")} {
+		want, err := decodeYAML(text)
 		require.NoError(t, err)
-		assert.Less(t, len(part.Experiments), len(whole.Experiments)/4, d.ID)
-		assert.Equal(t, whole.Claims(one), part.Claims(one), d.ID)
+		got, err := decodeLock(text)
+		require.NoError(t, err)
+		assert.Equal(t, want, got)
+	}
+}
+
+// Locks of users' workspaces have these digests. If this test fails, all their claims read as edited.
+func TestTheMeaningOfAClaimIsTheSameInEveryRelease(t *testing.T) {
+	const text = "{version: 1, title: a, source: {paper: a}, question: a, method: a, worlds: [toy], measure: [wait]," +
+		" system: {protocol: dice}, sweep: {sides: [2, 6]}, trials: {smoke: 1, standard: 2, full: 3}," +
+		" claims: [{id: a, statement: a, location: a, known: read, published: 6, kind: relative, tolerance: 5%, measured: mean(wait)}]}"
+	d, err := define.Parse("experiments/dice/wait.yaml", []byte(text))
+	require.NoError(t, err)
+	assert.Equal(t, "f692e4a00bd6", MeaningOf(d, d.Claims[0]))
+}
+
+func TestTheMeaningOfAClaimIgnoresWordingAndOtherProfiles(t *testing.T) {
+	meaningWith := func(old, edited string) string {
+		require.Contains(t, toy.Definition, old)
+		d, err := define.Parse("experiments/dice/wait.yaml", []byte(strings.Replace(toy.Definition, old, edited, 1)))
+		require.NoError(t, err)
+		return MeaningOf(d, d.Claims[0])
+	}
+	for _, c := range []struct {
+		old, edited string
+		counts      bool
+	}{
+		{"players: 4", "players: 5", true}, {"published: 6\n", "published: 7\n", true}, {"standard: ", "standard: 1", true},
+		{"system.loaded: false", "system.loaded: true", true}, {"sides: [2, 4, 6]", "sides: [2, 6, 4]", true},
+		{"title: ", "title: The ", false}, {"statement: ", "statement: Indeed, ", false}, {"full: ", "full: 1", false},
+	} {
+		assert.Equal(t, c.counts, meaningWith(c.old, c.edited) != meaningWith("", ""), c.edited)
 	}
 }

@@ -85,3 +85,28 @@ func TestClaimsFollowResultsDefinitionAndSettings(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(stricter), 0o644))
 	assert.Equal(t, judge.NotReproduced, verdict(nil))
 }
+
+// The repaired file has the length of the damaged one.
+func TestVerdictsFollowADamagedTrialAndItsRepair(t *testing.T) {
+	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition}), nil)
+	definitions, err := l.Discover()
+	require.NoError(t, err)
+	p, err := l.Plan(definitions[0])
+	require.NoError(t, err)
+	verdict := func() judge.Verdict {
+		claims, err := l.Claims(definitions)
+		require.NoError(t, err)
+		return claims[0].Verdict
+	}
+	require.NoError(t, l.Run(t.Context(), []*run.Plan{p}, &toy.Progress{}))
+	assert.Equal(t, judge.Reproduced, verdict())
+	for _, file := range l.Files(p) {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(text), `"trial"`, `"tria1"`, 1)), 0o644))
+	}
+	l = newLab(t, l.Root, nil)
+	assert.Equal(t, judge.NotRunVerdict, verdict())
+	require.NoError(t, l.Run(t.Context(), []*run.Plan{p}, &toy.Progress{}))
+	assert.Equal(t, judge.Reproduced, verdict())
+}

@@ -38,6 +38,11 @@ func TestAMemoHoldsForItsProgramAndStamp(t *testing.T) {
 	assert.Equal(t, "4", string(sum))
 	_, found = l.Recall("sum", "2+3")
 	assert.False(t, found)
+	text, err := os.ReadFile(l.memoFile("sum"))
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(l.memoFile("damaged"), append(text[:len(text)-1], '5'), 0o644))
+	_, found = l.Recall("damaged", "2+2")
+	assert.False(t, found)
 	l.Program = "another"
 	_, found = l.Recall("sum", "2+2")
 	assert.False(t, found)

@@ -24,3 +24,20 @@ func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "has no Go file")
 }
+
+func TestAProgramsFingerprintCoversThePackagesOfSwimlabThatItCalls(t *testing.T) {
+	source := fstest.MapFS{"main.go": {Data: []byte(`package main; import ("` + Module + `/experiments"; "` + Module + `/idea")`)}}
+	with := func(idea, other string) *Program {
+		p, err := ReadProgram(source, fstest.MapFS{"idea/a.go": {Data: []byte(idea)}, "experiments/a.go": {Data: []byte(other)}})
+		require.NoError(t, err)
+		return p
+	}
+	const four, five = "package a; const gain = 4", "package a; const gain = 5"
+	assert.NotEqual(t, with(four, four).Fingerprint, with(five, four).Fingerprint)
+	assert.Equal(t, with(four, four).Fingerprint, with(four, five).Fingerprint)
+	assert.False(t, with(four, four).IsOfExecutable)
+
+	p, err := ReadProgram(source, fstest.MapFS{})
+	require.NoError(t, err)
+	assert.True(t, p.IsOfExecutable, "package idea is not embedded")
+}

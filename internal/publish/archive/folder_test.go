@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// folderAfter runs a shell script in a new folder, and packs its folder w.
-func folderAfter(t *testing.T, script string) (files []string, inventory string) {
+// folderMadeBy runs a shell script in a new folder w, and returns that.
+func folderMadeBy(t *testing.T, script string) string {
 	t.Helper()
 	for _, program := range []string{"git", "sh"} {
 		if _, err := exec.LookPath(program); err != nil {
@@ -29,8 +29,14 @@ func folderAfter(t *testing.T, script string) (files []string, inventory string)
 	shell.Dir = dir
 	said, err := shell.CombinedOutput()
 	require.NoError(t, err, "%s", said)
+	return filepath.Join(dir, "w")
+}
+
+// folderAfter packs the folder that a shell script makes.
+func folderAfter(t *testing.T, script string) (files []string, inventory string) {
+	t.Helper()
 	w := New(io.Discard, "a")
-	require.NoError(t, w.AddFolder(t.Context(), ".", filepath.Join(dir, "w")))
+	require.NoError(t, w.AddFolder(t.Context(), ".", folderMadeBy(t, script)))
 	return slices.Sorted(maps.Keys(w.had)), strings.Join(w.Inventory(), "\n") + "\n"
 }
 
@@ -81,6 +87,48 @@ func TestLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {
 	for _, line := range []string{"paper/refs.bib (the contents of ../../library.bib)", "paper/broken: a link to nowhere", "paper/up: a link to a folder that holds it", "data: a link", "pipe: not a regular file"} {
 		assert.Contains(t, inventory, "  "+line)
 	}
+}
+
+func TestNothingIsPackedIfGitCannotSayWhatItIgnores(t *testing.T) {
+	dir := folderMadeBy(t, "add below/customers.csv; echo customers.csv > .gitignore; git init -q; echo damaged > .git/index")
+	for _, folder := range []string{dir, filepath.Join(dir, "below")} {
+		assert.ErrorContains(t, New(io.Discard, "a").AddFolder(t.Context(), ".", folder), "Git cannot tell which files it ignores")
+	}
+	t.Setenv("PATH", "")
+	assert.ErrorContains(t, New(io.Discard, "a").AddFolder(t.Context(), ".", dir), "Git cannot tell which files it ignores")
+}
+
+func TestGitignoreHoldsWithoutGit(t *testing.T) {
+	const mine = `printf '# a.txt\n/paper/*.aux\r\n*.log\n!keep.log\nbuild/\n/mine\ndata/**/raw\n[!a].csv\n' > .gitignore
+		add a.txt a.csv b.csv mine x/mine x/build x/y/build/z paper/paper.tex paper/paper.aux paper/old/paper.aux paper/paper.log keep.log
+		add data/raw data/a/b/raw/c data/clean x/secret x/y/secret secret; echo secret > x/.gitignore; `
+	byGit, _ := folderAfter(t, mine+"git init -q")
+	files, _ := folderAfter(t, mine)
+	assert.Equal(t, byGit, files)
+	assert.Contains(t, files, "paper/paper.tex")
+	assert.NotContains(t, files, "paper/paper.aux")
+}
+
+func TestATrackedFileIsPackedOrNamed(t *testing.T) {
+	files, inventory := folderAfter(t, `add bin/plot.sh site/index.html data.zip report/thesis.tex SHA256SUMS reproduce.sh artifact.md
+		add go.mod vendor/modules.txt .repro/note; git init -q; git add .; add bin/built`)
+	assert.Equal(t, []string{
+		"SHA256SUMS.own", "artifact.md.own", "bin/plot.sh", "data.zip", "go.mod", "report.own/thesis.tex", "reproduce.sh.own", "site/index.html",
+	}, files)
+	for _, line := range []string{"SHA256SUMS is packed as SHA256SUMS.own", "report is packed as report.own", "vendor/: ", ".repro/: ", "bin/: "} {
+		assert.Contains(t, inventory, "  "+line)
+	}
+}
+
+func TestAnArchiveHoldsNoEarlierOne(t *testing.T) {
+	const ours = "add ARTIFACT.md SHA256SUMS repro mine.txt; echo ./repro verify > reproduce.sh; "
+	for _, git := range []string{"", "git init -q"} {
+		files, inventory := folderAfter(t, "add a.txt; mkdir -p old/artifact; cp '"+packed(t)+"' old; (cd old/artifact; "+ours+"); "+git)
+		assert.Equal(t, []string{"a.txt"}, files)
+		assert.Contains(t, inventory, "Left out:\n  old/artifact/: an unpacked archive\n  old/mine.zip: an archive of repro pack\n")
+	}
+	files, _ := folderAfter(t, ours)
+	assert.Equal(t, []string{"mine.txt"}, files, "packing within an unpacked archive")
 }
 
 func TestFilesHaveADate(t *testing.T) {
