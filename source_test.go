@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
 
@@ -45,6 +46,18 @@ func TestTheProgramCarriesTheTrackedFilesAndNoOthers(t *testing.T) {
 			t.Errorf("%s is in source.txt, and Git does not track it; want `make files`", name)
 		}
 	}
+}
+
+// Otherwise each file that a run writes into paper/ would make the next run draw everything again.
+func TestMemosDoNotDependOnTheExecutable(t *testing.T) {
+	usual := run.Executable
+	t.Cleanup(func() { run.Executable = usual })
+	run.Executable = func() string {
+		t.Error("embedded code imports a package that is not embedded; want `make files`")
+		return ""
+	}
+	_, err := run.ProgramOf(swimlab.Source, workspace.Module)
+	require.NoError(t, err)
 }
 
 // embedded lists what the go command embeds in repro if it is built in dir.

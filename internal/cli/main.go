@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"sync"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -31,22 +32,32 @@ func Main(carried fs.FS, program *workspace.Program) {
 }
 
 // reserve is never written to, and so costs no memory. The collector takes it for live data.
-var reserve []byte
+var (
+	reserve []byte
+	pacing  sync.Mutex
+)
 
-// paceCollector trades memory for time. Trials make garbage and leave little behind: collecting
-// only at 640 MB saves a tenth of a run. A call that runs none stays small.
-func paceCollector(runsTrials bool) {
-	megabytes := 16
-	if runsTrials {
-		megabytes = 128
+// pace says how much memory a call trades for time.
+type pace struct{ reserveMegabytes, gcPercent int }
+
+var (
+	// lookingPace is for commands that run no trials.
+	lookingPace = pace{16, 100}
+	// planningPace is for a run until it finds work. It holds the plans of all experiments, some 100 MB.
+	planningPace = pace{8, 60}
+	// workingPace is for trials and drawing, which make garbage and leave little behind. Collecting
+	// only at 640 MB saves a tenth of a run.
+	workingPace = pace{128, 400}
+)
+
+// paceCollector never returns to a smaller pace, and leaves it to GOGC if that is set.
+func paceCollector(p pace) {
+	pacing.Lock()
+	defer pacing.Unlock()
+	if os.Getenv("GOGC") == "" && len(reserve) < p.reserveMegabytes<<20 {
+		debug.SetGCPercent(p.gcPercent)
+		reserve = make([]byte, p.reserveMegabytes<<20)
 	}
-	if os.Getenv("GOGC") != "" || len(reserve) >= megabytes<<20 {
-		return
-	}
-	if runsTrials {
-		debug.SetGCPercent(400)
-	}
-	reserve = make([]byte, megabytes<<20)
 }
 
 // allWorlds are those that definitions may name, with the datasets of store.
@@ -125,8 +136,14 @@ func newRootCommand(s *session) *cobra.Command {
 		Args:              knownCommand,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
-			mayRunTrials := cmd.Flags().Lookup("workers") == s.flags.Lookup("workers")
-			paceCollector(mayRunTrials && cmd.Name() != "all" && cmd.Name() != "run") // these two wait until a trial is missing
+			switch {
+			case cmd.Name() == "all" || cmd.Name() == "run":
+				paceCollector(planningPace)
+			case cmd.Flags().Lookup("workers") == s.flags.Lookup("workers"):
+				paceCollector(workingPace)
+			default:
+				paceCollector(lookingPace)
+			}
 			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") != s.flags.Lookup("root") {
 				return err
 			}

@@ -58,7 +58,7 @@ func (w *watcher) Begin(experiment string, total, cached int) {
 	if total == cached {
 		return // nothing to watch
 	}
-	paceCollector(true)
+	paceCollector(workingPace)
 	if w.ran[experiment] == nil {
 		w.ran[experiment] = &tally{}
 	}

@@ -202,8 +202,12 @@ func (s *session) run(cmd *cobra.Command, names []string, accept bool) error {
 	if err := prepare(cmd, l, plans); err != nil {
 		return err
 	}
+	evaluate := func(p *run.Plan) (*publish.Outcome, error) {
+		paceCollector(workingPace)
+		return s.evaluate(p)
+	}
 	publisher := &publish.Publisher{
-		Lab: l, Definitions: definitions, Evaluate: s.evaluate, Report: s.report, Assets: s.assets(), Accept: accept,
+		Lab: l, Definitions: definitions, Evaluate: evaluate, Report: s.report, Assets: s.assets(), Accept: accept,
 	}
 	papers, rest := []*run.Plan(nil), plans
 	if all {

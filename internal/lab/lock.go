@@ -61,7 +61,7 @@ type LockedArtifact struct {
 // LockedOutcome is what came of a claim, or of a value for prose, which has no verdict.
 type LockedOutcome struct {
 	ID        string        `yaml:"id"`
-	Meaning   string        `yaml:"meaning,omitempty"` // of a claim; see [MeaningOf]. Earlier releases wrote none.
+	Meaning   string        `yaml:"meaning,omitempty"` // of a claim; see [MeaningsOf]. Earlier releases wrote none.
 	Verdict   judge.Verdict `yaml:"verdict,omitempty"`
 	Published any           `yaml:"published,flow,omitempty"`
 	Measured  any           `yaml:"measured,flow,omitempty"`
@@ -121,12 +121,23 @@ func plainNumbers(values ...*any) {
 func (l *Lock) Text() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString("# What the committed figures, tables and verdicts were made from.\n# Written by `repro all`; do not edit.\n")
-	enc := yaml.NewEncoder(&b)
-	enc.SetIndent(2)
-	if err := enc.Encode(l); err != nil {
-		return nil, err
+	// The encoder keeps all that it has written in memory, so it gets one experiment at a time.
+	for i := range max(len(l.Experiments), 1) {
+		part := *l
+		part.Experiments = l.Experiments[i:min(i+1, len(l.Experiments))]
+		var encoded bytes.Buffer
+		enc := yaml.NewEncoder(&encoded)
+		enc.SetIndent(2)
+		if err := errors.Join(enc.Encode(part), enc.Close()); err != nil {
+			return nil, err
+		}
+		text := encoded.Bytes()
+		if i > 0 {
+			_, text, _ = bytes.Cut(text, []byte("\nexperiments:\n"))
+		}
+		b.Write(text)
 	}
-	return b.Bytes(), enc.Close()
+	return b.Bytes(), nil
 }
 
 // Experiment finds an experiment's entry.
@@ -152,16 +163,27 @@ func (l *Lock) Verdicts() map[string]judge.Verdict {
 
 // fill gives the claims of a definition that could not be judged here what the lock has of them.
 func (l *Lock) fill(d *define.Definition, claims []judge.Claim) {
-	controls := d.ControlDefinitions()
-	for i := range claims {
-		l.fillClaim(d, &claims[i])
-		for k := range claims[i].Controls {
-			control := &claims[i].Controls[k]
-			at := slices.IndexFunc(controls, func(c *define.Definition) bool { return c.ID == control.ID })
-			l.fillClaim(controls[at], &control.Changed)
-			l.fillClaim(controls[at], &control.Intact)
+	for _, d := range append(d.ControlDefinitions(), d) {
+		meanings := MeaningsOf(d)
+		fill := func(c *judge.Claim) {
+			o, found := l.outcome(d, c.Spec.ID)
+			switch {
+			case !found || c.Experiment != d.Address() || c.Verdict != judge.NotRunVerdict:
+			case o.IsOutdated(meanings):
+				c.Reason = WhyOutdated(d)
+			default:
+				o.Recall(c)
+				c.Locked = true
+			}
 		}
-		claims[i].WeighControls()
+		for i := range claims {
+			fill(&claims[i])
+			for k := range claims[i].Controls {
+				fill(&claims[i].Controls[k].Changed)
+				fill(&claims[i].Controls[k].Intact)
+			}
+			claims[i].WeighControls()
+		}
 	}
 }
 
@@ -187,18 +209,6 @@ func (l *Lock) outcome(d *define.Definition, claim string) (LockedOutcome, bool)
 		return LockedOutcome{}, false
 	}
 	return entry.Claims[at], true
-}
-
-func (l *Lock) fillClaim(d *define.Definition, c *judge.Claim) {
-	o, found := l.outcome(d, c.Spec.ID)
-	switch {
-	case !found || c.Verdict != judge.NotRunVerdict:
-	case o.IsOutdated(d, c.Spec):
-		c.Reason = WhyOutdated(d)
-	default:
-		o.Recall(c)
-		c.Locked = true
-	}
 }
 
 // Recall gives a claim what came of it.

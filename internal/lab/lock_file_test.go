@@ -44,7 +44,7 @@ func TestTheMeaningOfAClaimIsTheSameInEveryRelease(t *testing.T) {
 		" claims: [{id: a, statement: a, location: a, known: read, published: 6, kind: relative, tolerance: 5%, measured: mean(wait)}]}"
 	d, err := define.Parse("experiments/dice/wait.yaml", []byte(text))
 	require.NoError(t, err)
-	assert.Equal(t, "f692e4a00bd6", MeaningOf(d, d.Claims[0]))
+	assert.Equal(t, "f692e4a00bd6", MeaningsOf(d)[d.Claims[0].ID])
 }
 
 func TestTheMeaningOfAClaimIgnoresWordingAndOtherProfiles(t *testing.T) {
@@ -52,7 +52,7 @@ func TestTheMeaningOfAClaimIgnoresWordingAndOtherProfiles(t *testing.T) {
 		require.Contains(t, toy.Definition, old)
 		d, err := define.Parse("experiments/dice/wait.yaml", []byte(strings.Replace(toy.Definition, old, edited, 1)))
 		require.NoError(t, err)
-		return MeaningOf(d, d.Claims[0])
+		return MeaningsOf(d)[d.Claims[0].ID]
 	}
 	for _, c := range []struct {
 		old, edited string
@@ -64,4 +64,14 @@ func TestTheMeaningOfAClaimIgnoresWordingAndOtherProfiles(t *testing.T) {
 	} {
 		assert.Equal(t, c.counts, meaningWith(c.old, c.edited) != meaningWith("", ""), c.edited)
 	}
+}
+
+func TestALockIsWrittenAsItWasRead(t *testing.T) {
+	text, err := readLockText("../..")
+	require.NoError(t, err)
+	lock, err := ParseLock(LockFile, text)
+	require.NoError(t, err)
+	written, err := lock.Text()
+	require.NoError(t, err)
+	assert.True(t, string(text) == string(written))
 }

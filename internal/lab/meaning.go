@@ -20,23 +20,30 @@ var notJudged = []string{
 	"statement", "location", "finding", "change", "fails",
 }
 
-// MeaningOf is a digest of all that a definition says about a claim's trials in the standard profile, and about
+// Meanings have a digest for each claim of a definition, by the claim's ID.
+type Meanings map[string]string
+
+// MeaningsOf digests all that a definition says about each claim's trials in the standard profile, and about
 // how they are judged. Comments and wording do not count. Keys that are not given do not count either, so
-// a later release with more keys finds the same digest.
-func MeaningOf(d *define.Definition, claim define.ClaimSpec) string {
+// a later release with more keys finds the same digests.
+func MeaningsOf(d *define.Definition) Meanings {
 	const profile = string(define.Standard)
 	standard := *d
 	standard.Trials = map[string]int{profile: d.Trials[profile]}
 	standard.Profiles = map[string]define.ProfileChange{profile: d.Profiles[profile]}
-	text := appendMeaning(appendMeaning(nil, reflect.ValueOf(standard)), reflect.ValueOf(claim))
+	text := appendMeaning(nil, reflect.ValueOf(standard))
 	for _, axis := range d.Axes { // in their order, which the map of the sweep has lost
 		text = fmt.Appendf(text, "%q", axis.Name)
 	}
 	if control := d.Control(); control != nil {
 		text = appendMeaning(text, reflect.ValueOf(control))
 	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:6])
+	meanings := Meanings{}
+	for _, claim := range d.Claims {
+		sum := sha256.Sum256(appendMeaning(text, reflect.ValueOf(claim)))
+		meanings[claim.ID] = hex.EncodeToString(sum[:6])
+	}
+	return meanings
 }
 
 func appendMeaning(text []byte, v reflect.Value) []byte {
@@ -72,8 +79,8 @@ func appendMeaning(text []byte, v reflect.Value) []byte {
 
 // IsOutdated says that the claim or its experiment has been edited since the outcome was written.
 // A lock of an earlier release cannot tell, and is believed.
-func (o LockedOutcome) IsOutdated(d *define.Definition, claim define.ClaimSpec) bool {
-	return o.Meaning != "" && o.Meaning != MeaningOf(d, claim)
+func (o LockedOutcome) IsOutdated(now Meanings) bool {
+	return o.Meaning != "" && o.Meaning != now[o.ID]
 }
 
 // WhyOutdated is the reason of a claim whose outcome [LockedOutcome.IsOutdated].
@@ -88,8 +95,8 @@ func (l *Lab) lockAnswers(lock *Lock, d *define.Definition) bool {
 		return false // planning finds its mistakes
 	}
 	for _, d := range append(d.ControlDefinitions(), d) {
-		for _, claim := range d.Claims {
-			if o, found := lock.outcome(d, claim.ID); !found || o.Meaning != MeaningOf(d, claim) {
+		for claim, meaning := range MeaningsOf(d) {
+			if o, found := lock.outcome(d, claim); !found || o.Meaning != meaning {
 				return false
 			}
 		}

@@ -71,19 +71,18 @@ type Verdicts struct {
 	Size      Size
 
 	// What they follow from, for those who have a plan and those who have none.
-	Stamp  string
-	Inputs run.Inputs
+	Stamp, Plan string // of plan and results, and of the plan alone
+	Inputs      run.Inputs
 }
 
 // Verdicts judges one plan by the evidence, nil for what the store holds. As long as neither the
 // results nor the definition nor the program's code has changed, they are read from a memo.
 func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) {
 	v, current := l.recall(p.Definition)
-	stamp := l.Stamp(p)
-	if v.Stamp == stamp && current {
+	if current && v.Plan == p.Stamp() {
 		return v, nil
 	}
-	inputs := l.InputsOf(p) // before the results are read, which may grow meanwhile
+	stamp, inputs := l.Stamp(p), l.InputsOf(p) // before the results are read, which may grow meanwhile
 	if v.Stamp != stamp {
 		var err error
 		if v, err = l.judged(p, evidence); err != nil {
@@ -92,7 +91,7 @@ func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) 
 	}
 	// A caller's evidence may be older than the stamp, and another process may have written results meanwhile.
 	isOfStamp := v.Stamp == stamp || evidence == nil && l.Stamp(p) == stamp
-	v.Inputs, v.Stamp = inputs, stamp
+	v.Inputs, v.Stamp, v.Plan = inputs, stamp, p.Stamp()
 	text, err := json.Marshal(v)
 	if err == nil && isOfStamp {
 		l.Remember(l.verdictsMemo(p.Definition), "", text)

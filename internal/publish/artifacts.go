@@ -149,7 +149,10 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 			changed = append(changed, path+removedMark)
 		}
 	}
-	state.lock = p.after
+	state.lock, err = l.Lock() // as the next run will read it
+	if err != nil {
+		return changed, err
+	}
 	for _, p := range append(plans, nil) {
 		name, stamp := state.of(p)
 		l.Remember(name, stamp, nil)

@@ -39,14 +39,14 @@ func update(l *lab.Lock, o *Outcome, artifacts []lab.LockedArtifact) {
 		old.Artifacts = nil
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)
-	entry.Claims, entry.Values = outcomes(d, o.Claims, old.Claims), outcomes(d, o.Numbers, old.Values)
+	entry.Claims, entry.Values = outcomes(o.Claims, old.Claims, lab.MeaningsOf(d)), outcomes(o.Numbers, old.Values, nil)
 	l.Experiments = slices.DeleteFunc(l.Experiments, func(e lab.LockedExperiment) bool { return e.ID == d.ID })
 	l.Experiments = append(l.Experiments, entry)
 	slices.SortFunc(l.Experiments, func(a, b lab.LockedExperiment) int { return strings.Compare(a.ID, b.ID) })
 }
 
 // outcomes are the fresh ones, except that what could not be had this time keeps its record.
-func outcomes(d *define.Definition, fresh []judge.Claim, old []lab.LockedOutcome) []lab.LockedOutcome {
+func outcomes(fresh []judge.Claim, old []lab.LockedOutcome, meanings lab.Meanings) []lab.LockedOutcome {
 	var all []lab.LockedOutcome
 	for _, c := range fresh {
 		at := slices.IndexFunc(old, func(k lab.LockedOutcome) bool { return k.ID == c.Spec.ID })
@@ -54,14 +54,10 @@ func outcomes(d *define.Definition, fresh []judge.Claim, old []lab.LockedOutcome
 		case c.Verdict == judge.NotRunVerdict && at >= 0:
 			all = append(all, old[at])
 		case c.Verdict != judge.NotRunVerdict || c.Kind != "": // a number for prose needs a value
-			o := lab.LockedOutcome{
-				ID: c.Spec.ID, Verdict: c.Verdict, Published: c.Published, Measured: c.Measured, Low: c.Low, High: c.High,
-				Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons,
-			}
-			if c.Kind != "" {
-				o.Meaning = lab.MeaningOf(d, c.Spec)
-			}
-			all = append(all, o)
+			all = append(all, lab.LockedOutcome{
+				ID: c.Spec.ID, Meaning: meanings[c.Spec.ID], Verdict: c.Verdict, Published: c.Published, Measured: c.Measured,
+				Low: c.Low, High: c.High, Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons,
+			})
 		}
 	}
 	return all
@@ -155,6 +151,7 @@ func recorded(l *lab.Lock, definitions []*define.Definition) ([]judge.Claim, []V
 		if d.Control() != nil {
 			continue // its verdicts are for the scorecard
 		}
+		meanings := lab.MeaningsOf(d)
 		recall := func(spec define.ClaimSpec, from []lab.LockedOutcome) {
 			for _, k := range from {
 				if k.ID != spec.ID {
@@ -163,7 +160,7 @@ func recorded(l *lab.Lock, definitions []*define.Definition) ([]judge.Claim, []V
 				c := judge.ClaimOf(d, spec)
 				k.Recall(&c)
 				values = append(values, valueOf(c))
-				if k.IsOutdated(d, spec) { // its numbers stay, since documents need them
+				if k.IsOutdated(meanings) { // its numbers stay, since documents need them
 					c = judge.ClaimOf(d, spec)
 					c.Verdict, c.Reason = judge.NotRunVerdict, lab.WhyOutdated(d)
 				}

@@ -29,9 +29,9 @@ func ProgramOf(source fs.FS, module string) (string, error) {
 		switch {
 		case err != nil:
 			return err
-		case entry.IsDir() && (name == "paper" || name == "notebooks" || path.Dir(name) == "experiments" || entry.Name() == "testdata"):
+		case entry.IsDir() && entry.Name() == "testdata":
 			return fs.SkipDir
-		case entry.IsDir() || strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".md" || path.Dir(name) == "." && path.Ext(name) != ".go":
+		case entry.IsDir() || !isCodeOrAsset(name):
 			return nil
 		}
 		text, err := fs.ReadFile(source, name)
@@ -51,6 +51,14 @@ func ProgramOf(source fs.FS, module string) (string, error) {
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil)[:16]), err
+}
+
+func isCodeOrAsset(name string) bool {
+	if path.Ext(name) == ".go" {
+		return !strings.HasSuffix(name, "_test.go")
+	}
+	top, _, inFolder := strings.Cut(name, "/")
+	return inFolder && path.Ext(name) != ".md" && top != "paper" && top != "notebooks" && top != "experiments"
 }
 
 // ImportsFrom lists the packages of a module that a Go file imports.
