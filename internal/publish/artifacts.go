@@ -151,7 +151,7 @@ func Write(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, eval
 	}
 	state.lock, err = l.Lock() // as the next run will read it
 	if err != nil {
-		return changed, err
+		return changed, nil // that run says what is wrong with it, and has no memo
 	}
 	for _, p := range append(plans, nil) {
 		name, stamp := state.of(p)

@@ -31,6 +31,7 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 	if !swimlab["cmd/repro/"] {
 		swimlab = nil
 	}
+	files = expandHidden(files, swimlab)
 	for _, file := range w.leaveOutUnpacked(name, dir, files) {
 		top := topOf(file)
 		if why := whyGenerated(dir, top, tracked[file]); why != "" && (len(w.entered) == 0 || swimlab != nil) {
@@ -53,6 +54,22 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		}
 	}
 	return nil
+}
+
+// expandHidden replaces each hidden folder that holds files of swimlab's by those. Its build needs some.
+func expandHidden(files []string, swimlab workspace.FileList) (expanded []string) {
+	listed := slices.Sorted(maps.Keys(swimlab))
+	for _, file := range files {
+		var within []string
+		if isHidden(file) {
+			within = slices.DeleteFunc(slices.Clone(listed), func(name string) bool { return !strings.HasPrefix(name, file+"/") })
+		}
+		if len(within) == 0 {
+			within = []string{file}
+		}
+		expanded = append(expanded, within...)
+	}
+	return expanded
 }
 
 // entry is a file, a link or a repository of its own within a folder that is packed.
