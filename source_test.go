@@ -85,7 +85,8 @@ func TestStrayFilesAreNotEmbeddedAndStopNoBuild(t *testing.T) {
 	}
 	for _, folder := range []string{
 		".", "cmd/repro", "swim", "swim/live", "lifeguard", "vivaldi", "datasets", "experiments", "experiments/swim2002", "experiments/vivaldi2004/reference",
-		"notebooks", "notebooks/papers", "paper", "paper/figures", "internal", "internal/lab/workspace/template", "internal/publish/serve/web", "internal/publish/serve/static",
+		"notebooks", "notebooks/papers", "paper", "paper/figures", "internal",
+		"internal/lab/workspace/template", "internal/publish/serve/web", "internal/publish/serve/static",
 	} {
 		at := func(name string) string { return filepath.Join(dir, folder, name) }
 		entries, err := os.ReadDir(at("."))

@@ -104,7 +104,8 @@ func newHistory(t *testing.T, seed uint64) *history {
 	h.write(h.dir, "mine/README.md", "![](paper/figures/mine-more-wait.svg)\n")
 	h.write(h.dir, "mine/experiments/mine/more.yaml", "extends: dice/wait\n")
 	h.write(h.data, "office/dataset.yaml",
-		"{name: office, title: Office, kind: imported, licence: none, format: table, unit: ms, quantity: rtt, shape: {nodes: 2, directed: true}}\n")
+		"{name: office, title: Office, kind: imported, licence: none,\n"+
+			" format: table, unit: ms, quantity: rtt, shape: {nodes: 2, directed: true}}\n")
 	h.change("comment")
 	return h
 }

@@ -121,23 +121,12 @@ func plainNumbers(values ...*any) {
 func (l *Lock) Text() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString("# What the committed figures, tables and verdicts were made from.\n# Written by `repro all`; do not edit.\n")
-	// The encoder keeps all that it has written in memory, so it gets one experiment at a time.
-	for i := range max(len(l.Experiments), 1) {
-		part := *l
-		part.Experiments = l.Experiments[i:min(i+1, len(l.Experiments))]
-		var encoded bytes.Buffer
-		enc := yaml.NewEncoder(&encoded)
-		enc.SetIndent(2)
-		if err := errors.Join(enc.Encode(part), enc.Close()); err != nil {
-			return nil, err
-		}
-		text := encoded.Bytes()
-		if i > 0 {
-			_, text, _ = bytes.Cut(text, []byte("\nexperiments:\n"))
-		}
-		b.Write(text)
+	enc := yaml.NewEncoder(&b)
+	enc.SetIndent(2)
+	if err := enc.Encode(l); err != nil {
+		return nil, err
 	}
-	return b.Bytes(), nil
+	return b.Bytes(), enc.Close()
 }
 
 // Experiment finds an experiment's entry.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/toy"
@@ -29,7 +28,8 @@ func TestCellsAreReadAsYAMLReadsThem(t *testing.T) {
 		_, _, quick := cutCells(text)
 		assert.True(t, quick)
 	}
-	for _, text := range [][]byte{ours, odd, lockWith("two\nlines"), []byte("experiments:\n- id: a/b\n  cells: [{cell: a, key: b, code: c}]\n")} {
+	reformatted := []byte("experiments:\n- id: a/b\n  cells: [{cell: a, key: b, code: c}]\n")
+	for _, text := range [][]byte{ours, odd, lockWith("two\nlines"), reformatted} {
 		want, err := decodeYAML(text)
 		require.NoError(t, err)
 		got, err := decodeLock(text)
@@ -65,19 +65,4 @@ func TestTheMeaningOfAClaimIgnoresWordingAndOtherProfiles(t *testing.T) {
 	} {
 		assert.Equal(t, c.counts, meaningWith(c.old, c.edited) != meaningWith("", ""), c.edited)
 	}
-}
-
-func TestALockIsWrittenAsOneDocument(t *testing.T) {
-	text, err := readLockText("../..")
-	require.NoError(t, err)
-	lock, err := ParseLock(LockFile, text)
-	require.NoError(t, err)
-	written, err := lock.Text()
-	require.NoError(t, err)
-	var whole strings.Builder
-	enc := yaml.NewEncoder(&whole)
-	enc.SetIndent(2)
-	require.NoError(t, enc.Encode(lock))
-	_, body, _ := strings.Cut(string(written), "do not edit.\n")
-	assert.True(t, whole.String() == body)
 }

@@ -28,7 +28,8 @@ func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
 	lock := &Lock{}
 	if l.Profile == define.Standard && !l.Changed() {
 		var err error
-		if lock, err = l.Lock(); err != nil {
+		lock, err = l.Lock()
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -66,7 +67,7 @@ func exists(dir, name string) bool {
 func listByGit(ctx context.Context, dir string, flags ...string) (files []string, err error) {
 	out, err := runGit(ctx, dir, append([]string{"ls-files", "-z"}, flags...)...)
 	if err != nil {
-		return nil, fmt.Errorf("%s is in a Git repository, and Git cannot tell which files it ignores: %w; want `git status` to work there", dir, err)
+		return nil, fmt.Errorf("%s: Git cannot tell which files it ignores: %w; want `git status` to work there", dir, err)
 	}
 	for _, file := range splitNames(out) {
 		files = append(files, strings.TrimSuffix(file, "/"))
@@ -85,7 +86,7 @@ func runGit(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
 	if first, _, _ := strings.Cut(problems.String(), "\n"); err != nil && first != "" {
-		err = fmt.Errorf("%s", first)
+		err = errors.New(first)
 	}
 	return out, err
 }

@@ -39,7 +39,8 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 			continue
 		}
 		entry := entry{name: w.avoidReserved(path.Join(name, file)), file: filepath.Join(dir, file)}
-		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && (file == workspace.OriginalSums || strings.Contains(file, "testdata/"))
+		isUnlisted := file == workspace.OriginalSums || strings.Contains(file, "testdata/") // and yet one of swimlab's
+		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && isUnlisted
 		switch {
 		case entry.known, file == ".gitignore": // repro init writes it
 		case isHidden(file):

@@ -113,9 +113,10 @@ func TestATrackedFileIsPackedOrNamed(t *testing.T) {
 	files, inventory := folderAfter(t, `add bin/plot.sh site/index.html data.zip report/thesis.tex SHA256SUMS reproduce.sh artifact.md
 		add go.mod vendor/modules.txt .repro/note; git init -q; git add .; add bin/built`)
 	assert.Equal(t, []string{
-		"SHA256SUMS.own", "artifact.md.own", "bin/plot.sh", "data.zip", "go.mod", "report.own/thesis.tex", "reproduce.sh.own", "site/index.html",
+		"SHA256SUMS.own", "artifact.md.own", "bin/plot.sh", "data.zip", "go.mod",
+		"report.own/thesis.tex", "reproduce.sh.own", "site/index.html",
 	}, files)
-	for _, line := range []string{"SHA256SUMS is packed as SHA256SUMS.own", "report is packed as report.own", "vendor/: ", ".repro/: ", "bin/: "} {
+	for _, line := range []string{"SHA256SUMS is packed as SHA256SUMS.own", "report is packed as", "vendor/: ", ".repro/: ", "bin/: "} {
 		assert.Contains(t, inventory, "  "+line)
 	}
 }

@@ -149,7 +149,8 @@ func (s Site) isShown(f folder, script []byte) (bool, error) {
 		return false, nil
 	}
 	files, err := s.sharedFiles(script) // the mark is one of them, and names the pages
-	return !slices.ContainsFunc(files, func(wanted file) bool { return run.FileSum(f.path(wanted.name)) != run.ContentSum(wanted.content) }), err
+	differs := func(wanted file) bool { return run.FileSum(f.path(wanted.name)) != run.ContentSum(wanted.content) }
+	return !slices.ContainsFunc(files, differs), err
 }
 
 func (s Site) writeOverview(f folder, script []byte) error {
