@@ -208,6 +208,7 @@ func (h *history) compare(args ...string) {
 	require.Equal(h.t, want, got, story)
 	wanted, files := h.read(clean, written...), h.read(h.dir, written...)
 	require.Equal(h.t, slices.Sorted(maps.Keys(wanted)), slices.Sorted(maps.Keys(files)), story)
+	delete(wanted, "mine/report/.swimlab-report") // a memo itself, which covers surplus trials in the cache
 	for name := range wanted {
 		require.Equal(h.t, wanted[name], files[name], "%s after\n%s", name, story)
 	}
