@@ -14,7 +14,6 @@ import (
 )
 
 // finish gives the cells their sources and keys, and has their worlds check them if that is wanted.
-// A cell that has results was checked before they were made.
 func (l *Runner) finish(p *Plan, check bool) error {
 	for i := range p.Cells {
 		if err := l.checkMeasures(p, p.Cells[i]); err != nil {
@@ -36,7 +35,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 		if err != nil {
 			return err
 		}
-		if !check || c.Source == Referenced || !l.mayCheck(*c) || l.Store.has(c.Key) {
+		if !check || c.Source == Referenced || !l.mayCheck(*c) {
 			continue
 		}
 		if c.unread, err = inquire(c.World, c.Spec); err != nil {
@@ -59,7 +58,11 @@ func (l *Runner) findKey(c *Cell) (err error) {
 	case Recorded:
 		c.Code, c.Key = recordedCode+" "+string(checksum(c.recorded.text)), recordedKey(c.canonical, c.recorded.code)
 	case Unrecorded:
-		c.Key = recordedKey(c.canonical, added.CodeOf(c.Spec))
+		code := added.CodeOf(c.Spec)
+		if !l.Rerecord { // these trials stay in the store, where they must not outlive the code that they measured
+			code += l.Program
+		}
+		c.Key = recordedKey(c.canonical, code)
 	}
 	return err
 }
@@ -80,7 +83,7 @@ func (l *Runner) checkUnread(p *Plan, cells []Cell) error {
 		if c.Spec.Given(key) == nil || !l.mayCheck(c) {
 			return false
 		}
-		unread, err := inquire(c.World, c.Spec) // again: a cell that has results was not asked
+		unread, err := inquire(c.World, c.Spec) // again: a cell with stored results was not asked
 		return err == nil && !unread.Has(key)
 	}
 	read := map[string]bool{}

@@ -10,7 +10,7 @@ import (
 
 func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	of := func(code, table string) string {
-		p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\n" + code)}, "weights.csv": {Data: []byte(table)}})
+		p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\n" + code)}, "weights.csv": {Data: []byte(table)}}, fstest.MapFS{})
 		require.NoError(t, err)
 		return p.Fingerprint
 	}
@@ -19,8 +19,25 @@ func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	assert.NotEqual(t, first, of("const gain = 5", "1"))
 	assert.NotEqual(t, first, of("const gain = 4", "2"))
 
-	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}})
+	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "want its folder in the //go:embed line")
-	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}})
+	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "has no Go file")
+}
+
+func TestAProgramsFingerprintCoversThePackagesOfSwimlabThatItCalls(t *testing.T) {
+	source := fstest.MapFS{"main.go": {Data: []byte(`package main; import ("` + Module + `/experiments"; "` + Module + `/idea")`)}}
+	with := func(idea, other string) *Program {
+		p, err := ReadProgram(source, fstest.MapFS{"idea/a.go": {Data: []byte(idea)}, "experiments/a.go": {Data: []byte(other)}})
+		require.NoError(t, err)
+		return p
+	}
+	const four, five = "package a; const gain = 4", "package a; const gain = 5"
+	assert.NotEqual(t, with(four, four).Fingerprint, with(five, four).Fingerprint)
+	assert.Equal(t, with(four, four).Fingerprint, with(four, five).Fingerprint)
+	assert.False(t, with(four, four).IsOfExecutable)
+
+	p, err := ReadProgram(source, fstest.MapFS{})
+	require.NoError(t, err)
+	assert.True(t, p.IsOfExecutable, "package idea is not embedded")
 }
