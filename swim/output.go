@@ -19,8 +19,10 @@ func (o *Output) Reset() {
 }
 
 func (o *Output) send(to ID, m *Message, updates []Update) {
-	o.Sends = append(o.Sends, Send{to, *m})
-	o.Sends[len(o.Sends)-1].Message.Updates = updates
+	o.Sends = append(o.Sends, Send{})
+	s := &o.Sends[len(o.Sends)-1]
+	s.To, s.Message = to, *m
+	s.Message.Updates = updates
 }
 
 // sendFrom sends a message with the updates from first on on board.

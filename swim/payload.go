@@ -121,10 +121,24 @@ func (s *stack) attachPayloads(onMessage string, updates []Update) *attachment {
 	return &attachment{Payload: onMessage, Updates: onUpdates}
 }
 
-// payloadBytes is what its payloads add to an update.
-func (s *stack) payloadBytes(u Update) int {
-	if payloads := s.payloadsOf(u); payloads != "" {
-		return fieldBytes + len(payloads)
+// keepRoom has the node leave so many bytes of each datagram free, and count payloads in the sizes of updates.
+func (s *stack) keepRoom(room int) {
+	s.node.cfg = s.config
+	if room > 0 && s.config.Sizer != nil {
+		cfg := *s.config
+		cfg.PacketBytes, cfg.Sizer = cfg.PacketBytes-room, payloadSizer{cfg.Sizer, s}
+		s.node.cfg = &cfg
 	}
-	return 0
+}
+
+type payloadSizer struct {
+	Sizer
+	stack *stack
+}
+
+func (z payloadSizer) UpdateBytes(u Update) int {
+	if payloads := z.stack.payloadsOf(u); payloads != "" {
+		return z.Sizer.UpdateBytes(u) + fieldBytes + len(payloads)
+	}
+	return z.Sizer.UpdateBytes(u)
 }

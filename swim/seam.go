@@ -201,7 +201,10 @@ func (n *Node) suspicionDue(x *suspicion) time.Duration {
 	if n.policy.LastProbe != nil {
 		return n.firstLastProbe(x)
 	}
-	return n.timesOut(x)
+	if n.layers != nil {
+		return n.timesOut(x)
+	}
+	return x.began + n.suspicionTimeout(int(x.size), x.confirmations())
 }
 
 // accused is called when the member's own probe of another has failed.
@@ -247,20 +250,13 @@ func (n *Node) packetBudget(k Kind) packetBudget {
 	if n.cfg.Sizer == nil {
 		return packetBudget{updates: n.cfg.MaxUpdates}
 	}
-	room := n.cfg.PacketBytes - n.cfg.Sizer.MessageBytes(k)
-	if n.layers != nil {
-		room -= n.layers.room
-	}
-	return packetBudget{updates: maxUpdates, bytes: room}
+	return packetBudget{updates: maxUpdates, bytes: n.cfg.PacketBytes - n.cfg.Sizer.MessageBytes(k)}
 }
 
 // size is what the Sizer says of an update.
 func (n *Node) size(u Update) int {
 	if n.cfg.Sizer == nil {
 		return 0
-	}
-	if n.layers != nil {
-		return n.cfg.Sizer.UpdateBytes(u) + n.layers.payloadBytes(u)
 	}
 	return n.cfg.Sizer.UpdateBytes(u)
 }

@@ -18,7 +18,7 @@ func init() { link.Swim = forShells{} }
 type forShells struct{}
 
 func (forShells) NewStack(n *Node, host link.Host[ID, Output]) any {
-	n.layers = &stack{node: n, host: host, policies: n.watching}
+	n.layers = &stack{node: n, host: host, config: n.cfg, policies: n.watching}
 	return n.layers
 }
 
@@ -31,6 +31,7 @@ type stack struct {
 	node      *Node
 	host      link.Host[ID, Output]
 	envs      []*Env   // from the protocol to the network; the slice is replaced, never changed
+	config    *Config  // the node's own, without room for payloads
 	policies  []Policy // the node's own, without those of layers
 	timers    []*timer // the first is due first
 	timersSet uint64
@@ -46,7 +47,6 @@ type stack struct {
 
 	settling *settling       // the change that has passed all layers, while it takes effect
 	gossiped map[ID]settling // by member, the update that was last queued for gossip, if it has a payload
-	room     int             // bytes that each datagram keeps free for payloads
 	reaps    uint64          // how many members were reaped
 	reapedAt map[ID]uint64   // by handle, the value of reaps after its last holder was reaped
 	// followsAll is set once a layer has sent a TCP ping. A shell may end an unfollowed ping when the next one begins.
@@ -102,7 +102,8 @@ func (s *stack) setLayers(envs []*Env) error {
 		_ = s.setPolicies(s.envs) // they were in force until now
 		return err
 	}
-	s.envs, s.room = envs, room
+	s.envs = envs
+	s.keepRoom(room)
 	return nil
 }
 

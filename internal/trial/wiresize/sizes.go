@@ -170,16 +170,23 @@ func (s *Sizes) Bytes(m *swim.Message) int {
 		n += s.update(&m.Updates[i])
 		parts++
 	}
-	if a := shell.AttachmentOf(m); a != nil {
-		n += payloadBytes(a, m.Updates)
-		if m.Kind == swim.Gossip && a.Payload != "" { // it travels on a nack
-			n, parts = n+s.kinds[swim.Nack], parts+1
-		}
-	}
 	if parts > 1 {
 		n += compoundHeader + parts*partHeader
 	}
 	return n
+}
+
+// BytesWithPayloads is Bytes for a message to which layers may have added.
+func (s *Sizes) BytesWithPayloads(m *swim.Message) int {
+	a := shell.AttachmentOf(m)
+	if a == nil {
+		return s.Bytes(m)
+	}
+	n := payloadBytes(a, m.Updates)
+	if m.Kind == swim.Gossip && a.Payload != "" { // it travels on a nack
+		return n + wire.ChecksumBytes + s.Bytes(&swim.Message{Kind: swim.Nack, Updates: m.Updates})
+	}
+	return n + s.Bytes(m)
 }
 
 // payloadBytes is what the payloads of layers add to a message with these updates.

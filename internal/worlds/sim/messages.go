@@ -72,10 +72,15 @@ func (c *Cluster) send(from uint32, s *swim.Send, cause probeID) {
 
 // put puts a message on its way, or into the sender's outbox.
 func (c *Cluster) put(from uint32, s *swim.Send, cause probeID) {
-	if cause == noProbe && (s.Message.Kind == swim.Ping || s.Message.Kind == swim.PingReq) {
-		cause = probeID{from, s.Message.Seq}
-	} else if c.layered && cause == noProbe && s.Message.Kind == swim.Ack { // a layer has delayed it
-		cause = probeID{uint32(s.To), s.Message.Seq}
+	if cause == noProbe {
+		switch s.Message.Kind {
+		case swim.Ping, swim.PingReq:
+			cause = probeID{from, s.Message.Seq}
+		case swim.Ack:
+			if c.layered { // a layer has delayed it
+				cause = probeID{uint32(s.To), s.Message.Seq}
+			}
+		}
 	}
 	c.dispatch(c.hold(from, &s.Message, cause), uint32(s.To))
 }

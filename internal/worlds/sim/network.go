@@ -43,24 +43,10 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 	from := c.slots[slot].from
 	c.pass(scenario.Sent, to, &c.slots[slot], "")
 	delay, again, lost := time.Duration(0), never, ""
-	var followed *conn
-	if c.layered {
-		followed = c.follow(&c.slots[slot], to)
-	}
-	if m := &c.slots[slot].message; c.misses(&c.slots[slot], to) {
+	if c.slots[slot].message.Stream {
+		delay, lost = c.streamDelay(slot, to)
+	} else if c.misses(&c.slots[slot], to) {
 		lost = toFormerAddress
-	} else if followed != nil {
-		delay, lost = c.dial(followed)
-	} else if m.Stream {
-		delay, lost = c.links.stream(from, to, m.Kind)
-		if c.links.LossHarmsStreams && lost == "" {
-			var resent time.Duration
-			resent, lost = c.lossDelay(slot, to)
-			delay += resent
-		}
-		if lost == "" && m.Kind == swim.Ping && c.acceptsNoMore(to) {
-			lost = atFullQueue
-		}
 	} else {
 		delay, again, lost = c.links.Datagram(from, to, c.weigh(slot))
 	}
@@ -80,6 +66,28 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 	}
 }
 
+// streamDelay draws how long a message over TCP takes, or says why it is lost.
+func (c *Cluster) streamDelay(slot, to uint32) (delay time.Duration, lost string) {
+	s := &c.slots[slot]
+	followed := c.follow(s, to)
+	switch {
+	case c.misses(s, to):
+		return 0, toFormerAddress
+	case followed != nil:
+		return c.dial(followed)
+	}
+	delay, lost = c.links.stream(s.from, to, s.message.Kind)
+	if c.links.LossHarmsStreams && lost == "" {
+		var resent time.Duration
+		resent, lost = c.lossDelay(slot, to)
+		delay += resent
+	}
+	if lost == "" && s.message.Kind == swim.Ping && c.acceptsNoMore(to) {
+		lost = atFullQueue
+	}
+	return delay, lost
+}
+
 // weigh is how many bytes a datagram has, where that matters to the network.
 func (c *Cluster) weigh(slot uint32) int {
 	if !c.links.Weighs() {
@@ -96,6 +104,9 @@ func (c *Cluster) size(slot uint32) int {
 	}
 	if c.sizes == nil {
 		c.sizes = c.scenario.System.Sizes()
+	}
+	if c.layered {
+		return c.sizes.BytesWithPayloads(&s.message)
 	}
 	return c.sizes.Bytes(&s.message)
 }

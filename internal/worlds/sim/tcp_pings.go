@@ -191,11 +191,17 @@ func (c *Cluster) handleOnConn(id, slot uint32) bool {
 		if k.hasOwnTimeout {
 			c.answered[k.connID] = true
 		}
-		c.read(id, slot, false)
+		c.readFromConn(id, slot)
 	default:
 		c.advance(k, swim.ConnEstablished) // a machine that was stalled accepts it as it goes on
-		c.read(id, slot, false)
+		c.readFromConn(id, slot)
 		c.advance(k, swim.ConnClosed)
 	}
 	return true
+}
+
+func (c *Cluster) readFromConn(id, slot uint32) {
+	c.onConn = true
+	c.handle(id, slot)
+	c.onConn = false
 }
