@@ -69,7 +69,11 @@ func (l *Lab) standardClaims(d *define.Definition) ([]judge.Claim, error) {
 		}
 		return lock.Claims(one), nil
 	case l.Profile != define.Standard:
-		return l.LockedClaims(one)
+		lock, err := l.Lock()
+		if err != nil {
+			return nil, err
+		}
+		return lock.Claims(one), nil
 	}
 	return l.Unchanged().Claims(one)
 }

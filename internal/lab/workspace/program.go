@@ -54,7 +54,7 @@ func ReadProgram(source, carried fs.FS) (*Program, error) {
 			packages[dir] = true
 			fingerprint, err := code.Fingerprint(path.Join(from.Module, p.Folder, dir))
 			if err != nil {
-				return fmt.Errorf("%w; want its folder in the //go:embed line of the source", err)
+				return fmt.Errorf("%w; want its folder in the line that embeds the source, as in //go:embed [^.]*.go FOLDER", err)
 			}
 			fmt.Fprintln(h, fingerprint)
 		}
