@@ -57,6 +57,14 @@ func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
 	assert.Equal(t, []string{"counted under Table I"}, both[1].Marks())
 }
 
+func TestALineThatRepeatsAnotherIsAHeadlineOnceItHasRun(t *testing.T) {
+	card := cardOf(t, withMatches{"a", "item: Table I, numbers: six, setup: same", 3, 1},
+		withMatches{"b", "item: Table I with real dice, repeats: Table I, setup: same", 1, 0})
+	assert.Len(t, card.Papers()[0].Headlines(), 2)
+	card[1].Effect = NotRun
+	assert.Len(t, card.Papers()[0].Headlines(), 1)
+}
+
 func TestTopicsOfOneTableAreCountedApartAndGradedTogether(t *testing.T) {
 	waits := withMatches{"a", "item: Table I, topic: waits, numbers: six, setup: same", 48, 0}
 	card := cardOf(t, waits, withMatches{"b", "item: Table I, topic: loads, numbers: six, setup: same", 7, 9})

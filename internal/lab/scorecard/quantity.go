@@ -172,6 +172,9 @@ func (p Paper) Headlines() []Headline {
 		return factor(*h.Ratio)
 	}
 	for _, l := range p.Lines {
+		if l.Repeats != "" && l.Effect == NotRun {
+			continue // it adds nothing to the line that it repeats
+		}
 		for i, q := range l.Quantities {
 			if q.Headline {
 				chosen = append(chosen, Headline{l, q})
