@@ -4,17 +4,20 @@ title: Table IV's grid on unmodified memberlist v0.1.0
 source: {paper: lifeguard2018, table: IV, figure: "2"}
 question: What share of SWIM's false positives does Lifeguard leave in the authors' own library, with no calibrated parameter?
 method: |
-  The paper's whole grid C × D × I runs once as SWIM and once as Lifeguard, on 128 members of unmodified memberlist v0.1.0 in virtual time.
+  The grid is not recorded yet, so there is no result. `repro run lifeguard2018/library --rerecord` records it, in about 200 minutes of CPU time.
+
+  The paper's whole grid C × D × I is to run once as SWIM and once as Lifeguard, on 128 members of unmodified memberlist v0.1.0 in virtual time.
   A slow member's messages are blocked, and handling a message takes no time. No parameter is calibrated.
   "SWIM" is the library with a health score that stays 0 and β = 1. Lifeguard is the library's default, with α = 5.
 
   Each of the 432 combinations has one trial, with a seed of its own. Intervals therefore resample the combinations, with SWIM and Lifeguard in pairs.
   This counts the differences between combinations as noise, so the intervals are wider than repeated runs of the grid would give.
   Where less than a tenth of the combinations saw an event, an interval also allows for three unseen events of the largest size in these combinations.
-  We chose this allowance on the simulator's stored trials, while the grid ran and before we saw any of its results.
+  We chose this allowance on the simulator's stored trials.
 
-  The checks and the rule of resampling were committed before the grid ran. A part of it was in view: 24 combinations with 16 slow members and the three longest
-  blocks, in which Lifeguard left 1.9 % and SWIM had 0.6 times the published false positives. Its trials are not used.
+  The checks were committed before any trial of this definition. A first attempt was stopped after 65 of the 864 trials, which nobody looked at and which are discarded.
+  An earlier run of 24 combinations, with 16 slow members and the three longest blocks, was in view when we wrote the checks. In it, Lifeguard left 1.9 % and SWIM had
+  0.6 times the published false positives. Its trials are not used.
 worlds: [memberlist-2017]
 system:
   protocol: swim
@@ -161,4 +164,4 @@ scorecard:
       - {name: "Share left in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per run", claim: swim-count, unit: "1", digits: 1}
     setup: changed
-    note: One run of the published grid, on the library without Consul. Its SWIM keeps nacks, confirmations and the Buddy System.
+    note: The published grid, once, on the library without Consul. Its SWIM keeps nacks, confirmations and the Buddy System.

@@ -118,7 +118,7 @@ claims:
     finding: >-
       By section 3.1 a probe fails at the end of its protocol period, so no detection takes less than one period. The
       published points fit an implementation that declares a failure 0.4 to 1 period after the ping (notebook 1). The paper
-      does not mention this.
+      does not mention this; swim2002/fig3a-timers tries it.
     repetitions: 1
   - id: no-trend
     statement: The time to first detection does not depend on the group size

@@ -84,14 +84,13 @@ claims:
     kind: agrees
     unit: periods
     finding: >-
-      In the simulation, many members detect the crash themselves before the update reaches them. An update from a single
-      source takes about as long as the published crashes (claim single-source). The paper does not say what kept its
-      members from detecting the crash themselves.
+      The published points suggest a ping every 2.5 s and a verdict 1 s after it, where the text has 2 s for both. These
+      timers give the published median (swim2002/fig3b-timers). We found them with the published values in view.
     repetitions: 1
     reading_error: 0.02
   - id: single-source
     statement: The median latency of a leave, which has a single source, is as long as that of the published crashes, averaged over the eight group sizes
-    location: our explanation of figure 3(b)
+    location: our comparison with figure 3(b)
     published: 2.07
     known: expected
     measured: 'mean(where(infection_median, {update: goodbye}))'
@@ -118,7 +117,7 @@ claims:
     reading_error: 0.02
     unit: periods
     finding: >-
-      Claim mean-of-medians gives a possible reason.
+      The timers of swim2002/fig3b-timers explain only a part of this difference.
   - id: everybody-hears
     statement: The update reaches every running member
     location: section 4.1
@@ -155,4 +154,4 @@ scorecard:
     quantities:
       - {name: Median dissemination time, claim: mean-of-medians}
     setup: same
-    note: Our members often detect the crash before they hear of it. An update with one source takes about the published time.
+    note: Timers that we read from the published points give the published median, but not the last arrival.

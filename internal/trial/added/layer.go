@@ -8,6 +8,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added/verdicttimer"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard/patience"
 	"github.com/swimlab/swimlab/swim"
@@ -15,6 +16,7 @@ import (
 
 func init() {
 	BuiltIn(Layer(patience.Name, patience.Default(), (*patience.Config).NewLayer))
+	BuiltIn(Layer(verdicttimer.Name, verdicttimer.Default(), (*verdicttimer.Config).NewLayer))
 }
 
 type layerEntry func(place string, section any) (swim.NewLayer, error)
