@@ -26,6 +26,7 @@ import "embed"
 //go:embed [.p]aper/figures/lifeguard2018-interval-fig2.svg
 //go:embed [.p]aper/figures/swim2002-fig3a-distribution.svg
 //go:embed [.p]aper/figures/swim2002-fig3a.svg
+//go:embed [.p]aper/figures/swim2002-fig3b-timers-waves.svg
 //go:embed [.p]aper/figures/swim2002-fig3b.svg
 //go:embed [.p]aper/figures/swim2002-fig4.svg
 //go:embed [.p]aper/figures/vivaldi2004-placements-cities.svg
@@ -254,7 +255,9 @@ import "embed"
 //go:embed experiments/swim2002/detection-time.yaml
 //go:embed experiments/swim2002/false-detection.yaml
 //go:embed experiments/swim2002/fig2.yaml
+//go:embed experiments/swim2002/fig3a-timers.yaml
 //go:embed experiments/swim2002/fig3a.yaml
+//go:embed experiments/swim2002/fig3b-timers.yaml
 //go:embed experiments/swim2002/fig3b.yaml
 //go:embed experiments/swim2002/fig3c.yaml
 //go:embed experiments/swim2002/fig4-loss.yaml
@@ -381,6 +384,7 @@ import "embed"
 //go:embed internal/text/[a-z]*/[^._]*.go
 //go:embed internal/trial/[^._]*.go
 //go:embed internal/trial/[a-z]*/[^._]*.go
+//go:embed internal/trial/added/[a-z]*/[^._]*.go
 //go:embed internal/worlds/[^._]*.go
 //go:embed internal/worlds/[a-z]*/[^._]*.go
 //go:embed internal/worlds/sim/[a-z]*/[^._]*.go
