@@ -191,7 +191,7 @@ tables:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Verdict, value: median(verdict_s), unit: s, digits: 1}
       - {label: Sent, value: mean(bytes_sent) / 1000000, unit: MB, digits: 2}
-    caption: Means per trial, and the median time until half of the members list a crash. The figure has the intervals.
+    caption: Means per trial, and the median time until half of the members have removed a crashed one. The figure has the intervals.
 figures:
   - name: standard
     kind: dots
