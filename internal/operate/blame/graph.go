@@ -243,8 +243,8 @@ func (g *graph) culprits() []suspect {
 	left.pairs = maps.Clone(g.pairs)
 	var worst []suspect
 	for len(worst) < mostSearched/(len(g.pairs)+1)+mostCulprits {
-		s, found := left.worst()
-		if !found || !s.standsOut || len(worst) > 0 && (4*s.score < worst[0].score || 4*s.wrong < worst[0].wrong) {
+		s, _ := left.worst()
+		if !s.standsOut || len(worst) > 0 && (4*s.score < worst[0].score || 4*s.wrong < worst[0].wrong) {
 			break
 		}
 		worst = append(worst, s)

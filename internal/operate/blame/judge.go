@@ -55,7 +55,7 @@ func Judge(events []Event, about string, known ...Fault) Report {
 	misaddressed := slices.ContainsFunc(faults, func(f Fault) bool { return f.Kind == WrongAddress })
 	out := membersOf(slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.State != StillOut }))
 	ofOthers := f.deaf.by != "" || slices.ContainsFunc(all, func(a *accusation) bool { return a.wrong && !out[a.of] })
-	if explain = explain || accusations.Kind == Unclear && (misaddressed || len(out) > 0 && !ofOthers); explain && len(all) > 0 {
+	if explain = explain || accusations.Kind == Unclear && (misaddressed || !ofOthers); explain && len(all) > 0 {
 		accusations.Kind = Remark
 	}
 	firewall := slices.ContainsFunc(found, func(f Fault) bool { return f.Kind == UDPBlocked && !f.Symptom })
@@ -176,7 +176,7 @@ func (r Report) kind(f finding, g *graph) FaultKind {
 // state puts the faults in order and writes the verdict. It says that nobody was accused only if
 // there is nothing else to say.
 func (r *Report) state(faults []Fault, accusations Fault, accused bool) {
-	if accusations.Kind != "" {
+	if accusations.Kind != "" && accusations.Evidence != "" {
 		faults = append(faults, accusations)
 	}
 	slices.SortStableFunc(faults, func(a, b Fault) int { return a.urgency() - b.urgency() })

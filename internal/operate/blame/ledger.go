@@ -169,7 +169,7 @@ func (l *ledger) take(e Event) {
 		// Whoever declares a member failed accuses it. It may be none of those known.
 		known := slices.ContainsFunc(v.open, func(a *accusation) bool { return a.by == e.Source })
 		if v.failed.IsZero() { // a verdict that the observer has from others shows that they missed it, too
-			v.others = !l.truth && (e.Confirmed || e.Source != e.Observer && len(v.open) > 0 && v.open[0].by == e.Observer)
+			v.others = !l.truth && e.Source != e.Observer && len(v.open) > 0 && v.open[0].by == e.Observer
 			l.down[e.Subject] = e.At
 		}
 		if e.Source == "" {
@@ -406,7 +406,7 @@ func (l *ledger) doubt() {
 		for i, a := range h {
 			another := func(b *accusation) bool { return b.wrong && !b.others && b.of != a.of }
 			several := a.by != somebody && !a.others && h.near(i, l.timeline.timers[a.pool].together(), another)
-			if a.wrong && !a.alone && !a.atOnce && !again[a.of] && !several && !a.surely && !l.tells(a.of, a.at) {
+			if !a.alone && !a.atOnce && !again[a.of] && !several && !a.surely && !l.tells(a.of, a.at) {
 				doubtful = append(doubtful, a)
 			}
 		}

@@ -35,10 +35,11 @@ type life struct {
 // downtime lasts from when a member is first listed as failed or left until it is seen again.
 type downtime struct {
 	from, until time.Time
-	left        bool
-	// agreed says that at least two members missed it, and heard that an observer had it from others.
-	agreed, heard bool
-	declarer      string
+	// contact is when it next listed another, was listed, or refuted. After a start that joins nobody, that is later than until.
+	contact time.Time
+	left    bool
+	// agreed says that at least two members missed it, and declared that a log shows who declared it failed.
+	agreed, declared bool
 }
 
 func (l *life) open() *downtime {
@@ -64,8 +65,18 @@ func livesOf(events []Event, culprits map[string]bool) []*life {
 		if e.Kind != Known && (!culprits[e.Observer] || e.Kind != Accused && e.Kind != Failed) {
 			of(e.Subject, e.At).take(e)
 		}
+		if e.Kind == Returned || e.Kind == Refuted || e.Kind == RefutedDeath {
+			of(e.Subject, e.At).noteContact(e.At)
+			of(e.Observer, e.At).noteContact(e.At)
+		}
 	}
 	return slices.SortedFunc(maps.Values(all), func(a, b *life) int { return cmp.Compare(a.name, b.name) })
+}
+
+func (l *life) noteContact(at time.Time) {
+	if n := len(l.downtimes); n > 0 && l.open() == nil {
+		l.downtimes[n-1].contact = cmp.Or(l.downtimes[n-1].contact, at)
+	}
 }
 
 func (l *life) take(e Event) {
@@ -85,11 +96,7 @@ func (l *life) take(e Event) {
 			l.downtimes = append(l.downtimes, o)
 		}
 		o.left, o.agreed = o.left || e.Kind == Left, o.agreed || e.Confirmed
-		if e.Source == e.Observer {
-			o.declarer = cmp.Or(o.declarer, e.Observer)
-		} else if o.declarer != e.Observer {
-			o.heard = true
-		}
+		o.declared = o.declared || e.Source == e.Observer
 	case Started:
 		if strings.HasPrefix(e.Words, TurnedUp) {
 			return
@@ -117,8 +124,7 @@ func (l *life) take(e Event) {
 	}
 	if o = l.open(); o != nil {
 		recent := slices.DeleteFunc(slices.Clone(l.missed), func(m Event) bool { return o.from.Sub(m.At) > inFlight/2 })
-		o.agreed = o.agreed || len(recent) > 1 || len(recent) == 1 && e.Kind == Failed && e.Observer == recent[0].Source && o.declarer == "" ||
-			len(recent) == 1 && e.Kind == Accused && o.heard && o.declarer == ""
+		o.agreed = o.agreed || len(recent) > 1 || len(recent) == 1 && e.Observer == recent[0].Source && !o.declared
 	}
 }
 
@@ -204,7 +210,7 @@ func rollouts(restarted, away []Event, at func(time.Time) string) []Fault {
 			inTurn++
 		}
 	}
-	if len(away) > 0 && len(all) >= fewest && len(all) > len(restarted) && 2*agreed > len(all) && 4*inTurn >= 3*(len(all)-1) {
+	if len(all) >= fewest && len(all) > len(restarted) && 2*agreed > len(all) && 4*inTurn >= 3*(len(all)-1) {
 		text := fmt.Sprintf("Probably a rolling restart: from %s on, %s away once each, in turn, and more than one member missed them.", at(all[0].At), were(subjects(away)))
 		if len(away) == 1 {
 			text = fmt.Sprintf("Probably a rolling restart, from %s on: %s was away once.", at(all[0].At), away[0].Subject)

@@ -158,7 +158,7 @@ func (t *timeline) addPastAbsences(f *Fault, lives []*life, at func(time.Time) s
 	if !slices.Contains([]FaultKind{Slow, Flapping, CrashLoop, RollingRestart, Restart}, f.Kind) {
 		return
 	}
-	var froms, untils []time.Time
+	var froms, untils, unended []time.Time
 	back := t.areBack(f.Members)
 	for _, name := range f.Members {
 		i, found := slices.BinarySearchFunc(lives, name, func(l *life, name string) int { return cmp.Compare(l.name, name) })
@@ -166,18 +166,28 @@ func (t *timeline) addPastAbsences(f *Fault, lives []*life, at func(time.Time) s
 			continue
 		}
 		for _, o := range lives[i].downtimes {
-			from, over := o.from, !o.until.IsZero()
+			from, until, over, showsJoins := o.from, o.until, !o.until.IsZero(), o.left
 			if ep := t.at(name, from); ep != nil {
-				from, over = ep.from(), over && !ep.lasts() // its own log may go on while it is out
+				from, over, showsJoins = ep.from(), over && !ep.lasts(), o.left || ep.listed // its own log may go on while it is out
 			}
-			if !over {
+			if showsJoins && o.contact.Sub(until) > settling { // a start is no return
+				until = o.contact
+			}
+			switch {
+			case !over:
 				back = false
-			} else {
-				froms, untils = append(froms, from), append(untils, o.until)
+			case showsJoins && t.inContact[name].Before(from):
+				back, unended = false, append(unended, from)
+			default:
+				froms, untils = append(froms, from), append(untils, until)
 			}
 		}
 	}
 	if len(froms) == 0 {
+		if len(unended) > 0 {
+			f.Since = at(slices.MinFunc(unended, time.Time.Compare))
+			f.Evidence += fmt.Sprintf(" The absence began at %s, and no line shows a join since.", f.Since)
+		}
 		return
 	}
 	from, until := slices.MinFunc(froms, time.Time.Compare), slices.MaxFunc(untils, time.Time.Compare)

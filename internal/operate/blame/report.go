@@ -165,7 +165,7 @@ func brieflyAway(all []*accusation) (names []string) {
 func outcomes(all []*accusation, told map[string]bool, at func(time.Time) string) string {
 	of := map[string]*accusation{}
 	for _, a := range all {
-		if was := of[a.of]; !a.wrong && !told[a.of] && (was == nil || a.outcome != gone || was.outcome != gone || a.declared && !was.declared) {
+		if was := of[a.of]; !told[a.of] && (was == nil || a.outcome != gone || was.outcome != gone || a.declared && !was.declared) {
 			of[a.of] = a
 		}
 	}

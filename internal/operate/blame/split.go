@@ -174,7 +174,7 @@ func (l *lists) explainSide(s, group side, at func(time.Time) string) (f Fault, 
 		f.Evidence = fmt.Sprintf("%s has not joined since its start at %s, and lists only itself at the end, at %s. "+
 			"Its attempts failed (%s): correct the addresses that it joins, and have it try again until one answers.",
 			who, at(since), at(l.end), failed.Words)
-	case first == group.members[0], replaced:
+	case first == group.members[0], replaced, since.IsZero(): // sides that both ran before the logs begin were not parted by a start
 		return Fault{}, since
 	case !related:
 		f = Fault{Kind: Unclear, Concerns: s.members, Evidence: fmt.Sprintf("These logs are of separate groups since %s: %s on one side, "+

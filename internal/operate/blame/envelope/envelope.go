@@ -30,7 +30,8 @@ type Record struct {
 	Relayed bool
 	Level   Level
 	Message string
-	// Fields are the other keys of a structured line, each as " key=value". A value with a space is in quotes, unless it is an error.
+	// Fields are the other keys of a structured line, each as " key=value". A value that is no plain word is a quoted
+	// Go string, unless it is an error.
 	Fields string
 
 	layers int

@@ -40,7 +40,10 @@ func TestTimesAreReadInAllSpellings(t *testing.T) {
 	for _, text := range []string{"1798203845", "1798203845000", "1798203845000000", "1798203845000000000", "1.798203845e+09"} {
 		assert.Equal(t, "2026-12-25 13:04:05", epoch(text).At.Format(time.DateTime), text)
 	}
-	for _, text := range []string{"2026-13-25 13:04:05", "2026-12-25 25:04:05", "10.0.0.1:7946", "Decent 25", "2026-12-25"} {
+	for _, text := range []string{
+		"2026-13-25 13:04:05", "2026-12-25 25:04:05", "10.0.0.1:7946", "Decent 25", "2026-12-25",
+		"2026-12-25 13:04", "2026-00-25 13:04:05", "2026-12-00 13:04:05", "2026-12-32 13:04:05", "2026-12-25 13:60:05", "2026-12-25 13:04:61",
+	} {
 		s, _ := cutStamp(text)
 		assert.Equal(t, Untimed, s.Known, text)
 	}
@@ -61,6 +64,51 @@ func TestLayersAreRemoved(t *testing.T) {
 		`{"log":"{\"msg\":\"hello\",\"node\":\"db-9\"}","kubernetes":{"host":"n-1","pod_name":"db-1"}}`: "1||db-1 n-1||hello node=db-9",
 	} {
 		assert.Equal(t, []string{want}, records(t, text), text)
+	}
+}
+
+func TestOnlyAHostAndAProgramMakeSyslogsPrefix(t *testing.T) {
+	for text, want := range map[string]string{
+		"2026/12/25 13:04:05 db-1 consul[7]: hello":                     "1||db-1|13:04:05|hello",
+		"Dec 25 13:04:05 db-1 consul: hello":                            "1||db-1|13:04:05|hello",
+		"2026-12-25T13:04:05Z db-1 consul: hello":                       "1||db-1|13:04:05|hello",
+		"Dec 25 13:04:05 [INFO] agent: hello":                           "1|||13:04:05|agent: hello",
+		"2026/12/25 13:04:05 closing stream: EOF":                       "1|||13:04:05|closing stream: EOF",
+		"2026-12-25T13:04:05Z Closing stream: EOF":                      "1|||13:04:05|Closing stream: EOF",
+		"2026-12-25T13:04:06Z 2026-12-25T13:04:05Z closing stream: EOF": "1|||13:04:05|closing stream: EOF",
+	} {
+		assert.Equal(t, []string{want}, records(t, text), text)
+	}
+}
+
+func TestFilesAreToldFromNamesAndMessages(t *testing.T) {
+	const line = "2026/12/25 13:04:05 [INFO] hello"
+	for text, want := range map[string]string{
+		"db-1:" + line:                              "1|db-1||13:04:05|hello",
+		"logs/db-1:    " + line:                     "1|logs/db-1||13:04:05|hello",
+		"küche | " + line:                           "1||küche|13:04:05|hello",
+		"10.0.0.1:7946 is down":                     "1||||10.0.0.1:7946 is down",
+		"2026/12/25 13:04:05 peers.json: not found": "1|||13:04:05|peers.json: not found",
+		"trace_id=7 msg=hello":                      "1||||hello trace_id=7",
+	} {
+		assert.Equal(t, []string{want}, records(t, text), text)
+	}
+}
+
+func TestATemplateIsNoJSON(t *testing.T) {
+	assert.False(t, beginsJSON([]byte("{{.Node}} is down")))
+}
+
+func TestAHeaderNamesAColumnOfMessages(t *testing.T) {
+	for text, want := range map[string][]string{
+		"Time,Message\n2026-12-25 13:04:05,hello": {"2|||13:04:05|hello"},
+		"Host,Message\ndb-1,hello":                {"2||db-1||hello"},
+		"Message\n\"no, thanks\"":                 {"2||||no, thanks"},
+		"Time,Host\nnow,db-1":                     {"1||||Time,Host", "2||||now,db-1"},
+		"message, again\nno, thanks":              {"1||||message, again", "2||||no, thanks"},
+		"log\nno, thanks":                         {"1||||log", "2||||no, thanks"},
+	} {
+		assert.Equal(t, want, records(t, text), text)
 	}
 }
 

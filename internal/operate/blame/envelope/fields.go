@@ -3,6 +3,7 @@ package envelope
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/go-logfmt/logfmt"
@@ -134,11 +135,10 @@ func (r *Reader) open(rec Record, fields []field) {
 		case f.meaning == labelsKey:
 			rec.addWriters(r.labelsOf(f.value))
 		case f.meaning != writerKey && f.meaning != messageKey && others.Len()+len(f.key)+len(f.value) < longestFields:
-			quote := ""
-			if strings.Contains(f.value, " ") && !strings.HasPrefix(f.key, "err") { // an error is read to the end of its line
-				quote = `"`
+			if strings.ContainsAny(f.value, ` "',()\`) && !strings.HasPrefix(f.key, "err") { // an error is read to the end of its line
+				f.value = strconv.Quote(f.value)
 			}
-			for _, part := range [...]string{" ", f.key, "=", quote, f.value, quote} {
+			for _, part := range [...]string{" ", f.key, "=", f.value} {
 				others.WriteString(part)
 			}
 		}

@@ -66,7 +66,7 @@ func (n *narrator) addressFaults(accused, misdirected map[string]bool) (faults [
 	for _, name := range slices.Sorted(maps.Keys(local)) {
 		faults = append(faults, blame.Fault{Kind: blame.WrongAddress, Members: []string{name}, Evidence: fmt.Sprintf("%s advertises the loopback address %s, and others advertise addresses of a network. %s", name, local[name], advice)})
 	}
-	faults = append(blame.Shorten(faults), n.sharedAddresses(accused, misdirected)...)
+	faults = append(blame.Shorten(faults), n.sharedAddresses(misdirected)...)
 	if len(bridged) > 0 {
 		f := blame.Fault{Kind: blame.Remark, Members: slices.Sorted(maps.Keys(bridged)), Evidence: fmt.Sprintf(
 			"The address of %s is in %s, as on Docker's default bridge, which other hosts cannot reach.", listOf(bridged, ""), dockerBridge)}
@@ -81,16 +81,17 @@ func (n *narrator) addressFaults(accused, misdirected map[string]bool) (faults [
 // sharedAddresses tells of members with one address. That is no fault in itself: most lines lack the port, by which agents on one host
 // differ, and a new member may get the address of one that has yet to be declared failed. So pings for the later member
 // must have gone astray, or it must have been missed from the first.
-func (n *narrator) sharedAddresses(accused, misdirected map[string]bool) (faults []blame.Fault) {
+func (n *narrator) sharedAddresses(misdirected map[string]bool) (faults []blame.Fault) {
 	for _, address := range slices.Sorted(maps.Keys(n.shared)) {
 		members := map[string]bool{}
+		ip, _ := netip.ParseAddr(hostOf(address))
 		for p := range n.shared[address] {
 			renamed := parentOf(p[0]) != "" && parentOf(p[0]) == parentOf(p[1]) && !strings.Contains(p[0], ".")
-			if ip, err := netip.ParseAddr(hostOf(address)); !renamed && (misdirected[p[1]] || accused[p[1]] && n.neverAnswered(p[1]) && err == nil && !ip.IsLoopback()) {
+			if !renamed && (misdirected[p[1]] || n.neverAnswered(p[1]) && !ip.IsLoopback()) {
 				members[p[0]], members[p[1]] = true, true
 			}
 		}
-		if ip, _ := netip.ParseAddr(hostOf(address)); len(members) > 0 && !ip.IsUnspecified() {
+		if len(members) > 0 && !ip.IsUnspecified() {
 			faults = append(faults, blame.Fault{Kind: blame.WrongAddress, Members: slices.Sorted(maps.Keys(members)), Evidence: fmt.Sprintf(
 				"%s advertise the same address, %s, so pings for one do not reach it. Give each an advertise address of its own. If one has only taken over the address of a member that is gone, this ends within minutes.",
 				listOf(members, ""), address)})

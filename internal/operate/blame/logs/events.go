@@ -24,7 +24,7 @@ func (e entry) pool() string {
 
 // same says whether two entries are one line, as where pieces of a log overlap.
 func (e entry) same(other entry) bool {
-	return e.at == other.at && e.line == other.line && e.kind == other.kind && e.name == other.name && e.address == other.address && e.pool() == other.pool()
+	return e.at == other.at && e.line == other.line && e.name == other.name && e.address == other.address && e.pool() == other.pool()
 }
 
 // causalOrder is the order of entries with the same time, whichever order the file has.

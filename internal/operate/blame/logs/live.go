@@ -80,7 +80,7 @@ func liveValue(text, key string) string {
 		return ""
 	}
 	from, to := valueOf(text[at:], key)
-	return text[at+from : at+to]
+	return unescape(text[at+from : at+to])
 }
 
 // takeLive adds what the lines of swim/live say besides: who declared a member failed, and whether others had accused it.

@@ -85,7 +85,7 @@ func isLetter(c byte) bool { return c >= 'a' && c <= 'z' }
 const mostTried = 32
 
 // LookUp finds a text in [Lines]. The match has no Line if it is not there.
-func LookUp(text string) Match { return lookUp(text, "") }
+func LookUp(text string) Match { return lookUp(text, text) }
 
 // lookUp is LookUp for a part of a record, whose other parts may mention gossip.
 func lookUp(text, record string) Match {
@@ -105,7 +105,7 @@ func lookUp(text, record string) Match {
 				continue
 			}
 			tried++
-			if m, ok := f.match(text, low, at); ok && (!f.line.loose || mentionsGossip(low) || isJoinError(low[at:]) || mentionsGossip(lower(record))) {
+			if m, ok := f.match(text, low, at); ok && (!f.line.loose || isJoinError(low[at:]) || mentionsGossip(lower(record))) {
 				best[class], ranks[class] = m, f.rank
 			}
 		}
@@ -164,7 +164,7 @@ func (f *form) match(text, low string, at int) (Match, bool) {
 		case from == to:
 			return m, false
 		case pair[1] == "NAME":
-			m.fill(pair[1], text[from:to])
+			m.fill(pair[1], unescape(text[from:to]))
 		case !strings.HasPrefix(low[from:], pair[1]):
 			return m, false
 		}
@@ -202,6 +202,9 @@ func wordEnd(text string, at int) int {
 	}
 	return at
 }
+
+// unescape undoes the backslashes in what stood between quotes.
+var unescape = strings.NewReplacer(`\"`, `"`, `\\`, `\`).Replace
 
 // valueOf finds the value of " key=": what stands in quotes, or else its first word.
 func valueOf(low, key string) (from, to int) {

@@ -47,8 +47,8 @@ func (w *writer) checkAlone(names *roster) error {
 		case e.kind == blame.Returned:
 			returned[who] = e.at
 		case e.kind == blame.Failed && len(e.line.Forms) == 1: // of several forms, Docker logs each
-			was, ok := failed[failure{who, e.line}]
-			if back, listed := returned[who]; ok && e.at > was && e.at-was < 3*second && (!listed || back < was) {
+			was := failed[failure{who, e.line}]
+			if back, listed := returned[who]; e.at > was && e.at-was < 3*second && (!listed || back < was) {
 				return mixedError(e, fmt.Sprintf("lists %s as failed again, which had not come back", e.name))
 			}
 			failed[failure{who, e.line}] = e.at

@@ -259,7 +259,7 @@ func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
 		return
 	}
 	e.address, e.other = r.keep(m.Address), r.keep(m.Other)
-	r.old = r.old || e.kind == blame.Failed && m.Line.own && e.marks&(confirmed|unconfirmed) == 0 && strings.HasSuffix(rec.Message, "reached")
+	r.old = r.old || e.kind == blame.Failed && m.Line.own && strings.HasSuffix(rec.Message, "reached")
 	if strings.Contains(text, "): Node ") {
 		if self := engineSelf.FindStringSubmatch(text); self != nil && len(self[1]) < longestName {
 			told := e

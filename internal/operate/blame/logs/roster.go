@@ -107,7 +107,7 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 		switch {
 		case e.kind == selfNamed && e.other != "":
 			r.aliases[e.other] = e.name
-		case e.address != "" && r.aliases[e.name] == "" && (isRandom(e.name) || len(e.name) == 12 && engine.MatchString(e.name) && e.line.kind == blame.Returned):
+		case e.address != "" && r.aliases[e.name] == "" && (isRandom(e.name) || engine.MatchString(e.name) && e.line.kind == blame.Returned):
 			r.aliases[e.name] = e.address // such names mean nothing to people
 		case e.kind == starts && suffixed.MatchString(e.name):
 			if teller, is := tellers[parents[e.name]]; is && teller != e.from {

@@ -172,7 +172,7 @@ func (w *writer) byInside(names *roster, ordered bool) ([]*writer, error) {
 		name := names.member(raw)
 		switch {
 		case name == "" || name == told:
-		case !sure && outside.named && (outside.labelled || w.lists(i, outside.name, names)) && names.members[outside.name]:
+		case !sure && (outside.labelled || w.lists(i, outside.name, names)) && names.members[outside.name]:
 		case told == "":
 			told = name
 		case e.kind == starts && ordered:
