@@ -99,7 +99,9 @@ func (t *timeline) cutAround(seed *episode) *cut {
 		attempts[min(side, 1)] += len(t.attempts(member, c.from, c.until.Add(-timers.periods(2))))
 	}
 	declared := slices.ContainsFunc(c.episodes, func(ep *episode) bool { return !ep.declared.IsZero() })
-	if !t.stands(c, seed) || attempts[0]+attempts[1] < fewest-1 || c.until != never && attempts[1] < 2 || c.until == never && !declared {
+	// A cut that ends needs two "Suspect NAME has failed" by the smaller side, and one that lasts a "Marking NAME as failed".
+	proven := c.until != never && attempts[1] >= 2 || c.until == never && declared
+	if !proven || attempts[0]+attempts[1] < fewest-1 || !t.stands(c, seed) {
 		return nil
 	}
 	c.state = t.stateOf(c)
@@ -154,7 +156,8 @@ func (c *cut) divide(t *timeline, seed *episode) bool {
 	slow := map[string]bool{}
 	for _, ep := range t.episodes {
 		restarted := (ep.end == Started || ep.end == Left) && !t.missesOthers(ep)
-		if ep.pool != c.pool || ep.stop().Before(seed.from()) && ep.end != 0 || seed.from().Sub(ep.stop()) > t.timers[c.pool].patience || !ep.from().Before(c.until) || restarted {
+		overBefore := ep.stop().Before(seed.from()) && ep.end != 0 || seed.from().Sub(ep.stop()) > t.timers[c.pool].patience
+		if ep.pool != c.pool || overBefore || !ep.from().Before(c.until) || restarted {
 			continue
 		}
 		if ep != seed && t.recurs(ep) { // a slow member beside the cut misses its own side, too
@@ -168,8 +171,9 @@ func (c *cut) divide(t *timeline, seed *episode) bool {
 			// A verdict that is soon taken back may be hearsay from the other side, which reaches the accused's own.
 			hearsay := m.kind == Failed && ep.answered() && ep.until.Sub(m.at) <= settling
 			// A member that crashes during a cut is missed by its own side from then on.
-			crashed := m.at.Sub(ep.from()) > t.timers[c.pool].patience && t.hasLog(ep.of) && !t.ranAfter(ep.of, m.at)
-			if m.by == ep.of || !m.at.Before(c.until) || hearsay || crashed || slow[m.by] || slow[ep.of] {
+			crashed := m.at.Sub(ep.from()) > t.timers[c.pool].patience && t.logEndsBy(ep.of, m.at)
+			otherCause := hearsay || crashed || slow[m.by] || slow[ep.of]
+			if m.by == ep.of || !m.at.Before(c.until) || otherCause { // MetalLB logs its own leave: "NodeLeave name=NAME"
 				continue
 			}
 			for _, p := range []pair{{m.by, ep.of}, {ep.of, m.by}} {
@@ -191,13 +195,14 @@ func (c *cut) divide(t *timeline, seed *episode) bool {
 		}
 	}
 	for _, ep := range c.episodes { // a member that was cut off would have logged something
-		if c.side[ep.of] > 0 && !misses[ep.of] && t.hasLog(ep.of) && !t.ranAfter(ep.of, ep.from()) {
+		if c.side[ep.of] > 0 && !misses[ep.of] && t.logEndsBy(ep.of, ep.from()) {
 			delete(c.side, ep.of)
 		}
 	}
 	c.episodes = slices.DeleteFunc(c.episodes, func(ep *episode) bool { _, is := c.side[ep.of]; return !is })
 	lasting := !slices.ContainsFunc(c.episodes, func(ep *episode) bool { return !ep.lasts() })
-	return len(c.members()) > 0 && (parts == 2 || lasting || c.until.Sub(c.from) >= t.timers[c.pool].periods(surestCut) && c.until != never)
+	healedLate := c.until != never && c.until.Sub(c.from) >= t.timers[c.pool].periods(surestCut)
+	return len(c.members()) > 0 && (parts == 2 || lasting || healedLate)
 }
 
 // colour gives each member the first side on which it has nobody near it, and returns the number of sides. A member that is
@@ -276,8 +281,7 @@ func (t *timeline) cutSeenBy(member string) *cut {
 			c.from = a.at
 			continue
 		}
-		hearsay := !ep.declared.IsZero() && ep.observers[member].IsZero()
-		if ep.confirmed || hearsay || len(ep.observers) > 1 || ep.end != 0 && !ep.answered() || t.hasLog(ep.of) && !t.ranAfter(ep.of, ep.from()) {
+		if ep.missedBeyond(member) || ep.end != 0 && !ep.answered() || t.logEndsBy(ep.of, ep.from()) {
 			return nil
 		}
 		if c.from, c.side[ep.of], c.episodes = a.at, 0, append(c.episodes, ep); !ep.declared.IsZero() {
@@ -288,7 +292,8 @@ func (t *timeline) cutSeenBy(member string) *cut {
 		}
 	}
 	lost := len(declared) == len(t.members)-1 && t.rejoined[member].Before(latest.at)
-	if len(c.episodes) < fewest || len(declared) == 0 || c.until == never && !lost || latest.at.Sub(c.until) > timers.periods(shortestCut) || !t.stands(c, declared[len(declared)-1]) {
+	partial := c.until == never && !lost || latest.at.Sub(c.until) > timers.periods(shortestCut) // it reached some and missed others
+	if len(c.episodes) < fewest || len(declared) == 0 || partial || !t.stands(c, declared[len(declared)-1]) {
 		return nil
 	}
 	if c.state = StillOut; c.until != never {
@@ -332,26 +337,24 @@ func (c *cut) members() []string {
 // explains says whether the cut is why one member missed another at a time.
 func (c *cut) explains(by, of, pool string, at time.Time) bool {
 	_, concerned := c.side[of]
-	if pool != c.pool || at.Before(c.from) || c.until != never && at.Sub(c.until) > c.aftermath {
+	over := c.until != never && at.Sub(c.until) > c.aftermath
+	if !concerned || pool != c.pool || at.Before(c.from) || over {
 		return false
 	}
 	// When the network is back, the other side's verdicts can cross it even if the sides stay apart.
 	crossed := func(ep *episode) bool { return ep.of == of && ep.answered() && ep.until.Sub(at).Abs() <= settling }
-	return concerned && (c.side[by] != c.side[of] || c.until != never || by == of || slices.ContainsFunc(c.episodes, crossed))
+	return c.side[by] != c.side[of] || c.until != never || by == of || slices.ContainsFunc(c.episodes, crossed)
 }
 
 // without returns the events that no cut explains. Of the others it keeps that their observer ran.
 func without(events []Event, cuts []*cut) []Event {
-	if len(cuts) == 0 {
-		return events
-	}
 	rest := slices.Clone(events)
 	for i, e := range rest {
 		by := e.Observer
 		if e.Kind == Accused {
 			by = e.Source
 		}
-		missed := e.Kind == Accused || e.Kind == Failed || e.Kind == Retried || e.Kind == Refuted || e.Kind == RefutedDeath || e.Kind == OnlyStreams
+		missed := slices.Contains([]Kind{Accused, Failed, Retried, Refuted, RefutedDeath, OnlyStreams}, e.Kind)
 		if missed && slices.ContainsFunc(cuts, func(c *cut) bool { return c.explains(by, e.Subject, e.Pool, e.At) }) {
 			rest[i] = Event{At: e.At, Kind: Known, Observer: e.Observer, Subject: e.Subject, Running: e.Running}
 		}

@@ -170,6 +170,12 @@ func (ep *episode) missedBy(member string) bool {
 	return is
 }
 
+// missedBeyond says whether others than a member missed it, too: the member logs "Marking web-4 as failed, suspect timeout
+// reached (2 peer confirmations)", or "EventMemberFailed: web-4" without a verdict of its own.
+func (ep *episode) missedBeyond(member string) bool {
+	return ep.confirmed || len(ep.observers) > 1 || !ep.declared.IsZero() && ep.observers[member].IsZero()
+}
+
 func (t *timeline) add(ep *episode, e Event) {
 	m := miss{e.Observer, e.At, e.Kind}
 	if e.Kind == Accused {
@@ -225,6 +231,11 @@ func (t *timeline) recurs(ep *episode) bool {
 // ranAfter says whether a member's own log goes on after a time. Clocks differ a little.
 func (t *timeline) ranAfter(member string, at time.Time) bool {
 	return t.hasLog(member) && t.lastLine[member].Sub(at) > settling
+}
+
+// logEndsBy says whether a member's own log is at hand, and does not go on after a time.
+func (t *timeline) logEndsBy(member string, at time.Time) bool {
+	return t.hasLog(member) && !t.ranAfter(member, at)
 }
 
 func (t *timeline) hasLog(member string) bool {

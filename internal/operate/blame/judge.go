@@ -60,8 +60,9 @@ func Judge(events []Event, about string, known ...Fault) Report {
 	}
 	firewall := slices.ContainsFunc(found, func(f Fault) bool { return f.Kind == UDPBlocked && !f.Symptom })
 	faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Symptom && f.Kind == UDPBlocked && misaddressed })
+	parted := len(cuts)+len(t.apart) > 0 || misaddressed // which explains "Push/Pull with NAME failed" and its like
 	for i, fault := range faults {
-		if fault.Symptom && (len(cuts)+len(t.apart) > 0 || misaddressed || firewall && fault.Kind == Unreachable) {
+		if fault.Symptom && (parted || firewall && fault.Kind == Unreachable) {
 			faults[i].Kind = Remark
 		}
 	}
@@ -72,7 +73,8 @@ func Judge(events []Event, about string, known ...Fault) Report {
 		t.addTimes(&accusations, lives, out, at)
 	}
 	r.state(faults, accusations, len(all) > 0)
-	if len(r.Culprits) == 0 && len(cuts) == 0 && !r.known && !g.allTell && !explain && (f.outcomes != "" || accusations.Kind == Unclear) {
+	causeFound, heardAll := len(r.Culprits)+len(cuts) > 0 || explain, r.known || g.allTell
+	if !causeFound && !heardAll && (f.outcomes != "" || accusations.Kind == Unclear) {
 		r.Next = further(events, all, g.tells)
 	}
 	if about == "" && len(r.Culprits) > 0 {
@@ -131,7 +133,8 @@ func (r Report) findCulprits(g *graph, all []*accusation, t *timeline) (f findin
 	for _, s := range f.worst {
 		culprits = append(culprits, s.name)
 	}
-	if len(f.worst) > 0 || r.known || f.twoSided || f.deaf.wrong && 2*len(f.deaf.of) < g.wrong() {
+	outweighed := f.deaf.wrong && 2*len(f.deaf.of) < g.wrong() // by the other wrong accusations
+	if len(f.worst) > 0 || r.known || f.twoSided || outweighed {
 		f.deaf = burst{}
 	}
 	return f, culprits

@@ -78,18 +78,17 @@ type view struct {
 
 // ledger is what the events so far tell of accusations.
 type ledger struct {
-	timeline    *timeline
-	all         []*accusation
-	views       map[[3]string]*view
-	about       map[string][]*view       // by subject, those that have accusations
-	untried     map[string][]*accusation // by subject, since it was last seen to run
-	down        map[string]time.Time     // when a member was last listed as failed or left, unless it was seen since
-	accused     map[string]time.Time     // when last
-	starts      map[string][]Event       // of each member, those to come included
-	first, last map[string]time.Time     // events of each observer
-	members     map[string]bool
-	denied      map[[2]string]*accusation // the last that only the accused's log has, by the accused and the pool
-	truth       bool                      // whether the accused ran is known, and not inferred
+	timeline *timeline
+	all      []*accusation
+	views    map[[3]string]*view
+	about    map[string][]*view        // by subject, those that have accusations
+	untried  map[string][]*accusation  // by subject, since it was last seen to run
+	down     map[string]time.Time      // when a member was last listed as failed or left, unless it was seen since
+	accused  map[string]time.Time      // when last
+	starts   map[string][]Event        // of each member, those to come included
+	first    map[string]time.Time      // event of each observer
+	denied   map[[2]string]*accusation // the last that only the accused's log has, by the accused and the pool
+	truth    bool                      // whether the accused ran is known, and not inferred
 }
 
 // settle turns events, in the order of time, into accusations with their outcomes. Who
@@ -99,15 +98,13 @@ func settle(events []Event, t *timeline) []*accusation {
 	l := &ledger{
 		timeline: t,
 		views:    map[[3]string]*view{}, about: map[string][]*view{}, accused: map[string]time.Time{}, starts: map[string][]Event{},
-		first: map[string]time.Time{}, last: map[string]time.Time{}, members: map[string]bool{}, denied: map[[2]string]*accusation{},
+		first: map[string]time.Time{}, denied: map[[2]string]*accusation{},
 		untried: map[string][]*accusation{}, down: map[string]time.Time{},
 	}
 	for _, e := range events {
-		l.members[e.Observer], l.members[e.Subject] = true, true
 		if _, is := l.first[e.Observer]; !is {
 			l.first[e.Observer] = e.At
 		}
-		l.last[e.Observer] = e.At
 		l.truth = l.truth || e.Running
 		if e.Kind == Started {
 			l.starts[e.Subject] = append(l.starts[e.Subject], e)
@@ -142,7 +139,7 @@ func (l *ledger) take(e Event) {
 	if down, is := l.down[e.Observer]; is && !l.truth && e.At.Sub(down) > 2*settling { // its own log goes on
 		l.ran(e.Observer, e.At)
 	}
-	if e.Kind == Known || e.Kind > Started {
+	if e.Kind > Started {
 		return
 	}
 	key := [3]string{e.Observer, e.Subject, e.Pool}
@@ -183,7 +180,7 @@ func (l *ledger) take(e Event) {
 		for _, a := range v.open {
 			a.declared, a.refuted, a.others, a.until = true, false, e.Confirmed || v.others && a.by == e.Observer, time.Time{}
 			a.agreed = a.others
-			a.alone = e.Unconfirmed && len(l.members) > 3 // fewer confirm nothing
+			a.alone = e.Unconfirmed && len(l.timeline.members) > 3 // fewer confirm nothing
 		}
 		v.declared, v.open = append(v.declared, v.open...), nil
 		if v.failed.IsZero() {
@@ -258,7 +255,7 @@ func (l *ledger) refute(e Event) {
 // tells says whether what a member did then is among the events.
 func (l *ledger) tells(member string, at time.Time) bool {
 	from, is := l.first[member]
-	return is && !at.Before(from) && at.Sub(l.last[member]) <= longest
+	return is && !at.Before(from) && at.Sub(l.timeline.lastLine[member]) <= longest
 }
 
 // accuse adds an accusation, unless the same member is suspected by the same one already.

@@ -104,7 +104,9 @@ func (l *life) take(e Event) {
 		if l.starts == nil {
 			l.starts = map[string][]Event{}
 		}
-		if e.Words == "" && len(l.starts)+len(l.missed)+len(l.downtimes) == 0 && e.At.Sub(l.seen) <= startup && (l.born.IsZero() || e.Observer != l.name) {
+		// No line before this "Serf agent starting" shows that it had run. Others may log "messageJoinType" for the same start.
+		unseen := e.Words == "" && len(l.starts)+len(l.missed)+len(l.downtimes) == 0 && e.At.Sub(l.seen) <= startup
+		if unseen && (l.born.IsZero() || e.Observer != l.name) {
 			l.born = e.At
 			return
 		}
@@ -124,7 +126,9 @@ func (l *life) take(e Event) {
 	}
 	if o = l.open(); o != nil {
 		recent := slices.DeleteFunc(slices.Clone(l.missed), func(m Event) bool { return o.from.Sub(m.At) > inFlight/2 })
-		o.agreed = o.agreed || len(recent) > 1 || len(recent) == 1 && e.Observer == recent[0].Source && !o.declared
+		// Whoever logs "Suspect NAME" and "EventMemberFailed: NAME", but no "Marking NAME", has the verdict from another.
+		seconded := len(recent) == 1 && e.Observer == recent[0].Source && !o.declared
+		o.agreed = o.agreed || len(recent) > 1 || seconded
 	}
 }
 

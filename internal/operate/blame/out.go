@@ -76,7 +76,8 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 		trusted := slices.DeleteFunc(slices.Clone(accusers), func(name string) bool { return blamed[name] })
 		agreed := len(trusted) > 1 || ep.confirmed || ep.listed && len(ep.observers) > 1
 		f := Fault{Members: []string{ep.of}, Since: at(ep.from()), State: StillOut}
-		logEnds := t.hasLog(ep.of) && !t.ranAfter(ep.of, ep.from())
+		logEnds := t.logEndsBy(ep.of, ep.from())
+		staysFailed := ep.listed && t.end.Sub(ep.declared) > timers.together() // no "EventMemberJoin" follows "EventMemberFailed"
 		mayReturn := t.end.Sub(ep.declared) < 2*timers.patience && (blamed[ep.of] || t.flaps(ep))
 		switch {
 		case mayReturn && !(logEnds && t.outlastsPauses(ep)), !ep.listed && len(trusted) == 0:
@@ -87,11 +88,11 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 			}
 		case !t.hasLog(ep.of) && ep.listed:
 			unseen = append(unseen, ep)
-		case t.ranAfter(ep.of, ep.from()) && ep.listed && t.ranAfter(ep.of, ep.declared) && t.end.Sub(ep.declared) > timers.together():
+		case staysFailed && t.ranAfter(ep.of, ep.declared):
 			f.Kind, f.Evidence = Unreachable, fmt.Sprintf("%s has been out since %s, and still is at the end, at %s, although its own log goes on until %s. Look whether its gossip has stopped, and whether others can reach it.",
 				ep.of, f.Since, at(t.end), at(t.lastLine[ep.of]))
 			running = append(running, f)
-		case logEnds && (agreed || len(t.members) <= fewest || ep.listed && t.end.Sub(ep.declared) > timers.together()):
+		case logEnds && (agreed || len(t.members) <= fewest || staysFailed):
 			f.Kind, f.Evidence = Dead, fmt.Sprintf("%s is down: it has not answered since %s, its own log has no later line, and it is still out at the end, at %s. Look whether its host and its agent run.", ep.of, f.Since, at(t.end))
 			dead = append(dead, f)
 		}
@@ -243,7 +244,6 @@ func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 		}
 		slices.Sort(names)
 		f := Fault{Kind: Unclear, Since: at(ep.from()), State: StillOut, Concerns: names}
-		heard := ep.confirmed || len(ep.observers) > 1 || ep.observers[ep.misses[0].by].IsZero()
 		switch {
 		case n > 1:
 			f.Evidence = fmt.Sprintf("%s have been out since %s, and still are at the end, at %s. They were stopped, or the network is cut between them and the others: the log of one of them would tell.", List(names), f.Since, at(t.end))
@@ -251,7 +251,7 @@ func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 		case t.restless(ep):
 			f.Evidence = fmt.Sprintf("%s has been out since %s, and still is at the end, at %s. Several others were accused wrongly, so this may be a false positive, too.", ep.of, f.Since, at(t.end))
 			unclear = append(unclear, f)
-		case !heard:
+		case !ep.missedBeyond(ep.misses[0].by):
 			f.Evidence = fmt.Sprintf("%s has been out since %s, and still is at the end, at %s. Only %s is known to have missed it, so either it is down, or one of the two is cut off: its own log would tell.", ep.of, f.Since, at(t.end), ep.misses[0].by)
 			unclear = append(unclear, f)
 		default:

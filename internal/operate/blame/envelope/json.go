@@ -24,7 +24,8 @@ func beginsJSON(line []byte) bool {
 		return false
 	}
 	next := bytes.TrimLeft(line[1:], " \t\r\n")
-	return len(next) == 0 || next[0] == '"' || line[0] == '[' && (next[0] == '{' || next[0] == '[')
+	nested := line[0] == '[' && len(next) > 0 && (next[0] == '{' || next[0] == '[') // [{"msg":"hello"}]
+	return len(next) == 0 || next[0] == '"' || nested
 }
 
 func (r *Reader) decoder(layer int, from io.Reader) *jsonDecoder {

@@ -103,11 +103,13 @@ func (rec *Record) cutTime(text string) (string, bool) {
 	rest = strings.TrimLeft(rest, "]:,; \t")
 	host, behind := cutWord(rest)
 	tag, message := cutWord(behind)
+	// "2026-12-25T13:04:05Z db-1 consul: " is a journal's, unlike "2026/12/25 13:04:05 closing stream: ".
+	bySyslog := s.Known == Yearless || first && s.Known == Complete && host == strings.ToLower(host)
 	switch {
 	case (host == "stdout" || host == "stderr") && (tag == "F" || tag == "P"):
 		rec.Relayed = true
 		return message, true
-	case isSyslogTag(tag) && isName(host) && (strings.HasSuffix(tag, "]:") || s.Known == Yearless || first && s.Known == Complete && host == strings.ToLower(host)):
+	case isSyslogTag(tag) && isName(host) && (strings.HasSuffix(tag, "]:") || bySyslog):
 		rec.addWriter(host)
 		rec.Program, _, _ = strings.Cut(strings.TrimSuffix(tag, ":"), "[")
 		rec.Relayed = true
@@ -193,8 +195,9 @@ func (rec *Record) cutFile(text string) (string, bool) {
 		return rest, rec.layers <= 1 && beginsLine(strings.TrimLeft(rest, " "))
 	}
 	isFile := strings.Contains(file, ".log") && !strings.HasPrefix(file, "agent.") || strings.HasSuffix(file, ".txt") || strings.HasSuffix(file, ".json")
-	// A name is followed by a space, and a file by its line, which may be indented.
-	if rec.layers > 0 || !isFile && (strings.HasPrefix(rest, " ") && !strings.Contains(file, "/") || !beginsLine(strings.TrimLeft(rest, " "))) {
+	// A name is followed by a space, as in "db-1: 2026/12/25 ...", and a file by its line, which may be indented.
+	isHost := strings.HasPrefix(rest, " ") && !strings.Contains(file, "/")
+	if rec.layers > 0 || !isFile && (isHost || !beginsLine(strings.TrimLeft(rest, " "))) {
 		return text, false
 	}
 	rec.File = file

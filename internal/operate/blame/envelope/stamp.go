@@ -193,7 +193,8 @@ func (c *cursor) zone() (offset int, ok bool) {
 		return 0, true
 	}
 	signed := strings.TrimPrefix(c.rest, " ")
-	if len(signed) > 2 && (signed[0] == '+' || signed[0] == '-') && (digits(signed[1:]) == 2 || digits(signed[1:]) == 4) {
+	hasSign := strings.HasPrefix(signed, "+") || strings.HasPrefix(signed, "-") // "+01:00", "-0500"
+	if hasSign && (digits(signed[1:]) == 2 || digits(signed[1:]) == 4) {
 		c.rest, ok = signed[1:], true
 		offset = 3600 * c.number(2, 2)
 		if len(c.rest) > 1 && digits(c.rest[1:]) == 2 {

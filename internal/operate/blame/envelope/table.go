@@ -39,7 +39,8 @@ func (r *Reader) tableOf(line string) (t table, ok bool) {
 			t.columns = append(t.columns, r.field(key, "header", true))
 		}
 		t.message = best(t.columns, messageKey)
-		if t.message >= 0 && (len(cells) == 1 && t.columns[0].rank == 0 || best(t.columns, timeKey) >= 0 || best(t.columns, writerKey) >= 0) {
+		onlyMessage := len(cells) == 1 && t.columns[0].rank == 0 // "Message", but not "log", which may be a line of text
+		if t.message >= 0 && (onlyMessage || best(t.columns, timeKey) >= 0 || best(t.columns, writerKey) >= 0) {
 			return t, true
 		}
 	}

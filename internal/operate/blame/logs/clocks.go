@@ -151,7 +151,8 @@ func endSummerTime(entries []entry) {
 		}
 		at := time.UnixMicro(e.at).UTC()
 		autumn := at.Month() == time.October || at.Month() == time.November || at.Month() == time.April
-		if autumn && at.Hour() <= 3 && at.Hour() == time.UnixMicro(before.at).UTC().Hour() && (e.known == envelope.Yearless || at.Weekday() == time.Sunday) {
+		repeatsHour := at.Hour() <= 3 && at.Hour() == time.UnixMicro(before.at).UTC().Hour() // "Oct 25 02:59:50", then "Oct 25 02:00:06"
+		if autumn && repeatsHour && (e.known == envelope.Yearless || at.Weekday() == time.Sunday) {
 			for j := range entries[i:] {
 				entries[i+j].at += hour
 			}

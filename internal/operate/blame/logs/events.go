@@ -91,6 +91,19 @@ type agent struct {
 	last     *entry
 }
 
+// continuesStart says whether a line belongs to the agent's latest start: "Serf agent starting" after "Starting Serf agent",
+// or the "EventMemberJoin" with which it lists itself, once in each pool.
+func (a *agent) continuesStart(in *entry, pool string) bool {
+	since := in.at - a.started
+	switch {
+	case in.kind == starts:
+		return a.starting && since <= 2*second
+	case a.starting:
+		return since <= minute
+	}
+	return since <= 2*second || pool == wan && since <= startup
+}
+
 // view is an agent and a member that it speaks of.
 type view struct {
 	*agent
@@ -207,8 +220,7 @@ func (n *narrator) take(a *agent, in *entry) {
 		n.add(e, cmp.Or(in.line.counted, blame.Known), subject, in.tally.reason)
 		n.awaitListing(a, in)
 	case in.kind == starts, in.kind == blame.Returned && subject == a.name && !in.line.again: // an agent lists itself when it starts
-		since := in.at - a.started
-		if a.started == 0 || !(a.starting && since <= 2*second || in.kind != starts && (a.starting && since <= minute || since <= 2*second || e.Pool == wan && since <= startup)) {
+		if a.started == 0 || !a.continuesStart(in, e.Pool) {
 			a.started = in.at
 			words := ""
 			if n.ranBefore[a.name] {

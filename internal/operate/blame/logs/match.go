@@ -123,11 +123,9 @@ func lookUp(text, record string) Match {
 	return m
 }
 
-// isJoinError recognises what memberlist returns to a program, which logs it in words of its own.
-func isJoinError(low string) bool {
-	return (strings.HasPrefix(low, "failed to join ") || strings.HasPrefix(low, "failed to resolve ")) &&
-		(strings.Contains(low, ": dial tcp") || strings.Contains(low, ": lookup ") || strings.Contains(low, ": read tcp") || strings.HasSuffix(low, ": eof"))
-}
+// isJoinError recognises what memberlist returns to a program, which logs it in words of its own:
+// "failed to join 10.0.0.9:7946: dial tcp 10.0.0.9:7946: i/o timeout".
+var isJoinError = regexp.MustCompile(`^failed to (join|resolve) .*: (dial tcp|lookup |read tcp|eof$)`).MatchString
 
 func mentionsGossip(low string) bool {
 	for _, word := range [...]string{"memberlist", "serf", "gossip", "tcptransport", "tcp_transport", "component=cluster", "swim: "} {

@@ -255,7 +255,7 @@ func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
 			r.untimed++
 		}
 		return
-	case e.name == "" && e.kind != claimed && e.kind != blame.Refuted && e.kind != blame.RefutedDeath && e.kind != blame.Rejoined:
+	case e.name == "" && !slices.Contains([]blame.Kind{claimed, blame.Refuted, blame.RefutedDeath, blame.Rejoined}, e.kind):
 		return
 	}
 	e.address, e.other = r.keep(m.Address), r.keep(m.Other)

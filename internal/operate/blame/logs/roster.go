@@ -35,6 +35,11 @@ var (
 
 func isRandom(name string) bool { return len(name) == 26 && random.MatchString(name) }
 
+// hasMadeUpName recognises names that mean nothing to people: Alertmanager's, and "Node 3f9a1c2b7d4e/10.2.0.1, joined gossip cluster".
+func (e entry) hasMadeUpName() bool {
+	return isRandom(e.name) || e.line.kind == blame.Returned && engine.MatchString(e.name)
+}
+
 // hostOf is an address without its port.
 func hostOf(address string) string {
 	if at, err := netip.ParseAddrPort(address); err == nil {
@@ -107,8 +112,8 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 		switch {
 		case e.kind == selfNamed && e.other != "":
 			r.aliases[e.other] = e.name
-		case e.address != "" && r.aliases[e.name] == "" && (isRandom(e.name) || engine.MatchString(e.name) && e.line.kind == blame.Returned):
-			r.aliases[e.name] = e.address // such names mean nothing to people
+		case e.address != "" && r.aliases[e.name] == "" && e.hasMadeUpName():
+			r.aliases[e.name] = e.address
 		case e.kind == starts && suffixed.MatchString(e.name):
 			if teller, is := tellers[parents[e.name]]; is && teller != e.from {
 				tellers[parents[e.name]] = nil
@@ -127,7 +132,8 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 	}
 	for name, parent := range parents {
 		_, named := parents[parent]
-		if parent != "" && (named || hints[parent] || tellers[parent] != nil) && !strangers[parent] && (name[len(parent)] == '-' || dotted[parent] == name) {
+		known := parent != "" && (named || hints[parent] || tellers[parent] != nil) // by a line, a file, or a start
+		if known && !strangers[parent] && (name[len(parent)] == '-' || dotted[parent] == name) {
 			r.aliases[name] = parent
 		}
 	}

@@ -280,7 +280,10 @@ func (t *tallies) faults(names *roster, seen trouble) (faults []blame.Fault) {
 // explains says whether the accusations explain a tally, or the writer's own restart under another name.
 func (seen trouble) explains(t *tally, names *roster) bool {
 	about, by := t.member(names), t.writer.name
-	return about == by || seen.accused[about] || seen.accused[by] || seen.accusers[by] && t.line.sign.aside != "" || !names.members[about] && len(seen.accused) > 0
+	// "Failed to join 10.0.0.9:7946" names no member, so it may be about any that was accused.
+	peerMissed := seen.accused[about] || !names.members[about] && len(seen.accused) > 0
+	writerTroubled := seen.accused[by] || seen.accusers[by] && t.line.sign.aside != ""
+	return about == by || peerMissed || writerTroubled
 }
 
 func (g *sign) faults(all []*tally, names *roster, seen trouble) []blame.Fault {

@@ -87,7 +87,9 @@ func (w *writer) byOutside(names *roster, files paths, given string) {
 	for _, find := range []func(string) string{names.exactly, names.within, names.alike} {
 		for i, hint := range hints {
 			// A file that is named after a member and accuses it has several writers, which is reported later.
-			if name := find(hint); name != "" && (!accused[name] || i == 0 && hint == name && w.labels[0] == "") {
+			name := find(hint)
+			isFileName := i == 0 && hint == name && w.labels[0] == ""
+			if name != "" && (!accused[name] || isFileName) {
 				w.name, w.named, w.labelled = name, true, w.labels[0] != ""
 				return
 			}
