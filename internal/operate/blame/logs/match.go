@@ -85,7 +85,7 @@ func isLetter(c byte) bool { return c >= 'a' && c <= 'z' }
 const mostTried = 32
 
 // LookUp finds a text in [Lines]. The match has no Line if it is not there.
-func LookUp(text string) Match { return lookUp(text, "") }
+func LookUp(text string) Match { return lookUp(text, text) }
 
 // lookUp is LookUp for a part of a record, whose other parts may mention gossip.
 func lookUp(text, record string) Match {
@@ -105,7 +105,7 @@ func lookUp(text, record string) Match {
 				continue
 			}
 			tried++
-			if m, ok := f.match(text, low, at); ok && (!f.line.loose || mentionsGossip(low) || isJoinError(low[at:]) || mentionsGossip(lower(record))) {
+			if m, ok := f.match(text, low, at); ok && (!f.line.loose || isJoinError(low[at:]) || mentionsGossip(lower(record))) {
 				best[class], ranks[class] = m, f.rank
 			}
 		}
@@ -123,11 +123,9 @@ func lookUp(text, record string) Match {
 	return m
 }
 
-// isJoinError recognises what memberlist returns to a program, which logs it in words of its own.
-func isJoinError(low string) bool {
-	return (strings.HasPrefix(low, "failed to join ") || strings.HasPrefix(low, "failed to resolve ")) &&
-		(strings.Contains(low, ": dial tcp") || strings.Contains(low, ": lookup ") || strings.Contains(low, ": read tcp") || strings.HasSuffix(low, ": eof"))
-}
+// isJoinError recognises what memberlist returns to a program, which logs it in words of its own:
+// "failed to join 10.0.0.9:7946: dial tcp 10.0.0.9:7946: i/o timeout".
+var isJoinError = regexp.MustCompile(`^failed to (join|resolve) .*: (dial tcp|lookup |read tcp|eof$)`).MatchString
 
 func mentionsGossip(low string) bool {
 	for _, word := range [...]string{"memberlist", "serf", "gossip", "tcptransport", "tcp_transport", "component=cluster", "swim: "} {
@@ -164,7 +162,7 @@ func (f *form) match(text, low string, at int) (Match, bool) {
 		case from == to:
 			return m, false
 		case pair[1] == "NAME":
-			m.fill(pair[1], text[from:to])
+			m.fill(pair[1], unescape(text[from:to]))
 		case !strings.HasPrefix(low[from:], pair[1]):
 			return m, false
 		}
@@ -202,6 +200,9 @@ func wordEnd(text string, at int) int {
 	}
 	return at
 }
+
+// unescape undoes the backslashes in what stood between quotes.
+var unescape = strings.NewReplacer(`\"`, `"`, `\\`, `\`).Replace
 
 // valueOf finds the value of " key=": what stands in quotes, or else its first word.
 func valueOf(low, key string) (from, to int) {
