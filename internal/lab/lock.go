@@ -40,6 +40,8 @@ type LockedExperiment struct {
 	Artifacts []LockedArtifact  `yaml:"artifacts,omitempty"`
 	Claims    []LockedOutcome   `yaml:"claims,omitempty"`
 	Values    []LockedOutcome   `yaml:"values,omitempty"`
+
+	changedDataset string // see [Lab.compareDatasets]
 }
 
 // LockedCell names the results of one cell.
@@ -154,12 +156,15 @@ func (l *Lock) Verdicts() map[string]judge.Verdict {
 func (l *Lock) fill(d *define.Definition, claims []judge.Claim) {
 	for _, d := range append(d.ControlDefinitions(), d) {
 		meanings := MeaningsOf(d)
+		entry, _ := l.Experiment(d.Address())
 		fill := func(c *judge.Claim) {
 			o, found := l.outcome(d, c.Spec.ID)
 			switch {
 			case !found || c.Experiment != d.Address() || c.Verdict != judge.NotRunVerdict:
 			case o.IsOutdated(meanings):
 				c.Reason = WhyOutdated(d)
+			case entry.changedDataset != "":
+				c.Reason = whyRunAgain(d, "the dataset "+entry.changedDataset)
 			default:
 				o.Recall(c)
 				c.Locked = true

@@ -84,8 +84,25 @@ func (o LockedOutcome) IsOutdated(now Meanings) bool {
 }
 
 // WhyOutdated is the reason of a claim whose outcome [LockedOutcome.IsOutdated].
-func WhyOutdated(d *define.Definition) string {
-	return fmt.Sprintf("its definition has changed since %s was written; `repro run %s` judges it", LockFile, d.Address())
+func WhyOutdated(d *define.Definition) string { return whyRunAgain(d, "its definition") }
+
+func whyRunAgain(d *define.Definition, changed string) string {
+	return fmt.Sprintf("%s has changed since %s was written; `repro run %s` judges it", changed, LockFile, d.Address())
+}
+
+// compareDatasets marks the entries of a lock that were made from other data than this machine has under the
+// same name. A dataset that is absent or cannot be read contradicts nothing.
+func (l *Lab) compareDatasets(lock *Lock) {
+	if l.Datasets == nil {
+		return
+	}
+	for i, entry := range lock.Experiments {
+		for _, name := range slices.Sorted(maps.Keys(entry.Datasets)) {
+			if sum, _ := l.DatasetSum(name); sum != "" && sum != entry.Datasets[name] {
+				lock.Experiments[i].changedDataset = name
+			}
+		}
+	}
 }
 
 // lockAnswers says that the lock has every claim of a definition and of its controls as they are now defined and

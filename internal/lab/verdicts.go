@@ -32,6 +32,7 @@ func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
 		if err != nil {
 			return nil, err
 		}
+		l.compareDatasets(lock)
 	}
 	each, err := run.Each(withoutControls(definitions), func(d *define.Definition) ([]judge.Claim, error) {
 		if !l.HasResults() && l.lockAnswers(lock, d) {

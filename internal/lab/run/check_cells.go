@@ -222,7 +222,7 @@ func (l *Runner) findDatasets(p *Plan, c *Cell) error {
 	slices.Sort(names)
 	c.Spec.Datasets = map[string]string{}
 	for _, name := range slices.Compact(names) {
-		sum, err := l.datasetSum(name)
+		sum, err := l.DatasetSum(name)
 		if err != nil {
 			return p.Definition.Wrap(err)
 		}
@@ -242,8 +242,8 @@ func (l *Runner) findDatasets(p *Plan, c *Cell) error {
 	return nil
 }
 
-// datasetSum is a dataset's checksum; empty if it is not here.
-func (l *Runner) datasetSum(name string) (string, error) {
+// DatasetSum is a dataset's checksum; empty if it is not here.
+func (l *Runner) DatasetSum(name string) (string, error) {
 	return l.sums.Get(name, func() (string, error) {
 		if ok, _ := l.Datasets.Available(name); !ok {
 			return "", nil

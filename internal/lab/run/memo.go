@@ -138,7 +138,7 @@ func (l *Runner) digestOf(d *define.Definition, settings string, in Inputs) stri
 	h := sha256.New()
 	fmt.Fprintln(h, identityOf(d), settings, l.committed())
 	for _, name := range in.Datasets {
-		sum, err := l.datasetSum(name)
+		sum, err := l.DatasetSum(name)
 		fmt.Fprintln(h, name, sum, err)
 	}
 	h.Write(l.contents(in.Files))

@@ -72,6 +72,7 @@ func (w *Witness) hear(e live.Event) {
 
 // Report writes who is to blame for what was heard, in lines of a width.
 func (w *Witness) Report(out io.Writer, width int) error {
+	w.add(blame.Known, w.self, "") // the end is now, however long ago the last event was
 	r := blame.Judge(w.events, "")
 	if w.foreign != "" {
 		r.Notes = append(r.Notes, "Another group, with "+w.foreign+", made contact. It probably still lists a failed member at this address: force-leave that one there, or give each group a label.")

@@ -46,6 +46,9 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		case isHidden(file):
 			w.leaveOut(entry, "hidden, and not tracked by Git")
 			continue
+		case linksToUnpacked(dir, file, files, tracked):
+			w.leaveOut(entry, "an untracked link to a file that is ignored or hidden")
+			continue
 		case swimlab != nil && top != "experiments" && top != "paper" && path.Ext(file) != ".go":
 			w.leaveOut(entry, "not one of swimlab's files, and not tracked by Git")
 			continue
@@ -55,6 +58,17 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		}
 	}
 	return nil
+}
+
+// linksToUnpacked says that a file of dir is a link to another one there, which is not packed under its own name.
+func linksToUnpacked(dir, file string, candidates []string, tracked map[string]bool) bool {
+	dir, _ = filepath.EvalSymlinks(dir)
+	target, _ := filepath.EvalSymlinks(filepath.Join(dir, file))
+	way, err := filepath.Rel(dir, target)
+	if way = filepath.ToSlash(way); err != nil || !filepath.IsLocal(way) || way == file || isFolder(target) {
+		return false
+	}
+	return !tracked[way] && (isHidden(way) || !slices.Contains(candidates, way))
 }
 
 // expandHidden replaces each hidden folder that holds files of swimlab's by those. Its build needs some.

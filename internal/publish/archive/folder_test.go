@@ -89,6 +89,16 @@ func TestLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {
 	}
 }
 
+func TestALinkDoesNotBringInWhatIsLeftOut(t *testing.T) {
+	const mine = `add a.txt customers.csv .env; echo customers.csv > .gitignore
+		ln -s a.txt b.txt; ln -s customers.csv data.csv; ln -s .env settings; `
+	for _, git := range []string{"", "git init -q"} {
+		files, inventory := folderAfter(t, mine+git)
+		assert.Equal(t, []string{".gitignore", "a.txt", "b.txt"}, files)
+		assert.Contains(t, inventory, "  data.csv: an untracked link to a file that is ignored or hidden")
+	}
+}
+
 func TestNothingIsPackedIfGitCannotSayWhatItIgnores(t *testing.T) {
 	dir := folderMadeBy(t, "add below/customers.csv; echo customers.csv > .gitignore; git init -q; echo damaged > .git/index")
 	for _, folder := range []string{dir, filepath.Join(dir, "below")} {
