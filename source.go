@@ -7,7 +7,7 @@ package swimlab
 import "embed"
 
 // Go refuses to build if a pattern matches a link, or a name with a character such as ' or :. So files
-// are named one by one, except Go code and stored results. Go also refuses a pattern that matches
+// are named one by one, except Go code and generated files. Go also refuses a pattern that matches
 // nothing: after you have removed or renamed a file below, run `make files`.
 
 //go:embed CHANGELOG.md
@@ -18,26 +18,6 @@ import "embed"
 //go:embed README.md
 //go:embed RESEARCH.md
 //go:embed RFC.md
-//go:embed [.p]aper/claims.md
-//go:embed [.p]aper/figures/currey2019-nearest-regret-wondernetwork242.svg
-//go:embed [.p]aper/figures/detectors-crash-load-of-swim.svg
-//go:embed [.p]aper/figures/lifeguard2018-dial.svg
-//go:embed [.p]aper/figures/lifeguard2018-fig1.svg
-//go:embed [.p]aper/figures/lifeguard2018-interval-fig2.svg
-//go:embed [.p]aper/figures/swim2002-fig3a-distribution.svg
-//go:embed [.p]aper/figures/swim2002-fig3a.svg
-//go:embed [.p]aper/figures/swim2002-fig3b.svg
-//go:embed [.p]aper/figures/swim2002-fig4.svg
-//go:embed [.p]aper/figures/vivaldi2004-placements-cities.svg
-//go:embed [.p]aper/repro.lock
-//go:embed [.p]aper/scorecard.json
-//go:embed [.p]aper/scorecard.svg
-//go:embed [.p]aper/tables/lifeguard2018-interval-own.typ
-//go:embed [.p]aper/tables/lifeguard2018-tuning-own.typ
-//go:embed [.p]aper/tables/swim2002-fig4-readings-readings.typ
-//go:embed [.p]aper/tables/vivaldi2004-authors-errors.typ
-//go:embed [.p]aper/values.json
-//go:embed [.p]aper/values.typ
 //go:embed [^._]*.go
 //go:embed cmd/repro/[^._]*.go
 //go:embed cmd/repro/default.pgo
@@ -465,7 +445,12 @@ import "embed"
 //go:embed swim/live/wire/[^._]*.go
 //go:embed swim/live/wire/wiretest/[^._]*.go
 //go:embed vivaldi/[^._]*.go
-//go:embed .aper/README.md
+
+// repro must build while its generated files are missing, to write them again. So these patterns
+// also match the empty files in paper-placeholders/, as that of stored results matches experiments/.keep/.
+
+//go:embed paper*/repro.lock paper*/claims.md paper*/scorecard.json paper*/scorecard.svg paper*/values.json paper*/values.typ
+//go:embed paper*/figures/[a-z]*.svg paper*/tables/[a-z]*.typ
 
 // Source is the repository: code, definitions, recordings, reference results, notes, and what
 // paper/ has of the results. With it repro works outside a checkout, and knows the code that it

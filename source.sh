@@ -9,33 +9,20 @@ if ! printf '%s\n' "$tracked" | grep -qx cmd/repro/main.go; then
 	exit 1
 fi
 
-# Each generated file of paper/ has an empty stand-in; see .aper/README.md.
-generated='^paper/(figures/|tables/|claims\.md$|repro\.lock$|scorecard\.|values\.)'
-standins=$(printf '%s\n' "$tracked" | grep -E "$generated" | grep -E '^[A-Za-z0-9._/~+-]+$' | sed 's,^p,.,')
-for file in $(printf '%s\n' "$tracked" | grep '^\.aper/' | grep -v README); do
-	printf '%s\n' "$standins" | grep -qxF "$file" || git rm -qf "$file"
-done
-for file in $standins; do
-	mkdir -p "$(dirname "$file")"
-	: >"$file"
-	git add "$file"
-done
-tracked=$(git -c core.quotePath=false ls-files | grep -v 'testdata/')
-
 # A Go package is listed as its folder, so that a new Go file changes nothing.
 printf '%s\n' "$tracked" | sed -e 's,^[^/]*\.go$,./,' -e 's,[^/]*\.go$,,' | sort -u >source.txt
 
 # The program does without tests, other modules, hidden files and typeset papers. Go cannot embed links and some names.
+generated='^paper[^/]*/(repro\.lock|claims\.md|scorecard\.(json|svg)|values\.(json|typ)|figures/[a-z].*\.svg|tables/[a-z].*\.typ)$'
 patterns=$(
 	printf '%s\n' "$tracked" |
-		grep -Ev '_test\.go$|^(examples|internal/peer|internal/checks/lint)/|(^|/)\.|^paper/[^/]*\.pdf$' |
+		grep -Ev '_test\.go$|^(examples|internal/peer|internal/checks/lint)/|(^|/)\.|^paper/[^/]*\.pdf$' | grep -Ev "$generated" |
 		while IFS= read -r file; do
 			case $file in *[!A-Za-z0-9._/~+-]*) echo "source.sh: $file is not embedded; want letters, digits and . _ ~ + - in its name" >&2 && continue ;; esac
-			if [ -f "$file" ] && [ ! -L "$file" ] || [ -f ".${file#p}" ]; then echo "$file"; fi
+			if [ -f "$file" ] && [ ! -L "$file" ]; then echo "$file"; fi
 		done |
 		sed -E -e 's,[^/]*\.go$,[^._]*.go,' \
 			-e '\,^internal/[^/]+/.*/.*\.go$,s,[^/]+/([^/]+)$,[a-z]*/\1,' \
-			-e "\\,$generated,s,^p,[.p]," \
 			-e 's,^experiments/[^/]+/reference/.*,experiments/*/reference/[a-z]*[a-z0-9].json*.gz,' |
 		sort -u
 )
@@ -50,11 +37,16 @@ package swimlab
 import "embed"
 
 // Go refuses to build if a pattern matches a link, or a name with a character such as ' or :. So files
-// are named one by one, except Go code and stored results. Go also refuses a pattern that matches
+// are named one by one, except Go code and generated files. Go also refuses a pattern that matches
 // nothing: after you have removed or renamed a file below, run \`make files\`.
 
 $(printf '%s\n' "$patterns" | sed 's,^,//go:embed ,')
-//go:embed .aper/README.md
+
+// repro must build while its generated files are missing, to write them again. So these patterns
+// also match the empty files in paper-placeholders/, as that of stored results matches experiments/.keep/.
+
+//go:embed paper*/repro.lock paper*/claims.md paper*/scorecard.json paper*/scorecard.svg paper*/values.json paper*/values.typ
+//go:embed paper*/figures/[a-z]*.svg paper*/tables/[a-z]*.typ
 
 // Source is the repository: code, definitions, recordings, reference results, notes, and what
 // paper/ has of the results. With it repro works outside a checkout, and knows the code that it

@@ -101,6 +101,9 @@ func TestStrayFilesAreNotEmbeddedAndStopNoBuild(t *testing.T) {
 		_ = os.Symlink("mine", at("linked"))
 		_ = os.Symlink("fig3a.yaml", at("linked.yaml"))
 		for _, name := range strays {
+			if folder == "paper/figures" && path.Ext(name) == ".svg" {
+				continue // repro's own kind of file in its own folder, which a pattern matches
+			}
 			_ = os.WriteFile(at(name), nil, 0o644)
 		}
 	}

@@ -54,11 +54,11 @@ func TestUntrackedHiddenFilesAreLeftOutAndNamed(t *testing.T) {
 }
 
 func TestACheckoutGivesItsOwnFilesAndNewExperiments(t *testing.T) {
-	const checkout = `add cmd/repro/main.go README.md .aper/a; printf '.aper/a\nREADME.md\ncmd/repro/\nsource.txt\n' > source.txt; `
+	const checkout = `add cmd/repro/main.go README.md experiments/.keep/a; printf 'experiments/.keep/a\nREADME.md\ncmd/repro/\nsource.txt\n' > source.txt; `
 	const strays = "add notes.md datasets/customer-hosts.csv experiments/mine/new.yaml"
 	for _, git := range []string{"", "git init -q; git add .; "} {
 		files, inventory := folderAfter(t, checkout+git+strays)
-		assert.Equal(t, []string{".aper/a", "README.md", "cmd/repro/main.go", "experiments/mine/new.yaml", "source.txt"}, files)
+		assert.Equal(t, []string{"README.md", "cmd/repro/main.go", "experiments/.keep/a", "experiments/mine/new.yaml", "source.txt"}, files)
 		assert.Contains(t, inventory, "  datasets/customer-hosts.csv: not one of swimlab's files")
 	}
 }
