@@ -34,6 +34,7 @@ func sha256Of(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)
 type Edit struct {
 	Name        string
 	IsNew       bool
+	IsRemoved   bool   // from the project, though the file may still lie there
 	Original    []byte // if HasOriginal
 	HasOriginal bool
 }

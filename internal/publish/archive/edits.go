@@ -26,7 +26,7 @@ type Edits struct {
 // EditedFile is one of swimlab's files that was "changed", "added" or "removed".
 type EditedFile struct {
 	Name, How string
-	InDiff    bool // it is text, and its original is at hand
+	InDiff    bool // it is text, its original is at hand, and it was not removed: that may have been done to keep it private
 }
 
 // findEdits compares the copy of swimlab in dir with its original. The workspace's folder is root.
@@ -67,10 +67,17 @@ func findEditsByGit(ctx context.Context, dir string) (Edits, error) {
 		return Edits{}, err
 	}
 	untracked = slices.DeleteFunc(untracked, func(name string) bool { return isHidden(name) || isUnpacked(filepath.Join(dir, topOf(name))) })
+	tracked, err := listByGit(ctx, dir, "--cached")
+	if err != nil {
+		return Edits{}, err
+	}
 	var edited []workspace.Edit
 	for _, name := range slices.Sorted(slices.Values(append(splitNames(changed), untracked...))) {
 		original, absent := runGit(ctx, dir, "cat-file", "blob", base+":"+name)
-		edited = append(edited, workspace.Edit{Name: name, IsNew: absent != nil, Original: original, HasOriginal: absent == nil})
+		edited = append(edited, workspace.Edit{
+			Name: name, IsNew: absent != nil, Original: original, HasOriginal: absent == nil,
+			IsRemoved: !slices.Contains(tracked, name) && !slices.Contains(untracked, name),
+		})
 	}
 	return describeEdits("commit "+base, dir, edited), nil
 }
@@ -79,17 +86,18 @@ func describeEdits(since, dir string, edited []workspace.Edit) Edits {
 	edits := Edits{Since: since}
 	for _, e := range edited {
 		now, absent := os.ReadFile(filepath.Join(dir, filepath.FromSlash(e.Name)))
-		file, from, to := EditedFile{Name: e.Name, How: "changed"}, "a/"+e.Name, "b/"+e.Name
-		switch {
-		case e.IsNew:
+		if e.IsRemoved || absent != nil {
+			edits.Files = append(edits.Files, EditedFile{Name: e.Name, How: "removed"})
+			continue
+		}
+		file, from := EditedFile{Name: e.Name, How: "changed"}, "a/"+e.Name
+		if e.IsNew {
 			file.How, from = "added", "/dev/null"
-		case absent != nil:
-			file.How, to = "removed", "/dev/null"
 		}
 		isText := bytes.IndexByte(now, 0) < 0 && bytes.IndexByte(e.Original, 0) < 0
 		file.InDiff = isText && (e.IsNew || e.HasOriginal)
 		if file.InDiff {
-			edits.Diff = append(edits.Diff, diff.Diff(from, e.Original, to, now)...)
+			edits.Diff = append(edits.Diff, diff.Diff(from, e.Original, "b/"+e.Name, now)...)
 		}
 		edits.Files = append(edits.Files, file)
 	}

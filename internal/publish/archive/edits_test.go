@@ -63,3 +63,13 @@ func TestTheEditsOfACheckoutAreThoseSinceItsOrigin(t *testing.T) {
 	said, err := undo.CombinedOutput()
 	assert.NoError(t, err, "%s", said)
 }
+
+func TestTheDiffShowsNoFileThatTheArchiveLeavesOut(t *testing.T) {
+	dir := folderMadeBy(t, `add a.go; echo secret > deleted.csv; echo secret > ignored.csv
+		git init -q; git add .; git -c user.name=a -c user.email=a@example.org commit -qm a
+		rm deleted.csv; git rm -q --cached ignored.csv; echo ignored.csv > .git/info/exclude; echo more secrets >> ignored.csv`)
+	edits, err := findEdits(t.Context(), dir, dir)
+	require.NoError(t, err)
+	assert.Equal(t, []EditedFile{{"deleted.csv", "removed", false}, {"ignored.csv", "removed", false}}, edits.Files)
+	assert.Empty(t, string(edits.Diff))
+}

@@ -38,7 +38,7 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 			w.leaveOutGenerated(path.Join(name, top), filepath.Join(dir, top), why)
 			continue
 		}
-		entry := entry{name: w.avoidReserved(path.Join(name, file)), file: filepath.Join(dir, file)}
+		entry := entry{name: path.Join(name, file), file: filepath.Join(dir, file)}
 		isUnlisted := file == workspace.OriginalSums || strings.Contains(file, "testdata/") // and yet one of swimlab's
 		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && isUnlisted
 		switch {
@@ -50,6 +50,7 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 			w.leaveOut(entry, "not one of swimlab's files, and not tracked by Git")
 			continue
 		}
+		entry.name = w.avoidReserved(entry.name)
 		if err := w.addEntry(ctx, entry); err != nil {
 			return err
 		}
