@@ -53,7 +53,9 @@ func (l *Runner) findKey(c *Cell) (err error) {
 	case Computed, Referenced:
 		protocol, _ := c.Spec.System["protocol"].(string)
 		c.Code, err = l.fingerprint(c.World.Package(protocol))
-		c.Code += added.CodeOf(c.Spec)
+		if code := added.CodeOf(c.Spec); code != "" {
+			c.Code += code + l.CalledCode
+		}
 		c.Key = hashKey(c.canonical, c.Code)
 	case Recorded:
 		c.Code, c.Key = recordedCode+" "+string(checksum(c.recorded.text)), recordedKey(c.canonical, c.recorded.code)

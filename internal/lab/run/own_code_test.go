@@ -60,6 +60,19 @@ func TestStoredResultsAreOfOneVersionOfAProgramsCode(t *testing.T) {
 	assert.Equal(t, Origins{Computed: 240}, p.Origins())
 }
 
+func TestAnEditToTheCodeThatAProgramCallsRunsItsTrialsAgainAndKeepsItsRecording(t *testing.T) {
+	defer addMeasure(t, "first")()
+	root, w := recordedRepository(t)
+	calling := func(code string) toy.Progress {
+		l, p := sideLab(t, root, w, func(c *Config) { c.CalledCode = code })
+		assert.Equal(t, 240, p.Origins().Recorded)
+		return *runAll(t, l, p)
+	}
+	assert.Equal(t, toy.Progress{Total: 240}, calling("one"))
+	assert.Equal(t, 240, calling("one").Cached)
+	assert.Equal(t, toy.Progress{Total: 240}, calling("another"))
+}
+
 func TestFilesThatNameNoCodeAreReadWithANote(t *testing.T) {
 	recorded, w := recordedRepository(t)
 	stored, _ := withReference(t, "1 trial")

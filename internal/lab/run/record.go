@@ -21,7 +21,7 @@ import (
 // Record measures, in those worlds of the plans that cannot be repeated, every
 // cell anew, and then replaces the recordings. Until a plan is through, its trials
 // lie in a folder of their own, so that a recording that was interrupted goes on
-// where it stopped, on the same commit. An experiment and its controls have one recording.
+// where it stopped, on the same commit and code. An experiment and its controls have one recording.
 func (l *Runner) Record(ctx context.Context, plans []*Plan, progress Progress) error {
 	if err := l.Recordable(plans); err != nil {
 		return err
@@ -60,7 +60,8 @@ func (l *Runner) Recordable(plans []*Plan) error {
 }
 
 func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, commit string, progress Progress) error {
-	session := filepath.Join(l.Root, ".repro", "recording", fmt.Sprintf("%s-%s", strings.ReplaceAll(p.Definition.Address(), "/", "-"), short12(commit)))
+	code := checksum([]byte(commit), []byte(l.Program))
+	session := filepath.Join(l.Root, ".repro", "recording", fmt.Sprintf("%s-%s", strings.ReplaceAll(p.Definition.Address(), "/", "-"), code))
 	if l.World != "" { // another world may be recorded meanwhile, and removes its folder when it ends
 		session += "-" + l.World
 	}

@@ -72,6 +72,19 @@ func TestRecordingAgainReplacesARecording(t *testing.T) {
 	assert.EqualValues(t, 6*40, w.Trials.Load()-run, "what is complete is measured anew")
 }
 
+func TestAnInterruptedRecordingStartsAgainAfterAnEditToTheProgram(t *testing.T) {
+	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
+	recordWith := func(program string) error {
+		l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.Program = true, program })
+		return l.Record(t.Context(), []*Plan{p}, &toy.Progress{})
+	}
+	w.Failing.Store(100)
+	require.ErrorContains(t, recordWith("one"), "the table fell over")
+	before := w.Trials.Load()
+	require.NoError(t, recordWith("another"))
+	assert.EqualValues(t, 6*40, w.Trials.Load()-before)
+}
+
 // What a recording was made of and what the definition says must be the same.
 func TestARecordingOfSomethingElseIsRefusedByName(t *testing.T) {
 	root, w := recordedRepository(t)

@@ -55,6 +55,8 @@ type Config struct {
 	NoReference bool
 	// Program tells this program's code from any other's; see [ProgramOf]. Without it there are no memos.
 	Program string
+	// CalledCode is the fingerprint of what a program's additions call beyond their own source.
+	CalledCode string
 }
 
 // Changed says that the user changed the experiments for this call, with --set or --world.

@@ -21,10 +21,12 @@ import (
 type Program struct {
 	Source fs.FS  // embedded in it
 	Folder string // its place in its module: "." or "cmd/lab"
-	// Fingerprint is of its declarations, its other embedded files, the packages of swimlab and the versions
-	// of the other modules that it imports. Comments and layout do not count, unless IsOfExecutable.
+	// Fingerprint is of its declarations, its other embedded files, and the versions of the modules that it imports.
+	// Comments and layout do not count. Nor does swimlab: recordings and references name it, and outlive a release.
 	Fingerprint string
-	// IsOfExecutable says that the fingerprint is of the program's file too, as some of its code is neither
+	// CalledCode is the fingerprint of the packages of swimlab that it imports.
+	CalledCode string
+	// IsOfExecutable says that CalledCode is of the program's file too, as some of its code is neither
 	// embedded nor of a published version.
 	IsOfExecutable bool
 }
@@ -65,13 +67,13 @@ func ReadProgram(source, carried fs.FS) (*Program, error) {
 	if err == nil && !packages["."] {
 		err = errors.New("the program's source has no Go file; want `//go:embed *.go` above its variable")
 	}
+	p.Fingerprint = hex.EncodeToString(h.Sum(nil)[:16])
 	ofSwimlab, embedded := fingerprintImports(carried, imported, from.Versions)
-	h.Write([]byte(ofSwimlab))
 	p.IsOfExecutable = p.IsOfExecutable || !embedded
 	if p.IsOfExecutable {
-		fmt.Fprintln(h, run.Executable())
+		ofSwimlab += run.Executable()
 	}
-	p.Fingerprint = hex.EncodeToString(h.Sum(nil)[:16])
+	p.CalledCode = sha256Of([]byte(ofSwimlab))[:16]
 	return p, err
 }
 

@@ -20,12 +20,12 @@ func TestAProgramsFingerprintIsOfWhatItDoes(t *testing.T) {
 	assert.NotEqual(t, first, of("const gain = 4", "2"))
 
 	_, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte("package main\nimport _ \"main/helper\"")}}, fstest.MapFS{})
-	assert.ErrorContains(t, err, "want its folder in the //go:embed line")
+	assert.ErrorContains(t, err, "want its folder in the line that embeds the source")
 	_, err = ReadProgram(fstest.MapFS{"notes.txt": {}}, fstest.MapFS{})
 	assert.ErrorContains(t, err, "has no Go file")
 }
 
-func TestAProgramsFingerprintCoversThePackagesOfSwimlabThatItCalls(t *testing.T) {
+func TestTheCodeThatAProgramCallsHasAFingerprintOfItsOwn(t *testing.T) {
 	source := fstest.MapFS{"main.go": {Data: []byte(`package main; import ("` + Module + `/experiments"; "` + Module + `/idea")`)}}
 	with := func(idea, other string) *Program {
 		p, err := ReadProgram(source, fstest.MapFS{"idea/a.go": {Data: []byte(idea)}, "experiments/a.go": {Data: []byte(other)}})
@@ -33,8 +33,9 @@ func TestAProgramsFingerprintCoversThePackagesOfSwimlabThatItCalls(t *testing.T)
 		return p
 	}
 	const four, five = "package a; const gain = 4", "package a; const gain = 5"
-	assert.NotEqual(t, with(four, four).Fingerprint, with(five, four).Fingerprint)
-	assert.Equal(t, with(four, four).Fingerprint, with(four, five).Fingerprint)
+	assert.NotEqual(t, with(four, four).CalledCode, with(five, four).CalledCode)
+	assert.Equal(t, with(four, four).CalledCode, with(four, five).CalledCode)
+	assert.Equal(t, with(four, four).Fingerprint, with(five, five).Fingerprint, "a recording outlives a release of swimlab")
 	assert.False(t, with(four, four).IsOfExecutable)
 
 	p, err := ReadProgram(source, fstest.MapFS{})
