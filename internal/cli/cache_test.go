@@ -52,7 +52,8 @@ var cachedCommands = []string{
 
 func pick[T any](h *history, from []T) T { return from[h.random.IntN(len(from))] }
 
-// The definitions have a place for each of a history's settings. mine/more extends one that the program carries.
+// The definitions have a place for each of a history's settings. mine/more extends one that the program carries,
+// and quotes mine/near.
 const (
 	nearDefinition = `version: 1
 title: Throws # {comment}
@@ -69,6 +70,9 @@ tables: [{name: near, rows: [sides], columns: [{label: throws, value: mean(wait)
 claims:
   - {id: mean, statement: The mean, location: here, known: read, published: {published}, kind: agrees, repetitions: 5, measured: mean(wait)}
 scorecard: [{item: Figure 1, shows: Waits, numbers: [mean], setup: same}]
+`
+	moreDefinition = `extends: dice/wait
+tables: [{name: beside, rows: [sides], columns: [{label: here, value: mean(wait)}, {label: near, quoted: [[2, mine/near.mean]]}]}]
 `
 	baseDefinition = `version: 1
 title: Throws
@@ -102,7 +106,7 @@ func newHistory(t *testing.T, seed uint64) *history {
 	t.Setenv(datasets.EnvDir, h.data)
 	h.write(h.dir, "mine/repro.yaml", "")
 	h.write(h.dir, "mine/README.md", "![](paper/figures/mine-more-wait.svg)\n")
-	h.write(h.dir, "mine/experiments/mine/more.yaml", "extends: dice/wait\n")
+	h.write(h.dir, "mine/experiments/mine/more.yaml", moreDefinition)
 	h.write(h.data, "office/dataset.yaml",
 		"{name: office, title: Office, kind: imported, licence: none,\n"+
 			" format: table, unit: ms, quantity: rtt, shape: {nodes: 2, directed: true}}\n")

@@ -58,6 +58,13 @@ func findQuoted(c *define.Checker) (sources []*define.Definition) {
 	return sources
 }
 
+// findsQuoted says that each claim which a definition quotes is still there. Those stand in other files.
+func findsQuoted(d *define.Definition) bool {
+	c := &define.Checker{Definition: d}
+	findQuoted(c)
+	return c.Err() == nil
+}
+
 // standardClaims are a definition's claims in the standard profile, whatever this call's profile and changes are.
 func (l *Lab) standardClaims(d *define.Definition) ([]judge.Claim, error) {
 	one := []*define.Definition{d}

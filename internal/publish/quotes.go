@@ -22,6 +22,11 @@ func stampQuotes(l *lab.Lab, d *define.Definition) (stamp string) {
 	for _, id := range slices.Sorted(maps.Keys(quotes)) {
 		q := quotes[id]
 		stamp += fmt.Sprintln(id, q.Version, q.Measured, q.Low, q.High)
+		for _, axis := range q.Axes { // a figure takes its x from them
+			for _, level := range axis.Levels {
+				stamp += fmt.Sprintln(axis.Name, level.Name)
+			}
+		}
 	}
 	return stamp
 }

@@ -175,7 +175,7 @@ func scorecardMarkdown(card scorecard.Card) (string, error) {
 	main, others := card.Split()
 	b.WriteString(table.EscapeMarkdown(main.Summary().Markdown()) + "\n\n")
 	if main.Bands().Compared > 0 {
-		b.WriteString(main.Closeness() + "\n\n" + pictureText + "(scorecard.svg)\n\n")
+		b.WriteString(table.EscapeMarkdown(main.Closeness()) + "\n\n" + pictureText + "(scorecard.svg)\n\n")
 	}
 	b.WriteString(scorecard.Key + "\n\n")
 	for i, p := range card.Sections() {
