@@ -54,7 +54,8 @@ func TestUntrackedHiddenFilesAreLeftOutAndNamed(t *testing.T) {
 }
 
 func TestACheckoutGivesItsOwnFilesAndNewExperiments(t *testing.T) {
-	const checkout = `add cmd/repro/main.go README.md experiments/.keep/a; printf 'experiments/.keep/a\nREADME.md\ncmd/repro/\nsource.txt\n' > source.txt; `
+	const checkout = `add cmd/repro/main.go README.md experiments/.keep/a
+		printf 'experiments/.keep/a\nREADME.md\ncmd/repro/\nsource.txt\n' > source.txt; `
 	const strays = "add notes.md datasets/customer-hosts.csv experiments/mine/new.yaml"
 	for _, git := range []string{"", "git init -q; git add .; "} {
 		files, inventory := folderAfter(t, checkout+git+strays)
