@@ -7,7 +7,7 @@ package swimlab
 import "embed"
 
 // Go refuses to build if a pattern matches a link, or a name with a character such as ' or :. So files
-// are named one by one, except Go code and stored results. Go also refuses a pattern that matches
+// are named one by one, except Go code and generated files. Go also refuses a pattern that matches
 // nothing: after you have removed or renamed a file below, run `make files`.
 
 //go:embed CHANGELOG.md
@@ -469,7 +469,12 @@ import "embed"
 //go:embed swim/live/wire/[^._]*.go
 //go:embed swim/live/wire/wiretest/[^._]*.go
 //go:embed vivaldi/[^._]*.go
-//go:embed .aper/README.md
+
+// repro must build while its generated files are missing, to write them again. So these patterns
+// also match the empty files in paper-placeholders/, as that of stored results matches experiments/.keep/.
+
+//go:embed paper*/repro.lock paper*/claims.md paper*/scorecard.json paper*/scorecard.svg paper*/values.json paper*/values.typ
+//go:embed paper*/figures/[a-z]*.svg paper*/tables/[a-z]*.typ
 
 // Source is the repository: code, definitions, recordings, reference results, notes, and what
 // paper/ has of the results. With it repro works outside a checkout, and knows the code that it
