@@ -13,10 +13,14 @@
 //
 // # The bound
 //
-// A member that runs without stalling puts off its own verdict on a crashed process or a dead machine by at most
-// [Config].Silence. It waits for a hung process for [Config].For from the first connection that was accepted, and so it
-// does for a dead one behind a proxy that accepts connections. It then suspects it as usual, and holds back no verdict.
-// Only an ack or a new incarnation of the peer renews that time.
+// These hold for each member that runs without stalling. B is the longest that a suspicion lasts without patience.
+//
+//   - A crashed process or a dead machine is declared at most B + [Config].Silence after it is suspected. If it was
+//     suspected before, while it still accepted connections, that time counts from two protocol periods after its crash.
+//   - A hung process is declared at most [Config].For + 2B + [Config].Silence after a probe of it fails or it is suspected.
+//     So is a dead one behind a proxy that accepts connections. Usually it takes For and one suspicion that others confirm.
+//   - Only the peer's own ack or its new incarnation renews these times. An ack that a helper passes on does not.
+//   - At most 128 connections wait, each for For and the stream timeout. Beyond that, peers get no patience.
 package patience
 
 import (
@@ -72,8 +76,9 @@ type patient struct {
 
 // peer is what TCP pings have shown of a member since it last proved that it runs.
 type peer struct {
-	seq  uint32 // of the latest TCP ping
-	open bool   // a connection was accepted since that ping was dialed, and it has not been closed
+	dialed time.Duration // the latest TCP ping
+	open   bool          // a connection was accepted since then, and it has not been closed
+	seq    uint32        // of that connection
 	// failingSince is when the first of the pings was dialed that have found no open connection since.
 	failingSince time.Duration
 	phase        phase
@@ -107,10 +112,10 @@ func (p *patient) connState(id swim.ID, seq uint32, s swim.ConnState) {
 		if x = p.peerOf(id); x.open {
 			x.failingSince = p.env.Now()
 		}
-		x.seq, x.open = seq, false // the machine may have died since the last one, which an open connection does not show
+		x.dialed, x.open = p.env.Now(), false // the machine may have died since the last one, which an open connection does not show
 	case x == nil:
 	case s == swim.ConnEstablished:
-		x.open = true
+		x.seq, x.open = seq, true
 		if x.phase == unaccepted {
 			x.phase = waiting
 			p.waitFor(id, x)
@@ -167,14 +172,17 @@ func (p *patient) apply(c swim.Change, next func(swim.Change)) {
 			p.stalls.clearBefore(c.Member, c.Incarnation)
 		}
 		next(c)
-	case x != nil && x.isStalled():
+	case x != nil && x.isStalled() && (c.State == swim.Suspect || p.dialedRecently(x)):
 		p.spare(c.Member, x) // a verdict that is dropped starts its suspicion again
 	case c.State == swim.Suspect:
 		next(c)
-	case x == nil || !x.judging: // without a connection so far, as when this member was stalled itself
+	case x == nil || !x.judging: // x is nil before the first TCP ping, as when this member was stalled itself
 		p.judge(c, p.peerOf(c.Member), next)
 	}
 }
+
+// dialedRecently says whether an open connection is evidence against a verdict. An old one stays open when its machine dies.
+func (p *patient) dialedRecently(x *peer) bool { return p.env.Now() <= x.dialed+2*p.period }
 
 func (p *patient) spare(id swim.ID, x *peer) {
 	x.spared = true
@@ -183,6 +191,9 @@ func (p *patient) spare(id swim.ID, x *peer) {
 
 // judge passes a verdict on once connections have failed for Silence, and dials once a period until then.
 func (p *patient) judge(verdict swim.Change, x *peer, next func(swim.Change)) {
+	if x.open {
+		x.failingSince = p.env.Now()
+	}
 	left := x.failingSince + p.Silence - p.env.Now()
 	if left <= 0 || x.phase == exhausted {
 		next(verdict)
@@ -206,10 +217,9 @@ func (p *patient) receive(packet swim.Packet, next func(swim.Packet)) {
 	next(packet)
 	p.stalls.hear(packet.Payload)
 	if packet.Kind == swim.Ack {
-		for _, running := range []swim.ID{packet.Peer, packet.Target} {
-			delete(p.peers, running)
-			p.stalls.clearOnAck(running)
-		}
+		delete(p.peers, packet.Peer) // and not its Target: a helper's word would let that helper put off a verdict for good
+		p.stalls.clearOnAck(packet.Peer)
+		p.stalls.clearOnAck(packet.Target)
 	}
 }
 
