@@ -5,6 +5,8 @@
 //	history_test.go   groups, and what happens to them
 //	rules_test.go     what must hold
 //	witness_test.go   groups with witnessed verdicts, and their bound
+//	patience_test.go  groups with patience, and its bound
+//	layers_test.go    a layer that changes nothing
 //	shrink_test.go    shorter histories, and their definitions
 //	planted_test.go   faults of the protocol that the rules must find
 //	testdata/         histories that once broke a rule
@@ -62,7 +64,7 @@ func live(h trial.Spec) (hours float64, err error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	g := watch(session.Log, &s.System, stop)
+	g := watch(session.Log, s, stop)
 	if _, err := session.Run(ctx); err != nil && g.first == nil {
 		return 0, err
 	}

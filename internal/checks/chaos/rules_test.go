@@ -38,6 +38,10 @@ var rules = []rule{
 		})
 	}},
 	{boundRule, watchBound},
+	{gossipRule, watchGossipedVerdicts},
+	{patienceRule, watchPatience},
+	{connectionsRule, watchConnections},
+	{marksRule, watchMarks},
 	{"only its owner raises an incarnation", func(g watcher) {
 		g.onUpdate(scenario.Written, func(m *scenario.Message, u swim.Update) {
 			if u.Incarnation > g.own[u.Member] {
@@ -204,6 +208,7 @@ var rules = []rule{
 type group struct {
 	*scenario.Log
 	system   *scenario.System
+	hosts    scenario.Hosts
 	config   swim.Config
 	final    bool            // nothing overrides a Confirm
 	lists    [][]bool        // lists[i][j]: i has j on its list
@@ -225,9 +230,10 @@ type watcher struct {
 }
 
 // watch has all rules watch over a trial that is yet to run.
-func watch(l *scenario.Log, system *scenario.System, stop func()) *group {
+func watch(l *scenario.Log, s *scenario.Scenario, stop func()) *group {
+	system := &s.System
 	founders, config := system.Members, system.Config()
-	g := &group{Log: l, system: system, config: config, final: config.Precedence == swim.PaperPrecedence, own: make([]uint32, len(l.Histories)), moved: make([]time.Duration, len(l.Histories)), calm: calm(len(l.Histories)), stop: stop}
+	g := &group{Log: l, system: system, hosts: s.Network.Hosts, config: config, final: config.Precedence == swim.PaperPrecedence, own: make([]uint32, len(l.Histories)), moved: make([]time.Duration, len(l.Histories)), calm: calm(len(l.Histories)), stop: stop}
 	for i := range l.Histories {
 		list := make([]bool, len(l.Histories))
 		for j := range founders {

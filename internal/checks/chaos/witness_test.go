@@ -45,14 +45,14 @@ const boundRule = "with witnesses, a suspicion ends within the bound, and no ver
 // watchBound holds package witness to its promise. Members whose process or clock a fault has held back
 // are left out; those that the network has cut off are not.
 func watchBound(g watcher) {
-	if g.system.Witnesses == 0 {
+	if g.system.Witnesses == 0 || g.isPatient() {
 		return
 	}
 	type suspicion struct {
 		began, restarted time.Duration
 		size             int
 	}
-	open, heldBack := map[[2]uint32]suspicion{}, make([]bool, len(g.Histories))
+	open, heldBack := map[[2]uint32]suspicion{}, g.watchHeldBack()
 	l := lifeguard.New(g.config, g.system.Lifeguard.Config())
 	check := func(pair [2]uint32, now time.Duration) {
 		x, is := open[pair]
@@ -66,12 +66,6 @@ func watchBound(g watcher) {
 	g.Listen(func(e *scenario.Event) {
 		pair := [2]uint32{e.Observer, e.Subject}
 		switch e.Kind {
-		case scenario.FaultBegan:
-			if e.Subject != scenario.Nobody && strings.Contains(e.Words, "clock") {
-				heldBack[e.Subject] = true
-			}
-		case scenario.Paused, scenario.Blocked:
-			heldBack[e.Subject] = true
 		case scenario.Crashed, scenario.Stopped:
 			maps.DeleteFunc(open, func(pair [2]uint32, _ suspicion) bool { return pair[0] == e.Subject })
 		case scenario.Suspected:
@@ -105,6 +99,64 @@ func watchBound(g watcher) {
 	})
 }
 
+// watchHeldBack returns whose process or clock a fault has held back so far.
+func (g *group) watchHeldBack() []bool {
+	heldBack := make([]bool, len(g.Histories))
+	g.Listen(func(e *scenario.Event) {
+		ofClock := e.Kind == scenario.FaultBegan && e.Subject != scenario.Nobody && strings.Contains(e.Words, "clock")
+		if ofClock || e.Kind == scenario.Paused || e.Kind == scenario.Blocked {
+			heldBack[e.Subject] = true
+		}
+	})
+	return heldBack
+}
+
+const gossipRule = "with witnesses, nobody gossips a verdict of its own without a nack"
+
+// watchGossipedVerdicts leaves out lists, and what the declared member itself is told so that it can refute.
+func watchGossipedVerdicts(g watcher) {
+	if g.system.Witnesses == 0 || len(g.system.Mixed) > 0 {
+		return
+	}
+	nacked, unwitnessed := map[[2]uint32]bool{}, map[[2]uint32]bool{}
+	g.OnMessage(scenario.Read, func(_ time.Duration, m *scenario.Message) {
+		if said(m).Kind == swim.Nack {
+			nacked[[2]uint32{m.To, uint32(said(m).Target)}] = true
+		}
+	})
+	g.Listen(func(e *scenario.Event) {
+		switch pair := [2]uint32{e.Observer, e.Subject}; e.Kind {
+		case scenario.Suspected:
+			nacked[pair] = false
+		case scenario.Faulty:
+			unwitnessed[pair] = e.Source == e.Observer && !nacked[pair]
+		}
+	})
+	g.onUpdate(scenario.Written, func(m *scenario.Message, u swim.Update) {
+		isGossip := !said(m).Stream && said(m).Kind != swim.Welcome && uint32(u.Member) != m.To
+		if isGossip && u.State == swim.Faulty && uint32(u.From) == m.From && unwitnessed[[2]uint32{m.From, uint32(u.Member)}] {
+			g.broken("%d tells %v", m.From, u)
+		}
+	})
+}
+
+func TestTheRuleFindsAnUnwitnessedVerdictInGossip(t *testing.T) {
+	h := trial.Spec{
+		World: "simulation", Seed: 1, Network: section{"latency": "1ms"}, Run: section{"duration": "400s"},
+		System: section{"protocol": "swim", "preset": "witness", "members": 5, "witnesses_without": "keeping"},
+		Faults: []any{section{"at": "10s", "partition": section{"members": 1, "for": "100s"}}},
+	}
+	requireBroken(t, gossipRule, h)
+}
+
+// requireBroken fails unless a history breaks a rule.
+func requireBroken(t *testing.T, rule string, h trial.Spec) {
+	defer func(was string) { *only = was }(*only)
+	*only = rule
+	_, err := live(h)
+	require.ErrorContains(t, err, rule)
+}
+
 // The rule can fail: without its decay, the demand for witnesses keeps the survivors of a mass crash waiting.
 func TestTheBoundFindsADemandThatNeverFalls(t *testing.T) {
 	h := trial.Spec{
@@ -115,8 +167,6 @@ func TestTheBoundFindsADemandThatNeverFalls(t *testing.T) {
 	_, err := live(h)
 	require.NoError(t, err)
 
-	defer func(was string) { *only = was }(*only)
-	*only, h.System["witnesses_without"] = boundRule, "decay"
-	_, err = live(h)
-	require.ErrorContains(t, err, "the bound is")
+	h.System["witnesses_without"] = "decay"
+	requireBroken(t, boundRule, h)
 }
