@@ -55,7 +55,7 @@ func ParseGroup(query url.Values) (GroupOptions, error) {
 		return o, r.done()
 	}
 	o.Members = r.whole("members", 64, 3, maxMembers)
-	o.Preset = r.one("preset", "deployed", "paper", "deployed", "recommended")
+	o.Preset = r.one("preset", "deployed", "paper", "deployed", "recommended", "patient")
 	o.Lifeguard = r.one("lifeguard", "false", "true", "false") == "true"
 	o.Dataset = r.text("dataset", "")
 	o.Loss = r.fraction("loss", 0, 0.9)
