@@ -14,6 +14,9 @@ method: |
   The two claims about false positives are aims only in families where lan has more than one false positive a trial. By that rule, they
   were taken out afterwards for the three families in which no setting has any. The control was changed after the run: it named
   hundredth-one-way alone, which fails with witnesses, too.
+
+  Three faults of the rule were found and mended after that run (CHANGELOG.md, corrected results). The stored results are of the mended
+  rule, with the same seeds and claims. False positives at healthy members were added as a measure then.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 64, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}
@@ -172,6 +175,9 @@ values: # lists in the order of the families
   - {id: fp-lan, value: 'mean(by(where(false_positives, {config: lan}), "family"))', digits: 2}
   - {id: fp-tuned, value: 'mean(by(where(false_positives, {config: tuned}), "family"))', digits: 2}
   - {id: fp-witness, value: 'mean(by(where(false_positives, {config: witness}), "family"))', digits: 2}
+  - {id: at-healthy-lan, value: 'mean(by(where(false_positives_at_healthy, {config: lan}), "family"))', digits: 2}
+  - {id: at-healthy-tuned, value: 'mean(by(where(false_positives_at_healthy, {config: tuned}), "family"))', digits: 2}
+  - {id: at-healthy-witness, value: 'mean(by(where(false_positives_at_healthy, {config: witness}), "family"))', digits: 2}
   - {id: impaired-lan, value: 'mean(by(where(verdicts_on_impaired, {config: lan}), "family"))', digits: 0}
   - {id: impaired-tuned, value: 'mean(by(where(verdicts_on_impaired, {config: tuned}), "family"))', digits: 0}
   - {id: impaired-witness, value: 'mean(by(where(verdicts_on_impaired, {config: witness}), "family"))', digits: 0}

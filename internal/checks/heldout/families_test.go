@@ -1,7 +1,8 @@
-// Package heldout draws the faults on which witnessed verdicts are evaluated, and holds the definition
-// experiments/witness/held-out.yaml to that draw. Nobody chose a number of those faults, only its range.
+// Package heldout draws the faults on which witnessed verdicts and patience are evaluated, and holds held-out.yaml and
+// patience.yaml in experiments/witness to these draws. Nobody chose a number of those faults, only its range.
 //
 //	go test ./internal/checks/heldout -seed 7 -v     # prints other families, to paste into a definition
+//	go test ./internal/checks/heldout -stall-seed 7 -v -run Patience
 package heldout
 
 import (
