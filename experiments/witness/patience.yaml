@@ -19,112 +19,112 @@ run: {warmup: 15s, duration: 330s}
 sweep:
   family:
     - name: collecting
-      label: "36 members: 2 stall for 11 to 22 s"
+      label: "42 members: 5 stall for 15 to 30 s"
+      set:
+        system.members: 42
+        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 5, run: {exponential: 8s}, stall: {uniform: [15s, 30s]}, per_message: 200us, backlog: 256, for: 180s}}
+    - name: swapping
+      label: "42 members: 4 stall for about 25 s, 3 % loss"
+      set:
+        system.members: 42
+        network.loss: 3%
+        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 4, run: {exponential: 4s}, stall: {lognormal: [25s, 0.7]}, per_message: 2ms, backlog: 128, for: 180s}}
+    - name: blocked
+      label: "45 members: 5 blocked, 22 s at a time"
+      set:
+        system.members: 45
+        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.4: {at: 15s, slow: {members: 5, blocked: 22s, normal: 2873ms, per_message: 80us, backlog: 250, for: 180s}}
+    - name: small
+      label: "5 members: 1 stall for 15 to 30 s"
+      set:
+        system.members: 5
+        faults.1: {at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 20s}, stall: {uniform: [15s, 30s]}, per_message: 200us, backlog: 256, for: 180s}}
+    - name: stalls_and_cut
+      label: "36 members: 3 stall for 17 to 34 s, 1 cut off"
       set:
         system.members: 36
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 2, run: {exponential: 6s}, stall: {uniform: [11s, 22s]}, per_message: 200us, backlog: 256, for: 180s}}
-    - name: swapping
-      label: "42 members: 5 stall for about 12 s, 2 % loss"
-      set:
-        system.members: 42
-        network.loss: 2%
-        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 5, run: {exponential: 7s}, stall: {lognormal: [12s, 0.7]}, per_message: 1ms, backlog: 128, for: 180s}}
-    - name: blocked
-      label: "42 members: 6 blocked, 18 s at a time"
-      set:
-        system.members: 42
-        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, slow: {members: 6, blocked: 18s, normal: 3987ms, per_message: 80us, backlog: 250, for: 180s}}
-    - name: small
-      label: "5 members: 1 stall for 22 to 44 s"
-      set:
-        system.members: 5
-        faults.1: {at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 18s}, stall: {uniform: [22s, 44s]}, per_message: 200us, backlog: 256, for: 180s}}
-    - name: stalls_and_cut
-      label: "44 members: 2 stall for 20 to 40 s, 5 cut off"
-      set:
-        system.members: 44
-        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 2, run: {exponential: 17s}, stall: {uniform: [20s, 40s]}, per_message: 200us, backlog: 256, for: 180s}}
-        faults.5: {at: 110s, partition: {members: 5, for: 41s}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 3, run: {exponential: 6s}, stall: {uniform: [17s, 34s]}, per_message: 200us, backlog: 256, for: 180s}}
+        faults.5: {at: 100s, partition: {members: 1, for: 50s}}
     - name: lossy_receivers
-      label: "48 members: 4 lose 94 % of what comes"
+      label: "39 members: 3 lose 95 % of what comes"
       set:
-        system.members: 48
+        system.members: 39
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, rule: {to: {members: 4}, lose: 94%, for: 180s}}
+        faults.4: {at: 15s, rule: {to: {members: 3}, lose: 95%, for: 180s}}
     - name: heavy_loss
-      label: "44 members: 36 % loss"
+      label: "32 members: 37 % loss"
       set:
-        system.members: 44
-        network.loss: 36%
+        system.members: 32
+        network.loss: 37%
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
     - name: hung
-      label: "48 members: 2 hang for good"
+      label: "45 members: 2 hang for good"
       set:
-        system.members: 48
+        system.members: 45
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.4: {at: 15s, slow: {members: 2, blocked: 400s, normal: 1s, for: 400s}}
     - name: proxy
-      label: "40 members: 4 stall for 10 to 20 s, behind proxies"
+      label: "39 members: 5 stall for 23 to 46 s, behind proxies"
       set:
-        system.members: 40
+        system.members: 39
         network.hosts.proxy: true
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 4, run: {exponential: 7s}, stall: {uniform: [10s, 20s]}, per_message: 200us, backlog: 256, for: 180s}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 5, run: {exponential: 7s}, stall: {uniform: [23s, 46s]}, per_message: 200us, backlog: 256, for: 180s}}
     - name: many_stalled
-      label: "36 members: 17 stall for 22 to 44 s"
+      label: "45 members: 21 stall for 10 to 20 s"
+      set:
+        system.members: 45
+        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 21, run: {exponential: 10s}, stall: {uniform: [10s, 20s]}, per_message: 200us, backlog: 256, for: 180s}}
+    - name: short_queue
+      label: "33 members: 4 stall for 20 to 40 s, accept queue of 12"
+      set:
+        system.members: 33
+        network.hosts.accept_queue: 12
+        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 4, run: {exponential: 20s}, stall: {uniform: [20s, 40s]}, per_message: 200us, backlog: 256, for: 180s}}
+    - name: frozen
+      label: "36 members: 3 stall for 16 to 32 s, whole machines"
       set:
         system.members: 36
-        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 17, run: {exponential: 12s}, stall: {uniform: [22s, 44s]}, per_message: 200us, backlog: 256, for: 180s}}
-    - name: short_queue
-      label: "35 members: 5 stall for 18 to 36 s, accept queue of 23"
-      set:
-        system.members: 35
-        network.hosts.accept_queue: 23
-        faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 5, run: {exponential: 17s}, stall: {uniform: [18s, 36s]}, per_message: 200us, backlog: 256, for: 180s}}
-    - name: frozen
-      label: "35 members: 3 stall for 12 to 24 s, whole machines"
-      set:
-        system.members: 35
         network.hosts.stall: machine
         faults.1: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.2: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
         faults.3: {at: {uniform: [20s, 180s]}, crash: {members: 1}}
-        faults.4: {at: 15s, cpu_exhaustion: {members: 3, run: {exponential: 6s}, stall: {uniform: [12s, 24s]}, per_message: 200us, backlog: 256, for: 180s}}
+        faults.4: {at: 15s, cpu_exhaustion: {members: 3, run: {exponential: 15s}, stall: {uniform: [16s, 32s]}, per_message: 200us, backlog: 256, for: 180s}}
     - name: most_crash
-      label: "37 members: 27 crash at once"
+      label: "47 members: 30 crash at once"
       set:
-        system.members: 37
+        system.members: 47
         run.duration: 900s
-        faults.0: {at: 15s, crash: {members: 6}}
+        faults.0: {at: 15s, crash: {members: 7}}
         faults.1: {at: 15s, crash: {members: 7}}
-        faults.2: {at: 15s, crash: {members: 7}}
-        faults.3: {at: 15s, crash: {members: 7}}
+        faults.2: {at: 15s, crash: {members: 8}}
+        faults.3: {at: 15s, crash: {members: 8}}
   config:
     - {name: lan, label: Lifeguard, style: lifeguard}
     - {name: a16, label: "Lifeguard, α = 16", set: {system.suspicion_mult: 16, system.lifeguard: {k_from_alpha: false, k: 2}}}

@@ -17,7 +17,7 @@ var (
 	first     = flag.Uint64("first", 1, "the seed of the first of them")
 	seed      = flag.Uint64("seed", 0, "the history that TestOneHistory shows")
 	nat       = flag.Bool("nat", false, "play the random histories behind source NAT")
-	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours, witness, visitor or nobody")
+	guestKind = flag.String("guest", string(fullMember), "its guest: theirs, ours, witness, patient, visitor or nobody")
 )
 
 // repeats is how often in a row a run must do harm to fail a test. Agents alone come to harm now and then, when

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/serf/serf"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/lifeguard/patience"
 	"github.com/swimlab/swimlab/lifeguard/witness"
 	"github.com/swimlab/swimlab/swim/live"
 )
@@ -196,8 +197,13 @@ func (r *run) startOurs(name string, h host) ours {
 	}
 	c.Transport, c.Compress = h, r.compress
 	c.Visitor, c.RefuseMerge = r.guest == visitor, r.guest == visitor // as repro join has them
-	if r.guest == witnessing {
+	if r.guest == witnessing || r.guest == patient {
 		c.Witnesses = witness.Recommended
+	}
+	if r.guest == patient {
+		h.acceptedInPauses = true
+		c.Transport = h
+		c.Layers = []live.Layer{{Name: patience.Name, New: patience.Default().NewLayer}}
 	}
 	if r.plain {
 		c.Family = live.Plain
@@ -207,6 +213,9 @@ func (r *run) startOurs(name string, h host) ours {
 	}
 	m, err := live.Start(c)
 	require.NoError(r.t, err)
+	if r.guest == patient {
+		go r.countMarks(m.Subscribe(1024))
+	}
 	return ours{m}
 }
 

@@ -59,14 +59,16 @@ func (n *network) way(from, to netip.AddrPort) (wait time.Duration, open bool) {
 type host struct {
 	live.Transport
 	net *network
+	// acceptedInPauses has the kernel of a paused member accept this host's connections. Otherwise it is silent.
+	acceptedInPauses bool
 }
 
 // listen gives a host at an address, or at a new one if that is not valid.
 func (n *network) listen(at netip.AddrPort) host {
 	if at.IsValid() {
-		return host{n.ListenAt(at), n}
+		return host{Transport: n.ListenAt(at), net: n}
 	}
-	return host{n.Listen(), n}
+	return host{Transport: n.Listen(), net: n}
 }
 
 // translate maps the network's 10.0.x.y to a gateway's 10.1.x.y, and back.
@@ -104,6 +106,9 @@ func (h host) Dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 	wait, open := h.net.way(h.Addr(), to)
 	if !open {
 		wait = time.Hour
+	}
+	if open && wait > 0 && h.acceptedInPauses {
+		return h.dialPaused(to, wait), nil
 	}
 	if wait > 0 {
 		select {

@@ -22,6 +22,7 @@ const (
 	theirs     guest = "theirs"
 	fullMember guest = "ours"
 	witnessing guest = "witness" // a member of ours whose verdicts need witnesses
+	patient    guest = "patient" // one with witnesses and patience
 	visitor    guest = "visitor"
 	nobody     guest = "nobody" // the group stays by itself
 
@@ -47,6 +48,7 @@ type outcome struct {
 	harms       [numHarms]int
 	story       []string
 	guestFailed bool   // an agent of Serf has reported the guest as failed
+	marks       int    // how often a guest with patience has marked an agent as stalled
 	unhelped    uint64 // requests for help, and updates, that a guest of ours has refused as a stranger's
 }
 
