@@ -322,7 +322,7 @@ func (r *run) judge() (o outcome) {
 	if r.visiting != nil {
 		r.note("the guest lists %v", r.visiting.view())
 	}
-	r.change(func() { o = outcome{r.harms, slices.Clone(r.story), r.guestFailed, 0} })
+	r.change(func() { o = outcome{r.harms, slices.Clone(r.story), r.guestFailed, r.marks, 0} })
 	if m, isOurs := r.visiting.(ours); isOurs {
 		o.unhelped = m.Status().Refused["unknown_member"]
 	}
