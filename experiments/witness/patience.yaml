@@ -7,7 +7,8 @@ method: |
   A program drew the size of each group and the numbers of its fault from one seed (internal/checks/heldout). We chose the kinds of fault
   and the ranges. Most kinds occurred, with other numbers, when the rule was designed, and we expected it to lose in the last six.
   Four members crash over the three minutes that a fault lasts. A crashed machine is silent, and the kernel of a crashed process refuses.
-  Only patience can tell them apart, so only it runs with both. With α = 40, Lifeguard's shortest timeout is as long as the patience.
+  Only patience can tell them apart, so only it runs with both. With α = 40, Lifeguard's shortest timeout is as long as the patience,
+  except among five members, where it is 40 s.
 
   The rule, its constants, the program and the claims were committed before the families were drawn, and this ran once. Before that,
   the definition was tried with one trial in each configuration of another seed's families, to find errors.
