@@ -71,7 +71,8 @@ claims:
     location: our aim
     known: expected
     published: {stopped: 10, starved: 10}
-    measured: '100 * mean(where(false_positives, {fault: {}, group: witness})) / (sum(where(false_positives, {fault: {}, group: lan})) >= 30 ? mean(where(false_positives, {fault: {}, group: lan})) : 0)'
+    measured: 'sum(where(false_positives, {fault: {}, group: lan})) < 30 ? 0 : 100 * mean(where(false_positives, {fault: {}, group: witness})) / mean(where(false_positives, {fault: {}, group: lan}))'
+    expect: 'sum(where(false_positives, {fault: {}, group: lan})) < 30 ? 0 : 10' # 0 against 0 is inconclusive
     kind: at_most
     unit: "% of lan"
   - id: removal
