@@ -47,30 +47,31 @@
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
 
 #let aims-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], [], spanning(3)[false positives a trial], spanning(4)[witnesses, in % of the baseline],
-    [family], [fault], [Lifeguard], [tuned], [witnesses], [FP], [FP, tuned], [verdict], [bytes]),
+  ([], [], spanning(4)[false positives a trial], spanning(4)[witnesses, in % of the baseline],
+    [family], [fault], [Lifeguard], [tuned], [β = 30], [witnesses], [FP], [tuned], [verdict], [bytes]),
   misses-first.map(f => (
-    f.name.replace("-", " "), f.label, ..("lan", "tuned", "witness").map(c => of-interval("fp-" + c, f.name)),
+    f.name.replace("-", " "), f.label, of-interval("fp-lan", f.name), of("fp-tuned", f.name),
+    shown(list-of("witness/curves.fp-a4-b30").at(f.at)), of-interval("fp-witness", f.name),
     ..("hundredth", "fewer", "verdict", "bytes").map(aim => aim-cell(aim, f)),
   )),
-  columns: (auto, 1fr) + (auto,) * 7,
-  align: (left, left) + (right,) * 7,
+  columns: (auto, 1fr) + (auto,) * 8,
+  align: (left, left) + (right,) * 8,
 ))
 
 #let costs-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], spanning(2)[on impaired], spanning(2)[flaps], spanning(3)[removal, median (s)], spanning(3)[removal, 99th percentile (s)],
-    [family], [L], [W], [L], [W], [L], [T], [W], [L], [T], [W]),
+  ([], spanning(2)[FP at healthy], spanning(2)[on impaired], spanning(2)[flaps], spanning(3)[removal, median (s)], spanning(3)[removal, 99th percentile (s)],
+    [family], [L], [W], [L], [W], [L], [W], [L], [T], [W], [L], [T], [W]),
   misses-first.map(f => (
     f.name.replace("-", " "),
-    ..("impaired", "flaps").map(m => ("lan", "witness").map(c => of(m + "-" + c, f.name))).flatten(),
+    ..("at-healthy", "impaired", "flaps").map(m => ("lan", "witness").map(c => of(m + "-" + c, f.name))).flatten(),
     ..("lan", "tuned", "witness").map(c => of("removal-" + c, f.name)),
     ..("lan", "tuned", "witness").map(c => {
       let cut-short = numbers(held("unremoved-" + c)).at(f.at) >= 10 // a hundredth of the crashes
       (if cut-short { "≥ " } else { "" }) + of("tail-" + c, f.name)
     }),
   )),
-  columns: (1fr,) + (14mm,) * 10,
-  align: (left,) + (right,) * 10,
+  columns: (1fr,) + (12mm,) * 12,
+  align: (left,) + (right,) * 12,
 ))
 
 #let ablations-table(caption) = small(caption: caption, ruled(
@@ -81,6 +82,47 @@
   }),
   columns: (1fr, 19mm, auto, auto),
   align: (left, left, right, right),
+))
+
+// The families of witness/further, in the order of their definition.
+#let further-families = ("3 members", "5 members", "7 members", "scale-out", "one bridge", "four bridges", "WAN", "two faults", "MTU")
+#let further(id, name) = shown(list-of("witness/further." + id).at(further-families.position(f => f == name)))
+
+#let further-table(caption) = small(caption: caption, ruled(
+  ([], spanning(4)[false positives], spanning(2)[at healthy], [verdict], [family], [L], [β 12], [β 30], [W], [L], [W], [% of L]),
+  further-families.map(name => (
+    name, ..("fp-lan", "fp-b12", "fp-b30", "fp-witness", "at-healthy-lan", "at-healthy-witness", "verdict").map(id => further(id, name)),
+  )),
+  columns: (1fr,) + (auto,) * 7,
+  align: (left,) + (right,) * 7,
+))
+
+// The families of witness/patience, in the order of their definition.
+#let patient(id) = "witness/patience." + id
+#let stalls = claims(patient("machine-")).enumerate().map(((at, (id, e))) => (
+  at: at,
+  name: id.slice(patient("machine-").len()),
+  label: e.statement.split(": ").slice(0, 2).join(": "),
+))
+#let stall(id, name) = shown(list-of(patient(id)).at(stalls.find(f => f.name == name).at))
+#let stalls-with(aim, ..verdicts) = stalls.filter(f => values.at(patient(aim + "-" + f.name), default: (verdict: none)).verdict in verdicts.pos())
+
+#let patience-table(caption) = small(caption: caption, scope: "parent", ruled(
+  ([], [], spanning(3)[flaps a trial], spanning(3)[false positives], spanning(4)[patience, in % of Lifeguard],
+    [family], [fault], [L], [W], [P], [L], [W], [P], [flaps], [machine], [process], [bytes]),
+  stalls.map(f => (
+    f.name.replace("-", " "), f.label,
+    ..("flaps", "fp").map(m => ("lan", "witness", "patient").map(c => stall(m + "-" + c, f.name))).flatten(),
+    ..("tenth", "machine", "process").map(aim => {
+      let id = patient(aim + "-" + f.name)
+      if id not in values { return [–] }
+      let number = str(calc.round(float(entry(id).measured)))
+      (not_reproduced: strong(number), undecided: emph[#number?]).at(entry(id).verdict, default: number)
+    }),
+    stall("bytes", f.name),
+  )),
+  columns: (auto, 1fr) + (auto,) * 10,
+  align: (left, left) + (right,) * 10,
 ))
 
 // Drawing. Places are pairs of lengths from the top left.
@@ -171,4 +213,35 @@
   })
   grid(columns: 6, ..misses-first.map(panel))
   text(size: 8pt, lines.map(l => text(fill: l.colour, [#if l.colour == blue [■] else [●] #l.label])).join(h(1.5em)) + h(1.5em) + [○ the default])
+}
+
+// trade-off has a panel for each family with stalls: flaps against the median time to the verdict on a crashed machine.
+#let trade-off = {
+  set par(justify: false, first-line-indent: 0pt)
+  let (width, height, margin, longest) = (26mm, 19mm, 6.5mm, 90)
+  let panel(f) = box(width: 35mm, height: 29mm, {
+    let point(config) = ("verdict-", "flaps-").map(m => numbers(patient(m + config)).at(f.at))
+    let most = calc.ceil(calc.max(..("lan", "a16", "a40", "witness", "patient").map(c => point(c).last())))
+    let place-of((seconds, flaps)) = (margin + width * seconds / longest, 4mm + height * (1 - flaps / most))
+    let dot(config, shape) = {
+      let (x, y) = place-of(point(config))
+      place(top + left, dx: x - 0.7mm, dy: y - 0.7mm, shape)
+    }
+    words((margin + width / 2, 0.5mm), f.name.replace("-", " "))
+    for flaps in (0, most) {
+      let y = place-of((0, flaps)).last()
+      segment((margin, y), (margin + width, y), 0.3pt + luma(if flaps == 0 { 120 } else { 215 }))
+      words((margin - 0.7mm, y - 0.8mm), text(size: 6pt)[#flaps], side: right, fill: grey)
+    }
+    for seconds in (0, 30, 60, 90) {
+      words((place-of((seconds, 0)).first(), height + 5.3mm), text(size: 6pt)[#seconds s], fill: grey)
+    }
+    let lifeguard = ("lan", "a16", "a40")
+    for (from, to) in lifeguard.map(c => place-of(point(c))).windows(2) { segment(from, to, 0.6pt + green) }
+    for config in lifeguard { dot(config, circle(radius: 0.7mm, fill: green)) }
+    dot("witness", square(size: 1.4mm, fill: blue))
+    dot("patient", rotate(45deg, square(size: 1.4mm, fill: orange)))
+  })
+  grid(columns: 5, ..stalls-with("tenth", "reproduced", "not_reproduced", "undecided").map(panel))
+  text(size: 8pt, (text(fill: green)[● Lifeguard, α = 4, 16, 40], text(fill: blue)[■ witnesses], text(fill: orange)[◆ patience]).join(h(1.5em)))
 }

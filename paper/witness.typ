@@ -8,17 +8,24 @@
 #let n(id, name) = numbers(held(id)).at(family(name).at)
 #let crash(id, at) = rounded(list-of("witness/mass-crash." + id).at(at), 3)
 
+#let none-left = judged("hundredth").filter(f => n("fp-witness", f.name) == 0)
+#let at-healthy(f) = calc.round(100 * n("at-healthy-lan", f.name) / n("fp-lan", f.name))
+#let mostly-private = none-left.filter(f => at-healthy(f) < 50)
+#let stalling = stalls-with("tenth", "reproduced", "not_reproduced", "undecided")
+
 #show: paper.with(
-  title: "Witnessed verdicts",
-  subtitle: "Fewer false positives in SWIM and Lifeguard, with memberlist's own messages",
+  title: "Witnesses and patience",
+  subtitle: "Fewer false positives and fewer flaps in SWIM and Lifeguard",
   authors: ("The swimlab authors",),
   abstract: [
-    Lifeguard prevents most of SWIM's false positives. Most of the rest begin when a timer ends at a member that is itself stalled or cut off. We end
-    each suspicion with one last probe, and let the verdict need the nacks of three helpers. The demand falls with time, so every crash is still declared
-    within a stated bound. The rule uses only memberlist's messages. We simulated #families.len() families of faults that it was not tuned on. Lifeguard has false positives in
-    #judged("hundredth").len() of them. Witnesses leave at most a hundredth of these in #met("hundredth"), and have fewer than a Lifeguard tuned to the same delay in #met("fewer").
-    The median verdict on a crash comes at most 10 % later in #met("verdict") families. The rule does not help against a long cut, helps less under heavy loss, and is slower when most
-    members fail. Nobody has reviewed this work.
+    We add two rules to Lifeguard. _Witnesses_ protect healthy members: a verdict needs the nacks of three helpers. In simulated faults that the rule was not tuned on,
+    it leaves at most a hundredth of Lifeguard's false positives in #met("hundredth") of the #judged("hundredth").len() families that have any. _Patience_ protects stalled members: nobody accuses a process
+    whose kernel accepts connections, and applications are told of the stall instead. It leaves at most a tenth of Lifeguard's flaps in #stalls-with("tenth", "reproduced").len() of #stalling.len() families of stalls.
+    With a few stalled members among 42, a crash is declared after #stall("verdict-patient", "collecting") s. Lifeguard takes #stall("verdict-lan", "collecting") s, and #stall("verdict-a40", "collecting") s with a timeout that prevents the same flaps.
+
+    Both rules have limits. Under stalls, most false positives that witnesses prevent would have stayed on the impaired members' own lists. Witnesses gain little among 3 or 5 members,
+    and nothing in a long cut. Patience does nothing for a frozen machine or a short accept queue. It keeps a hung process listed for #v(patient("hang-declared-patient")) s, and likewise a dead one behind a proxy.
+    Both are slower in small groups and under heavy loss. Nobody has peer-reviewed this work.
   ],
 )
 
@@ -42,10 +49,12 @@ The simulations of this paper show where these verdicts begin. When some members
 members, and those of all other members make #of("own-healthy-lan", "rack"). Hearsay raises that to #of("fp-lan", "rack") false positives. Loss throughout the network is the exception, because no
 member is worse off than another.
 
-This paper is not a replication, and its results are not counted with those of our replication of SWIM, Lifeguard and Vivaldi. Nobody has
-reviewed it.
+A second mistake remains when all of these are prevented. A member that stalls for half a minute really does not answer, so it is declared faulty, and comes back when it wakes.
+Each such _flap_ makes a scheduler move that member's work. @sec:rule addresses the first mistake, and @sec:patience the second.
 
-= The rule <sec:rule>
+This paper is not a replication, and its results are not counted with those of our replication of SWIM, Lifeguard and Vivaldi.
+
+= Witnesses <sec:rule>
 
 + A suspicion ends with one last probe, and the verdict needs nacks from three helpers, its _witnesses_.
 + The demand falls with time, so that every crash is still declared.
@@ -58,7 +67,7 @@ A nack proves three things (@fig:rule). The accuser could send a moment ago, it 
 The helpers are drawn at random, so three nacks also make it unlikely that the accuser is on the small side of a cut.
 
 The last probe uses the messages of any other probe. It pings the suspect over UDP and TCP and asks the helpers, all at once, and lasts one
-protocol period $T$. A nack names no sender, so each helper is asked under its own sequence number, and a duplicated nack counts once. An unmodified member
+protocol period $T$. A nack names no sender, so each helper is asked under its own random sequence number, and a duplicated nack counts once. An unmodified member
 of memberlist is therefore a witness, and a group can be upgraded one member at a time. A member has one last probe out at a time, and repeats it
 until it has its witnesses.
 
@@ -78,17 +87,19 @@ verdict at first needs $w = min(3, floor(n \/ 2))$ nacks, which with the accuser
 $ s = min(n T, "Max"), $ <eq:step>
 
 where Max is Lifeguard's timeout without confirmations. The time $n T$ is one pass through the list, which a lone survivor needs in any case to find
-all crashes. When $w$ steps have passed, the member declares the suspect faulty and tells nobody.
+all crashes. When $w$ steps have passed, the member declares the suspect faulty and tells nobody. A member that has fewer helpers left than it needs witnesses
+declares once all of them have sent a nack, and also tells nobody.
 
 So a member's own verdict never comes before Lifeguard's timeout, and comes at most $w s$ after it. This holds whatever the helpers do. The deadline is a timer
 that no helper can put off: an ack that a helper passes on delays the next last probe, but not the deadline. Only the suspect's own ack starts the timeout
-again, and a crashed member sends none. The bound assumes that the accuser's own process runs, and that nobody forges the suspect's messages.
+again, and a crashed member sends none. The bound assumes that the accuser's own process runs, and that nobody forges the suspect's messages. An ack names no sender, so
+anybody who can read the ping can forge one. The bound counts from each member's own timeout, and not from the crash. After a mass crash, a survivor may need minutes to suspect everybody.
 
 #let delay(n) = calc.round(calc.min(3, calc.floor(n / 2)) * calc.min(n, 24 * calc.max(1, calc.log(n))))
 With the timings of a LAN, $w s$ is #delay(5) s among 5 members, #delay(64) s among 64 and #delay(1000) s among 1,000. Unit tests check the bound against helpers that are silent,
 lie or repeat themselves. Randomised tests check it under random faults, with groups of 2 to 5 members and mass crashes among them.
 
-= Method
+= How we evaluated witnesses
 
 *Simulation.* The simulator runs the same code as our members over real sockets. We first removed one of its simplifications, which favoured any
 design that leans on TCP: loss now hits streams too, and lost segments are sent again after TCP's timeouts.
@@ -101,6 +112,9 @@ On the families used for tuning, that is α = 4 and β = 12. @fig:curves also sh
 ran these once, after a rehearsal with another seed and one trial of each. The generator draws each group's size and the numbers of its fault. We chose the kinds of fault and the ranges. Several kinds also occur in the first
 set, with other numbers. We added four in which we expected to lose: heavy loss, a long cut, most members blocked, and most members crashed.
 
+*The rule changed after that run.* We found three faults in it. A late confirmation gave a verdict without a last probe, a helper could guess the number of the suspect's ack, and a verdict could be gossiped
+without any nack. We mended them and computed the trials again, with the same seeds and aims. So the results here are of a rule whose authors had seen these families.
+
 Each configuration has #v(held("trials")) trials of 240 s. Ten members crash over the two minutes that most faults last, so a configuration has 1,000 crashes, and a detector cannot win by waiting. The mass crash has more
 crashes and a longer trial. Intervals are 95 % intervals over trials, because mistakes come in bursts.
 
@@ -108,9 +122,9 @@ crashes and a longer trial. Intervals are 95 % intervals over trials, because mi
 time until half of the members have the verdict on a crash should grow by at most 10 %, and the bytes sent by at most 15 %. An aim is met if its whole interval meets it.
 
 #aims-table[The held-out families, the misses first. Bold numbers miss their aim, and those with a question mark have an interval on both sides of it. The aims are
-  1, 100, 110 and 115 %. A dash marks a family in which Lifeguard has at most one false positive a trial.] <tab:aims>
+  1, 100, 110 and 115 %. A dash marks a family in which Lifeguard has at most one false positive a trial. The column β = 30 has only the first #v("witness/curves.trials") seeds.] <tab:aims>
 
-= Results
+= Results with witnesses
 
 @tab:aims has every family, and @tab:costs the other measures. We begin with the misses.
 
@@ -121,13 +135,13 @@ time until half of the members have the verdict on a crash should grow by at mos
 
 *Heavy loss.* Witnesses leave #v(held("hundredth-heavy-loss"), digits: 2) % of Lifeguard's false positives, and the median verdict takes #v(held("verdict-heavy-loss")) % of Lifeguard's time.
 A helper that merely lost its ping sends a nack, too. The mistakes are fewer, with #of("flaps-witness", "heavy-loss") flaps a trial for #of("flaps-lan", "heavy-loss"), but one that has witnesses is gossiped
-to the whole group. Lossy links show the same pattern, with an interval too wide to decide.
+to the whole group. With lossy links the aim for false positives is met, but it was inconclusive before the rule was mended, and one such verdict can decide it.
 
 *A group that is cut off together.* The aim of a hundredth is missed in _one way_ (#v(held("hundredth-one-way"), digits: 2) %) and in _flapping_ (#v(held("hundredth-flapping"), digits: 2) %), and is inconclusive
 in _rack_ (#vi(held("hundredth-rack"), digits: 2) %). In all three, the impaired members hear nothing from outside but still hear each other, and so can be each other's witnesses. We had not expected these misses. _One way_
 was the family that we had named for our control.
 
-*Most members impaired.* When most members are blocked, no false positive is left, but witnesses send #v(held("bytes-most-blocked")) % of Lifeguard's bytes. When most crash, half of the survivors have the verdict after
+*Most members impaired.* When most members are blocked, no false positive is left, but witnesses send #v(held("bytes-most-blocked")) % of Lifeguard's bytes, and the verdict takes #v(held("verdict-most-blocked")) % of its time. When most crash, half of the survivors have the verdict after
 #v(held("verdict-most-crash")) % of Lifeguard's time, and all of them after #v(held("removal-most-crash")) %.
 
 *Fast clocks.* Under Lifeguard, the member with the fastest clock declares every crash early, after #of("removal-lan", "fast-clocks") s. With witnesses it cannot, because its probe ends before a nack is due.
@@ -135,20 +149,22 @@ Removal then takes #of("removal-witness", "fast-clocks") s, as in other families
 
 == Where it wins
 
-#let none-left = judged("hundredth").filter(f => n("fp-witness", f.name) == 0)
 #let cheap = where("verdict", "reproduced")
 In #none-left.len() families, witnesses have no false positive in #v(held("trials")) trials: #names(none-left). With 95 % confidence, fewer than 3 % of such trials have any. Lifeguard has between
 #of("fp-lan", none-left.sorted(key: f => n("fp-lan", f.name)).first().name) and #of("fp-lan", none-left.sorted(key: f => n("fp-lan", f.name)).last().name) a trial there, and tuned Lifeguard has some in
 each. With a cut and duplicated datagrams, the rule leaves #of("fp-witness", "rack-duplicates") of #of("fp-lan", "rack-duplicates") false positives. With the number of witnesses set to 0, the aim of a hundredth fails in _blocked_, as it must. We chose that family
 for the control after the run.
 
+These counts overstate what a healthy member gains. In #mostly-private.len() of these #none-left.len() families, only #calc.min(..mostly-private.map(at-healthy)) to #calc.max(..mostly-private.map(at-healthy)) % of Lifeguard's false positives are at healthy members (@tab:costs).
+The rest are on the lists of impaired members, and matter only if applications there act on them.
+
 In the #cheap.len() families that meet the aim for detection, the median verdict is #range-of("verdict", cheap).least to #range-of("verdict", cheap).most % later. The aim for bytes is met in #met("bytes") of #families.len() families.
 Even under heavy loss, all healthy members have removed a crash after #v(held("removal-heavy-loss")) % of Lifeguard's median time.
 
 Verdicts on the impaired members themselves hardly fall in most families (@tab:costs). Those members really do not answer, and healthy witnesses say so.
 
-#costs-table[What else changes, with Lifeguard (L), tuned Lifeguard (T) and witnesses (W). _On impaired_ counts the verdicts on running members that the fault
-  has touched, and _flaps_ how often a running member was removed and came back, both per trial. _Removal_ is the time from a crash until no healthy member lists it.
+#costs-table[What else changes, with Lifeguard (L), tuned Lifeguard (T) and witnesses (W). _FP at healthy_ counts the false positives on the lists of healthy members. _On impaired_ counts the verdicts on running members that the fault
+  has touched, and _flaps_ how often a running member was removed and came back, all per trial. _Removal_ is the time from a crash until no healthy member lists it.
   With ≥, the trial ended first.] <tab:costs>
 
 #figure(curves, placement: auto, scope: "parent", caption: [False positives a trial against the 95th percentile of the time to remove a crash, from
@@ -164,6 +180,14 @@ takes the timeout back to its shortest: in _rack_ it has #curve("fp-a4-b60", "ra
 The price of a large β shows when confirmations are scarce. When most members crash, the 95th percentile of removal is #curve("tail-a4-b60", "most-crash") s with β = 60, #curve("tail-lan", "most-crash") s with the default, and
 #curve("tail-witness", "most-crash") s with witnesses. Under heavy loss, a larger α is a fair alternative: α = 8 has #curve("fp-a8-b6", "heavy-loss") false positives at #curve("tail-a8-b6", "heavy-loss") s, and
 witnesses have #curve("fp-witness", "heavy-loss") at #curve("tail-witness", "heavy-loss") s.
+
+== Small groups, and further faults
+
+After the held-out run we wrote six more kinds of fault, to find where the rule fails (@tab:further). Witnesses gain little in the smallest groups. The demand ends 3 s after the timeout among 3 members, and 10 s after it among 5,
+which is sooner than a usual fault ends. Among 5 members, witnesses leave #further("fp-witness", "5 members") false positives a trial, and β = 30 leaves #further("fp-b30", "5 members"). That β also beats witnesses among 7 members and in the WAN.
+Where two sides of a cut share one bridge member, #further("fp-witness", "one bridge") of Lifeguard's #further("fp-lan", "one bridge") remain.
+
+#further-table[Further faults, per trial, in #v("witness/further.trials") trials. L is Lifeguard and W is witnesses. In the small groups, one member hears nothing at times. The verdict is the median time with witnesses.] <tab:further>
 
 == Mass crashes in small groups
 
@@ -183,7 +207,7 @@ The bytes are #vi("witness/large.bytes-cut") % of Lifeguard's, which probably mi
 
 We ran groups of 32 processes on one machine, with the timings of a LAN: unmodified memberlist v0.7.0, our members with and without witnesses, and a mixed group.
 For 100 s, signals kept 8 processes stopped for 10 to 20 s at a time, or starved them to about a millisecond in 3 s. Two others crashed meanwhile. The configurations were committed before they ran.
-The machine was busy with other work.
+The machine was busy with other work. These runs are of the rule before it was mended. A first attempt with shorter intervals ended without results.
 
 #let real(id, at) = list-of("witness/processes." + id).at(at)
 #small(caption: [Real processes. False positives are sums over #v("witness/processes.trials") trials. The verdict is the median time until half of the members have it.], ruled(
@@ -195,9 +219,9 @@ The machine was busy with other work.
   align: (left,) + (right,) * 4,
 )) <tab:processes>
 
-Witnesses had no false positive (@tab:processes). Our members without witnesses also had far fewer than memberlist, so most of that difference is not the rule's, and the counts
-that isolate the rule are too small to prove much. A half-upgraded group keeps many of memberlist's mistakes. With stopped members, the last healthy process of memberlist removed a crash after a
-median of #real("all-stopped", 0) s, and the last of ours with witnesses after #real("all-stopped", 3) s. We have not traced memberlist's delay.
+Witnesses had no false positive (@tab:processes). Our members without witnesses also had far fewer than memberlist, so most of that difference is not the rule's, and the comparison
+that isolates the rule is inconclusive. A half-upgraded group keeps many of memberlist's mistakes. With stopped members, the last healthy process of memberlist removed a crash after a
+median of #real("all-stopped", 0) s, and the last of ours with witnesses after #real("all-stopped", 3) s. Probably memberlist forgets the dead after 30 s, and stalled members then list them again.
 
 We also upgraded a running group. Every 2 s, one of 32 processes of memberlist was killed and started again as a member with witnesses, and one crashed for good. In
 #v("witness/upgrade.whole") of #v("witness/upgrade.trials") trials, all members ended with the right list. There were #v("witness/upgrade.verdicts-witness") verdicts on restarted members.
@@ -211,6 +235,68 @@ a last probe that needs no nacks leaves #v("witness/ablations.nacks-without") fa
 #ablations-table[The rule without and with each part, in #v("witness/ablations.trials") trials. Removal is a median, and the rest are means. Without the falling demand,
   nobody is removed before the trial ends.] <tab:ablations>
 
+= Patience <sec:patience>
+
+When a ping fails, memberlist repeats it over TCP. On Linux that connection tells three cases apart. The kernel of a stalled process accepts it, the kernel of a crashed process refuses it, and a dead machine is silent.
+
++ A prober whose connection is accepted waits up to 60 s for the ack, and accuses nobody meanwhile. It also holds back its own verdict on a suspicion that it has heard.
++ A verdict needs 4 s without an accepted connection, because a handshake may be lost.
++ The prober gossips that the member is _stalled_. Every application sees this as a mark on a member that is still alive. The member's next incarnation clears the mark.
+
+The group keeps probing, so a crash during a stall is found as usual. A verdict that a member hears from another is never held back. So every member must run patience, and TCP pings must be on.
+
+*The bound.* Let $B$ be the longest that a suspicion lasts without patience. A member declares a crashed process or a dead machine at most $B$ + 4 s after it suspects it, or two periods more after a crash during a suspicion. It declares a hung process at most 64 s + $2B$ after its probe fails,
+and likewise a dead one behind a proxy that accepts connections. Only the suspect's own ack or new incarnation renews these times. A member keeps at most 128 connections open. Randomised tests check these bounds.
+
+*Evaluation.* We committed the rule, its constants, our aims and a generator, then drew #stalls.len() families with a new seed, and ran them once, with #v(patient("trials")) trials each. A rehearsal had another seed and one trial of each. Most of the kinds had occurred, with other numbers,
+when we designed the rule. Patience always runs together with witnesses. Where processes stall, it should leave a tenth of Lifeguard's flaps. In every family, the median verdict on a crash should come at most 15 % later,
+and there should be no more false positives than with witnesses alone. The simulator's model of kernels is ours, and has not been validated beyond the real processes below.
+
+#patience-table[Lifeguard (L), witnesses (W) and patience (P). _Machine_ and _process_ are the median times to the verdict on a crash of that kind. The aims are 10, 115 and 115 %, and bytes have none. Bold numbers miss
+  their aim, and those with a question mark have an interval on both sides of it. We expected to lose in _hung_ and the families below it.] <tab:patience>
+
+== Where patience wins
+
+In _collecting_, the flaps of a trial fall from #stall("flaps-lan", "collecting") to #stall("flaps-patient", "collecting") (@tab:patience). Witnesses alone leave #stall("flaps-witness", "collecting"). In _swapping_, some stalls outlast the patience, and
+#vi(patient("tenth-swapping"), digits: 2) % of the flaps remain. No family has more false positives than with witnesses, beyond sampling error. With patience off, the aim for flaps fails in _collecting_ and _blocked_, as it must.
+
+The fair baseline is a timeout as long as the patience, which is α = 40 in all but the smallest group (@fig:trade-off). It prevents about as many flaps, and also those of frozen machines. But it takes #stall("verdict-a40", "collecting") s to declare a crash in _collecting_,
+and patience takes #stall("verdict-patient", "collecting") s.
+
+Applications learn of a stall sooner than before. When a process hangs, every healthy member has marked it after a median of #v(patient("hang-known-patient")) s. With Lifeguard, they all have the verdict after #v(patient("hang-known-lan")) s.
+
+#figure(trade-off, placement: auto, scope: "parent", caption: [Flaps a trial against the median time to the verdict on a crashed machine. Lower and further left is better. Each panel has its own range of flaps.]) <fig:trade-off>
+
+== Where patience loses
+
+*Kernels that do not answer.* A frozen machine accepts nothing, and a short accept queue is soon full. In both, the flaps stay as they were.
+
+*Kernels that answer for the dead.* A hung process is removed everywhere after #v(patient("hang-declared-patient")) s, and with Lifeguard after #v(patient("hang-declared-lan")) s. Behind a proxy, the verdict on every crash takes #stall("verdict-patient", "proxy") s instead of #stall("verdict-lan", "proxy") s.
+
+*Later verdicts.* When nearly half of the members stall, the verdict takes #stall("verdict-patient", "many-stalled") s, and with Lifeguard #stall("verdict-lan", "many-stalled") s. Under heavy loss the times are #stall("verdict-patient", "heavy-loss") and #stall("verdict-lan", "heavy-loss") s, and among
+five members #stall("verdict-patient", "small") and #stall("verdict-lan", "small") s. All three probably miss the aim, although their intervals include it. Where members lose most of what comes, patience prevents hardly more flaps than witnesses, and sends #stall("bytes", "lossy-receivers") % of Lifeguard's bytes.
+
+== Real processes with patience
+
+We ran groups of 10 processes on one busy machine. For 60 s, signals kept 2 of them stopped for 12 to 24 s at a time, or starved them. One other was killed meanwhile. The configurations and aims were committed before they ran.
+
+#let held-back(id, at) = {
+  let (value, low, high) = ("measured", "low", "high").map(part => list-of("witness/patient-processes." + id, part: part).at(at))
+  let whole(text) = if id.starts-with("impaired") { str(calc.round(float(text))) } else { text }
+  whole(value) + if low != high { " [" + whole(low) + ", " + whole(high) + "]" }
+}
+#small(caption: [Real processes, in #v("witness/patient-processes.trials") trials, with 95 % intervals. Verdicts on the members that are held back are per trial. The time to the verdict on the killed process is a median.], ruled(
+  ([], spanning(2)[verdicts on the held back], spanning(2)[verdict on a crash (s)], [group], [stopped], [starved], [stopped], [starved]),
+  ([memberlist], [Lifeguard], [witnesses], [patience]).enumerate().map(((at, name)) => (
+    name, ..("impaired-stopped", "impaired-starved", "verdict-stopped", "verdict-starved").map(id => held-back(id, at)),
+  )),
+  columns: (1fr,) + (auto,) * 4,
+  align: (left,) + (right,) * 4,
+)) <tab:patient-processes>
+
+With patience, nobody declared a process that was held back (@tab:patient-processes). The last three rows are our members, so the difference is the rule's. The crash is declared later than we aimed for. Beside stopped members it takes
+#vi("witness/patient-processes.process-stopped") % of Lifeguard's time, and beside starved ones #vi("witness/patient-processes.process-starved") %. Witnesses alone account for part of that delay.
+
 = What is not new
 
 Checking a suspect once more is old. JGroups has a protocol layer, VERIFY\_SUSPECT, that verifies a suspicion before the membership layer
@@ -221,24 +307,30 @@ Orleans is closest @orleans. It needs the votes of two members to declare a thir
 probe as a second vote, and sets aside an intermediary that reports bad health. Its votes are kept in a shared table. Rapid @rapid suspects a member only after alerts from
 several observers, and changes the membership by consensus. It gives all members the same list, which we do not.
 
-What we add is small. Lifeguard's nacks, which only adjust a member's timers, become a sampled quorum that gates the verdict. That quorum decays to a bound, and it needs no
+Asking the kernel is old, too. JGroups' FD\_SOCK keeps a ring of TCP connections and suspects a member only when one breaks, so it never suspects a hung member @fdsock. Ceph marks a daemon down at once when
+its host refuses a connection @cephfastfail. Falcon places a spy in each layer of a system, and sometimes kills a component to be certain @falcon. We read FD\_SOCK's manual page, the description of Ceph's option, and only the abstract of Falcon.
+Patience differs by using a ping that memberlist already sends, and by giving up after a bound.
+
+What witnesses add is small. Lifeguard's nacks, which only adjust a member's timers, become a sampled quorum that gates the verdict. That quorum decays to a bound, and it needs no
 table, no coordinator and no new message. We found this combination nowhere in a brief search, which is weak evidence.
 
 = Limits
 
-Most results are simulated, by the authors of the rule, and on kinds of fault that they chose. The model of TCP has no fast retransmit. Simulated members lack one remedy of our
+Most results are simulated, by the authors of the rules, and on kinds of fault that they chose. The model of TCP has no fast retransmit. Simulated members lack one remedy of our
 real ones, which read their backlog first when they are woken late; it was also off in the real processes, and may prevent some of the same mistakes. The real processes ran on one
 busy machine, in few trials.
 
 Witnesses protect against an accuser's bad state, and not against its bad will: a member can still gossip any verdict. For the same reason, one member without
-witnesses can spread a false positive through an upgraded group.
+witnesses can spread a false positive through an upgraded group. We have not evaluated patience with the timings of a WAN, in groups above 48 members, or on other systems than Linux.
 
-= When to use it
+= When to use them
 
-Use witnesses where single hosts stall, lose their link or sit behind a one-way fault, and where removing a healthy member is costly. Do not use them where most of a group can
+Use witnesses in groups of 7 or more, where single hosts stall, lose their link or sit behind a one-way fault, and where removing a healthy member is costly. Do not use them where most of a group can
 fail at once and the survivors must notice quickly. Do not expect help against long cuts, or against the flapping of the impaired members themselves.
 
-In Go, set `Witnesses` to 3 in `live.Config`. In an experiment, use the preset `witness`. `repro run witness/...` regenerates every number of this paper from
+Add patience where processes stall for up to a minute, every member can run it, and no proxy stands between them. Let applications route around members that are marked as stalled.
+
+In Go, set `Witnesses` to 3 in `live.Config`. Patience is the layer of package `lifeguard/patience`. In an experiment, use the presets `witness` and `patient`. `repro run witness/...` regenerates every number of this paper from
 stored trials, and recomputes a sample of them.
 
 #bibliography("refs.bib")
