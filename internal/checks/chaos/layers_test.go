@@ -67,7 +67,8 @@ func TestALayerThatChangesNothingChangesNoEvent(t *testing.T) {
 		with := eventsOf(t, h)
 		for i := range min(len(without), len(with)) {
 			if !isSameEvent(without[i], with[i]) {
-				t.Fatalf("history %d has %+v without the layer, and %+v with it\n%s", number, without[i], with[i], definition(h, "no change"))
+				t.Fatalf("history %d has %+v without the layer, and %+v with it\n%s",
+					number, without[i], with[i], definition(h, "no change"))
 			}
 		}
 		require.Equal(t, len(without), len(with), "events of history %d", number)

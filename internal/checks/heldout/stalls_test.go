@@ -50,7 +50,8 @@ var stallKinds = []struct {
 	}},
 	{"blocked", func(d dice) family {
 		n, s := d.some(5, 15), d.between(15, 50)
-		faults := untilStallsEnd("slow", "members: %d, blocked: %ds, normal: %dms, per_message: 80us, backlog: 250", n, s, d.spread(50, 5000))
+		const keys = "members: %d, blocked: %ds, normal: %dms, per_message: 80us, backlog: 250"
+		faults := untilStallsEnd("slow", keys, n, s, d.spread(50, 5000))
 		return family{label: fmt.Sprintf("%d blocked, %d s at a time", n, s), faults: faults}
 	}},
 	{"small", func(d dice) family { return d.stalls(20, 20) }},
