@@ -178,7 +178,7 @@ many members. With β = 60, Lifeguard matches witnesses in _collecting_ and _los
 takes the timeout back to its shortest: in _rack_ it has #curve("fp-a4-b60", "rack") false positives a trial, and witnesses have #curve("fp-witness", "rack").
 
 The price of a large β shows when confirmations are scarce. When most members crash, the 95th percentile of removal is #curve("tail-a4-b60", "most-crash") s with β = 60, #curve("tail-lan", "most-crash") s with the default, and
-#curve("tail-witness", "most-crash") s with witnesses. Under heavy loss, a larger α is a fair alternative: α = 8 has #curve("fp-a8-b6", "heavy-loss") false positives at #curve("tail-a8-b6", "heavy-loss") s, and
+#curve("tail-witness", "most-crash") s with witnesses. Under heavy loss, a larger α comes close: α = 8 has #curve("fp-a8-b6", "heavy-loss") false positives at #curve("tail-a8-b6", "heavy-loss") s, and
 witnesses have #curve("fp-witness", "heavy-loss") at #curve("tail-witness", "heavy-loss") s.
 
 == Small groups, and further faults
