@@ -147,7 +147,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	guessed := sources == nil && destinations == nil && t.o.To == ""
 	sources, destinations, err := e.complete(sources, destinations, neutral)
 	if guessed && sources != nil {
-		sources, destinations, err = e.dropLabel(sources, destinations)
+		sources, destinations, err = e.dropLabel(sources, destinations, values[0])
 	}
 	if err != nil {
 		return nil, err

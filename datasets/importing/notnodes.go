@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,8 +21,11 @@ func (t *table) holdsInstants(c int) bool {
 	if (slices.Contains(h.words, "start") || slices.Contains(h.words, "end")) && !h.has(noun) {
 		return p.stamped() || p.fractions > 0
 	}
-	return p.stamped() && (p.names > 0 || !h.namesNode())
+	return p.stamped() && (!h.namesNode() || p.names > 0 && yearOrClock.MatchString(t.distinct(c, 1)[0]))
 }
+
+// yearOrClock tells an instant from a name that resembles a date, such as Marseille-1 or the rack 1-2-10.
+var yearOrClock = regexp.MustCompile(`\d{4}|\d:\d\d`)
 
 // dropRowNumbers removes the columns that count rows beside a timestamp, unless another candidate has the same numbers:
 //
@@ -73,9 +77,12 @@ func (e *ends) mayBeLabel(c int) bool {
 	return len(h.words) > 0 && !h.has(noun) && len(cells) <= few && !slices.ContainsFunc(cells, hostLike)
 }
 
+var conditionWords = wordSet("condition conditions connection uplink interface category tag setting setup")
+
 // dropLabel checks two ends that no header calls a source or a destination. If they share no name, one may be a label of the
-// other's rows. That is a question, unless an option has treated the column as a label, or it only names the one source.
-func (e *ends) dropLabel(sources, destinations []int) (_, _ []int, err error) {
+// other's rows. That is a question if its header says so, or if it follows the times of hosts, and else a warning.
+// An option that treats the column as a label answers the question.
+func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, err error) {
 	from, to := sources[0], destinations[0]
 	label, nodes := to, from
 	if e.mayBeLabel(from) && (!e.mayBeLabel(to) || len(e.set(from).ids) < len(e.set(to).ids)) {
@@ -86,8 +93,14 @@ func (e *ends) dropLabel(sources, destinations []int) (_, _ []int, err error) {
 		return slices.Equal(e.chosen(name), []int{label})
 	})
 	onlySource := label == from && len(e.set(label).ids) == 1 && !selected
+	called := slices.ContainsFunc(e.header(label).words, func(w string) bool { return conditionWords[w] })
+	trailing := nodes < value && value < label && !e.mayBeLabel(nodes)
 	switch {
 	case !e.mayBeLabel(label) || e.crosses(from, to) || onlySource:
+		return sources, destinations, nil
+	case !called && !trailing:
+		e.warn("%s is taken for nodes, although it shares no name with %s (if it is a label, --from HOST --to %s)",
+			e.name(label), e.name(nodes), e.flagName(nodes))
 		return sources, destinations, nil
 	case selected || e.o.From != "" || e.o.Repeated != "":
 		e.note("%s is taken for a label (--from %s --to %s takes it for nodes)", e.name(label), e.flagName(from), e.flagName(to))

@@ -31,6 +31,7 @@ type pingRun struct {
 	over           bool // its summary has begun
 	// lastSeq is the latest icmp_seq, and numbered is how many probes these numbers show to have been sent.
 	lastSeq, numbered int
+	headed            bool // its first line is there, so no probe was cut off
 }
 
 // A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
@@ -219,17 +220,17 @@ func (r *pingReader) reply(name, address, relation, rtt string) {
 
 // countSequence follows icmp_seq, whose gaps are lost probes. It wraps at 65536, and replies may overtake one another.
 func (r *pingReader) countSequence(line string) {
-	_, rest, _ := strings.Cut(line, "seq")
-	digits, _, _ := strings.Cut(strings.TrimLeft(rest, "= "), " ")
+	at := strings.LastIndex(line, "seq") // a host's name may have these letters, too
+	digits, _, _ := strings.Cut(strings.TrimLeft(line[max(at, 0):], "seq= "), " ")
 	seq, err := strconv.Atoi(digits)
-	if err != nil || r.run == nil {
+	if at < 0 || err != nil || r.run == nil {
 		return
 	}
 	run := r.run
 	switch step := int(int16(seq - run.lastSeq)); {
-	case run.numbered == 0 && run.line < r.line: // the run's first line is there, so none was cut off
-		run.numbered = max(seq, 1)
-	case run.numbered == 0, step < 0 && seq <= 1: // the first line of a run is missing
+	case run.numbered == 0 && run.line < r.line:
+		run.numbered, run.headed = max(seq, 1), true
+	case run.numbered == 0, step < 0 && seq <= 1 && !run.headed: // the first line of a run is missing
 		run.numbered++
 	case step < 0:
 		return
