@@ -129,6 +129,9 @@ func spacedSplitter(sample []string) func(line string, cells []string) []string 
 		return slices.ContainsFunc(byRuns(line, nil), func(cell string) bool { return strings.Contains(cell, " ") && isName(cell) })
 	})
 	header := len(byRuns(sample[0], nil))
+	if header == 1 && len(splitSpaced(sample[0], nil)) == fewest && parseHeading(sample[0]).pure() {
+		return splitSpaced // "source target rtt" above "ams fra  8"
+	}
 	if hasPhrase && least == most && most > 1 && (fewest != words || words != most && header >= most-1 || header == most) &&
 		slices.ContainsFunc(byRuns(sample[len(sample)-1], nil), isNumber) && !strings.Contains(sample[len(sample)-1], `"`) {
 		return byRuns
@@ -147,7 +150,7 @@ func splitSpaced(line string, cells []string) []string {
 		switch {
 		case len(cells) > maxColumns:
 			return cells
-		case last >= 0 && word[0] > '9' && units[word] != 0 && isNumber(cells[last]) && (last > 0 || word == "ms"),
+		case last >= 0 && units[word] != 0 && isNumber(cells[last]) && (last > 0 || word == "ms"),
 			last >= 0 && word[0] == '(' && units[strings.Trim(word, "()")] != 0:
 			cells[last] += " " + word
 		case word[0] == '"':
@@ -317,7 +320,7 @@ func (t *table) cutRemarks() {
 	// Words between spaces may be more than a row has cells.
 	isSentence := func(i int) bool {
 		return len(t.rows) > 2 && t.width(i) != middle && t.width(i) != middle-1 && !isNumber(t.cell(i, t.width(i)-1)) && isName(t.cell(i, 0)) &&
-			t.width(len(t.rows)/2+1) == middle && !t.sparse
+			t.width(len(t.rows)/2+1) == middle
 	}
 	cut := func(i int) {
 		t.remarks = append(t.remarks, strings.Join(t.cellsOf(i), " "))

@@ -134,7 +134,7 @@ func (o *outcome) checkTimeouts(c int) error {
 	}
 	values := o.distinct(c, few+1)
 	ofNode := func(of end) bool { return of.columns != nil && o.determines(of.columns[0], c) }
-	if h := o.header(c); len(values) > few || len(values) == 0 || o.o.Repeated != "" || h.has(latency|statistic|unitWord|noun) || o.profile(c).fractions > 0 {
+	if h := o.header(c); len(values) > few || o.o.Repeated != "" || h.has(latency|statistic|unitWord|noun) || o.profile(c).fractions > 0 {
 		return nil
 	}
 	shortest, longest, rows := map[string]float64{}, map[string]float64{}, map[string]int{}

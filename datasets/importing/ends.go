@@ -109,7 +109,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	var sources, destinations, neutral []int
 	for c := range t.widest() {
 		h, p := t.header(c), t.profile(c)
-		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
+		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && t.rank(c) == unranked && c != t.unitColumn()
 		switch {
 		case p.empty() && !t.sparse && t.o.From == "" && len(h.words) == 1 && h.senses&side == source:
 			return nil, t.errorf(0, "its column %s is empty; want the nodes there, or --from with the host that measured", t.name(c))
@@ -126,10 +126,10 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	}
 	neutral = e.dropRowNumbers(neutral, slices.Concat(sources, destinations, neutral))
 	for _, option := range []struct {
-		flag, name         string
-		chosen, recognised []int
-	}{{"from", t.o.From, from, sources}, {"to", t.o.To, to, destinations}} {
-		if option.name != "" && option.chosen == nil && option.recognised != nil && sources != nil && destinations != nil {
+		flag, name string
+		chosen     []int
+	}{{"from", t.o.From, from}, {"to", t.o.To, to}} {
+		if option.name != "" && option.chosen == nil && sources != nil && destinations != nil {
 			_, err := t.find(option.flag, option.name)
 			return nil, err
 		}
@@ -185,7 +185,7 @@ func (e *ends) complete(sources, destinations, neutral []int) (_, _ []int, err e
 	if destinations == nil && e.o.To == "" { // one host's list of others
 		return nil, sources, err
 	}
-	if destinations != nil && sources != nil && !e.header(known).has(side) && e.o.From+e.o.To+e.from+e.to == "" && destinations[0] < sources[0] {
+	if sources != nil && !e.header(known).has(side) && e.o.From+e.o.To+e.from+e.to == "" && destinations[0] < sources[0] {
 		return destinations, sources, err
 	}
 	return sources, destinations, err
@@ -240,7 +240,7 @@ func (e *ends) isOtherEnd(c, known int) bool {
 	case e.crosses(c, known):
 		return true
 	case p.address() != e.profile(known).address():
-		return !e.determines(c, known) && (!e.determines(known, c) || h.has(hostNoun) && len(e.set(c).ids) == 1) || e.isHostColumn(c) && e.header(known).has(side) && !e.determines(c, known)
+		return !e.determines(c, known) && (!e.determines(known, c) || h.has(hostNoun) && len(e.set(c).ids) == 1 || e.isHostColumn(c) && e.header(known).has(side))
 	case !e.determines(known, c):
 		return h.has(noun) || h.senses == 0 && !e.header(known).has(side)
 	case e.determines(c, known):

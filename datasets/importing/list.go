@@ -296,7 +296,7 @@ func (t *table) areRepetitions(columns []int) bool {
 	first := t.header(columns[0])
 	for i, c := range columns {
 		h := t.header(c)
-		if !h.pure() || len(h.ordinal) == 0 || h.ordinal[0] > '9' || i < 9 && h.ordinal != string(first.ordinal[0]+byte(i)) || first.ordinal > "1" || h.words[0] != first.words[0] {
+		if !h.pure() || len(h.ordinal) == 0 || i < 9 && h.ordinal != string(first.ordinal[0]+byte(i)) || first.ordinal > "1" || h.words[0] != first.words[0] {
 			return false
 		}
 	}

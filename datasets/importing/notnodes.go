@@ -77,7 +77,7 @@ func (e *ends) mayBeLabel(c int) bool {
 	return len(h.words) > 0 && !h.has(noun) && len(cells) <= few && !slices.ContainsFunc(cells, hostLike)
 }
 
-var conditionWords = wordSet("condition conditions connection uplink interface category tag setting setup")
+var conditionWords = wordSet("condition conditions connection uplink interface category tag setting setup vpn")
 
 // dropLabel checks two ends that no header calls a source or a destination. If they share no name, one may be a label of the
 // other's rows. That is a question if its header says so, or if it follows the times of hosts, and else a warning.

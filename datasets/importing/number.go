@@ -95,7 +95,7 @@ func (s style) number(cell string) (n number, ok bool) {
 		n.gap = n.value == -1 || slices.Contains(s.missing, n.value)
 		return n, true
 	}
-	if datasets.IsGap(cell) || noAnswer[strings.ToLower(cell)] || len(cell) > 5 && cell[0] > '9' && failure.MatchString(cell) {
+	if datasets.IsGap(cell) || noAnswer[strings.ToLower(cell)] || cell[0] > '9' && failure.MatchString(cell) {
 		return number{gap: true}, true
 	}
 	cell, n.below = strings.CutPrefix(cell, "<")
@@ -154,9 +154,6 @@ func (s style) plainDigits(digits string) string {
 
 // isName says whether a cell is neither number nor gap.
 func isName(cell string) bool {
-	if cell == "" || cell[0] >= '0' && cell[0] <= '9' && len(cell) < 9 && strings.Trim(cell, "0123456789.") == "" && strings.Count(cell, ".") < 2 {
-		return false
-	}
 	_, ok := style{}.number(cell)
 	return !ok
 }

@@ -77,7 +77,7 @@ func (t *table) beginsWithHeader() bool {
 		}
 	}
 	// The nodes may have numbers for names.
-	if len(first) > maxColumns || len(below.rows) > maxColumns || t.o.Layout == "square" && first[0] == "" && !counted(slices.Values(first[1:])) {
+	if len(below.rows) > maxColumns || t.o.Layout == "square" && first[0] == "" && !counted(slices.Values(first[1:])) {
 		return false
 	}
 	labels := slices.Collect(below.column(0))

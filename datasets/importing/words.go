@@ -188,7 +188,7 @@ func parseHeading(name string) *heading {
 			s = filler
 		case (word == "start" || word == "end") && slices.Contains(h.words, "time"):
 			s = stamp
-		case i > 0 && last && (len(word) == 1 && word >= "a" && word <= "b" || strings.Trim(word, "0123456789") == ""):
+		case i > 0 && last && (word == "a" || word == "b" || strings.Trim(word, "0123456789") == ""):
 			s, h.ordinal = filler, word
 		case word == "way" && i > 0 && h.words[i-1] == "one" || word == "owd":
 			s, h.quantity = latency, datasets.OneWay
