@@ -277,8 +277,8 @@ func (o *outcome) checkSelf() error {
 // checkStar looks at a reading in which one node is in every pair. If each of the n other nodes
 // has n rows, these are rather the rows of a square table, whose cells name no destination.
 func (o *outcome) checkStar() error {
-	single := func(of end) bool { return of.columns == nil || len(o.set(of.columns[0]).ids) == 1 }
-	if o.o.Repeated != "" || o.o.From != "" || o.o.To != "" || o.between != "" || !single(o.source) || single(o.destination) {
+	oneSource := o.source.columns == nil || len(o.set(o.source.columns[0]).ids) == 1
+	if o.o.Repeated != "" || o.o.From != "" || o.o.To != "" || o.between != "" || !oneSource {
 		return nil
 	}
 	nodes := o.set(o.destination.columns[0])

@@ -78,7 +78,7 @@ func (g *gatherer) pairOf(e *ends, t *table, i int) (pair, bool) {
 		from = t.sources[from]
 	}
 	switch {
-	case to == "" || from == "" && (e.source.columns != nil || e.between != "") && !t.rtt:
+	case to == "" || from == "" && e.source.columns != nil && !t.rtt:
 		return pair{}, false
 	case from == "":
 		return pair{g.host(""), g.node(to)}, true
@@ -422,7 +422,7 @@ func pairSeparator(cells iter.Seq[string]) string {
 			}
 		}
 		const arrows = 8
-		if parted && (k < arrows || common > 0 && 2*common >= min(len(left), len(right)) || len(left) == 1 && (mark == "|" || mark == "/")) {
+		if parted && (k < arrows || 2*common >= min(len(left), len(right)) || len(left) == 1 && (mark == "|" || mark == "/")) {
 			return mark
 		}
 	}

@@ -188,7 +188,7 @@ func (t *table) bareIdentifiers() []int {
 		return t.profile(c).integers() && (t.header(c).senses == 0 || t.header(c).namesNode())
 	}
 	switch a, b := front[0], front[1]; {
-	case bare(a) && bare(b) && !(t.counts(a) && len(t.rows) > 3 && width > 3 && bare(b+1) && b+1 < width-1):
+	case bare(a) && bare(b) && !(t.counts(a) && len(t.rows) > 3 && bare(b+1) && b+1 < width-1):
 		return front
 	case bare(a) && bare(b):
 		return []int{b, b + 1}
@@ -318,7 +318,7 @@ func (t *table) metricColumn() int {
 	const most = 200
 	for c := range t.columns {
 		h := t.header(c)
-		if slices.Contains(t.spent, c) || c == t.unitColumn() || h.has(side|noun) && !h.has(kind) || t.profile(c).empty() || t.profile(c).numeric() && !(h.has(kind) && isQuantile(h)) {
+		if slices.Contains(t.spent, c) || c == t.unitColumn() || h.has(side|noun) && !h.has(kind) || t.profile(c).numeric() && !(h.has(kind) && isQuantile(h)) {
 			continue
 		}
 		labels := t.labels(c, most)

@@ -33,7 +33,7 @@ func readMarkdown(j *job, page string) ([]*table, error) {
 				cells = append(cells, "")
 			}
 			t.add(number, cells...)
-		case (barred && strings.Contains(before, "|") && strings.Contains(line, "--") || strings.HasPrefix(before, "|") && strings.Contains(line, ":-")) && delimiterRow.MatchString(line):
+		case (strings.Contains(before, "|") && strings.Contains(line, "--") || strings.HasPrefix(before, "|") && strings.Contains(line, ":-")) && delimiterRow.MatchString(line):
 			t = j.newTable("a Markdown table", markdownCells(before)...)
 			t.title, t.remarks, above = title, above, nil
 			if tables = append(tables, t); len(t.columns) > maxColumns {

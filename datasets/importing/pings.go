@@ -116,7 +116,7 @@ var pingLines = []pingLine{
 	}),
 
 	// The summary: Unix, Cisco, Windows.
-	toolLine("--- ", `^--- (\S+) .* ---$`, func(r *pingReader, f []string) {
+	toolLine("--- ", `^--- ([^\s|]+) .* ---$`, func(r *pingReader, f []string) {
 		if r.run == nil || r.run.over && !r.run.brokeOff(f[1]) { // grep may have left only the summaries
 			r.begin(f[1], "")
 		}

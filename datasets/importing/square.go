@@ -267,6 +267,9 @@ func (t *table) headedSquare() (*square, error) {
 	}
 	alike := common > 0 && 2*common >= min(len(t.rows), len(t.columns)-1)
 	if !alike {
+		if t.o.Layout == "" && t.header(0).has(stamp|vague) && t.holdsInstants(0) {
+			return nil, nil
+		}
 		whole := len(t.rows) == len(t.columns) && t.profile(0).names == 0 && t.columns[0] != ""
 		if t.o.Layout == "" && t.hasListHeader() && !(whole && len(t.rows) > 1 && t.diagonalIsEmpty(0) && t.width(0) == len(t.rows)) {
 			return nil, nil
@@ -339,7 +342,7 @@ func (t *table) dropMargins(s *square, label int) {
 	for _, name := range slices.Concat(s.from, s.to) {
 		if t.heading(name).namesMargin() { // unless it is 0 from itself, as a node called MIN is
 			i, c := slices.Index(s.from, name), slices.Index(s.to, name)
-			margins[name] = margins[name] || i < 0 || c < 0 || !isNumber(t.cell(i, c)) || !isNothing(t.cell(i, c))
+			margins[name] = i < 0 || !isNumber(t.cell(i, c)) || !isNothing(t.cell(i, c))
 		}
 	}
 	var left []string
