@@ -74,7 +74,10 @@ func (o *outcome) refines(c int) (coarse *end, flag string) {
 		return nil, ""
 	}
 	finer := func(of end, its, other sense) bool {
-		return of.columns != nil && h.senses&side != other && len(o.set(c).ids) > len(o.set(of.columns[0]).ids) && (h.senses&side == its || o.determines(c, of.columns[0]))
+		if of.columns == nil || h.senses&side == other {
+			return false
+		}
+		return len(o.set(c).ids) > len(o.set(of.columns[0]).ids) && (h.senses&side == its || o.determines(c, of.columns[0]))
 	}
 	switch {
 	case finer(o.destination, destination, source):
@@ -106,14 +109,15 @@ func (o *outcome) checkFiner(c int) error {
 		return other != "" && other != flag && o.crosses(c, d)
 	})
 	h, named := o.header(c), o.header(taken)
+	sideless := twin < 0 && !h.has(side) // host in "source,target,host,rtt"
 	switch {
 	case o.profile(c).address() && named.pure() && !named.has(placeNoun|groupNoun):
 		return nil // a host may have several addresses
 	case o.profile(c).address() && !s.explains() && !slices.Contains(o.self, true):
 		return nil // and so may the one host of a place
-	case twin < 0 && !h.has(side) && s.crossed && (!h.has(noun) || o.profile(c).numeric()):
+	case sideless && s.crossed && (!h.has(noun) || o.profile(c).numeric()):
 		return nil // every node has all its values: a kind of measurement
-	case twin < 0 && !h.has(side) && !(s.recurs && (h.has(noun) || s.explains())) && s.far < 0.2:
+	case sideless && !(s.recurs && (h.has(noun) || s.explains())) && s.far < 0.2:
 		return nil // it names measurements
 	}
 	fine, rough := fmt.Sprintf("--%s %s", flag, o.flagName(c)), fmt.Sprintf("--%s %s", flag, o.flagName(taken))
@@ -174,20 +178,26 @@ func (o *outcome) checkPooling(c int) error {
 		return nil
 	}
 	_, flag := o.refines(c)
-	isSetting := h.has(foreign) && !slices.Contains(h.words, "ttl") && !slices.Contains(h.words, "hops") // these alternate with the route
+	// The TTL and the number of hops alternate with the route.
+	isSetting := h.has(foreign) && !slices.Contains(h.words, "ttl") && !slices.Contains(h.words, "hops")
+	namesKind := h.has(kind) && !h.has(noun) || isStatus(h) && !h.has(side) // protocol or status, but not test_id
+	ownLog := o.source.columns == nil && o.o.From == "" && o.between == ""  // "target,rtt_ms,who"
 	var unlike bool
 	switch {
 	case o.isChosen(flag) && (flag == "to" || o.source.columns != nil):
-	case h.has(kind) && !h.has(noun) || isStatus(h) && !h.has(side) || slices.Contains(h.words, "size"):
+	case namesKind || slices.Contains(h.words, "size"):
 		unlike = true
 	case s.counts && !h.has(foreign) && !h.namesNode():
 		unlike = s.rises || s.ranks && s.apart > 0.2 && len(o.distinct(c, 3)) == 2 // or it is a switch
 	case p.numeric():
-		unlike = s.crossed && (isSetting || h.namesNode() || s.explains()) || s.recurs && p.integers() && (s.far > 0.2 || s.ranks && !s.counts)
-	case o.source.columns == nil && o.o.From == "" && o.between == "" && !p.address() && !h.has(foreign|side):
+		swept := s.crossed && (isSetting || h.namesNode() || s.explains()) // port is 80 and 443 for every pair
+		slowerClass := s.far > 0.2 || s.ranks && !s.counts                 // dscp: "ams,fra,46,8" and "ams,fra,10,40"
+		unlike = swept || s.recurs && p.integers() && slowerClass
+	case ownLog && !p.address() && !h.has(foreign|side):
 		unlike = true // they may be the sources
 	default:
-		unlike = s.recurs && (s.explains() && !p.address() || s.crossed && isSetting) || s.far > 0.2
+		matters := s.explains() && !p.address() || s.crossed && isSetting // qos: "ams,fra,gold,8" and "ams,fra,tin,9"
+		unlike = s.recurs && matters || s.far > 0.2
 	}
 	a, b := o.cell(s.first, c), o.cell(s.other, c)
 	switch {
@@ -256,7 +266,7 @@ func (o *outcome) checkSelf() error {
 	}
 	isHop := func(of end) bool { return of.columns != nil && slices.Contains(o.header(of.columns[0]).words, "hop") }
 	switch {
-	case o.o.From != "" || o.o.To != "":
+	case o.o.namesAnEnd():
 		return nil
 	case isHop(o.source) && !isHop(o.destination):
 		return o.errorf(0, "read %s, the hops of a traceroute would be sources; want one row for each path, or --from and --to with the columns of the nodes", o.ends)
@@ -278,7 +288,7 @@ func (o *outcome) checkSelf() error {
 // has n rows, these are rather the rows of a square table, whose cells name no destination.
 func (o *outcome) checkStar() error {
 	oneSource := o.source.columns == nil || len(o.set(o.source.columns[0]).ids) == 1
-	if o.o.Repeated != "" || o.o.From != "" || o.o.To != "" || o.between != "" || !oneSource {
+	if o.o.Repeated != "" || o.o.namesAnEnd() || o.between != "" || !oneSource {
 		return nil
 	}
 	nodes := o.set(o.destination.columns[0])

@@ -109,9 +109,10 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	var sources, destinations, neutral []int
 	for c := range t.widest() {
 		h, p := t.header(c), t.profile(c)
+		onlySource := len(h.words) == 1 && h.senses&side == source // "source", but not "source_ip"
 		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && t.rank(c) == unranked && c != t.unitColumn()
 		switch {
-		case p.empty() && !t.sparse && t.o.From == "" && len(h.words) == 1 && h.senses&side == source:
+		case p.empty() && !t.sparse && t.o.From == "" && onlySource:
 			return nil, t.errorf(0, "its column %s is empty; want the nodes there, or --from with the host that measured", t.name(c))
 		case t.holdsInstants(c):
 		case slices.Contains(slices.Concat(values, from, to, t.spent), c) || p.empty() || t.isFlag(c) || len(sources)+len(destinations)+len(neutral) == 24:
@@ -240,7 +241,9 @@ func (e *ends) isOtherEnd(c, known int) bool {
 	case e.crosses(c, known):
 		return true
 	case p.address() != e.profile(known).address():
-		return !e.determines(c, known) && (!e.determines(known, c) || h.has(hostNoun) && len(e.set(c).ids) == 1 || e.isHostColumn(c) && e.header(known).has(side))
+		oneHost := h.has(hostNoun) && len(e.set(c).ids) == 1         // "name,target" above "ams,10.0.0.1" and "ams,10.0.0.2"
+		besideSide := e.isHostColumn(c) && e.header(known).has(side) // "host,target"
+		return !e.determines(c, known) && (!e.determines(known, c) || oneHost || besideSide)
 	case !e.determines(known, c):
 		return h.has(noun) || h.senses == 0 && !e.header(known).has(side)
 	case e.determines(c, known):
@@ -329,7 +332,7 @@ func (e *ends) settle() error {
 		return nil
 	}
 	from := e.source.columns[0]
-	if e.form == "JSON" && e.o.From == "" && e.o.To == "" && len(e.set(from).ids) == 1 && e.name(from) == "source" { // a key above "a-b" and "b-c"
+	if e.form == "JSON" && !e.o.namesAnEnd() && len(e.set(from).ids) == 1 && e.name(from) == "source" { // a key above "a-b" and "b-c"
 		mark := pairSeparator(e.column(to))
 		first, _, _ := strings.Cut(e.cell(0, to), mark)
 		if mark != "" && slices.ContainsFunc(e.distinct(to, 100), func(cell string) bool { return !strings.HasPrefix(cell, first+mark) }) {
@@ -415,14 +418,9 @@ func pairSeparator(cells iter.Seq[string]) string {
 			}
 			left[a], right[b] = true, true
 		}
-		common := 0
-		for name := range left {
-			if right[name] {
-				common++
-			}
-		}
 		const arrows = 8
-		if parted && (k < arrows || 2*common >= min(len(left), len(right)) || len(left) == 1 && (mark == "|" || mark == "/")) {
+		oneSource := len(left) == 1 && (mark == "|" || mark == "/") // "ams/fra" and "ams/sin"
+		if parted && (k < arrows || 2*shared(left, right) >= min(len(left), len(right)) || oneSource) {
 			return mark
 		}
 	}

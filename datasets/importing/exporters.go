@@ -26,9 +26,10 @@ func (m *metrics) findEnds(t *table) {
 	})
 	// A query such as rate(…) drops the metric's name, and leaves only the labels to go by.
 	nameless := m.names["value"]
+	isSmokeping := m.exports("smokeping_") || nameless && labelled("ip") // {host="fra",ip="10.0.0.1"}
 	isBlackbox := m.exports("probe_") || nameless && slices.ContainsFunc(t.distinct(slices.Index(t.columns, "job"), 10), func(job string) bool { return strings.Contains(job, "blackbox") })
 	switch {
-	case labelled("host") && target < 0 && (m.exports("smokeping_") || nameless && labelled("ip")):
+	case labelled("host") && target < 0 && isSmokeping:
 		// smokeping_prober's host is the target, and its source is the address that it binds (collector.go).
 		if t.to = "host"; instance >= 0 {
 			t.from = "instance"

@@ -18,7 +18,8 @@ var (
 
 // saysFailed reports whether a whole cell says that a probe got no answer, and not just that nobody measured.
 func saysFailed(cell string) bool {
-	return len(cell) > 3 && cell[0] > '9' && (strings.EqualFold(cell, "lost") || strings.EqualFold(cell, "error") || failure.MatchString(cell))
+	isWord := len(cell) > 3 && cell[0] > '9' // spares numbers the regular expression
+	return isWord && (strings.EqualFold(cell, "lost") || strings.EqualFold(cell, "error") || failure.MatchString(cell))
 }
 
 // status is a column that marks failed probes, and its cells that do.
@@ -65,9 +66,11 @@ func marksFailure(h *heading, cell string, cells []string) bool {
 	case isTruth && !onlyTruths:
 		return false
 	case isTruth && isNumber(cell): // 1 may also be a count, or a setting
-		return good && !says || bad && says && len(cells) == 2 && !h.has(lost|count|unitWord)
+		failsWithOne := bad && len(cells) == 2 && !h.has(lost|count|unitWord) // 0 and 1 below error, but not below error_count
+		return good && !says || says && failsWithOne
 	case isTruth:
-		return bad && says || !bad && (good || isStatus(h)) && !says
+		failsWithFalse := !bad && (good || isStatus(h)) // success or status, but not error_status
+		return bad && says || failsWithFalse && !says
 	case saysFailed(cell):
 		return !h.namesNode() && !slices.ContainsFunc(cells, isNumber) || isStatus(h)
 	case !isName(cell) || noFailure.MatchString(cell):

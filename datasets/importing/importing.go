@@ -54,6 +54,9 @@ type Options struct {
 	Progress func(state string)
 }
 
+// namesAnEnd reports whether --from or --to is given.
+func (o *Options) namesAnEnd() bool { return o.From != "" || o.To != "" }
+
 // Limits bound an import over all its files. A zero stands for the value in [DefaultLimits].
 type Limits struct {
 	Size, Unpacked int64 // bytes

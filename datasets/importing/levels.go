@@ -30,7 +30,8 @@ func (w *walker) noteKeys(keys []string, own []field) {
 	for _, f := range own {
 		if h := w.heading(f.name); len(keys) <= 2 && h.namesNode() && !slices.Contains(keys, f.cell) && len(w.levels.named) < maxNodes {
 			w.levels.named[f.cell] = true
-			w.levels.sided = w.levels.sided || h.pure() && h.has(side) && !h.has(noun) && !isAddress(f.cell)
+			onlySide := h.pure() && h.has(side) && !h.has(noun) // "target", but not "dst_city"
+			w.levels.sided = w.levels.sided || onlySide && !isAddress(f.cell)
 		}
 	}
 }

@@ -119,7 +119,10 @@ func (t *table) checkWidths() error {
 	want := cmp.Or(len(t.columns), t.width(0))
 	// Rows may end before the last columns, if these hold neither nodes nor numbers.
 	needed := want
-	for t.columns != nil && needed > 2 && !t.profile(needed-1).numeric() && !t.header(needed-1).namesNode() && !t.header(needed-1).namesTime() {
+	isNote := func(c int) bool {
+		return !t.profile(c).numeric() && !t.header(c).namesNode() && !t.header(c).namesTime()
+	}
+	for t.columns != nil && needed > 2 && isNote(needed-1) { // "source,target,rtt_ms,note" above "ams,fra,8"
 		needed--
 	}
 	lastAlone := len(t.rows) > 1 && !slices.ContainsFunc(t.rows[:len(t.rows)-1], func(r row) bool { return int(r.width) < want })
@@ -225,13 +228,14 @@ func (t *table) valueColumns(ids []int) ([]int, error) {
 	taken := slices.Concat(ids, t.chosen(cmp.Or(t.o.From, t.from)), t.chosen(cmp.Or(t.o.To, t.to)))
 	for c := range t.widest() {
 		h, p := t.header(c), t.profile(c)
-		if slices.Contains(taken, c) || !p.numeric() || h.namesNode() && p.integers() || p.stamped() && t.rank(c) == unranked {
+		identifies := h.namesNode() && p.integers() || p.stamped() && t.rank(c) == unranked // "probe_id,sent" above "7,1772359200"
+		if slices.Contains(taken, c) || !p.numeric() || identifies {
 			continue
 		}
 		switch rank := t.rank(c); {
 		case rank == unranked && h.has(foreign|stamp|loss|lost|sent|received|count|percent|vague):
 			other = append(other, c)
-		case rank == unranked && c == 0 && (len(h.words) == 0 && t.columns != nil || t.counts(0) && len(t.rows) > 1):
+		case rank == unranked && c == 0 && t.beginsWithIndex():
 		case rank == unranked:
 			unknown = append(unknown, c)
 		case best == nil || rank < t.rank(best[0]):
@@ -261,6 +265,11 @@ func (t *table) valueColumns(ids []int) ([]int, error) {
 	return nil, t.errorf(0, "which column holds the round trips is not clear; want --value with one of %s", listed(t.names(unknown)))
 }
 
+// beginsWithIndex reports whether the first column has no name, as in ",source,target,rtt", or counts the rows.
+func (t *table) beginsWithIndex() bool {
+	return len(t.header(0).words) == 0 && t.columns != nil || t.counts(0) && len(t.rows) > 1
+}
+
 // rivals are the best columns, with all others that only unknown words tell from them.
 func (t *table) rivals(best, unknown []int) []int {
 	first, rank := best[0], t.rank(best[0])
@@ -280,7 +289,8 @@ func (t *table) rivals(best, unknown []int) []int {
 // repeats reports whether a column says what another does: in the same numbers, or in another unit.
 func (t *table) repeats(c, other int) bool {
 	a, b := t.header(c), t.header(other)
-	if a.unit != b.unit && a.unit != 0 && b.unit != 0 && len(a.words) == len(b.words) && a.words[0] == b.words[0] {
+	otherUnit := a.unit != b.unit && a.unit != 0 && b.unit != 0 // "rtt_ms,rtt_us"
+	if otherUnit && len(a.words) == len(b.words) && a.words[0] == b.words[0] {
 		return true
 	}
 	for i := range t.rows {
@@ -296,7 +306,8 @@ func (t *table) areRepetitions(columns []int) bool {
 	first := t.header(columns[0])
 	for i, c := range columns {
 		h := t.header(c)
-		if !h.pure() || len(h.ordinal) == 0 || i < 9 && h.ordinal != string(first.ordinal[0]+byte(i)) || first.ordinal > "1" || h.words[0] != first.words[0] {
+		numbered := h.pure() && h.ordinal != "" && first.ordinal <= "1" // from rtt0 or rtt1 on
+		if !numbered || i < 9 && h.ordinal != string(first.ordinal[0]+byte(i)) || h.words[0] != first.words[0] {
 			return false
 		}
 	}
@@ -318,14 +329,17 @@ func (t *table) metricColumn() int {
 	const most = 200
 	for c := range t.columns {
 		h := t.header(c)
-		if slices.Contains(t.spent, c) || c == t.unitColumn() || h.has(side|noun) && !h.has(kind) || t.profile(c).numeric() && !(h.has(kind) && isQuantile(h)) {
+		ofNodes := h.has(side|noun) && !h.has(kind)                            // "source", but not "metric_name"
+		ofNumbers := t.profile(c).numeric() && !(h.has(kind) && isQuantile(h)) // but not 0.5 and 0.99 below "quantile"
+		if slices.Contains(t.spent, c) || c == t.unitColumn() || ofNodes || ofNumbers {
 			continue
 		}
 		labels := t.labels(c, most)
 		timed := slices.ContainsFunc(labels, func(label string) bool { return t.heading(label).namesTime() })
 		known := !slices.ContainsFunc(labels, func(label string) bool { return !t.heading(label).pure() })
 		valued := slices.ContainsFunc(t.columns, func(name string) bool { return t.heading(name).rank() == rankVague })
-		if len(labels) < most && timed && (h.has(kind) || known) && (len(labels) > 1 || valued) {
+		ofMetrics := timed && (h.has(kind) || known) // "ams,fra,rtt_ms,8" and "ams,fra,jitter_ms,1"
+		if len(labels) < most && ofMetrics && (len(labels) > 1 || valued) {
 			return c
 		}
 	}

@@ -30,7 +30,8 @@ func (t *table) lossColumns() *lossColumns {
 		found := -1
 		for c := range t.columns {
 			h := t.header(c)
-			if h.has(wanted) && !h.has(unwanted|foreign) && t.profile(c).numeric() && !t.profile(c).stamped() && (found < 0 || h.has(percent|share) && !t.header(found).has(percent|share)) {
+			fits := h.has(wanted) && !h.has(unwanted|foreign) && t.profile(c).numeric() && !t.profile(c).stamped() // sent, not bytes_sent
+			if fits && (found < 0 || h.has(percent|share) && !t.header(found).has(percent|share)) {
 				found = c
 			}
 		}

@@ -32,6 +32,11 @@ func (w *walker) tables() []*table {
 	return []*table{w.table}
 }
 
+// namesHost recognises the key of {"host": "lhr", "results": …}, but not "name", "region" or "build_host".
+func (h *heading) namesHost() bool {
+	return h.namesNode() && h.pure() && h.has(side|hostNoun) && !labelWords[h.words[0]]
+}
+
 // takeContext notes a member beside the data: as the host of all rows, or as a remark.
 func (w *walker) takeContext(m member) {
 	cell, h := cellOf(m.value), w.heading(m.key)
@@ -44,7 +49,7 @@ func (w *walker) takeContext(m member) {
 			}
 		}
 	case cell == "":
-	case h.namesNode() && h.pure() && h.has(side|hostNoun) && !labelWords[h.words[0]] && !strings.ContainsAny(cell, " /"):
+	case h.namesHost() && !strings.ContainsAny(cell, " /"):
 		w.context.fields = append(w.context.fields, field{m.key, cell})
 	default:
 		w.remarks = append(w.remarks, strings.Join(h.words, " ")+": "+cell)
@@ -59,11 +64,20 @@ func (w *walker) isWrapper(key string) bool {
 	}
 	last := h.words[len(h.words)-1]
 	plural := vocabulary[last] == 0 && senseOf(last)&(side|noun) != 0
-	return h.pure() && h.rank() == unranked && (senseOf(last) == filler || plural) || last == "results"
+	holdsData := senseOf(last) == filler || plural // {"data": …} or {"regions": …}
+	return h.pure() && h.rank() == unranked && holdsData || last == "results"
+}
+
+// namesMeasurement recognises the keys of {"avg": 8, "icmp_rtt": 8, "loss": 0}, but not of {"ping-eu": 8, "lost-hills": 140}.
+func (h *heading) namesMeasurement() bool {
+	qualified := h.has(latency|unitWord) && h.rank() < unranked && !slices.Contains(h.words, "ping")
+	ofLoss := h.pure() && h.has(loss|lost)
+	return qualified || ofLoss || h.isPlain() && h.namesTime()
 }
 
 // isRecord recognises an object by a key that is a header: of a time, or of a node's name.
 func (w *walker) isRecord(all []member) bool {
+	holdsName := func(m member) bool { return m.value.Type == gjson.String && isName(m.value.Str) }
 	flat := !slices.ContainsFunc(all, func(m member) bool { return !isScalar(m.value) })
 	for _, m := range all {
 		h := w.heading(m.key)
@@ -71,11 +85,11 @@ func (w *walker) isRecord(all []member) bool {
 		case m.value.IsBool() && flat:
 			return true
 		case h.senses == 0:
-		case isScalar(m.value) && (h.namesTime() && h.pure() && h.ordinal == "" || h.has(latency|unitWord) && h.rank() < unranked && !slices.Contains(h.words, "ping") || h.pure() && h.has(loss|lost)):
+		case isScalar(m.value) && h.namesMeasurement():
 			return true
-		case h.namesNode() && m.value.Type == gjson.String && isName(m.value.Str):
+		case h.namesNode() && holdsName(m):
 			return true
-		case h.namesNode() && h.pure() && h.has(side) && h.ordinal == "" && slices.ContainsFunc(members(m.value), func(m member) bool { return m.value.Type == gjson.String && isName(m.value.Str) }):
+		case h.namesNode() && h.isPlain() && h.has(side) && slices.ContainsFunc(members(m.value), holdsName): // "source": {"name": "ams"}
 			return true
 		}
 	}
@@ -112,17 +126,18 @@ func (w *walker) walkMap(all []member, at place) {
 				w.takeContext(m)
 			}
 			continue
-		case h.pure() && h.namesTime() && h.ordinal == "":
+		case h.isPlain() && h.namesTime():
 			inner.value = strings.TrimSpace(at.value + " " + m.key)
 			inner.prefix = inner.value + "."
 		case h.pure() && h.has(loss) && m.value.IsObject():
 			inner.value = m.key
-		case h.pure() && h.has(foreign) && h.ordinal == "" || m.key == "metadata" || m.key == "meta":
+		case h.isPlain() && h.has(foreign) || m.key == "metadata" || m.key == "meta":
 			if len(at.keys) == 0 {
 				w.takeContext(m)
 			}
 			continue
-		case w.isWrapper(m.key) && !isScalar(m.value) || h.senses == 0 && len(m.key) > 7 && isStamp(m.key):
+		case w.isWrapper(m.key) && !isScalar(m.value):
+		case h.senses == 0 && len(m.key) > 7 && isStamp(m.key):
 		default:
 			inner.keys = append(slices.Clip(at.keys), m.key)
 		}
@@ -146,7 +161,7 @@ func (w *walker) walkRecord(all []member, at place) {
 					inside = append(inside, member{name, m.value})
 				}
 			case holds && len(inner) > 0 && !w.isRecord(inner) && !slices.ContainsFunc(inner, func(m member) bool {
-				return w.heading(m.key).pure() && w.heading(m.key).ordinal == "" && !w.isWrapper(m.key)
+				return w.heading(m.key).isPlain() && !w.isWrapper(m.key)
 			}):
 				inside = append(inside, member{name, m.value})
 			default:
@@ -215,9 +230,11 @@ func (w *walker) emit(at place, own []field) {
 	fields := w.inherit(at.fields, own)
 	if len(keys) == 1 {
 		isKey := func(f field) bool { return f.cell == keys[0] && w.heading(f.name).namesNode() }
-		switch sides := w.sides(fields); {
+		sides := w.sides(fields)
+		listsHosts := at.prefix != "" && len(own) > 1 && sides == hostNoun // "ams": {"ping": {"host": "fra", "rtt": 8}}
+		switch {
 		case sides&side == side || sides == destination|hostNoun || slices.ContainsFunc(fields, isKey):
-		case sides&destination != 0 || w.levels.sources && sides&source == 0 || at.prefix != "" && len(own) > 1 && sides == hostNoun:
+		case sides&destination != 0 || w.levels.sources && sides&source == 0 || listsHosts:
 			fields = append(fields, field{"source", keys[0]})
 		default:
 			fields = append(fields, field{"destination", keys[0]})

@@ -44,8 +44,9 @@ func statedUnits(remarks []string) []time.Duration {
 			word, next := clause[at[2]:at[3]], clause[at[3]:]
 			unit := units[strings.ToLower(word)]
 			ends := next == "" || strings.ContainsAny(next[:1], ").]:\"") || strings.HasPrefix(next, " (")
-			plural := word == "s" && at[0] > 0 && clause[at[0]] == '(' // "host(s)"
-			if unit == 0 || word == "US" || plural || !ends && slices.Contains([]string{"us", "Us", "s", "S", "MS", "NS", "second"}, word) {
+			plural := word == "s" && at[0] > 0 && clause[at[0]] == '('                                        // "host(s)"
+			ambiguous := !ends && slices.Contains([]string{"us", "Us", "s", "S", "MS", "NS", "second"}, word) // "in us east"
+			if unit == 0 || word == "US" || plural || ambiguous {
 				continue
 			}
 			before := parseHeading(clause[max(start, at[0]-150):at[0]])

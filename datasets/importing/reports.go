@@ -18,10 +18,12 @@ func readReports(j *job, all items) (tables []*table, known bool, err error) {
 		}
 		return true
 	}
-	switch kind := first.Get("type").Str; {
+	kind := first.Get("type").Str
+	untypedPing := kind == "" && has("avg") && (has("dst_addr") || has("dst_name")) // {"prb_id": 7, "dst_name": "fra", "avg": 8}
+	switch {
 	case !first.IsObject():
 		return nil, false, nil
-	case has("prb_id") && (kind == "ping" || kind == "traceroute" || kind == "" && has("avg") && (has("dst_addr") || has("dst_name"))):
+	case has("prb_id") && (kind == "ping" || kind == "traceroute" || untypedPing):
 		tables = readAtlas(j, all)
 	case has("report.mtr", "report.hubs"):
 		tables = readMTR(j, all)

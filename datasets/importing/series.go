@@ -12,10 +12,10 @@ func (t *table) isSeries() bool {
 	}
 	for c := 1; c < len(t.columns); c++ {
 		h, p := t.header(c), t.profile(c)
-		if p.names > 0 && !p.numeric() || h.pure() && (h.ordinal == "" || h.has(latency)) && !h.has(noun) || h.has(latency) && len(t.columns) == 2 {
-			return false
-		}
-		if h.namesNode() && h.ordinal == "" && h.pure() {
+		ofList := h.pure() && (h.ordinal == "" || h.has(latency)) && !h.has(noun) // "time,avg,sent" or "time,rtt1,rtt2"
+		onlyTime := h.has(latency) && len(t.columns) == 2                         // "time,icmp_rtt"
+		ofNodes := h.namesNode() && h.isPlain()                                   // "time,target,fra"
+		if p.textual() || ofList || onlyTime || ofNodes {
 			return false
 		}
 	}
@@ -25,7 +25,9 @@ func (t *table) isSeries() bool {
 // tellsWhen reports whether a column holds instants, or is called so.
 func (t *table) tellsWhen(c int) bool {
 	h, p := t.header(c), t.profile(c)
-	return t.holdsInstants(c) || h.pure() && p.numeric() && (h.has(stamp) && !slices.Contains(h.words, "unnamed") && !slices.Contains(h.words, "index") || h.words[0] == "time")
+	ofTurns := h.has(stamp) && !slices.Contains(h.words, "unnamed") && !slices.Contains(h.words, "index") // "run,fra,sin"
+	called := h.pure() && (ofTurns || h.words[0] == "time")
+	return t.holdsInstants(c) || called && p.numeric()
 }
 
 func (g *gatherer) addSeries(t *table) error {

@@ -12,14 +12,15 @@ import (
 // add finds a table's layout, and reads it as a square, a series or a list.
 func (g *gatherer) add(t *table) error {
 	t.findHeader()
-	if len(t.rows) == 0 || len(t.rows) == 1 && t.columns == nil && isName(t.cell(0, t.width(0)-1)) && !slices.ContainsFunc(t.cellsOf(0), isNumber) {
+	alone := len(t.rows) == 1 && t.columns == nil // "source,target,rtt_ms"
+	if len(t.rows) == 0 || alone && isName(t.cell(0, t.width(0)-1)) && !slices.ContainsFunc(t.cellsOf(0), isNumber) {
 		return noTimes{t.errorf(0, "has a header and nothing below it; want the round trips, too")}
 	}
-	chosen := g.o.From != "" || g.o.To != "" || g.o.Value != "" || g.o.Where != nil
+	chosen := g.o.namesAnEnd() || g.o.Value != "" || g.o.Where != nil
 	switch {
 	case t.list || g.o.Layout == "pairs":
 		return g.addList(t)
-	case g.o.Layout == "series" || g.o.Layout == "" && g.o.To == "" && g.o.Value == "" && t.isSeries():
+	case g.o.Layout == "series", g.o.Layout == "" && g.o.To == "" && g.o.Value == "" && t.isSeries():
 		return g.addSeries(t)
 	case chosen && g.o.Layout == "":
 		return g.addList(t)
@@ -38,60 +39,6 @@ func (g *gatherer) add(t *table) error {
 		return t.errorf(0, "has %d rows and %d columns; want a row and a column for each node, as --layout %s says", len(t.rows), t.widest(), g.o.Layout)
 	}
 	return g.addList(t)
-}
-
-// findHeader takes the first row for the names of the columns if it is one, and the second for their units.
-func (t *table) findHeader() {
-	if t.columns == nil && len(t.rows) > 1 && t.beginsWithHeader() {
-		t.columns, t.rows, t.profiles = t.cellsOf(0), t.rows[1:], nil
-		longer := func(r row) bool { return int(r.width) == len(t.columns)+1 }
-		if t.columns[0] != "" && slices.ContainsFunc(t.rows, longer) && (t.growth(t.width) != 0 || t.filled(0) > len(t.columns) && longer(t.rows[len(t.rows)-1])) {
-			t.columns = slices.Insert(t.columns, 0, "") // R and pandas write no corner
-		}
-	}
-	if t.columns == nil || len(t.rows) == 0 || t.list {
-		return
-	}
-	second := t.cellsOf(0)
-	isUnit := func(cell string) bool { return units[strings.ToLower(strings.Trim(cell, "()[]"))] > 0 }
-	if slices.ContainsFunc(second[1:], isUnit) && !slices.ContainsFunc(second, isNumber) {
-		t.units, t.rows, t.profiles = second, t.rows[1:], nil
-	}
-	t.keep(isRemark, func(i int) bool { // files that were joined repeat their header
-		return t.width(i) != len(t.columns) || t.cell(i, 0) != t.columns[0] || !slices.Equal(t.cellsOf(i), t.columns) || !slices.ContainsFunc(t.columns, isName)
-	})
-}
-
-func (t *table) beginsWithHeader() bool {
-	first, below := t.cellsOf(0), t.view(t.rows[1:])
-	if t.o.Layout == "named" {
-		return true
-	}
-	shift := 0 // of the cells below, where the header has no corner
-	if below.width(len(below.rows)-1) == len(first)+1 && (below.width(0) == len(first)+1 || len(first) > 2 && len(below.rows) == len(first)) {
-		shift = 1
-	}
-	for c, cell := range first {
-		if p := below.profile(c + shift); isName(cell) && p.numeric() && (c > 0 || p.names == 0 && t.heading(cell).senses != 0 || !slices.ContainsFunc(first[1:], isNumber)) {
-			return true
-		}
-	}
-	// The nodes may have numbers for names.
-	if len(below.rows) > maxColumns || t.o.Layout == "square" && first[0] == "" && !counted(slices.Values(first[1:])) {
-		return false
-	}
-	labels := slices.Collect(below.column(0))
-	switch {
-	case shift == 1:
-		return len(first) > 1 && slices.Equal(first, labels)
-	case len(first) == len(labels) && len(first) > 2 && counted(slices.Values(first)):
-		return below.diagonalFits(0)
-	case len(first) < 3 || !slices.Equal(first[1:], labels[:min(len(first)-1, len(labels))]):
-		return isName(first[0]) && below.profile(0).integers() && len(first) == len(labels)+1
-	case isName(first[0]):
-		return true
-	}
-	return first[0] == "" && below.profile(0).integers() && (below.counts(0) || below.cell(0, 1) != "")
 }
 
 // diagonalFits reports whether the cells from a column on have a diagonal: one that is empty,
@@ -149,12 +96,13 @@ func (t *table) growth(width func(i int) int) int {
 // bareSquare recognises a square without a header, or half of one.
 func (t *table) bareSquare() (*square, error) {
 	n, width := len(t.rows), t.widest()
-	named := t.profile(0).names > 0 && !t.profile(0).numeric()
-	if n > maxColumns || t.profile(0).stamped() && named || t.profile(1).names > 0 && !t.profile(1).numeric() {
+	named := t.profile(0).textual()
+	if n > maxColumns || t.profile(0).stamped() && named || t.profile(1).textual() {
 		return nil, nil
 	}
 	s := &square{from: numbers(n), shift: func(int) int { return 0 }}
-	if named || width == n+1 && (t.counts(0) || t.profile(0).integers() && n > 2 && t.diagonalFits(1)) {
+	numbered := func() bool { return t.counts(0) || t.profile(0).integers() && n > 2 && t.diagonalFits(1) } // "10 0 8 160", "20 9 0 150"
+	if named || width == n+1 && numbered() {
 		s.start, s.from = 1, slices.Collect(t.column(0))
 	}
 	s.to = s.from
@@ -177,7 +125,9 @@ func (t *table) bareSquare() (*square, error) {
 	if t.o.Layout != "" {
 		return s, nil
 	}
-	if labels := slices.Collect(t.column(0))[1:]; n > 3 && t.cell(0, 0) == "" && t.profile(0).integers() && slices.Equal(t.cellsOf(0)[1:], labels) && slices.IsSortedFunc(labels, byName) {
+	labels := slices.Collect(t.column(0))[1:]
+	mirrored := t.cell(0, 0) == "" && t.profile(0).integers() && slices.Equal(t.cellsOf(0)[1:], labels) // ",10,20,30" above "10,,8,160"
+	if n > 3 && mirrored && slices.IsSortedFunc(labels, byName) {
 		return nil, t.errorf(t.line(0), "%s may be names of nodes or times; want --layout named or --layout square", listed(labels[:3]))
 	}
 	if !t.diagonalFits(s.start) {
@@ -201,7 +151,8 @@ func (t *table) triangle(s *square, growth int, length func(int) int) (*square, 
 		}
 		own, _ := style{}.number(t.cell(i, edge))
 		other, _ := style{}.number(t.cell(i, inner))
-		diagonal = diagonal && (isNothing(t.cell(i, edge)) || s.start == 1 && (length(i) == 2 || 10*own.value < other.value))
+		toItself := s.start == 1 && (length(i) == 2 || 10*own.value < other.value) // "fra,8,0.3"
+		diagonal = diagonal && (isNothing(t.cell(i, edge)) || toItself)
 	}
 	switch {
 	case shortest > 1:
@@ -323,17 +274,19 @@ func (t *table) hasListHeader() bool {
 	named, ends := 0, sense(0)
 	for c := range t.columns {
 		h, p := t.header(c), t.profile(c)
-		if c > 0 && p.numeric() && (h.rank() < unranked && (h.pure() || h.has(latency|unitWord)) || h.pure() && h.has(foreign|loss)) && !(h.namesMargin() && t.columns[0] == "" && len(t.columns) > 4 && !t.header(1).pure()) {
+		margin := h.namesMargin() && t.columns[0] == "" && len(t.columns) > 4 && !t.header(1).pure() // ",fra,sin,nyc,mean"
+		if c > 0 && p.numeric() && h.namesNumbers() && !margin {
 			return true
 		}
-		if c < 3 && p.names > 0 && !p.numeric() {
+		if c < 3 && p.textual() {
 			named++
 		}
 		if h.namesNode() && h.pure() && (c > 0 || h.senses&side != side) {
 			ends |= h.senses & side
 		}
 	}
-	return named > 1 || ends == side && len(t.columns) < 6 || len(t.columns) == 2 && len(t.rows) > 1
+	ofOneHost := len(t.columns) == 2 && len(t.rows) > 1 // "fra,8" and "sin,160"
+	return named > 1 || ends == side && len(t.columns) < 6 || ofOneHost
 }
 
 // dropMargins leaves out what stands beside the nodes' cells: averages, an index, and columns of text.
@@ -347,8 +300,8 @@ func (t *table) dropMargins(s *square, label int) {
 	}
 	var left []string
 	for c, name := range s.to {
-		p := t.profile(c)
-		beside := c < label && !t.sparse && !slices.Contains(s.from, name) || p.names > 0 && !p.numeric() || margins[name]
+		index := c < label && !t.sparse && !slices.Contains(s.from, name) // nr in "nr,from,ams,fra"
+		beside := index || t.profile(c).textual() || margins[name]
 		if c == label || beside || name == "" {
 			s.to[c] = ""
 		}
@@ -447,13 +400,14 @@ func (g *gatherer) addSquare(t *table, s *square) error {
 	g.sorted = false
 	g.samples = slices.Grow(g.samples, len(t.ends))
 	half := t.growth(t.width) > 0 || t.growth(t.width) < 0 && len(t.rows) > 2 // of two rows, the last may be cut off
+	mayEndEarly := t.columns == nil || half || t.sparse
 	var strangers []string
 	rows := 0
 	for i, name := range s.from {
 		if name == "" {
 			continue
 		}
-		if want := s.start + len(s.to); t.filled(i) > want || t.columns != nil && t.width(i) < want && !half && !t.sparse {
+		if want := s.start + len(s.to); t.filled(i) > want || t.width(i) < want && !mayEndEarly {
 			return t.errorf(t.line(i), "has %d columns; want %d, as the first line", t.width(i), want)
 		}
 		from := g.node(name)

@@ -212,6 +212,7 @@ type profile struct{ numbers, fractions, timed, names, addresses, stamps int }
 
 func (p *profile) empty() bool    { return p.numbers+p.names == 0 }
 func (p *profile) numeric() bool  { return p.numbers > 0 && p.numbers >= p.names }
+func (p *profile) textual() bool  { return p.names > 0 && !p.numeric() }
 func (p *profile) integers() bool { return p.numbers > 0 && p.names+p.fractions+p.timed == 0 }
 func (p *profile) stamped() bool  { return 2*p.stamps > p.numbers+p.names }
 func (p *profile) address() bool  { return 2*p.addresses > p.numbers+p.names }

@@ -153,6 +153,9 @@ func (h *heading) has(s sense) bool { return h.senses&s != 0 }
 // pure reports whether all its words are known.
 func (h *heading) pure() bool { return h.unknown == "" && len(h.words) > 0 }
 
+// isPlain reports whether all its words are known and none numbers it: "rtt_ms", but not "rtt2" or "ping-eu".
+func (h *heading) isPlain() bool { return h.pure() && h.ordinal == "" }
+
 func (j *job) heading(name string) *heading {
 	h := j.headings[name]
 	if h == nil {
@@ -164,6 +167,7 @@ func (j *job) heading(name string) *heading {
 }
 
 var (
+	roundTripWords = wordSet("rtt rtts trip trips ping")
 	percentileWord = regexp.MustCompile(`^(?:[pq]\d+|\d+th)$`)
 	medianPhrase   = regexp.MustCompile(`(?i)^50 ?%$|\b[pq][_ ]50\b|(?:percentile|quantile|rtt|latency)[_ ](?:50|0\.5)(?:$|[^\d])`)
 )
@@ -188,7 +192,7 @@ func parseHeading(name string) *heading {
 			s = filler
 		case (word == "start" || word == "end") && slices.Contains(h.words, "time"):
 			s = stamp
-		case i > 0 && last && (word == "a" || word == "b" || strings.Trim(word, "0123456789") == ""):
+		case i > 0 && last && isOrdinal(word):
 			s, h.ordinal = filler, word
 		case word == "way" && i > 0 && h.words[i-1] == "one" || word == "owd":
 			s, h.quantity = latency, datasets.OneWay
@@ -205,13 +209,18 @@ func parseHeading(name string) *heading {
 	if strings.Contains(name, "%") {
 		h.senses |= percent
 	}
-	if h.quantity == "" && slices.ContainsFunc(h.words, func(w string) bool { return w == "rtt" || w == "rtts" || w == "trip" || w == "trips" || w == "ping" }) {
+	if h.quantity == "" && slices.ContainsFunc(h.words, func(w string) bool { return roundTripWords[w] }) {
 		h.quantity = datasets.RTT
 	}
 	if h.has(noun) && !h.has(side) {
 		h.senses |= map[string]sense{"1": source, "a": source, "2": destination, "b": destination}[h.ordinal]
 	}
 	return h
+}
+
+// isOrdinal recognises the last word of "node_b" and "city1".
+func isOrdinal(word string) bool {
+	return word == "a" || word == "b" || strings.Trim(word, "0123456789") == ""
 }
 
 // isUnit takes "us" and "s" for units only where nothing else is plausible: "us-east" is a region.
@@ -240,7 +249,9 @@ func (h *heading) namesNode() bool {
 		last--
 	}
 	end := senseOf(h.words[last])
-	return !h.has(latency|vague) || end&noun != 0 && !h.has(side) || end&(side|noun) != 0 && !slices.ContainsFunc(h.words, func(w string) bool { return w != "ping" && senseOf(w)&latency != 0 && !strings.HasSuffix(w, "s") })
+	namesOneTime := func(w string) bool { return w != "ping" && senseOf(w)&latency != 0 && !strings.HasSuffix(w, "s") }
+	endsInNode := end&(side|noun) != 0 && !slices.ContainsFunc(h.words, namesOneTime) // "ping_target", but not "rtt_to_target"
+	return !h.has(latency|vague) || end&noun != 0 && !h.has(side) || endsInNode
 }
 
 // The ranks of a column as that of the round trips, the best first. Within a rank, the statistic decides.
@@ -257,9 +268,10 @@ const (
 
 // rank says how well the words fit a column of round trips.
 func (h *heading) rank() int {
+	percentage := h.has(percent) && !h.has(statistic) // "cpu %", but not the percentile "50%"
 	latitude := slices.Contains(h.words, "lat") && h.has(side|noun)
 	switch {
-	case h.has(foreign|stamp|loss|lost|sent|received|count|share) || h.has(percent) && !h.has(statistic) || latitude || h.namesNode():
+	case h.has(foreign|stamp|loss|lost|sent|received|count|share) || percentage || latitude || h.namesNode():
 		return unranked
 	case h.has(latency|statistic) && h.statistic > plainly && (h.pure() || h.has(latency)):
 		return rankExtreme + h.statistic
@@ -282,7 +294,15 @@ func (h *heading) rank() int {
 // namesTime reports whether the words are surely those of a column of times.
 func (h *heading) namesTime() bool { return h.rank() < rankDoubtful }
 
-// namesMargin recognises the sums and averages beside a table.
+// namesNumbers recognises a list's column of numbers, such as "icmp_rtt" or "jitter", but not a node such as "speed-eu".
+func (h *heading) namesNumbers() bool {
+	timed := h.rank() < unranked && (h.pure() || h.has(latency|unitWord))
+	return timed || h.pure() && h.has(foreign|loss)
+}
+
+// namesMargin recognises the sums and averages beside a table: ",ams,fra,mean".
 func (h *heading) namesMargin() bool {
-	return h.pure() && h.ordinal == "" && !h.has(side|noun) && (h.has(statistic) && !percentileWord.MatchString(h.words[0]) || slices.Contains(h.words, "total") || slices.Contains(h.words, "sum"))
+	sums := slices.Contains(h.words, "total") || slices.Contains(h.words, "sum")
+	summary := sums || h.has(statistic) && !percentileWord.MatchString(h.words[0])
+	return h.isPlain() && !h.has(side|noun) && summary
 }

@@ -1,0 +1,66 @@
+package importing
+
+import (
+	"slices"
+	"strings"
+)
+
+// findHeader takes the first row for the names of the columns if it is one, and the second for their units.
+func (t *table) findHeader() {
+	if t.columns == nil && len(t.rows) > 1 && t.beginsWithHeader() {
+		t.columns, t.rows, t.profiles = t.cellsOf(0), t.rows[1:], nil
+		longer := func(r row) bool { return int(r.width) == len(t.columns)+1 }
+		allLonger := t.filled(0) > len(t.columns) && longer(t.rows[len(t.rows)-1]) // "ams,fra" above "ams,0,8"
+		if t.columns[0] != "" && slices.ContainsFunc(t.rows, longer) && (t.growth(t.width) != 0 || allLonger) {
+			t.columns = slices.Insert(t.columns, 0, "") // R and pandas write no corner
+		}
+	}
+	if t.columns == nil || len(t.rows) == 0 || t.list {
+		return
+	}
+	second := t.cellsOf(0)
+	isUnit := func(cell string) bool { return units[strings.ToLower(strings.Trim(cell, "()[]"))] > 0 }
+	if slices.ContainsFunc(second[1:], isUnit) && !slices.ContainsFunc(second, isNumber) {
+		t.units, t.rows, t.profiles = second, t.rows[1:], nil
+	}
+	t.keep(isRemark, func(i int) bool { // files that were joined repeat their header
+		return t.width(i) != len(t.columns) || t.cell(i, 0) != t.columns[0] || !slices.Equal(t.cellsOf(i), t.columns) || !slices.ContainsFunc(t.columns, isName)
+	})
+}
+
+func (t *table) beginsWithHeader() bool {
+	first, below := t.cellsOf(0), t.view(t.rows[1:])
+	if t.o.Layout == "named" {
+		return true
+	}
+	shift := 0 // of the cells below, where the header has no corner
+	if below.width(len(below.rows)-1) == len(first)+1 && (below.width(0) == len(first)+1 || len(first) > 2 && len(below.rows) == len(first)) {
+		shift = 1
+	}
+	for c, cell := range first {
+		p := below.profile(c + shift)
+		if !isName(cell) || !p.numeric() {
+			continue
+		}
+		// A name above numbers is a header, except a node's among numbered ones: "gw,2,8.5" above "1,2,9.5".
+		if c > 0 || p.names == 0 && t.heading(cell).senses != 0 || !slices.ContainsFunc(first[1:], isNumber) {
+			return true
+		}
+	}
+	// The nodes may have numbers for names.
+	if len(below.rows) > maxColumns || t.o.Layout == "square" && first[0] == "" && !counted(slices.Values(first[1:])) {
+		return false
+	}
+	labels := slices.Collect(below.column(0))
+	switch {
+	case shift == 1:
+		return len(first) > 1 && slices.Equal(first, labels)
+	case len(first) == len(labels) && len(first) > 2 && counted(slices.Values(first)):
+		return below.diagonalFits(0)
+	case len(first) < 3 || !slices.Equal(first[1:], labels[:min(len(first)-1, len(labels))]):
+		return isName(first[0]) && below.profile(0).integers() && len(first) == len(labels)+1
+	case isName(first[0]):
+		return true
+	}
+	return first[0] == "" && below.profile(0).integers() && (below.counts(0) || below.cell(0, 1) != "")
+}
