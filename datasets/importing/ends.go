@@ -78,7 +78,7 @@ func (g *gatherer) pairOf(e *ends, t *table, i int) (pair, bool) {
 		from = t.sources[from]
 	}
 	switch {
-	case to == "" || from == "" && (e.source.columns != nil || e.between != "") && !t.rtt:
+	case to == "" || from == "" && e.source.columns != nil && !t.rtt:
 		return pair{}, false
 	case from == "":
 		return pair{g.host(""), g.node(to)}, true
@@ -109,9 +109,10 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	var sources, destinations, neutral []int
 	for c := range t.widest() {
 		h, p := t.header(c), t.profile(c)
-		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && (!p.numeric() || t.rank(c) == unranked) && c != t.unitColumn()
+		onlySource := len(h.words) == 1 && h.senses&side == source // "source", but not "source_ip"
+		named := p.names > 0 && !h.has(foreign|kind|stamp|loss|lost) && t.rank(c) == unranked && c != t.unitColumn()
 		switch {
-		case p.empty() && !t.sparse && t.o.From == "" && len(h.words) == 1 && h.senses&side == source:
+		case p.empty() && !t.sparse && t.o.From == "" && onlySource:
 			return nil, t.errorf(0, "its column %s is empty; want the nodes there, or --from with the host that measured", t.name(c))
 		case t.holdsInstants(c):
 		case slices.Contains(slices.Concat(values, from, to, t.spent), c) || p.empty() || t.isFlag(c) || len(sources)+len(destinations)+len(neutral) == 24:
@@ -126,10 +127,10 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	}
 	neutral = e.dropRowNumbers(neutral, slices.Concat(sources, destinations, neutral))
 	for _, option := range []struct {
-		flag, name         string
-		chosen, recognised []int
-	}{{"from", t.o.From, from, sources}, {"to", t.o.To, to, destinations}} {
-		if option.name != "" && option.chosen == nil && option.recognised != nil && sources != nil && destinations != nil {
+		flag, name string
+		chosen     []int
+	}{{"from", t.o.From, from}, {"to", t.o.To, to}} {
+		if option.name != "" && option.chosen == nil && sources != nil && destinations != nil {
 			_, err := t.find(option.flag, option.name)
 			return nil, err
 		}
@@ -147,7 +148,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	guessed := sources == nil && destinations == nil && t.o.To == ""
 	sources, destinations, err := e.complete(sources, destinations, neutral)
 	if guessed && sources != nil {
-		sources, destinations, err = e.dropLabel(sources, destinations)
+		sources, destinations, err = e.dropLabel(sources, destinations, values[0])
 	}
 	if err != nil {
 		return nil, err
@@ -185,7 +186,7 @@ func (e *ends) complete(sources, destinations, neutral []int) (_, _ []int, err e
 	if destinations == nil && e.o.To == "" { // one host's list of others
 		return nil, sources, err
 	}
-	if destinations != nil && sources != nil && !e.header(known).has(side) && e.o.From+e.o.To+e.from+e.to == "" && destinations[0] < sources[0] {
+	if sources != nil && !e.header(known).has(side) && e.o.From+e.o.To+e.from+e.to == "" && destinations[0] < sources[0] {
 		return destinations, sources, err
 	}
 	return sources, destinations, err
@@ -240,7 +241,9 @@ func (e *ends) isOtherEnd(c, known int) bool {
 	case e.crosses(c, known):
 		return true
 	case p.address() != e.profile(known).address():
-		return !e.determines(c, known) && (!e.determines(known, c) || h.has(hostNoun) && len(e.set(c).ids) == 1) || e.isHostColumn(c) && e.header(known).has(side) && !e.determines(c, known)
+		oneHost := h.has(hostNoun) && len(e.set(c).ids) == 1         // "name,target" above "ams,10.0.0.1" and "ams,10.0.0.2"
+		besideSide := e.isHostColumn(c) && e.header(known).has(side) // "host,target"
+		return !e.determines(c, known) && (!e.determines(known, c) || oneHost || besideSide)
 	case !e.determines(known, c):
 		return h.has(noun) || h.senses == 0 && !e.header(known).has(side)
 	case e.determines(c, known):
@@ -329,7 +332,7 @@ func (e *ends) settle() error {
 		return nil
 	}
 	from := e.source.columns[0]
-	if e.form == "JSON" && e.o.From == "" && e.o.To == "" && len(e.set(from).ids) == 1 && e.name(from) == "source" { // a key above "a-b" and "b-c"
+	if e.form == "JSON" && !e.o.namesAnEnd() && len(e.set(from).ids) == 1 && e.name(from) == "source" { // a key above "a-b" and "b-c"
 		mark := pairSeparator(e.column(to))
 		first, _, _ := strings.Cut(e.cell(0, to), mark)
 		if mark != "" && slices.ContainsFunc(e.distinct(to, 100), func(cell string) bool { return !strings.HasPrefix(cell, first+mark) }) {
@@ -415,14 +418,9 @@ func pairSeparator(cells iter.Seq[string]) string {
 			}
 			left[a], right[b] = true, true
 		}
-		common := 0
-		for name := range left {
-			if right[name] {
-				common++
-			}
-		}
 		const arrows = 8
-		if parted && (k < arrows || common > 0 && 2*common >= min(len(left), len(right)) || len(left) == 1 && (mark == "|" || mark == "/")) {
+		oneSource := len(left) == 1 && (mark == "|" || mark == "/") // "ams/fra" and "ams/sin"
+		if parted && (k < arrows || 2*shared(left, right) >= min(len(left), len(right)) || oneSource) {
 			return mark
 		}
 	}
