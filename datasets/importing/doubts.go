@@ -157,7 +157,7 @@ func (o *outcome) checkTimeouts(c int) error {
 		}
 		if s := o.spreadOf(c, false); s == nil || !s.counts || len(values) <= 3 { // one slow turn of many is no kind of row
 			return o.errorf(0, "all rows with %s %s take %v or more, as timeouts would; want --where %s=%s to leave them out, or --repeated median if they are round trips",
-				o.describe(c), short(slow), time.Duration(shortest[slow]), o.flagName(c), quick)
+				o.describe(c), short(slow), time.Duration(shortest[slow]), o.flagName(c), shellWord(quick))
 		}
 	}
 	return nil
@@ -203,9 +203,9 @@ func (o *outcome) checkPooling(c int) error {
 	switch {
 	case unlike && o.o.Repeated == "":
 		return o.errorf(o.line(s.other), "%s has rows with %s %s and %s; want --where %s=%s for one of them, --from %s if these are sources, or --repeated median to pool them",
-			short(o.destination.nameIn(o.table, s.first)), o.describe(c), short(a), short(b), o.flagName(c), a, o.flagName(c))
+			short(o.destination.nameIn(o.table, s.first)), o.describe(c), short(a), short(b), o.flagName(c), shellWord(a), o.flagName(c))
 	case unlike || !p.numeric() && !(p.address() && h.has(side)):
-		o.warn("rows of one pair are pooled although they differ in %s (--where %s=%s takes some)", o.describe(c), o.flagName(c), a)
+		o.warn("rows of one pair are pooled although they differ in %s (--where %s=%s takes some)", o.describe(c), o.flagName(c), shellWord(a))
 	}
 	return nil
 }
@@ -222,7 +222,7 @@ func (o *outcome) warnOfStatus(c int) {
 		}
 	}
 	if len(states) > 1 {
-		o.warn("times count whether their %s is %s (--where %s=%s takes some)", o.name(c), listed(states), o.flagName(c), states[0])
+		o.warn("times count whether their %s is %s (--where %s=%s takes some)", o.name(c), listed(states), o.flagName(c), shellWord(states[0]))
 	}
 }
 

@@ -401,8 +401,16 @@ func (e *ends) determines(a, b int) bool {
 	return true
 }
 
-// flagName is what an option calls a column.
-func (t *table) flagName(c int) string { return strings.TrimPrefix(t.name(c), "column ") }
+// flagName is what an option calls a column, as one word of a shell.
+func (t *table) flagName(c int) string { return shellWord(strings.TrimPrefix(t.name(c), "column ")) }
+
+// shellWord quotes a value that a message suggests for an option, if a shell would not take it as it is.
+func shellWord(value string) string {
+	if !strings.ContainsAny(value, " \t'\"\\$`&|;<>()*?[]{}#!~") {
+		return value
+	}
+	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+}
 
 // pairSeparator is what parts two nodes in each of the cells, or "". An arrow says so itself.
 // Other marks also occur within names, so they count only if the same names stand on both sides.

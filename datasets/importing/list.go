@@ -375,7 +375,7 @@ func (t *table) selectMetric(value int) (losses *table, err error) {
 		} else if _, err := t.find("value", t.o.Value); t.o.Value != "" && err != nil && losses == nil && t.header(value).rank() == rankVague {
 			return nil, t.errorf(0, "--value: no column or metric is called %s; want one of %s", short(t.o.Value), listed(labels))
 		} else if len(labels) > 1 && rank(labels[0]) == rank(labels[1]) {
-			return nil, t.errorf(0, "%s may be round trips, and so may %s; want --where %s=%s or the other", labels[0], labels[1], t.name(c), labels[0])
+			return nil, t.errorf(0, "%s may be round trips, and so may %s; want --where %s=%s or the other", labels[0], labels[1], t.flagName(c), shellWord(labels[0]))
 		}
 		rowsOf := func(label string) *table {
 			v := t.view(nil)

@@ -32,6 +32,7 @@ type pingRun struct {
 	// lastSeq is the latest icmp_seq, and numbered is how many probes these numbers show to have been sent.
 	lastSeq, numbered int
 	headed            bool // its first line is there, so no probe was cut off
+	shortened         bool // a line of dots stands for the lines before the next
 }
 
 // A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
@@ -145,6 +146,7 @@ var pingLines = []pingLine{
 var (
 	// pingAside are lines of these tools that tell nothing.
 	pingAside = regexp.MustCompile(`^(?:Start: |Mtr_Version,|\*\*\* |\^C$|\(\d+% |[!.]+$|Type escape|[|` + "`" + `])|^[^=]+:$`)
+	ellipsis  = regexp.MustCompile(`^[\[(<]?(?:\.\.\.+|…)[\])>]?$`)
 	prompt    = regexp.MustCompile(`(?m)^(?:\[?\w+@([\w.-]+)[: ].*[$#] +(?:sudo )?|mininet> (\S+) )(?:f?ping6?|mtr) `)
 )
 
@@ -192,6 +194,10 @@ func (r *pingReader) readLine(line string) bool {
 		}
 		return true
 	}
+	if r.run != nil && ellipsis.MatchString(line) {
+		r.run.shortened = true
+		return true
+	}
 	return pingAside.MatchString(line)
 }
 
@@ -227,7 +233,10 @@ func (r *pingReader) countSequence(line string) {
 		return
 	}
 	run := r.run
+	before := run.numbered
 	switch step := int(int16(seq - run.lastSeq)); {
+	case run.shortened:
+		run.numbered++
 	case run.numbered == 0 && run.line < r.line:
 		run.numbered, run.headed = max(seq, 1), true
 	case run.numbered == 0, step < 0 && seq <= 1 && !run.headed: // the first line of a run is missing
@@ -237,8 +246,14 @@ func (r *pingReader) countSequence(line string) {
 	default:
 		run.numbered += step
 	}
-	run.lastSeq = seq
+	if gap := run.numbered - before - 1; gap >= longGap {
+		r.warn("%s:%d: %d probes before this one have no line, and count as lost; if lines were cut out, want a line with ... in their place", r.file, r.line, gap)
+	}
+	run.lastSeq, run.shortened = seq, false
 }
+
+// longGap is how many probes in a row must lack a line before that may as well be an editor's work as the network's.
+const longGap = 100
 
 // brokeOff reports whether the run's summary stated nothing, so that another of the same destination takes its place.
 func (run *pingRun) brokeOff(name string) bool { return run.name == name && run.loss+run.average == "" }

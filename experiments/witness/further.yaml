@@ -97,19 +97,19 @@ sweep:
         faults.4: {at: {uniform: [100s, 115s]}, crash: {members: 1}}
     - name: mtu
       label: "48 members: 12 lose large datagrams"
-      set: # keys are applied in the order of their text
+      set:
         network.latency: {uniform: [100us, 500us]}
         system.members: 48
-        faults.00: {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: datagrams, larger_than: 400, for: 120s}}
-        faults.01: {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: connections, for: 120s}}
-        faults.02: {at: 20s, restart: {ids: [12, 13], down: 1s, same_name: true}}
-        faults.03: {at: 32s, restart: {ids: [14, 15], down: 1s, same_name: true}}
-        faults.04: {at: 44s, restart: {ids: [16, 17], down: 1s, same_name: true}}
-        faults.05: {at: 56s, restart: {ids: [18, 19], down: 1s, same_name: true}}
-        faults.06: {at: 68s, restart: {ids: [20, 21], down: 1s, same_name: true}}
-        faults.07: {at: 80s, restart: {ids: [22, 23], down: 1s, same_name: true}}
-        faults.08: {at: 92s, restart: {ids: [24, 25], down: 1s, same_name: true}}
-        faults.09: {at: 104s, restart: {ids: [26, 27], down: 1s, same_name: true}}
+        faults.0: {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: datagrams, larger_than: 400, for: 120s}}
+        faults.1: {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: connections, for: 120s}}
+        faults.2: {at: 20s, restart: {ids: [12, 13], down: 1s, same_name: true}}
+        faults.3: {at: 32s, restart: {ids: [14, 15], down: 1s, same_name: true}}
+        faults.4: {at: 44s, restart: {ids: [16, 17], down: 1s, same_name: true}}
+        faults.5: {at: 56s, restart: {ids: [18, 19], down: 1s, same_name: true}}
+        faults.6: {at: 68s, restart: {ids: [20, 21], down: 1s, same_name: true}}
+        faults.7: {at: 80s, restart: {ids: [22, 23], down: 1s, same_name: true}}
+        faults.8: {at: 92s, restart: {ids: [24, 25], down: 1s, same_name: true}}
+        faults.9: {at: 104s, restart: {ids: [26, 27], down: 1s, same_name: true}}
         faults.10: {at: 116s, restart: {ids: [28, 29], down: 1s, same_name: true}}
         faults.11: {at: {uniform: [30s, 45s]}, crash: {ids: [40]}}
         faults.12: {at: {uniform: [55s, 70s]}, crash: {ids: [41]}}
