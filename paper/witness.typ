@@ -21,7 +21,7 @@
     We add two rules to Lifeguard. _Witnesses_ protect healthy members: a verdict needs the nacks of three helpers. In simulated faults that the rule was not tuned on,
     it leaves at most a hundredth of Lifeguard's false positives in #met("hundredth") of the #judged("hundredth").len() families that have any. _Patience_ protects stalled members: nobody accuses a process
     whose kernel accepts connections, and applications are told of the stall instead. It leaves at most a tenth of Lifeguard's flaps in #stalls-with("tenth", "reproduced").len() of #stalling.len() families of stalls.
-    With a few stalled members among 42, a crash is declared after #stall("verdict-patient", "collecting") s. Lifeguard takes #stall("verdict-lan", "collecting") s, and #stall("verdict-a40", "collecting") s with a timeout that prevents the same flaps.
+    With a few stalled members among 42, a crash is declared after #stall("verdict-patient", "collecting") s. Lifeguard takes #stall("verdict-lan", "collecting") s, and #stall("verdict-a40", "collecting") s with a timeout as long as the patience.
 
     Both rules have limits. Under stalls, most false positives that witnesses prevent would have stayed on the impaired members' own lists. Witnesses gain little among 3 or 5 members,
     and nothing in a long cut. Patience does nothing for a frozen machine or a short accept queue. It keeps a hung process listed for #v(patient("hang-declared-patient")) s, and likewise a dead one behind a proxy.
@@ -246,11 +246,12 @@ When a ping fails, memberlist repeats it over TCP. On Linux that connection tell
 The group keeps probing, so a crash during a stall is found as usual. A verdict that a member hears from another is never held back. So every member must run patience, and TCP pings must be on.
 
 *The bound.* Let $B$ be the longest that a suspicion lasts without patience. A member declares a crashed process or a dead machine at most $B$ + 4 s after it suspects it, or two periods more after a crash during a suspicion. It declares a hung process at most 64 s + $2B$ after its probe fails,
-and likewise a dead one behind a proxy that accepts connections. Only the suspect's own ack or new incarnation renews these times. A member keeps at most 128 connections open. Randomised tests check these bounds.
+and likewise a dead one behind a proxy that accepts connections. Only the suspect's own ack or new incarnation renews these times. At most 128 of a member's connections wait, and further peers get no patience. Randomised tests check these bounds.
 
 *Evaluation.* We committed the rule, its constants, our aims and a generator, then drew #stalls.len() families with a new seed, and ran them once, with #v(patient("trials")) trials each. A rehearsal had another seed and one trial of each. Most of the kinds had occurred, with other numbers,
 when we designed the rule. Patience always runs together with witnesses. Where processes stall, it should leave a tenth of Lifeguard's flaps. In every family, the median verdict on a crash should come at most 15 % later,
 and there should be no more false positives than with witnesses alone. The simulator's model of kernels is ours, and has not been validated beyond the real processes below.
+The rule treats a refused connection like silence, so the two kinds of crash give nearly the same times, and are not two pieces of evidence.
 
 #patience-table[Lifeguard (L), witnesses (W) and patience (P). _Machine_ and _process_ are the median times to the verdict on a crash of that kind. The aims are 10, 115 and 115 %, and bytes have none. Bold numbers miss
   their aim, and those with a question mark have an interval on both sides of it. We expected to lose in _hung_ and the families below it.] <tab:patience>
@@ -258,10 +259,10 @@ and there should be no more false positives than with witnesses alone. The simul
 == Where patience wins
 
 In _collecting_, the flaps of a trial fall from #stall("flaps-lan", "collecting") to #stall("flaps-patient", "collecting") (@tab:patience). Witnesses alone leave #stall("flaps-witness", "collecting"). In _swapping_, some stalls outlast the patience, and
-#vi(patient("tenth-swapping"), digits: 2) % of the flaps remain. No family has more false positives than with witnesses, beyond sampling error. With patience off, the aim for flaps fails in _collecting_ and _blocked_, as it must.
+#vi(patient("tenth-swapping"), digits: 2) % of the flaps remain, which is inconclusive. No family has more false positives than with witnesses, beyond sampling error. That test is weak, because witnesses have any only in _lossy receivers_ and _heavy loss_, and there it is inconclusive. With patience off, the aim for flaps fails in _collecting_ and _blocked_, as it must.
 
-The fair baseline is a timeout as long as the patience, which is α = 40 in all but the smallest group (@fig:trade-off). It prevents about as many flaps, and also those of frozen machines. But it takes #stall("verdict-a40", "collecting") s to declare a crash in _collecting_,
-and patience takes #stall("verdict-patient", "collecting") s.
+The fair baseline is a timeout as long as the patience, which α = 40 gives, except that it lasts 40 s among five members (@fig:trade-off). It prevents about as many flaps, and also those of frozen machines. But it takes #stall("verdict-a40", "collecting") s to declare a crash in _collecting_,
+and patience takes #stall("verdict-patient", "collecting") s. A shorter timeout is enough where the length of the stalls is known: in _blocked_, α = 16 leaves #stall("flaps-a16", "blocked") flaps a trial and takes #stall("verdict-a16", "blocked") s.
 
 Applications learn of a stall sooner than before. When a process hangs, every healthy member has marked it after a median of #v(patient("hang-known-patient")) s. With Lifeguard, they all have the verdict after #v(patient("hang-known-lan")) s.
 
@@ -271,7 +272,7 @@ Applications learn of a stall sooner than before. When a process hangs, every he
 
 *Kernels that do not answer.* A frozen machine accepts nothing, and a short accept queue is soon full. In both, the flaps stay as they were.
 
-*Kernels that answer for the dead.* A hung process is removed everywhere after #v(patient("hang-declared-patient")) s, and with Lifeguard after #v(patient("hang-declared-lan")) s. Behind a proxy, the verdict on every crash takes #stall("verdict-patient", "proxy") s instead of #stall("verdict-lan", "proxy") s.
+*Kernels that answer for the dead.* A hung process is removed everywhere after #v(patient("hang-declared-patient")) s, and with Lifeguard after #v(patient("hang-declared-lan")) s. Behind a proxy, the median verdict on a crash takes #stall("verdict-patient", "proxy") s instead of #stall("verdict-lan", "proxy") s.
 
 *Later verdicts.* When nearly half of the members stall, the verdict takes #stall("verdict-patient", "many-stalled") s, and with Lifeguard #stall("verdict-lan", "many-stalled") s. Under heavy loss the times are #stall("verdict-patient", "heavy-loss") and #stall("verdict-lan", "heavy-loss") s, and among
 five members #stall("verdict-patient", "small") and #stall("verdict-lan", "small") s. All three probably miss the aim, although their intervals include it. Where members lose most of what comes, patience prevents hardly more flaps than witnesses, and sends #stall("bytes", "lossy-receivers") % of Lifeguard's bytes.
@@ -294,8 +295,8 @@ We ran groups of 10 processes on one busy machine. For 60 s, signals kept 2 of t
   align: (left,) + (right,) * 4,
 )) <tab:patient-processes>
 
-With patience, nobody declared a process that was held back (@tab:patient-processes). The last three rows are our members, so the difference is the rule's. The crash is declared later than we aimed for. Beside stopped members it takes
-#vi("witness/patient-processes.process-stopped") % of Lifeguard's time, and beside starved ones #vi("witness/patient-processes.process-starved") %. Witnesses alone account for part of that delay.
+With patience, nobody declared a process that was held back (@tab:patient-processes). The last three rows are our members, so the difference is the rule's. The crash is declared later. Beside stopped members it takes
+#vi("witness/patient-processes.process-stopped") % of Lifeguard's time, which is inconclusive. Beside starved ones it takes #vi("witness/patient-processes.process-starved") %, which misses our aim. Witnesses alone may account for part of that delay.
 
 = What is not new
 
