@@ -92,6 +92,9 @@ func (m *Member) packetOf(d *heldDatagram, payloads string) (p swim.Packet, err 
 	}
 	if p.Peer == swim.Nobody {
 		p.Peer = m.peerAt(d.from)
+		if p.Kind == swim.Ack && p.Target != swim.Nobody && m.namedPeer(m.dir.name(p.Target), d.from) == p.Target {
+			p.Peer = p.Target // and not a member that had its address before
+		}
 	}
 	return p, err
 }
@@ -105,7 +108,7 @@ func (m *Member) namedPeer(name []byte, addresses ...netip.AddrPort) swim.ID {
 	return swim.Nobody
 }
 
-// peerAt is the other member at an address, or Nobody. One in the group comes before one that has gone from there.
+// peerAt is the other member at an address, or Nobody. An alive one comes before a suspect, and that before one that has gone from there.
 func (m *Member) peerAt(addr netip.AddrPort) swim.ID {
 	found := swim.Nobody
 	for i := range m.dir.peers {
@@ -113,8 +116,11 @@ func (m *Member) peerAt(addr netip.AddrPort) swim.ID {
 		if p.port != addr.Port() || p.text == nil || id == self || p.addr() != addr {
 			continue
 		}
-		if found = id; m.node.Lookup(id).State.InGroup() {
-			break
+		switch state := m.node.Lookup(id).State; {
+		case state == swim.Alive:
+			return id
+		case found == swim.Nobody || m.node.Lookup(found).State != swim.Suspect:
+			found = id
 		}
 	}
 	return found
