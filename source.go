@@ -155,7 +155,6 @@ import "embed"
 //go:embed experiments/ideas/README.md
 //go:embed experiments/ideas/standard.yaml
 //go:embed experiments/incidents/README.md
-//go:embed experiments/incidents/SCHEDULES.md
 //go:embed experiments/incidents/cut.yaml
 //go:embed experiments/incidents/data-centres.yaml
 //go:embed experiments/incidents/firewall.yaml
@@ -423,7 +422,6 @@ import "embed"
 //go:embed notebooks/papers/wang2007.md
 //go:embed notebooks/papers/zage2007.md
 //go:embed notebooks/papers/zookeeper2010.md
-//go:embed notebooks/slow-members.md
 //go:embed paper/README.md
 //go:embed paper/build.mjs
 //go:embed paper/burst.typ
