@@ -26,7 +26,9 @@ recorded in the file. Without arguments, all of notebooks/*.ipynb.
 
 The cells follow the rules of GoNB, the Go kernel for Jupyter; notebooks/README.md
 tells them. The exit status is non-zero when a notebook failed or shows
-something else than is recorded; --write records what it shows now.`,
+something else than is recorded; --write records what it shows now.
+A changed notebook's new tables are printed, and its pictures are on a page
+in report/notebooks/.`,
 		Example: `  repro notebooks
   repro notebooks --write notebooks/01-how-long-until-a-crash-is-noticed.ipynb`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -57,7 +59,7 @@ something else than is recorded; --write records what it shows now.`,
 			wrong := 0
 			for i, path := range args {
 				began := time.Now()
-				state, detail := runNotebook(cmd.Context(), module, path, recorded[i], write, timeout)
+				state, detail := s.runNotebook(cmd.Context(), module, path, recorded[i], write, timeout)
 				if err := cmd.Context().Err(); err != nil {
 					return err
 				}
@@ -82,7 +84,7 @@ something else than is recorded; --write records what it shows now.`,
 
 // runNotebook executes one notebook. Its state is "ok", "changed", "written"
 // or "failed"; detail says what changed or failed.
-func runNotebook(ctx context.Context, root, path string, recorded *notebook.Notebook, write bool, timeout time.Duration) (state, detail string) {
+func (s *session) runNotebook(ctx context.Context, root, path string, recorded *notebook.Notebook, write bool, timeout time.Duration) (state, detail string) {
 	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("longer than --timeout %v", timeout))
 	defer cancel()
 	produced, err := notebook.Run(ctx, root, filepath.Dir(path), recorded)
@@ -90,14 +92,33 @@ func runNotebook(ctx context.Context, root, path string, recorded *notebook.Note
 		return "failed", err.Error()
 	}
 	diff := notebook.Diff(recorded, produced)
-	switch {
-	case diff == "":
+	if diff == "" {
 		return "ok", ""
-	case !write:
-		return "changed", diff
+	}
+	page, err := s.writeNotebookPage(path, produced)
+	if err != nil {
+		page = "none, because of " + err.Error()
+	}
+	detail = notebook.NewPrints(recorded, produced) + "page: " + page
+	if !write {
+		return "changed", diff + "\n" + detail
 	}
 	if err := produced.Write(path); err != nil {
 		return "failed", err.Error()
 	}
-	return "written", ""
+	return "written", detail
+}
+
+// writeNotebookPage puts what a notebook shows now into the report's folder, and returns the file's name.
+func (s *session) writeNotebookPage(path string, n *notebook.Notebook) (string, error) {
+	name := strings.TrimSuffix(filepath.Base(path), ".ipynb")
+	page, err := n.Page(name)
+	if err != nil {
+		return "", err
+	}
+	file := filepath.Join(s.report, "notebooks", name+".html")
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return "", err
+	}
+	return file, os.WriteFile(file, page, 0o644)
 }

@@ -27,7 +27,7 @@ func TestANotebookIsCheckedRecordedAndCheckedAgain(t *testing.T) {
 	t.Chdir(dir)
 
 	repro := func(args ...string) (string, error) {
-		cmd := newNotebooksCommand(&session{flags: sharedFlags(), root: dir})
+		cmd := newNotebooksCommand(&session{flags: sharedFlags(), root: dir, report: filepath.Join(dir, "report")})
 		var out bytes.Buffer
 		cmd.SetOut(&out)
 		cmd.SetErr(&out)
@@ -40,6 +40,10 @@ func TestANotebookIsCheckedRecordedAndCheckedAgain(t *testing.T) {
 	assert.EqualError(t, err, "1 of 1 notebooks are not as recorded")
 	assert.Contains(t, out, "changed  notebooks/sum.ipynb")
 	assert.Contains(t, out, "cell 1 (id sum): execution count 0 recorded, 1 now")
+	assert.Contains(t, out, "cell 1 now prints:\n         2\n")
+	page, err := os.ReadFile(filepath.Join(dir, "report", "notebooks", "sum.html"))
+	require.NoError(t, err)
+	assert.Contains(t, string(page), "<pre>2\n</pre>")
 	kept, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, unrecorded, string(kept), "without --write the file stays as it was")

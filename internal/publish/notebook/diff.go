@@ -27,6 +27,8 @@ func Diff(recorded, produced *Notebook) string {
 				return fmt.Sprintf("%s: output %d (%s) recorded, none now", where, k+1, was.Outputs[k].Kind)
 			case k >= len(was.Outputs):
 				return fmt.Sprintf("%s: output %d (%s) not recorded", where, k+1, now.Outputs[k].Kind)
+			case was.Outputs[k].isPicture() && now.Outputs[k].isPicture() && was.Outputs[k].flat() != now.Outputs[k].flat():
+				return fmt.Sprintf("%s: output %d: the picture has changed", where, k+1)
 			}
 			if d := diffText(was.Outputs[k].flat(), now.Outputs[k].flat()); d != "" {
 				return fmt.Sprintf("%s: output %d: %s", where, k+1, d)
@@ -35,6 +37,8 @@ func Diff(recorded, produced *Notebook) string {
 	}
 	return ""
 }
+
+func (o Output) isPicture() bool { return o.Data["image/svg+xml"] != "" || o.Data["image/png"] != "" }
 
 // flat is everything an output says as one text.
 func (o Output) flat() string {
@@ -70,7 +74,7 @@ func diffText(was, now string) string {
 	return ""
 }
 
-// excerpt quotes a line, and of a long one, such as a picture, what is around a byte.
+// excerpt quotes a line, and of a long one what is around a byte.
 func excerpt(line string, around int) string {
 	const length = 80
 	if len(line) <= length {

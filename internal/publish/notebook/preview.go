@@ -1,0 +1,77 @@
+package notebook
+
+import (
+	"bytes"
+	"encoding/base64"
+	"fmt"
+	"html"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/extension"
+)
+
+// NewPrints is all that the cells whose prints have changed print now, each below its number.
+func NewPrints(recorded, produced *Notebook) string {
+	var b strings.Builder
+	for i, cell := range produced.Cells {
+		if now := cell.prints(); now != "" && now != recorded.Cells[i].prints() {
+			fmt.Fprintf(&b, "cell %d now prints:\n%s\n", cell.Count, strings.TrimRight(now, "\n"))
+		}
+	}
+	return b.String()
+}
+
+func (c Cell) prints() (text string) {
+	for _, o := range c.Outputs {
+		text += string(o.Text)
+	}
+	return text
+}
+
+const pageHead = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>%s</title>
+<style>
+body { font: 16px/1.5 system-ui, sans-serif; max-width: 56rem; margin: 2rem auto; padding: 0 1rem }
+pre { font-size: 14px; line-height: 1.25; overflow-x: auto; tab-size: 4 }
+.source { background: #f4f4f4; padding: .75rem }
+img { max-width: 100%% }
+</style>
+`
+
+// Page is the notebook with its outputs as one HTML file, for readers who have no Jupyter.
+func (n *Notebook) Page(title string) ([]byte, error) {
+	var b bytes.Buffer
+	fmt.Fprintf(&b, pageHead, html.EscapeString(title))
+	markdown := goldmark.New(goldmark.WithExtensions(extension.Table))
+	for _, cell := range n.Cells {
+		if cell.Kind == "markdown" {
+			if err := markdown.Convert([]byte(cell.Source), &b); err != nil {
+				return nil, err
+			}
+			continue
+		}
+		fmt.Fprintf(&b, "<pre class=\"source\">%s</pre>\n", html.EscapeString(string(cell.Source)))
+		for _, o := range cell.Outputs {
+			b.WriteString(o.html() + "\n")
+		}
+	}
+	return b.Bytes(), nil
+}
+
+// html shows an output in its best form. The cell's own HTML is trusted, since its code has just run.
+func (o Output) html() string {
+	const picture = `<img alt="The picture that the cell draws" src="data:%s;base64,%s">`
+	switch {
+	case o.Data["image/svg+xml"] != "":
+		return fmt.Sprintf(picture, "image/svg+xml", base64.StdEncoding.EncodeToString([]byte(o.Data["image/svg+xml"])))
+	case o.Data["image/png"] != "": // in base64 already
+		return fmt.Sprintf(picture, "image/png", html.EscapeString(string(o.Data["image/png"])))
+	case o.Data["text/html"] != "":
+		return string(o.Data["text/html"])
+	}
+	return "<pre>" + html.EscapeString(string(o.Text+o.Data["text/plain"])+o.ErrorValue) + "</pre>"
+}
