@@ -13,9 +13,9 @@ type Fault struct {
 	Members []string `json:"members"`
 	// Evidence says what was seen, and what to do.
 	Evidence string `json:"evidence"`
-	// Since is when members that are or were out of the group were first missed, as the evidence writes it.
+	// Since is when members that are or were out of the group were first missed, as the evidence writes it. Of a stall, it is the beginning.
 	Since string `json:"since,omitempty"`
-	// Until is when the last of them was back, likewise.
+	// Until is when the last of them was back, likewise. Of a stall, it is the end.
 	Until string `json:"until,omitempty"`
 	// State says whether they are out where the events end. It is empty if the events do not tell.
 	State State `json:"state,omitempty"`
@@ -57,6 +57,7 @@ const (
 	Outage         FaultKind = "outage"   // all members were down at once
 	Slow           FaultKind = "slow"     // or its packets are late or lost again and again
 	Flapping       FaultKind = "flapping" // slow or in a crash loop, which only its own log tells apart
+	Stalled        FaultKind = "stalled"  // its kernel accepted connections, and its process did not answer
 	CrashLoop      FaultKind = "crash_loop"
 	Dead           FaultKind = "dead"
 	Overloaded     FaultKind = "overloaded"
@@ -74,7 +75,7 @@ const (
 // FaultKinds are all kinds, the worst first.
 var FaultKinds = []FaultKind{
 	Unread, MergedGroups, WrongKey, WrongLabel, WrongAddress, CannotStart, SharedName, OutOfFiles, CannotSend, BadPackets, UDPBlocked,
-	Cut, Split, Outage, Slow, Flapping, CrashLoop, Dead, Overloaded, NoSnapshot,
+	Cut, Split, Outage, Slow, Flapping, CrashLoop, Dead, Stalled, Overloaded, NoSnapshot,
 	Unreachable, Unclear, RollingRestart, Restart, Scraper, UnknownErrors, Remark,
 }
 
@@ -88,12 +89,12 @@ func (f Fault) urgency() int {
 	return len(FaultKinds) + f.Kind.rank()
 }
 
-// concerned is the set of members that have any of the faults, or that one keeps out.
+// concerned is the set of members that have any of the faults, or that one keeps out. A stall keeps nobody out.
 func concerned(faults []Fault) map[string]bool {
 	members := map[string]bool{}
 	for _, f := range faults {
 		for _, name := range slices.Concat(f.Members, f.Concerns) {
-			members[name] = members[name] || f.Kind != Remark
+			members[name] = members[name] || f.Kind != Remark && f.Kind != Stalled
 		}
 	}
 	return members

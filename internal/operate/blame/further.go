@@ -63,11 +63,11 @@ func further(events []Event, all []*accusation, tells map[string]bool) string {
 		}
 	}
 	if most != "" {
-		return fmt.Sprintf("The log of %s from %s on would tell more: `Refuting a suspect message` or `a dead message` there names its accuser, and a start says that it was restarted.", most, clock(events)(latest[most].at))
+		return fmt.Sprintf("The log of %s from %s on would tell more: `Refuting a suspect message` or `a dead message` there names its accuser, and a start says that it was restarted.", most, Clock(events)(latest[most].at))
 	}
 	for _, a := range all {
 		if !tells[a.by] && a.by != somebody && a.wrong {
-			return fmt.Sprintf("The log of %s from %s on would tell more: `Suspect NAME` there says whom else it accused.", a.by, clock(events)(a.at))
+			return fmt.Sprintf("The log of %s from %s on would tell more: `Suspect NAME` there says whom else it accused.", a.by, Clock(events)(a.at))
 		}
 	}
 	return ""

@@ -10,7 +10,7 @@ import (
 // are known from elsewhere take their place among those that it finds.
 func Judge(events []Event, about string, known ...Fault) Report {
 	r := Report{Culprits: []string{}, Rows: []Row{}, known: slices.ContainsFunc(events, func(e Event) bool { return e.Running })}
-	timers, at := timersOf(events), clock(events)
+	timers, at := timersOf(events), Clock(events)
 	whole := timelineOf(events, timers)
 	every := settle(events, whole)
 
@@ -101,7 +101,7 @@ func (r *Report) takeCuts(cuts []*cut, t *timeline, events []Event, all []*accus
 			explained = append(explained, a)
 		}
 	}
-	g, at := graphOf(nil, explained), clock(events)
+	g, at := graphOf(nil, explained), Clock(events)
 	for i, c := range cuts {
 		f := c.fault(t, at, !r.known)
 		if i > 0 && c.pool != cuts[i-1].pool && slices.Equal(f.Members, cuts[i-1].members()) {

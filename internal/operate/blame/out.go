@@ -10,7 +10,7 @@ import (
 
 // addAbsences adds to the faults who is out at the end, and then the restarts that these faults do not explain.
 func (t *timeline) addAbsences(faults []Fault, events []Event, lives []*life, culprits []string, at func(time.Time) string) []Fault {
-	causes := slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.Symptom || f.Kind == Remark || f.Kind == Cut })
+	causes := slices.DeleteFunc(slices.Clone(faults), func(f Fault) bool { return f.Symptom || f.Kind == Remark || f.Kind == Cut || f.Kind == Stalled })
 	splits := t.findSplits(events, at)
 	gone := membersOf(slices.DeleteFunc(slices.Clone(splits), func(f Fault) bool { return f.Kind != Dead }))
 	for _, l := range lives {

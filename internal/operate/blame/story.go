@@ -50,7 +50,7 @@ func story(events []Event, all []*accusation, about string) []string {
 		steps[at].last, steps[at].by[who] = e, true
 		steps[at].first.Words = cmp.Or(steps[at].first.Words, e.Words)
 	}
-	at := clock(events)
+	at := Clock(events)
 	lines := make([]string, len(steps))
 	for i, d := range steps {
 		lines[i] = at(d.first.At) + "  " + d.first.tell()
@@ -103,9 +103,9 @@ func (e Event) tell() string {
 	return e.Subject + " " + cmp.Or(e.Words, "starts")
 }
 
-// clock tells times as precisely as the events have them: the time of day, with the date if they
+// Clock tells times as precisely as the events have them: the time of day, with the date if they
 // are of several days, or the seconds since a trial began.
-func clock(events []Event) func(time.Time) string {
+func Clock(events []Event) func(time.Time) string {
 	if len(events) == 0 {
 		return time.Time.String
 	}

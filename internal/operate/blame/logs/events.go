@@ -29,7 +29,7 @@ func (e entry) same(other entry) bool {
 
 // causalOrder is the order of entries with the same time, whichever order the file has.
 var causalOrder = []blame.Kind{
-	starts, selfNamed, claimed, keyedPing, blame.OnlyStreams, blame.Accused, overheard, blame.Failed, blame.Left, blame.Retried,
+	starts, selfNamed, claimed, keyedPing, blame.OnlyStreams, stallBegins, blame.Accused, overheard, blame.Failed, blame.Left, stallEnds, blame.Retried,
 	blame.Removed, blame.Refuted, blame.RefutedDeath, blame.Cleared, blame.Returned, joins,
 }
 
@@ -129,6 +129,7 @@ type narrator struct {
 	// firstListed and firstMissed are by member.
 	firstListed, firstMissed map[string]int64
 	addresses
+	stalls
 	// overheard says that an agent has heard others accuse a member that it suspects.
 	overheard map[view]bool
 	former    map[view]bool
@@ -144,6 +145,7 @@ func narrate(writers []*writer, names *roster) *narrator {
 		names: names, zone: time.UTC, listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
 		lives: map[string]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{}, firstListed: map[string]int64{}, firstMissed: map[string]int64{}, overheard: map[view]bool{},
+		stalls:    stalls{marked: map[view]int64{}, stallsOf: map[string][]*stall{}},
 		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
 	}
 	type written struct {
@@ -212,7 +214,7 @@ func (n *narrator) take(a *agent, in *entry) {
 		e.Source = a.name
 	}
 	switch {
-	case in.from.self != "" && in.tally == nil && n.takeLive(v, e, in):
+	case in.from.self != "" && in.tally == nil && (n.takeStall(v, e, in) || n.takeLive(v, e, in)):
 	case in.tally != nil:
 		if in.kind != blame.Known || !n.names.members[subject] {
 			subject = a.name

@@ -25,12 +25,14 @@ type Line struct {
 
 // Kinds of lines that are no events as they stand.
 const (
-	starts    blame.Kind = 100 + iota // an agent starts, and may tell its name
-	selfNamed                         // an agent tells its own name
-	claimed                           // a name has another address
-	joins                             // a member has started
-	keyedPing                         // the member that is accused next answered with another key
-	overheard                         // a member is accused, maybe by another
+	starts      blame.Kind = 100 + iota // an agent starts, and may tell its name
+	selfNamed                           // an agent tells its own name
+	claimed                             // a name has another address
+	joins                               // a member has started
+	keyedPing                           // the member that is accused next answered with another key
+	overheard                           // a member is accused, maybe by another
+	stallBegins                         // a member is marked as stalled
+	stallEnds                           // that mark is removed
 )
 
 // Section is the lines of one program.

@@ -32,7 +32,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 			seen.retried[e.Subject] = true
 		}
 	}
-	known := slices.Concat(r.coverage.faults(n.events), keyFaults(r.all, n), r.tallies.faults(names, seen), n.addressFaults(seen.accused, r.misdirected(names)))
+	known := slices.Concat(r.coverage.faults(n.events), keyFaults(r.all, n), r.tallies.faults(names, seen), n.addressFaults(seen.accused, r.misdirected(names)), n.stallFaults())
 	report := blame.Judge(n.events, about, known...)
 	dropFiles(&report, nameless)
 	for _, name := range report.Culprits {

@@ -1,0 +1,96 @@
+package logs
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/operate/blame"
+)
+
+// afterStall is how long marks and refutations may still arrive after a stall has ended.
+const afterStall = 2 * time.Second
+
+// stall lasts from the first mark that patience sets on a member until the first mark is removed.
+type stall struct {
+	from, until     time.Time // until is zero while it lasts
+	accused, failed bool
+}
+
+func (s *stall) covers(at time.Time) bool {
+	return s != nil && (s.until.IsZero() || at.Sub(s.until) <= afterStall)
+}
+
+// stalls are what the marks of patience tell.
+type stalls struct {
+	marked   map[view]int64 // since when
+	stallsOf map[string][]*stall
+}
+
+// takeStall follows the marks, and tells real accusations of a marked member from probes that accuse nobody.
+// It reports whether the line has been dealt with.
+func (n *narrator) takeStall(v view, e blame.Event, in *entry) bool {
+	name := e.Subject
+	if in.kind == blame.Refuted {
+		name = e.Observer
+	}
+	var latest *stall
+	if all := n.stallsOf[name]; len(all) > 0 {
+		latest = all[len(all)-1]
+	}
+	since, marked := n.marked[v]
+	marked = marked && since >= v.started // a restart forgets the marks
+	switch {
+	case in.kind == stallBegins:
+		if n.marked[v] = in.at; !latest.covers(e.At) {
+			n.stallsOf[name] = append(n.stallsOf[name], &stall{from: e.At})
+		}
+	case in.kind == stallEnds:
+		if delete(n.marked, v); marked && latest.until.IsZero() {
+			latest.until = e.At
+		}
+	case in.kind == blame.Accused && marked:
+	case in.kind == blame.Refuted && latest.covers(e.At) && !latest.accused: // patience asks for a refutation to clear the marks
+	case in.kind == overheard && marked:
+		if latest.accused = true; in.marks&bySelf != 0 {
+			e.Source = e.Observer
+			n.add(e, blame.Accused, name, "")
+		}
+		return false
+	case in.kind == blame.Failed && marked:
+		latest.failed = true
+		return false
+	default:
+		return false
+	}
+	n.add(e, blame.Known, e.Observer, "")
+	return true
+}
+
+// stallFaults has a fault for each member that stalled, which tells its latest stall.
+func (n *narrator) stallFaults() (faults []blame.Fault) {
+	at := blame.Clock(n.events)
+	for _, name := range slices.Sorted(maps.Keys(n.stallsOf)) {
+		all := n.stallsOf[name]
+		s := all[len(all)-1]
+		f := blame.Fault{Kind: blame.Stalled, Members: []string{name}, Since: at(s.from)}
+		times, end, outcome := "", "the logs end", "nobody accused it"
+		if len(all) > 1 {
+			times = fmt.Sprintf(" %d times, last", len(all))
+		}
+		if !s.until.IsZero() {
+			f.Until = at(s.until)
+			end = f.Until
+		}
+		if s.failed {
+			outcome = "then it was declared failed"
+		} else if s.accused {
+			outcome = "it was suspected"
+		}
+		f.Evidence = fmt.Sprintf("%s stalled%s from %s until %s, and %s. It accepted connections and did not answer: look there for a lack of CPU and for long pauses.",
+			name, times, f.Since, end, outcome)
+		faults = append(faults, f)
+	}
+	return blame.Shorten(faults)
+}
