@@ -313,6 +313,9 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		m.refuse(guard.NotValid)
 		return
 	case swim.StreamAcked:
+		if m.mayHaveJustWoken(e.Member, now) {
+			return
+		}
 		x.Kind = StreamAcked
 		m.stats.streamAcks++
 	case swim.Stopped:

@@ -46,6 +46,8 @@ func validateLayers(layers []Layer) error {
 type layers struct {
 	shell.Stack
 	marks map[swim.ID][]string // sorted
+	// unmarked is when a mark was last taken from a member.
+	unmarked map[swim.ID]time.Duration
 	// markNames are all that were ever set, so that the metric of a mark returns to 0.
 	markNames map[string]bool
 	// passed is what the member has to do once the stack has returned, such as reading a datagram that has passed.
@@ -114,6 +116,7 @@ func (m *Member) addLayer(l Layer) (remove func(), err error) {
 func (m *Member) newLayers() *layers {
 	l := &layers{
 		marks: map[swim.ID][]string{}, markNames: map[string]bool{}, failures: map[string]*layerFailures{}, reports: guard.PerSecond(1),
+		unmarked: map[swim.ID]time.Duration{},
 	}
 	l.watchdog = time.AfterFunc(time.Hour, func() {
 		m.log.Error("a layer blocks the member; it must not wait, or call the Member", "layer", *l.running.Load())
@@ -175,6 +178,8 @@ func (m *Member) mark(id swim.ID, name string, on bool) {
 	if on {
 		marks, kind, l.markNames[name] = append(marks, name), Marked, true
 		slices.Sort(marks)
+	} else {
+		l.unmarked[id] = m.now()
 	}
 	l.marks[id] = marks
 	if len(marks) == 0 {
@@ -183,6 +188,16 @@ func (m *Member) mark(id swim.ID, name string, on bool) {
 	m.changed(id)
 	incarnation := m.node.Lookup(id).Incarnation
 	m.publish(Event{Kind: kind, Member: string(m.dir.name(id)), By: m.cfg.Name, Name: name, Incarnation: incarnation}, m.now())
+}
+
+// mayHaveJustWoken says whether a member has lost a mark within the last protocol period. When a stall ends, the member
+// answers all waiting pings at once, so an ack over TCP that comes first does not show that datagrams are lost.
+func (m *Member) mayHaveJustWoken(id swim.ID, now time.Duration) bool {
+	if m.layers == nil {
+		return false
+	}
+	at, wasMarked := m.layers.unmarked[id]
+	return wasMarked && now-at <= m.cfg.Protocol.ProtocolPeriod
 }
 
 // marksOf is a copy of a member's marks. l may be nil.

@@ -3,6 +3,7 @@ package live_test
 import (
 	"bytes"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -300,6 +301,47 @@ func TestEveryApplicationLearnsOfAStallAndOfItsEnd(t *testing.T) {
 }
 
 // Over real sockets, a member that runs acks, a blocked one only accepts, and one that has ended refuses.
+func TestTheEndOfAStallIsNotTakenForLostDatagrams(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := startLayered(t, 3, func(_ int, cfg *live.Config) {
+			cfg.Layers = []live.Layer{{Name: patience.Name, New: patience.Default().NewLayer}}
+		})
+		const none = "swimlab_stream_acks_total 0\n"
+		first, stalled := g.members[0], g.members[2]
+		for range 20 { // The stalls end at different moments of a probe.
+			stalled.Block()
+			time.Sleep(10130 * time.Millisecond)
+			stalled.SetFaults(live.Faults{LossOut: 1}) // The acks over TCP come first.
+			stalled.Unblock()
+			time.Sleep(time.Millisecond)
+			stalled.SetFaults(live.Faults{})
+			time.Sleep(10 * time.Second)
+		}
+		assert.Contains(t, metricsText(t, first), none)
+		stalled.SetFaults(live.Faults{LossIn: 1, LossOut: 1})
+		time.Sleep(10 * time.Second)
+		assert.NotContains(t, metricsText(t, first), none)
+	})
+}
+
+func TestTheFirstLogLineNamesTheLayers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var logs [2]bytes.Buffer
+		g := startLayered(t, 2, func(i int, cfg *live.Config) {
+			cfg.Log = slog.New(slog.NewTextHandler(&logs[i], nil))
+			if i == 1 {
+				cfg.Layers = []live.Layer{{Name: "humble", New: humble}, {Name: patience.Name, New: patience.Default().NewLayer}}
+			}
+		})
+		for _, m := range g.members {
+			require.NoError(t, m.Shutdown())
+		}
+		synctest.Wait()
+		assert.NotContains(t, logs[0].String(), "layers=")
+		assert.Contains(t, logs[1].String(), "suspicion_mult=4 layers=humble,patience\n")
+	})
+}
+
 func TestALayerHearsHowARealConnectionGoes(t *testing.T) {
 	var dial func()
 	start := func(name string, layers []live.Layer) *live.Member {

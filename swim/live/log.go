@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"math"
 	"net/netip"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -140,8 +141,16 @@ func (m *Member) logEvent(e *Event) {
 // logStart writes the settings by which a reader of the log can judge its times.
 func (m *Member) logStart() {
 	p := &m.cfg.Protocol
-	m.log.Info("started", "addr", m.advertise.String(), "family", m.cfg.Family.String(), "visitor", m.cfg.Visitor,
-		"probe_interval", p.ProtocolPeriod.String(), "probe_timeout", p.PingTimeout.String(), "suspicion_mult", p.SuspicionMult)
+	attrs := []any{"addr", m.advertise.String(), "family", m.cfg.Family.String(), "visitor", m.cfg.Visitor,
+		"probe_interval", p.ProtocolPeriod.String(), "probe_timeout", p.PingTimeout.String(), "suspicion_mult", p.SuspicionMult}
+	var names []string
+	for _, l := range m.cfg.Layers {
+		names = append(names, l.Name)
+	}
+	if names != nil {
+		attrs = append(attrs, "layers", strings.Join(names, ","))
+	}
+	m.log.Info("started", attrs...)
 }
 
 // isRoutine says whether a healthy group has such refusals, too. They are only counted.
