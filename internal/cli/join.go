@@ -93,6 +93,9 @@ group's --preset. It prints Serf's user events and passes none on. It answers pr
 Serf's queries ("serf reachability") and, where the group encrypts (--key or --keyring-file),
 changes its keys with the others ("serf keys").
 
+It runs no layers. In a group with patience it shows no marks and reports a stalled member
+as failed. Do not give --full-member there: it would spread that verdict.
+
 It says when the others list it and, if they do not, why. If they do not in the end, the
 exit status is 1; it takes at least 20 s to notice that they no longer reach it.
 When it leaves, that also marks a failed member of the same --name as left.`,

@@ -41,7 +41,7 @@ func Example() {
 	databases := map[string]netip.AddrPort{}
 	for changes := range balancer.Follow(ctx) {
 		for _, c := range changes {
-			if c.State.InGroup() && c.Tags["role"] == "db" {
+			if c.State.InGroup() && len(c.Marks) == 0 && c.Tags["role"] == "db" {
 				databases[c.Name] = c.Addr
 			} else {
 				delete(databases, c.Name)
