@@ -194,7 +194,7 @@ func TestEachMistakeGetsOneLine(t *testing.T) {
 		{"", []experiments.Addition{experiments.Detector("rapid", struct{}{}, func(*struct{}, experiments.Member) experiments.Process { return nil })}, `^protocol rapid is registered twice: swimlab has one`},
 		{"", []experiments.Addition{experiments.Measure("removal", "s", "", struct{}{}, func(*struct{}, experiments.Trial) func() []float64 { return nil })}, `^measure removal is registered twice: swimlab has one`},
 		{"", []experiments.Addition{experiments.Policy("My policy", struct{}{}, none)}, `want lower_snake$`},
-		{"", []experiments.Addition{experiments.Policy("p", struct{ Gain int }{}, func(*struct{ Gain int }, experiments.Member) swim.Policy { return swim.Policy{} })}, "field Gain .* `key:\"gain\"`$"},
+		{"", []experiments.Addition{experiments.Policy("p", struct{ Gain int }{}, func(*struct{ Gain int }, experiments.Member) swim.Policy { return swim.Policy{} })}, "field Gain .* `key:\"gain\"`, or `key:\"-\"` if it is no key$"},
 		{"policies: {near: {limt: 1s}}", []experiments.Addition{near}, `^question:2: .*system.policies.near.limt: unknown key.*want one of limit$`},
 		{"policies: {near: {limit: 0s}}", []experiments.Addition{near}, `^question:2: .*system.policies.near: limit is not valid`},
 		{"policies: {naer: true}", []experiments.Addition{near}, `this program adds no policy naer.*want one of near$`},

@@ -34,9 +34,9 @@ func validateLayers(layers []Layer) error {
 	for i, l := range layers {
 		switch {
 		case l.Name == "" || l.New == nil:
-			return fmt.Errorf("Layers[%d] is not valid; want a Name and a function New", i)
+			return fmt.Errorf("Config.Layers[%d] is not valid; want a Name and a function New", i)
 		case slices.ContainsFunc(layers[:i], func(other Layer) bool { return other.Name == l.Name }):
-			return fmt.Errorf("Layers has %s twice; want each layer once", l.Name)
+			return fmt.Errorf("Config.Layers has %s twice; want each layer once", l.Name)
 		}
 	}
 	return nil

@@ -100,6 +100,9 @@ func (m *Member) serve(l *link) {
 	default:
 		body = m.answerStream(in)
 	}
+	if in.Type == wire.TypePing { // a stall may have used the deadline up, and a patient prober still waits for the ack
+		_ = l.SetWriteDeadline(time.Now().Add(m.cfg.StreamTimeout))
+	}
 	if body != nil {
 		m.reply(l, m.env, body)
 	}
