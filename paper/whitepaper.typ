@@ -34,7 +34,7 @@ any program can use, and Consul adds a catalog of services.
   ([one list that all agree on], [etcd, ZooKeeper, or Consul's servers], [No progress without a majority.]),
 )
 
-#plot("detectors-crash-load-of-swim", width: 66%, placement: none, [Messages that one member sends in a period. SWIM stays at two. If everybody sends heartbeats to everybody, each of 64 members sends
+#plot("detectors-crash-load-of-swim", width: 66%, placement: none, [Messages that one member sends in a period, with 95 % intervals. SWIM stays at two. If everybody sends heartbeats to everybody, each of 64 members sends
   #v("detectors/crash.heartbeat-load").]) <fig:load>
 
 = What you get, and what it costs
@@ -109,7 +109,7 @@ Serf and Consul also estimate the latency between any two machines, with Vivaldi
 #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes a second for each member. Use them to send a request to a near server. @fig:nearest shows what this saves: among 16 servers, the chosen one is
 #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther than the nearest on average, and a random one #v("currey2019/nearest.regret-of-16-cities-random") ms.
 
-#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one. The curves of a random choice and of round-robin coincide.]) <fig:nearest>
+#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one, with 95 % intervals. The curves of a random choice and of round-robin coincide.]) <fig:nearest>
 
 Do not build on single estimates. The chosen server is often not the very nearest, and a machine that lies about its place
 misleads the others.

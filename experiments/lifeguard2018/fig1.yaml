@@ -48,8 +48,8 @@ figures:
     where: {distress: measured}
     statistic: mean
     show: [interval]
-    x_axis: {label: Overloaded members, unit: of 100, min: 0, max: 34}
-    y_axis: {label: False positives, unit: in 5 minutes, min: 0}
+    x_axis: {label: Overloaded members, unit: of 100, scale: log}
+    y_axis: {label: False positives, unit: in 5 minutes, scale: log}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
@@ -62,8 +62,8 @@ figures:
     where: {distress: measured}
     statistic: mean
     show: [interval]
-    x_axis: {label: Overloaded members, unit: of 100, min: 0, max: 34}
-    y_axis: {label: False positives at healthy members, unit: in 5 minutes, min: 0}
+    x_axis: {label: Overloaded members, unit: of 100, scale: log}
+    y_axis: {label: False positives at healthy members, unit: in 5 minutes, scale: log}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}

@@ -38,10 +38,12 @@ figures:
       - label: sent, published
         known: digitised
         source: figure 2
+        bars: one standard deviation
         points: [[5, 2.08, 1.13, 3.03], [13, 2.11, 0.99, 3.23], [21, 2.10, 1.21, 2.99], [28, 2.00, 1.22, 2.78], [36, 2.02, 1.00, 3.04], [44, 1.98, 1.19, 2.77], [51, 2.13, 0.93, 3.33], [55, 1.98, 1.08, 2.88]]
       - label: received, published
         known: digitised
         source: figure 2
+        bars: one standard deviation
         points: [[5.8, 2.08, 1.13, 3.03], [13.8, 2.15, 0.99, 3.31], [21.8, 2.12, 1.24, 3.00], [28.8, 2.00, 1.24, 2.76], [36.8, 2.02, 1.00, 3.04], [44.8, 2.00, 1.22, 2.78], [51.8, 2.14, 0.94, 3.34], [55.8, 1.98, 1.12, 2.84]]
   - name: fig2-spread
     title: Standard deviation of the messages per member and period

@@ -25,6 +25,8 @@ figures:
   - name: error
     title: Error over time by the share p of distant contacts
     kind: curve
+    statistic: median
+    band: [0.25, 0.75]
     y: [error_over_time_ms]
     series: [far_share]
     levels: {far_share: "p = {}"}

@@ -29,6 +29,13 @@ profiles:
   smoke: {sweep: {space: [2d, 2d_height], network.dataset: [synthetic-internet]}, set: {run.rounds: 50}}
 measure: [median_relative_error, p90_relative_error, p95_relative_error, unseen_median_relative_error, median_absolute_error_ms, node_median_absolute_error_ms, relative_error_cdf, error_over_time]
 figures:
+  - name: planetlab
+    title: Median relative error on PlanetLab, by dimensions
+    x: space
+    y: [{label: median relative error, value: median_relative_error, style: planetlab490}]
+    where: {dataset: planetlab490}
+    x_axis: {label: Space}
+    y_axis: {label: Median relative error, min: 0}
   - name: relative-error
     title: Relative error of predicted round trips, by dimensions
     kind: curve

@@ -30,6 +30,8 @@ figures:
   - name: error
     title: Error of all hosts over time, with 200 joining at 1000 s
     kind: curve
+    statistic: median
+    band: [0.25, 0.75]
     y: [error_over_time_ms]
     series: [step]
     x_axis: {label: Time, unit: s}
@@ -37,6 +39,8 @@ figures:
   - name: old
     title: Error of the old hosts among themselves
     kind: curve
+    statistic: median
+    band: [0.25, 0.75]
     y: [old_error_over_time_ms]
     series: [step]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}
@@ -44,6 +48,8 @@ figures:
   - name: new
     title: Error of the new hosts
     kind: curve
+    statistic: median
+    band: [0.25, 0.75]
     y: [new_error_over_time_ms]
     series: [step]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}
@@ -51,6 +57,8 @@ figures:
   - name: displacement
     title: Movement of the old hosts since the join
     kind: curve
+    statistic: median
+    band: [0.25, 0.75]
     y: [old_displacement_over_time_ms]
     series: [step]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}

@@ -39,6 +39,17 @@ profiles:
   standard: {sweep: {network.dataset: [planetlab490, king1740]}}
 measure: [error_over_time_ms, error_over_time, node_median_absolute_error_ms, median_relative_error, movement_ms]
 figures:
+  - name: both
+    title: Error over time with constant (δ) and adaptive (c_c) time steps
+    kind: curve
+    y: [error_over_time_ms]
+    series: [step]
+    facet: dataset
+    where: {step: [constant_0.001, constant_0.01, constant_1, adaptive_0.25]}
+    statistic: median
+    band: [0.25, 0.75]
+    x_axis: {label: Time, unit: s}
+    y_axis: {label: Median error of a host, unit: ms, scale: log}
   - name: constant
     title: Error over time with constant time steps
     kind: curve

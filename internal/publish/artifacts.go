@@ -32,7 +32,7 @@ type artifact struct {
 func (o *Outcome) artifacts() ([]artifact, error) {
 	var all []artifact
 	for _, d := range o.Figures {
-		svg, err := d.What.SVG()
+		svg, err := d.What.PaperSVG()
 		if err != nil {
 			return nil, err
 		}
@@ -75,6 +75,7 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 		return p, err
 	}
 	p.after = &lab.Lock{Format: p.before.Format, Swimlab: l.Version, Experiments: slices.Clone(p.before.Experiments)}
+	recorded := checksums(p.before)
 	for _, o := range outcomes {
 		if o.Plan.Profile != define.Standard || o.Plan.Overridden || o.Plan.Definition.Superseded() {
 			return p, fmt.Errorf("%s: only the standard profile without --set is published", o.Plan.Definition.Address())
@@ -89,6 +90,9 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 		}
 		var locked []lab.LockedArtifact
 		for _, a := range append(drawn, included...) {
+			if verifying {
+				a = o.asRecorded(a, recorded[a.path])
+			}
 			locked = append(locked, lab.LockedArtifact{Path: a.path, Keys: a.keys, SHA256: sha(a.data)})
 			if p.used[a.path] {
 				p.files = append(p.files, a)
@@ -104,6 +108,9 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 		omitNewMeanings(p.after, p.before)
 	}
 	shared, err := sharedFiles(l, p.after, definitions, p.used)
+	if verifying {
+		keepFormerScorecard(l.Root, shared, p.after, definitions)
+	}
 	p.files = append(p.files, shared...)
 	return p, err
 }

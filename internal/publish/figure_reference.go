@@ -109,7 +109,7 @@ func (s *sketch) drawPublished() error {
 		if len(where) > 0 && len(s.Plan.Match(s.cells, where)) == 0 {
 			continue
 		}
-		series := figure.Series{Name: p.Label, Key: p.Style, Role: figure.Published, Kind: figure.Points}
+		series := figure.Series{Name: p.Label, Key: p.Style, Role: figure.Published, Kind: figure.Points, Bars: p.Bars}
 		if p.Known != "read" && !strings.Contains(p.Label, p.Known) { // a figure travels without its caption
 			series.Name += " (" + p.Known + ")"
 		}

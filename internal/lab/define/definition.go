@@ -160,6 +160,7 @@ type PublishedSpec struct {
 	Known  string         `key:"known" need:"how the points are known" one:"read second-hand digitised derived analytic remembered"`
 	Source string         `key:"source"`
 	Points [][]float64    `key:"points" need:"a list of [x, y] or [x, y, low, high]"`
+	Bars   string         `key:"bars"` // what low and high are: "one standard deviation"
 	Style  string         `key:"style"`
 	Draw   string         `key:"draw" one:"line step points"` // "points" by default
 	Where  map[string]any `key:"where"`

@@ -104,12 +104,17 @@ func (s Site) overviewFiles() (files []file, err error) {
 
 // RatiosPicture draws each published number of the main papers at ours ÷ published, as SVG. It is
 // nil if no number has been compared.
-func RatiosPicture(card scorecard.Card) ([]byte, error) {
+func RatiosPicture(card scorecard.Card) ([]byte, error) { return ratiosPicture(card, false) }
+
+// FormerRatiosPicture is [RatiosPicture] as earlier releases drew it.
+func FormerRatiosPicture(card scorecard.Card) ([]byte, error) { return ratiosPicture(card, true) }
+
+func ratiosPicture(card scorecard.Card, even bool) ([]byte, error) {
 	main, _ := card.Split()
 	if main.Bands().Compared == 0 {
 		return nil, nil
 	}
-	picture := figure.Ratios{Title: "Each published number beside ours", Caption: main.Closeness()}
+	picture := figure.Ratios{Title: "Each published number beside ours", Caption: main.Closeness(), Even: even}
 	for _, p := range main.Sections() {
 		if p.Against != "" {
 			continue

@@ -17,9 +17,7 @@ func (f Figure) ColumnPDF() ([]byte, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err
 	}
-	p := layOut(f)
-	p.height -= rows(len(p.title), titleSize) + rows(len(p.print), printSize)
-	p.title, p.print = nil, nil
+	p := layOut(f).bare()
 	const scale = columnWidth / pageWidth
 	return Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, scale * p.width, scale * p.height, func(c draw.Canvas) {
 		c.Push()
@@ -28,6 +26,23 @@ func (f Figure) ColumnPDF() ([]byte, error) {
 		c.Max = vg.Point{X: vg.Length(p.width), Y: vg.Length(p.height)}
 		p.draw(c)
 	}}.PDF()
+}
+
+// PaperSVG is [Figure.SVG] without the title and the small print, which a paper's caption
+// replaces. The image's description and metadata keep both.
+func (f Figure) PaperSVG() ([]byte, error) {
+	if err := f.Validate(); err != nil {
+		return nil, err
+	}
+	p := layOut(f).bare()
+	return Drawing{"figure " + f.ID, f.Title, f.Caption, f.Provenance, p.width, p.height, p.draw}.SVG()
+}
+
+// bare is the page without its title and its small print.
+func (p page) bare() page {
+	p.height -= rows(len(p.title), titleSize) + rows(len(p.print), printSize)
+	p.title, p.print = nil, nil
+	return p
 }
 
 // PNG draws the figure at 144 pixels an inch, for readers that refuse SVG. Unlike the other

@@ -31,7 +31,7 @@ func (d data) Plot(c draw.Canvas, p *plot.Plot) {
 		trials := t.look.alpha < 1
 		switch {
 		case d.layer == bandLayer && t.look.band:
-			t.drawBand()
+			t.drawBand(d.page.fig.openEnds(s))
 		case d.layer == trialLayer && trials:
 			drawMarkers(c, t.look, t.visible())
 		case d.layer == lineLayer && s.Kind == Bars:
@@ -120,8 +120,13 @@ func (t trace) waymarks() []vg.Point {
 	return places
 }
 
-func (t trace) drawBand() {
+// drawBand fills the band. Where it is open, it ends at its line, with arrows below.
+func (t trace) drawBand(open []bool) {
 	outline := t.path(t.Low)
+	if slices.Contains(open, true) {
+		outline = t.lowerEdge(open)
+		t.drawArrows(open)
+	}
 	high := t.path(t.High)
 	for i := len(high) - 1; i >= 0; i-- {
 		outline = append(outline, high[i])

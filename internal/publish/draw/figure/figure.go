@@ -33,6 +33,7 @@ import (
 	"math"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -64,6 +65,14 @@ type Figure struct {
 	// not be mistaken for results: "SMOKE RUN".
 	Watermark  string
 	Provenance provenance.Record
+	former     bool // see [Figure.Former]
+}
+
+// Former is the figure as it was drawn when the locks of earlier releases were written. It serves
+// to verify their checksums, and lacks the later aids to reading.
+func (f Figure) Former() Figure {
+	f.former = true
+	return f
 }
 
 // Scale is how an axis turns values into lengths.
@@ -140,6 +149,8 @@ type Series struct {
 	// Points of role Measured without an interval are single trials when the
 	// figure also has a summary of the same Key, or when they are many.
 	Low, High []float64
+	// Bars says what Low and High of a published series are: "one standard deviation".
+	Bars string
 	// Cumulative says of a Step that it is a distribution function: it rises
 	// from zero at its first x.
 	Cumulative bool
@@ -154,6 +165,24 @@ func (s Series) Label() string {
 }
 
 func (s Series) hasInterval() bool { return s.Low != nil }
+
+// bounds says what the error bars and bands are. Published ones never pass for ours.
+func (f Figure) bounds() string {
+	var theirs []string
+	for _, s := range f.Series {
+		if what := cmp.Or(s.Bars, "as in the source"); s.Role == Published && s.hasInterval() && !slices.Contains(theirs, what) {
+			theirs = append(theirs, what)
+		}
+	}
+	if len(theirs) == 0 || f.former {
+		return f.Interval
+	}
+	published := "published, " + strings.Join(theirs, " or ")
+	if f.Interval == "" {
+		return published
+	}
+	return "ours, " + f.Interval + "; " + published
+}
 
 // withDefaults returns a copy in which every zero Role, Kind and Scale says
 // what it means, so that no renderer needs to know the defaults.
@@ -265,7 +294,7 @@ func (f Figure) CSV() ([]byte, error) {
 	if f.Map != nil {
 		comment("x, y, height", f.Map.Unit)
 	}
-	comment("low, high", f.Interval)
+	comment("low, high", f.bounds())
 	comment("watermark", f.Watermark)
 	out.WriteString(spreadsheet.Comments(f.Provenance.Comments("# ")))
 	rows := f.rows()
@@ -415,7 +444,7 @@ func (a Axis) checkValue(v float64) error {
 }
 
 func (f Figure) checkSeries(s Series) error {
-	if err := provenance.CheckLines("name", s.Name, "key", s.Key); err != nil {
+	if err := provenance.CheckLines("name", s.Name, "key", s.Key, "bars", s.Bars); err != nil {
 		return err
 	}
 	if !slices.Contains([]Role{Measured, Analytic, Published}, s.Role) {

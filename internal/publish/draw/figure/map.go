@@ -25,6 +25,8 @@ type Map struct {
 	Columns int
 	// Unit is that of all lengths: "ms".
 	Unit string
+	// window is the part that a page shows, if that is not the whole; see [Map.cropped].
+	window *[2]span
 }
 
 // Panel is one map.
@@ -120,6 +122,9 @@ func (m Map) check() error {
 
 // extent is what every panel must hold: the places and the bars on them.
 func (m Map) extent() (x, y span) {
+	if m.window != nil {
+		return m.window[0], m.window[1]
+	}
 	x = span{math.Inf(1), math.Inf(-1)}
 	y = x
 	for _, p := range m.Panels {
@@ -204,6 +209,7 @@ func (p page) drawPanel(c draw.Canvas, s mapSheet, panel Panel) {
 	c.StrokeLines(draw.LineStyle{Color: gridColor, Width: 0.7}, append(outline, outline[0]))
 	middle := (s.x.min + s.x.max) / 2
 	at := func(x, y float64) vg.Point {
+		x, y = s.x.nearest(x), s.y.nearest(y)
 		return vg.Point{X: c.Center().X + vg.Length((x-middle)*s.scale), Y: c.Min.Y + vg.Length(panelAir+(y-s.y.min)*s.scale)}
 	}
 	look := map[string]look{}
@@ -228,7 +234,7 @@ func (p page) drawPanel(c draw.Canvas, s mapSheet, panel Panel) {
 	var taken []vg.Rectangle
 	for _, place := range panel.Places {
 		l := look[place.Group]
-		l.radius = radius
+		l.radius, l.hollow = radius, s.beyond(place)
 		centre := at(place.X, place.Y)
 		drawMarkers(c, l, []vg.Point{centre})
 		dots = append(dots, centre)
@@ -311,6 +317,11 @@ func (p page) drawScaleBar(c draw.Canvas, s mapSheet) {
 	c.StrokeLine2(style, left, y-2.5, left, y+2.5)
 	c.StrokeLine2(style, right, y-2.5, right, y+2.5)
 	c.FillText(TextStyle(tickSize, xfont.WeightNormal, axisColor), vg.Point{X: right + 5, Y: c.Min.Y - 1}, scaleBarText(length, p.fig.Map.Unit))
+	if note := s.cropNote(*p.fig.Map); note != "" {
+		small := TextStyle(placeSize, xfont.WeightNormal, axisColor)
+		small.XAlign = draw.XRight
+		c.FillText(small, vg.Point{X: c.Max.X, Y: c.Min.Y}, note)
+	}
 }
 
 // scaleBar is the longest of 1, 2 and 5 times a power of ten up to a length.

@@ -92,14 +92,20 @@ var (
 // layOut measures f, which must be valid.
 func layOut(f Figure) page {
 	f = f.drawable()
+	if f.Map != nil && !f.former {
+		f.Map = f.Map.cropped()
+	}
 	p := page{fig: f, looks: f.looks(), width: pageWidth, plotHeight: plotHeight}
 	if f.Dots != nil {
 		p.width, p.plotHeight = f.Dots.size()
 	}
 	p.title = wrapTo(f.Title, titleStyle, p.width-2*pageMargin)
 	p.print = wrapTo(f.Provenance.Line(), printStyle, p.width-2*pageMargin)
-	if f.Interval != "" {
-		p.print = append(wrapTo("Error bars or bands: "+f.Interval, printStyle, p.width-2*pageMargin), p.print...)
+	if bounds := f.bounds(); bounds != "" {
+		if f.hasOpenBand() {
+			bounds += "; arrows where a band leaves the axis"
+		}
+		p.print = append(wrapTo("Error bars or bands: "+bounds, printStyle, p.width-2*pageMargin), p.print...)
 	}
 	p.layOutLegend()
 	if f.Map != nil {

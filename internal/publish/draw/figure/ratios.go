@@ -20,6 +20,8 @@ import (
 type Ratios struct {
 	Title, Caption string
 	Groups         []RatioGroup
+	// Even draws the whole axis at one scale, as earlier releases did.
+	Even bool
 }
 
 // RatioGroup is the rows of one paper. Note stands beside its title.
@@ -58,11 +60,25 @@ var (
 	findingStyle = TextStyle(8.5, xfont.WeightNormal, softInk)
 )
 
-// ratioAxis runs from e^low to e^high.
-type ratioAxis struct{ low, high float64 }
+// ratioAxis runs from low to high, in the units of [ratioAxis.place]. Beyond a factor of
+// nearFactor it is shortened to the share squeeze, unless that is 0, so that a few far ratios leave room for the many.
+type ratioAxis struct{ low, high, squeeze float64 }
+
+const (
+	nearFactor = 4.0
+	farLength  = 0.7 // of the axis beyond nearFactor, at most, where a factor of e is 1
+)
+
+func (a ratioAxis) place(ratio float64) float64 {
+	at, near := portable.Log(ratio), portable.Log(nearFactor)
+	if a.squeeze == 0 || math.Abs(at) <= near {
+		return at
+	}
+	return math.Copysign(near+float64(a.squeeze*(math.Abs(at)-near)), at)
+}
 
 func (a ratioAxis) x(ratio float64) float64 {
-	return axisLeft + float64((axisRight-axisLeft)*(portable.Log(ratio)-a.low))/(a.high-a.low)
+	return axisLeft + float64((axisRight-axisLeft)*(a.place(ratio)-a.low))/(a.high-a.low)
 }
 
 // axis holds every positive ratio, and the factor of two on both sides.
@@ -78,7 +94,12 @@ func (r Ratios) axis() ratioAxis {
 		}
 	}
 	const air = 1.25
-	return ratioAxis{portable.Log(least / air), portable.Log(most * air)}
+	var a ratioAxis
+	if far := portable.Log(max(1/least, most) * air / nearFactor); far > 2*farLength && !r.Even {
+		a.squeeze = farLength / far
+	}
+	a.low, a.high = a.place(least/air), a.place(most*air)
+	return a
 }
 
 // swarm moves each dot up or down until it covers no other. Heights are from the row's middle.
@@ -245,6 +266,11 @@ func (s ratioSheet) drawRow(row laidRow, top float64) {
 	for _, x := range []float64{axisLeft, axisRight} {
 		s.line(gridColor, 0.7, x, top, x, bottom)
 	}
+	for _, x := range []float64{s.axis.x(1 / nearFactor), s.axis.x(nearFactor)} {
+		if s.axis.squeeze > 0 && x > axisLeft && x < axisRight {
+			s.c.StrokeLines(look{color: grey, width: 0.6, dash: dotted}.lineStyle(), []vg.Point{s.at(x, top), s.at(x, bottom)})
+		}
+	}
 	s.line(printColor, 0.5, s.axis.x(1), top, s.axis.x(1), bottom)
 	for _, y := range []float64{top, bottom} {
 		s.line(gridColor, 0.7, pageMargin, y, ratiosWidth-pageMargin, y)
@@ -275,7 +301,10 @@ func (s ratioSheet) drawRow(row laidRow, top float64) {
 // drawAxis labels 1, the factor of two, and as many powers of ten as have room.
 func (s ratioSheet) drawAxis(top float64) {
 	s.line(axisColor, 0.7, axisLeft, top, axisRight, top)
-	factors := []float64{1, 2}
+	factors, title := []float64{1, 2}, "ours ÷ published (logarithmic)"
+	if s.axis.squeeze > 0 {
+		factors, title = append(factors, nearFactor), "ours ÷ published (logarithmic, compressed beyond a factor of 4)"
+	}
 	for power := 10.0; s.axis.x(power) <= axisRight || s.axis.x(1/power) >= axisLeft; power *= 10 {
 		factors = append(factors, power)
 	}
@@ -291,5 +320,5 @@ func (s ratioSheet) drawAxis(top float64) {
 			s.write(legendStyle, draw.XCenter, x, top+11, tick.label)
 		}
 	}
-	s.write(nameStyle, draw.XCenter, (axisLeft+axisRight)/2, top+25, "ours ÷ published (logarithmic)")
+	s.write(nameStyle, draw.XCenter, (axisLeft+axisRight)/2, top+25, title)
 }

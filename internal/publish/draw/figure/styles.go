@@ -63,7 +63,7 @@ var (
 // Variants that papers compare in one figure differ in colour and marker.
 var registry = []Style{
 	{"swim-basic", "SWIM, multicast", vermilion, Square, nil},
-	{"swim-infection", "SWIM, infection", sky, Diamond, nil},
+	{"swim-infection", "SWIM, infection", purple, Diamond, nil},
 	{"swim-infection-suspicion", "SWIM, infection + suspicion", blue, Circle, nil},
 	{"swim", "SWIM", blue, Circle, nil},
 
@@ -247,7 +247,7 @@ func (f Figure) looks() []look {
 	looks := make([]look, len(f.Series))
 	dashUse := 0
 	markerUse := map[color.NRGBA]int{}
-	worn := wardrobe{}
+	worn := wardrobe{former: f.former}
 	dense, denseUse := 0, 0
 	for _, s := range f.Series {
 		if s.isDense() {
@@ -318,6 +318,7 @@ func (f Figure) looks() []look {
 		}
 		looks[i] = l
 	}
+	f.uncover(looks)
 	return looks
 }
 
@@ -334,10 +335,14 @@ func (s Series) isDense() bool {
 type wardrobe struct {
 	keys    map[string]color.NRGBA // the colour of each key so far
 	markers []Marker
+	former  bool // see [Figure.Former]
 }
 
 func (w *wardrobe) dress(s Series, trials bool) Style {
 	style := StyleOf(s.styleKey())
+	if w.former && style.Key == "swim-infection" {
+		style.Color = sky
+	}
 	if s.Role != Measured || trials {
 		return style
 	}

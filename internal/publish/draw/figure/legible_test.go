@@ -1,0 +1,67 @@
+package figure
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestPublishedBarsDoNotPassForOurIntervals(t *testing.T) {
+	one := []float64{1}
+	f := Figure{Interval: "95 % interval", Series: []Series{{Role: Published, X: one, Y: one, Low: one, High: one}}}
+	assert.Equal(t, "ours, 95 % interval; published, as in the source", f.bounds())
+	f.Series[0].Bars = "one standard deviation"
+	assert.Equal(t, "ours, 95 % interval; published, one standard deviation", f.bounds())
+	assert.Equal(t, "95 % interval", f.Former().bounds())
+}
+
+func TestAPaperHasNeitherTitleNorSmallPrint(t *testing.T) {
+	f := Figure{ID: "a", Title: "Heading", Interval: "range", Series: []Series{{Key: "swim", X: []float64{1}, Y: []float64{1}}}}
+	report, err := f.SVG()
+	require.NoError(t, err)
+	paper, err := f.PaperSVG()
+	require.NoError(t, err)
+	for _, text := range []string{">Heading</text>", ">Error bars"} {
+		assert.Contains(t, string(report), text)
+		assert.NotContains(t, string(paper), text)
+	}
+	assert.Contains(t, string(paper), "<title>Heading</title>")
+}
+
+func TestABandIsOpenWhereItLeavesALogarithmicAxis(t *testing.T) {
+	f := Figure{Y: Axis{Scale: Log}, Series: []Series{{
+		Key: "swim", X: []float64{1, 2, 3}, Y: []float64{5, 5, 5}, Low: []float64{1, -1, 0}, High: []float64{9, 9, 9},
+	}}}.drawable()
+	assert.Equal(t, []bool{false, true}, f.openEnds(f.Series[0]))
+	assert.False(t, f.Former().hasOpenBand())
+}
+
+func TestALineUnderAnotherIsWider(t *testing.T) {
+	x := []float64{1, 2, 3}
+	f := Figure{Series: []Series{{Key: "swim", X: x, Y: x}, {Key: "buddy", X: x, Y: x}, {Key: "lifeguard", X: x, Y: []float64{1, 1, 1}}}}.drawable()
+	looks := f.looks()
+	assert.Greater(t, looks[0].width, looks[1].width+2)
+	assert.Equal(t, looks[2].width, looks[1].width)
+	assert.Equal(t, looks[1].width, f.Former().looks()[0].width)
+}
+
+func TestAFarPlaceDoesNotShrinkTheMap(t *testing.T) {
+	places := []Place{{X: 1000, Y: 5}, {X: 5, Y: 5, Height: 1000}}
+	for i := range 100 {
+		places = append(places, Place{X: float64(i % 10), Y: float64(i / 10)})
+	}
+	m := Map{Columns: 1, Panels: []Panel{{Places: places}}}
+	sheet := m.cropped().sheet(pageWidth)
+	assert.Less(t, max(sheet.x.max, sheet.y.max), 11.0)
+	assert.Equal(t, "hollow: 1 beyond the frame; heights cut off: 1", sheet.cropNote(m))
+	places[0].Labelled = true
+	assert.False(t, m.cropped().sheet(pageWidth).beyond(places[0]), "a named place stays on the map")
+}
+
+func TestFarRatiosLeaveMostOfTheAxisToTheNearOnes(t *testing.T) {
+	axis := Ratios{Groups: []RatioGroup{{Rows: []RatioRow{{Ratios: []float64{0.001, 1, 700}}}}}}.axis()
+	assert.Greater(t, axis.x(4)-axis.x(0.25), 0.6*(axisRight-axisLeft))
+	assert.Greater(t, axis.x(0.001), axisLeft)
+	assert.Less(t, axis.x(700), axisRight)
+}
