@@ -19,9 +19,10 @@ func (f Figure) openEnds(s Series) []bool {
 		return nil
 	}
 	_, y := f.spans()
+	nearFloor := y.min * portable.Pow(y.max/y.min, 0.15) // below it, a band floods nothing and an arrow has no room
 	open := make([]bool, len(s.X)-1)
 	for i := range open {
-		open[i] = max(s.Low[i], s.Low[i+1]) <= y.min && max(s.Y[i], s.Y[i+1]) > y.min
+		open[i] = max(s.Low[i], s.Low[i+1]) <= y.min && min(s.Y[i], s.Y[i+1]) > nearFloor
 	}
 	return open
 }

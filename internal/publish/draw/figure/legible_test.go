@@ -35,6 +35,8 @@ func TestABandIsOpenWhereItLeavesALogarithmicAxis(t *testing.T) {
 	}}}.drawable()
 	assert.Equal(t, []bool{false, true}, f.openEnds(f.Series[0]))
 	assert.False(t, f.Former().hasOpenBand())
+	f.Series[0].Y[2] = 1
+	assert.False(t, f.hasOpenBand(), "a band close to the lower edge is filled")
 }
 
 func TestALineUnderAnotherIsWider(t *testing.T) {
