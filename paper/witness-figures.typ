@@ -211,7 +211,9 @@
     let (x, y) = place-of(point("lan"))
     place(top + left, dx: x - 1mm, dy: y - 1mm, circle(radius: 1mm, stroke: 0.5pt))
   })
+  align(left, text(size: 8pt, fill: grey)[↑ False positives a trial])
   grid(columns: 6, ..misses-first.map(panel))
+  align(right, text(size: 8pt, fill: grey)[95th percentile of the time to remove a crashed member →])
   text(size: 8pt, lines.map(l => text(fill: l.colour, [#if l.colour == blue [■] else [●] #l.label])).join(h(1.5em)) + h(1.5em) + [○ the default])
 }
 
