@@ -3,7 +3,7 @@
 // version: 4
 // profile: standard
 // seeds: 1-10
-// key: 71af86ab756e84fd26810dc68867db99
+// key: 1fafeac721c39049112f8fadfb3a32ba
 #table(
   columns: (auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right,),

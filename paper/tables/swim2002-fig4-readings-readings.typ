@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-100
-// key: a3c00f6faaf0af6f6534dd5910ea2fd1
+// key: f4ada7ba75109912515bd41ed1795025
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, right, right, right, right, right, right,),

@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-10
-// key: 60d94047fd7d4948d5613eb5bb57902a
+// key: 3d164915e34cee1bf5370e8d3924d813
 #table(
   columns: (auto, auto, auto, auto,),
   align: (left, right, right, right,),
