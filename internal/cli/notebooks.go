@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/publish/notebook"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 func newNotebooksCommand(s *session) *cobra.Command {
@@ -120,5 +121,5 @@ func (s *session) writeNotebookPage(path string, n *notebook.Notebook) (string, 
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return "", err
 	}
-	return file, os.WriteFile(file, page, 0o644)
+	return file, atomicfile.Write(file, page)
 }
