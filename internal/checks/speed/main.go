@@ -6,16 +6,18 @@ import (
 	"bytes"
 	"fmt"
 	"log"
+	"math"
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
+	"strconv"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"golang.org/x/perf/benchfmt"
-	"golang.org/x/perf/benchunit"
 
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // section is a part of the page: what one command measures.
@@ -23,116 +25,220 @@ type section struct {
 	title, text string
 	dir         string // of the module
 	command     string
-	columns     []column // of a benchmark; without any, the command's output is shown as it is
+	read        func(output []byte) (results, error)
+	columns     []column
 }
 
-// column is one of a benchmark's metrics. With a base, it is the metric divided by that of the
-// benchmark whose name base gives.
+// column is one metric of a section's results. With a base, it is the metric divided by that of the
+// row whose name base gives.
 type column struct {
 	label, unit string
+	factor      float64 // from the unit to the label's; 0 means 1
 	base        func(name string) string
+}
+
+// results are the rows that a command has measured, each with its values by unit.
+type results struct {
+	names  []string
+	values map[string]map[string]float64
+}
+
+func (r *results) add(name string, values map[string]float64) {
+	if r.values == nil {
+		r.values = map[string]map[string]float64{}
+	}
+	r.names, r.values[name] = append(r.names, name), values
 }
 
 const bench = "go test -vet=off -run ^$ -bench "
 
+// The page's conclusion quotes these two rows.
+const (
+	lifeguardRow = "ten cells"
+	millionRow   = "members=1000000, table=roster"
+)
+
 var sections = []section{
 	{
-		title: "A quiet group", text: "With `table=roster`, the default from 4,096 members, all members share one list and store only their differences. Speeds are per second of CPU time.",
-		command: bench + "QuietGroup ./internal/worlds/sim",
-		columns: []column{{label: "events a second", unit: "events/s"}, {label: "member-seconds a second", unit: "member-s/s"}, {label: "bytes a member", unit: "B/member"}},
-	},
-	{
-		title: "Compression", text: "128 members run for 135 s, 16 of them slow. `sampled` compresses a sample of the datagrams, `compressed` all.",
-		command: bench + "Compression -benchtime 8x ./internal/worlds/sim",
-		columns: []column{{label: "trials a minute", unit: "trials/min"}, {label: "events a second", unit: "events/s"},
-			{label: "time ÷ time without compression", unit: "sec/op", base: func(name string) string { plain, _, _ := strings.Cut(name, ","); return plain }}},
-	},
-	{
-		title: "The event queue", text: "Our timing wheel beside `container/heap`.",
-		command: bench + "QueueHold ./internal/worlds/sim",
-		columns: []column{{label: "seconds an event", unit: "sec/op"},
-			{label: "time ÷ the wheel's", unit: "sec/op", base: func(name string) string { return strings.Replace(name, "heap", "wheel", 1) }}},
-	},
-	{
 		title: "Lifeguard's main experiment",
-		text: "Ten configurations cover every value of each parameter of `lifeguard2018/interval`, with 128 members. Speeds are per second of CPU time. " +
-			"For the ratio, unmodified memberlist v0.1.0 in virtual time and the simulator run these configurations in turns. " +
-			"Both then leave out what the library lacks: the processing costs of a slow member, and Consul's compressed messages.",
-		command: bench + "Interval -benchtime 1x ./internal/checks/speed",
+		text: "The configurations cover every value of each parameter of `lifeguard2018/interval`, with 128 members. " +
+			"For the ratio, memberlist v0.1.0 and the simulator run them in turns, both without the processing costs of a slow member and without Consul's compressed messages.",
+		command: bench + "Interval -benchtime 1x ./internal/checks/speed", read: readBenchmarks,
 		columns: []column{{label: "trials a minute", unit: "trials/min"}, {label: "events a second", unit: "events/s"}, {label: "memberlist's CPU time ÷ ours", unit: "memberlist/ours"}},
 	},
 	{
+		title: "A quiet group", text: "With `table=roster`, the default from 4,096 members, all members share one list and store only their differences.",
+		command: bench + "QuietGroup ./internal/worlds/sim", read: readBenchmarks,
+		columns: []column{{label: "events a second", unit: "events/s"}, {label: "member-seconds a second", unit: "member-s/s"}, {label: "bytes a member", unit: "B/member"}},
+	},
+	{
+		title: "Compression", text: "128 members run for 135 s, 16 of them slow. `sampled` compresses a sample of the datagrams, and `compressed` all of them.",
+		command: bench + "Compression -benchtime 8x ./internal/worlds/sim", read: readBenchmarks,
+		columns: []column{{label: "trials a minute", unit: "trials/min"},
+			{label: "time ÷ time without compression", unit: "sec/op", base: func(name string) string { plain, _, _ := strings.Cut(name, ","); return plain }}},
+	},
+	{
+		title: "The event queue", text: "Our timing wheel runs beside `container/heap`.",
+		command: bench + "QueueHold ./internal/worlds/sim", read: readBenchmarks,
+		columns: []column{{label: "ns an event", unit: "sec/op", factor: 1e9},
+			{label: "time ÷ the wheel's", unit: "sec/op", base: func(name string) string { return strings.Replace(name, "heap", "wheel", 1) }}},
+	},
+	{
 		title: "A coordinate's update", text: "Our implementation and Serf's run in turns.",
-		dir: "internal/peer", command: bench + "Update$ .",
+		dir: "internal/peer", command: bench + "Update$ .", read: readBenchmarks,
 		columns: []column{{label: "Serf's time ÷ ours", unit: "serf/ours"}},
 	},
 	{
-		title: "A live member", text: "Ours and memberlist v0.7.0 run in turns on loopback. Wake-ups dominate an idle member's CPU time, and ours sleeps through gossip rounds without updates.",
-		dir: "internal/peer", command: "go run ./sidebyside -members 64",
+		title: "A live member",
+		text: "Groups of 64 run in turns on loopback, and costs are per idle member. " +
+			"Wake-ups dominate its CPU time, and ours sleeps through gossip rounds without updates.",
+		dir: "internal/peer", command: "go run ./sidebyside -members 64", read: readSideBySide,
+		columns: []column{{label: "µs of CPU a second", unit: "CPU MS/S", factor: 1e3}, {label: "memory, kB", unit: "KB"},
+			{label: "bytes sent a second", unit: "BYTES/S"}, {label: "seconds to declare one crash", unit: "CRASH: FIRST S"}},
 	},
 }
 
-func main() {
-	page := fmt.Sprintf(`# Speed
+// rowLabels replace the names of rows that would tell a reader nothing.
+var rowLabels = map[string]string{
+	lifeguardRow: "ten configurations",
+	"deployed":   "Serf's defaults",
+	"algorithm":  "Serf with the fewest filters",
+	"memberlist": "memberlist v0.7.0",
+}
 
-`+"`make speed`"+` writes this page, each table from one run. Machine: %s; %s.
-A virtual machine's speed drifts, so trust the ratios more than the times. 
-`, run.Machine(), runtime.Version())
+func main() {
+	var outputs [][]byte
 	for _, s := range sections {
-		body, err := s.measure()
+		words := strings.Fields(s.command)
+		cmd := exec.Command(words[0], words[1:]...)
+		cmd.Dir, cmd.Stderr = s.dir, os.Stderr
+		output, err := cmd.Output()
 		if err != nil {
-			log.Fatalf("%s: %v", s.command, err)
+			log.Fatalf("%s: %v\n%s", s.command, err, output)
 		}
-		page += fmt.Sprintf("\n## %s\n\n%s\n\n%s\n", s.title, s.text, body)
+		outputs = append(outputs, output)
+	}
+	page, err := writePage(fmt.Sprintf("%s; %s", run.Machine(), runtime.Version()), outputs)
+	if err != nil {
+		log.Fatal(err)
 	}
 	fmt.Print(page)
 }
 
-func (s section) measure() (string, error) {
-	words := strings.Fields(s.command)
-	cmd := exec.Command(words[0], words[1:]...)
-	cmd.Dir, cmd.Stderr = s.dir, os.Stderr
-	output, err := cmd.Output()
-	if err != nil {
-		return "", fmt.Errorf("%w\n%s", err, output)
-	}
-	if s.columns == nil {
-		return "```\n" + strings.TrimSpace(string(output)) + "\n```", nil
-	}
-	return tabulate(output, s.columns)
-}
-
-// tabulate makes a Markdown table of the output of go test -bench.
-func tabulate(output []byte, columns []column) (string, error) {
-	var names []string
-	results := map[string]*benchfmt.Result{}
-	for r := benchfmt.NewReader(bytes.NewReader(output), "benchmarks"); r.Scan(); {
-		if result, is := r.Result().(*benchfmt.Result); is {
-			_, name, _ := strings.Cut(result.Name.String(), "/")
-			name = strings.TrimSuffix(name, fmt.Sprint("-", runtime.GOMAXPROCS(0)))
-			names, results[name] = append(names, name), result.Clone()
+// writePage makes the page of the outputs of all sections' commands.
+func writePage(machine string, outputs [][]byte) (string, error) {
+	var all results
+	var body strings.Builder
+	for i, s := range sections {
+		measured, err := s.read(outputs[i])
+		if err != nil {
+			return "", fmt.Errorf("%s: %w", s.command, err)
+		}
+		table, err := tabulate(measured, s.columns)
+		if err != nil {
+			return "", fmt.Errorf("%s: %w", s.command, err)
+		}
+		fmt.Fprintf(&body, "\n## %s\n\n%s\n\n%s", s.title, s.text, table)
+		for _, name := range measured.names {
+			all.add(name, measured.values[name])
 		}
 	}
-	t, header := table.NewWriter(), table.Row{""}
-	for _, c := range columns {
-		header = append(header, c.label)
+	ratio, bytesEach := all.values[lifeguardRow]["memberlist/ours"], all.values[millionRow]["B/member"]
+	if ratio == 0 || bytesEach == 0 {
+		return "", fmt.Errorf("the conclusion lacks a value; want the rows %q and %q", lifeguardRow, millionRow)
 	}
-	t.AppendHeader(header)
-	for _, name := range names {
-		row := table.Row{strings.NewReplacer("_", " ", "/", ", ").Replace(name)}
+	return fmt.Sprintf("# Speed\n\n"+
+		"**Unmodified memberlist in virtual time needs %s times the simulator's CPU time. A simulated group of a million takes %s bytes a member.**\n\n"+
+		"`make speed` writes this page, each table from one run. Machine: %s.\n"+
+		"The rates of the first two tables are per CPU time. A virtual machine's speed drifts, so trust the ratios more than the times.\n%s",
+		formatValue(ratio), formatValue(bytesEach), machine, &body), nil
+}
+
+// readBenchmarks reads the output of go test -bench.
+func readBenchmarks(output []byte) (results, error) {
+	var read results
+	r := benchfmt.NewReader(bytes.NewReader(output), "benchmarks")
+	for r.Scan() {
+		result, is := r.Result().(*benchfmt.Result)
+		if !is {
+			continue
+		}
+		_, name, _ := strings.Cut(result.Name.String(), "/")
+		name = strings.TrimSuffix(name, fmt.Sprint("-", runtime.GOMAXPROCS(0)))
+		values := map[string]float64{}
+		for _, v := range result.Values {
+			values[v.Unit] = v.Value
+		}
+		read.add(strings.NewReplacer("_", " ", "/", ", ").Replace(name), values)
+	}
+	return read, r.Err()
+}
+
+// readSideBySide reads the table of internal/peer/sidebyside, whose headers serve as units. The column
+// without a header names the implementation.
+func readSideBySide(output []byte) (results, error) {
+	var read results
+	var header []string
+	for line := range strings.Lines(string(output)) {
+		if !strings.HasPrefix(line, "|") {
+			continue
+		}
+		cells := strings.Split(strings.Trim(line, "|\n"), "|")
+		for i := range cells {
+			cells[i] = strings.TrimSpace(cells[i])
+		}
+		if header == nil {
+			header = cells
+			continue
+		}
+		nameAt := slices.Index(header, "")
+		if nameAt < 0 || len(cells) != len(header) {
+			return results{}, fmt.Errorf("the row %q does not fit the header %q", cells, header)
+		}
+		values := map[string]float64{}
+		for i, cell := range cells {
+			if value, err := strconv.ParseFloat(cell, 64); err == nil {
+				values[header[i]] = value
+			}
+		}
+		read.add(cells[nameAt], values)
+	}
+	return read, nil
+}
+
+// tabulate makes a Markdown table.
+func tabulate(measured results, columns []column) (string, error) {
+	table := "| |"
+	for _, c := range columns {
+		table += " " + c.label + " |"
+	}
+	table += "\n|---|" + strings.Repeat("--:|", len(columns)) + "\n"
+	for _, name := range measured.names {
+		label, renamed := rowLabels[name]
+		if !renamed {
+			label = name
+		}
+		table += "| " + label + " |"
 		for _, c := range columns {
-			value, found := results[name].Value(c.unit)
+			value, found := measured.values[name][c.unit]
 			if !found {
 				return "", fmt.Errorf("%s reports no %s", name, c.unit)
 			}
-			if c.base != nil {
-				base, _ := results[c.base(name)].Value(c.unit)
-				row = append(row, fmt.Sprintf("%.2f", value/base))
-				continue
+			switch {
+			case c.base != nil:
+				value /= measured.values[c.base(name)][c.unit]
+			case c.factor != 0:
+				value *= c.factor
 			}
-			row = append(row, benchunit.Scale(value, benchunit.Decimal))
+			table += " " + formatValue(value) + " |"
 		}
-		t.AppendRow(row)
+		table += "\n"
 	}
-	return t.RenderMarkdown(), nil
+	return table, nil
+}
+
+// formatValue writes at most three significant digits and two decimals: 4,460,000, 76.8, 0.94.
+func formatValue(v float64) string {
+	step := math.Max(0.01, math.Pow10(int(math.Floor(math.Log10(math.Max(v, 1))))-2))
+	return number.Grouped(number.Rounded(math.Round(v/step)*step, 3))
 }

@@ -7,12 +7,38 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestATableHasMetricsAndRatios(t *testing.T) {
-	output := []byte("BenchmarkQueueHold/wheel/pending=256 10 20 ns/op\nBenchmarkQueueHold/heap/pending=256 10 150 ns/op\n")
-	text, err := tabulate(output, sections[2].columns)
-	require.NoError(t, err)
-	assert.Contains(t, text, "| heap, pending=256 | 150.0n | 7.50 |")
+func sampleOutputs() [][]byte {
+	return [][]byte{
+		[]byte("BenchmarkInterval/ten_cells 1 1 ns/op 225.8 trials/min 782900 events/s 66.51 memberlist/ours\n"),
+		[]byte("BenchmarkQuietGroup/members=1000000/table=roster 1 1701000 events/s 425100 member-s/s 635.2 B/member\n"),
+		[]byte("BenchmarkCompression/swim 8 1000 ns/op 73 trials/min\nBenchmarkCompression/swim,_sampled 8 937 ns/op 78 trials/min\n"),
+		[]byte("BenchmarkQueueHold/wheel/pending=256 10 20 ns/op\nBenchmarkQueueHold/heap/pending=256 10 150 ns/op\n"),
+		[]byte("BenchmarkUpdate/deployed 1 18.18 serf/ours\n"),
+		[]byte("+---+\n| MEMBERS |  | CPU MS/S | KB | BYTES/S | CRASH: FIRST S |\n+---+\n| 64 | memberlist | 1.517 | 133 | 97 | 8.7 |\n2 cores\n"),
+	}
+}
 
-	_, err = tabulate(output, sections[0].columns)
+func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
+	page, err := writePage("a machine", sampleOutputs())
+	require.NoError(t, err)
+	assert.Regexp(t, `^# Speed\n\n\*\*.* 66\.5 times .* 635 bytes a member`, page)
+	for _, row := range []string{
+		"| ten configurations | 226 | 783,000 | 66.5 |",
+		"| swim, sampled | 78 | 0.94 |",
+		"| heap, pending=256 | 150 | 7.5 |",
+		"| memberlist v0.7.0 | 1520 | 133 | 97 | 8.7 |",
+	} {
+		assert.Contains(t, page, row)
+	}
+}
+
+func TestAMissingValueIsAnError(t *testing.T) {
+	outputs := sampleOutputs()
+	outputs[1] = outputs[3]
+	_, err := writePage("a machine", outputs)
 	assert.ErrorContains(t, err, "reports no events/s")
+
+	outputs[1] = nil
+	_, err = writePage("a machine", outputs)
+	assert.ErrorContains(t, err, "the conclusion lacks a value")
 }
