@@ -23,7 +23,7 @@ func newBlameCommand(s *session) *cobra.Command {
 		Short: "Name the slow, dead or cut-off host, from agents' logs",
 		Long: `Read agents' logs and list the faults that they show: a network partition, a split after a
 restart, an outage, a slow or dead member, a crash loop, a rolling restart, a wrong key, label or
-address, merged groups. The verdict says first who is out of the group now, and since when.
+address, merged groups. The diagnosis says first who is out of the group now, and since when.
 One log may tell; those of several members tell more. Docker Swarm, Loki, Mimir, MetalLB and
 whatever else is built on memberlist log the same lines. The logs of swim/live are read, too.
 

@@ -43,14 +43,15 @@ func (s *session) printPapers(w io.Writer, publisher *publish.Publisher, papers 
 		return err
 	}
 	writeNotes(w, []string{
+		publish.OriginOfTrials(papers),
 		fmt.Sprintf("The papers' experiments took %s. Their pages are in %s", roughly(took), s.reportFile("index.html")),
 		"The other experiments run now. If you stop them, the same command goes on from there.",
 	})
 	return nil
 }
 
-// printEnding prints the results of a run, with what is to be known of them. The summary of the
-// papers has the last screen to itself, with the path of the report.
+// printEnding prints the results of a run, with what is to be known of them. The last screen has the
+// answer, how much of it was computed here, and the path of its page.
 func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*define.Definition, e ending) error {
 	out, notes, shown := cmd.OutOrStdout(), cmd.ErrOrStderr(), lab.Experiments(e.plans)
 	single, err := publish.ExperimentNotes(l, e.plans, e.claims)
@@ -61,7 +62,7 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 		single = []string{fmt.Sprintf("`repro all --verbose` prints %d notes on single experiments.", len(single))}
 	}
 	before := []string{fmt.Sprintf("%s run in %s", number.Counted(e.ran, "trial"), e.took.Round(100*time.Millisecond))}
-	places, after := s.places(shown), slices.Concat(e.Since, publish.OriginNotes(l, e.plans), single)
+	after := slices.Concat(e.Since, single)
 	written := publish.Changes(e.Changed)
 	for _, line := range e.LeftOut {
 		written = append(written, "not in the report: "+line)
@@ -69,11 +70,10 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 	if len(e.Outside) > 0 {
 		after = append(after, "not in paper/, as paper/repro.lock does not name it (--accept adds it): "+publish.InShort(e.Outside))
 	}
-	if e.papers {
-		before, after = slices.Concat(before, written, after), places
-	} else {
-		before = slices.Concat(before, places, written)
+	if before = append(before, written...); e.papers { // their summary fills the screen
+		before, after = append(before, after...), nil
 	}
+	after = slices.Concat(after, publish.OriginNotes(l, e.plans), s.places(shown))
 	if !l.Profile.Binding() {
 		after = slices.Insert(after, 0, fmt.Sprintf("profile %s: too few seeds for these verdicts to count; the standard profile's do", l.Profile))
 	}
@@ -86,16 +86,23 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 	return nil
 }
 
-// places say where the report is, and the page of a single experiment.
+// places say where the report is, and the pages of up to three experiments.
 func (s *session) places(experiments []*run.Plan) []string {
 	places := []string{"report: " + s.reportFile("index.html")}
-	if len(experiments) != 1 || experiments[0].Definition.Control() != nil { // a control has no page
-		return places
-	}
-	page := s.reportFile(publish.PageID(experiments[0].Definition))
-	places = append(places, "its page: "+page+".html")
-	if drawn, _ := os.ReadDir(page); len(drawn) > 0 {
-		places = append(places, "its figures and tables: "+page+string(filepath.Separator))
+	const few = 3
+	for _, p := range experiments {
+		if len(experiments) > few || p.Definition.Control() != nil { // a control has no page
+			continue
+		}
+		page := s.reportFile(publish.PageID(p.Definition))
+		if len(experiments) > 1 {
+			places = append(places, "page: "+page+".html")
+			continue
+		}
+		if drawn, _ := os.ReadDir(page); len(drawn) > 0 {
+			places = append(places, "its figures and tables: "+page+string(filepath.Separator))
+		}
+		places = append(places, "its page: "+page+".html")
 	}
 	return places
 }

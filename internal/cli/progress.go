@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -32,6 +33,7 @@ type watcher struct {
 	ran         map[string]*tally
 	announced   []string // since the last Start, a line for each experiment
 	coming      tally    // their sum
+	experiments []string // their addresses, with a control under that of its experiment
 	workers     int
 	began, told time.Time
 	estimated   bool // the length of the run has been worked out
@@ -65,18 +67,25 @@ func (w *watcher) Begin(experiment string, total, cached int) {
 	w.ran[experiment].total += total - cached
 	w.coming.total, w.coming.cached = w.coming.total+total-cached, w.coming.cached+cached
 	w.announced = append(w.announced, tally{total: total - cached, cached: cached}.announce(experiment))
+	if own, _, _ := strings.Cut(experiment, "~"); !slices.Contains(w.experiments, own) {
+		w.experiments = append(w.experiments, own)
+	}
 }
 
 func (w *watcher) Start(workers int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if len(w.announced) > 1 && !w.verbose {
-		w.announced = []string{w.coming.announce(number.Counted(len(w.announced), "experiment"))}
+		what := number.Counted(len(w.experiments), "experiment")
+		if len(w.experiments) == 1 {
+			what = w.experiments[0] + ", with controls"
+		}
+		w.announced = []string{w.coming.announce(what)}
 	}
 	for _, line := range w.announced {
 		w.say(line)
 	}
-	w.workers, w.announced, w.coming = workers, nil, tally{}
+	w.workers, w.announced, w.experiments, w.coming = workers, nil, nil, tally{}
 	if w.began.IsZero() {
 		w.began, w.told = w.now(), w.now()
 	}

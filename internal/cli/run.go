@@ -67,8 +67,9 @@ them: --accept adds one that it does not name.
 
 A folder's experiments together are swim2002/... , and an older version of a
 definition is addressed with @: swim2002/fig3a@1.
-For one experiment you see its result, tables and set-up; for several, their lines of the
-scorecard. Experiments without such a line show their verdicts.
+For one experiment you see its result, tables and set-up, and for those that share a published
+table their result and tables. For other groups you see their lines of the scorecard.
+Experiments without such a line show the outcomes of their claims.
 
 A world is the backend that runs the trials: the simulator, unmodified memberlist or real
 processes. Only the simulator repeats a trial exactly. The other worlds' results come from a

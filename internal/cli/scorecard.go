@@ -11,7 +11,6 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -49,7 +48,14 @@ Nothing runs. What is not in the cache comes from paper/repro.lock.`,
 			if s.format == "json" {
 				return printJSON(cmd.OutOrStdout(), card)
 			}
-			return s.printScorecard(cmd.OutOrStdout(), card, len(papers) > 0)
+			shown, _ := card.Split()
+			if len(papers) > 0 {
+				shown = card
+			}
+			out := cmd.OutOrStdout()
+			return whereSeenFirst(out,
+				func() { s.printBlock(out, publish.OriginOfCard(l, definitions, shown)) },
+				func() error { return s.printScorecard(out, card, len(papers) > 0) })
 		},
 	}, "profile format root results")
 }
@@ -194,39 +200,7 @@ func (s *session) printAnswer(w io.Writer, l scorecard.Line) {
 	for _, measurement := range l.Measurements() {
 		s.printItem(w, measurement)
 	}
-	s.printParagraph(w, strings.TrimSpace(l.Closeness()+" "+l.Details()))
-}
-
-// printAnswers prints the results of one experiment: its lines of the scorecard, its tables and its
-// set-up. The lines stand where people look first: at the top of a file, at the bottom of a terminal.
-func (s *session) printAnswers(w io.Writer, l *lab.Lab, p *run.Plan, card scorecard.Card) error {
-	answers := func() {
-		for _, line := range card {
-			s.printAnswer(w, line)
-			fmt.Fprintln(w)
-		}
-	}
-	if !isTerminal(w) {
-		answers()
-	}
-	if err := s.printTables(w, l, p); err != nil {
-		return err
-	}
-	for _, line := range card {
-		if hasPublished := slices.ContainsFunc(p.Definition.Tables, define.TableSpec.HasPublished); !hasPublished && len(line.Values) > 0 {
-			if err := s.printWrapped(w, line.ValuesTable()); err != nil {
-				return err
-			}
-		}
-	}
-	if err := s.printWrapped(w, publish.Setup(p)); err != nil {
-		return err
-	}
-	if isTerminal(w) {
-		answers()
-	}
-	s.printParagraph(w, fmt.Sprintf("`repro scorecard %s` has every published number, and `repro claims %s` every check.", card[0].Paper, p.Definition.Address()))
-	return nil
+	s.printParagraph(w, strings.Join(strings.Fields(l.Closeness()+" "+l.Grade()+" "+l.Explanation()), " "))
 }
 
 func (s *session) printParagraph(w io.Writer, text string) {
@@ -239,6 +213,9 @@ func (s *session) printParagraph(w io.Writer, text string) {
 
 // printBlock is a paragraph with an empty line below it.
 func (s *session) printBlock(w io.Writer, text string) {
+	if text == "" {
+		return
+	}
 	if s.printParagraph(w, text); s.format != "markdown" {
 		fmt.Fprintln(w)
 	}
@@ -262,42 +239,4 @@ func (s *session) printWrapped(w io.Writer, t table.Table) error {
 		_, err = fmt.Fprintln(w, shown)
 	}
 	return err
-}
-
-// printResults prints what a run found: the lines of the scorecard that its experiments add to,
-// and else their claims.
-func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, all bool, otherwise func() error) error {
-	var scored []*define.Definition
-	for _, p := range plans {
-		scored = append(scored, scorecard.Scored([]*define.Definition{p.Definition})...)
-	}
-	if s.format == "json" || len(scored) == 0 || len(s.overrides) > 0 || s.world != "" {
-		return otherwise()
-	}
-	ids := addresses(plans)
-	for _, d := range scorecard.Scored(definitions) { // they may share a line
-		if !slices.Contains(ids, d.ID) && slices.ContainsFunc(scored, func(ran *define.Definition) bool { return ran.Source.Paper == d.Source.Paper }) {
-			scored = append(scored, d)
-		}
-	}
-	card, err := s.scorecard(l, scored)
-	if !all {
-		card = card.OfExperiments(ids...)
-	}
-	switch {
-	case err != nil:
-		return err
-	case len(card) == 0:
-		return otherwise()
-	case len(plans) == 1 && !all:
-		return s.printAnswers(w, l, plans[0], card)
-	}
-	if all {
-		return s.printSummary(w, card)
-	}
-	if err := s.printSections(w, card); err != nil {
-		return err
-	}
-	s.printParagraph(w, "`repro scorecard "+card[0].Paper+"` has every published number, and `repro claims` every check.")
-	return nil
 }

@@ -87,11 +87,7 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 		}
 		pages.Sources = os.DirFS(s.swimlab())
 		pages.Literature = func() (template.HTML, error) {
-			lock, err := lab.ReadLock(s.swimlab())
-			if err != nil {
-				return "", err
-			}
-			return publish.Literature(s.swimlab(), "source", "report", lock.Verdicts())
+			return publish.Literature(s.swimlab(), "source", "report")
 		}
 		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
 			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {

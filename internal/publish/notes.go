@@ -13,8 +13,8 @@ import (
 // OriginNotes say how many trials were computed here and how many were read, and what should be in
 // a reference and is not.
 func OriginNotes(l *lab.Lab, plans []*run.Plan) (notes []string) {
-	if origins := run.OriginsOf(plans); origins.Referenced() > 0 {
-		notes = append(notes, "trials: "+origins.String())
+	if origin := OriginOfTrials(plans); origin != "" {
+		notes = append(notes, origin)
 	}
 	if lacking := LackingReference(plans); len(lacking) > 0 && l.Publishes() {
 		notes = append(notes, "some trials are not stored (`repro reference` writes them): "+InShort(lacking))

@@ -192,8 +192,9 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 		{Name: "configurations", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per configuration", Value: strconv.Itoa(p.Trials)},
 		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
 	}
-	if origins := p.Origins(); origins.Referenced() > 0 && o.results.Need(p.Referenced()) == nil {
-		page.Provenance = append(page.Provenance, provenance.Field{Name: "trials", Value: origins.String()})
+	cannotRun := func(i int) bool { return p.Cells[i].Source == run.Unavailable || p.Cells[i].Source == run.Unrecorded }
+	if o.results.Need(slices.DeleteFunc(p.All(), cannotRun)) == nil {
+		page.Origin = OriginOfTrials([]*run.Plan{p})
 	}
 	for _, f := range p.References() {
 		page.Provenance = append(page.Provenance, provenance.Field{Name: "reference", Value: fmt.Sprintf("%s: seeds 1 to %d, computed on %s at commit %s", f.Path, f.Seeds, f.Date, f.Commit)})

@@ -142,7 +142,10 @@ func (u *Publisher) WriteReport(plans []*run.Plan, claims []judge.Claim) (leftOu
 	for i, page := range site.Pages {
 		site.Pages[i].Aside = slices.ContainsFunc(others, func(d *define.Definition) bool { return d.ID == page.ID })
 	}
-	if site.Literature, err = LiteratureOfReport(u.Lab.Root, u.Report, asWritten); err != nil { // a broken note does not stop the report
+	if site.Origin, err = originOfReport(plain, plans, looked, claims); err != nil {
+		return nil, err
+	}
+	if site.Literature, err = LiteratureOfReport(u.Lab.Root, u.Report); err != nil { // a broken note does not stop the report
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
 	return leftOut, site.Write(u.Report, report.Options{AssetsDir: u.Assets}, u.Evaluate)

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish"
 )
 
@@ -63,13 +62,13 @@ func TestTheMapOfCitationsHasAnAddressInABrowser(t *testing.T) {
 
 func TestTheReportsLiteratureWorksFromADiskInABrowser(t *testing.T) {
 	b := newBrowser(t)
-	page, err := publish.LiteratureOfReport(root, root+"/report", []judge.Claim{{ID: "swim2002/fig3a.rounds", Verdict: judge.Reproduced}})
+	page, err := publish.LiteratureOfReport(root, root+"/report")
 	require.NoError(t, err)
 	assert.Contains(t, page, `href="../RFC.md#`)
 	file := filepath.Join(t.TempDir(), "literature.html")
 	require.NoError(t, os.WriteFile(file, []byte(page), 0o644))
 	b.do(chromedp.Navigate("file://"+file+"#swim2002"), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
-	assert.Contains(t, b.text(".answers article:not([hidden])"), "1 reproduced, 0 not")
+	assert.Contains(t, b.text(".answers article:not([hidden])"), "repro run swim2002/...")
 	assert.Equal(t, "literature.html index.html", value[string](b, `[...document.querySelectorAll("header a")].map(a => a.getAttribute("href")).join(" ")`))
 	assert.Equal(t, "grid", value[string](b, `getComputedStyle(document.querySelector("main")).display`))
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run/reference"
+	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 )
@@ -192,18 +193,19 @@ func (o Origins) Referenced() int { return o.Recomputed + o.Read + o.NoDataset }
 
 // String tells a reader how many trials were computed here and how many were read.
 func (o Origins) String() string {
-	parts := []string{fmt.Sprintf("%d computed here", o.Computed+o.Recomputed)}
+	count := func(n int) string { return number.Grouped(strconv.Itoa(n)) }
+	parts := []string{count(o.Computed+o.Recomputed) + " computed here"}
 	if o.Recomputed > 0 {
-		parts[0] += fmt.Sprintf(" (%d of them compared with stored results)", o.Recomputed)
+		parts[0] += " (" + count(o.Recomputed) + " of them compared with stored results)"
 	}
 	if read := o.Read + o.NoDataset; read > 0 {
-		parts = append(parts, fmt.Sprintf("%d read from stored results", read))
+		parts = append(parts, count(read)+" read from stored results")
 	}
 	if o.NoDataset > 0 {
-		parts[1] += fmt.Sprintf(" (%d of them for lack of a dataset)", o.NoDataset)
+		parts[1] += " (" + count(o.NoDataset) + " of them for lack of a dataset)"
 	}
 	if o.Recorded > 0 {
-		parts = append(parts, fmt.Sprintf("%d read from recordings", o.Recorded))
+		parts = append(parts, count(o.Recorded)+" read from recordings")
 	}
 	return strings.Join(parts, ", ")
 }

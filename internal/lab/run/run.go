@@ -281,13 +281,13 @@ func (l *Runner) pending(ctx context.Context, plans []*Plan, progress Progress) 
 				if c.Reads(number) {
 					continue
 				}
-				before := queued[trialID{c.Key, number}]
+				shared := queued[trialID{c.Key, number}] // with an earlier plan or cell, which counts it
 				queued[trialID{c.Key, number}] = true
-				if !before && !deal.mine() {
+				if shared || !deal.mine() {
 					continue
 				}
 				total++
-				if before || finished[number] {
+				if finished[number] {
 					cached++
 					continue
 				}

@@ -42,6 +42,16 @@ func (l Line) gradeNumbers() string {
 	return InPart
 }
 
+// Grade says what [Rule] makes of the line's numbers; it is empty if the line has no grade.
+func (l Line) Grade() string {
+	for _, g := range grades {
+		if g.grade == l.Reproduced {
+			return "By its numbers, " + l.PublishedItem() + " " + g.one + "."
+		}
+	}
+	return ""
+}
+
 func (c Card) withGrade(grade string) Card {
 	return c.Where(func(l Line) bool { return l.Reproduced == grade })
 }

@@ -66,6 +66,8 @@ type Line struct {
 
 	parts         Card   // see [Line.Parts]
 	findingSource string // how the finding is known, which may differ from its numbers
+	// Of its experiments with a result, the committed ones have it from the lock, and the judged ones from trials.
+	committed, judged []string
 }
 
 // Check is a main check.
@@ -177,6 +179,11 @@ func lineOf(paper, item string, parts []part) Line {
 		if p.Missing == "" {
 			line.Experiments = append(line.Experiments, p.experiment)
 			line.Command = cmp.Or(line.Command, "repro run") + " " + p.experiment
+		}
+		if slices.ContainsFunc(p.claims(), func(c judge.Claim) bool { return c.Locked }) {
+			line.committed = append(line.committed, p.experiment)
+		} else if p.ran() {
+			line.judged = append(line.judged, p.experiment)
 		}
 		effect, numbers = append(effect, p.effect...), append(numbers, p.numbers...)
 		line.Quantities, line.Against = append(line.Quantities, p.quantities...), cmp.Or(line.Against, provenance.OneLine(p.Against))
@@ -336,4 +343,16 @@ func (c Card) OfExperiments(ids ...string) Card {
 	return c.Where(func(l Line) bool {
 		return slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(l.Experiments, id) })
 	})
+}
+
+// ExperimentsByOrigin names the experiments that have a value from the lock, and those whose values
+// were all judged from trials.
+func (c Card) ExperimentsByOrigin() (committed, judged []string) {
+	for _, l := range c {
+		committed, judged = append(committed, l.committed...), append(judged, l.judged...)
+	}
+	judged = slices.DeleteFunc(judged, func(id string) bool { return slices.Contains(committed, id) })
+	slices.Sort(committed)
+	slices.Sort(judged)
+	return slices.Compact(committed), slices.Compact(judged)
 }

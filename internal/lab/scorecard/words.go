@@ -204,12 +204,25 @@ func (l Line) Measurements() (sentences []string) {
 
 // Details is what stands behind the line's measurements: its check and control, its set-up and its source.
 func (l Line) Details() string {
+	return l.details("; control: " + judge.Outcome(l.Control).Words() + ".")
+}
+
+// Explanation is [Line.Details] for a reader who has no [Key] at hand: it says what the control showed.
+func (l Line) Explanation() string {
+	return l.details(cmp.Or(map[judge.Outcome]string{
+		judge.Fails:        ". Its check fails in a control run without the mechanism, as it should.",
+		judge.Survives:     ", because its check also passes in a control run without the mechanism.",
+		judge.Inconclusive: ". A control run without the mechanism is inconclusive.",
+	}[judge.Outcome(l.Control)], ". No control has run."))
+}
+
+func (l Line) details(control string) string {
 	finding := ""
 	switch {
 	case l.Effect == NotRun:
 		finding = "It has not run."
 	case len(l.Checks) > 0:
-		finding = "The finding is " + l.Outcome() + "; control: " + judge.Outcome(l.Control).Words() + "."
+		finding = "The finding is " + l.Outcome() + control
 	}
 	if l.Against != "" {
 		return joined(finding, "The numbers are from "+l.Against+", not from the paper.", l.Note)

@@ -39,7 +39,7 @@ func TestTheIndexIsWhatTheNotesSay(t *testing.T) {
 func TestEveryLinkOfTheMapLeadsSomewhere(t *testing.T) {
 	l, err := Read(root)
 	require.NoError(t, err)
-	page, err := l.Page(Links{Source: "SOURCE", Report: "report", Verdicts: func(string) string { return "3 of 4" }})
+	page, err := l.Page(Links{Source: "SOURCE", Report: "report"})
 	require.NoError(t, err)
 	text := string(page)
 	links := 0
@@ -63,7 +63,6 @@ func TestEveryLinkOfTheMapLeadsSomewhere(t *testing.T) {
 			assert.FileExists(t, filepath.Join(root, "experiments", name, map[bool]string{true: "README.md"}[all]), q.Run)
 		}
 	}
-	assert.Contains(t, text, "3 of 4")
 	assert.Contains(t, text, "the idea helps robustness and scalability, and hurts simplicity.")
 	_, open, _ := strings.Cut(text, `id="researchers"`)
 	open, _, _ = strings.Cut(open, "</article>")

@@ -18,8 +18,6 @@ import (
 type Links struct {
 	Source string // where the repository's files are, for notes that point to them
 	Report string // folder of the report, for experiments; "" if there is none
-	// Verdicts counts an experiment's or a folder's claims: "claims: 12 reproduced, 2 not, 1 inconclusive".
-	Verdicts func(experiment string) string
 }
 
 //go:embed page.html.tmpl
@@ -77,7 +75,7 @@ func (l *Library) Page(links Links) (template.HTML, error) {
 	t, err := template.New("").Funcs(template.FuncMap{
 		"note":     func(text string) template.HTML { return html(Dir, text) },
 		"research": func(text string) template.HTML { return html("", text) },
-		"paper":    l.Paper, "citedBy": l.CitedBy, "verdicts": links.Verdicts,
+		"paper":    l.Paper, "citedBy": l.CitedBy,
 		"rfc": func(number int) string { return links.Source + "/RFC.md#" + l.rfcs[strconv.Itoa(number)] },
 		"experiment": func(e string) string {
 			if !strings.Contains(e, "/") {

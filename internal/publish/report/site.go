@@ -44,6 +44,8 @@ type Site struct {
 	// Scorecard opens the overview. Key explains the claims.
 	Scorecard scorecard.Card
 	Key       string
+	// Origin says what was computed on this machine and what was read. It stands on the first screen.
+	Origin string
 	// Pages are shown in this order, grouped by paper.
 	Pages []Page
 	// Literature is the whole page with the map of papers; empty if the report has none.
@@ -60,6 +62,8 @@ type Page struct {
 	// Paper is the heading under which the overview lists the page.
 	Paper    string
 	Question string
+	// Origin says how many of its trials were computed here; it is empty if trials are missing.
+	Origin string
 	// Answers are the lines of the scorecard that the experiment adds to. They open its page.
 	Answers scorecard.Card
 	Setup   table.Table // without rows for none
