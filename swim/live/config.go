@@ -178,7 +178,7 @@ type Config struct {
 	// Seed makes the member's choices repeatable; 0 draws one.
 	Seed uint64
 	// Log gets joins, suspicions, failures and leaves at Info, and refusals and other trouble at Warn; nil is no log.
-	// OPERATING.md lists the lines, and repro blame reads them. The handler runs in a goroutine of its own, so it may
+	// LOGS.md lists the lines, and repro blame reads them. The handler runs in a goroutine of its own, so it may
 	// block or call the member. If it falls 8,192 lines behind, further ones are dropped, and a line says how many.
 	Log *slog.Logger `json:"-"`
 }

@@ -24,6 +24,7 @@ var liveLines = Section{"swim/live, whose lines all name their writer in `self`"
 		Do:    "Look at NAME for a lack of CPU and for long pauses."},
 	{Forms: []string{"swim: member unmarked member=NAME mark=stalled"}, kind: stallEnds, Means: "NAME answers again, or it has failed or left.", Do: "Nothing, unless `member failed` comes with it."},
 	{Forms: []string{"swim: member updated", "swim: listed by the group", "swim: left the group", "swim: shut down"}, kind: blame.Known, Means: "A regular step in a member's life.", Do: "Nothing."},
+	{Forms: []string{"swim: a layer panicked or was slow"}, kind: blame.Known, Means: "A layer has panicked with `error`, or has held up this member for the time behind `after`.", Do: "Mend or remove that layer."},
 	{Forms: []string{"swim: refuting an accusation by=NAME", "swim: refuting an accusation"}, kind: blame.Refuted,
 		Means: "This member heard that it is suspected or failed, and refuted that.",
 		Do:    "Now and then: nothing. Often: this host is slow, or NAME is."},
