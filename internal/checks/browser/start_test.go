@@ -1,14 +1,11 @@
 package browser
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // says is what the text of the start page says now, once the simulator has answered.
@@ -31,11 +28,6 @@ func TestTheStartPageAnswersItsReader(t *testing.T) {
 	b.open("/")
 	const attack = "#attack [data-says=wrong]"
 	assert.Regexp(t, `^are declared failed \d\d+ times in all`, b.says(attack))
-	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // README.md's first picture
-		var png []byte
-		b.do(chromedp.EmulateViewport(1400, 900, chromedp.EmulateScale(2)), chromedp.Sleep(0), chromedp.Screenshot("#attack canvas", &png, chromedp.ByQuery))
-		require.NoError(t, os.WriteFile(filepath.Join(folder, "attack.png"), png, 0o644))
-	}
 	b.do(chromedp.EmulateViewport(420, 800))
 	b.until(`[...document.querySelectorAll("html, main")].every(e => e.scrollWidth <= 420)`)
 	b.do(chromedp.EmulateViewport(1400, 900))
@@ -49,9 +41,9 @@ func TestTheStartPageAnswersItsReader(t *testing.T) {
 
 	// By keyboard alone: a number, and then time.
 	b.do(chromedp.ScrollIntoView("#springs", chromedp.ByQuery))
-	few := b.says("#springs [data-says=error]")
-	b.do(chromedp.Focus("#springs [name=samples]", chromedp.ByQuery), chromedp.KeyEvent(kb.End), chromedp.KeyEvent("0"))
-	b.until(`document.querySelector("#springs [data-says=error]").textContent !== "` + few + `"`)
+	converged := b.says("#springs [data-says=error]")
+	b.do(chromedp.Focus("#springs [name=samples]", chromedp.ByQuery), chromedp.KeyEvent(kb.End), chromedp.KeyEvent(kb.Backspace))
+	b.until(`document.querySelector("#springs [data-says=error]").textContent !== "` + converged + `"`)
 	b.do(chromedp.Focus("#attack [type=range]", chromedp.ByQuery), chromedp.KeyEvent(kb.Home))
 	assert.Equal(t, "0.0 s", b.text("#attack .clock"))
 
