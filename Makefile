@@ -7,7 +7,7 @@ GO ?= go
 # Neither changes what Go caches, so a later "go run" or "go install" compiles nothing again.
 REPRO = GOGC=400 $(GO) run -ldflags='-s -w' -exec 'env GOGC=$(GOGC)' ./cmd/repro
 
-.PHONY: files repro smoke full test test-main test-peer platforms test32 arm64 check compat release chaos planted king bench speed profile lint clean verify site notebooks assets paper
+.PHONY: files repro smoke full test test-main test-peer platforms test32 arm64 check compat release chaos planted king bench speed profile lint clean verify site pictures notebooks assets paper
 
 repro: ## regenerate every figure and table, judge every claim, write the report
 	@$(REPRO) all
@@ -113,6 +113,9 @@ lint: ## formatting, vet, and linters on the files that internal/checks/lint/exe
 
 site: ## write the live pages and the report to site/, for any host of static files
 	@$(REPRO) site site
+
+pictures: ## record README.md's animation and the notebook's still from the live pages (needs chromium)
+	SWIMLAB_PICTURES="$(CURDIR)/internal/publish/serve" $(GO) test -count=1 -run '^TestRecord' ./internal/checks/browser
 
 notebooks: ## run every notebook and compare its outputs with those recorded
 	@$(REPRO) notebooks

@@ -288,6 +288,7 @@ import "embed"
 //go:embed go.mod
 //go:embed go.sum
 //go:embed internal/checks/[a-z]*/[^._]*.go
+//go:embed internal/checks/browser/animation.js
 //go:embed internal/checks/compat/[a-z]*/[^._]*.go
 //go:embed internal/cli/[^._]*.go
 //go:embed internal/lab/[^._]*.go
@@ -323,6 +324,7 @@ import "embed"
 //go:embed internal/publish/report/web/style.css
 //go:embed internal/publish/report/web/tried.gohtml
 //go:embed internal/publish/serve/[a-z]*/[^._]*.go
+//go:embed internal/publish/serve/attack.gif
 //go:embed internal/publish/serve/attack.png
 //go:embed internal/publish/serve/document.html.tmpl
 //go:embed internal/publish/serve/static/lab.js

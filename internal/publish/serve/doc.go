@@ -25,10 +25,9 @@
 // [Embedding.Predicted] does.
 //
 // The start page is text to explore: a form's fields stand in its sentences, and what the
-// simulator makes of them fills the rest (web/js/explore.js). README.md's first picture,
-// attack.png, is that page's; its test draws it again:
-//
-//	SWIMLAB_PICTURES=$PWD/internal/publish/serve go test ./internal/cli -run StartPage
+// simulator makes of them fills the rest (web/js/explore.js). The still attack.png shows
+// that page, and README.md's animation, attack.gif, shows the Membership page. `make pictures`
+// records both in Chromium.
 //
 // The pages need nothing that is not built in: no other host is ever asked, and
 // the browser is told to refuse any attempt. What is drawn, and how, is in

@@ -33,6 +33,7 @@ func site(t *testing.T) (serve.Config, *atomic.Int32) {
 			"vivaldi/doc.go": {Data: []byte("package vivaldi")},
 			"notes/a.md":     {Data: []byte("## Why so\n\nSee [b](b.md).")},
 			"notes/b.ipynb":  {Data: []byte(`{"cells": [{"cell_type": "code", "source": ["a()"], "outputs": [{"output_type": "stream", "text": ["42"]}]}]}`)},
+			"notes/c.gif":    {Data: []byte("GIF89a")},
 			".git/config":    {Data: []byte("[core]")},
 		},
 		Catalogue: func() (any, error) { return []string{"a"}, nil },
@@ -155,6 +156,7 @@ func TestPagesLoadNothingFromElsewhere(t *testing.T) {
 	assert.Contains(t, note.Body.String(), `<h2 id="why-so">Why so</h2>`)
 	assert.Contains(t, note.Body.String(), `<a href="b.md">b</a>`)
 	assert.Contains(t, ask(c, "/source/notes/b.ipynb", nil).Body.String(), "<code>42")
+	assert.Equal(t, "image/gif", ask(c, "/source/notes/c.gif", nil).Header().Get("Content-Type"))
 }
 
 func TestTheReportIsServedOnceThereIsOne(t *testing.T) {

@@ -82,6 +82,8 @@ func sources(files fs.FS) http.Handler {
 			return
 		case ".png":
 			w.Header().Set("Content-Type", "image/png")
+		case ".gif":
+			w.Header().Set("Content-Type", "image/gif")
 		default:
 			w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		}
