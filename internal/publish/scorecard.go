@@ -154,11 +154,7 @@ func summary(card scorecard.Card) string {
 	if calibrated {
 		text += "¹ From a model that we calibrated on the paper's results, so a match is no independent confirmation.\n\n"
 	}
-	text += table.EscapeMarkdown(main.Summary().Markdown()) + " The [scorecard](paper/claims.md) has every figure and table."
-	if main.Bands().Compared > 0 {
-		text += "\n\n" + pictureText + "(" + scorecardPicture + ")"
-	}
-	return text
+	return text + table.EscapeMarkdown(main.Summary().Markdown()) + " The [scorecard](paper/claims.md) has every number."
 }
 
 // SectionMarkdown is the table of one section of the scorecard, with what it leaves out.
