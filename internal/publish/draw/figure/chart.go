@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
@@ -70,8 +71,8 @@ func (f Figure) Chart() (Chart, error) {
 	return Chart{ID: id, Option: text}, nil
 }
 
-// fillChart gives a chart its axes and series, and returns what go-echarts cannot say: for
-// swimlab.fit, where an axis has its ticks.
+// fillChart gives a chart its axes and series, and returns what go-echarts cannot say: the
+// toolbox and, for swimlab.fit, where an axis has its ticks.
 func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 	x, y := f.spans()
 	base.SetGlobalOptions(
@@ -80,24 +81,35 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 			Trigger:   "axis",
 			Formatter: script("swimlab.tooltip(%s, %s, %s, %s)", f.X.Title(), f.tickNames(), f.Y.zero.value, f.Y.zero.label),
 		}),
-		charts.WithToolboxOpts(opts.Toolbox{Right: "16", Top: "2", Feature: &opts.ToolBoxFeature{
-			DataZoom: &opts.ToolBoxFeatureDataZoom{Show: opts.Bool(true), Title: map[string]string{"zoom": "zoom", "back": "undo zoom"}, Icon: zoomIcons},
-			Restore:  &opts.ToolBoxFeatureRestore{Show: opts.Bool(true), Title: "reset"},
-		}}),
 		charts.WithDataZoomOpts(opts.DataZoom{Type: "slider", XAxisIndex: 0, FilterMode: "none"}),
 		charts.WithXAxisOpts(f.chartX(x)), charts.WithYAxisOpts(f.chartY(y)),
 	)
 	for i := range f.Series {
 		base.MultiSeries = append(base.MultiSeries, f.chartSeries(i, looks[i])...)
 	}
-	if values := f.sweptValues(); f.X.Scale == Log && values != nil {
-		return map[string]any{"swimlabTicks": values}
+	if f.hasOpenBand() {
+		base.SetGlobalOptions(charts.WithTitleOpts(opts.Title{
+			Title: "Arrows show where a band leaves the axis.", Left: "10", Bottom: "43",
+			TitleStyle: &opts.TextStyle{Color: hex(grey), FontSize: 11, FontWeight: "normal"},
+		}))
 	}
-	return nil
+	more := map[string]any{"toolbox": toolbox}
+	if values := f.sweptValues(); f.X.Scale == Log && values != nil {
+		more["swimlabTicks"] = values
+	}
+	return more
 }
 
-// zoomIcons are a frame and an arrow back; without them go-echarts would take
-// away those that ECharts has.
+// toolbox has the buttons to zoom and reset. By default its zoom drops every row with a value
+// beyond an axis, even before anybody zooms, and a band would skip those points.
+var toolbox = map[string]any{"right": "16", "top": "2", "feature": map[string]any{
+	"dataZoom": map[string]any{
+		"show": true, "filterMode": "none", "icon": zoomIcons, "title": map[string]string{"zoom": "zoom", "back": "undo zoom"},
+	},
+	"restore": map[string]any{"show": true, "title": "reset"},
+}}
+
+// zoomIcons are a frame and an arrow back.
 var zoomIcons = map[string]string{
 	"zoom": "path://M0,14h27M14,27V0M32,14H58V58H14V32",
 	"back": "path://M22,2L10,14l12,12M10,14H55v44H10v-26",
@@ -152,6 +164,10 @@ func (f Figure) chartSeries(i int, l look) []charts.SingleSeries {
 			part.Data = append([][]any{{s.X[0], 0}}, rows...)
 		}
 		interval.RenderItem = script("swimlab.band(%s, %s, %s)", hex(l.color), bandAlpha, s.Kind == Step)
+		if open := f.openEnds(s); slices.Contains(open, true) {
+			interval.Data = openBandRows(s, open)
+			interval.RenderItem = script("swimlab.openBand(%s, %s)", hex(l.color), bandAlpha)
+		}
 	}
 	if !s.hasInterval() {
 		return []charts.SingleSeries{part}
@@ -234,6 +250,17 @@ func (s Series) chartRows() [][]any {
 		}
 	}
 	return rows
+}
+
+// openBandRows are x, low, high, y, and 1 where the band is open from there to the next point.
+func openBandRows(s Series, open []bool) [][]any {
+	flags := make([]float64, len(s.X))
+	for i, isOpen := range open {
+		if isOpen {
+			flags[i] = 1
+		}
+	}
+	return rowsOf(s.X, s.Low, s.High, s.Y, flags)
 }
 
 func rowsOf(columns ...[]float64) [][]any {

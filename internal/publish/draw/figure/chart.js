@@ -34,6 +34,39 @@ var swimlab = (function () {
     };
   }
 
+  function arrowDown(color, from) {
+    var x = from[0], tip = from[1] + 15;
+    return {
+      type: "polyline", style: { stroke: color, fill: "none", lineWidth: 1, opacity: 0.7 },
+      shape: { points: [from, [x, tip], [x - 3, tip - 3], [x, tip], [x + 3, tip - 3]] }
+    };
+  }
+
+  // openBand is a band that leaves a logarithmic axis, where filling it would flood the plot.
+  // Along such a stretch it ends at its line, with arrows below. Rows are [x, low, high, y, open].
+  function openBand(color, opacity) {
+    var LOW = 1, HIGH = 2, LINE = 3, OPEN = 4, arrowGap = 22;
+    return function (params, api) {
+      if (params.dataIndexInside !== 0) return;
+      var low = [], high = [], arrows = [], nextArrow = -Infinity;
+      function at(column, row) { return api.coord([api.value(0, row), api.value(column, row)]); }
+      function addArrow(from) {
+        if (from[0] < nextArrow) return;
+        arrows.push(arrowDown(color, from));
+        nextArrow = from[0] + arrowGap;
+      }
+      for (var i = 0; i + 1 < params.dataInsideLength; i++) {
+        var open = api.value(OPEN, i) === 1, edge = open ? LINE : LOW;
+        var ends = [at(edge, i), at(edge, i + 1)];
+        low.push(ends[0], ends[1]);
+        high.push(at(HIGH, i), at(HIGH, i + 1));
+        if (open) ends.forEach(addArrow);
+      }
+      var area = { type: "polygon", z2: behind, shape: { points: low.concat(high.reverse()) }, style: { fill: color, opacity: opacity } };
+      return { type: "group", silent: true, clipPath: clip(params), children: [area].concat(arrows) };
+    };
+  }
+
   function whisker(color, x, low, high) {
     var style = { stroke: color, lineWidth: 1.2 };
     return [[x, low, x, high], [x - 3, low, x + 3, low], [x - 3, high, x + 3, high]].map(function (l) {
@@ -237,5 +270,5 @@ var swimlab = (function () {
     chart.setOption(change);
   }
 
-  return { across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
+  return { across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, openBand: openBand, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
 })();

@@ -39,6 +39,25 @@ func TestABandIsOpenWhereItLeavesALogarithmicAxis(t *testing.T) {
 	assert.False(t, f.hasOpenBand(), "a band close to the lower edge is filled")
 }
 
+func TestAChartLeavesTheSameBandOpen(t *testing.T) {
+	f := Figure{ID: "a", Title: "A", Y: Axis{Scale: Log, Min: new(1.0)}, Series: []Series{{
+		Key: "swim", X: []float64{1, 2, 3}, Y: []float64{5, 5, 5}, Low: []float64{2, 0.5, 0.5}, High: []float64{9, 9, 9},
+	}}}
+	chart, err := f.Chart()
+	require.NoError(t, err)
+	for _, text := range []string{"swimlab.openBand(", "[[1,2,9,5,0],[2,0.5,9,5,1],[3,0.5,9,5,0]]", "Arrows show"} {
+		assert.Contains(t, chart.Option, text)
+	}
+	assert.Contains(t, ChartScript, "openBand: openBand")
+	assert.Contains(t, chart.Option, `"dataZoom":{"filterMode":"none"`, "the toolbox keeps rows beyond the axis")
+
+	f.Series[0].Low = []float64{2, 2, 2}
+	chart, err = f.Chart()
+	require.NoError(t, err)
+	assert.Contains(t, chart.Option, "swimlab.band(")
+	assert.NotContains(t, chart.Option, "Arrows show")
+}
+
 func TestALineUnderAnotherIsWider(t *testing.T) {
 	x := []float64{1, 2, 3}
 	f := Figure{Series: []Series{{Key: "swim", X: x, Y: x}, {Key: "buddy", X: x, Y: x}, {Key: "lifeguard", X: x, Y: []float64{1, 1, 1}}}}.drawable()
