@@ -24,7 +24,7 @@ figures:
     y:
       - {label: by coordinates, value: stretch, style: by-coordinates}
       - {label: at random, value: stretch_random, style: by-chance}
-      - {label: round-robin, value: stretch_round_robin, style: by-turns}
+      - {label: round-robin, value: stretch_round_robin, style: pattern-round-robin}
     series: []
     facet: dataset
     x_axis: {label: Stretch, scale: log, min: 1, max: 100}

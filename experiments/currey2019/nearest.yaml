@@ -29,7 +29,7 @@ figures:
     y:
       - {label: by coordinates, value: regret_ms, style: by-coordinates}
       - {label: at random, value: regret_random_ms, style: by-chance}
-      - {label: round-robin, value: regret_round_robin_ms, style: by-turns}
+      - {label: round-robin, value: regret_round_robin_ms, style: pattern-round-robin}
     facet: dataset
     statistic: mean
     show: [interval]

@@ -55,7 +55,7 @@ figures:
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
   - name: fig1-healthy
     title: False positives at healthy members by number of overloaded members
-    caption: Overload as measured on starved processes of memberlist v0.1.0.
+    caption: Overload as measured on starved processes of memberlist v0.1.0. With 1 or 2 overloaded members, both published counts are 0.
     x: members
     y: [false_positives_at_healthy]
     series: [config]
@@ -65,8 +65,8 @@ figures:
     x_axis: {label: Overloaded members, unit: of 100, scale: log}
     y_axis: {label: False positives at healthy members, unit: in 5 minutes, scale: log}
     published:
-      - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}
+      - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
 pictures:
   - name: false-positive
     title: How a false positive comes about at a member that is short of CPU time

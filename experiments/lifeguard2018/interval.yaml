@@ -43,14 +43,14 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: fig2
     title: False positives by number of slow members
-    caption: A run's mean over D and I. Published are the sums of figure 2, divided by the 480 runs for each C.
+    caption: A run's mean over D and I. Published are the sums of figure 2, divided by the 480 runs for each C. The lines of SWIM and of the Buddy System coincide. At C = 1, the band of LHA-Suspicion reaches below the axis.
     x: members
     y: [false_positives]
     series: [config]
     statistic: mean
     show: [interval]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
-    y_axis: {label: False positives, unit: per run, scale: log}
+    y_axis: {label: False positives, unit: per run, scale: log, min: 0.01}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
       - {label: "LHA-Probe, published", known: digitised, source: figure 2, style: lha-probe, points: [[1, 1.08], [4, 6.69], [8, 15.1], [12, 31.7], [16, 46.0], [20, 75.9], [24, 87.6], [28, 105.0], [32, 110.0]]}
@@ -124,9 +124,9 @@ tables:
       The paper does not say which it counted. The first is scored; the second was added with the first one's results in view.
     rows: [config]
     columns:
-      - {label: Published, published: [[swim, 0.3069], [lha_probe, 0.1009], [lha_suspicion, 0.0206], [buddy, 0.1368], [lifeguard, 0.0058]], known: read, digits: 4}
-      - {label: All verdicts, value: mean(false_positives_at_healthy), digits: 4, interval: true}
-      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 4, interval: true}
+      - {label: Published, published: [[swim, 0.3069], [lha_probe, 0.1009], [lha_suspicion, 0.0206], [buddy, 0.1368], [lifeguard, 0.0058]], known: read, digits: 3}
+      - {label: All verdicts, value: mean(false_positives_at_healthy), digits: 2, interval: true}
+      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 3, interval: true}
   - name: cells
     title: False positives in a run by length of block, means over C and I
     rows: [config, blocked]
@@ -340,7 +340,7 @@ scorecard:
     effect: [costs-messages]
     numbers: [messages-count-swim, messages, bytes-count-swim, bytes]
     quantities:
-      - {name: "Messages sent, relative to SWIM", claim: messages-lifeguard, unit: "%", digits: 1, headline: true}
+      - {name: "Messages sent, relative to SWIM", claim: messages-lifeguard, unit: "%", digits: 1}
       - {name: "Bytes sent, relative to SWIM", claim: bytes-lifeguard, unit: "%", digits: 1}
     setup: fitted
     note: The published design, with the model chosen for Figure 2. Bytes assume the metadata of Consul 0.8.

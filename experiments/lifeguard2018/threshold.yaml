@@ -40,11 +40,15 @@ measure: [anomaly_detection, anomaly_dissemination, anomaly_detected]
 figures:
   - name: detection
     title: Time to the first detection of a member that has stopped
+    caption: Our five curves nearly coincide. The published points are the median and the 99th and 99.9th percentiles; the two medians coincide.
     kind: cdf
     y: [anomaly_detection]
     series: [config]
-    x_axis: {label: First detection, unit: s, min: 11, max: 20}
-    y_axis: {label: Share of the stopped members, min: 0, max: 1}
+    x_axis: {label: First detection, unit: s, min: 11, max: 22}
+    y_axis: {label: Share of the stopped members, min: 0, max: 1.05}
+    published:
+      - {label: "Lifeguard, published", known: second-hand, source: table V, style: lifeguard, points: [[12.45, 0.5], [17.9, 0.99], [21.2, 0.999]]}
+      - {label: "SWIM, published", known: second-hand, source: table V, style: swim, points: [[12.44, 0.5], [16.96, 0.99], [19.4, 0.999]]}
 tables:
   - name: table5
     title: Latency of the first detection, in seconds

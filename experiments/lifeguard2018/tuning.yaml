@@ -60,9 +60,9 @@ tables:
       The paper does not say which it counted. The first is scored; the second was added with the first one's results in view.
     rows: [setting]
     columns:
-      - {label: Published, published: [[swim, 0.3069], [l2b2, 0.0956], [l2b4, 0.0690], [l2b6, 0.0419], [l4b2, 0.0623], [l4b4, 0.0292], [l4b6, 0.0148], [l5b2, 0.0472], [l5b4, 0.0155], [l5b6, 0.0058]], known: derived, digits: 4}
-      - {label: All verdicts, value: mean(false_positives_at_healthy), digits: 4, interval: true}
-      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 4, interval: true}
+      - {label: Published, published: [[swim, 0.3069], [l2b2, 0.0956], [l2b4, 0.0690], [l2b6, 0.0419], [l4b2, 0.0623], [l4b4, 0.0292], [l4b6, 0.0148], [l5b2, 0.0472], [l5b4, 0.0155], [l5b6, 0.0058]], known: derived, digits: 3}
+      - {label: All verdicts, value: mean(false_positives_at_healthy), digits: 2, interval: true}
+      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 3, interval: true}
 values:
   - {id: times-at-healthy-least, value: 'min(mean(by(where(false_positives_at_healthy, {setting: [l2b2, l2b4, l2b6, l4b2, l4b4, l4b6, l5b2, l5b4]}), "setting")) / [0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155])', digits: 0}
   - {id: times-at-healthy-most, value: 'max(mean(by(where(false_positives_at_healthy, {setting: [l2b2, l2b4, l2b6, l4b2, l4b4, l4b6, l5b2, l5b4]}), "setting")) / [0.0956, 0.0690, 0.0419, 0.0623, 0.0292, 0.0148, 0.0472, 0.0155])', digits: 0}

@@ -24,16 +24,16 @@ measure: [sent_mean, sent_sd, sent_below_5, received_mean, received_sd, sent_fir
 figures:
   - name: fig2
     title: Messages that a member sends and receives per protocol period
-    caption: Published error bars show one standard deviation; figure fig2-spread compares it with the simulation's.
+    caption: Our two lines coincide. Published error bars show one standard deviation; figure fig2-spread compares it with the simulation's.
     x: members
     y:
-      - {label: sent, value: sent_mean, style: swim-infection-suspicion}
-      - {label: received, value: received_mean, style: swim-infection}
+      - {label: "sent, ours", value: sent_mean, style: swim-infection-suspicion}
+      - {label: "received, ours", value: received_mean, style: swim-infection}
     statistic: mean
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}
     y_axis: {label: Messages per member, unit: per protocol period, min: 0, max: 5}
-    reference: [{label: one ping and one ack, y: "2"}]
+    reference: [{label: "predicted: one ping and one ack, 2", y: "2"}]
     published:
       - label: sent, published
         known: digitised
@@ -49,8 +49,8 @@ figures:
     title: Standard deviation of the messages per member and period
     x: members
     y:
-      - {label: sent, value: sent_sd, style: swim-infection-suspicion}
-      - {label: received, value: received_sd, style: swim-infection}
+      - {label: "sent, ours", value: sent_sd, style: swim-infection-suspicion}
+      - {label: "received, ours", value: received_sd, style: swim-infection}
     statistic: mean
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}

@@ -36,23 +36,39 @@ profiles:
 measure: [first_detection, undetected]
 figures:
   - name: fig3a
-    title: Mean time from a crash to its first detection
+    title: Time from a crash to its first detection, by the clock
     caption: >-
-      Each published point is a single crash; each of ours is the mean of many. "Rounds" counts whole periods, as the paper's
-      analysis does. "By the clock" is the time that passes, as its test bed measured it.
+      Each published point is a single crash, and the dashed line is our mean of these 29 digitised points. Our line is the
+      mean of many crashes, by the clock, as the paper's test bed measured them. Figure fig3a-means adds the paper's prediction.
     x: members
-    y: [first_detection]
-    series: [timing]
+    y: [{label: "ours, mean of many crashes", value: first_detection, style: swim-infection-suspicion}]
+    series: []
+    where: {timing: elapsed}
     statistic: mean
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 4, max: 44}
     y_axis: {label: First detection, unit: protocol periods, min: 0, max: 5}
-    reference: [{label: "predicted mean, e/(e−1)", y: detection_time(1)}, {label: "mean of the published crashes", y: "1.757"}]
+    reference: [{label: "mean of the published crashes, 1.76", y: "1.757"}]
     published:
       - label: single crashes, published
         known: digitised
         source: figure 3(a)
         points: [[8, 2.08], [9, 2.05], [10, 1.04], [11, 0.53], [12, 0.82], [13, 3.58], [15, 3.52], [16, 3.42], [17, 2.52], [18, 1.16], [19, 2.33], [20, 2.96], [21, 1.48], [22, 1.38], [23, 1.27], [24, 1.56], [26, 0.80], [27, 4.44], [28, 0.50], [29, 1.65], [30, 1.64], [31, 1.28], [32, 0.68], [33, 1.98], [34, 1.61], [35, 1.52], [37, 0.57], [38, 0.47], [40, 2.12]]
+  - name: fig3a-means
+    title: Mean time to first detection, in rounds and by the clock
+    caption: >-
+      "In rounds" counts whole periods, as the paper's prediction does. "By the clock" is the time that passes. The value 1.76 is
+      our mean of the 29 digitised points of figure 3(a). The vertical axis does not start at 0.
+    x: members
+    y: [first_detection]
+    series: [timing]
+    levels: {timing: "ours: {}"}
+    show: [interval]
+    x_axis: {label: Group size, unit: members, min: 4, max: 44}
+    y_axis: {label: First detection, unit: protocol periods, min: 1.2, max: 2.4}
+    reference:
+      - {label: "mean of the published crashes, 1.76", y: "1.757"}
+      - {label: "predicted in rounds, e/(e−1) = 1.58", y: detection_time(1)}
   - name: fig3a-distribution
     title: Distribution of the time to first detection
     caption: >-
@@ -61,6 +77,7 @@ figures:
     kind: cdf
     y: [first_detection]
     series: [timing]
+    levels: {timing: "ours: {}"}
     x_axis: {label: First detection, unit: protocol periods, min: 0, max: 6}
     y_axis: {label: Share of crashes, min: 0, max: 1}
     published:
@@ -74,8 +91,8 @@ tables:
     title: Time to first detection, in protocol periods
     rows: [members]
     columns:
-      - {label: Rounds, value: 'mean(where(first_detection, {timing: rounds}))', digits: 3, interval: true}
-      - {label: By the clock, value: 'mean(where(first_detection, {timing: elapsed}))', digits: 3, interval: true}
+      - {label: Rounds, value: 'mean(where(first_detection, {timing: rounds}))', digits: 2, interval: true}
+      - {label: By the clock, value: 'mean(where(first_detection, {timing: elapsed}))', digits: 2, interval: true}
       - {label: "By the clock, shortest", value: 'min(where(first_detection, {timing: elapsed}))', digits: 2}
 values:
   - {id: elapsed-min, value: 'min(where(first_detection, {timing: elapsed}))', unit: periods, digits: 2}
@@ -145,7 +162,7 @@ scorecard:
     effect: [no-trend]
     numbers: [sample-mean, sooner-than-a-period]
     quantities:
-      - {name: Mean time to detect a crash, claim: sample-mean, headline: true}
+      - {name: Mean time to detect a crash, claim: sample-mean}
       - {name: Crashes detected within one period, claim: sooner-than-a-period, unit: "%", scale: 100, digits: 0}
     setup: same
     note: Seven of the 29 published crashes were detected within one period, which the protocol as described cannot do.

@@ -27,27 +27,29 @@ profiles:
 measure: [infection_median, infection_max, infection_missed]
 figures:
   - name: fig3b
-    title: Median time from first detection until members know; mean of runs
-    caption: The two lines for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the group.
+    title: Time from first detection until half of the members know
+    caption: Our lines are means of runs, and the two for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the group.
     x: members
     y: [infection_median]
     series: [update]
+    levels: {update: "ours: {}"}
     statistic: mean
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}
     y_axis: {label: Infection latency (median), unit: protocol periods, min: 0, max: 4}
-    reference: [{label: ln(n−1)/(2−1/n), y: infection_time(x)}]
+    reference: [{label: "predicted, ln(n−1)/(2−1/n)", y: infection_time(x)}]
     published:
       - label: one crash each, published
         known: digitised
         source: figure 3(b)
         points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
   - name: fig3b-last
-    title: Time from first detection until the last member knows; mean of runs
-    caption: The two lines for crashes nearly coincide. All eight published points lie above them.
+    title: Time from first detection until the last member knows
+    caption: Our lines are means of runs, and the two for crashes nearly coincide. All eight published points lie above them.
     x: members
     y: [infection_max]
     series: [update]
+    levels: {update: "ours: {}"}
     statistic: mean
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}

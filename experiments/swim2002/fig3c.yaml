@@ -21,12 +21,12 @@ figures:
   - name: fig3c
     title: Suspicion timeout by group size
     x: members
-    y: [{label: SWIM+Inf.+Susp., value: suspicion_time, style: swim-infection-suspicion}]
+    y: [{label: "ours, SWIM+Inf.+Susp.", value: suspicion_time, style: swim-infection-suspicion}]
     statistic: median
     show: [interval]
     x_axis: {label: Group size, unit: members, min: 0, max: 60}
     y_axis: {label: Suspicion timeout, unit: protocol periods, min: 0, max: 20}
-    reference: [{label: "3⌈ln(n+1)⌉", y: "piggyback_limit(x, 3)", draw: step}]
+    reference: [{label: "configured, 3⌈ln(n+1)⌉", y: "piggyback_limit(x, 3)", draw: step}]
     published:
       - label: published
         known: digitised

@@ -26,19 +26,19 @@ profiles:
 measure: [places, median_relative_error, height_ms, height_ms_europe, height_ms_eurasia, height_ms_north_america, height_ms_south_america, height_ms_asia, height_ms_africa, height_ms_oceania]
 figures:
   - name: cities
-    title: Map of 242 cities from their round trips
+    title: Map of 242 cities from their round trips; bars are heights
     kind: map
     y: [places]
     where: {dataset: wondernetwork242}
     labels: [London, New York, Los Angeles, Sao Paulo, Johannesburg, Nairobi, Singapore, Tokyo, Sydney, Dubai]
   - name: regions
-    title: Map of AWS regions from their round trips
+    title: Map of AWS regions from their round trips; bars are heights
     kind: map
     y: [places]
     where: {dataset: aws2025}
     labels: [us-east-1, us-west-2, eu-west-1, eu-central-1, sa-east-1, af-south-1, ap-south-1, ap-southeast-1, ap-southeast-2, ap-northeast-1, ap-northeast-2, me-south-1, ca-central-1, ap-east-1]
   - name: synthetic
-    title: Map of the synthetic Internet from its round trips
+    title: Map of the synthetic Internet from its round trips; bars are heights
     kind: map
     y: [places]
     where: {dataset: synthetic-internet}

@@ -36,10 +36,10 @@ figures:
     x: space
     y: [median_relative_error]
     facet: dataset
-    x_axis: {label: Space}
+    x_axis: {label: "Plane, or radius of the sphere"}
     y_axis: {label: Median relative error}
   - name: cdf
-    title: Relative error on spheres and on a plane
+    title: Relative error on a plane and on spheres, by radius
     kind: curve
     y: [relative_error_cdf]
     series: [space]
@@ -48,7 +48,7 @@ figures:
     y_axis: {label: Share of pairs, min: 0, max: 1}
 tables:
   - name: spheres
-    title: Error on spheres and on a plane
+    title: Error on a plane and on spheres, by radius
     rows: [dataset, space]
     where: {dataset: [synthetic-internet, planetlab490, wondernetwork242]}
     columns:

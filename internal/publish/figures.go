@@ -289,6 +289,8 @@ func (s *sketch) split(l lineCells, at int) []lineCells {
 		label := level.Label
 		if level.Value != nil {
 			label = s.levelName(axis.Name, level)
+		} else if form, ok := s.spec.Levels[axis.Name]; ok { // only in legends: locks record titles without the form
+			label = strings.ReplaceAll(form, "{}", label)
 		}
 		if part.label == "" || len(s.spec.Y) == 1 && part.label == l.line.Label { // the axis says what a single line is
 			part.label = label

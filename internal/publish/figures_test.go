@@ -50,6 +50,12 @@ func series(t *testing.T, f figure.Figure, name string) figure.Series {
 	return figure.Series{}
 }
 
+func TestALegendWritesNamedLevelsAsTheFigureSays(t *testing.T) {
+	const ours = "figures:\n  - {name: ours, x: sides, y: wait, levels: {variant: \"ours: {}\"}}\n"
+	f := diceOutcome(t, "figures:\n", ours).figure(t, "dice-wait-ours")
+	assert.Equal(t, "swim", series(t, f, "ours: fair dice").Key)
+}
+
 func TestAFigureOverAnAxisShowsWhatWasAskedFor(t *testing.T) {
 	f := diceOutcome(t).figure(t, "dice-wait")
 	fair := series(t, f, "fair dice")
