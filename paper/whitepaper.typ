@@ -34,7 +34,7 @@ any program can use, and Consul adds a catalog of services.
   ([one list that all agree on], [etcd, ZooKeeper, or Consul's servers], [No progress without a majority.]),
 )
 
-#plot("detectors-crash-load-of-swim", width: 66%, placement: none, [Messages that one member sends in a period, with 95 % intervals. SWIM stays at two. If everybody sends heartbeats to everybody, each of 64 members sends
+#plot("detectors-crash-load-of-swim", width: 66%, placement: none, [Messages that one member sends in a period, in simulation. The 95 % intervals are narrower than the lines. SWIM stays at two. If everybody sends heartbeats to everybody, each of 64 members sends
   #v("detectors/crash.heartbeat-load").]) <fig:load>
 
 = What you get, and what it costs
@@ -70,7 +70,8 @@ hundreds of _false positives_, healthy machines declared dead, within five minut
 
 Lifeguard lets a machine doubt itself first. When its own probes fail, it probes less often and accuses more slowly. In its authors' main experiment,
 #pub("lifeguard2018/interval.fp-lifeguard") % of SWIM's false positives remained, and the median time to detect a failure stayed the same. Among real processes of our own
-implementation, with 8 of 32 members slow, #vi("agreement/loopback-slow-members.lifeguard-helps", digits: 2) % remained. Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
+implementation, with 8 of 32 members slow, #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2) % remained
+(95 % interval: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 2) to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2) %). Consul, Serf and memberlist have contained Lifeguard for years, so you need not switch
 it on.
 
 Lifeguard is no cure. With 32 of 100 machines overloaded, its authors still counted more than a third of SWIM's false positives. Two cases remain:
@@ -109,7 +110,7 @@ Serf and Consul also estimate the latency between any two machines, with Vivaldi
 #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes a second for each member. Use them to send a request to a near server. @fig:nearest shows what this saves: among 16 servers, the chosen one is
 #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther than the nearest on average, and a random one #v("currey2019/nearest.regret-of-16-cities-random") ms.
 
-#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Latency lost by a choice among servers in 242 cities, compared with the nearest one, with 95 % intervals. The curves of a random choice and of round-robin coincide.]) <fig:nearest>
+#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [How much farther the chosen server is than the nearest one, by the number of servers (instances) among 242 cities. The 95 % intervals are about as wide as the lines. The curves of a random choice and of round-robin coincide.]) <fig:nearest>
 
 Do not build on single estimates. The chosen server is often not the very nearest, and a machine that lies about its place
 misleads the others.
@@ -140,9 +141,9 @@ If you halve the probe interval, halve `probe_timeout` too. Consul takes these k
 
 = How sure we are
 
-We implemented the protocols and repeated their papers' figures and tables in simulation.
+#block(sticky: true)[We implemented the protocols and repeated their papers' figures and tables in simulation.]
 
-- *SWIM.* A member sends #v("swim2002/fig2.mean") messages a period, as published, and a crash is detected after #v("swim2002/fig3a.sample-mean") periods (published: #pub("swim2002/fig3a.sample-mean")).
+- *SWIM.* A member sends #v("swim2002/fig2.mean") messages a period, as published, and a crash is detected after #v("swim2002/fig3a.sample-mean") periods. The 29 crashes in the paper's figure have a mean of #pub("swim2002/fig3a.sample-mean").
   The experiment on packet loss does not reproduce: of 17 members, #v("swim2002/fig4.suspicion", digits: 2) remain, where the paper has #pub("swim2002/fig4.suspicion").
 - *Lifeguard* leaves #v("lifeguard2018/interval.fp-lifeguard", digits: 2) % of SWIM's false positives (published: #pub("lifeguard2018/interval.fp-lifeguard", digits: 2) %), in a model that we calibrated on the paper's results.
   Its counts under CPU starvation do not reproduce.

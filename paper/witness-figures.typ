@@ -10,14 +10,24 @@
 #let families = claims(held("verdict-")).enumerate().map(((at, (id, e))) => (
   at: at,
   name: id.slice(held("verdict-").len()),
-  label: e.statement.split(": ").slice(0, 2).join(": "),
+  label: e.statement.split(": ").slice(0, 2).join(": ")
+    .replace(regex("run (\\d+ ms) in (\\d+)"), m => "run " + m.captures.first() + " in every " + m.captures.last() + " ms")
+    .replace(regex("links lose \\d+ %"), m => m.text + " of packets"),
 ))
 #let family(name) = families.find(f => f.name == name)
+
+// padded gives a number at least so many decimals, so that those of a column look alike.
+#let padded(text, decimals) = {
+  let (whole, ..fraction) = text.split(".")
+  let digits = fraction.sum(default: "")
+  whole + "." + digits + "0" * calc.max(0, decimals - digits.len())
+}
 
 // of is a family's element of a list, and of-interval the same with its 95 % interval.
 #let shown(text) = {
   let value = float(text)
-  typeset(if value >= 100 { str(int(calc.round(value))) } else if text.match(regex("[.][0-9]$")) != none { text } else { rounded(text, 3) })
+  typeset(if value >= 100 { str(int(calc.round(value))) } else if text.match(regex("[.][0-9]{2}")) == none { text }
+    else if value == 0 { "0" } else { padded(rounded(text, 3), if value < 10 { 2 } else { 1 }) })
 }
 #let of(id, name) = shown(list-of(held(id)).at(family(name).at))
 #let of-interval(id, name) = {
@@ -31,10 +41,16 @@
 #let where(aim, ..verdicts) = families.filter(f => outcome(aim, f) in verdicts.pos())
 #let judged(aim) = where(aim, "reproduced", "not_reproduced", "undecided")
 #let met(aim) = where(aim, "reproduced").len()
-#let misses-first = families.sorted(key: f => {
-  let all = aims.map(aim => outcome(aim, f))
-  if "not_reproduced" in all { 0 } else if "undecided" in all { 1 } else if outcome("hundredth", f) != none { 2 } else { 3 }
-})
+
+// by-outcome groups the families by the aim for false positives, each group by Lifeguard's count.
+#let by-outcome = (
+  ([Witnesses leave at most a hundredth of Lifeguard's false positives], where("hundredth", "reproduced")),
+  ([This aim is inconclusive or missed], where("hundredth", "undecided", "not_reproduced")),
+  ([Lifeguard has no false positives to prevent], where("hundredth", none)),
+).map(((title, members)) => (title, members.sorted(key: f => numbers(held("fp-lan")).at(f.at))))
+
+// family-rows are a table's rows in that order, with a rule between the groups.
+#let family-rows(row) = by-outcome.map(((_, members)) => members.map(row)).intersperse(table.hline(stroke: 0.3pt + luma(150)))
 
 #let aim-cell(aim, f) = {
   let is = outcome(aim, f)
@@ -47,9 +63,9 @@
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
 
 #let aims-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], [], spanning(4)[false positives a trial], spanning(4)[witnesses, in % of the baseline],
-    [family], [fault], [Lifeguard], [tuned], [β = 30], [witnesses], [FP], [tuned], [verdict], [bytes]),
-  misses-first.map(f => (
+  ([], [], spanning(4)[false positives a trial], spanning(4)[witnesses, in % of baseline],
+    [family], [fault], [Lifeguard], [tuned], [β = 30], [witnesses], [FP], [FP#sub[tuned]], [verdict], [bytes]),
+  family-rows(f => (
     f.name.replace("-", " "), f.label, of-interval("fp-lan", f.name), of("fp-tuned", f.name),
     shown(list-of("witness/curves.fp-a4-b30").at(f.at)), of-interval("fp-witness", f.name),
     ..("hundredth", "fewer", "verdict", "bytes").map(aim => aim-cell(aim, f)),
@@ -61,7 +77,7 @@
 #let costs-table(caption) = small(caption: caption, scope: "parent", ruled(
   ([], spanning(2)[FP at healthy], spanning(2)[on impaired], spanning(2)[flaps], spanning(3)[removal, median (s)], spanning(3)[removal, 99th percentile (s)],
     [family], [L], [W], [L], [W], [L], [W], [L], [T], [W], [L], [T], [W]),
-  misses-first.map(f => (
+  family-rows(f => (
     f.name.replace("-", " "),
     ..("at-healthy", "impaired", "flaps").map(m => ("lan", "witness").map(c => of(m + "-" + c, f.name))).flatten(),
     ..("lan", "tuned", "witness").map(c => of("removal-" + c, f.name)),
@@ -89,7 +105,7 @@
 #let further(id, name) = shown(list-of("witness/further." + id).at(further-families.position(f => f == name)))
 
 #let further-table(caption) = small(caption: caption, ruled(
-  ([], spanning(4)[false positives], spanning(2)[at healthy], [verdict], [family], [L], [β 12], [β 30], [W], [L], [W], [% of L]),
+  ([], spanning(4)[false positives], spanning(2)[at healthy], [verdict], [family], [L], [β = 12], [β = 30], [W], [L], [W], [% of L]),
   further-families.map(name => (
     name, ..("fp-lan", "fp-b12", "fp-b30", "fp-witness", "at-healthy-lan", "at-healthy-witness", "verdict").map(id => further(id, name)),
   )),
@@ -152,7 +168,7 @@
     arrow((23mm + i * 2mm, accuser), (25mm + i * 2.5mm, y), black)
     arrow((33mm + i * 2mm, y), (35mm + i * 2mm, suspect), black)
     arrow((48mm + i * 2mm, y), (50mm + i * 2.5mm, accuser), blue)
-    arrow((68mm, accuser), (73mm + i * 1.5mm, y), orange)
+    arrow((68mm, accuser), (76mm - i * 3mm, y), orange)
   }
   words((26mm, 2mm), [3 ping-reqs])
   words((44mm, suspect + 1.2mm), [pings; no ack])
@@ -169,6 +185,7 @@
     words((from + 8mm, y(demand) - 3mm), if demand == 1 [1 nack] else [#demand nacks], fill: blue)
   }
   segment((x(0), y(0)), (x(0), y(3)), (paint: grey, thickness: 0.5pt, dash: "dashed"))
+  words((82mm, y(0) - 3mm), [time], side: right, fill: grey)
   words((0mm, y(2)), [a verdict needs], side: left)
   for (steps, label) in ([Lifeguard's timeout], $+ s$, $+ 2s$, [$+ 3s$: none]).enumerate() {
     segment((x(steps), y(0)), (x(steps), y(0) + 1mm), 0.4pt + grey)
@@ -176,74 +193,89 @@
   }
 })
 
-// curves has a panel for each family: false positives against the tail of detection, both on logarithmic axes.
-#let curves = {
-  set par(justify: false, first-line-indent: 0pt)
-  let lines = (
-    (colour: orange, label: [Lifeguard, β = 3, 6, 12, 30, 60], through: ("a4-b3", "lan", "a4-b12", "a4-b30", "a4-b60")),
-    (colour: green, label: [Lifeguard, α = 4, 6, 8], through: ("lan", "a6-b6", "a8-b6")),
-    (colour: blue, label: [witnesses, α = 4, 6], through: ("witness", "witness-a6")),
-  )
-  let (width, height, margin, floor) = (21mm, 21mm, 6.5mm, 0.01)
-  let panel(f) = box(width: 28.5mm, height: 31mm, {
-    let point(config) = ("tail-", "fp-").map(m => numbers("witness/curves." + m + config).at(f.at))
-    let tails = lines.map(l => l.through.map(c => point(c).first())).flatten()
-    let (least, most) = (calc.floor(calc.min(..tails) * 0.95), calc.ceil(calc.max(..tails) * 1.05))
-    let place-of((tail, fp)) = (
-      margin + width * calc.ln(tail / least) / calc.ln(most / least),
-      4mm + height * (1 - calc.log(calc.max(fp, floor) / floor) / 5.6),
-    )
-    words((margin + width / 2, 0.5mm), f.name.replace("-", " "))
-    for (fp, label) in ((0, [0]), (1, [1]), (10, [10]), (100, [100]), (1000, [1,000])) {
-      let y = place-of((least, fp)).last()
-      segment((margin, y), (margin + width, y), 0.3pt + luma(if fp == 0 { 120 } else { 215 }))
-      words((margin - 0.7mm, y - 0.8mm), text(size: 6pt, label), side: right, fill: grey)
-    }
-    words((margin, height + 5.3mm), text(size: 6pt)[#least s], side: left, fill: grey)
-    words((margin + width, height + 5.3mm), text(size: 6pt)[#most s], side: right, fill: grey)
-    for l in lines {
-      let places = l.through.map(c => place-of(point(c)))
-      for (from, to) in places.windows(2) { segment(from, to, 0.6pt + l.colour) }
-      for (x, y) in places {
-        place(top + left, dx: x - 0.6mm, dy: y - 0.6mm, if l.colour == blue { square(size: 1.2mm, fill: blue) } else { circle(radius: 0.6mm, fill: l.colour) })
-      }
-    }
-    let (x, y) = place-of(point("lan"))
-    place(top + left, dx: x - 1mm, dy: y - 1mm, circle(radius: 1mm, stroke: 0.5pt))
-  })
-  align(left, text(size: 8pt, fill: grey)[↑ False positives a trial])
-  grid(columns: 6, ..misses-first.map(panel))
-  align(right, text(size: 8pt, fill: grey)[95th percentile of the time to remove a crashed member →])
-  text(size: 8pt, lines.map(l => text(fill: l.colour, [#if l.colour == blue [■] else [●] #l.label])).join(h(1.5em)) + h(1.5em) + [○ the default])
+// mark is a marker whose middle is at a place.
+#let mark(at, shape) = place(top + left, dx: at.first() - 2mm, dy: at.last() - 2mm, box(width: 4mm, height: 4mm, align(center + horizon, shape)))
+#let ring = circle(radius: 0.65mm, fill: white, stroke: 0.6pt + black)
+#let triangle(colour) = polygon(fill: colour, (0mm, 1.5mm), (0.85mm, 0mm), (1.7mm, 1.5mm))
+#let diamond(colour) = rotate(45deg, square(size: 1.25mm, fill: colour))
+
+// log-axis places values from least to most on 0 to 1. If its ticks have a 0, that has a place of its own before a gap.
+#let log-axis(title, least, most, ticks) = {
+  let start = if 0 in ticks { 0.1 } else { 0 }
+  let share(value) = if value == 0 { 0.02 } else { start + (1 - start) * calc.ln(calc.max(value, least) / least) / calc.ln(most / least) }
+  (title: title, ticks: ticks, share: share)
 }
 
-// trade-off has a panel for each family with stalls: flaps against the median time to the verdict on a crashed machine.
-#let trade-off = {
+// dot-rows has a row for each family and a panel for each axis. A group is (title, families). A series has a
+// label, a colour, a shape, and for each panel the id of a list of values. Lines are their 95 % intervals.
+#let dot-rows(groups, axes, series) = {
   set par(justify: false, first-line-indent: 0pt)
-  let (width, height, margin, longest) = (26mm, 19mm, 6.5mm, 90)
-  let panel(f) = box(width: 35mm, height: 29mm, {
-    let point(config) = ("verdict-", "flaps-").map(m => numbers(patient(m + config)).at(f.at))
-    let most = calc.ceil(calc.max(..("lan", "a16", "a40", "witness", "patient").map(c => point(c).last())))
-    let place-of((seconds, flaps)) = (margin + width * seconds / longest, 4mm + height * (1 - flaps / most))
-    let dot(config, shape) = {
-      let (x, y) = place-of(point(config))
-      place(top + left, dx: x - 0.7mm, dy: y - 0.7mm, shape)
+  let (width, names, gap, head, row, step) = (174mm, 27mm, 8mm, 6mm, 6.1mm, 1.3mm)
+  let panel = (width - names - gap * (axes.len() - 1) - 2mm) / axes.len()
+  let x(i, value) = names + i * (panel + gap) + panel * (axes.at(i).share)(value)
+  let height = groups.map(((_, members)) => head + row * members.len()).sum()
+  let draw-family(f, y) = {
+    words((2mm, y - 1mm), text(size: 8.5pt, f.name.replace("-", " ")), side: left)
+    for (k, s) in series.enumerate() {
+      let level = y + (k - (series.len() - 1) / 2) * step
+      for (i, id) in s.ids.enumerate() {
+        let (value, low, high) = ("measured", "low", "high").map(part => x(i, float(list-of(id, part: part).at(f.at))))
+        segment((low, level), (high, level), 0.5pt + s.colour)
+        mark((value, level), s.shape)
+      }
     }
-    words((margin + width / 2, 0.5mm), f.name.replace("-", " "))
-    for flaps in (0, most) {
-      let y = place-of((0, flaps)).last()
-      segment((margin, y), (margin + width, y), 0.3pt + luma(if flaps == 0 { 120 } else { 215 }))
-      words((margin - 0.7mm, y - 0.8mm), text(size: 6pt)[#flaps], side: right, fill: grey)
+  }
+  text(size: 8.5pt, series.map(s => box(width: 2.5mm, height: 2mm, align(center + horizon, s.shape)) + [ #s.label]).join(h(2em)))
+  block(width: width, height: height + 9mm, above: 2mm, {
+    let y = 0mm
+    for (title, members) in groups {
+      place(top + left, dy: y + 1.8mm, text(size: 8.5pt, weight: "bold", title))
+      y += head
+      for k in range(0, members.len(), step: 2) { place(top + left, dy: y + k * row, rect(width: width, height: row, fill: luma(243))) }
+      for (i, axis) in axes.enumerate() {
+        for tick in axis.ticks { segment((x(i, tick), y), (x(i, tick), y + members.len() * row), 0.3pt + luma(if tick == 0 { 130 } else { 200 })) }
+      }
+      for (k, f) in members.enumerate() { draw-family(f, y + (k + 0.5) * row) }
+      y += members.len() * row
     }
-    for seconds in (0, 30, 60, 90) {
-      words((place-of((seconds, 0)).first(), height + 5.3mm), text(size: 6pt)[#seconds s], fill: grey)
+    for (i, axis) in axes.enumerate() {
+      let from = names + i * (panel + gap)
+      segment((from, height), (from + panel, height), 0.5pt)
+      for tick in axis.ticks { words((x(i, tick), height + 1.3mm), text(size: 8pt, typeset(str(tick)))) }
+      place(top + left, dx: from, dy: height + 5.3mm, box(width: panel, align(center, text(size: 8.5pt, axis.title))))
     }
-    let lifeguard = ("lan", "a16", "a40")
-    for (from, to) in lifeguard.map(c => place-of(point(c))).windows(2) { segment(from, to, 0.6pt + green) }
-    for config in lifeguard { dot(config, circle(radius: 0.7mm, fill: green)) }
-    dot("witness", square(size: 1.4mm, fill: blue))
-    dot("patient", rotate(45deg, square(size: 1.4mm, fill: orange)))
   })
-  grid(columns: 5, ..stalls-with("tenth", "reproduced", "not_reproduced", "undecided").map(panel))
-  text(size: 8pt, (text(fill: green)[● Lifeguard, α = 4, 16, 40], text(fill: blue)[■ witnesses], text(fill: orange)[◆ patience]).join(h(1.5em)))
 }
+
+// curves compares witnesses with Lifeguard's default and with the longest timeouts that we tried.
+#let curves = dot-rows(
+  by-outcome,
+  (
+    log-axis([False positives a trial], 0.03, 1500, (0, 0.1, 1, 10, 100, 1000)),
+    log-axis([Time to remove a crash, 95th percentile (s)], 5, 500, (5, 10, 20, 50, 100, 200, 500)),
+  ),
+  (
+    ("lan", [Lifeguard (α = 4, β = 6)], black, ring),
+    ("a8-b6", [Lifeguard with α = 8], green, diamond(green)),
+    ("a4-b60", [Lifeguard with β = 60], orange, triangle(orange)),
+    ("witness", [witnesses], blue, square(size: 1.4mm, fill: blue)),
+  ).map(((config, label, colour, shape)) => (label: label, colour: colour, shape: shape, ids: ("fp-", "tail-").map(m => "witness/curves." + m + config))),
+)
+
+// trade-off compares patience with Lifeguard's default and with longer timeouts, in the families with stalls.
+#let trade-off = dot-rows(
+  (
+    ([Patience leaves at most a tenth of the flaps], stalls-with("tenth", "reproduced")),
+    ([This aim is inconclusive or missed], stalls-with("tenth", "undecided") + stalls-with("tenth", "not_reproduced")),
+  ),
+  (
+    log-axis([Flaps a trial], 0.05, 400, (0, 0.1, 1, 10, 100)),
+    log-axis([Time to the verdict on a crashed machine, median (s)], 4, 100, (5, 10, 20, 50, 100)),
+  ),
+  (
+    ("lan", [Lifeguard (α = 4)], black, ring),
+    ("a16", [Lifeguard with α = 16], green, diamond(green)),
+    ("a40", [Lifeguard with α = 40], orange, triangle(orange)),
+    ("patient", [patience], blue, square(size: 1.4mm, fill: blue)),
+  ).map(((config, label, colour, shape)) => (label: label, colour: colour, shape: shape, ids: ("flaps-", "verdict-").map(m => patient(m + config)))),
+)

@@ -52,13 +52,15 @@ member is worse off than another.
 A second mistake remains when all of these are prevented. A member that stalls for half a minute really does not answer, so it is declared faulty, and comes back when it wakes.
 Each such _flap_ makes a scheduler move that member's work. @sec:rule addresses the first mistake, and @sec:patience the second.
 
-This paper is not a replication, and its results are not counted with those of our replication of SWIM, Lifeguard and Vivaldi.
+This paper is not a replication. Its results count in no total of our replication of SWIM, Lifeguard and Vivaldi.
 
 = Witnesses <sec:rule>
 
-+ A suspicion ends with one last probe, and the verdict needs nacks from three helpers, its _witnesses_.
-+ The demand falls with time, so that every crash is still declared.
-+ Only a verdict with all its witnesses is gossiped.
+#block(breakable: false, below: 0.9em)[
+  + A suspicion ends with one last probe, and the verdict needs nacks from three helpers, its _witnesses_.
+  + The demand falls with time, so that every crash is still declared.
+  + Only a verdict with all its witnesses is gossiped.
+]
 
 #figure(rule-diagram, placement: auto, caption: [Above: a last probe of a crashed member. A stalled or cut-off accuser gets no nacks, and a
   running suspect acks. Below: how many nacks a verdict needs while the suspicion is overdue. The step $s$ is defined in @eq:step.]) <fig:rule>
@@ -121,31 +123,19 @@ crashes and a longer trial. Intervals are 95 % intervals over trials, because mi
 *Aims.* Where Lifeguard has more than one false positive a trial, witnesses should leave a hundredth of them, and fewer than tuned Lifeguard has. In every family, the median
 time until half of the members have the verdict on a crash should grow by at most 10 %, and the bytes sent by at most 15 %. An aim is met if its whole interval meets it.
 
-#aims-table[The held-out families, the misses first. Bold numbers miss their aim, and those with a question mark have an interval on both sides of it. The aims are
-  1, 100, 110 and 115 %. A dash marks a family in which Lifeguard has at most one false positive a trial. The column β = 30 has only the first #v("witness/curves.trials") seeds.] <tab:aims>
+#aims-table[The held-out families, grouped by the aim for false positives (FP): met, not met, and none to prevent. Brackets hold 95 % intervals. The last four columns give witnesses in % of
+  Lifeguard, or for FP#sub[tuned] of tuned Lifeguard; their aims are 1, 100, 110 and 115 %. Bold numbers miss their aim, and those with a question mark have an interval on both sides of it. A dash marks a family in which Lifeguard has at most one false positive a trial. The column β = 30 has only the first #v("witness/curves.trials") seeds.] <tab:aims>
 
 = Results with witnesses
 
-@tab:aims has every family, and @tab:costs the other measures. We begin with the misses.
+Witnesses leave at most a hundredth of Lifeguard's false positives in #met("hundredth") of the #judged("hundredth").len() families that have any (@fig:curves).
+They miss that aim in #where("hundredth", "not_reproduced").len() families, and #where("hundredth", "undecided").len() is inconclusive. @tab:aims has every family with its aims, and @tab:costs the other measures.
 
-== Where it loses
-
-*A long cut.* When #family("long-cut").label.split(": ").last().replace(" cut off", " members are cut off"), both sides remove each other, with or without witnesses:
-#of("fp-witness", "long-cut") false positives a trial, for Lifeguard's #of("fp-lan", "long-cut"). A large side finds witnesses among its own members, and any side gives up in the end.
-
-*Heavy loss.* Witnesses leave #v(held("hundredth-heavy-loss"), digits: 2) % of Lifeguard's false positives, and the median verdict takes #v(held("verdict-heavy-loss")) % of Lifeguard's time.
-A helper that merely lost its ping sends a nack, too. The mistakes are fewer, with #of("flaps-witness", "heavy-loss") flaps a trial for #of("flaps-lan", "heavy-loss"), but one that has witnesses is gossiped
-to the whole group. With lossy links the aim for false positives is met, but it was inconclusive before the rule was mended, and one such verdict can decide it.
-
-*A group that is cut off together.* The aim of a hundredth is missed in _one way_ (#v(held("hundredth-one-way"), digits: 2) %) and in _flapping_ (#v(held("hundredth-flapping"), digits: 2) %), and is inconclusive
-in _rack_ (#vi(held("hundredth-rack"), digits: 2) %). In all three, the impaired members hear nothing from outside but still hear each other, and so can be each other's witnesses. We had not expected these misses. _One way_
-was the family that we had named for our control.
-
-*Most members impaired.* When most members are blocked, no false positive is left, but witnesses send #v(held("bytes-most-blocked")) % of Lifeguard's bytes, and the verdict takes #v(held("verdict-most-blocked")) % of its time. When most crash, half of the survivors have the verdict after
-#v(held("verdict-most-crash")) % of Lifeguard's time, and all of them after #v(held("removal-most-crash")) %.
-
-*Fast clocks.* Under Lifeguard, the member with the fastest clock declares every crash early, after #of("removal-lan", "fast-clocks") s. With witnesses it cannot, because its probe ends before a nack is due.
-Removal then takes #of("removal-witness", "fast-clocks") s, as in other families. By our aim this is a miss.
+#figure(curves, placement: bottom, scope: "parent", caption: [Witnesses against Lifeguard's default, and against the largest α and β that we tried. Further left is better in both panels.
+  A larger α delays removal in every family. A larger β delays it under heavy loss and when most members are blocked or crash, and leaves more false positives than witnesses in most families.
+  Witnesses delay it with fast clocks and when most members are blocked.
+  Points are from the first #v("witness/curves.trials") trials, and lines are 95 % intervals. The groups follow @tab:aims, which has all #v(held("trials")) trials. Both axes are logarithmic, and 0 has a place of its own.
+  The report of `witness/curves` has more settings.]) <fig:curves>
 
 == Where it wins
 
@@ -163,12 +153,28 @@ Even under heavy loss, all healthy members have removed a crash after #v(held("r
 
 Verdicts on the impaired members themselves hardly fall in most families (@tab:costs). Those members really do not answer, and healthy witnesses say so.
 
+== Where it loses
+
+*A long cut.* When #family("long-cut").label.split(": ").last().replace(" cut off", " members are cut off"), both sides remove each other, with or without witnesses:
+#of("fp-witness", "long-cut") false positives a trial with them, and #of("fp-lan", "long-cut") without. A large side finds witnesses among its own members, and any side gives up in the end.
+
+*Heavy loss.* Witnesses leave #v(held("hundredth-heavy-loss"), digits: 2) % of Lifeguard's false positives, and the median verdict takes #v(held("verdict-heavy-loss")) % of Lifeguard's time.
+A helper that merely lost its ping sends a nack, too. The mistakes are fewer, with #of("flaps-witness", "heavy-loss") flaps a trial against Lifeguard's #of("flaps-lan", "heavy-loss"), but one that has witnesses is gossiped
+to the whole group. With lossy links the aim for false positives is met, but it was inconclusive before the rule was mended, and one such verdict can decide it.
+
+*A group that is cut off together.* The aim of a hundredth is missed in _one way_ (#v(held("hundredth-one-way"), digits: 2) %) and in _flapping_ (#v(held("hundredth-flapping"), digits: 2) %), and is inconclusive
+in _rack_ (#vi(held("hundredth-rack"), digits: 2) %). In all three, the impaired members hear nothing from outside but still hear each other, and so can be each other's witnesses. We had not expected these misses. _One way_
+was the family that we had named for our control.
+
+*Most members impaired.* When most members are blocked, no false positive is left, but witnesses send #v(held("bytes-most-blocked")) % of Lifeguard's bytes, and the verdict takes #v(held("verdict-most-blocked")) % of its time. When most crash, half of the survivors have the verdict after
+#v(held("verdict-most-crash")) % of Lifeguard's time, and all of them after #v(held("removal-most-crash")) %.
+
+*Fast clocks.* Under Lifeguard, the member with the fastest clock declares every crash early, after #of("removal-lan", "fast-clocks") s. With witnesses it cannot, because its probe ends before a nack is due.
+Removal then takes #of("removal-witness", "fast-clocks") s, as in other families. By our aim this is a miss.
+
 #costs-table[What else changes, with Lifeguard (L), tuned Lifeguard (T) and witnesses (W). _FP at healthy_ counts the false positives on the lists of healthy members. _On impaired_ counts the verdicts on running members that the fault
   has touched, and _flaps_ how often a running member was removed and came back, all per trial. _Removal_ is the time from a crash until no healthy member lists it.
   With ≥, the trial ended first.] <tab:costs>
-
-#figure(curves, placement: auto, scope: "parent", caption: [False positives a trial against the 95th percentile of the time to remove a crash, from
-  #v("witness/curves.trials") trials a point. Lower and further left is better. Both axes are logarithmic, and each panel has its own range of time.]) <fig:curves>
 
 == Against longer timeouts
 
@@ -266,7 +272,8 @@ and patience takes #stall("verdict-patient", "collecting") s. A shorter timeout 
 
 Applications learn of a stall sooner than before. When a process hangs, every healthy member has marked it after a median of #v(patient("hang-known-patient")) s. With Lifeguard, they all have the verdict after #v(patient("hang-known-lan")) s.
 
-#figure(trade-off, placement: auto, scope: "parent", caption: [Flaps a trial against the median time to the verdict on a crashed machine. Lower and further left is better. Each panel has its own range of flaps.]) <fig:trade-off>
+#figure(trade-off, placement: auto, scope: "parent", caption: [Patience against Lifeguard with longer timeouts, in the families with stalls. Further left is better in both panels. Patience prevents about as many flaps as α = 40, except with a short accept queue
+  or a frozen machine, where it prevents none. Its verdicts come much sooner than with α = 40, except behind a proxy. Lines are 95 % intervals. Both axes are logarithmic, and 0 has a place of its own.]) <fig:trade-off>
 
 == Where patience loses
 
@@ -334,4 +341,5 @@ Add patience where processes stall for up to a minute, every member can run it, 
 In Go, set `Witnesses` to 3 in `live.Config`. Patience is the layer of package `lifeguard/patience`. In an experiment, use the presets `witness` and `patient`. `repro run witness/...` regenerates every number of this paper from
 stored trials, and recomputes a sample of them.
 
+#show bibliography: set par(justify: false)
 #bibliography("refs.bib")
