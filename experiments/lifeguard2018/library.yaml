@@ -7,13 +7,16 @@ method: |
   The grid is not recorded yet, so there is no result. `repro run lifeguard2018/library --rerecord` records it, in about 200 minutes of CPU time.
 
   The paper's whole grid C × D × I is to run once as SWIM and once as Lifeguard, on 128 members of unmodified memberlist v0.1.0 in virtual time.
-  A slow member's messages are blocked, and handling a message takes no time. No parameter is calibrated.
+  A slow member's messages are blocked, and handling a message takes no time. No parameter is calibrated, but the set-up is not
+  independent of the simulator's model. An overdue probe of v0.1.0 waits for a connection, which the authors' build may not have done, and in virtual time the member
+  reads its whole backlog meanwhile, as the model was fitted to do. We chose latency, socket buffer and metadata, added Serf's reconnects, and turned compression off.
   "SWIM" is the library with a health score that stays 0 and β = 1. Lifeguard is the library's default, with α = 5.
 
   Each of the 432 combinations has one trial, with a seed of its own. Intervals therefore resample the combinations, with SWIM and Lifeguard in pairs.
   This counts the differences between combinations as noise, so the intervals are wider than repeated runs of the grid would give.
   Where less than a tenth of the combinations saw an event, an interval also allows for three unseen events of the largest size in these combinations.
-  We chose this allowance on the simulator's stored trials.
+  We chose this allowance on the simulator's stored trials. It takes the size from SWIM's worst run, so it is cautious: on those trials, one repetition
+  never decides the check at healthy members. The share of all false positives would be inconclusive too, if under 44 combinations had one with Lifeguard.
 
   The checks were committed before any trial of this definition. A first attempt was stopped after 65 of the 864 trials, which nobody looked at and which are discarded.
   An earlier run of 24 combinations, with 16 slow members and the three longest blocks, was in view when we wrote the checks. In it, Lifeguard left 1.9 % and SWIM had
