@@ -46,6 +46,7 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 	if err := s.printSections(w, card); err != nil {
 		return err
 	}
+	s.printBlock(w, publish.OriginOfOtherParts(card))
 	s.printParagraph(w, "`repro scorecard "+card[0].Paper+"` has every published number, and `repro claims` every check.")
 	return nil
 }
@@ -61,6 +62,9 @@ func (s *session) printAnswers(w io.Writer, l *lab.Lab, plans []*run.Plan, card 
 	}
 	if err := whereSeenFirst(w, answers, func() error { return s.printEvidence(w, l, plans, card) }); err != nil {
 		return err
+	}
+	if origin := publish.OriginOfOtherParts(card); origin != "" {
+		s.printParagraph(w, origin)
 	}
 	ran := addresses(plans)
 	for _, line := range card {

@@ -27,14 +27,14 @@ func newClaimsCommand(s *session) *cobra.Command {
 		Use:   "claims [EXPERIMENT...]",
 		Short: "Judge claims from cached results",
 		Long: `Judge the claims of all experiments, or of those named, from the cached results
-of the profile. No trial runs. If some trials of a claim are missing, you see the verdict
+of the profile. No trial runs. If some trials of a claim are missing, you see the outcome
 that paper/repro.lock records; if the lock has none, the claim is not run.
 
 Without arguments, each claim takes one line. For named experiments you also see what
-each claim states, and the reason for its verdict.
+each claim states, and the reason for its outcome.
 
 The exit status is 1 when a claim that paper/repro.lock records as reproduced no
-longer is. The lock records the standard profile, so the verdicts of other profiles are not
+longer is. The lock records the standard profile, so the outcomes of other profiles are not
 compared with it.`,
 		Example: `  repro claims
   repro claims --verdict not_reproduced
@@ -76,7 +76,7 @@ compared with it.`,
 			return lost
 		},
 	}
-	cmd.Flags().StringVar(&verdict, "verdict", "", "show only claims with this verdict, such as not_reproduced")
+	cmd.Flags().StringVar(&verdict, "verdict", "", "show only claims with this outcome, such as not_reproduced")
 	return s.heeds(cmd, "profile set format root results")
 }
 
@@ -157,7 +157,7 @@ func (s *session) printVerdicts(w io.Writer, claims []judge.Claim) error {
 		return s.printClaims(w, claims, true)
 	}
 	if len(claims) <= screenful && path.Dir(claims[0].ID) == path.Dir(claims[len(claims)-1].ID) {
-		t := table.New("claims", "verdict", "claim", "where", "published", "measured")
+		t := table.New("claims", "outcome", "claim", "where", "published", "measured")
 		for _, c := range claims {
 			published, measured := c.Texts()
 			t.Add(scorecard.OutcomeOf(c), path.Base(c.ID), c.Spec.Location, published, measured)
@@ -178,7 +178,7 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 	if s.format != "text" {
 		return s.print(w, append([]judge.Claim{}, claims...), publish.ClaimsTable(claims))
 	}
-	t := table.New("claims", "verdict", "claim", "published", "measured")
+	t := table.New("claims", "outcome", "claim", "published", "measured")
 	locked := 0
 	var rows [][]any
 	for _, c := range claims {
@@ -210,7 +210,7 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 	}
 	shown, err := t.TextIn(terminalWidth(w))
 	if whole {
-		shown = table.Stacked([]string{"verdict", "claim"}, rows, columns(w))
+		shown = table.Stacked([]string{"outcome", "claim"}, rows, columns(w))
 	}
 	if err != nil {
 		return err

@@ -75,7 +75,7 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 	}
 	after = slices.Concat(after, publish.OriginNotes(l, e.plans), s.places(shown))
 	if !l.Profile.Binding() {
-		after = slices.Insert(after, 0, fmt.Sprintf("profile %s: too few seeds for these verdicts to count; the standard profile's do", l.Profile))
+		after = slices.Insert(after, 0, fmt.Sprintf("profile %s: too few seeds for these outcomes to count; the standard profile's do", l.Profile))
 	}
 	writeNotes(notes, before)
 	byClaims := func() error { return s.printRun(out, l, shown, e.claims) }

@@ -41,7 +41,7 @@ their pages are written before the others run, and the summary comes again at th
 
 paper/ holds the experiments that paper/repro.lock names; --accept adds others.
 When a claim that the lock records as reproduced no longer is, the exit status is 1 and
-paper/ stays as it was; --accept writes it all the same. A smoke run's verdicts do
+paper/ stays as it was; --accept writes it all the same. A smoke run's outcomes do
 not count for this.`,
 		Example: `  repro all
   repro all --profile smoke

@@ -21,7 +21,7 @@ func newVerifyCommand(s *session) *cobra.Command {
 	everything := false
 	cmd := &cobra.Command{
 		Use:   "verify [EXPERIMENT...]",
-		Short: "Check the committed figures, tables and verdicts against the definitions",
+		Short: "Check the committed figures, tables and outcomes against the definitions",
 		Long: `Run what is missing of the standard profile. Then run a few trials of each experiment
 again, another choice each time, or all with --all, and compare what they measure with
 the results. Then redraw what is committed of them in paper/ and README.md, and compare

@@ -34,8 +34,7 @@ func OriginOfCard(l *lab.Lab, definitions []*define.Definition, card scorecard.C
 	committed, judged := card.ExperimentsByOrigin()
 	reading := 0
 	for _, d := range definitions {
-		readsTrials := d.Recompute != define.Recompute{} || l.MayBeRecorded(d)
-		if readsTrials && slices.Contains(judged, d.Address()) {
+		if slices.Contains(judged, d.Address()) && readsTrials(l, d) {
 			reading++
 		}
 	}
@@ -49,11 +48,40 @@ func OriginOfCard(l *lab.Lab, definitions []*define.Definition, card scorecard.C
 	return joinSentences(append(sentences, describeCommitted(len(committed)))...)
 }
 
-// originOfReport is for a report. The plans in ran have all their trials, and the others have what
-// the cache holds.
+func readsTrials(l *lab.Lab, d *define.Definition) bool {
+	if d.Recompute != (define.Recompute{}) {
+		return true
+	}
+	if !l.MayBeRecorded(d) {
+		return false
+	}
+	p, err := l.Lookup(d) // the definition may list a recorded world without using it
+	return err == nil && p.Origins().Recorded > 0
+}
+
+// OriginOfOtherParts is for the lines that a run adds to. It names the experiments that share
+// these lines and did not run here.
+func OriginOfOtherParts(card scorecard.Card) string {
+	if committed, _ := card.ExperimentsByOrigin(); len(committed) > 0 {
+		return "The numbers of " + InShort(committed) + " were not computed here; they are the committed results."
+	}
+	return ""
+}
+
+// originOfReport is for a report's scorecard, which shows the experiments as they are written: l has no
+// changes for this call, and claims are those of the unchanged definitions. The plans in ran have all
+// their trials, and the others have what the cache holds.
 func originOfReport(l *lab.Lab, ran, others []*run.Plan, claims []judge.Claim) (string, error) {
-	complete := lab.Experiments(ran)
-	for _, p := range lab.Experiments(others) {
+	var complete []*run.Plan
+	others = lab.Experiments(others)
+	for _, p := range lab.Experiments(ran) {
+		if !p.Overridden {
+			complete = append(complete, p)
+		} else if unchanged, err := l.Lookup(p.Definition); err == nil { // it may run only with its changes
+			others = append(others, unchanged)
+		}
+	}
+	for _, p := range others {
 		size, err := l.Size(p.Definition)
 		if err != nil {
 			return "", err
@@ -77,11 +105,14 @@ func originOfReport(l *lab.Lab, ran, others []*run.Plan, claims []judge.Claim) (
 			computed = append(computed, p.Definition.Address())
 		}
 	}
-	named := ""
+	var sentences []string
 	if computed != nil {
-		named = "This machine has run " + InShort(computed) + "."
+		sentences = append(sentences, "This machine has run "+InShort(computed)+".")
 	}
-	return joinSentences(named, "Trials: "+run.OriginsOf(complete).String()+".", describeCommitted(len(committed))), nil
+	if origins := run.OriginsOf(complete); origins != (run.Origins{}) {
+		sentences = append(sentences, "Trials in the whole report: "+origins.String()+".")
+	}
+	return joinSentences(append(sentences, describeCommitted(len(committed)))...), nil
 }
 
 func describeCommitted(experiments int) string {

@@ -108,9 +108,9 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	}
 	var b bytes.Buffer
 	const written = "Written by `repro` after a run of the standard profile; do not edit.\n\n"
-	const inconclusive = "A claim is inconclusive if other seeds could change its verdict. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
+	const inconclusive = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
 	if len(card) == 0 {
-		b.WriteString("# Every claim and its verdict\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + inconclusive + strings.TrimSpace(papers) + "\n\n")
+		b.WriteString("# Every claim and its outcome\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + inconclusive + strings.TrimSpace(papers) + "\n\n")
 	} else {
 		lines, err := scorecardMarkdown(card)
 		if err != nil {
@@ -144,7 +144,7 @@ func upperFirst(s string) string {
 func ClaimsTable(claims []judge.Claim) table.Table {
 	t := table.Table{ID: "claims", Columns: []table.Column{
 		{Name: "claim"}, {Name: "statement"}, {Name: "published", Align: table.Right},
-		{Name: "measured", Align: table.Right}, {Name: "verdict"},
+		{Name: "measured", Align: table.Right}, {Name: "outcome"},
 	}}
 	for _, c := range claims {
 		published, measured := c.Texts()

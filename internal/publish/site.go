@@ -79,7 +79,7 @@ func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim) Si
 	s := report.Site{
 		Title:      "swimlab: what was published, and what we measured",
 		Intro:      []string{"Each experiment repeats a figure, a table or a formula of the literature, or asks what it leaves open."},
-		Key:        "Brackets give 95 % intervals. A claim is inconclusive if other seeds could change its verdict. " + howKnown,
+		Key:        "Brackets give 95 % intervals. A claim is inconclusive if other seeds could change its outcome. " + howKnown,
 		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
 	}
 	ordered := lab.Experiments(plans)
@@ -104,7 +104,7 @@ func siteWith(l *lab.Lab, plans []*run.Plan, claims, asWritten []judge.Claim) Si
 		}
 		if l.Program != "" {
 			answers, _ := json.Marshal(page.Answers) // as `repro scorecard --format json` does
-			page.MadeOf = strings.Join([]string{l.Program, l.Stamp(p), page.Paper, string(answers), stampQuotes(l, d)}, " ")
+			page.MadeOf = strings.Join([]string{l.Program, l.Stamp(p), page.Paper, string(answers), OriginOfOtherParts(page.Answers), stampQuotes(l, d)}, " ")
 			for _, c := range page.Claims {
 				for _, control := range c.Controls {
 					page.MadeOf += control.String()
@@ -194,7 +194,7 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	}
 	cannotRun := func(i int) bool { return p.Cells[i].Source == run.Unavailable || p.Cells[i].Source == run.Unrecorded }
 	if o.results.Need(slices.DeleteFunc(p.All(), cannotRun)) == nil {
-		page.Origin = OriginOfTrials([]*run.Plan{p})
+		page.Origin = joinSentences(OriginOfTrials([]*run.Plan{p}), OriginOfOtherParts(page.Answers))
 	}
 	for _, f := range p.References() {
 		page.Provenance = append(page.Provenance, provenance.Field{Name: "reference", Value: fmt.Sprintf("%s: seeds 1 to %d, computed on %s at commit %s", f.Path, f.Seeds, f.Date, f.Commit)})

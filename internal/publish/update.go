@@ -142,7 +142,7 @@ func (u *Publisher) WriteReport(plans []*run.Plan, claims []judge.Claim) (leftOu
 	for i, page := range site.Pages {
 		site.Pages[i].Aside = slices.ContainsFunc(others, func(d *define.Definition) bool { return d.ID == page.ID })
 	}
-	if site.Origin, err = originOfReport(plain, plans, looked, claims); err != nil {
+	if site.Origin, err = originOfReport(plain, plans, looked, asWritten); err != nil {
 		return nil, err
 	}
 	if site.Literature, err = LiteratureOfReport(u.Lab.Root, u.Report); err != nil { // a broken note does not stop the report

@@ -148,7 +148,7 @@ func writePage(machine string, outputs [][]byte) (string, error) {
 		return "", fmt.Errorf("the conclusion lacks a value; want the rows %q and %q", lifeguardRow, millionRow)
 	}
 	return fmt.Sprintf("# Speed\n\n"+
-		"**Unmodified memberlist in virtual time needs %s times the simulator's CPU time. A simulated group of a million takes %s bytes a member.**\n\n"+
+		"**On Lifeguard's main experiment, memberlist v0.1.0 in virtual time needs %s times the simulator's CPU time. A quiet simulated group of a million takes %s bytes a member.**\n\n"+
 		"`make speed` writes this page, each table from one run. Machine: %s.\n"+
 		"The rates of the first two tables are per CPU time. A virtual machine's speed drifts, so trust the ratios more than the times.\n%s",
 		formatValue(ratio), formatValue(bytesEach), machine, &body), nil

@@ -20,7 +20,7 @@ type LineSpec struct {
 	// Against names the origin of numbers that the paper did not publish: "the authors' simulator".
 	// Such a line is shown apart, and none of its numbers counts as published.
 	Against string `key:"against"`
-	// Repeats names the item whose experiment this line repeats by other means. Its finding and its numbers count there.
+	// Repeats names the item whose experiment this line repeats by other means. The line counts in no total.
 	Repeats string `key:"repeats"`
 	// Missing says why the item is not regenerated.
 	Missing string `key:"missing"`

@@ -29,6 +29,7 @@ func (l *Runner) finish(p *Plan, check bool) error {
 	for i := range p.Cells {
 		c := &p.Cells[i]
 		err := l.findSource(p, c)
+		p.runsUnrecorded = p.runsUnrecorded || c.Source == Unrecorded && l.MayRun(*c)
 		if err == nil {
 			err = l.findKey(c)
 		}

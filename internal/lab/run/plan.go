@@ -40,6 +40,8 @@ type Plan struct {
 
 	settings string   // of the call that it was made for
 	chosen   []string // names of axes; see [Plan.Chosen]
+
+	runsUnrecorded bool // its [Unrecorded] cells run here; see [Runner.MayRun]
 }
 
 // Missing names the datasets that keep cells from running.

@@ -165,7 +165,7 @@ func (p *Plan) Origins() (o Origins) {
 		switch r := c.reference; {
 		case c.Source == Recorded:
 			o.Recorded += p.Trials
-		case c.Source == Computed:
+		case c.Source == Computed, c.Source == Unrecorded && p.runsUnrecorded:
 			o.Computed += p.Trials
 		case c.Source == Referenced && len(c.Missing) > 0:
 			o.NoDataset += len(r.again)

@@ -54,7 +54,10 @@ func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
 	assert.Equal(t, alone.Summary(), both.Summary())
 	assert.Equal(t, alone.Papers()[0].Answer(), both.Papers()[0].Answer())
 	assert.Equal(t, alone.Papers()[0].Tally(), both.Papers()[0].Tally())
-	assert.Equal(t, []string{"counted under Table I"}, both[1].Marks())
+	assert.Equal(t, []string{"repeats Table I, in no total"}, both[1].Marks())
+
+	both[1].Effect = DoesNotHold
+	assert.Contains(t, both.Papers()[0].Answer(), "the finding of Table I with real dice is not reproduced")
 }
 
 func TestALineThatRepeatsAnotherIsAHeadlineOnceItHasRun(t *testing.T) {

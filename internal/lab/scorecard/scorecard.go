@@ -59,7 +59,7 @@ type Line struct {
 	Bands      Bands      `json:"bands,omitzero"`
 	// Against is the origin of the line's numbers if the paper did not publish them.
 	Against string `json:"against,omitempty"`
-	// Repeats is the item under which the line's finding and numbers are counted, if not its own.
+	// Repeats is the item whose experiment the line repeats by other means. Such a line counts in no total.
 	Repeats string `json:"repeats,omitempty"`
 	// Reproduced is [Wholly], [InPart] or [NotAtAll]; empty if the line counts in no total of figures.
 	Reproduced string `json:"reproduced,omitempty"`

@@ -93,8 +93,14 @@ func (p Paper) Findings() string {
 	checked := p.Scored().Where(func(l Line) bool {
 		return l.Against == "" && l.Repeats == "" && l.Effect != NotChecked && l.Effect != NotRun
 	})
+	var repeated []string // they are in no total, but must not fail unnoticed
+	for _, l := range p.Scored() {
+		if l.Repeats != "" && !slices.Contains([]string{Holds, NotChecked, NotRun}, l.Effect) {
+			repeated = append(repeated, "Apart from these, the finding of "+l.Item+" is "+l.Outcome()+".")
+		}
+	}
 	return joined(checked.outcomes(),
-		checked.knownAs("second-hand", "from others' notes or translations"), checked.knownAs("remembered", "from memory"))
+		checked.knownAs("second-hand", "from others' notes or translations"), checked.knownAs("remembered", "from memory"), joined(repeated...))
 }
 
 // knownAs says how many of the findings have a source other than the paper; nothing if none has.
@@ -160,7 +166,7 @@ func (l Line) Marks() (marks []string) {
 		marks = append(marks, otherData)
 	}
 	if l.Repeats != "" {
-		marks = append(marks, "counted under "+l.Repeats)
+		marks = append(marks, "repeats "+l.Repeats+", in no total")
 	}
 	if l.Bands.Zeros > 0 {
 		marks = append(marks, "not counted: "+number.Counted(l.Bands.Zeros, "number")+" published as 0")
