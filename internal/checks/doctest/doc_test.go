@@ -5,6 +5,7 @@ package doctest
 import (
 	"fmt"
 	"os"
+	"sync"
 	"testing"
 )
 
@@ -16,3 +17,7 @@ func TestMain(m *testing.M) {
 	}
 	os.Exit(m.Run())
 }
+
+// announceRoot repeats the change of folder while tests run. Go's cache of test results does not see
+// TestMain's, so it would watch the wrong files, and report a pass after a page has changed.
+var announceRoot = sync.OnceValue(func() error { return os.Chdir(".") })

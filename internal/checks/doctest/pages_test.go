@@ -22,6 +22,7 @@ import (
 
 // pages are the Markdown files and notebooks of the repository, except what is built.
 func pages(t *testing.T) []string {
+	require.NoError(t, announceRoot())
 	var found []string
 	require.NoError(t, filepath.WalkDir(".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
@@ -40,6 +41,7 @@ func pages(t *testing.T) []string {
 }
 
 func read(t *testing.T, name string) string {
+	require.NoError(t, announceRoot())
 	text, err := os.ReadFile(name)
 	require.NoError(t, err)
 	return string(text)

@@ -161,6 +161,7 @@ func TestTheWorldThatWasChosenRuns(t *testing.T) {
 	assert.True(t, p.Overridden)
 	runAll(t, l, p)
 	assert.EqualValues(t, 6*3, w.Trials.Load())
+	assert.Equal(t, Origins{Computed: 6 * 3}, p.Origins())
 	r, err := l.Load(p)
 	require.NoError(t, err)
 	assert.NoError(t, r.Need(p.All()))
