@@ -1,6 +1,6 @@
 id: lifeguard2018/tuning-latency
 version: 3
-title: Latency with other suspicion timeouts
+title: "Table VII: latency with other suspicion timeouts"
 source: {paper: lifeguard2018, table: VII}
 question: How much sooner does Lifeguard detect real failures with shorter timeouts?
 method: |

@@ -1,6 +1,6 @@
 id: lifeguard2018/tuning
 version: 4
-title: False positives with other suspicion timeouts
+title: "Table VII: false positives with other suspicion timeouts"
 source: {paper: lifeguard2018, table: VII}
 question: How many false positives does Lifeguard have with shorter timeouts?
 method: |

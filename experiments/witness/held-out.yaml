@@ -204,7 +204,7 @@ claims:
     published: {blocked: 1, blocked_lossy: 1, throttled: 1, collecting: 1, delayed: 1, lossy_senders: 1, one_way: 1, rack: 1, rack_duplicates: 1, flapping: 1, lossy_links: 1, heavy_loss: 1, long_cut: 1, most_blocked: 1}
     measured: '100 * mean(where(false_positives, {family: {}, config: witness})) / mean(where(false_positives, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: fewer
     each: family
     statement: "{}: witnesses have fewer false positives than tuned Lifeguard"
@@ -213,7 +213,7 @@ claims:
     published: {blocked: 100, blocked_lossy: 100, throttled: 100, collecting: 100, delayed: 100, lossy_senders: 100, one_way: 100, rack: 100, rack_duplicates: 100, flapping: 100, lossy_links: 100, heavy_loss: 100, long_cut: 100, most_blocked: 100}
     measured: '100 * mean(where(false_positives, {family: {}, config: witness})) / mean(where(false_positives, {family: {}, config: tuned}))'
     kind: at_most
-    unit: "% of tuned"
+    unit: "% of tuned Lifeguard"
   - id: verdict
     each: family
     statement: "{}: the median verdict on a crash comes at most 10 % later"
@@ -222,7 +222,7 @@ claims:
     published: {blocked: 110, blocked_lossy: 110, throttled: 110, collecting: 110, paused: 110, fast_clocks: 110, delayed: 110, lossy_senders: 110, one_way: 110, firewall: 110, rack: 110, rack_duplicates: 110, flapping: 110, lossy_links: 110, heavy_loss: 110, long_cut: 110, most_blocked: 110, most_crash: 110}
     measured: '100 * median(where(verdict_s, {family: {}, config: witness})) / median(where(verdict_s, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: bytes
     each: family
     statement: "{}: witnesses send at most 15 % more bytes"
@@ -231,7 +231,7 @@ claims:
     published: {blocked: 115, blocked_lossy: 115, throttled: 115, collecting: 115, paused: 115, fast_clocks: 115, delayed: 115, lossy_senders: 115, one_way: 115, firewall: 115, rack: 115, rack_duplicates: 115, flapping: 115, lossy_links: 115, heavy_loss: 115, long_cut: 115, most_blocked: 115, most_crash: 115}
     measured: '100 * mean(where(bytes_sent, {family: {}, config: witness})) / mean(where(bytes_sent, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: removal
     each: family
     statement: "{}: all healthy members remove a crash within 1.5 times Lifeguard's time under loss, and twice that time when most crash"
@@ -240,7 +240,7 @@ claims:
     published: {heavy_loss: 150, lossy_links: 150, most_crash: 200}
     measured: '100 * median(where(healthy_removal_s, {family: {}, config: witness})) / median(where(healthy_removal_s, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
 controls:
   - name: no-witnesses
     change: witnesses at 0

@@ -47,7 +47,7 @@ claims:
     published: {cut: 1, mute: 1}
     measured: '100 * mean(where(false_positives, {fault: {}, config: witness})) / mean(where(false_positives, {fault: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: verdict
     each: fault
     statement: "{}: the median verdict on a crash comes at most 10 % later"
@@ -56,7 +56,7 @@ claims:
     published: {cut: 110, mute: 110, crash: 110}
     measured: '100 * median(where(verdict_s, {fault: {}, config: witness})) / median(where(verdict_s, {fault: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: bytes
     each: fault
     statement: "{}: witnesses send at most 15 % more bytes"
@@ -65,4 +65,4 @@ claims:
     published: {cut: 115, mute: 115, crash: 115}
     measured: '100 * mean(where(bytes_sent, {fault: {}, config: witness})) / mean(where(bytes_sent, {fault: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"

@@ -177,7 +177,7 @@ claims:
     published: {collecting: 10, swapping: 10, blocked: 10, small: 10, stalls_and_cut: 10, proxy: 10, many_stalled: 10, short_queue: 10, frozen: 10}
     measured: '100 * mean(where(flaps, {family: {}, config: patient})) / mean(where(flaps, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: machine
     each: family
     statement: "{}: the median verdict on a crashed machine comes at most 15 % later"
@@ -186,7 +186,7 @@ claims:
     published: {collecting: 115, swapping: 115, blocked: 115, small: 115, stalls_and_cut: 115, lossy_receivers: 115, heavy_loss: 115, hung: 115, proxy: 115, many_stalled: 115, short_queue: 115, frozen: 115, most_crash: 115}
     measured: '100 * median(where(verdict_s, {family: {}, config: patient})) / median(where(verdict_s, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: process
     each: family
     statement: "{}: the median verdict on a crashed process comes at most 15 % later"
@@ -195,7 +195,7 @@ claims:
     published: {collecting: 115, swapping: 115, blocked: 115, small: 115, stalls_and_cut: 115, lossy_receivers: 115, heavy_loss: 115, hung: 115, proxy: 115, many_stalled: 115, short_queue: 115, frozen: 115, most_crash: 115}
     measured: '100 * median(where(verdict_s, {family: {}, config: refusing})) / median(where(verdict_s, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: no-more
     each: family
     statement: "{}: patience has no more false positives than witnesses alone"
@@ -213,7 +213,7 @@ claims:
     published: {collecting: 100, blocked: 100, small: 100, hung: 100}
     measured: '100 * median(where(stall_known_s, {family: {}, config: patient})) / median(where(stall_known_s, {family: {}, config: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
 controls:
   - name: no-patience
     change: patience off

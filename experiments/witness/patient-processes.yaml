@@ -56,7 +56,7 @@ claims:
     published: {stopped: 10, starved: 10}
     measured: '100 * mean(where(verdicts_on_impaired, {fault: {}, group: patient})) / mean(where(verdicts_on_impaired, {fault: {}, group: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: process
     each: fault
     statement: "With {} members, the median verdict on a killed process comes at most 15 % later"
@@ -65,4 +65,4 @@ claims:
     published: {stopped: 115, starved: 115}
     measured: '100 * median(where(verdict_s, {fault: {}, group: patient})) / median(where(verdict_s, {fault: {}, group: lan}))'
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"

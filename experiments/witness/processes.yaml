@@ -74,7 +74,7 @@ claims:
     measured: 'sum(where(false_positives, {fault: {}, group: lan})) < 30 ? 0 : 100 * mean(where(false_positives, {fault: {}, group: witness})) / mean(where(false_positives, {fault: {}, group: lan}))'
     expect: 'sum(where(false_positives, {fault: {}, group: lan})) < 30 ? 0 : 10' # 0 against 0 is inconclusive
     kind: at_most
-    unit: "% of lan"
+    unit: "% of Lifeguard"
   - id: removal
     each: fault
     statement: "With {} members, a crash is removed at most a quarter later than by memberlist"

@@ -24,20 +24,22 @@ import (
 func newClaimsCommand(s *session) *cobra.Command {
 	var verdict string
 	cmd := &cobra.Command{
-		Use:   "claims [EXPERIMENT...]",
+		Use:   "claims [EXPERIMENT[.CLAIM]...]",
 		Short: "Judge claims from cached results",
 		Long: `Judge the claims of all experiments, or of those named, from the cached results
 of the profile. No trial runs. If some trials of a claim are missing, you see the outcome
 that paper/repro.lock records; if the lock has none, the claim is not run.
 
 Without arguments, each claim takes one line. For named experiments you also see what
-each claim states, and the reason for its outcome.
+each claim states, and the reason for its outcome. A claim's name after a dot shows that
+claim alone, for each of its cases.
 
 The exit status is 1 when a claim that paper/repro.lock records as reproduced no
 longer is. The lock records the standard profile, so the outcomes of other profiles are not
 compared with it.`,
 		Example: `  repro claims
   repro claims --verdict not_reproduced
+  repro claims witness/held-out.hundredth
   repro claims swim2002/fig3a --format json`,
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -53,16 +55,18 @@ compared with it.`,
 				discover = (*lab.Lab).DiscoverCurrent
 			}
 			l, definitions, err := s.openWith(discover)
-			if err == nil {
-				definitions, err = l.Choose(definitions, args)
-			}
 			if err != nil {
 				return err
 			}
-			claims, err := l.Claims(definitions)
+			choice, err := chooseClaims(l, definitions, args)
 			if err != nil {
 				return err
 			}
+			claims, err := l.Claims(choice.definitions)
+			if err != nil {
+				return err
+			}
+			claims = choice.filter(claims)
 			lock, err := l.Lock()
 			if err != nil {
 				return err
@@ -220,7 +224,7 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 	}
 	fmt.Fprintf(w, "%s%s: %s\n", shown, number.Counted(len(claims), "claim"), judge.CountText(claims))
 	if locked > 0 {
-		fmt.Fprintf(w, "%d as paper/repro.lock has them, since their trials are not in the cache; `repro run` runs those\n", locked)
+		fmt.Fprintf(w, "%d of them from the committed results in paper/repro.lock, and not computed here; `repro run` runs those\n", locked)
 	}
 	return nil
 }

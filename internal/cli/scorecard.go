@@ -53,9 +53,14 @@ Nothing runs. What is not in the cache comes from paper/repro.lock.`,
 				shown = card
 			}
 			out := cmd.OutOrStdout()
-			return whereSeenFirst(out,
-				func() { s.printBlock(out, publish.OriginOfCard(l, definitions, shown)) },
-				func() error { return s.printScorecard(out, card, len(papers) > 0) })
+			essence := func() {
+				s.printBlock(out, publish.OriginOfCard(l, definitions, shown))
+				if len(papers) == 0 && len(shown.Papers()) > 1 {
+					s.printGrades(out, shown.Summary(), "")
+					fmt.Fprintln(out)
+				}
+			}
+			return whereSeenFirst(out, essence, func() error { return s.printScorecard(out, card, len(papers) > 0) })
 		},
 	}, "profile format root results")
 }
@@ -134,14 +139,10 @@ func (s *session) printScorecard(w io.Writer, card scorecard.Card, whole bool) e
 				}
 			}
 		}
-		s.printParagraph(w, scorecard.Key+" "+scorecard.KeyOfValues)
+		s.printBlock(w, scorecard.Key+" "+scorecard.KeyOfValues)
 		return nil
 	}
 	main, others := card.Split()
-	if len(main.Papers()) > 1 {
-		s.printGrades(w, main.Summary(), "")
-		fmt.Fprintln(w)
-	}
 	if err := s.printSections(w, main); err != nil {
 		return err
 	}
@@ -154,7 +155,7 @@ func (s *session) printScorecard(w io.Writer, card scorecard.Card, whole bool) e
 	if apart != nil {
 		next += " Other works are counted apart: " + strings.Join(apart, ", ") + "."
 	}
-	s.printParagraph(w, next)
+	s.printBlock(w, next)
 	return nil
 }
 

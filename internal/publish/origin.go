@@ -28,24 +28,27 @@ func OriginOfTrials(plans []*run.Plan) string {
 	return ""
 }
 
-// OriginOfCard is for a scorecard that is shown without a run. It counts experiments, because
+// OriginOfCard is for a scorecard that is shown without a run. It names experiments, because
 // counting trials would need their plans.
 func OriginOfCard(l *lab.Lab, definitions []*define.Definition, card scorecard.Card) string {
 	committed, judged := card.ExperimentsByOrigin()
-	reading := 0
+	var computed, read, sentences []string
 	for _, d := range definitions {
-		if slices.Contains(judged, d.Address()) && readsTrials(l, d) {
-			reading++
+		switch {
+		case !slices.Contains(judged, d.Address()):
+		case readsTrials(l, d):
+			read = append(read, d.Address())
+		default:
+			computed = append(computed, d.Address())
 		}
 	}
-	var sentences []string
-	if n := len(judged) - reading; n > 0 {
-		sentences = append(sentences, fmt.Sprintf("This machine computed all trials of %s.", number.Counted(n, "experiment")))
+	if computed != nil {
+		sentences = append(sentences, "This machine computed all trials of "+InShort(computed)+".")
 	}
-	if reading > 0 {
-		sentences = append(sentences, fmt.Sprintf("For %s, some or all trials are read from stored results or recordings.", number.Counted(reading, "experiment")))
+	if read != nil {
+		sentences = append(sentences, "Some or all trials of "+InShort(read)+" are read from stored results or recordings.")
 	}
-	return joinSentences(append(sentences, describeCommitted(len(committed)))...)
+	return joinSentences(append(sentences, describeCommitted(len(committed), "scorecard"))...)
 }
 
 func readsTrials(l *lab.Lab, d *define.Definition) bool {
@@ -112,14 +115,15 @@ func originOfReport(l *lab.Lab, ran, others []*run.Plan, claims []judge.Claim) (
 	if origins := run.OriginsOf(complete); origins != (run.Origins{}) {
 		sentences = append(sentences, "Trials in the whole report: "+origins.String()+".")
 	}
-	return joinSentences(append(sentences, describeCommitted(len(committed)))...), nil
+	return joinSentences(append(sentences, describeCommitted(len(committed), "report"))...), nil
 }
 
-func describeCommitted(experiments int) string {
+func describeCommitted(experiments int, of string) string {
 	if experiments == 0 {
 		return ""
 	}
-	return fmt.Sprintf("For %s that did not run here, you see the committed results; `repro all` runs every experiment.", number.Counted(experiments, "experiment"))
+	return fmt.Sprintf("For %s of this %s that did not run here, you see the committed results; `repro all` runs every experiment.",
+		number.Counted(experiments, "experiment"), of)
 }
 
 func joinSentences(sentences ...string) string {

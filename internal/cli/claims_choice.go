@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+)
+
+// claimChoice is what the arguments of `repro claims` name: whole experiments, or single claims
+// such as witness/held-out.hundredth.
+type claimChoice struct {
+	definitions []*define.Definition
+	whole       []string // the addresses of experiments that are named without a claim
+	single      []string // the ids of claims
+}
+
+func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (claimChoice, error) {
+	var choice claimChoice
+	var names []string
+	for _, arg := range args {
+		meant, err := l.Choose(definitions, []string{arg})
+		if err == nil {
+			names = append(names, arg)
+			for _, d := range meant {
+				choice.whole = append(choice.whole, d.Address())
+			}
+			continue
+		}
+		folder, last := path.Split(arg)
+		experiment, claim, _ := strings.Cut(last, ".")
+		meant, unknown := l.Choose(definitions, []string{folder + experiment})
+		if unknown != nil || claim == "" || claim == "yaml" || claim == "yml" {
+			return choice, err
+		}
+		ids, err := claimIDs(meant[0], claim) // its controls follow it
+		if err != nil {
+			return choice, err
+		}
+		names, choice.single = append(names, folder+experiment), append(choice.single, ids...)
+	}
+	var err error
+	choice.definitions, err = l.Choose(definitions, names)
+	return choice, err
+}
+
+// claimIDs are the ids of the claims that a name stands for. A claim with the key each has one for every level.
+func claimIDs(d *define.Definition, name string) ([]string, error) {
+	var ids, known []string
+	for _, spec := range d.ClaimsNamed([]string{name}) {
+		ids = append(ids, judge.ClaimOf(d, spec).ID)
+	}
+	if ids != nil {
+		return ids, nil
+	}
+	for _, spec := range d.Claims {
+		known = append(known, spec.ID)
+	}
+	return nil, fmt.Errorf("%s has no claim %q%s; want a name from `repro claims %[1]s`", d.Address(), name, define.DidYouMean(name, known))
+}
+
+// filter keeps the chosen ones among the claims of the choice's definitions.
+func (c claimChoice) filter(claims []judge.Claim) []judge.Claim {
+	if c.single == nil {
+		return claims
+	}
+	return slices.DeleteFunc(claims, func(claim judge.Claim) bool {
+		return !slices.Contains(c.single, claim.ID) && !slices.Contains(c.whole, claim.Experiment)
+	})
+}
