@@ -4,9 +4,7 @@ title: Table IV's grid on unmodified memberlist v0.1.0
 source: {paper: lifeguard2018, table: IV, figure: "2"}
 question: What share of SWIM's false positives does Lifeguard leave in the authors' own library, with no calibrated parameter?
 method: |
-  The grid is not recorded yet, so there is no result. `repro run lifeguard2018/library --rerecord` records it, in about 200 minutes of CPU time.
-
-  The paper's whole grid C × D × I is to run once as SWIM and once as Lifeguard, on 128 members of unmodified memberlist v0.1.0 in virtual time.
+  The paper's whole grid C × D × I ran once as SWIM and once as Lifeguard, on 128 members of unmodified memberlist v0.1.0 in virtual time.
   A slow member's messages are blocked, and handling a message takes no time. No parameter is calibrated, but the set-up is not
   independent of the simulator's model. An overdue probe of v0.1.0 waits for a connection, which the authors' build may not have done, and in virtual time the member
   reads its whole backlog meanwhile, as the model was fitted to do. We chose latency, socket buffer and metadata, added Serf's reconnects, and turned compression off.
@@ -21,6 +19,8 @@ method: |
   The checks were committed before any trial of this definition. A first attempt was stopped after 65 of the 864 trials, which nobody looked at and which are discarded.
   An earlier run of 24 combinations, with 16 slow members and the three longest blocks, was in view when we wrote the checks. In it, Lifeguard left 1.9 % and SWIM had
   0.6 times the published false positives. Its trials are not used.
+
+  The control has the settings of SWIM, and so reads SWIM's own trials. `--rerecord` measures the grid again, in about 200 minutes of CPU time.
 worlds: [memberlist-2017]
 system:
   protocol: swim
@@ -50,12 +50,13 @@ figures:
     title: False positives by number of slow members, in the paper, the library and the simulator
     caption: >-
       A run's mean over D and I. The simulator's model is calibrated on this figure, and has ten repetitions.
-      The library's band is widest where few combinations saw a false positive.
+      The library's error bars are longest where few combinations saw a false positive.
     x: members
     y:
       - {label: "SWIM, memberlist v0.1.0", value: 'mean(where(false_positives, {config: swim}))', style: swim}
       - {label: "Lifeguard, memberlist v0.1.0", value: 'mean(where(false_positives, {config: lifeguard}))', style: lifeguard}
     series: []
+    show: [interval, points]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives, unit: per run, scale: log}
     quoted:
@@ -150,6 +151,8 @@ claims:
     kind: range
     tolerance: [103, 125]
     unit: "% of SWIM"
+    finding: >-
+      The library's "SWIM" already sends nacks and confirmations, which the paper's SWIM lacks. We have not tested whether that explains the difference.
 controls:
   - name: plain-swim
     change: Lifeguard switched off
@@ -166,5 +169,6 @@ scorecard:
     quantities:
       - {name: "Share left in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per run", claim: swim-count, unit: "1", digits: 1}
+      - {name: "Messages sent, relative to SWIM", claim: costs-messages, unit: "%", digits: 1}
     setup: changed
-    note: The published grid, once, on the library without Consul. Its SWIM keeps nacks, confirmations and the Buddy System.
+    note: The published grid, once, on the library without Consul. Its SWIM keeps nacks, confirmations and the Buddy System. One repetition gives wide intervals, and that of the share contains the published value.

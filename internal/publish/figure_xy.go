@@ -41,6 +41,8 @@ func (s *sketch) drawXY() error {
 		curve := figure.Series{Name: l.label, Key: l.style, Role: figure.Measured, Kind: figure.Line}
 		if s.ticks() != nil {
 			curve.Kind = figure.Bars
+		} else if s.spec.Shows("points") {
+			curve.Kind = figure.Points
 		}
 		if s.spec.Shows("interval") && s.HasIntervals() {
 			curve.Low, curve.High = []float64{}, []float64{}

@@ -50,6 +50,13 @@ func series(t *testing.T, f figure.Figure, name string) figure.Series {
 	return figure.Series{}
 }
 
+func TestAFigureMayShowPointsWithErrorBars(t *testing.T) {
+	const dotted = "figures:\n  - {name: dotted, x: sides, y: wait, show: [interval, points]}\n"
+	s := series(t, diceOutcome(t, "figures:\n", dotted).figure(t, "dice-wait-dotted"), "fair dice")
+	assert.Equal(t, figure.Points, s.Kind)
+	assert.Len(t, s.High, len(s.X))
+}
+
 func TestALegendWritesNamedLevelsAsTheFigureSays(t *testing.T) {
 	const ours = "figures:\n  - {name: ours, x: sides, y: wait, levels: {variant: \"ours: {}\"}}\n"
 	f := diceOutcome(t, "figures:\n", ours).figure(t, "dice-wait-ours")

@@ -115,7 +115,7 @@ type FigureSpec struct {
 	Facet     string         `key:"facet"`
 	Where     map[string]any `key:"where"`
 	Statistic string         `key:"statistic" one:"mean median min max sd"` // of a bare measure, "mean" by default
-	Show      []string       `key:"show" one:"trials interval band"`        // "interval" by default
+	Show      []string       `key:"show" one:"trials interval band points"` // "interval" by default
 	Band      []float64      `key:"band"`                                   // its two quantiles
 	Bins      int            `key:"bins"`
 	Labels    []string       `key:"labels"` // of a map: the places whose names are written

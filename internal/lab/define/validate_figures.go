@@ -16,6 +16,7 @@ func (c *Checker) figures() {
 		c.filter(at("where"), f.Where)
 		c.bounds(at("x_axis"), f.XAxis)
 		c.bounds(at("y_axis"), f.YAxis)
+		c.Want(f.Kind == "xy" || !f.Shows("points"), at("show"), "points is for the kind xy; want show without it")
 		c.Want(len(f.Band) == 2 && f.Band[0] >= 0 && f.Band[0] < f.Band[1] && f.Band[1] <= 1, at("band"),
 			"%s is not valid; want two quantiles, the lower first, such as [0.05, 0.95]", asYAML{f.Band})
 		c.figureAxes(f, at)
