@@ -145,7 +145,7 @@ If you halve the probe interval, halve `probe_timeout` too. Consul takes these k
 
 - *SWIM.* A member sends #v("swim2002/fig2.mean") messages a period, as published, and a crash is detected after #v("swim2002/fig3a.sample-mean") periods. The 29 crashes in the paper's figure have a mean of #pub("swim2002/fig3a.sample-mean").
   The experiment on packet loss does not reproduce: of 17 members, #v("swim2002/fig4.suspicion", digits: 2) remain, where the paper has #pub("swim2002/fig4.suspicion").
-- *Lifeguard* leaves #v("lifeguard2018/library.share") % of SWIM's false positives in unmodified memberlist of 2017 (published: #pub("lifeguard2018/library.share") %), and #v("lifeguard2018/interval.fp-lifeguard") % in a model that we calibrated on the paper.
+- *Lifeguard* leaves #v("lifeguard2018/library.share") % of SWIM's false positives in one run of its paper's experiment on unmodified memberlist of 2017, in virtual time (95 % interval: #nth("lifeguard2018/library.share", 1, of: "low") to #nth("lifeguard2018/library.share", 1, of: "high") %; published: #pub("lifeguard2018/library.share") %). It leaves #v("lifeguard2018/interval.fp-lifeguard") % in a model that we calibrated on the paper.
   Its counts under CPU starvation do not reproduce.
 - *Vivaldi* predicts round trips on PlanetLab with a median error of #v("vivaldi2004/authors.error-height", digits: 2) %, and its authors' simulator with #pub("vivaldi2004/authors.error-height", digits: 2) %. We lack the dataset on which the paper reports #published-share("vivaldi2004/king.headline").
 

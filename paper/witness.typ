@@ -132,7 +132,7 @@ Witnesses leave at most a hundredth of Lifeguard's false positives in #met("hund
 They miss that aim in #where("hundredth", "not_reproduced").len() families, and #where("hundredth", "undecided").len() is inconclusive. @tab:aims has every family with its aims, and @tab:costs the other measures.
 
 #figure(curves, placement: bottom, scope: "parent", caption: [Witnesses against Lifeguard's default, and against the largest α and β that we tried. Further left is better in both panels.
-  A larger α delays removal in every family. A larger β delays it under heavy loss and when most members are blocked or crash, and leaves more false positives than witnesses in most families.
+  A larger α delays removal in nearly every family. A larger β delays it under heavy loss and when most members are blocked or crash, and leaves more false positives than witnesses in most families.
   Witnesses delay it with fast clocks and when most members are blocked.
   Points are from the first #v("witness/curves.trials") trials, and lines are 95 % intervals. The groups follow @tab:aims, which has all #v(held("trials")) trials. Both axes are logarithmic, and 0 has a place of its own.
   The report of `witness/curves` has more settings.]) <fig:curves>

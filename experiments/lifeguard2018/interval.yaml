@@ -140,6 +140,7 @@ tables:
       - {label: FP, value: mean(false_positives), digits: 2}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 2}
 values:
+  - {id: swim-at-1ms, value: 'mean(where(false_positives, {config: swim, normal: 1ms}))', digits: 0}
   - {id: growth, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))', digits: 1}
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
   - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 2}

@@ -14,7 +14,7 @@ method: |
   This counts the differences between combinations as noise, so the intervals are wider than repeated runs of the grid would give.
   Where less than a tenth of the combinations saw an event, an interval also allows for three unseen events of the largest size in these combinations.
   We chose this allowance on the simulator's stored trials. It takes the size from SWIM's worst run, so it is cautious: on those trials, one repetition
-  never decides the check at healthy members. The share of all false positives would be inconclusive too, if under 44 combinations had one with Lifeguard.
+  never decides the check at healthy members. The check of at most a tenth of all false positives would be inconclusive too, if under 44 combinations had one with Lifeguard.
 
   The checks were committed before any trial of this definition. A first attempt was stopped after 65 of the 864 trials, which nobody looked at and which are discarded.
   An earlier run of 24 combinations, with 16 slow members and the three longest blocks, was in view when we wrote the checks. In it, Lifeguard left 1.9 % and SWIM had
@@ -97,6 +97,14 @@ tables:
         digits: 3
       - {label: Runs with any, value: count(false_positives_at_healthy > 0), digits: 0}
       - {label: Runs with over 50, value: count(false_positives_at_healthy > 50), digits: 0}
+  - name: gaps
+    title: False positives in a run, by the gap between two blocks
+    caption: We added this table after seeing the results.
+    rows: [normal]
+    columns:
+      - {label: SWIM, value: 'mean(where(false_positives, {config: swim}))', digits: 1}
+      - {label: Lifeguard, value: 'mean(where(false_positives, {config: lifeguard}))', digits: 2}
+      - {label: Runs with any under Lifeguard, value: 'count(where(false_positives, {config: lifeguard}) > 0)', digits: 0}
 values:
   - {id: fp, value: 'mean(by(false_positives, "config"))', digits: 2}
   - {id: fp-at-healthy, value: 'mean(by(false_positives_at_healthy, "config"))', digits: 3}
@@ -105,6 +113,21 @@ values:
   - id: growth
     value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))'
     digits: 1
+  # The values from here on were added after seeing the results.
+  - {id: events-at-healthy, value: 'sum(where(false_positives_at_healthy, {config: lifeguard}))', digits: 0}
+  - {id: large-runs, value: 'count(where(false_positives, {config: lifeguard, normal: 1024ms}) > 40)', digits: 0}
+  - id: part-at-1024
+    value: '100 * sum(where(false_positives, {config: lifeguard, normal: 1024ms})) / sum(where(false_positives, {config: lifeguard}))'
+    digits: 0
+  - id: share-at-1024
+    value: '100 * sum(where(false_positives, {config: lifeguard, normal: 1024ms})) / sum(where(false_positives, {config: swim, normal: 1024ms}))'
+    digits: 1
+  - id: share-elsewhere
+    value: >-
+      100 * sum(where(false_positives, {config: lifeguard, normal: [1ms, 4ms, 16ms, 64ms, 256ms, 4096ms, 16384ms]}))
+      / sum(where(false_positives, {config: swim, normal: [1ms, 4ms, 16ms, 64ms, 256ms, 4096ms, 16384ms]}))
+    digits: 1
+  - {id: swim-at-1ms, value: 'mean(where(false_positives, {config: swim, normal: 1ms}))', digits: 0}
 claims:
   - id: prevents
     statement: "In memberlist v0.1.0, Lifeguard has at most a tenth of SWIM's false positives"

@@ -186,7 +186,7 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 	locked := 0
 	var rows [][]any
 	for _, c := range claims {
-		if c.Locked {
+		if c.IsCommitted() {
 			locked++
 		}
 		published, measured := c.Texts()

@@ -1,10 +1,10 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -31,21 +31,36 @@ func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (
 			}
 			continue
 		}
-		folder, last := path.Split(arg)
-		experiment, claim, _ := strings.Cut(last, ".")
-		meant, unknown := l.Choose(definitions, []string{folder + experiment})
-		if unknown != nil || claim == "" || claim == "yaml" || claim == "yml" {
+		experiment, d, claim := cutClaim(l, definitions, arg)
+		if d == nil {
 			return choice, err
 		}
-		ids, err := claimIDs(meant[0], claim) // its controls follow it
+		ids, err := claimIDs(d, claim)
 		if err != nil {
 			return choice, err
 		}
-		names, choice.single = append(names, folder+experiment), append(choice.single, ids...)
+		names, choice.single = append(names, experiment), append(choice.single, ids...)
 	}
 	var err error
 	choice.definitions, err = l.Choose(definitions, names)
 	return choice, err
+}
+
+// cutClaim cuts an argument at the first dot that follows the name of an experiment or of its file. Both parts
+// may have dots of their own. The definition is nil if there is no such dot.
+func cutClaim(l *lab.Lab, definitions []*define.Definition, arg string) (experiment string, d *define.Definition, claim string) {
+	if slices.Contains([]string{".", ".yaml", ".yml"}, path.Ext(arg)) {
+		return "", nil, ""
+	}
+	for at, letter := range arg {
+		if letter != '.' {
+			continue
+		}
+		if meant, err := l.Choose(definitions, []string{arg[:at]}); err == nil {
+			return arg[:at], meant[0], arg[at+1:] // its controls follow it
+		}
+	}
+	return "", nil, ""
 }
 
 // claimIDs are the ids of the claims that a name stands for. A claim with the key each has one for every level.
@@ -58,7 +73,7 @@ func claimIDs(d *define.Definition, name string) ([]string, error) {
 		return ids, nil
 	}
 	for _, spec := range d.Claims {
-		known = append(known, spec.ID)
+		known = append(known, spec.ID, cmp.Or(spec.Entry, spec.ID))
 	}
 	return nil, fmt.Errorf("%s has no claim %q%s; want a name from `repro claims %[1]s`", d.Address(), name, define.DidYouMean(name, known))
 }

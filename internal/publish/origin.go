@@ -95,7 +95,7 @@ func originOfReport(l *lab.Lab, ran, others []*run.Plan, claims []judge.Claim) (
 	}
 	committed := map[string]bool{}
 	for _, c := range claims {
-		if c.Locked {
+		if c.IsCommitted() {
 			committed[c.Experiment] = true
 		}
 	}

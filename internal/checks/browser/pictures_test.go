@@ -116,8 +116,10 @@ func TestRecordTheAnimationOfTheAttack(t *testing.T) {
 
 	var file bytes.Buffer
 	require.NoError(t, gif.EncodeAll(&file, &movie.GIF))
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "attack.gif"), file.Bytes(), 0o644))
 	checkAnimation(t, file.Bytes())
+	if !t.Failed() {
+		require.NoError(t, os.WriteFile(filepath.Join(folder, "attack.gif"), file.Bytes(), 0o644))
+	}
 }
 
 func TestTheCommittedAnimationIsShortAndSmall(t *testing.T) {

@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"log"
 	"math"
@@ -208,6 +209,9 @@ func readSideBySide(output []byte) (results, error) {
 
 // tabulate makes a Markdown table.
 func tabulate(measured results, columns []column) (string, error) {
+	if len(measured.names) == 0 {
+		return "", errors.New("the output has no measurements")
+	}
 	table := "| |"
 	for _, c := range columns {
 		table += " " + c.label + " |"
@@ -226,7 +230,11 @@ func tabulate(measured results, columns []column) (string, error) {
 			}
 			switch {
 			case c.base != nil:
-				value /= measured.values[c.base(name)][c.unit]
+				base := measured.values[c.base(name)][c.unit]
+				if base == 0 {
+					return "", fmt.Errorf("%s reports no %s to compare %s with", c.base(name), c.unit, name)
+				}
+				value /= base
 			case c.factor != 0:
 				value *= c.factor
 			}

@@ -270,3 +270,6 @@ func ValueText(v any, decimals *int) string {
 	}
 	return ""
 }
+
+// IsCommitted says that the claim's result is the lock's. A claim that has not run there either has no result.
+func (c Claim) IsCommitted() bool { return c.Locked && c.Verdict != NotRunVerdict }

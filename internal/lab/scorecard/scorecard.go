@@ -180,7 +180,7 @@ func lineOf(paper, item string, parts []part) Line {
 			line.Experiments = append(line.Experiments, p.experiment)
 			line.Command = cmp.Or(line.Command, "repro run") + " " + p.experiment
 		}
-		if slices.ContainsFunc(p.claims(), func(c judge.Claim) bool { return c.Locked }) {
+		if slices.ContainsFunc(p.claims(), judge.Claim.IsCommitted) {
 			line.committed = append(line.committed, p.experiment)
 		} else if p.ran() {
 			line.judged = append(line.judged, p.experiment)

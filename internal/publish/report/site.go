@@ -240,7 +240,7 @@ func (s Site) view(i int, p Page, localScript bool) pageView {
 
 // Locked says whether values on the page are the committed ones, because their trials have not run here.
 func (p Page) Locked() bool {
-	return slices.ContainsFunc(p.Claims, func(c judge.Claim) bool { return c.Locked })
+	return slices.ContainsFunc(p.Claims, judge.Claim.IsCommitted)
 }
 
 // fewClaims is how many claims can stand for the answer of a page without a line of the scorecard.

@@ -34,6 +34,7 @@ func site(t *testing.T) (serve.Config, *atomic.Int32) {
 			"notes/a.md":     {Data: []byte("## Why so\n\nSee [b](b.md).")},
 			"notes/b.ipynb":  {Data: []byte(`{"cells": [{"cell_type": "code", "source": ["a()"], "outputs": [{"output_type": "stream", "text": ["42"]}]}]}`)},
 			"notes/c.gif":    {Data: []byte("GIF89a")},
+			"notes/d.svg":    {Data: []byte("<svg/>")},
 			".git/config":    {Data: []byte("[core]")},
 		},
 		Catalogue: func() (any, error) { return []string{"a"}, nil },
@@ -157,6 +158,9 @@ func TestPagesLoadNothingFromElsewhere(t *testing.T) {
 	assert.Contains(t, note.Body.String(), `<a href="b.md">b</a>`)
 	assert.Contains(t, ask(c, "/source/notes/b.ipynb", nil).Body.String(), "<code>42")
 	assert.Equal(t, "image/gif", ask(c, "/source/notes/c.gif", nil).Header().Get("Content-Type"))
+	drawing := ask(c, "/source/notes/d.svg", nil).Header()
+	assert.Equal(t, "image/svg+xml", drawing.Get("Content-Type"))
+	assert.Contains(t, drawing.Get("Content-Security-Policy"), "sandbox")
 }
 
 func TestTheReportIsServedOnceThereIsOne(t *testing.T) {

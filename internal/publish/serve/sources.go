@@ -84,6 +84,9 @@ func sources(files fs.FS) http.Handler {
 			w.Header().Set("Content-Type", "image/png")
 		case ".gif":
 			w.Header().Set("Content-Type", "image/gif")
+		case ".svg":
+			w.Header().Set("Content-Type", "image/svg+xml")
+			w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox") // a picture runs no script
 		default:
 			w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		}
