@@ -40,5 +40,9 @@ func TestAMissingValueIsAnError(t *testing.T) {
 
 	outputs[1] = nil
 	_, err = writePage("a machine", outputs)
+	assert.ErrorContains(t, err, "the output has no measurements")
+
+	outputs[1] = []byte("BenchmarkQuietGroup/members=10 1 1 events/s 1 member-s/s 1 B/member\n")
+	_, err = writePage("a machine", outputs)
 	assert.ErrorContains(t, err, "the conclusion lacks a value")
 }
