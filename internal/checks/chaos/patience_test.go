@@ -42,14 +42,14 @@ func patientHistory(number int) trial.Spec {
 		"accept_queue": pick(0, 0, 8), "proxy": pick(false, false, true),
 	}
 	if members := h.System["members"].(int); members <= 12 && rng.IntN(2) == 0 {
-		const hangs = 200
+		const from, hangs = 5, 200
 		hung := []int{rng.IntN(members)}
-		h.Faults = append(h.Faults, section{"at": "5s", "pause": section{"ids": hung, "for": seconds(hangs)}})
+		h.Faults = append(h.Faults, section{"at": seconds(from), "pause": section{"ids": hung, "for": seconds(hangs)}})
 		if rng.IntN(2) == 0 {
 			h.Faults = append(h.Faults, section{"at": seconds(6 + rng.IntN(40)), "crash": section{"ids": hung}})
 		}
 		lasted, _ := time.ParseDuration(h.Run["duration"].(string))
-		h.Run = section{"duration": (lasted + hangs*time.Second).String()}
+		h.Run = section{"duration": (lasted + (from+hangs)*time.Second).String()}
 	}
 	return h
 }
