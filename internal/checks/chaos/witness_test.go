@@ -114,14 +114,21 @@ func (g *group) watchHeldBack() []bool {
 const gossipRule = "with witnesses, nobody gossips a verdict of its own without a nack"
 
 // watchGossipedVerdicts leaves out lists, and what the declared member itself is told so that it can refute.
+// An old verdict may return to its author, from a member that has been paused. The author then only passes it on.
 func watchGossipedVerdicts(g watcher) {
 	if g.system.Witnesses == 0 || len(g.system.Mixed) > 0 {
 		return
 	}
 	nacked, unwitnessed := map[[2]uint32]bool{}, map[[2]uint32]bool{}
-	g.OnMessage(scenario.Read, func(_ time.Duration, m *scenario.Message) {
+	returnedAt := map[[2]uint32]time.Duration{}
+	g.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
 		if said(m).Kind == swim.Nack {
 			nacked[[2]uint32{m.To, uint32(said(m).Target)}] = true
+		}
+		for _, u := range said(m).Updates {
+			if u.State == swim.Faulty && uint32(u.From) == m.To {
+				returnedAt[[2]uint32{m.To, uint32(u.Member)}] = now
+			}
 		}
 	})
 	g.Listen(func(e *scenario.Event) {
@@ -129,7 +136,7 @@ func watchGossipedVerdicts(g watcher) {
 		case scenario.Suspected:
 			nacked[pair] = false
 		case scenario.Faulty:
-			unwitnessed[pair] = e.Source == e.Observer && !nacked[pair]
+			unwitnessed[pair] = e.Source == e.Observer && !nacked[pair] && returnedAt[pair] != e.At
 		}
 	})
 	g.onUpdate(scenario.Written, func(m *scenario.Message, u swim.Update) {
