@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -201,7 +202,7 @@ func (s *session) printAnswer(w io.Writer, l scorecard.Line) {
 	for _, measurement := range l.Measurements() {
 		s.printItem(w, measurement)
 	}
-	s.printParagraph(w, strings.Join(strings.Fields(l.Closeness()+" "+l.Grade()+" "+l.Explanation()), " "))
+	s.printParagraph(w, provenance.OneLine(l.Closeness()+" "+l.Grade()+" "+l.Explanation()))
 }
 
 func (s *session) printParagraph(w io.Writer, text string) {

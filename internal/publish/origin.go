@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
 // The sentences in this file tell what this machine computed from what it only read: stored results,
@@ -127,5 +128,5 @@ func describeCommitted(experiments int, of string) string {
 }
 
 func joinSentences(sentences ...string) string {
-	return strings.Join(strings.Fields(strings.Join(sentences, " ")), " ")
+	return provenance.OneLine(strings.Join(sentences, " "))
 }
