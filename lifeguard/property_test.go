@@ -25,6 +25,7 @@ type twins struct {
 	policies []*lifeguard.Policy
 	plain    []*swim.Node
 	flying   []swimtest.Flight
+	before   []swim.Entry // what the member that acted last believed of each member before it did
 	compare  func(id swim.ID, with, without swim.Output)
 }
 
@@ -85,6 +86,10 @@ func (w *twins) live(seed uint64, steps int) {
 
 // both has a member and its twin do the same, and compares.
 func (w *twins) both(id int, act func(*swim.Node, *swim.Output)) {
+	w.before = w.before[:0]
+	for other := range swim.ID(len(w.members)) {
+		w.before = append(w.before, w.members[id].Lookup(other))
+	}
 	var with, without swim.Output
 	act(w.members[id], &with)
 	act(w.plain[id], &without)
@@ -155,8 +160,12 @@ func TestBuddyAloneChangesPingsOfSuspects(t *testing.T) {
 				told++
 				require.Equal(t, swim.Ping, got.Message.Kind)
 				rest := slices.DeleteFunc(slices.Clone(plain.Message.Updates), func(u swim.Update) bool { return u.Member == got.To })
-				want := append([]swim.Update{suspicionOf(got.To, w.members[id])}, rest...)
-				require.Equal(t, want, got.Message.Updates)
+				belief := w.members[id].Lookup(got.To)
+				if cfg.AnswerFirst { // a helper pings before it reads the request's updates, which may refute the suspicion
+					belief = w.before[got.To]
+				}
+				suspicion := swim.Update{Member: got.To, Incarnation: belief.Incarnation, From: id, State: swim.Suspect}
+				require.Equal(t, append([]swim.Update{suspicion}, rest...), got.Message.Updates)
 				got.Message.Updates, plain.Message.Updates = nil, nil
 				require.Equal(t, plain, got)
 			}
@@ -164,11 +173,6 @@ func TestBuddyAloneChangesPingsOfSuspects(t *testing.T) {
 		live()
 	})
 	assert.Greater(t, told, often(100), "the schedules bring about what they are for")
-}
-
-// suspicionOf is the update that a member's ping of a suspect leads with.
-func suspicionOf(id swim.ID, by *swim.Node) swim.Update {
-	return swim.Update{Member: id, Incarnation: by.Lookup(id).Incarnation, From: by.ID(), State: swim.Suspect}
 }
 
 // LHA-Probe of members that never doubt themselves, S = 0, changes nothing except that
