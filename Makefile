@@ -28,6 +28,9 @@ TEST_GOFLAGS := $(shell $(GO) env GOFLAGS) -pgo=off '-gcflags=all=-dwarf=false -
 test check compat lint platforms arm64: export GOFLAGS = $(TEST_GOFLAGS)
 test check compat lint: export GOGC ?= 300
 
+# Property tests draw the same cases each time, so that only a change makes them fail. "make chaos" draws new ones.
+test check platforms: export RAPID_SEED ?= 1
+
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
 test check platforms test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1
 test check platforms arm64: export REPRO_DATASETS = $(if $(SWIMLAB_SHARED),$(wildcard $(SWIMLAB_SHARED)/datasets))
@@ -78,7 +81,8 @@ release: ## add COMMIT to what "make compat" holds
 	$(GO) run ./internal/checks/compat/add $(COMMIT)
 
 chaos: export GOGC = 400
-chaos: ## random groups under random faults for a million member-hours, and live members among Serf's: two hours of one processor
+chaos: ## new cases for the property tests, random faults for a million member-hours, and live members among Serf's: two hours of one processor
+	RAPID_CHECKS=5000 $(GO) test -vet=off -count=1 -timeout 24h $(PROTOCOLS) ./internal/trial/quantile ./internal/trial/wiresize ./internal/worlds/sim/...
 	$(GO) test -vet=off -v -timeout 24h -run 'NoRule|Planted' ./internal/checks/chaos -histories 520000
 	SWIMLAB_SOAK=45s $(GO) test -vet=off -v -run Soak ./internal/worlds/loopback
 	cd internal/peer && $(GO) test -vet=off -v -timeout 24h -run 'Rates|Planted' ./differential -histories 4000 -planted
