@@ -45,6 +45,15 @@ type Place struct {
 	Labelled bool
 }
 
+// heightNote explains the bars of a map.
+const heightNote = "Vertical bars: heights. A predicted round trip is the distance of two places plus both heights."
+
+func (m Map) hasHeights() bool {
+	return slices.ContainsFunc(m.Panels, func(p Panel) bool {
+		return slices.ContainsFunc(p.Places, func(at Place) bool { return at.Height > 0 })
+	})
+}
+
 // groups lists the groups of all panels: those of the registry in its order, then
 // the others by their letters.
 func (m Map) groups() []string {

@@ -30,6 +30,20 @@ func TestAMapNamesWhatItShows(t *testing.T) {
 	assert.Contains(t, chart.Option, "swimlab.place(")
 }
 
+func TestAMapExplainsItsBarsIfItHasAny(t *testing.T) {
+	explains := func(f figure.Figure) bool {
+		svg, err := f.SVG()
+		require.NoError(t, err)
+		return strings.Contains(string(svg), "Vertical bars: heights.")
+	}
+	f := placements()
+	f.Map = &figure.Map{Columns: 1, Unit: "ms", Panels: []figure.Panel{{Places: []figure.Place{{X: 1}, {Y: 1}}}}}
+	assert.False(t, explains(f))
+	f.Map.Panels[0].Places[1].Height = 1
+	assert.True(t, explains(f))
+	assert.False(t, explains(f.Former()), "the locks of earlier releases have the checksum of a map without the note")
+}
+
 func TestAMapOfOnePointCanBeDrawn(t *testing.T) {
 	f := placements()
 	f.Map = &figure.Map{Columns: 1, Unit: "ms", Panels: []figure.Panel{{Places: []figure.Place{{Name: "all"}, {Name: "here"}}}}}

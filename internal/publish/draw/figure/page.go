@@ -107,6 +107,9 @@ func layOut(f Figure) page {
 		}
 		p.print = append(wrapTo("Error bars or bands: "+bounds, printStyle, p.width-2*pageMargin), p.print...)
 	}
+	if f.Map != nil && f.Map.hasHeights() && !f.former {
+		p.print = append(wrapTo(heightNote, printStyle, p.width-2*pageMargin), p.print...)
+	}
 	p.layOutLegend()
 	if f.Map != nil {
 		p.plotHeight = f.Map.sheet(pageWidth - 2*pageMargin).total()

@@ -93,7 +93,7 @@ var registry = []Style{
 	{"gossip", "gossiped counters", olive, Square, dotted},
 
 	// Levels of a constant that is swept, from the smallest to the largest.
-	{"level-1", "smallest", sky, Circle, nil},
+	{"level-1", "smallest", grey, Circle, nil},
 	{"level-2", "second level", blue, Square, nil},
 	{"level-3", "third level", green, Triangle, nil},
 	{"level-4", "fourth level", orange, Diamond, nil},
@@ -340,7 +340,7 @@ type wardrobe struct {
 
 func (w *wardrobe) dress(s Series, trials bool) Style {
 	style := StyleOf(s.styleKey())
-	if w.former && style.Key == "swim-infection" {
+	if w.former && (style.Key == "swim-infection" || style.Key == "level-1") {
 		style.Color = sky
 	}
 	if s.Role != Measured || trials {
