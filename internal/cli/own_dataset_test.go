@@ -53,3 +53,21 @@ func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
 	assert.Equal(t, ran+"services=2", fits["currey2019/nearest"])
 	assert.Empty(t, fits["vivaldi2004/triangle-inequality"])
 }
+
+func TestADatasetWithoutContinentsHasNoColumnsForThem(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("HOME", t.TempDir())
+	file := filepath.Join(t.TempDir(), "five.csv")
+	require.NoError(t, os.WriteFile(file, []byte(five), 0o644))
+	code := run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+	var out strings.Builder
+	for _, args := range [][]string{
+		{"datasets", "import", "five", file, "--unit", "ms"},
+		{"run", "vivaldi2004/placements", "--set", "dataset=five", "--profile", "smoke", "--results", t.TempDir(), "--report", t.TempDir()},
+	} {
+		require.Equal(t, exitOK, execute(args, &out, &out, allWorlds, code), &out)
+	}
+	assert.Contains(t, out.String(), "median relative error")
+	assert.NotContains(t, out.String(), "height ms africa")
+	assert.Contains(t, out.String(), "No trial has a value of height_ms_africa")
+}

@@ -55,13 +55,9 @@ func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Ta
 	}
 	var columns []define.ColumnSpec
 	protocol, _ := p.Definition.System["protocol"].(string)
-	for _, m := range p.World.Measures(protocol) {
-		observed := slices.ContainsFunc(cells, func(i int) bool {
-			return slices.ContainsFunc(r.Trials[i], func(seen trial.Observations) bool { _, is := seen.Samples[m.Name]; return is })
-		})
-		if observed && slices.Contains(p.Definition.Measure, m.Name) {
-			columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
-		}
+	shown, empty := r.sampled(p.World.Measures(protocol), cells)
+	for _, m := range shown {
+		columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
 	}
 	for _, m := range p.World.Measures(protocol) {
 		if len(columns) == 0 && m.Series && slices.Contains(p.Definition.Measure, m.Name) {
@@ -79,7 +75,37 @@ func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Ta
 		}
 		tables = append(tables, d)
 	}
+	if len(empty) > 0 {
+		last := &tables[len(tables)-1].What
+		last.Notes = append(last.Notes, "No trial has a value of "+strings.Join(empty, ", ")+".")
+	}
 	return tables, nil
+}
+
+// sampled are those of the definition's measures of which the trials of some cells have samples.
+// A call that changes the set-up may leave some without a value, as a dataset without continents
+// does: if others have values, these are only named, in empty.
+func (r *drawer) sampled(measures []trial.Measure, cells []int) (shown []trial.Measure, empty []string) {
+	values := map[string]int{}
+	for _, i := range cells {
+		for _, seen := range r.Trials[i] {
+			for name, samples := range seen.Samples {
+				values[name] += len(samples)
+			}
+		}
+	}
+	for _, m := range measures {
+		if count, observed := values[m.Name]; observed && slices.Contains(r.Plan.Definition.Measure, m.Name) {
+			shown = append(shown, m)
+			if count == 0 {
+				empty = append(empty, m.Name)
+			}
+		}
+	}
+	if !r.Plan.Overridden || len(empty) == len(shown) {
+		return shown, nil
+	}
+	return slices.DeleteFunc(shown, func(m trial.Measure) bool { return values[m.Name] == 0 }), empty
 }
 
 // curve is columns for the beginning, the middle and the end of a curve.
