@@ -26,7 +26,8 @@ func (m *Member) handle(via origin, u swim.Update, now time.Duration) {
 
 // accusation takes in an update that a member is suspected, faulty, or has left. A
 // suspicion counts as one more only if its author is a member: otherwise two
-// made-up names would end it at its shortest time-out.
+// made-up names would end it at its shortest time-out. An author that is listed as faulty counts,
+// as in memberlist: passed on without that name, the suspicion would confirm itself there.
 func (m *Member) accusation(via origin, node, from []byte, incarnation uint32, state swim.State, now time.Duration) {
 	id, ok := m.dir.find(node)
 	if !ok {
@@ -36,8 +37,10 @@ func (m *Member) accusation(via origin, node, from []byte, incarnation uint32, s
 	by := m.source(via.kind, id)
 	if state != swim.Left {
 		by = swim.Nobody
-		if author, ok := m.dir.find(from); ok && m.node.Lookup(author).State.InGroup() {
-			by = author
+		if author, ok := m.dir.find(from); ok {
+			if listed := m.node.Lookup(author).State; listed.InGroup() || listed == swim.Faulty {
+				by = author
+			}
 		}
 	}
 	m.handle(via, swim.Update{Member: id, Incarnation: incarnation, From: by, State: state}, now)
