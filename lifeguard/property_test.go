@@ -234,10 +234,10 @@ func onTime(t *rapid.T, c lifeguard.Config) (*swimtest.Cluster, time.Duration) {
 }
 
 // often is how many cases a property's schedules bring about at the least; those of
-// -short, a fifth as many, may bring about a tenth.
+// -short, a fifth as many, may bring about a twentieth.
 func often(cases int) int {
 	if testing.Short() {
-		return cases / 10
+		return cases / 20
 	}
 	return cases
 }

@@ -93,9 +93,8 @@ func TestACrashBehindNATIsWitnessed(t *testing.T) {
 		return time.Since(began)
 	}
 	witnesses := func(c *live.Config) { c.Witnesses = 3 }
-	var plain time.Duration
-	inWorld(t, 16, witnesses, func(w *world) { plain = timeCrash(w) })
-	behindNAT(t, 16, true, witnesses, func(w *world) { assert.Less(w, timeCrash(w), 2*plain) })
+	// Without NAT it takes 6 to 13 s. A verdict that finds no witnesses takes about a minute.
+	behindNAT(t, 16, true, witnesses, func(w *world) { assert.Less(w, timeCrash(w), 30*time.Second) })
 }
 
 func TestAGatewayThatPassesNothingBackCausesNoSuspicion(t *testing.T) {
