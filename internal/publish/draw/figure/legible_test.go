@@ -70,7 +70,7 @@ func TestALineUnderAnotherIsWider(t *testing.T) {
 func TestTheLevelsOfASweepHaveOneBlue(t *testing.T) {
 	x := []float64{1, 2, 3}
 	f := Figure{Series: []Series{{Key: "level-1", X: x, Y: x}, {Key: "level-2", X: x, Y: []float64{1, 1, 1}}}}.drawable()
-	assert.Equal(t, grey, f.looks()[0].color)
+	assert.Equal(t, silver, f.looks()[0].color)
 	assert.Equal(t, blue, f.looks()[1].color)
 	assert.Equal(t, sky, f.Former().looks()[0].color, "as the locks of earlier releases have it")
 }

@@ -44,6 +44,7 @@ func TestVariantsOfOneFigureStayApart(t *testing.T) {
 		{"by-coordinates", "by-chance", "by-list"},
 		{"guard-none", "guard-bound", "guard-step", "guard-outlier", "guard-all", "serf"},
 		{"simulation", "loopback", "published"},
+		{"level-1", "level-2", "level-3", "level-4", "level-5", "level-6"},
 	} {
 		for i, a := range family {
 			for _, b := range family[i+1:] {

@@ -42,6 +42,7 @@ var (
 	indigo    = rgb(0x33, 0x22, 0x88)
 	ink       = rgb(0x22, 0x22, 0x22)
 	grey      = rgb(0x77, 0x77, 0x77)
+	silver    = rgb(0xB4, 0xB4, 0xB4) // pale enough to differ from green for readers without green cones
 )
 
 // palette and markers are in the order in which they are given away.
@@ -93,7 +94,7 @@ var registry = []Style{
 	{"gossip", "gossiped counters", olive, Square, dotted},
 
 	// Levels of a constant that is swept, from the smallest to the largest.
-	{"level-1", "smallest", grey, Circle, nil},
+	{"level-1", "smallest", silver, Circle, nil},
 	{"level-2", "second level", blue, Square, nil},
 	{"level-3", "third level", green, Triangle, nil},
 	{"level-4", "fourth level", orange, Diamond, nil},
