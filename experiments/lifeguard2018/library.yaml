@@ -178,7 +178,7 @@ claims:
       The library's "SWIM" already sends nacks and confirmations, which the paper's SWIM lacks. We have not tested whether that explains the difference.
 controls:
   - name: plain-swim
-    change: Lifeguard switched off
+    change: Lifeguard's adaptive timers switched off
     set: {system.lifeguard.s: 0, system.lifeguard.beta: 1}
     where: {config: lifeguard}
     sweep: {faults.0.slow.members: [8, 16], faults.0.slow.blocked: [16384ms, 32768ms], faults.0.slow.normal: [4ms, 64ms, 256ms]}

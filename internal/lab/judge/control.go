@@ -74,7 +74,11 @@ func (c Control) Text() string {
 	default:
 		text += ": other seeds could turn the check under this change"
 	}
-	return text + c.bothValues(func(side Claim) string { return cmp.Or(side.Condition(), side.StoredMeasurement()) })
+	values := c.bothValues(func(side Claim) string { return cmp.Or(side.Condition(), side.StoredMeasurement()) })
+	if values != "" { // a control may have a part of the grid, where the value differs from the claim's
+		values += ", both in the control's own trials"
+	}
+	return text + values
 }
 
 // String is what became of the claim under the control, as JSON has it.
