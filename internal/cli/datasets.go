@@ -150,8 +150,8 @@ people about them, and the statistics of their round-trip times. Without names,
 the statistics of all sets that are on this machine. A name may carry options:
 synthetic-internet:512:7 has 512 hosts and seed 7, seattle99:1 is one slice.
 
-One set alone is also drawn as a map, on which nodes are as far apart as their round
-trips say; --map writes it as a picture.`,
+One set alone is also drawn as a map, on which the distance of two nodes plus their
+heights predicts their round trip; --map writes it as a picture.`,
 		Example: `  repro datasets show
   repro datasets show aws2025 --map aws.svg
   repro datasets show seattle99 seattle99:1

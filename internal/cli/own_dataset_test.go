@@ -69,5 +69,5 @@ func TestADatasetWithoutContinentsHasNoColumnsForThem(t *testing.T) {
 	}
 	assert.Contains(t, out.String(), "median relative error")
 	assert.NotContains(t, out.String(), "height ms africa")
-	assert.Contains(t, out.String(), "No trial has a value of height_ms_africa")
+	assert.Contains(t, out.String(), "These rows have no value of height_ms_africa")
 }

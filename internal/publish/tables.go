@@ -77,7 +77,7 @@ func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Ta
 	}
 	if len(empty) > 0 {
 		last := &tables[len(tables)-1].What
-		last.Notes = append(last.Notes, "No trial has a value of "+strings.Join(empty, ", ")+".")
+		last.Notes = append(last.Notes, "These rows have no value of "+strings.Join(empty, ", ")+".")
 	}
 	return tables, nil
 }

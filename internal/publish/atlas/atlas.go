@@ -179,6 +179,9 @@ func Text(places []figure.Place, columns int) string {
 	if unnamed > 0 {
 		fmt.Fprintf(&out, "; names without room: %d", unnamed)
 	}
+	if tallest := slices.MaxFunc(places, func(a, b figure.Place) int { return cmp.Compare(a.Height, b.Height) }); tallest.Height > 0 {
+		fmt.Fprintf(&out, "\nBoth nodes' heights, not drawn, add to a distance.\nThe largest is %.3g ms, of %s.", tallest.Height, tallest.Name)
+	}
 	return out.String() + "\n"
 }
 

@@ -50,6 +50,8 @@ func TestAMapHasANameBesideEachDotThatHasRoom(t *testing.T) {
 	lines := strings.Split(drawn, "\n")
 	assert.Regexp(t, `^• west +• east$`, lines[0])
 	assert.Contains(t, drawn, "names without room: 1")
+	assert.NotContains(t, drawn, "heights")
+	assert.Contains(t, Text([]figure.Place{{Name: "low", Height: 2}, {Name: "high", X: 9, Height: 78}}, 60), "The largest is 78 ms, of high.")
 	a, err := Embed(t.Context(), coast(t), Flat)
 	require.NoError(t, err)
 	for _, columns := range []int{20, 60, 120} { // however small, no name is cut by the edge
