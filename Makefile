@@ -29,7 +29,7 @@ test check compat lint platforms arm64: export GOFLAGS = $(TEST_GOFLAGS)
 test check compat lint: export GOGC ?= 300
 
 # Property tests draw the same cases each time, so that only a change makes them fail. "make chaos" draws new ones.
-test test-main check platforms test32: export RAPID_SEED = 1
+test test-main check platforms test32: export RAPID_SEED ?= 1
 
 # Tests download nothing. Those that need recorded datasets take them from $(SWIMLAB_SHARED)/datasets, or skip.
 test check platforms test32 arm64 chaos planted king bench: export REPRO_OFFLINE = 1

@@ -43,12 +43,14 @@ func TestAFailedMembersSuspicionIsPassedOnInItsName(t *testing.T) {
 		time.Sleep(time.Minute)
 		require.NoError(w, w.members[3].Shutdown())
 		w.believes(w.members[0], "m3", "failed", repaired)
+		events := w.members[0].Subscribe(100)
 		woken := w.net.Listen()
 		defer func() { require.NoError(w, woken.Close()) }()
 
 		require.NoError(w, woken.WritePacket(suspicion("m3"), w.members[0].Addr()))
 		time.Sleep(time.Second)
 
+		assert.Equal(w, "m3", w.first(events, live.Suspected, time.Second).By)
 		assert.True(w, named.Load())
 		assert.False(w, nameless.Load())
 	})

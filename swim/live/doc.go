@@ -118,7 +118,8 @@
 //   - A list with one row of unknown versions loses that row. memberlist refuses the whole list.
 //   - Datagrams have no checksum beside UDP's.
 //   - A suspicion found in a list names no accuser, unless [swim.Config].PushPullConfirms is set.
-//   - A suspicion whose author is unknown or has left confirms nothing, and is passed on without a name.
+//   - A suspicion whose author is unknown, or has left in good order, is no confirmation here. It is passed on
+//     without a name, which memberlist counts as one.
 //   - Helpers send a nack after 80 % of the ping time-out, so that it arrives in time.
 //   - The ack to a ping that carries a suspicion also carries the refutation.
 //   - Answers to queries go to members only, at their listed address, and through 5 relays at most.
