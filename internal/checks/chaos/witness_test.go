@@ -52,7 +52,7 @@ func watchBound(g watcher) {
 		began, restarted time.Duration
 		size             int
 	}
-	open, heldBack := map[[2]uint32]suspicion{}, g.watchHeldBack()
+	open, heldBack, isOwnVerdict := map[[2]uint32]suspicion{}, g.watchHeldBack(), g.watchOwnVerdicts()
 	l := lifeguard.New(g.config, g.system.Lifeguard.Config())
 	check := func(pair [2]uint32, now time.Duration) {
 		x, is := open[pair]
@@ -77,7 +77,7 @@ func watchBound(g watcher) {
 		case scenario.Faulty, scenario.Cleared, scenario.Left:
 			check(pair, e.At)
 			x, is := open[pair]
-			if is && e.Kind == scenario.Faulty && e.Source == e.Observer && !heldBack[e.Observer] && e.At < x.began+g.config.SuspicionTimeout(2) {
+			if is && isOwnVerdict(e) && !heldBack[e.Observer] && e.At < x.began+g.config.SuspicionTimeout(2) {
 				g.broken("%d declares %d after %v", e.Observer, e.Subject, e.At-x.began)
 			}
 			delete(open, pair)
@@ -111,24 +111,34 @@ func (g *group) watchHeldBack() []bool {
 	return heldBack
 }
 
+// watchOwnVerdicts returns whether an event is a verdict that its observer has just reached. An old verdict may
+// return to its author, from a member that has been paused. The author then only passes it on.
+func (g *group) watchOwnVerdicts() func(*scenario.Event) bool {
+	returnedAt := map[[2]uint32]time.Duration{}
+	g.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
+		for _, u := range said(m).Updates {
+			if u.State == swim.Faulty && uint32(u.From) == m.To {
+				returnedAt[[2]uint32{m.To, uint32(u.Member)}] = now
+			}
+		}
+	})
+	return func(e *scenario.Event) bool {
+		return e.Kind == scenario.Faulty && e.Source == e.Observer && returnedAt[[2]uint32{e.Observer, e.Subject}] != e.At
+	}
+}
+
 const gossipRule = "with witnesses, nobody gossips a verdict of its own without a nack"
 
 // watchGossipedVerdicts leaves out lists, and what the declared member itself is told so that it can refute.
-// An old verdict may return to its author, from a member that has been paused. The author then only passes it on.
 func watchGossipedVerdicts(g watcher) {
 	if g.system.Witnesses == 0 || len(g.system.Mixed) > 0 {
 		return
 	}
 	nacked, unwitnessed := map[[2]uint32]bool{}, map[[2]uint32]bool{}
-	returnedAt := map[[2]uint32]time.Duration{}
-	g.OnMessage(scenario.Read, func(now time.Duration, m *scenario.Message) {
+	isOwnVerdict := g.watchOwnVerdicts()
+	g.OnMessage(scenario.Read, func(_ time.Duration, m *scenario.Message) {
 		if said(m).Kind == swim.Nack {
 			nacked[[2]uint32{m.To, uint32(said(m).Target)}] = true
-		}
-		for _, u := range said(m).Updates {
-			if u.State == swim.Faulty && uint32(u.From) == m.To {
-				returnedAt[[2]uint32{m.To, uint32(u.Member)}] = now
-			}
 		}
 	})
 	g.Listen(func(e *scenario.Event) {
@@ -136,7 +146,7 @@ func watchGossipedVerdicts(g watcher) {
 		case scenario.Suspected:
 			nacked[pair] = false
 		case scenario.Faulty:
-			unwitnessed[pair] = e.Source == e.Observer && !nacked[pair] && returnedAt[pair] != e.At
+			unwitnessed[pair] = isOwnVerdict(e) && !nacked[pair]
 		}
 	})
 	g.onUpdate(scenario.Written, func(m *scenario.Message, u swim.Update) {
