@@ -18,17 +18,23 @@ import (
 // five has less nodes than most experiments want neighbours.
 const five = "0,34,31,123,113\n34,0,19,93,82\n31,19,0,91,75\n123,93,91,0,13\n113,82,75,13,0\n"
 
-// Only what the experiment is about may keep it from running on somebody's own round trips.
-func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
+// importFive imports the dataset five into a cache of the test's own.
+func importFive(t *testing.T, code run.Sources) {
+	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("HOME", t.TempDir())
 	file := filepath.Join(t.TempDir(), "five.csv")
 	require.NoError(t, os.WriteFile(file, []byte(five), 0o644))
-	root, err := filepath.Abs("../..")
-	require.NoError(t, err)
-	code := run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
 	var out strings.Builder
 	require.Equal(t, exitOK, execute([]string{"datasets", "import", "five", file, "--unit", "ms"}, &out, &out, allWorlds, code), &out)
+}
+
+// Only what the experiment is about may keep it from running on somebody's own round trips.
+func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
+	code := run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+	importFive(t, code)
+	root, err := filepath.Abs("../..")
+	require.NoError(t, err)
 
 	s := &session{root: root, results: t.TempDir(), worlds: allWorlds, code: code, profile: define.Smoke, overrides: []define.Override{{Key: "dataset", Value: "five"}}}
 	l, definitions, err := s.open()
@@ -55,18 +61,11 @@ func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
 }
 
 func TestADatasetWithoutContinentsHasNoColumnsForThem(t *testing.T) {
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	t.Setenv("HOME", t.TempDir())
-	file := filepath.Join(t.TempDir(), "five.csv")
-	require.NoError(t, os.WriteFile(file, []byte(five), 0o644))
 	code := run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+	importFive(t, code)
 	var out strings.Builder
-	for _, args := range [][]string{
-		{"datasets", "import", "five", file, "--unit", "ms"},
-		{"run", "vivaldi2004/placements", "--set", "dataset=five", "--profile", "smoke", "--results", t.TempDir(), "--report", t.TempDir()},
-	} {
-		require.Equal(t, exitOK, execute(args, &out, &out, allWorlds, code), &out)
-	}
+	args := []string{"run", "vivaldi2004/placements", "--set", "dataset=five", "--profile", "smoke", "--results", t.TempDir(), "--report", t.TempDir()}
+	require.Equal(t, exitOK, execute(args, &out, &out, allWorlds, code), &out)
 	assert.Contains(t, out.String(), "median relative error")
 	assert.NotContains(t, out.String(), "height ms africa")
 	assert.Contains(t, out.String(), "These rows have no value of height_ms_africa")

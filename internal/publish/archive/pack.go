@@ -21,6 +21,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/report"
+	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
 // Contents are experiments whose trials have run, and what a reviewer needs to run them again.
@@ -126,7 +127,7 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 		if err := of.Repeat(p, sample); err != nil {
 			return nil, err
 		}
-		e := Experiment{Address: p.Definition.Address(), Question: strings.Join(strings.Fields(p.Definition.Question), " "), Trials: len(p.Cells) * p.Trials}
+		e := Experiment{Address: p.Definition.Address(), Question: provenance.OneLine(p.Definition.Question), Trials: len(p.Cells) * p.Trials}
 		e.Processor = time.Since(began) * time.Duration(min(of.Lab.Workers, sample)*e.Trials) / time.Duration(min(sample, max(e.Trials, 1)))
 		for _, c := range claims {
 			if c.Experiment == e.Address {
