@@ -81,7 +81,7 @@ release: ## add COMMIT to what "make compat" holds
 	$(GO) run ./internal/checks/compat/add $(COMMIT)
 
 chaos: export GOGC = 400
-chaos: ## new cases for the property tests, random faults for a million member-hours, and live members among Serf's: two hours of one processor
+chaos: ## new cases for the property tests, random faults for a million member-hours, and live members among Serf's: over four hours of one processor
 	RAPID_CHECKS=5000 $(GO) test -vet=off -count=1 -timeout 24h $(PROTOCOLS) ./internal/trial/quantile ./internal/trial/wiresize ./internal/worlds/sim/...
 	$(GO) test -vet=off -v -timeout 24h -run 'NoRule|Planted' ./internal/checks/chaos -histories 520000
 	SWIMLAB_SOAK=45s $(GO) test -vet=off -v -run Soak ./internal/worlds/loopback
