@@ -59,7 +59,8 @@ func (l *Runner) Recordable(plans []*Plan) error {
 }
 
 func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, commit string, progress Progress) error {
-	code := checksum([]byte(commit), []byte(l.Program))
+	// The + comes with any changed file, such as the recording before this one. Edits of code show in the programs' digests.
+	code := checksum([]byte(strings.TrimSuffix(commit, "+")), []byte(l.Program))
 	for _, w := range p.recordedWorlds() {
 		code = checksum(code, []byte(l.programOfWorld(w.Name())))
 	}
