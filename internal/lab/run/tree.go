@@ -48,7 +48,7 @@ func ReadTree(root string) Tree {
 		tree.Edited = "the tree, whose status Git cannot read,"
 	}
 	for line := range strings.Lines(string(status)) {
-		if name := strings.TrimSpace(line[2:]); line[0] != '?' || strings.HasSuffix(name, ".go") {
+		if name := strings.TrimSpace(line[2:]); line[0] != '?' || strings.HasSuffix(strings.Trim(name, `"`), ".go") {
 			tree.Edited = cmp.Or(tree.Edited, name)
 		}
 	}

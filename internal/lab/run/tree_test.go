@@ -36,3 +36,10 @@ func TestAnInterruptedRecordingGoesOnAfterAnotherTrackedFileHasChanged(t *testin
 	require.NoError(t, l.Record(t.Context(), []*Plan{p}, &progress))
 	assert.Positive(t, progress.Cached)
 }
+
+func TestAnUntrackedGoFileWhoseNameGitQuotesMakesATreeUnclean(t *testing.T) {
+	root := toy.Repository(t, nil)
+	commitAll(t, root)
+	require.NoError(t, os.WriteFile(filepath.Join(root, "my layer.go"), nil, 0o644))
+	assert.Contains(t, ReadTree(root).Edited, "my layer.go")
+}
