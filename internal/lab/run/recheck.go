@@ -21,6 +21,7 @@ type Recheck struct {
 	Trials  int      // that are compared
 	Long    bool     // only a sample is
 	Missing []string // datasets for whose lack trials are not
+	planned int      // trials of the file that belong to a cell of Plan
 }
 
 // PlanRecheck plans the check of a definition's own stored results. It returns nil if there are none.
@@ -44,6 +45,7 @@ func (l *Runner) PlanRecheck(p *Plan, long bool) (*Recheck, error) {
 			continue
 		}
 		c.reference = &referenced{file: r.File, id: id, trials: r.File.Trials(id), again: map[int]bool{}}
+		r.planned += c.reference.trials
 		for number := 1; number <= c.reference.trials; number++ {
 			if !long || (drawNumber(string(c.Key))+number)%longShare == 0 {
 				c.reference.again[number] = true
@@ -57,10 +59,13 @@ func (l *Runner) PlanRecheck(p *Plan, long bool) (*Recheck, error) {
 
 // NoteRecheck writes into [CodeFile] that a check has found no difference. Only a check of all trials renews the file's line.
 func (l *Runner) NoteRecheck(ctx context.Context, r *Recheck, tree Tree) error {
-	switch left := r.File.CountTrials() - r.Trials; {
+	switch left := r.File.CountTrials() - r.planned; {
 	case len(r.Missing) > 0:
 		_, why := l.Datasets.Available(r.Missing[0])
 		return fmt.Errorf("%s is not checked in full: %s", r.File.Path, why)
+	case left > 0:
+		return fmt.Errorf("%s is not checked in full: %d of its trials are of other parameters or of another version of your program; "+
+			"`repro reference %s` writes it again", r.File.Path, left, r.Plan.Definition.Address())
 	case r.Long && tree.Edited != "":
 		return nil
 	case r.Long:
@@ -69,9 +74,6 @@ func (l *Runner) NoteRecheck(ctx context.Context, r *Recheck, tree Tree) error {
 			last.Kind = kindLong
 			all[r.File.Path] = last
 		})
-	case left > 0:
-		return fmt.Errorf("%s is not checked in full: %d of its trials are of other parameters or of another version of your program; "+
-			"`repro reference %s` writes it again", r.File.Path, left, r.Plan.Definition.Address())
 	}
 	return l.NoteComputed(ctx, r.Plan, r.File.SHA256, tree)
 }

@@ -59,3 +59,12 @@ func TestOnlyACleanTreeCallsAFileLongAndAFullCheckUndoesIt(t *testing.T) {
 	assert.Equal(t, kindLong, kindAfter(true, Tree{}))
 	assert.Equal(t, kindStored, kindAfter(false, Tree{}))
 }
+
+func TestTheCheckOfALongGridFailsIfItsTrialsAreOfOtherParameters(t *testing.T) {
+	root, _ := withReference(t, "1 trial")
+	l, p := planOn(t, root, "wait.yaml", nil)
+	p.Cells = p.Cells[1:]
+	check, err := l.PlanRecheck(p, true)
+	require.NoError(t, err)
+	assert.ErrorContains(t, l.NoteRecheck(t.Context(), check, Tree{}), "40 of its trials are of other parameters")
+}
