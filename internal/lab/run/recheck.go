@@ -92,7 +92,7 @@ func (l *Runner) NoteComputed(ctx context.Context, p *Plan, sum string, tree Tre
 	return l.UpdateComputations(ctx, func(all Computations) {
 		// A later commit with the same code says nothing new.
 		path := referencePath(p.Definition)
-		if last := all[path]; last.Kind != now.Kind || last.Trials != now.Trials || last.Code != now.Code {
+		if last := all[path]; last.Kind != now.Kind || last.Trials != now.Trials || last.Code != now.Code || last.Commit == noCommit {
 			all[path] = now
 		}
 	})

@@ -68,3 +68,13 @@ func TestTheCheckOfALongGridFailsIfItsTrialsAreOfOtherParameters(t *testing.T) {
 	require.NoError(t, err)
 	assert.ErrorContains(t, l.NoteRecheck(t.Context(), check, Tree{}), "40 of its trials are of other parameters")
 }
+
+func TestACheckNamesTheFirstCommitOfResultsThatHadNone(t *testing.T) {
+	root, _ := withReference(t, "1 trial")
+	l, p := planOn(t, root, "wait.yaml", nil)
+	file := p.References()[0]
+	for _, commit := range []string{"", "0123abcd", "4567abcd", ""} {
+		require.NoError(t, l.NoteComputed(t.Context(), p, file.SHA256, Tree{Commit: ShortenCommit(commit)}))
+	}
+	assert.Equal(t, "0123abcd", l.LastComputation(file).Commit)
+}

@@ -21,12 +21,15 @@ func Commit(root string) string {
 	return commit
 }
 
+// noCommit stands for the commit of a folder that has none.
+const noCommit = "uncommitted"
+
 // ShortenCommit shortens what [Commit] returns, or a name such as a tag, to one word.
 func ShortenCommit(commit string) string {
 	if rest := strings.TrimLeft(commit, "0123456789abcdef"); len(commit)-len(rest) > 12 {
 		commit = commit[:12] + rest
 	}
-	return cmp.Or(strings.Join(strings.Fields(commit), "_"), "uncommitted")
+	return cmp.Or(strings.Join(strings.Fields(commit), "_"), noCommit)
 }
 
 // Tree is the state of a working tree. A folder without a commit counts as clean, and only fingerprints name its code.
