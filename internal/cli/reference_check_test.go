@@ -101,3 +101,18 @@ func TestStoredResultsSayWhichCodeCheckedThem(t *testing.T) {
 	write(run.CodeFile, "<<<<<<< HEAD\n")
 	assert.Contains(t, repro(1, "reference --check"), "paper/repro.code:1: the line is damaged")
 }
+
+func TestARecordingByABuildOfOtherSourceIsNotCreditedToTheCommit(t *testing.T) {
+	const built = "package throws; func built() {}"
+	carried := fstest.MapFS{"throws/a.go": {Data: []byte(built)}}
+	worlds := func(string, *datasets.Store) []trial.World { return []trial.World{toy.World{}, toy.NewTaped()} }
+	for _, inTree := range []string{built, "package throws; func edited() {}"} {
+		root := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide, "../throws/a.go": inTree})
+		var said bytes.Buffer
+		s := &session{worlds: worlds, code: run.SourcesOf("example.org/dice", carried), carried: carried}
+		require.Zero(t, s.execute([]string{"run", "dice/wait", "--rerecord", "--root", root}, &said, &said), "%s", &said)
+		text, err := os.ReadFile(filepath.Join(root, run.CodeFile))
+		require.NoError(t, err)
+		assert.Equal(t, inTree != built, strings.Contains(string(text), "+ "), "%s", text)
+	}
+}

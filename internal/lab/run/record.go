@@ -25,13 +25,19 @@ func (l *Runner) Record(ctx context.Context, plans []*Plan, progress Progress) e
 	if err := l.Recordable(plans); err != nil {
 		return err
 	}
-	commit := Commit(l.Root)
+	commit, tree := Commit(l.Root), ReadTree(l.Root) // once, since a later commit is not what this program was built from
+	if l.IsOfOtherSource {
+		tree.Edited = "the source that this program was built from"
+	}
+	if commit != "" && tree.Edited != "" {
+		commit = strings.TrimSuffix(commit, "+") + "+"
+	}
 	for _, p := range plans {
 		if p.Definition.ControlOf() != nil {
 			continue
 		}
 		controls := slices.DeleteFunc(slices.Clone(plans), func(c *Plan) bool { return c.Definition.ControlOf() != p.Definition })
-		if err := l.recordPlan(ctx, p, controls, commit, progress); err != nil {
+		if err := l.recordPlan(ctx, p, controls, commit, tree, progress); err != nil {
 			return err
 		}
 	}
@@ -58,7 +64,7 @@ func (l *Runner) Recordable(plans []*Plan) error {
 	return nil
 }
 
-func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, commit string, progress Progress) error {
+func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, commit string, tree Tree, progress Progress) error {
 	// The + comes with any changed file, such as the recording before this one. Edits of code show in the programs' digests.
 	code := checksum([]byte(strings.TrimSuffix(commit, "+")), []byte(l.Program))
 	for _, w := range p.recordedWorlds() {
@@ -68,7 +74,7 @@ func (l *Runner) recordPlan(ctx context.Context, p *Plan, controls []*Plan, comm
 	if l.World != "" { // another world may be recorded meanwhile, and removes its folder when it ends
 		session += "-" + l.World
 	}
-	tree, recorder := ReadTree(l.Root), *l
+	recorder := *l
 	recorder.Store = OpenStore(session)
 	recorder.meter = openLoadMeter("/proc/stat", filepath.Join(session, "load.json"))
 	for _, one := range append([]*Plan{p}, controls...) { // in turn, so that a control finds the trials that it shares

@@ -50,6 +50,8 @@ type Config struct {
 	World string
 	// Rerecord plans for [Runner.Record]: recordings that no longer fit are no error.
 	Rerecord bool
+	// IsOfOtherSource tells [Runner.Record] that this program was not built from the Go files below Root.
+	IsOfOtherSource bool
 	// Swimlab is the folder of swimlab's own definitions where Root is a user's workspace.
 	Swimlab string
 	// NoReference computes every trial here, as the profile full does anyway.
