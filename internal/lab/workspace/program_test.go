@@ -42,3 +42,14 @@ func TestTheCodeThatAProgramCallsHasAFingerprintOfItsOwn(t *testing.T) {
 	require.NoError(t, err)
 	assert.True(t, p.IsOfExecutable, "package idea is not embedded")
 }
+
+func TestAProgramsFingerprintSaysWhichOfItsFilesAreBuilt(t *testing.T) {
+	ignoring := func(name string) string {
+		source := fstest.MapFS{"a.go": {Data: []byte("package main; const gain = 1")}, "b.go": {Data: []byte("package main; const gain = 2")}}
+		source[name].Data = append([]byte("//go:build ignore\n\n"), source[name].Data...)
+		p, err := ReadProgram(source, fstest.MapFS{})
+		require.NoError(t, err)
+		return p.Fingerprint
+	}
+	assert.NotEqual(t, ignoring("a.go"), ignoring("b.go"))
+}
