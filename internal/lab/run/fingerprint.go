@@ -43,8 +43,9 @@ type Code struct {
 
 type codePackage struct {
 	declarations []string // a hash each
-	places       []string // of each declaration: its package, its hash, and the module's packages that it names
+	places       []string // of each declaration: its package, its file's build constraint, its hash, and the module's packages that it names
 	imports      []string
+	constrained  bool // one of its files has a build constraint
 }
 
 // NewCode reads nothing yet.
@@ -118,12 +119,14 @@ func (p *codePackage) read(name string, text []byte, module string) error {
 		}
 		return true
 	})
+	constraint := string(buildConstraint.Find(text[:set.Position(file.Package).Offset]))
+	p.constrained = p.constrained || constraint != ""
 	for _, d := range file.Decls {
 		if g, is := d.(*ast.GenDecl); is && g.Tok == token.IMPORT {
 			continue
 		}
 		from, to := set.Position(d.Pos()).Offset, set.Position(d.End()).Offset
-		place := path.Dir(name)
+		place := path.Dir(name) + constraint
 		hash := hashTokens(text[from:to], func(at int) string {
 			word := qualifier(qualifiers[from+at], module)
 			if word == "own" {
@@ -135,6 +138,8 @@ func (p *codePackage) read(name string, text []byte, module string) error {
 	}
 	return nil
 }
+
+var buildConstraint = regexp.MustCompile(`(?m)^//go:build [^\r\n]*`)
 
 var majorVersion = regexp.MustCompile(`/v[0-9]+$`)
 
@@ -194,8 +199,8 @@ func hashTokens(text []byte, qualifier func(at int) string) string {
 }
 
 // Fingerprint hashes the code that can run in trials of a package: its
-// declarations, and those of all that it imports. If these are of several packages, a second
-// part after a dash covers which package has each declaration, and which ones it names.
+// declarations, and those of all that it imports. If these are of several packages or under a build constraint, a second
+// part after a dash covers where each declaration stands, and which packages it names.
 func (c *Code) Fingerprint(of string) (string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -234,7 +239,7 @@ func (c *Code) Fingerprint(of string) (string, error) {
 	slices.Sort(declarations)
 	slices.Sort(versions)
 	fingerprint := HashLines(slices.Concat(declarations, slices.Compact(versions)))
-	if len(declarations) > len(c.packages[of].declarations) {
+	if len(declarations) > len(c.packages[of].declarations) || c.packages[of].constrained {
 		slices.Sort(places)
 		fingerprint += "-" + HashLines(places)
 	}

@@ -7,9 +7,12 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
+	"reflect"
 	"slices"
 
+	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/memo"
 	"github.com/swimlab/swimlab/internal/trial/added"
@@ -79,12 +82,20 @@ func (l *Runner) Current(d *define.Definition, in Inputs) bool {
 	return !d.Loose() && in.Digest == l.digestInputs(d, l.settings(), in) // a loose one's recordings may lie anywhere
 }
 
+// datasetsPackage runs in each trial on a dataset, though a world need not import it.
+var datasetsPackage = reflect.TypeFor[datasets.Store]().PkgPath()
+
 // findKey gives a cell its code and its key, unless it is unavailable.
 func (l *Runner) findKey(c *Cell) (err error) {
 	switch c.Source {
 	case Computed, Referenced:
 		protocol, _ := c.Spec.System["protocol"].(string)
 		c.Code, err = l.fingerprint(c.World.Package(protocol))
+		if err == nil && len(c.Spec.Datasets)+len(c.Missing) > 0 && path.Dir(datasetsPackage) == l.Sources.Module {
+			var reader string
+			reader, err = l.fingerprint(datasetsPackage)
+			c.Code += reader
+		}
 		if code := added.CodeOf(c.Spec); code != "" {
 			c.Code += code + l.CalledCode
 		}
