@@ -335,6 +335,7 @@ import "embed"
 //go:embed internal/lab/workspace/template/Makefile.tmpl
 //go:embed internal/lab/workspace/template/README.md.tmpl
 //go:embed internal/lab/workspace/template/accused.yaml.tmpl
+//go:embed internal/lab/workspace/template/gitattributes.tmpl
 //go:embed internal/lab/workspace/template/gitignore.tmpl
 //go:embed internal/lab/workspace/template/main.go.tmpl
 //go:embed internal/lab/workspace/template/paper.tex.tmpl

@@ -66,3 +66,16 @@ func TestAFailedInitCanBeTriedAgain(t *testing.T) {
 	assert.FileExists(t, filepath.Join(dir, ".git/HEAD"))
 	assert.NoError(t, Init(dir, source))
 }
+
+func TestInitKeepsLineEndsUnlessTheUserHasRules(t *testing.T) {
+	for own, want := range map[string]string{"": "* -text", "*.pdf binary": "*.pdf binary"} {
+		dir := filepath.Join(t.TempDir(), "mine")
+		if own != "" {
+			require.NoError(t, writeFile(dir, ".gitattributes", []byte(own)))
+		}
+		require.NoError(t, Init(dir, nil))
+		rules, err := os.ReadFile(filepath.Join(dir, ".gitattributes"))
+		require.NoError(t, err)
+		assert.Contains(t, string(rules), want)
+	}
+}

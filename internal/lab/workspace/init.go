@@ -42,6 +42,9 @@ func Init(dir string, source fs.FS) error {
 	if err != nil {
 		return err
 	}
+	if _, err := os.Lstat(filepath.Join(dir, ".gitattributes")); err == nil { // the user's own rules stay
+		delete(files, ".gitattributes")
+	}
 	return Create(dir, files, source)
 }
 
@@ -91,7 +94,7 @@ func write(dir string, files map[string][]byte, source fs.FS) error {
 func skeleton(name string, source fs.FS) (files map[string][]byte, err error) {
 	from := map[string]string{
 		Settings: "repro.yaml", ".gitignore": "gitignore", "Makefile": "Makefile", "README.md": "README.md",
-		"experiments/" + name + "/accused.yaml": "accused.yaml", "paper/paper.tex": "paper.tex",
+		"experiments/" + name + "/accused.yaml": "accused.yaml", "paper/paper.tex": "paper.tex", ".gitattributes": "gitattributes",
 	}
 	files = map[string][]byte{}
 	if source != nil {

@@ -42,7 +42,7 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		isUnlisted := file == workspace.OriginalSums || strings.Contains(file, "testdata/") // and yet one of swimlab's
 		entry.known = tracked[file] || swimlab.Has(file) || swimlab != nil && isUnlisted
 		switch {
-		case entry.known, file == ".gitignore": // repro init writes it
+		case entry.known, file == ".gitignore", file == ".gitattributes": // repro init writes these
 		case isHidden(file):
 			w.leaveOut(entry, "hidden, and not tracked by Git")
 			continue
