@@ -96,6 +96,10 @@ func Read(root string) (*Lock, error) {
 
 // Parse reads a lock; name is for messages.
 func Parse(name string, text []byte) (*Lock, error) {
+	if before, _, conflicts := bytes.Cut(text, []byte("\n<<<<<<< ")); conflicts {
+		return nil, fmt.Errorf("%s:%d: a merge has left a conflict; want either side of the file (`git checkout --ours %s`), "+
+			"and then `repro all`, which writes it again", name, bytes.Count(before, []byte("\n"))+2, Path)
+	}
 	lock, dec := &Lock{}, yaml.NewDecoder(bytes.NewReader(text))
 	dec.KnownFields(true)
 	if err := dec.Decode(lock); err != nil && lock.Format <= Format {
