@@ -23,7 +23,7 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 
 # Of these grids a twentieth is compared; "make stored LONG=" compares all of them, in three CPU-hours.
 LONG = dial interval short-gaps tuning
-stored: ## before a release: compute the stored results again, and renew paper/repro.code (about 50 CPU-minutes; needs the datasets)
+stored: ## before a release: compute the stored results again, and renew paper/repro.code (about 40 CPU-minutes; needs the datasets)
 	@$(REPRO) reference --check $(LONG:%=--long lifeguard2018/%)
 
 help: ## list these targets
@@ -76,11 +76,11 @@ PROTOCOLS = ./swim ./lifeguard ./vivaldi ./swim/live/wire
 arm64: ## build repro for arm64, emulate it, and compare its results and figures with this machine's (needs qemu-user)
 	$(GO) test -vet=off -v -timeout 20m -run SameBytesOnArm64 ./internal/cli -arm64
 
-check: ## its quick part, for people who work on the code: no real agents, browsers or processes
+check: ## the quick tests, for people who work on the code: no real agents, browsers or processes
 	$(GO) vet ./...
 	$(GO) test -vet=off -short ./...
 
-compat: ## the part of it that holds what releases offer: names, flags, keys, results, stored files
+compat: ## the tests that hold what releases offer: names, flags, keys, results, stored files
 	$(GO) test -vet=off ./internal/checks/compat
 
 files: ## after "git add" or "git rm" of a package, or of a file that is no test or Go code: list the files that repro embeds

@@ -195,6 +195,10 @@ REPRO_MAX_TRIALS and REPRO_MAX_MEMORY set --max-trials and --max-memory for all 
 REPRO_DATASETS names folders with datasets: your own, such as repro capture writes, or copies
 of those that repro datasets fetch downloads. REPRO_OFFLINE=1 forbids every download.
 
+Outside a checkout, each build of repro unpacks swimlab's files to swimlab/source in the user's
+cache (XDG_CACHE_HOME on Linux). A new build removes all but the eight that were used last, and
+after a day all but three. It spares those of the last ten minutes, and those that are needed.
+
 Exit status: 0 all is well; 1 a claim that was reproduced no longer is, verify or diff
 found a difference, a trial failed, or the output could not be written; 2 the input
 is wrong; 130 interrupted.`,
