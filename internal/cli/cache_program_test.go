@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -109,4 +110,23 @@ func (scriptWorld) Check(trial.Spec) error { return nil }
 
 func (w scriptWorld) Run(context.Context, trial.Spec) (trial.Observations, error) {
 	return trial.Observations{Samples: map[string][]float64{"read": {float64(w.number)}}}, nil
+}
+
+func TestVerifyAndClaimsSayWhenTheirCodeIsNotTheWorkspaces(t *testing.T) {
+	const lock = "mine/paper/repro.lock"
+	h := newHistory(t, 1)
+	h.hidesData = false
+	h.execute(h.dir, []string{"all", "--accept"})
+	h.execute(h.dir, []string{"verify"})
+	require.NotContains(t, h.notes, "since this program was built")
+	h.write(h.dir, "mine/factor.txt", "edited")
+	h.execute(h.dir, []string{"verify"})
+	require.Contains(t, h.notes, "factor.txt has changed since this program was built")
+
+	fromLock := []string{"claims", "mine/near", "--results", filepath.Join(h.dir, "none")}
+	h.execute(h.dir, fromLock)
+	require.NotContains(t, h.notes, "another swimlab")
+	h.write(h.dir, lock, strings.Replace(h.read(h.dir, lock)[lock], ", source ", ", source 0", 1))
+	h.execute(h.dir, fromLock)
+	require.Contains(t, h.notes, "mine/near ran with another swimlab")
 }

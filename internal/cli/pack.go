@@ -5,11 +5,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io/fs"
-	"maps"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -103,37 +100,15 @@ func (s *session) packedProgram() (program archive.Program, swimlab string) {
 // builtFromRoot refuses to pack if this program was built from other source than the archive
 // gets: a reviewer would compute other results.
 func (s *session) builtFromRoot(ctx context.Context) error {
-	swimlab, command := s.swimlab(), "go run ./cmd/repro pack"
+	command := "go run ./cmd/repro pack"
 	if s.program != nil {
-		if err := s.program.BuiltFrom(s.workspace); err != nil {
+		if err := s.program.CheckModule(s.workspace); err != nil {
 			return err
 		}
-		program, _ := s.packedProgram()
-		dir, err := program.FindSwimlab(ctx)
-		if err != nil {
-			return err
-		}
-		swimlab, command = cmp.Or(dir, swimlab), "go run . pack"
+		command = "go run . pack"
 	}
-	for _, folder := range slices.Sorted(maps.Keys(s.code.Trees)) {
-		tree := s.code.Trees[folder]
-		err := fs.WalkDir(tree, ".", func(name string, _ fs.DirEntry, err error) error {
-			if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
-				return err
-			}
-			built, err := fs.ReadFile(tree, name)
-			if err != nil {
-				return err
-			}
-			name = path.Join(folder, name)
-			if here, err := os.ReadFile(filepath.Join(swimlab, name)); err == nil && !bytes.Equal(here, built) {
-				return fmt.Errorf("%s has changed since this program was built; want `%s`, or a new build", name, command)
-			}
-			return nil
-		})
-		if err != nil {
-			return err
-		}
+	if name := s.findEditSinceBuild(ctx); name != "" {
+		return fmt.Errorf("%s has changed since this program was built; want `%s`, or a new build", name, command)
 	}
 	return nil
 }

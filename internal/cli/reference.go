@@ -71,7 +71,8 @@ the file in full, unless the working tree has uncommitted changes.`,
 				return err
 			}
 			tree := s.readTree(cmd, commit)
-			commit = cmp.Or(commit, run.Commit(s.root))
+			commit = cmp.Or(commit, tree.MarkIfEdited(run.Commit(s.root)))
+			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
 			for _, p := range plans { // one after another, so that an interruption leaves whole references
 				if err := writeReference(cmd, l, p, commit, tree); err != nil {
 					return err

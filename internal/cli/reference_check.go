@@ -3,14 +3,12 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
@@ -20,22 +18,14 @@ func (s *session) readTree(cmd *cobra.Command, commit string) run.Tree {
 	tree := run.ReadTree(s.root)
 	if commit != "" {
 		tree.Commit = run.ShortenCommit(commit)
-	} else if tree.Edited == "" && !s.isBuiltFromTree() {
-		tree.Edited = "the source that this program was built from"
+	} else if name := s.findEditSinceBuild(cmd.Context()); tree.Edited == "" && name != "" {
+		tree.Edited = "the " + name + " that this program was built from"
 	}
 	if tree.Edited != "" {
 		writeNotes(cmd.ErrOrStderr(), []string{fmt.Sprintf("%s is not renewed, as %s differs from the commit. "+
 			"Commit, build, and run `repro reference --check`, which reuses the cached trials.", run.CodeFile, tree.Edited)})
 	}
 	return tree
-}
-
-// isBuiltFromTree says that the workspace's Go files are those of the running program.
-func (s *session) isBuiltFromTree() bool {
-	if s.program != nil {
-		return workspace.HasGoFilesOf(filepath.Join(s.root, s.program.Folder), s.program.Source)
-	}
-	return s.workspace.Kind != workspace.Checkout || s.carried == nil || workspace.HasGoFilesOf(s.root, s.carried)
 }
 
 // checkStored is `repro reference --check`. It goes file by file, so that an interruption keeps what is done

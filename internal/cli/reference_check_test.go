@@ -100,6 +100,7 @@ func TestStoredResultsSayWhichCodeCheckedThem(t *testing.T) {
 
 	write(run.CodeFile, "<<<<<<< HEAD\n")
 	assert.Contains(t, repro(1, "reference --check"), "paper/repro.code:1: the line is damaged")
+	assert.Contains(t, repro(2, "verify"), "paper/repro.code:1: the line is damaged")
 }
 
 func TestARecordingByABuildOfOtherSourceIsNotCreditedToTheCommit(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -44,6 +45,9 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			if err != nil {
 				return err
 			}
+			if _, err := l.Computations(l.Root); err != nil {
+				return err
+			}
 			plans = skipPrograms(cmd, plans)
 			published := publish.Published(lock, plans)
 			if len(args) == 0 {
@@ -71,7 +75,7 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			} else if recorded := run.OriginsOf(lab.Experiments(plans)).Recorded; recorded > 0 {
 				notes = []string{"Not run again: " + number.Counted(recorded, "trial") + " from recordings."}
 			}
-			writeNotes(cmd.ErrOrStderr(), append(notes, notRecomputed(plans)...))
+			writeNotes(cmd.ErrOrStderr(), slices.Concat(notes, notRecomputed(plans), s.warnOfOldBuild(cmd.Context())))
 			if len(published) == 0 {
 				return nil
 			}
@@ -101,7 +105,7 @@ func announceMissing(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, all bool
 		return nil
 	}
 	note := fmt.Sprintf("verify compares what is committed with results, and %s must run first to have them.", number.Counted(missing, "trial"))
-	if all {
+	if all && l.Swimlab == "" { // a workspace's lock has other experiments
 		note += " `repro verify swim2002/fig3a` checks one experiment, in seconds."
 	}
 	writeNotes(cmd.ErrOrStderr(), []string{note + " What has run is kept if you stop it."})

@@ -23,9 +23,7 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if read := p.NotRecomputed(); read != "" {
 		notes = append(notes, read)
 	}
-	if l.CodeWarning != "" && slices.ContainsFunc(p.Cells, runsOwnCode) {
-		notes = append(notes, l.CodeWarning)
-	}
+	notes = append(notes, l.WarnOfHiddenData(p)...)
 	if at := slices.IndexFunc(p.Cells, func(c run.Cell) bool { return added.Hidden(c.Spec) != "" }); at >= 0 {
 		notes = append(notes, "Your program's "+added.Hidden(p.Cells[at].Spec)+" runs here, and not swimlab's of the same name.")
 	}

@@ -32,25 +32,48 @@ func (l *Lab) compareOwnCode(lock *lockfile.Lock) error {
 	return nil
 }
 
-// WarnOfOwnCode has a line if the lock has one of these claims from a user's program that is not the running one.
+// WarnOfOwnCode has a line if the lock has one of these claims from a user's program that is not the running one,
+// or if one of them may rest on an edit that no fingerprint shows.
 func (l *Lab) WarnOfOwnCode(claims []judge.Claim) []string {
 	computed, _ := l.Computations(l.Root) // judging the claims has reported a damaged file
 	for _, c := range claims {
 		switch last, known := computed[c.Experiment]; {
+		case c.IsCommitted() && l.OwnCode != "" && l.isLockedByOtherSwimlab(c.Experiment):
+			return []string{c.Experiment + " ran with another swimlab, or before an edit of your copy; `go run . all` computes it again"}
 		case !known:
 		case l.OwnCode == "":
 			return []string{c.Experiment + " runs your own code, whose edits this program cannot see; ask `go run . claims`"}
 		case c.Verdict == judge.NotRunVerdict && last.Code != run.ShortenCode(l.OwnCode):
 			return []string{"your code has changed since " + c.Experiment + " ran; `go run . all` computes it again"}
+		case l.CodeWarning != "":
+			return []string{l.CodeWarning}
 		}
 	}
 	return nil
 }
 
+// isLockedByOtherSwimlab says that the workspace's lock has an experiment, and names another version of swimlab than this.
+func (l *Lab) isLockedByOtherSwimlab(id string) bool {
+	lock, err := l.Lock()
+	if err != nil {
+		return false
+	}
+	_, locked := lock.Experiment(id)
+	return locked && lock.Swimlab != l.Version
+}
+
+// WarnOfHiddenData has a line if one of the plans runs a program that embeds data which its fingerprint lacks.
+func (l *Lab) WarnOfHiddenData(plans ...*run.Plan) []string {
+	if l.CodeWarning == "" || !slices.ContainsFunc(plans, func(p *run.Plan) bool { return slices.ContainsFunc(p.Cells, runsOwnCode) }) {
+		return nil
+	}
+	return []string{l.CodeWarning}
+}
+
 // NoteOwnCode writes down which version of the user's program has computed the plans that were just published with these claims.
 func (l *Lab) NoteOwnCode(ctx context.Context, plans []*run.Plan, claims []judge.Claim) error {
 	lock, err := l.Lock()
-	if err != nil || l.OwnCode == "" {
+	if err != nil || l.OwnCode == "" && l.Swimlab == "" { // a workspace may have lines of a program that it no longer uses
 		return err
 	}
 	verdicts, keepsOld := lock.Verdicts(), map[string]bool{}

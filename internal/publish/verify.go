@@ -100,9 +100,9 @@ func blameVersion(l *lab.Lab, p publication, outcomes []*Outcome) string {
 			return "" // the file was edited or deleted
 		}
 	}
-	return fmt.Sprintf("Another version of swimlab wrote paper/ (%s). Your parameters, claims, datasets and code are "+
-		"as they were then. Unless you have edited a text, figure, table or value, only the version explains the differences; "+
-		"CHANGELOG.md lists its corrected results.", cmp.Or(p.before.Swimlab, "an earlier release"))
+	return fmt.Sprintf("Another version of swimlab wrote paper/ (%s). Your parameters, claims, datasets and program are "+
+		"as they were then. Unless you have edited a text, figure, table, value or your copy of swimlab, only the version explains "+
+		"the differences; CHANGELOG.md lists its corrected results.", cmp.Or(p.before.Swimlab, "an earlier release"))
 }
 
 func (v *Verification) differs(name, problem string) {

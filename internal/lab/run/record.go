@@ -29,9 +29,7 @@ func (l *Runner) Record(ctx context.Context, plans []*Plan, progress Progress) e
 	if l.IsOfOtherSource {
 		tree.Edited = "the source that this program was built from"
 	}
-	if commit != "" && tree.Edited != "" {
-		commit = strings.TrimSuffix(commit, "+") + "+"
-	}
+	commit = tree.MarkIfEdited(commit)
 	for _, p := range plans {
 		if p.Definition.ControlOf() != nil {
 			continue

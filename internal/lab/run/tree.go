@@ -38,6 +38,14 @@ type Tree struct {
 	Edited string // a file that differs from the commit; empty if the tree is clean
 }
 
+// MarkIfEdited puts a "+" behind what [Commit] has returned, unless the tree is clean.
+func (t Tree) MarkIfEdited(commit string) string {
+	if commit == "" || t.Edited == "" {
+		return commit
+	}
+	return strings.TrimSuffix(commit, "+") + "+"
+}
+
 // ReadTree asks Git about the folder root. Results do not make a tree unclean, and untracked files only if they are Go code.
 func ReadTree(root string) Tree {
 	commit := Commit(root)

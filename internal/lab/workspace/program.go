@@ -1,7 +1,6 @@
 package workspace
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -121,20 +120,16 @@ func fingerprintImports(carried fs.FS, imported []string, versions map[string]st
 	return fingerprints, true
 }
 
-// BuiltFrom says why a workspace's files would not build this program, if they would not.
-func (p *Program) BuiltFrom(w Workspace) error {
+// CheckModule says what a workspace lacks to build this program, if it lacks anything.
+func (p *Program) CheckModule(w Workspace) error {
 	if _, err := os.Stat(filepath.Join(w.Dir, "go.mod")); err != nil || w.Kind != Own {
 		return fmt.Errorf("this program's module is not in %s; want its go.mod beside repro.yaml, as `repro init --go` writes them", w.Dir)
 	}
-	return fs.WalkDir(p.Source, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		built, err := fs.ReadFile(p.Source, name)
+	return fs.WalkDir(p.Source, ".", func(name string, _ fs.DirEntry, _ error) error {
 		name = path.Join(p.Folder, name)
-		if here, _ := os.ReadFile(filepath.Join(w.Dir, name)); err == nil && !bytes.Equal(here, built) {
-			return fmt.Errorf("%s has changed since this program was built; want `go run . pack`, or a new build", name)
+		if _, err := os.Stat(filepath.Join(w.Dir, name)); err != nil {
+			return fmt.Errorf("%s has gone since this program was built; want `go run . pack`, or a new build", name)
 		}
-		return err
+		return nil
 	})
 }

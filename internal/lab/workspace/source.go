@@ -131,20 +131,6 @@ func whole(source fs.FS, dir string) bool {
 	}) == nil
 }
 
-// HasGoFilesOf says that no Go file of source, apart from tests, has another content in dir.
-func HasGoFilesOf(dir string, source fs.FS) bool {
-	same := true
-	_ = eachFile(source, func(name string) error { // what cannot be read contradicts nothing
-		if filepath.Ext(name) == ".go" {
-			built, _ := fs.ReadFile(source, name)
-			here := memo.FileSum(filepath.Join(dir, filepath.FromSlash(name)))
-			same = same && (here == "" || here == memo.ContentSum(built))
-		}
-		return nil
-	})
-	return same
-}
-
 // Version names the swimlab in this program: the release, the module's version where the build
 // knows it, and the digest of the source, which names the folder that [Workspace.Unpack] returned.
 func Version(release, unpacked string) string {

@@ -1,0 +1,39 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+)
+
+// findEditSinceBuild names a file of the user's program, or a Go file of swimlab, that no longer is as this program
+// was built from it. It is empty if there is none.
+func (s *session) findEditSinceBuild(ctx context.Context) string {
+	swimlab := s.swimlab()
+	if s.program != nil {
+		if name := s.program.FindEdit(s.root); name != "" {
+			return name
+		}
+		program, _ := s.packedProgram()
+		dir, _ := program.FindSwimlab(ctx) // without Go or a module there is no copy to build from
+		swimlab = cmp.Or(dir, swimlab)
+	}
+	for _, folder := range slices.Sorted(maps.Keys(s.code.Trees)) {
+		if name := workspace.FindEditedCode(s.code.Trees[folder], path.Join(swimlab, folder)); name != "" {
+			return path.Join(folder, name)
+		}
+	}
+	return ""
+}
+
+// warnOfOldBuild has a line if [session.findEditSinceBuild] finds a file.
+func (s *session) warnOfOldBuild(ctx context.Context) []string {
+	if name := s.findEditSinceBuild(ctx); name != "" {
+		return []string{name + " has changed since this program was built, so these results are of the former code; build it again."}
+	}
+	return nil
+}
