@@ -99,6 +99,8 @@ func TestStoredResultsSayWhichCodeCheckedThem(t *testing.T) {
 	assert.NotContains(t, repro(0, "all"), unchecked)
 
 	write(run.CodeFile, "<<<<<<< HEAD\n")
+	assert.Contains(t, repro(2, "verify"), "`git checkout --ours paper/repro.code`")
+	write(run.CodeFile, "two columns\n")
 	assert.Contains(t, repro(1, "reference --check"), "paper/repro.code:1: the line is damaged")
 	assert.Contains(t, repro(2, "verify"), "paper/repro.code:1: the line is damaged")
 }

@@ -98,7 +98,8 @@ func Read(root string) (*Lock, error) {
 func Parse(name string, text []byte) (*Lock, error) {
 	if before, _, conflicts := bytes.Cut(text, []byte("\n<<<<<<< ")); conflicts {
 		return nil, fmt.Errorf("%s:%d: a merge has left a conflict; want either side of the file (`git checkout --ours %s`), "+
-			"and then `repro all`, which writes it again", name, bytes.Count(before, []byte("\n"))+2, Path)
+			"likewise of %s if that has one too, and then `repro all` (with your own code, `go run . all`), which writes the results again",
+			name, bytes.Count(before, []byte("\n"))+2, Path, run.CodeFile)
 	}
 	lock, dec := &Lock{}, yaml.NewDecoder(bytes.NewReader(text))
 	dec.KnownFields(true)
