@@ -130,3 +130,13 @@ func TestVerifyAndClaimsSayWhenTheirCodeIsNotTheWorkspaces(t *testing.T) {
 	h.execute(h.dir, fromLock)
 	require.Contains(t, h.notes, "mine/near ran with another swimlab")
 }
+
+func TestVerifyWarnsOfDataWhoseEditsItCannotSee(t *testing.T) {
+	for _, hides := range []bool{false, true} {
+		h := newHistory(t, 1)
+		h.hidesData = hides
+		h.execute(h.dir, []string{"all", "--accept"})
+		h.execute(h.dir, []string{"verify"})
+		require.Equal(t, hides, strings.Contains(h.notes, "to the line //go:embed"), h.notes)
+	}
+}

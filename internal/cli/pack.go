@@ -58,6 +58,7 @@ If you have edited swimlab, the guide says so, and swimlab.diff shows how.`,
 			if err := cmp.Or(refuseProgram(plans, "an archive"), checkLockedReferences(l, plans)); err != nil {
 				return err
 			}
+			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}

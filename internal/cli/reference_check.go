@@ -90,5 +90,6 @@ func (s *session) planChecks(cmd *cobra.Command, names, long []string) (*lab.Lab
 	if len(byLength) == 0 {
 		return nil, nil, errors.New("this folder has no stored results of these experiments; want the checkout or workspace that has them")
 	}
+	writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
 	return l, slices.Concat(byLength[false], byLength[true]), nil
 }
