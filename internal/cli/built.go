@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"maps"
 	"path"
 	"slices"
@@ -12,15 +11,13 @@ import (
 
 // findEditSinceBuild names a file of the user's program, or a Go file of swimlab, that no longer is as this program
 // was built from it. It is empty if there is none.
-func (s *session) findEditSinceBuild(ctx context.Context) string {
+func (s *session) findEditSinceBuild() string {
 	swimlab := s.swimlab()
 	if s.program != nil {
 		if name := s.program.FindEdit(s.root); name != "" {
 			return name
 		}
-		program, _ := s.packedProgram()
-		dir, _ := program.FindSwimlab(ctx) // without Go or a module there is no copy to build from
-		swimlab = cmp.Or(dir, swimlab)
+		swimlab = cmp.Or(s.workspace.FindCopy(), swimlab)
 	}
 	for _, folder := range slices.Sorted(maps.Keys(s.code.Trees)) {
 		if name := workspace.FindEditedCode(s.code.Trees[folder], path.Join(swimlab, folder)); name != "" {
@@ -31,8 +28,8 @@ func (s *session) findEditSinceBuild(ctx context.Context) string {
 }
 
 // warnOfOldBuild has a line if [session.findEditSinceBuild] finds a file.
-func (s *session) warnOfOldBuild(ctx context.Context) []string {
-	if name := s.findEditSinceBuild(ctx); name != "" {
+func (s *session) warnOfOldBuild() []string {
+	if name := s.findEditSinceBuild(); name != "" {
 		return []string{name + " has changed since this program was built, so these results are of the former code; build it again."}
 	}
 	return nil

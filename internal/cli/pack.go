@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -45,7 +44,7 @@ If you have edited swimlab, the guide says so, and swimlab.diff shows how.`,
 			if !s.publishes() {
 				return fmt.Errorf("pack is about the standard profile, and the profile is set to %s", s.profile)
 			}
-			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot(cmd.Context())); err != nil {
+			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
 				return err
 			}
 			l, definitions, plans, err := s.plannedToRun(cmd, args, everyCell)
@@ -100,7 +99,7 @@ func (s *session) packedProgram() (program archive.Program, swimlab string) {
 
 // builtFromRoot refuses to pack if this program was built from other source than the archive
 // gets: a reviewer would compute other results.
-func (s *session) builtFromRoot(ctx context.Context) error {
+func (s *session) builtFromRoot() error {
 	command := "go run ./cmd/repro pack"
 	if s.program != nil {
 		if err := s.program.CheckModule(s.workspace); err != nil {
@@ -108,7 +107,7 @@ func (s *session) builtFromRoot(ctx context.Context) error {
 		}
 		command = "go run . pack"
 	}
-	if name := s.findEditSinceBuild(ctx); name != "" {
+	if name := s.findEditSinceBuild(); name != "" {
 		return fmt.Errorf("%s has changed since this program was built; want `%s`, or a new build", name, command)
 	}
 	return nil

@@ -18,7 +18,7 @@ func (s *session) readTree(cmd *cobra.Command, commit string) run.Tree {
 	tree := run.ReadTree(s.root)
 	if commit != "" {
 		tree.Commit = run.ShortenCommit(commit)
-	} else if name := s.findEditSinceBuild(cmd.Context()); tree.Edited == "" && name != "" {
+	} else if name := s.findEditSinceBuild(); tree.Edited == "" && name != "" {
 		tree.Edited = "the " + name + " that this program was built from"
 	}
 	if tree.Edited != "" {

@@ -160,7 +160,7 @@ func (s *session) recordAnew(cmd *cobra.Command, names []string) error {
 	if _, err := publish.Prepare(l, plans); err != nil { // the run that follows prints its notes
 		return err
 	}
-	l.IsOfOtherSource = s.findEditSinceBuild(cmd.Context()) != ""
+	l.IsOfOtherSource = s.findEditSinceBuild() != ""
 	_, err = watched(cmd, l, plans, l.Record)
 	return err
 }

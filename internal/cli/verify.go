@@ -75,7 +75,7 @@ Without arguments these are all experiments that paper/repro.lock names.`,
 			} else if recorded := run.OriginsOf(lab.Experiments(plans)).Recorded; recorded > 0 {
 				notes = []string{"Not run again: " + number.Counted(recorded, "trial") + " from recordings."}
 			}
-			writeNotes(cmd.ErrOrStderr(), slices.Concat(notes, notRecomputed(plans), l.WarnOfHiddenData(plans...), s.warnOfOldBuild(cmd.Context())))
+			writeNotes(cmd.ErrOrStderr(), slices.Concat(notes, notRecomputed(plans), l.WarnOfHiddenData(plans...), s.warnOfOldBuild()))
 			if len(published) == 0 {
 				return nil
 			}

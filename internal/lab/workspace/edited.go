@@ -7,12 +7,44 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"golang.org/x/mod/modfile"
 )
 
-// FindEdit names a file that the program embeds and that has another content below root; it is empty if there is none.
+// FindEdit names a file below root that differs from the one that the program embeds, or that a new build would
+// embed in addition. It is empty if there is none.
 func (p *Program) FindEdit(root string) string {
-	if name := findEdited(p.Source, filepath.Join(root, p.Folder), ""); name != "" {
+	dir := filepath.Join(root, p.Folder)
+	if name := findEdited(p.Source, dir, ""); name != "" {
 		return path.Join(p.Folder, name)
+	}
+	for _, pattern := range p.patterns {
+		matches, _ := fs.Glob(os.DirFS(dir), pattern) // the compiler has checked it
+		inFolders, _ := fs.Glob(os.DirFS(dir), pattern+"/[^._]*.go")
+		for _, name := range append(matches, inFolders...) {
+			if _, err := fs.Stat(p.Source, name); err != nil && !strings.HasSuffix(name, "_test.go") {
+				return path.Join(p.Folder, name)
+			}
+		}
+	}
+	return ""
+}
+
+// FindCopy is the folder by which the workspace's go.mod replaces swimlab; it is empty if there is none.
+func (w Workspace) FindCopy() string {
+	text, _ := os.ReadFile(filepath.Join(w.Dir, "go.mod")) // a workspace need not be a module
+	file, err := modfile.Parse("go.mod", text, nil)
+	if err != nil {
+		return "" // the next build reports it
+	}
+	for _, r := range file.Replace {
+		switch {
+		case r.Old.Path != Module || r.New.Version != "":
+		case filepath.IsAbs(r.New.Path):
+			return r.New.Path
+		default:
+			return filepath.Join(w.Dir, r.New.Path)
+		}
 	}
 	return ""
 }

@@ -64,7 +64,9 @@ func TestAFailedInitCanBeTriedAgain(t *testing.T) {
 	require.NoError(t, writeFile(dir, ".git/HEAD", nil))
 	require.Error(t, Init(dir, unreadable{source}))
 	assert.FileExists(t, filepath.Join(dir, ".git/HEAD"))
+	assert.Empty(t, Workspace{Dir: dir}.FindCopy())
 	assert.NoError(t, Init(dir, source))
+	assert.Equal(t, filepath.Join(dir, SourceFolder), Workspace{Dir: dir}.FindCopy())
 }
 
 func TestInitKeepsLineEndsUnlessTheUserHasRules(t *testing.T) {

@@ -30,6 +30,8 @@ type Program struct {
 	IsOfExecutable bool
 	// HiddenData are the patterns by which it embeds files that Source may lack.
 	HiddenData []string
+
+	patterns []string // by which it embeds Source
 }
 
 // ReadProgram fingerprints the running program's own source. carried is swimlab's.
@@ -78,7 +80,7 @@ func ReadProgram(source, carried fs.FS) (*Program, error) {
 	if details = append(details, embedding.variables...); len(details) > 0 {
 		p.Fingerprint += "-" + run.HashLines(details)
 	}
-	p.HiddenData = embedding.findHidden(source)
+	p.HiddenData, p.patterns = embedding.findHidden(source), embedding.ofSource
 	ofSwimlab, embedded := fingerprintImports(carried, imported, from.Versions)
 	p.IsOfExecutable = p.IsOfExecutable || !embedded || len(p.HiddenData) > 0
 	if p.IsOfExecutable {

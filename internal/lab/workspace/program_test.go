@@ -53,3 +53,14 @@ func TestAProgramsFingerprintSaysWhichOfItsFilesAreBuilt(t *testing.T) {
 	}
 	assert.NotEqual(t, ignoring("a.go"), ignoring("b.go"))
 }
+
+func TestAProgramFindsTheFilesThatANewBuildWouldAdd(t *testing.T) {
+	const main = "package main\n//go:embed [^.]*.go idea\nvar source embed.FS"
+	p, err := ReadProgram(fstest.MapFS{"main.go": {Data: []byte(main)}, "idea/a.go": {Data: []byte("package idea")}}, fstest.MapFS{})
+	require.NoError(t, err)
+	for added, want := range map[string]string{"b.go": "b.go", "idea/b.go": "idea/b.go", "b_test.go": "", ".b.go": "", "idea/_b.go": "", "b.txt": ""} {
+		root := t.TempDir()
+		require.NoError(t, writeFile(root, added, nil))
+		assert.Equal(t, want, p.FindEdit(root), added)
+	}
+}
