@@ -116,6 +116,7 @@ func TestVerifyAndClaimsSayWhenTheirCodeIsNotTheWorkspaces(t *testing.T) {
 	const lock = "mine/paper/repro.lock"
 	h := newHistory(t, 1)
 	h.hidesData = false
+	h.write(h.dir, "mine/experiments/mine/more.yaml", "extends: dice/wait\n")
 	h.execute(h.dir, []string{"all", "--accept"})
 	h.execute(h.dir, []string{"verify"})
 	require.NotContains(t, h.notes, "since this program was built")
@@ -129,6 +130,13 @@ func TestVerifyAndClaimsSayWhenTheirCodeIsNotTheWorkspaces(t *testing.T) {
 	h.write(h.dir, lock, strings.Replace(h.read(h.dir, lock)[lock], ", source ", ", source 0", 1))
 	h.execute(h.dir, fromLock)
 	require.Contains(t, h.notes, "mine/near ran with another swimlab")
+	require.Contains(t, h.notes, "factor.txt has changed")
+	h.execute(h.dir, []string{"run", "mine/more"})
+	h.execute(h.dir, fromLock)
+	require.Contains(t, h.notes, "mine/near ran with another swimlab", "a run of another experiment does not vouch for it")
+	require.Contains(t, h.execute(h.dir, []string{"verify"}), "different: 0")
+	h.execute(h.dir, []string{"all"})
+	require.Equal(t, 1, strings.Count(h.read(h.dir, lock)[lock], "swimlab: "))
 }
 
 func TestVerifyWarnsOfDataWhoseEditsItCannotSee(t *testing.T) {

@@ -73,7 +73,10 @@ compared with it.`,
 			if err := s.printClaims(cmd.OutOrStdout(), claims, len(args) > 0); err != nil {
 				return err
 			}
-			writeNotes(cmd.ErrOrStderr(), append(since, l.WarnOfOwnCode(claims)...))
+			writeNotes(cmd.ErrOrStderr(), append(since, l.WarnOfOwnCode(lock, claims)...))
+			if s.program != nil {
+				writeNotes(cmd.ErrOrStderr(), s.warnOfOldBuild())
+			}
 			return lost
 		},
 	}

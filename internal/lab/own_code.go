@@ -34,11 +34,11 @@ func (l *Lab) compareOwnCode(lock *lockfile.Lock) error {
 
 // WarnOfOwnCode has a line if the lock has one of these claims from a user's program that is not the running one,
 // or if one of them may rest on an edit that no fingerprint shows.
-func (l *Lab) WarnOfOwnCode(claims []judge.Claim) []string {
+func (l *Lab) WarnOfOwnCode(lock *lockfile.Lock, claims []judge.Claim) []string {
 	computed, _ := l.Computations(l.Root) // judging the claims has reported a damaged file
 	for _, c := range claims {
 		switch last, known := computed[c.Experiment]; {
-		case c.IsCommitted() && l.OwnCode != "" && l.isLockedByOtherSwimlab(c.Experiment):
+		case c.IsCommitted() && l.OwnCode != "" && lock.IsOfOtherSwimlab(c.Experiment, l.Version):
 			return []string{c.Experiment + " ran with another swimlab, or before an edit of your copy; `go run . all` computes it again"}
 		case !known:
 		case l.OwnCode == "":
@@ -50,16 +50,6 @@ func (l *Lab) WarnOfOwnCode(claims []judge.Claim) []string {
 		}
 	}
 	return nil
-}
-
-// isLockedByOtherSwimlab says that the workspace's lock has an experiment, and names another version of swimlab than this.
-func (l *Lab) isLockedByOtherSwimlab(id string) bool {
-	lock, err := l.Lock()
-	if err != nil {
-		return false
-	}
-	_, locked := lock.Experiment(id)
-	return locked && lock.Swimlab != l.Version
 }
 
 // WarnOfHiddenData has a line if one of the plans runs a program that embeds data which its fingerprint lacks.

@@ -75,7 +75,10 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 	if p.before, err = l.Lock(); err != nil {
 		return p, err
 	}
-	p.after = &lockfile.Lock{Format: lockfile.Format, Swimlab: l.Version, Experiments: slices.Clone(p.before.Experiments)}
+	p.after = &lockfile.Lock{Format: p.before.Format, Swimlab: p.before.Swimlab, Experiments: slices.Clone(p.before.Experiments)}
+	if !verifying {
+		p.after.Upgrade(l.Version)
+	}
 	recorded := checksums(p.before)
 	for _, o := range outcomes {
 		if o.Plan.Profile != define.Standard || o.Plan.Overridden || o.Plan.Definition.Superseded() {
@@ -113,9 +116,6 @@ func publish(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome, 
 		}
 	}
 	keepOnly(p.after, definitions)
-	if verifying {
-		p.after.Format, p.after.Swimlab = p.before.Format, p.before.Swimlab
-	}
 	shared, err := sharedFiles(l, p.after, definitions, p.used)
 	if verifying {
 		keepFormerScorecard(l.Root, shared, p.after, definitions)
@@ -221,7 +221,7 @@ func (s state) of(p *run.Plan) (name, stamp string) {
 	}
 	entry, _ := s.lock.Experiment(p.Definition.ID)
 	text, _ := json.Marshal(entry)
-	fmt.Fprintln(h, s.l.Stamp(p), string(text), stampQuotes(s.l, p.Definition))
+	fmt.Fprintln(h, s.l.Version, s.lock.Swimlab, s.l.Stamp(p), string(text), stampQuotes(s.l, p.Definition))
 	for _, a := range entry.Artifacts {
 		if fmt.Fprintln(h, s.used[a.Path]); s.used[a.Path] {
 			file(a.Path)

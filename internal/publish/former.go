@@ -84,6 +84,7 @@ func (o Outcome) withFormerKeys(entry lockfile.Experiment) (_ *Outcome, err erro
 // keepFormerEntry gives a plan's fresh entry the form of the old one, so that a lock of an earlier release can be verified.
 func keepFormerEntry(lock *lockfile.Lock, old lockfile.Experiment, p *run.Plan) {
 	e := &lock.Experiments[slices.IndexFunc(lock.Experiments, func(e lockfile.Experiment) bool { return e.ID == p.Definition.ID })]
+	e.Swimlab = old.Swimlab
 	if len(old.Cells) > 0 && old.HasParametersOf(p) && old.HasRecordingsOf(p) {
 		e.Groups, e.Cells = nil, old.Cells
 	}

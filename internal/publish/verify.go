@@ -91,7 +91,13 @@ func Verify(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) (
 
 // blameVersion gives [Verification.Cause].
 func blameVersion(l *lab.Lab, p publication, outcomes []*Outcome) string {
-	sameVersion := p.before.Swimlab == l.Version && p.before.Format == lockfile.Format // a checkout's lock names no version
+	writer := p.before.Swimlab
+	for _, o := range outcomes {
+		if entry, _ := p.before.Experiment(o.Plan.Definition.ID); writer == l.Version {
+			writer = cmp.Or(entry.Swimlab, writer)
+		}
+	}
+	sameVersion := writer == l.Version && p.before.Format == lockfile.Format // a checkout's lock names no version
 	if sameVersion || slices.ContainsFunc(outcomes, func(o *Outcome) bool { return !l.HasSameInputs(p.before, o.Plan) }) {
 		return ""
 	}
@@ -102,7 +108,7 @@ func blameVersion(l *lab.Lab, p publication, outcomes []*Outcome) string {
 	}
 	return fmt.Sprintf("Another version of swimlab wrote paper/ (%s). Your parameters, claims, datasets and program are "+
 		"as they were then. Unless you have edited a text, figure, table, value or your copy of swimlab, only the version explains "+
-		"the differences; CHANGELOG.md lists its corrected results.", cmp.Or(p.before.Swimlab, "an earlier release"))
+		"the differences; CHANGELOG.md lists its corrected results.", cmp.Or(writer, "an earlier release"))
 }
 
 func (v *Verification) differs(name, problem string) {

@@ -5,6 +5,7 @@ package lockfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -39,6 +40,7 @@ type Experiment struct {
 	ID        string            `yaml:"id"`
 	Version   int               `yaml:"version"`
 	Extends   string            `yaml:"extends,omitempty"` // the one of swimlab's that it builds on, with its version
+	Swimlab   string            `yaml:"swimlab,omitempty"` // the version that wrote this entry, if the lock names another
 	Trials    int               `yaml:"trials"`
 	Datasets  map[string]string `yaml:"datasets,omitempty"`
 	Reference *Reference        `yaml:"reference,omitempty"`
@@ -164,6 +166,23 @@ func (l *Lock) Experiment(id string) (Experiment, bool) {
 		}
 	}
 	return Experiment{}, false
+}
+
+// IsOfOtherSwimlab says that the lock has an experiment, and that another version of swimlab wrote its entry.
+func (l *Lock) IsOfOtherSwimlab(id, version string) bool {
+	e, locked := l.Experiment(id)
+	return locked && cmp.Or(e.Swimlab, l.Swimlab) != version
+}
+
+// Upgrade makes the lock that of a version of swimlab. Its entries go on naming the versions that wrote them.
+func (l *Lock) Upgrade(version string) {
+	for i := range l.Experiments {
+		e := &l.Experiments[i]
+		if e.Swimlab = cmp.Or(e.Swimlab, l.Swimlab); e.Swimlab == version {
+			e.Swimlab = ""
+		}
+	}
+	l.Format, l.Swimlab = Format, version
 }
 
 // Verdicts lists the recorded verdicts by the claims' full ids.
