@@ -23,7 +23,7 @@ verify: ## redraw what is committed from the definitions and compare the bytes
 
 # Of these grids a twentieth is compared; "make stored LONG=" compares all of them, in three CPU-hours.
 LONG = dial interval short-gaps tuning
-stored: ## before a release: compute the stored results again, and renew paper/repro.code (about 40 CPU-minutes; needs the datasets)
+stored: ## before a release: compute the stored results again, and renew paper/repro.code (about 35 CPU-minutes; needs the datasets)
 	@$(REPRO) reference --check $(LONG:%=--long lifeguard2018/%)
 
 help: ## list these targets
