@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
@@ -13,7 +14,7 @@ import (
 // was built from it. It is empty if there is none.
 func (s *session) findEditSinceBuild() string {
 	swimlab := s.swimlab()
-	if s.program != nil {
+	if s.program != nil && s.workspace.Kind == workspace.Own { // elsewhere the root holds swimlab's Go files
 		if name := s.program.FindEdit(s.root); name != "" {
 			return name
 		}
@@ -33,4 +34,12 @@ func (s *session) warnOfOldBuild() []string {
 		return []string{name + " has changed since this program was built, so these results are of the former code; build it again."}
 	}
 	return nil
+}
+
+// nameCommand is how advice names this program.
+func (s *session) nameCommand() string {
+	if s.program == nil {
+		return "repro"
+	}
+	return strings.TrimSuffix("go run ./"+s.program.Folder, "/.")
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -147,4 +148,15 @@ func TestVerifyWarnsOfDataWhoseEditsItCannotSee(t *testing.T) {
 		h.execute(h.dir, []string{"verify"})
 		require.Equal(t, hides, strings.Contains(h.notes, "to the line //go:embed"), h.notes)
 	}
+}
+
+func TestAWorkspaceWithoutDefinitionsSaysWhoseClaimsItShows(t *testing.T) {
+	h := newHistory(t, 1)
+	h.execute(h.dir, []string{"all", "--accept"})
+	require.NotContains(t, h.notes, "This workspace has no")
+	h.write(h.dir, "mine/repro.yaml", "")
+	require.NoError(t, os.RemoveAll(filepath.Join(h.dir, "mine/experiments")))
+	h.execute(h.dir, []string{"claims"})
+	require.Contains(t, h.notes, "This workspace has no")
+	require.NotContains(t, h.notes, "since this program was built")
 }

@@ -141,7 +141,7 @@ func newRootCommand(s *session) *cobra.Command {
 		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true},
 		Args:              knownCommand,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
+		PersistentPreRunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case cmd.Name() == "all" || cmd.Name() == "run":
 				paceCollector(planningPace)
@@ -152,6 +152,10 @@ func newRootCommand(s *session) *cobra.Command {
 			}
 			if err := s.configure(); err != nil || cmd.Flags().Lookup("root") != s.flags.Lookup("root") {
 				return err
+			}
+			if len(args) == 0 && slices.Contains([]string{"all", "claims", "verify", "pack"}, cmd.Name()) && s.workspace.LacksDefinitions() {
+				writeNotes(cmd.ErrOrStderr(), []string{"This workspace has no experiments/<paper>/<name>.yaml, so `" + cmd.Name() +
+					"` is about swimlab's experiments and paper, and not yours. Move your definitions there."})
 			}
 			return s.unpack()
 		},

@@ -61,7 +61,7 @@ If you have edited swimlab, the guide says so, and swimlab.diff shows how.`,
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}
-			if err := upToDate(l, definitions, plans, args); err != nil {
+			if err := s.upToDate(l, definitions, plans, args); err != nil {
 				return err
 			}
 			var out bytes.Buffer
@@ -114,7 +114,7 @@ func (s *session) builtFromRoot() error {
 }
 
 // upToDate refuses to pack a paper/ that reviewers would find to differ from its results.
-func upToDate(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, args []string) error {
+func (s *session) upToDate(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, args []string) error {
 	lock, err := l.Lock()
 	if err != nil {
 		return err
@@ -125,7 +125,8 @@ func upToDate(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, a
 	}
 	found, err := verified(l, definitions, published)
 	if err == nil && len(found.Different) > 0 {
-		err = failure{fmt.Errorf("%s: %s; `repro run %s` brings paper/ up to date, then pack", found.Different[0].Name, found.Different[0].Problem, strings.Join(args, " "))}
+		err = failure{fmt.Errorf("%s: %s; `%s run %s` brings paper/ up to date, then pack",
+			found.Different[0].Name, found.Different[0].Problem, s.nameCommand(), strings.Join(args, " "))}
 	}
 	return err
 }

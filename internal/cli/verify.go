@@ -160,7 +160,7 @@ func (s *session) printVerification(w io.Writer, v *publish.Verification) error 
 		}
 	}
 	if len(v.Different) > 0 {
-		return failure{fmt.Errorf("committed files that differ from what the definitions give: %d; `repro all` writes them", len(v.Different))}
+		return failure{fmt.Errorf("committed files that differ from what the definitions give: %d; `%s all` writes them", len(v.Different), s.nameCommand())}
 	}
 	return nil
 }

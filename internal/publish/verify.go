@@ -142,7 +142,11 @@ func (v *Verification) checkUsed(l *lab.Lab, p publication, redrawn map[string]b
 		sum, known := recorded[path]
 		_, absent := os.Stat(filepath.Join(root, filepath.FromSlash(path)))
 		if !known && path != valuesTeX && (absent != nil || earlier[path] != "") {
-			v.differs(path, "is used by a document, and no definition draws it")
+			problem := "is used by a document, and no definition draws it"
+			if name, has := strings.CutSuffix(artifactOf(path), "-table"); has && recorded["paper/tables/"+name+".typ"] != "" {
+				problem += "; only the report adds -table, so want tables/" + name
+			}
+			v.differs(path, problem)
 		} else if known && !redrawn[path] {
 			data, err := readKept(root, path)
 			if err != nil || sha(data) != sum {

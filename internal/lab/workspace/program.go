@@ -124,6 +124,9 @@ func fingerprintImports(carried fs.FS, imported []string, versions map[string]st
 
 // CheckModule says what a workspace lacks to build this program, if it lacks anything.
 func (p *Program) CheckModule(w Workspace) error {
+	if w.LacksDefinitions() {
+		return fmt.Errorf("%s has no definition to pack; want it as experiments/<paper>/<name>.yaml", w.Dir)
+	}
 	if _, err := os.Stat(filepath.Join(w.Dir, "go.mod")); err != nil || w.Kind != Own {
 		return fmt.Errorf("this program's module is not in %s; want its go.mod beside repro.yaml, as `repro init --go` writes them", w.Dir)
 	}

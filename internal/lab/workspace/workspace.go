@@ -62,6 +62,13 @@ func Find(dir string, named bool) (Workspace, error) {
 	}
 }
 
+// LacksDefinitions says that a folder with settings and a paper counts as a plain one, since it has no definition.
+func (w Workspace) LacksDefinitions() bool {
+	_, unmarked := os.Stat(filepath.Join(w.Dir, Settings))
+	_, noPaper := os.Stat(filepath.Join(w.Dir, "paper"))
+	return w.Kind == Plain && unmarked == nil && noPaper == nil
+}
+
 func isCheckout(dir string) bool {
 	mod, _ := os.ReadFile(filepath.Join(dir, "go.mod"))
 	first, _, _ := strings.Cut(string(mod), "\n")
