@@ -102,14 +102,16 @@ We reproduced this in the unmodified library, but don't know how often it happen
 No setting prevents the bug, but fixing overloaded machines removes the repeated suspicions that trigger it.
 If you build memberlist yourself, remove the `q.idGen = 0` reset from `deleteItem` in `queue.go`. See `docs/memberlist.md` for details.
 
-== An experimental option: Witnesses
+== Experimental extensions
 
-Our own Go library has an extension, _Witnesses_, in which a member waits for three others to confirm that a suspect is unreachable. In simulations with repeatedly stalled machines, it reduced false positives
-from default Lifeguard's #nth("witness/held-out.fp-lan", 1) per trial to #nth("witness/held-out.fp-witness", 1), and median detection took #v("witness/held-out.verdict-blocked")% as long.
-It doesn't help in partitions that last minutes, and can nearly double the time to handle a mass crash.
+We simulated three extensions of our own against a Lifeguard tuned to be no slower and send no more traffic. The scores are geometric means of 1 + count, not frequencies, and lower is better.
 
-Longer timeouts give much of the same benefit. Against Lifeguard set to remove crashed members equally fast, Witnesses have #v("witness/rival.fp-witness") times the false positive score, which is a geometric mean of 1 + count and not a frequency.
-That baseline doesn't tune the number of confirmations, so *we haven't established that Witnesses beat a fully tuned Lifeguard.* The evaluation, in `witness.pdf`, hasn't been peer-reviewed.
+- With _Witnesses_, a member waits for three others to confirm that a suspect is unreachable. This improves on the defaults, but *tuning alone does better*: Witnesses have #v("witness/rival.false-witness") times its score for removing healthy members.
+- _Patience_ also waits up to a minute for a stalled process that still accepts connections. Added to tuned settings, it has #v("witness/rival.evictions-tuned-patient") times the score for removing any running member. Most of our stalls fit within that minute.
+- The _roll call_ replaces the timeout with a majority vote, and has #v("witness/rival.false-rollcall") times the score for removing healthy members. It detects crashes quickly, but removes members that stall for a few seconds, and isn't ready for production.
+
+The tuned settings aren't production advice either. The one that matches the default's overall speed and traffic takes #nth("witness/rival.removal-lost-majority", 2) s instead of #nth("witness/rival.removal-lost-majority", 1) s to remove the crashed members when two of three crash, and memberlist can't use it.
+The evaluation, "What beats a well-tuned Lifeguard?" (`witness.pdf`), hasn't been peer-reviewed.
 
 = Latency estimates
 
@@ -138,8 +140,9 @@ If you halve the probe interval, also halve `probe_timeout`. In Consul, set thes
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
-In the Lifeguard paper, lowering the multiplier from 4 to 2 raises false positives from #pub("lifeguard2018/tuning.fp-l4b6")% to #pub("lifeguard2018/tuning.fp-l2b6")% of SWIM's.
-That understates the risk in memberlist, because the paper keeps the adaptive timeout at every multiplier.
+We ran unmodified memberlist v0.7.0 on a simulated clock, with 12 of 48 members repeatedly stalled. Lowering the multiplier from 4 to 2 raised false positives from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 1) per trial,
+a factor of #v("witness/multiplier.twice") (95% CI: #nth("witness/multiplier.twice", 1, of: "low", digits: 2) to #nth("witness/multiplier.twice", 1, of: "high", digits: 2)). Median detection time fell from #nth("witness/multiplier.verdict", 2) s to #nth("witness/multiplier.verdict", 1) s.
+The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, because the paper keeps the adaptive timeout at every multiplier.
 
 *The adaptive timeout is also off when the cluster has fewer members than the multiplier.* This applies to three members with the default of 4, and to five members if you raise it to 6.
 

@@ -6,16 +6,6 @@
 #let list-of(id, part: "measured") = entry(id).at(part).split(", ")
 #let numbers(id) = list-of(id).map(float)
 
-// The families, in the order of their definition, which is that of every list.
-#let families = claims(held("verdict-")).enumerate().map(((at, (id, e))) => (
-  at: at,
-  name: id.slice(held("verdict-").len()),
-  label: e.statement.split(": ").slice(0, 2).join(": ")
-    .replace(regex("run (\\d+ ms) in (\\d+)"), m => "run " + m.captures.first() + " in every " + m.captures.last() + " ms")
-    .replace(regex("links lose \\d+ %"), m => m.text + " of packets"),
-))
-#let family(name) = families.find(f => f.name == name)
-
 // padded gives a number at least so many decimals, so that those of a column look alike.
 #let padded(text, decimals) = {
   let (whole, ..fraction) = text.split(".")
@@ -23,79 +13,88 @@
   whole + "." + digits + "0" * calc.max(0, decimals - digits.len())
 }
 
-// of is a family's element of a list, and of-interval the same with its 95 % interval.
+// shown rounds a number to at most three significant digits, or to a whole number from 100 up.
 #let shown(text) = {
   let value = float(text)
   typeset(if value >= 100 { str(int(calc.round(value))) } else if text.match(regex("[.][0-9]{2}")) == none { text }
     else if value == 0 { "0" } else { padded(rounded(text, 3), if value < 10 { 2 } else { 1 }) })
 }
-#let of(id, name) = shown(list-of(held(id)).at(family(name).at))
-#let of-interval(id, name) = {
-  let ends = ("low", "high").map(part => list-of(held(id), part: part).at(family(name).at))
-  of(id, name) + if ends.first() != ends.last() { " [" + ends.map(shown).join(", ") + "]" }
-}
-
-// An aim is met, missed or open in a family, or is none there.
-#let outcome(aim, f) = values.at(held(aim + "-" + f.name), default: (verdict: none)).verdict
-#let aims = ("hundredth", "fewer", "verdict", "bytes", "removal")
-#let where(aim, ..verdicts) = families.filter(f => outcome(aim, f) in verdicts.pos())
-#let judged(aim) = where(aim, "reproduced", "not_reproduced", "undecided")
-#let met(aim) = where(aim, "reproduced").len()
-
-// by-outcome groups the families by the aim for false positives, each group by Lifeguard's count.
-#let by-outcome = (
-  ([Witnesses have at most 1% of Lifeguard's false positives], where("hundredth", "reproduced")),
-  ([The target is inconclusive or missed], where("hundredth", "undecided", "not_reproduced")),
-  ([Lifeguard has no false positives to prevent], where("hundredth", none)),
-).map(((title, members)) => (title, members.sorted(key: f => numbers(held("fp-lan")).at(f.at))))
-
-// family-rows are a table's rows in that order, with a rule between the groups.
-#let family-rows(row) = by-outcome.map(((_, members)) => members.map(row)).intersperse(table.hline(stroke: 0.3pt + luma(150)))
-
-#let aim-cell(aim, f) = {
-  let is = outcome(aim, f)
-  if is == none { return [–] }
-  let id = held(aim + "-" + f.name)
-  let number = if entry(id).measured == "" { [0 of 0] } else if aim in ("verdict", "bytes") { v(id) } else { v(id, digits: 2) }
-  if is == "not_reproduced" { strong(number) } else if is == "undecided" { emph[#number?] } else { number }
-}
 
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
+#let large(id, at) = typeset(str(calc.round(numbers("witness/large." + id).at(at))))
 
-#let aims-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], [], spanning(4)[false positives per trial], spanning(4)[Witnesses, % of baseline],
-    [scenario], [fault], [Lifeguard], [β = 12], [β = 30], [Witnesses], [FP], [FP#sub[12]], [detection], [bytes]),
-  family-rows(f => (
-    f.name.replace("-", " "), f.label, of-interval("fp-lan", f.name), of("fp-tuned", f.name),
-    shown(list-of("witness/curves.fp-a4-b30").at(f.at)), of-interval("fp-witness", f.name),
-    ..("hundredth", "fewer", "verdict", "bytes").map(aim => aim-cell(aim, f)),
+// The variants of witness/rival, in the order of its lists.
+#let variants = (
+  lifeguard: [default Lifeguard],
+  tuned8: [setting 8],
+  witness: [Witnesses],
+  patient: [Patience],
+  rollcall: [roll call],
+  grace: [roll call with grace],
+  tuned-witness: [Witnesses on setting 8],
+  tuned-patient: [Patience on setting 8],
+)
+#let rival(id) = "witness/rival." + id
+
+// measured and score are like v and vi, but keep trailing zeros.
+#let measured(id) = field(rival(id), "measured")
+#let score(id) = measured(id) + "\u{a0}[" + field(rival(id), "low") + ",\u{a0}" + field(rival(id), "high") + "]"
+
+#let element(id, variant, part: "measured") = list-of(rival(id), part: part).at(variants.keys().position(name => name == variant))
+#let plain(id, variant) = typeset(element(id, variant))
+#let plain-interval(id, variant) = plain(id, variant) + " [" + ("low", "high").map(part => element(id, variant, part: part)).join(", ") + "]"
+
+// long-cut-share is the long partition's percentage of the false removals in all 30 scenarios.
+// It is rounded to a multiple of 5, because its inputs are rounded.
+#let long-cut-share(variant) = 5 * calc.round(100 * float(element("false-long-cut", variant)) / (30 * float(element("false-per-trial", variant))) / 5)
+
+// The outcomes aren't in values.typ. They come from the summary that `repro run witness/rival` prints.
+#let scores-table(caption) = small(caption: caption, scope: "parent", ruled(
+  ([], [], spanning(2)[false removals], spanning(2)[evictions], [absence], [variant], [outcome], [tail], [mean], [tail], [mean], [tail]),
+  (tuned-patient: [*wins*], rollcall: [*wins*], patient: [mixed], grace: [unclear], tuned-witness: [unclear], witness: [loses]).pairs().map(((name, outcome)) => (
+    variants.at(name), outcome, ..("false", "false-mean", "evictions", "evictions-mean", "absence").map(id => score(id + "-" + name)),
   )),
-  columns: (auto, 1fr) + (auto,) * 8,
-  align: (left, left) + (right,) * 8,
+  columns: (auto, auto) + (1fr,) * 5,
+  align: (left, left) + (center,) * 5,
 ))
 
-#let costs-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], spanning(2)[FP, healthy], spanning(2)[impaired dead], spanning(2)[flaps], spanning(3)[removal, median (s)], spanning(3)[removal, 99th percentile (s)],
-    [scenario], [L], [W], [L], [W], [L], [W], [L], [L#sub[12]], [W], [L], [L#sub[12]], [W]),
-  family-rows(f => (
-    f.name.replace("-", " "),
-    ..("at-healthy", "impaired", "flaps").map(m => ("lan", "witness").map(c => of(m + "-" + c, f.name))).flatten(),
-    ..("lan", "tuned", "witness").map(c => of("removal-" + c, f.name)),
-    ..("lan", "tuned", "witness").map(c => {
-      let cut-short = numbers(held("unremoved-" + c)).at(f.at) >= 10 // a hundredth of the crashes
-      (if cut-short { "≥ " } else { "" }) + of("tail-" + c, f.name)
-    }),
+#let counts-table(caption) = small(caption: caption, scope: "parent", ruled(
+  ([], spanning(3)[ratio to the default], spanning(2)[false removals], [evictions], [detection], spanning(2)[mean removal time (s)],
+    [variant], [tail latency], [mean latency], [bytes], [all], [long partition], [all], [time (s)], [2 of 3 crash], [38 of 48 crash]),
+  variants.pairs().map(((name, label)) => (
+    label, ..("tail", "mean", "bytes").map(id => if name == "lifeguard" [–] else { measured(id + "-" + name) }),
+    plain-interval("false-per-trial", name), plain("false-long-cut", name), plain-interval("evictions-per-trial", name),
+    ..("detection", "removal-lost-majority", "removal-most-crash").map(id => plain(id, name)),
   )),
-  columns: (1fr,) + (12mm,) * 12,
-  align: (left,) + (right,) * 12,
+  columns: (1fr,) + (auto,) * 9,
+  align: (left,) + (right,) * 9,
+))
+
+// weak is one variant's value in witness/roll-call.
+#let weak(id, variant) = list-of("witness/roll-call." + id).at((lifeguard: 0, fixed: 1, scaled: 2, grace: 3).at(variant))
+
+#let roll-call-table(caption) = small(caption: caption, ruled(
+  ([], [default], spanning(3)[roll call, by hold time], [], [Lifeguard], [130], $2n$, [$2n$ with grace]),
+  (
+    ([Evictions], (evictions-short-stalls: [6 of 48 stall for 2 to 5 s])),
+    ([False removals, with 7 of 48 partitioned], (false-cut60: [for 60 s], false-cut120: [for 120 s], false-cut150: [for 150 s])),
+    ([Removal time (s)], (removal-two-of-three: [2 of 3 crash], removal-half-crash: [24 of 48 crash], removal-half-of-128: [64 of 128 crash])),
+    ([Total traffic (MB)], (sent-half-of-128: [64 of 128 crash])),
+    ([Peak traffic of one member (kB/s)], (peak-large: [25 of 500 crash])),
+  ).map(((metric, rows)) => (
+    table.cell(colspan: 5, emph(metric)),
+    rows.pairs().map(((id, label)) => (h(1em) + label, list-of("witness/roll-call." + id))),
+  )),
+  columns: (1fr,) + (auto,) * 4,
+  align: (left,) + (right,) * 4,
 ))
 
 // Row labels by claim ID, so that rewording a claim's statement can't break the table.
 #let ablations = (
-  nacks: ([Require nacks (16 blocked)], [false positives]),
-  three: ([Three witnesses, not two (8 partitioned)], [false positives]),
+  nacks: ([Require nacks (16 blocked)], [false removals]),
+  three: ([Three witnesses, not two (8 partitioned)], [false removals]),
   decay: ([Require fewer over time (3 of 5 crash)], [removal (s)]),
-  keeping: ([Keep unwitnessed deaths local (2 of 16 partitioned)], [false positives]),
+  keeping: ([Keep unwitnessed deaths local (2 of 16 partitioned)], [false removals]),
   repeating: ([Piggyback deaths on nacks (50% loss)], [removal (s)]),
   spares: ([Prefer unsuspected witnesses (48 crash)], [removal (s)]),
   lead: ([Start early after a failed probe (no other fault)], [removal (s)]),
@@ -110,50 +109,14 @@
   align: (left, left, right, right),
 ))
 
-// The families of witness/further, in the order of their definition.
-#let further-families = ("3 members", "5 members", "7 members", "scale-out", "one bridge", "four bridges", "WAN", "two faults", "MTU")
-#let further(id, name) = shown(list-of("witness/further." + id).at(further-families.position(f => f == name)))
-
-#let further-table(caption) = small(caption: caption, ruled(
-  ([], spanning(4)[false positives], spanning(2)[by healthy], [time], [scenario], [L], [β = 12], [β = 30], [W], [L], [W], [% of L]),
-  further-families.map(name => (
-    name, ..("fp-lan", "fp-b12", "fp-b30", "fp-witness", "at-healthy-lan", "at-healthy-witness", "verdict").map(id => further(id, name)),
-  )),
-  columns: (1fr,) + (auto,) * 7,
-  align: (left,) + (right,) * 7,
-))
-
-// The families of witness/patience, in the order of their definition.
+// The scenarios of witness/patience, in the order of their definition.
 #let patient(id) = "witness/patience." + id
-#let stalls = claims(patient("machine-")).enumerate().map(((at, (id, e))) => (
-  at: at,
-  name: id.slice(patient("machine-").len()),
-  label: e.statement.split(": ").slice(0, 2).join(": "),
-))
-#let stall(id, name) = shown(list-of(patient(id)).at(stalls.find(f => f.name == name).at))
-#let stalls-with(aim, ..verdicts) = stalls.filter(f => values.at(patient(aim + "-" + f.name), default: (verdict: none)).verdict in verdicts.pos())
-
-#let patience-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], [], spanning(3)[flaps per trial], spanning(3)[false positives], spanning(4)[Patience, % of Lifeguard],
-    [scenario], [fault], [L], [W], [P], [L], [W], [P], [flaps], [machine], [process], [bytes]),
-  stalls.map(f => (
-    f.name.replace("-", " "), f.label,
-    ..("flaps", "fp").map(m => ("lan", "witness", "patient").map(c => stall(m + "-" + c, f.name))).flatten(),
-    ..("tenth", "machine", "process").map(aim => {
-      let id = patient(aim + "-" + f.name)
-      if id not in values { return [–] }
-      let number = str(calc.round(float(entry(id).measured)))
-      (not_reproduced: strong(number), undecided: emph[#number?]).at(entry(id).verdict, default: number)
-    }),
-    stall("bytes", f.name),
-  )),
-  columns: (auto, 1fr) + (auto,) * 10,
-  align: (left, left) + (right,) * 10,
-))
+#let stalls = claims(patient("machine-")).map(((id, _)) => id.slice(patient("machine-").len()))
+#let stall(id, name) = shown(list-of(patient(id)).at(stalls.position(s => s == name)))
 
 // Drawing. Places are pairs of lengths from the top left.
 
-#let (blue, orange, green, grey) = ("#0072b2", "#d55e00", "#009e73", "#777777").map(rgb)
+#let (blue, orange, grey) = ("#0072b2", "#d55e00", "#777777").map(rgb)
 #let segment(from, to, stroke) = place(top + left, line(start: from, end: to, stroke: stroke))
 #let words(at, body, side: center, fill: black) = place(top + left, dx: at.first() - (center: 20mm, left: 0mm, right: 40mm).at(repr(side)), dy: at.last(),
   box(width: 40mm, align(side, text(size: 7pt, fill: fill, body))))
@@ -202,90 +165,3 @@
     words((x(steps), y(0) + 1.8mm), label)
   }
 })
-
-// mark is a marker whose middle is at a place.
-#let mark(at, shape) = place(top + left, dx: at.first() - 2mm, dy: at.last() - 2mm, box(width: 4mm, height: 4mm, align(center + horizon, shape)))
-#let ring = circle(radius: 0.65mm, fill: white, stroke: 0.6pt + black)
-#let triangle(colour) = polygon(fill: colour, (0mm, 1.5mm), (0.85mm, 0mm), (1.7mm, 1.5mm))
-#let diamond(colour) = rotate(45deg, square(size: 1.25mm, fill: colour))
-
-// log-axis places values from least to most on 0 to 1. If its ticks have a 0, that has a place of its own before a gap.
-#let log-axis(title, least, most, ticks) = {
-  let start = if 0 in ticks { 0.1 } else { 0 }
-  let share(value) = if value == 0 { 0.02 } else { start + (1 - start) * calc.ln(calc.max(value, least) / least) / calc.ln(most / least) }
-  (title: title, ticks: ticks, share: share)
-}
-
-// dot-rows has a row for each family and a panel for each axis. A group is (title, families). A series has a
-// label, a colour, a shape, and for each panel the id of a list of values. Lines are their 95 % intervals.
-#let dot-rows(groups, axes, series) = {
-  set par(justify: false, first-line-indent: 0pt)
-  let (width, names, gap, head, row, step) = (174mm, 27mm, 8mm, 6mm, 6.1mm, 1.3mm)
-  let panel = (width - names - gap * (axes.len() - 1) - 2mm) / axes.len()
-  let x(i, value) = names + i * (panel + gap) + panel * (axes.at(i).share)(value)
-  let height = groups.map(((_, members)) => head + row * members.len()).sum()
-  let draw-family(f, y) = {
-    words((2mm, y - 1mm), text(size: 8.5pt, f.name.replace("-", " ")), side: left)
-    for (k, s) in series.enumerate() {
-      let level = y + (k - (series.len() - 1) / 2) * step
-      for (i, id) in s.ids.enumerate() {
-        let (value, low, high) = ("measured", "low", "high").map(part => x(i, float(list-of(id, part: part).at(f.at))))
-        segment((low, level), (high, level), 0.5pt + s.colour)
-        mark((value, level), s.shape)
-      }
-    }
-  }
-  text(size: 8.5pt, series.map(s => box(width: 2.5mm, height: 2mm, align(center + horizon, s.shape)) + [ #s.label]).join(h(2em)))
-  block(width: width, height: height + 9mm, above: 2mm, {
-    let y = 0mm
-    for (title, members) in groups {
-      place(top + left, dy: y + 1.8mm, text(size: 8.5pt, weight: "bold", title))
-      y += head
-      for k in range(0, members.len(), step: 2) { place(top + left, dy: y + k * row, rect(width: width, height: row, fill: luma(243))) }
-      for (i, axis) in axes.enumerate() {
-        for tick in axis.ticks { segment((x(i, tick), y), (x(i, tick), y + members.len() * row), 0.3pt + luma(if tick == 0 { 130 } else { 200 })) }
-      }
-      for (k, f) in members.enumerate() { draw-family(f, y + (k + 0.5) * row) }
-      y += members.len() * row
-    }
-    for (i, axis) in axes.enumerate() {
-      let from = names + i * (panel + gap)
-      segment((from, height), (from + panel, height), 0.5pt)
-      for tick in axis.ticks { words((x(i, tick), height + 1.3mm), text(size: 8pt, typeset(str(tick)))) }
-      place(top + left, dx: from, dy: height + 5.3mm, box(width: panel, align(center, text(size: 8.5pt, axis.title))))
-    }
-  })
-}
-
-// curves compares witnesses with Lifeguard's default and with the longest timeouts that we tried.
-#let curves = dot-rows(
-  by-outcome,
-  (
-    log-axis([False positives per trial], 0.03, 1500, (0, 0.1, 1, 10, 100, 1000)),
-    log-axis([Time to remove a crash, 95th percentile (s)], 5, 500, (5, 10, 20, 50, 100, 200, 500)),
-  ),
-  (
-    ("lan", [Lifeguard (α = 4, β = 6)], black, ring),
-    ("a8-b6", [Lifeguard with α = 8], green, diamond(green)),
-    ("a4-b60", [Lifeguard with β = 60], orange, triangle(orange)),
-    ("witness", [Witnesses], blue, square(size: 1.4mm, fill: blue)),
-  ).map(((config, label, colour, shape)) => (label: label, colour: colour, shape: shape, ids: ("fp-", "tail-").map(m => "witness/curves." + m + config))),
-)
-
-// trade-off compares patience with Lifeguard's default and with longer timeouts, in the families with stalls.
-#let trade-off = dot-rows(
-  (
-    ([Patience has at most 10% of Lifeguard's flaps], stalls-with("tenth", "reproduced")),
-    ([The target is inconclusive or missed], stalls-with("tenth", "undecided") + stalls-with("tenth", "not_reproduced")),
-  ),
-  (
-    log-axis([Flaps per trial], 0.05, 400, (0, 0.1, 1, 10, 100)),
-    log-axis([Time to detect a crashed machine, median (s)], 4, 100, (5, 10, 20, 50, 100)),
-  ),
-  (
-    ("lan", [Lifeguard (α = 4)], black, ring),
-    ("a16", [Lifeguard with α = 16], green, diamond(green)),
-    ("a40", [Lifeguard with α = 40], orange, triangle(orange)),
-    ("patient", [Patience], blue, square(size: 1.4mm, fill: blue)),
-  ).map(((config, label, colour, shape)) => (label: label, colour: colour, shape: shape, ids: ("flaps-", "verdict-").map(m => patient(m + config)))),
-)

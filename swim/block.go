@@ -8,6 +8,7 @@ type blocked struct{ probe, gossip blockedTask }
 // blockedTask is a task that waits in the midst of sending. The node has it next at never.
 type blockedTask struct {
 	is          bool
+	onStream    bool // of a probe that waits for its TCP ping, and has nothing left to send
 	since, next time.Duration
 	helpAt      time.Duration // of a probe that waits with its ping; never if it does with its call for help
 	to          []ID          // whom it has yet to write to
@@ -45,6 +46,17 @@ func (n *Node) UnblockSends(now time.Duration, out *Output) {
 	n.Tick(now, out)
 }
 
+// BlockOnStream tells a node between BlockSends and UnblockSends that the TCP ping with a sequence number is
+// held up, before its write or after reading its ack. As in memberlist, the probe then waits for the release,
+// even past its deadline. It reports whether that probe was still open; if not, it does nothing.
+func (n *Node) BlockOnStream(now time.Duration, seq uint32) bool {
+	if n.blocked == nil || n.blocked.probe.is || !n.probe.out || n.probe.acked || n.probe.seq != seq {
+		return false
+	}
+	n.blocked.probe.onStream = true
+	return n.probeBlocked(nil, now)
+}
+
 func (n *Node) resumeGossip(task *blockedTask, now time.Duration, out *Output) {
 	if !task.is {
 		return
@@ -63,6 +75,7 @@ func (n *Node) resumeProbe(task *blockedTask, now time.Duration, out *Output) {
 	task.is, n.nextPeriod = false, task.next
 	switch {
 	case !n.probe.out: // the target was reaped
+	case task.onStream:
 	case task.helpAt == never:
 		n.ask(task.to, now, out)
 	case !n.probe.acked:

@@ -62,7 +62,7 @@ func (t *DenseTable) Sample(dst []ID, k int, without ID, rng *rand.Rand) []ID {
 // Deprecated: Use [Recommended], which corrects more of [Deployed].
 func Fixed() Config {
 	c := Deployed()
-	c.PushPullConfirms, c.KeepPace, c.LossyQueue = false, false, false
+	c.PushPullConfirms, c.KeepPace, c.LossyQueue, c.AwaitFallback = false, false, false, false
 	return c
 }
 

@@ -1,5 +1,5 @@
 id: agreement/loopback
-version: 3
+version: 4
 title: Time to detect a crash, in the simulator, memberlist and real processes
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do real processes detect and remove a crashed member as fast as the simulator?
@@ -10,7 +10,8 @@ method: |
 
   We set one tolerance for all comparisons before running any process. It is three standard errors of the difference between two
   means of 6 trials, using the standard deviation from agreement/detection (1.07 periods). Each simulated trial pools 10 runs.
-  We chose that number and the number of trials after a pilot recording, but before the final one.
+  We chose that number after a pilot recording. Two checks were inconclusive with 20 trials, so we made a new recording of 80,
+  and fixed that count beforehand.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim
@@ -29,7 +30,7 @@ sweep:
     - {name: memberlist, label: memberlist, style: memberlist, set: {world: memberlist}}
     - {name: loopback, label: processes, style: loopback, set: {world: loopback}}
   members: [8, 16]
-trials: {smoke: 3, standard: 20, full: 20}
+trials: {smoke: 3, standard: 80, full: 80}
 measure: [first_detection, removal, undetected, false_positives]
 figures:
   - name: loopback

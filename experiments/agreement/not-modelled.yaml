@@ -1,5 +1,5 @@
 id: agreement/not-modelled
-version: 1
+version: 2
 title: Stress tests for memberlist behavior that the simulator omits
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Do the omissions listed in docs/memberlist.md change any result?
@@ -8,8 +8,9 @@ method: |
   result to the simulator's. A failed claim shows a difference but doesn't prove its cause. For two differences, another claim
   tests a setting that removes the suspected cause.
 
-  We fixed the scenarios, metrics, and 20% tolerance before running memberlist. We chose those two settings and the number of
-  trials after a pilot recording, but before the final one. Each simulated trial pools 10 runs.
+  We fixed the scenarios, metrics, and 20% tolerance before running memberlist. We chose those two settings after a pilot
+  recording. Two checks were inconclusive with 120 trials, so we made a new recording of 240, and fixed that count beforehand.
+  Each simulated trial pools 10 runs.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -49,7 +50,7 @@ sweep:
     - {name: preset, label: preset deployed, set: {world: simulation, run.pool: 10, system.preset: deployed}}
     - {name: keys, label: with short_relay and no_gossip_to_left, set: {world: simulation, run.pool: 10, system.preset: deployed, system.short_relay: true, system.no_gossip_to_left: true}}
     - {name: library, label: memberlist v0.7.0, set: {world: memberlist, system.preset: deployed}}
-trials: {smoke: 1, standard: 120, full: 120}
+trials: {smoke: 1, standard: 240, full: 240}
 recompute: 40 trials
 measure: [probe_failures, first_verdict_s, removal, agreement, health_score, sent_mean]
 tables:

@@ -1,52 +1,153 @@
 id: ideas/standard
-extends: witness/held-out@1
-version: 2
+version: 3
 title: Benchmark suite for failure detection
 source: {paper: ideas}
-question: Does an extension have fewer false positives or flaps than Lifeguard with timeouts that remove crashed members equally fast?
+question: Does an extension remove fewer running members than a tuned Lifeguard that is no slower and sends no more bytes?
 method: |
-  The first 18 scenarios come from witness/held-out. The next six are modeled on reported outages, with parameters that we
-  chose. In the last four, some of 40 members stall repeatedly for 300 s. Every scenario includes crashes, and packet loss also
-  affects TCP.
+  The first 18 scenarios are adapted from witness/held-out. The next six are modeled on reported outages, with parameters that we
+  chose. Five more have members that stall repeatedly, and in the last one a small cluster loses its majority. Every scenario
+  includes crashes, and packet loss also affects TCP. Each seed draws its own crash times, fault durations and, in most
+  scenarios, affected members.
 
-  The baseline is Lifeguard at the same 95th percentile of removal time, interpolated from the best of nine settings of α and β.
-  No other parameter is tuned. We chose those settings and the scoring rules using the seeds of version 1. This version gets
-  different seeds from seed_by_faults.
+  The baseline is interpolated from Lifeguard settings that a seeded search found (internal/checks/baseline). We committed the
+  scenarios and thresholds before that search, which used other seeds than this definition does. Afterward, but before running
+  this definition, we made the rules stricter for absence and for variants outside the baseline's range. Ratios compare geometric
+  means of 1 + count, so they aren't frequencies.
 
-  Ratios compare geometric means of 1 + count, so they aren't frequencies. The score doesn't penalize extra traffic, or marking
-  a running member as having left.
+  To confirm a result on fresh seeds and newly drawn faults, add --set run.seed_offset=N with a number that you haven't used.
 worlds: [simulation, loopback]
-run: {seed_by_faults: true}
+system: {protocol: swim, preset: lan, members: 64, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
+network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}
+faults:
+  - {at: {uniform: [16s, 27s]}, crash: {members: 1}}
+  - {at: {uniform: [28s, 39s]}, crash: {members: 1}}
+  - {at: {uniform: [40s, 51s]}, crash: {members: 1}}
+  - {at: {uniform: [52s, 63s]}, crash: {members: 1}}
+  - {at: {uniform: [64s, 75s]}, crash: {members: 1}}
+  - {at: {uniform: [76s, 87s]}, crash: {members: 1}}
+  - {at: {uniform: [88s, 99s]}, crash: {members: 1}}
+  - {at: {uniform: [100s, 111s]}, crash: {members: 1}}
+  - {at: {uniform: [112s, 123s]}, crash: {members: 1}}
+  - {at: {uniform: [124s, 135s]}, crash: {members: 1}}
+run: {warmup: 15s, duration: 300s, seed_by_faults: true}
 sweep:
   family:
-    # The inherited families get labels that are short enough for a table in a terminal.
-    - {name: blocked, extends: blocked, label: "14 of 53 blocked"}
-    - {name: blocked_lossy, extends: blocked_lossy, label: "19 of 86 blocked, with loss"}
-    - {name: throttled, extends: throttled, label: "14 of 68 throttled"}
-    - {name: collecting, extends: collecting, label: "15 of 88 hardly ever run"}
-    - {name: paused, extends: paused, label: "8 of 82 paused once"}
-    - {name: fast_clocks, extends: fast_clocks, label: "5 of 68 have fast clocks"}
-    - {name: delayed, extends: delayed, label: "7 of 64 send late"}
-    - {name: lossy_senders, extends: lossy_senders, label: "2 of 58 lose what they send"}
-    - {name: one_way, extends: one_way, label: "9 of 65 hear nothing"}
-    - {name: firewall, extends: firewall, label: "5 of 76 have TCP only"}
-    - {name: rack, extends: rack, label: "7 of 48 cut off"}
-    - {name: rack_duplicates, extends: rack_duplicates, label: "6 of 66 cut off, with duplicates"}
-    - {name: flapping, extends: flapping, label: "11 of 70 cut off repeatedly"}
-    - {name: lossy_links, extends: lossy_links, label: "42 % of links are lossy"}
-    - {name: heavy_loss, extends: heavy_loss, label: "46 % loss everywhere"}
-    - {name: long_cut, extends: long_cut, label: "26 of 67 cut off for 3 min"}
-    - {name: most_blocked, extends: most_blocked, label: "35 of 59 blocked"}
-    - {name: most_crash, extends: most_crash, label: "38 of 48 crash at once"}
-    # One member reaches both sides of a cut. After Alquraan et al. (OSDI 2018) and Cloudflare's outage of 2 November 2020.
+    - name: blocked
+      label: "14 of 53 blocked"
+      set:
+        system.members: 53
+        faults.10: {at: 15s, slow: {members: 14, blocked: 28s, normal: 33ms, per_message: 80us, per_update: 4us, per_send: 70us,
+          send_first: true, streams_apart: true, backlog: 250, for: {uniform: [60s, 200s]}}}
+    - name: blocked_lossy
+      label: "19 of 86 blocked, with loss"
+      set:
+        system.members: 86
+        network.loss: 11%
+        faults.10: {at: 15s, slow: {members: 19, blocked: 33s, normal: 237ms, per_message: 80us, per_update: 4us, per_send: 70us,
+          send_first: true, streams_apart: true, backlog: 250, for: {uniform: [60s, 200s]}}}
+    - name: throttled
+      label: "14 of 68 throttled"
+      set:
+        system.members: 68
+        faults.10: {at: 15s, cpu_exhaustion: {members: 14, run: 5ms, stall: 433ms,
+          per_message: 1685us, backlog: 256, for: {uniform: [60s, 200s]}}}
+    - name: collecting
+      label: "15 of 88 hardly ever run"
+      set:
+        system.members: 88
+        faults.10: {at: 15s, cpu_exhaustion: {members: 15, run: {exponential: 22ms}, stall: {uniform: [26s, 52s]},
+          per_message: 300us, backlog: 256, for: {uniform: [60s, 200s]}}}
+    - name: paused
+      label: "8 of 82 paused once"
+      set:
+        system.members: 82
+        faults.10: {at: 39s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.11: {at: 53s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.12: {at: 67s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.13: {at: 56s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.14: {at: 61s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.15: {at: 38s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.16: {at: 17s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+        faults.17: {at: 53s, pause: {members: 1, for: {uniform: [10s, 60s]}}}
+    - name: fast_clocks
+      label: "5 of 68 have fast clocks"
+      set:
+        system.members: 68
+        faults.10: {at: 15s, clock: {members: 5, speed: 4, for: {uniform: [60s, 200s]}}}
+    - name: delayed
+      label: "7 of 64 send late"
+      set:
+        system.members: 64
+        faults.10: {at: 15s, rule: {from: {members: 7}, delay: {uniform: [13s, 26s]}, for: {uniform: [60s, 200s]}}}
+    - name: lossy_senders
+      label: "2 of 58 lose what they send"
+      set:
+        system.members: 58
+        faults.10: {at: 15s, rule: {from: {members: 2}, lose: 71%, for: {uniform: [60s, 200s]}}}
+    - name: one_way
+      label: "9 of 65 hear nothing"
+      set:
+        system.members: 65
+        faults.10: {at: 15s, rule: {to: {members: 9}, block: everything, for: {uniform: [60s, 200s]}}}
+    - name: firewall
+      label: "5 of 76 have TCP only"
+      set:
+        system.members: 76
+        faults.10: {at: 15s, rule: {from: {members: 5}, both_ways: true, block: datagrams, for: {uniform: [60s, 200s]}}}
+    - name: rack
+      label: "7 of 48 cut off"
+      set:
+        system.members: 48
+        faults.10: {at: 15s, partition: {members: 7, for: {uniform: [30s, 150s]}}}
+    - name: rack_duplicates
+      label: "6 of 66 cut off, with duplicates"
+      set:
+        system.members: 66
+        network.duplicate: 33%
+        faults.10: {at: 15s, partition: {members: 6, for: {uniform: [30s, 150s]}}}
+    - name: flapping
+      label: "11 of 70 cut off repeatedly"
+      set:
+        system.members: 70
+        faults.10: {at: 15s, partition: {ids: [0, 1, 7, 8, 14, 20, 31, 48, 57, 59, 67], for: {uniform: [25s, 46s]}}}
+        faults.11: {at: 62s, partition: {ids: [0, 1, 7, 8, 14, 20, 31, 48, 57, 59, 67], for: {uniform: [15s, 30s]}}}
+        faults.12: {at: 93s, partition: {ids: [0, 1, 7, 8, 14, 20, 31, 48, 57, 59, 67], for: {uniform: [20s, 60s]}}}
+    - name: lossy_links
+      label: "42% of links are lossy"
+      set:
+        system.members: 53
+        faults.10: {at: 15s, rule: {links: 42%, lose: 61%, for: {uniform: [60s, 200s]}}}
+    - name: heavy_loss
+      label: "46% loss everywhere"
+      set:
+        system.members: 95
+        faults.10: {at: 15s, rule: {lose: 46%, for: {uniform: [60s, 200s]}}}
+    - name: long_cut
+      label: "26 of 67 cut off for minutes"
+      set:
+        system.members: 67
+        run.duration: 400s
+        faults.10: {at: 15s, partition: {members: 26, for: {uniform: [120s, 300s]}}}
+    - name: most_blocked
+      label: "35 of 59 blocked"
+      set:
+        system.members: 59
+        faults.10: {at: 15s, slow: {members: 35, blocked: 24s, normal: 37ms, per_message: 80us, per_update: 4us, per_send: 70us,
+          send_first: true, streams_apart: true, backlog: 250, for: {uniform: [60s, 200s]}}}
+    - name: most_crash
+      label: "38 of 48 crash at once"
+      set:
+        system.members: 48
+        run.duration: 900s
+        faults: [{at: 15s, crash: {members: 38}}]
+    # One member reaches both sides of a partition. After Alquraan et al. (OSDI 2018) and Cloudflare's outage of 2 November 2020.
     - name: bridge
-      label: "a cut that one member bridges"
+      label: "a partition that one member bridges"
       set:
         system.members: null
         network.sites: [{name: left, members: 16}, {name: right, members: 28}, {name: bridge, members: 1}]
-        run.duration: 260s
         faults:
-          - {at: 15s, rule: {from: {site: left}, to: {site: right}, both_ways: true, block: everything, for: 120s}}
+          - {at: 15s, rule: {from: {site: left}, to: {site: right}, both_ways: true, block: everything, for: {uniform: [60s, 200s]}}}
           - {at: {uniform: [30s, 45s]}, crash: {ids: [20]}}
           - {at: {uniform: [55s, 70s]}, crash: {ids: [25]}}
           - {at: {uniform: [80s, 95s]}, crash: {ids: [30]}}
@@ -56,11 +157,10 @@ sweep:
       label: "12 of 48 lose large packets"
       set:
         system.members: 48
-        run.duration: 260s
         faults:
           - {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: datagrams, larger_than: 400,
-              for: 120s}}
-          - {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: connections, for: 120s}}
+              for: {uniform: [60s, 200s]}}}
+          - {at: 15s, rule: {from: {ids: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]}, both_ways: true, block: connections, for: {uniform: [60s, 200s]}}}
           - {at: 20s, restart: {ids: [12, 13], down: 1s, same_name: true}}
           - {at: 32s, restart: {ids: [14, 15], down: 1s, same_name: true}}
           - {at: 44s, restart: {ids: [16, 17], down: 1s, same_name: true}}
@@ -79,11 +179,10 @@ sweep:
       label: "48 join 24 during loss"
       set:
         system.members: 24
-        run.duration: 260s
         faults:
-          - {at: 15s, rule: {lose: 25%, for: 120s}}
+          - {at: 15s, rule: {lose: 25%, for: {uniform: [60s, 200s]}}}
           - {at: 15s, cpu_exhaustion: {members: 6, run: {exponential: 30ms}, stall: {exponential: 6s}, per_message: 500us,
-              backlog: 256, for: 120s}}
+              backlog: 256, for: {uniform: [60s, 200s]}}}
           - {at: 30s, join: {members: 48, every: 500ms, via: random}}
           - {at: {uniform: [40s, 55s]}, crash: {members: 1}}
           - {at: {uniform: [65s, 80s]}, crash: {members: 1}}
@@ -94,43 +193,39 @@ sweep:
       label: "1 of 5 hears nothing"
       set:
         system.members: 5
-        run.duration: 260s
         faults:
-          - {at: {uniform: [15s, 20s]}, rule: {to: {ids: [0]}, block: everything, for: 45s}}
-          - {at: {uniform: [110s, 115s]}, rule: {to: {ids: [0]}, block: everything, for: 45s}}
+          - {at: {uniform: [15s, 20s]}, rule: {to: {ids: [0]}, block: everything, for: {uniform: [20s, 80s]}}}
+          - {at: {uniform: [110s, 115s]}, rule: {to: {ids: [0]}, block: everything, for: {uniform: [20s, 80s]}}}
           - {at: {uniform: [120s, 135s]}, crash: {ids: [1]}}
     # A power failure overloads the survivors. After Gunawi et al., Fail-Slow at Scale (FAST 2018).
     - name: two_faults
       label: "mass crash, then overload"
       set:
         system.members: 60
-        run.duration: 300s
         faults:
           - {at: 20s, crash: {members: 20}}
           - {at: 23s, cpu_exhaustion: {members: 14, run: {exponential: 100ms}, stall: {uniform: [2s, 20s]}, per_message: 1ms,
-              backlog: 256, for: 120s}}
-          - {at: 30s, rule: {from: {members: 3}, both_ways: true, lose: 80%, for: 110s}}
+              backlog: 256, for: {uniform: [60s, 200s]}}}
+          - {at: 30s, rule: {from: {members: 3}, both_ways: true, lose: 80%, for: {uniform: [60s, 200s]}}}
           - {at: {uniform: [60s, 75s]}, crash: {members: 1}}
           - {at: {uniform: [100s, 115s]}, crash: {members: 1}}
     # A region loses its uplink. After GitHub's outage of 21 October 2018. All sites are 70 ms apart, one way, so no dataset is needed.
     - name: wan
       label: "1 of 5 regions cut off"
       set:
-        system.preset: wan
         system.members: null
         network.sites: [{name: a, members: 5}, {name: b, members: 5}, {name: c, members: 5}, {name: d, members: 5}, {name: e, members: 5}]
         network.between_sites: 70ms
         network.loss: 1%
-        run.warmup: 30s
-        run.duration: 1200s
+        run.duration: 600s
         faults:
-          - {at: 60s, partition: {site: a, for: 43s}}
-          - {at: 150s, rule: {from: {site: a}, both_ways: true, lose: 60%, for: 150s}}
-          - {at: 300s, partition: {site: a, for: 300s}}
-          - {at: {uniform: [70s, 85s]}, crash: {ids: [6]}}
-          - {at: {uniform: [200s, 215s]}, crash: {ids: [11]}}
-          - {at: {uniform: [350s, 365s]}, crash: {ids: [16]}}
-          - {at: {uniform: [500s, 515s]}, crash: {ids: [21]}}
+          - {at: 30s, partition: {site: a, for: {uniform: [20s, 60s]}}}
+          - {at: 120s, rule: {from: {site: a}, both_ways: true, lose: 60%, for: {uniform: [60s, 150s]}}}
+          - {at: 270s, partition: {site: a, for: {uniform: [60s, 240s]}}}
+          - {at: {uniform: [35s, 50s]}, crash: {ids: [6]}}
+          - {at: {uniform: [150s, 165s]}, crash: {ids: [11]}}
+          - {at: {uniform: [290s, 305s]}, crash: {ids: [16]}}
+          - {at: {uniform: [380s, 395s]}, crash: {ids: [21]}}
     # Members stall, and run normally in between.
     - name: collections
       label: "5 of 40 collect garbage"
@@ -143,7 +238,7 @@ sweep:
           - {at: {uniform: [75s, 105s]}, crash: {members: 1}}
           - {at: {uniform: [125s, 155s]}, crash: {members: 1}}
           - {at: {uniform: [175s, 205s]}, crash: {members: 1}}
-          - {at: 15s, cpu_exhaustion: {members: 5, preset: garbage_collection, per_message: 100us, backlog: 256, for: 300s}}
+          - {at: 15s, cpu_exhaustion: {members: 5, preset: garbage_collection, per_message: 100us, backlog: 256, for: {uniform: [200s, 360s]}}}
     - name: swapping
       label: "6 of 40 swap"
       set:
@@ -157,9 +252,9 @@ sweep:
           - {at: {uniform: [125s, 155s]}, crash: {members: 1}}
           - {at: {uniform: [175s, 205s]}, crash: {members: 1}}
           - {at: 15s, cpu_exhaustion: {members: 6, run: {exponential: 8s}, stall: {lognormal: [20s, 0.8]}, per_message: 2ms,
-              backlog: 128, for: 300s}}
+              backlog: 128, for: {uniform: [200s, 360s]}}}
     - name: blocked_by_turns
-      label: "6 of 40 blocked by turns"
+      label: "6 of 40 blocked repeatedly"
       set:
         system.members: 40
         network.latency: {lognormal: [300us, 0.5]}
@@ -169,7 +264,7 @@ sweep:
           - {at: {uniform: [75s, 105s]}, crash: {members: 1}}
           - {at: {uniform: [125s, 155s]}, crash: {members: 1}}
           - {at: {uniform: [175s, 205s]}, crash: {members: 1}}
-          - {at: 15s, slow: {members: 6, blocked: 25s, normal: 4s, per_message: 80us, backlog: 250, for: 300s}}
+          - {at: 15s, slow: {members: 6, blocked: 25s, normal: 4s, per_message: 80us, backlog: 250, for: {uniform: [200s, 360s]}}}
     - name: frozen
       label: "4 of 40 machines freeze"
       set:
@@ -183,35 +278,138 @@ sweep:
           - {at: {uniform: [125s, 155s]}, crash: {members: 1}}
           - {at: {uniform: [175s, 205s]}, crash: {members: 1}}
           - {at: 15s, cpu_exhaustion: {members: 4, run: {uniform: [10s, 50s]}, stall: {uniform: [10s, 40s]}, per_message: 100us,
-              backlog: 1, for: 300s}}
+              backlog: 1, for: {uniform: [200s, 360s]}}}
+    # A detector that decides quickly removes these members over and over.
+    - name: short_stalls
+      label: "6 of 48 stall for 2 to 5 s"
+      set:
+        system.members: 48
+        faults.10: {at: 15s, cpu_exhaustion: {members: 6, run: {exponential: 10s}, stall: {uniform: [2s, 5s]}, per_message: 100us,
+          backlog: 256, for: {uniform: [60s, 200s]}}}
+    # A detector that relies on other members has nobody left to ask.
+    - name: lost_majority
+      label: "2 of 3 crash"
+      set:
+        system.members: 3
+        run.duration: 600s
+        faults: [{at: {uniform: [30s, 40s]}, crash: {members: 2}}]
   config:
-    - null # none of the inherited variants
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
-    # The other settings of the rival expect two confirmations whatever α is, as the default does.
-    - {name: a1b60, set: {system.suspicion_mult: 1, system.lifeguard: {beta: 60, k_from_alpha: false, k: 2}}}
-    - {name: a2b30, set: {system.suspicion_mult: 2, system.lifeguard: {beta: 30, k_from_alpha: false, k: 2}}}
-    - {name: a2b60, set: {system.suspicion_mult: 2, system.lifeguard: {beta: 60, k_from_alpha: false, k: 2}}}
-    - {name: a2b100, set: {system.suspicion_mult: 2, system.lifeguard: {beta: 100, k_from_alpha: false, k: 2}}}
-    - {name: a3b15, set: {system.suspicion_mult: 3, system.lifeguard: {beta: 15, k_from_alpha: false, k: 2}}}
-    - {name: a4b60, set: {system.suspicion_mult: 4, system.lifeguard: {beta: 60, k_from_alpha: false, k: 2}}}
-    - {name: a12b15, set: {system.suspicion_mult: 12, system.lifeguard: {beta: 15, k_from_alpha: false, k: 2}}}
-    - {name: a40b6, set: {system.suspicion_mult: 40, system.lifeguard: {beta: 6, k_from_alpha: false, k: 2}}}
-    - {name: witness, label: witnesses, set: {system.witnesses: 3}}
+    # The output of `go run ./internal/checks/baseline`, fastest first.
+    - name: tuned1
+      set: {system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 1, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 8, system.ping_timeout: 100ms, system.protocol_period: 350ms,
+        system.push_pull_interval: 120s, system.suspicion_mult: 2}
+    - name: tuned2
+      set: {system.lifeguard.beta: 100, system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20,
+        system.ping_req_members: 12, system.ping_timeout: 50ms, system.protocol_period: 350ms, system.retransmit_mult: 6,
+        system.suspicion_mult: 2}
+    - name: tuned3
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 2, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 50ms,
+        system.protocol_period: 700ms, system.push_pull_interval: 120s, system.retransmit_mult: 6, system.suspicion_mult: 1}
+    - name: tuned4
+      set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 5,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 5, system.ping_timeout: 50ms,
+        system.protocol_period: 350ms, system.retransmit_mult: 10}
+    - name: tuned5
+      set: {system.gossip_interval: 400ms, system.gossip_nodes: 4, system.lifeguard.beta: 100, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 12, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.protocol_period: 500ms, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
+    - name: tuned6
+      set: {system.gossip_interval: 100ms, system.lifeguard.beta: 2, system.lifeguard.k: 1, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.push_pull_interval: 120s, system.suspicion_mult: 1}
+    - name: tuned7
+      set: {system.gossip_interval: 50ms, system.lifeguard.beta: 100, system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 300ms, system.protocol_period: 700ms,
+        system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
+    - name: tuned8
+      set: {system.gossip_interval: 100ms, system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 3,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.protocol_period: 700ms, system.push_pull_interval: 60s, system.retransmit_mult: 6, system.suspicion_mult: 3}
+    - name: tuned9
+      set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 200ms,
+        system.protocol_period: 700ms, system.push_pull_interval: 240s, system.suspicion_mult: 2}
+    - name: tuned10
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 5,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 12, system.ping_req_members: 5, system.ping_timeout: 100ms,
+        system.protocol_period: 700ms, system.retransmit_mult: 6}
+    - name: tuned11
+      set: {system.gossip_interval: 100ms, system.lifeguard.beta: 2, system.lifeguard.k: 1, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.push_pull_interval: 240s, system.retransmit_mult: 3,
+        system.suspicion_mult: 3}
+    - name: tuned12
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 200ms,
+        system.protocol_period: 700ms, system.push_pull_interval: 240s}
+    - name: tuned13
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 300ms,
+        system.push_pull_interval: 240s, system.retransmit_mult: 6}
+    - name: tuned14
+      set: {system.gossip_interval: 50ms, system.lifeguard.beta: 30, system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 300ms, system.protocol_period: 1400ms,
+        system.push_pull_interval: 240s, system.suspicion_mult: 2}
+    - name: tuned15
+      set: {system.gossip_interval: 400ms, system.lifeguard.beta: 60, system.lifeguard.k: 5, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 200ms, system.push_pull_interval: 120s,
+        system.retransmit_mult: 3, system.suspicion_mult: 3}
+    - name: tuned16
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
+    # The settings that beat those in `go run ./internal/checks/baseline -challenge -seed 2 -generations 3`.
+    - name: challenger1
+      set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
+        system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 20,
+        system.ping_timeout: 300ms, system.protocol_period: 1400ms, system.push_pull_interval: 240s, system.suspicion_mult: 2}
+    - name: challenger2
+      set: {system.gossip_interval: 50ms, system.largest_first: false, system.lifeguard.beta: 30, system.lifeguard.k: 5,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.keep_timeout: false, system.lifeguard.s: 20,
+        system.ping_req_members: 32, system.ping_timeout: 200ms, system.protocol_period: 1400ms, system.push_pull_interval: 240s,
+        system.suspicion_mult: 2}
+    - name: challenger3
+      set: {system.fallback_dial: 100ms, system.gossip_interval: 50ms, system.lifeguard.beta: 100, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 12, system.ping_req_members: 12,
+        system.ping_timeout: 200ms, system.protocol_period: 1400ms, system.push_pull_interval: 480s,
+        system.reconnect_interval: 120s, system.retransmit_mult: 6, system.suspicion_mult: 2}
+    - name: challenger4
+      set: {system.fallback_dial: 1s, system.gossip_interval: 50ms, system.gossip_nodes: 6, system.lifeguard.beta: 100,
+        system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.keep_timeout: false, system.lifeguard.s: 20,
+        system.ping_req_members: 12, system.ping_timeout: 200ms, system.protocol_period: 700ms, system.push_pull_interval: 240s,
+        system.reconnect_interval: 60s}
+    # Two winners that are inside the baseline's range, from a challenge under a more lenient rule for settings outside it.
+    - name: challenger5
+      set: {system.gossip_interval: 50ms, system.lifeguard.beta: 15, system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.keep_timeout: false, system.lifeguard.s: 20, system.ping_req_members: 32,
+        system.push_pull_interval: 480s, system.reconnect_interval: 120s, system.suspicion_mult: 1.5}
+    - name: challenger6
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.largest_first: false, system.lifeguard.beta: 100,
+        system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12,
+        system.ping_timeout: 50ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s,
+        system.retransmit_mult: 6, system.suspicion_mult: 1}
+    - {name: witness, label: Witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
 profiles:
   smoke: {sweep: {family: [one_way, swapping]}}
-measure: [false_positives, false_positives_at_healthy, flaps, verdict_s, healthy_removal_s, unremoved, bytes_sent]
+measure: [false_removals, evictions, absence_s, false_positives, false_positives_at_healthy, flaps, verdict_s, healthy_removal_s, unremoved,
+  bytes_sent]
 comparison:
   variants: config
   families: family
-  rival: [lifeguard, a1b60, a2b30, a2b60, a2b100, a3b15, a4b60, a12b15, a40b6]
+  rival: [lifeguard, tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned8, tuned9, tuned10, tuned11, tuned12,
+    tuned13, tuned14, tuned15, tuned16, challenger1, challenger2, challenger3, challenger4, challenger5, challenger6]
   delay: healthy_removal_s
   quantile: 0.95
-  counts: [false_positives, flaps]
-  costs: [bytes_sent]
+  budget: bytes_sent
+  counts: [false_removals, evictions]
+  guards: [absence_s] # otherwise, never readmitting a member would lower both counts
+  min_gain: 0.2 # a finite search leaves smaller gains that tuning alone can find
   veto: unremoved
   margin: 0.01
-  family_margin: 0.2 # added after the first results, because a small family has under 1 % of all crashes
+  family_margin: 0.2
+  # In addition to faults, network, run and system.members. A multicast would count as one packet.
+  fixed: [system.wire, system.phases, system.dissemination]
   simulation_only: [network.loss_harms_streams]
-tables: null

@@ -94,8 +94,8 @@ pictures:
       A slow member suspects a healthy member just before it is blocked again, so no healthy member hears the suspicion. The
       timeout expires during the block. Afterward, the dead message spreads through the cluster ahead of the refutation.
     where: {members: 16, blocked: 16384ms, normal: 64ms, config: swim}
-    seed: 1
-    members: [76]
+    seed: 3
+    members: [100]
 tables:
   - name: table4
     title: False positives per run, means over all configurations

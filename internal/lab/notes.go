@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -103,22 +104,27 @@ func leftOut(r *run.Results) (notes []string) {
 	if slices.Contains(r.Plan.Definition.Measure, "flaps") { // another list of measures would find no stored results
 		advice = "The flaps metric counts all members."
 	}
+	var ofUntouched []string
 	for _, name := range r.Plan.Definition.Measure {
 		if note := judge.DescribeOmitted(r, name, r.Plan.All()); note != "" {
 			notes = append(notes, note)
 		} else if note := describeEmptyTrials(r, name); note != "" {
 			notes = append(notes, note)
 		}
-		if !slices.Contains(measure.OfUntouched, name) {
-			continue
+		if slices.Contains(measure.OfUntouched, name) {
+			ofUntouched = append(ofUntouched, name)
 		}
-		for _, trials := range r.Trials {
-			if slices.ContainsFunc(trials, func(seen trial.Observations) bool { return seen.MostTouched }) {
-				notes = append(notes, name+" excludes members affected by a fault, which here is more than half of them. "+
-					"A value of 0 therefore doesn't mean that the cluster was stable, and – means that every member was excluded. "+advice)
-				break
-			}
+	}
+	mostTouched := func(trials []trial.Observations) bool {
+		return slices.ContainsFunc(trials, func(seen trial.Observations) bool { return seen.MostTouched })
+	}
+	if len(ofUntouched) > 0 && slices.ContainsFunc(r.Trials, mostTouched) {
+		subject := ofUntouched[0]
+		if len(ofUntouched) > 1 {
+			subject += " (like " + strings.Join(ofUntouched[1:], " and ") + ")"
 		}
+		notes = append(notes, subject+" excludes members affected by a fault, which here is more than half of them. "+
+			"A value of 0 therefore doesn't mean that the cluster was stable, and – means that every member was excluded. "+advice)
 	}
 	return notes
 }

@@ -63,6 +63,9 @@ func (c comparison) fillTablesAtEqualDelay() (summary table.Table, details []Dra
 		}
 		details = append(details, detail)
 	}
+	if c.spec.Budget != "" {
+		return c.fillBudgetSummary(), details, nil
+	}
 	return c.fillSummary(), details, nil
 }
 
@@ -168,6 +171,10 @@ func (c comparison) defineTableByFamily(measure string) define.TableSpec {
 		title, statistic = number.WithUnit(c.nameTail(), c.Plan.Units[measure]), "quantile(%s, "+number.Exact(c.spec.Quantile)+")"
 	case c.spec.Veto:
 		title, statistic, digits = c.nameMeasure(measure)+" in all trials", "sum(%s)", 0
+	default:
+		if c.spec.Budget != "" { // other comparisons keep the title that their lockfiles record
+			title = number.WithUnit(c.nameMeasure(measure)+" per trial", c.Plan.Units[measure])
+		}
 	}
 	spec := define.TableSpec{Name: define.NameTableByFamily(measure), Title: upperFirst(title), Rows: []string{c.spec.Families}}
 	for _, variant := range append([]judge.Standing{c.Default}, c.Ideas...) {
@@ -186,7 +193,11 @@ func (c comparison) drawTradeOff() (Drawing[figure.Figure], error) {
 	}
 	f.Series = []figure.Series{{Name: "default " + rival, Key: "best", Kind: figure.Points, X: []float64{1}, Y: []float64{1}}}
 	caption := "Geometric means over the scenarios. Lower and further left is better."
-	if c.Settings != nil {
+	if c.Settings != nil && c.spec.Budget != "" {
+		f.Y.Label += " score"
+		series, explanation := c.drawBudgetedSettings()
+		f.Series, caption = append(f.Series, series...), caption+explanation
+	} else if c.Settings != nil {
 		tuned := figure.Series{Name: "tuned " + rival, Key: cmp.Or(c.Default.Style, c.Default.Name), Kind: figure.Line}
 		for i, s := range c.Settings {
 			if s.Count == s.Tuned || i == len(c.Settings)-1 {

@@ -108,7 +108,18 @@ func blameVersion(l *lab.Lab, p publication, outcomes []*Outcome) string {
 	}
 	return fmt.Sprintf("Another version of swimlab wrote paper/ (%s). Your parameters, claims, datasets and program are "+
 		"as they were then. Unless you have edited a text, figure, table, value or your copy of swimlab, only the version explains "+
-		"the differences; CHANGELOG.md lists its corrected results.", cmp.Or(writer, "an earlier release"))
+		"the differences; CHANGELOG.md lists its corrected results.", cmp.Or(writer, "an earlier release")) + nameTCPCorrection(outcomes)
+}
+
+func nameTCPCorrection(outcomes []*Outcome) string {
+	for _, o := range outcomes {
+		for _, c := range o.Plan.Cells {
+			if text := run.NameTCPCorrection(c.Spec); text != "" {
+				return " " + strings.TrimSpace(text)
+			}
+		}
+	}
+	return ""
 }
 
 func (v *Verification) differs(name, problem string) {

@@ -10,7 +10,7 @@ method: |
   and Lifeguard and SWIM as the paper's text has them instead of as deployed. Full runs 8 seeds, twice standard's:
   the assumptions that matter change the count severalfold.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: 15s, slow: {members: 24, blocked: 2048ms, normal: 64ms, for: 120s}}]
 run: {warmup: 15s, duration: 135s}

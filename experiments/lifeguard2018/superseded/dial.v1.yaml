@@ -12,6 +12,7 @@ worlds: [simulation]
 system:
   protocol: swim
   preset: memberlist-2017
+  await_fallback: false
   members: 128
   reconnect_interval: 30s
   keep_pace: false

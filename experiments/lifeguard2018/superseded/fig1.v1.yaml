@@ -13,7 +13,7 @@ method: |
   first; under the others Lifeguard has more false positives, and with most numbers of distressed members SWIM has, too (axis distress). Only the shape is
   judged. False positives are counted over 5 minutes.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [200us, 1ms]}}
 faults: [{at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 50ms}, stall: {exponential: 200ms}, per_message: 10ms, backlog: 256, for: 300s}}]
 run: {duration: 315s}

@@ -11,7 +11,7 @@ method: |
   again after 512 ms; it handles a message in 0.5 or 1 ms. In all models, timers that came due fire before what has arrived is read. Claims judge the shape and rough ratios.
   The standard profile runs the first model; `--set distress=slices_1ms` runs another, and the full profile all four.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 100, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [200us, 1ms]}}
 faults: [{at: 15s, cpu_exhaustion: {members: 1, run: {exponential: 50ms}, stall: {exponential: 200ms}, per_message: 10ms, backlog: 256, for: 300s}}]
 run: {duration: 315s}

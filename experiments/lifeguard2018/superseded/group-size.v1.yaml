@@ -7,7 +7,7 @@ method: |
   SWIM and Lifeguard with a share of the members slow (16.4 s of every 17.4 s); false positives per trial and member. Nobody has
   published numbers on this.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: 15s, slow: {fraction: 0.125, blocked: 16384ms, normal: 1024ms, for: 90s}}]
 run: {warmup: 15s, duration: 105s}

@@ -11,7 +11,7 @@ method: |
   time (internal/peer), where handling takes no time either, grows as the first row does. Full runs four seeds, enough for the
   question: a growth that halves or does not, in sums over twelve cells.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: 15s, slow: {members: 4, blocked: 2048ms, normal: 1ms, per_message: 0s, for: 120s}}]
 run: {warmup: 15s, duration: 135s}

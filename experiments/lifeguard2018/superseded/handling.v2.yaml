@@ -15,7 +15,7 @@ method: |
   more: at once means that a backlog is read before the suspicions that it confirms end, and any time, however short, that each message is wholly
   handled before the next. Version 1 had three of D's values, four of I's and three of the configurations.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: 15s, slow: {members: 4, blocked: 2048ms, normal: 1ms, per_message: 0s, for: 120s}}]
 run: {warmup: 15s, duration: 135s}

@@ -13,6 +13,7 @@ worlds: [simulation]
 system:
   protocol: swim
   preset: deployed
+  await_fallback: false
   count_dead: false
   largest_first: false
   members: 128

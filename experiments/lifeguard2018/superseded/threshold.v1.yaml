@@ -10,7 +10,7 @@ method: |
   not blocked, and to the last one's. D and C are guessed in this version; the percentiles of the paper's table V were not obtained, and its medians
   are guessed in this version.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: {uniform: [15s, 16s]}, slow: {members: 1, blocked: 32768ms, normal: 1s, for: 32768ms}}]
 run: {duration: 50s}

@@ -9,7 +9,7 @@ method: |
   published values are read off HashiCorp's chart, in percent of SWIM with α = 5; the cells of the paper's table VII were not
   obtained. SWIM does not know β; it is run once.
 worlds: [simulation]
-system: {protocol: swim, preset: deployed, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}, lifeguard: {k_from_alpha: false}}
+system: {protocol: swim, preset: deployed, await_fallback: false, count_dead: false, largest_first: false, members: 128, suspicion_mult: 5, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150, payload_bytes: 130}, lifeguard: {k_from_alpha: false}}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: {uniform: [15s, 16s]}, slow: {members: 16, blocked: 32768ms, normal: 1s, for: 32768ms}}]
 run: {duration: 50s}

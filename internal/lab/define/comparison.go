@@ -35,6 +35,21 @@ type AtEqualDelay struct {
 	// families, and by FamilyMargin, if that is given, in any one.
 	Veto         string  `key:"veto"`
 	FamilyMargin float64 `key:"family_margin"`
+
+	// Budget is a cost that the baseline must match too. With it, ideas are also compared at equal mean delay.
+	Budget string `key:"budget"`
+	// Guards are like Counts, except that an idea can only lose on them.
+	Guards []string `key:"guards"`
+	// MinGain is the fraction by which a ratio must be below 1 to win. The limit for a loss is the reciprocal.
+	MinGain float64 `key:"min_gain"`
+}
+
+// Scored returns the metrics that are compared with the tuned baseline.
+func (s *AtEqualDelay) Scored() []string { return slices.Concat(s.Counts, s.Guards) }
+
+// AllCosts returns the budget, if there is one, and the other costs.
+func (s *AtEqualDelay) AllCosts() []string {
+	return slices.DeleteFunc(append([]string{s.Budget}, s.Costs...), func(name string) bool { return name == "" })
 }
 
 // ByFamily compares coordinates with the rival's default in each family.
@@ -46,6 +61,7 @@ type ByFamily struct {
 	// A ratio within Tie of 1 is neither a gain nor a loss, however narrow its interval is.
 	Tie float64 `key:"tie"`
 	// Fixed are the paths of the keys that make up the task. An idea that sets one is not judged.
+	// Both forms of comparison accept it. It stays here because lockfiles hash the fields in this order.
 	Fixed []string `key:"fixed"`
 	// Caption says in words what the rows of the summary measure.
 	Caption string `key:"caption"`
@@ -75,7 +91,7 @@ func (s *ComparisonSpec) Detailed() []string {
 	if s.IsByFamily() {
 		return []string{s.Error}
 	}
-	return append(slices.Clone(s.Counts), s.Delay, s.Veto)
+	return append(s.Scored(), s.Delay, s.Veto)
 }
 
 // TableNames are the names of the comparison's tables. A nil comparison has none.
@@ -113,14 +129,19 @@ func (c *Checker) checkComparison() {
 	for _, name := range s.Rival {
 		c.filter("comparison.rival", map[string]any{s.Variants: name})
 	}
+	for i, path := range s.Fixed {
+		section, _, _ := strings.Cut(path, ".")
+		c.Want(slices.Contains([]string{"system", "network", "faults", "run"}, section), fmt.Sprintf("comparison.fixed.%d", i),
+			"%q is not valid; expected a path that begins with system, network, faults or run", path)
+	}
 	switch {
 	case s.IsByFamily() && reflect.ValueOf(s.AtEqualDelay).IsZero():
 		c.checkByFamily(s)
-	case s.Delay != "" && s.Veto != "" && reflect.ValueOf(s.ByFamily).IsZero():
+	case s.Delay != "" && s.Veto != "" && reflect.DeepEqual(s.ByFamily, ByFamily{Fixed: s.Fixed}):
 		c.checkAtEqualDelay(s)
 	default:
-		c.Want(false, "comparison", "invalid combination of keys; set either `error` (optional: also, tie, fixed, caption), or all of `delay`, "+
-			"`quantile`, `counts` and `veto` (optional: costs, family_margin)")
+		c.Want(false, "comparison", "invalid combination of keys; set either `error` (optional: also, tie, caption), or all of `delay`, "+
+			"`quantile`, `counts` and `veto` (optional: costs, family_margin, budget, guards, min_gain)")
 	}
 }
 
@@ -131,11 +152,6 @@ func (c *Checker) checkByFamily(s *ComparisonSpec) {
 		key := fmt.Sprintf("comparison.also.%d", i)
 		c.checkCompared(key+".measure", criterion.Measure)
 		c.filter(key+".family", map[string]any{s.Families: criterion.Family})
-	}
-	for i, path := range s.Fixed {
-		section, _, _ := strings.Cut(path, ".")
-		c.Want(slices.Contains([]string{"system", "network", "faults", "run"}, section), fmt.Sprintf("comparison.fixed.%d", i),
-			"%q is not valid; expected a path that begins with system, network, faults or run", path)
 	}
 }
 
@@ -155,6 +171,13 @@ func (c *Checker) checkAtEqualDelay(s *ComparisonSpec) {
 	checkMeasures("comparison.veto", s.Veto)
 	checkMeasures("comparison.counts", s.Counts...)
 	checkMeasures("comparison.costs", s.Costs...)
+	checkMeasures("comparison.guards", s.Guards...)
+	c.checkMargin("comparison.min_gain", s.MinGain)
+	if s.Budget != "" {
+		checkMeasures("comparison.budget", s.Budget)
+	} else {
+		c.Want(s.Guards == nil && s.MinGain == 0, "comparison", "`guards` and `min_gain` need a `budget`; add one, such as `budget: bytes_sent`")
+	}
 }
 
 func (c *Checker) checkMargin(key string, margin float64) {

@@ -183,7 +183,7 @@ func (c *contest) isGain(ratio Estimate) bool {
 
 // findObstacle says why an idea's gains and losses do not count, or returns nil.
 func (c *contest) findObstacle(s Standing, criteria int) error {
-	if err := checkSameTask(s, c.Fixed); err != nil {
+	if err := checkSameTask(s.Level, c.Fixed); err != nil {
 		return err
 	}
 	switch {
@@ -196,7 +196,7 @@ func (c *contest) findObstacle(s Standing, criteria int) error {
 }
 
 // checkSameTask returns an error if a variant sets one of the fixed keys, and so doesn't face the same test as the baseline.
-func checkSameTask(s Standing, fixed []string) error {
+func checkSameTask(s define.Level, fixed []string) error {
 	for _, path := range slices.Sorted(maps.Keys(s.Set)) {
 		overlaps := func(fixed string) bool {
 			return strings.HasPrefix(path+".", fixed+".") || strings.HasPrefix(fixed, path+".")

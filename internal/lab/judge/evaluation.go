@@ -11,6 +11,7 @@ import (
 	"github.com/expr-lang/expr/file"
 	"github.com/expr-lang/expr/vm"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge/frontier"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial/portable"
 )
@@ -26,6 +27,8 @@ type Evidence struct {
 
 	mu    sync.Mutex
 	forms map[string]any // reduced samples, see form
+
+	resampledBaselines run.Once[[]frontier.Point] // see [contest.placeBaseline]
 }
 
 // EvidenceOf begins to ask results.

@@ -31,7 +31,7 @@ func newContest(e *Evaluation, byMean bool) (*contest, error) {
 		samples: map[[2]string][]*sample{}, frequent: map[[2]string][]bool{},
 	}
 	if c.ComparisonSpec == nil {
-		return nil, errors.New("there is no baseline to compare with; add a comparison section, or extend ideas/standard@2")
+		return nil, errors.New("there is no baseline to compare with; add a comparison section, or extend ideas/standard@3")
 	}
 	at, err := p.Axes.Find(c.Variants)
 	if _, other := p.Axes.Find(c.Families); err != nil || other != nil {
@@ -47,7 +47,7 @@ func newContest(e *Evaluation, byMean bool) (*contest, error) {
 	if c.lacks(c.Rival[0]) {
 		return nil, &run.NotRun{Reason: "the comparison needs the variant " + c.Rival[0]}
 	}
-	for _, measure := range slices.Concat(c.Detailed(), c.Costs) {
+	for _, measure := range slices.Concat(c.Detailed(), c.AllCosts()) {
 		if !slices.Contains(p.Definition.Measure, measure) {
 			return nil, &run.NotRun{Reason: "the comparison needs the measure " + measure}
 		}
@@ -97,18 +97,19 @@ func (c *contest) findFrequent(count, variant string) []bool {
 
 // compareWithDefault sets a variant against the rival's default. Of a count it compares 1 + the mean, which is never 0, in the
 // families where the default has at least one a trial. An idea is also charged for any other family in which it has that many.
+// With a budget, every family counts for every variant.
 func (c *contest) compareWithDefault(measure, variant string) (float64, error) {
 	own, err := c.reduce(measure, variant)
 	usual, other := c.reduce(measure, c.Rival[0])
 	if err := cmp.Or(err, other); err != nil {
 		return 0, err
 	}
-	sum, families := 0.0, 0.0
+	sum, families, isCount := 0.0, 0.0, slices.Contains(c.Scored(), measure)
 	for i := range own {
 		switch {
-		case !slices.Contains(c.Counts, measure):
+		case !isCount:
 			sum, families = sum+portable.Log(own[i]/usual[i]), families+1
-		case c.findFrequent(measure, c.Rival[0])[i]:
+		case c.Budget != "" || c.findFrequent(measure, c.Rival[0])[i]:
 			sum, families = sum+portable.Log((1+own[i])/(1+usual[i])), families+1
 		case !slices.Contains(c.Rival, variant) && c.findFrequent(measure, variant)[i]:
 			sum += portable.Log((1 + own[i]) / (1 + usual[i]))
@@ -198,8 +199,15 @@ func (c *contest) findVetoingFamilies(variant string) (labels []string) {
 // the whole sample decides whether the variant gets a ratio at all.
 func (c *contest) compareWithRival(count, variant string) (float64, error) {
 	isWhole := c.eval.weights == nil
+	if err := c.checkVariant(variant); err != nil {
+		return 0, err
+	}
 	if isWhole && c.isVetoed(variant) {
 		return 0, errVetoed
+	}
+	if c.Budget != "" {
+		ratio, _, err := c.matchBaseline(count, variant)
+		return ratio, err
 	}
 	places, err := c.placeVariants(count, append([]string{variant}, c.Rival...)...)
 	if err != nil {
@@ -226,9 +234,9 @@ func versus(tuned bool) func([]any) (any, error) {
 			return 0, fmt.Errorf("this comparison has no delay; use a ratio such as mean(x) / mean(baseline(x, {%s: %s}))",
 				c.Variants, c.Rival[0])
 		}
-		compare, measures := c.compareWithRival, c.Counts
+		compare, measures := c.compareWithRival, c.Scored()
 		if !tuned {
-			compare, measures = c.compareWithDefault, slices.Concat(c.Counts, c.Costs, []string{c.Delay})
+			compare, measures = c.compareWithDefault, slices.Concat(c.Scored(), c.AllCosts(), []string{c.Delay})
 		}
 		at := slices.IndexFunc(c.variants, func(v run.Part) bool { return slices.Equal(v.Cells, s.cells) })
 		if at < 0 || len(s.steps) > 0 || !slices.Contains(measures, s.measure) {

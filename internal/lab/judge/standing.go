@@ -20,6 +20,8 @@ type Standings struct {
 	Settings []Setting
 	// Rows are the criteria of a comparison by family, which has no Settings.
 	Rows []Row
+	// Scenarios is how many a comparison with a budget has, including those that didn't run.
+	Scenarios int
 }
 
 // Setting is a setting of the rival, in ratios to the default: its delay, its first count, and the tuned rival's at that delay.
@@ -30,12 +32,14 @@ type Standing struct {
 	define.Level
 	VersusDefault, VersusRival map[string]Estimate
 	Failures, Of               float64 // the sum of the measure that vetoes, and the number of its values
-	// Outcome is "wins", "mixed", "loses", "unclear", "vetoed", "too slow" or "not judged". Why explains the last.
+	// Outcome is "wins", "mixed", "loses", "unclear", "vetoed", "too slow", "too costly" or "not judged". Why explains the last.
 	// By family it can also be "ties", or "wins in part" if some criteria did not run.
 	Outcome, Why string
 	// The labels of the families or criteria that veto it, in which it is better or worse than the default, in which it is
-	// better than every setting, and that did not run. At equal delay there are only the first.
+	// better than every setting, and that did not run. At equal delay there are only the first, and with a budget
+	// BetterIn and WorseIn name metrics.
 	VetoedIn, BetterIn, WorseIn, BestIn, NotRun []string
+	Budgeted
 }
 
 // CompareIdeas answers the definition's comparison. It returns a *run.NotRun if variants, measures or trials are missing.
@@ -59,6 +63,10 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 			all.Ideas = append(all.Ideas, s)
 		}
 	}
+	if c.Budget != "" {
+		all.Settings, all.Scenarios = c.listBudgetedSettings(), len(c.listCriteria())
+		return all, nil
+	}
 	settings, _ := c.placeVariants(c.Counts[0], c.Rival...) // each idea's Why has the error
 	slices.SortStableFunc(settings, compareDelays)
 	for _, s := range settings {
@@ -69,13 +77,17 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 }
 
 func (c *contest) judgeIdea(s *Standing) error {
-	for _, measure := range slices.Concat(c.Counts, c.Costs, []string{c.Delay}) {
+	for _, measure := range slices.Concat(c.Scored(), c.AllCosts(), []string{c.Delay}) {
 		ratio, err := c.eval.estimateRatio(func() (float64, error) { return c.compareWithDefault(measure, s.Name) })
 		if err == nil {
 			s.VersusDefault[measure] = ratio
 		} else if !excusable(err) {
 			return err
 		}
+	}
+	if c.Budget != "" {
+		c.judgeWithinBudget(s)
+		return nil
 	}
 	var obstacle error
 	var better, worse bool
@@ -89,10 +101,6 @@ func (c *contest) judgeIdea(s *Standing) error {
 		low, high := ratio.Ends()
 		better, worse = better || high < 1, worse || low > 1
 	}
-	if err := checkSameTask(*s, []string{"faults", "network", "run", "system.members"}); err != nil {
-		obstacle = err
-		clear(s.VersusRival)
-	}
 	s.VetoedIn = c.findVetoingFamilies(s.Name)
 	c.decideOutcome(s, obstacle, better, worse)
 	return nil
@@ -104,6 +112,8 @@ func (c *contest) decideOutcome(s *Standing, obstacle error, better, worse bool)
 		s.Outcome = "vetoed"
 	case errors.Is(obstacle, errTooSlow):
 		s.Outcome = "too slow"
+	case errors.Is(obstacle, errTooCostly):
+		s.Outcome = "too costly"
 	case obstacle != nil:
 		s.Outcome, s.Why = "not judged", obstacle.Error()
 	case c.eval.results.Plan.Trials < leastJudgedSeeds:

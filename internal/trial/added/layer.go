@@ -8,6 +8,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added/rollcall"
 	"github.com/swimlab/swimlab/internal/trial/added/verdicttimer"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard/patience"
@@ -16,6 +17,7 @@ import (
 
 func init() {
 	BuiltIn(Layer(patience.Name, patience.Default(), (*patience.Config).NewLayer))
+	BuiltIn(Layer(rollcall.Name, rollcall.Default(), (*rollcall.Config).NewLayer))
 	BuiltIn(Layer(verdicttimer.Name, verdicttimer.Default(), (*verdicttimer.Config).NewLayer))
 }
 

@@ -15,7 +15,7 @@ import (
 // falsePositive is the trial that testdata/trace/false_positive.txt tells: 5
 // declares 10 faulty, because it was blocked when 10's refutation came.
 const falsePositive = `
-system: {protocol: swim, preset: deployed, count_dead: false, members: 12, suspicion_mult: 5, push_pull_interval: 15s}
+system: {protocol: swim, preset: deployed, count_dead: false, await_fallback: false, members: 12, suspicion_mult: 5, push_pull_interval: 15s}
 network: {latency: {uniform: [100us, 500us]}}
 faults: [{at: 15s, slow: {members: 3, blocked: 12s, normal: 20ms, for: 50s}}]
 run: {duration: 40s}

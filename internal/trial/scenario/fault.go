@@ -45,6 +45,8 @@ type Fault struct {
 	OneWay *OneWayFault `key:"one_way"`
 	// Loss loses a share of the datagrams from, to, or from and to some members.
 	Loss *LossFault `key:"loss"`
+
+	duration *randomDuration // nil unless the fault's duration has yet to be drawn
 }
 
 // Target says which members a fault is about: so many, or such a share, of

@@ -21,7 +21,7 @@ func findPreset(name string) (profile.Profile, bool) {
 		return p, found
 	}
 	c := swim.Deployed()
-	c.PushPullConfirms, c.KeepPace, c.LossyQueue = false, false, false
+	c.PushPullConfirms, c.KeepPace, c.LossyQueue, c.AwaitFallback = false, false, false, false
 	return off(c, lifeguard.Paper()), true
 }
 

@@ -41,35 +41,43 @@ func checkRuleKeys(key string, args map[string]any) error {
 
 // resolveSites puts the members of a site in the place of its name.
 func (s *Scenario) resolveSites() error {
-	resolve := func(key string, t *Target) error {
-		if t == nil || t.Site == "" {
-			return nil
-		}
-		ids, is := s.Network.at(t.Site)
-		if !is {
-			var names []string
-			for _, site := range s.Network.Sites {
-				names = append(names, site.Name)
-			}
-			return &trial.KeyError{Key: key + ".site", Got: quoted(t.Site), Want: fmt.Sprintf("a name from network.sites: %q", names)}
-		}
-		t.IDs = ids
-		return nil
-	}
 	for i := range s.Faults {
-		for _, target := range []func(*Fault) (string, *Target){(*Fault).target, (*Fault).second} {
-			name, t := target(&s.Faults[i])
-			if err := resolve(fmt.Sprintf("faults.%d.%s", i, name), t); err != nil {
-				return err
-			}
+		if err := s.resolveSitesOfFault(i); err != nil {
+			return err
 		}
 	}
 	for i, r := range s.Network.Rules {
 		key := fmt.Sprintf("network.rules.%d", i)
-		if err := firstError(resolve(key+".from", r.From), resolve(key+".to", r.To)); err != nil {
+		if err := firstError(s.resolveSite(key+".from", r.From), s.resolveSite(key+".to", r.To)); err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+func (s *Scenario) resolveSitesOfFault(i int) error {
+	for _, target := range []func(*Fault) (string, *Target){(*Fault).target, (*Fault).second} {
+		name, t := target(&s.Faults[i])
+		if err := s.resolveSite(fmt.Sprintf("faults.%d.%s", i, name), t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Scenario) resolveSite(key string, t *Target) error {
+	if t == nil || t.Site == "" {
+		return nil
+	}
+	ids, is := s.Network.at(t.Site)
+	if !is {
+		var names []string
+		for _, site := range s.Network.Sites {
+			names = append(names, site.Name)
+		}
+		return &trial.KeyError{Key: key + ".site", Got: quoted(t.Site), Want: fmt.Sprintf("a name from network.sites: %q", names)}
+	}
+	t.IDs = ids
 	return nil
 }
 

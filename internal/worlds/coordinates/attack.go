@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
@@ -42,6 +43,9 @@ type Attack struct {
 	// ClaimedError is the error estimate that liars claim. The smaller, the more
 	// they are believed.
 	ClaimedError float64 `key:"claimed_error" when:"kind!=layers,share"`
+	// ClaimedErrorRange has each liar draw its own claim between two bounds, uniformly on a logarithmic scale.
+	// It overrides ClaimedError, and whatever the liars' layers claim.
+	ClaimedErrorRange []float64 `key:"claimed_error_range" when:"share"`
 }
 
 func (p *plan) checkAttack() error {
@@ -70,6 +74,9 @@ func (p *plan) checkAttack() error {
 	if !(a.ClaimedError >= 0 && a.ClaimedError <= math.MaxFloat64) {
 		return &trial.KeyError{Key: "system.attack.claimed_error", Got: a.ClaimedError, Want: "a finite number, 0 or more"}
 	}
+	if r := a.ClaimedErrorRange; r != nil && (len(r) != 2 || !(r[0] >= 1e-6 && r[0] <= r[1] && r[1] <= 100)) {
+		return &trial.KeyError{Key: "system.attack.claimed_error_range", Got: r, Want: "a lower and an upper bound between 0.000001 and 100, such as [0.01, 0.5]"}
+	}
 	return nil
 }
 
@@ -89,6 +96,7 @@ type liars struct {
 	count  int
 	victim int                  // of an isolation, an honest node
 	wanted []vivaldi.Coordinate // where each liar wants others to be
+	claims []float64            // the error estimate that each liar claims
 	rng    *rand.Rand
 }
 
@@ -99,9 +107,10 @@ func newLiars(a Attack, config vivaldi.Config, n int, rng *rand.Rand) *liars {
 	if a.Kind != "none" {
 		l.count = int(math.Round(a.Share * float64(n)))
 	}
+	l.claims = make([]float64, n)
 	agreed := l.farPlace()
 	for _, i := range order[1 : 1+l.count] {
-		l.is[i] = true
+		l.is[i], l.claims[i] = true, l.drawClaim()
 		l.wanted[i] = l.farPlace()
 		if a.Kind == "isolation" {
 			l.wanted[i] = agreed
@@ -110,16 +119,26 @@ func newLiars(a Attack, config vivaldi.Config, n int, rng *rand.Rand) *liars {
 	return l
 }
 
+func (l *liars) drawClaim() float64 {
+	r := l.ClaimedErrorRange
+	if r == nil {
+		return l.ClaimedError
+	}
+	return r[0] * portable.Exp(float64(l.rng.Float64()*portable.Log(r[1]/r[0])))
+}
+
 // lie turns the honest reply of a liar into another. at is where the node that
 // asks stands, and estimate its error estimate.
 func (l *liars) lie(from, to int, at vivaldi.Coordinate, estimate float64, honest reply) reply {
 	switch {
 	case l.Kind == "disorder":
-		return reply{l.anyPlace(), l.ClaimedError, honest.rtt + time.Duration(l.rng.Float64()*float64(l.Delay))}
+		return reply{l.anyPlace(), l.claims[from], honest.rtt + time.Duration(l.rng.Float64()*float64(l.Delay))}
 	case l.Kind == "repulsion":
-		return l.push(at, l.wanted[from], estimate, honest)
+		return l.push(at, l.wanted[from], estimate, l.claims[from], honest)
 	case l.Kind == "lure", l.Kind == "isolation" && to == l.victim:
-		return reply{l.wanted[from], l.ClaimedError, honest.rtt}
+		return reply{l.wanted[from], l.claims[from], honest.rtt}
+	case l.Kind == "layers" && l.ClaimedErrorRange != nil:
+		honest.estimate = l.claims[from]
 	}
 	return honest
 }
@@ -131,7 +150,7 @@ const behind = 0.1
 
 // push has the node at a place move towards another: a spring that is longer than
 // it should be pushes away from its other end.
-func (l *liars) push(at, wanted vivaldi.Coordinate, estimate float64, honest reply) reply {
+func (l *liars) push(at, wanted vivaldi.Coordinate, estimate, claim float64, honest reply) reply {
 	direction, far := between(at, wanted)
 	fake := vivaldi.Coordinate{Dimensions: at.Dimensions}
 	for d := range at.Dimensions {
@@ -143,7 +162,7 @@ func (l *liars) push(at, wanted vivaldi.Coordinate, estimate float64, honest rep
 	// One sample moves the node by delta times what the round trip exceeds the
 	// distance by; ask for no more than the whole way.
 	delta := l.config.Cc
-	if sum := estimate + l.ClaimedError; sum > 0 {
+	if sum := estimate + claim; sum > 0 {
 		delta *= estimate / sum
 	}
 	excess := l.Delay
@@ -151,7 +170,7 @@ func (l *liars) push(at, wanted vivaldi.Coordinate, estimate float64, honest rep
 		excess = min(excess, seconds(far/delta))
 	}
 	ask := seconds(behind+at.Height+fake.Height) + excess
-	return reply{fake, l.ClaimedError, min(max(ask, honest.rtt), honest.rtt+l.Delay)}
+	return reply{fake, claim, min(max(ask, honest.rtt), honest.rtt+l.Delay)}
 }
 
 // anyPlace is drawn evenly from a cube around the origin.

@@ -34,6 +34,8 @@ type measure struct {
 	series func(*view) trial.Series
 	places func(*view) []trial.Place
 	curve  func(*view) float64 // a point of a curve over time
+	// average is evaluated during the trial, and gives a time-averaged metric its value.
+	average func(*view) []float64
 	// listen gives an added measure its values.
 	listen func(added.Trial) func() []float64
 }
@@ -143,11 +145,10 @@ var ofAttacks = []measure{
 	}),
 	values("unseen_honest_error", "1", ofSamples,
 		"Median relative error over the pairs of honest nodes that can never sample each other. No value if there are no such pairs.",
-		func(v *view) []float64 { return v.reduceUnseenErrors(v.judged, quantile.Median) }),
-	values("unseen_honest_error_p90", "1", ofSamples, "90th percentile of the relative error over the pairs of unseen_honest_error.",
-		func(v *view) []float64 {
-			return v.reduceUnseenErrors(v.judged, func(errs []float64) float64 { return quantile.Find(errs, 0.9) })
-		}),
+		(*view).unseenHonestError),
+	values("unseen_honest_error_p90", "1", ofSamples, "90th percentile of the relative error over the pairs of unseen_honest_error.", (*view).unseenHonestErrorP90),
+	averaged("unseen_honest_error_avg", "unseen_honest_error, averaged over 20 random moments spread across the whole trial.", (*view).unseenHonestError),
+	averaged("unseen_honest_error_p90_avg", "unseen_honest_error_p90, averaged over 20 random moments spread across the whole trial.", (*view).unseenHonestErrorP90),
 	curve("honest_error_over_time", "1", ofSamples, "Median relative error over pairs of honest nodes, with the same x axis as error_over_time. During an attack, it is sampled at 20 points.", (*view).honestError),
 	value("honest_error_ms", "ms", ofSamples, "Median over honest nodes of the node's median absolute error to honest peers, after the last sample.", func(v *view) float64 { return v.nodeError(v.judged, v.judged) }),
 	value("displacement_ms", "ms", ofSamples, "Median distance that honest nodes have moved since the attack began (or since the middle of a trial without an attack), including height.", func(v *view) float64 { return v.displacement(v.judged) }),

@@ -87,7 +87,8 @@ type run struct {
 	SamplesPerFrame int            `key:"samples_per_frame" when:"network.frames"` // of each node
 	AttackAfter     int            `key:"attack_after" when:"system.attack.share"` // samples of each node
 
-	Measures map[string]any `key:"measures"` // keys of added measures, by their names
+	SeedOffset int            `key:"seed_offset"` // added to every trial's seed
+	Measures   map[string]any `key:"measures"`    // keys of added measures, by their names
 }
 
 // plan is a Spec, decoded and checked as far as that goes without its dataset.
@@ -140,6 +141,7 @@ const (
 	streamRequests
 	streamNoise
 	streamChurn
+	streamAverages
 )
 
 // draws is the stream of random numbers for one purpose. Patterns over everybody have
@@ -189,6 +191,7 @@ func decode(spec trial.Spec) (*plan, error) {
 	if err := trial.Decode("run", spec.Run, &p.run); err != nil {
 		return nil, err
 	}
+	p.seed += uint64(p.SeedOffset)
 	for _, check := range []func() error{
 		func() error { return p.system.Vivaldi.Check("system") },
 		p.chooseAdded, p.checkNumbers, p.sampling.check, p.checkMethod, p.checkUse, p.checkAttack, p.readLayers, p.network.check, p.setLength,

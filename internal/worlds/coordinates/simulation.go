@@ -117,7 +117,7 @@ type simulation struct {
 	stacks    []shell.CoordinateStack // of the members that are there; nil in a trial without layers
 	names     []string                // of the members, as layers know them
 	emissions scenario.Log            // passes what layers emit to added measures
-	afterTurn []func()                // of added measures
+	afterTurn []func()                // of added and time-averaged measures
 }
 
 func newSimulation(p *plan, open trial.Open) (*simulation, error) {
@@ -191,6 +191,7 @@ func (s *simulation) run(ctx context.Context) error {
 	if err := s.populate(); err != nil {
 		return err
 	}
+	s.startAverages()
 	s.startAddedMeasures()
 	for s.turn < s.turns {
 		if err := ctx.Err(); err != nil {

@@ -104,6 +104,12 @@ func (v *view) sortedErrors() []float64 {
 // unseenError is over the pairs that neither node probes.
 func (v *view) unseenError() []float64 { return v.reduceUnseenErrors(v.joined, quantile.Median) }
 
+func (v *view) unseenHonestError() []float64 { return v.reduceUnseenErrors(v.judged, quantile.Median) }
+
+func (v *view) unseenHonestErrorP90() []float64 {
+	return v.reduceUnseenErrors(v.judged, func(errs []float64) float64 { return quantile.Find(errs, 0.9) })
+}
+
 // reduceUnseenErrors takes a statistic of the relative errors among some nodes, over the pairs that neither node probes.
 func (v *view) reduceUnseenErrors(of []bool, statistic func([]float64) float64) []float64 {
 	n := v.hosts.n

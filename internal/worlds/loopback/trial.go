@@ -252,7 +252,7 @@ func (g *group) takeReport(by int, r Report) {
 	case r.Crashed && g.began.IsZero():
 		g.fail(fmt.Errorf("a layer crashed member %s before the cluster had formed; use a behave fault to start the layer later", g.name(by)))
 	case r.Crashed && g.log.Histories[by].Running():
-		g.log.Schedule(g.Now(), scenario.Crashed, uint32(by), "is crashed by a layer")
+		g.log.Schedule(g.Now(), scenario.Crashed, uint32(by), scenario.CrashedByLayer)
 		go g.processes[by].Kill() // it waits for this report to be heard
 	case r.Event != nil && r.Event.Name != "" && !g.began.IsZero():
 		g.heardEmission(by, r.Event)

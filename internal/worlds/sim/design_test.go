@@ -57,3 +57,24 @@ measure: [false_positives]`
 	now := mean(over(t, 10, "false_positives", slowGroup, long, `system: {fallback_dial: 0s}`))
 	assert.Less(t, 1.3*then, now)
 }
+
+// memberlist v0.1.0 has next to no false positives here, and over a hundred without TCP pings.
+func TestTCPAckReadBeforeABlockCounts(t *testing.T) {
+	const short = `
+faults: [{at: 15s, slow: {members: 8, blocked: 512ms, normal: 1ms, for: 60s, per_message: 300us, streams_apart: true}}]
+measure: [false_positives]`
+	assert.Greater(t, mean(over(t, 5, "false_positives", slowGroup, short, `system: {await_fallback: false}`)), 100.0)
+	assert.Less(t, mean(over(t, 5, "false_positives", slowGroup, short)), 3.0)
+
+	// Real processes with a backlog do not get to write the ping before the next block.
+	const busy = `faults: [{at: 15s, slow: {members: 8, blocked: 512ms, normal: 1ms, for: 60s, per_message: 300us, streams_apart: true, dial_wait: 10s}}]`
+	assert.Greater(t, mean(over(t, 5, "false_positives", slowGroup, short, busy)), 100.0)
+}
+
+func TestEachMemberOfAMixedClusterUsesItsOwnTCPModel(t *testing.T) {
+	const short = `
+faults: [{at: 15s, slow: {ids: [0, 1, 2, 3, 4, 5, 6, 7], blocked: 512ms, normal: 1ms, for: 60s, per_message: 300us, streams_apart: true}}]
+measure: [false_positives]`
+	assert.Less(t, mean(over(t, 3, "false_positives", slowGroup, short, `system: {preset: fixed, mixed: [{members: 8, preset: deployed}]}`)), 10.0)
+	assert.Greater(t, mean(over(t, 3, "false_positives", slowGroup, short, `system: {mixed: [{members: 8, preset: fixed}]}`)), 50.0)
+}

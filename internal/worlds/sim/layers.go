@@ -107,7 +107,7 @@ func (c *Cluster) hostOf(id uint32) shell.Host {
 		Crash: func() {
 			c.at(c.now, c.inThisLife(id, func() {
 				if m.up {
-					c.tell(id, scenario.Crashed, "is crashed by a layer")
+					c.tell(id, scenario.Crashed, scenario.CrashedByLayer)
 					environment{c}.Crash(id)
 				}
 			}))

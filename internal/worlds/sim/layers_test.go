@@ -267,7 +267,7 @@ func TestMistakesWithLayersShowBeforeTheFirstTrial(t *testing.T) {
 	defer remove()
 	addLayer(t, "timing", func(*swim.Env) swim.Layer { return swim.Layer{Policy: swim.Policy{NackAfter: time.Second}} })
 	for section, want := range map[string]string{
-		`system: {layers: [pciky]}`:                                            `^system.layers.0: this program has no layer named pciky; expected one of frog, newton, patience, picky, timing`,
+		`system: {layers: [pciky]}`:                                            `^system.layers.0: this program has no layer named pciky; expected one of frog, newton, patience, picky, rollcall, timing`,
 		`system: {layers: [{picky: {gian: 1}}]}`:                               `^system.layers.0.picky.gian: unknown key`,
 		`system: {layers: {picky: {gain: -1}}}`:                                `^system.layers.picky: the layer picky cannot run: expected a gain of 0 or more`,
 		`system: {layers: [{picky: {gain: 0}}]}`:                               `^system.layers.0.picky: panic at layers_test.go:\d+: .*divide by zero`,

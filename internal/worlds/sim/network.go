@@ -60,6 +60,10 @@ func (c *Cluster) transmitCopy(slot, to uint32) {
 		c.pass(scenario.Lost, to, &c.slots[slot], lost)
 		return
 	}
+	if c.isAwaited(slot, swim.Ping, from) {
+		c.dialThenWrite(slot, to, delay)
+		return
+	}
 	c.arrive(slot, to, delay)
 	if again != never {
 		c.arrive(slot, to, again)
@@ -77,6 +81,9 @@ func (c *Cluster) streamDelay(slot, to uint32) (delay time.Duration, lost string
 		return c.dial(followed)
 	}
 	delay, lost = c.links.stream(s.from, to, s.message.Kind)
+	if c.isAwaited(slot, swim.Ack, to) && lost == "" {
+		delay = c.links.Travel(s.from, to) // it needs no handshake
+	}
 	if c.links.LossHarmsStreams && lost == "" {
 		var resent time.Duration
 		resent, lost = c.lossDelay(slot, to)

@@ -70,6 +70,7 @@ func (c environment) Crash(id uint32) {
 		c.release(h.slot)
 	}
 	m.inbox, m.outbox, m.cpuBacklog = nil, nil, nil
+	c.writePings(id) // discards them, now that the member is down
 	c.closeConnsTo(id)
 }
 

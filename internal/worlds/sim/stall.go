@@ -84,6 +84,7 @@ func (c *Cluster) goOn(id uint32) {
 	}
 	c.flush(id, noProbe)
 	c.writeLists(id)
+	c.writePings(id)
 	c.tellOfConns(id)
 	c.readInbox(id)
 }

@@ -64,6 +64,7 @@ func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table
 		panic(err) // two policies contradict each other; the lab reports it in one line
 	}
 	m.announces = p.config.Precedence == swim.DeployedPrecedence
+	m.awaitsFallback = p.config.AwaitFallback
 	return m
 }
 
@@ -86,6 +87,8 @@ type swimMember struct {
 	// announces: a joining member of the deployed protocol tells of itself as soon as it
 	// knows whom to tell (memberlist.go: setAlive); by the paper the contact does.
 	announces bool
+	// awaitsFallback is kept per member, because the presets in a mixed cluster may differ.
+	awaitsFallback bool
 }
 
 func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
