@@ -410,6 +410,7 @@ comparison:
   veto: unremoved
   margin: 0.01
   family_margin: 0.2
-  # In addition to faults, network, run and system.members. A multicast would count as one packet.
-  fixed: [system.wire, system.phases, system.dissemination]
+  # In addition to faults, network, run and system.members. A multicast would count as one packet, and mixed
+  # settings could single out the members that a scenario impairs.
+  fixed: [system.wire, system.phases, system.dissemination, system.mixed]
   simulation_only: [network.loss_harms_streams]

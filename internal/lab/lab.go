@@ -70,7 +70,7 @@ func (l *Lab) Plan(d *define.Definition) (*run.Plan, error) {
 		}
 	}
 	if err := l.check(d); err != nil {
-		return nil, cmp.Or(l.CheckSweep(d), err)
+		return nil, cmp.Or(l.CheckSweep(d), d.SuggestOlderBase(err, l.check))
 	}
 	p, err := l.Runner.Plan(d)
 	if err == nil {

@@ -49,6 +49,10 @@ func (r *drawer) addComparison(o *Outcome) error {
 	if err != nil {
 		return d.Blame("comparison", "%v", err)
 	}
+	if c.SuiteChanges != nil {
+		summary.Notes = slices.Insert(summary.Notes, 0, "Warning: this run changes the benchmark suite ("+strings.Join(c.SuiteChanges, ", ")+
+			"), so the baseline isn't tuned for it, and a variant can only win in part. To test a setting, put it in your variant.")
+	}
 	o.Tables = slices.Concat([]Drawing[table.Table]{c.wrapTable(summary)}, o.Tables, details)
 	drawn, err := draw()
 	o.Figures = slices.Insert(o.Figures, 0, drawn)

@@ -94,7 +94,8 @@ func (c comparison) explainBudgetOutcome(idea judge.Standing) string {
 		text = "no clear gain or loss"
 	}
 	if idea.OutOfRange {
-		text += ". It is outside the baseline's range: no setting is both as fast and as cheap, so its baseline may be slower and cost more"
+		text += ". It is outside the baseline's range: no setting is both as fast and as cheap, " +
+			"so it is compared with slower or costlier settings, which favors the baseline"
 	}
 	return idea.Label + ": " + text + "."
 }
@@ -104,7 +105,8 @@ func (c comparison) describeWorstScenarios(idea judge.Standing) string {
 		return ""
 	}
 	count, delay := idea.Worst[0], idea.Worst[1]
-	return fmt.Sprintf(" Compared with the setting %s, its worst scenario is %q (%.1f %s against %.1f), and for latency %q (%.0f %s against %.0f).",
+	return fmt.Sprintf(" Compared with %s, the setting closest to its baseline, its worst scenario is %q (%.1f %s against %.1f), "+
+		"and for tail latency %q (%.0f %s against %.0f).",
 		count.Setting, count.Scenario, count.Own, c.nameMeasure(count.Measure), count.Baseline,
 		delay.Scenario, delay.Own, c.Plan.Units[delay.Measure], delay.Baseline)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/swim"
@@ -90,6 +91,35 @@ func TestWeakenedBaselineIsNotScored(t *testing.T) {
 	}
 }
 
+func TestChangedSuiteCannotBeWonOutright(t *testing.T) {
+	outcomes, o := runStandardTrial(t, `extends: ideas/standard@3
+trials: {standard: 5}
+comparison: {budget: null, guards: null, min_gain: null, rival: [lifeguard, tuned16]}
+sweep: {family: [small], config: [lifeguard, tuned16, tuned8]}`)
+	assert.Equal(t, "wins in part", outcomes["tuned8"])
+	assert.Contains(t, o.Tables[0].What.Notes[0], "changes the benchmark suite (comparison)")
+}
+
+func TestChangesToTheSuiteAreNamed(t *testing.T) {
+	const small = "sweep: {family: [lost_majority]}\n"
+	for text, changed := range map[string][]string{
+		small + "run: {seed_offset: 5}\ncomparison: {costs: [flaps]}":                   nil,
+		small + "system: {lifeguard: {buddy: false}}\nrun: {warmup: 10s}":               {"run", "system"},
+		small + "comparison: {fixed: []}":                                               {"comparison"},
+		small + "profiles: {standard: {set: {network.loss: 1%}}}":                       {"profiles"},
+		"sweep: {family: [lost_majority], network.loss: [1%]}":                          {"the axis loss"},
+		"sweep: {family: [lost_majority, {name: long_cut, set: {system.members: 12}}]}": {"the scenario long_cut"},
+	} {
+		l, p := planStandardTrial(t, "", "extends: ideas/standard@3\ntrials: {standard: 1}\n"+text)
+		runAll(t, l, p)
+		results, err := l.Load(p)
+		require.NoError(t, err)
+		standings, err := judge.EvidenceOf(results).CompareIdeas()
+		require.NoError(t, err)
+		assert.Equal(t, changed, standings.SuiteChanges, text)
+	}
+}
+
 func TestWinNamesItsMetricAndNeedsTheGuardToHold(t *testing.T) {
 	l, p := planStandardTrial(t, "", "extends: ideas/standard@3\nsweep: {family: [long_cut, swapping]}")
 	runAll(t, l, p)
@@ -131,4 +161,21 @@ sweep:
   family: [steady, disorder]
   config: [{name: nap, set: {system.layers: [nap]}}, {name: spot, set: {system.layers: [spot]}}]`)
 	assert.Equal(t, map[string]string{"nap": "vetoed", "spot": "ties"}, outcomes)
+}
+
+func TestDefinitionForAnEarlierSuiteIsToldWhichVersionToPin(t *testing.T) {
+	l, _ := planStandardTrial(t, "", "extends: ideas/standard@3")
+	plan := func(text string) error {
+		dir := t.TempDir()
+		require.NoError(t, os.WriteFile(dir+"/mine.yaml", []byte("title: Mine\n"+text), 0o600))
+		d, err := define.ReadLoose(dir, "mine.yaml", "../..")
+		if err == nil {
+			_, err = l.Plan(d)
+		}
+		require.Error(t, err, text)
+		return err
+	}
+	assert.ErrorContains(t, plan("extends: ideas/standard\nsweep: {config: [{name: mine, extends: a40b6}]}"), "`extends: ideas/standard@2`")
+	assert.ErrorContains(t, plan("extends: witness/rival\nvalues: [{id: x, value: 'mean(where(flaps, {config: beta30}))'}]"), "`extends: witness/rival@1`")
+	assert.NotContains(t, plan("extends: ideas/standard\nsweep: {config: [{name: mine, extends: typo}]}").Error(), "earlier version")
 }

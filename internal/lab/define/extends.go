@@ -60,7 +60,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	inherited.Content = append(inherited.Content, scalarAt("question", key.Line), scalarAt(question, key.Line))
 	forgetAxes(inherited, d.root)
 	if err := d.inheritBundles(inherited); err != nil {
-		return nil, err
+		return base, err
 	}
 	d.root = merge(inherited, d.root)
 	d.leaveOutUnmeasured(base)

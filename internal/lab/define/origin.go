@@ -111,11 +111,19 @@ func parse(file string, text []byte, s search) (*Definition, error) {
 		return nil, err
 	}
 	s.roots = slices.DeleteFunc(slices.Clone(s.roots), func(root string) bool { return root == "" })
+	var d *Definition
 	base, err := doc.inherit(s)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		d, err = definitionOf(doc, base)
 	}
-	return definitionOf(doc, base)
+	if err != nil && s.pinned == "" {
+		err = doc.suggestOlderBase(err, base, func(address string) bool {
+			s.pinned = address
+			_, err := parse(file, text, s)
+			return err == nil
+		})
+	}
+	return d, err
 }
 
 func readText(root, file string) ([]byte, error) {

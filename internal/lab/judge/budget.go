@@ -4,13 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
-	"reflect"
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge/frontier"
-	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
@@ -168,40 +164,4 @@ func (c *contest) listBudgetedSettings() (settings []Setting) {
 	}
 	slices.SortStableFunc(settings, func(a, b Setting) int { return cmp.Compare(a.Delay, b.Delay) })
 	return settings
-}
-
-// checkVariant returns an error if a variant changes the conditions under which the baseline runs.
-func (c *contest) checkVariant(name string) error {
-	at := slices.IndexFunc(c.variants, func(v run.Part) bool { return v.Name == name })
-	fixed := append([]string{"faults", "network", "run", "system.members"}, c.Fixed...)
-	if err := checkSameTask(c.variants[at].Level, fixed); err != nil {
-		return NoValue(err.Error())
-	}
-	return nil
-}
-
-// checkBaseline returns an error if an extension has weakened the baseline. It may add settings, but not drop or redefine any.
-func (c *contest) checkBaseline() error {
-	own := c.eval.results.Plan.Definition
-	for base := own.Base(); base != nil && base.Comparison != nil; base = base.Base() {
-		for _, name := range base.Comparison.Rival {
-			now, isListed := findSettings(own, name)
-			was, _ := findSettings(base, name)
-			if !slices.Contains(c.Rival, name) || isListed && !maps.EqualFunc(now, was, reflect.DeepEqual) {
-				return NoValue("the baseline setting " + name + " differs from the one in " + base.Address() + "; restore it")
-			}
-		}
-	}
-	return nil
-}
-
-func findSettings(d *define.Definition, variant string) (set map[string]any, found bool) {
-	if at, err := d.Axes.Find(d.Comparison.Variants); err == nil {
-		for _, level := range d.Axes[at].Levels {
-			if level.Name == variant {
-				return level.Set, true
-			}
-		}
-	}
-	return nil, false
 }

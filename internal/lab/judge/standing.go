@@ -22,6 +22,8 @@ type Standings struct {
 	Rows []Row
 	// Scenarios is how many a comparison with a budget has, including those that didn't run.
 	Scenarios int
+	// SuiteChanges names what the run changes in a benchmark suite that has a budget. If there is any, no idea wins outright.
+	SuiteChanges []string
 }
 
 // Setting is a setting of the rival, in ratios to the default: its delay, its first count, and the tuned rival's at that delay.
@@ -51,6 +53,7 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 	if c.IsByFamily() {
 		return c.compareByFamily()
 	}
+	all.SuiteChanges = listSuiteChanges(r.Plan)
 	for _, variant := range c.variants {
 		s := Standing{Level: variant.Level, VersusDefault: map[string]Estimate{}, VersusRival: map[string]Estimate{}}
 		s.Failures, s.Of = c.countFailures(s.Name)
@@ -59,6 +62,9 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 		} else if !slices.Contains(c.Rival, s.Name) {
 			if err := c.judgeIdea(&s); err != nil {
 				return all, err
+			}
+			if s.Outcome == "wins" && all.SuiteChanges != nil {
+				s.Outcome = "wins in part"
 			}
 			all.Ideas = append(all.Ideas, s)
 		}
