@@ -359,7 +359,7 @@ sweep:
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
         system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
-    # The settings that beat those in `go run ./internal/checks/baseline -challenge -seed 2 -generations 3`.
+    # The settings that beat those in `go run ./internal/checks/baseline -challenge -stored 17 -seed 2 -generations 3`.
     - name: challenger1
       set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 20,
@@ -389,6 +389,7 @@ sweep:
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12,
         system.ping_timeout: 50ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s,
         system.retransmit_mult: 6, system.suspicion_mult: 1}
+    # The output of `go run ./internal/checks/baseline -stored 23 -derive-k -seed 3 -generations 8`.
     - {name: witness, label: Witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials

@@ -1,10 +1,8 @@
 // Command baseline searches Lifeguard's settings for the baseline of ideas/standard, and prints the best trade-offs
 // as YAML variants. Run it from the root of the repository. The same flags always give the same output.
 //
-//	go run ./internal/checks/baseline
-//	go run ./internal/checks/baseline -challenge -seed 2 -generations 3
-//
-// The second command tries to beat the first one's settings, as stored in the benchmark, with more keys and wider ranges.
+// Without flags, it starts from scratch. With -stored N, it continues from the first N settings of the stored baseline,
+// using more keys and wider ranges. experiments/ideas/standard.yaml has the command that found each setting.
 //
 // The search is evolutionary. Each generation mutates the best settings so far, screens the results with one seed,
 // and evaluates the most promising ones with four other seeds. None of these seeds is one of the benchmark's.
@@ -22,12 +20,15 @@ import (
 	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
-const challengerName = "challenger"
+// addedSettings is how many settings a search that continues from the stored ones prints.
+const addedSettings = 8
 
 func main() {
 	log.SetFlags(log.Ltime)
 	debug.SetGCPercent(800) // the heap is small, and trials allocate constantly
-	challenge := flag.Bool("challenge", false, "start from the stored baseline, and look for settings that beat it")
+	stored := flag.Int("stored", 0, "start from this many settings of the stored baseline")
+	challenge := flag.Bool("challenge", false, "look for settings that would win against the stored ones")
+	deriveK := flag.Bool("derive-k", false, "also try settings that derive K from α, as memberlist does")
 	generations := flag.Int("generations", 16, "number of generations")
 	seed := flag.Uint64("seed", 1, "seed for the mutations and the trials")
 	flag.Parse()
@@ -35,11 +36,19 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+	if *stored < 0 || *stored > len(suite.baseline) || *challenge && *stored == 0 {
+		log.Fatalf("-stored %d: expected a number from 1 to %d", *stored, len(suite.baseline))
+	}
 	s := &search{evaluate: suite.evaluate, knobs: searchedKnobs, choose: coverBudgets, rng: rand.New(rand.NewPCG(*seed, 0))}
 	starts, name := startingPoints, "tuned"
+	if *stored > 0 {
+		starts, name, s.knobs = suite.baseline[:*stored], "refined", listWiderKnobs()
+	}
 	if *challenge {
-		starts, name = suite.baseline, challengerName
-		s.knobs, s.choose = listChallengeKnobs(), beatFirst(len(starts))
+		name, s.choose = "challenger", beatFirst(*stored)
+	}
+	if *deriveK {
+		starts, s.knobs = slices.Concat(starts, listDerivedKStarts()), withDerivedK(s.knobs)
 	}
 	if err := s.start(starts); err != nil {
 		log.Fatal(err)
@@ -54,7 +63,9 @@ func main() {
 	best := s.chooseBest()
 	if *challenge { // print only the winners
 		limit := portable.Log(1 - suite.MinGain)
-		best = slices.DeleteFunc(best, func(c candidate) bool { return c.ratioTo(s.finalists[:len(starts)]) >= limit })
+		best = slices.DeleteFunc(best, func(c candidate) bool { return c.ratioTo(s.finalists[:*stored]) >= limit })
+	} else if *stored > 0 {
+		best = s.choose(s.finalists, *stored, addedSettings)
 	}
 	fmt.Print(formatVariants(name, best))
 }

@@ -38,7 +38,7 @@ func TestKnobsAreValidAndStartAtThePreset(t *testing.T) {
 	require.NoError(t, err)
 	s.scenarios = s.scenarios[len(s.scenarios)-1:] // the smallest
 	explicit := setting{}
-	for _, k := range listChallengeKnobs() {
+	for _, k := range listWiderKnobs() {
 		explicit[k.key] = k.preset
 		assert.Contains(t, strings.Fields(k.values), k.preset)
 		for value := range strings.FieldsSeq(k.values) {

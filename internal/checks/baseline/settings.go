@@ -29,7 +29,7 @@ var searchedKnobs = []knob{
 	{"lifeguard.s", "7", "1 3 7 12 20"},
 }
 
-// furtherKnobs are the ones that only the challenge uses.
+// furtherKnobs are the ones that only a search from the stored baseline uses.
 var furtherKnobs = []knob{
 	{"reconnect_interval", "30s", "5s 15s 30s 60s 120s"},
 	{"gossip_to_the_dead", "30s", "0s 10s 30s 120s"},
@@ -43,12 +43,32 @@ var furtherKnobs = []knob{
 // furtherValues extend the ranges in which the search's best settings ended up at the upper limit.
 var furtherValues = map[string]string{"lifeguard.s": " 40 100", "ping_req_members": " 20 32", "push_pull_interval": " 480s"}
 
-func listChallengeKnobs() []knob {
+func listWiderKnobs() []knob {
 	knobs := slices.Concat(searchedKnobs, furtherKnobs)
 	for i, k := range knobs {
 		knobs[i].values += furtherValues[k.key]
 	}
 	return knobs
+}
+
+// withDerivedK lets the search choose K = α − 2, which expects no confirmations in a cluster that is too small for them.
+// It adds the values of α for K = 3 and K = 5.
+func withDerivedK(knobs []knob) []knob {
+	knobs = append(slices.Clone(knobs), knob{"lifeguard.k_from_alpha", "false", "false true"})
+	knobs[0].values = strings.Replace(knobs[0].values, " 4 6 8 ", " 4 5 6 7 8 ", 1)
+	return knobs
+}
+
+// listDerivedKStarts returns settings that came close to winning against a baseline with only explicit values of K.
+func listDerivedKStarts() (starts []setting) {
+	for _, alpha := range []string{"4", "5"} {
+		for _, period := range []string{"350ms", "500ms", "700ms"} {
+			starts = append(starts, setting{"lifeguard.k_from_alpha": "true", "suspicion_mult": alpha, "protocol_period": period,
+				"ping_timeout": "100ms", "lifeguard.beta": "100", "lifeguard.s": "20", "ping_req_members": "12",
+				"gossip_interval": "100ms", "retransmit_mult": "6", "push_pull_interval": "240s"})
+		}
+	}
+	return starts
 }
 
 // startingPoints are the default, and settings that did well in version 2 of the benchmark.
@@ -96,11 +116,14 @@ func (s setting) leavesTimeForIndirectProbes() bool {
 	return durations["ping_timeout"] < durations["protocol_period"]
 }
 
-// overrides returns the keys to set, by their full paths. K is always explicit, because the preset derives it from α.
+// overrides returns the keys to set, by their full paths. K is explicit unless the setting says otherwise.
 func (s setting) overrides() map[string]string {
 	all := map[string]string{"system.lifeguard.k_from_alpha": "false", "system.lifeguard.k": "2"}
 	for key, value := range s {
 		all["system."+key] = value
+	}
+	if s["lifeguard.k_from_alpha"] == "true" {
+		delete(all, "system.lifeguard.k")
 	}
 	return all
 }

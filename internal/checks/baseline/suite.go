@@ -67,7 +67,7 @@ func openSuite(ctx context.Context, root string, seedOffset int) (*suite, error)
 		for key, value := range level.Set {
 			stored[strings.TrimPrefix(key, "system.")] = fmt.Sprint(value)
 		}
-		if slices.Contains(s.Rival, level.Name) && !strings.HasPrefix(level.Name, challengerName) { // so that a challenge can be repeated
+		if slices.Contains(s.Rival, level.Name) {
 			s.baseline = append(s.baseline, stored)
 		}
 	}
