@@ -168,7 +168,7 @@
 
 // side-by-side has a row for each (label, level), and for each (head, claim, decimals) the published
 // value and ours with its interval. The claim of a cell is named claim-level.
-#let side-by-side(rows, groups, caption: none) = {
+#let side-by-side(rows, groups, caption: none, placement: auto) = {
   let cells(id, decimals) = if id not in values { (none, none, none) } else {
     let fixed(name) = {
       let (whole, ..fraction) = str(calc.round(float(field(id, name)), digits: decimals)).split(".")
@@ -177,7 +177,7 @@
     }
     (fixed("published"), fixed("measured"), if entry(id).low != "" { text(fill: luma(90), size: 0.9em, "[" + fixed("low") + ",\u{a0}" + fixed("high") + "]") })
   }
-  small(caption: caption, scope: "parent", ruled(
+  small(caption: caption, placement: placement, scope: "parent", ruled(
     (none, groups.map(((head, ..)) => (none, table.cell(colspan: 3, align: center + bottom, stroke: (bottom: 0.3pt), head))), none, groups.map(_ => (none, [paper], [ours], [95% CI]))).flatten(),
     rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))),
     columns: (auto,) + (1fr, auto, auto, auto) * groups.len(),
@@ -194,7 +194,7 @@
     ([experiment], [pass], [fail], [inconclusive]),
     (experiments.map(name => (raw(name.slice(folder.len() + 1)), counts(name + "."))), table.hline(stroke: 0.4pt), [all], counts(folder + "/")),
     columns: (1fr, auto, auto, auto),
-    align: (left, right, right, right),
+    align: (left + bottom, right, right, right),
   ))
 }
 

@@ -68,10 +68,10 @@ With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 
 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
-We measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 2)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
-on 32 real processes, 8 of them slow, using an earlier version of our own implementation.
+In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
+on 32 real processes of our own implementation, 8 of them slow.
 
-#plot("currey2019-attack-list", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. LHA-Probe, LHA-Suspicion, and the Buddy System are Lifeguard's three components, each enabled alone. Bands are 95% CIs.])
+#plot("currey2019-attack-list", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. LHA-Probe, LHA-Suspicion, and the Buddy System are Lifeguard's three components, each enabled alone. The SWIM and Buddy System curves overlap. Bands are 95% CIs.])
 
 Lifeguard has limits. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
@@ -119,10 +119,10 @@ Serf and Consul also use Vivaldi @vivaldi to estimate the latency between any tw
 You can use the estimates to route requests to a nearby server (@fig:nearest). With 16 servers, the chosen server is on average #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther away than the nearest,
 compared with #v("currey2019/nearest.regret-of-16-cities-random") ms for a random choice.
 
-#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Extra latency of the chosen server over the nearest, by number of servers (instances) placed among 242 cities. The random and round-robin curves overlap. The 95% CIs are about as wide as the lines.]) <fig:nearest>
-
 Don't rely on any single estimate. The chosen server often isn't the nearest, and a malicious machine can distort the estimates of others.
 In simulation, our defenses, such as discarding outliers, preserved accuracy when 10% of the machines colluded, but rarely when 30% did.
+
+#plot("currey2019-nearest-regret-wondernetwork242", width: 66%, placement: none, [Extra latency of the chosen server over the nearest, by number of servers (instances) placed among 242 cities. The random and round-robin curves overlap. The 95% CIs are about as wide as the lines.]) <fig:nearest>
 
 = Configuration <sec:configure>
 
@@ -142,6 +142,7 @@ If you halve the probe interval, also halve `probe_timeout`. In Consul, set thes
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
 We ran unmodified memberlist v0.7.0 on a simulated clock, with 12 of 48 members repeatedly stalled. Lowering the multiplier from 4 to 2 raised false positives from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 1) per trial,
 a factor of #v("witness/multiplier.twice") (95% CI: #nth("witness/multiplier.twice", 1, of: "low", digits: 2) to #nth("witness/multiplier.twice", 1, of: "high", digits: 2)). Median detection time fell from #nth("witness/multiplier.verdict", 2) s to #nth("witness/multiplier.verdict", 1) s.
+Raising the multiplier to 6 gave #nth("witness/multiplier.fp", 3) false positives and a median of #nth("witness/multiplier.verdict", 3) s.
 The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, because the paper keeps the adaptive timeout at every multiplier.
 
 *The adaptive timeout is also off when the cluster has fewer members than the multiplier.* This applies to three members with the default of 4, and to five members if you raise it to 6.
@@ -165,9 +166,14 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
   compared with #pub("lifeguard2018/library.share")% in the paper and #v("lifeguard2018/interval.fp-lifeguard")% in a model that we calibrated on the paper. We didn't reproduce its counts under CPU starvation.
 - *Vivaldi.* On latencies between PlanetLab hosts, our median error is #v("vivaldi2004/authors.error-height", digits: 2)%, and that of the authors' simulator is #pub("vivaldi2004/authors.error-height", digits: 2)%. We couldn't test the paper's #published-share("vivaldi2004/king.headline") because we don't have its dataset.
 
-Our advice on overload is based on published measurements and real processes. Most other numbers come from simulation. Our simulator's false positive counts can be several times too high or too low, and its TCP fallback ping is known to differ from memberlist's.
-The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
+Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
+*Our simulator's false positive counts can be several times too high or too low,* partly because real counts depend on how fast a machine processes its backlog.
 
+Our best evidence for the simulator comes from slowing all timers 30 to 45 times, which makes processing time negligible.
+In two configurations, stalled memberlist processes then reported #v("agreement/time-dilation.real-d8") and #v("agreement/time-dilation.real-d16") false positives per trial, and simulated ones reported #v("agreement/time-dilation.free-d8") and #v("agreement/time-dilation.free-d16").
+Our check for agreement within 20% #verdict("agreement/time-dilation.fp"), because the CIs allow a larger difference.
+
+The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
 To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.
 
 #bibliography("refs.bib")
