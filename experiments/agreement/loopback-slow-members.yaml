@@ -8,8 +8,8 @@ method: |
   members alternate between a 2,048 ms stall and a 35 ms gap. A stall blocks all messages while timers keep running. It lasts
   ten protocol periods, which exceeds the suspicion timeout at α = 5, so a slow SWIM member declares its suspects dead.
 
-  Results are sensitive to the gap: the simulator has 290 false positives at 5 ms, and 96 at 64 ms. Real processes therefore
-  need an idle machine. We chose 35 ms after trying 64 ms and 20 ms, which a busy machine can miss entirely.
+  Results are sensitive to the gap: the simulator has about 300 false positives at 5 ms, and 95 at 64 ms. Real processes
+  therefore need an idle machine. We chose 35 ms after trying 64 ms and 20 ms, which a busy machine can miss entirely.
 
   memberlist runs in both virtual and real time. In virtual time, it finishes each packet before reading the next. In real time,
   one goroutine reads packets while another handles them, starting with refutations.

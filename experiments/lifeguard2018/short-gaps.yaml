@@ -3,14 +3,15 @@ version: 1
 extends: lifeguard2018/tuning@4
 title: Whether the cost of a message explains Lifeguard's excess of false positives
 source: {paper: lifeguard2018, table: "IV and VII"}
-question: In four settings, why are Lifeguard's false positives relative to SWIM's more than 25% above the published values?
+question: Does the CPU cost per message explain why Lifeguard's false positives, relative to SWIM's, exceed the published values?
 method: |
   Many of Lifeguard's simulated false positives occur with gaps of 1 or 4 ms between blocks. In such a short gap, the CPU cost
   per message determines how much backlog a member reads, and the paper doesn't give that cost. We rerun four settings of
   lifeguard2018/tuning over the full sweep, once with half the costs and once with a dedicated core per slow member.
 
   We chose these variants after seeing that experiment and lifeguard2018/handling, and fixed the checks and seeds before running
-  them. Neither replaces the scored model.
+  them. Neither replaces the scored model. The four settings are those that exceed the published values by more than 25% with
+  system.await_fallback off.
 sweep:
   setting: [swim, l2b6, l4b6, l5b2, l5b6]
   costs:
