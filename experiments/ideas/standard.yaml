@@ -390,6 +390,45 @@ sweep:
         system.ping_timeout: 50ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s,
         system.retransmit_mult: 6, system.suspicion_mult: 1}
     # The output of `go run ./internal/checks/baseline -stored 23 -derive-k -seed 3 -generations 8`.
+    - name: refined1
+      set: {system.gossip_interval: 50ms, system.largest_first: false, system.lifeguard.beta: 30,
+        system.lifeguard.k_from_alpha: true, system.lifeguard.keep_timeout: false, system.lifeguard.s: 100,
+        system.ping_req_members: 20, system.ping_timeout: 100ms, system.protocol_period: 500ms, system.push_pull_interval: 480s,
+        system.reconnect_interval: 60s, system.retransmit_mult: 6, system.suspicion_mult: 1.5}
+    - name: refined2
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 2, system.largest_first: false, system.lifeguard.beta: 100,
+        system.lifeguard.k_from_alpha: true, system.lifeguard.nack_share: 1, system.lifeguard.s: 20, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.protocol_period: 250ms, system.push_pull_interval: 480s, system.retransmit_mult: 6,
+        system.suspicion_mult: 5}
+    - name: refined3
+      set: {system.fallback_dial: 100ms, system.gossip_interval: 50ms, system.gossip_nodes: 1, system.largest_first: false,
+        system.lifeguard.beta: 30, system.lifeguard.k_from_alpha: true, system.lifeguard.keep_timeout: false,
+        system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 300ms, system.protocol_period: 700ms,
+        system.push_pull_interval: 480s, system.reconnect_interval: 120s, system.suspicion_mult: 1.5}
+    - name: refined4
+      set: {system.gossip_interval: 50ms, system.largest_first: false, system.lifeguard.beta: 100,
+        system.lifeguard.k_from_alpha: true, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.protocol_period: 350ms, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 5}
+    - name: refined5
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 6, system.gossip_to_the_dead: 10s, system.largest_first: false,
+        system.lifeguard.beta: 100, system.lifeguard.k_from_alpha: true, system.lifeguard.s: 20, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.push_pull_interval: 240s, system.reconnect_interval: 120s, system.suspicion_mult: 1}
+    - name: refined6
+      set: {system.fallback_dial: 1s, system.gossip_interval: 50ms, system.gossip_nodes: 4, system.largest_first: false,
+        system.lifeguard.beta: 100, system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false,
+        system.lifeguard.keep_timeout: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 40, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.pinger_clears: true, system.protocol_period: 700ms, system.push_pull_interval: 480s,
+        system.reconnect_interval: 120s, system.retransmit_mult: 6, system.suspicion_mult: 1}
+    - name: refined7
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.largest_first: false, system.lifeguard.beta: 100,
+        system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.push_pull_interval: 480s, system.reconnect_interval: 120s, system.suspicion_mult: 1.5}
+    - name: refined8
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 100,
+        system.lifeguard.k: 6, system.lifeguard.k_from_alpha: false, system.lifeguard.keep_timeout: false,
+        system.lifeguard.nack_share: 1, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.pinger_clears: true, system.protocol_period: 700ms, system.push_pull_interval: 480s,
+        system.reconnect_interval: 120s, system.retransmit_mult: 6}
     - {name: witness, label: Witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
@@ -401,7 +440,8 @@ comparison:
   variants: config
   families: family
   rival: [lifeguard, tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned8, tuned9, tuned10, tuned11, tuned12,
-    tuned13, tuned14, tuned15, tuned16, challenger1, challenger2, challenger3, challenger4, challenger5, challenger6]
+    tuned13, tuned14, tuned15, tuned16, challenger1, challenger2, challenger3, challenger4, challenger5, challenger6,
+    refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8]
   delay: healthy_removal_s
   quantile: 0.95
   budget: bytes_sent
