@@ -11,8 +11,9 @@ method: |
 
   The baseline is interpolated from Lifeguard settings that a seeded search found (internal/checks/baseline). We committed the
   scenarios and thresholds before that search, which used other seeds than this definition does. Afterward, but before running
-  this definition, we made the rules stricter for absence and for variants outside the baseline's range. Ratios compare geometric
-  means of 1 + count, so they aren't frequencies.
+  this definition, we made the rules stricter for absence and for variants outside the baseline's range. After running it,
+  we found settings that nearly won, and added the results of two more searches (refined1 onward). Ratios compare geometric means
+  of 1 + count, so they aren't frequencies.
 
   To confirm a result on fresh seeds and newly drawn faults, add --set run.seed_offset=N with a number that you haven't used.
 worlds: [simulation, loopback]
@@ -429,6 +430,35 @@ sweep:
         system.lifeguard.nack_share: 1, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.pinger_clears: true, system.protocol_period: 700ms, system.push_pull_interval: 480s,
         system.reconnect_interval: 120s, system.retransmit_mult: 6}
+    # The winners of `go run ./internal/checks/baseline -challenge -stored 31 -derive-k -seed 4 -generations 3`.
+    - name: challenger7
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.gossip_to_the_dead: 10s, system.lifeguard.beta: 100,
+        system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20,
+        system.ping_req_members: 12, system.ping_timeout: 100ms, system.protocol_period: 2s, system.push_pull_interval: 480s,
+        system.reconnect_interval: 120s, system.retransmit_mult: 6, system.suspicion_mult: 1}
+    - name: challenger8
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.lifeguard.beta: 100, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s, system.retransmit_mult: 6,
+        system.suspicion_mult: 1}
+    - name: challenger9
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.lifeguard.beta: 60, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s,
+        system.retransmit_mult: 6, system.suspicion_mult: 1}
+    - name: challenger10
+      set: {system.gossip_interval: 50ms, system.gossip_nodes: 2, system.lifeguard.beta: 15, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.keep_timeout: false, system.lifeguard.s: 20,
+        system.ping_req_members: 32, system.push_pull_interval: 480s, system.reconnect_interval: 120s, system.suspicion_mult: 1}
+    - name: challenger11
+      set: {system.gossip_interval: 100ms, system.gossip_nodes: 4, system.lifeguard.beta: 100, system.lifeguard.k: 4,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.push_pull_interval: 240s, system.reconnect_interval: 120s}
+    - name: challenger12
+      set: {system.gossip_interval: 50ms, system.largest_first: false, system.lifeguard.beta: 30, system.lifeguard.k: 2,
+        system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20, system.ping_req_members: 20,
+        system.ping_timeout: 100ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 60s,
+        system.retransmit_mult: 6, system.suspicion_mult: 1}
     - {name: witness, label: Witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
@@ -441,7 +471,8 @@ comparison:
   families: family
   rival: [lifeguard, tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned8, tuned9, tuned10, tuned11, tuned12,
     tuned13, tuned14, tuned15, tuned16, challenger1, challenger2, challenger3, challenger4, challenger5, challenger6,
-    refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8]
+    refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8,
+    challenger7, challenger8, challenger9, challenger10, challenger11, challenger12]
   delay: healthy_removal_s
   quantile: 0.95
   budget: bytes_sent

@@ -7,10 +7,11 @@ question: Do Witnesses, Patience, or the roll call beat a tuned Lifeguard that i
 method: |
   This is the confirmation run of the benchmark suite (ideas/standard). Its seeds, and so its fault times, durations and targets,
   weren't used to design an extension or to find the baseline. The kinds of scenario are the same. We committed the extensions'
-  code, the variants, the checks and the seed offset before running it.
+  code, the variants, the checks and the seed offset before running it. After seeing the results, we strengthened the baseline
+  with 14 more settings, which two searches on other seeds found. The extensions and the scoring didn't change.
 
   Four variants add an extension to default Lifeguard. Two add Witnesses and Patience to tuned8, the best setting that the
-  baseline search found within the default's latency and traffic. Patience always runs together with Witnesses. Ratios compare
+  first baseline search found within the default's latency and traffic. Patience always runs together with Witnesses. Ratios compare
   geometric means of 1 + count, so they aren't frequencies.
 run: {seed_offset: 20261228}
 sweep:
