@@ -89,6 +89,15 @@ values:
   - {id: tail-tuned-patient, value: 'versus_default(where(healthy_removal_s, {config: tuned_patient}), "tail")', digits: 2}
   - {id: mean-tuned-patient, value: 'versus_default(where(healthy_removal_s, {config: tuned_patient}), "mean")', digits: 2}
   - {id: bytes-tuned-patient, value: 'versus_default(where(bytes_sent, {config: tuned_patient}), "tail")', digits: 2}
+  # Chosen after the run: two settings of about the roll call's speed. The first is about as cheap, and the second isn't.
+  - {id: false-default-refined1, value: 'versus_default(where(false_removals, {config: refined1}), "tail")', digits: 2}
+  - {id: tail-refined1, value: 'versus_default(where(healthy_removal_s, {config: refined1}), "tail")', digits: 2}
+  - {id: mean-refined1, value: 'versus_default(where(healthy_removal_s, {config: refined1}), "mean")', digits: 2}
+  - {id: bytes-refined1, value: 'versus_default(where(bytes_sent, {config: refined1}), "tail")', digits: 2}
+  - {id: false-default-refined2, value: 'versus_default(where(false_removals, {config: refined2}), "tail")', digits: 2}
+  - {id: tail-refined2, value: 'versus_default(where(healthy_removal_s, {config: refined2}), "tail")', digits: 2}
+  - {id: mean-refined2, value: 'versus_default(where(healthy_removal_s, {config: refined2}), "mean")', digits: 2}
+  - {id: bytes-refined2, value: 'versus_default(where(bytes_sent, {config: refined2}), "tail")', digits: 2}
   # Plain counts and times, as lists: default Lifeguard, tuned8, and then the six extensions.
   - {id: false-per-trial, value: 'mean(by(where(false_removals, {config: [lifeguard, tuned8, witness, patient, rollcall, grace, tuned_witness, tuned_patient]}), "config"))', digits: 0}
   - {id: evictions-per-trial, value: 'mean(by(where(evictions, {config: [lifeguard, tuned8, witness, patient, rollcall, grace, tuned_witness, tuned_patient]}), "config"))', digits: 1}
