@@ -12,8 +12,8 @@ method: |
   The baseline is interpolated from Lifeguard settings that a seeded search found (internal/checks/baseline). We committed the
   scenarios and thresholds before that search, which used other seeds than this definition does. Afterward, but before running
   this definition, we made the rules stricter for absence and for variants outside the baseline's range. After running it,
-  we found settings that nearly won, and added the results of two more searches (refined1 onward). Ratios compare geometric means
-  of 1 + count, so they aren't frequencies.
+  we found settings that nearly won, and added the results of two more searches (refined1 onward). We then gave the baseline
+  extra budget just inside the edge of its range too. Ratios compare geometric means of 1 + count, so they aren't frequencies.
 
   To confirm a result on fresh seeds and newly drawn faults, add --set run.seed_offset=N with a number that you haven't used.
 worlds: [simulation, loopback]
@@ -360,7 +360,8 @@ sweep:
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
         system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
-    # The settings that beat those in `go run ./internal/checks/baseline -challenge -stored 17 -seed 2 -generations 3`.
+    # The challengers won searches with -challenge, when the baseline got less extra budget at the edge of its range.
+    # The current rule makes those searches take another path. The first six came from -stored 17 -seed 2 -generations 3.
     - name: challenger1
       set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 20,
@@ -380,7 +381,6 @@ sweep:
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.keep_timeout: false, system.lifeguard.s: 20,
         system.ping_req_members: 12, system.ping_timeout: 200ms, system.protocol_period: 700ms, system.push_pull_interval: 240s,
         system.reconnect_interval: 60s}
-    # Two winners that are inside the baseline's range, from a challenge under a more lenient rule for settings outside it.
     - name: challenger5
       set: {system.gossip_interval: 50ms, system.lifeguard.beta: 15, system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false,
         system.lifeguard.keep_timeout: false, system.lifeguard.s: 20, system.ping_req_members: 32,
@@ -430,7 +430,7 @@ sweep:
         system.lifeguard.nack_share: 1, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.pinger_clears: true, system.protocol_period: 700ms, system.push_pull_interval: 480s,
         system.reconnect_interval: 120s, system.retransmit_mult: 6}
-    # The winners of `go run ./internal/checks/baseline -challenge -stored 31 -derive-k -seed 4 -generations 3`.
+    # More challengers, from -challenge -stored 31 -derive-k -seed 4 -generations 3.
     - name: challenger7
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.gossip_to_the_dead: 10s, system.lifeguard.beta: 100,
         system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20,

@@ -96,6 +96,8 @@ func (c comparison) explainBudgetOutcome(idea judge.Standing) string {
 	if idea.OutOfRange {
 		text += ". It is outside the baseline's range: no setting is both as fast and as cheap, " +
 			"so it is compared with slower or costlier settings, which favors the baseline"
+	} else if idea.NearEdge {
+		text += ". Few settings are both as fast and as cheap, so its baseline may be up to 25% slower and costlier, which favors the baseline"
 	}
 	return idea.Label + ": " + text + "."
 }

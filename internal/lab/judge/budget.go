@@ -20,7 +20,8 @@ type Budgeted struct {
 	MeanDelay   *Estimate
 	AtEqualMean map[string]Estimate
 	// OutOfRange is true if no baseline setting is both as fast and as cheap, so that the baseline got a larger budget.
-	OutOfRange bool
+	// NearEdge is true if it got one because the variant is only just inside the range.
+	OutOfRange, NearEdge bool
 	// Worst has the scenario with the highest ratio to the baseline in any count, and then the one for the tail.
 	Worst []WorstScenario
 }
@@ -109,7 +110,7 @@ func (c *contest) judgeWithinBudget(s *Standing) {
 	}
 	_, atTail, err := c.matchBaseline(c.Counts[0], s.Name)
 	_, atMean, other := byMean.matchBaseline(c.Counts[0], s.Name)
-	s.OutOfRange = atTail.OverBudget || atMean.OverBudget
+	s.OutOfRange, s.NearEdge = atTail.OverBudget || atMean.OverBudget, atTail.NearEdge || atMean.NearEdge
 	closest := c.Rival[atTail.Setting]
 	s.Worst = []WorstScenario{c.findWorstScenario(s.Name, closest, c.Counts...), c.findWorstScenario(s.Name, closest, c.Delay)}
 	c.decideOutcome(s, errors.Join(err, other), s.BetterIn != nil, s.WorseIn != nil)
@@ -149,7 +150,7 @@ func (c *contest) findWorstScenario(variant, setting string, measures ...string)
 }
 
 // listBudgetedSettings returns the baseline's settings, fastest first. Tuned is the best count within each one's
-// delay and the default's cost, or 0 if nothing is that fast and that cheap.
+// delay and the default's cost, or 0 if the baseline would get a larger budget there.
 func (c *contest) listBudgetedSettings() (settings []Setting) {
 	points, err := c.placeBaseline(c.Counts[0])
 	if err != nil {
@@ -157,7 +158,7 @@ func (c *contest) listBudgetedSettings() (settings []Setting) {
 	}
 	for _, p := range points {
 		s := Setting{Delay: portable.Exp(p.Delay), Count: portable.Exp(p.Count)}
-		if best := frontier.Best(points, p.Delay, 0); !best.OverBudget {
+		if best := frontier.Best(points, p.Delay, 0); !best.OverBudget && !best.NearEdge {
 			s.Tuned = portable.Exp(best.Count)
 		}
 		settings = append(settings, s)

@@ -19,6 +19,8 @@ type Match struct {
 	Setting int
 	// OverBudget is true if no setting or interpolation fits the budget, so that a larger budget was used.
 	OverBudget bool
+	// NearEdge is true if something fits the budget, but so narrowly that a larger budget was used.
+	NearEdge bool
 }
 
 // blend is a weighted average of settings.
@@ -33,23 +35,35 @@ const slack = 0.22314355131420976
 
 // Best returns the lowest count of any weighted average of the settings whose delay and cost are within the limits.
 //
-// If there is none, it raises the limits to the closest ones that can be met, and then both by another 25%. At the
-// very edge, the baseline is a single extreme setting that almost anything beats.
+// At the edge of what the settings can reach, the baseline is one extreme setting that further tuning easily beats.
+// Best therefore raises both limits until something fits them with 25% to spare, after first raising them as far as
+// needed for anything to fit. The result is continuous in the limits, which resampled confidence intervals need.
 func Best(settings []Point, delay, cost float64) Match {
-	best, delayLimit, costLimit := findBest(settings, delay, cost)
-	overBudget := delayLimit > delay || costLimit > cost
-	if overBudget {
-		best, _, _ = findBest(settings, delayLimit+slack, costLimit+slack)
-	}
-	return Match{best.Count, best.setting, overBudget}
-}
-
-// findBest raises the limit on the delay, and then the one on the cost, as little as needed. It returns the limits that it used.
-func findBest(settings []Point, delay, cost float64) (best blend, delayLimit, costLimit float64) {
 	blends := make([]blend, len(settings))
 	for i, p := range settings {
 		blends[i] = blend{p, i, 1}
 	}
+	best, delayLimit, costLimit := findBest(blends, delay, cost)
+	overBudget := delayLimit > delay || costLimit > cost
+	extra := slack - measureHeadroom(blends, delayLimit, costLimit)
+	if extra > 0 {
+		best, _, _ = findBest(blends, delayLimit+extra, costLimit+extra)
+	}
+	return Match{best.Count, best.setting, overBudget, extra > 0 && !overBudget}
+}
+
+// measureHeadroom returns by how much both limits could be lowered together before nothing fits them.
+func measureHeadroom(blends []blend, delay, cost float64) (headroom float64) {
+	// The last one to fit is either a setting, or an average that is equally far from both limits.
+	balanced, _ := clip(blends, delay-cost, func(p Point) float64 { return p.Delay - p.Cost })
+	for _, b := range append(balanced, blends...) {
+		headroom = max(headroom, min(delay-b.Delay, cost-b.Cost))
+	}
+	return headroom
+}
+
+// findBest raises the limit on the delay, and then the one on the cost, as little as needed. It returns the limits that it used.
+func findBest(blends []blend, delay, cost float64) (best blend, delayLimit, costLimit float64) {
 	blends, delayLimit = clip(blends, delay, func(p Point) float64 { return p.Delay })
 	blends, costLimit = clip(dropDominated(blends), cost, func(p Point) float64 { return p.Cost })
 	return slices.MinFunc(blends, func(a, b blend) int { return cmp.Compare(a.Count, b.Count) }), delayLimit, costLimit

@@ -48,3 +48,16 @@ func TestBestAgreesWithAnExhaustiveSearchOfWeights(t *testing.T) {
 		assert.InDelta(t, lowest, best, 0.03)
 	}
 }
+
+func TestBaselineDoesNotJumpAtTheEdgeOfItsRange(t *testing.T) {
+	settings := []Point{{0, 1, 10}, {1, 0, 10}, {1, 1, 0}}
+	outside, inside := Best(settings, 0.5, 0.499), Best(settings, 0.5, 0.501)
+	assert.True(t, outside.OverBudget && !outside.NearEdge)
+	assert.True(t, inside.NearEdge && !inside.OverBudget)
+	assert.InDelta(t, 10-20*slack, inside.Count, 1e-9)
+	assert.InDelta(t, inside.Count, outside.Count, 1e-9)
+
+	roomy := Best(settings, 0.8, 0.8)
+	assert.False(t, roomy.NearEdge)
+	assert.InDelta(t, 4, roomy.Count, 1e-9)
+}
