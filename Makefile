@@ -59,7 +59,7 @@ test-peer:
 # Each of these compiles the standard library once more.
 platforms: ## check macOS, Windows, 32-bit, arm64, and WebAssembly support, and run the slow course and notebook tests
 	@$(MAKE) --no-print-directory test32
-	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 20m -run 'OtherSystems|Fused|Emulated|WithoutAServer|Frames|InJupyter|Renaming' ./datasets/importing ./notebooks ./internal ./internal/publish ./internal/trial/portable ./internal/cli ./internal/checks/browser
+	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 20m -run 'OtherSystems|Fused|Emulated|WithoutAServer|Frames|InJupyter|Renaming|ConfirmationRun' ./datasets/importing ./notebooks ./internal ./internal/publish ./internal/trial/portable ./internal/cli ./internal/checks/browser
 	SWIMLAB_PLATFORMS=1 $(GO) test -vet=off -timeout 30m -run 'Matrix|NpmExample' ./internal/lab/course ./internal/cli
 
 # Natively where the machine can; else under qemu, whose signals Go's preemption upsets,

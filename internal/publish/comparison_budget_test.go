@@ -179,3 +179,13 @@ func TestDefinitionForAnEarlierSuiteIsToldWhichVersionToPin(t *testing.T) {
 	assert.ErrorContains(t, plan("extends: witness/rival\nvalues: [{id: x, value: 'mean(where(flaps, {config: beta30}))'}]"), "`extends: witness/rival@1`")
 	assert.NotContains(t, plan("extends: ideas/standard\nsweep: {config: [{name: mine, extends: typo}]}").Error(), "earlier version")
 }
+
+// paper/witness-figures.typ and the READMEs state these outcomes in words.
+func TestConfirmationRunHasThePublishedOutcomes(t *testing.T) {
+	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
+		t.Skip("slow; run make platforms")
+	}
+	outcomes, _ := runStandardTrial(t, "extends: witness/rival@2")
+	assert.Equal(t, map[string]string{"witness": "loses", "patient": "mixed", "rollcall": "wins", "grace": "unclear",
+		"tuned_witness": "unclear", "tuned_patient": "wins"}, outcomes)
+}

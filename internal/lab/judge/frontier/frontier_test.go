@@ -9,16 +9,16 @@ import (
 )
 
 func TestBestStaysWithinBothLimits(t *testing.T) {
-	settings := []Point{{0, 0, 0}, {1, 0, -2}, {0, 1, -4}}
-	assert.Equal(t, Match{0, 0, false}, Best(settings, 0, 0))
-	assert.Equal(t, Match{-1.5, 1, false}, Best(settings, 0.75, 0))
-	assert.Equal(t, Match{-4, 2, false}, Best(settings, 5, 5))
+	settings := []Point{{0, 0, 0}, {1, 0, -2}, {0, 1, -4}, {-1, -1, 100}}
+	assert.Equal(t, Match{Count: 0, Setting: 0}, Best(settings, 0, 0))
+	assert.Equal(t, Match{Count: -1.5, Setting: 1}, Best(settings, 0.75, 0))
+	assert.Equal(t, Match{Count: -4, Setting: 2}, Best(settings, 5, 5))
 }
 
 func TestBudgetOutsideTheRangeIsNotComparedWithAnExtremeSetting(t *testing.T) {
 	settings := []Point{{0, 0, 0}, {0.2, 0.2, -3}}
-	assert.Equal(t, Match{-3, 1, true}, Best(settings, -1, 1), "faster than every setting")
-	assert.Equal(t, Match{-3, 1, true}, Best(settings, 1, -1), "cheaper than every setting")
+	assert.Equal(t, Match{Count: -3, Setting: 1, OverBudget: true}, Best(settings, -1, 1), "faster than every setting")
+	assert.Equal(t, Match{Count: -3, Setting: 1, OverBudget: true}, Best(settings, 1, -1), "cheaper than every setting")
 }
 
 func TestBestAgreesWithAnExhaustiveSearchOfWeights(t *testing.T) {
