@@ -361,7 +361,7 @@ sweep:
         system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
     # The challengers won searches with -challenge, when the baseline got less extra budget at the edge of its range.
-    # The current rule makes those searches take another path. The first six came from -stored 17 -seed 2 -generations 3.
+    # The current code takes another path. The first six came from -stored 17 -seed 2 -generations 3.
     - name: challenger1
       set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 20,
@@ -390,7 +390,7 @@ sweep:
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12,
         system.ping_timeout: 50ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 120s,
         system.retransmit_mult: 6, system.suspicion_mult: 1}
-    # The output of `go run ./internal/checks/baseline -stored 23 -derive-k -seed 3 -generations 8`.
+    # The output of `go run ./internal/checks/baseline -stored 23 -seed 3 -generations 8`.
     - name: refined1
       set: {system.gossip_interval: 50ms, system.largest_first: false, system.lifeguard.beta: 30,
         system.lifeguard.k_from_alpha: true, system.lifeguard.keep_timeout: false, system.lifeguard.s: 100,
@@ -430,7 +430,7 @@ sweep:
         system.lifeguard.nack_share: 1, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.pinger_clears: true, system.protocol_period: 700ms, system.push_pull_interval: 480s,
         system.reconnect_interval: 120s, system.retransmit_mult: 6}
-    # More challengers, from -challenge -stored 31 -derive-k -seed 4 -generations 3.
+    # More challengers, from -challenge -stored 31 -seed 4 -generations 3.
     - name: challenger7
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 4, system.gossip_to_the_dead: 10s, system.lifeguard.beta: 100,
         system.lifeguard.k: 2, system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20,

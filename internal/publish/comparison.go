@@ -51,7 +51,7 @@ func (r *drawer) addComparison(o *Outcome) error {
 	}
 	if c.SuiteChanges != nil {
 		summary.Notes = slices.Insert(summary.Notes, 0, "Warning: this run changes the benchmark suite ("+strings.Join(c.SuiteChanges, ", ")+
-			"), so the baseline isn't tuned for it, and a variant can only win in part. To test a setting, put it in your variant.")
+			"), so a variant can only win in part. Top-level keys and --set apply to the baseline too.")
 	}
 	o.Tables = slices.Concat([]Drawing[table.Table]{c.wrapTable(summary)}, o.Tables, details)
 	drawn, err := draw()

@@ -103,12 +103,14 @@ sweep: {family: [small], config: [lifeguard, tuned16, tuned8]}`)
 func TestChangesToTheSuiteAreNamed(t *testing.T) {
 	const small = "sweep: {family: [lost_majority]}\n"
 	for text, changed := range map[string][]string{
-		small + "run: {seed_offset: 5}\ncomparison: {costs: [flaps]}":                   nil,
-		small + "system: {lifeguard: {buddy: false}}\nrun: {warmup: 10s}":               {"run", "system"},
-		small + "comparison: {fixed: []}":                                               {"comparison"},
-		small + "profiles: {standard: {set: {network.loss: 1%}}}":                       {"profiles"},
-		"sweep: {family: [lost_majority], network.loss: [1%]}":                          {"the axis loss"},
-		"sweep: {family: [lost_majority, {name: long_cut, set: {system.members: 12}}]}": {"the scenario long_cut"},
+		small + "run: {seed_offset: 5}\ncomparison: {costs: [flaps]}":                                                                   nil,
+		small + "system: {lifeguard: {buddy: false}}\nrun: {warmup: 10s}":                                                               {"run", "system"},
+		"sweep: {family: [lost_majority], system.layers.rollcall.grace: [2]}":                                                           {"the axis grace"},
+		"sweep: {family: [lost_majority], config: [{name: mine, set: {system.layers: [rollcall]}}], system.layers.rollcall.grace: [2]}": nil,
+		small + "comparison: {fixed: []}":                                                                                               {"comparison"},
+		small + "profiles: {standard: {set: {network.loss: 1%}}}":                                                                       {"profiles"},
+		"sweep: {family: [lost_majority], network.loss: [1%]}":                                                                          {"the axis loss"},
+		"sweep: {family: [lost_majority, {name: long_cut, set: {system.members: 12}}]}":                                                 {"the scenario long_cut"},
 	} {
 		l, p := planStandardTrial(t, "", "extends: ideas/standard@3\ntrials: {standard: 1}\n"+text)
 		runAll(t, l, p)
@@ -117,6 +119,11 @@ func TestChangesToTheSuiteAreNamed(t *testing.T) {
 		standings, err := judge.EvidenceOf(results).CompareIdeas()
 		require.NoError(t, err)
 		assert.Equal(t, changed, standings.SuiteChanges, text)
+
+		p.Changes = []define.Override{{Key: "run.seed_offset"}, {Key: "system.suspicion_mult"}} // as --set reports them
+		standings, err = judge.EvidenceOf(results).CompareIdeas()
+		require.NoError(t, err)
+		assert.ElementsMatch(t, append(changed, "system.suspicion_mult"), standings.SuiteChanges, text)
 	}
 }
 

@@ -28,7 +28,6 @@ func main() {
 	debug.SetGCPercent(800) // the heap is small, and trials allocate constantly
 	stored := flag.Int("stored", 0, "start from this many settings of the stored baseline")
 	challenge := flag.Bool("challenge", false, "look for settings that would win against the stored ones")
-	deriveK := flag.Bool("derive-k", false, "also try settings that derive K from α, as memberlist does")
 	generations := flag.Int("generations", 16, "number of generations")
 	seed := flag.Uint64("seed", 1, "seed for the mutations and the trials")
 	flag.Parse()
@@ -42,13 +41,10 @@ func main() {
 	s := &search{evaluate: suite.evaluate, knobs: searchedKnobs, choose: coverBudgets, rng: rand.New(rand.NewPCG(*seed, 0))}
 	starts, name := startingPoints, "tuned"
 	if *stored > 0 {
-		starts, name, s.knobs = suite.baseline[:*stored], "refined", listWiderKnobs()
+		starts, name, s.knobs = slices.Concat(suite.baseline[:*stored], listDerivedKStarts()), "refined", withDerivedK(listWiderKnobs())
 	}
 	if *challenge {
 		name, s.choose = "challenger", beatFirst(*stored)
-	}
-	if *deriveK {
-		starts, s.knobs = slices.Concat(starts, listDerivedKStarts()), withDerivedK(s.knobs)
 	}
 	if err := s.start(starts); err != nil {
 		log.Fatal(err)

@@ -71,8 +71,7 @@ func listSuiteChanges(p *run.Plan) []string {
 	}
 	changes := listChangedSections(p, suite)
 	for _, o := range p.Changes {
-		// A layer's key only affects the variants that have the layer.
-		if o.Key != "run.seed_offset" && !strings.HasPrefix(o.Key, "system.layers.") {
+		if changesSuite(p, o.Key) {
 			changes = append(changes, o.Key)
 		}
 	}
@@ -83,7 +82,7 @@ func listSuiteChanges(p *run.Plan) []string {
 			case axis.Name == suite.Comparison.Variants, found && haveSameSettings(now, was):
 			case axis.Name == suite.Comparison.Families:
 				changes = append(changes, "the scenario "+now.Name)
-			default:
+			case changesSuite(p, axis.Key):
 				changes = append(changes, "the axis "+axis.Name)
 			}
 		}
@@ -92,10 +91,21 @@ func listSuiteChanges(p *run.Plan) []string {
 	return slices.Compact(changes)
 }
 
+// changesSuite reports whether setting a key for a whole run affects the baseline. A layer's key only affects the
+// variants that have the layer, but adds the layer to all of them if none has it.
+func changesSuite(p *run.Plan, key string) bool {
+	if !strings.HasPrefix(key, "system.layers.") {
+		return key != "run.seed_offset"
+	}
+	spec := p.Definition.Comparison
+	baseline := p.Match(p.All(), map[string][]string{spec.Variants: spec.Rival})
+	return slices.ContainsFunc(baseline, func(cell int) bool { return p.Cells[cell].Spec.System["layers"] != nil })
+}
+
 func listChangedSections(p *run.Plan, suite *define.Definition) (keys []string) {
 	sections := func(d *define.Definition) map[string]any {
 		rules, timing := *d.Comparison, map[string]any{}
-		rules.Rival, rules.Costs = rules.Rival[:1], nil // checkBaseline covers the other settings, and costs are only shown
+		rules.Costs = nil // only shown; an added baseline setting does count, because it can move the edge of the range
 		maps.Copy(timing, d.Run)
 		delete(timing, "seed_offset")
 		return map[string]any{"system": d.System, "network": d.Network, "faults": d.Faults, "run": timing,
