@@ -104,13 +104,13 @@ If you build memberlist yourself, remove the `q.idGen = 0` reset from `deleteIte
 
 == Experimental extensions
 
-We simulated three extensions of our own against a Lifeguard tuned to be no slower and send no more traffic. The scores are geometric means of 1 + count, not frequencies, and lower is better.
+We simulated three extensions of our own against a Lifeguard tuned to be no slower and send no more traffic. Few settings are as fast and as cheap as the third extension, the roll call, so its baseline gets up to 25% more time and traffic. The scores are geometric means of 1 + count, not frequencies, and lower is better.
 
 - With _Witnesses_, a member waits for three others to confirm that a suspect is unreachable. This improves on the defaults, but *tuning alone does better*: Witnesses have #v("witness/rival.false-witness") times its score for removing healthy members.
 - _Patience_ also waits up to a minute for a stalled process that still accepts connections. Added to tuned settings, it has #v("witness/rival.evictions-tuned-patient") times the score for removing any running member. Most of our stalls fit within that minute.
-- The _roll call_ replaces the timeout with a majority vote, and has #v("witness/rival.false-rollcall") times the score for removing healthy members. It detects crashes quickly, but removes members that stall for a few seconds, and isn't ready for production.
+- The _roll call_ replaces the timeout with a majority vote, and has #v("witness/rival.false-rollcall") times the score for removing healthy members (0.61 before we revised the baseline and its budget, having seen the results). It detects crashes quickly, but removes members that stall for a few seconds, and isn't ready for production.
 
-The tuned settings aren't production advice either. The one that matches the default's overall speed and traffic takes #nth("witness/rival.removal-lost-majority", 2) s instead of #nth("witness/rival.removal-lost-majority", 1) s to remove the crashed members when two of three crash, and memberlist can't use it.
+The tuned settings aren't production advice either. The one that we used with Patience matches the default's overall speed and traffic, but takes #nth("witness/rival.removal-lost-majority", 2) s instead of #nth("witness/rival.removal-lost-majority", 1) s to remove the crashed members when two of three crash, and memberlist can't use it.
 The evaluation, "What beats a well-tuned Lifeguard?" (`witness.pdf`), hasn't been peer-reviewed.
 
 = Latency estimates

@@ -1,4 +1,4 @@
-// The tables and drawings of witness.typ. Every number comes from values.typ.
+// The tables and drawings of witness.typ. Every current result comes from values.typ.
 
 #import "template.typ": *
 
@@ -39,6 +39,10 @@
 // measured and score are like v and vi, but keep trailing zeros.
 #let measured(id) = field(rival(id), "measured")
 #let score(id) = measured(id) + "\u{a0}[" + field(rival(id), "low") + ",\u{a0}" + field(rival(id), "high") + "]"
+
+// The roll call's false removal ratios at equal tail under the earlier edge rule, which the code no longer computes.
+// The committed one is witness/rival.false-rollcall in paper/values.json at 949f9072.
+#let earlier = (committed: [0.61~\[0.40,~0.79\]], larger-baseline: [0.20~\[0.13,~2.40\]])
 
 #let element(id, variant, part: "measured") = list-of(rival(id), part: part).at(variants.keys().position(name => name == variant))
 #let plain(id, variant) = typeset(element(id, variant))

@@ -8,7 +8,7 @@
     A failure detector can make fewer mistakes just by waiting longer or sending more. We therefore searched Lifeguard's settings for a baseline, and compared three extensions with it at equal latency and traffic in 30 simulated scenarios.
     Two of them won a confirmation run on fresh seeds, each on one metric.
     _Patience_ keeps a stalled process in the cluster while its kernel accepts connections. Added to a setting from the search, it reduces evictions of running members from #plain("evictions-per-trial", "tuned8") to #plain("evictions-per-trial", "tuned-patient") per trial, although it removes crashed members more slowly and our scenarios favor it.
-    The _roll call_ replaces the suspicion timeout with a majority vote. Its median detection time is #plain("detection", "rollcall") s, compared with #plain("detection", "lifeguard") s for default Lifeguard, and its score for false removals of healthy members is #score("false-rollcall") times the baseline's.
+    The _roll call_ replaces the suspicion timeout with a majority vote. Its median detection time is #plain("detection", "rollcall") s, compared with #plain("detection", "lifeguard") s for default Lifeguard, and its score for false removals of healthy members is #score("false-rollcall") times the baseline's, or #earlier.committed with the baseline and rules that we committed in advance (@sec:threats).
     (Scores are geometric means of 1 + count, not frequencies. Brackets are 95% confidence intervals.) However, it misses both of our goals, and evicts members that stall for a few seconds.
 
     _Witnesses_, which require three other members to confirm a death, lose to the baseline. Tuning alone reduces false removals from #plain("false-per-trial", "lifeguard") to #plain("false-per-trial", "tuned8") per trial, at the cost of much slower removal after a mass crash, and adding Witnesses gives no measurable gain.
@@ -51,17 +51,18 @@ For the first three metrics, the _score_ is the geometric mean across scenarios 
 The ratio depends on the added 1, and even a perfect detector scores above 0. We therefore also report plain counts.
 
 *Baseline search.* A seeded evolutionary search varied 11 parameters: α, β, $K$, the limit $S$ on how far a member slows its probing, the protocol period, the ping timeout, the number of indirect probes, the gossip interval and fanout, the retransmit multiplier, and the push/pull interval.
-It screened 645 settings with one seed, evaluated 133 with four more, and kept the 16 that best cover a range of latency and traffic budgets.
-A second search tried to beat those with 18 parameters and wider ranges. We added six of its winners, all slow settings with little traffic. The searches took about one CPU-hour in total.
+It screened 645 settings with one seed, evaluated the most promising with four more, and kept the 16 that best cover a range of latency and traffic budgets.
+A continued search screened 349 more and added eight. It had 19 parameters and wider ranges, and could derive $K$ from α as memberlist does.
+Three _challenge searches_ tried to win the benchmark with settings alone. We added 12 of their winners, which are slower than the default and send about half as much. The searches took about 100 CPU-minutes in total.
 
-_Tuned Lifeguard_, our baseline, is the best score that these settings and the default achieve within an extension's latency and bytes sent, interpolated on a logarithmic scale.
-If no setting is both as fast and as cheap as the extension, the baseline gets the closest limits that it can meet, plus 25% on both, which favors the baseline.
+_Tuned Lifeguard_, our baseline, is the best score that these 36 settings and the default achieve within an extension's latency and bytes sent, interpolated on a logarithmic scale.
+If few or no settings are both as fast and as cheap as the extension, the baseline would be one extreme setting that further tuning easily beats. An _edge rule_ therefore raises both limits until some setting fits with 25% to spare, which favors the baseline.
 
 *Outcomes.* A gain in false removals or evictions needs a score ratio below 0.8 and a 95% confidence interval (CI) below 1, at both equal tail and equal mean latency. The margin allows for what further tuning might find.
 A loss needs a ratio above 1.25 and a CI above 1, or an absence ratio above 1.25. An extension _wins_ if it has a gain and no loss.
 It is disqualified if the percentage of crashes that it never removes exceeds the default's by more than 1 point overall, or 20 points in one scenario. The CIs resample paired seeds and recompute the baseline for each sample.
 
-*Confirmation run.* We committed the extensions, the baseline, and our goals, and then ran #v(rival("trials")) seeds that neither the design work nor the searches had used. All benchmark results in this paper come from that run.
+*Confirmation run.* We committed the extensions, the baseline, and our goals, and then ran #v(rival("trials")) seeds that neither the design work nor the searches had used. All benchmark results in this paper use those seeds. After seeing the results, we added 14 of the 36 settings and revised the edge rule (@sec:threats).
 
 = What wins <sec:results>
 
@@ -70,17 +71,20 @@ It is disqualified if the percentage of crashes that it never removes exceeds th
 
 #counts-table[Costs and plain counts in the confirmation run, without matching latency or traffic. Counts are arithmetic means per trial, over all 30 scenarios or in the long partition alone (26 of 67 members, for 2 to 5 minutes).] <tab:counts>
 
-#figure(image("figures/witness-rival-summary.svg"), placement: auto, caption: [False removal score versus tail latency, with 95% CIs. The line is tuned Lifeguard at the default's traffic, and the faint dots are individual settings, some of which send more. Patience's gain is in evictions, which are not shown.
+#figure(image("figures/witness-rival-summary.svg"), placement: auto, caption: [False removal score versus tail latency, with 95% CIs. The line is tuned Lifeguard at the default's traffic, and the faint dots are individual settings. Those below the line send more. Both roll call variants send less, so the line is not their baseline. Patience's gain is in evictions, which are not shown.
   The labels "tuned Witnesses" and "tuned Patience" mean those extensions on setting 8.]) <fig:rival>
 
-We tested each extension on the default settings. We also tested the roll call with a grace period, and Witnesses and Patience on _setting 8_, the best that the search found within the default's latency and traffic. Two of the six variants win (@tab:scores).
+We tested each extension on the default settings. We also tested the roll call with a grace period, and Witnesses and Patience on _setting 8_, the best that the first search found within the default's latency and traffic. Two of the six variants win (@tab:scores).
 
 *Patience on setting 8 wins on evictions,* with #score("evictions-tuned-patient") times the baseline's score at equal tail latency and no measurable change in false removals. On the default settings, it has a similar gain in evictions but loses on false removals.
 
-*The roll call wins on false removals,* with a ratio of #score("false-rollcall") at equal tail latency and #score("false-mean-rollcall") at equal mean latency. It is outside the baseline's range, so its baseline may be slower and send more.
+*The roll call wins on false removals,* with a ratio of #score("false-rollcall") at equal tail latency and #score("false-mean-rollcall") at equal mean latency. It is the only variant to which the edge rule applies, so its baseline may be up to 25% slower and send up to 25% more.
 Its advantage is accuracy at high speed (@fig:rival). Setting 8 is slower, but has a lower score and averages #plain("false-per-trial", "tuned8") false removals per trial to the roll call's #plain("false-per-trial", "rollcall") (@tab:counts).
 
-*Witnesses lose* on all three metrics. On setting 8, they are indistinguishable from the baseline.
+A direct comparison needs no edge rule. Relative to default Lifeguard, the roll call scores #score("false-default-rollcall"), with #measured("tail-rollcall") times the tail latency and #measured("bytes-rollcall") times the bytes.
+After the run, we chose two baseline settings with similar tail latency (#measured("tail-refined1") and #measured("tail-refined2")). The first scores #score("false-default-refined1") with #measured("bytes-refined1") times the bytes, and the second scores #score("false-default-refined2") with #measured("bytes-refined2") times the bytes.
+
+*Witnesses lose* on all three metrics. On setting 8, they match the baseline in false removals, and their eviction score is higher, but by too little to count as a loss.
 
 = Tuning alone <sec:tuning>
 
@@ -114,8 +118,8 @@ A randomized bug search found no invariant violations in 7,000 histories.
 
 == Both goals are missed
 
-We aimed for a tenth of tuned Lifeguard's false removal score, or a third of default Lifeguard's mean latency. The ratios are #score("tenth") and #score("third"). The roll call does send less, at #measured("bytes-rollcall") times the default's bytes.
-Compared with the closest baseline setting, its worst scenario for errors is a five-member cluster in which one member receives nothing, and the hold time is only 10 s. Its worst for latency has lossy links.
+We aimed for a tenth of tuned Lifeguard's false removal score, or a third of default Lifeguard's mean latency. The ratios are #score("tenth") and #score("third").
+Compared with the closest baseline setting, its worst scenario for errors is a five-member cluster in which one member receives nothing, and the hold time is only 10 s. Its worst for tail latency is the crash of 2 of 3 members.
 
 == Weak spots
 
@@ -307,14 +311,20 @@ Our search was brief, and we have not measured any of these systems. We relied o
 
 = Threats to validity <sec:threats>
 
-*The search is finite.* Most of the 16 settings are at the first search's upper limits for β, $S$, and indirect probes. The second search found winners, and we did not challenge the final baseline again, so better settings may exist.
-All settings from the searches have an explicit $K$, so their wait when 2 of 3 members crash (@sec:tuning) raises the baseline's latency. As a check after the fact, we left that scenario out, and the roll call still won.
+*We changed the baseline after the confirmation run.* The extensions, the seeds, and the outcomes in @tab:scores are unchanged, but the roll call's false removal ratio is sensitive to the baseline.
+At equal tail latency, it was #earlier.committed with the baseline and edge rule that we committed in advance. That rule gave extra budget only if no setting fit the limits.
+Adding 14 settings put the roll call just inside the baseline's range, so resamples fell on both sides of that jump in budget. The ratio became #earlier.larger-baseline, and the outcome was unclear.
+We then made the rule continuous, which gives #score("false-rollcall"). Overall, the changes favored the roll call on this metric, because cheaper fast settings reduced the extra budget that its baseline gets.
+
+*The search is finite.* Most settings have the largest allowed β, and the challenge searches found winners, so better settings may exist.
+Six starting points of the continued search came from trying ten settings on the benchmark's standard seeds, which the confirmation run does not use.
 In the baseline's favor, it is fitted to these scenarios and exempt from per-scenario disqualification.
 
 *We chose the scenarios.* The confirmation run redraws the faults but keeps the kinds of scenario, most of which we had seen while designing or revising the extensions. We also saw one pilot seed of the final benchmark, and left the roll call unchanged. We tightened the rules for absence and for out-of-range extensions after the first search, but before the confirmation run.
 Most stalls fit within Patience's one-minute limit. The separate studies of Witnesses and Patience are reruns with the same seeds after fixes to the extensions and the TCP model, so they are not held out.
 
 *Scores omit some costs.* One very bad scenario counts little in a geometric mean. Faults have a maximum duration, which rewards a timeout just above it, and removal times are truncated at the end of a trial. Packets and CPU time are not budgeted.
+Removal time and disqualification consider only healthy members' lists, so a detector is not penalized if an impaired member removes crashed members late or never, even after it recovers.
 Many false removals occur only in impaired members' lists, and matter only if applications there act on them.
 
 #let dilated(id) = v("agreement/time-dilation." + id)
