@@ -198,7 +198,7 @@ func (c comparison) drawTradeOff() (Drawing[figure.Figure], error) {
 	f.Series = []figure.Series{{Name: "default " + rival, Key: "best", Kind: figure.Points, X: []float64{1}, Y: []float64{1}}}
 	caption := "Geometric means over the scenarios. Lower and further left is better."
 	if c.Settings != nil && c.spec.Budget != "" {
-		f.Y.Label += " score"
+		f.X.Label, f.Y.Label = "Tail latency", f.Y.Label+" score"
 		series, explanation := c.drawBudgetedSettings()
 		f.Series, caption = append(f.Series, series...), caption+explanation
 	} else if c.Settings != nil {
