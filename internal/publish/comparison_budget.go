@@ -52,6 +52,9 @@ func (c comparison) fillBudgetRow(idea judge.Standing, latency string, ratios ma
 func (c comparison) explainBudgetSummary() string {
 	at, _ := c.Plan.Axes.Find(c.spec.Families)
 	ran := fmt.Sprintf("%d of %d scenarios ran.", len(c.Plan.Axes[at].Levels), c.Scenarios)
+	if offset := c.Plan.Cells[0].Spec.Run["seed_offset"]; offset != nil {
+		ran += fmt.Sprintf(" The seed offset is %v.", offset)
+	}
 	if c.Settings == nil {
 		return fmt.Sprintf("All ratios are to default %s, because some tuned settings have no results. %s", c.Default.Label, ran)
 	}

@@ -192,7 +192,8 @@ func TestConfirmationRunHasThePublishedOutcomes(t *testing.T) {
 	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
 		t.Skip("slow; run make platforms")
 	}
-	outcomes, _ := runStandardTrial(t, "extends: witness/rival@2")
+	outcomes, o := runStandardTrial(t, "extends: witness/rival@2")
+	assert.Contains(t, o.Tables[0].What.Caption, "The seed offset is 20261228.")
 	assert.Equal(t, map[string]string{"witness": "loses", "patient": "mixed", "rollcall": "wins", "grace": "unclear",
 		"tuned_witness": "unclear", "tuned_patient": "wins"}, outcomes)
 }

@@ -264,7 +264,7 @@ func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) 
 				known = append(known, a.Name)
 			}
 			return nil, errors.New(fmt.Sprintf("--set %s: %s has no such axis", o.Key, p.Definition.ID) + define.DidYouMean(o.Key, known) + "; expected one of " +
-				strings.Join(known, ", ") + ", or a path such as system." + cmp.Or(o.Key[strings.LastIndex(o.Key, ".")+1:], "protocol"))
+				strings.Join(known, ", ") + ", or a path such as " + guessPath(p.Definition, o.Key))
 		}
 		p.Changes = append(p.Changes, o)
 		sets = append(sets, pathValue{o.Key, value})
@@ -362,4 +362,16 @@ func (p *Plan) Split(cells []int, at int) []Part {
 		}
 	}
 	return parts
+}
+
+// guessPath puts a key that lacks a valid section into the most likely one: "duration" becomes "run.duration".
+func guessPath(d *define.Definition, key string) string {
+	name := cmp.Or(key[strings.LastIndex(key, ".")+1:], "protocol")
+	switch {
+	case d.Run[name] != nil, name == "seed_offset":
+		return "run." + name
+	case d.Network[name] != nil:
+		return "network." + name
+	}
+	return "system." + name
 }

@@ -72,6 +72,7 @@ func TestTheUserSetsParametersForOneCall(t *testing.T) {
 
 	for text, message := range map[string]string{
 		"variant=fare":         `variant has no "fare" (did you mean fair?); expected one of fair, loaded`,
+		"seed_offset=3":        "or a path such as run.seed_offset",
 		"side=3":               "--set side: dice/wait has no such axis (did you mean sides?); expected one of trials, sides, variant, or a path",
 		"sides=-3":             "--set system.sides=-3: dice/wait: system.sides: -3 is not valid; expected 1 or more",
 		"system.sides=0":       "--set system.sides=0: dice/wait: system.sides: 0 is not valid; expected 1 or more",
