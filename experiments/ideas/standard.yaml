@@ -12,7 +12,7 @@ method: |
   The baseline is interpolated from Lifeguard settings that a seeded search found (internal/checks/baseline). We committed the
   scenarios and thresholds before that search, which used other seeds than this definition does. Afterward, but before running
   this definition, we made the rules stricter for absence and for variants outside the baseline's range. After running it,
-  we found settings that nearly won, and added the results of two more searches (refined1 onward). We then gave the baseline
+  we found settings that nearly won, and added the results of three more searches (refined1 onward). We also gave the baseline
   extra budget just inside the edge of its range too. Ratios compare geometric means of 1 + count, so they aren't frequencies.
 
   To confirm a result on fresh seeds and newly drawn faults, add --set run.seed_offset=N with a number that you haven't used.
@@ -360,7 +360,7 @@ sweep:
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
         system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
-    # The challengers won searches with -challenge, when the baseline got less extra budget at the edge of its range.
+    # Twelve challengers won searches with -challenge, when the baseline got less extra budget at the edge of its range.
     # The current code takes another path. The first six came from -stored 17 -seed 2 -generations 3.
     - name: challenger1
       set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
@@ -459,6 +459,16 @@ sweep:
         system.lifeguard.k_from_alpha: false, system.lifeguard.nack_share: 1, system.lifeguard.s: 20, system.ping_req_members: 20,
         system.ping_timeout: 100ms, system.protocol_period: 2s, system.push_pull_interval: 480s, system.reconnect_interval: 60s,
         system.retransmit_mult: 6, system.suspicion_mult: 1}
+    # The output of `go run ./internal/checks/baseline -challenge -stored 37 -seed 5 -generations 3`, under the current rule.
+    - name: challenger13
+      set: {system.fallback_dial: 100ms, system.gossip_interval: 50ms, system.lifeguard.beta: 100,
+        system.lifeguard.k_from_alpha: true, system.lifeguard.s: 40, system.ping_req_members: 12, system.ping_timeout: 100ms,
+        system.pinger_clears: true, system.protocol_period: 350ms, system.retransmit_mult: 6, system.suspicion_mult: 5}
+    - name: challenger14
+      set: {system.fallback_dial: 100ms, system.gossip_interval: 50ms, system.gossip_nodes: 1, system.gossip_to_the_dead: 120s,
+        system.lifeguard.beta: 100, system.lifeguard.k_from_alpha: true, system.lifeguard.s: 40, system.ping_req_members: 12,
+        system.ping_timeout: 100ms, system.pinger_clears: true, system.protocol_period: 350ms, system.retransmit_mult: 6,
+        system.suspicion_mult: 5}
     - {name: witness, label: Witnesses, set: {system.witnesses: 3}}
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
@@ -472,7 +482,8 @@ comparison:
   rival: [lifeguard, tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned8, tuned9, tuned10, tuned11, tuned12,
     tuned13, tuned14, tuned15, tuned16, challenger1, challenger2, challenger3, challenger4, challenger5, challenger6,
     refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8,
-    challenger7, challenger8, challenger9, challenger10, challenger11, challenger12]
+    challenger7, challenger8, challenger9, challenger10, challenger11, challenger12,
+    challenger13, challenger14]
   delay: healthy_removal_s
   quantile: 0.95
   budget: bytes_sent

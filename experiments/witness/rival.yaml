@@ -8,7 +8,7 @@ method: |
   This is the confirmation run of the benchmark suite (ideas/standard). Its seeds, and so its fault times, durations and targets,
   weren't used to design an extension or to find the baseline. The kinds of scenario are the same. We committed the extensions'
   code, the variants, the checks and the seed offset before running it. After seeing the results, we strengthened the baseline
-  with 14 more settings, which two searches on other seeds found. We then gave it extra budget near the edge of its range,
+  with 16 more settings, which three searches on other seeds found. We also gave it extra budget near the edge of its range,
   which affects only the roll call. The extensions didn't change.
 
   Four variants add an extension to default Lifeguard. Two add Witnesses and Patience to tuned8, the best setting that the
