@@ -53,16 +53,16 @@ The ratio depends on the added 1, and even a perfect detector scores above 0. We
 *Baseline search.* A seeded evolutionary search varied 11 parameters: α, β, $K$, the limit $S$ on how far a member slows its probing, the protocol period, the ping timeout, the number of indirect probes, the gossip interval and fanout, the retransmit multiplier, and the push/pull interval.
 It screened 645 settings with one seed, evaluated the most promising with four more, and kept the 16 that best cover a range of latency and traffic budgets.
 A continued search screened 349 more and added eight. It had 19 parameters and wider ranges, and could derive $K$ from α as memberlist does.
-Three _challenge searches_ tried to win the benchmark with settings alone. We added 12 of their winners, which are slower than the default and send about half as much. The searches took about 100 CPU-minutes in total.
+Four _challenge searches_ tried to win the benchmark with settings alone, and we added 14 of their winners. The searches took about two CPU-hours in total.
 
-_Tuned Lifeguard_, our baseline, is the best score that these 36 settings and the default achieve within an extension's latency and bytes sent, interpolated on a logarithmic scale.
+_Tuned Lifeguard_, our baseline, is the best score that these 38 settings and the default achieve within an extension's latency and bytes sent, interpolated on a logarithmic scale.
 If few or no settings are both as fast and as cheap as the extension, the baseline would be one extreme setting that further tuning easily beats. An _edge rule_ therefore raises both limits until some setting fits with 25% to spare, which favors the baseline.
 
 *Outcomes.* A gain in false removals or evictions needs a score ratio below 0.8 and a 95% confidence interval (CI) below 1, at both equal tail and equal mean latency. The margin allows for what further tuning might find.
 A loss needs a ratio above 1.25 and a CI above 1, or an absence ratio above 1.25. An extension _wins_ if it has a gain and no loss.
 It is disqualified if the percentage of crashes that it never removes exceeds the default's by more than 1 point overall, or 20 points in one scenario. The CIs resample paired seeds and recompute the baseline for each sample.
 
-*Confirmation run.* We committed the extensions, the baseline, and our goals, and then ran #v(rival("trials")) seeds that neither the design work nor the searches had used. All benchmark results in this paper use those seeds. After seeing the results, we added 14 of the 36 settings and revised the edge rule (@sec:threats).
+*Confirmation run.* We committed the extensions, the baseline, and our goals, and then ran #v(rival("trials")) seeds that neither the design work nor the searches had used. All benchmark results in this paper use those seeds. After seeing the results, we added 16 of the 38 settings and revised the edge rule (@sec:threats).
 
 = What wins <sec:results>
 
@@ -76,7 +76,7 @@ It is disqualified if the percentage of crashes that it never removes exceeds th
 
 We tested each extension on the default settings. We also tested the roll call with a grace period, and Witnesses and Patience on _setting 8_, the best that the first search found within the default's latency and traffic. Two of the six variants win (@tab:scores).
 
-*Patience on setting 8 wins on evictions,* with #score("evictions-tuned-patient") times the baseline's score at equal tail latency and no measurable change in false removals. On the default settings, it has a similar gain in evictions but loses on false removals.
+*Patience on setting 8 wins on evictions,* with #score("evictions-tuned-patient") times the baseline's score at equal tail latency and at most a small increase in false removals. On the default settings, it has a similar gain in evictions but loses on false removals.
 
 *The roll call wins on false removals,* with a ratio of #score("false-rollcall") at equal tail latency and #score("false-mean-rollcall") at equal mean latency. It is the only variant to which the edge rule applies, so its baseline may be up to 25% slower and send up to 25% more.
 Its advantage is accuracy at high speed (@fig:rival). Setting 8 is slower, but has a lower score and averages #plain("false-per-trial", "tuned8") false removals per trial to the roll call's #plain("false-per-trial", "rollcall") (@tab:counts).
@@ -119,7 +119,7 @@ A randomized bug search found no invariant violations in 7,000 histories.
 == Both goals are missed
 
 We aimed for a tenth of tuned Lifeguard's false removal score, or a third of default Lifeguard's mean latency. The ratios are #score("tenth") and #score("third").
-Compared with the closest baseline setting, its worst scenario for errors is a five-member cluster in which one member receives nothing, and the hold time is only 10 s. Its worst for tail latency is the crash of 2 of 3 members.
+Compared with the main setting in its baseline, its worst scenario for errors is a five-member cluster in which one member receives nothing, and the hold time is only 10 s. Its worst for tail latency is the crash of 2 of 3 members.
 
 == Weak spots
 
@@ -313,10 +313,10 @@ Our search was brief, and we have not measured any of these systems. We relied o
 
 *We changed the baseline after the confirmation run.* The extensions, the seeds, and the outcomes in @tab:scores are unchanged, but the roll call's false removal ratio is sensitive to the baseline.
 At equal tail latency, it was #earlier.committed with the baseline and edge rule that we committed in advance. That rule gave extra budget only if no setting fit the limits.
-Adding 14 settings put the roll call just inside the baseline's range, so resamples fell on both sides of that jump in budget. The ratio became #earlier.larger-baseline, and the outcome was unclear.
+The first 14 added settings put the roll call just inside the baseline's range, so resamples fell on both sides of that jump in budget. The ratio became #earlier.larger-baseline, and the outcome was unclear.
 We then made the rule continuous, which gives #score("false-rollcall"). Overall, the changes favored the roll call on this metric, because cheaper fast settings reduced the extra budget that its baseline gets.
 
-*The search is finite.* Most settings have the largest allowed β, and the challenge searches found winners, so better settings may exist.
+*The search is finite.* Most settings have the largest allowed β, and every challenge search found settings that beat the baseline on its own seeds, so better settings probably exist. The last one's two winners were disqualified on the benchmark's seeds, but we added them anyway.
 Six starting points of the continued search came from trying ten settings on the benchmark's standard seeds, which the confirmation run does not use.
 In the baseline's favor, it is fitted to these scenarios and exempt from per-scenario disqualification.
 

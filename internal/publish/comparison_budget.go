@@ -110,7 +110,7 @@ func (c comparison) describeWorstScenarios(idea judge.Standing) string {
 		return ""
 	}
 	count, delay := idea.Worst[0], idea.Worst[1]
-	return fmt.Sprintf(" Compared with %s, the setting closest to its baseline, its worst scenario is %q (%.1f %s against %.1f), "+
+	return fmt.Sprintf(" Compared with %s, the main setting in its baseline, its worst scenario is %q (%.1f %s against %.1f), "+
 		"and for tail latency %q (%.0f %s against %.0f).",
 		count.Setting, count.Scenario, count.Own, c.nameMeasure(count.Measure), count.Baseline,
 		delay.Scenario, delay.Own, c.Plan.Units[delay.Measure], delay.Baseline)
