@@ -114,9 +114,6 @@ func (c *contest) judgeWithinBudget(s *Standing) {
 	closest := c.Rival[atTail.Setting]
 	s.Worst = []WorstScenario{c.findWorstScenario(s.Name, closest, c.Counts...), c.findWorstScenario(s.Name, closest, c.Delay)}
 	c.decideOutcome(s, errors.Join(err, other), s.BetterIn != nil, s.WorseIn != nil)
-	if s.Outcome == "wins" && len(c.listLevels(c.Families)) < len(c.listCriteria()) {
-		s.Outcome = "wins in part"
-	}
 }
 
 func (c *contest) isClearGain(ratio Estimate) bool {

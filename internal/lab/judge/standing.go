@@ -54,6 +54,10 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 		return c.compareByFamily()
 	}
 	all.SuiteChanges = listSuiteChanges(r.Plan)
+	if c.Budget != "" {
+		all.Scenarios = len(c.listCriteria())
+	}
+	isPartial := all.SuiteChanges != nil || len(c.listLevels(c.Families)) < all.Scenarios
 	for _, variant := range c.variants {
 		s := Standing{Level: variant.Level, VersusDefault: map[string]Estimate{}, VersusRival: map[string]Estimate{}}
 		s.Failures, s.Of = c.countFailures(s.Name)
@@ -63,14 +67,14 @@ func (r *Evidence) CompareIdeas() (all Standings, err error) {
 			if err := c.judgeIdea(&s); err != nil {
 				return all, err
 			}
-			if s.Outcome == "wins" && all.SuiteChanges != nil {
+			if s.Outcome == "wins" && isPartial {
 				s.Outcome = "wins in part"
 			}
 			all.Ideas = append(all.Ideas, s)
 		}
 	}
 	if c.Budget != "" {
-		all.Settings, all.Scenarios = c.listBudgetedSettings(), len(c.listCriteria())
+		all.Settings = c.listBudgetedSettings()
 		return all, nil
 	}
 	settings, _ := c.placeVariants(c.Counts[0], c.Rival...) // each idea's Why has the error
