@@ -55,7 +55,7 @@ func TestMistakesAreBlamedOnTheirLine(t *testing.T) {
 		{"infinite", "{throws: 12}", "{throws: -.inf}", `expected a finite number`},
 		{"invalid YAML", "run: {throws: 12}", "run: {throws: 12", `invalid YAML`},
 		{"a date", "title: How long until the highest face shows", "title: 1654-07-29", `would be read as timestamp; put it in quotes`},
-		{"no trials for a profile", "trials: {smoke: 2, ", "trials: {", `trials.smoke: missing; expected the number of trials`},
+		{"no standard trials", "smoke: 2, standard: ", "smoke: ", `trials.standard: missing; expected the number of trials`},
 		{"no trials at all", "smoke: 2", "smoke: 0", `:17: trials.smoke: 0 is not valid; expected 1 to 1000000 trials`},
 		{"unknown profile", "  smoke: {sweep", "  smok: {sweep", `profiles.smok: unknown profile "smok" (did you mean smoke?)`},
 		{"profile of an unknown axis", "sweep: {sides: [2, 4]}", "sweep: {side: [2, 4]}", `profiles.smoke.sweep.side: the sweep has no axis side (did you mean sides?)`},

@@ -284,18 +284,16 @@ func definitionOf(doc *document, base *Definition) (*Definition, error) {
 	if err := doc.root.Decode(&values); err != nil {
 		return nil, &FileError{File: file, Err: err}
 	}
+	addDefaults(values, file)
 	err := keys.Decode("", values, d, writeOut)
 	if err != nil {
-		return nil, d.Wrap(err)
+		return nil, d.explainDecodeError(err)
 	}
 	if d.Axes, err = d.readSweep(); err != nil {
 		return nil, err
 	}
 	if d.ID == "" {
 		d.ID, _ = placeOf(file)
-	}
-	if d.Extends != "" && !d.statesVersion() {
-		d.Version = 1
 	}
 	d.fillIn()
 	if err := d.eachLevel(); err != nil {
@@ -306,6 +304,9 @@ func definitionOf(doc *document, base *Definition) (*Definition, error) {
 
 // fillIn gives what was left out its usual value.
 func (d *Definition) fillIn() {
+	if n := d.Trials[string(Standard)]; n >= 1 && n <= maxTrials && !d.States("trials.full") {
+		d.Trials[string(Full)] = n
+	}
 	for i := range d.Figures {
 		f := &d.Figures[i]
 		f.Kind, f.Statistic = cmp.Or(f.Kind, "xy"), cmp.Or(f.Statistic, "mean")

@@ -70,25 +70,9 @@ func ReadLoose(dir, file string, roots ...string) (*Definition, error) {
 	return d, err
 }
 
-// aQuestion has what a definition may leave out if it is run once and not published.
-const aQuestion = `{version: 1, source: {paper: notebook}, question: See the title., method: As defined., worlds: [simulation], trials: {smoke: 1, full: 1}}`
-
-// ParseQuestion is [Parse] for such a text. It may extend a definition below roots.
+// ParseQuestion is [Parse] for a text that may extend a definition below roots.
 func ParseQuestion(text []byte, roots ...string) (*Definition, error) {
-	const name = "question"
-	doc, err := parseDocument(name, text)
-	if err != nil {
-		return nil, err
-	}
-	if place(doc.root, "extends") >= 0 {
-		return parse(name, text, search{roots: roots})
-	}
-	defaults, err := parseDocument(name, []byte(aQuestion))
-	if err != nil {
-		return nil, err
-	}
-	doc.root = merge(defaults.root, doc.root)
-	return definitionOf(doc, nil)
+	return parse("question", text, search{roots: roots})
 }
 
 func read(root, file string, s search) (*Definition, error) {

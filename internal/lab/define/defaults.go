@@ -1,0 +1,57 @@
+package define
+
+import (
+	"errors"
+	"path"
+	"reflect"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/keys"
+)
+
+// States reports whether a key is written in the definition or inherited, rather than left to its default.
+func (d *Definition) States(key string) bool {
+	_, found := d.doc.find(key)
+	return found
+}
+
+// addDefaults fills in the top-level keys that a definition may omit.
+func addDefaults(values map[string]any, file string) {
+	setDefault := func(section any, key string, value any) {
+		if m, ok := section.(map[string]any); ok && m[key] == nil {
+			m[key] = value
+		}
+	}
+	paper := "unpublished"
+	if inWorkspace, _ := path.Match("experiments/*/*", home(file)); inWorkspace {
+		paper = path.Base(path.Dir(home(file)))
+	}
+	setDefault(values, "version", 1)
+	setDefault(values, "source", map[string]any{})
+	setDefault(values["source"], "paper", paper)
+	setDefault(values, "question", "See the title.")
+	setDefault(values, "method", "As defined.")
+	setDefault(values, "worlds", []any{"simulation"})
+	setDefault(values["trials"], string(Smoke), 1)
+}
+
+// explainDecodeError adds the file and line to an error of [keys.Decode]. The decoder stops at the first
+// required key that is missing, so in that case the result lists the other missing keys too.
+func (d *Definition) explainDecodeError(err error) error {
+	first, ok := errors.AsType[*trial.KeyError](err)
+	if !ok || first.Err != nil || first.Got != nil {
+		return d.Wrap(err)
+	}
+	c := &Checker{Definition: d}
+	c.keep(first.Key, d.Wrap(err))
+	keys.Walk("", reflect.ValueOf(d), func(key string, f keys.Field) {
+		need := f.Tag.Get("need")
+		if choices := strings.Fields(f.Tag.Get("one")); need != "" && len(choices) > 0 {
+			need += ": one of " + strings.Join(choices, ", ")
+		}
+		c.Want(need == "" || !f.Value.IsZero() || d.States(key), key, "missing; expected %s", need)
+	})
+	c.trials()
+	return c.Err()
+}
