@@ -34,8 +34,10 @@ Any missing trials are run first. The columns are:
   at                    the x value for a curve, or the node for a metric with one value per node
   value                 the measurement; empty if undefined, such as detection time with no crash
   results               the configuration's cache file in .repro/results; trials that were read
-                        from stored results are not in that file`,
+                        from stored results are not in that file
+  loss, …               one column for each other parameter that you change with --set`,
 		Example: `  repro export lifeguard2018/interval > trials.csv
+  repro export swim2002/fig4 --set network.loss=5%,20% --set measure=false_positives > loss.csv
   repro export swim2002/... --profile smoke --format jsonl > trials.jsonl
   python3 -c 'import pandas; print(pandas.read_csv("trials.csv").groupby(["measure", "config"]).value.describe())'`,
 		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),

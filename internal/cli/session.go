@@ -252,7 +252,7 @@ func sharedFlags() *pflag.FlagSet {
 	flags.Int("workers", 0, "number of trials to run in parallel (default: one per core)")
 	flags.Int("max-trials", run.UsualMaxTrials, "maximum total number of trials in an experiment")
 	flags.String("max-memory", "", "maximum memory that a simulated cluster may need, such as 16GB (default: this machine's memory)")
-	flags.StringArray("set", nil, "override a parameter, such as members=8,16, trials=20 or system.suspicion=false; KEY=null removes a key")
+	flags.StringArray("set", nil, "change or sweep a parameter, as in trials=20 or network.loss=5%,10%; measure=NAME adds a metric; KEY=null removes a key")
 	flags.String("format", "text", "output format: text, json or markdown")
 	flags.String("root", "", "workspace directory (default: the nearest enclosing workspace, or the current directory)")
 	flags.String("results", "", "directory for cached results (default: .repro/results in the workspace)")

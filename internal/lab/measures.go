@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -19,7 +20,9 @@ func (l *Lab) CostOfMeasures(p *run.Plan) (string, error) {
 	}
 	d := *p.Definition
 	d.Measure = former
-	cheaper, err := l.Lookup(&d)
+	plain := *l.Runner
+	plain.Overrides = slices.DeleteFunc(slices.Clone(l.Overrides), func(o define.Override) bool { return o.Key == "measure" })
+	cheaper, err := plain.Lookup(&d)
 	if err != nil {
 		return "", nil // those measures are none of its worlds, so there is nothing to save
 	}

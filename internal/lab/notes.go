@@ -21,6 +21,10 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 		return nil, err
 	}
 	notes := slices.Concat(formerNames(p), p.Definition.LeftOut(), p.Unmeasured(), p.UnknownCode(), v.Estimated, l.DescribeReadings(p))
+	if at := slices.IndexFunc(v.Claims, func(c judge.Claim) bool { return c.PooledOver != nil }); at >= 0 {
+		notes = append(notes, "Warning: the claims are pooled over all values of "+strings.Join(v.Claims[at].PooledOver, " and ")+
+			". To evaluate them for one value, give --set only that value.")
+	}
 	if read := p.NotRecomputed(); read != "" {
 		notes = append(notes, read)
 	}

@@ -8,7 +8,9 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/spreadsheet"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -24,10 +26,18 @@ var (
 // Export writes what the trials of some experiments observed, a row for each value, as CSV
 // or as JSON Lines with the same columns. An axis has a column with its name, which is empty
 // for experiments without it. A measure of which a trial saw nothing has one row without a value. What a cell lacks
-// is left out; [run.Results.Absent] says of which cells.
+// is left out; [run.Results.Absent] says of which cells. The other parameters of --set get the last columns.
 func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 	axes := axisColumns(results)
 	columns := slices.Concat(exportedFirst, axes, exportedLast)
+	settingColumns := map[string]int{} // by the parameter's path
+	for _, r := range results {
+		for _, setting := range r.Plan.Settings {
+			if _, found := settingColumns[setting.Key]; !found {
+				settingColumns[setting.Key], columns = placeSetting(setting, columns, results)
+			}
+		}
+	}
 	table := csv.NewWriter(w)
 	numeric := map[string]bool{"version": true, "seed": true, "value": true} // the columns of the present row that hold numbers
 	write := func(row []string) error { return table.Write(spreadsheet.Row(row)) }
@@ -43,12 +53,17 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 		p := r.Plan
 		row := make([]string, len(columns))
 		row[0], row[1] = p.Definition.ID, strconv.Itoa(p.Definition.Version)
-		rest := row[len(columns)-len(exportedLast):]
+		rest := row[len(exportedFirst)+len(axes):]
 		for i, trials := range r.Trials {
 			cell := p.Cells[i]
-			for a, axis := range p.Axes {
+			for a, axis := range definedAxes(p) {
 				row[slices.Index(columns, axisColumn(axis.Name))] = cell.Levels[a].Name
 				_, numeric[axisColumn(axis.Name)] = cell.Levels[a].Number()
+			}
+			for _, setting := range p.Settings {
+				at, level := settingColumns[setting.Key], p.SettingIn(cell, setting)
+				row[at] = level.Name
+				_, numeric[columns[at]] = level.Number()
 			}
 			rest[5] = string(cell.Key)
 			for t, seen := range trials {
@@ -69,11 +84,29 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 	return table.Error()
 }
 
+// definedAxes are a plan's axes without those that --set added.
+func definedAxes(p *run.Plan) define.Axes { return p.Axes[:len(p.Axes)-len(p.AddedAxes())] }
+
+// placeSetting returns the index of the column for a parameter of --set, and the columns including that one.
+// It appends a column unless another of the experiments sweeps the same parameter.
+func placeSetting(setting define.Axis, columns []string, results []*run.Results) (int, []string) {
+	name := axisColumn(setting.Name)
+	for _, r := range results {
+		if slices.ContainsFunc(definedAxes(r.Plan), func(a define.Axis) bool { return a.Name == setting.Name && a.Key != setting.Key }) {
+			name = strings.ReplaceAll(setting.Key, ".", "_")
+		}
+	}
+	if at := slices.Index(columns, name); at >= 0 {
+		return at, columns
+	}
+	return len(columns), append(columns, name)
+}
+
 // axisColumns are the axes of all experiments, in the order in which they first stand there.
 func axisColumns(results []*run.Results) []string {
 	var names []string
 	for _, r := range results {
-		for _, axis := range r.Plan.Axes {
+		for _, axis := range definedAxes(r.Plan) {
 			if name := axisColumn(axis.Name); !slices.Contains(names, name) {
 				names = append(names, name)
 			}

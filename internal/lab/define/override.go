@@ -11,8 +11,8 @@ import (
 )
 
 // Override is one "key=value" that the user sets for this call alone. Key is
-// "trials", the name of an axis (whose levels Value lists, with commas), or the
-// dotted path of a parameter, which null takes away. A run with overrides never writes to paper/.
+// "trials", "measure", the name of an axis, or the dotted path of a parameter, which null takes away.
+// Value may list several values, with commas. A run with overrides never writes to paper/.
 type Override struct {
 	Key   string
 	Value string
@@ -46,6 +46,45 @@ func (o Override) Plain(text string) (any, error) {
 		return nil, fmt.Errorf("--set %s=%s is not valid; expected a YAML value, such as 3, 2s, true or [1, 2]", o.Key, o.Value)
 	}
 	return value, nil
+}
+
+// Split reads Value as a list without its brackets: "5%,10%" has two items, and "[a, b]" has one.
+// It returns nil if Value can't be read that way.
+func (o Override) Split() []any {
+	list, _ := o.Plain("[" + o.Value + "]")
+	items, _ := list.([]any)
+	return items
+}
+
+// Axis returns an unnamed axis that sets the parameter at Key. Without split, it has one level.
+func (o Override) Axis(split bool) (Axis, error) {
+	axis, values := Axis{Key: o.Key}, o.Split()
+	if !split || len(values) < 2 {
+		value, err := o.Plain(o.Value)
+		if err != nil {
+			return axis, err
+		}
+		values = []any{value}
+	}
+	for _, value := range values {
+		level := LevelOf(o.Key, value)
+		if _, taken := axis.level(level.Name); taken {
+			return axis, fmt.Errorf("--set %s=%s: %s is listed twice", o.Key, o.Value, level.Name)
+		}
+		axis.Levels = append(axis.Levels, level)
+	}
+	return axis, nil
+}
+
+// LevelOf returns the level that gives a parameter any value, including a list, a section or null.
+func LevelOf(key string, value any) Level {
+	name, isScalar := ScalarText(value)
+	if value == nil {
+		name = "null"
+	} else if !isScalar {
+		name = InYAML(value)
+	}
+	return Level{Name: name, Label: name, Value: value, Set: map[string]any{key: value}}
 }
 
 // narrow returns the axis with only the levels that Value lists. A plain axis

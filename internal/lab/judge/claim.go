@@ -67,6 +67,8 @@ type Claim struct {
 	Locked bool `json:"locked,omitempty"`
 	// Unchecked means that the outcome uses stored results, and the code has changed since their last full check.
 	Unchecked bool `json:"unchecked,omitempty"`
+	// PooledOver lists the parameters whose values, given with --set, are combined in Measured.
+	PooledOver []string `json:"pooled_over,omitempty"`
 
 	Spec    define.ClaimSpec `json:"-"`
 	Version int              `json:"-"` // of the definition
@@ -81,6 +83,7 @@ func (r *Evidence) Judge() ([]Claim, error) {
 		if err != nil {
 			return nil, err
 		}
+		r.labelPooled(&c)
 		claims = append(claims, c)
 	}
 	return claims, nil
@@ -106,6 +109,7 @@ func (r *Evidence) Numbers() ([]Claim, error) {
 		} else if err != nil {
 			return nil, d.Blame(fmt.Sprintf("values.%d.value", i), "%v", err)
 		}
+		r.labelPooled(&c)
 		numbers = append(numbers, c)
 	}
 	return numbers, nil

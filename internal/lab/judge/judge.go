@@ -149,7 +149,7 @@ func (r *Evidence) cut(spec define.ClaimSpec) string {
 	if err != nil {
 		return ""
 	}
-	for i, axis := range r.Plan.Axes {
+	for i, axis := range r.Plan.Axes[:len(whole)] {
 		named := regexp.MustCompile(`\b` + regexp.QuoteMeta(axis.Name) + `\b`)
 		other := func(l define.Level) bool {
 			return !slices.ContainsFunc(whole[i].Levels, func(w define.Level) bool { return w.Name == l.Name })

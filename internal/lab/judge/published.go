@@ -138,7 +138,7 @@ func (d *Design) difference(ours, published [][]int) *Difference {
 		return nil
 	}
 	have, want := d.ours.valuesByKey(ours), d.published.valuesByKey(published)
-	found := &Difference{Levels: !slices.Equal(d.ours.describe(ours, d.ours.nameOf), d.published.describe(published, d.published.nameOf))}
+	found := &Difference{Levels: !slices.Equal(d.ours.nameSamples(ours), d.published.nameSamples(published))}
 	for _, key := range slices.Concat(slices.Collect(maps.Keys(have)), slices.Collect(maps.Keys(want))) {
 		if !maps.Equal(have[key], want[key]) && !slices.Contains(found.Keys, key) {
 			found.Keys = append(found.Keys, key)
@@ -150,7 +150,20 @@ func (d *Design) difference(ours, published [][]int) *Difference {
 
 func (s side) parametersOf(cell int) string { return s.parameters()[cell] }
 
-func (s side) nameOf(cell int) string { return s.Plan.Name(s.Plan.Cells[cell]) }
+// nameOf ignores the axes that --set added, which change parameters but not the part of the grid.
+func (s side) nameOf(cell int) string {
+	own := run.Plan{Axes: s.Plan.Axes[:len(s.Plan.Axes)-len(s.Plan.AddedAxes())]}
+	return own.Name(s.Plan.Cells[cell])
+}
+
+// nameSamples has a text for each sample, which names its part of the grid.
+func (s side) nameSamples(samples [][]int) []string {
+	names := s.describe(samples, s.nameOf)
+	for i, text := range names {
+		names[i] = strings.Join(slices.Compact(strings.Split(text, "\n")), "\n")
+	}
+	return names
+}
 
 // describe has a text for each sample, whatever the order of its cells.
 func (s side) describe(samples [][]int, text func(cell int) string) []string {
@@ -215,9 +228,9 @@ func (r *Evidence) notPublished(spec define.ClaimSpec) error {
 	}
 	published, _, _ := d.published.uses([]string{spec.Measured}, nil, nil)
 	if _, each := value.(list); each && len(spec.Published.Numbers) == 1 { // the number holds at each level, also at some alone
-		names := d.published.describe(published, d.published.nameOf)
+		names := d.published.nameSamples(published)
 		var some [][]int
-		for _, name := range d.ours.describe(ours, d.ours.nameOf) {
+		for _, name := range d.ours.nameSamples(ours) {
 			if at := slices.Index(names, name); at >= 0 {
 				some = append(some, published[at])
 			}

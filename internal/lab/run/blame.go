@@ -24,11 +24,6 @@ func (p *Plan) cellError(c Cell, err error) error {
 		return isAtOrBelow(key.Key, path) || isAtOrBelow(named, path) || layerPlace.MatchString(named) && isAtOrBelow(path, named)
 	}
 	for _, o := range p.Changes {
-		text, _ := c.Spec.Given(key.Key).(string)
-		if (key.Key == o.Key || named == o.Key) && text == o.Value && strings.Contains(text, ",") {
-			return fmt.Errorf("--set %s=%s: %s does not sweep %[1]s; give a single value, or add this to the definition's sweep section: %[1]s: [%[4]s]",
-				o.Key, o.Value, p.Definition.ID, strings.ReplaceAll(text, ",", ", "))
-		}
 		if sets(o.Key) {
 			return fmt.Errorf("--set %s=%s: %s: %w", o.Key, o.Value, p.Definition.ID, err)
 		}

@@ -183,6 +183,10 @@ func (l *Runner) checkMeasures(p *Plan, c Cell) error {
 		m, ok := offered[name]
 		if !ok {
 			known := slices.Sorted(maps.Keys(offered))
+			if slices.Contains(p.AskedMetrics, name) {
+				return fmt.Errorf("--set measure: metric %s is not available for %s in world %s%s; run `repro measures` to list the metrics",
+					name, protocol, c.World.Name(), define.DidYouMean(name, known))
+			}
 			return d.Blame(fmt.Sprintf("measure.%d", i), "metric %s is not available for %s in world %s%s; expected one of %s",
 				name, protocol, c.World.Name(), define.DidYouMean(name, known), strings.Join(known, ", "))
 		}

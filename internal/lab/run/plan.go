@@ -1,8 +1,6 @@
 package run
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,6 +30,12 @@ type Plan struct {
 	// Units gives each measure's unit, Curves those that are series.
 	Units  map[string]string
 	Curves map[string]bool
+
+	// Settings are the parameters that --set changes and the definition doesn't sweep. Those with
+	// several values are also in Axes: see [Plan.AddedAxes].
+	Settings define.Axes
+	// AskedMetrics are those that --set measure lists. Definition includes them.
+	AskedMetrics []string
 
 	// Changes are the user's overrides of parameters, with the parameter's path as Key.
 	Changes    []define.Override
@@ -114,7 +118,7 @@ func (l *Runner) keyed(d *define.Definition, check bool) (*Plan, error) {
 }
 
 // Outline is a plan whose cells nobody has checked, for those who choose among
-// them: it opens no dataset. Its cells have no keys.
+// them: it opens no dataset, except to interpret a --set with commas. Its cells have no keys.
 func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	p := &Plan{Definition: d, Profile: l.Profile, Trials: d.Trials[string(l.Profile)], Units: map[string]string{}, Curves: map[string]bool{}, measured: map[string]bool{}}
 	p.settings = l.settings()
@@ -129,49 +133,28 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	if l.World != "" {
 		p.narrowToWorld()
 	}
-	sets, err := p.applyOverrides(l.Overrides)
-	if err != nil {
+	unsplit := l.unsplit
+	if unsplit == nil {
+		unsplit = l.findTextsWithCommas(d)
+	}
+	if err := p.applyOverrides(l.Overrides, unsplit); err != nil {
 		return nil, err
 	}
 	if _, draws := p.World.(trial.SpaceTimer); len(d.Pictures) > 0 && !draws {
 		return nil, d.Blame("pictures", "world %s does not support space-time diagrams; remove pictures, or use another world", p.World.Name())
 	}
 	base := trial.Spec{
-		Experiment: d.ID, World: p.World.Name(), Measure: d.Measure, System: d.System, Network: d.Network, Faults: d.Faults, Run: d.Run,
+		Experiment: d.ID, World: p.World.Name(), Measure: p.Definition.Measure, System: d.System, Network: d.Network, Faults: d.Faults, Run: d.Run,
 	}
 	for _, path := range inOrder(change.Set) {
 		if err := setPath(&base, path, change.Set[path]); err != nil {
 			return nil, d.Blame("profiles."+string(l.Profile)+".set."+path, "%v", err)
 		}
 	}
-	for _, set := range sets {
-		if at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Sets(set.path) }); at >= 0 {
-			return nil, fmt.Errorf("--set %s has no effect in %s, because the %s axis overrides it; select a value of that axis instead, such as --set %[3]s=%s",
-				set.path, d.ID, p.Axes[at].Name, p.Axes[at].Levels[0].Name)
-		}
-		if belowLayers.MatchString(set.path) {
-			continue
-		}
-		if err := setPath(&base, set.path, set.value); err != nil {
-			return nil, fmt.Errorf("--set %s: %w", set.path, err)
-		}
-	}
-	if p.choseDataset() {
-		for _, other := range insteadOfDataset {
-			_ = setPath(&base, "network."+other, nil) // fails only if it is not there
-		}
-	}
-	if err := l.Limits.CheckCells(d, p.Axes); err != nil {
+	if err := l.Limits.CheckCells(d, slices.Concat(p.Axes, p.Settings)); err != nil {
 		return nil, err
 	}
-	if err := p.multiply(base); err != nil {
-		return nil, err
-	}
-	if err := p.finishOverrides(sets); err != nil {
-		return nil, err
-	}
-	p.shedKeys(protocolOf(base.System))
-	if err := p.checkShed(sets); err != nil {
+	if err := p.buildCells(base); err != nil {
 		return nil, err
 	}
 	if err := l.placeCells(p); err != nil {
@@ -181,6 +164,35 @@ func (l *Runner) Outline(d *define.Definition) (*Plan, error) {
 	p.dropMeasures()
 	p.fitComparisonToMethods()
 	return p, p.fitComparisonToWorld()
+}
+
+// buildSweep makes the cells of the definition's own axes, with one value for each setting.
+func (p *Plan) buildSweep(base trial.Spec, sets []pathValue) error {
+	for _, set := range sets {
+		if at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Sets(set.path) }); at >= 0 {
+			return fmt.Errorf("--set %s has no effect in %s, because the %s axis overrides it; select a value of that axis instead, such as --set %[3]s=%s",
+				set.path, p.Definition.ID, p.Axes[at].Name, p.Axes[at].Levels[0].Name)
+		}
+		if belowLayers.MatchString(set.path) {
+			continue
+		}
+		if err := setPath(&base, set.path, set.value); err != nil {
+			return fmt.Errorf("--set %s: %w", set.path, err)
+		}
+	}
+	if slices.ContainsFunc(sets, func(set pathValue) bool { return set.path == "network.dataset" && set.value != nil }) {
+		for _, other := range insteadOfDataset {
+			_ = setPath(&base, "network."+other, nil) // fails only if it is not there
+		}
+	}
+	if err := p.multiply(base); err != nil {
+		return err
+	}
+	if err := p.finishOverrides(sets); err != nil {
+		return err
+	}
+	p.shedKeys(protocolOf(base.System))
+	return p.checkShed(sets)
 }
 
 // finishOverrides applies those that wait for the levels.
@@ -216,60 +228,6 @@ func (p *Plan) Chosen(axis define.Axis) bool { return slices.Contains(p.chosen, 
 type pathValue struct {
 	path  string
 	value any
-}
-
-// applyOverrides narrows axes and sets the number of trials; what sets
-// parameters is returned.
-func (p *Plan) applyOverrides(overrides []define.Override) ([]pathValue, error) {
-	var sets []pathValue
-	for i, o := range overrides {
-		p.Overridden = true
-		if o.Key == "dataset" && !slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return a.Name == o.Key }) {
-			o.Key = "network.dataset"
-		}
-		if slices.ContainsFunc(overrides[:i], func(before define.Override) bool { return before.Key == o.Key }) {
-			return nil, fmt.Errorf("--set %s is given twice; give it once, and separate multiple values with commas, as in members=8,16", o.Key)
-		}
-		at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Name == o.Key || a.Key == o.Key })
-		if at >= 0 {
-			axis, err := o.Narrow(p.Definition.EveryLevel(p.Axes[at]))
-			if err != nil {
-				return nil, err
-			}
-			p.Axes[at] = axis
-			p.chosen = append(p.chosen, axis.Name)
-			if axis.Key != "" {
-				p.Changes = append(p.Changes, define.Override{Key: axis.Key, Value: o.Value})
-			}
-			continue
-		}
-		value, err := o.Plain(o.Value)
-		if err != nil {
-			return nil, err
-		}
-		if o.Key == "trials" {
-			trials, ok := value.(int)
-			if !ok || trials < 1 {
-				return nil, fmt.Errorf("--set trials=%s is not valid; expected a positive integer", o.Value)
-			}
-			p.Trials = trials
-			continue
-		}
-		if o.Key == "world" {
-			return nil, errors.New("--set world=" + o.Value + " is not supported; use --world " + o.Value)
-		}
-		if err := define.CheckSectionPath("--set "+o.Key, o.Key); err != nil {
-			known := []string{"trials"}
-			for _, a := range p.Axes {
-				known = append(known, a.Name)
-			}
-			return nil, errors.New(fmt.Sprintf("--set %s: %s has no such axis", o.Key, p.Definition.ID) + define.DidYouMean(o.Key, known) + "; expected one of " +
-				strings.Join(known, ", ") + ", or a path such as " + guessPath(p.Definition, o.Key))
-		}
-		p.Changes = append(p.Changes, o)
-		sets = append(sets, pathValue{o.Key, value})
-	}
-	return sets, nil
 }
 
 // multiply makes the cells. Neighbours differ in their last axes, and share what the first ones set.
@@ -362,16 +320,4 @@ func (p *Plan) Split(cells []int, at int) []Part {
 		}
 	}
 	return parts
-}
-
-// guessPath puts a key that lacks a valid section into the most likely one: "duration" becomes "run.duration".
-func guessPath(d *define.Definition, key string) string {
-	name := cmp.Or(key[strings.LastIndex(key, ".")+1:], "protocol")
-	switch {
-	case d.Run[name] != nil, name == "seed_offset":
-		return "run." + name
-	case d.Network[name] != nil:
-		return "network." + name
-	}
-	return "system." + name
 }

@@ -146,6 +146,7 @@ type Runner struct {
 	machine      *sync.RWMutex
 	computations *Once[Computations] // by root
 	fits         []define.Override   // see [Runner.fitted]
+	unsplit      []string            // only set while [Runner.findTextsWithCommas] tries a reading
 	meter        *loadMeter          // nil unless trials are being recorded
 }
 

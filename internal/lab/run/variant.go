@@ -185,7 +185,7 @@ func (p *Plan) describeCells(cells []int) string {
 // dropMeasures takes from the cells of an extension the measures that their protocol cannot make and another
 // of the definition's protocols can. The other cells keep their list, and so their stored results.
 func (p *Plan) dropMeasures() {
-	if p.Definition.Base() == nil {
+	if p.Definition.Base() == nil && p.AskedMetrics == nil {
 		return
 	}
 	protocols := protocolsOf(p.Definition)
