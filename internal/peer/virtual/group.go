@@ -38,6 +38,8 @@ type group struct {
 	mu     sync.Mutex // guards what follows, and the members' lists
 	log    *scenario.Log
 	formed bool // every member that the group begins with has known every other
+	// timedOut holds the pairs of observer and subject between [group.noteTimeout] and the removal that follows.
+	timedOut map[[2]int]bool
 }
 
 // member is one memberlist and what the schedule has done to it.
@@ -75,7 +77,7 @@ func Check(spec trial.Spec) error {
 }
 
 func newGroup(s *plan) *group {
-	g := &group{plan: s, byName: map[string]int{}, over: make(chan struct{}), began: time.Now()}
+	g := &group{plan: s, byName: map[string]int{}, timedOut: map[[2]int]bool{}, over: make(chan struct{}), began: time.Now()}
 	g.network = newNetwork(s.Network, rand.New(rand.NewPCG(s.Seed, 2)))
 	g.network.onSent = g.sent
 	rng := rand.New(rand.NewPCG(s.Seed, 1))
@@ -236,10 +238,23 @@ func (g *group) concluded(by int, what scenario.Kind, name string) {
 	if !g.log.Histories[by].Running() || what == scenario.Joined && !g.formed {
 		return // the last twitch of a crashed process, or the group forms
 	}
-	if what == scenario.Faulty && g.log.Histories[about].Leaving != scenario.Never {
-		what = scenario.Left
+	if pair := [2]int{by, about}; what == scenario.Faulty {
+		if g.log.Histories[about].Leaving != scenario.Never && !g.timedOut[pair] {
+			what = scenario.Left
+		}
+		delete(g.timedOut, pair)
 	}
 	g.log.Add(scenario.Event{At: g.Now(), Kind: what, Observer: uint32(by), Subject: uint32(about), Source: scenario.Nobody})
+}
+
+// noteTimeout records that a member is about to declare another dead because its own suspicion ran out. memberlist
+// reports deaths and leaves alike, so this is the only sign that a member missed a leave.
+func (g *group) noteTimeout(by int, name string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if about, known := g.byName[name]; known {
+		g.timedOut[[2]int{by, about}] = true
+	}
 }
 
 // sent notes a message that a member wants to send.

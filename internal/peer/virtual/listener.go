@@ -72,6 +72,7 @@ func (l listener) NotifyPingComplete(*memberlist.Node, time.Duration, []byte) {}
 var (
 	saysProbeFailed = []byte("[INFO] memberlist: Suspect ")
 	saysNoAcks      = []byte(" has failed, no acks received")
+	saysTimedOut    = []byte("[INFO] memberlist: Marking ")
 	saysRefuting    = []byte("[WARN] memberlist: Refuting ")
 	saysStreamOnly  = []byte("[WARN] memberlist: Was able to connect to ")
 )
@@ -80,6 +81,10 @@ var (
 func (l listener) Write(line []byte) (int, error) {
 	if l.g.logged != nil {
 		l.g.logged(l.g.members[l.id].name, line)
+	}
+	if rest, is := bytes.CutPrefix(line, saysTimedOut); is && !l.endpoint.isGone() {
+		name, _, _ := bytes.Cut(rest, []byte(" as failed"))
+		l.g.noteTimeout(l.id, string(name))
 	}
 	if what, about, is := Logged(l.g.members[l.id].name, line); is && !l.endpoint.isGone() {
 		l.g.concluded(l.id, what, about)

@@ -1,8 +1,6 @@
 package measure
 
 import (
-	"maps"
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial/scenario"
@@ -13,81 +11,41 @@ import (
 // group should notice.
 var anomaly = []Measure{
 	{
-		Name: "anomaly_detection", Unit: "s", Doc: "Time from when a member's messages are blocked until a healthy member marks it dead. No value if none does.",
-		Of: ofAnomalies(func(a *anomalies) (values []float64) {
-			for _, b := range a.confirmed() {
-				values = append(values, (slices.Min(slices.Collect(maps.Values(b.by))) - b.began).Seconds())
-			}
-			return values
-		}),
+		Name: "anomaly_detection", Unit: "s", Doc: "Time from when a member's messages are first blocked until a member that has been healthy since then marks it dead. No value if none does. The measurement ends when the blocked member crashes, is told to leave, or restarts, or when a new fault targets it after one of its faults has ended.",
+		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 { return a.collect(s.Period, secondsToReachFirst) }),
 	},
 	{
-		Name: "anomaly_dissemination", Unit: "s", Doc: "Time from when a member's messages are blocked until all healthy members have marked it dead. No value unless all do.",
-		Of: ofAnomalies(func(a *anomalies) (values []float64) {
-			for _, b := range a.confirmed() {
-				last := time.Duration(0)
-				for id, h := range a.Histories {
-					if at, is := b.by[uint32(id)]; is && h.Healthy() {
-						last = max(last, at)
-					} else if h.Healthy() {
-						last = scenario.Never
-					}
-				}
-				if last != scenario.Never && slices.ContainsFunc(a.Histories, scenario.History.Healthy) {
-					values = append(values, (last - b.began).Seconds())
-				}
-			}
-			return values
-		}),
+		Name: "anomaly_dissemination", Unit: "s", Doc: "Like anomaly_detection, but until all the members that were healthy at the start have marked it dead. No value unless all do. A member that ceases to be healthy first is left out by the rule of join_missed, with healthy in place of running.",
+		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 { return a.collect(s.Period, secondsToReachAll) }),
 	},
 	{
-		Name: "anomaly_detected", Unit: "1", Doc: "Fraction of the members with blocked messages that at least one healthy member marks dead.",
-		Of: ofAnomalies(func(a *anomalies) []float64 {
-			if len(a.order) == 0 {
+		Name: "anomaly_detected", Unit: "1", Doc: "Fraction of the members with blocked messages that have a value of anomaly_detection.",
+		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 {
+			if len(a.all) == 0 {
 				return nil
 			}
-			return one(float64(len(a.confirmed())) / float64(len(a.order)))
+			return one(float64(len(a.collect(s.Period, secondsToReachFirst))) / float64(len(a.all)))
 		}),
 	},
 }
 
 // anomalies follow the members whose messages are held back.
-type anomalies struct {
-	*Source
-	of    map[uint32]*blockedMember
-	order []*blockedMember
-}
+type anomalies struct{ *spreads }
 
-type blockedMember struct {
-	began time.Duration
-	by    map[uint32]time.Duration // when healthy members first declared it faulty
-}
-
-func ofAnomalies(values func(*anomalies) []float64) func(*Source) func() []float64 {
+func ofAnomalies(values func(*Source, *anomalies) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
 		a := share(s, watchAnomalies)
-		return func() []float64 { return values(a) }
+		return func() []float64 { return values(s, a) }
 	}
 }
 
 func watchAnomalies(s *Source) *anomalies {
-	a := &anomalies{Source: s, of: map[uint32]*blockedMember{}}
-	s.Listen(func(e *scenario.Event) {
-		blocked := a.of[e.Subject]
-		switch {
-		case e.Kind == scenario.Blocked && blocked == nil:
-			blocked = &blockedMember{e.At, map[uint32]time.Duration{}}
-			a.of[e.Subject], a.order = blocked, append(a.order, blocked)
-		case e.Kind == scenario.Faulty && blocked != nil && e.ObserverHealthy:
-			if _, before := blocked.by[e.Observer]; !before {
-				blocked.by[e.Observer] = e.At
-			}
-		}
-	})
-	return a
+	return &anomalies{watchFirstStalls(s, scenario.Of(scenario.Blocked))}
 }
 
-// confirmed are those that some healthy member declared faulty.
-func (a *anomalies) confirmed() []*blockedMember {
-	return slices.DeleteFunc(slices.Clone(a.order), func(b *blockedMember) bool { return len(b.by) == 0 })
+func secondsToReachFirst(delays []time.Duration, _ int) []float64 {
+	if len(delays) == 0 {
+		return nil
+	}
+	return one(delays[0].Seconds())
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // Dissemination: how updates spread (SWIM §4.1 and §5, Figure 3(b)). The update is about a
@@ -13,9 +14,9 @@ import (
 // themselves.
 var dissemination = []Measure{
 	{
-		Name: "infection_latency", Unit: "periods", Doc: "Time from when the first member learns of an update until another member does. One value per update and remaining member.",
-		Of: ofUpdates(func(s *Source, d *departure) (values []float64) {
-			for _, latency := range d.latencies() {
+		Name: "infection_latency", Unit: "periods", Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is told to leave, and reaches those that mark it as having left. A crash starts when a member first suspects or removes the crashed member, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
+		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) (values []float64) {
+			for _, latency := range all {
 				values = append(values, s.periods(float64(latency)))
 			}
 			return values
@@ -23,8 +24,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_median", Unit: "periods", Doc: "Median of infection_latency across members. One value per update.",
-		Of: ofUpdates(func(s *Source, d *departure) []float64 {
-			all := d.latencies()
+		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
 			if len(all) == 0 {
 				return nil
 			}
@@ -37,18 +37,17 @@ var dissemination = []Measure{
 		}),
 	},
 	{
-		Name: "infection_max", Unit: "periods", Doc: "Maximum of infection_latency across members. One value per update that reaches all members.",
-		Of: ofUpdates(func(s *Source, d *departure) []float64 {
-			all := d.latencies()
-			if len(all) == 0 || d.unheard(s) > 0 {
+		Name: "infection_max", Unit: "periods", Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
+		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
+			if len(all) == 0 || missed > 0 {
 				return nil
 			}
 			return one(s.periods(float64(all[len(all)-1])))
 		}),
 	},
 	{
-		Name: "infection_missed", Unit: "1", Doc: "Number of members that an update never reaches. One value per update.",
-		Of: ofUpdates(func(s *Source, d *departure) []float64 { return one(d.unheard(s)) }),
+		Name: "infection_missed", Unit: "1", Doc: "Number of members that an update never reaches (see infection_latency). One value per update. A member that stops unreached is left out by the rule of join_missed, unless it marked a leaving member dead.",
+		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 { return one(float64(missed)) }),
 	},
 	{
 		Name: "infected", Unit: "members", Doc: "Number of members that know an update, by protocol periods since the first member learned of it, averaged over the trial's updates.",
@@ -56,41 +55,42 @@ var dissemination = []Measure{
 	},
 }
 
-// ofUpdates is a measure of each update.
-func ofUpdates(values func(*Source, *departure) []float64) func(*Source) func() []float64 {
+// ofUpdates is a measure of each update, made of its latencies, in order, and the number of members that it missed.
+func ofUpdates(values func(s *Source, all []time.Duration, missed int) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
-		d := removals(s)
-		return func() (all []float64) {
-			for _, update := range d.updates {
-				all = append(all, values(s, update)...)
-			}
-			return all
+		u := share(s, watchUpdates)
+		return func() []float64 {
+			return u.collect(s.Period, func(all []time.Duration, missed int) []float64 { return values(s, all, missed) })
 		}
 	}
 }
 
-// unheard counts the running members that have yet to hear the update. One that joined
-// later has nothing to hear if it got its list without the subject.
-func (d *departure) unheard(s *Source) float64 {
-	n := 0.0
-	for id, h := range s.Histories {
-		if _, knows := d.heard[uint32(id)]; h.Running() && !knows {
-			if _, alive := d.listedBy(uint32(id), h); alive {
-				n++
-			}
-		}
-	}
-	return n
-}
+// updates follow the news of each crash and leave among the running members that list its subject.
+type updates struct{ *spreads }
 
-// latencies are the times from the first member's knowing to the others', in order.
-func (d *departure) latencies() []time.Duration {
-	all := make([]time.Duration, 0, len(d.heard))
-	for _, at := range d.heard {
-		all = append(all, at-d.since)
+func watchUpdates(s *Source) *updates {
+	u, table := &updates{newSpreads(s, scenario.History.Running)}, share(s, watchOpinions)
+	begin := func(e *scenario.Event) *spread {
+		return u.begin(e, table.opinionsAbout(e.Subject).listing.intersection(s.selectMembers(scenario.History.Running)))
 	}
-	slices.Sort(all)
-	return all[1:]
+	s.listenOnly(scenario.Of(scenario.Started, scenario.Leaving, scenario.Suspected, scenario.Faulty, scenario.Left), func(e *scenario.Event) {
+		update, subject := u.open[e.Subject], s.Histories[e.Subject]
+		leaves := subject.Leaving != scenario.Never
+		switch {
+		case e.Kind == scenario.Started:
+			delete(u.open, e.Subject)
+		case update == nil && e.Kind == scenario.Leaving:
+			begin(e)
+		case update == nil && e.At >= subject.Crashed:
+			begin(e).waiting.update(e.Observer, false) // the source has no latency
+		case update == nil:
+		case leaves && e.Kind == scenario.Faulty:
+			update.neverLeftOut[e.Observer] = true
+		case !leaves || e.Kind == scenario.Left:
+			update.reach(e.Observer, e.At)
+		}
+	})
+	return u
 }
 
 // infectionGrid is where the infection curve is read: every quarter of a period
@@ -98,13 +98,13 @@ func (d *departure) latencies() []time.Duration {
 const infectionGrid, infectionStep = 12.0, 0.25
 
 func infected(s *Source) func() trial.Series {
-	d := removals(s)
+	u := share(s, watchUpdates)
 	return func() trial.Series {
 		curve := trial.Series{X: []float64{}, Y: []float64{}}
-		stories := float64(len(d.updates))
+		stories := float64(len(u.all))
 		var all []time.Duration
-		for _, update := range d.updates {
-			all = append(all, update.latencies()...)
+		for _, update := range u.all {
+			all = append(all, update.delays...)
 		}
 		slices.Sort(all)
 		heard := 0

@@ -14,11 +14,11 @@ import (
 // A restarted process is a joining member, too, unless it keeps its name.
 var joining = []Measure{
 	{
-		Name: "join_latency", Unit: "s", Doc: "Time from when a new member starts until an existing member lists it. One value per pair of new and existing members.",
+		Name: "join_latency", Unit: "s", Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join.",
 		Of: ofArrivals(func(listed []float64, _ int) []float64 { return listed }),
 	},
 	{
-		Name: "join_complete", Unit: "s", Doc: "Time from when a new member starts until all existing members list it. No value unless all do.",
+		Name: "join_complete", Unit: "s", Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
 		Of: ofArrivals(func(listed []float64, missed int) []float64 {
 			if missed > 0 || len(listed) == 0 {
 				return nil
@@ -27,11 +27,11 @@ var joining = []Measure{
 		}),
 	},
 	{
-		Name: "join_missed", Unit: "members", Doc: "Number of existing members that never list a new member. One value per new member.",
+		Name: "join_missed", Unit: "members", Doc: "Number of existing members that never list a new member. One value per new member. A member that stops without listing it is left out, unless no member is running afterward, or it ran for more than 10 protocol periods after the join last reached anyone.",
 		Of: ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(missed)) }),
 	},
 	{
-		Name: "group_incomplete", Unit: "1", Doc: "1 if any existing member never lists one of the new members, and 0 otherwise.",
+		Name: "group_incomplete", Unit: "1", Doc: "1 if join_missed is above 0 for any new member, and 0 otherwise. No value if no member joins.",
 		Of: func(s *Source) func() []float64 {
 			missed := ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(min(missed, 1))) })(s)
 			return func() []float64 {
@@ -49,62 +49,37 @@ var joining = []Measure{
 }
 
 // arrivals follow every joining member, in the order of their coming.
-type arrivals struct {
-	of    map[uint32]*arrival
-	gone  map[uint32]bool
-	order []*arrival
-}
-
-// arrival is when those that were there before listed a joining member.
-type arrival struct {
-	since  time.Duration
-	before []uint32
-	listed map[uint32]time.Duration
-}
+type arrivals struct{ *spreads }
 
 func watchArrivals(s *Source) *arrivals {
-	all := &arrivals{of: map[uint32]*arrival{}, gone: map[uint32]bool{}}
-	s.Listen(func(e *scenario.Event) {
-		a := all.of[e.Subject]
+	a, hasRun := &arrivals{newSpreads(s, scenario.History.Running)}, s.findFounders()
+	s.listenOnly(scenario.Of(scenario.Started, scenario.Joined), func(e *scenario.Event) {
 		switch {
-		case e.Kind == scenario.Crashed || e.Kind == scenario.Leaving:
-			all.gone[e.Subject] = true
-		case e.Kind == scenario.Started && all.gone[e.Subject]: // under its name: it does not join, it is back
-		case e.Kind == scenario.Started:
-			a = &arrival{since: e.At, listed: map[uint32]time.Duration{}}
-			a.before = slices.DeleteFunc(s.Running(), func(other uint32) bool { return other == e.Subject })
-			all.of[e.Subject], all.order = a, append(all.order, a)
-		case e.Kind == scenario.Joined && a != nil:
-			if _, lists := a.listed[e.Observer]; !lists {
-				a.listed[e.Observer] = e.At
-			}
+		case e.Kind == scenario.Joined:
+			a.reach(e.Subject, e.Observer, e.At)
+		case hasRun.has(e.Subject): // under its name: it does not join, it is back
+			delete(a.open, e.Subject)
+		default:
+			hasRun.set(e.Subject, true)
+			a.begin(e, s.selectMembers(scenario.History.Running))
 		}
 	})
-	return all
+	return a
 }
 
-// ofArrivals is a measure of each joining member, made of when the members that stay
+// ofArrivals is a measure of each joining member, made of when the existing members
 // listed it, in order, in seconds, and how many more of them never did.
 func ofArrivals(values func(listed []float64, missed int) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
 		all := share(s, watchArrivals)
-		return func() (xs []float64) {
-			for _, a := range all.order {
-				var listed []float64
-				missed := 0
-				for _, id := range a.before {
-					if at, is := a.listed[id]; !s.Histories[id].Running() {
-						continue
-					} else if is {
-						listed = append(listed, (at - a.since).Seconds())
-					} else {
-						missed++
-					}
+		return func() []float64 {
+			return all.collect(s.Period, func(delays []time.Duration, missed int) []float64 {
+				listed := make([]float64, len(delays))
+				for i, delay := range delays {
+					listed[i] = delay.Seconds()
 				}
-				slices.Sort(listed)
-				xs = append(xs, values(listed, missed)...)
-			}
-			return xs
+				return values(listed, missed)
+			})
 		}
 	}
 }

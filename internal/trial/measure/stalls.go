@@ -1,7 +1,8 @@
 package measure
 
 import (
-	"time"
+	"cmp"
+	"slices"
 
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard/patience"
@@ -10,58 +11,41 @@ import (
 // When applications learn that a member has stalled, by a layer's mark or by a verdict.
 var stalls = []Measure{{
 	Name: "stall_known_s", Unit: "s", Of: timeUntilStallsAreKnown,
-	Doc: `Time from when a member is first paused or blocked until every healthy member has marked it "stalled" or dead. No value unless all do.`,
+	Doc: `Like anomaly_dissemination, but from when a member is first paused or blocked, until every healthy member has marked it "stalled" or dead.`,
 }}
 
 func timeUntilStallsAreKnown(s *Source) func() []float64 {
-	type stall struct {
-		began time.Duration
-		known map[uint32]time.Duration // when each member first knew
-	}
-	stallOf := make([]*stall, len(s.Histories))
-	learn := func(at time.Duration, by, about uint32) {
-		if about == scenario.Nobody || stallOf[about] == nil {
-			return
-		}
-		if _, before := stallOf[about].known[by]; !before {
-			stallOf[about].known[by] = at
-		}
-	}
-	s.Listen(func(e *scenario.Event) {
-		switch {
-		case (e.Kind == scenario.Paused || e.Kind == scenario.Blocked) && stallOf[e.Subject] == nil:
-			stallOf[e.Subject] = &stall{e.At, map[uint32]time.Duration{}}
-		case e.Kind == scenario.Faulty:
-			learn(e.At, e.Observer, e.Subject)
-		}
-	})
+	news := watchFirstStalls(s, scenario.Of(scenario.Paused, scenario.Blocked))
 	s.OnEmit(patience.Stalled, func(e scenario.Emission) {
 		if e.Value != 0 {
-			learn(e.At, e.By, e.About)
+			news.reach(e.About, e.By, e.At)
 		}
 	})
-	lastToKnow := func(x *stall) (last time.Duration, all bool) {
-		for id, h := range s.Histories {
-			if !h.Healthy() {
-				continue
-			}
-			at, knows := x.known[uint32(id)]
-			if !knows {
-				return 0, false
-			}
-			last, all = max(last, at), true
-		}
-		return last, all
+	return func() []float64 {
+		slices.SortFunc(news.all, func(a, b *spread) int { return cmp.Compare(a.subject, b.subject) })
+		return news.collect(s.Period, secondsToReachAll)
 	}
-	return func() (seconds []float64) {
-		for _, x := range stallOf {
-			if x == nil {
-				continue
-			}
-			if last, all := lastToKnow(x); all {
-				seconds = append(seconds, (last - x.began).Seconds())
-			}
+}
+
+// watchFirstStalls follows each member's first stall of the given kinds until the healthy members mark it dead.
+// It stops at the member's next fault, because later declarations aren't about the stall.
+func watchFirstStalls(s *Source, kinds scenario.Kinds) *spreads {
+	news := newSpreads(s, scenario.History.Healthy)
+	stalled, recovered := make([]bool, len(s.Histories)), make([]bool, len(s.Histories))
+	ends := scenario.Of(scenario.Crashed, scenario.Leaving, scenario.Started)
+	s.listenOnly(kinds|ends|scenario.Of(scenario.Faulty, scenario.FaultBegan, scenario.FaultEnded), func(e *scenario.Event) {
+		switch id := e.Subject; {
+		case !stalled[id] && kinds.Has(e.Kind):
+			stalled[id] = true
+			news.begin(e, s.selectMembers(scenario.History.Healthy))
+		case !stalled[id]:
+		case e.Kind == scenario.Faulty:
+			news.reach(id, e.Observer, e.At)
+		case e.Kind == scenario.FaultEnded:
+			recovered[id] = true
+		case ends.Has(e.Kind), e.Kind == scenario.FaultBegan && recovered[id]:
+			delete(news.open, id)
 		}
-		return seconds
-	}
+	})
+	return news
 }

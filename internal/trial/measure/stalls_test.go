@@ -49,6 +49,7 @@ func TestAStallIsKnownWhenTheLastHealthyMemberHasAMarkOrAVerdict(t *testing.T) {
 		"nobody is healthy":       {[]step{pause, first, fault(12*s, scenario.Paused, 1), fault(12*s, scenario.Paused, 2)}, nil},
 	} {
 		log := scenario.NewLog(3, 3)
+		log.Period = s
 		write := measure.Observe(&measure.Source{Log: log}, []string{"stall_known_s"})
 		for _, step := range c.steps {
 			step(log)

@@ -34,10 +34,6 @@ func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() ([]float64
 	}
 }
 
-// opinions are what the group thinks of one member, in two bits for each observer, which large groups can afford.
-// An observer that has never heard of the member, or that saw it leave, is in neither set.
-type opinions struct{ listing, declaring bits }
-
 // verdicts follow each crash until half of the running members have declared it.
 type verdicts struct {
 	crashes []*verdict
@@ -46,18 +42,12 @@ type verdicts struct {
 	changed []*verdict          // those whose counts have changed at the instant now
 	now     time.Duration
 
-	about    map[uint32]opinions // only the members about which somebody has concluded something
-	founders bits
-	original bits // the founders that have never been started again, and so began with every founder on their lists
-	running  bits
+	*opinionTable
+	running bits
 }
 
 func watchVerdicts(s *Source) *verdicts {
-	founders := s.findFounders()
-	v := &verdicts{
-		latest: map[uint32]*verdict{}, about: map[uint32]opinions{},
-		founders: founders, original: slices.Clone(founders), running: slices.Clone(founders),
-	}
+	v := &verdicts{latest: map[uint32]*verdict{}, opinionTable: newOpinionTable(s), running: s.findFounders()}
 	s.Listen(func(e *scenario.Event) {
 		if e.At > v.now {
 			v.settle()
@@ -70,33 +60,13 @@ func watchVerdicts(s *Source) *verdicts {
 		case scenario.Stopped:
 			v.stopMember(e.Subject)
 		case scenario.Started:
+			v.apply(e)
 			v.startMember(e.Subject)
 		case scenario.Joined, scenario.Faulty, scenario.Left:
 			v.changeOpinion(e)
 		}
 	})
 	return v
-}
-
-// findFounders returns the members that the group begins with. It must be called before the first event.
-func (s *Source) findFounders() bits {
-	founders := make(bits, (len(s.Histories)+63)/64)
-	for id, h := range s.Histories {
-		founders.set(uint32(id), h.Started == 0)
-	}
-	return founders
-}
-
-func (v *verdicts) opinionsAbout(subject uint32) opinions {
-	o, known := v.about[subject]
-	if !known {
-		o = opinions{make(bits, len(v.running)), make(bits, len(v.running))}
-		if v.founders.has(subject) {
-			copy(o.listing, v.original)
-		}
-		v.about[subject] = o
-	}
-	return o
 }
 
 // tally adds an observer's opinion to the counts of a crash, or with a weight of -1 takes it out.
@@ -128,27 +98,21 @@ func (v *verdicts) stopMember(id uint32) {
 	v.running.set(id, false)
 }
 
-// startMember has a member begin with an empty list. Later verdicts on it are not about its crash.
+// startMember counts a member as running. Later verdicts on it are not about its crash.
 func (v *verdicts) startMember(id uint32) {
 	if crash := v.latest[id]; crash != nil {
 		crash.returned = true
 		delete(v.latest, id)
 	}
-	for _, o := range v.about {
-		o.listing.set(id, false)
-		o.declaring.set(id, false)
-	}
-	v.original.set(id, false)
 	v.running.set(id, true)
 }
 
 func (v *verdicts) changeOpinion(e *scenario.Event) {
-	crash, o := v.latest[e.Subject], v.opinionsAbout(e.Subject)
+	crash := v.latest[e.Subject]
 	if crash != nil {
 		v.tally(crash, e.Observer, -1)
 	}
-	o.listing.set(e.Observer, e.Kind == scenario.Joined)
-	o.declaring.set(e.Observer, e.Kind == scenario.Faulty)
+	v.apply(e)
 	if crash == nil {
 		return
 	}

@@ -1,0 +1,128 @@
+package measure
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// crash is the time from the end of a member's process until its restart under the same name, if there is one.
+type crash struct {
+	at       time.Duration
+	detected time.Duration // Never until a probe of the member fails
+	returned bool          // it restarted under the same name
+}
+
+// crashList follows each crash until a probe detects it, which costs nothing in a large cluster.
+type crashList struct {
+	all  []*crash          // in order of time
+	down map[uint32]*crash // those that haven't returned
+}
+
+func watchCrashes(s *Source) *crashList {
+	l := &crashList{down: map[uint32]*crash{}}
+	s.listenOnly(scenario.Of(scenario.Crashed, scenario.Started, scenario.ProbeFailed), func(e *scenario.Event) {
+		switch c := l.down[e.Subject]; {
+		case e.Kind == scenario.Crashed:
+			c = &crash{at: e.At, detected: scenario.Never}
+			l.down[e.Subject], l.all = c, append(l.all, c)
+		case c == nil:
+		case e.Kind == scenario.Started:
+			c.returned = true
+			delete(l.down, e.Subject)
+		case e.At >= c.at: // real processes report a little late
+			c.detected = min(c.detected, e.At)
+		}
+	})
+	return l
+}
+
+// removal is the progress of one crashed member out of the observers' membership lists.
+type removal struct {
+	listers countedSet
+	at      time.Duration // since when no observer has listed it; Never while one does
+	// unobserved is set if no observer was left before the removal was complete.
+	unobserved bool
+}
+
+// removalTracker finds when the observers stopped listing each crashed member. The observers are the members that
+// meet a condition at that time, so what happens to them afterward doesn't change the result.
+type removalTracker struct {
+	observers countedSet
+	of        map[*crash]*removal
+	changed   []*removal // at the instant now
+	now       time.Duration
+}
+
+// The two trackers need distinct types, because [share] looks them up by type.
+type (
+	runningRemovals struct{ *removalTracker }
+	healthyRemovals struct{ *removalTracker }
+)
+
+func watchRunningRemovals(s *Source) *runningRemovals {
+	return &runningRemovals{trackRemovals(s, scenario.History.Running)}
+}
+
+func watchHealthyRemovals(s *Source) *healthyRemovals {
+	return &healthyRemovals{trackRemovals(s, scenario.History.Healthy)}
+}
+
+func trackRemovals(s *Source, observes func(scenario.History) bool) *removalTracker {
+	crashes, table := share(s, watchCrashes), share(s, watchOpinions)
+	t := &removalTracker{observers: newCountedSet(s.selectMembers(observes)), of: map[*crash]*removal{}}
+	s.listenOnly(changesLists|changesMembers, func(e *scenario.Event) {
+		if e.At > t.now {
+			t.settle()
+			t.now = e.At
+		}
+		c := crashes.down[e.Subject]
+		if changesLists.Has(e.Kind) {
+			if c != nil && t.observers.members.has(e.Observer) {
+				t.setListed(c, e.Observer, e.Kind == scenario.Joined)
+			}
+			return
+		}
+		if e.Kind == scenario.Crashed {
+			listers := table.opinionsAbout(e.Subject).listing.intersection(t.observers.members)
+			t.of[c] = &removal{listers: newCountedSet(listers), at: scenario.Never}
+			t.changed = append(t.changed, t.of[c])
+		}
+		if is := observes(s.Histories[e.Subject]); t.observers.update(e.Subject, is) && !is {
+			for _, other := range crashes.down {
+				t.setListed(other, e.Subject, false)
+			}
+		}
+	})
+	return t
+}
+
+func (t *removalTracker) setListed(c *crash, observer uint32, listed bool) {
+	r := t.of[c]
+	if !r.listers.update(observer, listed) {
+		return
+	}
+	if r.at = scenario.Never; r.listers.size == 0 {
+		t.changed = append(t.changed, r)
+	}
+}
+
+// settle completes removals once an instant is over, so that a fault that hits all observers at once completes none.
+func (t *removalTracker) settle() {
+	for _, r := range t.changed {
+		if t.observers.size == 0 {
+			r.unobserved = true
+		} else if r.listers.size == 0 {
+			r.at = t.now
+		}
+	}
+	t.changed = t.changed[:0]
+}
+
+// result returns when a crashed member was removed, or Never. Call it when the trial is over. The crash doesn't count
+// if no observer was left, or if the member returned first and so is rightly listed.
+func (t *removalTracker) result(c *crash) (at time.Duration, counts bool) {
+	t.settle()
+	r := t.of[c]
+	return r.at, !r.unobserved && (r.at != scenario.Never || !c.returned)
+}

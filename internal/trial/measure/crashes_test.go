@@ -1,0 +1,43 @@
+package measure_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+func TestTheOnlySurvivorGivesEachCrashItsVerdict(t *testing.T) {
+	events := []scenario.Event{
+		schedule(5*s, scenario.Crashed, 1), schedule(5*s, scenario.Crashed, 2), schedule(5*s, scenario.Crashed, 3),
+		event(30*s, 0, scenario.Faulty, 1), event(31*s, 0, scenario.Faulty, 2), event(32*s, 0, scenario.Faulty, 3),
+	}
+	assert.Equal(t, []float64{25, 26, 27}, observe(t, 4, 4, events, "verdict_s")["verdict_s"])
+	assert.Equal(t, map[string]int{"verdict_s": 2}, observeTrial(4, 4, events[:4], "verdict_s").Omitted)
+}
+
+func TestAMemberThatRestartsAtOnceIsRightlyListed(t *testing.T) {
+	seen := observeTrial(4, 4, []scenario.Event{
+		schedule(5*s, scenario.Crashed, 1), schedule(6*s, scenario.Started, 1), event(40*s, 0, scenario.Faulty, 1),
+	}, "unremoved", "healthy_removal_s", "first_verdict_s")
+	assert.Equal(t, map[string][]float64{"unremoved": {}, "healthy_removal_s": {}, "first_verdict_s": {}}, seen.Samples)
+	assert.Empty(t, seen.Omitted)
+}
+
+func TestRemovalCountsTheMembersOfItsOwnTime(t *testing.T) {
+	type events = []scenario.Event
+	removes := event(24*s, 2, scenario.Faulty, 0)
+	for name, c := range map[string]struct {
+		then events // after member 0 crashed at 10 s, and member 1 removed it at 20 s
+		want []float64
+	}{
+		"the last one restarts later": {events{removes, schedule(30*s, scenario.Stopped, 2), schedule(31*s, scenario.Started, 2)}, []float64{14}},
+		"all are targeted later":      {events{removes, schedule(30*s, scenario.FaultBegan, 1), schedule(30*s, scenario.FaultBegan, 2)}, []float64{14}},
+		"the last one stops first":    {events{schedule(22*s, scenario.Stopped, 2)}, []float64{12}},
+		"all are targeted first":      {events{schedule(22*s, scenario.FaultBegan, 2), schedule(22*s, scenario.FaultBegan, 1)}, []float64{}},
+		"it comes back as a zombie":   {events{removes, event(30*s, 1, scenario.Joined, 0), event(40*s, 1, scenario.Faulty, 0)}, []float64{30}},
+	} {
+		assert.Equal(t, c.want, observe(t, 3, 3, append(c.then, crash[:3]...), "healthy_removal_s")["healthy_removal_s"], name)
+	}
+}

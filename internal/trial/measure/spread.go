@@ -1,0 +1,115 @@
+package measure
+
+import (
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// dropoutPeriods separates a member that missed some news from one that stopped too soon to get it. The member
+// missed the news if it stayed for more than this many protocol periods after the news last reached anyone.
+const dropoutPeriods = 10
+
+// spread follows one piece of news, such as a join, through its audience. The audience is fixed when the news
+// starts, and each of its members ends up reached, missed, or left out.
+type spread struct {
+	subject      uint32 // the member that the news is about
+	began        time.Duration
+	waiting      countedSet
+	delays       []time.Duration          // of the members that were reached, since began
+	dropouts     map[uint32]time.Duration // when members left the audience unreached, since began
+	neverLeftOut map[uint32]bool          // members that count as missed however early they drop out
+}
+
+func (p *spread) reach(member uint32, at time.Duration) {
+	if p.waiting.update(member, false) {
+		p.delays = append(p.delays, at-p.began)
+	}
+}
+
+// cutShort counts the members that have just dropped out as missed. A fault that hits the whole cluster would
+// otherwise make the news look complete.
+func (p *spread) cutShort(now time.Duration) {
+	for member, at := range p.dropouts {
+		if p.began+at == now {
+			p.neverLeftOut[member] = true
+		}
+	}
+}
+
+// result returns the delays in ascending order, and how many members missed the news.
+func (p *spread) result(period time.Duration) (delays []time.Duration, missed int) {
+	slices.Sort(p.delays)
+	deadline := dropoutPeriods * period
+	if len(p.delays) > 0 {
+		deadline += p.delays[len(p.delays)-1]
+	}
+	missed = p.waiting.size
+	for member, at := range p.dropouts {
+		if at > deadline || p.neverLeftOut[member] {
+			missed++
+		}
+	}
+	return p.delays, missed
+}
+
+// spreads holds all the news of one kind.
+type spreads struct {
+	all  []*spread          // in the order in which they began
+	open map[uint32]*spread // by subject; deleting an entry freezes its result
+}
+
+// newSpreads drops a member from the audiences as soon as it no longer meets a condition.
+func newSpreads(s *Source, stays func(scenario.History) bool) *spreads {
+	l := &spreads{open: map[uint32]*spread{}}
+	staying := newCountedSet(s.selectMembers(stays))
+	s.listenOnly(changesMembers, func(e *scenario.Event) {
+		if is := stays(s.Histories[e.Subject]); !staying.update(e.Subject, is) || is {
+			return
+		}
+		for _, p := range l.open {
+			if p.waiting.update(e.Subject, false) {
+				p.dropouts[e.Subject] = e.At - p.began
+			}
+			if staying.size == 0 {
+				p.cutShort(e.At)
+			}
+		}
+	})
+	return l
+}
+
+// begin starts the news about an event's subject, which isn't part of its own audience.
+func (l *spreads) begin(e *scenario.Event, audience bits) *spread {
+	audience.set(e.Subject, false)
+	p := &spread{
+		subject: e.Subject, began: e.At, waiting: newCountedSet(audience),
+		dropouts: map[uint32]time.Duration{}, neverLeftOut: map[uint32]bool{},
+	}
+	l.open[e.Subject], l.all = p, append(l.all, p)
+	return p
+}
+
+// reach records that a member has learned the news about a subject, if there is any.
+func (l *spreads) reach(subject, member uint32, at time.Duration) {
+	if p := l.open[subject]; p != nil {
+		p.reach(member, at)
+	}
+}
+
+// collect concatenates the values of each piece of news. See [spread.result] for the arguments of values.
+func (l *spreads) collect(period time.Duration, values func(delays []time.Duration, missed int) []float64) (all []float64) {
+	for _, p := range l.all {
+		all = append(all, values(p.result(period))...)
+	}
+	return all
+}
+
+// secondsToReachAll has no value unless the news reached someone and missed no one.
+func secondsToReachAll(delays []time.Duration, missed int) []float64 {
+	if missed > 0 || len(delays) == 0 {
+		return nil
+	}
+	return one(delays[len(delays)-1].Seconds())
+}
