@@ -22,6 +22,11 @@ func (forShells) NewStack(n *Node, host link.Host[ID, Output]) any {
 	return n.layers
 }
 
+func (forShells) Announce(n *Node, now time.Duration, out *Output) {
+	n.skipIdleRounds(now)
+	n.broadcast(Update{Member: n.id, Incarnation: n.incarnation, From: n.id, State: Alive}, true, out)
+}
+
 func (forShells) AttachmentOf(m *Message) *attachment { return m.attachment }
 
 func (forShells) Attach(m *Message, a *attachment) { m.attachment = a }

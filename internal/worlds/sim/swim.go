@@ -89,20 +89,26 @@ type swimMember struct {
 	announces bool
 	// awaitsFallback is kept per member, because the presets in a mixed cluster may differ.
 	awaitsFallback bool
+	// startsAsFounder makes a restarted founder announce incarnation 0, which its first process had. Others announce 1.
+	startsAsFounder bool
+}
+
+func (m *swimMember) announce(now time.Duration, out *scenario.Output) {
+	if m.startsAsFounder {
+		shell.Announce(&m.Node, now, &out.Output)
+	} else if m.announces {
+		m.BumpIncarnation(now, &out.Output)
+	}
 }
 
 func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
-	if m.announces {
-		m.BumpIncarnation(now, &out.Output)
-	}
+	m.announce(now, out)
 	m.Node.Join(now, swim.ID(contact), &out.Output)
 }
 
 // StartAlone implements [loneStarter].
 func (m *swimMember) StartAlone(now time.Duration, out *scenario.Output) {
-	if m.announces {
-		m.BumpIncarnation(now, &out.Output)
-	}
+	m.announce(now, out)
 	m.Node.Start(now)
 }
 
