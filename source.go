@@ -46,6 +46,7 @@ import "embed"
 //go:embed datasets/wondernetwork242/SHA256SUMS
 //go:embed datasets/wondernetwork242/dataset.yaml
 //go:embed docs/README.md
+//go:embed docs/events.md
 //go:embed docs/experiment-definitions.md
 //go:embed docs/extension-api.md
 //go:embed docs/glossary.md

@@ -57,6 +57,11 @@ type TraceOptions struct {
 	// Summary tells who is to blame for wrong accusations and how some of them came
 	// about, in place of all that happened.
 	Summary bool
+	// Format is "jsonl" or "csv" for the rows of docs/events.md, and empty for text.
+	Format string
+	// Seed and Configuration identify the trial in the header. Seed is the number that --seed takes, not [Spec.Seed].
+	Seed          int
+	Configuration string
 }
 
 // Measure describes one observation a world can make.

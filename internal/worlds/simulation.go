@@ -31,6 +31,7 @@ type simulator interface {
 // [trial.SpaceTimer].
 type Simulation struct {
 	simulators map[string]simulator
+	open       trial.Open
 }
 
 var (
@@ -51,7 +52,7 @@ func NewSimulation(open trial.Open) *Simulation {
 	for _, protocol := range added.Names(added.AProtocol) {
 		simulators[protocol] = detectors.NewWorld(protocol, open)
 	}
-	return &Simulation{simulators}
+	return &Simulation{simulators, open}
 }
 
 // Name implements [trial.World].
@@ -121,9 +122,12 @@ func (w *Simulation) Session(spec trial.Spec) (*scenario.Session, error) {
 	return nil, &trial.KeyError{Key: "system.protocol", Got: spec.System["protocol"], Want: "a membership protocol, such as swim, to trace, draw or replay"}
 }
 
-// Trace implements [trial.Tracer], for groups of members. A summary is for package blame to
+// Trace implements [trial.Tracer]. A summary is for package blame to
 // write, from a [Simulation.Session].
 func (w *Simulation) Trace(ctx context.Context, spec trial.Spec, opts trial.TraceOptions, out io.Writer) error {
+	if w.isVivaldi(spec) {
+		return w.traceVivaldi(ctx, spec, opts, out)
+	}
 	return replay.Trace(ctx, w, spec, opts, out)
 }
 

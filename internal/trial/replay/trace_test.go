@@ -25,7 +25,7 @@ func TestTracesTellWhatHappened(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			var seed uint64
 			d.ScanArgs(t, "seed", &seed)
-			opts := trial.TraceOptions{Messages: d.HasArg("messages"), Summary: d.HasArg("summary")}
+			opts := trial.TraceOptions{Seed: int(seed), Messages: d.HasArg("messages"), Summary: d.HasArg("summary")}
 			if d.HasArg("members") {
 				opts.Members = make([]int, len(d.CmdArgs[len(d.CmdArgs)-1].Vals))
 				for i := range opts.Members {

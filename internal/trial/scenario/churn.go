@@ -116,11 +116,11 @@ func (s *Schedule) churn(step faultStep) {
 		s.Environment.At(began+t.at, func() {
 			old := s.occupants[t.place]
 			if s.Log.Histories[old].Running() {
-				s.stopMember(old, t.leaves)
+				s.stopMember(step, old, t.leaves)
 			}
 			s.Environment.At(began+t.back, func() {
 				if id := first + uint32(k); !s.Log.Histories[old].Replaced {
-					if s.join(id, old, "random", &RestartFault{}); s.Log.Histories[id].Started != Never {
+					if s.join(step, id, old, "random", &RestartFault{}); s.Log.Histories[id].Started != Never {
 						s.occupants[t.place] = id
 					}
 				}

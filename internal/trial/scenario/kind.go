@@ -41,6 +41,7 @@ type keyedTarget struct {
 // faultStep is one call of a kind's start function.
 type faultStep struct {
 	*Fault
+	index  int    // in the definition's faults
 	key    string // such as "faults.2"
 	joiner uint32 // the first unused member number among those reserved for the fault
 }

@@ -140,7 +140,7 @@ func (s *Schedule) restartTogether(step faultStep, who []uint32) {
 	f := step.Restart
 	startAll := func() {
 		for _, id := range who {
-			s.endLeaver(id)
+			s.endLeaver(step, id)
 		}
 		for k, old := range who {
 			id := step.joiner + uint32(k)
@@ -155,7 +155,7 @@ func (s *Schedule) restartTogether(step faultStep, who []uint32) {
 				s.skip(step.key + ".restart skipped a member that another fault had already started again. Give the faults different members.")
 				continue
 			}
-			s.join(id, old, "random", f)
+			s.join(step, id, old, "random", f)
 		}
 	}
 	if f.Down == 0 {
@@ -164,21 +164,21 @@ func (s *Schedule) restartTogether(step faultStep, who []uint32) {
 	}
 	for _, id := range who {
 		if h := s.history(id); h.Running() && (!f.Leave || h.Leaving == Never) {
-			s.stopMember(id, f.Leave)
+			s.stopMember(step, id, f.Leave)
 		}
 	}
 	s.Environment.At(s.Environment.Now()+f.Down, startAll)
 }
 
 // endLeaver ends the process of a member that was told to leave, even if it is still saying goodbye.
-func (s *Schedule) endLeaver(id uint32) {
+func (s *Schedule) endLeaver(step faultStep, id uint32) {
 	h := s.history(id)
 	if h.Leaving == Never || h.Crashed != Never {
 		return
 	}
 	if h.Running() {
 		s.locked(func() {
-			s.Log.Add(Event{At: s.Environment.Now(), Kind: Stopped, Observer: id, Subject: id, Source: id})
+			s.Log.Add(Event{At: s.Environment.Now(), Kind: Stopped, Observer: id, Subject: id, Source: id, Cause: step.cause()})
 		})
 	}
 	s.Environment.Crash(id)

@@ -109,7 +109,7 @@ func (s *Schedule) Begin() (first time.Duration) {
 		kind := f.kind()
 		joiner += uint32(kind.joiners)
 		for k := range max(kind.steps, 1) {
-			step := faultStep{Fault: f, key: "faults." + strconv.Itoa(i), joiner: id + uint32(k)}
+			step := faultStep{Fault: f, index: i, key: "faults." + strconv.Itoa(i), joiner: id + uint32(k)}
 			s.step(i, at+time.Duration(k)*kind.every, func() { kind.start(s, step) })
 		}
 	}
@@ -214,11 +214,13 @@ func (s *Schedule) impair(step faultStep) {
 	f, kind := step.Fault, step.kind()
 	begins, ends, lasts := kind.begins, kind.ends, kind.lasts
 	who := s.choose(*kind.target.Target)
+	cause := step.cause()
+	cause.Harmless = f.Behave != nil && *f.Behave.Healthy
 	for _, id := range who {
-		if f.Behave != nil && *f.Behave.Healthy {
-			s.locked(func() { s.Log.beginHarmless(s.Environment.Now(), id, begins) })
+		if cause.Harmless {
+			s.locked(func() { s.Log.beginHarmless(s.faultEvent(cause, id, FaultBegan, begins)) })
 		} else {
-			s.Tell(id, FaultBegan, begins)
+			s.logFault(cause, id, FaultBegan, begins)
 		}
 		if lasts == 0 {
 			s.Environment.Impair(id, f)
@@ -226,7 +228,7 @@ func (s *Schedule) impair(step faultStep) {
 		}
 		relieve := make(chan func(), 1)
 		s.Environment.At(s.Environment.Now()+lasts, func() {
-			s.end(id, ends)
+			s.end(cause, id, ends)
 			(<-relieve)()
 		})
 		relieve <- s.Environment.Impair(id, f)
@@ -237,10 +239,10 @@ func (s *Schedule) impair(step faultStep) {
 }
 
 // end tells that a fault is over, unless its member has crashed meanwhile.
-func (s *Schedule) end(id uint32, words string) {
+func (s *Schedule) end(cause *Cause, id uint32, words string) {
 	s.locked(func() {
 		if id == Nobody || s.Log.Histories[id].Crashed == Never {
-			s.Log.Schedule(s.Environment.Now(), FaultEnded, id, words)
+			s.Log.Add(s.faultEvent(cause, id, FaultEnded, words))
 		}
 	})
 }

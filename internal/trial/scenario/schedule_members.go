@@ -1,44 +1,42 @@
 package scenario
 
-import (
-	"fmt"
-	"time"
-)
+import "fmt"
 
 // This file carries out the faults that stop and start members. Restarts are in restart.go.
 
 func (s *Schedule) crash(step faultStep) {
 	s.locked(func() { s.CrashesToCome-- })
 	for _, id := range s.choose(*step.Crash) {
-		s.stopMember(id, false)
+		s.stopMember(step, id, false)
 	}
 }
 
 func (s *Schedule) leave(step faultStep) {
 	for _, id := range s.choose(*step.Leave) {
 		s.locked(func() { s.leavers = append(s.leavers, id) })
-		s.stopMember(id, true)
+		s.stopMember(step, id, true)
 	}
 }
 
 // stopMember tells a running member to leave, or kills it.
-func (s *Schedule) stopMember(id uint32, gracefully bool) {
+func (s *Schedule) stopMember(step faultStep, id uint32, gracefully bool) {
 	if gracefully {
-		s.Tell(id, Leaving, "leaves")
+		s.logFault(step.cause(), id, Leaving, "leaves")
 		s.Environment.Leave(id)
 		return
 	}
-	s.Tell(id, Crashed, "crashes")
+	s.logFault(step.cause(), id, Crashed, "crashes")
 	s.Environment.Crash(id)
 }
 
 func (s *Schedule) joinNew(step faultStep) {
-	s.giveUpIfAlone(step.joiner, step.Join.GiveUpAfter)
-	s.join(step.joiner, Nobody, step.Join.Via, nil)
+	s.giveUpIfAlone(step)
+	s.join(step, step.joiner, Nobody, step.Join.Via, nil)
 }
 
 // giveUpIfAlone ends a process that is about to join, unless it lists somebody after so long.
-func (s *Schedule) giveUpIfAlone(id uint32, after time.Duration) {
+func (s *Schedule) giveUpIfAlone(step faultStep) {
+	id, after := step.joiner, step.Join.GiveUpAfter
 	if after == 0 {
 		return
 	}
@@ -50,14 +48,14 @@ func (s *Schedule) giveUpIfAlone(id uint32, after time.Duration) {
 		var givesUp bool
 		s.locked(func() { givesUp = alone && s.Log.Histories[id].Running() })
 		if givesUp {
-			s.Tell(id, Crashed, "gives up joining")
+			s.logFault(step.cause(), id, Crashed, "gives up joining")
 			s.Environment.Crash(id)
 		}
 	})
 }
 
 // join starts a process that joins through a running member. If there is none, it starts alone.
-func (s *Schedule) join(id, replaces uint32, via string, how *RestartFault) {
+func (s *Schedule) join(step faultStep, id, replaces uint32, via string, how *RestartFault) {
 	var contact uint32
 	s.locked(func() { contact = s.chooseContact(via, how != nil && how.Leave) })
 	words := fmt.Sprintf("joins through %d", contact)
@@ -81,7 +79,9 @@ func (s *Schedule) join(id, replaces uint32, via string, how *RestartFault) {
 		})
 	}
 	if s.Environment.Start(id, replaces, how) {
-		s.Tell(id, Started, words)
+		cause := step.cause()
+		cause.Contact, cause.Replaces = contact, replaces
+		s.logFault(cause, id, Started, words)
 		s.Environment.Join(id, contact)
 	}
 }

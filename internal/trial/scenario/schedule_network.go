@@ -32,9 +32,12 @@ func (s *Schedule) applyRule(step faultStep) {
 
 // enforce applies the rules for as long as the fault lasts, and logs that for the affected members.
 func (s *Schedule) enforce(step faultStep, who []uint32, rules []*Rule) {
-	kind := step.kind()
+	kind, cause := step.kind(), step.cause()
+	if kind.other.Target != nil {
+		cause.Peers = rules[0].To
+	}
 	for _, id := range who {
-		s.Tell(id, FaultBegan, kind.begins)
+		s.logFault(cause, id, FaultBegan, kind.begins)
 	}
 	s.rule(rules, nil)
 	if kind.lasts == 0 {
@@ -43,7 +46,7 @@ func (s *Schedule) enforce(step faultStep, who []uint32, rules []*Rule) {
 	s.Environment.At(s.Environment.Now()+kind.lasts, func() {
 		s.rule(nil, rules)
 		for _, id := range who {
-			s.end(id, kind.ends)
+			s.end(cause, id, kind.ends)
 		}
 	})
 }

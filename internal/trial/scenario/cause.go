@@ -1,0 +1,28 @@
+package scenario
+
+// Cause describes the fault behind an event, for exporting the trial. Several events may share one.
+type Cause struct {
+	Index int    // the fault's position in the definition
+	Kind  string // its key, such as "crash"
+
+	// Contact is the member that a Started process joins through, and Replaces is the member whose place
+	// it takes. Either may be Nobody.
+	Contact, Replaces uint32
+	// Harmless is set if the subject of FaultBegan still counts as healthy.
+	Harmless bool
+	// Peers is the far end of a network fault that names both ends. It is only valid while listeners run.
+	Peers Set
+}
+
+func (step faultStep) cause() *Cause {
+	return &Cause{Index: step.index, Kind: step.kind().key, Contact: Nobody, Replaces: Nobody}
+}
+
+// logFault records what a fault does to a member now.
+func (s *Schedule) logFault(cause *Cause, id uint32, what Kind, words string) {
+	s.locked(func() { s.Log.Add(s.faultEvent(cause, id, what, words)) })
+}
+
+func (s *Schedule) faultEvent(cause *Cause, id uint32, what Kind, words string) Event {
+	return Event{At: s.Environment.Now(), Kind: what, Observer: Nobody, Subject: id, Source: Nobody, Words: words, Cause: cause}
+}
