@@ -6,8 +6,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"go/importer"
 	"go/token"
 	"go/types"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -39,14 +41,21 @@ func LoadAPI(ctx context.Context, checkout string) (API, error) {
 			public = append(public, p.PkgPath)
 		}
 	}
-	config.Mode |= packages.NeedTypes
+	config.Mode |= packages.NeedExportFile
 	loaded, err := packages.Load(config, public...)
+	// The standard library's importer always matches the compiler. The one in x/tools can't read a newer Go's export data.
+	exportFiles := map[string]string{}
+	compiled := importer.ForCompiler(api.files, "gc", func(path string) (io.ReadCloser, error) { return os.Open(exportFiles[path]) })
 	for _, p := range loaded {
 		for _, problem := range p.Errors {
 			err = errors.Join(err, problem)
 		}
-		if p.Types != nil && slices.ContainsFunc(p.Types.Scope().Names(), token.IsExported) {
-			api.packages = append(api.packages, p.Types)
+		if exportFiles[p.PkgPath] = p.ExportFile; p.ExportFile == "" {
+			continue // it has only tests, or doesn't compile
+		}
+		checked, problem := compiled.Import(p.PkgPath)
+		if err = errors.Join(err, problem); problem == nil && slices.ContainsFunc(checked.Scope().Names(), token.IsExported) {
+			api.packages = append(api.packages, checked)
 		}
 	}
 	return api, err
