@@ -120,6 +120,7 @@ import "embed"
 //go:embed experiments/agreement/recorded/versions-128.memberlist.jsonl
 //go:embed experiments/agreement/recorded/versions.memberlist-2017.jsonl
 //go:embed experiments/agreement/recorded/versions.memberlist.jsonl
+//go:embed experiments/agreement/restart.yaml
 //go:embed experiments/agreement/slow-members.yaml
 //go:embed experiments/agreement/superseded/detection.v1.yaml
 //go:embed experiments/agreement/superseded/dissemination.v1.yaml
@@ -210,6 +211,7 @@ import "embed"
 //go:embed experiments/incidents/README.md
 //go:embed experiments/incidents/cut.yaml
 //go:embed experiments/incidents/data-centres.yaml
+//go:embed experiments/incidents/fast-restart.yaml
 //go:embed experiments/incidents/firewall.yaml
 //go:embed experiments/incidents/lossy-links.yaml
 //go:embed experiments/incidents/mtu.yaml

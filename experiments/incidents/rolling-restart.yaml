@@ -27,7 +27,11 @@ tables:
       - {label: Median time until lists agree after the last restart, value: median(agreement), unit: s, digits: 1}
       - {label: Time missing from lists, value: 100 * mean(off_lists), unit: "%", digits: 1}
       - {label: Members listed at the end, value: mean(group_size_end), digits: 1}
+      - {label: Still split at the end, value: 100 * (1 - count(agreement) / count(group_size_end)), unit: "% of trials", digits: 0}
 values:
+  - id: split
+    value: '100 * (1 - count(by(agreement, "restart")) / count(by(group_size_end, "restart")))'
+    unit: "% of trials"
   - {id: new-address, value: 'median(where(agreement, {restart: new-address}))', unit: s}
   - {id: leave, value: 'median(where(agreement, {restart: leave}))', unit: s}
   - {id: reclaim, value: 'median(where(agreement, {restart: reclaim}))', unit: s}
