@@ -54,4 +54,5 @@ controls:
     change: a simulated founder restarts with a higher incarnation number
     set: {system.refute_first_restart: false}
     where: {world: simulation}
+    trials: 100
     fails: [refutations]
