@@ -7,27 +7,28 @@ import (
 	"time"
 )
 
-// KindFetched is a name of release 179c4b91.
+// KindFetched is the former name of [KindIncluded].
 //
-// Deprecated: Use [KindIncluded].
+// Deprecated: Use [KindIncluded] instead.
 const KindFetched = KindIncluded
 
-// ErrExists is a name of release 179c4b91.
+// ErrExists matches an [ExistsError] in calls to [errors.Is].
 //
-// Deprecated: Use [ExistsError].
+// Deprecated: Use [errors.As] with a *[ExistsError] instead.
 var ErrExists = errors.New("already exists")
 
-// Is lets errors.Is find ErrExists.
+// Is reports whether target is [ErrExists], for use by [errors.Is].
 func (e *ExistsError) Is(target error) bool { return target == ErrExists }
 
-// Manifest is a name of release 179c4b91.
+// Manifest returns the descriptions of the built-in datasets.
 //
-// Deprecated: Use [Store.Sets].
+// Deprecated: Use [Store.Sets], which also lists your own datasets.
 func Manifest() ([]Dataset, error) { return NewStore("").Sets() }
 
-// Dir is a name of release 179c4b91.
+// Dir returns the directory that holds a dataset, or an error if it has none on this machine.
 //
-// Deprecated: Use [Store.Folder].
+// Deprecated: Use [Store.Folder], which returns "" for a dataset that is synthetic or hasn't been
+// downloaded.
 func (s *Store) Dir(name string) (string, error) {
 	dir, err := s.Folder(name)
 	if err == nil && dir == "" {
@@ -36,17 +37,17 @@ func (s *Store) Dir(name string) (string, error) {
 	return dir, err
 }
 
-// Verify is a name of release 179c4b91.
+// Verify discards the store's in-memory copy of a dataset and opens it again.
 //
-// Deprecated: Use [Store.Open], which checks what it reads.
+// Deprecated: Use [Store.Open], which validates a dataset when it first loads it.
 func (s *Store) Verify(name string) (*Matrix, error) {
 	s.forget(name)
 	return s.Open(name)
 }
 
-// Names is a name of release 179c4b91.
+// Names returns the names of all nodes, in index order.
 //
-// Deprecated: Use [Matrix.Name].
+// Deprecated: Call [Matrix.Name] for each index instead.
 func (m *Matrix) Names() []string {
 	names := make([]string, m.n)
 	for i := range names {
@@ -55,9 +56,10 @@ func (m *Matrix) Names() []string {
 	return names
 }
 
-// Grid is a name of release 179c4b91.
+// Grid returns a matrix of n nodes on a square grid. Each round-trip time is the straight-line
+// distance between two nodes, where adjacent nodes are spacing apart.
 //
-// Deprecated: Use [FromFunc], or the dataset synthetic-grid.
+// Deprecated: Open the synthetic-grid dataset with [Store.Open], or build a matrix with [FromFunc].
 func Grid(n int, spacing time.Duration) (*Matrix, error) {
 	if n < 2 || n > MaxSynthetic || spacing <= 0 {
 		return nil, fmt.Errorf("a grid of %d nodes, %v apart, is not valid; expected 2 to %d nodes and a positive spacing", n, spacing, MaxSynthetic)
@@ -69,19 +71,20 @@ func Grid(n int, spacing time.Duration) (*Matrix, error) {
 	})
 }
 
-// String is a name of release 179c4b91.
+// String returns the unit's symbol, such as "ms".
 //
-// Deprecated: Use a conversion to string.
+// Deprecated: Use string(u) instead.
 func (u Unit) String() string { return string(u) }
 
-// String is a name of release 179c4b91.
+// String returns the quantity's name, such as "rtt".
 //
-// Deprecated: Use a conversion to string.
+// Deprecated: Use string(q) instead.
 func (q Quantity) String() string { return string(q) }
 
-// ParseUnit is a name of release 179c4b91.
+// ParseUnit converts "us", "ms", or "s" to a [Unit], and returns an error for an unknown unit.
 //
-// Deprecated: Use a conversion to [Unit].
+// Deprecated: Use a constant such as [Millisecond], or the conversion Unit(text), which doesn't
+// validate the text.
 func ParseUnit(text string) (Unit, error) {
 	if _, known := units[Unit(text)]; !known {
 		return "", fmt.Errorf("%q is not a unit; expected us, ms or s", text)
@@ -89,9 +92,11 @@ func ParseUnit(text string) (Unit, error) {
 	return Unit(text), nil
 }
 
-// ParseQuantity is a name of release 179c4b91.
+// ParseQuantity converts "rtt" or "one_way" to a [Quantity], and returns an error for any other
+// text.
 //
-// Deprecated: Use a conversion to [Quantity].
+// Deprecated: Use [RTT], [OneWay], or the conversion Quantity(text), which doesn't validate the
+// text.
 func ParseQuantity(text string) (Quantity, error) {
 	if q := Quantity(text); q == RTT || q == OneWay {
 		return q, nil
@@ -99,18 +104,18 @@ func ParseQuantity(text string) (Quantity, error) {
 	return "", fmt.Errorf("%q is not a quantity; expected rtt or one_way", text)
 }
 
-// Frames is a name of release 179c4b91.
+// Frames provides access to the time slices of a dataset that was measured repeatedly.
 //
-// Deprecated: Use [Store.Open] with a name such as seattle99:1.
+// Deprecated: Use [Store.Open] with a slice number after the name, such as "seattle99:1".
 type Frames struct {
 	store *Store
 	name  string
 	shape Shape
 }
 
-// OpenFrames is a name of release 179c4b91.
+// OpenFrames returns the time slices of the named dataset, or an error if it has none.
 //
-// Deprecated: Use [Store.Open] with a name such as seattle99:1.
+// Deprecated: Use [Store.Open] with a slice number after the name, such as "seattle99:1".
 func (s *Store) OpenFrames(name string) (*Frames, error) {
 	set, err := s.Dataset(name)
 	if err != nil {
@@ -122,14 +127,15 @@ func (s *Store) OpenFrames(name string) (*Frames, error) {
 	return &Frames{s, name, set.Shape}, nil
 }
 
-// Len is the number of slices of time.
+// Len returns the number of time slices.
 func (f *Frames) Len() int { return f.shape.Frames }
 
-// Nodes is the number of nodes.
+// Nodes returns the number of nodes in each time slice.
 func (f *Frames) Nodes() int { return f.shape.Nodes }
 
-// Frame is the slice with a number, from 1.
+// Frame returns the round-trip times in time slice t. Slices are numbered from 1.
 func (f *Frames) Frame(t int) (*Matrix, error) { return f.store.Open(fmt.Sprintf("%s:%d", f.name, t)) }
 
-// Median is each pair's median over the slices.
+// Median returns a matrix of each pair's median round-trip time, over the slices in which the pair
+// was measured.
 func (f *Frames) Median() (*Matrix, error) { return f.store.Open(f.name) }

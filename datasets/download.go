@@ -17,15 +17,19 @@ import (
 	"github.com/hashicorp/go-retryablehttp"
 )
 
-// FetchOptions change how a set is fetched. The zero value fetches from the origin.
+// FetchOptions configures [Store.Fetch]. The zero value downloads from the repository in which the
+// dataset was published.
 type FetchOptions struct {
-	// Client sends the requests; nil is one that gives up within seconds where there is no network.
+	// Client sends the HTTP requests. If it is nil, Fetch uses a client that honors the proxy
+	// environment variables and stops trying to connect after 5 seconds.
 	Client *http.Client
-	// BaseURL replaces the origin's address, for mirrors: the files' paths in the origin's
-	// repository are found under it. If it ends in .tar.gz, it is an archive of that repository.
+	// BaseURL is the URL of an optional mirror. Fetch appends each file's path in the original
+	// repository to it. If the URL ends in ".tar.gz", it must instead be an archive that contains
+	// the repository in one top-level directory.
 	BaseURL string
-	// Progress is told how many of the set's files are here, before the first download and after
-	// each. It is called by one goroutine at a time, and never if nothing is downloaded.
+	// Progress is an optional callback that receives the number of files available so far and the
+	// total number. It is called before the first download and after each file, but not if there is
+	// nothing to download. Calls are never concurrent.
 	Progress func(done, total int)
 }
 

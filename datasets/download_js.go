@@ -6,7 +6,8 @@ import (
 	"io"
 )
 
-// FetchOptions are of no use in a browser, whose program carries no HTTP client.
+// FetchOptions configures [Store.Fetch] on other platforms. It has no effect in a browser, where
+// downloads aren't supported.
 type FetchOptions struct {
 	BaseURL  string
 	Progress func(done, total int)

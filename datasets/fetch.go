@@ -36,9 +36,13 @@ const (
 // errBusy is part of the error about a server that wants no more requests for now.
 var errBusy = errors.New("the rate limit was reached")
 
-// Fetch brings an included set from its origin, at the pinned commit, and packs it into the
-// cache. Every file is checked by sha256, and files that are on this machine are not downloaded.
-// The set is there whole or not at all; a fetch that was cut short goes on where it stopped.
+// Fetch downloads one of the datasets listed by [Fetchable] into the cache. [Store.Open] does this
+// automatically, so call Fetch only to download in advance, or to use a context or [FetchOptions].
+//
+// Files come from a pinned commit of the publisher's repository, and are verified with SHA-256.
+// Valid local copies are reused, so an interrupted fetch resumes with the missing files. The
+// dataset becomes available only when it is complete. If files are missing and [EnvOffline]
+// disables downloads, Fetch returns an error.
 func (s *Store) Fetch(ctx context.Context, name string, o FetchOptions) error {
 	set, err := s.Dataset(name)
 	switch {

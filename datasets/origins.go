@@ -49,7 +49,8 @@ var origins = map[string]origin{
 	},
 }
 
-// Fetchable names the sets that [Store.Fetch] can bring, in alphabetical order.
+// Fetchable returns the names of the datasets that [Store.Fetch] can download, in alphabetical
+// order.
 func Fetchable() []string { return slices.Sorted(maps.Keys(origins)) }
 
 // rawAddress is where GitHub serves the files of an origin's commit.

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// Reading says how an import understood its files. It is saved with the set, so that whoever uses the set can see a wrong guess.
-// It has no part in the set's digest.
+// Reading records how the importer interpreted a dataset's input files: the file names and flags
+// that it was given, notes on what it inferred, and any warnings. It is saved with the dataset so
+// that users can spot a wrong guess, such as the wrong unit. It doesn't affect [Store.Digest].
 type Reading struct {
 	Files    []string `yaml:"files,omitempty" json:"files,omitempty"`
 	Flags    []string `yaml:"flags,omitempty" json:"flags,omitempty"`
@@ -17,20 +18,22 @@ type Reading struct {
 	Numbers  Numbers  `yaml:"numbers" json:"numbers"`
 }
 
-// Numbers accounts for the numbers in the files of an import: each one is used or left out.
+// Numbers counts the numeric values that the importer found in its input files, and how many of
+// them it used or ignored. Use it to check that an import didn't miss any measurements.
 type Numbers struct {
 	Found   int             `yaml:"found" json:"found"`
-	Used    int             `yaml:"used" json:"used"` // as a time, a loss or the name of a node
+	Used    int             `yaml:"used" json:"used"` // values read as a latency, packet loss, or a node name
 	LeftOut []UnusedNumbers `yaml:"left_out,omitempty" json:"left_out,omitempty"`
 }
 
-// UnusedNumbers counts the numbers of one key or column that an import left out.
+// UnusedNumbers counts the numeric values that the importer ignored under one key or column of its
+// input.
 type UnusedNumbers struct {
 	Under string `yaml:"under" json:"under"` // the key or column, or a place such as "the diagonal"
 	Count int    `yaml:"count" json:"count"`
 }
 
-// String is the account in one line: "9 found, 6 used, 3 left out: jitter (3)".
+// String returns a one-line summary, such as "9 found, 6 used, 3 left out: jitter (3)".
 func (n Numbers) String() string {
 	const most = 40
 	var places []string
@@ -44,7 +47,8 @@ func (n Numbers) String() string {
 	return strings.TrimSuffix(text, ": ")
 }
 
-// Arguments are the files and flags of the import in one line.
+// Arguments returns the import's file names and flags on one line, for display. It lists at most 12
+// files, followed by a count of the rest.
 func (r *Reading) Arguments() string {
 	const most = 12
 	files := strings.Join(r.Files[:min(len(r.Files), most)], " ")
@@ -54,7 +58,8 @@ func (r *Reading) Arguments() string {
 	return strings.TrimSpace(files + " " + strings.Join(r.Flags, " "))
 }
 
-// Describe is the reading of a set as one paragraph.
+// Describe returns a paragraph that explains how the named dataset was imported, including the
+// importer's notes and warnings.
 func (r *Reading) Describe(name string) string {
 	text := fmt.Sprintf("The dataset %s was imported from %s. Reading: %s. Numbers: %v.",
 		name, r.Arguments(), strings.Join(r.Notes, "; "), r.Numbers)

@@ -7,15 +7,18 @@ import (
 	"slices"
 )
 
-// A Choice returns up to k different members of candidates, whom the member then contacts. It
-// may reorder candidates, and return a part of them. They come in the order of their handles, and
-// never include the member itself. target is whom helpers are to ping, and otherwise Nobody.
+// Choice is a function that selects the peers to contact, such as probe targets or gossip
+// recipients, for a [Policy]. It must return at most k distinct members of candidates, or the
+// [Node] panics.
 //
-// A Node panics if its Choice returns anything else.
+// The candidates are sorted by ID and never include the local member. The function may reorder the
+// slice and return part of it. When it selects indirect probers, target is the member that they
+// will ping. Otherwise, target is [Nobody].
 type Choice func(candidates []ID, k int, target ID) []ID
 
-// Weighted is the Choice that draws candidates with probabilities in proportion to their weights.
-// A weight is finite, and 0 or more; a candidate of weight 0 is never drawn.
+// Weighted returns a [Choice] that samples candidates without replacement, with probability
+// proportional to their weights. A candidate with weight 0 is never selected. The Choice panics if
+// a weight is negative, infinite, or NaN, and it isn't safe for concurrent use.
 func Weighted(rng *rand.Rand, weight func(ID) float64) Choice {
 	var weights []float64
 	return func(candidates []ID, k int, _ ID) []ID {
@@ -122,5 +125,6 @@ func (n *Node) pushPullPartner() (ID, bool) {
 	return n.table.Pick(n.rng)
 }
 
-// Queued is how many updates wait in the gossip queue, to be sent once more at least.
+// Queued returns the number of updates in the gossip queue that are waiting to be sent or
+// retransmitted.
 func (n *Node) Queued() int { return len(n.gossip.queue) }

@@ -5,110 +5,112 @@ import (
 	"time"
 )
 
-// Order is a name of release 179c4b91.
+// Order is the former name of [Precedence].
 //
-// Deprecated: Use [Precedence].
+// Deprecated: Use [Precedence] instead.
 type Order = Precedence
 
-// PaperOrder is a name of release 179c4b91.
+// PaperOrder is the former name of [PaperPrecedence].
 //
-// Deprecated: Use [PaperPrecedence].
+// Deprecated: Use [PaperPrecedence] instead.
 const PaperOrder = PaperPrecedence
 
-// DeployedOrder is a name of release 179c4b91.
+// DeployedOrder is the former name of [DeployedPrecedence].
 //
-// Deprecated: Use [DeployedPrecedence].
+// Deprecated: Use [DeployedPrecedence] instead.
 const DeployedOrder = DeployedPrecedence
 
-// News is a name of release 179c4b91.
+// News is the former name of [Gossip].
 //
-// Deprecated: Use [Gossip].
+// Deprecated: Use [Gossip] instead.
 const News = Gossip
 
-// Sync is a name of release 179c4b91.
+// Sync is the former name of [PushPull].
 //
-// Deprecated: Use [PushPull].
+// Deprecated: Use [PushPull] instead.
 const Sync = PushPull
 
-// SyncReply is a name of release 179c4b91.
+// SyncReply is the former name of [PushPullReply].
 //
-// Deprecated: Use [PushPullReply].
+// Deprecated: Use [PushPullReply] instead.
 const SyncReply = PushPullReply
 
-// Confirmed is a name of release 179c4b91.
+// Confirmed is the former name of [DeclaredFaulty].
 //
-// Deprecated: Use [DeclaredFaulty].
+// Deprecated: Use [DeclaredFaulty] instead.
 const Confirmed = DeclaredFaulty
 
-// SuspicionConfirmed is a name of release 179c4b91.
+// SuspicionConfirmed is the former name of [Confirmation].
 //
-// Deprecated: Use [Confirmation].
+// Deprecated: Use [Confirmation] instead.
 const SuspicionConfirmed = Confirmation
 
-// NewDenseTable is a name of release 179c4b91.
+// NewDenseTable returns an empty membership table.
 //
-// Deprecated: Use the zero [DenseTable].
+// Deprecated: Use new([DenseTable]) instead. The zero value is ready to use.
 func NewDenseTable() *DenseTable { return &DenseTable{} }
 
-// Sample is a name of release 179c4b91.
+// Sample appends to dst up to k distinct members, chosen at random from those that are alive or
+// suspected. It never chooses the member given as without.
 //
-// Deprecated: Use [DenseTable.Pick].
+// Deprecated: Use [DenseTable.Pick], which returns one random member per call.
 func (t *DenseTable) Sample(dst []ID, k int, without ID, rng *rand.Rand) []ID {
 	return sample(t, dst, k, without, rng)
 }
 
-// Fixed is a name of release 179c4b91.
+// Fixed returns the [Deployed] settings with four of memberlist's quirks turned off:
+// PushPullConfirms, KeepPace, LossyQueue, and AwaitFallback.
 //
-// Deprecated: Use [Recommended], which corrects more of [Deployed].
+// Deprecated: Use [Recommended], which includes further fixes.
 func Fixed() Config {
 	c := Deployed()
 	c.PushPullConfirms, c.KeepPace, c.LossyQueue, c.AwaitFallback = false, false, false, false
 	return c
 }
 
-// Hold is a name of release 179c4b91.
+// Hold is the former name of [Node.BlockSends].
 //
-// Deprecated: Use [Node.BlockSends].
+// Deprecated: Use [Node.BlockSends] instead.
 func (n *Node) Hold() { n.BlockSends() }
 
-// Release is a name of release 179c4b91.
+// Release is the former name of [Node.UnblockSends].
 //
-// Deprecated: Use [Node.UnblockSends].
+// Deprecated: Use [Node.UnblockSends] instead.
 func (n *Node) Release(now time.Duration, out *Output) { n.UnblockSends(now, out) }
 
-// Exchange is a name of release 179c4b91.
+// Exchange is the former name of [Node.PushPull].
 //
-// Deprecated: Use [Node.PushPull].
+// Deprecated: Use [Node.PushPull] instead.
 func (n *Node) Exchange(now time.Duration, to ID, out *Output) { n.PushPull(now, to, out) }
 
-// Forget is a name of release 179c4b91.
+// Forget is the former name of [Node.Reap].
 //
-// Deprecated: Use [Node.Reap].
+// Deprecated: Use [Node.Reap] instead.
 func (n *Node) Forget(id ID) bool { return n.Reap(id) }
 
-// Trim is a name of release 179c4b91.
+// Trim is the former name of [Node.Compact].
 //
-// Deprecated: Use [Node.Compact].
+// Deprecated: Use [Node.Compact] instead.
 func (n *Node) Trim() bool { return n.Compact() }
 
-// Announce is a name of release 179c4b91.
+// Announce increments the member's incarnation and gossips that it is alive.
 //
-// Deprecated: Use [Node.BumpIncarnation].
+// Deprecated: Use [Node.BumpIncarnation], which also takes the current time.
 func (n *Node) Announce(out *Output) { n.BumpIncarnation(0, out) }
 
-// Rest is a name of release 179c4b91.
+// Rest returns the time at which [Node.Tick] must next be called.
 //
-// Deprecated: Use [Node.Deadline], which leaves out idle rounds of gossip.
+// Deprecated: Use [Node.Deadline], which returns the same value.
 func (n *Node) Rest() time.Duration { return n.Deadline() }
 
-// CatchUp is a name of release 179c4b91.
+// CatchUp advances the gossip timer past rounds in which there was nothing to send.
 //
-// Deprecated: Use [Node.Tick] and [Node.Handle] alone, which catch up by themselves.
+// Deprecated: Remove the call. [Node.Tick] and [Node.Handle] do this automatically.
 func (n *Node) CatchUp(now time.Duration) { n.skipIdleRounds(now) }
 
-// Adapt is a name of release 179c4b91.
+// Adapt builds a [Policy] from the methods of p and installs it on the node.
 //
-// Deprecated: Use [Node.SetPolicy].
+// Deprecated: Use [Node.SetPolicy] instead.
 func (n *Node) Adapt(p interface {
 	Probe() (period, timeout time.Duration)
 	NackAfter() (time.Duration, bool)

@@ -22,9 +22,12 @@ func (n *Node) dialsLate(now time.Duration) bool {
 	return n.dial.is
 }
 
-// DelayDial is for a caller whose process is too busy to notice that the connection of
-// [Memberlist.FallbackDial] stands. A probe that would accuse now waits for another FallbackDial,
-// unless it has waited for atMost. It does nothing to any other probe.
+// DelayDial lets a simulator model a process that is too busy to notice that a TCP connection is
+// ready. Call it before [Node.Tick].
+//
+// It affects only an overdue probe that is waiting to connect (see [Memberlist.FallbackDial]) and
+// would suspect its target at time now. That probe waits for another FallbackDial, unless it has
+// already waited for atMost.
 func (n *Node) DelayDial(now, atMost time.Duration) {
 	if n.dial.is && n.nextPeriod <= now && now-n.dial.since < atMost {
 		n.nextPeriod = now + n.cfg.FallbackDial

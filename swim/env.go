@@ -7,9 +7,13 @@ import (
 	"time"
 )
 
-// Env is what a [Layer] can read of its member, and what it can have the member do. Call it from hooks and from the
-// functions of [Env.AfterFunc]; other goroutines may only call [Env.Post]. A [NewLayer] may read it, and set timers.
-// A call with an argument that cannot be right panics, and says what would be.
+// Env gives a [Layer] access to the member that runs it. The layer can read the membership list,
+// set timers, send packets, and apply updates.
+//
+// Call its methods only from the layer's hooks, or from callbacks passed to [Env.AfterFunc] or
+// [Env.Post]. Only Post is safe to call from other goroutines. A [NewLayer] constructor may read
+// state and set timers, but must leave other actions to a timer. Methods panic with an explanation
+// if an argument is invalid.
 type Env struct {
 	stack   *stack
 	layer   Layer
@@ -20,57 +24,75 @@ type Env struct {
 	removed bool
 }
 
-// ID is the member's own handle.
+// ID returns the ID of the member that runs the layer.
 func (e *Env) ID() ID { return e.stack.node.id }
 
-// Name is a member's name, which is the same at all members. It is empty for Nobody.
+// Name returns a member's name, or "" for [Nobody]. Unlike an [ID], a name identifies the same
+// member throughout the cluster.
 func (e *Env) Name(member ID) string { return e.stack.host.Name(member) }
 
-// Find is the handle of the member of a name, if it is known.
+// Find returns the ID of the member with the given name, and reports whether the name is known.
 func (e *Env) Find(name string) (member ID, known bool) { return e.stack.host.Find(name) }
 
-// GroupSize is the number of members in the group, this one included.
+// GroupSize returns the cluster size according to this member: the number of alive and suspected
+// peers, plus the member itself.
 func (e *Env) GroupSize() int { return e.stack.node.GroupSize() }
 
-// Config is the protocol's configuration.
+// Config returns a copy of the member's protocol settings, with Sizer and PacketBytes set to zero.
 func (e *Env) Config() Config {
 	c := *e.stack.node.cfg
 	c.Sizer, c.PacketBytes = nil, 0
 	return c
 }
 
-// Now is the member's clock. It does not agree with the clocks of other members.
+// Now returns the current time on the member's clock, which is virtual in the simulator. Clocks
+// aren't synchronized, so don't compare times from different members.
 func (e *Env) Now() time.Duration { return e.stack.host.Now() }
 
-// Rand is the layer's own random source. It follows from the seed, and leaves the protocol's draws as they are.
+// Rand returns the layer's own random number generator, which is derived from the trial's or
+// member's seed. Using it doesn't affect the protocol's random numbers.
 func (e *Env) Rand() *rand.Rand { return e.rand }
 
-// Lookup is what the member believes of another, or of itself.
+// Lookup returns a member's state and incarnation from the local membership list. It also accepts
+// this member's own ID.
 func (e *Env) Lookup(member ID) Entry { return e.stack.node.Lookup(member) }
 
-// Each calls f with every other member that is known, also those that are faulty or have left, in the order of their handles.
+// Each calls f for every other member in the membership list, in ID order. This includes members
+// that are dead or have left. Use [State.InGroup] to skip them.
 func (e *Env) Each(f func(ID, Entry)) { e.stack.node.Each(f) }
 
-// HealthScore is Lifeguard's local health score: 0 in good health, and always without LHA-Probe.
+// HealthScore returns Lifeguard's local health score, which is 0 for a healthy member and rises
+// when the member itself appears to be slow. It is always 0 unless Lifeguard's LHAProbe option is
+// enabled.
 func (e *Env) HealthScore() int { return e.stack.host.HealthScore() }
 
-// Distance is the round trip to a peer that Vivaldi's coordinates predict. The peer's coordinate is the one on its last
-// ack of a direct ping. So the distance is unknown until the peer is probed, and grows stale while it is not.
-// Distance panics if the member keeps no coordinates: an experiment needs system.coordinates, and a service a family with them.
+// Distance returns the round-trip time to a peer, as predicted by Vivaldi coordinates. It uses the
+// coordinate in the peer's latest direct ack, so known is false until the peer has answered a ping,
+// and the estimate can become stale between probes.
+//
+// Distance panics if coordinates are disabled. To enable them in an experiment definition, set
+// system.coordinates. In a live.Config, use the Serf or Consul family and leave NoCoordinates
+// false.
 func (e *Env) Distance(peer ID) (rtt time.Duration, known bool) { return e.stack.host.Distance(peer) }
 
-// NextSeq returns a number for a Ping or PingReq of the layer's own. The answers go to Receive, and the protocol
-// counts them for none of its probes.
+// NextSeq returns a new sequence number for a [Ping] or [PingReq] that the layer sends with
+// [Env.Send]. Replies reach the layer's Receive hook with the same number, and don't count toward
+// the protocol's own probes.
 func (e *Env) NextSeq() uint32 {
 	e.stack.node.seq++
 	return e.stack.node.seq
 }
 
-// AfterFunc has f called once, d from now or as soon as possible, unless stop is called before. When a fault ends, the timers that
-// its layer has set still fire and may call next. The layer's calls of Env then do nothing.
+// AfterFunc schedules one call to f after d, or as soon as possible if d isn't positive. Calling
+// stop cancels the timer. Like a hook, f may use the Env and must not block.
 //
-// For periodic work, have f set the timer again before it does anything else: in a service, that timer outlives
-// a panic of f. It is an error if one timer of less than a microsecond leads to 10,000 more of them without a pause.
+// For periodic work, call AfterFunc again at the start of f. On a real member, the new timer then
+// survives a panic in the rest of f. To catch infinite loops, AfterFunc panics if timers shorter
+// than a microsecond schedule each other more than 10,000 times.
+//
+// If the layer injects a fault, its pending timers still fire after the fault ends, so that they
+// can forward delayed packets and changes. Actions such as [Env.Send] and new timers have no effect
+// at that point.
 func (e *Env) AfterFunc(d time.Duration, f func()) (stop func()) {
 	e.checkTurn()
 	if f == nil {
@@ -107,10 +129,12 @@ func (s *stack) extendBurst(d time.Duration) (burst *int, endless bool) {
 	return s.burst, *s.burst > maxBurst
 }
 
-// Post has f called soon, as a function of [Env.AfterFunc] is. Any goroutine may call it, and it does not block. So an
-// application reaches its layer, for example to confirm that a member is dead. f is not called once the member has ended.
+// Post schedules f to run as soon as possible, under the same rules as an [Env.AfterFunc] callback.
+// It is safe to call from any goroutine and doesn't block. Use it to pass information from your
+// application to the layer, such as outside evidence that a peer is dead. If the member has
+// stopped, f isn't called.
 //
-// In a simulation it counts as a timer of 0, so that a loop of posts is an error.
+// In the simulator, Post counts as a timer with no delay, so an infinite loop of Post calls panics.
 func (e *Env) Post(f func()) {
 	s := e.stack
 	var burst *int
@@ -131,9 +155,12 @@ func (e *Env) Post(f func()) {
 	})
 }
 
-// Send sends a packet through the layers after this one. It needs a Peer and a Kind, and a PingReq, Ack or Nack
-// needs its Target. If Updates is nil, the packet takes waiting updates on board, as any other does.
-// A Gossip is the packet for a payload alone. A packet to Nobody, such as the answer to a stranger, is dropped.
+// Send sends a new packet after the current hook returns. The packet passes through the layers
+// between this one and the network, but not through this layer's own Send hook.
+//
+// Set the packet's Peer and Kind, and also its Target for a [PingReq], [Ack], or [Nack]. To send a
+// payload without a probe, use the [Gossip] kind. If Updates is nil, queued updates are piggybacked
+// as usual. A packet to [Nobody], such as a reply to an unknown sender, is dropped.
 func (e *Env) Send(p Packet) {
 	e.checkMade()
 	if p.Peer == Nobody {
@@ -156,17 +183,24 @@ func (e *Env) Send(p Packet) {
 	})
 }
 
-// PingTCP pings a peer over TCP, and returns the number that ConnState and the ack will have.
+// PingTCP pings a peer over TCP and returns the ping's sequence number. Use the number to recognize
+// the connection in the layer's ConnState hook, and the ack in its Receive hook.
 func (e *Env) PingTCP(peer ID) (seq uint32) {
 	seq = e.NextSeq()
 	e.Send(Packet{Peer: peer, Message: Message{Kind: Ping, Seq: seq, Stream: true}})
 	return seq
 }
 
-// Apply has the member conclude something: a Member, its State and its Incarnation, usually the one of [Env.Lookup].
-// From and Local are filled in. The change passes the layers before this one, and takes effect and is gossiped if it is news.
+// Apply changes the membership list as if this member's protocol had made the decision, for example
+// to suspect a peer. Set the change's Member, State, and Incarnation, which usually comes from
+// [Env.Lookup]. Apply sets From and Local for you.
 //
-// It does not pass this layer's own hook. Of itself a member can only conclude Alive. It then takes its next incarnation, which spreads the change's payload.
+// After the current hook returns, the change passes through the layers between this one and the
+// protocol, but not through this layer's own Apply hook. If it overrides the current entry, it
+// takes effect, and is gossiped unless NoGossip is set.
+//
+// A change about this member itself must have the state [Alive]. The member then increments its
+// incarnation and gossips that update with the change's payload.
 func (e *Env) Apply(c Change) {
 	e.checkMade()
 	s := e.stack
@@ -190,8 +224,10 @@ func (e *Env) Apply(c Change) {
 	})
 }
 
-// Emit reports a value about a member, or about Nobody. Measures hear it by experiments.Trial.OnEmit, and
-// a service by the event live.Emitted.
+// Emit reports a named value, such as a measured round-trip time, to code outside the layer. The
+// name must not be empty. Set about to the member that the value describes, or to [Nobody]. Custom
+// metrics receive the value through experiments.Trial.OnEmit, and a service receives it as a
+// live.Emitted event.
 func (e *Env) Emit(name string, about ID, value float64) {
 	if about != Nobody {
 		e.checkMember("emits a value about", about)
@@ -206,10 +242,12 @@ func (e *Env) Emit(name string, about ID, value float64) {
 	}
 }
 
-// Mark sets or clears a mark that says what is wrong with a member of the group, such as "stalled". The mark changes
-// no state, and is not gossiped. This member's application sees it in live.Peer.Marks. Measures hear it like a value
-// that was emitted under that name: 1 when it is set, and 0 when it is cleared. It is cleared when its member is
-// declared faulty or leaves.
+// Mark sets or clears a label, such as "stalled", on an alive or suspected member. Marks are local:
+// they aren't gossiped and don't affect the member's state. They are cleared automatically when the
+// marked member is declared dead or leaves.
+//
+// A service reads marks from live.Peer.Marks. Custom metrics receive them like values from
+// [Env.Emit]: 1 when the mark is set, and 0 when it is cleared.
 func (e *Env) Mark(member ID, name string, on bool) {
 	if member == Nobody {
 		return
@@ -221,7 +259,8 @@ func (e *Env) Mark(member ID, name string, on bool) {
 	e.act([]ID{member}, func() { e.stack.setMark(e, member, name, on) })
 }
 
-// Crash ends the member without a goodbye. In a service it shuts the member down, and the process goes on.
+// Crash stops the member after the current hook returns, without telling its peers. In a service,
+// it shuts down the member but doesn't exit the process.
 func (e *Env) Crash() {
 	e.act(nil, func() {
 		e.stack.crashed = true

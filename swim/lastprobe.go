@@ -6,35 +6,44 @@ import (
 	"time"
 )
 
-// LastProbe has a suspicion end with one more probe of the suspect, in place of the time-out alone. The
-// verdict needs the nacks of that probe's helpers, its witnesses: they show that the member can send and
-// hear at this moment, and that others cannot reach the suspect either. It uses only the messages of any
-// other probe. Package lifeguard/witness fills it in.
+// LastProbe is a [Policy] option that probes a suspect once more before declaring it dead. The
+// declaration then requires nacks from indirect probers, which are called witnesses. Their nacks
+// show that this member's own network works, and that others can't reach the suspect either. No new
+// message types are needed. Most programs should use package lifeguard/witness, which configures a
+// LastProbe.
 //
-// A member has one last probe out at a time. It goes to the suspect as a datagram and over a stream, and to
-// helpers drawn at random, whatever [Policy.ChooseHelpers] says. An ack from the suspect itself starts the
-// time-out again. One that a helper passes on only puts off the next last probe.
+// A member runs one last probe at a time. It pings the suspect over UDP, and over TCP if
+// StreamFallback is enabled. At the same time, it asks random indirect probers, ignoring
+// [Policy.ChooseHelpers]. A direct ack restarts the suspicion timeout, whereas a relayed ack only
+// postpones the next attempt.
 type LastProbe struct {
-	// Demand returns how many witnesses a verdict needs in a group of n, when the suspicion's time-out ended
-	// so long ago; more than [MaxWitnesses] are not asked. When overdue reaches limit, the member declares
-	// the suspect faulty without any. The limit that counts is the one returned for an overdue of 0.
+	// Demand returns the number of witnesses needed to declare a suspect dead, given the cluster
+	// size n and the time since the suspicion timeout expired. At most [MaxWitnesses] members are
+	// asked. Once overdue reaches limit, the suspect is declared dead without witnesses. Only the
+	// limit returned for an overdue of 0 is used. Demand must not be nil.
 	Demand func(n int, overdue time.Duration) (witnesses int, limit time.Duration)
-	// Lead is how long before the time-out a member begins if its own probe of the suspect has failed. It
-	// is cut to the length of a last probe, so that no verdict comes before the time-out. Lag is how long
-	// after the time-out the other members begin: after a crash, the verdict reaches them meanwhile.
+	// Lead and Lag determine when the last probe starts. A member whose own probe of the suspect
+	// failed starts Lead before the suspicion timeout expires. Lead is capped at the probe's
+	// duration, so the suspect is never declared dead early. Other members start Lag after the
+	// timeout, which gives them time to learn the result through gossip instead.
 	Lead, Lag time.Duration
-	// Spares is how many more members are drawn than are asked. They replace helpers that are suspected.
+	// Spares is the number of extra candidates to draw when choosing indirect probers. They replace
+	// candidates that are themselves suspected.
 	Spares int
-	// BackOff has a member that got no answer at all wait out the period of [Policy.Probe] before it tries again.
+	// BackOff slows down retries when a last probe gets no replies. Attempts then start at least
+	// one protocol period apart, using the period from [Policy.Probe], which Lifeguard extends for
+	// an unhealthy member.
 	BackOff bool
-	// KeepUnwitnessed keeps out of gossip a verdict that has fewer witnesses than were demanded at first.
+	// KeepUnwitnessed stops the member from gossiping that a suspect is dead if it found fewer
+	// witnesses than Demand initially required. The member still updates its own membership list.
 	KeepUnwitnessed bool
-	// RepeatVerdicts has a helper put the verdict on its nack, if it has recently removed the target and
-	// did not keep that to itself. The asker may have missed the gossip.
+	// RepeatVerdicts makes an indirect prober say in its nack that it recently marked the target as
+	// dead, in case the requester missed the gossip. Declarations withheld by KeepUnwitnessed
+	// aren't repeated.
 	RepeatVerdicts bool
 }
 
-// MaxWitnesses is the most helpers that a last probe asks.
+// MaxWitnesses is the maximum number of indirect probers that a [LastProbe] asks.
 const MaxWitnesses = 8
 
 // lastProbe is the latest one of a member.

@@ -2,156 +2,211 @@ package swim
 
 import "time"
 
-// NewLayer makes the layer of one member, anew for each process. The layer keeps its state in the variables that
-// its hooks share. An error refuses the layer's settings.
+// NewLayer is a constructor for a [Layer]. It is called once for each member, and again if the
+// member restarts. Keep the layer's state in variables that the returned hooks share. Return an
+// error if the layer's settings are invalid.
 type NewLayer func(*Env) (Layer, error)
 
-// A Layer adds an idea to the protocol, or a fault. It stands between one member's protocol and the network, and
-// a field that is left out changes nothing. The same layer runs in the simulator and among real processes
-// (experiments.Layer), and in a service (live.Config.Layers).
+// Layer is middleware between one member's protocol and the network. Use it to extend SWIM or to
+// inject a fault without modifying the protocol. Every field is optional.
+//
+// The same layer runs in the simulator and in real processes. Register it with experiments.Layer to
+// use it in experiments, or add it to live.Config.Layers to use it in your own service. A layer
+// affects only the member that runs it. Members without the layer still suspect their peers,
+// declare them dead, and gossip as usual.
+//
+// # Writing hooks
+//
+// Send, Receive, and Apply work like HTTP middleware. To forward the argument, modified or not,
+// call next. To drop it, don't call next. To delay it, call next from an [Env.AfterFunc] callback.
+// A hook may retain its argument.
+//
+// Calls to next, [Env.Send], and [Env.Apply] take effect in order, after the hook returns. A member
+// therefore runs only one hook at a time, and hooks need no locks. Hooks must not block.
 //
 // # Order
 //
-// Layers form a list. The protocol, with Lifeguard and witnesses, comes before the first layer, and the network
-// after the last. Send runs from first to last. Receive and Apply run from last to first. The other hooks run from
-// first to last. The layers of a fault come after all others.
+// A member's layers form a chain, in which layers that inject faults come last:
 //
-// # Passing on
+//	protocol (with Lifeguard and Witnesses) - first layer - ... - last layer - network
 //
-// Send, Receive and Apply work like HTTP middleware. A hook passes its argument on by calling next, as it is or
-// changed. It drops the argument by not calling next, and delays it by calling next from [Env.AfterFunc]. It may keep
-// the argument. What a hook passes on, sends or applies takes effect when the hook returns, in the order of the calls.
-// So one member's hooks never run inside each other, and need no lock. They must not block.
+// Receive and Apply run from the last layer to the first. All other hooks run from the first to the
+// last.
 //
-// # Mixed groups
+// # Member IDs
 //
-// A layer acts on its own member alone. Members that lack it still suspect, declare and gossip as usual.
+// An [ID] is a local handle, so two members may use different IDs for the same peer. To identify a
+// member in a payload, use [Env.Name].
 //
-// # Handles
+// An ID can be reused after its [Reaped] event, so delete your state for the member when you
+// receive that event. Env.Name still works during the event. Delayed packets and changes that refer
+// to a reaped member are dropped.
 //
-// An [ID] means one member only at the member that holds it, and only until the event [Reaped]. Name members by
-// [Env.Name] in payloads, and delete what you keep about a member on Reaped, during which it still has its name. What you pass on about it afterwards is dropped.
+// # Differences between simulated and real members
 //
-// # Where the worlds differ
-//
-//   - In the simulator, the first members know each other from the start, without the event [Joined], and in
-//     incarnation 0. A real member starts alone, in incarnation 1.
-//   - A real member has Nobody as the Peer of a packet from an address that it does not list, and as the Target of an
-//     answer that it has not asked for. Without keys, a stranger can forge any of it. Behind source NAT it knows
-//     the Peer of pings, ping-reqs and a pinged member's own ack, but not of gossip or of a helper's answer. Once
-//     helpers are asked, it can tell that own ack only by the coordinate on it.
-//   - A real member may refuse a packet after Receive has passed it. It tests the address of a joining member by a ping
-//     before Apply sees that update, which then has no payload.
-//   - Send does not see those pings, the bare acks to strangers, or the datagrams of Serf and of an application.
-//   - A simulated member learns its coordinate from an ack even if Receive drops that ack.
+//   - In the simulator, the initial members already know each other, so there are no [Joined]
+//     events for them. They start at incarnation 0. A real member starts alone, at incarnation 1.
+//   - On a real member, a packet's Peer is [Nobody] if the source address isn't in the membership
+//     list, and the Target of an unsolicited reply is Nobody. Without encryption, any sender can
+//     forge a packet.
+//   - Behind source NAT, a real member can identify the sender of a ping, a ping-req, or a direct
+//     ack, but not of gossip or an indirect prober's reply. Once an indirect probe has started, it
+//     recognizes a direct ack only by the coordinate that the ack carries.
+//   - A real member may still reject a packet that Receive has forwarded.
+//   - A real member pings a joining member to verify its address. Apply sees the update only
+//     afterward, and without its payload.
+//   - Send doesn't see those verification pings, acks to unknown senders, or Serf and application
+//     packets.
+//   - A simulated member updates its Vivaldi coordinate from an ack even if Receive drops the ack.
 type Layer struct {
-	// Send gets each packet that the member is about to send, with the updates on board.
+	// Send is called for each outgoing packet, after the protocol has piggybacked updates on it.
 	Send func(p Packet, next func(Packet))
-	// Receive gets each packet that arrives. Its Updates are hidden: they share the packet's fate, and go to Apply
-	// once it has passed. Joins and push/pulls are no packets, so only Apply sees their updates.
+	// Receive is called for each incoming packet. The packet's Updates field is always empty here.
+	// If you forward the packet, its updates go on to Apply, and if you drop it, they are lost too.
+	// Joins and push/pull exchanges bypass Receive, but their updates also go to Apply.
 	Receive func(p Packet, next func(Packet))
-	// Apply gets each update that is about to take effect: news from others, a further member's suspicion where
-	// Lifeguard counts it, an accusation that this member would refute, and its own suspicions and verdicts.
-	// An alive member's new incarnation shows only here; no event reports it.
+	// Apply is called before a membership update takes effect. It sees:
 	//
-	// News is judged against the list, and not against what a layer holds back. While a member's return is held, its
-	// goodbye or its next failure is no news and does not come here. So ping a member before you pass on its old
-	// return, as examples/damping does.
+	//   - Updates from peers that would change the membership list. This is the only way to observe
+	//     an alive member's new incarnation, which causes no event.
+	//   - Further suspicions of a suspect that Lifeguard would count as confirmations.
+	//   - Updates about this member that it would refute.
+	//   - This member's own decisions to suspect a peer or declare it dead.
+	//   - This member's announcements about itself, such as refutations, before they are gossiped.
+	//     The announcement that it is leaving can't be delayed.
 	//
-	// If the member's own verdict is not passed on at once, the suspicion's timeout starts again. A member that wakes
-	// from a stall may reach that verdict without a fresh probe.
+	// Whether an update is new depends only on the membership list, and not on any updates that you
+	// are delaying. For example, while you delay a dead peer's return, Apply isn't called if that
+	// peer leaves or fails again. Ping the peer before you forward such a delayed update, as
+	// examples/damping does.
 	//
-	// What the member says of itself, such as a refutation, comes here before it is gossiped. Its goodbye cannot be
-	// delayed. Where [Config].PingerClears lets an ack end a suspicion, only Receive sees that ack.
+	// If you drop or delay this member's decision to declare a peer dead, the suspicion timeout
+	// restarts. A member that resumes after a stall may make that decision without probing the peer
+	// again.
+	//
+	// When an ack ends a suspicion because of [Config].PingerClears, Receive sees the ack, but
+	// Apply isn't called.
 	Apply func(c Change, next func(Change))
-	// Timeout returns how long the member waits for one peer. d is what the configuration, Lifeguard and earlier
-	// layers have made of it, so scale d if you want to keep their effect. Return d for the kinds that you leave alone.
+	// Timeout returns the duration of a timeout for one peer. The argument d is the configured
+	// value, as adjusted by Lifeguard and earlier layers, so scale d to preserve their effect.
+	// Return d for any kind of timeout that you don't want to change. Any other result must be
+	// positive and at most 365 days.
 	Timeout func(t TimeoutKind, peer ID, d time.Duration) time.Duration
-	// Event is told what the member has concluded.
+	// Event is called for each of the member's protocol events, such as suspecting a peer.
 	Event func(Event)
-	// ConnState is told how each TCP ping goes, the protocol's or a layer's. seq is the ping's number.
+	// ConnState is called when the connection of an outgoing TCP ping changes state, whether the
+	// protocol or a layer sent the ping. The argument seq is the ping's sequence number.
 	ConnState func(peer ID, seq uint32, s ConnState)
-	// MaxPayload is the length of the layer's longest payload, for which each datagram keeps room. The layers of
-	// a member have 255 bytes together. A longer payload from the network is ignored. It is an error if
-	// the member's own update does not fit beside that room. An update that fits only without its payload goes without it.
+	// MaxPayload is the size in bytes of the largest payload that the layer attaches to a [Packet]
+	// or [Change]. Every UDP packet reserves this much space. Attaching a larger payload panics,
+	// and a larger incoming payload is ignored. If an update fits in a packet only without its
+	// payload, it is sent without the payload.
+	//
+	// Adding the layer fails if the member's layers reserve more than 255 bytes in total, or leave
+	// too little space for the member to refute a suspicion.
 	MaxPayload int
-	// Policy chooses whom the member probes (ChooseTarget, in place of the configured selection), asks for help and
-	// gossips to; see [Weighted]. It joins Lifeguard's policy and those of other layers. All are told of ProbeEnded
-	// and Refuted, and it is an error if two set any other field.
+	// Policy overrides protocol decisions, such as the choice of probe targets, indirect probers,
+	// and gossip recipients (see [Weighted]). It is merged with the policies of Lifeguard and the
+	// other layers. Any number of them may set ProbeEnded and Refuted, but adding the layer fails
+	// if two policies override the same decision.
 	Policy Policy
 }
 
-// Packet is a Ping, PingReq, Ack, Nack or Gossip, as one layer sees it. With Stream it is a TCP ping or its
-// ack, which carry neither updates nor payloads.
+// Packet is a [Ping], [PingReq], [Ack], [Nack], or [Gossip] message that is passing through a
+// [Layer]. If Stream is true, it is a TCP ping or the ack to one, and carries no updates or
+// payload.
 //
-// A Ping is the member's own probe, or one on behalf of a PingReq. An Ack comes from the probed member itself if its
-// Peer is its Target and not Nobody, and else from a helper. The Seq of an Ack or Nack is that of the Ping or PingReq that it answers.
+// A member sends a Ping either for its own probe or in response to a PingReq. An Ack or Nack has
+// the same Seq as the request that it answers. An incoming Ack is directly from the probed member
+// if Peer equals Target and isn't [Nobody]. Otherwise, treat it as relayed by an indirect prober.
 //
-// If a layer puts more updates on a packet than its datagram has room for, the rest follow at once in Gossip packets,
-// without the packet's payload. The room is the protocol's: bytes, or [Config].MaxUpdates in a simulation without a codec.
+// If a layer adds more updates than fit in a packet, the rest are sent immediately in Gossip
+// packets, without the payload. The protocol's usual limit applies: the packet size in bytes or, in
+// a simulation that doesn't model message sizes, [Config].MaxUpdates.
 type Packet struct {
-	Peer ID // whom it goes to, or comes from
+	Peer ID // the recipient of an outgoing packet, or the sender of an incoming one
 	Message
-	// Payload goes to the layer of the same name at the peer. Members without that layer ignore it, as do memberlist
-	// and Serf. Anybody who can reach the member can write it, so check it before you use it.
+	// Payload is custom data for the peer's layer of the same name. Its length is limited by
+	// [Layer].MaxPayload. Peers without that layer ignore it, including memberlist and Serf.
+	// Validate an incoming payload as you would any untrusted network input.
 	Payload []byte
 }
 
-// Change is an update on its way into the member's list.
+// Change is an update that is about to be applied to the membership list. A [Layer] intercepts
+// changes in its Apply hook, and makes its own with [Env.Apply].
 type Change struct {
 	Update
-	Local    bool // this member concluded it; it did not hear it
-	NoGossip bool // it takes effect here and is not gossiped, as with a verdict that lacks witnesses
-	// Payload is gossiped with the update, by the members that run the same layer. Joins and push/pulls carry
-	// none, so a member may get the update without it. A change that is no news is dropped with its payload, also a
-	// further suspicion of a suspect. To spread a fact of your own, put it on packets, as package patience does.
+	Local    bool // the change originated at this member, rather than at a peer
+	NoGossip bool // apply the change to this member's list, but don't gossip it
+	// Payload is custom data that is gossiped with the update, by members that run the same layer.
+	// Delivery isn't guaranteed. Joins and push/pull exchanges carry updates without payloads, and
+	// a redundant update is discarded along with its payload. That includes a repeated suspicion,
+	// unless Lifeguard counts it as a confirmation. To spread data independently of updates, use
+	// [Packet].Payload, as package patience does.
 	Payload []byte
 }
 
-// TimeoutKind is a kind of wait that a layer can change for one peer. More kinds may be added.
+// TimeoutKind identifies the timeout that a [Layer]'s Timeout hook is asked to adjust. Future
+// versions may add more kinds.
 type TimeoutKind uint8
 
 const (
-	// PingTimeout lasts from a ping until helpers are asked and the TCP ping is sent. If it is longer than the
-	// ProtocolPeriod, neither happens. Lifeguard multiplies the period by its health score plus one, and the ping
-	// timeout too unless it has KeepTimeout, as the presets lan and wan do. Layers are asked when a probe begins.
+	// PingTimeout is how long a member waits for a direct ack before it tries an indirect probe and
+	// a TCP ping. If it is longer than the protocol period, the member tries neither. The Timeout
+	// hook is called for it at the start of each probe.
+	//
+	// Lifeguard multiplies the protocol period by the local health score plus one. It also scales
+	// the ping timeout unless its KeepTimeout option is set, as in the lan and wan presets.
 	PingTimeout TimeoutKind = iota + 1
-	// ProtocolPeriod lasts from a ping until the probe has failed, and the next one begins.
+	// ProtocolPeriod is the time from the start of one probe to the start of the next. A probe
+	// fails if no ack arrives in that time.
 	ProtocolPeriod
-	// SuspicionTimeout lasts from the start of a suspicion until the verdict. It is asked for when the suspicion
-	// starts, at each confirmation, and at each step of a last probe. To put a verdict off for long, return a long
-	// time here: a verdict that Apply drops comes again after each timeout, with another last probe.
+	// SuspicionTimeout is the time from suspecting a peer to declaring it dead. The Timeout hook is
+	// called for it when the suspicion starts, at each confirmation, and at each step of a
+	// [LastProbe].
+	//
+	// To keep a suspect in the cluster for a long time, extend this timeout. If you drop the
+	// declaration in Apply instead, the member repeats it, and any last probe, after every timeout.
 	SuspicionTimeout
-	// StreamTimeout lasts from the start of a TCP ping until its connection is closed without an ack. To establish
-	// the connection never takes longer than the member's usual stream timeout.
+	// StreamTimeout is how long a TCP ping waits for an ack, counted from when it starts to
+	// connect. Extending it keeps an established connection open for longer, but connecting is
+	// still limited by the member's configured TCP timeout.
 	StreamTimeout
-	// NackTimeout lasts from a helper's ping of the peer until the helper sends its nack. It should end before the
-	// period of the member that has asked. A helper passes an ack on for one configured protocol period at most.
+	// NackTimeout is how long an indirect prober waits for the target's ack before it sends a nack.
+	// Keep it short enough for the nack to arrive within the requester's protocol period. An
+	// indirect prober relays an ack for at most one configured protocol period, regardless of this
+	// timeout.
 	NackTimeout
 )
 
+// String returns a readable name, such as "ping timeout".
 func (t TimeoutKind) String() string {
 	return nameOf(uint8(t), "no timeout", "ping timeout", "protocol period", "suspicion timeout", "stream timeout", "nack timeout")
 }
 
-// ConnState is how far the connection of a TCP ping has come. Each goes one of three ways:
+// ConnState is the state of a TCP ping's connection, as reported to a [Layer]'s ConnState hook.
+// Each connection goes through one of these sequences:
 //
 //	ConnDialing, ConnEstablished, ConnClosed
 //	ConnDialing, ConnRefused
 //	ConnDialing, ConnFailed
 //
-// Its ack goes to [Layer.Receive] before ConnClosed, unless it comes just as the stream timeout ends. Layers can follow 128 connections at a time.
-// A further ping is sent as it is without layers, and is reported as ConnFailed after the ping timeout.
+// If the peer answers, the Receive hook sees the ack before ConnClosed is reported, unless the ack
+// arrives just as the [StreamTimeout] expires.
+//
+// A member tracks up to 128 connections at a time for its layers. Further pings are still sent, but
+// are reported as ConnFailed after the ping timeout, whatever their outcome.
 type ConnState uint8
 
 const (
-	ConnDialing     ConnState = iota + 1 // the ping is on its way
-	ConnEstablished                      // the peer's kernel or a proxy has accepted it; the process may be stalled
-	ConnRefused                          // nothing listens at the address, or a firewall says so
-	ConnFailed                           // silence until the stream timeout, or any other error
-	ConnClosed                           // after the ack, after the [StreamTimeout], or by the peer
+	ConnDialing     ConnState = iota + 1 // the member has started to connect
+	ConnEstablished                      // the peer's kernel or a proxy accepted the connection, though the process may be stalled
+	ConnRefused                          // nothing is listening at the address, or a firewall rejected the connection
+	ConnFailed                           // connecting timed out, or failed for another reason
+	ConnClosed                           // the ack arrived, the [StreamTimeout] expired, or the peer closed the connection
 )
 
+// String returns a readable name, such as "established".
 func (s ConnState) String() string {
 	return nameOf(uint8(s), "no connection", "dialing", "established", "refused", "failed", "closed")
 }

@@ -6,8 +6,9 @@ import (
 	"time"
 )
 
-// Env is what a [Layer] can read of its member. Call it from hooks, and from no other goroutine. A [NewLayer] may read it.
-// A call with an argument that cannot be right panics, and says what would be.
+// Env gives a [Layer] access to the member that runs it. Call its methods only from the layer's
+// hooks, and never from another goroutine. A [NewLayer] constructor may also call any method except
+// Skip and Emit. Methods panic with an explanation if an argument is invalid.
 type Env struct {
 	stack *stack
 	layer Layer
@@ -21,36 +22,44 @@ type Env struct {
 	skipped   bool     // likewise
 }
 
-// ID is the member's own handle.
+// ID returns the ID of the member that runs the layer.
 func (e *Env) ID() int { return e.stack.host.ID }
 
-// Name is a member's name, which is the same at all members. It is empty for a handle that no member has.
+// Name returns a member's name, or "" if no member has that ID. Unlike an ID, a name identifies the
+// same member throughout the cluster.
 func (e *Env) Name(member int) string { return e.stack.host.Name(member) }
 
-// Config is what the member's Vivaldi runs with.
+// Config returns a copy of the member's Vivaldi settings.
 func (e *Env) Config() MemberConfig { return *e.stack.config }
 
-// Now is the member's clock. Under the protocol vivaldi, a second passes when all members have had their turn.
+// Now returns the current time on the member's clock. In standalone Vivaldi simulations, the clock
+// advances by one second per round, in which each member has one turn to take a sample.
 func (e *Env) Now() time.Duration { return e.stack.host.Now() }
 
-// Rand is the layer's own random source. It follows from the seed, and leaves Vivaldi's draws as they are.
+// Rand returns the layer's own random number generator, which is derived from the trial's or
+// member's seed. Using it doesn't affect Vivaldi's random numbers.
 func (e *Env) Rand() *rand.Rand { return e.rand }
 
-// Coordinate is where the member truly is, whatever its replies say.
+// Coordinate returns the member's true coordinate, even if a Reply hook reports a different one to
+// peers.
 func (e *Env) Coordinate() Coordinate { return e.stack.node.place }
 
-// ErrorEstimate is the relative error that the member expects of its predictions.
+// ErrorEstimate returns the member's estimate of the relative error in its own round-trip time
+// predictions. For example, 0.1 means 10%.
 func (e *Env) ErrorEstimate() float64 { return e.stack.node.estimate }
 
-// Skip says that the sample which [Layer.Receive] does not pass on is not refused, but only not learnt from, as when
-// the layer collects several samples for one step.
+// Skip prevents the current sample from being counted as rejected when the layer's Receive hook
+// doesn't forward it. Use it, for example, when you collect several samples to apply together. Skip
+// panics if it is called outside Receive.
 func (e *Env) Skip() {
 	e.checkReceiving("calls Env.Skip")
 	e.skipped = true
 }
 
-// Emit reports a value about a peer, or about the member's own ID. Measures hear it by experiments.Trial.OnEmit, and
-// a service by the event live.Emitted.
+// Emit reports a named value, such as a spring force, to code outside the layer. Call it from a
+// hook, with a nonempty name. Set about to the ID of the peer that the value describes, or to
+// [Env.ID]. Custom metrics receive the value through experiments.Trial.OnEmit, and a service
+// receives it as a live.Emitted event.
 func (e *Env) Emit(name string, about int, value float64) {
 	switch {
 	case !e.made || !e.running:

@@ -2,75 +2,106 @@ package vivaldi
 
 import "time"
 
-// NewLayer makes the layer of one member, anew for each process. The layer keeps its state in the variables that
-// its hooks share. An error refuses the layer's settings.
+// NewLayer is a constructor for a [Layer]. It is called once for each member, and again if the
+// member restarts. Keep the layer's state in variables that the returned hooks share. Return an
+// error if the layer's settings are invalid.
 type NewLayer func(*Env) (Layer, error)
 
-// A Layer adds an idea to one member's Vivaldi, or an attack. A field that is left out changes nothing. The same
-// layer runs under the protocol vivaldi, among simulated members of SWIM and among real processes
-// (experiments.CoordinateLayer), and in a service (live.Config.CoordinateLayers).
+// Layer is middleware around one member's coordinate updates. Use it to extend Vivaldi or to model
+// an attack. Every field is optional. Register a layer with experiments.CoordinateLayer to use it
+// in experiments, or add it to live.Config.CoordinateLayers to use it in your own service.
 //
-//	peer's Reply ─▶ refuse nonsense ─▶ Receive ─▶ Filter ─▶ Outliers ─▶ spring ─▶ Move ─▶ Adjustment ─▶ Gravity ─▶ Updates
+// Each latency sample goes through the steps below. Reply, Receive, and Move are hooks, and the
+// other capitalized steps are fields of [MemberConfig].
+//
+//	peer's Reply ─▶ validation ─▶ Receive ─▶ Filter ─▶ Outliers ─▶ spring ─▶ Move ─▶ Adjustment ─▶ Gravity ─▶ Updates
 //
 // # Order
 //
-// Layers form a list, as those of package swim do. Vivaldi comes before the first layer, and the network after the
-// last. Receive runs from last to first, and the other hooks from first to last. The layers of an attack or a fault
-// come after all others. One member's hooks never run inside each other, and need no lock. They must not block.
+// A member's layers form a chain, with Vivaldi before the first layer and the network after the
+// last. Layers that inject attacks or faults come last. Receive runs from the last layer to the
+// first, and all other hooks run from the first to the last. A member runs only one hook at a time,
+// so hooks need no locks. They must not block.
 //
-// # Handles
+// # Peer IDs
 //
-// A peer's number means that peer only at the member that holds it, and only until Forget. Within SWIM it is the peer's
-// swim.ID, and measures always hear it as one. [Env.Name] is the same at all members.
+// A peer's ID is local to the member, and can be reused after the Forget hook is called for it. Use
+// [Env.Name] to identify a peer across members. Within SWIM, the ID equals the peer's swim.ID.
+// Custom metrics always receive it as a swim.ID.
 //
-// # Where the worlds differ
+// # Standalone Vivaldi and SWIM
 //
-//   - Under the protocol vivaldi, a liar knows all about the member that asks, and can delay its reply.
-//   - Within SWIM, a sample is a direct ping and its ack. A layer that has ChooseTarget is refused there, and a Reply
-//     that delays panics. Both would change failure detection, so they need the Policy or Send of a swim.Layer.
-//   - A simulated member of SWIM that restarts under its name gets new layers, and keeps its coordinate. The measure
-//     coordinate_error includes the liars' true coordinates, and dedicated_error has only as many samples as were learnt.
-//   - A real member has the config of [Serf], with eight dimensions. It calls Reply for a helper's ping, too.
+// The same layer runs in standalone Vivaldi ("protocol: vivaldi" in an experiment definition) and
+// within simulated or real SWIM members, with these differences:
 //
-// # Limits
+//   - In standalone Vivaldi, Reply sees every field of the [Asker], and can delay the reply.
+//   - Within SWIM, samples come from direct pings, so choosing targets or delaying replies would
+//     affect failure detection. A layer that sets ChooseTarget is rejected, and delaying a reply
+//     panics. Use the Policy or Send field of a swim.Layer instead.
+//   - A simulated SWIM member that restarts under the same name gets new layers, but keeps its
+//     coordinate.
+//   - In simulated SWIM, the coordinate_error metric includes the true coordinates of malicious
+//     members, and dedicated_error uses only as many samples as the members accepted.
+//   - A real member uses the [Serf] preset, which has eight dimensions. It also calls Reply for
+//     pings from indirect probers.
 //
-// A layer sends no message of its own, and a reply has no room for more than one coordinate. Members share no state, so liars
-// agree on a plan through their keys. A layer cannot change how two coordinates predict a round trip; experiments.Coordinates can.
-// It cannot set the member's error estimate, but it can keep its own, tell it in Reply, and use it in Move.
-// It is not told which neighbours were chosen for being near.
+// # Limitations
+//
+//   - A layer can't send its own messages, and a reply holds only one coordinate.
+//   - Members share no state, so colluding attackers must coordinate through their settings.
+//   - A layer can't change how coordinates predict a round-trip time. Use experiments.Coordinates
+//     for that.
+//   - A layer can't set the member's error estimate. It can keep a separate estimate, report it in
+//     Reply, and use it in Move.
+//   - A layer isn't told which neighbors were selected because they are nearby.
 type Layer struct {
-	// Reply returns the sample that a peer is about to take of this member. own is the true one, as earlier layers have left it.
+	// Reply is called when a peer measures this member, and returns the sample that the peer
+	// receives. The argument own is the true sample, as modified by earlier layers. The result must
+	// have the same number of dimensions. It may contain invalid values such as NaN, in which case
+	// the peer rejects it.
 	//
-	// Under the protocol vivaldi, a longer RTT in the result delays the reply, and a shorter one has no effect. Within SWIM
-	// the RTT is 0 and must stay 0, so a layer for both worlds delays only if own.RTT > 0. A liar may tell what cannot be true,
-	// such as NaN; the peer then refuses the sample.
+	// In standalone Vivaldi, increasing the RTT delays the reply, and decreasing it has no effect.
+	// Within SWIM, the RTT is 0 and increasing it panics. To support both, add a delay only if
+	// own.RTT > 0.
 	Reply func(asker Asker, own Sample) Sample
-	// Receive gets each sample that can be true. It passes the sample on by calling next, as it is or changed, which takes
-	// effect when the hook returns. It may keep samples, and pass on several in one call, but only while it runs.
+	// Receive is called for each incoming sample that passes validation. To forward the sample,
+	// modified or not, call next. Forwarded samples take effect after the hook returns. The hook
+	// may save samples and forward several at once, but may call next only while it is running.
 	//
-	// Within SWIM, applications see the peer at the coordinate that is passed on. If no sample of this peer is, the sample is
-	// refused: measures and metrics count that, and the peer keeps its former coordinate. Call [Env.Skip] for a sample that is
-	// fine, but is not to be learnt from now. A skipped sample never counts as refused, whatever becomes of it later.
+	// If the hook forwards no sample from this peer, metrics count the sample as rejected. To set a
+	// sample aside without rejecting it, call [Env.Skip]. A skipped sample never counts as
+	// rejected, even if you discard it later.
+	//
+	// Within SWIM, the forwarded coordinate is the one that applications see for the peer. After a
+	// rejection, they still see the previous coordinate.
 	Receive func(s Sample, next func(Sample))
-	// Move returns where the member goes, when a sample would take it from one coordinate to another. The sample's RTT
-	// has passed the latency filter, and [Env] still shows the member as it was before the sample.
+	// Move is called when a sample is about to move the member, and returns the member's new
+	// coordinate. Its arguments are the sample, the current coordinate, and the coordinate that
+	// Vivaldi and earlier layers propose. The sample's RTT is the output of the latency filter, and
+	// [Env] still reports the state before the move.
 	//
-	// Only Vec and Height of the result count, and they must be finite. They are kept within the height's bounds and MaxDistance,
-	// or brought onto the sphere. MaxStep has limited the argument to, and does not limit the result.
+	// Only the result's Vec and Height are used, and they must be finite. They are clamped to the
+	// configured height range and MaxDistance, or projected onto the sphere in a spherical space.
+	// MaxStep limits Vivaldi's proposed move, but not your result.
 	//
-	// For a time step of your own, scale the change of Vec and Height. Unless a bound has cut it short, that change is Vivaldi's
-	// time step times the force. [Coordinate.Distance] is no measure of a change, because it adds both heights.
+	// To use a different time step, scale the change in Vec and Height. That change equals
+	// Vivaldi's time step times the spring force, unless a limit has reduced it. Don't measure the
+	// change with [Coordinate.Distance], which adds the two heights.
 	Move func(s Sample, from, to Coordinate) Coordinate
-	// ChooseTarget returns which peer the member samples next, in place of the usual one. It must be one of peers, which
-	// are all that system.pattern allows this member, in ascending order. The hook must not change that list.
-	// For a choice among more peers, raise system.neighbours in all variants, or use the pattern random.
+	// ChooseTarget returns the peer to measure next, in place of the default choice, usual. It is
+	// supported only in standalone Vivaldi. The result must be in peers, a sorted slice that the
+	// hook must not modify.
+	//
+	// The experiment's system.pattern setting determines the available peers. For a wider choice,
+	// use the random pattern, or increase system.neighbours in every variant that you compare.
 	ChooseTarget func(usual int, peers []int) int
-	// Forget is told that a peer is gone, which need not have been sampled. Delete all that you keep about it, its
-	// samples too, because its number may go to another.
+	// Forget is called when a peer is removed, even if it was never measured. Delete all of your
+	// state for the peer, including saved samples, because its ID may be reused.
 	Forget func(peer int)
 }
 
-// A Sample is one measured round trip, and what the peer said of itself in its reply.
+// Sample is one measurement of the round-trip time (RTT) to a peer, together with the coordinate
+// and error estimate that the peer reported in its reply.
 type Sample struct {
 	Peer          int
 	Coordinate    Coordinate
@@ -78,12 +109,14 @@ type Sample struct {
 	RTT           time.Duration
 }
 
-// An Asker is the peer that a reply goes to. Within SWIM a ping carries no coordinate, so an Asker has only its
-// Peer and the Coordinate on its last ack, which may be unknown.
+// Asker describes the peer that a [Layer]'s Reply hook is answering. SWIM's pings carry no
+// coordinates, so within SWIM only Peer and Coordinate are set. Coordinate then comes from the
+// peer's latest ack, and is unknown if there hasn't been one.
 type Asker struct {
 	Peer          int
 	Coordinate    Coordinate
 	ErrorEstimate float64
-	// Victim says that this is the one honest member of a trial that the measures victim_stretch and victim_displacement_ms watch.
+	// Victim reports whether the peer is the trial's designated attack target: the one honest
+	// member that the victim_stretch and victim_displacement_ms metrics track.
 	Victim bool
 }

@@ -1,27 +1,37 @@
-// Package patience tells a stalled member from a dead one. It is not part of Lifeguard's paper: it is a [swim.Layer]
-// that uses the public API alone, and it is meant to run with package witness.
-//
-// A failed ping is repeated over TCP. The kernel of a stalled process still accepts that connection. The kernel of a
-// crashed process refuses it, and a dead machine is silent. So a prober whose connection is accepted waits for the ack
-// on it, and accuses nobody. Every member's application learns of the stall by the mark [Stalled].
+// Package patience implements Patience, a [swim.Layer] that keeps a stalled member in the cluster
+// while still detecting crashes. It is swimlab's own extension, not part of the Lifeguard paper,
+// and is designed to run together with package witness:
 //
 //	cfg.Witnesses = witness.Recommended
 //	cfg.Layers = []live.Layer{{Name: patience.Name, New: patience.Default().NewLayer}}
 //
-// Patience needs TCP pings, and every member must run it: a verdict that a member hears from another is never held back.
-// It does nothing for a machine that is frozen as a whole.
+// When a UDP ping goes unanswered, the member retries over TCP. If the peer's process is stalled,
+// its kernel still accepts the connection. If the process has crashed, the kernel refuses it, and
+// if the machine is down, nothing answers. When the connection is accepted, Patience therefore
+// waits for the ack instead of suspecting the peer. It also notifies the other members, whose
+// applications see the [Stalled] mark on that peer.
 //
-// # The bound
+// Patience requires TCP pings. Run it on every member, because it never delays gossip that says a
+// peer is dead. It doesn't help when a whole machine freezes.
 //
-// These hold for each member that runs without stalling. B is the longest that a suspicion lasts without patience.
+// # Bounds on detection time
 //
-//   - A crashed process or a dead machine is declared at most B + [Config].Silence after it is suspected. If it was
-//     suspected before, while it still accepted connections, that time counts from two protocol periods after its crash.
-//   - A hung process is declared at most [Config].For + 2B + [Config].Silence after a probe of it fails or it is suspected.
-//     So is a dead one behind a proxy that accepts connections. Usually it takes For and one suspicion that others confirm.
-//   - Only the peer's own ack or its new incarnation renews these times. An ack that a helper passes on does not.
-//   - Once two connections wait for a peer, further ones last for the stream timeout at most. A member follows 128
-//     connections, so it can wait for about 50 peers at a time. Further peers get no patience.
+// These bounds hold for any member that isn't stalled itself. B is the longest that a suspicion can
+// last without Patience.
+//
+//   - A crashed process or machine is declared dead at most B + [Config].Silence after it is
+//     suspected. If it was already suspected while it still accepted connections, that time starts
+//     two protocol periods after the crash.
+//   - A hung process is declared dead at most [Config].For + 2B + [Config].Silence after it fails a
+//     probe or is suspected. The same applies to a crashed process behind a proxy that accepts
+//     connections. The typical time is For plus the timeout of a suspicion that other members
+//     confirm.
+//   - These times restart only when the peer itself sends an ack or increments its incarnation. An
+//     ack relayed by an indirect prober doesn't restart them.
+//
+// A member keeps two connections open to each stalled peer, and closes any others within the usual
+// TCP timeout. Because it tracks at most 128 connections, it can wait for about 50 peers at a time.
+// Patience doesn't protect further peers.
 package patience
 
 import (
@@ -33,24 +43,32 @@ import (
 )
 
 const (
-	// Name is the layer's name. All members of a group must use the same one.
+	// Name is the name under which to register the layer. All members of a cluster must use the
+	// same name.
 	Name = "patience"
-	// Stalled is the mark on a member whose kernel accepts connections, and whose process does not answer.
+	// Stalled is the mark that Patience sets on a peer that accepts TCP connections but doesn't
+	// answer pings. Applications read it from live.Peer.Marks.
 	Stalled = "stalled"
 )
 
-// Config has the layer's settings. The tags are their keys in an experiment's definition.
+// Config holds the settings for Patience. Start from [Default]. The struct tags give each setting's
+// key in an experiment definition.
 type Config struct {
-	// For is how long a member whose kernel accepts connections may go without an ack.
+	// For is how long to wait for an ack from a peer that accepts TCP connections before normal
+	// failure detection resumes. It must be positive and at most one hour.
 	For time.Duration `key:"for"`
-	// Silence is how long connections must have failed before a verdict, because a handshake may be lost.
+	// Silence is how long connection attempts must keep failing before a peer is declared dead. It
+	// prevents a lost TCP handshake from being mistaken for a crash. It must be between 0 and For.
 	Silence time.Duration `key:"silence"`
 }
 
-// Default is what was evaluated. Its Silence covers two lost handshakes, which TCP repeats after 1 s and 3 s.
+// Default returns the settings that swimlab's experiments evaluate: For is one minute and Silence
+// is 4 seconds. That tolerates two lost handshakes, because TCP retries after 1 and 3 seconds.
 func Default() Config { return Config{For: time.Minute, Silence: 4 * time.Second} }
 
-// NewLayer is the [swim.NewLayer] with these settings.
+// NewLayer creates the layer for one member. Pass c.NewLayer wherever a [swim.NewLayer] is
+// expected. It returns an error if a setting is out of range, or if the member doesn't have TCP
+// pings (StreamFallback) enabled.
 func (c Config) NewLayer(env *swim.Env) (swim.Layer, error) {
 	switch {
 	case c.For <= 0 || c.For > time.Hour:

@@ -1,19 +1,27 @@
-// Package witness has a member find witnesses before it declares another faulty. It is not part of
-// Lifeguard's paper: it is a policy that runs beside package lifeguard's, and paper/witness.pdf evaluates it.
+// Package witness implements Witnesses, an extension that makes a member check with its peers
+// before it declares a suspect dead. It runs alongside package lifeguard, but isn't part of the
+// Lifeguard paper. See paper/witness.pdf for an evaluation. To enable it in a service, set
+// live.Config.Witnesses to [Recommended].
 //
-// A suspicion ends with one last probe, and the verdict needs nacks from three helpers. The demand falls
-// with time, so that every crash is still declared. Only a verdict with all its witnesses is gossiped.
+// Most of Lifeguard's remaining false positives start at a member that is stalled or partitioned
+// when its suspicion timeout expires. With Witnesses, the member probes the suspect once more, and
+// needs nacks from several indirect probers (the witnesses) to declare it dead. A stalled or
+// isolated member doesn't receive those nacks.
 //
-// Most false positives that Lifeguard leaves begin at a member that is stalled or cut off when its timer ends.
-// Such a member gets no nacks. The messages are memberlist's own, so its unmodified members are witnesses, too.
+// The required number of witnesses falls over time, so every crash is still detected. However, the
+// member gossips a declaration only if it found the full number. The extension uses memberlist's
+// existing messages, so unmodified memberlist members can act as witnesses.
 //
-// # The bound
+// # Bounds on detection time
 //
-// No verdict of a member's own comes before Lifeguard's time-out, and none comes more than [Delay] after it,
-// whatever the helpers send or fail to send. The time-out counts from the start of the suspicion, or from the
-// suspect's own latest ack to a last probe. If a late confirmation would end it in the past, it ends with that
-// confirmation, as in Lifeguard. A member that has fewer helpers left than it needs witnesses declares once
-// all of them have sent a nack, and does not gossip that verdict.
+// A member never declares a suspect dead before Lifeguard's suspicion timeout expires, and does so
+// at most [Delay] afterward, regardless of how the indirect probers respond. The timeout starts
+// with the suspicion, and restarts if the suspect directly acks the final probe. If a late
+// confirmation would move the timeout into the past, it expires when the confirmation arrives, as
+// in Lifeguard.
+//
+// If too few peers remain to act as witnesses, the member declares the suspect dead once all of
+// them have sent a nack, and doesn't gossip the declaration.
 package witness
 
 import (
@@ -25,11 +33,13 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// Recommended is the number of witnesses that was evaluated. Fewer let more verdicts out of a cut.
+// Recommended is the number of witnesses that swimlab's experiments evaluate. With fewer, members
+// on the small side of a network partition are more likely to spread false positives.
 const Recommended = 3
 
-// Validate says what is wrong with a number of witnesses beside a configuration of Lifeguard. 0 is valid
-// with any, and means that the policy is not used.
+// Validate returns an error if the number of witnesses can't be used with the Lifeguard settings l.
+// The number must be between 0 and [swim.MaxWitnesses]. Zero disables the extension, and any other
+// number requires l.LHAProbe.
 func Validate(witnesses int, l lifeguard.Config) error {
 	switch {
 	case witnesses < 0 || witnesses > swim.MaxWitnesses:
@@ -40,8 +50,9 @@ func Validate(witnesses int, l lifeguard.Config) error {
 	return nil
 }
 
-// New returns the policy of a member that runs the protocol s, to be given to [swim.Node.SetPolicy] together
-// with its Lifeguard l. witnesses must be valid; with 0 the policy changes nothing.
+// New returns the Witnesses policy for a member with the protocol settings s and the Lifeguard
+// policy l. Pass both l.Policy and the result to [swim.Node.SetPolicy] in one call. Check the
+// number of witnesses with [Validate] first. If it is 0, the policy has no effect.
 func New(s swim.Config, l *lifeguard.Policy, witnesses int) swim.Policy {
 	if witnesses == 0 {
 		return swim.Policy{Name: "witness"}
@@ -57,8 +68,9 @@ func New(s swim.Config, l *lifeguard.Policy, witnesses int) swim.Policy {
 	}}
 }
 
-// Delay is the most by which witnesses put off a verdict beyond Lifeguard's time-out, for a suspicion that
-// began in a group of n.
+// Delay returns the longest that Witnesses can postpone declaring a suspect dead after Lifeguard's
+// suspicion timeout expires. The argument n is the cluster size when the suspicion began, and the
+// other arguments are the same as for [New].
 func Delay(s swim.Config, l *lifeguard.Policy, witnesses, n int) time.Duration {
 	atFirst, step := demand(s.ProtocolPeriod, l, witnesses, n)
 	return time.Duration(atFirst) * step

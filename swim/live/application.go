@@ -14,23 +14,35 @@ import (
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// Application is a program's own part in the gossip of the plain family: memberlist's Delegate. Several goroutines
-// call it at a time, and its methods may call the member, except Shutdown, which waits for them. In a group
-// without keys its input may come from anybody.
+// Application lets your program exchange its own messages and state through the cluster, like
+// memberlist's Delegate. Set it in [Config].Application. It requires the [Plain] family.
+//
+// Its methods must be safe for concurrent use. They may call any [Member] method except Shutdown,
+// which waits for them to return. Unless the cluster uses encryption, their input can come from
+// anyone who can reach the member.
 type Application interface {
-	// Receive gets a message that another member sent or broadcast, and may keep it. A broadcast comes several
-	// times. It reaches the whole group only if each application broadcasts again what was new to it.
+	// Receive is called with each message that arrives from another member's application, and may
+	// retain the slice. The same broadcast can arrive several times. Broadcasts aren't forwarded
+	// automatically, so to reach the whole cluster, call [Member.Broadcast] for each one that you
+	// haven't seen before.
 	Receive(message []byte)
-	// State is what the member sends in a push/pull, to repair what broadcasts missed; nil is nothing. Join says that
-	// one of the two members is joining.
+	// State returns the application state to send in a push/pull exchange, or nil to send none.
+	// Peers use it to catch up on broadcasts that they missed. The argument join is true if either
+	// member is joining the cluster.
 	State(join bool) []byte
-	// Merge gets the other member's state, unless that is empty.
+	// Merge is called with the result of the peer's State method during a push/pull exchange,
+	// unless that result is empty.
 	Merge(state []byte, join bool)
 }
 
-// Broadcast sends a message by gossip to some members, as often as an update; see [Application].Receive. It takes the
-// place of a waiting broadcast that has the same key, unless the key is empty. The message must fit a datagram
-// in which memberlist passes it on: 1,395 bytes by default, less with keys or a label. A member that is alone drops it.
+// Broadcast queues an application message for gossip, to be sent as many times as a membership
+// update. Recipients don't forward it automatically (see [Application]). If key isn't empty, the
+// message replaces any queued broadcast with the same key. A member that has no peers discards the
+// message.
+//
+// Broadcast requires the [Plain] family. The message must be small enough for memberlist to forward
+// in one UDP packet: 1,395 bytes by default, or less with encryption or a label. Broadcast returns
+// an error if the message is too large, or if the queue is full of unsent broadcasts.
 func (m *Member) Broadcast(key string, message []byte) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -45,7 +57,9 @@ func (m *Member) Broadcast(key string, message []byte) error {
 	return nil
 }
 
-// Send sends a message to one member in a datagram, which may be lost.
+// Send sends a message to the named member's [Application] in one UDP packet, which may be lost. It
+// requires the [Plain] family. It returns an error if the recipient isn't in the cluster or the
+// message doesn't fit. For larger messages, use [Member.SendStream].
 func (m *Member) Send(to string, message []byte) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -63,9 +77,13 @@ func (m *Member) Send(to string, message []byte) error {
 	return nil
 }
 
-// SendStream sends a message to one member over a stream. It must be shorter than that member's Limits.StreamBytes.
-// Without an error it was written, which is not to say that it was read: the protocol has no answer.
-// Up to Limits.Outbound messages to one member are under way at a time; messages to other members do not wait for them.
+// SendStream sends a message to the named member's [Application] over TCP. It requires the [Plain]
+// family, and the message must be smaller than the recipient's Limits.StreamBytes. The protocol has
+// no acknowledgment, so a nil error means only that the message was written.
+//
+// At most Limits.Outbound messages to the same recipient are in flight at once. Further calls for
+// that recipient wait, without delaying messages to other members. SendStream gives up when ctx is
+// done or [Config].StreamTimeout expires.
 func (m *Member) SendStream(ctx context.Context, to string, message []byte) error {
 	m.mu.Lock()
 	addr, err := m.recipient(to)

@@ -8,12 +8,16 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// CoordinateLayer is an entry of [Config].CoordinateLayers. Its code runs under the member's lock, and
-// hooks that panic or are slow are treated as those of a [Layer]. So a defence that panics lets that sample pass.
+// CoordinateLayer adds a [vivaldi.Layer] to a member when it is listed in
+// [Config].CoordinateLayers. Its hooks run with the member's lock held, so they must not block or
+// call [Member] methods. Slow hooks and panics are handled as for a [Layer]. In particular, if a
+// Receive hook panics, the sample is forwarded unchanged.
 //
-// The metric swimlab_coordinates_refused_total counts what a layer refuses, and swimlab_coordinate_error includes those samples.
+// Samples that a layer rejects are counted in the swimlab_coordinates_refused_total metric, and
+// still contribute to swimlab_coordinate_error.
 type CoordinateLayer struct {
-	// Name tells the layer from all others of the member, in logs, events and metrics.
+	// Name identifies the layer in logs, events, and metrics. It is required, and must be unique
+	// among the member's Layers and CoordinateLayers.
 	Name string
 	New  vivaldi.NewLayer
 }

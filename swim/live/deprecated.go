@@ -8,49 +8,49 @@ import (
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// Question is a name of release 179c4b91.
+// Question is the former name of [serf.Question].
 //
-// Deprecated: Use [serf.Question].
+// Deprecated: Use [serf.Question] instead.
 type Question = serf.Question
 
-// Answer is a name of release 179c4b91.
+// Answer is the former name of [serf.Answer].
 //
-// Deprecated: Use [serf.Answer].
+// Deprecated: Use [serf.Answer] instead.
 type Answer = serf.Answer
 
-// UserQuery is a name of release 179c4b91.
+// UserQuery is the former name of [serf.UserQuery].
 //
-// Deprecated: Use [serf.UserQuery].
+// Deprecated: Use [serf.UserQuery] instead.
 type UserQuery = serf.UserQuery
 
-// MaxKeys is a name of release 179c4b91.
+// MaxKeys is the former name of [serf.MaxKeys].
 //
-// Deprecated: Use [serf.MaxKeys].
+// Deprecated: Use [serf.MaxKeys] instead.
 const MaxKeys = serf.MaxKeys
 
-// LoadKeyring is a name of release 179c4b91.
+// LoadKeyring is the former name of [serf.LoadKeyring].
 //
-// Deprecated: Use [serf.LoadKeyring].
+// Deprecated: Use [serf.LoadKeyring] instead.
 func LoadKeyring(path string) (*wire.Keyring, error) { return serf.LoadKeyring(path) }
 
-// SaveKeyring is a name of release 179c4b91.
+// SaveKeyring is the former name of [serf.SaveKeyring].
 //
-// Deprecated: Use [serf.SaveKeyring].
+// Deprecated: Use [serf.SaveKeyring] instead.
 func SaveKeyring(path string, ring *wire.Keyring) error { return serf.SaveKeyring(path, ring) }
 
-// NewsTime is a name of release 179c4b91.
+// NewsTime is the former name of [Member.RetransmitTime].
 //
-// Deprecated: Use [Member.RetransmitTime].
+// Deprecated: Use [Member.RetransmitTime] instead.
 func (m *Member) NewsTime() time.Duration { return m.RetransmitTime() }
 
-// Refusal is a name of release 179c4b91.
+// Refusal is the former name of [guard.Refusal].
 //
-// Deprecated: Use [guard.Refusal].
+// Deprecated: Use [guard.Refusal] instead.
 type Refusal = guard.Refusal
 
-// These are names of release 179c4b91.
+// These constants are the reasons for which a member rejects incoming data.
 //
-// Deprecated: Use those of package [guard].
+// Deprecated: Use the constants with the same names in package [guard], such as [guard.NotForUs].
 const (
 	NotForUs      = guard.NotForUs
 	UnknownMember = guard.UnknownMember

@@ -10,19 +10,20 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// Change is the latest state of a member that has changed; see [Member.Follow].
+// Change describes the current state of one member in a batch from [Member.Follow].
 type Change struct {
-	// Peer is the member as it is listed now. If it is no longer listed, only its Name is set, and its State is
-	// [swim.Unknown].
+	// Peer is the member's current entry in the membership list. If the entry has been removed, only
+	// Name is set, and State is [swim.Unknown].
 	Peer
-	// Merged says that the member has changed more than once since the previous batch. It may, for example, have
-	// failed and come back.
+	// Merged reports whether the member changed more than once since the previous batch. For
+	// example, it may have been declared dead and then returned.
 	Merged bool
 }
 
-// Follow yields the membership in batches, each sorted by name. The first batch is the whole list, as
-// [Member.Members] has it. Each later one has the members whose status, marks, address, tags, metadata or versions have
-// changed since. A program that applies a whole batch has the list as it was when that batch was made.
+// Follow returns an iterator for keeping a copy of the membership list up to date. The first batch
+// is the whole list, as returned by [Member.Members]. Each later batch contains the members whose
+// status, marks, address, tags, metadata, or versions have changed. Batches are sorted by name.
+// After you apply a whole batch, your copy matches the list at the time that the batch was created.
 //
 //	for changes := range m.Follow(ctx) {
 //		for _, c := range changes {
@@ -34,9 +35,12 @@ type Change struct {
 //		}
 //	}
 //
-// The loop may take as long as it likes, and may call the member. The member never waits for it and drops nothing: it
-// keeps one note for each member that has changed, however often. The loop ends when ctx is done, or after a last
-// batch when the member has left or is shut down. To see every single step, use [Member.Subscribe].
+// The loop body may call Member methods. A slow loop never blocks the member or misses a peer's
+// latest state, because repeated changes to one peer are merged. To see individual events, use
+// [Member.Subscribe].
+//
+// The loop ends when ctx is done. It also ends when this member leaves or shuts down, after
+// yielding any remaining changes.
 func (m *Member) Follow(ctx context.Context) iter.Seq[[]Change] {
 	return func(yield func([]Change) bool) {
 		f := m.addFollower()

@@ -13,12 +13,16 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// Layer is an entry of [Config].Layers. Its code runs under the member's lock: it must not block, and must not
-// call the [Member]. If a hook panics, what it did is discarded and its argument is passed on unchanged. A hook that
-// panics, or takes more than 10 ms, is logged and counted, and the layer stays in place. Timers that a timer's
-// function has set before it panics are kept, so periodic work goes on if it sets its timer first.
+// Layer adds a [swim.Layer] to a member when it is listed in [Config].Layers. Its hooks run with
+// the member's lock held, so they must not block or call [Member] methods.
+//
+// If a hook panics or takes more than 10 ms, the member logs and counts the problem, and keeps
+// using the layer. After a panic, it discards the hook's pending actions and forwards the hook's
+// argument unchanged. Timers set by a timer callback survive a panic in that callback, so periodic
+// work continues if it schedules its next run first.
 type Layer struct {
-	// Name must be the same at all members, because a payload goes to the layer of the same name.
+	// Name identifies the layer. It is required, and must be unique among the member's layers. Use
+	// the same name on every member, because payloads are delivered by layer name.
 	Name string
 	New  swim.NewLayer
 }

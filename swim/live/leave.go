@@ -9,10 +9,13 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// Leave says goodbye: Serf's intent first, where there is Serf, and then that the
-// member has left. It returns when the word has been passed on as often as any
-// other updates, or ctx is done. The member then answers no more; Shutdown ends it. It may
-// be called again, to wait for longer.
+// Leave announces that the member is leaving the cluster, so that its peers don't report a failure.
+// In the Serf and Consul families, it gossips Serf's leave intent first. It blocks until the
+// announcement has been gossiped as many times as any other update. The member then stops
+// responding, but you must still call [Member.Shutdown] to release its resources.
+//
+// If ctx is done first, Leave returns an error that wraps ctx.Err(). The member continues to leave,
+// and you can call Leave again to keep waiting. After Shutdown, Leave returns [net.ErrClosed].
 func (m *Member) Leave(ctx context.Context) error {
 	wait, err := m.sayLeaving()
 	if err != nil {

@@ -1,20 +1,27 @@
-// Package frog is the frog-boiling attack on Vivaldi, for testing defences. A liar's claimed coordinate moves a little
-// further from its true one with each reply, so a defence that learns what is normal learns the lie.
-// It is a [vivaldi.Layer] that uses the public API alone. In a definition:
+// Package frog implements the frog-boiling attack on Vivaldi as a [vivaldi.Layer], for testing
+// defenses. With each reply, a malicious node reports a coordinate slightly farther from its true
+// one. A defense that learns what is normal from recent samples gradually accepts the false
+// coordinate.
+//
+// To use it, add one of these lines to an experiment definition:
 //
 //	attack: {kind: layers, share: 0.2, layers: [frog]}
 //	attack: {kind: layers, share: 0.2, layers: [{frog: {groups: 4}}]}                  # the network-partition attack
-//	attack: {kind: layers, share: 0.2, layers: [{frog: {step: 300ms, reach: 300ms}}]}  # the whole lie at once
+//	attack: {kind: layers, share: 0.2, layers: [{frog: {step: 300ms, reach: 300ms}}]}  # the full offset at once
 //
-// The attack is Chan-Tin, Feldman, Hopper and Kim's (SecureComm 2009), whose paper we have not read. We follow the accounts of
-// Becker, Seibert, Nita-Rotaru and State (RAID 2011, section 3.1) and of their paper on Newton (ICDCS 2012, sections III and V-A).
+// Chan-Tin, Feldman, Hopper, and Kim introduced the attack (SecureComm 2009). We haven't read their
+// paper, and follow the descriptions by Becker, Seibert, Nita-Rotaru, and State (RAID 2011, section
+// 3.1, and ICDCS 2012, sections III and V-A).
 //
-// # Our choices
+// # Implementation choices
 //
-//   - The liar keeps running Vivaldi, and adds the lie to its true coordinate of the moment. So honest members that follow it
-//     never catch up, and the whole group may drift much further than the lie reaches. [Config.Anchored] is the other reading.
-//   - Liars move along the axes. Each draws its group at random, so groups are equally large only on average.
-//   - The liar claims a small error, as those accounts say of the simpler attacks. It tells its true height, and delays no reply.
+//   - An attacker keeps running Vivaldi, and adds an offset to its current coordinate. Honest nodes
+//     that follow it never catch up, so the whole cluster may drift much farther than the offset.
+//     See [Config.Anchored] for the alternative.
+//   - Attackers move along the coordinate axes. Each picks its direction at random, so they are
+//     split evenly only on average.
+//   - An attacker reports a small error estimate, as in the simpler attacks that those papers
+//     describe. It doesn't falsify its height or delay replies.
 package frog
 
 import (
@@ -24,31 +31,40 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// Name is the layer's name.
+// Name is the layer's name in experiment definitions.
 const Name = "frog"
 
-// Config has the layer's settings. The tags are their keys in an experiment's definition.
+// Config holds the settings for the attack. Start from [Default]. The struct tags give each
+// setting's key in an experiment definition.
 type Config struct {
-	// Step is how much the lie grows with each reply. A Step of Reach tells the whole lie at once.
+	// Step is how much the offset between the true and reported coordinates grows with each reply.
+	// It must be positive and at most Reach. If it equals Reach, the first reply has the full
+	// offset.
 	Step time.Duration `key:"step"`
-	// Reach is the size at which the lie stops growing.
+	// Reach is the maximum offset that an attacker adds to its coordinate. It must be positive.
 	Reach time.Duration `key:"reach"`
-	// Groups is in how many directions the liars move. The first two groups go opposite ways along the first axis,
-	// the next two along the second, and so on. More than one group makes the network-partition attack.
+	// Groups is the number of directions in which attackers move, from 1 to twice the number of
+	// dimensions. The first two groups move in opposite directions along the first axis, the next
+	// two along the second axis, and so on. Using more than one group is known as the
+	// network-partition attack.
 	Groups int `key:"groups"`
-	// ClaimedError is the largest error estimate that the liar admits. The smaller it is, the more the liar is believed.
+	// ClaimedError caps the error estimate that an attacker reports. Smaller values make honest
+	// nodes give its samples more weight. It must not be negative.
 	ClaimedError float64 `key:"claimed_error"`
-	// Anchored adds the lie to the coordinate that the liar had at its first reply, so honest members can catch up with it.
-	// Start such a liar after the coordinates have settled.
+	// Anchored adds the offset to the coordinate that the attacker had at its first reply, instead
+	// of its current coordinate, so honest nodes can catch up. Start an anchored attack after the
+	// coordinates have converged.
 	Anchored bool `key:"anchored"`
 }
 
-// Default has Becker's step. Its Reach and ClaimedError are the defaults of swimlab's other attacks.
+// Default returns settings for one group of attackers whose offset grows by 0.25 ms per reply, as
+// in Becker et al. Reach is 1 second and ClaimedError is 0.01, as in swimlab's other attacks.
 func Default() Config {
 	return Config{Step: 250 * time.Microsecond, Reach: time.Second, Groups: 1, ClaimedError: 0.01}
 }
 
-// NewLayer is the [vivaldi.NewLayer] with these settings.
+// NewLayer creates the layer for one attacker. Pass c.NewLayer wherever a [vivaldi.NewLayer] is
+// expected. It returns an error if a setting is out of range or the coordinate space is a sphere.
 func (c Config) NewLayer(env *vivaldi.Env) (vivaldi.Layer, error) {
 	if err := c.validate(env.Config().Space); err != nil {
 		return vivaldi.Layer{}, err

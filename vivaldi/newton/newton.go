@@ -1,35 +1,47 @@
-// Package newton refuses samples that real springs could not cause. It follows Seibert, Becker, Nita-Rotaru and State, "Securing
-// Virtual Coordinates by Enforcing Physical Laws" (ICDCS 2012, section IV), and is a [vivaldi.Layer] that uses the public API alone.
+// Package newton implements Newton, a [vivaldi.Layer] that defends against malicious nodes by
+// rejecting samples that physical springs couldn't produce. It follows Seibert, Becker,
+// Nita-Rotaru, and State, "Securing Virtual Coordinates by Enforcing Physical Laws" (ICDCS 2012,
+// section IV). It sends no messages, so you can enable it on any subset of the members:
 //
 //	cfg.CoordinateLayers = []live.CoordinateLayer{{Name: newton.Name, New: newton.Default().NewLayer}}
 //
-// In our experiments (attacks2006) it withstands frog boiling by 10 % of the members, but not by 30 %. The authors' Newton
-// withstands 50 %. That is no refutation: as we read IN1 and IN2 below, they do far less than the paper reports of them.
-// The layer sends nothing, so some members can run it without the others.
+// In the attacks2006 experiments, this implementation withstands a frog-boiling attack by 10% of
+// the members, but not by 30%. The paper reports withstanding 50%. This doesn't refute the paper,
+// because our interpretations of IN1 and IN2, below, are much less effective than the checks that
+// it reports on.
 //
-// A peer's force is its round trip less the predicted one, and points from the peer to the member. A sample must keep three invariants:
+// # Invariants
 //
-//   - IN1: The centroid of the member and its random peers stays near the origin. If it does not, the peer that has
-//     pushed the member most in that direction is refused.
-//   - IN2: A near peer feels much the same forces as the member, and moves accordingly.
-//   - IN3: Forces die down, so none lies far above the median force.
+// Each sample exerts a force that points from the peer to the member, and equals the measured
+// round-trip time (RTT) minus the predicted one. Newton divides peers into near and random peers,
+// and checks three invariants:
 //
-// # What the paper leaves open
+//   - IN1: The centroid of the member and its random peers stays close to the origin. If it drifts,
+//     Newton rejects samples from the peer that has pushed the member hardest in that direction.
+//   - IN2: A near peer experiences about the same forces as the member, and moves accordingly.
+//   - IN3: Forces shrink over time, so no force is far above the median.
 //
-//   - The paper's hosts choose 32 near and 32 random neighbours. This layer chooses nobody. Its neighbours are the peers sampled
-//     last, and the near ones are those with the shortest round trip so far. So if the member samples at random, as in SWIM,
-//     the peers that count as random are the farther ones, and their centroid is biased.
-//   - A refused sample still counts as its peer's latest coordinate and force. So a member whose own routes have
-//     changed moves again, as section VI-A describes.
-//   - IN1 refuses one peer at a time. It sums refused forces too, and does not blame a peer that pushes towards the origin.
-//     The authors' centroid returns to the origin under attack (Figure 7), and ours does not.
-//   - IN2 projects the member's steps, which are the forces times Vivaldi's time step. Its sum starts again with each of
-//     the peer's samples, so it misses a lie that grows slowly. The authors' difference grows with the whole lie (section IV-E).
-//     The peer's own spring adds nothing to the sum.
-//   - IN3 takes the absolute value of each peer's latest force, and the upper of two middle values. It judges near
-//     or random peers once it knows five of that kind.
-//   - The paper has no heights, adjustments or latency filter. Here the first two count in the size of a force, and in no direction
-//     or centroid. Round trips are judged before the filter.
+// # Implementation choices
+//
+//   - In the paper, each host selects 32 near and 32 random neighbors. This layer instead tracks
+//     the most recently sampled peers, and treats those with the lowest minimum RTT as near. If the
+//     member samples at random, as in SWIM, the remaining peers are the more distant ones, which
+//     biases their centroid.
+//   - A rejected sample is still recorded as the peer's latest coordinate and force. This lets a
+//     member move again after its own routes change, as section VI-A describes.
+//   - IN1 rejects one peer at a time, and never a peer that pushes toward the origin. Its totals
+//     include rejected forces. The paper's centroid returns to the origin during an attack (Figure
+//     7), but this implementation's doesn't.
+//   - IN2 predicts a near peer's movement by projecting the member's own steps (force times
+//     Vivaldi's time step), except those caused by that peer. The prediction restarts with each of
+//     the peer's samples, so it misses a slowly growing offset. In the paper, the discrepancy grows
+//     with the total offset (section IV-E).
+//   - IN3 uses the magnitude of each peer's latest force, and takes the upper of two middle values
+//     as the median. It checks near and random peers separately, once it knows five peers of that
+//     kind.
+//   - The paper has no heights, adjustments, or latency filter. Here, heights and adjustments
+//     affect the magnitude of a force, but not its direction or the centroid. RTTs are checked
+//     before they are filtered.
 package newton
 
 import (
@@ -40,30 +52,40 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// Name is the layer's name.
+// Name is the layer's name in experiment definitions.
 const Name = "newton"
 
 // maxNeighbours is as many peers as the latency filter of [vivaldi.Serf] remembers.
 const maxNeighbours = 4096
 
-// Config has the layer's settings. The tags are their keys in an experiment's definition. A threshold of 0 switches its test off.
+// Config holds the settings for Newton. Start from [Default], and set a threshold to 0 to disable
+// its check. The package overview describes the checks IN1 to IN3. The struct tags give each
+// setting's key in an experiment definition.
 type Config struct {
-	// Neighbours is how many peers the member remembers. It bounds the memory, and the work for a sample.
-	// If the member samples more peers than that in turn, IN1 sees one force of each, and IN2 seldom applies.
+	// Neighbours is the number of recently sampled peers to track, from 5 to 4096. It limits memory
+	// use and the work per sample. If the member cycles through more peers than this, it forgets
+	// them between samples, so IN1 sees only one force per peer and IN2 rarely applies.
 	Neighbours int `key:"neighbours"`
-	// NearShare is the share of them that count as near. With 0 all count as random, as SWIM's targets are, and IN2 never applies.
+	// NearShare is the fraction of tracked peers, from 0 to 1, that are treated as near because
+	// they have the lowest round-trip times. With 0, all peers are treated as random, which matches
+	// how SWIM picks targets, and IN2 never applies.
 	NearShare float64 `key:"near_share"`
-	// Centroid is how far the centroid may lie from the origin (IN1).
+	// Centroid is the maximum distance from the origin to the centroid of the member and its random
+	// peers (IN1).
 	Centroid time.Duration `key:"centroid"`
-	// Displacement is how far a near peer may be from where it is expected (IN2).
+	// Displacement is the maximum distance between a near peer's reported and predicted positions
+	// (IN2).
 	Displacement time.Duration `key:"displacement"`
-	// RandomDeviations is by how many median absolute deviations a random peer's force may exceed their median (IN3).
+	// RandomDeviations is how far a random peer's force may exceed the median for random peers,
+	// measured in median absolute deviations (IN3).
 	RandomDeviations float64 `key:"random_deviations"`
-	// NearDeviations is the same among near peers.
+	// NearDeviations is how far a near peer's force may exceed the median for near peers, measured
+	// in median absolute deviations (IN3).
 	NearDeviations float64 `key:"near_deviations"`
 }
 
-// Default has the paper's settings (sections IV-E and V), which its authors calibrated on round trips across the Internet.
+// Default returns the settings from the Newton paper (sections IV-E and V), whose authors
+// calibrated them for Internet latencies.
 func Default() Config {
 	return Config{
 		Neighbours: 64, NearShare: 0.5,
@@ -71,7 +93,8 @@ func Default() Config {
 	}
 }
 
-// NewLayer is the [vivaldi.NewLayer] with these settings.
+// NewLayer creates the layer for one member. Pass c.NewLayer wherever a [vivaldi.NewLayer] is
+// expected. It returns an error if a setting is out of range or the coordinate space is a sphere.
 func (c Config) NewLayer(env *vivaldi.Env) (vivaldi.Layer, error) {
 	if err := c.validate(env.Config().Space); err != nil {
 		return vivaldi.Layer{}, err

@@ -29,8 +29,10 @@ type clockFile struct {
 	saved clocks
 }
 
-// KeepClocks continues with the clocks in a file, which it makes if there is none, and keeps them there.
-// It must be called before the node takes in anything.
+// KeepClocks persists the logical clocks for queries and user events in the file at path, so that
+// old messages can't be replayed after the whole cluster restarts. It loads the file, or creates it
+// if it doesn't exist, and the node then updates it as the clocks advance. Call it before the node
+// handles any messages. It returns an error if the file is invalid or can't be read or created.
 func (n *Node) KeepClocks(path string) error {
 	f := &clockFile{path: path}
 	b, err := os.ReadFile(path)

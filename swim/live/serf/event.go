@@ -59,8 +59,12 @@ func (h *history) add(e wire.SerfEvent, clock uint64, most int) {
 	h.events = slices.Delete(h.events, 0, old)
 }
 
-// UserEvent sends an event to all members, this one included. With coalesce, Serf's agents may deliver only the
-// last of several that have one name. The encoded event goes to queue, whose error keeps it from being sent.
+// UserEvent broadcasts a named event to the cluster, including this member. If coalesce is true,
+// Serf agents may deliver only the latest of several events with the same name.
+//
+// UserEvent passes the encoded message to queue, which must schedule it for gossip. If queue fails,
+// UserEvent returns the error, wrapped, and doesn't deliver the event locally. It also fails if
+// name is empty or the member has stopped.
 func (n *Node) UserEvent(name string, payload []byte, coalesce bool, queue func(message []byte) error) error {
 	e := wire.SerfEvent{LTime: max(n.eventClock, 1), Name: []byte(name), Payload: payload}
 	raw := Encode(&UserEvent{LTime: e.LTime, Name: name, Payload: payload, CC: coalesce})

@@ -16,16 +16,17 @@ type intent struct {
 	pruned   bool          // once it has gone, it is to be listed no more
 }
 
-// Join tells all members that this one is here. They might otherwise believe a former life's
-// intent to leave.
+// Join gossips a join intent, Serf's announcement that this member is in the cluster. It supersedes
+// an older leave intent, such as one that the member sent before it restarted.
 func (n *Node) Join() {
 	if n != nil {
 		n.host.Spread(Encode(&Join{LTime: n.tick(), Node: n.cfg.Name}))
 	}
 }
 
-// Leave spreads the intent to leave, without which Serf's members take one that has left for
-// failed. The channel is closed once the message is out; nil: there is nothing to wait for.
+// Leave gossips a leave intent, Serf's announcement that this member is about to leave. Without it,
+// Serf agents report the departure as a failure. The returned channel is closed once the intent has
+// been gossiped. If there is nothing to wait for, the channel is nil, so check it before receiving.
 func (n *Node) Leave() <-chan struct{} {
 	if n == nil {
 		return nil
@@ -47,23 +48,27 @@ func (n *Node) intentOf(id swim.ID) *intent {
 	return &n.intents[id]
 }
 
-// IsLeaving says whether it is believed that a member is about to leave.
+// IsLeaving reports whether a peer has announced that it is about to leave. The announcement
+// expires after 30 protocol periods.
 func (n *Node) IsLeaving(id swim.ID, now time.Duration) bool {
 	return n != nil && int(id) < len(n.intents) && now < n.intents[id].leavesBy
 }
 
-// HasLeft says whether a faulty member counts as left: it was about to leave when it failed, or was forced to
-// leave afterwards. Nobody tries to reconnect to it.
+// HasLeft reports whether a member that SWIM declared dead should be treated as having left, in
+// which case the caller shouldn't try to reconnect to it. This is true if the member had announced
+// that it was leaving, or was later forced to leave.
 func (n *Node) HasLeft(id swim.ID) bool {
 	return n != nil && int(id) < len(n.intents) && n.intents[id].left
 }
 
-// IsPruned says whether a member that has gone is to be listed no more.
+// IsPruned reports whether a member's leave intent had Serf's prune flag set. Such a member should
+// be omitted from the membership list once it is dead or has left.
 func (n *Node) IsPruned(id swim.ID) bool {
 	return n != nil && int(id) < len(n.intents) && n.intents[id].pruned
 }
 
-// Failed says that a member was declared faulty.
+// Failed records that SWIM has declared a member dead. If the member had announced that it was
+// leaving, [Node.HasLeft] then returns true for it.
 func (n *Node) Failed(id swim.ID, now time.Duration) {
 	if !n.IsLeaving(id, now) {
 		n.Settled(id)
@@ -72,14 +77,17 @@ func (n *Node) Failed(id swim.ID, now time.Duration) {
 	n.intents[id].leavesBy, n.intents[id].left = 0, true
 }
 
-// Settled says that a member is back, or gone: what was said of its leaving holds no more.
+// Settled clears a member's leave intent, so that [Node.IsLeaving], [Node.HasLeft], and
+// [Node.IsPruned] return false for it. Call it when the intent no longer applies, such as when the
+// member rejoins.
 func (n *Node) Settled(id swim.ID) {
 	if n != nil && int(id) < len(n.intents) {
 		n.intents[id] = intent{time: n.intents[id].time}
 	}
 }
 
-// Forget says that another member may get the handle.
+// Forget discards a member's join and leave intents. Call it before reusing the ID for another
+// member.
 func (n *Node) Forget(id swim.ID) {
 	if n != nil && int(id) < len(n.intents) {
 		n.intents[id] = intent{}

@@ -2,75 +2,77 @@ package wire
 
 import "fmt"
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Ping.Append] writes.
+// Deprecated: Call [Ping.Append] with a nil slice and take the length of the result.
 func (m *Ping) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [IndirectPing.Append] writes.
+// Deprecated: Call [IndirectPing.Append] with a nil slice and take the length of the result.
 func (m *IndirectPing) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Ack.Append] writes.
+// Deprecated: Call [Ack.Append] with a nil slice and take the length of the result.
 func (m *Ack) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Nack.Append] writes.
+// Deprecated: Call [Nack.Append] with a nil slice and take the length of the result.
 func (m *Nack) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Suspect.Append] writes.
+// Deprecated: Call [Suspect.Append] with a nil slice and take the length of the result.
 func (m *Suspect) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Dead.Append] writes.
+// Deprecated: Call [Dead.Append] with a nil slice and take the length of the result.
 func (m *Dead) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Alive.Append] writes.
+// Deprecated: Call [Alive.Append] with a nil slice and take the length of the result.
 func (m *Alive) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [ErrorResponse.Append] writes.
+// Deprecated: Call [ErrorResponse.Append] with a nil slice and take the length of the result.
 func (m *ErrorResponse) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [PushPullHeader.Append] writes.
+// Deprecated: Call [PushPullHeader.Append] with a nil slice and take the length of the result.
 func (h *PushPullHeader) Size() int { return len(h.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [Row.Append] writes.
+// Deprecated: Call [Row.Append] with a nil slice and take the length of the result.
 func (m *Row) Size() int { return len(m.Append(nil)) }
 
-// Size is a name of release 179c4b91.
+// Size returns the encoded length in bytes.
 //
-// Deprecated: Use the length of what [UserMessage.Append] writes.
+// Deprecated: Call [UserMessage.Append] with a nil slice and take the length of the result.
 func (m *UserMessage) Size() int { return len(m.Append(nil)) }
 
-// MaxNodes is a name of release 179c4b91.
+// MaxNodes is a former limit on the number of members in a push/pull message. This package doesn't
+// use it.
 //
-// Deprecated: Use a limit of your own on the rows of a list.
+// Deprecated: Check [PushPullHeader].Nodes against your own limit instead.
 const MaxNodes = 1 << 20
 
-// Agreement is a name of release 179c4b91.
+// Agreement tracks the range of protocol versions that every member of a cluster supports.
 //
-// Deprecated: Use the fields of [Versions].
+// Deprecated: Compare the minimum, maximum, and current versions in each member's [Versions]
+// instead.
 type Agreement struct {
 	any                    bool
 	pMin, pMax, dMin, dMax uint8
 }
 
-// Add narrows the agreement to the versions that one more member understands.
+// Add narrows the range to the versions that a member with versions v also supports.
 func (a *Agreement) Add(v Versions) {
 	if !a.any {
 		*a = Agreement{true, v.PMin, v.PMax, v.DMin, v.DMax}
@@ -79,7 +81,8 @@ func (a *Agreement) Add(v Versions) {
 	a.pMax, a.dMax = min(a.pMax, v.PMax), min(a.dMax, v.DMax)
 }
 
-// Check says whether all understand the versions that a member speaks.
+// Check returns an error unless every member added so far supports the current versions in v. The
+// name identifies the member in the error message.
 func (a *Agreement) Check(name string, v Versions) error {
 	switch {
 	case a.any && (v.PCur < a.pMin || v.PCur > a.pMax):

@@ -5,7 +5,12 @@ package wire
 // so its payloads travel on a nack with the number 0, for which no member waits.
 const layerKey = "X"
 
-// AppendLayerPayloads adds the payloads of layers, unless they are empty, to the one message that b holds.
+// AppendLayerPayloads adds the encoded payloads of a member's layers (see swim.Layer) to a message,
+// in an extra field that memberlist ignores. It modifies b and returns the extended slice. If
+// payloads is empty, it returns b unchanged.
+//
+// The slice b must hold exactly one encoded ping, indirect ping, ack, nack, suspect, alive, or dead
+// message, including its type byte.
 func AppendLayerPayloads(b []byte, payloads string) []byte {
 	if payloads == "" || len(b) < 2 {
 		return b
@@ -14,7 +19,8 @@ func AppendLayerPayloads(b []byte, payloads string) []byte {
 	return appendText(appendKey(b, layerKey), payloads)
 }
 
-// LayerPayloadBytes is how many bytes [AppendLayerPayloads] adds.
+// LayerPayloadBytes returns the number of bytes that [AppendLayerPayloads] adds to a message for
+// these payloads.
 func LayerPayloadBytes(payloads string) int {
 	if payloads == "" {
 		return 0
@@ -23,7 +29,9 @@ func LayerPayloadBytes(payloads string) int {
 	return len(appendRawHeader(appendKey(header[:0], layerKey), len(payloads))) + len(payloads)
 }
 
-// LayerPayloads are those in what follows a message's type byte; empty if it has none, or is malformed.
+// LayerPayloads returns the payloads that [AppendLayerPayloads] added to a message. Pass the
+// message without its leading type byte. The result is empty if the message has no payloads or is
+// malformed.
 func LayerPayloads(body []byte) string {
 	var payloads []byte
 	if decode("payloads of layers", body, field{layerKey, &payloads}) != nil {
