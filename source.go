@@ -111,6 +111,7 @@ import "embed"
 //go:embed experiments/agreement/recorded/overdue-probe.memberlist-processes.jsonl
 //go:embed experiments/agreement/recorded/rapid.memberlist.jsonl
 //go:embed experiments/agreement/recorded/rapid.v1.memberlist.jsonl
+//go:embed experiments/agreement/recorded/restart.memberlist.jsonl
 //go:embed experiments/agreement/recorded/slow-members.memberlist.jsonl
 //go:embed experiments/agreement/recorded/slow-members.v1.memberlist.jsonl
 //go:embed experiments/agreement/recorded/slow-members.v2.memberlist.jsonl
@@ -217,6 +218,7 @@ import "embed"
 //go:embed experiments/incidents/mtu.yaml
 //go:embed experiments/incidents/overloaded.yaml
 //go:embed experiments/incidents/pauses.yaml
+//go:embed experiments/incidents/recorded/fast-restart.memberlist.jsonl
 //go:embed experiments/incidents/restart.yaml
 //go:embed experiments/incidents/rolling-restart.yaml
 //go:embed experiments/incidents/segments.yaml
