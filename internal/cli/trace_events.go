@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -30,9 +31,38 @@ func traceFormat(cmd *cobra.Command, format string) (string, error) {
 	return "", fmt.Errorf("unknown format %q%s; expected text, jsonl or csv", format, define.DidYouMean(format, []string{"text", "jsonl", "csv"}))
 }
 
+// checkReplay reports when a trace wouldn't show what the trial's metrics measured. A sweep can put some
+// configurations in a world that can't repeat a trial. Text and diagrams then simulate the same setup, but
+// exported rows could be mistaken for that world's.
+func checkReplay(cmd *cobra.Command, l *lab.Lab, p *run.Plan, options trial.TraceOptions) error {
+	cell, spec, err := l.FirstTrial(p, options.Seed)
+	if err != nil {
+		return err
+	}
+	_, canTrace := p.World.(trial.Tracer)
+	isElsewhere := spec.World != p.World.Name()
+	if !canTrace && spec.World == "simulation" {
+		return fmt.Errorf("%s runs in the world %s by default; add --world simulation to replay this trial", p.Definition.Address(), p.World.Name())
+	}
+	if !canTrace || isElsewhere && options.Format != "" {
+		advice := "add simulation to the definition's worlds, and use --world simulation"
+		if slices.Contains(p.Definition.Worlds, "simulation") {
+			advice = "use --world simulation, and a configuration that runs there"
+		}
+		return fmt.Errorf("%s, %s: only the simulator can replay a trial, but this one runs in the world %s; %s", p.Definition.Address(), configuration(cell), spec.World, advice)
+	}
+	if isElsewhere {
+		fmt.Fprintf(cmd.ErrOrStderr(), "This configuration was measured in the world %s. The trace shows a simulation of the same setup.\n", spec.World)
+	}
+	if _, runs, _ := trial.Unpool(spec); runs > 1 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "This trial's metrics combine %d runs (run.pool). The events are those of the first run.\n", runs)
+	}
+	return nil
+}
+
 // exportEvents streams the rows of one trial to standard output, and names the trial on standard error.
 func exportEvents(cmd *cobra.Command, l *lab.Lab, p *run.Plan, options trial.TraceOptions) error {
-	cell, spec, err := l.FirstTrial(p, options.Seed)
+	cell, _, err := l.FirstTrial(p, options.Seed)
 	if err != nil {
 		return err
 	}
@@ -40,9 +70,6 @@ func exportEvents(cmd *cobra.Command, l *lab.Lab, p *run.Plan, options trial.Tra
 		options.Configuration = cell
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "%s, %s, seed %d%s\n", p.Definition.Address(), configuration(cell), options.Seed, choice(p))
-	if _, runs, _ := trial.Unpool(spec); runs > 1 {
-		fmt.Fprintf(cmd.ErrOrStderr(), "This trial's metrics combine %d runs (run.pool). The events are those of the first run.\n", runs)
-	}
 	_, err = l.Trace(cmd.Context(), p, options.Seed, options, cmd.OutOrStdout())
 	return err
 }
