@@ -11,154 +11,181 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// Addition is something that definitions can name.
+// Addition is an extension that experiment definitions can refer to by name. Create one with [Layer],
+// [CoordinateLayer], [Policy], [Detector], [Measure], [Coordinates] or [World], and pass it to [Main] or [Run].
 type Addition struct{ added added.Addition }
 
-// Member is what a simulated member knows of itself and of its group.
+// Member describes the simulated member for which a [Policy] or a [Detector] is being created.
 type Member struct {
 	ID      swim.ID
-	Rand    *rand.Rand
-	Members int         // at time 0; those numbered from here on join later
-	Config  swim.Config // a detector gets ProtocolPeriod alone
-	// Site is a member's site; empty without network.sites.
+	Rand    *rand.Rand  // the only random source that the extension may use
+	Members int         // the initial cluster size; members with this ID or higher join later
+	Config  swim.Config // for a Detector, only ProtocolPeriod is set
+	// Site returns the name of a member's site, or "" if the definition has no network.sites.
 	Site func(swim.ID) string
-	// RoundTrip is the mean round trip between two members, faults left aside.
+	// RoundTrip returns the true mean round-trip time between two members, ignoring faults.
 	RoundTrip func(a, b swim.ID) time.Duration
 }
 
-// Layer adds an idea or a fault to SWIM's members, in the worlds simulation and loopback; [swim.Layer] says what it
-// can do. Each member gets its own copy of the keys. A definition names it in a list:
+// Layer adds middleware between a SWIM member and the network, to change the protocol or to inject a fault.
+// See [swim.Layer] for the hooks. Layers run in the simulator and on real processes (the loopback world).
+// Enable one by listing its name in an experiment definition:
 //
 //	system: {layers: [candid, {damping: {half_life: 2m}}]}                                 # all members
 //	system: {mixed: [{members: 8, layers: [candid]}]}                                      # some of them
 //	faults: [{at: 5s, behave: {members: 2, for: 30s, layers: [liar], healthy: false}}]     # as a fault
 //
-// newLayer is also called once before the first trial, so that its error stops the run early.
+// newLayer is called for each member, with that member's own copy of the settings. It's also called once before
+// the first trial, so that an error stops the run early.
 func Layer[K any](name string, defaults K, newLayer func(*K, *swim.Env) (swim.Layer, error)) Addition {
 	return Addition{added.Layer(name, defaults, newLayer)}
 }
 
-// CoordinateLayer adds an idea or an attack to Vivaldi; [vivaldi.Layer] says what it can do. It is treated as a [Layer] is,
-// and a definition with system.coordinates names it in the same lists. Under the protocol vivaldi, a definition says:
+// CoordinateLayer adds middleware that changes or attacks Vivaldi. See [vivaldi.Layer] for the hooks. newLayer is
+// called as for a [Layer]. If SWIM members keep coordinates (system.coordinates), enable it in the same lists
+// as a Layer. With the vivaldi protocol, use one of these:
 //
-//	system: {layers: [newton]}                                      # all members
-//	system: {attack: {kind: layers, layers: [frog], share: 0.2}}    # the liars, from run.attack_after on
+//	system: {layers: [newton]}                                      # all nodes
+//	system: {attack: {kind: layers, layers: [frog], share: 0.2}}    # malicious nodes, from run.attack_after on
 func CoordinateLayer[K any](name string, defaults K, newLayer func(*K, *vivaldi.Env) (vivaldi.Layer, error)) Addition {
 	return Addition{added.CoordinateLayer(name, defaults, newLayer)}
 }
 
-// Policy changes how SWIM's members time their probes and suspicions, and whom they contact.
-// A definition turns it on with system.policies.NAME: its keys, or true. It runs in the simulator alone, and
-// may read the true round trips there. A [Layer] can do all else that a policy can, and more.
+// Policy adds a [swim.Policy], which changes how members time their probes and suspicions, and whom they contact.
+// To enable it, set system.policies.NAME to true or to its settings. Policies run only in the simulator.
+// Prefer a [Layer] unless you need the true sites or round-trip times in [Member].
 func Policy[K any](name string, defaults K, policy func(*K, Member) swim.Policy) Addition {
 	return Addition{added.Policy(name, defaults, policy, func(keys *K, m scenario.Self) swim.Policy { return policy(keys, Member(m)) })}
 }
 
-// Detector is a failure detector other than SWIM: system.protocol: NAME, with its keys beside that.
-// To change SWIM, write a [Layer]. A Detector that wraps a [swim.Node] has no presets, TCP or sizes of messages,
-// and so meets faults differently than the built-in protocol does. A run warns of that.
+// Detector adds a failure detector that replaces SWIM in the simulator. Select it with system.protocol: NAME, and
+// put its settings directly under system. process is called to create each member.
+//
+// To modify SWIM, write a [Layer] instead. A Detector that wraps a [swim.Node] lacks the built-in protocol's presets,
+// TCP model and message sizes, so faults affect it differently, and the run prints a warning.
 func Detector[K any](protocol string, defaults K, process func(*K, Member) Process) Addition {
 	return Addition{added.Detector(protocol, defaults, process, func(keys *K, m scenario.Self) scenario.Member { return process(keys, Member(m)) })}
 }
 
-// Process is one member of a [Detector], as a state machine in virtual time.
+// Process is one member of a [Detector]. It's a state machine: the simulator calls one method at a time with the
+// simulated time, and the process responds by writing messages and membership changes to out.
 type Process interface {
-	// Start begins one of the first members, which know each other. Its first period begins at first.
+	// Start initializes one of the initial members, which all know each other. Its first protocol period
+	// starts at the time first.
 	Start(first time.Duration)
-	// Join begins a member that knows only contact.
+	// Join initializes a member that starts later, and knows only the member contact.
 	Join(now time.Duration, contact uint32, out *Output)
-	// Leave has it say goodbye, and conclude swim.Stopped when it is done.
+	// Leave starts a graceful departure. When it finishes, the process must report swim.Stopped with out.Conclude.
 	Leave(now time.Duration, out *Output)
-	// Handle takes in what another member sent.
+	// Handle receives the content that another member passed to out.Send.
 	Handle(now time.Duration, from uint32, content any, out *Output)
-	// Tick does what is due, and moves the deadline beyond now.
+	// Tick runs the timers that are due. Afterward, Deadline must be later than now.
 	Tick(now time.Duration, out *Output)
-	// Deadline is when Tick is next due; math.MaxInt64 is never.
+	// Deadline returns when to call Tick next, or math.MaxInt64 if no timer is set.
 	Deadline() time.Duration
+	// Stopped reports whether the process has shut itself down, for example after leaving.
 	Stopped() bool
 }
 
-// Blocker is a [Process] whose tasks wait where they send, as memberlist's do. The fault slow calls BlockSends when
-// a block begins, and UnblockSends when it ends. A process without these methods runs on during a block, and only its
-// messages wait, which gives SWIM many more false positives.
+// Blocker is an optional interface for a [Process] that models blocking sends, like memberlist's. The "slow" fault
+// calls BlockSends when it starts to hold back the member's messages, and UnblockSends when it releases them.
+// Without these methods, the process keeps running while its messages wait, which gives SWIM many more
+// false positives.
 type Blocker interface {
 	BlockSends()
 	UnblockSends(now time.Duration, out *Output)
 }
 
-// Output takes what a [Process] does, by two methods:
+// Output collects a [Process]'s messages and membership changes. Use these two methods:
 //
-//	Send(to uint32, content any, bytes int)         // content must not change afterwards
-//	Conclude(what swim.EventKind, by, about uint32)
+//	Send(to uint32, content any, bytes int)         // don't modify content afterward
+//	Conclude(what swim.EventKind, by, about uint32) // by is the member that decided it
 //
-// Measures go by conclusions: swim.ProbeFailed and swim.DeclaredFaulty when a member removes
-// another as faulty, swim.Joined when it lists one, and swim.Departed when it hears a goodbye.
+// The membership metrics depend on what you report with Conclude. Report swim.ProbeFailed and swim.DeclaredFaulty
+// when the member declares another dead, swim.Joined when it adds one to its list, and swim.Departed when it
+// learns that one has left.
 type Output = scenario.Output
 
-// Measure observes groups in the worlds simulation and loopback: measure: [NAME], with its keys below run.measures.NAME.
-// listen is called before a trial, and what it returns gives the values afterwards.
+// Measure adds a metric for the simulator and the loopback world. Enable it with measure: [NAME], and put its
+// settings under run.measures.NAME. `repro measures` shows unit and doc.
+//
+// listen is called before each trial to subscribe to events. It returns a function that is called when the
+// trial ends, and that returns the trial's values.
 func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() []float64) Addition {
 	return Addition{added.Measure(name, unit, doc, defaults, listen, func(keys *K, t added.Trial) func() []float64 { return listen(keys, Trial(t)) })}
 }
 
-// Trial is a group, as a [Measure] sees it. Its On functions hear the warm-up, too. Among real processes it has no Site, RoundTrip, Node or OnMessage,
-// and the events of different members may be heard a little out of order.
+// Trial lets a custom metric ([Measure]) observe a running trial. For a finished trial, see [TrialResult].
+// The On functions also report what happens during the warm-up, so compare the time with Warmup to exclude it.
 //
-// Under the protocol vivaldi it has no OnEvent, OnEventBy or OnMessage. The Period is a turn of one second, a Site is
-// the dataset's region, and RoundTrip is the present one without noise, or 0 for a pair that the dataset lacks.
-// An added measure cannot observe a method of [Coordinates].
+// On real processes, Site, RoundTrip, Node and OnMessage aren't available, and events from different members
+// can arrive slightly out of order.
+//
+// With the vivaldi protocol, OnEvent, OnEventBy and OnMessage aren't available. Period is one second, in which
+// every node takes its turn to sample. Site returns the node's region in the dataset. RoundTrip returns the
+// current round-trip time without noise, or 0 if the dataset lacks the pair. A custom metric can't observe an
+// algorithm added with [Coordinates].
 type Trial struct {
+	// Period is the protocol period, and Warmup is the time at which the warm-up (run.warmup) ends.
 	Period, Warmup time.Duration
-	Site           func(swim.ID) string
-	RoundTrip      func(a, b swim.ID) time.Duration
+	// Site and RoundTrip describe the network, as in [Member].
+	Site      func(swim.ID) string
+	RoundTrip func(a, b swim.ID) time.Duration
 	// Running lists the members that have started, and have neither crashed nor stopped.
 	Running func() []swim.ID
-	// Node is a running member, to be read and not changed; nil unless the protocol is swim.
+	// Node returns a running member's state, which you must not modify. It returns nil unless the protocol is swim.
 	Node func(swim.ID) *swim.Node
-	// Every has look called when the warm-up ends, and then at an interval.
+	// Every calls look when the warm-up ends, and then once per interval.
 	Every func(interval time.Duration, look func(now time.Duration))
-	// OnEvent hears events of a kind, such as "probe failed", "suspected", "declared faulty",
-	// "refuted", "joined", or with swim.Nobody as observer "crashed" and "started".
+	// OnEvent calls hear for each event of one kind, such as "probe failed", "suspected", "declared faulty",
+	// "refuted" or "joined", in which observer concludes something about subject. For "crashed" and "started",
+	// observer is swim.Nobody. These names differ from those of an exported [Event].
 	OnEvent func(kind string, hear func(now time.Duration, observer, subject swim.ID))
-	// OnEventBy is OnEvent with the member that said so first: the author of a verdict is its observer if
-	// that member's own time-out ended. With "fault began" and "fault ended", fault says which, such as "is paused".
+	// OnEventBy is like OnEvent, but also passes the member that made the statement first. For "declared faulty",
+	// author equals observer if the observer's own timeout expired. For "fault began" and "fault ended", fault
+	// is a description such as "is paused".
 	OnEventBy func(kind string, hear func(now time.Duration, observer, subject, author swim.ID, fault string))
-	// OnMessage hears every message as it is sent. SWIM's content is a *swim.Message, valid
-	// during the call, and has bytes only with system.wire.codec.
+	// OnMessage calls hear for each message that is sent. For SWIM, content is a *swim.Message that is valid only
+	// during the call, and bytes is set only if the definition has system.wire.codec.
 	OnMessage func(hear func(now time.Duration, from, to swim.ID, bytes int, content any))
-	// OnEmit hears what layers report under a name, by Env.Emit or swim.Env.Mark. Within SWIM, `repro trace` shows the names.
-	// A run warns of a name that no trial of the experiment emits.
+	// OnEmit calls hear for each value that a layer reports under name with Env.Emit or [swim.Env.Mark].
+	// For SWIM, `repro trace` shows the names in use. The run prints a warning if no trial emits the name.
 	OnEmit func(name string, hear func(now time.Duration, by, about swim.ID, value float64))
-	// Now is the trial's time. When the measure is asked for its values, it is the time at which the trial ended.
+	// Now returns the time since the trial began. After the trial, it returns the time at which the trial ended.
 	Now func() time.Duration
-	// Healthy says whether a member runs and no fault has touched it. Under the protocol vivaldi, no liar is ever healthy.
+	// Healthy reports whether a member is running and no fault has targeted it so far. With the vivaldi protocol,
+	// a malicious node is never healthy.
 	Healthy func(swim.ID) bool
-	// Coordinate is where a member's own application sees it, and for a real process where it last reported to be.
-	// It needs the protocol vivaldi, or system.coordinates.
+	// Coordinate returns the coordinate that a member shows to its application. For a real process, it's the last
+	// one reported. It requires the vivaldi protocol or system.coordinates.
 	Coordinate func(swim.ID) vivaldi.Coordinate
 }
 
-// Coordinates is an algorithm that gets the samples which Vivaldi would: protocol vivaldi with
-// system.method: NAME, and its keys below system.methods.NAME. To change Vivaldi, write a [CoordinateLayer].
+// Coordinates adds a latency prediction algorithm that replaces Vivaldi and receives the same samples. start is
+// called once per trial. Select it with system.protocol: vivaldi and system.method: NAME, and put its settings under
+// system.methods.NAME. To modify Vivaldi, write a [CoordinateLayer] instead.
 func Coordinates[K any](method string, defaults K, start func(keys *K, nodes int, rng *rand.Rand) Embedding) Addition {
 	return Addition{added.Coordinates(method, defaults, start, func(keys *K, nodes int, rng *rand.Rand) added.Embedding { return start(keys, nodes, rng) })}
 }
 
-// Embedding is the coordinates of all nodes, which are numbered from 0.
+// Embedding holds the state of a [Coordinates] algorithm for all nodes of one trial. Nodes are numbered from 0.
 type Embedding interface {
-	// Sample tells that node has measured a round trip to peer.
+	// Sample updates the state with a round-trip time that node has measured to peer.
 	Sample(node, peer int, rtt time.Duration)
-	// Predict estimates a round trip. Measures take the mean of both directions.
+	// Predict estimates the round-trip time between two nodes. Metrics use the mean of both directions.
 	Predict(from, to int) time.Duration
 }
 
-// World has an external program run trials: worlds: [NAME], with its keys in system.
-// `repro run --rerecord` runs them and keeps their results beside the definition.
+// World adds a backend that runs trials in an external [Program], such as another simulator. Select it with
+// worlds: [NAME], and put its settings under system. `repro run --rerecord` runs the trials, and saves the
+// results as a recording next to the experiment definition.
 func World[K any](name string, defaults K, program Program) Addition {
 	return Addition{worlds.OfProgram(name, defaults, worlds.Program(program))}
 }
 
-// Program is started in the workspace for each line of JSON, and answers with one:
+// Program describes the external program of a [World]. For each request, repro starts the program in the workspace,
+// writes one line of JSON to its standard input, and reads one line from its standard output. A "check" request
+// validates a configuration, and a "run" request runs one trial:
 //
 //	→ {"check": {"system": {…}, "network": {…}, "faults": […], "run": {…}, "measure": […]}}
 //	← {}   or   {"error": {"key": "faults.0", "message": "…", "want": "…"}}
@@ -168,5 +195,5 @@ type Program struct {
 	Command  []string          // such as {"python3", "model.py"}
 	Version  string            // shown in recordings; changing it invalidates cached trials
 	Protocol string            // the value of system.protocol
-	Measures map[string]string // units by name
+	Measures map[string]string // the unit of each metric that the program reports, by name
 }

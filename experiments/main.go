@@ -1,23 +1,37 @@
-// Package experiments is the laboratory as a library. A program that calls [Main] is repro,
-// with layers, policies, detectors, measures, coordinate algorithms or worlds of its own:
+// Package experiments runs swimlab's experiments from Go, and lets you add your own protocol changes and metrics.
+//
+// # Run an experiment
+//
+// In a notebook or a test, pass an experiment definition to [Run]. [Results.Trials] then gives you each trial's
+// parameters, seed and metrics, and [TrialResult.Events] shows what happened in a trial.
+//
+// # Build repro with your extensions
+//
+// A program that calls [Main] has all of repro's commands, and its experiment definitions can refer to your
+// extensions by name:
 //
 //	//go:embed *.go
 //	var source embed.FS
 //
 //	func main() { experiments.Main(source, experiments.Layer("candid", keys{}, candid)) }
 //
-// `repro init FOLDER --go` writes such a program, and docs/write-a-paper.md is its tutorial.
+// `repro init DIR --go` creates such a program, and docs/write-a-paper.md is the tutorial.
 //
-// Each addition has keys: a struct whose fields have tags such as `key:"gain"`. The value
-// that is passed has their defaults. If the keys have a method Check() error, it is called before
-// any trial runs. Each trial gets a deep copy of its own, which all of its members share unless it is a layer's.
-// Data behind an unexported field is shared instead if the program's source only reads it, so a large table
-// exists once and a pointer keeps its identity. A warning names any field whose copy may break a pointer
-// comparison or take a lot of memory. Functions, channels, what other packages hide in their types, and a
-// struct with a lock that an unexported field points to are never copied.
+// # Settings
 //
-// Trials run concurrently and must be repeatable. Change no global variable. Use no clock, no order of
-// a map, and no random source but the one that is handed over.
+// Each extension takes a struct of default settings. A field tagged `key:"gain"` can be set with the YAML
+// key gain. If the struct has a method Check() error, it's called before any trial runs.
+//
+// Each trial gets a deep copy of the settings, which its members share. A layer gets one copy per member.
+// Data behind an unexported field isn't copied if your source code only reads it, so a large table exists
+// once and a pointer keeps its identity. You get a warning if copying a field may break a pointer comparison
+// or use a lot of memory. These are never copied: functions, channels, the unexported fields of other packages'
+// types, and a struct that contains a lock and is reached through an unexported pointer.
+//
+// # Determinism
+//
+// Trials run concurrently, and the same seed must always give the same result. An extension must not modify
+// global variables, read the real clock, depend on map order, or use a random source other than the one it's given.
 package experiments
 
 import (
@@ -33,13 +47,14 @@ import (
 	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-// Main runs the command in the program's arguments, and exits. source is the program's own Go
-// files: when they change, the trials that use an addition run again. Without additions it is nil.
+// Main runs the repro command in os.Args with the given extensions, and then exits the process. source must
+// contain the program's Go files, so that cached trials that use an extension are rerun when the code changes.
+// It can be nil if there are no extensions.
 //
-// Before it stores trials that use an addition, Main repeats one of each configuration, and fails if the results differ.
-// For that it starts the program a second time, if main, init and the initial values of its variables call only
-// this package and packages without effects, such as errors, math and time.
-// Any other program, and a test, repeats the trials in its own process.
+// To catch nondeterminism, Main repeats one trial of each configuration that uses an extension, and fails before
+// caching if the results differ. It starts a second copy of the program for this check if that is safe: main,
+// init and variable initializers must call only this package and packages without side effects, such as errors,
+// math and time. Otherwise, and in tests, the check runs in the same process.
 func Main(source fs.FS, additions ...Addition) {
 	runMain(source, additions, source != nil && isCalledByMain() && onlyCallsMain(source))
 }
