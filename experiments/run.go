@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -23,24 +25,43 @@ import (
 	"github.com/swimlab/swimlab/notebooks/nb"
 )
 
-// Results are what the trials of [Run] observed.
-type Results struct{ results *run.Results }
+// Results holds the metrics of all the trials that [Run] ran.
+type Results struct {
+	results   *run.Results
+	additions []Addition
+}
 
 // running is held while a Run's additions are registered.
 var running sync.Mutex
 
-// Run answers a question in a notebook or a test: it runs a definition's standard profile, and
-// stores nothing. The definition may leave out version, source, question, method, worlds, and
-// the trials of other profiles.
-func Run(definition string, additions ...Addition) (*Results, error) {
+// useAdditions registers extensions until release is called. The registry is global, so other callers wait.
+func useAdditions(additions []Addition, warnings io.Writer) (release func(), err error) {
 	running.Lock()
-	defer running.Unlock()
 	remove, err := register(additions, "")
+	if err != nil {
+		running.Unlock()
+		return nil, err
+	}
+	forgetSource := added.UseSource(os.DirFS("."), false, warnings) // `go test` runs in the package's directory
+	return func() {
+		forgetSource()
+		remove()
+		running.Unlock()
+	}, nil
+}
+
+// Run runs an experiment from a notebook or a test. definition is YAML text in the format of
+// docs/experiment-definitions.md. It can refer to the given extensions by name, and can start from a built-in
+// experiment, as in "extends: swim2002/fig4".
+//
+// Run computes every trial of the standard profile, and doesn't read or write cached results.
+// Concurrent calls run one at a time.
+func Run(definition string, additions ...Addition) (*Results, error) {
+	release, err := useAdditions(additions, os.Stderr)
 	if err != nil {
 		return nil, err
 	}
-	defer remove()
-	defer added.UseSource(os.DirFS("."), false, os.Stderr)() // `go test` runs in the package's directory
+	defer release()
 	l, err := labHere()
 	if err != nil {
 		return nil, err
@@ -63,7 +84,7 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 	for _, warning := range lab.WarnOfUnheardNames(results) {
 		fmt.Fprintln(os.Stderr, warning)
 	}
-	return &Results{results}, nil
+	return &Results{results, slices.Clone(additions)}, nil
 }
 
 // labHere is a lab for the current folder that has no results, and so writes none.
@@ -86,23 +107,33 @@ func labHere() (*lab.Lab, error) {
 	return lab.New(c, figure.Keys()), err
 }
 
-// Values lists what all trials observed of a measure, in the cells that have the given levels,
-// such as "members=16". It panics at a measure or a level that the definition does not have.
-func (r *Results) Values(measure string, levels ...string) []float64 {
+// selectCells returns the configurations that match filters such as "members=16", and panics if one is invalid.
+func (r *Results) selectCells(filters []string) []int {
 	p, where := r.results.Plan, map[string]any{}
-	for _, level := range levels {
-		axis, name, _ := strings.Cut(level, "=")
-		where[axis] = name
+	for _, filter := range filters {
+		axis, value, _ := strings.Cut(filter, "=")
+		where[axis] = value
 	}
 	filter, err := p.Filter(where)
-	if _, measured := p.Units[measure]; err == nil && (!measured || p.Curves[measure]) {
-		err = fmt.Errorf("%s has no values; expected one of %s that isn't a curve", measure, strings.Join(p.Definition.Measure, ", "))
-	}
 	if err != nil {
 		panic(err)
 	}
+	return p.Match(p.All(), filter)
+}
+
+// Values returns one metric's measurements from all trials, in a single list. Filters such as "members=16"
+// select configurations. A trial can contribute any number of values, so use [Results.Trials] to pair metrics
+// by trial. Values panics if the metric is a curve, or if the definition lacks the metric or a filter's value.
+func (r *Results) Values(measure string, filters ...string) []float64 {
+	p := r.results.Plan
+	if p.Curves[measure] {
+		panic(fmt.Errorf("%s is a curve; read it from Trials()[i].Curves[%[1]q]", measure))
+	}
+	if _, measured := p.Units[measure]; !measured {
+		panic(fmt.Errorf("%s has no values; expected one of %s that isn't a curve", measure, strings.Join(p.Definition.Measure, ", ")))
+	}
 	var values []float64
-	for _, cell := range p.Match(p.All(), filter) {
+	for _, cell := range r.selectCells(filters) {
 		for _, seen := range r.results.Trials[cell] {
 			values = append(values, seen.Samples[measure]...)
 		}
@@ -110,7 +141,7 @@ func (r *Results) Values(measure string, levels ...string) []float64 {
 	return values
 }
 
-// Show draws the definition's figures in the notebook, and prints its tables.
+// Show displays the definition's figures in the current notebook cell, and prints its tables to standard output.
 func (r *Results) Show() error {
 	o, err := publish.OutcomeOf(r.results)
 	if err != nil {
