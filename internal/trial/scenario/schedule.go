@@ -217,11 +217,7 @@ func (s *Schedule) impair(step faultStep) {
 	cause := step.cause()
 	cause.Harmless = f.Behave != nil && *f.Behave.Healthy
 	for _, id := range who {
-		if cause.Harmless {
-			s.locked(func() { s.Log.beginHarmless(s.faultEvent(cause, id, FaultBegan, begins)) })
-		} else {
-			s.logFault(cause, id, FaultBegan, begins)
-		}
+		s.logFault(cause, id, FaultBegan, begins)
 		if lasts == 0 {
 			s.Environment.Impair(id, f)
 			continue
