@@ -111,6 +111,34 @@ func (g *gatherer) nameHosts() {
 	}
 }
 
+// warnOfUnmatchedSources warns if several sources are never destinations, and some destination is never a source.
+// The same hosts may then have two names each, such as OsloPing from a file name and "Oslo Norway" from a row.
+func (g *gatherer) warnOfUnmatchedSources() {
+	if g.links {
+		return // A graph declares its nodes.
+	}
+	roles := make([]sense, len(g.nodes))
+	noteRoles := func(p pair) {
+		roles[p.from] |= source
+		roles[p.to] |= destination
+	}
+	for _, s := range g.samples {
+		noteRoles(s.pair)
+	}
+	for _, s := range g.losses {
+		noteRoles(s.pair)
+	}
+	names := map[sense][]string{}
+	for node, role := range roles {
+		names[role] = append(names[role], g.nodes[node])
+	}
+	if sources, destinations := names[source], names[destination]; len(sources) > 1 && len(destinations) > 0 {
+		g.warn("%d sources, such as %s, never appear as destinations; if they are the same hosts as destinations such as %s, "+
+			"give each host one name in all rows and file names",
+			len(sources), short(slices.MinFunc(sources, byName)), short(slices.MinFunc(destinations, byName)))
+	}
+}
+
 // knownHost is the node that a file's path names, or "". A file's only destination is not its host.
 func (g *gatherer) knownHost(file, target string) string {
 	file = norm.NFC.String(file)

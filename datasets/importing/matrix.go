@@ -31,6 +31,7 @@ func (g *gatherer) matrix() (*Import, error) {
 	}
 	g.warnOfUnusedFlags()
 	g.warnOfIdleNames()
+	g.warnOfUnmatchedSources()
 	g.order()
 	n := len(g.nodes)
 	if n > maxNodes {
