@@ -44,6 +44,7 @@ type Reader struct {
 	entries     []entry
 	words       map[string]string
 	joinTargets []netip.Addr
+	peers       map[netip.Addr]bool
 	tallies
 	coverage
 	life
@@ -104,6 +105,7 @@ const (
 func (r *Reader) Read(file string, text io.Reader) error {
 	if r.streams == nil {
 		r.streams, r.spans, r.styles = map[source]*stream{}, map[styled]*span{}, map[style]bool{}
+		r.peers = map[netip.Addr]bool{}
 		if r.MaxEvents <= 0 {
 			r.MaxEvents = MaxEvents
 		}
@@ -167,6 +169,7 @@ func (r *Reader) take(file string, rec *envelope.Record) error {
 			return err
 		}
 		s.noteTransport(text)
+		r.notePeers(m.Line, part)
 		r.add(s, rec, m, part)
 	}
 	if found {

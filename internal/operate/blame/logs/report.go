@@ -19,6 +19,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	if err != nil {
 		return blame.Report{}, err
 	}
+	names.peers = r.peers
 	nameless := nameAfterFiles(writers, &about)
 	n := narrate(writers, names)
 	if about = names.member(clean(about)); about != "" && !slices.ContainsFunc(n.events, func(e blame.Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {

@@ -17,6 +17,8 @@ type roster struct {
 	// short has members by their name in lower case without a domain or a random ending, hosts by
 	// their IP address. An empty value stands for several.
 	short, hosts map[string]string
+	// peers holds the IP addresses of members, including those whose names the logs don't give.
+	peers map[netip.Addr]bool
 	// shapes are the members' names without their numbers, and patterns without their words, too.
 	// The value is the length of the longest number.
 	shapes, patterns map[string]int

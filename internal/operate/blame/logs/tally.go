@@ -255,7 +255,10 @@ func (t *tally) sign(names *roster) *sign {
 	switch {
 	case t.over:
 		return joinedLater
-	case t.line.opening && reset && !names.members[t.member(names)]:
+	case t.line.sign == hangsUp, t.line.opening && reset && !names.members[t.member(names)]:
+		if t.isFromPeer(names) {
+			return peerHangsUp
+		}
 		return hangsUp
 	case t.line.sign == notJoined && (reset || strings.HasSuffix(t.reason, "EOF")):
 		return joinClosed
@@ -289,7 +292,7 @@ func (t *tallies) faults(names *roster, seen trouble) (faults []blame.Fault) {
 			}
 		}
 	}
-	for _, g := range []*sign{joinedLater, joinClosed, unknownCause, fallbackFailedWithoutUDP, withoutUDP[overTCP], withoutUDP[unknownTransport]} {
+	for _, g := range []*sign{peerHangsUp, joinedLater, joinClosed, unknownCause, fallbackFailedWithoutUDP, withoutUDP[overTCP], withoutUDP[unknownTransport]} {
 		faults = append(faults, g.faults(bySign[g], names, seen)...)
 	}
 	named := strings.NewReplacer("NAME ", "That member ", " NAME", " that member", "ADDRESS", "that address")
