@@ -44,20 +44,29 @@ detect a crash and declare the member dead, how fast updates spread, how much tr
 sends, and how often packet loss makes a probe of a healthy member fail. With --format json, each
 value also lists the experiment that validates its formula.
 
-Use --set to change any key in the "system" section of an experiment definition (see
+Use --set to change a key in the "system" section of an experiment definition (see
 docs/experiment-definitions.md). It also accepts memberlist, Consul and Alertmanager setting
 names, such as ProbeInterval or probe_interval. Consul's gossip_wan keys imply --preset wan.
+A warning lists any settings that the formulas ignore, such as mixed and layers.
 
 The predictions are averages, and assume that no member is slow. To measure the effect of slow
 members, run "repro run lifeguard2018/interval".`,
 		Example: `  repro expect --members 3000
   repro expect --members 20 --preset wan --loss 2%
-  repro expect --members 5000 --set probe_interval=500ms --set probe_timeout=250ms --set suspicion_mult=6`,
+  repro expect --members 5000 --set probe_interval=2s --set suspicion_mult=6`,
 		Args: wants(0, 0, "no arguments"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			group, err := g.group(s)
 			if err != nil {
 				return err
+			}
+			ignored, err := group.IgnoredSettings()
+			if err != nil {
+				return err
+			}
+			if len(ignored) > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "repro: warning: these predictions ignore %s; to measure the effect, use `repro tune` or `repro run`\n",
+					strings.Join(ignored, ", "))
 			}
 			all := group.Expect()
 			t := table.New("expectations", "quantity", "value", "formula")
@@ -71,7 +80,7 @@ members, run "repro run lifeguard2018/interval".`,
 				}
 				t.Add(e.Words(), value, e.Formula)
 			}
-			t.Notes = group.Symbols()
+			t.Notes = append(group.Symbols(), group.LatencyNote())
 			return s.print(cmd.OutOrStdout(), all, t)
 		},
 	}

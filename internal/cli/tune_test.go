@@ -36,6 +36,15 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4")
 }
 
+func TestTuneWarnsWhenIndirectProbesFinishTooLate(t *testing.T) {
+	a := &tune.Answer{Now: tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, ProbeTimeout: time.Second / 2}}}
+	a.RTT = 200 * time.Millisecond
+	assert.Contains(t, describeRTTLimit(a), "must stay below 0.25 s")
+	assert.NotContains(t, describeRTTLimit(a), "too late")
+	a.RTT = 300 * time.Millisecond
+	assert.Contains(t, describeRTTLimit(a), "probe_interval above 1.1 s.")
+}
+
 func TestTuneKeysItsTrialsByTheCodeThatALayerCalls(t *testing.T) {
 	s := &session{program: &workspace.Program{CalledCode: "edited"}}
 	assert.Equal(t, "edited", s.configureTuning().CalledCode)

@@ -16,6 +16,7 @@ import (
 // Group is a group whose behaviour can be told beforehand. Time-outs, limits and intervals
 // come from the protocol's own code, as a member of the group would have them.
 type Group struct {
+	system    scenario.System
 	members   int
 	swim      swim.Config
 	lifeguard lifeguard.Config
@@ -63,9 +64,13 @@ func NewGroup(system map[string]any, loss float64) (*Group, error) {
 	if !(loss >= 0 && loss < 1) {
 		return nil, &trial.KeyError{Key: "network.loss", Got: loss, Want: "a fraction that is at least 0 and less than 1"}
 	}
-	g := &Group{members: s.Members, swim: s.Config(), lifeguard: s.Lifeguard.Config(), loss: loss}
+	return newGroup(s, loss), nil
+}
+
+func newGroup(s scenario.System, loss float64) *Group {
+	g := &Group{system: s, members: s.Members, swim: s.Config(), lifeguard: s.Lifeguard.Config(), loss: loss}
 	g.policy = lifeguard.New(g.swim, g.lifeguard)
-	return g, nil
+	return g
 }
 
 // Expect works out what can be said of the group beforehand: means in a quiet group

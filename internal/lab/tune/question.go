@@ -78,7 +78,11 @@ func (q *Question) candidates() ([]Setting, error) {
 	for _, mult := range []int{leastPatient, own.SuspicionMult - 1, own.SuspicionMult + 2} {
 		add(Setting{own.ProbeInterval, own.ProbeTimeout, mult})
 	}
-	for _, part := range []time.Duration{1, 2, 4} {
+	parts, err := q.speedups(own)
+	if err != nil {
+		return nil, err
+	}
+	for _, part := range parts {
 		s := Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient}
 		for ; s.SuspicionMult >= leastPatient; s.SuspicionMult-- {
 			within, err := q.within(s)
@@ -90,7 +94,7 @@ func (q *Question) candidates() ([]Setting, error) {
 			}
 		}
 		found := s.SuspicionMult >= leastPatient
-		if part == 4 { // the fastest there is, if only to tell how fast that is
+		if part == slices.Max(parts) { // the fastest there is, if only to tell how fast that is
 			s.SuspicionMult = max(s.SuspicionMult, leastPatient)
 		}
 		add(s)

@@ -1,0 +1,28 @@
+package tune
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestCandidatesLeaveTimeForIndirectProbes(t *testing.T) {
+	for latency, want := range map[string]time.Duration{
+		"30ms":  250 * time.Millisecond,
+		"35ms":  500 * time.Millisecond, // 125 ms + 2 × 70 ms exceeds 250 ms, although three round trips don't
+		"70ms":  time.Second,
+		"150ms": time.Second, // the current setting is always tried
+	} {
+		q := question(32, time.Second, 0)
+		q.Spec.Network["latency"] = latency
+		settings, err := q.candidates()
+		require.NoError(t, err)
+		shortest := time.Hour
+		for _, s := range settings {
+			shortest = min(shortest, s.ProbeInterval)
+		}
+		assert.Equal(t, want, shortest, latency)
+	}
+}
