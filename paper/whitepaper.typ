@@ -59,7 +59,7 @@ When we crashed 38 of 48 members in memberlist v0.7.0, the 95th percentile of th
 
 *Traffic is low.* An idle member sends two small messages per second at any cluster size. Periodic syncs carry the whole membership list, so their size does grow with the cluster.
 
-*Faster detection costs traffic or accuracy.* Halving the probe interval halves detection time and doubles probe traffic. Lowering the suspicion multiplier also speeds up detection, but gives healthy suspects less time to refute.
+*Faster detection costs accuracy.* Halving the probe interval halves detection time and doubles probe traffic. It also halves the time that a suspect has to refute, so shorter stalls get a running member declared dead. Lowering the suspicion multiplier adds no probes, but likewise leaves less time to refute.
 
 = What goes wrong under overload
 
@@ -126,7 +126,7 @@ In simulation, our defenses, such as discarding outliers, preserved accuracy whe
 
 = Configuration <sec:configure>
 
-Use the LAN defaults within a site and the WAN defaults between distant sites, so that the probe interval exceeds three round-trip times. Use the same values on all members, and change one setting at a time:
+Use the LAN defaults within a site and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and change one setting at a time:
 
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
@@ -136,7 +136,7 @@ Use the LAN defaults within a site and the WAN defaults between distant sites, s
   ([New members are missing from some lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
 )
 
-If you halve the probe interval, also halve `probe_timeout`. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
+If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms, and with 100 members, a stalled member has 4 s instead of 8 s to refute a confirmed suspicion. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
