@@ -196,6 +196,10 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 			for _, v := range s.watcher.Broken() {
 				o.Warnings = append(o.Warnings, `the rule "`+v.Rule+`" is broken: `+v.Symptom+".")
 			}
+			if unmet := s.schedule.Unmet(); unmet != "" {
+				o.Warnings = append(o.Warnings, unmet+".")
+			}
+			o.Warnings = append(o.Warnings, s.schedule.Skipped()...)
 		} else if s.schedule != nil {
 			o.Unmet, o.Warnings = s.schedule.Unmet(), s.schedule.Skipped()
 		}

@@ -4,6 +4,7 @@ package scenario
 type Cause struct {
 	Index int    // the fault's position in the definition
 	Kind  string // its key, such as "crash"
+	Fault *Fault // its settings
 
 	// Contact is the member that a Started process joins through, and Replaces is the member whose place
 	// it takes. Either may be Nobody.
@@ -15,7 +16,7 @@ type Cause struct {
 }
 
 func (step faultStep) cause() *Cause {
-	return &Cause{Index: step.index, Kind: step.kind().key, Contact: Nobody, Replaces: Nobody}
+	return &Cause{Index: step.index, Kind: step.kind().key, Fault: step.Fault, Contact: Nobody, Replaces: Nobody}
 }
 
 // logFault records what a fault does to a member now.
