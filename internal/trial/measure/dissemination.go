@@ -85,7 +85,9 @@ func watchUpdates(s *Source) *updates {
 			begin(e).waiting.update(e.Observer, false) // the source has no latency
 		case update == nil:
 		case leaves && e.Kind == scenario.Faulty:
-			update.neverLeftOut[e.Observer] = true
+			if update.waiting.members.has(e.Observer) { // and not a later process of that member
+				update.neverLeftOut[e.Observer] = true
+			}
 		case !leaves || e.Kind == scenario.Left:
 			update.reach(e.Observer, e.At)
 		}
