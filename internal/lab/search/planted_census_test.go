@@ -1,0 +1,40 @@
+package search
+
+import (
+	"flag"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/program"
+)
+
+var census = flag.Bool("census", false, "search for every planted bug, and print the results with -v")
+
+// TestPlantedCensus reports how many planted bugs the search finds. A miss doesn't fail the test, but a false alarm does.
+//
+//	go test ./internal/lab/search -run PlantedCensus -census -v
+func TestPlantedCensus(t *testing.T) {
+	if !*census {
+		t.Skip("pass -census to run")
+	}
+	o := programOptions(200)
+	o.Rules = scenario.RecoveryRules
+	t.Run("correct", func(t *testing.T) { requireClean(program.Allow(t.Context(), &plantedMember{}), t, o) })
+	found, tried := 0, 0
+	for _, b := range plantedBugs {
+		t.Run(b.name, func(t *testing.T) {
+			tried++
+			f, err := Run(program.Allow(t.Context(), &plantedMember{bug: b.name}), o)
+			require.NoError(t, err)
+			if f == nil {
+				t.Logf("%s: missed in %d histories", b.name, o.Histories)
+				return
+			}
+			found++
+			t.Logf("%s: history %d breaks %q: %s", b.name, f.History, f.Rule, f.Symptom)
+		})
+	}
+	t.Logf("found %d of %d bugs", found, tried)
+}
