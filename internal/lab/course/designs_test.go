@@ -140,6 +140,8 @@ var wrongDesigns = map[string]struct {
 	"refutes its own leave":              {9, 1, design{lesson: 9, lifecycle: refutesLeave}},
 	"only refutes its own incarnation":   {9, 2, design{lesson: 9, lifecycle: refutesOnlyCurrent}},
 	"ignores its old alive entry":        {9, 3, design{lesson: 9, lifecycle: ignoresOwnAlive}},
+	"convicts at its own incarnation":    {5, 9, design{lesson: 5, quirks: convictsAtOwnIncarnation}},
+	"never probes newcomers":             {8, 7, design{lesson: 8, lifecycle: skipsNewcomers}},
 	"deletes tombstones":                 {9, 4, design{lesson: 9, lifecycle: forgetsDead}},
 }
 

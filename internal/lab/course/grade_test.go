@@ -44,6 +44,23 @@ func TestPushPullIsNotMistakenForEndlessGossip(t *testing.T) {
 	assert.True(t, slices.ContainsFunc(broken, func(r Result) bool { return r.Measure == "growth" }))
 }
 
+func TestCheckFailsIfThereIsNothingToTime(t *testing.T) {
+	for want, c := range map[string]struct {
+		stage int
+		design
+	}{
+		"Nobody lists member 3 when it crashes": {1, design{lesson: 1, timeout: 0.001}},
+		"Nobody lists member 2 when it leaves":  {9, design{lesson: 9, timeout: 0.001, quirks: verdictIsFinal}},
+		"no timeout to compare":                 {6, design{lesson: 6, quirks: neverAccuses}},
+	} {
+		var sentences string
+		for _, r := range brokenPromises(t, c.design, Stages()[c.stage-1]) {
+			sentences += r.Evidence().Sentence + "\n"
+		}
+		assert.Contains(t, sentences, want)
+	}
+}
+
 func TestExamRequiresHealing(t *testing.T) {
 	member := design{lesson: 9, lifecycle: neverContactsDead}
 	found, err := newGrader(t).RunExam(program.Allow(t.Context(), member), Stages()[8])

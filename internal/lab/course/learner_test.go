@@ -76,6 +76,7 @@ const (
 	senderAccuses
 	keepsAccusers
 	keepsStartTime
+	convictsAtOwnIncarnation
 )
 
 func (d design) has(q quirk) bool { return d.quirks&q != 0 }
@@ -137,6 +138,7 @@ type testMember struct {
 	rng         *rand.Rand
 	peers       []peer
 	round       []uint32
+	initial     []uint32
 	probes      map[int]*probe
 	seq, health int
 	joined      bool
@@ -172,6 +174,7 @@ func (m *testMember) start(e program.Event) {
 		m.timeout = 3 * math.Ceil(math.Log(float64(len(e.Members)+1)))
 		m.sends = int(m.timeout)
 	}
+	m.initial = slices.Clone(e.Members)
 	size := len(e.Members)
 	if m.lesson >= 8 {
 		size = max(size, mostJoined)
@@ -221,6 +224,9 @@ func (m *testMember) everybody() []uint32 { return m.pick(len(m.peers), m.me) }
 
 func (m *testMember) tick() {
 	period := m.period * float64(1+m.health)
+	if m.does(stopsProbingAlone) && len(m.everybody()) == 0 {
+		return
+	}
 	defer m.after(period, m.tick)
 	if m.lesson > 1 {
 		m.startProbe(period)
@@ -237,7 +243,8 @@ func (m *testMember) tick() {
 func (m *testMember) startProbe(period float64) {
 	skipped := func(id uint32) bool {
 		state := m.peers[id].State
-		return state == faulty || state == suspect && m.has(skipsSuspects) || int(id) == len(m.peers)-1 && m.has(skipsLast)
+		return state == faulty || state == suspect && m.has(skipsSuspects) || int(id) == len(m.peers)-1 && m.has(skipsLast) ||
+			m.does(skipsNewcomers) && !slices.Contains(m.initial, id)
 	}
 	if m.round = slices.DeleteFunc(m.round, skipped); len(m.round) == 0 || m.has(randomTarget) {
 		m.round = slices.DeleteFunc(m.everybody(), skipped)
@@ -351,6 +358,9 @@ func (m *testMember) apply(u update, own bool) {
 	p := &m.peers[u.Member]
 	if m.has(restartsCount) {
 		p.left = m.sends
+	}
+	if own && u.State == faulty && m.has(convictsAtOwnIncarnation) {
+		u.Inc = min(u.Inc, m.peers[m.me].Inc)
 	}
 	if u.Member == m.me {
 		m.refute(u)

@@ -20,6 +20,9 @@ const (
 	refutesOnlyCurrent
 	ignoresOwnAlive
 	forgetsDead
+	skipsNewcomers
+	stopsProbingAlone
+	contactsFirstDead
 )
 
 // mostJoined is at least the size of any cluster that members join.
@@ -51,6 +54,9 @@ func (m *testMember) pushPull() {
 		if p.State == faulty && !p.unknown && p.Member != m.me && !m.does(neverContactsDead) {
 			dead = append(dead, p.Member)
 		}
+	}
+	if m.does(contactsFirstDead) {
+		dead = dead[:min(1, len(dead))]
 	}
 	pools := [][]uint32{dead, m.everybody()}
 	if m.does(onePartner) {

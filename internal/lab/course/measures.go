@@ -114,17 +114,20 @@ func (s playedScene) firstCrash() time.Duration {
 func (s playedScene) timeCrashes(from, to func(id uint32) time.Duration, combine func([]float64) float64) Finding {
 	var crashed []uint32
 	var seconds []float64
-	for id := range uint32(s.Members) {
+	for id := range uint32(len(s.Histories)) {
 		if s.crashedAt(id) == scenario.Never {
 			continue
 		}
 		took := math.Inf(1)
-		if end := to(id); end != scenario.Never {
+		if end := to(id); end != scenario.Never && s.wasListedAt(id, s.crashedAt(id)) {
 			took = max(0, end-from(id)).Seconds()
 		}
 		crashed, seconds = append(crashed, id), append(seconds, took)
 	}
 	slowest := crashed[slices.Index(seconds, slices.Max(seconds))]
+	if at := s.crashedAt(slowest); !s.wasListedAt(slowest, at) {
+		return s.reportUnlisted(slowest, "crashes", at)
+	}
 	return Finding{Value: combine(seconds), Evidence: func() Evidence {
 		e := evidenceOf(s.DrawCrash(slowest))
 		last, _ := s.LastToLearn(slowest)
@@ -157,10 +160,13 @@ func (s playedScene) compareSuspicions() Finding {
 			shortest[side], verdicts[side] = lasted, e
 		}
 	}
-	if math.IsInf(shortest[0], 1) {
-		return Finding{}
+	if side := slices.Index(shortest[:], math.Inf(1)); side >= 0 {
+		return Finding{Value: math.Inf(1), Evidence: func() Evidence {
+			title := fmt.Sprintf("The side with %d members never declares anyone dead, so there is no timeout to compare", len(s.Sides[side]))
+			return evidenceOf(s.DrawOpinions(s.Sides[side][0], s.Sides[1-side][0], title))
+		}}
 	}
-	return Finding{Value: 100 * min(shortest[1], s.End.Seconds()) / shortest[0], Evidence: func() Evidence {
+	return Finding{Value: 100 * shortest[1] / shortest[0], Evidence: func() Evidence {
 		e, seconds := s.explainAccusation(verdicts[0]), Promise{Unit: "s"}
 		e.Sentence = fmt.Sprintf("Shortest time from suspect to dead with %d accusers: %s. With %d accusers: %s",
 			len(s.Sides[0]), seconds.Format(shortest[0]), len(s.Sides[1]), seconds.Format(shortest[1]))

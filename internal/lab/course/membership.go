@@ -14,12 +14,14 @@ import (
 func isRemoval(e scenario.Event) bool { return e.Kind == scenario.Faulty || e.Kind == scenario.Left }
 func isRevival(e scenario.Event) bool { return e.Kind == scenario.Joined || e.Kind == scenario.Cleared }
 
-// finalListing reports whether one member lists another at the end of the scene, and since when that has been so.
+// listingAt reports whether one member lists another just before a time, and since when that has been so.
 // A suspect counts as listed.
-func (s playedScene) finalListing(by, about uint32) (listed bool, since time.Duration) {
+func (s playedScene) listingAt(by, about uint32, at time.Duration) (listed bool, since time.Duration) {
 	listed = int(max(by, about)) < s.Members
 	for _, e := range s.Events {
 		switch {
+		case e.At >= at:
+			return listed, since
 		case e.Kind == scenario.Started && e.Subject == by:
 			listed, since = false, e.At
 		case e.Observer == by && e.Subject == about && (listed && isRemoval(e) || !listed && e.Kind == scenario.Joined):
@@ -29,11 +31,32 @@ func (s playedScene) finalListing(by, about uint32) (listed bool, since time.Dur
 	return listed, since
 }
 
+// wasListedAt reports whether any of the surviving members listed a member just before a time.
+func (s playedScene) wasListedAt(id uint32, at time.Duration) bool {
+	return slices.ContainsFunc(s.Running(), func(by uint32) bool {
+		listed, _ := s.listingAt(by, id, at)
+		return listed
+	})
+}
+
+// reportUnlisted fails a check that times a member's removal, because the member was already missing when it stopped.
+func (s playedScene) reportUnlisted(id uint32, verb string, at time.Duration) Finding {
+	return Finding{Value: math.Inf(1), Evidence: func() Evidence {
+		title := fmt.Sprintf("Nobody lists member %d when it %s at %.1f s, so there is no removal to time", id, verb, at.Seconds())
+		by := s.Running()[0]
+		e := evidenceOf(s.DrawOpinions(by, id, title))
+		if last := s.LastWord(by, id); isRemoval(last) {
+			e.Cause = s.describeCause(last)
+		}
+		return e
+	}}
+}
+
 // timeCompleteLists is the time from [Scene.From] until all running members list each other for good.
 func (s playedScene) timeCompleteLists() (slowest Finding) {
 	for _, by := range s.Running() {
 		for _, about := range s.Running() {
-			listed, since := s.finalListing(by, about)
+			listed, since := s.listingAt(by, about, scenario.Never)
 			took, when := (since - s.From).Seconds(), fmt.Sprintf("until %.1f s", since.Seconds())
 			if !listed {
 				took, when = math.Inf(1), "at the end"
@@ -59,8 +82,11 @@ func (s playedScene) timeLeaves() (slowest Finding) {
 		if h.Leaving == scenario.Never {
 			continue
 		}
+		if !s.wasListedAt(uint32(id), h.Leaving) {
+			return s.reportUnlisted(uint32(id), "leaves", h.Leaving)
+		}
 		for _, by := range s.Running() {
-			listed, since := s.finalListing(by, uint32(id))
+			listed, since := s.listingAt(by, uint32(id), scenario.Never)
 			took, when := (since - h.Leaving).Seconds(), fmt.Sprintf("at %.1f s", since.Seconds())
 			if listed {
 				took, when = math.Inf(1), "at the end"

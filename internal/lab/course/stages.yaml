@@ -216,6 +216,19 @@
         - {at: 6s, rule: {from: {ids: [0]}, block: everything, for: 10s}}
         - {at: 8s, rule: {from: {ids: [1]}, delay: 2500ms, for: 3s}}
         - {at: 10s, crash: {ids: [1]}}
+    # A pause raises only the incarnation of the paused member, unlike a delay, which makes everyone suspect everyone.
+    - story: Member 2 of 5 pauses briefly several times, and refutes each suspicion. At 40 s it crashes.
+      members: 5
+      duration: 62s
+      network: *network
+      faults:
+        - {at: 1s, pause: &short {ids: [2], for: 2s}}
+        - {at: 7s, pause: *short}
+        - {at: 13s, pause: *short}
+        - {at: 19s, pause: *short}
+        - {at: 25s, pause: *short}
+        - {at: 31s, pause: *short}
+        - {at: 40s, crash: {ids: [2]}}
   promises:
     - says: Packet loss gets no running member declared dead
       measure: verdicts
@@ -264,6 +277,12 @@
       hint: >-
         At the same incarnation, suspect beats alive. Receiving a message from the suspect isn't a refutation either,
         because the message may have been sent before the crash.
+    - <<: *everybody-learns
+      says: A crash after a refutation is detected within BOUND
+      seeds: [6]
+      hint: >-
+        Each refutation raises the member's incarnation. Suspect it and declare it dead at the latest incarnation that you
+        know for it, not at 0 or at your own. Keep probing a member after it refutes.
 
 - name: 6-lifeguard
   title: Tolerate slow members
@@ -286,7 +305,7 @@
         - {at: 12500ms, crash: {ids: [6]}}
     - story: Members 0 and 1 are partitioned from the other six. Each side may declare the other dead.
       members: 8
-      duration: 30s
+      duration: 100s
       network: *network
       faults: [{at: 2s, partition: {ids: [0, 1]}}]
       sides: [[0, 1], [2, 3, 4, 5, 6, 7]]
@@ -459,6 +478,11 @@
       duration: 45s
       network: *network
       faults: [{at: 1s, crash: {ids: [5]}}, {at: 35s, join: {members: 1}}]
+    - story: Member 4 joins a cluster of 4, and crashes at 35 s.
+      members: 4
+      duration: 80s
+      network: *network
+      faults: [{at: 2s, join: {members: 1}}, {at: 35s, crash: {ids: [4]}}]
   promises:
     - says: Every list is complete within BOUND of the last join
       measure: complete_lists
@@ -502,6 +526,12 @@
       hint: >-
         Push/pull is expensive, so only contact one live and one dead member about every 10 s. Stop retrying the join once
         the seed member has replied.
+    - <<: *everybody-learns
+      says: Every member detects a new member's crash within BOUND
+      bound: 40
+      seeds: [6]
+      hint: >-
+        Choose probe targets from your current membership list, not from the members that you knew at startup.
 
 - name: 9-leaving
   title: Leave and restart
