@@ -242,7 +242,7 @@ func TestEditedFindingIsValidated(t *testing.T) {
 	f := requireFinding(withBug(t, "runs"), t, programOptions(15))
 	for key, check := range map[string]section{
 		"run.check.rules": {"rules": []any{"remove"}, "after": "100s"},
-		"run.check.after": {"rules": []any{"removes"}},
+		"run.check.after": {"rules": []any{"removes"}, "after": "-1s"},
 		"run.duration":    {"rules": []any{"removes"}, "after": "1h"},
 	} {
 		spec := readSpec(t, f)

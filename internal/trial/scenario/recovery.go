@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ import (
 // Package rules evaluates it.
 type RecoveryCheck struct {
 	Rules []string `key:"rules"`
-	// After is when the last fault ends.
+	// After is when the rules start to apply. Reading a definition postpones it until every fault has ended.
 	After time.Duration `key:"after"`
 	// MaxMessages and MaxPayload limit traffic per member and protocol period under the calms rule. Zero means no limit.
 	MaxMessages float64 `key:"max_messages"`
@@ -29,18 +30,20 @@ const RecoveryWindow = 15
 // maxChecked limits the cluster size, because the rules keep a copy of every membership list.
 const maxChecked = 256
 
+// validate checks the section, and postpones After so that the trial can't end before its faults.
 func (c *RecoveryCheck) validate(s *Scenario) error {
 	if c == nil {
 		return nil
 	}
 	unknown := func(name string) bool { return !slices.Contains(RecoveryRules, name) }
+	latest := s.Run.Duration - RecoveryWindow*s.System.ProtocolPeriod // leaves time for one evaluation
 	switch {
 	case len(c.Rules) == 0 || slices.ContainsFunc(c.Rules, unknown):
 		return &trial.KeyError{Key: "run.check.rules", Got: fmt.Sprint(c.Rules), Want: "one or more of " + strings.Join(RecoveryRules, ", ")}
-	case c.After < 0 || slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.At.earliest() > c.After }):
-		return &trial.KeyError{Key: "run.check.after", Got: c.After, Want: "the time at which the last fault ends, or later"}
-	case (s.Run.Duration-c.After)/s.System.ProtocolPeriod < RecoveryWindow:
-		want := fmt.Sprintf("at least %d protocol periods more than run.check.after", RecoveryWindow)
+	case c.After < 0:
+		return &trial.KeyError{Key: "run.check.after", Got: c.After, Want: "0s or more (omit the key to start when the last fault ends)"}
+	case c.After > latest || slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.At.earliest() > latest }):
+		want := fmt.Sprintf("at least %d protocol periods more than run.check.after and the start of the last fault", RecoveryWindow)
 		return &trial.KeyError{Key: "run.duration", Got: s.Run.Duration, Want: want}
 	case c.MaxMessages < 0 || c.MaxPayload < 0:
 		return &trial.KeyError{Key: "run.check", Got: min(c.MaxMessages, c.MaxPayload), Want: "max_messages and max_payload of 0 or more"}
@@ -49,5 +52,30 @@ func (c *RecoveryCheck) validate(s *Scenario) error {
 	case s.Capacity() > maxChecked:
 		return &trial.KeyError{Key: "system.members", Got: s.Capacity(), Want: fmt.Sprintf("at most %d when run.check is set", maxChecked)}
 	}
+	for _, f := range s.Faults {
+		c.After = max(c.After, min(f.latestEnd(s), latest))
+	}
 	return nil
+}
+
+// latestEnd returns a time by which the fault has taken its last step in every trial, or [Never] if there is no such time.
+// The last step of a permanent fault is its start.
+func (f *Fault) latestEnd(s *Scenario) time.Duration {
+	at, width, bounded := f.At.Span()
+	kind := f.kind()
+	end := at + width + kind.lasts + time.Duration(max(kind.steps-1, 0))*kind.every
+	switch {
+	case f.Join != nil:
+		end += f.Join.GiveUpAfter
+	case f.Restart != nil:
+		members := max(len(f.Restart.IDs), f.Restart.Count(s.Capacity()))
+		end += time.Duration(cmp.Or(members, s.Capacity())-1)*f.Restart.Every + f.Restart.Down
+	case f.Churn != nil:
+		down, spread, known := f.Churn.Down.Span()
+		end, bounded = end+down+spread, bounded && known && f.Churn.For > 0
+	}
+	if !bounded {
+		return Never
+	}
+	return end
 }
