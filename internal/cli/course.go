@@ -252,6 +252,9 @@ func (s *session) traceStage(cmd *cobra.Command, name string, seed int, options 
 		return err
 	}
 	defer release()
+	if cmd.Flags().Changed("search") {
+		return s.searchStage(cmd, grader, stage, seed)
+	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "%s, seed %d: %s\n", name, seed, scene.Story)
 	if picture == "" {
 		return blameProgram(grader.Trace(cmd.Context(), stage, seed, options, cmd.OutOrStdout()))

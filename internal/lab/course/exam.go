@@ -30,8 +30,13 @@ func (g Grader) ExamHistories(s *Stage) int { return s.Exam * max(1, g.Trials) }
 
 // RunExam runs the random bug search on the learner's program with fixed seeds. It returns nil if the program passes.
 func (g Grader) RunExam(ctx context.Context, s *Stage) (*search.Finding, error) {
-	return search.Run(ctx, search.Options{
+	return search.Run(ctx, g.ExamOptions(s))
+}
+
+// ExamOptions describes the search that [Grader.RunExam] runs.
+func (g Grader) ExamOptions(s *Stage) search.Options {
+	return search.Options{
 		World: program.World{Open: g.Open}, Base: s.spec(1, learner), Workers: g.Workers,
 		Histories: g.ExamHistories(s), Seed: 1, Rules: examRules, Faults: examFaults,
-	})
+	}
 }

@@ -115,7 +115,7 @@ func (s *searcher) hashTrial(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	session.Log.Listen(func(e *scenario.Event) { fmt.Fprint(hash, *e) })
+	session.Log.Listen(func(e *scenario.Event) { fmt.Fprint(hash, e.At, e.Kind, e.Observer, e.Subject) })
 	session.Log.OnMessage(scenario.Written, func(now time.Duration, m *scenario.Message) {
 		fmt.Fprint(hash, now, m.From, m.To, program.SortKeys(m.Content.(scenario.ProgramMessage).Body))
 	})

@@ -24,6 +24,21 @@ type Finding struct {
 	Diagram trial.SpaceTime
 }
 
+// describe returns a finding without its details and diagram, which need another trial.
+func (s *searcher) describe(h history, number int, o outcome) *Finding {
+	f := &Finding{Violation: o.Violation, History: number, Members: h.members, Spec: s.spec(h, s.recovery)}
+	check := section{"rules": s.Rules, "after": seconds(s.duration(h.end())) + "s"}
+	if slices.Contains(s.Rules, "calms") {
+		check["max_messages"], check["max_payload"] = s.limit.Messages, s.limit.Payload
+	}
+	f.Spec.Run["check"] = check
+	for _, fault := range h.faults {
+		_, sentence := s.encodeFault(fault)
+		f.Faults = append(f.Faults, sentence)
+	}
+	return f
+}
+
 // confirm runs a history again and records it. It fails unless the history breaks the same rule.
 func (s *searcher) confirm(ctx context.Context, h history, number int, rule string) (*Finding, error) {
 	session, err := s.newSession(h, s.recovery)
@@ -46,16 +61,7 @@ func (s *searcher) confirm(ctx context.Context, h history, number int, rule stri
 		return nil, fmt.Errorf("history %d broke the rule %q, but not when it ran again. "+
 			"Check your code for global variables, map iteration, the real clock, and unseeded random numbers", number, rule)
 	}
-	f := &Finding{Violation: o.Violation, History: number, Members: h.members, Spec: s.spec(h, s.recovery)}
-	check := section{"rules": s.Rules, "after": seconds(s.duration(h.end())) + "s"}
-	if slices.Contains(s.Rules, "calms") {
-		check["max_messages"], check["max_payload"] = s.limit.Messages, s.limit.Payload
-	}
-	f.Spec.Run["check"] = check
-	for _, fault := range h.faults {
-		_, sentence := s.encodeFault(fault)
-		f.Faults = append(f.Faults, sentence)
-	}
+	f := s.describe(h, number, o)
 	switch {
 	case f.Rule == "runs":
 		f.Diagram = recording.DrawLastMessages(f.Symptom)

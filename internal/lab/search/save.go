@@ -23,7 +23,7 @@ version: 1
 title: %s
 source: {paper: findings}
 question: Does the cluster recover from these faults?
-method: A random search found this fault history and shrank it.
+method: A random search found this fault history.
 %smeasure: [rules_broken]
 claims:
   - id: recovers
@@ -86,6 +86,26 @@ func (f *Finding) Save(dir string, svg []byte) (string, error) {
 		}
 		if !errors.Is(err, fs.ErrExist) {
 			return base, err
+		}
+	}
+}
+
+// SaveUnshrunk writes the definition into dir as RULE-unshrunk-N.yaml, without overwriting a file.
+// Call discard once the file is obsolete. It keeps a file that was there before, or that has been edited since.
+func (f *Finding) SaveUnshrunk(dir string) (name string, discard func(), err error) {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", func() {}, err
+	}
+	definition := f.Definition()
+	for n := 1; ; n++ {
+		name = filepath.Join(dir, fmt.Sprintf("%s-unshrunk-%d.yaml", f.Rule, n))
+		existed := hasContent(name, definition)
+		if err := createFile(name, definition); !errors.Is(err, fs.ErrExist) {
+			return name, func() {
+				if !existed && hasContent(name, definition) {
+					_ = os.Remove(name)
+				}
+			}, err
 		}
 	}
 }

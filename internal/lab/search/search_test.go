@@ -107,18 +107,47 @@ func TestSlowButCorrectSystemsPass(t *testing.T) {
 	require.Contains(t, progress.String(), "period 600 of")
 }
 
-func TestInterruptWhileShrinkingKeepsTheFinding(t *testing.T) {
-	ctx, interrupt := context.WithCancel(withBug(t, "runs"))
+func TestFindingIsHandedOverBeforeShrinking(t *testing.T) {
+	ctx, interrupt := context.WithCancel(withBug(t, "removes"))
 	defer interrupt()
-	o := programOptions(15)
-	o.KeepFinding = true
+	var unshrunk *Finding
+	o := programOptions(50)
+	o.Found = func(f *Finding) { unshrunk = f }
 	o.Progress = func(line string) {
 		if strings.HasPrefix(line, "Shrinking") {
+			require.NotNil(t, unshrunk)
 			interrupt()
 		}
 	}
-	require.Equal(t, "runs", requireFinding(ctx, t, o).Rule)
-	require.Error(t, ctx.Err())
+	_, err := Run(ctx, o)
+	require.ErrorIs(t, err, context.Canceled)
+	broken, err := program.World{}.Run(withBug(t, "removes"), readSpec(t, unshrunk))
+	require.NoError(t, err)
+	require.Equal(t, []float64{1}, broken.Samples["rules_broken"])
+
+	dir := t.TempDir()
+	name, discard, err := unshrunk.SaveUnshrunk(dir)
+	require.NoError(t, err)
+	_, discardAgain, err := unshrunk.SaveUnshrunk(dir)
+	require.NoError(t, err)
+	discardAgain()
+	require.FileExists(t, name, "a later search must keep an earlier search's file")
+	discard()
+	require.NoFileExists(t, name)
+}
+
+func TestShrinkingRejectsAHistoryThatOnlyNeedsMoreTime(t *testing.T) {
+	ctx := program.Allow(t.Context(), &heartbeat{bug: "removes", timeout: 20})
+	s, err := newSearcher(programOptions(1))
+	require.NoError(t, err)
+	s.recovery, s.shortRecovery = 4*window, window // while shrinking, any crash looks like the bug
+	h := history{members: 2, faults: []fault{
+		{kind: "restart", at: firstFault, lasts: 30 * period, who: []int{1}}, {kind: "crash", at: 50 * period, who: []int{1}},
+	}}
+	failed, err := s.try(ctx, h, s.recovery)
+	require.NoError(t, err)
+	require.Equal(t, "removes", failed.Rule)
+	require.Len(t, s.shrink(ctx, h, failed).faults, 2)
 }
 
 func TestClusterThatNeverFormsDoesNotPass(t *testing.T) {

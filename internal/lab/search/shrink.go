@@ -30,7 +30,7 @@ func (s *searcher) shrink(ctx context.Context, original history, failed outcome)
 	steps := []history{original}
 	for attempt, trials := 0, 0; attempt < budget/10+1 && trials < budget && ctx.Err() == nil; attempt++ {
 		candidates := steps[len(steps)-1].simplifications(s.Faults)
-		for i := 0; i < len(candidates) && trials < budget; i++ {
+		for i := 0; i < len(candidates) && trials < budget && ctx.Err() == nil; i++ {
 			h := candidates[i]
 			h.seed += attempt
 			trials++
@@ -42,7 +42,7 @@ func (s *searcher) shrink(ctx context.Context, original history, failed outcome)
 		}
 	}
 	for _, h := range slices.Backward(steps[1:]) { // a candidate may only have needed more time
-		if fails(h, s.recovery) {
+		if ctx.Err() == nil && fails(h, s.recovery) {
 			return h
 		}
 	}
