@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
@@ -125,7 +126,7 @@ func verified(l *lab.Lab, definitions []*define.Definition, published []*run.Pla
 	if len(published) == 0 {
 		return &publish.Verification{Same: []string{}, Different: []publish.FileProblem{}, Skipped: []publish.FileProblem{}}, nil
 	}
-	outcomes, err := run.Each(published, publish.Evaluator(l))
+	outcomes, err := run.Each(published, figures.Evaluator(l))
 	if err != nil {
 		return nil, err
 	}

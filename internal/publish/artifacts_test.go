@@ -15,18 +15,19 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // published runs and publishes the dice experiment in a repository with a
 // README.
-func published(t *testing.T) (*lab.Lab, *run.Plan, []*Outcome) {
+func published(t *testing.T) (*lab.Lab, *run.Plan, []*figures.Outcome) {
 	t.Helper()
 	l, p := diceLab(t, nil)
 	require.NoError(t, os.WriteFile(filepath.Join(l.Root, "README.md"), []byte("# Dice\n\n<!-- claims:begin -->\nold\n<!-- claims:end -->\n\nEnd.\n"), 0o644))
 	writePaper(t, l.Root, `#plot("dice-wait", [How long]) #plot(
   "dice-wait-total-6", [At six sides]) #generated-table("dice-wait", wide: true, [Both])`)
 	runAll(t, l, p)
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	require.NoError(t, write(l, []*define.Definition{p.Definition}, outcomes))
 	return l, p, outcomes
@@ -105,7 +106,7 @@ func TestAFigureThatNoDocumentUsesAnyMoreIsRemoved(t *testing.T) {
 func TestVerifyHoldsTheReportsFiguresAgainstTheLock(t *testing.T) {
 	l, p, outcomes := published(t)
 	p.Definition.Figures[len(p.Definition.Figures)-1].Title = "Another title"
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	v, err := Verify(l, []*define.Definition{p.Definition}, outcomes)
 	require.NoError(t, err)
@@ -162,14 +163,14 @@ func TestVerifyFindsEveryDifference(t *testing.T) {
 // neither complains of it nor passes it silently.
 func TestWhatCannotRunHereKeepsItsRecord(t *testing.T) {
 	root := toy.Repository(t, map[string]string{"dice/data.yaml": dataDefinition})
-	with := func(data run.Datasets) (*lab.Lab, *define.Definition, []*Outcome) {
+	with := func(data run.Datasets) (*lab.Lab, *define.Definition, []*figures.Outcome) {
 		l := newLab(t, root, func(c *run.Config) { c.Datasets = data })
 		definitions, err := l.Discover()
 		require.NoError(t, err)
 		p, err := l.Plan(definitions[0])
 		require.NoError(t, err)
 		runAll(t, l, p)
-		outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+		outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 		require.NoError(t, err)
 		return l, definitions[0], outcomes
 	}
@@ -230,7 +231,7 @@ func TestAnAbsentDatasetKeepsItsCellsFromRunning(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"there"}, p.Missing())
 	assert.Equal(t, &toy.Progress{Total: 10}, runAll(t, l, p))
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	o := outcomes[0]
 	assert.Equal(t, judge.Reproduced, o.Claims[0].Verdict)
@@ -271,3 +272,12 @@ claims:
   - {id: mine, statement: A six takes six throws, location: p. 1, published: 6, known: read, measured: 'mean(where(wait, {dataset: here}))', kind: relative, tolerance: 300%}
   - {id: theirs, statement: A six takes six throws, location: p. 1, published: 6, known: read, measured: 'mean(where(wait, {dataset: there}))', kind: relative, tolerance: 300%}
 `
+
+func TestASmokeRunIsMarked(t *testing.T) {
+	l, p := diceLab(t, func(c *run.Config) { c.Profile = define.Smoke })
+	runAll(t, l, p)
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
+	require.NoError(t, err)
+	assert.Equal(t, "SMOKE RUN", outcomes[0].Figures[0].What.Watermark)
+	assert.Error(t, write(l, []*define.Definition{p.Definition}, outcomes), "and never published")
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 func TestDiffShowsWhatMoved(t *testing.T) {
@@ -29,7 +30,7 @@ func TestDiffShowsWhatMoved(t *testing.T) {
 	q, err := l.Plan(definitions[0])
 	require.NoError(t, err)
 	runAll(t, l, q)
-	outcomes, err := run.Each([]*run.Plan{q}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{q}, figures.Evaluator(l))
 	require.NoError(t, err)
 	require.NoError(t, write(l, definitions, outcomes))
 	after, err := LockAt(l.Root, filepath.Join(l.Root, lockfile.Path))

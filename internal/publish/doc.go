@@ -1,9 +1,9 @@
-// Package publish turns results into figures, tables, the report and paper/.
+// Package publish writes the report and paper/, and verifies them.
 //
 //	run.Results
-//	      │ OutcomeOf    outcome.go               figures.go figure_*.go  tables.go  pictures.go
+//	      │ figures.OutcomeOf
 //	      ▼
-//	Outcome
+//	figures.Outcome
 //	      │ Update       update.go since.go       after a run: the report, the check for regressions, paper/
 //	      ├ Site.Write   site.go                  report/: every figure and table, a page an experiment
 //	      ├ Write        artifacts.go locking.go  paper/figures, paper/tables, paper/repro.lock

@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -42,7 +43,7 @@ func runAll(t *testing.T, l *lab.Lab, plans ...*run.Plan) *toy.Progress {
 	return watch
 }
 
-func plansOf(outcomes []*Outcome) []*run.Plan {
+func plansOf(outcomes []*figures.Outcome) []*run.Plan {
 	plans := make([]*run.Plan, len(outcomes))
 	for i, o := range outcomes {
 		plans[i] = o.Plan
@@ -51,7 +52,7 @@ func plansOf(outcomes []*Outcome) []*run.Plan {
 }
 
 // write publishes outcomes.
-func write(l *lab.Lab, definitions []*define.Definition, outcomes []*Outcome) error {
-	_, err := Write(l, definitions, plansOf(outcomes), Evaluator(l))
+func write(l *lab.Lab, definitions []*define.Definition, outcomes []*figures.Outcome) error {
+	_, err := Write(l, definitions, plansOf(outcomes), figures.Evaluator(l))
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -69,8 +70,8 @@ func foreignDrawing(files fs.FS, folder, name string) bool {
 	return slices.Contains(formats, path.Ext(name))
 }
 
-// forLaTeX renders the figures and tables that a LaTeX document includes.
-func (o *Outcome) forLaTeX(used map[string]bool) ([]artifact, error) {
+// renderForLaTeX renders the figures and tables that a LaTeX document includes.
+func renderForLaTeX(o *figures.Outcome, used map[string]bool) ([]artifact, error) {
 	var all []artifact
 	for _, d := range o.Figures {
 		if path := "paper/figures/" + d.Name + ".pdf"; used[path] {

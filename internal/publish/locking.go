@@ -12,11 +12,12 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // update replaces an experiment's entry by its outcome. What could not be had
 // this time, because a dataset is absent, keeps its record.
-func update(l *lockfile.Lock, o *Outcome, artifacts []lockfile.Artifact) {
+func update(l *lockfile.Lock, o *figures.Outcome, artifacts []lockfile.Artifact) {
 	d := o.Plan.Definition
 	old, _ := l.Experiment(d.ID)
 	entry := lockfile.Experiment{ID: d.ID, Version: d.Version, Trials: o.Plan.Trials, Reference: lockfile.ReferenceOf(o.Plan)}
@@ -24,9 +25,9 @@ func update(l *lockfile.Lock, o *Outcome, artifacts []lockfile.Artifact) {
 		entry.Extends = heir.Base().Pinned()
 	}
 	if o.Plan.RunsProgram() {
-		entry.Program = cmp.Or(o.results.MemberCommand, old.Program)
+		entry.Program = cmp.Or(o.Evidence().MemberCommand, old.Program)
 	}
-	entry.Groups = old.RenewGroups(o.results.Results)
+	entry.Groups = old.RenewGroups(o.Evidence().Results)
 	for _, c := range o.Plan.Cells {
 		if c.Source != run.Unavailable && c.Source != run.Unrecorded {
 			addDatasets(&entry, c.Spec.Datasets)
@@ -35,7 +36,7 @@ func update(l *lockfile.Lock, o *Outcome, artifacts []lockfile.Artifact) {
 	if slices.ContainsFunc(o.Plan.Cells, run.Cell.Unavailable) {
 		addDatasets(&entry, old.Datasets)
 	}
-	if o.results.Need(o.Plan.All()) == nil { // what cannot be drawn from all its trials is gone for good
+	if o.Evidence().Need(o.Plan.All()) == nil { // what cannot be drawn from all its trials is gone for good
 		old.Artifacts = nil
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)

@@ -16,6 +16,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -54,7 +55,7 @@ func withPicture(t *testing.T, old, new string) (*lab.Lab, *run.Plan, *gallery) 
 
 func TestAPictureIsDrawnOnceAndPublishedLikeAFigure(t *testing.T) {
 	l, p, g := withPicture(t, "", "")
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	assert.Contains(t, outcomes[0].Missing["dice-wait-quarrel"], "`repro run dice/wait`", "evaluating runs nothing")
 	assert.Zero(t, g.drawn)
@@ -62,7 +63,7 @@ func TestAPictureIsDrawnOnceAndPublishedLikeAFigure(t *testing.T) {
 	runAll(t, l, p)
 	runAll(t, l, p)
 	assert.Equal(t, 1, g.drawn)
-	outcomes, err = run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err = run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	writePaper(t, l.Root, `#plot("dice-wait-quarrel", [A quarrel])  // in words: figures/dice-wait-quarrel.txt`)
 	require.NoError(t, write(l, []*define.Definition{p.Definition}, outcomes))
@@ -79,7 +80,7 @@ func TestAPictureIsDrawnOnceAndPublishedLikeAFigure(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []FileProblem{{"paper/figures/dice-wait-quarrel.txt", "differs from the regenerated file, first at line 1"}}, v.Different)
 
-	page, err := SiteOf(l, []*run.Plan{p}, nil).whole(0, Evaluator(l))
+	page, err := SiteOf(l, []*run.Plan{p}, nil).whole(0, figures.Evaluator(l))
 	require.NoError(t, err)
 	require.Len(t, page.Pictures, 1)
 	assert.Equal(t, "Two of them. sides=4 variant=fair.", page.Pictures[0].Caption)
@@ -109,7 +110,7 @@ func TestAProfileMayLeaveAPicturedCellOut(t *testing.T) {
 	p, err := l.Plan(p.Definition)
 	require.NoError(t, err)
 	runAll(t, l, p)
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	assert.Equal(t, "profile smoke has no configuration with sides=6 variant=fair", outcomes[0].Missing["dice-wait-quarrel"])
 }

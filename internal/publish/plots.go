@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
@@ -20,7 +21,7 @@ func plotPrefixes(d *define.Definition) map[string]string {
 	for i, line := range d.Scorecard {
 		at := slices.IndexFunc(d.Figures, func(f define.FigureSpec) bool { return f.Name == plotName.Replace(line.Item) })
 		if line.Missing == "" && (at >= 0 || i == 0 && len(d.Figures) > 0) {
-			prefixes[line.Item] = artifactName(d, d.Figures[max(at, 0)].Name, nil)
+			prefixes[line.Item] = figures.ArtifactName(d, d.Figures[max(at, 0)].Name, nil)
 		}
 	}
 	return prefixes

@@ -20,6 +20,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
@@ -69,16 +70,16 @@ func smokeDigests(t *testing.T) string {
 		require.NoError(t, err, name)
 		fmt.Fprintln(&lines, name, sha(text))
 	}
-	var o *Outcome
+	var o *figures.Outcome
 	for _, p := range plans {
-		o, err = evaluate(l, p)
+		o, err = figures.Evaluator(l)(p)
 		require.NoError(t, err)
-		files, err := o.artifacts()
+		files, err := renderArtifacts(o)
 		require.NoError(t, err)
 		for _, f := range files {
 			add(f.path, f.data)
 		}
-		add(p.Definition.ID+" trials", o.results.Trials)
+		add(p.Definition.ID+" trials", o.Evidence().Trials)
 		add(p.Definition.ID+" claims", o.Claims)
 		add(p.Definition.ID+" values", o.Numbers)
 	}
@@ -89,7 +90,7 @@ func smokeDigests(t *testing.T) string {
 	for _, source := range []string{"exp(x)", "x ** 0.3", "log(x)", "log2(x)", "log10(x)"} {
 		x, err := judge.Compile(source, []string{"x"})
 		require.NoError(t, err)
-		ys, err := o.results.Evaluate(nil, nil).Curve(x, xs)
+		ys, err := o.Evidence().Evaluate(nil, nil).Curve(x, xs)
 		require.NoError(t, err)
 		add(source, ys)
 	}

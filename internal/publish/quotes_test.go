@@ -12,6 +12,8 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 const quotedDice = `  - id: by-sides
@@ -61,7 +63,7 @@ func writePlans(t *testing.T, l *lab.Lab, plans ...*run.Plan) []string {
 	definitions, err := l.Discover()
 	require.NoError(t, err)
 	runAll(t, l, plans...)
-	changed, err := Write(l, definitions, plans, Evaluator(l))
+	changed, err := Write(l, definitions, plans, figures.Evaluator(l))
 	require.NoError(t, err)
 	return changed
 }
@@ -71,22 +73,21 @@ func TestAFigureAndATableShowWhatAnotherExperimentMeasured(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(root, "README.md"), []byte("![](paper/figures/dice-once.svg)"), 0o644))
 	l, quoting, quoted := planQuoting(t, root)
 	runAll(t, l, quoting)
-	o, err := evaluate(l, quoting)
+	o, err := figures.Evaluator(l)(quoting)
 	require.NoError(t, err)
 	assert.Contains(t, o.Missing["dice-once"], "which has no value; `repro run dice/wait` measures it")
 
 	writePlans(t, l, quoting, quoted)
-	source, err := evaluate(l, quoted)
+	source, err := figures.Evaluator(l)(quoted)
 	require.NoError(t, err)
-	o, err = evaluate(l, quoting)
+	o, err = figures.Evaluator(l)(quoting)
 	require.NoError(t, err)
 	own, other := o.Figures[0].What.Series[0], o.Figures[0].What.Series[1]
 	assert.Less(t, own.Low[1], own.High[1], "one trial of each combination has an interval")
 	assert.Equal(t, []float64{2, 4, 6}, other.X)
 	assert.Equal(t, []any{source.Claims[3].Measured, source.Claims[3].High}, []any{other.Y, other.High})
 	assert.Contains(t, o.Figures[0].What.Caption, "from resampling the combinations. Many throws: dice/wait.by-sides.")
-	six := quoting.Definition.Tables[0].Columns[1]
-	assert.Equal(t, measuredCell(six, source.Claims[0].Measured.(float64)), o.Tables[0].What.Rows[1][3])
+	assert.Equal(t, table.Fixed(source.Claims[0].Measured.(float64), 3), o.Tables[0].What.Rows[1][3])
 
 	// A clone has only the lock, and draws the same without a trial of the quoted experiment.
 	require.NoError(t, os.RemoveAll(l.Results))

@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 const tape = "experiments/dice/recorded/wait.table.jsonl"
@@ -57,7 +58,7 @@ func TestUnaskedNothingRunsThatCannotBeRepeated(t *testing.T) {
 	watch := runAll(t, l, p)
 	assert.Equal(t, 6*40, watch.Total, "the other world's trials")
 	assert.Zero(t, w.Trials.Load())
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	c := outcomes[0].Claims[0]
 	assert.Equal(t, judge.NotRunVerdict, c.Verdict)
@@ -74,12 +75,12 @@ func TestEveryCloneDrawsTheSameFromARecording(t *testing.T) {
 	tapeBytes, err := os.ReadFile(filepath.Join(root, tape))
 	require.NoError(t, err)
 
-	draw := func(root string, workers int) (csv string, o *Outcome) {
+	draw := func(root string, workers int) (csv string, o *figures.Outcome) {
 		l, p := sideLab(t, root, w, func(c *run.Config) { c.Workers = workers })
 		runAll(t, l, p)
-		outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+		outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 		require.NoError(t, err)
-		files, err := outcomes[0].artifacts()
+		files, err := renderArtifacts(outcomes[0])
 		require.NoError(t, err)
 		for _, f := range files {
 			csv += f.path + string(f.data)
@@ -102,7 +103,7 @@ func TestTheLockNamesWhatWasRecorded(t *testing.T) {
 	entry := func() (lockfile.Experiment, string) {
 		l, p := sideLab(t, root, w, nil)
 		runAll(t, l, p)
-		outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+		outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 		require.NoError(t, err)
 		lock := &lockfile.Lock{Format: 1}
 		update(lock, outcomes[0], nil)

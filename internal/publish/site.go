@@ -19,6 +19,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -40,7 +41,7 @@ func SiteOf(l *lab.Lab, plans []*run.Plan, claims []judge.Claim) Site {
 }
 
 // Write writes the report into dir. It evaluates the plans whose pages the earlier report lacks.
-func (s Site) Write(dir string, o report.Options, evaluate func(*run.Plan) (*Outcome, error)) error {
+func (s Site) Write(dir string, o report.Options, evaluate func(*run.Plan) (*figures.Outcome, error)) error {
 	draft, err := s.Begin(dir, o)
 	if err != nil {
 		return err
@@ -60,13 +61,13 @@ func (s Site) Write(dir string, o report.Options, evaluate func(*run.Plan) (*Out
 }
 
 // whole is a page with its figures, tables and notes.
-func (s Site) whole(place int, evaluate func(*run.Plan) (*Outcome, error)) (report.Page, error) {
+func (s Site) whole(place int, evaluate func(*run.Plan) (*figures.Outcome, error)) (report.Page, error) {
 	o, err := evaluate(s.plans[place])
 	if err != nil {
 		return report.Page{}, err
 	}
 	notes, err := s.lab.Notes(s.plans[place])
-	page := o.fill(s.Pages[place], s.commit)
+	page := fillPage(o, s.Pages[place], s.commit)
 	page.Warnings = append(page.Warnings, notes...)
 	page.Origin = joinSentences(page.Origin, DescribeUnchecked(s.lab, s.plans[place:place+1]))
 	page.Provenance = append(page.Provenance, describeCommits(s.lab, s.plans[place])...)
@@ -130,7 +131,7 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 		}
 		if l.Program != "" && e.stamp != "" {
 			answers, _ := json.Marshal(page.Answers) // as `repro scorecard --format json` does
-			page.MadeOf = fmt.Sprintln(e.stamp, page.Paper, string(answers), OriginOfOtherParts(page.Answers), stampQuotes(l, d))
+			page.MadeOf = fmt.Sprintln(e.stamp, page.Paper, string(answers), OriginOfOtherParts(page.Answers), figures.StampQuotes(l, d))
 			for _, c := range page.Claims {
 				for _, control := range c.Controls {
 					page.MadeOf += control.String()
@@ -207,10 +208,10 @@ func Titles(l *lab.Lab, plans []*run.Plan) []string {
 	return slices.Compact(titles)
 }
 
-// fill adds to a page what the overview does not need.
-func (o *Outcome) fill(page report.Page, commit string) report.Page {
+// fillPage adds to a page what the overview does not need.
+func fillPage(o *figures.Outcome, page report.Page, commit string) report.Page {
 	d, p := o.Plan.Definition, o.Plan
-	page.Method, page.Warnings, page.Definition = paragraphs(d.Method), o.warnings(), d.Text()
+	page.Method, page.Warnings, page.Definition = paragraphs(d.Method), pageWarnings(o), d.Text()
 	for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
 		page.Missing = append(page.Missing, name+": "+o.Missing[name])
 	}
@@ -219,30 +220,30 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "backend", Value: strings.Join(p.Worlds(), ", ")},
 		{Name: "configurations", Value: strconv.Itoa(len(p.Cells))}, {Name: "trials per configuration", Value: strconv.Itoa(p.Trials)},
-		{Name: "results", Value: o.results.Digest(p.All())}, {Name: "commit", Value: commit},
+		{Name: "results", Value: o.Evidence().Digest(p.All())}, {Name: "commit", Value: commit},
 	}
 	cannotRun := func(i int) bool { return p.Cells[i].Source == run.Unavailable || p.Cells[i].Source == run.Unrecorded }
-	if o.results.Need(slices.DeleteFunc(p.All(), cannotRun)) == nil {
+	if o.Evidence().Need(slices.DeleteFunc(p.All(), cannotRun)) == nil {
 		page.Origin = joinSentences(OriginOfTrials([]*run.Plan{p}), OriginOfOtherParts(page.Answers))
 	}
-	figures := map[string]bool{}
+	drawn := map[string]bool{}
 	for _, f := range o.Figures {
-		figures[f.Name] = true
+		drawn[f.Name] = true
 		f.What.Caption = joinSentences(f.What.Caption, describeWorlds(p.Worlds()))
 		page.Figures = append(page.Figures, f.What)
 		if warning := f.What.PDFWarning(); warning != "" {
 			page.Warnings = append(page.Warnings, "Note that "+warning+".")
 		}
 	}
-	page.Change = o.change()
+	page.Change = suggestChange(o)
 	for _, d := range o.Pictures {
-		figures[d.Name] = true
+		drawn[d.Name] = true
 		page.Pictures = append(page.Pictures, report.Picture{
 			ID: d.Name, Title: d.What.Title, Caption: d.What.Caption, SVG: d.What.SVG, Story: d.What.Story, Provenance: d.What.Provenance,
 		})
 	}
 	for _, t := range o.Tables {
-		if figures[t.Name] { // in paper/ they lie in different folders, here in one
+		if drawn[t.Name] { // in paper/ they lie in different folders, here in one
 			t.What.ID += "-table"
 		}
 		page.Tables = append(page.Tables, t.What)
@@ -250,8 +251,8 @@ func (o *Outcome) fill(page report.Page, commit string) report.Page {
 	return page
 }
 
-// warnings say what a reader must know before looking at anything.
-func (o *Outcome) warnings() []string {
+// pageWarnings say what a reader must know before looking at anything.
+func pageWarnings(o *figures.Outcome) []string {
 	var warnings []string
 	if !o.Plan.Profile.Binding() {
 		warnings = append(warnings, fmt.Sprintf("This is a %s run with %s per configuration. It only checks that the experiment runs, so don't rely on its numbers.", o.Plan.Profile, number.Counted(o.Plan.Trials, "trial")))

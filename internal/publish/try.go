@@ -12,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -56,7 +57,7 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	}
 	shown.Tables = nil
 	p.Definition = &shown
-	o, err := OutcomeOf(results)
+	o, err := figures.OutcomeOf(results)
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +65,8 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	if err != nil {
 		return nil, err
 	}
-	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: c.Overrides[0], Missing: slices.Sorted(maps.Values(o.Missing)), Tables: PlainTables(means)}
-	for _, f := range PlainFigures(o.Figures) {
+	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: c.Overrides[0], Missing: slices.Sorted(maps.Values(o.Missing)), Tables: figures.PlainTables(means)}
+	for _, f := range figures.PlainFigures(o.Figures) {
 		f.Watermark, f.X = strings.ToUpper("your "+tried.Trials), widened(f.X, f.Series)
 		tried.Figures = append(tried.Figures, f)
 	}
@@ -95,20 +96,20 @@ const (
 	longestOne  = 10
 )
 
-// change is what a reader of the experiment's page can try there; nil if its trials run
+// suggestChange is what a reader of the experiment's page can try there; nil if its trials run
 // elsewhere, or need a dataset that a browser does not have.
-func (o *Outcome) change() *report.Change {
+func suggestChange(o *figures.Outcome) *report.Change {
 	p, change := o.Plan, &report.Change{}
 	if p.Overridden || len(o.Figures) == 0 {
 		return nil
 	}
 	longest, computed := 0.0, 0.0
 	for i, c := range p.Cells {
-		if c.Spec.World != "simulation" || len(c.Spec.Datasets)+len(c.Missing) > 0 || len(o.results.Trials[i]) == 0 {
+		if c.Spec.World != "simulation" || len(c.Spec.Datasets)+len(c.Missing) > 0 || len(o.Evidence().Trials[i]) == 0 {
 			return nil
 		}
 		events, own := 0.0, 0.0
-		for t, seen := range o.results.Trials[i] {
+		for t, seen := range o.Evidence().Trials[i] {
 			if !c.Reads(t + 1) { // a reference does not say how much work a trial was
 				events, own = events+float64(seen.Events), own+1
 			}

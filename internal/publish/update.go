@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // paperLock is held by the process that reads, merges and writes paper/.
@@ -23,7 +24,7 @@ const paperLock = ".repro/paper.lock"
 type Publisher struct {
 	Lab         *lab.Lab
 	Definitions []*define.Definition // all of the workspace
-	Evaluate    func(*run.Plan) (*Outcome, error)
+	Evaluate    func(*run.Plan) (*figures.Outcome, error)
 
 	Report, Assets string // the folders of the report and of the chart script
 	// Accept writes paper/ even if a claim has regressed, and takes in experiments that it does not have.

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -15,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // begun is a `repro run --accept` that has run its trials. It publishes when its end is called.
@@ -29,7 +29,7 @@ func begun(t *testing.T, root, address string) (end func() Updated) {
 	require.NoError(t, err)
 	runAll(t, l, p)
 	u := &Publisher{
-		Lab: l, Definitions: definitions, Evaluate: Evaluator(l), Report: t.TempDir(), Accept: true,
+		Lab: l, Definitions: definitions, Evaluate: figures.Evaluator(l), Report: t.TempDir(), Accept: true,
 	}
 	return func() Updated {
 		claims, err := l.Judge([]*run.Plan{p})
@@ -112,9 +112,9 @@ func TestACloneWithCRLFVerifiesAndChangesNothing(t *testing.T) {
 	require.NoError(t, err)
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
-	o, err := Evaluator(l)(p)
+	o, err := figures.Evaluator(l)(p)
 	require.NoError(t, err)
-	v, err := Verify(l, definitions, []*Outcome{o})
+	v, err := Verify(l, definitions, []*figures.Outcome{o})
 	require.NoError(t, err)
 	assert.Empty(t, v.Different)
 
@@ -123,16 +123,4 @@ func TestACloneWithCRLFVerifiesAndChangesNothing(t *testing.T) {
 	text, err := os.ReadFile(readme)
 	require.NoError(t, err)
 	assert.Equal(t, bytes.Count(text, lf), bytes.Count(text, crlf), "the page keeps its line ends")
-}
-
-func TestACurvesMedianAndBandAreThoseOfTheTables(t *testing.T) {
-	o := diceOutcome(t, "standard: 40", "standard: 2",
-		"{name: total, kind: curve, y: total, facet: sides, show: [band]}",
-		"{name: total, kind: curve, y: total, where: {sides: 6, variant: fair}, statistic: median, show: [band], band: [0.1, 0.9]}",
-		"  - {id: longest, value: max(wait), unit: throws}", strings.ReplaceAll(`  - {id: median, value: 'median(END)'}
-  - {id: low, value: 'quantile(END, 0.1)'}
-  - {id: high, value: 'quantile(END, 0.9)'}`, "END", "at(where(total, {sides: 6, variant: fair}), 12)"))
-	curve := o.figure(t, "dice-wait-total").Series[0]
-	require.NotEqual(t, o.Numbers[1].Measured, o.Numbers[2].Measured, "the two trials differ")
-	assert.Equal(t, []any{o.Numbers[0].Measured, o.Numbers[1].Measured, o.Numbers[2].Measured}, []any{curve.Y[11], curve.Low[11], curve.High[11]})
 }

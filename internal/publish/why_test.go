@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // reasons are the different reasons for which cells of the dice experiment
@@ -83,7 +84,7 @@ func TestWhySeesAChangedDataset(t *testing.T) {
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
 	runAll(t, l, p)
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l))
 	require.NoError(t, err)
 	require.NoError(t, write(l, definitions, outcomes))
 	assert.Equal(t, []string{

@@ -1,7 +1,6 @@
 package scorecard
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -131,6 +130,3 @@ func (l Line) Closeness() string {
 	}
 	return joined(sentences...)
 }
-
-// PublishedItem is the figure or table as its paper calls it.
-func (l Line) PublishedItem() string { return cmp.Or(l.Repeats, l.Item) }

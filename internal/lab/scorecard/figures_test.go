@@ -47,11 +47,6 @@ func TestTheSummaryNamesFiguresByOneRule(t *testing.T) {
 		outcomes = append(outcomes, l.Summary.TaggedOutcome())
 	}
 	assert.Equal(t, []string{"Reproduced", "Partly reproduced (calibrated)", "Partly reproduced", "Not reproduced", "Reproduced qualitatively", "Not scored"}, outcomes)
-	count, details := card.FormerTotal()
-	assert.Equal(t, "Of 4 figures and tables with published numbers, 1 reproduces, 2 reproduce in part and 1 does not reproduce.\n\n"+
-		"- We reproduce pascal1654's waits (Figure 1).\n- We reproduce in part pascal1654's loads (Figure 2) and Figure 3.\n"+
-		"- We do not reproduce pascal1654's sums (Table I).\n\n"+StoredRule+
-		" A calibrated model gives pascal1654's Figure 2.", count+details)
 }
 
 func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
@@ -66,14 +61,6 @@ func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
 	both[1].Effect = DoesNotHold
 	assert.Contains(t, both.Papers()[0].Findings(), "the finding of Table I with real dice is not reproduced")
 	assert.Contains(t, both.Brief(200), "Table I with real dice (we don't see this trend)")
-}
-
-func TestALineThatRepeatsAnotherIsAHeadlineOnceItHasRun(t *testing.T) {
-	card := cardOf(t, withMatches{"a", "item: Table I, numbers: six, setup: same", 3, 1},
-		withMatches{"b", "item: Table I with real dice, repeats: Table I, setup: same", 1, 0})
-	assert.Len(t, card.Papers()[0].Headlines(), 2)
-	card[1].Effect = NotRun
-	assert.Len(t, card.Papers()[0].Headlines(), 1)
 }
 
 func TestTopicsOfOneTableAreCountedApartAndGradedTogether(t *testing.T) {

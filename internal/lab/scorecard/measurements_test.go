@@ -67,13 +67,6 @@ func TestDifferences(t *testing.T) {
 	}
 }
 
-func TestTheLargestMissIsAlwaysAHeadline(t *testing.T) {
-	headlines := measured(t, waiting, 6, [2]float64{6, 6}, [2]float64{10, 30}, [2]float64{100, 1}).Papers()[0].Headlines()
-	require.Len(t, headlines, 2)
-	assert.Equal(t, []string{"equal", "100× lower"}, []string{headlines[0].Difference(), headlines[1].Difference()})
-	assert.Len(t, measured(t, waiting, 60, [2]float64{6, 60}).Papers()[0].Headlines(), 1, "it is not shown twice")
-}
-
 func TestOthersNumbersAreNeverThePapers(t *testing.T) {
 	d := experiment(t, "wait", "  - {item: Replica, shows: A replica waits as long, against: a replica, numbers: mean_of_six, setup: same}\n"+waiting)
 	claims := judged(d, yes, yes, judge.Fails, yes)

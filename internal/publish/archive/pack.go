@@ -20,6 +20,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
@@ -102,7 +103,7 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 	}
 	defer os.RemoveAll(scratch)
 	site := publish.SiteOf(c.Lab, c.Plans, claims)
-	if err := site.Write(filepath.Join(scratch, reportDir), report.Options{AssetsDir: c.Assets}, publish.Evaluator(c.Lab)); err != nil {
+	if err := site.Write(filepath.Join(scratch, reportDir), report.Options{AssetsDir: c.Assets}, figures.Evaluator(c.Lab)); err != nil {
 		return err
 	}
 	for _, p := range c.Plans {

@@ -13,7 +13,6 @@ func TestPublishedBarsDoNotPassForOurIntervals(t *testing.T) {
 	assert.Equal(t, "ours, 95 % interval; published, as in the source", f.bounds())
 	f.Series[0].Bars = "one standard deviation"
 	assert.Equal(t, "ours, 95 % interval; published, one standard deviation", f.bounds())
-	assert.Equal(t, "95 % interval", f.Former().bounds())
 }
 
 func TestAPaperHasNeitherTitleNorSmallPrint(t *testing.T) {
@@ -34,7 +33,6 @@ func TestABandIsOpenWhereItLeavesALogarithmicAxis(t *testing.T) {
 		Key: "swim", X: []float64{1, 2, 3}, Y: []float64{5, 5, 5}, Low: []float64{1, -1, 0}, High: []float64{9, 9, 9},
 	}}}.drawable()
 	assert.Equal(t, []bool{false, true}, f.openEnds(f.Series[0]))
-	assert.False(t, f.Former().hasOpenBand())
 	f.Series[0].Y[2] = 1
 	assert.False(t, f.hasOpenBand(), "a band close to the lower edge is filled")
 }
@@ -64,7 +62,6 @@ func TestALineUnderAnotherIsWider(t *testing.T) {
 	looks := f.looks()
 	assert.Greater(t, looks[0].width, looks[1].width+2)
 	assert.Equal(t, looks[2].width, looks[1].width)
-	assert.Equal(t, looks[1].width, f.Former().looks()[0].width)
 }
 
 func TestTheLevelsOfASweepHaveOneBlue(t *testing.T) {
@@ -72,7 +69,6 @@ func TestTheLevelsOfASweepHaveOneBlue(t *testing.T) {
 	f := Figure{Series: []Series{{Key: "level-1", X: x, Y: x}, {Key: "level-2", X: x, Y: []float64{1, 1, 1}}}}.drawable()
 	assert.Equal(t, silver, f.looks()[0].color)
 	assert.Equal(t, blue, f.looks()[1].color)
-	assert.Equal(t, sky, f.Former().looks()[0].color, "as the locks of earlier releases have it")
 }
 
 func TestAFarPlaceDoesNotShrinkTheMap(t *testing.T) {

@@ -41,7 +41,6 @@ func TestAMapExplainsItsBarsIfItHasAny(t *testing.T) {
 	assert.False(t, explains(f))
 	f.Map.Panels[0].Places[1].Height = 1
 	assert.True(t, explains(f))
-	assert.False(t, explains(f.Former()), "the locks of earlier releases have the checksum of a map without the note")
 }
 
 func TestAMapOfOnePointCanBeDrawn(t *testing.T) {

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"cmp"
@@ -30,7 +30,7 @@ type Picture struct {
 func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
 	d := r.Plan.Definition
 	for i, s := range d.Pictures {
-		name := artifactName(d, s.Name, nil)
+		name := ArtifactName(d, s.Name, nil)
 		c, digest, seen, err := l.Case(r.Plan, s)
 		if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 			r.missing[name] = notRun.Reason

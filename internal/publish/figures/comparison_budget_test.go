@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"os"
@@ -175,7 +175,7 @@ func TestDefinitionForAnEarlierSuiteIsToldWhichVersionToPin(t *testing.T) {
 	plan := func(text string) error {
 		dir := t.TempDir()
 		require.NoError(t, os.WriteFile(dir+"/mine.yaml", []byte("title: Mine\n"+text), 0o600))
-		d, err := define.ReadLoose(dir, "mine.yaml", "../..")
+		d, err := define.ReadLoose(dir, "mine.yaml", "../../..")
 		if err == nil {
 			_, err = l.Plan(d)
 		}

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"cmp"
@@ -35,7 +35,7 @@ func (r *drawer) addComparison(o *Outcome) error {
 		err = &run.NotRun{Reason: "every variant is a baseline setting, so there is nothing to compare"}
 	}
 	if notRun, absent := errors.AsType[*run.NotRun](err); absent {
-		r.missing[artifactName(d, define.SummaryName, nil)] = notRun.Reason
+		r.missing[ArtifactName(d, define.SummaryName, nil)] = notRun.Reason
 		return nil
 	} else if err != nil {
 		return d.Blame("comparison", "%v", err)
@@ -74,7 +74,7 @@ func (c comparison) fillTablesAtEqualDelay() (summary table.Table, details []Dra
 }
 
 func (c comparison) newTable(name, title string, heads []string) table.Table {
-	t := table.New(artifactName(c.Plan.Definition, name, nil), heads...)
+	t := table.New(ArtifactName(c.Plan.Definition, name, nil), heads...)
 	t.Title, t.Provenance = provenance.OneLine(title), c.provenance(c.Plan.All())
 	return t
 }

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"cmp"
@@ -26,7 +26,7 @@ func (r *drawer) tables() (filled []Drawing[table.Table], err error) {
 			return nil, r.Plan.Definition.Blame(fmt.Sprintf("tables.%d", i), "%v", err)
 		}
 		if why != "" {
-			r.missing[artifactName(r.Plan.Definition, spec.Name, nil)] = why
+			r.missing[ArtifactName(r.Plan.Definition, spec.Name, nil)] = why
 		}
 		if len(d.What.Rows) > 0 {
 			filled = append(filled, d)
@@ -148,7 +148,7 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 
 // tableOf fills a table from some cells.
 func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Table], why string, err error) {
-	name := artifactName(r.Plan.Definition, spec.Name, nil)
+	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
 	rows := r.rows(spec, cells)
 	if spec, err = r.comparable(spec, rows); err != nil {
 		return d, "", err

@@ -1,9 +1,11 @@
-package publish
+package figures
 
 import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -68,4 +70,9 @@ func (s *sketch) band() string {
 		return ""
 	}
 	return fmt.Sprintf("the trials from quantile %s to %s", number.Measured(s.spec.Band[0], nil), number.Measured(s.spec.Band[1], nil))
+}
+
+func upperFirst(s string) string {
+	r, size := utf8.DecodeRuneInString(s)
+	return string(unicode.ToUpper(r)) + s[size:]
 }

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"fmt"
@@ -25,7 +25,7 @@ import (
 // planStandardTrial plans an extension of one of swimlab's own definitions, which reads its stored results.
 func planStandardTrial(t *testing.T, world, text string) (*lab.Lab, *run.Plan) {
 	t.Helper()
-	const root = "../.."
+	const root = "../../.."
 	store, err := datasets.Default()
 	require.NoError(t, err)
 	store = store.WithoutFetching()
@@ -158,35 +158,4 @@ func TestRealProcessesGetTheFamiliesThatTheyCanRun(t *testing.T) {
 	require.Len(t, p.Cells, 2)
 	assert.Equal(t, "family=rack config=witness", p.Name(p.Cells[1]))
 	assert.Contains(t, strings.Join(p.Narrowed, " "), "fast_clocks (clock)")
-}
-
-func TestVerifyAcceptsTheEarlierWordingOfAComparison(t *testing.T) {
-	_, o := runStandardTrial(t, `extends: ideas/standard@2
-trials: {standard: 1}
-sweep:
-  family: [rack]
-  config: [{name: late, set: {run.warmup: 230s}}]`)
-	earlier := o.Tables[0].What
-	require.Contains(t, earlier.Caption, "scenarios ran")
-	earlier.Caption = strings.NewReplacer("scenarios ran", "families ran", "its entire 95% confidence", "a whole 95 %").Replace(earlier.Caption)
-	earlier.Notes = strings.Split(strings.ReplaceAll(strings.Join(earlier.Notes, "\n"), "in a scenario", "in a family"), "\n")
-	plot := o.Figures[0].What
-	plot.Caption = strings.ReplaceAll(plot.Caption, "over the scenarios", "over the families")
-	text, err := plot.PaperSVG()
-	require.NoError(t, err)
-	file := "paper/figures/" + earlier.ID + ".svg"
-
-	former := o.withFormerComparison(map[string]string{file: sha(text)})
-	assert.Equal(t, earlier, former.Tables[0].What)
-	assert.Contains(t, former.Figures[0].What.Caption, "over the families")
-	assert.Same(t, o, o.withFormerComparison(map[string]string{file: sha([]byte("other results"))}))
-
-	// The table's file is the same in both wordings, so the figure has to decide.
-	files, err := o.artifacts()
-	require.NoError(t, err)
-	current := map[string]string{}
-	for _, f := range files {
-		current[f.path] = sha(f.data)
-	}
-	assert.Same(t, o, o.withFormerComparison(current))
 }

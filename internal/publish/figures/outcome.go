@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"slices"
@@ -111,3 +111,6 @@ func PlainTables(filled []Drawing[table.Table]) (tables []table.Table) {
 	}
 	return tables
 }
+
+// Evidence returns the trial results that the outcome was computed from.
+func (o *Outcome) Evidence() *judge.Evidence { return o.results.Evidence }

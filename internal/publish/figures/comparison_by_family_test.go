@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"fmt"
@@ -113,7 +113,7 @@ func TestAnAddedMethodAmongLiarsAloneSaysWhyItHasNoAnswer(t *testing.T) {
 	assert.Contains(t, notes, "Not judged: mine has no value")
 
 	l, _ := planStandardTrial(t, "", "extends: ideas/coordinates@1")
-	d, err := define.ParseQuestion(fmt.Appendf(nil, "title: A test\nextends: ideas/coordinates@1\nsweep: "+sweep, "null"), "../..")
+	d, err := define.ParseQuestion(fmt.Appendf(nil, "title: A test\nextends: ideas/coordinates@1\nsweep: "+sweep, "null"), "../../..")
 	require.NoError(t, err)
 	_, err = l.Plan(d)
 	assert.ErrorContains(t, err, "attacks only work on Vivaldi's coordinates")
@@ -165,7 +165,7 @@ func TestAMistakeInAComparisonNamesItsKey(t *testing.T) {
 		"{delay: unseen_honest_error}": "set either `error`",
 		"{also: [{label: a, measure: frame_movement_ms, family: calm}]}": "comparison.also.0.family",
 	} {
-		_, err := define.ParseQuestion([]byte("title: A test\nextends: ideas/coordinates@1\ncomparison: "+keys), "../..")
+		_, err := define.ParseQuestion([]byte("title: A test\nextends: ideas/coordinates@1\ncomparison: "+keys), "../../..")
 		assert.ErrorContains(t, err, want, keys)
 	}
 }

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"strings"
@@ -144,15 +144,6 @@ func TestAnAxisWithoutNumbersIsDrawnAsBars(t *testing.T) {
 	assert.Equal(t, 1.0, s.Y[1])
 }
 
-func TestASmokeRunIsMarked(t *testing.T) {
-	l, p := diceLab(t, func(c *run.Config) { c.Profile = define.Smoke })
-	runAll(t, l, p)
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
-	require.NoError(t, err)
-	assert.Equal(t, "SMOKE RUN", outcomes[0].Figures[0].What.Watermark)
-	assert.Error(t, write(l, []*define.Definition{p.Definition}, outcomes), "and never published")
-}
-
 func TestATableHasARowForEachCombination(t *testing.T) {
 	o := diceOutcome(t)
 	require.Len(t, o.Tables, 1)
@@ -293,4 +284,16 @@ func TestAFigureOfANamedLevelIsDrawnForTheChosenOne(t *testing.T) {
 		drawn = append(drawn, f.Name)
 	}
 	assert.Contains(t, drawn, "dice-wait-waits-loaded")
+}
+
+func TestACurvesMedianAndBandAreThoseOfTheTables(t *testing.T) {
+	o := diceOutcome(t, "standard: 40", "standard: 2",
+		"{name: total, kind: curve, y: total, facet: sides, show: [band]}",
+		"{name: total, kind: curve, y: total, where: {sides: 6, variant: fair}, statistic: median, show: [band], band: [0.1, 0.9]}",
+		"  - {id: longest, value: max(wait), unit: throws}", strings.ReplaceAll(`  - {id: median, value: 'median(END)'}
+  - {id: low, value: 'quantile(END, 0.1)'}
+  - {id: high, value: 'quantile(END, 0.9)'}`, "END", "at(where(total, {sides: 6, variant: fair}), 12)"))
+	curve := o.figure(t, "dice-wait-total").Series[0]
+	require.NotEqual(t, o.Numbers[1].Measured, o.Numbers[2].Measured, "the two trials differ")
+	assert.Equal(t, []any{o.Numbers[0].Measured, o.Numbers[1].Measured, o.Numbers[2].Measured}, []any{curve.Y[11], curve.Low[11], curve.High[11]})
 }

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"cmp"
@@ -55,7 +55,7 @@ func (r *drawer) figures() (drawn []Drawing[figure.Figure], err error) {
 		for _, facet := range r.facets(spec) {
 			d, err := r.figure(spec, facet)
 			if notRun, absent := errors.AsType[*run.NotRun](err); absent {
-				r.missing[artifactName(r.Plan.Definition, spec.Name, facet)] = notRun.Reason
+				r.missing[ArtifactName(r.Plan.Definition, spec.Name, facet)] = notRun.Reason
 				continue
 			}
 			if err != nil {
@@ -108,9 +108,9 @@ func (r *drawer) facets(spec define.FigureSpec) []*define.Level {
 	return facets
 }
 
-// artifactName names the files of a figure or table: those of swim2002/fig3a
+// ArtifactName names the files of a figure or table: those of swim2002/fig3a
 // are swim2002-fig3a, and swim2002-fig3a-spread for spread or fig3a-spread.
-func artifactName(d *define.Definition, name string, facet *define.Level) string {
+func ArtifactName(d *define.Definition, name string, facet *define.Level) string {
 	id := strings.ReplaceAll(d.ID, "/", "-")
 	if d.Superseded() {
 		id += fmt.Sprintf("-v%d", d.Version)
@@ -209,7 +209,7 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 // finish gives a figure its name, its words and where it comes from.
 func (s *sketch) finish(what figure.Figure, facet *define.Level) (Drawing[figure.Figure], error) {
 	r, spec := s.drawer, s.spec
-	name := artifactName(r.Plan.Definition, spec.Name, facet)
+	name := ArtifactName(r.Plan.Definition, spec.Name, facet)
 	what.ID, what.Title, what.Caption, what.Provenance = name, provenance.OneLine(cmp.Or(spec.Title, r.Plan.Definition.Title)), s.caption(), r.provenance(s.cells)
 	if facet != nil {
 		what.Title += ", " + s.levelText(spec.Facet, *facet)

@@ -1,4 +1,4 @@
-package publish
+package figures
 
 import (
 	"fmt"
@@ -13,8 +13,8 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
-// stampQuotes changes whenever a claim does that the definition's figures and tables quote.
-func stampQuotes(l *lab.Lab, d *define.Definition) (stamp string) {
+// StampQuotes changes whenever a claim does that the definition's figures and tables quote.
+func StampQuotes(l *lab.Lab, d *define.Definition) (stamp string) {
 	quotes, err := l.Quotes(d)
 	if err != nil {
 		return err.Error() // which makes the caller evaluate, and fail there
