@@ -74,16 +74,22 @@ func (r *Recording) recordSteps() {
 			return
 		}
 		step := *e.Step
-		step.Timers = nil // each appears as a step of its own when it fires
+		if step.Conclusions == 0 {
+			step.Timers = nil // each appears as a step of its own when it fires
+		}
 		size := stepBytes + len(step.Body) + len(step.SetDuring.Body)
 		for _, line := range step.Prints {
 			size += len(line)
+		}
+		for _, timer := range step.Timers {
+			size += len(timer.Body)
 		}
 		if !budget.reserve(size) {
 			r.fullAt = min(r.fullAt, step.At)
 			if step.Conclusions == 0 {
 				return
 			}
+			step.Timers = nil
 			step.Prints, step.Body, step.SetDuring.Body = nil, []byte(quoteBody(step.Body)), []byte(quoteBody(step.SetDuring.Body))
 		}
 		r.steps = append(r.steps, &step)

@@ -27,6 +27,7 @@ type sketch struct {
 	// Before detailFrom, only the first column's state changes get marks. The others appear as colored bars.
 	detailFrom time.Duration
 	footnotes  int
+	timerNotes []string // these come after the footnotes
 	shownSteps map[*scenario.ProgramStep]bool
 }
 
@@ -105,11 +106,7 @@ func (s *sketch) addStateChange(i int) {
 		s.addReceived(e.Observer, scenario.ProgramEvent{At: e.At})
 		return
 	}
-	note := lead + statement(&e) + ". Caused by " + describeStep(step) + "."
-	if len(step.Prints) > 0 {
-		note += " It printed: " + shorten(strings.Join(step.Prints, " / "), maxQuoted)
-	}
-	s.shows.Notes = append(s.shows.Notes, note)
+	s.shows.Notes = append(s.shows.Notes, lead+statement(&e)+". Caused by "+describeStep(step)+"."+quotePrints(step))
 	s.shownSteps[step] = true
 	trigger := step.ProgramEvent
 	if step.Type == "timer" && s.inWindow(step.SetDuring.At) {
@@ -119,6 +116,14 @@ func (s *sketch) addStateChange(i int) {
 	if trigger.Type == "message" {
 		s.addReceived(step.Member, trigger)
 	}
+}
+
+// quotePrints returns a sentence to append to a note, or "" if the step printed nothing.
+func quotePrints(step *scenario.ProgramStep) string {
+	if len(step.Prints) == 0 {
+		return ""
+	}
+	return " It printed: " + shorten(strings.Join(step.Prints, " / "), maxQuoted)
 }
 
 // markSteps marks the chosen timers and the latest prints, and notes how many it leaves out.
@@ -175,6 +180,7 @@ func (s *sketch) finish(about uint32) trial.SpaceTime {
 			s.addStateChange(i)
 		}
 	}
+	s.shows.Notes = append(s.shows.Notes, s.timerNotes...)
 	s.markSteps()
 	s.traffic = s.recording.Messages
 	slices.SortStableFunc(s.messages, func(a, b *shownMessage) int { return cmp.Compare(a.Serial, b.Serial) })

@@ -89,3 +89,21 @@ func TestKeptBodiesAreBoundedByBytes(t *testing.T) {
 	assert.Equal(t, "big", fmt.Sprint(r.Messages[299].Content))
 	assert.Equal(t, 4, replay.CountWords(r.Messages[299]))
 }
+
+func TestDiagramFollowsTheTimersOfTheLastStateChange(t *testing.T) {
+	r := record(t, `case $event in
+*start*'"me":0'*) actions='{"after":2,"body":"probe"},{"after":3,"body":"retry"}' ;;
+*probe*) actions='{"say":"suspect","about":1},{"after":6,"body":{"type":"expire"}},{"after":5000,"body":"late"}' ;;
+*retry*) actions='{"after":6,"body":{"type":"expire"}}' ;;
+*expire*) echo canceled ;;
+esac`, `{system: {protocol_period: 1s}, faults: [{at: 1s, crash: {ids: [1]}}]}`)
+	d := r.DrawOpinions(0, 1, "")
+	assert.Greater(t, d.To, 8*time.Second)
+	assert.Contains(t, d.Notes, `At 2.000 s, member 0 also set timer {"type":"expire"}. It fired at 8.000 s and changed no state. It printed: canceled`)
+	assert.Contains(t, d.Notes, `At 2.000 s, member 0 also set timer "late". Its delay is 5000.000 s, and it never fired.`)
+	var marks []string
+	for _, m := range d.Marks {
+		marks = append(marks, fmt.Sprint(m.At, " ", m.Text))
+	}
+	assert.Subset(t, marks, []string{"2s sets timer: expire", "3s sets another: expire", "8s timer: expire"})
+}
