@@ -58,6 +58,9 @@ func TestFieldIsReadOnlyUnlessItsDataMayBeWritten(t *testing.T) {
 		"var p = &k.gear.turns; go func() { *p = 1 }()":    false,
 		"reset(k.gear.teeth[1:])":                          false,
 		"use(append(k.gear.teeth[:0], 1))":                 false,
+		"copy(own, k.gear.teeth)":                          true,
+		"copy(k.gear.teeth, own)":                          false,
+		"clear(k.gear.teeth)":                              false,
 		"sort.Ints(k.gear.teeth)":                          false,
 		"func() (g *gear) { g = k.gear; return }().turn()": false,
 	} {

@@ -31,3 +31,11 @@ func TestFaultDurationMustBeABoundedPositiveRange(t *testing.T) {
 		assert.ErrorContains(t, err, "faults.0.pause.for", lasts)
 	}
 }
+
+func TestEachFaultDrawsItsOwnDuration(t *testing.T) {
+	s, err := scenario.Decode(specOf(t, 1, lan, `faults:
+  - {at: 1s, pause: {ids: [0], for: {uniform: [5s, 15s]}}}
+  - {at: 1s, pause: {ids: [1], for: {uniform: [5s, 15s]}}}`))
+	require.NoError(t, err)
+	assert.NotEqual(t, s.Faults[0].Pause.For, s.Faults[1].Pause.For)
+}
