@@ -52,6 +52,7 @@ func TestReuseNeedsBothTheProgramAndTheCaller(t *testing.T) {
 		pids, err := os.ReadFile(filepath.Join(c.Dir, "pids"))
 		require.NoError(t, err)
 		assert.Len(t, strings.Fields(string(pids)), test.processes)
+		assert.Equal(t, test.processes == 2, WasReused(Allow(t.Context(), c)))
 		c.Close()
 		requireAllEnded(t, c)
 	}
@@ -97,5 +98,52 @@ func TestSplitCommand(t *testing.T) {
 		" ":                   nil,
 	} {
 		assert.Equal(t, want, splitCommand(line), line)
+	}
+}
+
+func TestProcessIsNotReusedAfterAnError(t *testing.T) {
+	c := script(t, `[ $n = 1 ] && echo '{"n":1,"do":[],"reuse":true}' && continue; actions=7`)
+	defer c.Close()
+	p, err := c.Launch(WithOptions(t.Context(), Options{Reuse: true}))
+	require.NoError(t, err)
+	answer, err := p.Answer(Event{Type: "start", N: 1})
+	require.NoError(t, err)
+	require.True(t, answer.Reuse)
+	_, err = p.Answer(Event{Type: "leave", N: 2})
+	require.Error(t, err)
+	p.Close()
+	assert.Zero(t, len(c.pool.idle))
+}
+
+func TestNondeterminismIsShownAtTheFirstDifference(t *testing.T) {
+	// Only member 1 varies, and the default check would replay member 0.
+	padding := strings.Repeat("é", 900)
+	c := script(t, `case $event in *'"me":1'*) actions='{"after":60,"body":"`+padding+`'$(grep -c . pids)'`+padding+`"}' ;; esac`)
+	_, err := World{}.Run(WithOptions(Allow(t.Context(), c), Options{Reuse: true, RepeatAllMembers: true}), specOf(t, ""))
+	require.ErrorIs(t, err, ErrNotRepeatable)
+	assert.NotContains(t, err.Error(), "reuse")
+	lines := strings.Split(err.Error(), "\n")
+	column := strings.Index(lines[3], "^")
+	assert.Equal(t, '2', []rune(lines[1])[column])
+	assert.Equal(t, '4', []rune(lines[2])[column])
+	assert.Less(t, len([]rune(lines[1])), 160)
+}
+
+func TestBuildStepRunsOnceBeforeTheMembers(t *testing.T) {
+	c := script(t, "")
+	c.Line = `sh -c "echo $0 >>builds && cp my*.sh built.sh" "&&" && sh built.sh`
+	_, err := World{}.Run(Allow(t.Context(), c), specOf(t, ""))
+	require.NoError(t, err)
+	builds, err := os.ReadFile(filepath.Join(c.Dir, "builds"))
+	require.NoError(t, err)
+	assert.Equal(t, "&&\n", string(builds))
+
+	for line, want := range map[string]string{
+		`sh -c "echo oops; exit 3" && sh`: "failed (exit status 3):\noops",
+		"true &&":                         "is not valid",
+		"&& sh":                           "is not valid",
+		"true && ./missing":               "cannot start",
+	} {
+		assert.ErrorContains(t, (&Command{Line: line, Dir: c.Dir}).Prepare(t.Context()), want, line)
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // ErrNotRepeatable is wrapped by the [Mistake] of a program that isn't deterministic.
@@ -39,12 +41,22 @@ func (m *member) recordExchange(e Event, actions []Action) {
 
 // checkRepeatable replays one member's events to a fresh process, and requires the same answers. Replaying every
 // member would double a trial's cost, so it picks the one with the most state changes, which ran the most code.
+// [Options.RepeatAllMembers] replays the others too.
 func (g *group) checkRepeatable() {
-	m := slices.MaxFunc(slices.Collect(maps.Values(g.members)), func(a, b *member) int {
-		return cmp.Or(cmp.Compare(a.changes, b.changes), cmp.Compare(a.events, b.events), cmp.Compare(b.id(), a.id()))
+	members := slices.SortedFunc(maps.Values(g.members), func(a, b *member) int {
+		return cmp.Or(cmp.Compare(b.changes, a.changes), cmp.Compare(b.events, a.events), cmp.Compare(a.id(), b.id()))
 	})
+	if !g.options.RepeatAllMembers {
+		members = members[:1]
+	}
+	for _, m := range members {
+		m.checkRepeatable()
+	}
+}
+
+func (m *member) checkRepeatable() {
 	advice := `take random numbers only from "seed" and the time only from "now", and don't iterate over a hash map or set`
-	if g.options.Reuse && m.offeredReuse {
+	if m.group.options.Reuse && m.offeredReuse {
 		advice = `reset all state on "start", because the process may be reused. Also ` + advice
 	}
 	// Bodies are delivered as written, because programs may rely on the order of their keys.
@@ -70,11 +82,33 @@ func (m *member) replayTranscript(rewrite func([]byte) []byte, advice string) (r
 		}
 		a, b := SortKeys(encode(first.actions)), SortKeys(encode(second.Actions))
 		if !bytes.Equal(a, b) {
-			abortAt(first.event, second, fmt.Errorf("%w; %s\n  First run:  %.600s\n  Second run: %.600s", ErrNotRepeatable, advice, a, b))
+			abortAt(first.event, second, fmt.Errorf("%w; %s\n%s", ErrNotRepeatable, advice, showDifference(a, b)))
 		}
 		reordered = true
 	}
 	return reordered
+}
+
+// showDifference quotes two answers around their first difference, and points at it. It keeps the start of
+// a long answer, which usually tells what kind of message it is.
+func showDifference(first, second []byte) string {
+	const head, before, after = 40, 30, 60 // characters
+	a, b := []rune(table.Escape(string(first))), []rune(table.Escape(string(second)))
+	same := 0
+	for same < min(len(a), len(b)) && a[same] == b[same] {
+		same++
+	}
+	common := a[:same]
+	if same > head+before {
+		common = slices.Concat(a[:head], []rune("…"), a[same-before:same])
+	}
+	quote := func(rest []rune) string {
+		if len(rest) > after {
+			return string(common) + string(rest[:after]) + "…"
+		}
+		return string(common) + string(rest)
+	}
+	return fmt.Sprintf("  First run:  %s\n  Second run: %s\n              %*s^ first difference", quote(a[same:]), quote(b[same:]), len(common), "")
 }
 
 // SortKeys sorts the keys of every object in a JSON value. Numbers keep all their digits.

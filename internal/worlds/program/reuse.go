@@ -3,6 +3,7 @@ package program
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 )
 
 // maxIdle limits how many processes wait for another trial.
@@ -12,6 +13,14 @@ const maxIdle = 64
 type pool struct {
 	mu   sync.Mutex
 	idle []*child
+	used atomic.Bool // a process has served more than one member
+}
+
+// WasReused reports whether the command that ctx allows has reused a process.
+// If it hasn't, leaked state can't explain why two trials differ.
+func WasReused(ctx context.Context) bool {
+	c, is := ctx.Value(launcherKey{}).(*Command)
+	return is && c.pool.used.Load()
 }
 
 // take removes a running process from the pool. It returns nil if there is none.
@@ -52,10 +61,10 @@ type lease struct {
 
 func (c *Command) leaseProcess(ctx context.Context) (_ Process, err error) {
 	p := c.pool.take()
-	if p == nil {
-		if p, err = startProcess(context.WithoutCancel(ctx), c); err != nil {
-			return nil, err
-		}
+	if p != nil {
+		c.pool.used.Store(true)
+	} else if p, err = startProcess(context.WithoutCancel(ctx), c); err != nil {
+		return nil, err
 	}
 	return &lease{child: p, pool: &c.pool, detach: context.AfterFunc(ctx, p.Close)}, nil
 }
