@@ -10,7 +10,7 @@ import (
 // it (SWIM §3.1 and §5, Figure 3(a)).
 var detection = []Measure{
 	{
-		Name: "first_detection", Unit: "periods", Doc: "Time from a crash to the end of the first protocol period in which a probe of the crashed member failed.",
+		Name: "first_detection", Unit: "periods", Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement.",
 		OfCrashes: ofCrashes(watchCrashes, func(s *Source, _ *crashList, c *crash) (float64, bool) {
 			return s.periods(float64(c.detected - c.at)), c.detected != scenario.Never
 		}),
@@ -22,11 +22,11 @@ var detection = []Measure{
 		}),
 	},
 	{
-		Name: "first_verdict_s", Unit: "s", Doc: "Time from a crash until the first member declares the crashed member dead. It can be near zero if the member was already suspected.",
+		Name: "first_verdict_s", Unit: "s", Doc: "Time from a crash until a member next marks the crashed member dead, or verdict_s if that is shorter. It can be zero or near zero if the member was already suspected or marked dead. A restart under the same name ends the measurement.",
 		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.first }),
 	},
 	{
-		Name: "verdict_s", Unit: "s", Doc: "Time from a crash until half of the running members that know the crashed member have marked it dead.",
+		Name: "verdict_s", Unit: "s", Doc: "Time from a crash until the crashed member is marked dead by at least half of the running members that either list it or have marked it dead. A restart under the same name ends the measurement.",
 		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.half }),
 	},
 	{
@@ -54,7 +54,7 @@ var detection = []Measure{
 		}),
 	},
 	{
-		Name: "undetected", Unit: "1", Doc: "Number of crashes that no member has detected when the trial ends. No value if no member crashes.",
+		Name: "undetected", Unit: "1", Doc: "Number of crashes that have no value of first_detection. No value if no member crashes.",
 		Of: func(s *Source) func() []float64 {
 			crashes := share(s, watchCrashes)
 			return func() []float64 {

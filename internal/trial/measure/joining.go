@@ -27,7 +27,7 @@ var joining = []Measure{
 		}),
 	},
 	{
-		Name: "join_missed", Unit: "members", Doc: "Number of existing members that never list a new member. One value per new member. A member that stops without listing it is left out, unless no member is running afterward, or it ran for more than 10 protocol periods after the join last reached anyone.",
+		Name: "join_missed", Unit: "members", Doc: "Number of existing members that never list a new member. One value per new member. A member that stops without listing it is left out, unless the last running member stops at that moment, or it ran for more than 10 protocol periods after the join last reached anyone.",
 		Of: ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(missed)) }),
 	},
 	{
@@ -43,7 +43,7 @@ var joining = []Measure{
 		},
 	},
 	{
-		Name: "joins_open", Unit: "1", Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. The trial must run that long.",
+		Name: "joins_open", Unit: "1", Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. The trial must run that long. Leaves out a new member that has no join_latency and a join_missed of 0, such as one that starts alone.",
 		Curve: joinsOpen,
 	},
 }
