@@ -46,6 +46,9 @@ type tally struct{ members, failures, membersWithFailures float64 }
 func (t *trace) tallyProbes(margin time.Duration) (sum tally) {
 	for start := t.warmup; start+t.period <= t.end; start += t.period {
 		from, to := start-margin, start+t.period+margin
+		if to == t.end && t.rows.last().Reason == "stop_condition" {
+			break // the trial may have stopped just before this period's sample
+		}
 		members := t.clusterAt(from).running
 		var failed set
 		for _, r := range t.rows.where(func(r *row) bool { return from < r.at && r.at < to }) {

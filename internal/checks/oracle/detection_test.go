@@ -42,7 +42,7 @@ func (c *cluster) halfConsiderDead(m int) bool {
 }
 
 // removal takes the rows during which a crashed member is down. It returns the time until an observer last lists the
-// member, whether one still does at the end, and whether there were observers for all of that time.
+// member, whether one still does at the end, and whether observers remained whenever it was listed.
 func (t *trace) removal(down span, observers role) (took time.Duration, listed, observed bool) {
 	crash := down[0]
 	isListed := func(c *cluster) bool { return c.listing(crash.Member)&observers(c) != 0 }
@@ -52,8 +52,8 @@ func (t *trace) removal(down span, observers role) (took time.Duration, listed, 
 			last = r
 		}
 	}
-	deserted := down.first(func(r *row) bool { return observers(r.settled) == 0 })
-	return last.at - crash.at, isListed(down.last().after), deserted == nil || deserted.at > last.at
+	deserted := down.first(func(r *row) bool { return observers(r.settled) == 0 && (r == crash || isListed(r.before)) })
+	return last.at - crash.at, isListed(down.last().after), deserted == nil
 }
 
 func (t *trace) measureSuspicions(out *results) {
