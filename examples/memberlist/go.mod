@@ -2,7 +2,10 @@ module github.com/swimlab/swimlab/examples/memberlist
 
 go 1.26.0
 
-require github.com/hashicorp/memberlist v0.7.0
+require (
+	github.com/hashicorp/memberlist v0.7.0
+	github.com/swimlab/swimlab/examples/gokit v0.0.0
+)
 
 require (
 	github.com/google/btree v1.1.3 // indirect
@@ -18,3 +21,5 @@ require (
 	golang.org/x/net v0.57.0 // indirect
 	golang.org/x/sys v0.47.0 // indirect
 )
+
+replace github.com/swimlab/swimlab/examples/gokit => ../gokit
