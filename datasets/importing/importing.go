@@ -4,7 +4,7 @@
 //
 //	bytes ─▶ text      compression, archives, encodings           (internal/text/input)
 //	      ─▶ tables    one small reader for each form             (forms.go)
-//	      ─▶ meaning   layout, roles of columns, unit, direction  (square.go, list.go, words.go)
+//	      ─▶ meaning   layout, roles of columns, unit, direction  (layout.go, list.go, words.go)
 //	      ─▶ outcome   what speaks against that meaning          (doubts.go)
 //	      ─▶ matrix    hosts, repeated pairs, paths over links    (gather.go)
 //

@@ -6,20 +6,23 @@ import (
 	"strings"
 )
 
-// A node may be called anything, also mad, dns or avg. So the shape of a file is asked before its words: a name that stands both
-// above a row and within another row is a node. Where only its word decides, the user is told, and --node or --not-node overrules it.
+// This file handles ambiguous names: "mad" could be Madrid or the median absolute deviation. A file's structure decides
+// where it can, so a name that labels both a row and a column is a node. If the importer skips a name only because of its
+// meaning, it records a doubt. Doubts become warnings, which the user settles with --node or --not-node.
 
-// meaningless is the heading of a node's name.
+// meaningless replaces the heading of a name that is known to be a node, so that its words aren't interpreted.
 var meaningless = parseHeading("x")
 
 func containsFold(names []string, name string) bool {
 	return slices.ContainsFunc(names, func(other string) bool { return strings.EqualFold(other, name) })
 }
 
-// doubtName notes a key or column that stands where nodes do, and that only its word keeps from being one.
+// doubtName records that a skipped key or column could be a node, unless --not-node says that it isn't.
+// It copies the name so that the file's text can be freed.
 func (j *job) doubtName(name string) {
 	switch {
 	case containsFold(j.settled, name):
+		// It is already recorded.
 	case containsFold(j.o.NotNodes, name):
 		j.settled = append(j.settled, strings.Clone(name))
 	case len(j.doubted) < maxNodes && !slices.Contains(j.doubted, name):
@@ -27,51 +30,61 @@ func (j *job) doubtName(name string) {
 	}
 }
 
-// doubtAmong doubts the single known words among the names of some numbers, if at least so many others may be nodes,
-// and these are at least a third.
-func (j *job) doubtAmong(names []string, least int) {
-	var words []string
-	others := 0
+// doubtAmong records the ambiguous names among some keys or columns of numbers, such as "mad" in "ams,fra,mad".
+// If minNodes is positive, at least that many of the names, and at least a third of them, must look like nodes.
+func (j *job) doubtAmong(names []string, minNodes int) {
+	var ambiguous []string
+	nodes := 0
 	for _, name := range names {
 		h := j.heading(name)
-		if h.senses&^(side|noun|filler) == 0 && !isPlural(h) || !h.isPlain() && !h.has(unitWord|sent|received|count|loss) {
-			others++
+		if h.couldBeNodeName() {
+			nodes++
 		}
-		if (h.namesNumbers() || h.namesMeasurement()) && (len(h.words) == 1 || compounds[strings.ToLower(name)] != nil) {
-			words = append(words, name)
+		if (h.namesNumbers() || h.namesMeasurement()) && isOneWord(name, h) {
+			ambiguous = append(ambiguous, name)
 		}
 	}
-	if len(words) > max(2, others) { // "min,avg,max,n"
+	mostlyMeasurements := len(ambiguous) > max(2, nodes) // "min,avg,max,n"
+	tooFewNodes := nodes < minNodes || minNodes > 0 && 3*nodes < len(names)
+	if mostlyMeasurements || tooFewNodes {
 		return
 	}
-	for _, word := range words {
-		if others >= least && (least == 0 || 3*others >= len(names)) && !strings.EqualFold(word, j.o.Value) {
-			j.doubtName(word)
+	for _, name := range ambiguous {
+		if !strings.EqualFold(name, j.o.Value) {
+			j.doubtName(name)
 		}
 	}
 }
 
-// doubtColumns doubts the header of a list that has the shape of a series or a rectangle, with numbers after its first column.
+// couldBeNodeName accepts names such as "fra", "server", and "ping-eu", but not "hosts", "jitter", or "icmp_ms".
+func (h *heading) couldBeNodeName() bool {
+	hasMeasurementWord := h.has(^(side | noun | filler))
+	if !hasMeasurementWord && !isPlural(h) {
+		return true
+	}
+	return !h.isPlain() && !h.has(unitWord|sent|received|count|loss)
+}
+
+// isOneWord reports whether a name is written as one word. That includes "avgrtt", which its heading splits in two.
+func isOneWord(name string, h *heading) bool {
+	return len(h.words) == 1 || compounds[strings.ToLower(name)] != nil
+}
+
+// doubtColumns records the ambiguous column names of a table that is read as a list, but could have one column per node.
 func (t *table) doubtColumns() {
-	if t.list || t.sparse || len(t.columns) < 2 || t.o.Layout != "" || t.o.To != "" || t.o.Value != "" {
+	if t.isDeclaredList() || len(t.columns) < 2 || t.hasLaterNameColumn() || t.hasNumberedEnds() {
 		return
 	}
-	var names []string
-	for c := 1; c < len(t.columns); c++ {
-		if t.profile(c).textual() && (c < 3 || t.header(c).namesNode()) {
-			return
-		}
-		names = append(names, t.columns[c])
-	}
-	corner, named := t.header(0), t.profile(0).textual() && !t.holdsInstants(0)
-	switch {
-	case t.header(1).has(side) && (corner.has(side) && t.profile(0).numeric() || t.header(2).has(side) && len(names) > 2 && !named):
-	case t.hasShapeOfSeries():
+	if t.hasShapeOfSeries() {
 		for _, c := range t.listColumns() {
-			if len(t.header(c).words) == 1 || compounds[strings.ToLower(t.columns[c])] != nil {
+			if isOneWord(t.columns[c], t.header(c)) {
 				t.doubtName(t.columns[c])
 			}
 		}
+		return
+	}
+	// The more the first header looks like the corner of a matrix, the less evidence the others must give.
+	switch corner, names := t.header(0), t.columns[1:]; {
 	case t.columns[0] == "":
 		t.doubtAmong(names, 0)
 	case corner.has(source):
@@ -81,14 +94,42 @@ func (t *table) doubtColumns() {
 	}
 }
 
-// warnOfWordAsNode warns of a node that is called like a column of a list, where nothing shows which it is.
+// isDeclaredList reports whether the file's format or a flag already says what a list's columns are.
+func (t *table) isDeclaredList() bool {
+	return t.list || t.sparse || t.o.Layout != "" || t.o.To != "" || t.o.Value != ""
+}
+
+// hasLaterNameColumn reports whether a column after the first holds node names. Text beyond the third column may be a
+// comment, so it counts only under a header such as "target".
+func (t *table) hasLaterNameColumn() bool {
+	for c := 1; c < len(t.columns); c++ {
+		if t.profile(c).textual() && (c < 3 || t.header(c).namesNode()) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasNumberedEnds recognizes a list of numbered nodes under a header such as "src,dst,rtt" or "time,src,dst,rtt".
+func (t *table) hasNumberedEnds() bool {
+	if !t.header(1).has(side) {
+		return false
+	}
+	if t.header(0).has(side) && t.profile(0).numeric() {
+		return true
+	}
+	beginsWithNode := t.hasRowNames() && !t.holdsInstants(0)
+	return t.header(2).has(side) && len(t.columns) > 3 && !beginsWithNode
+}
+
+// warnOfWordAsNode warns that a name such as "dns" was read as a node, unless a flag has settled it.
 func (j *job) warnOfWordAsNode(name string) {
 	if !containsFold(j.o.Nodes, name) && !containsFold(j.o.NotNodes, name) {
 		j.warn("%s was read as a node, but its name suggests that it isn't one (use --not-node %s to exclude it)", name, shellWord(name))
 	}
 }
 
-// findExcluded is the end of a pair that --not-node names, or "".
+// findExcluded returns the name of the pair's source or destination if --not-node excludes it, and "" otherwise.
 func (g *gatherer) findExcluded(p pair) string {
 	for _, node := range [...]int32{p.from, p.to} {
 		if containsFold(g.o.NotNodes, g.nodes[node]) {
@@ -98,7 +139,7 @@ func (g *gatherer) findExcluded(p pair) string {
 	return ""
 }
 
-// warnOfIdleNames warns of the names in --node and --not-node that have decided nothing, as when they are misspelled.
+// warnOfIdleNames warns about values of --node and --not-node that had no effect, which are probably misspelled.
 func (g *gatherer) warnOfIdleNames() {
 	for _, name := range g.o.Nodes {
 		if !containsFold(g.nodes, name) {
@@ -112,16 +153,19 @@ func (g *gatherer) warnOfIdleNames() {
 	}
 }
 
-// reportDoubts adds the doubted names of a file to its error, or else warns of them.
+// reportDoubts adds the current file's doubts to its error, or warns about them if err is nil. It then clears them.
 func (j *job) reportDoubts(err error) error {
 	names := j.doubted
-	if j.doubted = nil; names == nil {
+	j.doubted = nil
+	if names == nil {
 		return err
 	}
 	advice := "--node " + shellWord(listed(names[:1]))
-	if j.lastDoubt = fmt.Sprintf(" (%s may also be a node: %s)", listed(names), advice); err != nil {
+	j.lastDoubt = fmt.Sprintf(" (%s may also be a node: %s)", listed(names), advice)
+	if err != nil {
 		return fmt.Errorf("%w%s", err, j.lastDoubt)
 	}
+	// Each warning lists at most 12 names, because listed would cut off the rest.
 	for some := range slices.Chunk(names, 12) {
 		j.warn("skipped names that don't look like nodes: %s (use %s to include them)", listed(some), advice)
 	}
