@@ -90,6 +90,9 @@ var otherMeanings = map[string]string{
 	"free-text-column":                      "edge", // the name that --to gives the other node
 	"spaced-nodes-like-units":               "ms",
 	"series-with-stated-nodes":              "avglatency avgrtt rttavg", // the file would be named after its node avg
+
+	"rectangle-of-one-cell-with-similar-names":  "error lost timeout",
+	"triangle-of-unlabeled-rows-with-list-word": "start end", // fractions below these words are timestamps
 }
 
 // Each node of each case is renamed to the words that the importer knows, and the matrix must stay the same. Where only names

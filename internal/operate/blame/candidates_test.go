@@ -32,6 +32,8 @@ var candidateCases = []candidateCase{
 	{"refutation during the run", "abcdefgh", "1s a>bc a<b a>de", "a", "a"},
 	{"refutations long after the run", "abcdefgh", "1s a>bcde 1m a<bc", "a", "a"},
 	{"peer answers during the run", "abcdefgh", "1s a+b a>cd a+e a<b", "a", "a"},
+	{"later suspect answers first", "abcdefgh", "1s a*b a+c a>de", "a", "a"},
+	{"peer restarts during the run", "abcdefgh", "1s a^b a>cde", "a", ""},
 	{"peer answers after the run", "abcdefgh", "1s a>bcd a+e", "a", ""},
 
 	{"one burst against a member without a log", "bcd", "1s bcd>a", "a", ""},
@@ -63,6 +65,7 @@ var candidateCases = []candidateCase{
 	{"pairs without logs aren't evidence", "ab", "a>cde b>f", "a", ""},
 
 	{"single log suspects many", "a", "a>bcd", "a", "a"},
+	{"unknown source isn't a member", "ab", "a>cdecdecde b>fg b<?", "a", ""},
 	{"single log suspects two", "a", "a>bcbc", "a", ""},
 	{"single log mostly suspects two", "a", "a>bcbcbcbcd", "a", ""},
 	{"single log is too short to single out two", "a", "a>bcbcbcd", "a", "a"},
@@ -106,6 +109,8 @@ func TestConfirmCandidates(t *testing.T) {
 //
 //	a>b  a logs a false suspicion of b
 //	a+b  the same, and b answers at once
+//	a*b  the same as a>b, and b answers a minute later
+//	a^b  the same as a>b, and b restarts at once
 //	a=b  the same as a>b, and other members confirm it
 //	a!b  a logs a correct suspicion of b
 //	a<b  a refutes a suspicion from b, or from an unknown member if b is "?"
@@ -114,7 +119,7 @@ func parseSuspicions(t *testing.T, text string) (all []*accusation, _ *timeline)
 	line := &timeline{of: map[string][]*episode{}, timers: map[string]timers{"": {period: time.Second}}}
 	now, step := time.Unix(0, 0), time.Minute
 	for word := range strings.FieldsSeq(text) {
-		at := strings.IndexAny(word, ">+=!<")
+		at := strings.IndexAny(word, ">+*^=!<")
 		if at < 0 {
 			var err error
 			step, err = time.ParseDuration(word)
@@ -128,6 +133,10 @@ func parseSuspicions(t *testing.T, text string) (all []*accusation, _ *timeline)
 				switch word[at] {
 				case '<':
 					a.by, a.of = strings.Replace(peer, "?", somebody, 1), writer
+				case '*':
+					line.of[peer] = append(line.of[peer], &episode{misses: []miss{{at: now}}, end: Refuted, until: now.Add(time.Minute)})
+				case '^':
+					line.of[peer] = append(line.of[peer], &episode{misses: []miss{{at: now}}, end: Started, until: now})
 				case '+':
 					line.of[peer] = append(line.of[peer], &episode{misses: []miss{{at: now}}, end: Refuted, until: now})
 				}
