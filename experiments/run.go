@@ -17,8 +17,8 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -143,12 +143,12 @@ func (r *Results) Values(measure string, filters ...string) []float64 {
 
 // Show displays the definition's figures in the current notebook cell, and prints its tables to standard output.
 func (r *Results) Show() error {
-	o, err := publish.OutcomeOf(r.results)
+	o, err := figures.OutcomeOf(r.results)
 	if err != nil {
 		return err
 	}
-	figures, tables := publish.PlainFigures(o.Figures), publish.PlainTables(o.Tables)
-	for _, f := range figures {
+	plots, tables := figures.PlainFigures(o.Figures), figures.PlainTables(o.Tables)
+	for _, f := range plots {
 		svg, err := f.SVG()
 		if err != nil {
 			return err

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -60,15 +61,27 @@ func checkReplay(cmd *cobra.Command, l *lab.Lab, p *run.Plan, options trial.Trac
 	return nil
 }
 
+// nameWithSettings adds to a configuration's name the parameters to which --set gave a single value.
+func nameWithSettings(p *run.Plan, cell string) string {
+	var parts []string
+	if cell != run.OnlyCell {
+		parts = append(parts, cell)
+	}
+	for _, setting := range p.Settings {
+		if len(setting.Levels) == 1 {
+			parts = append(parts, setting.Name+"="+setting.Levels[0].Name)
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
 // exportEvents streams the rows of one trial to standard output, and names the trial on standard error.
 func exportEvents(cmd *cobra.Command, l *lab.Lab, p *run.Plan, options trial.TraceOptions) error {
 	cell, _, err := l.FirstTrial(p, options.Seed)
 	if err != nil {
 		return err
 	}
-	if cell != run.OnlyCell {
-		options.Configuration = cell
-	}
+	options.Configuration = nameWithSettings(p, cell)
 	fmt.Fprintf(cmd.ErrOrStderr(), "%s, %s, seed %d%s\n", p.Definition.Address(), configuration(cell), options.Seed, choice(p))
 	_, err = l.Trace(cmd.Context(), p, options.Seed, options, cmd.OutOrStdout())
 	return err

@@ -132,12 +132,12 @@ func (c *lineCounter) Write(p []byte) (int, error) {
 
 // BenchmarkMillionEvents compares the formats on two trials. The times include the simulation.
 func BenchmarkMillionEvents(b *testing.B) {
-	const massCrash = `
-system: {protocol: swim, members: 1500, suspicion: true, dissemination: multicast}
+	const slowMembers = `
+system: {protocol: swim, preset: deployed, members: 64}
 network: {latency: 1ms}
-faults: [{at: 1s, crash: {members: 500}}]
-run: {duration: 120s}`
-	for _, c := range []struct{ name, definition string }{{"membership", massCrash}, {"messages", lossyCluster}} {
+faults: [{at: 1s, slow: {members: 16, blocked: 4s, normal: 1s, for: 1600s}}]
+run: {duration: 1600s}`
+	for _, c := range []struct{ name, definition string }{{"membership", slowMembers}, {"messages", lossyCluster}} {
 		for _, format := range []string{"text", "jsonl", "csv"} {
 			b.Run(c.name+"/"+format, func(b *testing.B) {
 				spec := parseSpec(b, c.definition)
