@@ -13,6 +13,15 @@ import (
 
 // Addition is an extension that experiment definitions can refer to by name. Create one with [Layer],
 // [CoordinateLayer], [Policy], [Detector], [Measure], [Coordinates] or [World], and pass it to [Main] or [Run].
+//
+// Each extension takes a struct of default settings. A field tagged `key:"gain"` can be set with the YAML
+// key gain. If the struct has a method Check() error, it's called before any trial runs.
+//
+// Each trial gets a deep copy of the settings, which its members share. A layer gets one copy per member.
+// Data behind an unexported field isn't copied if your source code only reads it, so a large table exists
+// once and a pointer keeps its identity. You get a warning if copying a field may break a pointer comparison
+// or use a lot of memory. These are never copied: functions, channels, the unexported fields of other packages'
+// types, and a struct that contains a lock and is reached through an unexported pointer.
 type Addition struct{ added added.Addition }
 
 // Member describes the simulated member for which a [Policy] or a [Detector] is being created.

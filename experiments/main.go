@@ -1,11 +1,7 @@
 // Package experiments runs swimlab's experiments from Go, and lets you add your own protocol changes and metrics.
 //
-// # Run an experiment
-//
 // In a notebook or a test, pass an experiment definition to [Run]. [Results.Trials] then gives you each trial's
 // parameters, seed and metrics, and [TrialResult.Events] shows what happened in a trial.
-//
-// # Build repro with your extensions
 //
 // A program that calls [Main] has all of repro's commands, and its experiment definitions can refer to your
 // extensions by name:
@@ -16,19 +12,7 @@
 //	func main() { experiments.Main(source, experiments.Layer("candid", keys{}, candid)) }
 //
 // `repro init DIR --go` creates such a program, and docs/write-a-paper.md is the tutorial.
-//
-// # Settings
-//
-// Each extension takes a struct of default settings. A field tagged `key:"gain"` can be set with the YAML
-// key gain. If the struct has a method Check() error, it's called before any trial runs.
-//
-// Each trial gets a deep copy of the settings, which its members share. A layer gets one copy per member.
-// Data behind an unexported field isn't copied if your source code only reads it, so a large table exists
-// once and a pointer keeps its identity. You get a warning if copying a field may break a pointer comparison
-// or use a lot of memory. These are never copied: functions, channels, the unexported fields of other packages'
-// types, and a struct that contains a lock and is reached through an unexported pointer.
-//
-// # Determinism
+// [Addition] explains how an extension gets its settings.
 //
 // Trials run concurrently, and the same seed must always give the same result. An extension must not modify
 // global variables, read the real clock, depend on map order, or use a random source other than the one it's given.
