@@ -9,7 +9,7 @@ import (
 
 // The exam lists its rules and faults, so that it doesn't change when the search gains new ones.
 var (
-	examRules  = []string{"runs", "removes", "settles", "calms", "agrees", "heals"}
+	examRules  = []string{"runs", "removes", "settles", "calms", "agrees", "heals", "joins", "rejoins", "spares", "relays", "buries", "quiets"}
 	examFaults = []string{"crash", "leave", "join", "restart", "rejoin", "pause", "slow", "partition", "one_way", "loss", "delay", "duplicate"}
 )
 
@@ -17,15 +17,23 @@ var (
 var ExamHints = map[string]string{
 	"runs": "Any message can mention a member that you don't know yet, or answer a probe from before your restart. " +
 		"Also check what happens when you have no live member to pick.",
-	"removes": "Probe every member that you add to your list, and give every suspicion a timer, including one that came from push/pull.",
+	"removes": "Probe every member that you add to your list, and give every suspicion a timer, including one that came from push/pull. " +
+		"Keep your probe timer running while you have nobody to probe.",
 	"settles": "Ignore updates that don't win, keep tombstones, and give every suspicion a timer. " +
 		"A list entry must not turn a dead member back into a suspect.",
 	"calms":  "Look for a retry that never stops, a periodic timer that was started twice, or an update whose count keeps being reset.",
 	"agrees": "Gossip can miss a member. Keep exchanging full lists with live members too, and merge them in both directions.",
-	"heals":  "Keep contacting dead members, even when you have no live member left, and refute any entry that says that you are dead.",
+	"heals": "Keep contacting dead members, even when you have no live member left. Pick one at random, because some really are dead. " +
+		"Refute any entry that says that you are dead.",
+	"joins":   "Send your list to the seed member until it replies. When you hear of an unknown member, add it and call say with \"alive\".",
+	"rejoins": "After a restart, find your own entry in the seed member's list, and refute it with that incarnation plus one.",
+	"spares":  "A suspect must refute with a higher incarnation, and the refutation must make every timer of that suspicion harmless.",
+	"relays":  "Ask other members to probe the target before you suspect it, and accept the ack that they forward.",
+	"buries":  "Keep a tombstone for each dead member. Only a higher incarnation overrides it, and a member that is leaving must not refute.",
+	"quiets":  "Stop sending an update once it reaches its limit, and don't reset the count when you hear the same update again.",
 }
 
-// ExamHistories is the number of histories that [Grader.RunExam] tries.
+// ExamHistories is the number of random histories that [Grader.RunExam] tries.
 func (g Grader) ExamHistories(s *Stage) int { return s.Exam * max(1, g.Trials) }
 
 // RunExam runs the random bug search on the learner's program with fixed seeds. It returns nil if the program passes.

@@ -17,7 +17,8 @@ const (
 	window         = scenario.RecoveryWindow * period
 	minRecovery    = 600 * period
 	slowestRemoval = 3600 * period
-	trafficFactor  = 3
+	trafficFactor  = 3   // the limit of the calms rule, relative to a healthy cluster
+	quietFactor    = 1.2 // the same for the quiets rule
 )
 
 // ErrLeak means that a member program behaves differently when its process is reused.
@@ -27,6 +28,10 @@ var ErrLeak = errors.New("the member program behaves differently in a fresh proc
 
 func withFreshProcesses(ctx context.Context) context.Context {
 	return program.WithOptions(ctx, program.Options{})
+}
+
+func withReusedProcesses(ctx context.Context) context.Context {
+	return program.WithOptions(ctx, program.Options{Reuse: true, SkipRepeatCheck: true})
 }
 
 func oneCrash(members int) history {
@@ -54,7 +59,7 @@ func (s *searcher) calibrate(ctx context.Context) error {
 	return err
 }
 
-// measureTraffic sets the limits of the calms rule from the largest cluster, after its startup gossip has ended.
+// measureTraffic sets the limits of the calms and quiets rules from the largest cluster, after its startup gossip has ended.
 func (s *searcher) measureTraffic(ctx context.Context) error {
 	const measured = 2 * window
 	h := history{members: MaxMembers}
@@ -76,6 +81,10 @@ func (s *searcher) measureTraffic(ctx context.Context) error {
 		return math.Ceil(trafficFactor * total / float64(MaxMembers*measured/period))
 	}
 	s.limit = rules.Traffic{Messages: limit(sent.Messages), Payload: limit(sent.Payload)}
+	quiet := func(total float64) float64 {
+		return max(1, math.Ceil(100*quietFactor*total/float64(MaxMembers*measured/period))) / 100
+	}
+	s.quietLimit = rules.Traffic{Messages: quiet(sent.Messages), Payload: quiet(sent.Payload)}
 	return err
 }
 
@@ -103,6 +112,7 @@ func (s *searcher) measureRemoval(ctx context.Context) error {
 		removal = max(removal, session.Protocol.TimeoutAfter(MaxMembers, 0))
 	}
 	rounded := ticks((removal+s.duration(window)-1)/s.duration(window)) * window
+	s.removal = max(window, rounded)
 	s.recovery, s.shortRecovery = max(minRecovery, 20*rounded), max(6*window, 3*rounded)
 	return err
 }

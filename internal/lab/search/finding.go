@@ -16,7 +16,7 @@ import (
 // Finding is a shrunk history that breaks a rule.
 type Finding struct {
 	rules.Violation
-	History int      // the number of the history that failed, from 1
+	Label            // of the history that failed
 	Members int      // the initial cluster size
 	Faults  []string // one sentence per fault, without a final period
 	Details []string // lines that show the member's error output, or its last state changes and their causes
@@ -25,11 +25,17 @@ type Finding struct {
 }
 
 // describe returns a finding without its details and diagram, which need another trial.
-func (s *searcher) describe(h history, number int, o outcome) *Finding {
-	f := &Finding{Violation: o.Violation, History: number, Members: h.members, Spec: s.spec(h, s.recovery)}
+func (s *searcher) describe(h history, label Label, o outcome) *Finding {
+	f := &Finding{Violation: o.Violation, Label: label, Members: h.members, Spec: s.spec(h, s.recovery)}
 	check := section{"rules": s.Rules, "after": seconds(s.duration(h.end())) + "s"}
 	if slices.Contains(s.Rules, "calms") {
 		check["max_messages"], check["max_payload"] = s.limit.Messages, s.limit.Payload
+	}
+	if slices.Contains(s.Rules, "quiets") {
+		check["quiet_messages"], check["quiet_payload"] = s.quietLimit.Messages, s.quietLimit.Payload
+	}
+	if h.watch > 0 {
+		check["watch"] = seconds(s.duration(h.watch)) + "s"
 	}
 	f.Spec.Run["check"] = check
 	for _, fault := range h.faults {
@@ -40,7 +46,7 @@ func (s *searcher) describe(h history, number int, o outcome) *Finding {
 }
 
 // confirm runs a history again and records it. It fails unless the history breaks the same rule.
-func (s *searcher) confirm(ctx context.Context, h history, number int, rule string) (*Finding, error) {
+func (s *searcher) confirm(ctx context.Context, h history, label Label, rule string) (*Finding, error) {
 	session, err := s.newSession(h, s.recovery)
 	if err != nil {
 		return nil, err
@@ -56,12 +62,12 @@ func (s *searcher) confirm(ctx context.Context, h history, number int, rule stri
 	case err != nil:
 		return nil, err
 	case o.Rule != rule && s.isProgram():
-		return nil, fmt.Errorf("history %d broke the rule %q, but %w", number, rule, ErrLeak)
+		return nil, fmt.Errorf("%s broke the rule %q, but %w", label.Name(), rule, ErrLeak)
 	case o.Rule != rule:
-		return nil, fmt.Errorf("history %d broke the rule %q, but not when it ran again. "+
-			"Check your code for global variables, map iteration, the real clock, and unseeded random numbers", number, rule)
+		return nil, fmt.Errorf("%s broke the rule %q, but not when it ran again. "+
+			"Check your code for global variables, map iteration, the real clock, and unseeded random numbers", label.Name(), rule)
 	}
-	f := s.describe(h, number, o)
+	f := s.describe(h, label, o)
 	switch {
 	case f.Rule == "runs":
 		f.Diagram = recording.DrawLastMessages(f.Symptom)

@@ -26,6 +26,9 @@ type history struct {
 	members int
 	seed    int // for the simulator's and the members' random choices
 	faults  []fault
+	watch   ticks // the least time that the trial continues after the last fault
+	// steps holds the indexes of the faults before which the cluster should have recovered from the earlier ones.
+	steps []int
 }
 
 // generate returns a random history. It favors short faults and short gaps, because most bugs are races.

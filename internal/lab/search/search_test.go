@@ -45,7 +45,7 @@ func requireClean(ctx context.Context, t testing.TB, o Options) {
 	f, err := Run(ctx, o)
 	require.NoError(t, err)
 	if f != nil {
-		t.Fatalf("history %d:\n%s", f.History, f.Definition())
+		t.Fatalf("%s:\n%s", f.Name(), f.Definition())
 	}
 }
 
@@ -65,7 +65,20 @@ func readSpec(t *testing.T, f *Finding) trial.Spec {
 
 func TestPresetsBreakNoRule(t *testing.T) {
 	for _, preset := range scenario.PresetNames() {
-		t.Run(preset, func(t *testing.T) { requireClean(t.Context(), t, swimOptions(section{"preset": preset}, *histories)) })
+		t.Run(preset, func(t *testing.T) {
+			f, list, err := RunWithChecklist(t.Context(), swimOptions(section{"preset": preset}, *histories))
+			require.NoError(t, err)
+			if f != nil {
+				t.Fatalf("%s:\n%s", f.Name(), f.Definition())
+			}
+			t.Log(list.Batches)
+			for _, r := range list.Rules {
+				require.True(t, r.Exercised > 0 || !r.Selected, r.Rule)
+				if r.Symptom != "" {
+					t.Logf("%s breaks the optional rule %s: %s", r.BrokenIn.Name(), r.Rule, r.Symptom)
+				}
+			}
+		})
 	}
 }
 

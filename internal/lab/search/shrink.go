@@ -20,7 +20,7 @@ func (s *searcher) shrink(ctx context.Context, original history, failed outcome)
 	switch {
 	case failed.hung():
 		budget = shrinkHangTrials
-	case s.isProgram() || failed.Rule == "calms" || failed.Rule == "runs" && failed.crash == nil:
+	case s.isProgram() || failed.Rule == "calms" || failed.Rule == "quiets" || failed.Rule == "runs" && failed.crash == nil:
 		budget = shrinkSlowTrials
 	}
 	fails := func(h history, recovery ticks) bool {
@@ -60,6 +60,12 @@ func (h history) simplifications(kinds []string) (simpler []history) {
 		if edit(&c); c.valid() {
 			simpler = append(simpler, c)
 		}
+	}
+	if h.watch > 0 {
+		add(func(c *history) { c.watch = 0 })
+	}
+	if h.watch > 4*window {
+		add(func(c *history) { c.watch = h.watch / (2 * window) * window })
 	}
 	for i, f := range slices.Backward(h.faults) {
 		add(func(c *history) { c.faults = slices.Delete(c.faults, i, i+1) })

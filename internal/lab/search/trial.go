@@ -22,7 +22,7 @@ func (s *searcher) spec(h history, recovery ticks) trial.Spec {
 	spec := trial.Spec{
 		Experiment: s.Base.Experiment, World: s.Base.World, Datasets: s.Base.Datasets, Seed: run.Seed(1),
 		System: maps.Clone(s.Base.System), Network: maps.Clone(s.Base.Network),
-		Run: section{"duration": seconds(s.duration(h.end()+recovery)) + "s", "seed_offset": h.seed},
+		Run: section{"duration": seconds(s.duration(h.end()+h.watch+recovery)) + "s", "seed_offset": h.seed},
 	}
 	spec.System["members"] = h.members
 	for _, key := range IgnoredNetworkKeys {
@@ -54,7 +54,10 @@ func shareMembers(sections []any, members int) (shared []any) {
 // outcome is the result of one history. Rule is empty if the cluster recovered.
 type outcome struct {
 	rules.Violation
-	crash error // set if a member's error ended the trial
+	crash   error   // set if a member's error ended the trial
+	history history // the one that ran, which may be the first steps of a longer one
+	// exercised and doubted are those of [rules.Watcher].
+	exercised, doubted map[string]bool
 }
 
 func (o outcome) hung() bool { return errors.Is(o.crash, program.ErrNoAnswer) }
@@ -83,19 +86,38 @@ func catchPanic(err *error) {
 }
 
 func (s *searcher) watch(session *scenario.Session, h history, names []string) *rules.Watcher {
-	check := scenario.RecoveryCheck{Rules: names, After: s.duration(h.end()), MaxMessages: s.limit.Messages, MaxPayload: s.limit.Payload}
+	check := scenario.RecoveryCheck{
+		Rules: names, After: s.duration(h.end()), Watch: s.duration(h.watch),
+		MaxMessages: s.limit.Messages, MaxPayload: s.limit.Payload, QuietMessages: s.quietLimit.Messages, QuietPayload: s.quietLimit.Payload,
+	}
 	return rules.Watch(session.Log, check, session.At, session.Stop)
 }
 
-// try runs one history.
+// try runs one history. Its steps follow each other at fixed times, so a cluster that hasn't recovered from
+// one step may only need longer. To find out, try runs the history up to that step with the whole recovery time.
 func (s *searcher) try(ctx context.Context, h history, recovery ticks) (outcome, error) {
 	session, err := s.newSession(h, recovery)
 	if err != nil {
 		return outcome{}, err
 	}
 	watcher := s.watch(session, h, s.Rules)
+	var unmet []int
+	for _, step := range h.steps {
+		watcher.Checkpoint(s.duration(h.faults[step].at-1), func() { unmet = append(unmet, step) })
+	}
 	_, err = session.Run(ctx)
-	return outcomeOf(watcher, err)
+	o, err := outcomeOf(watcher, err)
+	if err != nil {
+		return o, err
+	}
+	h.steps = nil
+	o.history, o.exercised, o.doubted = h, watcher.Exercised, watcher.Doubted
+	for _, step := range unmet {
+		if early, err := s.try(ctx, history{members: h.members, seed: h.seed, faults: h.faults[:step]}, recovery); err != nil || early.Rule != "" {
+			return early, err
+		}
+	}
+	return o, nil
 }
 
 // outcomeOf separates the bugs of the system under test from errors that keep the search from working.
@@ -113,7 +135,7 @@ func outcomeOf(watcher *rules.Watcher, err error) (outcome, error) {
 	}
 	symptom, _, _ := strings.Cut(err.Error(), "\n")
 	symptom = capitalize(strings.TrimSuffix(symptom, "."))
-	return outcome{rules.Violation{Rule: "runs", Symptom: symptom, By: member, About: scenario.Nobody}, err}, nil
+	return outcome{Violation: rules.Violation{Rule: "runs", Symptom: symptom, By: member, About: scenario.Nobody}, crash: err}, nil
 }
 
 func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

@@ -16,13 +16,18 @@ type RecoveryCheck struct {
 	Rules []string `key:"rules"`
 	// After is when the rules start to apply. Reading a definition postpones it until every fault has ended.
 	After time.Duration `key:"after"`
+	// Watch keeps the trial running for at least this long after that, to catch a cluster that recovers and then breaks again.
+	Watch time.Duration `key:"watch"`
 	// MaxMessages and MaxPayload limit traffic per member and protocol period under the calms rule. Zero means no limit.
 	MaxMessages float64 `key:"max_messages"`
 	MaxPayload  float64 `key:"max_payload"`
+	// QuietMessages and QuietPayload are the same for the quiets rule.
+	QuietMessages float64 `key:"quiet_messages"`
+	QuietPayload  float64 `key:"quiet_payload"`
 }
 
 // RecoveryRules lists the rules' names. If several rules are broken, the first is reported, because it tends to explain the rest.
-var RecoveryRules = []string{"runs", "removes", "settles", "agrees", "heals", "calms"}
+var RecoveryRules = []string{"runs", "removes", "settles", "joins", "agrees", "heals", "calms", "rejoins", "spares", "relays", "buries", "quiets"}
 
 // RecoveryWindow is the number of protocol periods between two evaluations of the rules.
 const RecoveryWindow = 15
@@ -47,6 +52,12 @@ func (c *RecoveryCheck) validate(s *Scenario) error {
 		return &trial.KeyError{Key: "run.duration", Got: s.Run.Duration, Want: want}
 	case c.MaxMessages < 0 || c.MaxPayload < 0:
 		return &trial.KeyError{Key: "run.check", Got: min(c.MaxMessages, c.MaxPayload), Want: "max_messages and max_payload of 0 or more"}
+	case c.QuietMessages < 0 || c.QuietPayload < 0:
+		return &trial.KeyError{Key: "run.check", Got: min(c.QuietMessages, c.QuietPayload), Want: "quiet_messages and quiet_payload of 0 or more"}
+	case slices.Contains(c.Rules, "quiets") && c.QuietMessages == 0 && c.QuietPayload == 0:
+		return &trial.KeyError{Key: "run.check.rules", Got: "quiets without a limit", Want: "run.check.quiet_messages or quiet_payload as well"}
+	case c.Watch < 0 || c.Watch > s.Run.Duration:
+		return &trial.KeyError{Key: "run.check.watch", Got: c.Watch, Want: "a time from 0s to run.duration"}
 	case s.Run.StopWhen != "":
 		return &trial.KeyError{Key: "run.stop_when", Got: s.Run.StopWhen, Want: "no stop_when, because run.check decides when the trial ends"}
 	case s.Capacity() > maxChecked:
@@ -57,6 +68,9 @@ func (c *RecoveryCheck) validate(s *Scenario) error {
 	}
 	return nil
 }
+
+// Lasts returns the fault's duration. It is 0 if the fault is instantaneous or never ends.
+func (f *Fault) Lasts() time.Duration { return f.kind().lasts }
 
 // latestEnd returns a time by which the fault has taken its last step in every trial, or [Never] if there is no such time.
 // The last step of a permanent fault is its start.
