@@ -27,12 +27,13 @@ func TestSearchSavesARegressionTest(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, "experiments", "my"), 0o755))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "experiments", "my", "cluster.yaml"), []byte(clusterToSearch), 0o644))
 	clean := reproIn(t, dir, exitOK, "trace", "my/cluster", "--search=5", "--rules=removes", "--set=system.members=50")
-	assert.Regexp(t, `(?s)runs, removes\n.*isn't a proof.*preset: paper.*Ignoring --set system.members=50`, clean)
+	assert.Regexp(t, `(?s)runs +held +\d+.*removes +held.*Also tried.*heals +BROKEN.*--rules removes,.*isn't a proof.*preset: paper.*Ignoring --set system.members=50`, clean)
 	assert.NoDirExists(t, filepath.Join(dir, "findings"))
 
 	assert.Contains(t, reproIn(t, dir, exitFailed, "trace", "my/cluster", "--search=50", "--rules=heals", "--faults=partition"), "a partition isolates")
 	finding := filepath.Join(dir, "findings", "heals-1")
 	assert.FileExists(t, finding+".svg")
+	assert.NoFileExists(t, filepath.Join(dir, "findings", "heals-unshrunk-1.yaml"))
 	for _, flag := range []string{"--profile=standard", "--profile=smoke", "--accept", "--set=trials=20"} {
 		broken := reproIn(t, dir, exitFailed, "run", finding+".yaml", flag)
 		assert.Regexp(t, `(?s)0 passed, 1 failed.*required claim`, broken)
@@ -55,6 +56,12 @@ func TestSearchSavesARegressionTest(t *testing.T) {
 		assert.Contains(t, reproIn(t, dir, exitBadInput, "trace", "my/cluster", "--search=5", flag), message)
 	}
 	assert.Contains(t, reproIn(t, dir, exitBadInput, "trace", "my/cluster", "--rules=heals"), "Add --search")
+}
+
+func TestSearchAcceptsTheStageWithAnExam(t *testing.T) {
+	dir := t.TempDir()
+	assert.Contains(t, reproIn(t, dir, exitBadInput, "trace", "course/3", "--search=1", "--member-program=true"), "Use course/9")
+	assert.Contains(t, reproIn(t, dir, exitFailed, "trace", "course/9", "--search=1", "--seed=2", "--member-program=true"), "Searching course/9 with seed 2")
 }
 
 func TestSearchFindsTheBugInTheNpmExample(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/search"
 	"github.com/swimlab/swimlab/internal/worlds/program"
 )
 
@@ -69,6 +70,17 @@ func TestExamRequiresHealing(t *testing.T) {
 	assert.Equal(t, "heals", found.Rule)
 	for _, rule := range examRules {
 		assert.NotEmpty(t, ExamHints[rule], rule)
+	}
+}
+
+func TestExamTestsTheClusterAgainAfterItRecovers(t *testing.T) {
+	for bug, rule := range map[lifecycleQuirk]string{stopsProbingAlone: "removes", contactsFirstDead: "heals"} {
+		o := newGrader(t).ExamOptions(Stages()[8])
+		o.Histories = 1
+		found, err := search.Run(program.Allow(t.Context(), design{lesson: 9, lifecycle: bug}), o)
+		require.NoError(t, err)
+		require.NotNil(t, found, rule)
+		assert.Equal(t, rule, found.Rule)
 	}
 }
 

@@ -26,8 +26,17 @@ var ErrLeak = errors.New("the member program behaves differently in a fresh proc
 	`It probably keeps state from one "start" event to the next, or isn't deterministic, so this isn't evidence of a bug in your library. ` +
 	`Reset all state on "start", or remove "reuse" from the answer`)
 
+// blameDifference returns the error for a member program that behaved differently in two runs of one history.
+func blameDifference(ctx context.Context) error {
+	if program.WasReused(ctx) {
+		return ErrLeak
+	}
+	return errors.New("the member program behaves differently in two runs with the same seed. " +
+		"Check it for map iteration, threads, the real clock, and unseeded random numbers")
+}
+
 func withFreshProcesses(ctx context.Context) context.Context {
-	return program.WithOptions(ctx, program.Options{})
+	return program.WithOptions(ctx, program.Options{RepeatAllMembers: true})
 }
 
 func withReusedProcesses(ctx context.Context) context.Context {
@@ -54,7 +63,7 @@ func (s *searcher) calibrate(ctx context.Context) error {
 	}
 	reused, err := s.hashTrial(ctx)
 	if err == nil && fresh != reused {
-		return ErrLeak
+		return blameDifference(ctx)
 	}
 	return err
 }

@@ -62,7 +62,7 @@ func (s *searcher) confirm(ctx context.Context, h history, label Label, rule str
 	case err != nil:
 		return nil, err
 	case o.Rule != rule && s.isProgram():
-		return nil, fmt.Errorf("%s broke the rule %q, but %w", label.Name(), rule, ErrLeak)
+		return nil, fmt.Errorf("%s broke the rule %q, but %w", label.Name(), rule, blameDifference(ctx))
 	case o.Rule != rule:
 		return nil, fmt.Errorf("%s broke the rule %q, but not when it ran again. "+
 			"Check your code for global variables, map iteration, the real clock, and unseeded random numbers", label.Name(), rule)

@@ -10,7 +10,7 @@ import (
 )
 
 // heartbeat is a member program that runs inside the test. Every second, it sends its membership list to
-// every member that it has heard of. It satisfies all the rules, unless bug names one for it to break.
+// every member that it has heard of. It always recovers, unless bug names a rule for it to break, or another defect.
 type heartbeat struct {
 	bug     string
 	timeout float64
@@ -78,6 +78,9 @@ func (h *heartbeat) tick(e program.Event) {
 		if h.listed[id] && e.Now-h.heard[id] > h.timeout && !(h.bug == "removes" && h.removed[id]) {
 			h.say("faulty", id)
 			h.removed[id], h.known[id] = true, h.bug != "heals"
+		}
+		if h.bug == "expires" && e.Now-h.heard[id] > 400 {
+			h.say("alive", id)
 		}
 		if h.listed[id] {
 			list[1+id] = '1'

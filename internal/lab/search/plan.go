@@ -72,7 +72,7 @@ func (s *searcher) build(l Label) history {
 	switch l.Kind {
 	case singleFault:
 		kinds, rng := s.selectFaults(mildFaults), stream(1)
-		h := generateSingle(rng, kinds[(l.History-1)%len(kinds)], rules.MinTolerant+rng.IntN(2))
+		h := generateSingle(rng, kinds[(l.History-1)%len(kinds)], rules.MinTolerant+rng.IntN(3))
 		h.watch = s.removal + 2*window // long enough for a forgotten suspicion timer to fire
 		return h
 	case multiStep:

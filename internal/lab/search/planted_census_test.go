@@ -33,7 +33,7 @@ func TestPlantedCensus(t *testing.T) {
 				return
 			}
 			found++
-			t.Logf("%s: history %d breaks %q: %s", b.name, f.History, f.Rule, f.Symptom)
+			t.Logf("%s: %s breaks %q: %s", b.name, f.Name(), f.Rule, f.Symptom)
 		})
 	}
 	t.Logf("found %d of %d bugs", found, tried)

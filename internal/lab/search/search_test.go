@@ -88,7 +88,7 @@ func TestEachRuleCatchesABugThatTheOthersMiss(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			o := programOptions(15)
-			o.Rules, o.Faults = scenario.RecoveryRules, faults
+			o.Rules, o.Faults = []string{"runs", "removes", "settles", "agrees", "heals", "calms"}, faults
 			f := requireFinding(withBug(t, rule), t, o)
 			require.Equal(t, rule, f.Rule)
 			require.LessOrEqual(t, len(f.Faults), 2)

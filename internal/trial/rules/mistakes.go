@@ -5,6 +5,38 @@ import "github.com/swimlab/swimlab/internal/trial/scenario"
 // maxRelapses is how often a stopped member may reappear in one list of a recovered cluster before that counts as a cycle.
 const maxRelapses = 2
 
+// newsPeriods is the time that news gets to reach every member. It's the bound that the course sets for a leave.
+const newsPeriods = 7
+
+// awaitNews checks the lists soon after a fault whose member can announce what happened, which a crashed one can't.
+// Without a deadline, timeouts and periodic syncs would hide gossip that doesn't work.
+func (w *Watcher) awaitNews(e *scenario.Event) {
+	f := e.Cause.Fault
+	news := ""
+	switch {
+	case e.Kind == scenario.Started:
+		news = "started"
+	case e.Kind == scenario.Leaving && f.Leave != nil:
+		news = "left"
+	case e.Kind == scenario.FaultEnded && f.Pause != nil:
+		news = "resumed"
+	default:
+		return
+	}
+	id := e.Subject
+	w.at(e.At+newsPeriods*w.log.Period, func() {
+		if w.incident.first != f || !w.incident.single || !w.incident.mild {
+			return
+		}
+		for _, a := range w.log.Running() {
+			w.exercise("spreads", a != id)
+			if entry := w.lists[a][id]; a != id && (entry.listed != w.members[id].running || entry.suspected) {
+				w.mistakes.add("spreads", a, id, "Member %d %s, but member %d's list doesn't show that %d protocol periods later", id, news, a, newsPeriods)
+			}
+		}
+	})
+}
+
 // checkStop reports a member that shuts itself down for no reason. The SWIM paper's members stop when they
 // are declared dead, and some designs stop a member that finds itself cut off.
 func (w *Watcher) checkStop(e *scenario.Event) {

@@ -28,6 +28,7 @@ var Descriptions = map[string]string{
 	"spares":  "a mild fault gets no running member removed",
 	"relays":  "one cut link causes no suspicion",
 	"buries":  "a member that stopped and was removed stays removed",
+	"spreads": "news of a join, leave, restart, or refutation spreads quickly",
 	"quiets":  "gossip about a change stops",
 }
 
@@ -160,6 +161,7 @@ func (w *Watcher) evaluate(now time.Duration) violations {
 func (w *Watcher) observe(e *scenario.Event) {
 	if e.Cause != nil {
 		w.recordFault(e)
+		w.awaitNews(e)
 	}
 	if int64(e.Subject) >= int64(len(w.lists)) {
 		return

@@ -81,6 +81,6 @@ func (w *Watcher) checkLimit(found violations, rule string, sent []Traffic, limi
 		found.add(rule, busiest, scenario.Nobody, "Members still send %.1f messages each per protocol period (limit: %g)", mean.Messages, limit)
 	}
 	if limit := limit.Payload; limit > 0 && mean.Payload > limit {
-		found.add(rule, busiest, scenario.Nobody, "Members still send %.2f times as much data as the limit allows", mean.Payload/limit)
+		found.add(rule, busiest, scenario.Nobody, "Members still send a payload of %.1f each per protocol period (limit: %g)", mean.Payload, limit)
 	}
 }

@@ -27,7 +27,7 @@ type RecoveryCheck struct {
 }
 
 // RecoveryRules lists the rules' names. If several rules are broken, the first is reported, because it tends to explain the rest.
-var RecoveryRules = []string{"runs", "removes", "settles", "joins", "agrees", "heals", "calms", "rejoins", "spares", "relays", "buries", "quiets"}
+var RecoveryRules = []string{"runs", "removes", "settles", "joins", "agrees", "heals", "calms", "rejoins", "spares", "relays", "buries", "spreads", "quiets"}
 
 // RecoveryWindow is the number of protocol periods between two evaluations of the rules.
 const RecoveryWindow = 15
