@@ -44,6 +44,9 @@ func (f Figure) Chart() (Chart, error) {
 	f = f.drawable()
 	looks := f.looks()
 	id := "chart-" + strings.NewReplacer("/", "-", ".", "-").Replace(f.ID)
+	if f.Panels != nil {
+		return f.chartPanels(id)
+	}
 	legend := opts.Legend{Show: opts.Bool(len(f.Series) > 1), Left: "10", Right: "100", Top: "4", Data: legendSamples(looks)}
 	fill := f.fillChart
 	if f.Map != nil {
@@ -52,6 +55,9 @@ func (f Figure) Chart() (Chart, error) {
 	}
 	if f.Dots != nil {
 		fill = f.fillDotsChart
+	}
+	if f.TradeOff != nil {
+		fill = f.fillTradeOffChart
 	}
 	base := charts.NewLine()
 	base.SetGlobalOptions(

@@ -227,6 +227,53 @@ var swimlab = (function () {
 
   function dotTip(p) { return dot(p) + "<b>" + html(p.seriesName) + "</b><br>" + html(p.value[4]); }
 
+  /**
+   * annotate draws the label, leader line and error bars of a point in a trade-off plot. size is the
+   * largest font at which no labels overlap, as fractions of the plot's width and height.
+   * @param {{text: string, anchor: number[], align: number[], leader: boolean, size: number[], bars: ?number[][][], color: string}} note
+   */
+  function annotate(note) {
+    return function (params, api) {
+      function line(ends, style) {
+        return { type: "polyline", z2: behind, shape: { points: [api.coord(ends[0]), api.coord(ends[1])] }, style: style };
+      }
+      var shapes = (note.bars || []).map(function (ends) { return line(ends, { stroke: note.color, lineWidth: 1.2, opacity: 0.55 }); });
+      if (note.leader) shapes.push(line([[api.value(0), api.value(1)], note.anchor], { stroke: "#444444", lineWidth: 0.6 }));
+      var at = api.coord(note.anchor), area = params.coordSys;
+      shapes.push({ type: "text", style: {
+        text: note.text, x: at[0], y: at[1], fill: "#222222", fontFamily: "Liberation Sans, Arial, Helvetica, sans-serif",
+        fontSize: Math.min(13, note.size[0] * area.width, note.size[1] * area.height),
+        align: ["left", "center", "right"][2 * note.align[0]], verticalAlign: ["bottom", "middle", "top"][2 * note.align[1]]
+      } });
+      return { type: "group", silent: true, children: shapes };
+    };
+  }
+
+  /** @param {{value: [number, number, string, string, string]}} p a trade-off plot's point, with its label and both values */
+  function pointTip(p) { return dot(p) + "<b>" + html(p.value[2]) + "</b><br>" + html(p.value[3]) + "<br>" + html(p.value[4]); }
+
+  /**
+   * fitPanels fills a figure's box with a heading and a chart for each panel.
+   * @param {HTMLElement} box
+   * @param {{title: string, option: object, chart?: object}[]} panels
+   */
+  function fitPanels(box, panels) {
+    box.firstChild.style.display = "none"; // the figure's own chart is empty
+    box.style.height = "auto";
+    panels.forEach(function (panel) {
+      if (!panel.chart) {
+        var heading = box.appendChild(document.createElement("div")), area = box.appendChild(document.createElement("div"));
+        heading.textContent = panel.title;
+        heading.style.cssText = "font: bold 14px sans-serif; color: #222222; padding: 10px 10px 0";
+        area.style.height = "28rem";
+        panel.chart = echarts.init(area, null, { renderer: "svg" });
+        panel.chart.setOption(panel.option);
+      }
+      panel.chart.resize();
+      fit(panel.chart, panel.option);
+    });
+  }
+
   // legendRows is how many rows a legend takes in a width.
   function legendRows(names, width) {
     var pen = document.createElement("canvas").getContext("2d");
@@ -244,6 +291,7 @@ var swimlab = (function () {
   // map's lengths the same in all directions, and puts an axis's ticks where a
   // figure has its values.
   function fit(chart, option) {
+    if (option.swimlabPanels) return fitPanels(chart.getDom(), option.swimlabPanels);
     var legend = [].concat(option.legend)[0], top = 20, above = 4, right = 10;
     if (!option.swimlabAspect) { // beside the tools, or below them where there is little room
       top = 44;
@@ -270,5 +318,5 @@ var swimlab = (function () {
     chart.setOption(change);
   }
 
-  return { across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, openBand: openBand, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
+  return { annotate: annotate, pointTip: pointTip, across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, openBand: openBand, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
 })();

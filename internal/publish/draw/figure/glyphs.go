@@ -17,6 +17,18 @@ func (f Figure) PDFWarning() string {
 	for _, s := range f.Series {
 		texts = append(texts, s.Label())
 	}
+	for _, panel := range f.Panels {
+		panel.ID = f.ID
+		if warning := panel.PDFWarning(); warning != "" {
+			return warning
+		}
+	}
+	if f.TradeOff != nil {
+		texts = append(texts, f.TradeOff.Background)
+		for _, p := range f.TradeOff.Points {
+			texts = append(texts, p.Label)
+		}
+	}
 	if f.Map != nil {
 		for _, panel := range f.Map.Panels {
 			texts = append(texts, panel.Title)

@@ -20,6 +20,10 @@ func (s *span) include(v float64) {
 // spans returns the ranges of both axes: what the axes fix, else what the data
 // needs with a little air around it.
 func (f Figure) spans() (x, y span) {
+	if f.TradeOff != nil {
+		across, up := f.rulers()
+		return across.span, up.span
+	}
 	x = span{math.Inf(1), math.Inf(-1)}
 	y = x
 	bars := false

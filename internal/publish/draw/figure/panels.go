@@ -1,0 +1,146 @@
+package figure
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/swimlab/swimlab/internal/text/number"
+)
+
+// Subfigure is one panel of a figure that is repeated, for example for each rate of packet loss.
+type Subfigure struct {
+	// Figure has the panel's title, axes and data. Its ID and watermark come from the whole figure.
+	Figure
+	// Values has an entry for each of [Figure.PanelColumns].
+	Values []string
+}
+
+// panelFigures returns the panels, ready to draw. Axes with the same title get the same range.
+func (f Figure) panelFigures() []Figure {
+	figures := make([]Figure, len(f.Panels))
+	for i, panel := range f.Panels {
+		own := panel.Figure
+		own.ID, own.Watermark, own.Interval = f.ID, f.Watermark, ""
+		if own.Map == nil && own.Dots == nil {
+			var xs, ys []span
+			for _, other := range f.Panels {
+				if other.Y.Title() == own.Y.Title() {
+					x, y := other.drawable().spans()
+					xs, ys = append(xs, x), append(ys, y)
+				}
+			}
+			own.X, own.Y = own.X.covering(xs), own.Y.covering(ys)
+		}
+		figures[i] = own
+	}
+	return figures
+}
+
+// covering fixes the axis to a range that includes all spans, unless they are equal anyway.
+func (a Axis) covering(spans []span) Axis {
+	if spans = slices.Compact(spans); len(spans) == 1 {
+		return a
+	}
+	all := spans[0]
+	for _, s := range spans {
+		all.include(s.min)
+		all.include(s.max)
+	}
+	round := func(v float64) *float64 { // because charts print the ends of a fixed range
+		short, _ := strconv.ParseFloat(number.Rounded(v, 3), 64)
+		if math.Abs(short-v) > (all.max-all.min)/100 {
+			return &v
+		}
+		return &short
+	}
+	a.Min, a.Max = round(all.min), round(all.max)
+	return a
+}
+
+func (f Figure) checkPanels() error {
+	if f.Series != nil || f.TradeOff != nil {
+		return errors.New("has panels and other data beside them; use only one of the two")
+	}
+	for _, panel := range f.Panels {
+		if len(panel.Values) != len(f.PanelColumns) || panel.Panels != nil {
+			return fmt.Errorf("panel %q must have %d values, and no panels of its own", panel.Title, len(f.PanelColumns))
+		}
+		if err := panel.withDefaults().check(len(panel.Series)); err != nil {
+			return fmt.Errorf("panel %q: %w", panel.Title, err)
+		}
+	}
+	return nil
+}
+
+// panelRows joins the panels' data. The columns that tell the panels apart come last.
+func (f Figure) panelRows() (all [][]string) {
+	for _, panel := range f.Panels {
+		rows := panel.withDefaults().rows()
+		if all == nil {
+			all = append(all, append(rows[0], f.PanelColumns...))
+		}
+		for _, row := range rows[1:] {
+			all = append(all, append(row, panel.Values...))
+		}
+	}
+	return all
+}
+
+// panelGrid is the layout of a figure's panels, in cells of equal size.
+type panelGrid struct {
+	pages         []page
+	columns       int
+	width, height float64 // of a cell
+}
+
+func (f Figure) layOutPanels() *panelGrid {
+	g, legendRows := &panelGrid{columns: min(2, len(f.Panels))}, 0
+	for _, panel := range f.panelFigures() {
+		p := layOut(panel)
+		g.pages, legendRows = append(g.pages, p), max(legendRows, len(p.legend))
+	}
+	for i := range g.pages {
+		p := &g.pages[i]
+		p.height += rows(legendRows, legendSize) - rows(len(p.legend), legendSize) // so that the plots line up
+		g.width, g.height = max(g.width, p.width), max(g.height, p.height)
+	}
+	if g.width > 1.5*pageWidth {
+		g.columns = 1
+	}
+	return g
+}
+
+func (g *panelGrid) size() (width, height float64) {
+	return g.width * float64(g.columns), g.height * float64((len(g.pages)+g.columns-1)/g.columns)
+}
+
+func (g *panelGrid) draw(c draw.Canvas) {
+	for i, p := range g.pages {
+		left, down := float64(g.width*float64(i%g.columns)), float64(g.height*float64(i/g.columns))
+		c.Push()
+		c.Translate(vg.Point{X: vg.Length(left), Y: c.Max.Y - vg.Length(down+p.height)})
+		p.draw(draw.NewCanvas(c.Canvas, vg.Length(p.width), vg.Length(p.height)))
+		c.Pop()
+	}
+}
+
+// chartPanels lists each panel's own chart, which swimlab.fit puts on the page.
+func (f Figure) chartPanels(id string) (Chart, error) {
+	var entries []string
+	for _, panel := range f.panelFigures() {
+		chart, err := panel.Chart()
+		if err != nil {
+			return Chart{}, err
+		}
+		title := strings.Trim(string(script("%s", panel.Title)), scriptMark)
+		entries = append(entries, fmt.Sprintf(`{"title":%s,"option":%s}`, title, chart.Option))
+	}
+	return Chart{ID: id, Option: `{"swimlabPanels":[` + strings.Join(entries, ",") + "]}"}, nil
+}
