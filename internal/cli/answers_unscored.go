@@ -12,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/atlas"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
@@ -39,7 +40,7 @@ func (s *session) printRun(w io.Writer, plans []*run.Plan, claims []judge.Claim)
 		if err != nil {
 			return err
 		}
-		for _, m := range publish.PlainFigures(o.Figures) {
+		for _, m := range figures.PlainFigures(o.Figures) {
 			if m.Map == nil {
 				continue
 			}
@@ -81,9 +82,10 @@ func (s *session) printTables(w io.Writer, plans []*run.Plan) error {
 		if err != nil {
 			return err
 		}
-		tables = append(tables, publish.PlainTables(own)...)
+		tables = append(tables, figures.PlainTables(own)...)
 	}
-	if s.isBrief() {
+	askedForMore := len(plans) == 1 && len(plans[0].AddedAxes())+len(plans[0].AskedMetrics) > 0
+	if s.isBrief() && !askedForMore {
 		return printFittingTables(w, tables, len(plans) > 0 && plans[0].Definition.Comparison != nil)
 	}
 	for _, t := range tables {

@@ -22,6 +22,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // session is one call of repro: its settings and the lab they give.
@@ -48,7 +49,7 @@ type session struct {
 	limits    run.Limits
 	member    run.MemberProgram
 
-	evaluate func(*run.Plan) (*publish.Outcome, error) // of the lab that was opened last
+	evaluate func(*run.Plan) (*figures.Outcome, error) // of the lab that was opened last
 
 	noReference bool   // every trial is computed here
 	mirror      string // where datasets are fetched from; empty for their origins
@@ -188,7 +189,7 @@ func (s *session) openWith(discover func(*lab.Lab) ([]*define.Definition, error)
 	if c.Swimlab != "" {
 		l.Version = workspace.Version(release, s.home)
 	}
-	s.evaluate = publish.Evaluator(l)
+	s.evaluate = figures.Evaluator(l)
 	definitions, err := discover(l)
 	return l, definitions, err
 }

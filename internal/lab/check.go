@@ -75,6 +75,9 @@ func (l *Lab) mistakes(d *define.Definition, found error) error {
 
 // checkFigure checks what a figure draws; key is where it stands.
 func (l *Lab) checkFigure(c *define.Checker, f define.FigureSpec, key string, try *judge.Rehearsal) {
+	if f.IsTradeOff() && f.X != "" {
+		c.Try(key+"x", try.Line(f, define.Line{Value: f.X}))
+	}
 	for k, line := range f.Y {
 		at := fmt.Sprintf("%sy.%d.", key, k)
 		c.Try(at+"value", try.Line(f, line))
@@ -118,6 +121,9 @@ func checkUnits(p *run.Plan) error {
 			"%s is not the unit of %s, which is in %s; correct the unit, or add a conversion factor to the expression", unit, source, measured)
 	}
 	for i, f := range p.Definition.Figures {
+		if f.IsTradeOff() {
+			check(fmt.Sprintf("figures.%d.x", i), f.X, "", "")
+		}
 		for k, line := range f.Y {
 			// What an axis says is for readers: where a period takes a second, s is no slip.
 			check(fmt.Sprintf("figures.%d.y.%d.value", i, k), line.Value, "", "")

@@ -110,8 +110,8 @@ type FigureSpec struct {
 	Name      string         `key:"name"`
 	Title     string         `key:"title"`
 	Caption   string         `key:"caption"`
-	Kind      string         `key:"kind" one:"xy curve cdf histogram map dots"` // "xy" by default
-	X         string         `key:"x"`                                          // the sweep axis of an xy figure, or the rows of dots
+	Kind      string         `key:"kind" one:"xy curve cdf histogram map dots tradeoff"` // "xy" by default
+	X         string         `key:"x"`                                                   // the sweep axis of an xy figure, the rows of dots, or a trade-off's expression
 	Y         []Line         `key:"y" need:"a measure or a list of them"`
 	Series    []string       `key:"series"`
 	Facet     string         `key:"facet"`
@@ -129,6 +129,15 @@ type FigureSpec struct {
 	Reference []ReferenceSpec   `key:"reference"`
 	Published []PublishedSpec   `key:"published"`
 	Quoted    []QuotedSpec      `key:"quoted"`
+
+	Background *BackgroundSpec `key:"background"`
+}
+
+// BackgroundSpec selects the points of a trade-off figure that are drawn in gray, without labels.
+type BackgroundSpec struct {
+	Label    string         `key:"label" need:"a text for the legend"`
+	Where    map[string]any `key:"where" need:"the configurations to draw in gray, such as {config: [a, b]}"`
+	Frontier bool           `key:"frontier"` // joins those that no other one beats on both axes
 }
 
 // Line is one measured line of a figure. A bare string is its Value.
@@ -323,7 +332,11 @@ func (d *Definition) fillIn() {
 	for i := range d.Tables {
 		if t := &d.Tables[i]; t.Rows == nil {
 			for _, axis := range d.Axes {
-				t.Rows = append(t.Rows, axis.Name)
+				// Published and quoted entries list a value for each axis that their author had.
+				listsRows := slices.ContainsFunc(t.Columns, func(c ColumnSpec) bool { return c.Value == "" })
+				if _, err := d.AuthorOf("tables").Axes.Find(axis.Name); err == nil || !listsRows {
+					t.Rows = append(t.Rows, axis.Name)
+				}
 			}
 		}
 	}
@@ -356,8 +369,11 @@ func (f FigureSpec) Expression(l Line) string {
 	return l.Value
 }
 
-// HasPoints says that each line gives one number for each level of the axis X.
-func (f FigureSpec) HasPoints() bool { return f.Kind == "xy" || f.Kind == "dots" }
+// HasPoints says that each line gives one number for each point.
+func (f FigureSpec) HasPoints() bool { return f.Kind == "xy" || f.Kind == "dots" || f.IsTradeOff() }
+
+// IsTradeOff reports whether X is an expression like those of Y, rather than an axis of the sweep.
+func (f FigureSpec) IsTradeOff() bool { return f.Kind == "tradeoff" }
 
 // Shows says whether the figure shows trials, intervals or bands.
 func (f FigureSpec) Shows(what string) bool { return slices.Contains(f.Show, what) }

@@ -142,9 +142,16 @@ func merge(base, own *yaml.Node) *yaml.Node {
 	return merged
 }
 
+var distributions = []string{"uniform", "exponential", "normal", "lognormal"}
+
+// IsDistribution is isDistribution for a decoded value.
+func IsDistribution(section map[string]any) bool {
+	return len(section) == 1 && slices.ContainsFunc(distributions, func(name string) bool { return section[name] != nil })
+}
+
 // isDistribution tells a value such as {exponential: 50ms}, which only looks like a section.
 func isDistribution(n *yaml.Node) bool {
-	return n.Kind == yaml.MappingNode && len(n.Content) == 2 && slices.Contains([]string{"uniform", "exponential", "normal", "lognormal"}, n.Content[0].Value)
+	return n.Kind == yaml.MappingNode && len(n.Content) == 2 && slices.Contains(distributions, n.Content[0].Value)
 }
 
 // pairs are the keys and values of a mapping; there are none in any other node.

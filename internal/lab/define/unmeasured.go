@@ -24,7 +24,7 @@ func (d *document) leaveOutUnmeasured(base *Definition) {
 		}
 		var kept []*yaml.Node
 		for _, item := range itemsOf(valueAt(d.root, section.key)) {
-			needed := measureNeeded(itemsOf(valueAt(item, section.lines)), dropped)
+			needed := measureNeeded(slices.Concat(itemsOf(valueAt(item, section.lines)), itemsOf(valueAt(item, "x"))), dropped)
 			if needed == "" {
 				kept = append(kept, item)
 				continue

@@ -12,6 +12,7 @@ func (c *Checker) figures() {
 	for i, f := range c.Figures {
 		at := func(key string) string { return fmt.Sprintf("figures.%d.%s", i, key) }
 		c.id(names, at("name"), f.Name)
+		c.checkTradeOff(f, at)
 		c.Want(!f.HasPoints() || f.X != "", at("x"), "missing; expected an axis of the sweep")
 		c.filter(at("where"), f.Where)
 		c.bounds(at("x_axis"), f.XAxis)
@@ -31,6 +32,29 @@ func (c *Checker) figures() {
 		c.lines(f, at)
 		if f.Kind == "dots" {
 			c.checkDots(f, at)
+		}
+	}
+}
+
+// checkTradeOff checks the keys that only a trade-off figure has, and those that it has no use for.
+func (c *Checker) checkTradeOff(f FigureSpec, at func(string) string) {
+	if !f.IsTradeOff() {
+		c.Want(f.Background == nil, at("background"), "not supported with `kind: %s`; remove background, or use `kind: tradeoff`", f.Kind)
+		c.Want(!slices.Contains(c.Measure, f.X) && !strings.Contains(f.X, "("), at("x"),
+			"%s is not an axis of the sweep; to plot one metric against another, use `kind: tradeoff`", f.X)
+		return
+	}
+	c.Want(f.X != "", at("x"), "missing; expected a metric or an expression")
+	_, err := c.Axes.Find(f.X)
+	c.Want(err != nil, at("x"), "%s is an axis of the sweep; give a metric or an expression, or use `kind: xy`", f.X)
+	c.Want(f.Reference == nil, at("reference"), "`kind: tradeoff` cannot draw formulas; remove the key")
+	c.Want(f.Published == nil, at("published"), "`kind: tradeoff` cannot draw published points; remove the key")
+	c.Want(!f.Shows("trials") && !f.Shows("band"), at("show"), "`kind: tradeoff` can show only confidence intervals; use [interval] or []")
+	c.Want(len(f.Y) == 1 || f.YAxis.Label == "", at("y_axis.label"), "each entry of y gets its own panel; set label on those entries instead")
+	if f.Background != nil {
+		c.filter(at("background.where"), f.Background.Where)
+		for _, axis := range slices.Sorted(maps.Keys(f.Background.Where)) {
+			c.Want(f.Series == nil || slices.Contains(f.Series, axis), at("background.where"), "%s doesn't tell the points apart; use an axis listed in series", axis)
 		}
 	}
 }
@@ -85,7 +109,9 @@ func (c *Checker) figureAxes(f FigureSpec, at func(string) string) {
 		c.Want(axis == "" || used[axis] == "", at(key), "%s is already used as the figure's %s; use each axis only once", axis, used[axis])
 		used[axis] = key
 	}
-	use("x", f.X)
+	if !f.IsTradeOff() {
+		use("x", f.X)
+	}
 	use("facet", f.Facet)
 	for _, axis := range f.Series {
 		use("series", axis)

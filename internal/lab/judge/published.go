@@ -98,8 +98,18 @@ func (d *Difference) String() string {
 // axes at the one level that it gives them. It returns nil if they use the same cells.
 func (d *Design) Compare(sources []string, filter map[string][]string, fixed []string) *Difference {
 	ours, _, _ := d.ours.uses(sources, filter, fixed)
-	published, _, _ := d.published.uses(sources, filter, fixed)
+	published, _, _ := d.published.uses(sources, d.PublishedFilter(filter), fixed)
 	return d.difference(ours, published)
+}
+
+// PublishedFilter returns a filter without the axes that the publisher's definition lacks.
+func (d *Design) PublishedFilter(filter map[string][]string) map[string][]string {
+	known := maps.Clone(filter)
+	maps.DeleteFunc(known, func(axis string, _ []string) bool {
+		_, err := d.published.Plan.Axes.Find(axis)
+		return err != nil
+	})
+	return known
 }
 
 // uses lists the cells of each sample that the expressions take a statistic of, in their order.

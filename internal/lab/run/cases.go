@@ -25,6 +25,9 @@ func (p *Plan) Pictured(s define.PictureSpec) (Cell, error) {
 		return Cell{}, err
 	}
 	cells := p.Match(p.All(), where)
+	if added := p.AddedAxes(); len(cells) > 1 && len(added) > 0 {
+		return Cell{}, &NotRun{"a diagram shows one trial, so it needs a single value for --set " + added[0].Key}
+	}
 	if len(cells) != 1 {
 		return Cell{}, p.Lacks(where)
 	}

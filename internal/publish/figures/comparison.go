@@ -80,6 +80,7 @@ func (c comparison) newTable(name, title string, heads []string) table.Table {
 }
 
 func (c comparison) wrapTable(t table.Table) Drawing[table.Table] {
+	t.Title, t.Caption = c.describeChanges(c.tableHeading(define.TableSpec{Name: define.SummaryName, Title: t.Title, Caption: t.Caption}))
 	return Drawing[table.Table]{Name: t.ID, What: t, Cells: c.Plan.All()}
 }
 

@@ -14,7 +14,7 @@ const fewPlaces = 30
 
 // drawMap draws the places of the first trial: a panel for each combination of
 // the series axes' levels, those of the last axis side by side.
-func (s *sketch) drawMap(facet *define.Level) (Drawing[figure.Figure], error) {
+func (s *sketch) drawMap() (figure.Figure, error) {
 	measure := s.spec.Y[0].Value
 	m := &figure.Map{Unit: s.Plan.Units[measure]}
 	unknown := slices.Clone(s.spec.Labels)
@@ -22,11 +22,11 @@ func (s *sketch) drawMap(facet *define.Level) (Drawing[figure.Figure], error) {
 	var known []string
 	for _, l := range lines {
 		if len(l.cells) != 1 {
-			return Drawing[figure.Figure]{}, fmt.Errorf("a map panel shows one configuration, but %d match; use series, facet or where to select one", len(l.cells))
+			return figure.Figure{}, fmt.Errorf("a map panel shows one configuration, but %d match; use series, facet or where to select one", len(l.cells))
 		}
 		places, ok := s.Trials[l.cells[0]][0].Maps[measure]
 		if !ok {
-			return Drawing[figure.Figure]{}, fmt.Errorf("%s is not a map; choose a metric that gives node positions", measure)
+			return figure.Figure{}, fmt.Errorf("%s is not a map; choose a metric that gives node positions", measure)
 		}
 		panel := figure.Panel{Title: l.label}
 		if len(lines) == 1 {
@@ -42,13 +42,13 @@ func (s *sketch) drawMap(facet *define.Level) (Drawing[figure.Figure], error) {
 	}
 	if len(unknown) > 0 && s.spec.Facet == "" {
 		if s.MadeUp && !s.Plan.Overridden {
-			return Drawing[figure.Figure]{}, fmt.Errorf("the dataset has no node %s%s; run `repro datasets show DATASET` to list its nodes",
+			return figure.Figure{}, fmt.Errorf("the dataset has no node %s%s; run `repro datasets show DATASET` to list its nodes",
 				unknown[0], define.DidYouMean(unknown[0], known))
 		}
 		s.note = "No place on the map is called " + strings.Join(unknown, " or ") + "." // which only the trials could tell
 	}
 	m.Columns = s.columns()
-	return s.finish(figure.Figure{Map: m}, facet)
+	return figure.Figure{Map: m}, nil
 }
 
 // columns is how many panels stand in a row: the levels of the last axis that is

@@ -46,9 +46,7 @@ func (s *sketch) drawXY() error {
 		}
 		if s.spec.Shows("interval") && s.HasIntervals() {
 			curve.Low, curve.High = []float64{}, []float64{}
-			if label := x.Bound(slices.Concat(places...)); !strings.Contains(s.interval, label) {
-				s.interval = strings.TrimPrefix(s.interval+" or "+label, " or ")
-			}
+			s.interval = joinIntervalNames(s.interval, x.Bound(slices.Concat(places...)))
 		}
 		trials := figure.Series{Name: l.label + ", single trials", Key: l.style, Role: figure.Measured, Kind: figure.Points}
 		for k, of := range s.Plan.Split(l.cells, at) {

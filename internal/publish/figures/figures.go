@@ -175,35 +175,52 @@ func (r *drawer) figure(spec define.FigureSpec, facet *define.Level) (Drawing[fi
 	if err := r.Need(s.cells); err != nil {
 		return Drawing[figure.Figure]{}, err
 	}
-	if spec.Kind == "map" {
-		return s.drawMap(facet)
-	}
-	if err := s.keepComparable(where); err != nil {
+	what, err := s.drawPanels(where)
+	if err != nil {
 		return Drawing[figure.Figure]{}, err
 	}
-	draw := map[string]func() error{"xy": s.drawXY, "curve": s.drawCurves, "cdf": s.drawDistributions, "histogram": s.drawHistograms}[spec.Kind]
-	if spec.Kind == "dots" {
+	return s.finish(what, facet)
+}
+
+// draw returns the axes and data of one panel. where selects the sketch's cells.
+func (s *sketch) draw(where map[string][]string) (figure.Figure, error) {
+	if s.spec.Kind == "map" {
+		return s.drawMap()
+	}
+	if s.spec.IsTradeOff() {
+		return s.drawTradeOff()
+	}
+	if err := s.keepComparable(where); err != nil {
+		return figure.Figure{}, err
+	}
+	draw := map[string]func() error{"xy": s.drawXY, "curve": s.drawCurves, "cdf": s.drawDistributions, "histogram": s.drawHistograms}[s.spec.Kind]
+	if s.spec.Kind == "dots" {
 		draw = s.drawDots
 	}
 	for _, part := range []func() error{draw, s.drawQuoted, s.drawReferences, s.drawPublished} {
 		if err := part(); err != nil {
-			return Drawing[figure.Figure]{}, err
+			return figure.Figure{}, err
 		}
 	}
-	if r.MadeUp { // made-up numbers may give no point where real ones do
+	if s.MadeUp { // made-up numbers may give no point where real ones do
 		s.series = append(s.series, figure.Series{Name: "made up", Role: figure.Measured, Kind: figure.Points, X: []float64{1}, Y: []float64{1}})
 	}
 	if !slices.ContainsFunc(s.series, func(drawn figure.Series) bool { return len(drawn.X) > 0 }) {
-		why := fmt.Sprintf("nothing to draw: no trial observed %s; does the run last long enough for it?", s.observed())
-		if d := r.Plan.Definition; r.Plan.Overridden || d.AuthorOf("figures") != d { // the figure was not made for these cells
-			return Drawing[figure.Figure]{}, &run.NotRun{Reason: why}
-		}
-		return Drawing[figure.Figure]{}, errors.New(why)
+		return figure.Figure{}, s.explainEmpty(s.observed())
 	}
-	if s.dots != nil && !r.MadeUp {
-		return s.finish(figure.Figure{Dots: s.dots, Interval: s.interval}, facet)
+	if s.dots != nil && !s.MadeUp {
+		return figure.Figure{Dots: s.dots, Interval: s.interval}, nil
 	}
-	return s.finish(figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}, facet)
+	return figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}, nil
+}
+
+// explainEmpty returns the error for a figure without data. It's only a mistake in the setup that the figure was written for.
+func (s *sketch) explainEmpty(metrics string) error {
+	why := fmt.Sprintf("nothing to draw: no trial observed %s; does the run last long enough for it?", metrics)
+	if d := s.Plan.Definition; s.Plan.Overridden || d.AuthorOf("figures") != d {
+		return &run.NotRun{Reason: why}
+	}
+	return errors.New(why)
 }
 
 // finish gives a figure its name, its words and where it comes from.
@@ -211,6 +228,11 @@ func (s *sketch) finish(what figure.Figure, facet *define.Level) (Drawing[figure
 	r, spec := s.drawer, s.spec
 	name := ArtifactName(r.Plan.Definition, spec.Name, facet)
 	what.ID, what.Title, what.Caption, what.Provenance = name, provenance.OneLine(cmp.Or(spec.Title, r.Plan.Definition.Title)), s.caption(), r.provenance(s.cells)
+	h := heading{what.Title, what.Caption, "figures", s.visibleAxes(), spec.YAxis.Label}
+	if r.Plan.Definition.Comparison != nil && spec.Name == define.SummaryName {
+		h.section = "comparison"
+	}
+	what.Title, what.Caption = r.describeChanges(h)
 	if facet != nil {
 		what.Title += ", " + s.levelText(spec.Facet, *facet)
 	}
@@ -278,7 +300,7 @@ func (s *sketch) seriesAxes() []string {
 	}
 	var axes []string
 	for _, a := range s.Plan.Axes {
-		if a.Name != s.spec.X && a.Name != s.spec.Facet {
+		if _, isFixed := s.fixed[a.Name]; a.Name != s.spec.X && !isFixed {
 			axes = append(axes, a.Name)
 		}
 	}

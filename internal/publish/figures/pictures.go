@@ -45,13 +45,15 @@ func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
 		if err != nil {
 			return nil, d.Blame(fmt.Sprintf("pictures.%d", i), "%v", err)
 		}
+		h := heading{title: cmp.Or(s.Title, seen.Title), caption: provenance.OneLine(s.Caption), section: "pictures", visibleAxes: selectedAxes(s.Where)}
+		s.Title, s.Caption = r.describeChanges(h)
 		drawing.Caption, drawing.Provenance = provenance.OneLine(s.Caption), from
 		svg, err := drawing.SVG()
 		if err != nil {
 			return nil, err
 		}
 		drawn = append(drawn, Drawing[Picture]{Name: name, What: Picture{
-			ID: name, Title: cmp.Or(s.Title, seen.Title), Caption: strings.TrimSpace(provenance.OneLine(s.Caption) + " " + r.Plan.Name(c) + "."),
+			ID: name, Title: s.Title, Caption: strings.TrimSpace(provenance.OneLine(s.Caption) + " " + r.Plan.Name(c) + "."),
 			SVG: svg, Story: seen.Story, Provenance: from, drawing: drawing,
 		}})
 	}

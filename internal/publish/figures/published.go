@@ -31,7 +31,7 @@ func leftOutNote(some bool, why *judge.Difference) string {
 }
 
 // comparable is a table without the published numbers that its rows cannot be compared with, and
-// with a note that says so. A column that has none left goes.
+// with a note that says so. It marks those rows. A column that has none left goes.
 func (r *drawer) comparable(spec define.TableSpec, rows []tableLine) (define.TableSpec, error) {
 	var measured []string
 	for _, c := range spec.Columns {
@@ -52,12 +52,12 @@ func (r *drawer) comparable(spec define.TableSpec, rows []tableLine) (define.Tab
 	}
 	var why *judge.Difference
 	var kept []tableLine
-	for _, row := range rows {
+	for i, row := range rows {
 		if !slices.ContainsFunc(spec.Columns, func(c define.ColumnSpec) bool { return slices.ContainsFunc(c.Published, row.has) }) {
 			continue
 		}
 		if found := design.Compare(measured, narrowed(where, row.fixed), spec.Rows); found != nil {
-			why = cmp.Or(why, found)
+			why, rows[i].isUnpublished = cmp.Or(why, found), true
 		} else {
 			kept = append(kept, row)
 		}
@@ -80,7 +80,7 @@ func (r *drawer) comparable(spec define.TableSpec, rows []tableLine) (define.Tab
 
 // has says that an entry of a published column is that of the row.
 func (row tableLine) has(entry []any) bool {
-	for i, level := range row.levels {
+	for i, level := range row.levels[:len(entry)-1] { // any further levels are those of new axes
 		if name, _ := define.ScalarText(entry[i]); name != level.Name {
 			return false
 		}
@@ -113,7 +113,7 @@ func (s *sketch) keepComparable(where map[string][]string) error {
 	}
 	// original is the figure as its author's definition draws it.
 	original := &sketch{drawer: &drawer{Evidence: design.Published()}, spec: s.spec, fixed: s.fixed}
-	original.cells = original.Plan.Match(original.Plan.All(), where)
+	original.cells = original.Plan.Match(original.Plan.All(), design.PublishedFilter(where))
 	var kept []define.PublishedSpec
 	var why *judge.Difference
 	for _, p := range s.spec.Published {

@@ -1,7 +1,6 @@
 package figures
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -40,34 +39,47 @@ const abreast = 3
 
 // means are tables of each measure's mean in the cells that ran and that none of the filled
 // tables shows. Tables of a definition are of the cells that it names: beside one that is
-// filled, only a call that chose levels adds cells.
+// filled, only a call that chose levels adds cells. The metrics of --set measure are shown for all cells.
 func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Table], err error) {
 	p := r.Plan
-	if len(filled) > 0 && !slices.ContainsFunc(p.Axes, p.Chosen) {
-		return nil, nil
+	ran := slices.DeleteFunc(p.All(), func(i int) bool { return r.Absent[i] != "" })
+	var unshown []int
+	if len(filled) == 0 || slices.ContainsFunc(p.Axes, p.Chosen) {
+		unshown = slices.DeleteFunc(slices.Clone(ran), func(i int) bool {
+			return slices.ContainsFunc(filled, func(d Drawing[table.Table]) bool { return slices.Contains(d.Cells, i) })
+		})
 	}
-	cells := slices.DeleteFunc(p.All(), func(i int) bool {
-		return r.Absent[i] != "" || slices.ContainsFunc(filled, func(d Drawing[table.Table]) bool { return slices.Contains(d.Cells, i) })
-	})
+	others := slices.DeleteFunc(slices.Clone(p.Definition.Measure), func(name string) bool { return slices.Contains(p.AskedMetrics, name) })
+	if tables, err = r.meansOf("means", others, unshown); err != nil {
+		return nil, err
+	}
+	added, err := r.meansOf("added-metrics", p.AskedMetrics, ran)
+	return append(tables, added...), err
+}
+
+// meansOf fills as many tables as the means of some metrics need, with a row for each of the cells.
+func (r *drawer) meansOf(name string, metrics []string, cells []int) (tables []Drawing[table.Table], err error) {
+	p := r.Plan
 	var rows []string
-	for _, axis := range p.Axes {
+	for _, axis := range p.Definition.Axes {
 		rows = append(rows, axis.Name)
 	}
 	var columns []define.ColumnSpec
 	protocol, _ := p.Definition.System["protocol"].(string)
-	shown, empty := r.sampled(p.World.Measures(protocol), cells)
+	wanted := slices.DeleteFunc(slices.Clone(p.World.Measures(protocol)), func(m trial.Measure) bool { return !slices.Contains(metrics, m.Name) })
+	shown, empty := r.sampled(wanted, cells)
 	for _, m := range shown {
 		columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
 	}
-	for _, m := range p.World.Measures(protocol) {
-		if len(columns) == 0 && m.Series && slices.Contains(p.Definition.Measure, m.Name) {
+	for _, m := range wanted {
+		if len(columns) == 0 && m.Series {
 			columns = r.curve(m, cells)
 		}
 	}
 	for some := range slices.Chunk(columns, abreast) {
-		spec := define.TableSpec{Name: "means", Rows: rows, Columns: some}
+		spec := define.TableSpec{Name: name, Rows: rows, Columns: some}
 		if len(tables) > 0 {
-			spec.Name = fmt.Sprintf("means-%d", len(tables)+1)
+			spec.Name = fmt.Sprintf("%s-%d", name, len(tables)+1)
 		}
 		d, _, err := r.tableOf(spec, cells)
 		if err != nil {
@@ -95,7 +107,7 @@ func (r *drawer) sampled(measures []trial.Measure, cells []int) (shown []trial.M
 		}
 	}
 	for _, m := range measures {
-		if count, observed := values[m.Name]; observed && slices.Contains(r.Plan.Definition.Measure, m.Name) {
+		if count, observed := values[m.Name]; observed {
 			shown = append(shown, m)
 			if count == 0 {
 				empty = append(empty, m.Name)
@@ -149,6 +161,12 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 // tableOf fills a table from some cells.
 func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Table], why string, err error) {
 	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
+	written := len(spec.Rows)
+	for _, axis := range r.Plan.NewAxes(r.Plan.Definition.AuthorOf(r.tableHeading(spec).section)) {
+		if !slices.Contains(spec.Rows, axis) {
+			spec.Rows = append(slices.Clip(spec.Rows), axis)
+		}
+	}
 	rows := r.rows(spec, cells)
 	if spec, err = r.comparable(spec, rows); err != nil {
 		return d, "", err
@@ -157,7 +175,14 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Ta
 	if err != nil {
 		return d, "", err
 	}
-	t := table.Table{ID: name, Title: provenance.OneLine(cmp.Or(spec.Title, r.Plan.Definition.Title)), Caption: provenance.OneLine(spec.Caption), Columns: columns, Provenance: r.provenance(cells)}
+	// Before tables were split, an extension with a new axis had no published columns, so those are new too.
+	splitsExtension := len(spec.Rows) > written+len(r.Plan.AddedAxes())
+	for i, column := range columns {
+		isPublished := slices.ContainsFunc(spec.Columns, func(c define.ColumnSpec) bool { return c.Published != nil && head(c) == column.Name })
+		columns[i].Trailing = i >= written && i < len(spec.Rows) || splitsExtension && isPublished
+	}
+	t := table.Table{ID: name, Columns: columns, Provenance: r.provenance(cells)}
+	t.Title, t.Caption = r.describeChanges(r.tableHeading(spec))
 	for _, note := range spec.Notes {
 		t.Notes = append(t.Notes, provenance.OneLine(note))
 	}
@@ -227,6 +252,8 @@ type tableLine struct {
 	fixed  map[string]define.Level
 	cells  []int
 	at     *judge.Evaluation
+
+	isUnpublished bool // its setup differs from the one that the published numbers stand for
 }
 
 // rows multiplies the levels of the Rows axes, the first slowest, and keeps
@@ -310,10 +337,10 @@ func measuredCell(c define.ColumnSpec, v float64) table.Cell {
 // left empty.
 func publishedCell(c define.ColumnSpec, row tableLine) table.Cell {
 	at := slices.IndexFunc(c.Published, row.has)
-	if at < 0 {
+	if at < 0 || row.isUnpublished {
 		return table.Text("")
 	}
-	published := c.Published[at][len(row.levels)]
+	published := c.Published[at][len(c.Published[at])-1]
 	exact, _ := published.(float64)
 	if whole, is := published.(int); is {
 		exact = float64(whole)

@@ -192,7 +192,16 @@ func (t Table) together() Table {
 func (t Table) apart() Table {
 	columns, rows := t.Columns, t.Rows
 	t.Columns, t.Rows = nil, make([][]Cell, len(rows))
+	var leading, trailing []int
 	for k, c := range columns {
+		if c.Trailing {
+			trailing = append(trailing, k)
+		} else {
+			leading = append(leading, k)
+		}
+	}
+	for _, k := range append(leading, trailing...) {
+		c := columns[k]
 		if !c.Interval {
 			t.Columns = append(t.Columns, c)
 		} else {

@@ -73,6 +73,8 @@ type Column struct {
 	Interval bool
 	// Prose marks the column of long texts, for which a terminal leaves out the frame.
 	Prose bool
+	// Trailing moves the column to the end of a CSV, so that adding it shifts no other column.
+	Trailing bool
 }
 
 // Align is where a column's cells stand.

@@ -105,6 +105,9 @@ func newRuler(a Axis, estimates []Estimate) ruler {
 			if e.Value < 0 {
 				r.zero.label = "≤ 0"
 			}
+			if e.High > 0 {
+				data.include(e.High)
+			}
 			continue
 		}
 		data.include(e.Value)
@@ -191,6 +194,7 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 	s := &tradeOffScene{}
 	s.x, s.y = f.rulers()
 	at := func(x, y float64) spot { return spot{s.x.place(x), s.y.place(y)} }
+	var worn wardrobe
 	var labeled []scenePoint
 	for _, p := range f.TradeOff.Points {
 		point := scenePoint{TradeOffPoint: p, look: backgroundLook, at: at(p.X.Value, p.Y.Value)}
@@ -198,7 +202,10 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 			s.points = append(s.points, point)
 			continue
 		}
-		style := StyleOf(cmp.Or(p.Key, p.Label))
+		style := worn.dress(Series{Name: p.Label, Key: p.Key, Role: Measured}, false)
+		if len(labeled) >= len(palette) { // colors have to repeat
+			style = StyleOf(cmp.Or(p.Key, p.Label))
+		}
 		if style.Color == silver { // which would pass for the background
 			style.Color = ink
 		}

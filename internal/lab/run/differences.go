@@ -1,0 +1,114 @@
+package run
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// NewAxes names the plan's axes with several values that a definition lacks. That definition's figures and
+// tables can't have meant to pool over them.
+func (p *Plan) NewAxes(d *define.Definition) (names []string) {
+	for _, axis := range p.Axes {
+		if _, err := d.Axes.Find(axis.Name); err != nil && len(axis.Levels) > 1 {
+			names = append(names, axis.Name)
+		}
+	}
+	return names
+}
+
+// Difference is one way in which a plan's setup differs from a definition's.
+type Difference struct {
+	Key      string // a parameter's path, or the name of an axis of variants
+	Now, Was string // empty if the key isn't set
+	// Axis names an axis that both have, if the difference is in its list of values.
+	Axis string
+}
+
+// DifferencesFrom compares the plan with its own definition as written, or with one that it extends.
+func (p *Plan) DifferencesFrom(d *define.Definition) (found []Difference) {
+	axes, _ := d.AxesIn(p.Profile) // checked when d was read
+	now, was := describeSetup(p.Definition, p.Profile, slices.Concat(p.Settings, p.Axes)), describeSetup(d, p.Profile, axes)
+	if findAxis(p.Axes, "world") < 0 && p.World != nil {
+		now["world"] = p.World.Name()
+	}
+	shared := map[string]string{} // the names of the axes that both have, by key
+	for _, axis := range p.Axes {
+		at := findAxis(axes, axis.Name)
+		if at < 0 {
+			continue
+		}
+		shared[keyOfAxis(axis)] = axis.Name
+		for _, level := range axis.Levels {
+			for _, old := range axes[at].Levels {
+				if axis.Key == "" && old.Name == level.Name && !reflect.DeepEqual(old.Set, level.Set) {
+					now[axis.Name+" "+level.Name], was[axis.Name+" "+level.Name] = define.InYAML(level.Set), define.InYAML(old.Set)
+				}
+			}
+		}
+	}
+	all := maps.Clone(was)
+	maps.Copy(all, now)
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		isReplaced := slices.ContainsFunc(found, func(above Difference) bool { return now[key] == "" && isAtOrBelow(key, above.Key) })
+		if now[key] != was[key] && !isReplaced {
+			found = append(found, Difference{key, now[key], was[key], shared[key]})
+		}
+	}
+	return found
+}
+
+func keyOfAxis(a define.Axis) string {
+	if a.Key == "" {
+		return a.Name
+	}
+	return a.Key
+}
+
+// setupText holds the value of each parameter as text, by its path.
+type setupText map[string]string
+
+func describeSetup(d *define.Definition, profile define.Profile, axes define.Axes) setupText {
+	s := setupText{}
+	for _, set := range []map[string]any{
+		{"world": d.Worlds[0], "system": d.System, "network": d.Network, "faults": d.Faults, "run": d.Run}, d.Profiles[string(profile)].Set,
+	} {
+		for _, path := range inOrder(set) {
+			s.set(path, set[path])
+		}
+	}
+	for _, axis := range axes {
+		if axis.Key != "" && len(axis.Levels) == 1 {
+			s.set(axis.Key, axis.Levels[0].Value)
+			if axis.Levels[0].Value != nil {
+				continue
+			}
+		}
+		var names []string
+		for _, level := range axis.Levels {
+			names = append(names, level.Name)
+		}
+		s.set(keyOfAxis(axis), strings.Join(names, ", "))
+	}
+	return s
+}
+
+// set replaces everything at and below a path.
+func (s setupText) set(path string, value any) {
+	maps.DeleteFunc(s, func(key, _ string) bool { return isAtOrBelow(key, path) })
+	if section, ok := value.(map[string]any); ok && !define.IsDistribution(section) {
+		for _, key := range inOrder(section) {
+			s.set(path+"."+key, section[key])
+		}
+	} else if faults, ok := value.([]any); ok && path == "faults" {
+		for i, fault := range faults {
+			s.set("faults."+strconv.Itoa(i), fault)
+		}
+	} else if value != nil {
+		s[path] = define.LevelOf(path, value).Name
+	}
+}

@@ -1,0 +1,126 @@
+package figures
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/text/provenance"
+)
+
+// heading is the title and caption of a figure or table, with what is needed to adapt them to a changed setup.
+type heading struct {
+	title, caption string
+	section        string   // the definition's key that it comes from: figures, tables, pictures or comparison
+	visibleAxes    []string // the axes whose values the reader can see anyway
+	subject        string   // replaces a title that is no longer true; may be empty
+}
+
+// describeChanges returns a title and a caption that say how the plan differs from the original setup.
+// The title lists what its author couldn't know. The caption also covers what the author changed in a parent.
+func (r *drawer) describeChanges(h heading) (title, caption string) {
+	d := r.Plan.Definition
+	title, caption = h.title, h.caption
+	if d.Base() == nil && !r.Plan.Overridden {
+		return title, caption
+	}
+	differencesFrom := func(original *define.Definition) []run.Difference {
+		return slices.DeleteFunc(r.Plan.DifferencesFrom(original), func(c run.Difference) bool {
+			return c.Axis != "" && slices.Contains(h.visibleAxes, c.Axis)
+		})
+	}
+	original := d.AuthorOf(h.section)
+	titleAuthor := original
+	if title == provenance.OneLine(d.Title) {
+		titleAuthor = d.AuthorOf("title")
+	}
+	if changes := differencesFrom(titleAuthor); len(changes) > 0 {
+		if slices.ContainsFunc(changes, func(c run.Difference) bool { return quotesValue(title, c.Was) }) {
+			title = cmp.Or(h.subject, "A variation of "+titleAuthor.ID)
+		}
+		title += " (" + listChanges(changes, 3, false) + ")"
+	}
+	if original == d && d.Base() != nil {
+		original = d.Base()
+	}
+	if changes := differencesFrom(original); len(changes) > 0 {
+		if caption != "" {
+			caption = strings.TrimSuffix(caption, ".") + ". "
+		}
+		caption += fmt.Sprintf("The setup differs from %s: %s.", original.Address(), listChanges(changes, 12, true))
+	}
+	return title, caption
+}
+
+// quotesValue reports whether a title contains a number such as 10% or 175s, also if it's written as "175 s".
+func quotesValue(title, value string) bool {
+	if strings.IndexAny(value, "0123456789") != 0 {
+		return false
+	}
+	words := strings.Fields(strings.NewReplacer(",", "", ":", "", "(", "", ")", "", "-", " ").Replace(title))
+	for i, word := range words {
+		if word == value || i > 0 && words[i-1]+word == value {
+			return true
+		}
+	}
+	return false
+}
+
+// listChanges describes up to limit changes, as in "network.loss = 40% instead of 10%", and counts the rest.
+func listChanges(changes []run.Difference, limit int, withOriginal bool) string {
+	const longestValue = 60
+	var parts []string
+	for _, c := range changes[:min(limit, len(changes))] {
+		switch {
+		case c.Now == "":
+			parts = append(parts, "without "+c.Key)
+		case len(c.Now) > longestValue:
+			parts = append(parts, "other values of "+c.Key)
+		case withOriginal && c.Was != "" && len(c.Was) <= longestValue:
+			parts = append(parts, c.Key+" = "+c.Now+" instead of "+c.Was)
+		default:
+			parts = append(parts, c.Key+" = "+c.Now)
+		}
+	}
+	if len(changes) > limit {
+		parts = append(parts, fmt.Sprintf("and %d more", len(changes)-limit))
+	}
+	return provenance.OneLine(strings.Join(parts, "; "))
+}
+
+// visibleAxes names the axes whose values a figure shows or selects. A legend doesn't name an axis's only value.
+func (s *sketch) visibleAxes() []string {
+	visible := append(selectedAxes(s.spec.Where), s.spec.X, s.spec.Facet)
+	for _, name := range s.seriesAxes() {
+		if at, _ := s.Plan.Axes.Find(name); len(s.Plan.Axes[at].Levels) > 1 {
+			visible = append(visible, name)
+		}
+	}
+	return visible
+}
+
+// selectedAxes names the axes that a filter limits to one value, so that their other values don't matter.
+func selectedAxes(where map[string]any) (names []string) {
+	for name, value := range where {
+		if _, isList := value.([]any); !isList {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// tableHeading returns the heading of a table, which may belong to a comparison.
+func (r *drawer) tableHeading(spec define.TableSpec) heading {
+	d := r.Plan.Definition
+	h := heading{
+		title: provenance.OneLine(cmp.Or(spec.Title, d.Title)), caption: provenance.OneLine(spec.Caption),
+		section: "tables", visibleAxes: append(selectedAxes(spec.Where), spec.Rows...),
+	}
+	if slices.Contains(d.Comparison.TableNames(), spec.Name) {
+		h.section, h.visibleAxes = "comparison", []string{d.Comparison.Variants, d.Comparison.Families}
+	}
+	return h
+}
