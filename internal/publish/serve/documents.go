@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"io/fs"
 	"mime"
+	"net/url"
 	"os"
 	"path"
 	"path/filepath"
@@ -51,12 +52,9 @@ func renderStaticDocument(sources fs.FS, name string, lab []byte) ([]byte, error
 	if err != nil {
 		return nil, err
 	}
-	text := relativeLink.ReplaceAllStringFunc(string(html), func(link string) string {
+	text := relativeLink.ReplaceAllStringFunc(string(removeDeadLinks(sources, name, html)), func(link string) string {
 		parts := relativeLink.FindStringSubmatch(link)
 		target := resolveDirectory(sources, path.Join(path.Dir(name), parts[2]))
-		if _, err := fs.Stat(sources, target); err != nil { // A workspace's copy of swimlab omits generated files.
-			return `title="` + target + ` in the repository"`
-		}
 		if parts[1] == "src" {
 			image, _ := fs.ReadFile(sources, target) // If it is unreadable, the browser shows the alt text.
 			return `src="data:` + mime.TypeByExtension(path.Ext(target)) + ";base64," + base64.StdEncoding.EncodeToString(image) + `"`
@@ -72,6 +70,37 @@ func renderStaticDocument(sources fs.FS, name string, lab []byte) ([]byte, error
 		page, err = web.Standalone(page, lab)
 	}
 	return []byte(page), err
+}
+
+// removeDeadLinks replaces a document's links to files that we can't show with tooltips. A workspace's copy of swimlab
+// omits examples, tests and generated files.
+func removeDeadLinks(sources fs.FS, name string, html template.HTML) template.HTML {
+	return template.HTML(relativeLink.ReplaceAllStringFunc(string(html), func(link string) string {
+		return linkOrTooltip(sources, link, path.Join(path.Dir(name), relativeLink.FindStringSubmatch(link)[2]))
+	}))
+}
+
+var sourceLink = regexp.MustCompile(`href="/?source/([^"#]+)[^"]*"`)
+
+// removeDeadSourceLinks is [removeDeadLinks] for a page outside /source/.
+func removeDeadSourceLinks(sources fs.FS, html string) string {
+	if sources == nil {
+		return html
+	}
+	return sourceLink.ReplaceAllStringFunc(html, func(link string) string {
+		return linkOrTooltip(sources, link, path.Clean(sourceLink.FindStringSubmatch(link)[1]))
+	})
+}
+
+func linkOrTooltip(sources fs.FS, link, target string) string {
+	file, _ := url.PathUnescape(target) // An invalid path names no file.
+	if info, err := fs.Stat(sources, resolveDirectory(sources, file)); err == nil && !info.IsDir() && !strings.Contains("/"+file, "/.") {
+		return link
+	}
+	if _, isWork := literature.FindWork(sources, file); isWork {
+		return link
+	}
+	return `title="` + target + ` in the repository"`
 }
 
 // resolveDirectory returns the README of a directory that has one. Other paths are unchanged.

@@ -44,3 +44,16 @@ func TestStaticDocumentsKeepLinksAndImages(t *testing.T) {
 	assert.FileExists(t, filepath.Join(dir, "paper-p.pdf"))
 	assert.ErrorContains(t, Replaceable(dir), "docs-a.html", "only a complete site may be overwritten")
 }
+
+func TestServedDocumentLinksOnlyToWhatCanBeServed(t *testing.T) {
+	handler := Handler(Config{Sources: fstest.MapFS{
+		"docs/a.md": {Data: []byte("[page](b.md#x) [space](<c d.md>) [absent](../paper/p.pdf) [directory](../swim) [hidden](../.ci/run)")},
+		"docs/b.md": {}, "docs/c d.md": {}, "swim/node.go": {}, ".ci/run": {},
+	}})
+	w := httptest.NewRecorder()
+	handler.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://localhost/source/docs/a.md", nil))
+	for _, want := range []string{`href="b.md#x"`, `href="c%20d.md"`, `title="paper/p.pdf in the repository"`} {
+		assert.Contains(t, w.Body.String(), want)
+	}
+	assert.NotContains(t, w.Body.String(), `href="../`)
+}

@@ -100,7 +100,7 @@ func literaturePage(c Config) (string, error) {
 		return strings.Replace(string(page), web.LiteratureMark, "<main class=home>To read the literature notes, run repro serve in a clone of swimlab.</main>", 1), err
 	}
 	papers, err := c.Literature()
-	return strings.Replace(string(page), web.LiteratureMark, string(papers), 1), err
+	return strings.Replace(string(page), web.LiteratureMark, removeDeadSourceLinks(c.Sources, string(papers)), 1), err
 }
 
 // servePage serves the built-in files. A page's URL may omit ".html".

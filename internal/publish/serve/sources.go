@@ -80,7 +80,7 @@ func sources(files fs.FS) http.Handler {
 			var page string
 			body, err := show(text)
 			if err == nil {
-				page, err = frameDocument(name, body, "/")
+				page, err = frameDocument(name, removeDeadLinks(files, name, body), "/")
 			}
 			if err != nil {
 				refuse(w, http.StatusInternalServerError, "", err)
