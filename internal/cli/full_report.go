@@ -60,7 +60,7 @@ func hasIndex(dir string) bool {
 func (f *fullReport) draw(dir string, pending report.Pending) error {
 	writeNotes(f.notes, []string{"Drawing the report from cached and committed results."})
 	s := *f.session
-	s.profile, s.overrides = cmp.Or(pending.Profile, s.profile), nil
+	s.overrides = nil
 	s.results = cmp.Or(pending.Results, s.results)
 	l, definitions, err := s.open()
 	if err != nil {

@@ -39,12 +39,13 @@ type pageMark struct {
 	Readings string `json:"readings,omitempty"`
 	Figures  string `json:"figures,omitempty"` // their names, separated by spaces
 	Changed  string `json:"changed,omitempty"` // see [Page.Changed]
-	Sum      string `json:"sum"`               // see [pageMark.sumWith]
+	Profile  string `json:"profile,omitempty"`
+	Sum      string `json:"sum"` // see [pageMark.sumWith]
 }
 
 // sumWith is a checksum of the mark's other fields and of the page's files, whose own checksums are given by name.
 func (m pageMark) sumWith(files map[string]string) string {
-	return memo.ContentSum(fmt.Appendln(nil, m.MadeOf, m.Readings, m.Figures, m.Changed, files))
+	return memo.ContentSum(fmt.Appendln(nil, m.MadeOf, m.Readings, m.Figures, m.Changed+m.Profile, files))
 }
 
 // intactPages are those of the report in a place whose marks and files are as they were written.

@@ -5,8 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-
-	"github.com/swimlab/swimlab/internal/lab/define"
 )
 
 // pendingFile exists while a report lacks some of its pages.
@@ -14,7 +12,6 @@ const pendingFile = ".swimlab-pending"
 
 // Pending is what `repro serve` and `repro site` need to draw the pages that a run left out.
 type Pending struct {
-	Profile define.Profile `json:"profile"`
 	// Results is the run's cache directory, if it wasn't the default one.
 	Results string `json:"results,omitempty"`
 	// Extra are the files or names of the run's experiments that aren't current experiments of the workspace.
@@ -27,8 +24,7 @@ func ReadPending(dir string) (pending Pending, incomplete bool) {
 	if err != nil {
 		return Pending{}, false
 	}
-	err = json.Unmarshal(text, &pending)
-	if _, unknown := define.ParseProfile(string(pending.Profile)); err != nil || unknown != nil {
+	if json.Unmarshal(text, &pending) != nil {
 		return Pending{}, true
 	}
 	return pending, true

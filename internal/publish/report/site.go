@@ -54,6 +54,8 @@ type Site struct {
 	Provenance []provenance.Field
 	// Pending is saved with the report if some of its pages aren't drawn.
 	Pending Pending
+	// Profile is the one that new pages are drawn with.
+	Profile string
 
 	unlisted map[string]pageMark // pages of earlier runs that stay on disk without a link
 }

@@ -135,9 +135,13 @@ func (d *Draft) Finish(failed error) error {
 func (s Site) findKept(earlier map[string]pageMark, localScript bool) {
 	for i := range s.Pages {
 		p := &s.Pages[i]
-		p.mark.Changed, p.mark.Readings = p.Changed, p.Readings
+		p.mark.Changed, p.mark.Readings, p.mark.Profile = p.Changed, p.Readings, s.Profile
 		if mark := earlier[p.ID]; p.Aside && mark.Changed != "" {
 			p.mark, p.kept, p.Changed = mark, true, mark.Changed
+			continue
+		}
+		if mark := earlier[p.ID]; p.Aside && !p.ListOnly && mark.Profile != "" && mark.Profile != s.Profile {
+			p.mark, p.kept, p.Changed = mark, true, "--profile "+mark.Profile // Completing a report replaces no run's page.
 			continue
 		}
 		if p.MadeOf == "" {
