@@ -32,13 +32,22 @@ func newPackCommand(s *session) *cobra.Command {
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
 a script that builds and checks everything offline.
 
-All workspace files are included and listed, except for:
-  - files that match a .gitignore
-  - hidden files that Git doesn't track
-  - in a swimlab checkout, untracked non-Go files outside experiments/ and paper/
+The archive has every file that Git tracks. It also has all untracked files, except for:
+  - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)
+  - hidden files other than .gitignore and .gitattributes
+  - bin/, site/, and zip files in the top-level directory
+  - earlier archives, even if they are extracted
+  - in a swimlab checkout, non-Go files outside experiments/ and paper/
 
-Symbolic links are replaced by their targets. If you have modified swimlab, the guide mentions
-this, and swimlab.diff contains your changes.`,
+The archive gets its own cache, report/ and vendor/. If one of your files has a reserved name, such
+as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, unless the link
+is untracked and points to a hidden or ignored file in the workspace. If paper/ is a link or a
+separate clone, the same rules apply to its contents.
+
+If you have modified swimlab, the guide lists the files, and swimlab.diff has your changes to the
+packed ones, provided that the originals are on this machine. The baseline is the copy that "repro
+init --go" wrote or, in a checkout, the latest commit that you share with upstream. In a fork, add
+upstream as a Git remote so that repro can find that commit.`,
 		Example: `  repro pack lifeguard2018/... -o artifact.zip
   repro unpack artifact.zip`,
 		Args:              wants(1, -1, "the experiments to pack, such as lifeguard2018/..."),

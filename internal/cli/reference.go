@@ -139,7 +139,7 @@ func checkLockedReferences(l *lab.Lab, plans []*run.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(l.CheckBases(lock, plans), lock.CheckReferences(plans)); err != nil {
+	if err := cmp.Or(l.CheckBases(lock, plans), lock.CheckReferences(plans, l.Version)); err != nil {
 		return failure{err}
 	}
 	return nil

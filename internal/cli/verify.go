@@ -31,6 +31,10 @@ func newVerifyCommand(s *session) *cobra.Command {
   3. Regenerates the figures, tables and numbers in paper/ and README.md, and compares them
      byte for byte with the existing files.
 
+If another version of swimlab wrote paper/, step 3 compares only the numbers, and checks that the
+files haven't been edited. New wording or drawing passes. A changed number fails, and the output
+shows its old and new values and the corrections to swimlab that may explain it.
+
 Without arguments, it checks every experiment in the lockfile, paper/repro.lock. It writes only
 to the results cache.
 
@@ -165,16 +169,19 @@ func (s *session) printVerification(w io.Writer, v *publish.Verification) error 
 		for _, p := range v.Skipped {
 			fmt.Fprintf(w, "skipped    %s: %s\n", p.Name, p.Problem)
 		}
+		for _, name := range v.Presentation {
+			fmt.Fprintf(w, "restyled   %s has the same numbers\n", name)
+		}
 		for _, p := range v.Different {
 			fmt.Fprintf(w, "different  %s %s\n", p.Name, p.Problem)
 		}
-		fmt.Fprintf(w, "matching files: %d; different: %d; not checked: %d\n", len(v.Same), len(v.Different), len(v.Skipped))
-		if v.Cause != "" {
-			writeNotes(w, []string{v.Cause})
+		fmt.Fprintf(w, "matching files: %d; different: %d; not checked: %d\n", len(v.Same)+len(v.Presentation), len(v.Different), len(v.Skipped))
+		if conclusion := v.Conclusion(s.nameCommand()); conclusion != "" {
+			writeNotes(w, []string{conclusion})
 		}
 	}
 	if len(v.Different) > 0 {
-		return failure{fmt.Errorf("committed files that differ from the regenerated versions: %d; run `%s all` to update them", len(v.Different), s.nameCommand())}
+		return failure{fmt.Errorf("committed results and files that differ from the regenerated versions: %d; run `%s all` to update them", len(v.Different), s.nameCommand())}
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ func (l *Lab) WarnOfOwnCode(lock *lockfile.Lock, claims []judge.Claim) []string 
 	computed, _ := l.Computations(l.Root) // judging the claims has reported a damaged file
 	for _, c := range claims {
 		switch last, known := computed[c.Experiment]; {
-		case c.IsCommitted() && l.OwnCode != "" && lock.IsOfOtherSwimlab(c.Experiment, l.Version):
+		case c.IsCommitted() && l.OwnCode != "" && l.Version != "" && lock.IsOfOtherSwimlab(c.Experiment, l.Version):
 			return []string{c.Experiment + " ran with a different or since modified copy of swimlab; run `go run . all` to update its results"}
 		case !known:
 		case l.OwnCode == "":

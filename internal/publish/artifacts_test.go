@@ -211,7 +211,7 @@ func (everywhere) Digest(string) (string, error)   { return "one", nil }
 
 func TestALockThatReproDidNotWriteIsRefused(t *testing.T) {
 	for text, message := range map[string]string{
-		"format: 3\nextra: 1\n":   "paper/repro.lock: unsupported format 3 (this version reads 1",
+		"format: 4\nextra: 1\n":   "paper/repro.lock: unsupported format 4 (this version reads 1",
 		"format: 1\nextra: 1\n":   "field extra not found",
 		"format: one\n":           "expected a lockfile written by repro",
 		"<<<<<<< HEAD\nformat: 1": "expected a lockfile written by repro",

@@ -9,5 +9,6 @@
 //	      ├ Write        artifacts.go locking.go  paper/figures, paper/tables, paper/repro.lock
 //	      │              values.go readme.go      paper/values.*, paper/claims.md, README.md
 //	      ├ Verify       verify.go                the same, compared instead of written
+//	      │              compare.go digest.go     which numbers changed, whatever the wording
 //	      └ Diff         diff.go                  what moved between two locks
 package publish

@@ -53,6 +53,6 @@ func plansOf(outcomes []*figures.Outcome) []*run.Plan {
 
 // write publishes outcomes.
 func write(l *lab.Lab, definitions []*define.Definition, outcomes []*figures.Outcome) error {
-	_, err := Write(l, definitions, plansOf(outcomes), figures.Evaluator(l))
+	_, _, err := Write(l, definitions, plansOf(outcomes), figures.Evaluator(l))
 	return err
 }

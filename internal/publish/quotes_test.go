@@ -63,7 +63,7 @@ func writePlans(t *testing.T, l *lab.Lab, plans ...*run.Plan) []string {
 	definitions, err := l.Discover()
 	require.NoError(t, err)
 	runAll(t, l, plans...)
-	changed, err := Write(l, definitions, plans, figures.Evaluator(l))
+	changed, _, err := Write(l, definitions, plans, figures.Evaluator(l))
 	require.NoError(t, err)
 	return changed
 }

@@ -1,6 +1,7 @@
 package lockfile
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -125,4 +126,26 @@ func (e Experiment) HasRecordingsOf(p *run.Plan) bool {
 		}
 	}
 	return true
+}
+
+// CompareTrials says how results differ from the trials that the entry records, or returns "" if they don't.
+// A key that restores an old model doesn't count as a difference. For format 1, only parameters and recordings are known.
+func (e Experiment) CompareTrials(r *run.Results) string {
+	if e.Trials != r.Plan.Trials {
+		return fmt.Sprintf("had %d trials per configuration, and now has %d", e.Trials, r.Plan.Trials)
+	}
+	forms := append(r.EarlierForms(), r)
+	at := slices.IndexFunc(forms, func(form *run.Results) bool { return e.HasParametersOf(form.Plan) })
+	if at < 0 {
+		return "has different parameters, metrics or datasets now"
+	}
+	if !e.HasRecordingsOf(forms[at].Plan) {
+		return "has a different recording now"
+	}
+	for _, now := range e.RenewGroups(forms[at]) {
+		if slices.ContainsFunc(e.Groups, func(old Group) bool { return old.Of == now.Of && old.Results != now.Results }) {
+			return "has different trial results now (" + now.Of + ")"
+		}
+	}
+	return ""
 }

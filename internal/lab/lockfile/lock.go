@@ -6,6 +6,7 @@ package lockfile
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -25,8 +26,12 @@ import (
 // Path is where the lock stands in the repository.
 const Path = "paper/repro.lock"
 
-// Format changes when older readers would misread the file.
-const Format = 2
+// Format changes when older readers would misread the file. Format 2 added the digests of trials. Format 3 added
+// those of figures' and tables' numbers, and the checksums of all other generated files.
+const Format = 3
+
+// unknownVersion stands for the writer of an older lockfile that names none.
+const unknownVersion = "an earlier release"
 
 // Lock records what the committed figures, tables, values and verdicts were
 // made from. It is written by the standard profile alone.
@@ -34,6 +39,10 @@ type Lock struct {
 	Format      int          `yaml:"format"`
 	Swimlab     string       `yaml:"swimlab,omitempty"` // the version that wrote the lock of a user's workspace
 	Experiments []Experiment `yaml:"experiments"`
+	// Files has the checksums of the generated files that summarize all experiments, by path.
+	Files map[string]string `yaml:"files,omitempty"`
+	// Checksum covers the text before it. [Lock.Text] computes it.
+	Checksum string `yaml:"checksum,omitempty"`
 }
 
 // Experiment is one experiment of the lock.
@@ -69,6 +78,16 @@ type Artifact struct {
 	Path   string `yaml:"path"`
 	Keys   string `yaml:"keys,omitempty"` // what an earlier release printed in place of the results' digest
 	SHA256 string `yaml:"sha256"`
+	// Numbers is a digest of the data alone, which stays the same if wording or drawing changes.
+	Numbers string `yaml:"numbers,omitempty"`
+}
+
+// Artifact returns the record of a figure or table, which is empty if the entry has none.
+func (e Experiment) Artifact(path string) Artifact {
+	if at := slices.IndexFunc(e.Artifacts, func(a Artifact) bool { return a.Path == path }); at >= 0 {
+		return e.Artifacts[at]
+	}
+	return Artifact{}
 }
 
 // Outcome is what came of a claim, or of a value for prose, which has no verdict.
@@ -154,10 +173,22 @@ func (l *Lock) Text() ([]byte, error) {
 	b.WriteString("# What the committed figures, tables and verdicts were made from.\n# Written by `repro all`; do not edit.\n")
 	enc := yaml.NewEncoder(&b)
 	enc.SetIndent(2)
-	if err := enc.Encode(l); err != nil {
+	body := *l
+	body.Checksum = ""
+	if err := errors.Join(enc.Encode(body), enc.Close()); err != nil {
 		return nil, err
 	}
-	return b.Bytes(), enc.Close()
+	return append(b.Bytes(), checksumLine(b.Bytes())...), nil
+}
+
+func checksumLine(body []byte) string {
+	return fmt.Sprintf("checksum: sha256-%x\n", sha256.Sum256(body))
+}
+
+// IsEdited reports whether the lockfile's text contradicts its last line. Formats 1 and 2 can't tell.
+func (l *Lock) IsEdited(text []byte) bool {
+	end := bytes.LastIndex(text, []byte("\nchecksum: ")) + 1
+	return (l.Format >= 3 || l.Checksum != "") && string(text[end:]) != checksumLine(text[:end])
 }
 
 // Experiment finds an experiment's entry.
@@ -172,15 +203,25 @@ func (l *Lock) Experiment(id string) (Experiment, bool) {
 
 // IsOfOtherSwimlab says that the lock has an experiment, and that another version of swimlab wrote its entry.
 func (l *Lock) IsOfOtherSwimlab(id, version string) bool {
-	e, locked := l.Experiment(id)
-	return locked && cmp.Or(e.Swimlab, l.Swimlab) != version
+	_, locked := l.Experiment(id)
+	return locked && l.Writer(id) != version
+}
+
+// Writer returns the version of swimlab that wrote an experiment's entry, or for any other id, the lockfile itself.
+// It is empty in a clone, where paper/ is committed together with the code.
+func (l *Lock) Writer(id string) string {
+	e, _ := l.Experiment(id)
+	if l.Format < Format {
+		return cmp.Or(e.Swimlab, l.Swimlab, unknownVersion)
+	}
+	return cmp.Or(e.Swimlab, l.Swimlab)
 }
 
 // Upgrade makes the lock that of a version of swimlab. Its entries go on naming the versions that wrote them.
 func (l *Lock) Upgrade(version string) {
 	for i := range l.Experiments {
 		e := &l.Experiments[i]
-		if e.Swimlab = cmp.Or(e.Swimlab, l.Swimlab); e.Swimlab == version {
+		if e.Swimlab = l.Writer(e.ID); e.Swimlab == version {
 			e.Swimlab = ""
 		}
 	}

@@ -42,13 +42,17 @@ func ReferenceOf(p *run.Plan) *Reference {
 }
 
 // CheckReferences refuses a reference whose trials are not those that the lock records for one of the plans.
-func (l *Lock) CheckReferences(plans []*run.Plan) error {
+// swimlab's own files may change with its version, and then the digests of the results show whether that matters.
+func (l *Lock) CheckReferences(plans []*run.Plan, version string) error {
 	for _, p := range plans {
 		entry, _ := l.Experiment(p.Definition.ID)
 		if entry.Reference == nil {
 			continue
 		}
 		for _, f := range p.References() {
+			if f.Foreign && l.IsOfOtherSwimlab(entry.ID, version) {
+				continue
+			}
 			if sum, known := entry.Reference.Files[f.Path]; known && sum != f.SHA256 {
 				return fmt.Errorf("%s does not match the checksum in %s; "+
 					"restore it from Git or, if you regenerated it with `repro reference`, run `repro run %s --accept`",

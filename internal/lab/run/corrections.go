@@ -1,54 +1,139 @@
 package run
 
 import (
-	"cmp"
 	"encoding/json"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
-// countedTheWarmup lists the metrics that included the warm-up in releases up to 1f8bb447.
-var countedTheWarmup = []string{
-	"false_positives", "false_positives_at_healthy", "false_suspicions", "flaps", "flaps_of_healthy",
-	"own_verdicts_at_healthy", "own_verdicts_at_impaired", "refutations", "verdicts_on_impaired",
+// release is a version of swimlab. time is its commit time, as in a Go pseudo-version.
+type release struct{ commit, time string }
+
+var (
+	release1f8bb447 = release{"1f8bb447", "20261227190006"}
+	releaseE9d30750 = release{"e9d30750", "20261228105036"}
+)
+
+// correction is a fix to swimlab that changed results.
+type correction struct {
+	last    release  // the last one with the mistake
+	mistake string   // completes "Releases up to X ..."
+	metrics []string // those that it can change; nil means all
+	key     string   // a key under system that restores the old model if it is false
+	// affects reports whether it can change a simulated SWIM trial.
+	affects func(*scenario.Scenario) bool
+	// affectsPlan replaces affects if the correction changes figures or tables, but no trial.
+	affectsPlan func(*Plan) bool
 }
 
-// nameCorrection returns a sentence about the correction to swimlab that could explain why a
-// trial no longer matches its stored line, or "" if there is none.
-func nameCorrection(spec trial.Spec, storedLine []byte, seen trial.Observations) string {
-	return cmp.Or(nameWarmupCorrection(spec, storedLine, seen), NameTCPCorrection(spec))
+// corrections has an entry for each cause under "Corrected results" in CHANGELOG.md since release 1f8bb447.
+// Only append to it, because stored results record its length.
+var corrections = []correction{
+	{
+		last: release1f8bb447, mistake: "wrongly included the warm-up",
+		metrics: strings.Fields(`false_positives false_positives_at_healthy false_suspicions flaps flaps_of_healthy
+			own_verdicts_at_healthy own_verdicts_at_impaired refutations verdicts_on_impaired`),
+		affects: func(s *scenario.Scenario) bool { return s.Run.Warmup > 0 },
+	},
+	{
+		last: release1f8bb447, mistake: "modeled memberlist's TCP fallback ping wrongly", key: "await_fallback",
+		affects: func(s *scenario.Scenario) bool {
+			awaits := func(part scenario.Part) bool { return part.System.AwaitFallback && part.System.StreamFallback }
+			return awaits(scenario.Part{System: &s.System}) || slices.ContainsFunc(s.System.Mixed, awaits)
+		},
+	},
+	{
+		last: releaseE9d30750, mistake: "used the members at the end of the trial, instead of those at the time of each event,",
+		metrics: strings.Fields(`removal healthy_removal_s unremoved join_latency join_complete join_missed group_incomplete joins_open
+			infection_latency infection_median infection_max infection_missed infected
+			anomaly_detection anomaly_dissemination anomaly_detected stall_known_s`),
+		affects: func(s *scenario.Scenario) bool {
+			return len(s.Faults) > 1 || s.System.StopWhenExcluded || s.System.Layers != nil || // A layer may stop its member.
+				slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Leave != nil || f.Churn != nil || f.Restart != nil })
+		},
+	},
+	{
+		last: releaseE9d30750, mistake: "dropped a count of zero, if faults had targeted every member,", metrics: measure.OfUntouched,
+		affects: func(s *scenario.Scenario) bool { return len(s.Faults) > 0 },
+	},
+	{
+		last: releaseE9d30750, mistake: "let a founding member's first restart succeed without a refutation", key: "refute_first_restart",
+		affects: func(s *scenario.Scenario) bool {
+			return s.System.RefuteFirstRestart && slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool {
+				return f.Restart != nil && f.Restart.SameName && !f.Restart.SameIncarnation
+			})
+		},
+	},
 }
 
-// NameTCPCorrection tells how to get a trial's former result if its preset now turns on await_fallback. Otherwise it returns "".
-func NameTCPCorrection(spec trial.Spec) string {
-	if spec.World != "simulation" || spec.System["protocol"] != "swim" || spec.System["await_fallback"] != nil {
-		return ""
+// describe returns a sentence about the correction, or "" if it can't change any of the metrics.
+func (c correction) describe(metrics []string) string {
+	text := "Releases up to " + c.last.commit + " " + c.mistake
+	if c.metrics != nil {
+		affected := slices.DeleteFunc(slices.Clone(c.metrics), func(name string) bool { return !slices.Contains(metrics, name) })
+		if len(affected) == 0 {
+			return ""
+		}
+		text += " in " + strings.Join(affected, ", ")
 	}
-	awaits := func(part scenario.Part) bool { return part.System.AwaitFallback && part.System.StreamFallback }
+	if c.key != "" {
+		text += " (to get the old results, set system." + c.key + " to false)"
+	}
+	return text + "."
+}
+
+// affectsTrial reports whether the correction can change a trial that is computed again, which a recorded one never is.
+func (c correction) affectsTrial(spec trial.Spec) bool {
+	if c.affects == nil || spec.World != "simulation" || c.key != "" && (spec.System[c.key] != nil || spec.System["protocol"] != "swim") {
+		return false
+	}
 	s, err := scenario.Decode(spec)
-	if err != nil || !awaits(scenario.Part{System: &s.System}) && !slices.ContainsFunc(s.System.Mixed, awaits) {
-		return ""
-	}
-	return `Releases up to 1f8bb447 modeled memberlist's TCP fallback ping wrongly, which may explain this (see "Corrected results" in ` +
-		"CHANGELOG.md). To get the old results, set system.await_fallback to false. "
+	return err == nil && c.affects(s)
 }
 
-func nameWarmupCorrection(spec trial.Spec, storedLine []byte, seen trial.Observations) string {
+var pseudoVersionTime = regexp.MustCompile(`\b\d{14}\b`)
+
+// NameCorrections returns a sentence for each correction that may have changed the plan's results since the given
+// version of swimlab. If the version has no date, it considers all corrections.
+func (p *Plan) NameCorrections(version string) (sentences []string) {
+	for _, c := range corrections {
+		text := c.describe(p.Definition.Measure)
+		if text == "" || pseudoVersionTime.FindString(version) > c.last.time {
+			continue
+		}
+		if c.affectsPlan != nil && c.affectsPlan(p) || slices.ContainsFunc(p.Cells, func(cell Cell) bool { return c.affectsTrial(cell.Spec) }) {
+			sentences = append(sentences, text)
+		}
+	}
+	return sentences
+}
+
+// explainMismatch names the corrections that could explain why a trial no longer matches its stored line.
+// The code that stored it had the first `applied` corrections.
+func explainMismatch(spec trial.Spec, applied int, storedLine []byte, seen trial.Observations) string {
 	var stored trial.Observations
-	if spec.Run["warmup"] == nil || json.Unmarshal(storedLine, &stored) != nil {
+	_ = json.Unmarshal(storedLine, &stored) // If the line is damaged, every metric differs.
+	changed := slices.DeleteFunc(slices.Clone(spec.Measure), func(name string) bool {
+		return slices.Equal(stored.Samples[name], seen.Samples[name]) && slices.Equal(stored.Series[name].Y, seen.Series[name].Y)
+	})
+	var sentences []string
+	for i, c := range corrections {
+		if text := c.describe(changed); i >= applied && text != "" && c.affectsTrial(spec) {
+			sentences = append(sentences, text)
+		}
+	}
+	return JoinCorrections(sentences)
+}
+
+// JoinCorrections makes a paragraph of sentences about corrections. Unless it is empty, it ends with a space.
+func JoinCorrections(sentences []string) string {
+	if len(sentences) == 0 {
 		return ""
 	}
-	for name, values := range stored.Samples {
-		if order := slices.Compare(seen.Samples[name], values); order > 0 || order < 0 && !slices.Contains(countedTheWarmup, name) {
-			return "" // the correction only lowers these counts
-		}
-	}
-	for _, name := range countedTheWarmup {
-		if !slices.Equal(seen.Samples[name], stored.Samples[name]) {
-			return "Releases up to 1f8bb447 wrongly included the warm-up in " + name + `, which may explain this (see "Corrected results" in CHANGELOG.md). `
-		}
-	}
-	return ""
+	return `A correction may explain this (see "Corrected results" in CHANGELOG.md). ` + strings.Join(sentences, " ") + " "
 }

@@ -5,30 +5,45 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-func TestMismatchNamesTheWarmupCorrectionOnlyIfItFits(t *testing.T) {
-	stored := []byte(`{"samples":{"flaps":[5],"messages_sent":[90]}}`)
-	seen := func(flaps, sent float64) trial.Observations {
-		return trial.Observations{Samples: map[string][]float64{"flaps": {flaps}, "messages_sent": {sent}}}
+func swimSpec(system map[string]any, faults ...any) trial.Spec {
+	system["protocol"], system["members"] = "swim", 4
+	return trial.Spec{
+		World: "simulation", System: system, Network: map[string]any{"latency": "1ms"}, Run: map[string]any{"duration": "90s"},
+		Faults: faults, Measure: []string{"flaps", "removal"},
 	}
-	withWarmup := trial.Spec{Run: map[string]any{"warmup": "10s"}}
-	assert.Contains(t, nameCorrection(withWarmup, stored, seen(2, 90)), "included the warm-up in flaps")
-	assert.Empty(t, nameCorrection(withWarmup, stored, seen(7, 90)))
-	assert.Empty(t, nameCorrection(withWarmup, stored, seen(2, 80)))
-	assert.Empty(t, nameCorrection(trial.Spec{}, stored, seen(2, 90)))
 }
 
-func TestMismatchNamesTheTCPCorrectionForMemberlistPresets(t *testing.T) {
-	explain := func(system map[string]any) string {
-		system["protocol"], system["members"] = "swim", 4
-		spec := trial.Spec{World: "simulation", System: system, Network: map[string]any{"latency": "1ms"}, Run: map[string]any{"duration": "9s"}}
-		return nameCorrection(spec, nil, trial.Observations{})
+func TestMismatchNamesOnlyCorrectionsOfTheChangedMetrics(t *testing.T) {
+	spec := swimSpec(map[string]any{"preset": "lan"}, map[string]any{"at": "20s", "leave": map[string]any{"members": 1}})
+	explain := func(applied int, flaps, removal float64) string {
+		seen := trial.Observations{Samples: map[string][]float64{"flaps": {flaps}, "removal": {removal}}}
+		return explainMismatch(spec, applied, []byte(`{"samples":{"flaps":[5],"removal":[9]}}`), seen)
 	}
-	assert.Contains(t, explain(map[string]any{"preset": "deployed"}), "set system.await_fallback to false")
-	assert.NotEmpty(t, explain(map[string]any{"preset": "lan", "mixed": []any{map[string]any{"members": 1, "preset": "memberlist-2017"}}}))
-	assert.Empty(t, explain(map[string]any{"preset": "lan"}))
-	assert.Empty(t, explain(map[string]any{"preset": "deployed", "stream_fallback": false}))
-	assert.Empty(t, explain(map[string]any{"preset": "deployed", "await_fallback": true}))
+	assert.Empty(t, explain(0, 2, 9))
+	spec.Run["warmup"] = "10s"
+	assert.Contains(t, explain(0, 2, 9), "included the warm-up in flaps")
+	assert.Contains(t, explain(0, 5, 8), "each event, in removal")
+	assert.NotContains(t, explain(0, 5, 8), "warm-up")
+	assert.Empty(t, explain(len(corrections), 2, 8), "the file already has every correction")
+}
+
+func TestCorrectedModelsAreNamedWithTheirKeys(t *testing.T) {
+	explain := func(version string, system map[string]any, faults ...any) string {
+		p := &Plan{Definition: &define.Definition{}, Cells: []Cell{{Spec: swimSpec(system, faults...)}}}
+		return JoinCorrections(p.NameCorrections(version))
+	}
+	assert.Contains(t, explain("", map[string]any{"preset": "deployed"}), "set system.await_fallback to false")
+	assert.NotEmpty(t, explain("", map[string]any{"preset": "lan", "mixed": []any{map[string]any{"members": 1, "preset": "memberlist-2017"}}}))
+	assert.Empty(t, explain("", map[string]any{"preset": "lan"}))
+	assert.Empty(t, explain("", map[string]any{"preset": "deployed", "stream_fallback": false}))
+	assert.Empty(t, explain("", map[string]any{"preset": "deployed", "await_fallback": true}))
+
+	const e9d30750 = "0.1.0 v0.0.0-20261228105036-e9d30750a51d, source 0123456789ab"
+	restart := map[string]any{"at": "9s", "restart": map[string]any{"members": 1, "down": "5s", "same_name": true}}
+	assert.Empty(t, explain(e9d30750, map[string]any{"preset": "deployed"}), "that release had the TCP correction")
+	assert.Contains(t, explain(e9d30750, map[string]any{"preset": "deployed"}, restart), "set system.refute_first_restart to false")
 }

@@ -219,6 +219,14 @@ func (r *Recording) find(p *Plan, c Cell) (found *recordedCell, why string) {
 	if err != nil {
 		return nil, err.Error()
 	}
+	has := func(spec []byte) bool {
+		return slices.ContainsFunc(r.cells, func(k recordedCell) bool { return bytes.Equal(k.spec, spec) })
+	}
+	for _, earlier := range earlierCanonicals(c.Spec, 0) { // The keys restore old models of the simulator, not of real code.
+		if !has(spec) && has(earlier) {
+			spec = earlier
+		}
+	}
 	name := p.Name(c)
 	why = name + " is not in the recording"
 	for i := range r.cells {

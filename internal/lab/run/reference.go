@@ -24,6 +24,8 @@ type referenced struct {
 	trials int          // how many of the plan's seeds the file has
 	again  map[int]bool // those of them that are recomputed, where the datasets are at hand
 	extra  bool         // again has one trial, which [Plan.spreadSample] added
+
+	namesCode bool // id includes the exact fingerprint of the user's code
 }
 
 // Reference is the file that trials of the cell are read from, nil if there is none.
@@ -94,15 +96,23 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 			}
 			wanted = referenceID(canonical, code)
 		}
-		id := wanted
+		id, namesCode := wanted, true
+		earlier := earlierCanonicals(spec, l.correctionsIn(f, f.Path == own))
+		for _, parameters := range earlier {
+			if f.Trials(id) == 0 {
+				id = referenceID(parameters, code)
+			}
+		}
 		for _, former := range formerNames {
-			if f.Trials(id) == 0 && !l.meansAnother(*c, f.Foreign) {
-				id = referenceID(canonical, former)
+			for _, parameters := range slices.Concat([][]byte{canonical}, earlier) {
+				if f.Trials(id) == 0 && !l.meansAnother(*c, f.Foreign) {
+					id, namesCode = referenceID(parameters, former), false
+				}
 			}
 		}
 		trials, best := min(f.Trials(id), p.Trials), c.reference
 		if trials >= least && (best == nil || trials > best.trials || trials == best.trials && f.Path == own) {
-			c.Spec, c.canonical, c.reference = spec, canonical, &referenced{file: f, id: id, trials: trials, again: map[int]bool{}}
+			c.Spec, c.canonical, c.reference = spec, canonical, &referenced{file: f, id: id, trials: trials, again: map[int]bool{}, namesCode: namesCode}
 		}
 	}
 	return nil
@@ -204,7 +214,7 @@ type StaleError struct {
 	Experiment, Cell string
 	Trial            int
 	File             *reference.File
-	correction       string // see nameCorrection
+	correction       string // see explainMismatch
 }
 
 func (e *StaleError) Error() string {
@@ -227,7 +237,7 @@ func (p *Plan) compare(c Cell, number int, seen trial.Observations) error {
 	}
 	own, err := reference.Line(seen)
 	if err == nil && !bytes.Equal(own, lines[number-1]) {
-		return &StaleError{p.Definition.Address(), p.Name(c), number, c.reference.file, nameCorrection(c.Spec, lines[number-1], seen)}
+		return &StaleError{p.Definition.Address(), p.Name(c), number, c.reference.file, explainMismatch(c.Spec, c.reference.file.Corrections, lines[number-1], seen)}
 	}
 	return err
 }

@@ -36,7 +36,7 @@ func (l *Runner) findSource(p *Plan, c *Cell) (err error) {
 		err = l.findReference(p, c)
 	} else if r := p.recordings[c.Spec.World]; r != nil {
 		if k, _ := r.find(p, *c); k != nil && (k.code != "" || !l.meansAnother(*c, r.root == l.Swimlab)) {
-			c.recorded, c.canonical = k, k.spec // they are equal, and one copy is enough
+			c.recorded, c.canonical = k, k.spec // equal, except for keys that restore an old model
 		}
 	}
 	switch {
@@ -70,7 +70,7 @@ func (p *Plan) UnknownCode() (notes []string) {
 		case added.CodeOf(c.Spec) == "":
 		case c.Source == Recorded && c.recorded.code != added.CodeOf(c.Spec):
 			notes = append(notes, fmt.Sprintf(form, p.recordings[c.Spec.World].file, "run "+p.Definition.Address()+" --rerecord"))
-		case c.Source == Referenced && c.reference.id != referenceID(c.canonical, added.CodeOf(c.Spec)):
+		case c.Source == Referenced && !c.reference.namesCode:
 			notes = append(notes, fmt.Sprintf(form, c.reference.file.Path, "reference "+c.reference.file.Experiment))
 		}
 	}

@@ -46,6 +46,8 @@ type Provenance struct {
 	Date       string `json:"date"`
 	Machine    string `json:"machine"`
 	Go         string `json:"go"`
+	// Corrections counts the corrections to results that swimlab had. Releases up to e9d30750 didn't record it.
+	Corrections int `json:"corrections,omitempty"`
 	// Datasets are the checksums of those that the trials ran on, by name.
 	Datasets map[string]string `json:"datasets,omitempty"`
 	SHA256   string            `json:"sha256"`

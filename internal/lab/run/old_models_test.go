@@ -1,0 +1,64 @@
+package run
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// correctedDice accepts the key "corrected", which changes nothing.
+type correctedDice struct{ toy.World }
+
+func withoutCorrectedKey(spec trial.Spec) trial.Spec {
+	spec.System = maps.Clone(spec.System)
+	delete(spec.System, "corrected")
+	return spec
+}
+
+func (w correctedDice) Check(spec trial.Spec) error { return w.World.Check(withoutCorrectedKey(spec)) }
+
+func (w correctedDice) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
+	return w.World.Run(ctx, withoutCorrectedKey(spec))
+}
+
+func TestRestoringKeyFindsOnlyTrialsStoredBeforeItsCorrection(t *testing.T) {
+	before, stored := withReference(t, "1 repetition")
+	released := corrections
+	t.Cleanup(func() { corrections = released })
+	corrections = append(slices.Clip(corrections), correction{key: "corrected"})
+	after, _ := withReference(t, "1 repetition")
+	plan := func(root, value string) (finder, *Plan) {
+		return planOn(t, root, "wait.yaml", func(c *Config) {
+			c.Worlds, c.Overrides = []trial.World{correctedDice{}}, []define.Override{{Key: "system.corrected", Value: value}}
+		})
+	}
+
+	l, p := plan(before, "false")
+	assert.Equal(t, 6, runAll(t, l, p).Total)
+	restored, err := l.Load(p)
+	require.NoError(t, err)
+	assert.Equal(t, stored.Digest(p.All()), restored.EarlierForms()[0].Digest(p.All()), "the old lockfile still matches")
+
+	_, p = plan(before, "true")
+	assert.Empty(t, p.Referenced())
+	_, p = plan(after, "false")
+	assert.Empty(t, p.Referenced(), "these trials have the corrected model")
+}
+
+func TestRestoringKeysKeepARecording(t *testing.T) {
+	recorded, err := swimSpec(map[string]any{"await_fallback": false}).Canonical()
+	require.NoError(t, err)
+	r := &Recording{cells: []recordedCell{{spec: recorded}}}
+	found, _ := r.find(&Plan{}, Cell{Spec: swimSpec(map[string]any{"await_fallback": false, "refute_first_restart": false})})
+	assert.NotNil(t, found)
+	found, _ = r.find(&Plan{}, Cell{Spec: swimSpec(map[string]any{"await_fallback": false, "stream_fallback": false})})
+	assert.Nil(t, found)
+}

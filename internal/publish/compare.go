@@ -1,0 +1,146 @@
+package publish
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/figures"
+)
+
+// compareNumbers lists the results of one experiment that differ between the old and the new lockfile. It ignores
+// wording and drawing, and anything that the old lockfile doesn't record.
+func (p publication) compareNumbers(o *figures.Outcome) (changes []FileProblem) {
+	id := o.Plan.Definition.ID
+	before, locked := p.before.Experiment(id)
+	after, _ := p.after.Experiment(id)
+	if !locked {
+		return nil
+	}
+	if problem := before.CompareTrials(o.Evidence().Results); problem != "" {
+		changes = append(changes, FileProblem{id, problem})
+	}
+	changes = slices.Concat(changes, compareOutcomes(id, before.Claims, after.Claims), compareOutcomes(id, before.Values, after.Values))
+	for _, now := range after.Artifacts {
+		switch old := before.Artifact(now.Path); {
+		case old.Numbers != "" && old.Numbers != now.Numbers:
+			changes = append(changes, FileProblem{p.displayName(now.Path), "has different numbers now"})
+		}
+	}
+	return changes
+}
+
+// displayName returns the path of a figure or table, or just its file name if only the report shows it.
+func (p publication) displayName(file string) string {
+	if p.used[file] {
+		return file
+	}
+	return path.Base(file)
+}
+
+func compareOutcomes(experiment string, before, after []lockfile.Outcome) (changes []FileProblem) {
+	for _, old := range before {
+		problem := "is in the lockfile, but is no longer defined"
+		if at := slices.IndexFunc(after, func(o lockfile.Outcome) bool { return o.ID == old.ID }); at >= 0 {
+			problem = describeChange(old, after[at])
+		}
+		if problem != "" {
+			changes = append(changes, FileProblem{experiment + "." + old.ID, problem})
+		}
+	}
+	return changes
+}
+
+// describeChange says how a value, its interval or its outcome has changed, or returns "" if none has.
+func describeChange(old, now lockfile.Outcome) string {
+	rounded := func(o lockfile.Outcome) string { return Side{Measured: o.Measured, Low: o.Low, High: o.High}.Text() }
+	exact := func(o lockfile.Outcome) string {
+		if o.Low == nil {
+			return formatExact(o.Measured)
+		}
+		return fmt.Sprintf("%s [%s, %s]", formatExact(o.Measured), formatExact(o.Low), formatExact(o.High))
+	}
+	was, is := rounded(old), rounded(now)
+	switch {
+	case old.Verdict != now.Verdict:
+		was, is = was+" ("+old.Verdict.Words()+")", is+" ("+now.Verdict.Words()+")"
+	case exact(old) != exact(now):
+		if was == is {
+			was, is = exact(old), exact(now)
+		}
+	case formatExact(old.Published) != formatExact(now.Published):
+		was, is = "compared with "+formatExact(old.Published), "compared with "+formatExact(now.Published)
+	default:
+		return ""
+	}
+	return "was " + was + ", and is now " + is
+}
+
+// formatExact uses the precision of [digestNumbers].
+func formatExact(value any) string {
+	if numbers := numbersOf(value); numbers != nil {
+		return strings.Trim(fmt.Sprintf("%.12g", numbers), "[]")
+	}
+	return fmt.Sprint(value)
+}
+
+// compareUpgraded returns the changed numbers of the experiments that another version of swimlab published, and a
+// paragraph on what may have changed them.
+func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (changes []FileProblem, cause string) {
+	var writers, edited, corrections []string
+	for _, o := range outcomes {
+		id := o.Plan.Definition.ID
+		if !p.before.IsOfOtherSwimlab(id, l.Version) {
+			continue
+		}
+		found := p.compareNumbers(o)
+		if len(found) == 0 {
+			continue
+		}
+		changes, writers = append(changes, found...), append(writers, p.before.Writer(id))
+		corrections = append(corrections, o.Plan.NameCorrections(p.before.Writer(id))...)
+		if !l.HasSameInputs(p.before, o.Plan) {
+			edited = append(edited, id)
+		}
+	}
+	if changes == nil {
+		return nil, ""
+	}
+	slices.Sort(corrections)
+	sentences := []string{"Another version of swimlab (" + cmp.Or(writers[0], "a clone") + ") computed the old numbers."}
+	if edited != nil {
+		sentences = append(sentences, "The parameters, claims, datasets or code of "+InShort(edited)+" have also changed since then.")
+	}
+	if corrections == nil {
+		sentences = append(sentences, `Unless you edited a formula, look for the cause under "Corrected results" in CHANGELOG.md.`)
+	}
+	return changes, strings.TrimSpace(strings.Join(sentences, " ") + " " + run.JoinCorrections(slices.Compact(corrections)))
+}
+
+// describeUpgrade returns the lines that end a run in which a new version of swimlab changed numbers in paper/.
+func (p publication) describeUpgrade(l *lab.Lab, outcomes []*figures.Outcome) []string {
+	changes, cause := p.compareUpgraded(l, outcomes)
+	if changes == nil {
+		return nil
+	}
+	lines := []string{"These results in paper/ changed after the upgrade:"}
+	for _, c := range changes {
+		lines = append(lines, "- "+c.Name+" "+c.Problem)
+	}
+	for _, o := range outcomes {
+		before, _ := p.before.Experiment(o.Plan.Definition.ID)
+		after, _ := p.after.Experiment(before.ID)
+		for _, old := range before.Artifacts {
+			isListed := slices.ContainsFunc(changes, func(c FileProblem) bool { return c.Name == old.Path })
+			if old.Numbers == "" && p.used[old.Path] && old.SHA256 != after.Artifact(old.Path).SHA256 && !isListed {
+				lines = append(lines, "- "+old.Path+" may have different numbers (the old lockfile doesn't record them)")
+			}
+		}
+	}
+	return append(lines, cause)
+}

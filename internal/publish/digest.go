@@ -1,0 +1,62 @@
+package publish
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/publish/figures"
+)
+
+// digestArtifacts returns a digest of the numbers in each figure, table and diagram, by its path without the extension.
+// The digests cover the data before it is drawn or rounded, and no text, style or annotation.
+//
+// Users' lockfiles store these digests, so a change to the numbers' order or format fails their `repro verify`.
+func digestArtifacts(l *lab.Lab, o *figures.Outcome) map[string]string {
+	d, digests := o.Plan.Definition, map[string]string{}
+	for _, f := range o.Figures {
+		digests["paper/figures/"+f.Name] = digestNumbers(figureNumbers(f.What))
+	}
+	for _, t := range o.Tables {
+		hasRatiosInText := d.Comparison != nil && t.Name == figures.ArtifactName(d, define.SummaryName, nil)
+		digests["paper/tables/"+t.Name] = digestNumbers(t.What.Numbers(hasRatiosInText))
+	}
+	for _, spec := range d.Pictures {
+		_, _, diagram, _ := l.Case(o.Plan, spec) // If this fails, the outcome has no such picture.
+		var numbers []float64
+		for _, m := range diagram.Messages {
+			numbers = append(numbers, float64(m.From), float64(m.To), float64(m.Written), float64(m.Arrived), float64(m.Read))
+		}
+		digests["paper/figures/"+figures.ArtifactName(d, spec.Name, nil)] = digestNumbers(numbers)
+	}
+	return digests
+}
+
+// digestNumbers keeps 12 significant digits, which hides most rounding errors from reordering a sum.
+func digestNumbers(numbers []float64) string { return sha(fmt.Appendf(nil, "%.12g", numbers))[:16] }
+
+func figureNumbers(f figure.Figure) []float64 {
+	numbers := seriesNumbers(f.Series)
+	if f.Dots != nil {
+		for _, panel := range f.Dots.Panels {
+			numbers = append(numbers, seriesNumbers(panel.Series)...)
+		}
+	}
+	if f.Map != nil {
+		for _, panel := range f.Map.Panels {
+			for _, place := range panel.Places {
+				numbers = append(numbers, place.X, place.Y, place.Height)
+			}
+		}
+	}
+	return numbers
+}
+
+func seriesNumbers(series []figure.Series) (numbers []float64) {
+	for _, s := range series {
+		numbers = append(numbers, slices.Concat(s.X, s.Y, s.Low, s.High)...)
+	}
+	return numbers
+}
