@@ -10,7 +10,9 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // compareNumbers lists the results of one experiment that differ between the old and the new lockfile. It ignores
@@ -30,6 +32,8 @@ func (p publication) compareNumbers(o *figures.Outcome) (changes []FileProblem) 
 		switch old := before.Artifact(now.Path); {
 		case old.Numbers != "" && old.Numbers != now.Numbers:
 			changes = append(changes, FileProblem{p.displayName(now.Path), "has different numbers now"})
+		case old.Numbers == "" && old.SHA256 != "" && old.SHA256 != now.SHA256 && isSplitByNewAxis(o, now.Path):
+			changes = append(changes, FileProblem{p.displayName(now.Path), "pooled the values of an axis, and now shows each value separately"})
 		}
 	}
 	return changes
@@ -41,6 +45,19 @@ func (p publication) displayName(file string) string {
 		return file
 	}
 	return path.Base(file)
+}
+
+// isSplitByNewAxis reports whether an inherited figure or table has panels or rows for an axis that its base lacks.
+// All releases that recorded no digest of its numbers pooled that axis, so the numbers are known to differ.
+func isSplitByNewAxis(o *figures.Outcome, file string) bool {
+	if path.Dir(file) == "paper/figures" {
+		return slices.ContainsFunc(o.Figures, func(f figures.Drawing[figure.Figure]) bool {
+			return f.Name == artifactOf(file) && f.What.Panels != nil
+		})
+	}
+	return slices.ContainsFunc(o.Tables, func(t figures.Drawing[table.Table]) bool {
+		return t.Name == artifactOf(file) && slices.ContainsFunc(t.What.Columns, func(c table.Column) bool { return c.Trailing })
+	})
 }
 
 func compareOutcomes(experiment string, before, after []lockfile.Outcome) (changes []FileProblem) {

@@ -39,6 +39,9 @@ func digestNumbers(numbers []float64) string { return sha(fmt.Appendf(nil, "%.12
 
 func figureNumbers(f figure.Figure) []float64 {
 	numbers := seriesNumbers(f.Series)
+	for _, panel := range f.Panels {
+		numbers = append(numbers, figureNumbers(panel.Figure)...)
+	}
 	if f.Dots != nil {
 		for _, panel := range f.Dots.Panels {
 			numbers = append(numbers, seriesNumbers(panel.Series)...)
@@ -49,6 +52,11 @@ func figureNumbers(f figure.Figure) []float64 {
 			for _, place := range panel.Places {
 				numbers = append(numbers, place.X, place.Y, place.Height)
 			}
+		}
+	}
+	if f.TradeOff != nil {
+		for _, p := range f.TradeOff.Points {
+			numbers = append(numbers, p.X.Value, p.X.Low, p.X.High, p.Y.Value, p.Y.Low, p.Y.High)
 		}
 	}
 	return numbers

@@ -169,6 +169,17 @@ func TestPartlyUpgradedLockfileIsCheckedPerExperiment(t *testing.T) {
 	assert.True(t, w.verify("").isDifferent("dice-first-wait.svg"))
 }
 
+func TestTableThatAnOldReleasePooledFails(t *testing.T) {
+	w := newPaperWorkspace(t)
+	w.write("experiments/dice/crowd.yaml", "{extends: dice/wait, version: 1, title: Crowd, sweep: {players: [1, 2]}}")
+	w.publish("old")
+	w.downgradeToFormat2()
+	w.edit(lockfile.Path, `(dice-crowd-wait.typ\s+sha256: )\S+`, "${1}pooled")
+	v := w.verify("new")
+	assert.True(t, v.isDifferent("dice-crowd-wait.typ"))
+	assert.Contains(t, v.Cause, "pooled the values of a new axis")
+}
+
 func TestChangeThatRoundingHidesIsShownInFull(t *testing.T) {
 	assert.Equal(t, "was 1.0000001, and is now 1.0000002", describeChange(lockfile.Outcome{Measured: 1.0000001}, lockfile.Outcome{Measured: 1.0000002}))
 	assert.Equal(t, "was 1 (reproduced), and is now 1 (not reproduced)",

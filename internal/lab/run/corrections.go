@@ -69,6 +69,13 @@ var corrections = []correction{
 			})
 		},
 	},
+	{
+		last: releaseE9d30750, mistake: "pooled the values of a new axis in inherited figures and tables",
+		affectsPlan: func(p *Plan) bool {
+			d := p.Definition
+			return d.Base() != nil && (p.NewAxes(d.AuthorOf("tables")) != nil || p.NewAxes(d.AuthorOf("figures")) != nil)
+		},
+	},
 }
 
 // describe returns a sentence about the correction, or "" if it can't change any of the metrics.
