@@ -43,8 +43,8 @@ type StartFunc func(*Member) (Library, error)
 type Member struct {
 	// ID is the member's number in traces.
 	ID int
-	// Log appears in traces if the adapter runs with -log. Use it instead of standard error,
-	// because a system call lets other goroutines run at an unpredictable moment.
+	// Log appears in traces if the adapter runs with -log. Use it instead of standard error, because
+	// in an ordinary runtime, a system call lets other goroutines run at an unpredictable moment.
 	Log io.Writer
 	// OnPacket and OnConn receive incoming packets and connections. Set them in the [StartFunc]. They must not block.
 	OnPacket func(data []byte, from *net.UDPAddr)

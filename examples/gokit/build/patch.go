@@ -48,8 +48,8 @@ var edits = []struct{ file, pattern, replacement string }{
 	// The seed decides among the ready cases of a select, and among simultaneous timers.
 	{"select.go", `\bcheaprandn\(`, "randn("},
 	{"time.go", `t\.rand = cheaprand\(\)`, "t.rand = rand32()"},
-	// A goroutine runs until it blocks, because its time slice is an hour.
-	{"proc.go", `const forcePreemptNS = .*`, "const forcePreemptNS = 3600 * 1000 * 1000 * 1000"},
+	// A goroutine runs until it blocks, because no monitor thread preempts it or replaces it during a system call.
+	{"proc.go", `const haveSysmon = .*`, "const haveSysmon = false"},
 }
 
 func runtimeFile(root, name string) string { return filepath.Join(root, "src", "runtime", name) }
