@@ -58,6 +58,7 @@ import "embed"
 //go:embed docs/performance.md
 //go:embed docs/run-experiments.md
 //go:embed docs/run-large-experiments.md
+//go:embed docs/test-a-go-library.md
 //go:embed docs/test-your-implementation.md
 //go:embed docs/troubleshoot-a-cluster.md
 //go:embed docs/tune-a-cluster.md

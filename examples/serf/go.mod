@@ -4,6 +4,7 @@ go 1.26.0
 
 require (
 	github.com/hashicorp/serf v0.11.0
+	github.com/stretchr/testify v1.12.1
 	github.com/swimlab/swimlab/examples/gokit v0.0.0
 )
 
@@ -19,6 +20,7 @@ require (
 	github.com/hashicorp/memberlist v0.7.0 // indirect
 	github.com/miekg/dns v1.1.73 // indirect
 	github.com/sean-/seed v0.0.0-20170313163322-e2103e2c3529 // indirect
+	go.yaml.in/yaml/v3 v3.0.5 // indirect
 	golang.org/x/net v0.59.0 // indirect
 	golang.org/x/sys v0.48.0 // indirect
 )
