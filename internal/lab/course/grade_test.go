@@ -94,9 +94,15 @@ func TestMatrixOfExams(t *testing.T) {
 	}
 	for name, member := range members {
 		t.Run(name, func(t *testing.T) {
-			found, err := newGrader(t).RunExam(program.Allow(t.Context(), member), Stages()[8])
+			grader := newGrader(t)
+			if _, isCheap := member.(design); isCheap {
+				grader.Trials = 10
+			}
+			found, err := grader.RunExam(program.Allow(t.Context(), member), Stages()[8])
 			require.NoError(t, err)
-			assert.Nil(t, found)
+			if found != nil {
+				t.Errorf("%s:\n%s", found.Name(), found.Definition())
+			}
 		})
 	}
 }
