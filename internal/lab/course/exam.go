@@ -8,6 +8,7 @@ import (
 )
 
 // The exam lists its rules and faults, so that it doesn't change when the search gains new ones.
+// It leaves out the spreads rule, because the lessons allow a join or a restart more time.
 var (
 	examRules  = []string{"runs", "removes", "settles", "calms", "agrees", "heals", "joins", "rejoins", "spares", "relays", "buries", "quiets"}
 	examFaults = []string{"crash", "leave", "join", "restart", "rejoin", "pause", "slow", "partition", "one_way", "loss", "delay", "duplicate"}
