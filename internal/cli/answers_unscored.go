@@ -84,7 +84,7 @@ func (s *session) printTables(w io.Writer, plans []*run.Plan) error {
 		}
 		tables = append(tables, figures.PlainTables(own)...)
 	}
-	askedForMore := len(plans) == 1 && len(plans[0].AddedAxes())+len(plans[0].AskedMetrics) > 0
+	askedForMore := len(plans) == 1 && len(plans[0].NewAxes(plans[0].Definition.AuthorOf("tables")))+len(plans[0].AskedMetrics) > 0
 	if s.isBrief() && !askedForMore {
 		return printFittingTables(w, tables, len(plans) > 0 && plans[0].Definition.Comparison != nil)
 	}

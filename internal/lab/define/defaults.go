@@ -30,7 +30,6 @@ func addDefaults(values map[string]any, file string) {
 	setDefault(values, "version", 1)
 	setDefault(values, "source", map[string]any{})
 	setDefault(values["source"], "paper", paper)
-	setDefault(values, "question", "See the title.")
 	setDefault(values, "method", "As defined.")
 	setDefault(values, "worlds", []any{"simulation"})
 	setDefault(values["trials"], string(Smoke), 1)

@@ -20,7 +20,7 @@ type Definition struct {
 	Version  int    `key:"version"`
 	Title    string `key:"title" need:"one line"`
 	Source   Source `key:"source" need:"the place in the literature that the experiment repeats"`
-	Question string `key:"question" need:"the question that the experiment answers"`
+	Question string `key:"question"`
 	Method   string `key:"method" need:"what is measured and how, and where it differs from the source"`
 
 	Worlds  []string       `key:"worlds" need:"a list such as [simulation]"`

@@ -10,7 +10,6 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/publish/draw/spacetime"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -22,8 +21,6 @@ type Picture struct {
 	SVG                []byte
 	Story              []string
 	Provenance         provenance.Record
-
-	drawing figure.Drawing
 }
 
 // pictures draws those of the experiment's pictures whose trials have been run.
@@ -54,7 +51,7 @@ func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
 		}
 		drawn = append(drawn, Drawing[Picture]{Name: name, What: Picture{
 			ID: name, Title: s.Title, Caption: strings.TrimSpace(provenance.OneLine(s.Caption) + " " + r.Plan.Name(c) + "."),
-			SVG: svg, Story: seen.Story, Provenance: from, drawing: drawing,
+			SVG: svg, Story: seen.Story, Provenance: from,
 		}})
 	}
 	return drawn, nil
