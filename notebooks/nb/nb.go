@@ -1,7 +1,7 @@
-// Package nb shows pictures from a notebook's cells.
+// Package nb shows plots, tables and pictures from a notebook's cells.
 //
-// A cell calls [Picture], [SVG] or [HTML]; where the picture goes depends on who runs the
-// cell, and the cell need not know:
+// Use [NewPlot] and [NewTable] for your own data, and [Picture], [SVG] or [HTML] for anything else.
+// Where the output goes depends on what runs the cell:
 //
 //   - GoNB, the Go kernel for Jupyter: over the pipe that GoNB opens.
 //   - "repro notebooks": marked on standard output, in order with what is printed.

@@ -24,7 +24,7 @@ func NewPrints(recorded, produced *Notebook) string {
 
 func (c Cell) prints() (text string) {
 	for _, o := range c.Outputs {
-		text += string(o.Text)
+		text += string(o.Text + o.Data["text/plain"])
 	}
 	return text
 }
@@ -38,6 +38,7 @@ const pageHead = `<!doctype html>
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 56rem; margin: 2rem auto; padding: 0 1rem }
 pre { font-size: 14px; line-height: 1.25; overflow-x: auto; tab-size: 4 }
 .source { background: #f4f4f4; padding: .75rem }
+th, td { padding: .2rem .6rem; border-bottom: 1px solid #ddd }
 img { max-width: 100%% }
 </style>
 `
