@@ -14,14 +14,14 @@ import (
 
 const pythonNotebook = "python/redraw-a-figure.ipynb"
 
-// Pictures differ between versions of matplotlib, so they are counted and only the printed text is compared.
+// Pictures differ between versions of matplotlib, so they are counted and only text and tables are compared.
 func TestThePythonNotebookRunsInJupyter(t *testing.T) {
 	if os.Getenv("SWIMLAB_PLATFORMS") == "" {
 		t.Skip("needs Jupyter; run `make platforms`")
 	}
 	const python = "/usr/bin/python3" // another one on the PATH would not see Debian's packages
-	if exec.Command(python, "-c", "import nbconvert, ipykernel, pandas, matplotlib, scipy").Run() != nil {
-		t.Skip("needs Jupyter, pandas, matplotlib and SciPy; `.ci/run platforms` installs them")
+	if exec.Command(python, "-c", "import nbconvert, ipykernel, pandas, matplotlib").Run() != nil {
+		t.Skip("needs Jupyter, pandas and matplotlib; `.ci/run platforms` installs them")
 	}
 	folder := t.TempDir()
 	out, err := exec.CommandContext(t.Context(), "go", "build", "-o", folder, "../cmd/repro").CombinedOutput()
@@ -34,9 +34,9 @@ func TestThePythonNotebookRunsInJupyter(t *testing.T) {
 
 	recorded, _ := readOutputs(t, pythonNotebook)
 	printed, pictures := readOutputs(t, filepath.Join(folder, filepath.Base(pythonNotebook)))
-	assert.Contains(t, printed, "rounds")
+	assert.Contains(t, printed, "declared dead at")
 	assert.Equal(t, recorded, printed)
-	assert.Equal(t, 1, pictures)
+	assert.Equal(t, 4, pictures)
 }
 
 func readOutputs(t *testing.T, path string) (printed string, pictures int) {
@@ -49,6 +49,8 @@ func readOutputs(t *testing.T, path string) (printed string, pictures int) {
 			}
 			if output.Data["image/png"] != "" {
 				pictures++
+			} else {
+				printed += string(output.Data["text/plain"])
 			}
 		}
 	}

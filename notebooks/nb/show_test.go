@@ -33,7 +33,7 @@ func TestPlotGroupsPointsBySeries(t *testing.T) {
 	plot.Line("a", 2, 20)
 	require.Len(t, plot.figure.Series, 2)
 	assert.Equal(t, []float64{10, 20}, plot.figure.Series[0].Y)
-	assert.Regexp(t, `<svg[^>]* width="640" viewBox`, string(Must(plot.figure.NotebookSVG())))
+	assert.Regexp(t, `^<svg[^>]* width="640" height="\d+" viewBox`, string(Must(plot.figure.NotebookSVG())))
 
 	plot.Dot("b", 2, math.NaN())
 	assert.Panics(t, plot.Show)

@@ -2,17 +2,22 @@ package figure
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 )
 
 var svgSizeInPoints = regexp.MustCompile(`width="[\d.]+pt" height="[\d.]+pt"`)
 
-// NotebookSVG is [Figure.SVG] scaled to a width of 640 pixels, because a figure that fits a paper's column
-// looks small in a notebook.
+// NotebookSVG is [Figure.SVG] at the size of [Figure.PNG], two pixels per point, because a figure that fits a
+// paper's column looks small in a notebook.
 func (f Figure) NotebookSVG() ([]byte, error) {
-	svg, err := f.SVG()
-	if err != nil {
-		return nil, err
-	}
-	return bytes.Replace(svg, svgSizeInPoints.Find(svg), []byte(`width="640"`), 1), nil
+	return f.drawn(func(d Drawing) ([]byte, error) {
+		svg, err := d.SVG()
+		if err != nil {
+			return nil, err
+		}
+		svg = svg[bytes.Index(svg, []byte("<svg")):] // nbconvert 6 fails on an XML declaration.
+		pixels := fmt.Appendf(nil, `width="%.0f" height="%.0f"`, 2*d.Width, 2*d.Height)
+		return bytes.Replace(svg, svgSizeInPoints.Find(svg), pixels, 1), nil
+	})
 }
