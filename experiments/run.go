@@ -149,7 +149,7 @@ func (r *Results) Show() error {
 	}
 	plots, tables := figures.PlainFigures(o.Figures), figures.PlainTables(o.Tables)
 	for _, f := range plots {
-		svg, err := f.SVG()
+		svg, err := f.NotebookSVG()
 		if err != nil {
 			return err
 		}

@@ -42,13 +42,17 @@ func writeDocuments(dir string, sources fs.FS, lab []byte) error {
 	return nil
 }
 
-// renderStaticDocument turns Markdown into a page for a site's top directory, with its images inlined. Other files are unchanged.
+// renderStaticDocument turns Markdown or a notebook into a page for a site's top directory, with its images inlined. Other files are unchanged.
 func renderStaticDocument(sources fs.FS, name string, lab []byte) ([]byte, error) {
 	content, err := fs.ReadFile(sources, name)
-	if err != nil || path.Ext(name) != ".md" {
+	if err != nil || path.Ext(name) != ".md" && path.Ext(name) != ".ipynb" {
 		return content, err
 	}
-	html, err := literature.Document(content)
+	render := literature.Document
+	if path.Ext(name) == ".ipynb" {
+		render = book
+	}
+	html, err := render(content)
 	if err != nil {
 		return nil, err
 	}

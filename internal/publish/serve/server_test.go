@@ -156,7 +156,7 @@ func TestPagesLoadNothingFromElsewhere(t *testing.T) {
 	assert.Equal(t, "text/html; charset=utf-8", note.Header().Get("Content-Type"))
 	assert.Contains(t, note.Body.String(), `<h2 id="why-so">Why so</h2>`)
 	assert.Contains(t, note.Body.String(), `<a href="b.md">b</a>`)
-	assert.Contains(t, ask(c, "/source/notes/b.ipynb", nil).Body.String(), "<code>42")
+	assert.Contains(t, ask(c, "/source/notes/b.ipynb", nil).Body.String(), "<pre>42")
 	assert.Equal(t, "image/gif", ask(c, "/source/notes/c.gif", nil).Header().Get("Content-Type"))
 	drawing := ask(c, "/source/notes/d.svg", nil).Header()
 	assert.Equal(t, "image/svg+xml", drawing.Get("Content-Type"))

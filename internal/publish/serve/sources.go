@@ -3,7 +3,6 @@ package serve
 import (
 	"cmp"
 	_ "embed"
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"html/template"
@@ -44,10 +43,7 @@ func book(file []byte) (template.HTML, error) {
 		}
 		verbatim(c.Source)
 		for _, o := range c.Outputs {
-			verbatim(o.Text)
-			if picture := o.Data["image/svg+xml"]; picture != "" {
-				fmt.Fprintf(&b, "<p><img alt=\"what this code draws\" src=\"data:image/svg+xml;base64,%s\"></p>\n", base64.StdEncoding.EncodeToString([]byte(picture)))
-			}
+			fmt.Fprintf(&b, "<div class=\"output\">%s</div>\n", o.SafeHTML())
 		}
 	}
 	return template.HTML(b.String()), nil

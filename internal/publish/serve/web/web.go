@@ -116,11 +116,12 @@ const CourseDir = "experiments/course"
 var PublishedDocuments = []string{
 	"README.md", "RFC.md", "RESEARCH.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/*.md", "paper/*.pdf", "paper/*.md",
 	"experiments/README.md", "experiments/*/*.md", CourseDir + "/lessons/*.md", "examples/*/README.md", "notebooks/*.md",
+	"notebooks/*.ipynb", "notebooks/python/*.ipynb",
 }
 
 // StaticName returns a repository file's name in a static site, such as docs-glossary.html, and whether the site includes it.
 func StaticName(file string) (name string, isPublished bool) {
-	name = strings.NewReplacer(CourseDir+"/", "course-", "/", "-", ".md", ".html").Replace(file)
+	name = strings.NewReplacer(CourseDir+"/", "course-", "/", "-", ".md", ".html", ".ipynb", ".html").Replace(file)
 	return name, slices.ContainsFunc(PublishedDocuments, func(pattern string) bool {
 		matches, _ := path.Match(pattern, file) // The patterns are valid.
 		return matches
