@@ -30,14 +30,14 @@ var detection = []Measure{
 		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.half }),
 	},
 	{
-		Name: "removal", Unit: "periods", Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, or if all members stop before it is removed.",
+		Name: "removal", Unit: "periods", Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, if no member is running just after the crash, or if the last running member stops while listing it.",
 		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, bool) {
 			last, counts := removals.result(c)
 			return s.periods(float64(last - c.at)), counts && last != scenario.Never && c.detected != scenario.Never
 		}),
 	},
 	{
-		Name: "healthy_removal_s", Unit: "s", Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, or if there is no healthy member at some point before it is removed.",
+		Name: "healthy_removal_s", Unit: "s", Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, if no member is healthy just after the crash, or if the last healthy member stops or is targeted while listing it.",
 		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, bool) {
 			at, counts := removals.result(c)
 			return (min(at, s.Now()) - c.at).Seconds(), counts
