@@ -10,8 +10,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Name is what a file calls the host or set that it is of: "london" of pings/london.txt.gz,
-// and "10.0.0.1" of 10.0.0.1.txt.
+// Name derives a host or dataset name from a file's path. For example, it returns "london" for pings/london.txt.gz,
+// and "10.0.0.1" for 10.0.0.1.txt.
 func Name(file string) string {
 	labels := strings.Split(filepath.Base(file), ".")
 	if address := strings.Join(labels[:min(len(labels), 4)], "."); isAddress(address) {
