@@ -129,7 +129,7 @@ func TestAFaultThatFindsNobodyEndsTheRun(t *testing.T) {
 }
 
 func TestNoClaimHoldsByTheSumOfNothing(t *testing.T) {
-	l, p, err := ranWith(t, "members: 4", "members: 16", "[false_suspicions]", `[false_suspicions]
+	l, p, err := ranWith(t, "members: 4", "members: 16", "run: {", "run: {warmup: 5s, ", "[false_suspicions]", `[false_suspicions]
 claims: [{id: none, statement: None, location: here, known: derived, expect: "0", measured: sum(false_suspicions), kind: exact}]`)
 	require.NoError(t, err)
 	claims, err := l.Judge([]*run.Plan{p})
