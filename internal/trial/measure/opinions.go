@@ -10,16 +10,30 @@ import (
 // An observer that has never heard of the member, or that saw it leave, is in neither set.
 type opinions struct{ listing, declaring bits }
 
+// opinionChange is an event of [changesLists], without its subject.
+type opinionChange struct {
+	observer uint32
+	kind     scenario.Kind
+}
+
+func (o opinions) apply(c opinionChange) {
+	o.listing.set(c.observer, c.kind == scenario.Joined)
+	o.declaring.set(c.observer, c.kind == scenario.Faulty)
+}
+
 // opinionTable holds every member's current opinion of every other. A stopped member keeps its last opinions.
 type opinionTable struct {
-	about    map[uint32]opinions // filled on first use
+	about map[uint32]opinions // filled on first use
+	// pending holds the first changes about a subject that is not in about yet. A joining member lists everyone,
+	// and a pair of sets for each of 100,000 members would take gigabytes.
+	pending  map[uint32][]opinionChange
 	founders bits
 	original bits // the founders that have never restarted, and so began with every founder on their lists
 }
 
 func newOpinionTable(s *Source) *opinionTable {
 	founders := s.findFounders()
-	return &opinionTable{about: map[uint32]opinions{}, founders: founders, original: slices.Clone(founders)}
+	return &opinionTable{about: map[uint32]opinions{}, pending: map[uint32][]opinionChange{}, founders: founders, original: slices.Clone(founders)}
 }
 
 // watchOpinions returns a table that follows the trial. Listeners added later see it after each event was applied.
@@ -63,6 +77,10 @@ func (t *opinionTable) opinionsAbout(subject uint32) opinions {
 		if t.founders.has(subject) {
 			copy(o.listing, t.original)
 		}
+		for _, c := range t.pending[subject] {
+			o.apply(c)
+		}
+		delete(t.pending, subject)
 		t.about[subject] = o
 	}
 	return o
@@ -75,10 +93,16 @@ func (t *opinionTable) apply(e *scenario.Event) {
 			o.listing.set(e.Subject, false)
 			o.declaring.set(e.Subject, false)
 		}
+		for subject, changes := range t.pending {
+			t.pending[subject] = slices.DeleteFunc(changes, func(c opinionChange) bool { return c.observer == e.Subject })
+		}
 		t.original.set(e.Subject, false)
 		return
 	}
-	o := t.opinionsAbout(e.Subject)
-	o.listing.set(e.Observer, e.Kind == scenario.Joined)
-	o.declaring.set(e.Observer, e.Kind == scenario.Faulty)
+	change := opinionChange{e.Observer, e.Kind}
+	if _, known := t.about[e.Subject]; !known && len(t.pending[e.Subject]) < len(t.founders) { // still smaller than the sets
+		t.pending[e.Subject] = append(t.pending[e.Subject], change)
+		return
+	}
+	t.opinionsAbout(e.Subject).apply(change)
 }

@@ -24,7 +24,7 @@ type spread struct {
 
 func (p *spread) reach(member uint32, at time.Duration) {
 	if p.waiting.update(member, false) {
-		p.delays = append(p.delays, at-p.began)
+		p.delays = append(p.delays, max(at-p.began, 0)) // real processes may report out of order
 	}
 }
 
