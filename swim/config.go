@@ -28,8 +28,8 @@ const (
 
 // Config is the protocol's parameters. All members of a group should agree on it.
 type Config struct {
-	// ProtocolPeriod is T', the time between two probes by one member, at least three round trips
-	// (§3.1). Load falls and detection time rises with it, both in proportion.
+	// ProtocolPeriod is T', the time between two probes by one member. It must exceed PingTimeout plus two round trips,
+	// or indirect probes finish too late. Load falls and detection time rises with it, both in proportion.
 	ProtocolPeriod time.Duration
 	// PingTimeout is how long a direct ack is waited for before helpers are asked: in §5 the average
 	// round trip. Shorter asks more often for help; longer leaves helpers less of the period.
