@@ -25,7 +25,7 @@ type correction struct {
 	mistake string   // completes "Releases up to X ..."
 	metrics []string // those that it can change; nil means all
 	key     string   // a key under system that restores the old model if it is false
-	// affects reports whether it can change a simulated SWIM trial.
+	// affects reports whether it can change a simulated cluster's trial.
 	affects func(*scenario.Scenario) bool
 	// affectsPlan replaces affects if the correction changes figures or tables, but no trial.
 	affectsPlan func(*Plan) bool
@@ -51,10 +51,12 @@ var corrections = []correction{
 		last: releaseE9d30750, mistake: "used the members at the end of the trial, instead of those at the time of each event,",
 		metrics: strings.Fields(`removal healthy_removal_s unremoved join_latency join_complete join_missed group_incomplete joins_open
 			infection_latency infection_median infection_max infection_missed infected
-			anomaly_detection anomaly_dissemination anomaly_detected stall_known_s`),
+			anomaly_detection anomaly_dissemination anomaly_detected stall_known_s flaps_of_healthy group_sizes`),
 		affects: func(s *scenario.Scenario) bool {
 			return len(s.Faults) > 1 || s.System.StopWhenExcluded || s.System.Layers != nil || // A layer may stop its member.
-				slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Leave != nil || f.Churn != nil || f.Restart != nil })
+				slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool {
+					return f.Leave != nil || f.Churn != nil || f.Restart != nil || f.Behave != nil || f.Join != nil && f.Join.GiveUpAfter > 0
+				})
 		},
 	},
 	{
@@ -74,6 +76,13 @@ var corrections = []correction{
 		affectsPlan: func(p *Plan) bool {
 			d := p.Definition
 			return d.Base() != nil && (p.NewAxes(d.AuthorOf("tables")) != nil || p.NewAxes(d.AuthorOf("figures")) != nil)
+		},
+	},
+	{
+		last: releaseE9d30750, mistake: "left out the protocol period in which a member started or stopped",
+		metrics: []string{"false_detections", "falsely_detected"},
+		affects: func(s *scenario.Scenario) bool {
+			return len(s.Faults) > 0 || s.System.StopWhenExcluded || s.System.Layers != nil
 		},
 	},
 }
@@ -98,6 +107,13 @@ func (c correction) describe(metrics []string) string {
 func (c correction) affectsTrial(spec trial.Spec) bool {
 	if c.affects == nil || spec.World != "simulation" || c.key != "" && (spec.System[c.key] != nil || spec.System["protocol"] != "swim") {
 		return false
+	}
+	if spec.System["protocol"] != "swim" { // Decode would reject its keys, and only the faults and the run matter.
+		system := map[string]any{"protocol": "swim", "preset": "lan"}
+		if members, given := spec.System["members"]; given {
+			system["members"] = members
+		}
+		spec.System, spec.Decoded = system, nil
 	}
 	s, err := scenario.Decode(spec)
 	return err == nil && c.affects(s)

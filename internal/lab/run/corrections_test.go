@@ -47,3 +47,22 @@ func TestCorrectedModelsAreNamedWithTheirKeys(t *testing.T) {
 	assert.Empty(t, explain(e9d30750, map[string]any{"preset": "deployed"}), "that release had the TCP correction")
 	assert.Contains(t, explain(e9d30750, map[string]any{"preset": "deployed"}, restart), "set system.refute_first_restart to false")
 }
+
+func TestMismatchNamesTheCorrectionOfEachMetric(t *testing.T) {
+	explain := func(spec trial.Spec, metric string) string {
+		spec.Measure = []string{metric}
+		return explainMismatch(spec, 0, []byte(`{}`), trial.Observations{Samples: map[string][]float64{metric: {1}}})
+	}
+	withFault := func(kind string, settings map[string]any) trial.Spec {
+		settings["members"] = 1
+		return swimSpec(map[string]any{"preset": "lan"}, map[string]any{"at": "9s", kind: settings})
+	}
+	restart := withFault("restart", map[string]any{"down": "5s", "same_name": true})
+	assert.Contains(t, explain(restart, "group_sizes"), "each event, in group_sizes")
+	assert.Contains(t, explain(restart, "flaps_of_healthy"), "each event, in flaps_of_healthy")
+	assert.Contains(t, explain(withFault("crash", map[string]any{}), "false_detections"), "stopped in false_detections")
+	assert.Contains(t, explain(withFault("join", map[string]any{"give_up_after": "1s"}), "join_missed"), "in join_missed")
+
+	restart.System = map[string]any{"protocol": "my-detector", "members": 4, "my_key": 3}
+	assert.Contains(t, explain(restart, "removal"), "each event, in removal")
+}
