@@ -41,7 +41,13 @@ func TestTuneWarnsWhenIndirectProbesFinishTooLate(t *testing.T) {
 	a.RTT = 200 * time.Millisecond
 	assert.Contains(t, describeRTTLimit(a), "must stay below 0.25 s")
 	assert.NotContains(t, describeRTTLimit(a), "too late")
+	var warning strings.Builder
+	warnOfSlowNetwork(&warning, a)
+	assert.Empty(t, warning.String())
+
 	a.RTT = 300 * time.Millisecond
+	warnOfSlowNetwork(&warning, a)
+	assert.Contains(t, warning.String(), "too late")
 	assert.Contains(t, describeRTTLimit(a), "probe_interval above 1.1 s.")
 }
 
