@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/run/reference"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -46,6 +47,20 @@ func (l *Runner) correctionsIn(f *reference.File, isOwn bool) int {
 	case f.Foreign || l.Swimlab == "": // swimlab's own files are kept up to date
 		return len(corrections)
 	}
+	return correctionsInE9d30750()
+}
+
+// assumedCorrections is [Runner.correctionsIn] for a recording. await_fallback changes how our real members behave,
+// but not memberlist's. The later keys only change the simulator.
+func (r *Recording) assumedCorrections(p *Plan) int {
+	onlyMemberlist := strings.HasPrefix(r.World, "memberlist") && r.World != "memberlist-mixed"
+	if onlyMemberlist || !r.inherited && len(p.Settings) == 0 {
+		return 0
+	}
+	return correctionsInE9d30750()
+}
+
+func correctionsInE9d30750() int {
 	return slices.IndexFunc(corrections, func(c correction) bool { return c.last == releaseE9d30750 })
 }
 

@@ -62,3 +62,18 @@ func TestRestoringKeysKeepARecording(t *testing.T) {
 	found, _ = r.find(&Plan{}, Cell{Spec: swimSpec(map[string]any{"await_fallback": false, "stream_fallback": false})})
 	assert.Nil(t, found)
 }
+
+func TestRecordingOfOurMembersDoesNotAnswerForAnotherSetting(t *testing.T) {
+	recorded, err := swimSpec(map[string]any{}).Canonical()
+	require.NoError(t, err)
+	withSet := &Plan{Settings: define.Axes{{}}}
+	finds := func(world, key string, p *Plan) bool {
+		r := &Recording{Provenance: Provenance{World: world}, cells: []recordedCell{{spec: recorded}}}
+		found, _ := r.find(p, Cell{Spec: swimSpec(map[string]any{key: false})})
+		return found != nil
+	}
+	assert.False(t, finds("loopback", "await_fallback", withSet))
+	assert.True(t, finds("loopback", "await_fallback", &Plan{Overridden: true}), "the key is in the definition")
+	assert.True(t, finds("loopback", "refute_first_restart", withSet))
+	assert.True(t, finds("memberlist", "await_fallback", withSet))
+}

@@ -222,7 +222,7 @@ func (r *Recording) find(p *Plan, c Cell) (found *recordedCell, why string) {
 	has := func(spec []byte) bool {
 		return slices.ContainsFunc(r.cells, func(k recordedCell) bool { return bytes.Equal(k.spec, spec) })
 	}
-	for _, earlier := range earlierCanonicals(c.Spec, 0) { // The keys restore old models of the simulator, not of real code.
+	for _, earlier := range earlierCanonicals(c.Spec, r.assumedCorrections(p)) {
 		if !has(spec) && has(earlier) {
 			spec = earlier
 		}
