@@ -92,10 +92,21 @@ func describeChange(old, now lockfile.Outcome) string {
 		}
 	case formatExact(old.Published) != formatExact(now.Published):
 		was, is = "compared with "+formatExact(old.Published), "compared with "+formatExact(now.Published)
+	case old.Comparisons != nil && formatRatios(old) != formatRatios(now):
+		was, is = formatRatios(old)+" times the published value", formatRatios(now)
 	default:
 		return ""
 	}
 	return "was " + was + ", and is now " + is
+}
+
+// formatRatios returns the ratios to the published values with their intervals, which claims.md and the scorecard show.
+func formatRatios(o lockfile.Outcome) string {
+	var ratios []string
+	for _, c := range o.Comparisons {
+		ratios = append(ratios, c.RatioText())
+	}
+	return strings.Join(ratios, ", ")
 }
 
 // formatExact uses the precision of [digestNumbers].

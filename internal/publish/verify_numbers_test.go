@@ -185,3 +185,11 @@ func TestChangeThatRoundingHidesIsShownInFull(t *testing.T) {
 	assert.Equal(t, "was 1 (reproduced), and is now 1 (not reproduced)",
 		describeChange(lockfile.Outcome{Measured: 1.0, Verdict: judge.Reproduced}, lockfile.Outcome{Measured: 1.0, Verdict: judge.NotReproduced}))
 }
+
+func TestChangedIntervalOfARatioIsAChangedNumber(t *testing.T) {
+	outcome := func(high float64) lockfile.Outcome {
+		return lockfile.Outcome{Measured: 4.0, Published: 2.0, Comparisons: []judge.Comparison{{Ratio: []float64{2, 1.5, high}}}}
+	}
+	assert.Equal(t, "was 2.00 [1.50, 2.50] times the published value, and is now 2.00 [1.50, 3.00]", describeChange(outcome(2.5), outcome(3)))
+	assert.Empty(t, describeChange(outcome(3), outcome(3)))
+}
