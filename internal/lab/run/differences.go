@@ -21,6 +21,17 @@ func (p *Plan) NewAxes(d *define.Definition) (names []string) {
 	return names
 }
 
+// WidenedAxes names the plan's axes with several values to which a definition gives only one. As with
+// [Plan.NewAxes], that definition's figures and tables can't have meant to pool over them.
+func (p *Plan) WidenedAxes(d *define.Definition) (names []string) {
+	for _, axis := range p.Axes {
+		if at, err := d.Axes.Find(axis.Name); err == nil && len(axis.Levels) > 1 && len(d.EveryLevel(d.Axes[at]).Levels) == 1 {
+			names = append(names, axis.Name)
+		}
+	}
+	return names
+}
+
 // Difference is one way in which a plan's setup differs from a definition's.
 type Difference struct {
 	Key      string // a parameter's path, or the name of an axis of variants

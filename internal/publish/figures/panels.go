@@ -13,11 +13,12 @@ import (
 
 // panelAxes names the axes that get a panel per value, because the figure was written without them.
 func (s *sketch) panelAxes() []string {
-	d := s.Plan.Definition
-	if s.spec.Series != nil { // otherwise, every axis of the sweep already gets its own lines
-		d = d.AuthorOf("figures")
+	if s.spec.Series == nil { // every axis of the sweep already gets its own lines
+		return s.Plan.NewAxes(s.Plan.Definition)
 	}
-	return s.Plan.NewAxes(d)
+	author := s.Plan.Definition.AuthorOf("figures")
+	widened := slices.DeleteFunc(s.Plan.WidenedAxes(author), func(axis string) bool { return slices.Contains(s.visibleAxes(), axis) })
+	return append(s.Plan.NewAxes(author), widened...)
 }
 
 // splitIntoPanels returns a sketch for each combination of the axes' values and, in a trade-off figure, each y.

@@ -162,7 +162,10 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Table], why string, err error) {
 	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
 	written := len(spec.Rows)
-	for _, axis := range r.Plan.NewAxes(r.Plan.Definition.AuthorOf(r.tableHeading(spec).section)) {
+	h := r.tableHeading(spec)
+	author := r.Plan.Definition.AuthorOf(h.section)
+	widened := slices.DeleteFunc(r.Plan.WidenedAxes(author), func(axis string) bool { return slices.Contains(h.visibleAxes, axis) })
+	for _, axis := range append(r.Plan.NewAxes(author), widened...) {
 		if !slices.Contains(spec.Rows, axis) {
 			spec.Rows = append(slices.Clip(spec.Rows), axis)
 		}
