@@ -37,6 +37,7 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 		if err := d.buildOn(axis, own, inherited.Content); err != nil {
 			return err
 		}
+		listed := own.Content
 		if !selects {
 			all := slices.Clone(inherited.Content)
 			for _, bundle := range own.Content {
@@ -48,7 +49,7 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 			}
 			own.Content = all
 		}
-		fitProfiles(base, axis, inherited.Content, own.Content)
+		fitProfiles(base, axis, inherited.Content, own.Content, listed)
 	}
 	return nil
 }
@@ -66,8 +67,8 @@ func isPlainAxis(axis string, own, inherited *yaml.Node) bool {
 }
 
 // fitProfiles has the inherited profiles that keep only some bundles of an axis keep the new ones
-// too, and forget those that are gone.
-func fitProfiles(base *yaml.Node, axis string, before, now []*yaml.Node) {
+// too, and forget those that are gone. Except for smoke, they also keep those that the extension lists.
+func fitProfiles(base *yaml.Node, axis string, before, now, listed []*yaml.Node) {
 	for _, profile := range Profiles {
 		kept := valueAt(base, "profiles", string(profile), "sweep", axis)
 		if kept == nil {
@@ -75,7 +76,8 @@ func fitProfiles(base *yaml.Node, axis string, before, now []*yaml.Node) {
 		}
 		kept.Content = slices.DeleteFunc(kept.Content, func(name *yaml.Node) bool { return bundleNamed(now, name.Value) == nil })
 		for _, bundle := range now {
-			if bundleNamed(before, nameOf(bundle)) == nil {
+			isKept := slices.ContainsFunc(kept.Content, func(name *yaml.Node) bool { return name.Value == nameOf(bundle) })
+			if bundleNamed(before, nameOf(bundle)) == nil || profile != Smoke && !isKept && slices.Contains(listed, bundle) {
 				kept.Content = append(kept.Content, valueAt(bundle, "name"))
 			}
 		}

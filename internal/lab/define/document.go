@@ -43,7 +43,7 @@ type document struct {
 	root *yaml.Node
 	// inherited are the top-level keys that it has from the definition that it extends, unchanged.
 	inherited []string
-	// leftOut has a note for each inherited figure or table that needs a measure which is gone.
+	// leftOut holds the notes of [Definition.LeftOut].
 	leftOut []string
 }
 

@@ -62,7 +62,10 @@ func (d *document) inherit(s search) (*Definition, error) {
 	if err := d.inheritBundles(inherited); err != nil {
 		return base, err
 	}
-	d.root = merge(inherited, d.root)
+	own := d.root
+	d.root = merge(inherited, own)
+	d.preferOwnValues(own)
+	d.noteSweptValues(own, base)
 	d.leaveOutUnmeasured(base)
 	// Which published values are shown depends on all of the base, also on what this document replaces.
 	var text bytes.Buffer

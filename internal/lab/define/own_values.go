@@ -1,0 +1,49 @@
+package define
+
+import (
+	"fmt"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// preferOwnValues removes the entries of inherited profiles that would override a value in own, the extension
+// as written. The smoke profile keeps them, so that it stays fast. For axes of variants, see [fitProfiles].
+//
+// It runs after the merge, because own can remove such an entry with null, which requires the entry to exist.
+func (d *document) preferOwnValues(own *yaml.Node) {
+	for _, profile := range []string{string(Standard), string(Full)} {
+		var overruled [][]string
+		for axis := range pairs(valueAt(d.root, "profiles", profile, "sweep")) {
+			if values := valueAt(own, "sweep", axis); values != nil && !areBundles(values) {
+				overruled = append(overruled, []string{"profiles", profile, "sweep", axis})
+			}
+		}
+		for key := range pairs(valueAt(d.root, "profiles", profile, "set")) {
+			if isWholeValue(valueAt(own, strings.Split(key, ".")...)) {
+				overruled = append(overruled, []string{"profiles", profile, "set", key})
+			}
+		}
+		for _, path := range overruled {
+			if valueAt(own, path...) == nil {
+				prune(d.root, path...)
+			}
+		}
+	}
+}
+
+// noteSweptValues notes each value in own that has no effect, because an inherited axis sets the same parameter.
+func (d *document) noteSweptValues(own *yaml.Node, base *Definition) {
+	for _, axis := range base.Axes {
+		name := strings.TrimPrefix(axis.Path, "sweep.")
+		isInherited := valueAt(own, "sweep", name) == nil && valueAt(d.root, "sweep", name) != nil
+		if isInherited && isWholeValue(valueAt(own, strings.Split(axis.Key, ".")...)) {
+			d.leftOut = append(d.leftOut, fmt.Sprintf("Your %s has no effect, because %s sweeps it. Use `sweep: {%s: [VALUE]}` instead.", axis.Key, base.ID, name))
+		}
+	}
+}
+
+// isWholeValue reports whether a node replaces an inherited value, rather than merging with it.
+func isWholeValue(n *yaml.Node) bool {
+	return n != nil && (n.Kind != yaml.MappingNode || isDistribution(n))
+}

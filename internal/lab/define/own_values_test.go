@@ -1,0 +1,53 @@
+package define
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/toy"
+)
+
+func TestOwnValuesTakePrecedenceOverInheritedProfiles(t *testing.T) {
+	const change = "{sweep: {sides: [4], variant: [a]}, set: {system.players: 3}}"
+	parent := strings.Replace(original, "{smoke: {sweep: {variant: [a]}}}", "{smoke: "+change+", standard: "+change+", full: "+change+"}", 1)
+	root := toy.Repository(t, map[string]string{"theirs/x.yaml": parent})
+	for _, c := range []struct {
+		text, sides, variants string
+		profile               Profile
+		players               any
+	}{
+		{"title: Unchanged", "4", "a", Standard, 3},
+		{"sweep: {sides: [4, 6]}", "4 6", "a", Standard, 3},
+		{"sweep: {sides: [6]}", "6", "a", Full, 3},
+		{"sweep: {sides: [6], variant: [a, b]}", "4", "a", Smoke, 3},
+		{"sweep: {variant: [a, b]}", "4", "a b", Standard, 3},
+		{"sweep: {variant: [{name: b, label: Mine}]}", "4", "a b", Standard, 3},
+		{"sweep: {variant: [{name: c}]}", "4", "a c", Standard, 3},
+		{"system: {players: 9}", "4", "a", Standard, nil},
+		{"sweep: {sides: [4, 6]}\nprofiles: {standard: {sweep: {sides: [6]}}}", "6", "a", Standard, 3},
+		{"sweep: {sides: [4, 6]}\nprofiles: {standard: {sweep: {sides: null}}}", "4 6", "a", Standard, 3},
+	} {
+		d, err := ParseQuestion([]byte("extends: theirs/x\n"+c.text), root)
+		require.NoError(t, err, c.text)
+		axes, err := d.AxesIn(c.profile)
+		require.NoError(t, err, c.text)
+		assert.Equal(t, strings.Fields(c.sides), axes[0].names(), c.text)
+		assert.Equal(t, strings.Fields(c.variants), axes[1].names(), c.text)
+		assert.Equal(t, c.players, d.Profiles[string(c.profile)].Set["system.players"], c.text)
+	}
+}
+
+func TestValueThatAnInheritedAxisOverridesGetsANote(t *testing.T) {
+	const text = "extends: theirs/x\nsystem: {sides: 6}\n"
+	d, err := extending(t, text)
+	require.NoError(t, err)
+	require.Len(t, d.LeftOut(), 1)
+	assert.Contains(t, d.LeftOut()[0], "system.sides has no effect")
+
+	d, err = extending(t, text+"sweep: {sides: null}\nfigures: null\n")
+	require.NoError(t, err)
+	assert.Empty(t, d.LeftOut())
+}
