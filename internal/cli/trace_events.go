@@ -13,23 +13,24 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// traceFormat validates the --format of `repro trace`, and returns it as [trial.TraceOptions] expects it.
-func traceFormat(cmd *cobra.Command, format string) (string, error) {
-	switch format {
-	case "text":
-		return "", nil
-	case "json", "markdown": // releases have accepted and ignored these
-		warnOfFormer(cmd, "--format has no effect on `repro trace` unless it is jsonl or csv")
-		return "", nil
-	case "jsonl", "csv":
-		for _, flag := range []string{"summary", "picture", "search"} {
-			if cmd.Flags().Changed(flag) {
-				return "", fmt.Errorf("--format %s can't be combined with --%s; remove one of them", format, flag)
-			}
-		}
-		return format, nil
+// traceFormat returns the --format of `repro trace` as [trial.TraceOptions] expects it. A format that doesn't
+// apply only gets a warning, because releases up to e9d30750 accepted and ignored any value.
+func traceFormat(cmd *cobra.Command, format string) string {
+	formats := []string{"jsonl", "csv"}
+	if format == "text" {
+		return ""
 	}
-	return "", fmt.Errorf("unknown format %q%s; expected text, jsonl or csv", format, define.DidYouMean(format, []string{"text", "jsonl", "csv"}))
+	if !slices.Contains(formats, format) {
+		warnOfFormer(cmd, "--format has no effect on `repro trace` unless it is jsonl or csv"+define.DidYouMean(format, formats))
+		return ""
+	}
+	for _, flag := range []string{"summary", "picture", "search"} {
+		if cmd.Flags().Changed(flag) {
+			warnOfFormer(cmd, fmt.Sprintf("--format has no effect with --%s; remove --%[1]s to export the events", flag))
+			return ""
+		}
+	}
+	return format
 }
 
 // checkReplay reports when a trace wouldn't show what the trial's metrics measured. A sweep can put some
