@@ -50,7 +50,7 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 		return nil, err
 	}
 	// Intervals of a few trials would cover the figure; the table has them.
-	shown := *d
+	shown := *p.Definition
 	shown.Figures = slices.Clone(d.Figures)
 	for i := range shown.Figures {
 		shown.Figures[i].Show = []string{}
@@ -68,6 +68,9 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: c.Overrides[0], Missing: slices.Sorted(maps.Values(o.Missing)), Tables: figures.PlainTables(means)}
 	for _, f := range figures.PlainFigures(o.Figures) {
 		f.Watermark, f.X = strings.ToUpper("your "+tried.Trials), widened(f.X, f.Series)
+		for i, panel := range f.Panels {
+			f.Panels[i].X = widened(panel.X, panel.Series)
+		}
 		tried.Figures = append(tried.Figures, f)
 	}
 	return tried.HTML()
