@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/text/table"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -74,14 +76,18 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 	if err != nil {
 		return nil, err
 	}
+	missing := strings.Join(l.Missing([]*run.Plan{p}), "; ")
 	if !p.Runs() {
-		return nil, errors.New(strings.Join(l.Missing([]*run.Plan{p}), "; "))
+		return nil, errors.New(missing)
+	}
+	if missing != "" {
+		fmt.Fprintln(os.Stderr, "Some configurations are skipped:", missing)
 	}
 	results, err := l.Try(context.Background(), p)
 	if err != nil {
 		return nil, err
 	}
-	for _, warning := range lab.WarnOfUnheardNames(results) {
+	for _, warning := range slices.Concat(d.LeftOut(), lab.WarnOfUnheardNames(results)) {
 		fmt.Fprintln(os.Stderr, warning)
 	}
 	return &Results{results, slices.Clone(additions)}, nil
@@ -141,11 +147,18 @@ func (r *Results) Values(measure string, filters ...string) []float64 {
 	return values
 }
 
-// Show displays the definition's figures in the current notebook cell, and prints its tables to standard output.
+// Show displays the definition's figures in the current notebook cell, and prints their captions and its tables
+// to standard output. It explains any that it has to skip. If there are none to show, it prints each metric's mean.
 func (r *Results) Show() error {
+	const width = 120
 	o, err := figures.OutcomeOf(r.results)
 	if err != nil {
 		return err
+	}
+	if len(o.Figures)+len(o.Tables) == 0 {
+		if o.Tables, err = o.TablesAndMeans(); err != nil {
+			return err
+		}
 	}
 	plots, tables := figures.PlainFigures(o.Figures), figures.PlainTables(o.Tables)
 	for _, f := range plots {
@@ -158,13 +171,17 @@ func (r *Results) Show() error {
 			return err
 		}
 		nb.Picture(svg, png)
+		fmt.Println(table.Wrap(f.Caption, width))
 	}
 	for _, t := range tables {
-		text, err := t.TextIn(120)
+		text, err := t.TextIn(width)
 		if err != nil {
 			return err
 		}
 		fmt.Println(text)
+	}
+	for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
+		fmt.Println(table.Wrap(name+" is missing or incomplete: "+o.Missing[name], width))
 	}
 	return nil
 }

@@ -1,0 +1,51 @@
+package experiments_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/experiments"
+)
+
+// runAndShow returns all that Run and Show print, on one line.
+func runAndShow(t *testing.T, definition string) string {
+	t.Helper()
+	out, err := os.Create(filepath.Join(t.TempDir(), "out"))
+	require.NoError(t, err)
+	defer out.Close()
+	defer func(stdout, stderr *os.File) { os.Stdout, os.Stderr = stdout, stderr }(os.Stdout, os.Stderr)
+	os.Stdout, os.Stderr = out, out
+	results, err := experiments.Run(definition + "\ntrials: {standard: 1}")
+	require.NoError(t, err)
+	require.NoError(t, results.Show())
+	text, err := os.ReadFile(out.Name())
+	require.NoError(t, err)
+	return strings.Join(strings.Fields(string(text)), " ")
+}
+
+func TestShowReportsAChangedSetup(t *testing.T) {
+	text := runAndShow(t, "extends: swim2002/fig4\ntitle: Mine\nnetwork: {loss: 40%}\ntables: null")
+	assert.Contains(t, text, "network.loss = 40% instead of 10%")
+}
+
+func TestShowExplainsSkippedFiguresAndPrintsMeans(t *testing.T) {
+	text := runAndShow(t, "extends: swim2002/fig4\nmeasure: [messages_sent]")
+	assert.Contains(t, text, "is skipped because it needs group_size")
+	assert.Contains(t, text, "messages sent")
+}
+
+func TestShowReportsAMissingDataset(t *testing.T) {
+	t.Setenv("REPRO_DATASETS", t.TempDir())
+	t.Setenv("REPRO_OFFLINE", "1")
+	text := runAndShow(t, `extends: vivaldi2004/time-step
+run: {duration: 120s}
+tables: null
+sweep: {network.dataset: ["synthetic-internet:64", king1740], step: [constant_0.1]}`)
+	assert.Contains(t, text, "Some configurations are skipped")
+	assert.Contains(t, text, "king1740 is missing or incomplete")
+}
