@@ -200,7 +200,7 @@ Witnesses also do little to keep impaired members in the cluster, because those 
 
 We ran 32-process clusters with LAN settings, using unmodified memberlist v0.7.0, our implementation, and a mix of the two.
 For 100 s, we used signals either to stop 8 processes for 10 to 20 s at a time, or to starve them to about 1 ms of run time every 3 s. Two other processes crashed during that time.
-We fixed the configurations in advance, and ran eight trials at once on an otherwise idle two-core machine (27% utilization).
+We fixed the configurations in advance, and ran eight trials at once on a two-core machine whose only other work was a second recording (48% utilization).
 
 #let real(id, at) = list-of("witness/processes." + id).at(at)
 #small(caption: [Witnesses on real processes. False removals are totals over #v("witness/processes.trials") trials.], ruled(
@@ -212,7 +212,7 @@ We fixed the configurations in advance, and ran eight trials at once on an other
   align: (left,) + (right,) * 4,
 )) <tab:processes>
 
-The result is inconclusive (@tab:processes). Our implementation had no false removals with or without Witnesses, so we cannot credit the extension for the improvement over memberlist.
+The result is inconclusive (@tab:processes). Our implementation had almost no false removals even without Witnesses, so we cannot credit the extension for the improvement over memberlist.
 A half-upgraded cluster retains many of memberlist's errors. With stopped members, the median removal time was #real("all-stopped", 0) s for memberlist and #real("all-stopped", 3) s for Witnesses.
 
 We also tested a rolling upgrade, replacing one of 32 memberlist processes every 2 s while another crashed permanently.
