@@ -106,7 +106,7 @@ func estimated(r *run.Results) []string {
 func leftOut(r *run.Results) (notes []string) {
 	advice := "To count all members, add flaps and off_lists to the definition's measure list."
 	if slices.Contains(r.Plan.Definition.Measure, "flaps") { // another list of measures would find no stored results
-		advice = "The flaps metric counts all members."
+		advice = "The flaps metric counts all members that came back, and off_lists also covers those that didn't."
 	}
 	var ofUntouched []string
 	for _, name := range r.Plan.Definition.Measure {
@@ -133,11 +133,12 @@ func leftOut(r *run.Results) (notes []string) {
 	return notes
 }
 
-// describeEmptyTrials counts the trials that a metric's statistics skip because they have no value. It ignores
-// configurations in which no trial has a value, since a table already shows a dash for those.
+// describeEmptyTrials counts the trials that a metric's statistics skip because they have no value. It says nothing
+// if they're all in configurations without any value, since a table already shows a dash for those.
 func describeEmptyTrials(r *run.Results, metric string) string {
 	var empty, total int
 	var affected []run.Cell
+	hidden := false
 	for cell, trials := range r.Trials {
 		n := 0
 		for _, seen := range trials {
@@ -145,13 +146,14 @@ func describeEmptyTrials(r *run.Results, metric string) string {
 				n++
 			}
 		}
-		if n > 0 && n < len(trials) {
+		if n > 0 {
+			hidden = hidden || n < len(trials)
 			empty, total, affected = empty+n, total+len(trials), append(affected, r.Plan.Cells[cell])
 		}
 	}
 	where := ""
 	switch {
-	case empty == 0:
+	case !hidden:
 		return ""
 	case len(affected) > 1:
 		where = fmt.Sprintf(" in %d configurations (such as %s)", len(affected), r.Plan.Name(affected[0]))

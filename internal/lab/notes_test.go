@@ -168,6 +168,8 @@ func TestNotesCountTrialsWithoutAValue(t *testing.T) {
 	r := &run.Results{Plan: p, Trials: [][]trial.Observations{{agreed, agreed}, {{}, {}}, nil, nil}}
 	assert.Empty(t, leftOut(r))
 	r.Trials[2] = []trial.Observations{{}, agreed, {}}
+	assert.Contains(t, strings.Join(leftOut(r), ""), "4 of 5 trials in 2 configurations")
+	r.Trials[1] = r.Trials[0]
 	assert.Contains(t, strings.Join(leftOut(r), ""), "agreement leave out 2 of 3 trials in "+p.Name(p.Cells[2]))
 	r.Trials[3] = []trial.Observations{{}, agreed}
 	assert.Contains(t, strings.Join(leftOut(r), ""), "3 of 5 trials in 2 configurations")
