@@ -32,6 +32,7 @@ type Lab struct {
 func New(c run.Config, styles []string) *Lab {
 	l := &Lab{Runner: run.New(c), styles: styles, curves: sync.OnceValue(func() map[string]bool { return curvesOf(c.Worlds) })}
 	l.openLock()
+	l.LockedVersion = l.findLockedVersion
 	return l
 }
 

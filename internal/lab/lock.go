@@ -23,6 +23,17 @@ func (l *Lab) openLock() {
 	})
 }
 
+func (l *Lab) findLockedVersion(id string) string {
+	lock, err := l.Lock()
+	if err != nil {
+		return "" // The commands that need the lockfile report this.
+	}
+	if _, found := lock.Experiment(id); !found {
+		return ""
+	}
+	return lock.Writer(id)
+}
+
 func (l *Lab) sumLock() string {
 	return memo.FileSum(filepath.Join(l.Root, filepath.FromSlash(lockfile.Path)))
 }

@@ -87,6 +87,9 @@ var corrections = []correction{
 	},
 }
 
+// keyAdvice appears only in the sentences about corrections that have a key.
+const keyAdvice = "to undo only this correction, set system."
+
 // describe returns a sentence about the correction, or "" if it can't change any of the metrics.
 func (c correction) describe(metrics []string) string {
 	text := "Releases up to " + c.last.commit + " " + c.mistake
@@ -95,10 +98,14 @@ func (c correction) describe(metrics []string) string {
 		if len(affected) == 0 {
 			return ""
 		}
-		text += " in " + strings.Join(affected, ", ")
+		noun := "metric"
+		if len(affected) > 1 {
+			noun = "metrics"
+		}
+		text += " in the " + noun + " " + strings.Join(affected, ", ")
 	}
 	if c.key != "" {
-		text += " (to get the old results, set system." + c.key + " to false)"
+		text += " (" + keyAdvice + c.key + " to false)"
 	}
 	return text + "."
 }
@@ -158,5 +165,9 @@ func JoinCorrections(sentences []string) string {
 	if len(sentences) == 0 {
 		return ""
 	}
-	return `A correction may explain this (see "Corrected results" in CHANGELOG.md). ` + strings.Join(sentences, " ") + " "
+	text := `A correction may explain this (see "Corrected results" in CHANGELOG.md). ` + strings.Join(sentences, " ") + " "
+	if strings.Count(text, keyAdvice) < len(sentences) {
+		text += "If a correction that has no key changed a number, only the old release gives the old number. "
+	}
+	return text
 }

@@ -25,8 +25,8 @@ func TestMismatchNamesOnlyCorrectionsOfTheChangedMetrics(t *testing.T) {
 	}
 	assert.Empty(t, explain(0, 2, 9))
 	spec.Run["warmup"] = "10s"
-	assert.Contains(t, explain(0, 2, 9), "included the warm-up in flaps")
-	assert.Contains(t, explain(0, 5, 8), "each event, in removal")
+	assert.Contains(t, explain(0, 2, 9), "included the warm-up in the metric flaps")
+	assert.Contains(t, explain(0, 5, 8), "each event, in the metric removal")
 	assert.NotContains(t, explain(0, 5, 8), "warm-up")
 	assert.Empty(t, explain(len(corrections), 2, 8), "the file already has every correction")
 }
@@ -58,11 +58,15 @@ func TestMismatchNamesTheCorrectionOfEachMetric(t *testing.T) {
 		return swimSpec(map[string]any{"preset": "lan"}, map[string]any{"at": "9s", kind: settings})
 	}
 	restart := withFault("restart", map[string]any{"down": "5s", "same_name": true})
-	assert.Contains(t, explain(restart, "group_sizes"), "each event, in group_sizes")
-	assert.Contains(t, explain(restart, "flaps_of_healthy"), "each event, in flaps_of_healthy")
-	assert.Contains(t, explain(withFault("crash", map[string]any{}), "false_detections"), "stopped in false_detections")
-	assert.Contains(t, explain(withFault("join", map[string]any{"give_up_after": "1s"}), "join_missed"), "in join_missed")
+	restart.System["preset"] = "deployed"
+	assert.Contains(t, explain(restart, "removal"), "only the old release")
+	assert.Contains(t, explain(restart, "flaps"), "to undo only this correction")
+	assert.NotContains(t, explain(restart, "flaps"), "only the old release")
+	assert.Contains(t, explain(restart, "group_sizes"), "each event, in the metric group_sizes")
+	assert.Contains(t, explain(restart, "flaps_of_healthy"), "each event, in the metric flaps_of_healthy")
+	assert.Contains(t, explain(withFault("crash", map[string]any{}), "false_detections"), "stopped in the metric false_detections")
+	assert.Contains(t, explain(withFault("join", map[string]any{"give_up_after": "1s"}), "join_missed"), "in the metric join_missed")
 
 	restart.System = map[string]any{"protocol": "my-detector", "members": 4, "my_key": 3}
-	assert.Contains(t, explain(restart, "removal"), "each event, in removal")
+	assert.Contains(t, explain(restart, "removal"), "each event, in the metric removal")
 }

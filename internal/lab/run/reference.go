@@ -209,22 +209,8 @@ func (p *Plan) NotRecomputed() string {
 		"Run `repro datasets fetch` to download the datasets."
 }
 
-// StaleError says that a trial computed here differs from its reference.
-type StaleError struct {
-	Experiment, Cell string
-	Trial            int
-	File             *reference.File
-	correction       string // see explainMismatch
-}
-
-func (e *StaleError) Error() string {
-	return fmt.Sprintf("%s is stale: %s, %s, seed %d gives a different result now than at commit %s. "+
-		"%sIf the change is intended, run `repro reference %s` to replace the stored results. To ignore them, use --no-reference",
-		e.File.Path, e.Experiment, e.Cell, e.Trial, ShortenCommit(e.File.Commit), e.correction, e.File.Experiment)
-}
-
 // compare returns a *StaleError if a trial computed here is not what the cell's reference has.
-func (p *Plan) compare(c Cell, number int, seen trial.Observations) error {
+func (l *Runner) compare(p *Plan, c Cell, number int, seen trial.Observations) error {
 	if c.reference == nil || number > c.reference.trials {
 		return nil
 	}
@@ -237,7 +223,12 @@ func (p *Plan) compare(c Cell, number int, seen trial.Observations) error {
 	}
 	own, err := reference.Line(seen)
 	if err == nil && !bytes.Equal(own, lines[number-1]) {
-		return &StaleError{p.Definition.Address(), p.Name(c), number, c.reference.file, explainMismatch(c.Spec, c.reference.file.Corrections, lines[number-1], seen)}
+		return &StaleError{
+			Experiment: p.Definition.Address(), Cell: p.Name(c), Trial: number, File: c.reference.file,
+			runArgs:    p.asked(),
+			changes:    describeChanges(c.Spec.Measure, lines[number-1], seen),
+			correction: explainMismatch(c.Spec, l.countKnownCorrections(c.reference.file), lines[number-1], seen),
+		}
 	}
 	return err
 }
@@ -269,7 +260,7 @@ func (l *Runner) checkReferences(p *Plan) error {
 		}
 		for number := 1; number <= c.reference.trials; number++ {
 			if seen, computed := own[number]; computed {
-				if err := p.compare(c, number, seen); err != nil {
+				if err := l.compare(p, c, number, seen); err != nil {
 					return err
 				}
 			} else if c.reference.again[number] {

@@ -109,7 +109,9 @@ func TestAChangedProtocolMakesTheReferenceStale(t *testing.T) {
 		var stale *StaleError
 		err := l.Run(context.Background(), []*Plan{p}, &toy.Progress{})
 		require.ErrorAs(t, err, &stale)
-		assert.ErrorContains(t, err, "than at commit 0123abcd. If the change is intended, run `repro reference dice/wait`")
+		assert.ErrorContains(t, err, "than at commit 0123abcd.\n  The metric wait was ")
+		assert.ErrorContains(t, err, "without changing paper/, run `repro run dice/wait --no-reference`")
+		assert.ErrorContains(t, err, "If the change is intended, run `repro reference dice/wait`")
 	}
 	results, err := l.Load(p)
 	require.NoError(t, err)

@@ -68,7 +68,7 @@ func (l *Runner) RunFirst(ctx context.Context, first, rest []*Plan, progress Pro
 		if err := l.Store.Append(ctx, cell, j.number, seen); err != nil {
 			return err
 		}
-		if err := j.plan.compare(cell, j.number, seen); err != nil {
+		if err := l.compare(j.plan, cell, j.number, seen); err != nil {
 			return err
 		}
 		mu.Lock()
@@ -225,7 +225,7 @@ func (l *Runner) Repeat(ctx context.Context, plans []*Plan, of int, progress Pro
 	err = l.each(ctx, jobs, progress, func(_ context.Context, j job, seen trial.Observations) error {
 		cell := j.plan.Cells[j.cell]
 		if cell.Reads(j.number) {
-			return j.plan.compare(cell, j.number, seen)
+			return l.compare(j.plan, cell, j.number, seen)
 		}
 		kept, err := cells.Get(cell.Key, func() (map[int]trial.Observations, error) { return l.Store.Load(cell) })
 		if err != nil {

@@ -134,6 +134,9 @@ func (l *Runner) memoryOf(p *Plan, c Cell) (int64, error) {
 // Runner turns definitions into plans, and plans into results.
 type Runner struct {
 	Config
+	// LockedVersion returns the version of swimlab that wrote an experiment's lockfile entry, or "". It may be nil.
+	LockedVersion func(id string) string
+
 	Store *Store
 	code  *Code
 	// references are those of all experiments.
