@@ -28,7 +28,9 @@ type incident struct {
 	single  bool            // that fault hit one member of a healthy cluster, and no other has followed
 	// mild is set if the faults only stop or start members and duplicate messages, or are one short pause or one cut link.
 	mild bool
-	ends time.Duration
+	// disconnected is set if a fault disturbed the network, which can cut off members that it doesn't name.
+	disconnected bool
+	ends         time.Duration
 }
 
 // recordFault updates the incident with one step of a fault, before that step is applied to w.members.
@@ -50,6 +52,7 @@ func (w *Watcher) recordFault(e *scenario.Event) {
 	default:
 		in.single, in.mild = false, in.mild && losesNothing(in.first) && losesNothing(f)
 	}
+	in.disconnected = in.disconnected || disturbsNetwork(f)
 	in.ends = max(in.ends, e.At+f.Lasts())
 	if e.Kind == scenario.FaultBegan && f.Lasts() == 0 {
 		in.ends = scenario.Never
@@ -82,6 +85,10 @@ func (w *Watcher) isHealthy(now time.Duration) bool {
 func losesNothing(f *scenario.Fault) bool {
 	return f.Crash != nil || f.Leave != nil || f.Join != nil || f.Restart != nil ||
 		f.Rule != nil && f.Rule.Effect == scenario.Effect{Duplicate: f.Rule.Duplicate}
+}
+
+func disturbsNetwork(f *scenario.Fault) bool {
+	return f.Partition != nil || f.OneWay != nil || f.Loss != nil || f.Rule != nil && !losesNothing(f)
 }
 
 func (w *Watcher) isShortPause(f *scenario.Fault) bool {

@@ -41,7 +41,7 @@ func (w *Watcher) awaitNews(e *scenario.Event) {
 // are declared dead, and some designs stop a member that finds itself cut off.
 func (w *Watcher) checkStop(e *scenario.Event) {
 	voluntary := e.Kind == scenario.Stopped || e.Words == scenario.CrashedByLayer
-	if m := w.members[e.Subject]; voluntary && m.running && !m.declaredDead && !m.impaired {
+	if m := w.members[e.Subject]; voluntary && m.running && !m.declaredDead && !m.impaired && !w.incident.disconnected {
 		w.mistakes.add("runs", e.Subject, scenario.Nobody,
 			"Member %d shuts itself down at %.1f s, although no fault hit it and nobody declared it dead", e.Subject, e.At.Seconds())
 	}

@@ -177,3 +177,14 @@ func TestUnselectedRuleIsOnlyDoubted(t *testing.T) {
 	assert.False(t, w.Exercised["removes"])
 	assert.Equal(t, 75*time.Second, s.now)
 }
+
+func TestMemberMayStopOnEitherSideOfPartition(t *testing.T) {
+	for _, side := range [][]uint32{{1}, {0, 2, 3}, nil} {
+		s, partition := newScript().only("runs"), &scenario.Fault{Partition: &scenario.TimedTarget{}}
+		for _, id := range side {
+			s.inject(10, scenario.FaultBegan, id, partition)
+		}
+		s.add(13, scenario.Event{Kind: scenario.Stopped, Observer: 1, Subject: 1})
+		assert.Equal(t, side == nil, len(s.run().Broken()) > 0, "partition of %v", side)
+	}
+}
