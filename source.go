@@ -534,9 +534,11 @@ import "embed"
 // also match the empty files in paper-placeholders/, as that of stored results matches experiments/.keep/.
 
 //go:embed paper*/claims.md
+//go:embed paper*/figures/attacks2006-disorder-synthetic-internet.svg
 //go:embed paper*/figures/currey2019-attack-list.svg
 //go:embed paper*/figures/currey2019-nearest-regret-wondernetwork242.svg
 //go:embed paper*/figures/detectors-crash-load-of-swim.svg
+//go:embed paper*/figures/ledlie2007-filters-error-over-time.svg
 //go:embed paper*/figures/lifeguard2018-dial.svg
 //go:embed paper*/figures/lifeguard2018-fig1-healthy.svg
 //go:embed paper*/figures/lifeguard2018-fig1.svg

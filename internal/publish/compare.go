@@ -87,6 +87,9 @@ func describeChange(old, now lockfile.Outcome) string {
 	case old.Verdict != now.Verdict:
 		was, is = was+" ("+old.Verdict.Words()+")", is+" ("+now.Verdict.Words()+")"
 	case exact(old) != exact(now):
+		if element := describeElementChange(numbersOf(old.Measured), numbersOf(now.Measured)); was == is && element != "" {
+			return element
+		}
 		if was == is {
 			was, is = exact(old), exact(now)
 		}
@@ -98,6 +101,19 @@ func describeChange(old, now lockfile.Outcome) string {
 		return ""
 	}
 	return "was " + was + ", and is now " + is
+}
+
+// describeElementChange names the first changed element of a list, whose short form shows only its ends.
+func describeElementChange(old, now []float64) string {
+	if len(old) < 2 || len(old) != len(now) {
+		return ""
+	}
+	for i := range old {
+		if was, is := formatExact(old[i]), formatExact(now[i]); was != is {
+			return fmt.Sprintf("was %s, and is now %s (first difference: value %d of %d)", was, is, i+1, len(old))
+		}
+	}
+	return "has the same values, but different confidence intervals"
 }
 
 // formatRatios returns the ratios to the published values with their intervals, which claims.md and the scorecard show.
