@@ -204,7 +204,13 @@ func (l *Lock) Experiment(id string) (Experiment, bool) {
 // IsOfOtherSwimlab says that the lock has an experiment, and that another version of swimlab wrote its entry.
 func (l *Lock) IsOfOtherSwimlab(id, version string) bool {
 	_, locked := l.Experiment(id)
-	return locked && l.Writer(id) != version
+	return locked && !l.IsWrittenBy(id, version)
+}
+
+// IsWrittenBy reports whether the running version is the [Lock.Writer] of id. It never wrote an older format, even if
+// the names match, as they do for two builds without version information.
+func (l *Lock) IsWrittenBy(id, version string) bool {
+	return l.Format == Format && l.Writer(id) == version
 }
 
 // Writer returns the version of swimlab that wrote an experiment's entry, or for any other id, the lockfile itself.
@@ -221,8 +227,10 @@ func (l *Lock) Writer(id string) string {
 func (l *Lock) Upgrade(version string) {
 	for i := range l.Experiments {
 		e := &l.Experiments[i]
-		if e.Swimlab = l.Writer(e.ID); e.Swimlab == version {
+		if l.IsWrittenBy(e.ID, version) {
 			e.Swimlab = ""
+		} else if e.Swimlab = l.Writer(e.ID); e.Swimlab == version {
+			e.Swimlab = unknownVersion
 		}
 	}
 	l.Format, l.Swimlab = Format, version
