@@ -30,7 +30,7 @@ import (
 // Results holds the metrics of all the trials that [Run] ran.
 type Results struct {
 	results   *run.Results
-	additions []Addition
+	additions *[]Addition // a pointer, so that Results stays comparable
 }
 
 // running is held while a Run's additions are registered.
@@ -90,7 +90,7 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 	for _, warning := range slices.Concat(d.LeftOut(), lab.WarnOfUnheardNames(results)) {
 		fmt.Fprintln(os.Stderr, warning)
 	}
-	return &Results{results, slices.Clone(additions)}, nil
+	return &Results{results, new(slices.Clone(additions))}, nil
 }
 
 // labHere is a lab for the current folder that has no results, and so writes none.

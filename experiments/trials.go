@@ -35,7 +35,7 @@ func (r *Results) Trials(filters ...string) []TrialResult {
 		for i, seen := range r.results.Trials[cell] {
 			t := TrialResult{
 				Parameters: map[string]string{}, Seed: i + 1, Values: map[string][]float64{}, Curves: map[string]Curve{},
-				cell: &plan.Cells[cell], additions: r.additions,
+				cell: &plan.Cells[cell], additions: *r.additions,
 			}
 			for a, axis := range plan.Axes {
 				t.Parameters[axis.Name] = t.cell.Levels[a].Name
