@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"maps"
+	"reflect"
 	"testing"
 	"time"
 
@@ -46,7 +47,7 @@ func eventsOf(t *testing.T, h trial.Spec) (events []scenario.Event) {
 func isSameEvent(a, b scenario.Event) bool {
 	apart := (a.At - b.At).Abs()
 	a.At = b.At
-	return a == b && apart < 100*time.Nanosecond
+	return reflect.DeepEqual(a, b) && apart < 100*time.Nanosecond
 }
 
 func TestALayerThatChangesNothingChangesNoEvent(t *testing.T) {

@@ -31,6 +31,7 @@ func site(t *testing.T) (serve.Config, *atomic.Int32) {
 		Report: filepath.Join(t.TempDir(), "report"),
 		Sources: fstest.MapFS{
 			"vivaldi/doc.go": {Data: []byte("package vivaldi")},
+			"notes/b.md":     {},
 			"notes/a.md":     {Data: []byte("## Why so\n\nSee [b](b.md).")},
 			"notes/b.ipynb":  {Data: []byte(`{"cells": [{"cell_type": "code", "source": ["a()"], "outputs": [{"output_type": "stream", "text": ["42"]}]}]}`)},
 			"notes/c.gif":    {Data: []byte("GIF89a")},

@@ -45,7 +45,7 @@ faults:
 	assert.Equal(t, []float64{1, 1}, o.Samples["join_missed"])
 	assert.Equal(t, []float64{1}, o.Samples["group_incomplete"])
 	assert.Empty(t, o.Samples["join_complete"])
-	assert.Len(t, o.Samples["join_latency"], 3+4)
+	assert.Len(t, o.Samples["join_latency"], 4+4, "member 4 lists the first newcomer before it crashes")
 	for _, y := range o.Series["joins_open"].Y {
 		assert.Equal(t, 1.0, y)
 	}

@@ -32,5 +32,8 @@ func TestASteeredCrashTakesTheCourseOfAScheduledOne(t *testing.T) {
 	require.NoError(t, err)
 
 	assert.Greater(t, len(scheduled.Log.Events), 10)
+	for i := range scheduled.Log.Events {
+		scheduled.Log.Events[i].Cause = nil // a steered crash isn't one of the definition's faults
+	}
 	assert.Equal(t, scheduled.Log.Events, steered.Log.Events)
 }
