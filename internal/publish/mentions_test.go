@@ -52,3 +52,9 @@ func TestEveryRemovedFileIsNamed(t *testing.T) {
 	assert.Equal(t, "changed in the repository: paper/repro.lock", lines[0])
 	assert.Equal(t, "removed because no document uses it: paper/tables/t11.tex", lines[12])
 }
+
+func TestSourceCodeInAFiguresDirectoryIsNotAFigure(t *testing.T) {
+	found := findUsages("[A test](internal/publish/figures/tables_test.go) and scripts/figures/draw.py check figures/dice-wait.svg.")
+	require.Len(t, found, 1)
+	assert.Equal(t, "figures/dice-wait.svg", found[0][3])
+}
