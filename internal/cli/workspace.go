@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
+	"os"
 	"os/exec"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -22,7 +24,7 @@ a Makefile.
 
 With --go, the workspace is also a Go module, with a sample layer (middleware between the protocol
 and the network) and a copy of swimlab's source. Use "go run ." there instead of "repro" to include
-your own code.
+your own code. If a parent directory has a go.work file, the workspace gets its own go.work.
 
 With --course, create a directory for the course "Build your own SWIM" instead. It contains nine
 lessons and one source file to edit. Run "repro run course/1" to grade the first lesson.
@@ -47,6 +49,9 @@ In an existing course directory, --course updates the lessons and leaves your co
 				}
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "Created workspace %s. Run `make` there to run the sample experiment and build paper/paper.pdf\n", args[0])
+			if work := os.Getenv("GOWORK"); withGo && filepath.IsAbs(work) { // It overrides any go.work that Init wrote.
+				fmt.Fprintf(cmd.ErrOrStderr(), "repro: warning: Go won't build the workspace unless %s lists it; unset GOWORK, or run `go work use .` there\n", work)
+			}
 			return nil
 		},
 	}

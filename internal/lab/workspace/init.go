@@ -42,6 +42,9 @@ func Init(dir string, source fs.FS) error {
 	if err != nil {
 		return err
 	}
+	if source != nil && isBelowGoWork(whole) {
+		files["go.work"] = goWorkFile(files["go.mod"])
+	}
 	if _, err := os.Lstat(filepath.Join(dir, ".gitattributes")); err == nil { // the user's own rules stay
 		delete(files, ".gitattributes")
 	}
