@@ -49,7 +49,7 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 			}
 			own.Content = all
 		}
-		fitProfiles(base, axis, inherited.Content, own.Content, listed)
+		d.fitProfiles(base, axis, inherited.Content, own.Content, listed)
 	}
 	return nil
 }
@@ -68,7 +68,7 @@ func isPlainAxis(axis string, own, inherited *yaml.Node) bool {
 
 // fitProfiles has the inherited profiles that keep only some bundles of an axis keep the new ones
 // too, and forget those that are gone. Except for smoke, they also keep those that the extension lists.
-func fitProfiles(base *yaml.Node, axis string, before, now, listed []*yaml.Node) {
+func (d *document) fitProfiles(base *yaml.Node, axis string, before, now, listed []*yaml.Node) {
 	for _, profile := range Profiles {
 		kept := valueAt(base, "profiles", string(profile), "sweep", axis)
 		if kept == nil {
@@ -77,8 +77,10 @@ func fitProfiles(base *yaml.Node, axis string, before, now, listed []*yaml.Node)
 		kept.Content = slices.DeleteFunc(kept.Content, func(name *yaml.Node) bool { return bundleNamed(now, name.Value) == nil })
 		for _, bundle := range now {
 			isKept := slices.ContainsFunc(kept.Content, func(name *yaml.Node) bool { return name.Value == nameOf(bundle) })
-			if bundleNamed(before, nameOf(bundle)) == nil || profile != Smoke && !isKept && slices.Contains(listed, bundle) {
+			if bundleNamed(before, nameOf(bundle)) == nil {
 				kept.Content = append(kept.Content, valueAt(bundle, "name"))
+			} else if profile != Smoke && !isKept && slices.Contains(listed, bundle) {
+				kept.Content, d.overruled = append(kept.Content, valueAt(bundle, "name")), append(d.overruled, profile)
 			}
 		}
 		if len(kept.Content) == 0 {

@@ -45,6 +45,8 @@ type document struct {
 	inherited []string
 	// leftOut holds the notes of [Definition.LeftOut].
 	leftOut []string
+	// overruled are the inherited profiles that gave way to the document's own values.
+	overruled []Profile
 }
 
 // largest bounds numbers: beyond it a float64 skips whole ones, and what was written

@@ -2,13 +2,14 @@ package define
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 )
 
 // preferOwnValues removes the entries of inherited profiles that would override a value in own, the extension
-// as written. The smoke profile keeps them, so that it stays fast. For axes of variants, see [fitProfiles].
+// as written. The smoke profile keeps them, so that it stays fast. For axes of variants, see [document.fitProfiles].
 //
 // It runs after the merge, because own can remove such an entry with null, which requires the entry to exist.
 func (d *document) preferOwnValues(own *yaml.Node) {
@@ -27,9 +28,16 @@ func (d *document) preferOwnValues(own *yaml.Node) {
 		for _, path := range overruled {
 			if valueAt(own, path...) == nil {
 				prune(d.root, path...)
+				d.overruled = append(d.overruled, Profile(profile))
 			}
 		}
 	}
+}
+
+// OverrulesInherited reports whether the definition, or one that it extends, has a value that takes precedence
+// over the given inherited profile.
+func (d *Definition) OverrulesInherited(profile Profile) bool {
+	return d.Base() != nil && (slices.Contains(d.doc.overruled, profile) || d.Base().OverrulesInherited(profile))
 }
 
 // noteSweptValues notes each value in own that has no effect, because an inherited axis sets the same parameter.

@@ -5,7 +5,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
@@ -27,11 +29,12 @@ type correction struct {
 	key     string   // a key under system that restores the old model if it is false
 	// affects reports whether it can change a simulated cluster's trial.
 	affects func(*scenario.Scenario) bool
-	// affectsPlan replaces affects if the correction changes figures or tables, but no trial.
+	// affectsPlan replaces affects if the correction changes which trials run or how they are summarized, but no trial.
 	affectsPlan func(*Plan) bool
 }
 
-// corrections has an entry for each cause under "Corrected results" in CHANGELOG.md since release 1f8bb447.
+// corrections has an entry for each cause under "Corrected results" in CHANGELOG.md since release 1f8bb447, if it can change
+// the numbers that a user's definition publishes. That excludes --set and recordings, whose published values stay the same.
 // Only append to it, because stored results record its length.
 var corrections = []correction{
 	{
@@ -72,10 +75,11 @@ var corrections = []correction{
 		},
 	},
 	{
-		last: releaseE9d30750, mistake: "pooled the values of a new axis in inherited figures and tables",
+		last: releaseE9d30750, mistake: "pooled the values of a new axis, or of an axis that had only one value, in inherited figures and tables",
 		affectsPlan: func(p *Plan) bool {
 			d := p.Definition
-			return d.Base() != nil && (p.NewAxes(d.AuthorOf("tables")) != nil || p.NewAxes(d.AuthorOf("figures")) != nil)
+			splits := func(author *define.Definition) bool { return p.NewAxes(author) != nil || p.WidenedAxes(author) != nil }
+			return d.Base() != nil && (splits(d.AuthorOf("tables")) || splits(d.AuthorOf("figures")))
 		},
 	},
 	{
@@ -84,6 +88,57 @@ var corrections = []correction{
 		affects: func(s *scenario.Scenario) bool {
 			return len(s.Faults) > 0 || s.System.StopWhenExcluded || s.System.Layers != nil
 		},
+	},
+	{
+		last: releaseE9d30750, mistake: "overlooked a member that missed a leave and suspected the leaver instead,",
+		metrics: []string{"infection_missed", "infection_max"},
+		affects: func(s *scenario.Scenario) bool {
+			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool {
+				return f.Leave != nil || f.Restart != nil && f.Restart.Leave || f.Churn != nil && f.Churn.Leaves > 0
+			})
+		},
+	},
+	{
+		last: releaseE9d30750, mistake: "let an inherited profile replace the values of the definition that extends it",
+		affectsPlan: func(p *Plan) bool { return p.Definition.OverrulesInherited(p.Profile) },
+	},
+	{
+		last: release1f8bb447, mistake: "started no member if none was running",
+		affects: func(s *scenario.Scenario) bool {
+			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool {
+				starts := f.Join != nil || f.Restart != nil
+				stopsAll := f.Restart != nil && (f.Restart.Members == 0 || f.Restart.Members >= s.System.Members) // 0: selected another way
+				return f.Churn != nil || stopsAll || starts && len(s.Faults) > 1
+			})
+		},
+	},
+	{
+		last: release1f8bb447, mistake: "could leave a forgotten member unreachable after it restarted at a new address",
+		affects: func(s *scenario.Scenario) bool {
+			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Restart != nil && f.Restart.NewAddress })
+		},
+	},
+	{
+		last: release1f8bb447, mistake: "made a restart without `down` kill another member, instead of bringing back the one that left",
+		affects: func(s *scenario.Scenario) bool {
+			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Leave != nil }) &&
+				slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Restart != nil && f.Restart.Down <= time.Millisecond }) // the default
+		},
+	},
+	{
+		last: release1f8bb447, mistake: "could copy the read-only data that a layer's unexported settings point to",
+		affects: func(s *scenario.Scenario) bool { return s.System.Layers != nil },
+	},
+	{
+		last: release1f8bb447, mistake: "reported a claim about a trend as not reproduced if its axis had only one value",
+		affectsPlan: func(p *Plan) bool {
+			return slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool { return c.Kind == "trend" }) &&
+				slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return len(a.Levels) == 1 })
+		},
+	},
+	{
+		last: release1f8bb447, mistake: "scored a benchmark variant even if it set faults, network, run, or system.members",
+		affectsPlan: func(p *Plan) bool { return p.Definition.Comparison != nil },
 	},
 }
 
@@ -153,7 +208,9 @@ func explainMismatch(spec trial.Spec, applied int, storedLine []byte, seen trial
 	})
 	var sentences []string
 	for i, c := range corrections {
-		if text := c.describe(changed); i >= applied && text != "" && c.affectsTrial(spec) {
+		// Code with any correction is newer than 1f8bb447, so it also had those of that release that were listed later.
+		isApplied := i < applied || applied > 0 && c.last == release1f8bb447
+		if text := c.describe(changed); !isApplied && text != "" && c.affectsTrial(spec) {
 			sentences = append(sentences, text)
 		}
 	}

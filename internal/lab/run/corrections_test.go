@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -67,6 +69,52 @@ func TestMismatchNamesTheCorrectionOfEachMetric(t *testing.T) {
 	assert.Contains(t, explain(withFault("crash", map[string]any{}), "false_detections"), "stopped in the metric false_detections")
 	assert.Contains(t, explain(withFault("join", map[string]any{"give_up_after": "1s"}), "join_missed"), "in the metric join_missed")
 
+	assert.Contains(t, explain(withFault("leave", map[string]any{}), "infection_missed"), "missed a leave")
+	assert.NotContains(t, explain(restart, "infection_missed"), "missed a leave")
+
 	restart.System = map[string]any{"protocol": "my-detector", "members": 4, "my_key": 3}
 	assert.Contains(t, explain(restart, "removal"), "each event, in the metric removal")
+}
+
+func TestRestartCorrectionsAreNamedOnlyForCodeThatLackedThem(t *testing.T) {
+	restart := func(settings map[string]any) any { return map[string]any{"at": "30s", "restart": settings} }
+	leave := map[string]any{"at": "9s", "leave": map[string]any{"members": 1}}
+	for mistake, faults := range map[string][]any{
+		"none was running":    {restart(map[string]any{"members": 4, "down": "5s"})},
+		"at a new address":    {restart(map[string]any{"members": 1, "down": "5s", "same_name": true, "new_address": true})},
+		"kill another member": {leave, restart(map[string]any{"members": 1})},
+	} {
+		explain := func(applied int, faults ...any) string {
+			seen := trial.Observations{Samples: map[string][]float64{"flaps": {1}}}
+			return explainMismatch(swimSpec(map[string]any{"preset": "lan"}, faults...), applied, []byte(`{}`), seen)
+		}
+		assert.Contains(t, explain(0, faults...), mistake)
+		assert.NotContains(t, explain(correctionsInE9d30750(), faults...), mistake)
+		assert.NotContains(t, explain(0, restart(map[string]any{"members": 1, "down": "5s"})), mistake)
+	}
+}
+
+func TestCorrectionsOfInheritanceAreNamed(t *testing.T) {
+	root := toy.Repository(t, map[string]string{"theirs/x.yaml": `
+title: Dice
+system: {protocol: dice, sides: 6, players: 1}
+sweep: {sides: [4, 6], players: [1], variant: [{name: a}, {name: b}]}
+profiles: {standard: {sweep: {sides: [4], variant: [a]}}}
+trials: {standard: 1}
+measure: [wait]
+tables: [{name: wait, title: Wait, rows: [sides], columns: [{label: Wait, value: mean(wait)}]}]
+`})
+	explain := func(text string) string {
+		d, err := define.ParseQuestion([]byte("extends: theirs/x\n"+text), root)
+		require.NoError(t, err)
+		axes, err := d.AxesIn(define.Standard)
+		require.NoError(t, err)
+		return JoinCorrections((&Plan{Definition: d, Profile: define.Standard, Axes: axes}).NameCorrections(""))
+	}
+	assert.Empty(t, explain("title: Unchanged"))
+	assert.Contains(t, explain("sweep: {sides: [6]}"), "inherited profile")
+	assert.Contains(t, explain("sweep: {variant: [a, b]}"), "inherited profile")
+	widened := explain("sweep: {players: [1, 2]}")
+	assert.Contains(t, widened, "an axis that had only one value")
+	assert.NotContains(t, widened, "inherited profile")
 }
