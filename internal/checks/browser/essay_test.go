@@ -131,8 +131,9 @@ func (b *browser) solveEssay() (outcomes []string) {
 	before := f.read(".false-positives")
 	f.press("[name=loss]", kb.End)
 	assert.NotEqual(b, before, f.read(".false-positives"))
-	assert.Contains(b, value[string](b, "location.search"), "tradeoff.loss=25")
-	expect("25%", f.read(".sliders"))
+	assert.Contains(b, value[string](b, "location.search"), "tradeoff.loss=35")
+	expect("35%", f.read(".sliders"))
+	assert.Contains(b, f.read("svg"), "15%", "the gray lines have labels")
 
 	f = b.scrollToFigure("attack")
 	assert.Empty(b, f.read(".task output"))

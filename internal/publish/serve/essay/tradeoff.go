@@ -15,8 +15,8 @@ const (
 	tradeoffMembers = 10
 	tradeoffTrials  = 4
 	longestTimeout  = 8 // seconds
-	// MaxLossPercent is the end of the packet loss slider.
-	MaxLossPercent = 25
+	// MaxLossPercent is the end of the packet loss slider. From 30% on, no timeout meets the figure's goal.
+	MaxLossPercent = 35
 )
 
 // TradeoffPoint holds the means of the trials with one suspicion timeout. Times are in seconds.

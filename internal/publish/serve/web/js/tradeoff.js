@@ -6,6 +6,7 @@ import { find, setText, Sketch } from "./sketch.js";
 
 const left = 44, right = 440, top = 36, bottom = 250;
 const goal = { loss: 15, detection: 8, falsePositives: 2 }; // as in the text of the task
+const labeledTimeout = 3; // The lines are farthest apart there, so their labels don't overlap.
 
 export class Tradeoff {
   /** @type {Map<number, Point[]>} by the percentage of packets lost */ curves = new Map();
@@ -75,7 +76,10 @@ export class Tradeoff {
     const highest = Math.max(10, ...all.map((p) => p.falsePositives));
     const x = (/** @type {number} */ seconds) => left + seconds / longest * (right - left);
     const y = (/** @type {number} */ count) => bottom - Math.log1p(count) / Math.log1p(highest) * (bottom - top);
-    const axes = chart.draw("g axes"), others = chart.draw("g others");
+    const shade = chart.draw("g goal", { class: "goal alive" }), limit = y(goal.falsePositives);
+    shade.draw("rect", { x: left, y: limit, width: x(goal.detection) - left, height: bottom - limit });
+    shade.draw("text", { class: "note", x: x(1.3), y: (limit + bottom) / 2 }, "Goal");
+    const axes = chart.draw("g axes"), others = chart.draw("g others"), labels = chart.draw("g labels");
     for (const count of [0, goal.falsePositives, 10, 30, 100, 300].filter((tick) => tick <= highest)) {
       axes.draw(`path ${count}`, { class: "future", d: `M${left},${y(count)} H${right}` });
       axes.draw(`text y${count}`, { class: "tick", x: left - 20, y: y(count) }, String(count));
@@ -84,7 +88,12 @@ export class Tradeoff {
     axes.draw("text y", { class: "who", x: 150, y: 14 }, "False positives per minute (log scale)");
     axes.draw("text x", { class: "who", x: (left + right) / 2, y: bottom + 40 }, "Time to detect a crash");
     const trace = (/** @type {Point[]} */ points) => `M${points.map((p) => [x(p.detection), y(p.falsePositives)]).join(" ")}`;
-    for (const [loss, points] of this.curves) others.draw(`path ${loss}`, { class: "lane", opacity: 0.5, d: trace(points) });
+    for (const [loss, points] of this.curves) {
+      if (points === curve) continue;
+      others.draw(`path ${loss}`, { class: "lane", opacity: 0.5, d: trace(points) });
+      const at = points[labeledTimeout - 1];
+      labels.draw(`text ${loss}`, { class: "note", x: x(at.detection), y: y(at.falsePositives) }, `${loss}%`);
+    }
     chart.draw("path", { class: "curve", d: trace(curve) });
     for (const p of curve) {
       const style = p === chosen ? { class: "tip stretched", r: 7 } : { class: "tip direct", r: 3 };
