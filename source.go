@@ -56,8 +56,10 @@ import "embed"
 //go:embed docs/manage-results.md
 //go:embed docs/memberlist.md
 //go:embed docs/performance.md
+//go:embed docs/protocols.md
 //go:embed docs/run-experiments.md
 //go:embed docs/run-large-experiments.md
+//go:embed docs/sampling-error.md
 //go:embed docs/test-a-go-library.md
 //go:embed docs/test-your-implementation.md
 //go:embed docs/troubleshoot-a-cluster.md

@@ -79,17 +79,6 @@ var sections = []section{
 			{label: "Time relative to no compression", unit: "sec/op", base: func(name string) string { plain, _, _ := strings.Cut(name, ","); return plain }}},
 	},
 	{
-		title: "Event queue", text: "This compares the simulator's timing wheel with Go's `container/heap`, by the number of pending events.",
-		command: bench + "QueueHold ./internal/worlds/sim", read: readBenchmarks,
-		columns: []column{{label: "Time per event (ns)", unit: "sec/op", factor: 1e9},
-			{label: "Time relative to the wheel", unit: "sec/op", base: func(name string) string { return strings.Replace(name, "heap", "wheel", 1) }}},
-	},
-	{
-		title: "Vivaldi coordinate update", text: "The benchmark alternates between swimlab's implementation and Serf's.",
-		dir: "internal/peer", command: bench + "Update$ .", read: readBenchmarks,
-		columns: []column{{label: "Time, Serf ÷ swimlab", unit: "serf/ours"}},
-	},
-	{
 		title: "Go library",
 		text: "Each library runs a 64-member cluster on the loopback interface, one after the other. Costs are per idle member. " +
 			"Most CPU time goes to waking up, which swimlab avoids when it has nothing to gossip.",
@@ -102,8 +91,6 @@ var sections = []section{
 // rowLabels replace the names of rows that would tell a reader nothing.
 var rowLabels = map[string]string{
 	lifeguardRow: "ten configurations",
-	"deployed":   "Serf's defaults",
-	"algorithm":  "Serf with the fewest filters",
 	"memberlist": "memberlist v0.7.0",
 }
 
@@ -150,6 +137,7 @@ func writePage(machine string, outputs [][]byte) (string, error) {
 	}
 	return fmt.Sprintf("# Performance\n\n"+
 		"On Lifeguard's main experiment, memberlist v0.1.0 in virtual time uses %s times as much CPU time as the simulator. Simulating an idle cluster of a million members takes %s bytes per member.\n\n"+
+		"For the time, memory, and disk space that the experiments need, see [Run experiments](run-experiments.md#time-memory-and-disk-space).\n\n"+
 		"`make speed` generates this page. Each table comes from a single run on this machine: %s.\n"+
 		"Rates in the first two tables are based on CPU time. A virtual machine's speed varies, so the ratios are more reliable than the absolute times.\n%s",
 		formatValue(ratio), formatValue(bytesEach), machine, &body), nil

@@ -12,8 +12,6 @@ func sampleOutputs() [][]byte {
 		[]byte("BenchmarkInterval/ten_cells 1 1 ns/op 225.8 trials/min 782900 events/s 66.51 memberlist/ours\n"),
 		[]byte("BenchmarkQuietGroup/members=1000000/table=roster 1 1701000 events/s 425100 member-s/s 635.2 B/member\n"),
 		[]byte("BenchmarkCompression/swim 8 1000 ns/op 73 trials/min\nBenchmarkCompression/swim,_sampled 8 937 ns/op 78 trials/min\n"),
-		[]byte("BenchmarkQueueHold/wheel/pending=256 10 20 ns/op\nBenchmarkQueueHold/heap/pending=256 10 150 ns/op\n"),
-		[]byte("BenchmarkUpdate/deployed 1 18.18 serf/ours\n"),
 		[]byte("+---+\n| MEMBERS |  | CPU MS/S | KB | BYTES/S | CRASH: FIRST S |\n+---+\n| 64 | memberlist | 1.517 | 133 | 97 | 8.7 |\n2 cores\n"),
 	}
 }
@@ -25,7 +23,6 @@ func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
 	for _, row := range []string{
 		"| ten configurations | 226 | 783,000 | 66.5 |",
 		"| swim, sampled | 78 | 0.94 |",
-		"| heap, pending=256 | 150 | 7.5 |",
 		"| memberlist v0.7.0 | 1520 | 133 | 97 | 8.7 |",
 	} {
 		assert.Contains(t, page, row)
@@ -34,7 +31,7 @@ func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
 
 func TestAMissingValueIsAnError(t *testing.T) {
 	outputs := sampleOutputs()
-	outputs[1] = outputs[3]
+	outputs[1] = outputs[2]
 	_, err := writePage("a machine", outputs)
 	assert.ErrorContains(t, err, "reports no events/s")
 

@@ -3,6 +3,18 @@
 //
 //	go test ./incidents -v -run Grades -first 200016 -incidents 216 -logs /tmp/incidents
 //
+// It takes about three CPU-minutes, and prints the counts for each kind of incident.
+//
+// An incident runs 2 to 12 members of Serf 0.11.0 or memberlist 0.7.0 for 300 probe intervals. Half of the logs start
+// after the cluster has formed, and half contain only membership lines. Some incidents imitate Grafana Mimir by using
+// its timing settings, but not its TCP-only transport.
+//
+// A correct diagnosis names exactly the injected faults and members ("unclear" for cluster-wide packet loss), although
+// it may omit the outage before a split or the pause before a crash. A wrong one invents a problem or misreports who
+// is still out. With all logs, the inconclusive cases are restarts that the logs can't explain, because the program
+// doesn't log joins or the logs begin at startup. The rules were developed on separate incidents, but we corrected one
+// rule after it failed on this set.
+//
 // A seed decides the program, the group's size and the fault. memberlist draws from Go's global random source, so a
 // seed does not give the same logs twice. With -logs they are kept, a folder for each seed, and a later run reads them again.
 //
