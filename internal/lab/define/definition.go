@@ -131,6 +131,13 @@ type FigureSpec struct {
 	Quoted    []QuotedSpec      `key:"quoted"`
 
 	Background *BackgroundSpec `key:"background"`
+	Events     []EventSpec     `key:"events"`
+}
+
+// EventSpec marks an event on a curve's time axis. Key names the setting that holds its time, so the mark moves with it.
+type EventSpec struct {
+	Label string `key:"label" need:"a text to show above the mark"`
+	Key   string `key:"key" need:"a fault or a setting of the run, such as faults.0 or run.attack_after"`
 }
 
 // BackgroundSpec selects the points of a trade-off figure that are drawn in gray, without labels.

@@ -29,6 +29,7 @@ func (c *Checker) figures() {
 			c.Want(strings.Contains(f.Levels[axis], "{}"), at("levels."+axis), "%q has no placeholder; add {} where the value should appear", f.Levels[axis])
 		}
 		c.Want(f.Kind == "xy" || f.Quoted == nil, at("quoted"), "not supported with `kind: %s`; remove quoted, or use `kind: xy`", f.Kind)
+		c.Want(f.Kind == "curve" || f.Events == nil, at("events"), "not supported with `kind: %s`; remove events, or use `kind: curve`", f.Kind)
 		c.lines(f, at)
 		if f.Kind == "dots" {
 			c.checkDots(f, at)

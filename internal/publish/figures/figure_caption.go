@@ -2,6 +2,7 @@ package figures
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,6 +12,9 @@ import (
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
+// intervalWords rewords the name of an interval for a figure. The original is a value in JSON output, so it can't change.
+var intervalWords = strings.NewReplacer("95 % interval", "95% CI", " runs", " trials")
+
 // caption is the definition's, with what the marks mean.
 func (s *sketch) caption() string {
 	r, spec := s.drawer, s.spec
@@ -18,28 +22,28 @@ func (s *sketch) caption() string {
 	if spec.Caption != "" {
 		parts = append(parts, strings.TrimSuffix(provenance.OneLine(spec.Caption), ".")+".")
 	}
-	runs := fmt.Sprintf("%d runs", r.Plan.Trials)
+	runs := fmt.Sprintf("%d trials", r.Plan.Trials)
 	if r.Plan.Trials == 1 {
-		runs = "One run"
+		runs = "One trial"
 	}
 	switch {
 	case spec.Kind == "map":
-		runs = "Places of the first trial"
+		runs = "Coordinates from the first trial"
 	case spec.Kind == "cdf" || spec.Kind == "histogram": // which draw every value
 		runs += " in each configuration"
 	case s.cellsAPoint > 1:
-		runs += fmt.Sprintf(" of each of the %d combinations at a point", s.cellsAPoint)
+		runs += fmt.Sprintf(" of each of the %d configurations at each point", s.cellsAPoint)
 	default:
 		runs += " at each point"
 	}
 	if s.interval != "" {
-		runs += ", with the " + s.interval
+		runs += ", with the " + intervalWords.Replace(s.interval)
 	}
 	if s.interval != "" && r.ResamplesGrid() {
-		runs += " from resampling the combinations"
+		runs += " from resampling the configurations"
 	}
 	if band := s.band(); band != "" {
-		runs += "; the band holds " + band
+		runs += ", with " + band
 	}
 	parts = append(parts, runs+".")
 	if note := r.DescribeOmitted(s.evaluations...); note != "" {
@@ -52,7 +56,7 @@ func (s *sketch) caption() string {
 	}
 	var labelled, sources []string
 	for _, p := range spec.Published {
-		source := p.Known
+		source := strings.Replace(p.Known, "digitised", "digitized", 1)
 		if p.Source != "" {
 			source += ", " + provenance.OneLine(p.Source)
 		}
@@ -69,7 +73,14 @@ func (s *sketch) band() string {
 	if !s.spec.Shows("band") || s.spec.Kind != "curve" {
 		return ""
 	}
-	return fmt.Sprintf("the trials from quantile %s to %s", number.Measured(s.spec.Band[0], nil), number.Measured(s.spec.Band[1], nil))
+	low, high := s.spec.Band[0], s.spec.Band[1]
+	switch {
+	case low == 0 && high == 1:
+		return "the range of the trials"
+	case math.Abs(low+high-1) < 1e-9:
+		return fmt.Sprintf("the middle %.4g%% of the trials", 100*(high-low))
+	}
+	return fmt.Sprintf("the trials from quantile %s to %s", number.Measured(low, nil), number.Measured(high, nil))
 }
 
 func upperFirst(s string) string {

@@ -211,7 +211,8 @@ func (s *sketch) draw(where map[string][]string) (figure.Figure, error) {
 	if s.dots != nil && !s.MadeUp {
 		return figure.Figure{Dots: s.dots, Interval: s.interval}, nil
 	}
-	return figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}, nil
+	events, err := s.events()
+	return figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Events: events, Interval: cmp.Or(s.interval, s.band())}, err
 }
 
 // explainEmpty returns the error for a figure without data. It's only a mistake in the setup that the figure was written for.
@@ -228,6 +229,7 @@ func (s *sketch) finish(what figure.Figure, facet *define.Level) (Drawing[figure
 	r, spec := s.drawer, s.spec
 	name := ArtifactName(r.Plan.Definition, spec.Name, facet)
 	what.ID, what.Title, what.Caption, what.Provenance = name, provenance.OneLine(cmp.Or(spec.Title, r.Plan.Definition.Title)), s.caption(), r.provenance(s.cells)
+	what.Interval = intervalWords.Replace(what.Interval)
 	h := heading{what.Title, what.Caption, "figures", s.visibleAxes(), spec.YAxis.Label}
 	if r.Plan.Definition.Comparison != nil && spec.Name == define.SummaryName {
 		h.section = "comparison"

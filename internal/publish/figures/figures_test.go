@@ -84,7 +84,7 @@ func TestAFigureOverAnAxisShowsWhatWasAskedFor(t *testing.T) {
 	published := series(t, f, "Pascal")
 	assert.Equal(t, figure.Published, published.Role)
 	assert.Equal(t, "throws (throws)", f.Y.Title())
-	assert.Contains(t, f.Caption, "40 runs at each point, with the 95 % interval. Pascal: read, letter to Fermat.")
+	assert.Contains(t, f.Caption, "40 trials at each point, with the 95% CI. Pascal: read, letter to Fermat.")
 	assert.Equal(t, "1-40", f.Provenance.Seeds)
 	assert.Empty(t, f.Watermark)
 }
@@ -130,7 +130,7 @@ func TestTheDataOfALogAxisHoldsItsZeros(t *testing.T) {
 	text, err := f.CSV()
 	require.NoError(t, err)
 	assert.Contains(t, string(text), "loaded dice,measured,2,0,,\n")
-	assert.Contains(t, string(text), "# low, high: 95 % interval\n")
+	assert.Contains(t, string(text), "# low, high: 95% CI\n")
 	_, err = f.SVG()
 	assert.NoError(t, err)
 }
@@ -190,7 +190,7 @@ func TestAMapShowsThePlacesOfTheFirstTrial(t *testing.T) {
 		assert.False(t, p.Places[1].Labelled)
 	}
 	assert.Equal(t, 1.0, f.Map.Panels[3].Places[3].Height, "loaded dice show it at once")
-	assert.Contains(t, f.Caption, "Places of the first trial.")
+	assert.Contains(t, f.Caption, "Coordinates from the first trial.")
 }
 
 func TestWrongMapsAreRefused(t *testing.T) {

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"math"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
@@ -93,12 +92,7 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 	for i := range f.Series {
 		base.MultiSeries = append(base.MultiSeries, f.chartSeries(i, looks[i])...)
 	}
-	if f.hasOpenBand() {
-		base.SetGlobalOptions(charts.WithTitleOpts(opts.Title{
-			Title: "Arrows show where a band leaves the axis.", Left: "10", Bottom: "43",
-			TitleStyle: &opts.TextStyle{Color: hex(grey), FontSize: 11, FontWeight: "normal"},
-		}))
-	}
+	base.MultiSeries = append(base.MultiSeries, f.chartEvents()...)
 	more := map[string]any{"toolbox": toolbox}
 	if values := f.sweptValues(); f.X.Scale == Log && values != nil {
 		more["swimlabTicks"] = values
@@ -140,7 +134,6 @@ func (f Figure) chartSeries(i int, l look) []charts.SingleSeries {
 		if l.alpha < 1 { // single trials would crowd the tooltip
 			part.Data = rowsOf(s.X, s.Y)
 		}
-		interval.RenderItem = script("swimlab.whiskers(%s)", hex(l.color))
 	case Bars:
 		place, count := f.barPlace(i)
 		part.Type = types.ChartCustom
@@ -169,11 +162,13 @@ func (f Figure) chartSeries(i int, l look) []charts.SingleSeries {
 			rows := s.chartRows()
 			part.Data = append([][]any{{s.X[0], 0}}, rows...)
 		}
-		interval.RenderItem = script("swimlab.band(%s, %s, %s)", hex(l.color), bandAlpha, s.Kind == Step)
-		if open := f.openEnds(s); slices.Contains(open, true) {
-			interval.Data = openBandRows(s, open)
-			interval.RenderItem = script("swimlab.openBand(%s, %s)", hex(l.color), bandAlpha)
-		}
+		interval.RenderItem = script("swimlab.band(%s, %s, %s, %s)", hex(l.color), l.bandOpacity(), s.Kind == Step, l.outlined)
+	}
+	if l.errorBar {
+		interval.RenderItem = script("swimlab.whiskers(%s, %s)", hex(l.color), l.shifts)
+	}
+	if l.hollow { // An opaque marker would hide ours.
+		part.ItemStyle.Color = "transparent"
 	}
 	if !s.hasInterval() {
 		return []charts.SingleSeries{part}
@@ -256,17 +251,6 @@ func (s Series) chartRows() [][]any {
 		}
 	}
 	return rows
-}
-
-// openBandRows are x, low, high, y, and 1 where the band is open from there to the next point.
-func openBandRows(s Series, open []bool) [][]any {
-	flags := make([]float64, len(s.X))
-	for i, isOpen := range open {
-		if isOpen {
-			flags[i] = 1
-		}
-	}
-	return rowsOf(s.X, s.Low, s.High, s.Y, flags)
 }
 
 func rowsOf(columns ...[]float64) [][]any {

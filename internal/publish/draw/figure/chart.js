@@ -13,7 +13,7 @@ var swimlab = (function () {
   var behind = -10;
 
   // band is the area between low and high, drawn once for the whole series.
-  function band(color, opacity, step) {
+  function band(color, opacity, step, outlined) {
     return function (params, api) {
       if (params.dataIndexInside !== 0) return;
       var low = [], high = [];
@@ -29,41 +29,28 @@ var swimlab = (function () {
       return {
         type: "polygon", silent: true, z2: behind, clipPath: clip(params),
         shape: { points: low.concat(high.reverse()) },
-        style: { fill: color, opacity: opacity }
+        style: { fill: color, fillOpacity: opacity, stroke: outlined ? color : "none", strokeOpacity: 0.7, lineWidth: 0.6 }
       };
     };
   }
 
-  function arrowDown(color, from) {
-    var x = from[0], tip = from[1] + 15;
-    return {
-      type: "polyline", style: { stroke: color, fill: "none", lineWidth: 1, opacity: 0.7 },
-      shape: { points: [from, [x, tip], [x - 3, tip - 3], [x, tip], [x + 3, tip - 3]] }
-    };
-  }
-
-  // openBand is a band that leaves a logarithmic axis, where filling it would flood the plot.
-  // Along such a stretch it ends at its line, with arrows below. Rows are [x, low, high, y, open].
-  function openBand(color, opacity) {
-    var LOW = 1, HIGH = 2, LINE = 3, OPEN = 4, arrowGap = 22;
+  /**
+   * event shades a period between dotted lines, and labels it above the plot area. Its row is [from, until, any y].
+   * @param {string} label
+   */
+  function event(label) {
     return function (params, api) {
-      if (params.dataIndexInside !== 0) return;
-      var low = [], high = [], arrows = [], nextArrow = -Infinity;
-      function at(column, row) { return api.coord([api.value(0, row), api.value(column, row)]); }
-      function addArrow(from) {
-        if (from[0] < nextArrow) return;
-        arrows.push(arrowDown(color, from));
-        nextArrow = from[0] + arrowGap;
-      }
-      for (var i = 0; i + 1 < params.dataInsideLength; i++) {
-        var open = api.value(OPEN, i) === 1, edge = open ? LINE : LOW;
-        var ends = [at(edge, i), at(edge, i + 1)];
-        low.push(ends[0], ends[1]);
-        high.push(at(HIGH, i), at(HIGH, i + 1));
-        if (open) ends.forEach(addArrow);
-      }
-      var area = { type: "polygon", z2: behind, shape: { points: low.concat(high.reverse()) }, style: { fill: color, opacity: opacity } };
-      return { type: "group", silent: true, clipPath: clip(params), children: [area].concat(arrows) };
+      var area = params.coordSys;
+      var left = Math.max(api.coord([api.value(0), api.value(2)])[0], area.x);
+      var right = Math.min(api.coord([api.value(1), api.value(2)])[0], area.x + area.width);
+      if (left > right) return; // zoomed out of view
+      var shapes = (left < right ? [left, right] : [left]).map(function (x) {
+        return { type: "line", z2: behind, shape: { x1: x, y1: area.y, x2: x, y2: area.y + area.height }, style: { stroke: "#777777", lineDash: [2, 3] } };
+      });
+      return { type: "group", silent: true, children: shapes.concat(
+        { type: "rect", z2: behind, shape: { x: left, y: area.y, width: right - left, height: area.height }, style: { fill: "#000000", opacity: 0.055 } },
+        { type: "text", style: { text: label, x: (left + right) / 2, y: area.y - 2, align: "center", verticalAlign: "bottom", fill: "#444444", fontSize: 12 } }
+      ) };
     };
   }
 
@@ -74,12 +61,12 @@ var swimlab = (function () {
     });
   }
 
-  // whiskers is one error bar for each row.
-  function whiskers(color) {
+  // whiskers is one error bar for each row, moved to the right by its entry of shifts, in points.
+  function whiskers(color, shifts) {
     return function (params, api) {
       var low = api.coord([api.value(0), api.value(1)]);
       var high = api.coord([api.value(0), api.value(2)]);
-      return { type: "group", silent: true, clipPath: clip(params), children: whisker(color, low[0], low[1], high[1]) };
+      return { type: "group", silent: true, clipPath: clip(params), children: whisker(color, low[0] + 2 * shifts[params.dataIndex], low[1], high[1]) };
     };
   }
 
@@ -106,9 +93,9 @@ var swimlab = (function () {
     };
   }
 
-  // waymarks puts a marker at some points of a dense line only.
+  // waymarks puts a marker at some points of a dense line only. A row of two, where a distribution starts, isn't data.
   function waymarks(size, every, first) {
-    return function (value, params) { return params.dataIndex % every === first ? size : 0; };
+    return function (value, params) { return value.length === 4 && params.dataIndex % every === first ? size : 0; };
   }
 
   function html(s) { return echarts.format.encodeHTML(s); }
@@ -126,8 +113,8 @@ var swimlab = (function () {
 
   // dot shows a series' colour; hollow markers have it on their border.
   function dot(p) {
-    var color = p.color === "#ffffff" ? p.borderColor : p.color;
-    var fill = p.color === "#ffffff" ? "#ffffff" : color;
+    var hollow = p.color === "#ffffff" || p.color === "transparent";
+    var color = hollow ? p.borderColor : p.color, fill = hollow ? "#ffffff" : color;
     return '<span style="display:inline-block;width:9px;height:9px;margin-right:5px;border-radius:50%;box-sizing:border-box;border:1.5px solid ' +
       html(color) + ";background:" + html(fill) + '"></span>';
   }
@@ -274,17 +261,19 @@ var swimlab = (function () {
     });
   }
 
-  // legendRows is how many rows a legend takes in a width.
-  function legendRows(names, width) {
-    var pen = document.createElement("canvas").getContext("2d");
+  /**
+   * legendGrid returns how many rows a legend takes. If it takes several, all texts get the same width, so that they form columns.
+   * @param {string[]} names
+   * @param {number} width
+   * @returns {{rows: number, textWidth: ?number}}
+   */
+  function legendGrid(names, width) {
+    var pen = document.createElement("canvas").getContext("2d"), around = 25 + 5 + 10; // sample, gap, gap
     pen.font = "12px sans-serif";
-    var rows = 1, x = 0;
-    names.forEach(function (name) {
-      var entry = 25 + 5 + pen.measureText(name).width + 10; // sample, gap, text, gap
-      if (x > 0 && x + entry > width) { rows++; x = 0; }
-      x += entry;
-    });
-    return rows;
+    var widths = names.map(function (name) { return Math.ceil(pen.measureText(name).width); });
+    if (widths.reduce(function (sum, w) { return sum + w + around; }, 0) <= width) return { rows: 1, textWidth: null };
+    var widest = Math.max.apply(null, widths);
+    return { rows: Math.ceil(names.length / Math.max(1, Math.floor(width / (widest + around)))), textWidth: widest };
   }
 
   // fit gives the legend as many rows as it needs in the page's width, keeps a
@@ -292,16 +281,21 @@ var swimlab = (function () {
   // figure has its values.
   function fit(chart, option) {
     if (option.swimlabPanels) return fitPanels(chart.getDom(), option.swimlabPanels);
-    var legend = [].concat(option.legend)[0], top = 20, above = 4, right = 10;
+    var legend = [].concat(option.legend)[0], top = 20, above = 4, right = 10, grid = null;
     if (!option.swimlabAspect) { // beside the tools, or below them where there is little room
       top = 44;
       if (chart.getWidth() < 560) above = 30; else right = 100;
     }
     if (legend && legend.show) {
       var names = legend.data.map(function (entry) { return entry.name; });
-      top = above + 16 + 24 * legendRows(names, chart.getWidth() - 10 - right);
+      grid = legendGrid(names, chart.getWidth() - 10 - right);
+      top = above + 16 + 24 * grid.rows;
     }
     var change = { legend: { left: 10, width: chart.getWidth() - 10 - right, top: above }, grid: [{ top: top }] };
+    if (grid) { // ECharts applies a width only to text with a background.
+      change.legend.textStyle = { width: grid.textWidth, backgroundColor: "transparent", rich: { sub: { fontSize: 9, padding: [5, 0, 0, 0] } } };
+      change.legend.formatter = function (name) { return name.replace(/\b([A-Za-z])_([A-Za-z0-9])\b/g, "$1{sub|$2}"); };
+    }
     if (option.swimlabAspect) {
       var width = chart.getWidth() - 20, height = chart.getHeight() - top - 10;
       var used = Math.min(width, height / option.swimlabAspect);
@@ -318,5 +312,5 @@ var swimlab = (function () {
     chart.setOption(change);
   }
 
-  return { annotate: annotate, pointTip: pointTip, across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, openBand: openBand, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
+  return { annotate: annotate, pointTip: pointTip, across: across, dotTip: dotTip, place: place, placeTip: placeTip, frame: frame, fit: fit, band: band, event: event, waymarks: waymarks, whiskers: whiskers, bar: bar, fromZero: fromZero, tooltip: tooltip, names: names };
 })();

@@ -10,13 +10,17 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Layers, back to front: whatever is wide lies behind whatever is thin, and
-// published points lie on top, where a reader looks for them.
+// Layers, back to front: whatever is wide lies behind whatever is thin. A published point's
+// white inside lies behind our markers and its outline in front of them, so that neither hides the other.
 const (
 	bandLayer = iota
 	trialLayer
+	formulaLayer
 	lineLayer
+	errorBarLayer
+	hollowLayer
 	markerLayer
+	ringLayer
 )
 
 type data struct {
@@ -31,23 +35,23 @@ func (d data) Plot(c draw.Canvas, p *plot.Plot) {
 		trials := t.look.alpha < 1
 		switch {
 		case d.layer == bandLayer && t.look.band:
-			t.drawBand(d.page.fig.openEnds(s))
+			drawBand(c, t.look, t.path(s.Low), t.path(s.High))
 		case d.layer == trialLayer && trials:
 			drawMarkers(c, t.look, t.visible())
 		case d.layer == lineLayer && s.Kind == Bars:
 			t.drawBars(d.page.fig, i)
-		case d.layer == lineLayer && t.look.width > 0:
-			c.StrokeLines(t.look.lineStyle(), c.ClipLinesXY(t.path(s.Y))...)
-		case d.layer == markerLayer && !trials:
-			if s.Kind == Points && t.look.errorBar {
-				t.drawErrorBars(t.points(s.Y), t.look.color)
+		case d.layer == formulaLayer && s.Role == Analytic, d.layer == lineLayer && s.Role != Analytic:
+			if t.look.width > 0 {
+				c.StrokeLines(t.look.lineStyle(), c.ClipLinesXY(t.path(s.Y))...)
 			}
-			switch {
-			case t.look.radius > 0 && t.look.sparse > 0:
-				drawMarkers(c, t.look, t.waymarks())
-			case t.look.radius > 0:
-				drawMarkers(c, t.look, t.visible())
-			}
+		case d.layer == errorBarLayer && t.look.errorBar && s.Kind != Bars:
+			t.drawErrorBars(t.points(s.Y), t.look.color)
+		case d.layer == hollowLayer && t.look.hollow:
+			fillMarkers(c, t.look, color.White, t.marked())
+		case d.layer == markerLayer && !t.look.hollow && !trials:
+			drawMarkers(c, t.look, t.marked())
+		case d.layer == ringLayer && t.look.hollow:
+			strokeMarkers(c, t.look, t.marked())
 		}
 	}
 }
@@ -100,40 +104,28 @@ func (t trace) path(ys []float64) []vg.Point {
 // waymarkGap is how far apart the markers of a dense line stand, along the line.
 const waymarkGap = 56.0
 
-// waymarks are places along a dense line for its markers: as many as tell it
-// from others without hiding it. Lines that lie on each other have theirs in
-// different places.
-func (t trace) waymarks() []vg.Point {
-	var places []vg.Point
-	next := t.look.sparse * waymarkGap
-	for _, line := range t.c.ClipLinesXY(t.path(t.Y)) {
-		for i := 1; i < len(line); i++ {
-			a, b := line[i-1], line[i]
-			length := math.Hypot((b.X - a.X).Points(), (b.Y - a.Y).Points())
-			for ; next <= length && length > 0; next += waymarkGap {
-				share := vg.Length(next / length)
-				places = append(places, vg.Point{X: a.X + share*(b.X-a.X), Y: a.Y + share*(b.Y-a.Y)})
-			}
-			next -= length
+// marked returns the data points that get a marker. A dense line has just enough to tell it from
+// other lines, and lines that lie on each other have theirs at different points.
+func (t trace) marked() []vg.Point {
+	if t.look.radius == 0 {
+		return nil
+	}
+	points := t.visible()
+	if t.look.sparse == 0 || len(points) == 0 {
+		return points
+	}
+	var chosen []vg.Point
+	ahead := t.look.sparse * waymarkGap // the distance to the next marker
+	for i := 1; i < len(points); i++ {
+		step := points[i].Sub(points[i-1])
+		if ahead -= math.Hypot(step.X.Points(), step.Y.Points()); ahead <= 0 {
+			chosen, ahead = append(chosen, points[i]), max(ahead+waymarkGap, waymarkGap/2)
 		}
 	}
-	return places
-}
-
-// drawBand fills the band. Where it is open, it ends at its line, with arrows below.
-func (t trace) drawBand(open []bool) {
-	outline := t.path(t.Low)
-	if slices.Contains(open, true) {
-		outline = t.lowerEdge(open)
-		t.drawArrows(open)
+	if chosen == nil {
+		return points[len(points)-1:]
 	}
-	high := t.path(t.High)
-	for i := len(high) - 1; i >= 0; i-- {
-		outline = append(outline, high[i])
-	}
-	if inside := t.c.ClipPolygonXY(outline); len(inside) > 2 {
-		t.c.FillPolygon(translucent(t.look.color, bandAlpha), inside)
-	}
+	return chosen
 }
 
 // drawBars draws the bars of series number index beside those of the others.
@@ -180,27 +172,9 @@ func drawBar(c draw.Canvas, l look, outline []vg.Point) {
 	c.StrokeLines(draw.LineStyle{Color: l.color, Width: 1}, append(outline, outline[0]))
 }
 
-func (t trace) drawErrorBars(at []vg.Point, col color.Color) {
-	for i, p := range at {
-		low, high := t.toY(t.Low[i]), t.toY(t.High[i])
-		if !t.c.ContainsX(p.X) || high < t.c.Min.Y || low > t.c.Max.Y {
-			continue
-		}
-		errorBar(t.c, col, p.X, max(low, t.c.Min.Y), min(high, t.c.Max.Y))
-	}
-}
-
 // corners of a rectangle, from the bottom left to the right.
 func corners(left, right, bottom, top vg.Length) []vg.Point {
 	return []vg.Point{{X: left, Y: bottom}, {X: right, Y: bottom}, {X: right, Y: top}, {X: left, Y: top}}
-}
-
-func errorBar(c draw.Canvas, col color.Color, x, low, high vg.Length) {
-	style := draw.LineStyle{Color: col, Width: 0.9}
-	const halfCap = 2.2
-	c.StrokeLine2(style, x, low, x, high)
-	c.StrokeLine2(style, x-halfCap, low, x+halfCap, low)
-	c.StrokeLine2(style, x-halfCap, high, x+halfCap, high)
 }
 
 func (l look) lineStyle() draw.LineStyle {
@@ -243,17 +217,25 @@ func drawMarkers(c draw.Canvas, l look, at []vg.Point) {
 		}
 		return
 	}
+	if l.hollow {
+		fillMarkers(c, l, color.White, at)
+		strokeMarkers(c, l, at)
+		return
+	}
+	fillMarkers(c, l, l.color, at)
+}
+
+func fillMarkers(c draw.Canvas, l look, fill color.Color, at []vg.Point) {
 	for _, p := range at {
-		outline := l.outline(p)
-		if l.hollow {
-			c.SetColor(color.White)
-			c.Fill(outline)
-			c.SetLineStyle(draw.LineStyle{Color: l.color, Width: 1.1})
-			c.Stroke(outline)
-			continue
-		}
-		c.SetColor(l.color)
-		c.Fill(outline)
+		c.SetColor(fill)
+		c.Fill(l.outline(p))
+	}
+}
+
+func strokeMarkers(c draw.Canvas, l look, at []vg.Point) {
+	for _, p := range at {
+		c.SetLineStyle(draw.LineStyle{Color: l.color, Width: 0.9})
+		c.Stroke(l.outline(p))
 	}
 }
 

@@ -108,6 +108,9 @@ type aligning struct{ text.Handler }
 func (a aligning) Draw(c vg.Canvas, txt string, sty text.Style, at vg.Point) {
 	if svg := svgBelow(c); svg != nil {
 		svg.align = sty.XAlign
+	} else if subscripted.MatchString(txt) && !strings.Contains(txt, "\n") {
+		drawSubscripted(a.Handler, c, txt, sty, at)
+		return
 	}
 	a.Handler.Draw(c, txt, sty, at)
 }
@@ -173,8 +176,11 @@ func (c *svgCanvas) holdTexts(drawn []byte) []byte {
 			out.WriteString("<g><title>" + escapeXML(tooltip) + "</title>")
 			part = bytes.Replace(part, []byte("</text>"), []byte("</text></g>"), 1)
 		}
-		out.WriteString("<text " + c.texts[i].attributes())
-		out.Write(part)
+		element, rest, _ := bytes.Cut(part, []byte("</text>"))
+		if subscripted.Match(element) { // Typst would stretch each piece of the text to the whole length.
+			element, c.texts[i].width = subscripted.ReplaceAll(element, []byte(svgSubscript)), 0
+		}
+		fmt.Fprintf(&out, "<text %s%s</text>%s", c.texts[i].attributes(), element, rest)
 	}
 	return out.Bytes()
 }
@@ -187,7 +193,9 @@ func (t svgText) attributes() string {
 	case t.align < 0:
 		b.WriteString(`text-anchor="middle" `)
 	}
-	fmt.Fprintf(&b, `textLength="%.5g" lengthAdjust="spacingAndGlyphs" `, t.width.Points())
+	if t.width > 0 {
+		fmt.Fprintf(&b, `textLength="%.5g" lengthAdjust="spacingAndGlyphs" `, t.width.Points())
+	}
 	return b.String()
 }
 

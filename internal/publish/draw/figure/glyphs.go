@@ -17,6 +17,9 @@ func (f Figure) PDFWarning() string {
 	for _, s := range f.Series {
 		texts = append(texts, s.Label())
 	}
+	for _, e := range f.Events {
+		texts = append(texts, e.Label)
+	}
 	for _, panel := range f.Panels {
 		panel.ID = f.ID
 		if warning := panel.PDFWarning(); warning != "" {

@@ -28,40 +28,16 @@ func TestAPaperHasNeitherTitleNorSmallPrint(t *testing.T) {
 	assert.Contains(t, string(paper), "<title>Heading</title>")
 }
 
-func TestABandIsOpenWhereItLeavesALogarithmicAxis(t *testing.T) {
-	f := Figure{Y: Axis{Scale: Log}, Series: []Series{{
-		Key: "swim", X: []float64{1, 2, 3}, Y: []float64{5, 5, 5}, Low: []float64{1, -1, 0}, High: []float64{9, 9, 9},
-	}}}.drawable()
-	assert.Equal(t, []bool{false, true}, f.openEnds(f.Series[0]))
-	f.Series[0].Y[2] = 1
-	assert.False(t, f.hasOpenBand(), "a band close to the lower edge is filled")
-}
-
-func TestAChartLeavesTheSameBandOpen(t *testing.T) {
-	f := Figure{ID: "a", Title: "A", Y: Axis{Scale: Log, Min: new(1.0)}, Series: []Series{{
-		Key: "swim", X: []float64{1, 2, 3}, Y: []float64{5, 5, 5}, Low: []float64{2, 0.5, 0.5}, High: []float64{9, 9, 9},
-	}}}
-	chart, err := f.Chart()
-	require.NoError(t, err)
-	for _, text := range []string{"swimlab.openBand(", "[[1,2,9,5,0],[2,0.5,9,5,1],[3,0.5,9,5,0]]", "Arrows show"} {
-		assert.Contains(t, chart.Option, text)
-	}
-	assert.Contains(t, ChartScript, "openBand: openBand")
-	assert.Contains(t, chart.Option, `"dataZoom":{"filterMode":"none"`, "the toolbox keeps rows beyond the axis")
-
-	f.Series[0].Low = []float64{2, 2, 2}
-	chart, err = f.Chart()
-	require.NoError(t, err)
-	assert.Contains(t, chart.Option, "swimlab.band(")
-	assert.NotContains(t, chart.Option, "Arrows show")
-}
-
 func TestALineUnderAnotherIsWider(t *testing.T) {
 	x := []float64{1, 2, 3}
 	f := Figure{Series: []Series{{Key: "swim", X: x, Y: x}, {Key: "buddy", X: x, Y: x}, {Key: "lifeguard", X: x, Y: []float64{1, 1, 1}}}}.drawable()
 	looks := f.looks()
-	assert.Greater(t, looks[0].width, looks[1].width+2)
+	assert.Equal(t, looks[1].width+1, looks[0].width, "under a dotted line")
 	assert.Equal(t, looks[2].width, looks[1].width)
+
+	f.Series[1].Key = "lha-probe"
+	looks = f.looks()
+	assert.Greater(t, looks[0].width, looks[1].width+2, "under a solid line")
 }
 
 func TestTheLevelsOfASweepHaveOneBlue(t *testing.T) {
@@ -79,7 +55,7 @@ func TestAFarPlaceDoesNotShrinkTheMap(t *testing.T) {
 	m := Map{Columns: 1, Panels: []Panel{{Places: places}}}
 	sheet := m.cropped().sheet(pageWidth)
 	assert.Less(t, max(sheet.x.max, sheet.y.max), 11.0)
-	assert.Equal(t, "hollow: 1 beyond the frame; heights cut off: 1", sheet.cropNote(m))
+	assert.Equal(t, "arrows: 1 beyond the frame; heights cut off: 1", sheet.cropNote(m))
 	places[0].Labelled = true
 	assert.False(t, m.cropped().sheet(pageWidth).beyond(places[0]), "a named place stays on the map")
 }

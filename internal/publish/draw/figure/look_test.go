@@ -52,7 +52,7 @@ func TestPublishedTwinsShareOneEntryOfTheLegend(t *testing.T) {
 			labels = append(labels, entry.look.label)
 		}
 	}
-	assert.Equal(t, []string{"SWIM", "Lifeguard", "hollow: published (digitised)", "Rapid, published"}, labels)
+	assert.Equal(t, []string{"SWIM", "Lifeguard", "Rapid, published", "ours", "published (digitized)"}, labels)
 }
 
 func TestKeysThatNobodyRegisteredNeverShareAColour(t *testing.T) {
@@ -133,7 +133,7 @@ func TestLegendEntriesLeaveRoomForAWiderFace(t *testing.T) {
 	p := layOut(f)
 	for _, row := range p.legend {
 		for i, e := range row {
-			end := e.x + legendHand + 4 + 1.15*legendStyle.Width(e.look.label).Points()
+			end := e.x + legendHand + legendPad + 1.15*legendStyle.Width(e.look.label).Points()
 			if i+1 < len(row) {
 				assert.Less(t, end, row[i+1].x)
 			} else {

@@ -243,9 +243,13 @@ func (p page) drawPanel(c draw.Canvas, s mapSheet, panel Panel) {
 	var taken []vg.Rectangle
 	for _, place := range panel.Places {
 		l := look[place.Group]
-		l.radius, l.hollow = radius, s.beyond(place)
+		l.radius = radius
 		centre := at(place.X, place.Y)
-		drawMarkers(c, l, []vg.Point{centre})
+		if s.beyond(place) {
+			s.drawArrow(c, l, centre, place)
+		} else {
+			drawMarkers(c, l, []vg.Point{centre})
+		}
 		dots = append(dots, centre)
 		if place.Labelled {
 			taken = append(taken, boxAround(centre, radius))

@@ -1,0 +1,146 @@
+package figure
+
+import (
+	"image/color"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/swimlab/swimlab/internal/trial/portable"
+)
+
+// outlinedAlpha is the opacity of a band that has a thin line along each edge.
+const outlinedAlpha = 0.07
+
+// simplifyBands replaces all of a figure's bands if some would be hard to read. A line with a
+// marker at each point gets error bars instead, and a dense line gets a paler band with an outline.
+func (f Figure) simplifyBands(looks []look) {
+	if !f.hasIllegibleBands(looks) {
+		return
+	}
+	for i, s := range f.Series {
+		switch l := &looks[i]; {
+		case l.band && s.Kind == Line && len(s.X) <= denseLine:
+			l.band, l.errorBar = false, true
+		case l.band:
+			l.outlined = true
+		}
+	}
+}
+
+// hasIllegibleBands reports whether a band floods the plot or covers much of another band.
+func (f Figure) hasIllegibleBands(looks []look) bool {
+	_, r := f.spans()
+	height := func(v float64) float64 { return f.Y.fraction(r, r.nearest(v)) }
+	for i, s := range f.Series {
+		if !looks[i].band {
+			continue
+		}
+		if f.Y.Scale == Log && s.floods(height) {
+			return true
+		}
+		for k, other := range f.Series[:i] {
+			if looks[k].band && s.overlapsHeavily(other, height) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// floods reports whether the band reaches from well inside the plot to its bottom, at two points in a row.
+func (s Series) floods(height func(float64) float64) bool {
+	for i := 1; i < len(s.X); i++ {
+		if height(max(s.Low[i-1], s.Low[i])) == 0 && height(min(s.Y[i-1], s.Y[i])) > 0.15 {
+			return true
+		}
+	}
+	return false
+}
+
+// overlapsHeavily reports whether two bands share over 10% of the plot's height, at a quarter of the points or more.
+func (s Series) overlapsHeavily(other Series, height func(float64) float64) bool {
+	count := 0
+	for i, x := range s.X {
+		k, _ := slices.BinarySearch(other.X, x)
+		if k < len(other.X) && x >= other.X[0] && height(min(s.High[i], other.High[k]))-height(max(s.Low[i], other.Low[k])) > 0.1 {
+			count++
+		}
+	}
+	return count > 0 && 4*count >= len(s.X)
+}
+
+// fraction returns the position of v on an axis with range r, from 0 at its start to 1 at its end.
+func (a Axis) fraction(r span, v float64) float64 {
+	if a.Scale == Log {
+		return (portable.Log(v) - portable.Log(r.min)) / (portable.Log(r.max) - portable.Log(r.min))
+	}
+	return (v - r.min) / (r.max - r.min)
+}
+
+// separateErrorBars moves an error bar sideways where it would cover that of an earlier series. Markers stay at their data.
+func (f Figure) separateErrorBars(looks []look) {
+	const gap = 2.4
+	type bar struct{ low, high, shift float64 }
+	placed := map[float64][]bar{} // by x
+	for i, s := range f.Series {
+		if !looks[i].errorBar || s.Kind == Bars {
+			continue
+		}
+		for k, x := range s.X {
+			b := bar{s.Low[k], s.High[k], 0}
+			collides := func(other bar) bool { return other.shift == b.shift && other.low < b.high && b.low < other.high }
+			for slices.ContainsFunc(placed[x], collides) { // tries 0, gap, -gap, 2 gap, and so on
+				if b.shift = -b.shift; b.shift >= 0 {
+					b.shift += gap
+				}
+			}
+			placed[x], looks[i].shifts = append(placed[x], b), append(looks[i].shifts, b.shift)
+		}
+	}
+}
+
+func (l look) bandOpacity() float64 {
+	if l.outlined {
+		return outlinedAlpha
+	}
+	return bandAlpha
+}
+
+// drawBand fills the area between two edges, which both run from left to right.
+func drawBand(c draw.Canvas, l look, low, high []vg.Point) {
+	outline := slices.Concat(low, high)
+	slices.Reverse(outline[len(low):])
+	if inside := c.ClipPolygonXY(outline); len(inside) > 2 {
+		c.FillPolygon(translucent(l.color, l.bandOpacity()), inside)
+	}
+	if l.outlined {
+		c.StrokeLines(draw.LineStyle{Color: translucent(l.color, 0.7), Width: 0.4}, c.ClipLinesXY(low, high)...)
+	}
+}
+
+func (t trace) drawErrorBars(at []vg.Point, col color.Color) {
+	for i, p := range at {
+		low, high := t.toY(t.Low[i]), t.toY(t.High[i])
+		if !t.c.ContainsX(p.X) || high < t.c.Min.Y || low > t.c.Max.Y || low == high {
+			continue
+		}
+		if t.look.shifts != nil {
+			p.X += vg.Length(t.look.shifts[i])
+		}
+		errorBar(t.c, col, p.X, low, high)
+	}
+}
+
+// errorBar draws a vertical bar. An end that lies outside c is cut off and has no cap.
+func errorBar(c draw.Canvas, col color.Color, x, low, high vg.Length) {
+	style := draw.LineStyle{Color: col, Width: 0.8}
+	const halfCap = 1.8
+	c.StrokeLine2(style, x, max(low, c.Min.Y), x, min(high, c.Max.Y))
+	for _, end := range []vg.Length{low, high} {
+		if c.ContainsY(end) {
+			c.StrokeLine2(style, x-halfCap, end, x+halfCap, end)
+		}
+	}
+}

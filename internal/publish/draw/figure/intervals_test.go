@@ -1,0 +1,48 @@
+package figure
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// flatBand returns a series of n points whose interval is from low to high.
+func flatBand(key string, n int, low, high float64) Series {
+	repeat := func(v float64) []float64 { return slices.Repeat([]float64{v}, n) }
+	return Series{Key: key, X: numbersTo(n), Y: repeat((low + high) / 2), Low: repeat(low), High: repeat(high)}
+}
+
+func TestIllegibleBandsAreReplaced(t *testing.T) {
+	for name, c := range map[string]struct {
+		scale              Scale
+		series             []Series
+		errorBar, outlined bool
+	}{
+		"apart":                {Linear, []Series{flatBand("swim", 3, 1, 4), flatBand("buddy", 3, 5, 9)}, false, false},
+		"slight overlap":       {Linear, []Series{flatBand("swim", 3, 1, 5.2), flatBand("buddy", 3, 5, 9)}, false, false},
+		"heavy overlap":        {Linear, []Series{flatBand("swim", 3, 1, 8), flatBand("buddy", 3, 2, 9)}, true, false},
+		"dense, heavy overlap": {Linear, []Series{flatBand("swim", 50, 1, 8), flatBand("buddy", 50, 2, 9)}, false, true},
+		"inside a log axis":    {Log, []Series{flatBand("swim", 3, 1, 9)}, false, false},
+		"down to 0 on a log":   {Log, []Series{flatBand("swim", 3, 1, 2), flatBand("buddy", 3, 0, 90)}, true, false},
+	} {
+		for _, l := range (Figure{Y: Axis{Scale: c.scale}, Series: c.series}).drawable().looks() {
+			assert.Equal(t, []bool{!c.errorBar, c.errorBar, c.outlined}, []bool{l.band, l.errorBar, l.outlined}, name)
+		}
+	}
+}
+
+func TestErrorBarsThatWouldCoincideStandSideBySide(t *testing.T) {
+	f := Figure{ID: "a", Series: []Series{flatBand("swim", 1, 1, 8), flatBand("buddy", 1, 2, 9), flatBand("rapid", 1, 3, 7), flatBand("lifeguard", 1, 10, 11)}}
+	var shifts []float64
+	for _, l := range f.drawable().looks() {
+		shifts = append(shifts, l.shifts...)
+	}
+	assert.Equal(t, []float64{0, 2.4, -2.4, 0}, shifts)
+
+	chart, err := f.Chart()
+	require.NoError(t, err)
+	assert.Contains(t, chart.Option, `swimlab.whiskers("#56b4e9", [2.4])`)
+	assert.NotContains(t, chart.Option, "swimlab.band(")
+}

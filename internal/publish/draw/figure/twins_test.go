@@ -1,0 +1,39 @@
+package figure
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// twinFigure returns two lines, each with published points that lie offset above it.
+func twinFigure(offset float64) Figure {
+	var f Figure
+	for i, key := range []string{"swim", "lifeguard"} {
+		ours := flatBand(key, 4, float64(10*i), float64(10*i+1))
+		theirs := flatBand(key, 4, float64(10*i)+offset, float64(10*i+1)+offset)
+		f.Series = append(f.Series, ours, Series{Name: StyleOf(key).Name + ", published", Key: key, Role: Published, Kind: Points, X: theirs.X, Y: theirs.Y})
+	}
+	return f
+}
+
+func TestLinesThroughPublishedPointsHaveNoMarkers(t *testing.T) {
+	p := layOut(twinFigure(0.1))
+	assert.Zero(t, p.looks[0].radius)
+	assert.Positive(t, p.looks[1].radius)
+
+	require.Len(t, p.legend, 2)
+	lifeguard, key := p.legend[0][1], p.legend[1]
+	assert.True(t, lifeguard.look.hollow, "the sample shows the published marker")
+	assert.Equal(t, Diamond, lifeguard.look.marker)
+	require.Len(t, key, 2)
+	assert.Equal(t, []string{"ours", "published"}, []string{key[0].look.label, key[1].look.label})
+	assert.Equal(t, lifeguard.x, key[1].x)
+}
+
+func TestLinesFarFromPublishedPointsKeepTheirMarkers(t *testing.T) {
+	p := layOut(twinFigure(4))
+	assert.Positive(t, p.looks[0].radius)
+	assert.Len(t, p.legend, 1)
+}
