@@ -43,7 +43,7 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: assumptions
-    title: False positives per run under other assumptions about the agents
+    title: False positives per trial under other assumptions about the agents
     caption: Means over twelve configurations with 16 slow members. FP counts false positives reported by any member, and FP− those reported by healthy members.
     rows: [config, assumption]
     columns:

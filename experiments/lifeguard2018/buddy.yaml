@@ -37,7 +37,7 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: buddy
-    title: False positives per run, by which pings notify the suspect
+    title: False positives per trial, by which pings notify the suspect
     rows: [config]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}

@@ -44,17 +44,17 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: dial
     title: False positives with and without the wait of an overdue probe
-    caption: Mean per run over all block lengths D and gaps I.
+    caption: Mean per trial over all block lengths D and gaps I.
     x: members
     y: [false_positives]
     series: [config, probe]
     statistic: mean
     show: [interval]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
-    y_axis: {label: False positives, unit: per run, scale: log}
+    y_axis: {label: False positives, unit: per trial, scale: log}
 tables:
   - name: dial
-    title: False positives per run, means over all configurations
+    title: False positives per trial, means over all configurations
     rows: [config, probe]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2, interval: true}
@@ -67,11 +67,6 @@ values:                                    # each with the wait, and then withou
     value: '100 * mean(by(where(false_positives, {config: lifeguard}), "probe")) / mean(by(where(false_positives, {config: swim}), "probe"))'
     unit: "%"
     digits: 2
-  - id: growth
-    value: >-
-      mean(by(where(false_positives, {config: swim, members: 32}), "probe"))
-      / mean(by(where(false_positives, {config: swim, members: 4}), "probe"))
-    digits: 1
 claims:
   - id: swim
     statement: "Without Lifeguard, the change raises false positives by half or more"

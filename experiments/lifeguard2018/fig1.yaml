@@ -143,7 +143,7 @@ controls:
     fails: [prevents]
 scorecard:
   - item: Figure 1
-    topic: false positives under CPU starvation
+    topic: CPU starvation
     shows: Lifeguard prevents most false positives under CPU starvation
     effect: [prevents]
     numbers: [fp, fpm]

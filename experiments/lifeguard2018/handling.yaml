@@ -45,7 +45,7 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: handling
-    title: False positives per run under other models of a slow member
+    title: False positives per trial under other models of a slow member
     caption: Means over twelve configurations with 16 slow members. FP counts false positives reported by any member, and FP− those reported by healthy members.
     rows: [config, handling]
     columns:

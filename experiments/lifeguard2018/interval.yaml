@@ -6,11 +6,11 @@ question: How many false positives does each component of Lifeguard avoid, and w
 method: |
   This is the paper's Interval experiment, with its five protocol variants, ten repetitions, and full sweep of C, D, and I. The
   128 members model memberlist as of spring 2017 with α = 5, and Lifeguard as the paper describes it. After 15 s, C members
-  become slow. In unison, they alternate between having their messages blocked for time D and running normally for time I. A run
+  become slow. In unison, they alternate between having their messages blocked for time D and running normally for time I. A trial
   stops at the end of the first block that finishes 120 s or more after the start.
 
   A false positive occurs when a member that isn't slow is declared dead. FP counts those reported by any member, and FP− those
-  reported by healthy members. We divide the paper's totals by its 4,320 runs per variant. Byte counts model Consul 0.8 with
+  reported by healthy members. We divide the paper's totals by its 4,320 trials per variant. Byte counts model Consul 0.8 with
   compression.
 
   We calibrated the model of a slow member on Figure 2 and Table IV, and chose the thresholds of the main checks after seeing
@@ -49,14 +49,14 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: fig2
     title: False positives by number of slow members
-    caption: Mean per run over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 runs for each C. The lines for SWIM and the Buddy System overlap. At C = 1, the band for LHA-Suspicion extends below the axis.
+    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials for each C. The lines for SWIM and the Buddy System overlap. At C = 1, the band for LHA-Suspicion extends below the axis.
     x: members
     y: [false_positives]
     series: [config]
     statistic: mean
     show: [interval]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
-    y_axis: {label: False positives, unit: per run, scale: log, min: 0.01}
+    y_axis: {label: False positives, unit: per trial, scale: log, min: 0.01}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
       - {label: "LHA-Probe, published", known: digitised, source: figure 2, style: lha-probe, points: [[1, 1.08], [4, 6.69], [8, 15.1], [12, 31.7], [16, 46.0], [20, 75.9], [24, 87.6], [28, 105.0], [32, 110.0]]}
@@ -65,14 +65,14 @@ figures:
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard, points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
   - name: fig3
     title: False positives reported by healthy members by number of slow members
-    caption: Mean per run over all block lengths D and gaps I. We don't have the published values.
+    caption: Mean per trial over all block lengths D and gaps I. We don't have the published values.
     x: members
     y: [false_positives_at_healthy]
     series: [config]
     statistic: mean
     show: [interval]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
-    y_axis: {label: False positives reported by healthy members, unit: per run, min: 0}
+    y_axis: {label: False positives reported by healthy members, unit: per trial, min: 0}
   - name: fig2-share
     title: False positives as a percentage of plain SWIM's
     x: members
@@ -98,8 +98,8 @@ pictures:
     members: [100]
 tables:
   - name: table4
-    title: False positives per run, means over all configurations
-    caption: FP counts false positives reported by any member, and FP− those reported by healthy members. The published values are the totals in Table IV, divided by 4,320 runs.
+    title: False positives per trial, means over all configurations
+    caption: FP counts false positives reported by any member, and FP− those reported by healthy members. The published values are the totals in Table IV, divided by 4,320 trials.
     rows: [config]
     columns:
       - {label: "FP", value: 'mean(false_positives)', digits: 2, interval: true}
@@ -111,8 +111,8 @@ tables:
       - {label: "FP−, % of SWIM", value: '100 * mean(false_positives_at_healthy) / mean(baseline(false_positives_at_healthy, {config: swim}))', digits: 2, interval: true}
       - {label: "FP−, % of SWIM, published", published: [[swim, 100], [lha_probe, 32.88], [lha_suspicion, 6.71], [buddy, 44.57], [lifeguard, 1.89]], known: read, digits: 2}
   - name: table6
-    title: Messages and bytes sent per run, means over all configurations
-    caption: The published values are the sums of table VI, divided by 4,320 runs.
+    title: Messages and bytes sent per trial, means over all configurations
+    caption: The published values are the sums of table VI, divided by 4,320 trials.
     rows: [config]
     columns:
       - {label: "Messages", unit: thousands, value: 'mean(messages_sent) / 1000', digits: 1, interval: true}
@@ -123,24 +123,14 @@ tables:
       - {label: "Bytes, published", unit: millions, published: [[swim, 37.07], [lha_probe, 33.38], [lha_suspicion, 39.49], [buddy, 36.7], [lifeguard, 36.32]], known: read, digits: 1}
       - {label: "Bytes, % of SWIM", value: '100 * mean(bytes_sent) / mean(baseline(bytes_sent, {config: swim}))', digits: 2, interval: true}
       - {label: "Bytes, % of SWIM, published", published: [[swim, 100], [lha_probe, 90.03], [lha_suspicion, 106.52], [buddy, 99.01], [lifeguard, 97.97]], known: read, digits: 2}
-  - name: own
-    title: False positives reported by healthy members per run, counted in two ways
-    caption: >-
-      The first count includes deaths that a healthy member learns through gossip. The second includes only its own timeouts.
-      The paper doesn't say which it used. We score the first, and added the second after seeing the results.
-    rows: [config]
-    columns:
-      - {label: Published, published: [[swim, 0.3069], [lha_probe, 0.1009], [lha_suspicion, 0.0206], [buddy, 0.1368], [lifeguard, 0.0058]], known: read, digits: 3}
-      - {label: Including gossip, value: mean(false_positives_at_healthy), digits: 2, interval: true}
-      - {label: Own timeouts only, value: mean(own_verdicts_at_healthy), digits: 3, interval: true}
   - name: cells
-    title: False positives per run by length of block, means over C and I
+    title: False positives per trial by length of block, means over C and I
     rows: [config, blocked]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 2}
   - name: pauses
-    title: False positives per run by length of pause, means over C and D
+    title: False positives per trial by length of pause, means over C and D
     rows: [config, normal]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2}
@@ -149,9 +139,6 @@ values:
   - {id: swim-at-1ms, value: 'mean(where(false_positives, {config: swim, normal: 1ms}))', digits: 0}
   - {id: growth, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))', digits: 1}
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
-  - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 2}
-  - {id: own, value: 'mean(by(own_verdicts_at_healthy, "config"))', digits: 3}
-  - {id: own-share-lha-probe, value: '100 * mean(where(own_verdicts_at_healthy, {config: lha_probe})) / mean(where(own_verdicts_at_healthy, {config: swim}))', unit: "%", digits: 0}
   - {id: heard, value: '100 * (1 - mean(where(own_verdicts_at_healthy, {config: swim})) / mean(where(false_positives_at_healthy, {config: swim})))', unit: "%", digits: 0}
   - {id: runs-with-burst, value: '100 * fraction(where(false_positives_at_healthy, {config: swim}) > 50)', unit: "%", digits: 1}
   - {id: swim-by-block, value: 'mean(by(where(false_positives, {config: swim}), "blocked"))', digits: 1}
@@ -196,7 +183,7 @@ claims:
     unit: "% of SWIM"
   - id: fp-count
     each: config
-    statement: "{}: false positives per run"
+    statement: "{}: false positives per trial"
     location: table IV
     published: {swim: 78.47, lha_probe: 53.14, lha_suspicion: 2.355, buddy: 73.83, lifeguard: 1.202}
     known: read
@@ -216,7 +203,7 @@ claims:
     unit: "% of SWIM"
   - id: fpm-count
     each: config
-    statement: "{}: false positives reported by healthy members per run"
+    statement: "{}: false positives reported by healthy members per trial"
     location: table IV
     published: {swim: 0.3069, lha_probe: 0.1009, lha_suspicion: 0.0206, buddy: 0.1368, lifeguard: 0.0058}
     known: read
@@ -236,7 +223,7 @@ claims:
     unit: "% of SWIM"
   - id: messages-count
     each: config
-    statement: "{}: messages sent per run"
+    statement: "{}: messages sent per trial"
     location: table VI
     published: {swim: 100771, lha_probe: 99218, lha_suspicion: 112164, buddy: 100838, lifeguard: 111440}
     known: read
@@ -256,7 +243,7 @@ claims:
     unit: "% of SWIM"
   - id: bytes-count
     each: config
-    statement: "{}: bytes sent per run"
+    statement: "{}: bytes sent per trial"
     location: table VI
     published: {swim: 37071000, lha_probe: 33375000, lha_suspicion: 39487000, buddy: 36703000, lifeguard: 36320000}
     known: read
@@ -276,7 +263,7 @@ claims:
     unit: "% of SWIM"
   - id: by-members
     each: config
-    statement: "{}: false positives per run, with 1, 4, 8 and so on up to 32 slow members"
+    statement: "{}: false positives per trial, with 1, 4, 8 and so on up to 32 slow members"
     location: figure 2
     published:
       swim: [1.94, 12.3, 23.5, 48.3, 71.7, 95.2, 124.0, 161.0, 171.0]
@@ -291,7 +278,7 @@ claims:
     unit: events
   - id: by-members
     each: config
-    statement: "{}: false positives per run, with 1, 4, 8 and so on up to 32 slow members"
+    statement: "{}: false positives per trial, with 1, 4, 8 and so on up to 32 slow members"
     location: figure 2
     published:
       buddy: [2.0, 13.4, 17.8, 42.2, 72.0, 96.6, 121.0, 148.0, 149.0]
@@ -318,13 +305,13 @@ controls:
     fails: [costs-messages]
 scorecard:
   - item: Figure 2
-    topic: false positives by number of slow members
+    topic: slow members
     shows: Lifeguard prevents most false positives with any number of slow members
     effect: [every-c]
     numbers: [by-members]
     quantities:
       - {name: "False positives relative to SWIM, worst case", claim: every-c, unit: "%", digits: 1}
-      - {name: "SWIM's false positives per run, 32 slow", claim: by-members-swim, number: 9, unit: "1"}
+      - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
     setup: fitted
     note: We fitted the model of a slow member to SWIM's curve in this figure.
   - item: Figure 3
@@ -335,15 +322,15 @@ scorecard:
     setup: fitted
     note: We don't have this figure's values. Table IV reports their sums.
   - item: Table IV
-    topic: false positives by component
+    topic: false positives
     shows: Lifeguard prevents most false positives
     effect: [prevents]
     numbers: [fp-count-swim, fp, fpm-count-swim, fpm]
     quantities:
       - {name: "False positives relative to SWIM", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
-      - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2}
+      - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
     setup: fitted
-    note: We use the paper's design. We had seen this table when we chose the model of a slow member.
+    note: We use the paper's design. We had seen this table when we chose the model of a slow member. We don't know why the authors saw so few bursts.
   - item: Table VI
     topic: message load
     shows: Lifeguard sends slightly more messages

@@ -6,7 +6,7 @@ source: {paper: lifeguard2018, table: IV}
 question: Does our choice of 150 bytes of metadata explain why healthy members report more false positives than in the paper?
 method: |
   We rerun the 72 combinations of lifeguard2018/library that have 2,048 ms blocks, with the same seeds and 106 bytes of metadata
-  (about the size of Consul 0.8's tags). With 150 bytes, SWIM's healthy members report 11.25 false positives per run in these
+  (about the size of Consul 0.8's tags). With 150 bytes, SWIM's healthy members report 11.25 false positives per trial in these
   combinations.
 
   We chose this subset, the size, and the check after seeing the full sweep and one 106-byte trial, in which the count fell from
@@ -20,12 +20,12 @@ profiles:
 figures: []
 tables:
   - name: metadata
-    title: False positives in 72 runs with blocks of 2,048 ms and 106 bytes of metadata
+    title: False positives in 72 trials with blocks of 2,048 ms and 106 bytes of metadata
     rows: [config]
     columns:
       - {label: False positives, value: sum(false_positives), digits: 0}
       - {label: Reported by healthy members, value: sum(false_positives_at_healthy), digits: 0}
-      - {label: Runs with such reports, value: count(false_positives_at_healthy > 0), digits: 0}
+      - {label: Trials with such reports, value: count(false_positives_at_healthy > 0), digits: 0}
 values:
   - {id: fp, value: 'sum(where(false_positives, {config: swim}))', digits: 0}
   - {id: at-healthy, value: 'sum(where(false_positives_at_healthy, {config: swim}))', digits: 0}

@@ -53,7 +53,7 @@ figures:
   - name: fig2
     title: False positives by number of slow members, in the paper, the library and the simulator
     caption: >-
-      Mean per run over all block lengths D and gaps I. The simulator is calibrated on this figure, and uses ten repetitions.
+      Mean per trial over all block lengths D and gaps I. The simulator is calibrated on this figure, and uses ten repetitions.
       The library's error bars are longest where few combinations had a false positive.
     x: members
     y:
@@ -62,7 +62,7 @@ figures:
     series: []
     show: [interval, points]
     x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
-    y_axis: {label: False positives, unit: per run, scale: log}
+    y_axis: {label: False positives, unit: per trial, scale: log}
     quoted:
       - {label: "SWIM, simulator", claim: lifeguard2018/interval.by-members-swim, style: swim}
       - {label: "Lifeguard, simulator", claim: lifeguard2018/interval.by-members-lifeguard, style: lifeguard}
@@ -73,10 +73,10 @@ figures:
          points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
 tables:
   - name: table4
-    title: False positives per run, means over all configurations
+    title: False positives per trial, means over all configurations
     caption: >-
       The library is unmodified memberlist v0.1.0, and the simulator has the calibrated model of lifeguard2018/interval.
-      The published values are the sums of table IV, divided by 4,320 runs.
+      The published values are the sums of table IV, divided by 4,320 trials.
     rows: [config]
     columns:
       - {label: "FP, library", value: mean(false_positives), digits: 2, interval: true}
@@ -91,7 +91,7 @@ tables:
       - {label: "% of SWIM, published", published: [[lifeguard, 1.53]], known: read, digits: 2}
       - {label: "% of SWIM, simulator", quoted: [[lifeguard, lifeguard2018/interval.fp-lifeguard]], digits: 2}
   - name: healthy
-    title: False positives reported by healthy members per run, means over all configurations
+    title: False positives reported by healthy members per trial, means over all configurations
     rows: [config]
     columns:
       - {label: "FP−, library", value: mean(false_positives_at_healthy), digits: 3, interval: true}
@@ -99,16 +99,16 @@ tables:
       - label: "FP−, simulator"
         quoted: [[swim, lifeguard2018/interval.fpm-count-swim], [lifeguard, lifeguard2018/interval.fpm-count-lifeguard]]
         digits: 3
-      - {label: Runs with any, value: count(false_positives_at_healthy > 0), digits: 0}
-      - {label: Runs with over 50, value: count(false_positives_at_healthy > 50), digits: 0}
+      - {label: Trials with any, value: count(false_positives_at_healthy > 0), digits: 0}
+      - {label: Trials with over 50, value: count(false_positives_at_healthy > 50), digits: 0}
   - name: gaps
-    title: False positives per run, by the gap between two blocks
+    title: False positives per trial, by the gap between two blocks
     caption: We added this table after seeing the results.
     rows: [normal]
     columns:
       - {label: SWIM, value: 'mean(where(false_positives, {config: swim}))', digits: 1}
       - {label: Lifeguard, value: 'mean(where(false_positives, {config: lifeguard}))', digits: 2}
-      - {label: Runs with any under Lifeguard, value: 'count(where(false_positives, {config: lifeguard}) > 0)', digits: 0}
+      - {label: Trials with any under Lifeguard, value: 'count(where(false_positives, {config: lifeguard}) > 0)', digits: 0}
 values:
   - {id: removed, value: '100 - 100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim}))', digits: 1}
   - {id: fp, value: 'mean(by(false_positives, "config"))', digits: 2}
@@ -156,7 +156,7 @@ claims:
     tolerance: [0.765, 3.06]
     unit: "% of SWIM"
   - id: swim-count
-    statement: "SWIM's false positives per run are within 25% of the published number"
+    statement: "SWIM's false positives per trial are within 25% of the published number"
     location: table IV
     published: 78.47
     known: read
@@ -200,6 +200,6 @@ scorecard:
     effect: [prevents]
     quantities:
       - {name: "False positives relative to SWIM in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
-      - {name: "SWIM's false positives per run", claim: swim-count, unit: "1", digits: 1}
+      - {name: "SWIM's false positives per trial", claim: swim-count, unit: "1", digits: 1}
     setup: changed
     note: We ran the paper's parameter sweep once on memberlist without Consul, so the confidence intervals are wide. memberlist can't disable nacks, confirmations or the Buddy System, so this experiment can't test Table VI.

@@ -24,19 +24,16 @@ profiles:
 tables:
   - name: shares
     title: False positives under other costs of a message
-    caption: Means over the full parameter sweep, from five repetitions. The paper has 78.5 false positives per run with SWIM, and percentages of 24.16, 3.18, 26.61 and 1.53%, in the order of the rows. lifeguard2018/tuning has ours under the scored model.
+    caption: Means over the full parameter sweep, from five repetitions. The paper has 78.5 false positives per trial with SWIM, and percentages of 24.16, 3.18, 26.61 and 1.53%, in the order of the rows. lifeguard2018/tuning has ours under the scored model.
     rows: [setting, costs]
     columns:
-      - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
+      - {label: Per trial, value: mean(false_positives), digits: 2, interval: true}
       - {label: Relative to SWIM, unit: "%", value: '100 * mean(false_positives) / mean(baseline(false_positives, {setting: swim}))', digits: 2, interval: true}
   - name: members
-    title: False positives per run by number of slow members
+    title: False positives per trial by number of slow members
     rows: [setting, costs, members]
     columns:
-      - {label: Per run, value: mean(false_positives), digits: 2, interval: true}
-values:
-  - {id: growth, value: 'mean(by(where(false_positives, {setting: swim, members: 32}), "costs")) / mean(by(where(false_positives, {setting: swim, members: 4}), "costs"))', digits: 1}
-  - {id: lifeguard-of-32, value: 'mean(by(where(false_positives, {setting: l5b6, members: 32}), "costs"))', digits: 1}
+      - {label: Per trial, value: mean(false_positives), digits: 2, interval: true}
 claims:
   - id: half
     each: setting

@@ -5,7 +5,7 @@ source: {paper: lifeguard2018, table: V}
 question: Does Lifeguard notice members that have really stopped as fast as SWIM does?
 method: |
   This is the paper's Threshold experiment, with its full sweep of C and D and ten repetitions. The model and five protocol
-  variants come from lifeguard2018/interval. After 15 s, C of 128 members have their messages blocked once for time D. A run
+  variants come from lifeguard2018/interval. After 15 s, C of 128 members have their messages blocked once for time D. A trial
   ends when all members are healthy again, or after 120 s. We measure the time from the start of the block until the first and
   the last unblocked member declare a blocked member dead.
 
@@ -159,7 +159,7 @@ controls:
     fails: [as-fast]
 scorecard:
   - item: Table V
-    topic: detection times
+    topic: detection time
     shows: Lifeguard detects real failures as fast as SWIM
     effect: [as-fast]
     numbers: [first-median, first-99, first-999, full-median, full-99, full-999]

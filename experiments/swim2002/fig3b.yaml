@@ -27,7 +27,7 @@ measure: [infection_median, infection_max, infection_missed]
 figures:
   - name: fig3b
     title: Time from first detection until half of the members know
-    caption: Our lines are means of runs, and the two for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the cluster.
+    caption: Our lines are means of trials, and the two for crashes nearly coincide. Each published point is the median of one crash. The analytic line shows when an update that starts at one member has reached half of the cluster.
     x: members
     y: [infection_median]
     series: [update]
@@ -44,7 +44,7 @@ figures:
         points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
   - name: fig3b-last
     title: Time from first detection until the last member knows
-    caption: Our lines are means of runs, and the two for crashes nearly coincide. All eight published points lie above them.
+    caption: Our lines are means of trials, and the two for crashes nearly coincide. All eight published points lie above them.
     x: members
     y: [infection_max]
     series: [update]

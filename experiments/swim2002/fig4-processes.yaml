@@ -8,7 +8,7 @@ method: |
   processes. In the second, a process also exits if its join request or the reply is lost. The figure rules out the second,
   because its curves rise at 47 of the 48 joins.
 
-  We chose both after seeing results, so neither is scored. swim2002/fig4-readings defines when a run is near the published
+  We chose both after seeing results, so neither is scored. swim2002/fig4-readings defines when a trial is near the published
   size.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1}
@@ -27,7 +27,7 @@ trials: {smoke: 2, standard: 400, full: 1000}
 measure: [processes_end, group_size_end]
 tables:
   - name: readings
-    title: Running processes after 175 s, and the fraction of runs near the published size
+    title: Running processes after 175 s, and the fraction of trials near the published size
     rows: [reading]
     columns:
       - {label: With suspicion (12), value: 'mean(where(processes_end, {variant: suspicion}))', digits: 1}

@@ -8,7 +8,7 @@ method: |
   done differently. We chose these interpretations after seeing that the protocol as described gives other sizes. Packets are
   always lost independently, as the paper says.
 
-  The paper shows one run of each variant. A run counts as near if its size is 10 to 14 with suspicion, 3 to 5 with infection
+  The paper shows one run of each variant. A trial counts as near if its size is 10 to 14 with suspicion, 3 to 5 with infection
   alone, and 1.5 to 3 with multicast. The size is the mean length of the running processes' lists.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1}
@@ -35,7 +35,7 @@ trials: {smoke: 2, standard: 100, full: 1000}
 measure: [group_size_end]
 tables:
   - name: readings
-    title: Cluster size after 175 s, and the fraction of runs near the published size
+    title: Cluster size after 175 s, and the fraction of trials near the published size
     rows: [reading]
     columns:
       - {label: With suspicion (12), value: 'mean(where(group_size_end, {variant: suspicion}))', digits: 1}

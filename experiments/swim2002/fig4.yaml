@@ -13,7 +13,7 @@ method: |
   the mean length of the running processes' membership lists, the length of the first process's list, and the number of running
   processes that no member ever declared dead.
 
-  The paper shows one run. The figure's bands hold the middle 80% of the simulated runs.
+  The paper shows one run. The figure's bands hold the middle 80% of the trials.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1}
 network: {latency: {uniform: [200us, 800us]}, loss: 10%}
@@ -105,7 +105,7 @@ claims:
     unit: members
     finding: >-
       Packets are lost independently, as in the paper, so almost every suspected member refutes the suspicion in time.
-      swim2002/fig4-readings tries other interpretations of the protocol.
+      swim2002/fig4-readings and swim2002/fig4-slots try other interpretations of the protocol.
     repetitions: 1
   - id: infection
     statement: SWIM+Inf. holds a stable cluster of 4 members
@@ -147,12 +147,12 @@ controls:
     fails: [order, others-collapse]
 scorecard:
   - item: Figure 4
-    topic: cluster size under packet loss
+    topic: packet loss
     shows: Suspicion keeps a cluster together when packets are lost
     effect: [order]
     numbers: [suspicion, infection, basic]
     quantities:
-      - {name: "Remaining members (of 17) at 10% loss, with suspicion", claim: suspicion, unit: "1", digits: 0}
+      - {name: "Remaining members (of 17) at 10% loss, with suspicion", claim: suspicion, unit: "1", digits: 0, cause: "the authors' lists of live and failed members couldn't borrow each other's piggyback slots, and the figure counts running processes", tested_by: swim2002/fig4-slots}
       - {name: "Remaining members (of 17) at 10% loss, without suspicion", claim: infection, unit: "1", digits: 0}
     setup: same
-    note: The paper doesn't define cluster size, so we use the mean length of the membership lists. swim2002/fig4-processes counts running processes instead and comes closer, but we chose that interpretation after seeing the results.
+    note: The paper doesn't define cluster size, so we use the mean length of the membership lists. swim2002/fig4-slots comes closer, but we chose that interpretation after seeing the results, and it doesn't explain the published run's two early removals.

@@ -103,10 +103,10 @@ controls:
     trials: 3
     fails: [plateau-planetlab, plateau-synthetic]
 scorecard:
-  - item: Neighbours
+  - item: Neighbors
     shows: More than 32 neighbors gain little
     effect: [plateau-planetlab]
     quantities:
-      - {name: Median error with 4 neighbours, claim: up-to-32-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
-      - {name: Median error with 32 neighbours, claim: up-to-32-planetlab, number: 4, unit: "%", scale: 100, digits: 1}
+      - {name: Median error with 4 neighbors, claim: up-to-32-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
+      - {name: Median error with 32 neighbors, claim: up-to-32-planetlab, number: 4, unit: "%", scale: 100, digits: 1}
     setup: other_data
