@@ -30,8 +30,8 @@ type ending struct {
 	took   time.Duration
 }
 
-// printPapers writes the pages of the three papers and prints their summary, while other
-// experiments are still to run.
+// printPapers writes the pages of the three papers and says where they are, while other
+// experiments are still to run. The scorecard is printed once, when the run ends.
 func (s *session) printPapers(w io.Writer, publisher *publish.Publisher, papers []*run.Plan, took time.Duration) error {
 	claims, err := publisher.Lab.Judge(papers)
 	if err != nil {
@@ -40,11 +40,8 @@ func (s *session) printPapers(w io.Writer, publisher *publish.Publisher, papers 
 	if _, err := publisher.WriteReport(papers, claims); err != nil {
 		return err
 	}
-	if err := s.printResults(w, publisher.Lab, nil, lab.Experiments(papers), true, func() error { return nil }); err != nil {
-		return err
-	}
 	writeNotes(w, []string{
-		fmt.Sprintf("The papers' experiments took %s. Their pages are in %s", roughly(took), s.reportFile("index.html")),
+		fmt.Sprintf("The papers' experiments took %s. You can already read their results in %s", roughly(took), s.reportFile("index.html")),
 		"Running the other experiments. If you interrupt them, run the same command to resume.",
 	})
 	return nil

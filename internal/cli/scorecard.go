@@ -21,11 +21,12 @@ func newScorecardCommand(s *session) *cobra.Command {
 	return s.heeds(&cobra.Command{
 		Use:   "scorecard [PAPER...]",
 		Short: "Compare our results with each published figure and table (runs no trials)",
-		Long: `Show what each published figure or table reports, the paper's headline value next to ours,
-and whether we reproduced it. This command runs no trials. It uses cached results, or the
-committed results in paper/repro.lock.
+		Long: `Show a table with a row for each published figure or table: the paper's headline value next to
+ours, how many of its values we match within 25%, and whether its numbers are reproduced. This
+command runs no trials. It uses cached results, or the committed results in paper/repro.lock.
 
-To see all of a paper's results, including those without published values, name the paper.
+To see all of a paper's results with explanations, including those without published values,
+name the paper.
 --verbose adds every value, the checks, their controls (variations that should make a check
 fail), and the command that recomputes them.`,
 		Example: `  repro scorecard
@@ -68,7 +69,7 @@ fail), and the command that recomputes them.`,
 				s.printOverview(out, shown)
 			}
 			if len(papers) == 0 {
-				s.printParagraph(out, "For all results of one paper, run `repro scorecard PAPER` with one of: "+strings.Join(paperNames(card), ", ")+".")
+				s.printParagraph(out, "For one paper's results with explanations, run `repro scorecard PAPER` with one of: "+strings.Join(paperNames(card), ", ")+".")
 			}
 			return nil
 		},
@@ -118,14 +119,23 @@ func paperNames(card scorecard.Card) (names []string) {
 	return names
 }
 
-// printOverview prints the summaries that count in the total, a list of the other results, and the total.
+// printOverview prints a table of the results that count in the total, a list of the other results, and the total.
 func (s *session) printOverview(w io.Writer, card scorecard.Card) {
-	if s.format == "markdown" || len(card.Counted()) == 0 {
+	if len(card.Counted()) == 0 {
 		s.printSummaries(w, card)
+		s.printTotal(w, card)
+		return
+	}
+	if s.format == "markdown" {
+		fmt.Fprint(w, publish.OverviewTable(card))
 	} else {
 		fmt.Fprint(w, card.Brief(columns(w)))
 	}
-	s.printTotal(w, card)
+	s.printBlock(w, strings.TrimSpace(scorecard.Rule+" "+card.FootnoteLegend()))
+	for _, p := range card.Papers() {
+		s.printBlock(w, p.ListUncounted())
+	}
+	s.printParagraph(w, card.Lead())
 }
 
 func (s *session) printSummaries(w io.Writer, card scorecard.Card) {

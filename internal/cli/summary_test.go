@@ -29,10 +29,14 @@ scorecard:
   - {item: Figure 2, shows: Long waits, numbers: [far], setup: same}
 `)
 	outputs := map[string]string{"run": h.execute(h.dir, []string{"run", "mine/near"})}
-	outputs["scorecard"] = h.execute(h.dir, []string{"scorecard"})
+	outputs["scorecard mine"] = h.execute(h.dir, []string{"scorecard", "mine"})
 	files := h.read(filepath.Join(h.dir, "mine"), "README.md", "paper", "report")
-	for _, name := range []string{"README.md", "paper/claims.md", "report/index.html", "report/mine/near.html"} {
+	for _, name := range []string{"paper/claims.md", "report/index.html", "report/mine/near.html"} {
 		outputs[name] = html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(files[name], " "))
+	}
+	tables := map[string]string{
+		"README.md": files["README.md"], "report/index.html": outputs["report/index.html"],
+		"scorecard": h.execute(h.dir, []string{"scorecard"}), "markdown": h.execute(h.dir, []string{"scorecard", "--format", "markdown"}),
 	}
 	var paper map[string]struct { // The paper's table prints these fields.
 		Lines []struct {
@@ -41,10 +45,10 @@ scorecard:
 		}
 	}
 	require.NoError(t, json.Unmarshal([]byte(files["paper/scorecard.json"]), &paper))
-	for i, want := range [][]string{{"Reproduced (calibrated)", "9.25"}, {"Not reproduced", "731"}} {
+	for i, want := range [][]string{{"Reproduced (calibrated)", "9.25", `Yes\W*†`}, {"Not reproduced", "731", "No"}} {
 		line := paper["mine"].Lines[i]
 		s := line.Summary
-		assert.Equal(t, want, []string{s.TaggedOutcome(), s.Published})
+		assert.Equal(t, want[:2], []string{s.TaggedOutcome(), s.Published})
 		var parts []string
 		for _, part := range []string{line.Item, line.Shows, s.Metric, s.Published, s.Ours, s.TaggedOutcome(), s.Explanation} {
 			require.NotEmpty(t, part)
@@ -52,6 +56,10 @@ scorecard:
 		}
 		for name, text := range outputs {
 			assert.Regexp(t, strings.Join(parts, `(\W|paper|ours)+`), provenance.OneLine(text), name)
+		}
+		row := line.Item + `\D+` + regexp.QuoteMeta(s.Published) + `\W+` + regexp.QuoteMeta(s.Ours) + `[^A-Z]+` + want[2]
+		for name, text := range tables {
+			assert.Regexp(t, row, provenance.OneLine(text), name)
 		}
 	}
 }

@@ -10,24 +10,52 @@ import (
 
 // summary is the README's results block: the total, and a row for each figure or table that counts in it.
 func summary(card scorecard.Card) string {
+	const rest = "The [full scorecard](paper/claims.md) explains the differences, and has the results that aren't in the total."
 	main, _ := card.Split()
-	text := table.EscapeMarkdown(main.Total())
+	text := table.EscapeMarkdown(main.Lead()) + "\n\n"
 	if len(main.Counted()) == 0 {
-		text += "\n\n" + SummaryTable(main)
-	} else {
-		text += " " + scorecard.Rule + "\n\n" + SummaryTable(main.Counted())
-		for _, p := range main.Papers() {
-			if rest := p.ListUncounted(); rest != "" && len(p.Lines.Counted()) == 0 {
-				text += table.EscapeMarkdown(rest) + "\n\n"
-			}
+		return text + SummaryTable(main) + joinSentences(main.Legend(), rest)
+	}
+	text += OverviewTable(main) + overviewKey + " " + scorecard.Rule + "\n\n"
+	if legend := main.FootnoteLegend(); legend != "" {
+		text += legend + "\n\n"
+	}
+	for _, p := range main.Papers() {
+		if len(p.Lines.Counted()) == 0 && len(p.Scored()) > 0 {
+			text += table.EscapeMarkdown(p.ExplainAbsence()) + " "
 		}
 	}
-	return text + joinSentences(main.Legend(), "The [full scorecard](paper/claims.md) also has the results that aren't in the total.")
+	return text + rest
+}
+
+const overviewKey = "The last column counts all of a result's published values, not just the one shown."
+
+func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
+
+// OverviewTable is a Markdown table of the figures and tables that count in the total, followed by an empty line. It
+// has only four columns so that it fits a phone's screen.
+func OverviewTable(card scorecard.Card) string {
+	var b strings.Builder
+	b.WriteString("| Result | Paper | Ours | Values match |\n|---|--:|--:|---|\n")
+	for _, r := range card.Rows() {
+		name := escapeCell(r.Title() + ", " + r.Item)
+		if r.Topic == "" {
+			name = "**" + name + "**"
+		} else {
+			name = "**" + escapeCell(r.Subject()) + "** (" + name + ")"
+		}
+		counts := r.Matched
+		if r.LargestMiss != "" {
+			counts += ", worst: " + r.LargestMiss
+		}
+		fmt.Fprintf(&b, "| %s. %s | %s | %s | **%s**%s (%s) |\n",
+			name, escapeCell(r.Summary.Metric), escapeCell(r.Summary.Published), escapeCell(r.Summary.Ours), r.Answer, r.Footnotes, counts)
+	}
+	return b.String() + "\n"
 }
 
 // SummaryTable is a Markdown table with each line's summary, followed by an empty line.
 func SummaryTable(card scorecard.Card) string {
-	cell := func(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 	var b strings.Builder
 	b.WriteString("| Figure or table | Headline value | Paper | Ours | Outcome |\n|---|---|--:|--:|---|\n")
 	for _, l := range card {
@@ -36,7 +64,7 @@ func SummaryTable(card scorecard.Card) string {
 			s.Published += " (" + l.Against + ")"
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s | %s | **%s.** %s |\n",
-			cell(l.Heading()), cell(s.Metric), cell(s.Published), cell(s.Ours), s.TaggedOutcome(), cell(s.Explanation))
+			escapeCell(l.Heading()), escapeCell(s.Metric), escapeCell(s.Published), escapeCell(s.Ours), s.TaggedOutcome(), escapeCell(s.Explanation))
 	}
 	return b.String() + "\n"
 }

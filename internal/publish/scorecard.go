@@ -128,7 +128,7 @@ const detailsHeading = "## How close the values are\n\n"
 func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
-	b.WriteString(joinSentences(main.Total(), scorecard.Rule, card.Legend()) + "\n\n")
+	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scorecard.Rule, card.Legend()) + "\n\n")
 	for _, p := range main.Papers() {
 		fmt.Fprintf(&b, "## %s\n\n%s", table.EscapeMarkdown(p.Title), SummaryTable(p.Lines))
 	}

@@ -114,8 +114,8 @@ func (c Card) Closeness() string {
 	}
 	b := c.Bands()
 	sentences := []string{b.sentence(number.Counted(b.Total(), "published number") + " of " + listed(compared))}
-	if n := c.Where(Line.Calibrated).Bands().Within10; n > 0 {
-		sentences = append(sentences, fmt.Sprintf("A calibrated model gives %d of the matches within 10 %%.", n))
+	if n := c.Where(Line.Calibrated).Bands().Within25; n > 0 {
+		sentences = append(sentences, fmt.Sprintf("A calibrated model gives %d of the matches within 25 %%.", n))
 	}
 	return joined(joined(sentences...), c.nameUncompared())
 }

@@ -41,7 +41,7 @@ func TestBandsIncludeTheirEdgesAndCountZerosApart(t *testing.T) {
 		[2]float64{10, 4.9}, [2]float64{10, 0}, [2]float64{10, -10}, [2]float64{0, 55.8}, [2]float64{0, 0})
 	assert.Equal(t, Bands{Within10: 2, Within25: 3, WithinFactor: 5, Compared: 8, Zeros: 2, OursAtZeros: 55.8}, card.Bands())
 	assert.Contains(t, card.Closeness(), "we match 2 within 10 %, 3 within 25 % and 5 within a factor of two. We miss 3 by more. The other 2 are published as 0; there we measure up to 55.8. "+
-		"A calibrated model gives 2 of the matches within 10 %.")
+		"A calibrated model gives 3 of the matches within 25 %.")
 }
 
 func TestABandThatAddsNothingIsNotTold(t *testing.T) {
@@ -80,14 +80,18 @@ func TestOthersNumbersAreNeverThePapers(t *testing.T) {
 	assert.Contains(t, sections[1].Lines[0].HeadlineText(), "theirs 6, ours 6.3")
 }
 
-func TestEveryTerminalShowsTheFindingAndBothValues(t *testing.T) {
+func TestEveryTerminalShowsBothValuesAndTheOutcome(t *testing.T) {
 	card := measured(t, waiting, 5.7, [2]float64{6, 5.7})
-	for _, width := range []int{60, 80, 120} {
+	for width, want := range map[int]string{
+		50:  `Table I 1 of 1 none Yes † Mean number .*: paper 6, ours 5.7`,
+		80:  `Table I 6 5.70* 1 of 1 none Yes † Mean number`,
+		120: `Table I 6 5.70* 1 of 1 none Yes † Mean number`,
+	} {
 		brief := card.Brief(width)
 		for line := range strings.SplitSeq(brief, "\n") {
 			assert.LessOrEqual(t, utf8.RuneCountInString(line), width, line)
 		}
-		assert.Regexp(t, card[0].Shows+`.* paper 6, ours 5.7. Reproduced \(calibrated\)`, strings.Join(strings.Fields(brief), " "))
+		assert.Regexp(t, want, strings.Join(strings.Fields(brief), " "))
 	}
 }
 

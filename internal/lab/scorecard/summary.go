@@ -252,14 +252,17 @@ func (c Card) Total() string {
 const CalibratedLegend = "Calibrated: we fitted the model to the paper's results, so a match isn't independent confirmation."
 
 // Legend explains the tags that the card's outcomes have.
-func (c Card) Legend() string {
+func (c Card) Legend() string { return c.explainTags(func(string) string { return "" }) }
+
+// explainTags puts the mark of each tag in front of its explanation.
+func (c Card) explainTags(mark func(tag string) string) string {
 	var calibrated, unchecked string
 	for _, l := range c {
 		if l.Calibrated() {
-			calibrated = CalibratedLegend
+			calibrated = joined(mark(tagCalibrated), CalibratedLegend)
 		}
 		if l.unchecked {
-			unchecked = "Unchecked: the outcome uses stored results, and the code has changed since their last full check."
+			unchecked = joined(mark(tagUnchecked), "Unchecked: the outcome uses stored results, and the code has changed since their last full check.")
 		}
 	}
 	return joined(calibrated, unchecked)

@@ -1,6 +1,8 @@
 package scorecard
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -25,17 +27,51 @@ func (l Line) Text(width int) string {
 		indent("  ", l.Summary.TaggedOutcome()+". "+l.Summary.Explanation, width)
 }
 
-// Brief is the card for a terminal of the given width. Figures and tables that count in the total get their whole
-// summary, and the others are listed by outcome.
+// Brief is the overview for a terminal of the given width: a table of the figures and tables that count in the total,
+// with the name of each headline value below its row.
 func (c Card) Brief(width int) string {
+	const leastNameWidth = 20
+	heads := []string{"Paper", "Ours", "Within 25%", "Largest miss", "Reproduced"}
+	cellsOf := func(r Row) []string {
+		return []string{r.Summary.Published, r.Summary.Ours, r.Matched, cmp.Or(r.LargestMiss, "none"), joined(r.Answer, r.Footnotes)}
+	}
+	widths, longestName := make([]int, len(heads)), 0
+	for _, r := range c.Rows() {
+		longestName = max(longestName, length(r.Name()), length(r.Title()))
+		for i, cell := range cellsOf(r) {
+			widths[i] = max(widths[i], length(heads[i]), length(cell))
+		}
+	}
+	first := 0 // of the columns that are shown
+	align := func(cells []string) (text string) {
+		last := len(cells) - 1
+		for i := first; i < last; i++ {
+			text += fmt.Sprintf("  %*s", widths[i], cells[i])
+		}
+		return text + "  " + cells[last]
+	}
+	if width-length(align(heads)) < min(longestName, leastNameWidth) {
+		first = 2 // Both values move to the line below the row.
+	}
+	nameWidth := max(min(longestName, width-length(align(heads))), 1)
+
 	var b strings.Builder
-	for _, p := range c.Papers() {
-		for _, l := range p.Lines.Counted() {
-			b.WriteString(l.Text(width) + "\n")
+	write := func(name string, cells []string) {
+		top, rest, _ := strings.Cut(table.WrapWords(name, nameWidth)+"\n", "\n")
+		fmt.Fprintf(&b, "%-*s%s\n%s", nameWidth, top, align(cells), rest)
+	}
+	for _, p := range c.Counted().Papers() {
+		write(p.Title, heads)
+		b.WriteString(strings.Repeat("─", nameWidth+length(align(heads))) + "\n")
+		for _, r := range p.Lines.Rows() {
+			write(r.Name(), cellsOf(r))
+			if first == 0 {
+				b.WriteString(indent("    ", r.Summary.Metric, width))
+			} else {
+				b.WriteString(indent("    ", r.HeadlineText(), width))
+			}
 		}
-		if rest := p.ListUncounted(); rest != "" {
-			b.WriteString(indent("", rest, width) + "\n")
-		}
+		b.WriteString("\n")
 	}
 	return b.String()
 }

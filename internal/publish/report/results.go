@@ -35,6 +35,11 @@ type result struct {
 	committedPlot []byte
 }
 
+// resultAnchor is the HTML id of a result in the index: "swim2002-Figure-4".
+func resultAnchor(l scorecard.Line) string {
+	return l.Paper + "-" + strings.Join(strings.Fields(strings.NewReplacer("(", "", ")", "").Replace(l.Item)), "-")
+}
+
 // paperResults is one paper's section of the index.
 type paperResults struct {
 	scorecard.Paper

@@ -143,6 +143,17 @@ func TestTheReportOpensWithThePictureTheMeasurementsAndTheFigures(t *testing.T) 
 	assert.Regexp(t, `(?s)1.76 s.*1.93 s.*<figure`, all["swim2002/fig3a.html"])
 }
 
+func TestTheChartCountsTheMatchesThatDecideTheOutcome(t *testing.T) {
+	s := scored()
+	s.Scorecard[0].Topic, s.Scorecard[0].Reproduced = "detection time", scorecard.InPart
+	s.Scorecard[0].Bands = scorecard.Bands{Within10: 1, Within25: 2, WithinFactor: 3, Compared: 4}
+	all := write(t, s)
+	assert.Contains(t, all["scorecard.svg"], ">2 of 4<")
+	assert.Contains(t, all["scorecard.svg"], ">Detection time<")
+	assert.Contains(t, all["index.html"], "(2 of 4 within 25%)")
+	assert.Regexp(t, `(?s)href="#swim2002-Figure-3a">SWIM, Figure 3\(a\): detection time.*Partly.*2 of 4.*id="swim2002-Figure-3a"`, all["index.html"])
+}
+
 func TestMissingFiguresShareOneNotice(t *testing.T) {
 	s := example()
 	s.Pages[1].Missing = []string{"a: its trials have not run", "b: nor have these"}

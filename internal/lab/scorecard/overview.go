@@ -1,0 +1,117 @@
+package scorecard
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// The marks that stand for an outcome's tags in a table.
+var tagMarks = map[string]string{tagCalibrated: "†", tagUnchecked: "‡"}
+
+// Row is a figure or table in the overview, which is the table that the terminal, the README and the report open
+// with. A row is named by its topic rather than by the paper's finding, because "Suspicion keeps a cluster together:
+// not reproduced" would read as if suspicion didn't work.
+type Row struct {
+	Line
+	// Answer says whether the numbers are reproduced: "Yes", "Partly" or "No".
+	Answer string
+	// Footnotes are the marks that [Card.FootnoteLegend] explains, such as "†".
+	Footnotes string
+	// Matched counts the values within 25% of the paper's: "30 of 33".
+	Matched string
+	// LargestMiss describes the value furthest from the paper's: "9.7× higher". It is empty if all values match.
+	LargestMiss string
+}
+
+// Rows returns a row for each figure or table that counts in the total.
+func (c Card) Rows() (rows []Row) {
+	for _, l := range c.Counted() {
+		row := Row{
+			Line:        l,
+			Answer:      map[string]string{Wholly: "Yes", InPart: "Partly", NotAtAll: "No"}[l.Reproduced],
+			Matched:     l.Bands.Matched(),
+			LargestMiss: l.describeLargestMiss(),
+		}
+		for _, tag := range l.Summary.Tags {
+			row.Footnotes += tagMarks[tag]
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// Name is the item with its topic: "Figure 4: packet loss".
+func (r Row) Name() string { return strings.TrimSuffix(r.Item+": "+r.Topic, ": ") }
+
+// Subject is the line's topic as a heading, or its finding if it has no topic.
+func (l Line) Subject() string {
+	if l.Topic == "" {
+		return l.Shows
+	}
+	first, size := utf8.DecodeRuneInString(l.Topic)
+	return string(unicode.ToUpper(first)) + l.Topic[size:]
+}
+
+// Matched is the count that decides an outcome: "30 of 33".
+func (b Bands) Matched() string { return fmt.Sprint(b.Within25, " of ", b.Compared) }
+
+func (l Line) describeLargestMiss() string {
+	ratios := l.AllRatios()
+	if len(ratios) == 0 {
+		return ""
+	}
+	least, most := ratios[0], ratios[len(ratios)-1]
+	switch {
+	case least == 0:
+		return "ours is 0"
+	case least < 0 || !within(least, 0.25) && (within(most, 0.25) || factor(least) >= factor(most)):
+		return TightenPercent(Difference(least))
+	case !within(most, 0.25):
+		return TightenPercent(Difference(most))
+	}
+	return ""
+}
+
+// Lead introduces the overview. It says how many rows have the paper's effect, and then counts their outcomes.
+func (c Card) Lead() string {
+	if len(c.Counted()) == 0 {
+		return c.Total()
+	}
+	return joined(c.Counted().describeDirections(), "The outcomes rate only how closely the numbers match.", c.Total())
+}
+
+// describeDirections counts the lines whose effect holds, and names the others. It is empty if no effect was checked.
+func (c Card) describeDirections() string {
+	if len(c.Where(func(l Line) bool { return l.Effect != NotChecked })) == 0 {
+		return ""
+	}
+	var exceptions []string
+	for _, l := range c.Where(func(l Line) bool { return l.Effect != Holds }) {
+		exceptions = append(exceptions, l.Title()+", "+l.Item+": "+cmp.Or(effects[l.Effect].clause, "We haven't checked the trend")+".")
+	}
+	const direction = "The effect has the same direction as in the paper"
+	switch {
+	case exceptions != nil:
+		return fmt.Sprintf("%s in %d of %d results. %s", direction, len(c)-len(exceptions), len(c), joined(exceptions...))
+	case len(c) == 1:
+		return direction + "."
+	}
+	return fmt.Sprintf("%s in all %d results.", direction, len(c))
+}
+
+// FootnoteLegend explains the footnote marks of the card's rows. It is empty if they have none.
+func (c Card) FootnoteLegend() string {
+	return c.Counted().explainTags(func(tag string) string { return tagMarks[tag] })
+}
+
+// ExplainAbsence says why a paper has no row in the overview, and what became of its findings.
+func (p Paper) ExplainAbsence() string {
+	text := p.Title + " isn't in the table, because we haven't compared any of its published values."
+	if len(p.Lines.Where(func(l Line) bool { return l.Setup == otherData })) > 0 {
+		text += " We tested its findings on different data."
+	}
+	return joined(text, p.Findings())
+}
