@@ -245,6 +245,7 @@ import "embed"
 //go:embed experiments/lifeguard2018/README.md
 //go:embed experiments/lifeguard2018/assumptions.yaml
 //go:embed experiments/lifeguard2018/buddy.yaml
+//go:embed experiments/lifeguard2018/bursts.yaml
 //go:embed experiments/lifeguard2018/compression.yaml
 //go:embed experiments/lifeguard2018/dial.yaml
 //go:embed experiments/lifeguard2018/fig1.yaml
@@ -306,6 +307,7 @@ import "embed"
 //go:embed experiments/swim2002/fig4-loss.yaml
 //go:embed experiments/swim2002/fig4-processes.yaml
 //go:embed experiments/swim2002/fig4-readings.yaml
+//go:embed experiments/swim2002/fig4-slots.yaml
 //go:embed experiments/swim2002/fig4.yaml
 //go:embed experiments/swim2002/infection.yaml
 //go:embed experiments/swim2002/load-under-failure.yaml
