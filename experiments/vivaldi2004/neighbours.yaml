@@ -103,7 +103,7 @@ controls:
     trials: 3
     fails: [plateau-planetlab, plateau-synthetic]
 scorecard:
-  - item: Neighbors
+  - item: Neighbours
     shows: More than 32 neighbors gain little
     effect: [plateau-planetlab]
     quantities:
