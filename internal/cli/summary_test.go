@@ -57,7 +57,7 @@ scorecard:
 		for name, text := range outputs {
 			assert.Regexp(t, strings.Join(parts, `(\W|paper|ours)+`), provenance.OneLine(text), name)
 		}
-		row := line.Item + `\D+` + regexp.QuoteMeta(s.Published) + `\W+` + regexp.QuoteMeta(s.Ours) + `[^A-Z]+` + want[2]
+		row := line.Item + `\D+` + regexp.QuoteMeta(s.Published) + `(\W|ours)+` + regexp.QuoteMeta(s.Ours) + `[^A-Z]+` + want[2]
 		for name, text := range tables {
 			assert.Regexp(t, row, provenance.OneLine(text), name)
 		}

@@ -10,7 +10,7 @@ import (
 
 // summary is the README's results block: the total, and a row for each figure or table that counts in it.
 func summary(card scorecard.Card) string {
-	const rest = "The [full scorecard](paper/claims.md) explains the differences, and has the results that aren't in the total."
+	const rest = "The [full scorecard](paper/claims.md) gives possible causes of the differences, and has the results that aren't in the total."
 	main, _ := card.Split()
 	text := table.EscapeMarkdown(main.Lead()) + "\n\n"
 	if len(main.Counted()) == 0 {
@@ -28,28 +28,27 @@ func summary(card scorecard.Card) string {
 	return text + rest
 }
 
-const overviewKey = "The last column counts all of a result's published values, not just the one shown."
+const overviewKey = "The second column says how many of a result's published values we match, and how far off the worst one is."
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 
 // OverviewTable is a Markdown table of the figures and tables that count in the total, followed by an empty line. It
-// has only four columns so that it fits a phone's screen.
+// has only two columns so that it fits a phone's screen. Its cells also read well in viewers that drop the line breaks.
 func OverviewTable(card scorecard.Card) string {
 	var b strings.Builder
-	b.WriteString("| Result | Paper | Ours | Values match |\n|---|--:|--:|---|\n")
+	b.WriteString("| Result and headline value | Numbers reproduced |\n|---|---|\n")
 	for _, r := range card.Rows() {
-		name := escapeCell(r.Title() + ", " + r.Item)
+		result := escapeCell(r.Title() + ", " + r.Item)
 		if r.Topic == "" {
-			name = "**" + name + "**"
+			result = "**" + result + "**"
 		} else {
-			name = "**" + escapeCell(r.Subject()) + "** (" + name + ")"
+			result = "**" + escapeCell(r.Subject()) + "** (" + result + ")"
 		}
-		counts := r.Matched
+		outcome := fmt.Sprintf("**%s**%s (%s)", r.Answer, r.Footnotes, strings.ReplaceAll(r.Matched, " ", "\u00a0"))
 		if r.LargestMiss != "" {
-			counts += ", worst: " + r.LargestMiss
+			outcome += " <br>Worst: " + r.LargestMiss
 		}
-		fmt.Fprintf(&b, "| %s. %s | %s | %s | **%s**%s (%s) |\n",
-			name, escapeCell(r.Summary.Metric), escapeCell(r.Summary.Published), escapeCell(r.Summary.Ours), r.Answer, r.Footnotes, counts)
+		fmt.Fprintf(&b, "| %s <br>%s | %s |\n", result, escapeCell(r.HeadlineText()), outcome)
 	}
 	return b.String() + "\n"
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // The marks that stand for an outcome's tags in a table.
@@ -92,14 +94,14 @@ func (c Card) describeDirections() string {
 	for _, l := range c.Where(func(l Line) bool { return l.Effect != Holds }) {
 		exceptions = append(exceptions, l.Title()+", "+l.Item+": "+cmp.Or(effects[l.Effect].clause, "We haven't checked the trend")+".")
 	}
-	const direction = "The effect has the same direction as in the paper"
+	const direction = "effect that we measure has the same direction as the paper's."
 	switch {
 	case exceptions != nil:
-		return fmt.Sprintf("%s in %d of %d results. %s", direction, len(c)-len(exceptions), len(c), joined(exceptions...))
+		return fmt.Sprintf("In %d of %s, the %s %s", len(c)-len(exceptions), number.Counted(len(c), "result"), direction, joined(exceptions...))
 	case len(c) == 1:
-		return direction + "."
+		return "The " + direction
 	}
-	return fmt.Sprintf("%s in all %d results.", direction, len(c))
+	return fmt.Sprintf("In all %d results, the %s", len(c), direction)
 }
 
 // FootnoteLegend explains the footnote marks of the card's rows. It is empty if they have none.

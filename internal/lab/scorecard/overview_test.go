@@ -46,10 +46,10 @@ func TestLeadNamesResultsWithoutThePapersEffect(t *testing.T) {
 		withMatches{"a", "item: Figure 1, numbers: six, setup: same", 0, 1},
 		withMatches{"b", "item: Figure 2, numbers: six, setup: same", 1, 0},
 		withMatches{"c", "item: Figure 3, setup: same", 0, 0})
-	assert.Contains(t, card.Lead(), "same direction as in the paper in all 2 results.")
+	assert.Regexp(t, "^In all 2 results, .* same direction", card.Lead())
 
 	card[1].Effect = DoesNotHold
-	assert.Contains(t, card.Lead(), "in 1 of 2 results. pascal1654, Figure 2: We don't see this trend.")
+	assert.Regexp(t, "^In 1 of 2 results, .* pascal1654, Figure 2: We don't see this trend", card.Lead())
 
 	card[0].Effect, card[1].Effect = NotChecked, NotChecked
 	assert.NotContains(t, card.Lead(), "direction")
