@@ -145,24 +145,51 @@
   body
 })
 
-// scorecard has the summary of each figure or table, across both columns.
+// misses lists the values of a figure or table that ours aren't within 25% of, each with ours ÷ published as `quotient`.
+#let misses(paper, item) = {
+  let compared = line-of(paper, item).values.filter(n => n.measured != "" and float(n.published) > 0)
+  compared.map(n => n + (quotient: float(n.measured) / float(n.published))).filter(n => calc.abs(n.quotient - 1) > 0.25)
+}
+
+// largest-miss describes the value that is furthest from the published one: "9.7× higher".
+#let largest-miss(paper, item) = {
+  let quotients = misses(paper, item).map(n => n.quotient)
+  if quotients == () { return "none" }
+  if calc.min(..quotients) < 0 { return "opposite sign" }
+  if 0 in quotients { return "ours is 0" }
+  let factor(q) = calc.max(q, 1 / q)
+  let worst = quotients.sorted(key: factor).last()
+  let size = if factor(worst) > 2 {
+    str(calc.round(factor(worst), digits: 1 - int(calc.floor(calc.log(factor(worst)))))) + "×"
+  } else { percent(calc.abs(worst - 1)) }
+  size + if worst < 1 { " lower" } else { " higher" }
+}
+
+// with-effect counts the papers' figures and tables with published values in which we see the paper's effect.
+#let with-effect(papers) = papers.map(p => card.at(p).lines.filter(l => l.reproduced != "" and l.effect == "holds").len()).sum()
+
+// scorecard has a row for each figure or table, across both columns. Those with published values are named by their
+// topic, because their outcome rates only the numbers. The others are named by their finding. Follow-ups are left to the text.
 #let scorecard(caption: none, ..papers) = {
-  let row(l) = {
+  let row(p, l) = {
     let s = l.summary
+    let counted = l.reproduced != ""
     let tags = if s.tags != () { " (" + s.tags.join(", ") + ")" }
     let published = if l.against == "" { s.published } else { emph("theirs: " + s.published) }
-    (table.hline(stroke: 0.2pt + luma(190)), [#emph(l.item + ".") #l.shows], s.metric, published, s.ours, [#strong(s.outcome + tags + ".") #s.explanation])
+    let name = if counted and l.topic != "" { l.topic } else { l.shows }
+    let matches = if counted { ([#l.bands.within_25_percent of #l.bands.compared], largest-miss(p, l.item)) } else { (none, none) }
+    (table.hline(stroke: 0.2pt + luma(190)), [#emph(l.item + ":") #name], s.metric, published, s.ours, matches, [#strong(s.outcome)#tags])
   }
   let paper(p) = (
-    table.cell(colspan: 5, inset: (top: 5pt), strong(card.at(p).title)),
-    card.at(p).lines.filter(l => l.effect != "not scored").map(row),
+    table.cell(colspan: 7, inset: (top: 5pt), strong(card.at(p).title)),
+    card.at(p).lines.filter(l => l.effect != "not scored" and l.repeats == "").sorted(key: l => int(l.reproduced == "")).map(l => row(p, l)),
   )
   small(caption: caption, scope: "parent", text(size: 7.5pt, ruled(
-    ([figure or table], [headline value], [paper], [ours], [outcome]),
+    ([figure or table], [headline value], [paper], [ours], [within 25%], [largest miss], [outcome]),
     papers.pos().map(paper),
-    columns: (1.15fr, 1fr, 4.4em, 4em, 2.1fr),
+    columns: (1fr, 1fr, auto, auto, auto, auto, auto),
     inset: (x: 3pt, y: 2.7pt),
-    align: (left, left, right, right, left),
+    align: (left, left, right, right, right, right, left),
   )))
 }
 

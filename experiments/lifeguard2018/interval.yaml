@@ -138,6 +138,7 @@ tables:
 values:
   - {id: swim-at-1ms, value: 'mean(where(false_positives, {config: swim, normal: 1ms}))', digits: 0}
   - {id: growth, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))', digits: 1}
+  - {id: growth-from-8, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 8}))', digits: 1}
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
   - {id: heard, value: '100 * (1 - mean(where(own_verdicts_at_healthy, {config: swim})) / mean(where(false_positives_at_healthy, {config: swim})))', unit: "%", digits: 0}
   - {id: runs-with-burst, value: '100 * fraction(where(false_positives_at_healthy, {config: swim}) > 50)', unit: "%", digits: 1}
@@ -315,6 +316,7 @@ scorecard:
     setup: fitted
     note: We fitted the model of a slow member to SWIM's curve in this figure.
   - item: Figure 3
+    topic: reports by healthy members
     shows: Lifeguard prevents most false positives reported by healthy members
     effect: [protects-healthy]
     quantities:
