@@ -107,7 +107,7 @@ func (c coverage) check(t *testing.T) {
 	assert.True(t, c.rows["mark stalled"], "no member is marked as stalled")
 	for _, metric := range implemented {
 		want := 4
-		if metric == "unremoved" || metric == "group_incomplete" {
+		if strings.HasPrefix(metric, "unremoved") || metric == "group_incomplete" {
 			want = 2 // these are either 0 or 1
 		}
 		assert.GreaterOrEqual(t, len(c.values[metric]), want, "%s has too few distinct values", metric)

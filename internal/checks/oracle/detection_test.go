@@ -30,6 +30,9 @@ func (t *trace) measureCrashes(out *results) {
 			out.add("healthy_removal_s", took.Seconds())
 			out.add("unremoved", indicator(listed))
 		}
+		if _, listed, observed := t.removal(down, running); observed && !(listed && restarts) {
+			out.add("unremoved_anywhere", indicator(listed))
+		}
 	}
 	if len(crashes) > 0 {
 		out.add("undetected", undetected)

@@ -16,7 +16,7 @@ import (
 )
 
 var implemented = strings.Fields(`
-	first_detection first_detection_s undetected first_verdict_s verdict_s removal healthy_removal_s unremoved
+	first_detection first_detection_s undetected first_verdict_s verdict_s removal healthy_removal_s unremoved unremoved_anywhere
 	join_latency join_missed join_complete joins_open group_incomplete
 	infection_latency infection_missed infection_median infection_max infected
 	anomaly_detection anomaly_detected anomaly_dissemination stall_known_s suspicion_time

@@ -126,3 +126,12 @@ func (t *removalTracker) result(c *crash) (at time.Duration, counts bool) {
 	r := t.of[c]
 	return r.at, !r.unobserved && (r.at != scenario.Never || !c.returned)
 }
+
+// isUnfinished is like result, but returns 1 if an observer still lists the crashed member, and otherwise 0.
+func (t *removalTracker) isUnfinished(c *crash) (indicator float64, counts bool) {
+	at, counts := t.result(c)
+	if at == scenario.Never {
+		return 1, counts
+	}
+	return 0, counts
+}

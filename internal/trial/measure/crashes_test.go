@@ -25,6 +25,15 @@ func TestAMemberThatRestartsAtOnceIsRightlyListed(t *testing.T) {
 	assert.Empty(t, seen.Omitted)
 }
 
+func TestOnlyUnremovedAnywhereChecksARecoveredMembersList(t *testing.T) {
+	events := []scenario.Event{
+		schedule(2*s, scenario.FaultBegan, 2), schedule(4*s, scenario.FaultEnded, 2), schedule(10*s, scenario.Crashed, 0),
+		event(20*s, 1, scenario.Faulty, 0), event(30*s, 2, scenario.Faulty, 0),
+	}
+	assert.Equal(t, map[string][]float64{"unremoved": {0}, "unremoved_anywhere": {1}}, observe(t, 3, 3, events[:4], "unremoved", "unremoved_anywhere"))
+	assert.Equal(t, []float64{0}, observe(t, 3, 3, events, "unremoved_anywhere")["unremoved_anywhere"])
+}
+
 func TestRemovalCountsTheMembersOfItsOwnTime(t *testing.T) {
 	type events = []scenario.Event
 	removes := event(24*s, 2, scenario.Faulty, 0)

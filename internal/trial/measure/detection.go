@@ -46,11 +46,13 @@ var detection = []Measure{
 	{
 		Name: "unremoved", Unit: "1", Doc: "For each crash that has a value of healthy_removal_s, 1 if the member is down and a healthy member still lists it when the trial ends, and 0 otherwise.",
 		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, bool) {
-			at, counts := removals.result(c)
-			if at == scenario.Never {
-				return 1, counts
-			}
-			return 0, counts
+			return removals.isUnfinished(c)
+		}),
+	},
+	{
+		Name: "unremoved_anywhere", Unit: "1", Doc: "Like unremoved, but checks the lists of all running members instead of only the healthy ones, so it includes members that have recovered from a fault or still suffer from one. No value if the member is still listed when it restarts, if no member is running just after the crash, or if the last running member stops while listing it.",
+		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, bool) {
+			return removals.isUnfinished(c)
 		}),
 	},
 	{
