@@ -12,7 +12,10 @@ const MixedWorld = "memberlist-mixed"
 
 // MixedMeasures are those that need no more than who lists whom.
 func MixedMeasures() []trial.Measure {
-	told := []string{"agreement", "false_positives", "false_positives_at_healthy", "healthy_removal_s", "off_lists", "unremoved", "verdict_s", "verdicts_on_impaired"}
+	told := []string{
+		"agreement", "evictions", "false_positives", "false_positives_at_healthy", "false_removals", "healthy_removal_s", "off_lists",
+		"unremoved", "unremoved_anywhere", "verdict_s", "verdicts_on_impaired",
+	}
 	return slices.DeleteFunc(MemberlistMeasures(), func(m trial.Measure) bool { return !slices.Contains(told, m.Name) })
 }
 

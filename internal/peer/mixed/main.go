@@ -48,7 +48,7 @@ func limits() scenario.Limits {
 	maps.DeleteFunc(keys, func(key string, _ scenario.Limit) bool {
 		return !strings.HasPrefix(key, "system.") || strings.HasPrefix(key, "system.reconnect") || key == "system.wire.payload_bytes"
 	})
-	for _, key := range []string{"system.preset", "system.mixed", "system.witnesses", "faults.crash", "faults.restart", "faults.pause", "faults.cpu_exhaustion", "run"} {
+	for _, key := range []string{"system.preset", "system.mixed", "system.witnesses", "system.layers", "faults.crash", "faults.restart", "faults.pause", "faults.cpu_exhaustion", "run"} {
 		keys[key] = scenario.Any
 	}
 	for _, key := range []string{"faults.restart.same_incarnation", "faults.restart.leave", "system.reclaim_after"} {
@@ -68,6 +68,9 @@ func check(spec trial.Spec) error {
 	}
 	if s.System.Preset == virtual.Library.Preset && s.System.Witnesses > 0 || len(s.System.Mixed) > 0 && spec.Given("system.witnesses") != nil {
 		return &trial.KeyError{Key: "system.witnesses", Got: s.System.Witnesses, Want: "the key to be omitted, because memberlist has no such setting (use the witness preset instead)"}
+	}
+	if spec.Given("system.layers") != nil && (s.System.Preset == virtual.Library.Preset || len(s.System.Mixed) > 0) {
+		return &trial.KeyError{Key: "system.layers", Err: errors.New("memberlist can't run layers; use a preset such as lan, without system.mixed")}
 	}
 	for i, part := range s.System.Mixed {
 		if len(part.Overrides()) > 0 {
