@@ -8,6 +8,9 @@
 //  4. Without a majority, the prober can't tell a partition from a mass crash. After a hold time, it removes the
 //     members that have stayed silent from its own list, and doesn't gossip that.
 //
+// A vote takes about half a second, which is too little on a congested network. With [Config].Caution, the layer
+// falls back on Lifeguard's suspicion when a member may only be slow to reach, and votes when that times out.
+//
 // Votes are Lifeguard's nacks, so without LHA-Probe every removal waits for the hold time. The layer isn't meant
 // for production: a prober's work grows with the cluster, and votes are neither authenticated nor safe behind NAT.
 package rollcall
@@ -30,6 +33,9 @@ type Config struct {
 	// The hold time in a cluster of n members is Hold + n × HoldPerMember.
 	Hold          int `key:"hold"`
 	HoldPerMember int `key:"hold_per_member"`
+	// Caution is how long a member that proved to be alive after all is suspected before it is voted on again.
+	// Above 0, members that fall silent together are suspected first too.
+	Caution int `key:"caution"`
 }
 
 // Default holds for 2n periods, which is SWIM's bound on the time that one member needs to probe all others.
@@ -43,6 +49,8 @@ func (c Config) NewLayer(env *swim.Env) (swim.Layer, error) {
 	case min(c.Grace, c.Hold, c.HoldPerMember) < 0 || max(c.Grace, c.Hold, c.HoldPerMember) > maxPeriods:
 		return swim.Layer{}, fmt.Errorf("grace, hold and hold_per_member are %d, %d and %d; expected 0 to %d protocol periods for each",
 			c.Grace, c.Hold, c.HoldPerMember, maxPeriods)
+	case c.Caution < 0 || c.Caution > maxPeriods:
+		return swim.Layer{}, fmt.Errorf("caution is %d; expected 0 to %d protocol periods", c.Caution, maxPeriods)
 	case c.Hold+c.HoldPerMember == 0:
 		return swim.Layer{}, fmt.Errorf("the hold time is 0; set hold or hold_per_member to between 1 and %d protocol periods", maxPeriods)
 	}
@@ -50,7 +58,10 @@ func (c Config) NewLayer(env *swim.Env) (swim.Layer, error) {
 		Config: c, env: env, period: env.Config().ProtocolPeriod, timeout: env.Config().PingTimeout,
 		open: map[swim.ID]*inquiry{}, lastHeard: map[swim.ID]time.Duration{}, untold: map[uint32][]swim.ID{},
 	}
-	return swim.Layer{Apply: p.apply, Receive: p.receive, Event: p.event}, nil
+	if c.Caution > 0 {
+		p.doubts = newDoubts(env, c.Caution)
+	}
+	return swim.Layer{Apply: p.apply, Receive: p.receive, Event: p.event, MaxPayload: len(p.doubts.voteMark())}, nil
 }
 
 // prober is the layer of one member.
@@ -62,6 +73,7 @@ type prober struct {
 	open      map[swim.ID]*inquiry      // by target
 	lastHeard map[swim.ID]time.Duration // only updated while an inquiry is open
 	untold    map[uint32][]swim.ID      // who hasn't acked an announcement, by its sequence number
+	doubts    *doubts                   // nil without Caution
 
 	voting    []*inquiry    // the open inquiries whose grace period is over, oldest first
 	current   *inquiry      // the subject of the latest round, or nil if no round is running or scheduled
@@ -75,6 +87,7 @@ type inquiry struct {
 	seq   uint32
 	began time.Duration
 	nacks map[swim.ID]bool
+	final bool // a suspicion of the member has already timed out
 }
 
 // apply turns this member's own suspicions and timeouts into inquiries, and passes everything else on.
@@ -83,13 +96,16 @@ func (p *prober) apply(c swim.Change, next func(swim.Change)) {
 		p.closeInquiry(c.Member)
 	}
 	accuses := c.Local && c.Member != p.env.ID() && (c.State == swim.Suspect || c.State == swim.Faulty)
-	if !accuses {
+	if !accuses || c.State == swim.Suspect && p.doubts.isShaky(c.Member) {
 		next(c)
-	} else if p.open[c.Member] == nil {
+		return
+	}
+	if p.open[c.Member] == nil {
 		death := swim.Update{Member: c.Member, Incarnation: c.Incarnation, State: swim.Faulty, From: p.env.ID()}
 		p.open[c.Member] = &inquiry{death: death, seq: p.env.NextSeq(), began: p.env.Now(), nacks: map[swim.ID]bool{}}
 		p.pingDuringGrace(p.open[c.Member], p.Grace)
 	}
+	p.open[c.Member].final = p.open[c.Member].final || c.State == swim.Faulty
 }
 
 func (p *prober) pingDuringGrace(q *inquiry, periodsLeft int) {
@@ -109,6 +125,7 @@ func (p *prober) pingDuringGrace(q *inquiry, periodsLeft int) {
 func (p *prober) receive(packet swim.Packet, next func(swim.Packet)) {
 	next(packet)
 	p.noteAnnouncementAck(packet)
+	p.doubts.notePacket(packet)
 	if len(p.open) == 0 {
 		return
 	}
@@ -120,13 +137,25 @@ func (p *prober) receive(packet swim.Packet, next func(swim.Packet)) {
 	case packet.Kind == swim.Nack && q != nil && packet.Seq == q.seq && p.isListed(packet.Peer):
 		q.nacks[packet.Peer] = true
 		if votes := len(q.nacks) + 1; 2*votes > p.env.GroupSize() { // the prober votes too
-			p.declareDead(q.death)
+			p.actOnMajority(q)
 			p.closeInquiry(packet.Target)
 		}
 	}
 }
 
+// actOnMajority declares a member dead, or only suspects it if it may be one of several behind a slow link.
+func (p *prober) actOnMajority(q *inquiry) {
+	if q.final || !p.doubts.isAnotherSilent(q.death.Member) {
+		p.declareDead(q.death)
+		return
+	}
+	suspicion := q.death
+	suspicion.State = swim.Suspect
+	p.env.Apply(swim.Change{Update: suspicion})
+}
+
 func (p *prober) event(e swim.Event) {
+	p.doubts.noteEvent(e)
 	if e.Kind != swim.DeclaredFaulty && e.Kind != swim.Departed && e.Kind != swim.Reaped {
 		return
 	}

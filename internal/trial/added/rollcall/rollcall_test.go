@@ -65,5 +65,37 @@ func TestTargetThatWasHeardBeforeItCrashedIsRemovedWithoutAMajority(t *testing.T
 
 func TestInvalidSettingsAreRejected(t *testing.T) {
 	assert.ErrorContains(t, sim.NewWorld(nil).Check(newSpec(3, keys{"grace": -1}, crash(1))), "expected 0 to")
+	assert.ErrorContains(t, sim.NewWorld(nil).Check(newSpec(3, keys{"caution": -1}, crash(1))), "caution is -1")
 	assert.ErrorContains(t, sim.NewWorld(nil).Check(newSpec(3, keys{"hold_per_member": 0}, crash(1))), "hold time is 0")
+}
+
+func congest(ids ...any) keys {
+	return keys{"at": "10s", "rule": keys{"from": keys{"ids": ids}, "both_ways": true, "delay": "1500ms", "for": "50s"}}
+}
+
+func TestCautionLimitsASlowMemberToOneEviction(t *testing.T) {
+	assert.Greater(t, simulate(t, 20, keys{}, congest(0))["evictions"][0], 5.0)
+	assert.InDelta(t, 1, simulate(t, 20, keys{"caution": 60}, congest(0))["evictions"][0], 0.1)
+}
+
+func TestCautionSuspectsMembersThatFallSilentTogether(t *testing.T) {
+	rack := congest(0, 1, 2, 3, 4, 5)
+	// A caution of one period forgets a refutation at once, so only the members' common silence protects them.
+	assert.Less(t, simulate(t, 20, keys{"caution": 1}, rack)["evictions"][0], simulate(t, 20, keys{}, rack)["evictions"][0]/3)
+}
+
+func TestCautionDelaysOnlyTheCrashesThatCoincide(t *testing.T) {
+	single := simulate(t, 20, keys{"caution": 60}, crash(1))
+	assert.Less(t, single["healthy_removal_s"][0], single["first_detection_s"][0]+1)
+	several := simulate(t, 20, keys{"caution": 60}, crash(5))
+	assert.Equal(t, make([]float64, 5), several["unremoved"])
+	assert.Greater(t, slices.Max(several["healthy_removal_s"]), slices.Max(simulate(t, 20, keys{}, crash(5))["healthy_removal_s"])+2)
+}
+
+func TestCautionEndsAfterItsPeriods(t *testing.T) {
+	removal := func(caution int) float64 {
+		pause := keys{"at": "10s", "pause": keys{"ids": []any{3}, "for": "10s"}}
+		return simulate(t, 20, keys{"caution": caution}, pause, keys{"at": "60s", "crash": keys{"ids": []any{3}, "overlap": true}})["healthy_removal_s"][0]
+	}
+	assert.Greater(t, removal(60), removal(10)+3)
 }

@@ -81,6 +81,10 @@ func (p *prober) removeSilent(since time.Duration) {
 func (p *prober) send(to swim.ID, kind swim.Kind, q *inquiry) {
 	if p.isListed(to) {
 		m := swim.Message{Kind: kind, Seq: q.seq, Target: q.death.Member, Nack: kind == swim.PingReq, Updates: []swim.Update{}}
-		p.env.Send(swim.Packet{Peer: to, Message: m})
+		packet := swim.Packet{Peer: to, Message: m}
+		if kind == swim.PingReq {
+			packet.Payload = p.doubts.voteMark()
+		}
+		p.env.Send(packet)
 	}
 }
