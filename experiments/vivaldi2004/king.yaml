@@ -120,5 +120,5 @@ scorecard:
   - {item: Height, shows: "A height beats a third dimension", effect: height, setup: changed}
   - {item: Dimensions, shows: "More than three dimensions gain little", effect: beyond-3d, setup: changed}
   - {item: Spheres, shows: "A sphere is no better than a plane", effect: sphere, setup: changed}
-  - {item: Neighbors, shows: "More than 32 neighbors gain little", effect: plateau, setup: changed}
+  - {item: Neighbours, shows: "More than 32 neighbors gain little", effect: plateau, setup: changed}
   - {item: Time steps, shows: "Small constant steps are slow, large ones jump; adaptive ones converge quickly", effect: steps, setup: changed}
