@@ -187,7 +187,7 @@
   small(caption: caption, scope: "parent", text(size: 7.5pt, ruled(
     ([figure or table], [headline value], [paper], [ours], [within 25%], [largest miss], [outcome]),
     papers.pos().map(paper),
-    columns: (1fr, 1fr, auto, auto, auto, auto, auto),
+    columns: (1fr, 1fr, auto, auto, auto, auto, 12.5em),
     inset: (x: 3pt, y: 2.7pt),
     align: (left, left, right, right, right, right, left),
   )))
