@@ -20,7 +20,7 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes := slices.Concat(formerNames(p), p.Definition.LeftOut(), p.Unmeasured(), p.UnknownCode(), v.Estimated, l.DescribeReadings(p))
+	notes := slices.Concat(warnOfScoredSuite(p.Definition), formerNames(p), p.Definition.LeftOut(), p.Unmeasured(), p.UnknownCode(), v.Estimated, l.DescribeReadings(p))
 	if at := slices.IndexFunc(v.Claims, func(c judge.Claim) bool { return c.PooledOver != nil }); at >= 0 {
 		notes = append(notes, "Warning: the claims are pooled over all values of "+strings.Join(v.Claims[at].PooledOver, " and ")+
 			". To evaluate them for one value, give --set only that value.")
@@ -107,6 +107,8 @@ func leftOut(r *run.Results) (notes []string) {
 	advice := "To count all members, add flaps and off_lists to the definition's measure list."
 	if slices.Contains(r.Plan.Definition.Measure, "flaps") { // another list of measures would find no stored results
 		advice = "The flaps metric counts all members that came back, and off_lists also covers those that didn't."
+	} else if slices.Contains(r.Plan.Definition.Measure, "evictions") {
+		advice = "The evictions metric counts all running members."
 	}
 	var ofUntouched []string
 	for _, name := range r.Plan.Definition.Measure {

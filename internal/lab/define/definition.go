@@ -191,6 +191,7 @@ type TableSpec struct {
 	Caption string         `key:"caption"`
 	Rows    []string       `key:"rows"`
 	Where   map[string]any `key:"where"`
+	Except  map[string]any `key:"except"` // drops the configurations that it matches
 	Columns []ColumnSpec   `key:"columns" need:"at least one"`
 	Notes   []string       `key:"notes"`
 }
@@ -204,6 +205,7 @@ type ColumnSpec struct {
 	Value     string  `key:"value"`
 	Digits    *int    `key:"digits"`
 	Interval  bool    `key:"interval"`
+	Largest   int     `key:"largest"` // above 0, keeps only the rows with this many of the column's largest values
 	Published [][]any `key:"published"`
 	Quoted    [][]any `key:"quoted"`
 	Known     string  `key:"known" one:"read second-hand digitised derived analytic remembered"`

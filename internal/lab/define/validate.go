@@ -112,6 +112,7 @@ func (c *Checker) tables() {
 			c.axis(at("rows"), name)
 		}
 		c.filter(at("where"), t.Where)
+		c.filter(at("except"), t.Except)
 		for k, column := range t.Columns {
 			key := at(fmt.Sprintf("columns.%d.", k))
 			c.Want(column.Quoted != nil || (column.Value == "") != (column.Published == nil), key+"value", "set exactly one of `value` and `published`")
@@ -119,6 +120,8 @@ func (c *Checker) tables() {
 				"set only one of `value`, `published` and `quoted`")
 			c.Want(column.Published == nil || column.Known != "", key+"known", "missing; state how the published values were obtained, such as digitised")
 			c.digits(key+"digits", column.Digits)
+			c.Want(column.Largest >= 0, key+"largest", "%d is not valid; expected a number of rows, such as 2", column.Largest)
+			c.Want(column.Largest == 0 || column.Value != "", key+"largest", "only a column with a `value` can select rows; remove this key")
 			for n, row := range column.Published {
 				c.Try(fmt.Sprintf("%spublished.%d", key, n), c.checkRow(t, row))
 			}

@@ -31,7 +31,7 @@ func newContest(e *Evaluation, byMean bool) (*contest, error) {
 		samples: map[[2]string][]*sample{}, frequent: map[[2]string][]bool{},
 	}
 	if c.ComparisonSpec == nil {
-		return nil, errors.New("there is no baseline to compare with; add a comparison section, or extend ideas/standard@3")
+		return nil, errors.New("there is no baseline to compare with; add a comparison section, or compare with one variant by using baseline()")
 	}
 	at, err := p.Axes.Find(c.Variants)
 	if _, other := p.Axes.Find(c.Families); err != nil || other != nil {

@@ -148,6 +148,9 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 	if len(cells) == 0 {
 		return d, r.Plan.Lacks(where).Error(), nil
 	}
+	if cells, err = r.dropExcepted(spec, cells); err != nil || len(cells) == 0 {
+		return d, "", err
+	}
 	spec, err = r.fillQuoted(spec)
 	if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 		return d, notRun.Reason, nil
@@ -190,7 +193,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Ta
 		t.Notes = append(t.Notes, provenance.OneLine(note))
 	}
 	var places []*judge.Evaluation
-	for _, row := range rows {
+	for _, row := range r.keepLargest(spec, expressions, rows, written-1) {
 		line, err := r.tableRow(spec, expressions, row)
 		if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 			why = notRun.Reason
