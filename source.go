@@ -207,6 +207,7 @@ import "embed"
 //go:embed experiments/detectors/watermarks.yaml
 //go:embed experiments/ideas/README.md
 //go:embed experiments/ideas/coordinates.yaml
+//go:embed experiments/ideas/detectors.yaml
 //go:embed experiments/ideas/settings.yaml
 //go:embed experiments/ideas/standard.yaml
 //go:embed experiments/ideas/superseded/coordinates.v1.yaml
@@ -339,16 +340,21 @@ import "embed"
 //go:embed experiments/vivaldi2004/triangle-inequality.yaml
 //go:embed experiments/witness/README.md
 //go:embed experiments/witness/ablations.yaml
+//go:embed experiments/witness/combined-processes.yaml
+//go:embed experiments/witness/combined.yaml
 //go:embed experiments/witness/curves.yaml
 //go:embed experiments/witness/further.yaml
+//go:embed experiments/witness/half-interval.yaml
 //go:embed experiments/witness/held-out.yaml
 //go:embed experiments/witness/large.yaml
 //go:embed experiments/witness/larger-beta.yaml
 //go:embed experiments/witness/mass-crash.yaml
+//go:embed experiments/witness/more-probes.yaml
 //go:embed experiments/witness/multiplier.yaml
 //go:embed experiments/witness/patience.yaml
 //go:embed experiments/witness/patient-processes.yaml
 //go:embed experiments/witness/processes.yaml
+//go:embed experiments/witness/rapid.yaml
 //go:embed experiments/witness/recorded/larger-beta.memberlist.jsonl
 //go:embed experiments/witness/recorded/multiplier.memberlist.jsonl
 //go:embed experiments/witness/recorded/patient-processes.memberlist-mixed.jsonl
@@ -356,6 +362,7 @@ import "embed"
 //go:embed experiments/witness/recorded/upgrade.memberlist-mixed.jsonl
 //go:embed experiments/witness/rival.yaml
 //go:embed experiments/witness/roll-call.yaml
+//go:embed experiments/witness/stress.yaml
 //go:embed experiments/witness/superseded/rival.v1.yaml
 //go:embed experiments/witness/tuning.yaml
 //go:embed experiments/witness/upgrade.yaml

@@ -1,0 +1,47 @@
+id: witness/combined
+version: 1
+extends: ideas/detectors@1
+title: The roll call combined with Patience
+source: {paper: witness}
+question: What does the combined detector gain over Lifeguard, what does it cost, and what does each layer contribute?
+method: |
+  The combined detector runs the roll call, with caution, and Patience on top of Lifeguard's defaults. We chose the order of the
+  layers from three combinations, and the rule for caution from four, using these scenarios on other seeds. We then committed the
+  detector and the claims, and ran this experiment once. "Without caution" is the detector before we traced its evictions in the
+  congested rack. The scenarios and baselines are those of the benchmark suite.
+sweep:
+  config:
+    - {name: patience, label: Patience alone, set: {system.layers: [patience]}}
+    - {name: rollcall, label: Roll call alone, set: {system.layers: [{rollcall: {caution: 60}}]}}
+    - {name: incautious, label: Without caution, set: {system.layers: [rollcall, patience]}}
+    - {name: combined, label: Combined, set: {system.layers: [{rollcall: {caution: 60}}, patience]}}
+values: # each list has default Lifeguard and then the combined detector
+  - {id: unremoved, value: 'sum(by(where(unremoved_anywhere, {config: [lifeguard, combined]}), "config"))', digits: 0}
+  - {id: crashes, value: 'count(where(unremoved_anywhere, {config: combined}))', digits: 0}
+  - {id: median, value: 'median(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"))', digits: 1}
+  - {id: mean, value: 'mean(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"))', digits: 1}
+  - {id: p95, value: 'quantile(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"), 0.95)', digits: 0}
+  - {id: false-removals, value: 'mean(by(where(false_removals, {config: [lifeguard, combined]}), "config"))', digits: 0}
+  - {id: at-healthy, value: 'mean(by(where(false_positives_at_healthy, {config: [lifeguard, combined]}), "config"))', digits: 2}
+  - {id: evictions, value: 'mean(by(where(evictions, {config: [lifeguard, combined]}), "config"))', digits: 1}
+  - {id: traffic, value: 'mean(by(where(bytes_sent, {config: [lifeguard, combined]}), "config")) / 1000000', digits: 1}
+claims:
+  - id: third
+    statement: The combined detector's median removal time is at most a third of default Lifeguard's
+    location: our aim
+    known: expected
+    published: 33.3
+    measured: '100 * median(where(healthy_removal_s, {config: combined})) / median(where(healthy_removal_s, {config: lifeguard}))'
+    kind: at_most
+    unit: "% of Lifeguard"
+    digits: 0
+  - id: no-storm
+    statement: In no scenario does the combined detector exceed twice default Lifeguard's evictions by more than one
+    location: our aim
+    known: expected
+    published: 1
+    measured: >
+      max(mean(by(where(evictions, {config: combined}), "family")) - 2 * mean(by(where(evictions, {config: lifeguard}), "family")))
+    kind: at_most
+    unit: evictions
+    digits: 1
