@@ -58,6 +58,7 @@ measure: [unremoved_anywhere, unremoved, healthy_removal_s, false_removals, fals
 tables:
   - name: summary
     title: All scenarios together (lower is better)
+    whole: true
     rows: [config]
     except: # the figure and the last table show all tuned settings
       config: [tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned9, tuned10, tuned11, tuned12, tuned13, tuned14, tuned15,
@@ -73,6 +74,7 @@ tables:
       - {label: Traffic, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
   - name: worst
     title: The scenarios in which each variant adds the most to Lifeguard's defaults
+    whole: true
     rows: [config, family]
     except:
       config: [lifeguard, witness, tuned1, tuned2, tuned3, tuned4, tuned5, tuned6, tuned7, tuned8, tuned9, tuned10, tuned11, tuned12,

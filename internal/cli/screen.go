@@ -33,7 +33,7 @@ func printFittingTables(w io.Writer, tables []table.Table, hasComparison bool) e
 	for i, t := range tables {
 		rows := len(t.Rows)
 		text, err := t.TextIn(columns(w))
-		fits := func() bool { return strings.Count(text, "\n") < lines }
+		fits := func() bool { return t.Whole || strings.Count(text, "\n") < lines }
 		isSummary := hasComparison && strings.HasSuffix(t.ID, "-"+define.SummaryName)
 		for err == nil && i == 0 && !isSummary && !fits() && len(t.Rows) > 1 {
 			t.Rows = t.Rows[:min(len(t.Rows)-1, lines)]

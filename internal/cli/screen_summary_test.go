@@ -20,3 +20,14 @@ func TestOnlyTheSummaryOfAComparisonMayOutgrowTheScreen(t *testing.T) {
 		assert.Equal(t, hasComparison, strings.Count(out.String(), "steady") == len(long.Rows))
 	}
 }
+
+func TestWholeTableIsPrintedEvenAfterTheScreenIsFull(t *testing.T) {
+	long := table.New("mine-idea-scenarios", "family")
+	long.Rows = slices.Repeat([][]table.Cell{{table.Text("steady")}}, 2*tableLines)
+	whole := long
+	whole.Whole = true
+	var out strings.Builder
+	require.NoError(t, printFittingTables(&out, []table.Table{whole, long, whole}, false))
+	assert.Equal(t, 2*len(long.Rows), strings.Count(out.String(), "steady"))
+	assert.Contains(t, out.String(), "Not shown here: 1 table.")
+}

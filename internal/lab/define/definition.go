@@ -194,6 +194,7 @@ type TableSpec struct {
 	Except  map[string]any `key:"except"` // drops the configurations that it matches
 	Columns []ColumnSpec   `key:"columns" need:"at least one"`
 	Notes   []string       `key:"notes"`
+	Whole   bool           `key:"whole"` // a run prints all of it, even if it doesn't fit the screen
 }
 
 // ColumnSpec is one column: measured (Value) or from the literature (Published:

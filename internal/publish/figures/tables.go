@@ -187,7 +187,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Ta
 		isPublished := slices.ContainsFunc(spec.Columns, func(c define.ColumnSpec) bool { return c.Published != nil && head(c) == column.Name })
 		columns[i].Trailing = i >= written && i < len(spec.Rows) || splitsExtension && isPublished
 	}
-	t := table.Table{ID: name, Columns: columns, Provenance: r.provenance(cells)}
+	t := table.Table{ID: name, Columns: columns, Whole: spec.Whole, Provenance: r.provenance(cells)}
 	t.Title, t.Caption = r.describeChanges(r.tableHeading(spec))
 	for _, note := range spec.Notes {
 		t.Notes = append(t.Notes, provenance.OneLine(note))

@@ -33,7 +33,9 @@ type Table struct {
 	// Notes stand below the table, a paragraph each.
 	Notes []string
 	// Caveat is a note without which the numbers mislead. LaTeX and Typst, which leave notes to the paper, keep it.
-	Caveat     string
+	Caveat string
+	// Whole asks a terminal to print every row, even if the table doesn't fit the screen.
+	Whole      bool
 	Provenance provenance.Record
 }
 
