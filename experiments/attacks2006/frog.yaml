@@ -85,6 +85,7 @@ figures:
     where: {dataset: wondernetwork242, lie: frog30}
     statistic: mean
     show: [interval]
+    events: [{label: attack begins, key: run.attack_after}]
     x_axis: {label: Time, unit: s, min: 0, max: 1800}
     y_axis: {label: Median relative error of honest pairs, scale: log, min: 0.05, max: 2}
 tables:

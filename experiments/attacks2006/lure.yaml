@@ -46,6 +46,7 @@ figures:
     facet: dataset
     statistic: mean
     show: [interval]
+    events: [{label: attack begins, key: run.attack_after}]
     x_axis: {label: Samples per host, min: 0, max: 500}
     y_axis: {label: Median relative error of honest pairs, scale: log, min: 0.05, max: 3}
 tables:

@@ -38,8 +38,9 @@ figures:
     kind: curve
     y: [group_size_first]
     series: [lifeguard]
-    x_axis: {label: Time, unit: s}
-    y_axis: {label: Members on its list, min: 0, max: 25}
+    events: [{label: attack, key: faults.0}]
+    x_axis: {label: Time, unit: s, min: 0, max: 80}
+    y_axis: {label: Membership list size, min: 0, max: 25}
 tables:
   - name: attack
     title: Healthy servers in a minute of attack on four load balancers

@@ -50,7 +50,7 @@ figures:
     title: Messages that a member sends, with SWIM and with heartbeats
     x: members
     y:
-      - {label: "heartbeats to everybody", value: 'mean(where(sent_mean, {detector: heartbeat}))', style: heartbeat}
+      - {label: "all-to-all heartbeats", value: 'mean(where(sent_mean, {detector: heartbeat}))', style: heartbeat}
       - {label: "SWIM", value: 'mean(where(sent_mean, {detector: swim}))', style: swim}
     series: []
     x_axis: {label: Cluster size, unit: members, min: 0, max: 70}

@@ -38,6 +38,7 @@ figures:
     series: [detector]
     facet: processes
     levels: {processes: "{} processes"}
+    events: [{label: joins, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 5}
     y_axis: {label: Cluster size, unit: members, min: 0}
 tables:

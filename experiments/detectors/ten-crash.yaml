@@ -32,6 +32,7 @@ figures:
     y: [group_size_first]
     series: [detector]
     band: [0, 1]
+    events: [{label: crash, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 60}
     y_axis: {label: Cluster size, unit: members, min: 985, max: 1001}
 tables:

@@ -23,23 +23,25 @@ measure: [sent_mean, sent_sd, sent_below_5, received_mean, received_sd, sent_fir
 figures:
   - name: fig2
     title: Messages that a member sends and receives per protocol period
-    caption: Our two lines coincide. Published error bars show one standard deviation; figure fig2-spread compares it with the simulator's.
+    caption: Our two lines coincide with the prediction of one ping and one ack. Published error bars show one standard deviation; figure fig2-spread compares it with the simulator's.
     x: members
     y:
-      - {label: "sent, ours", value: sent_mean, style: swim-infection-suspicion}
-      - {label: "received, ours", value: received_mean, style: swim-infection}
+      - {label: sent, value: sent_mean, style: swim-infection-suspicion}
+      - {label: received, value: received_mean, style: swim-infection}
     statistic: mean
     show: [interval]
     x_axis: {label: Cluster size, unit: members, min: 0, max: 60}
-    y_axis: {label: Messages per member, unit: per protocol period, min: 0, max: 5}
-    reference: [{label: "predicted: one ping and one ack, 2", y: "2"}]
+    y_axis: {label: Messages per member, unit: per protocol period, min: 0, max: 4}
+    reference: [{label: predicted, y: "2"}]
     published:
       - label: sent, published
+        style: swim-infection-suspicion
         known: digitised
         source: figure 2
         bars: one standard deviation
         points: [[5, 2.08, 1.13, 3.03], [13, 2.11, 0.99, 3.23], [21, 2.10, 1.21, 2.99], [28, 2.00, 1.22, 2.78], [36, 2.02, 1.00, 3.04], [44, 1.98, 1.19, 2.77], [51, 2.13, 0.93, 3.33], [55, 1.98, 1.08, 2.88]]
       - label: received, published
+        style: swim-infection
         known: digitised
         source: figure 2
         bars: one standard deviation
@@ -56,6 +58,7 @@ figures:
     y_axis: {label: Standard deviation, unit: messages per protocol period, min: 0, max: 2}
     published:
       - label: sent, published
+        style: swim-infection-suspicion
         known: digitised
         source: figure 2, error bars
         points: [[5, 0.95], [13, 1.12], [21, 0.89], [28, 0.78], [36, 1.02], [44, 0.79], [51, 1.20], [55, 0.90]]

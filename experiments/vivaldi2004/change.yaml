@@ -30,6 +30,7 @@ figures:
     kind: curve
     y: [error_over_time_ms]
     series: [step]
+    events: [{label: slow link, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 300, max: 800}
     y_axis: {label: Median error of a host, unit: ms, min: 0, max: 8}
   - name: relative
@@ -37,6 +38,7 @@ figures:
     kind: curve
     y: [error_over_time]
     series: [step]
+    events: [{label: slow link, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 300, max: 800}
     y_axis: {label: Median relative error, min: 0, max: 0.15}
 claims:

@@ -43,7 +43,7 @@ figures:
     statistic: mean
     show: [interval]
     x_axis: {label: Neighbors of a host, scale: log}
-    y_axis: {label: 95th percentile of the relative error, min: 0}
+    y_axis: {label: "Relative error, 95th percentile", min: 0}
 tables:
   - name: neighbours
     title: Error by the number and choice of neighbors

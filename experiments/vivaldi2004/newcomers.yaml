@@ -34,6 +34,7 @@ figures:
     band: [0.25, 0.75]
     y: [error_over_time_ms]
     series: [step]
+    events: [{label: new hosts join, key: faults.0}]
     x_axis: {label: Time, unit: s}
     y_axis: {label: Median error of a host, unit: ms, scale: log}
   - name: old
@@ -43,6 +44,7 @@ figures:
     band: [0.25, 0.75]
     y: [old_error_over_time_ms]
     series: [step]
+    events: [{label: new hosts join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}
     y_axis: {label: Median error of a host, unit: ms}
   - name: new
@@ -52,6 +54,7 @@ figures:
     band: [0.25, 0.75]
     y: [new_error_over_time_ms]
     series: [step]
+    events: [{label: new hosts join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}
     y_axis: {label: Median error of a host, unit: ms, scale: log}
   - name: displacement
@@ -61,6 +64,7 @@ figures:
     band: [0.25, 0.75]
     y: [old_displacement_over_time_ms]
     series: [step]
+    events: [{label: new hosts join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 990, max: 1300}
     y_axis: {label: Median displacement, unit: ms}
 claims:
