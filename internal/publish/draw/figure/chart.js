@@ -66,7 +66,9 @@ var swimlab = (function () {
     return function (params, api) {
       var low = api.coord([api.value(0), api.value(1)]);
       var high = api.coord([api.value(0), api.value(2)]);
-      return { type: "group", silent: true, clipPath: clip(params), children: whisker(color, low[0] + 2 * shifts[params.dataIndex], low[1], high[1]) };
+      var area = params.coordSys, shift = 2 * shifts[params.dataIndex];
+      if (low[0] + shift < area.x || low[0] + shift > area.x + area.width) shift = -shift; // It would be clipped.
+      return { type: "group", silent: true, clipPath: clip(params), children: whisker(color, low[0] + shift, low[1], high[1]) };
     };
   }
 
@@ -262,7 +264,8 @@ var swimlab = (function () {
   }
 
   /**
-   * legendGrid returns how many rows a legend takes. If it takes several, all texts get the same width, so that they form columns.
+   * legendGrid returns how many rows a legend takes. If it takes several, all texts get the same width, so that they form columns,
+   * unless that costs more than one extra row.
    * @param {string[]} names
    * @param {number} width
    * @returns {{rows: number, textWidth: ?number}}
@@ -271,9 +274,14 @@ var swimlab = (function () {
     var pen = document.createElement("canvas").getContext("2d"), around = 25 + 5 + 10; // sample, gap, gap
     pen.font = "12px sans-serif";
     var widths = names.map(function (name) { return Math.ceil(pen.measureText(name).width); });
-    if (widths.reduce(function (sum, w) { return sum + w + around; }, 0) <= width) return { rows: 1, textWidth: null };
+    var rows = 1, x = 0;
+    widths.forEach(function (w) {
+      if (x > 0 && x + w + around > width) { rows++; x = 0; }
+      x += w + around;
+    });
     var widest = Math.max.apply(null, widths);
-    return { rows: Math.ceil(names.length / Math.max(1, Math.floor(width / (widest + around)))), textWidth: widest };
+    var alignedRows = Math.ceil(names.length / Math.max(1, Math.floor(width / (widest + around))));
+    return rows === 1 || alignedRows > rows + 1 ? { rows: rows, textWidth: null } : { rows: alignedRows, textWidth: widest };
   }
 
   // fit gives the legend as many rows as it needs in the page's width, keeps a
