@@ -44,13 +44,16 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: dial
     title: False positives with and without the wait of an overdue probe
-    caption: Mean per trial over all block lengths D and gaps I.
+    caption: Mean per trial over all block lengths D and gaps I. memberlist waited from March to November 2017.
     x: members
-    y: [false_positives]
-    series: [config, probe]
-    statistic: mean
+    y:
+      - {label: "SWIM, waits", value: 'mean(where(false_positives, {config: swim, probe: waits}))', style: swim}
+      - {label: "SWIM, no wait", value: 'mean(where(false_positives, {config: swim, probe: at_once}))', style: swim}
+      - {label: "Lifeguard, waits", value: 'mean(where(false_positives, {config: lifeguard, probe: waits}))', style: lifeguard}
+      - {label: "Lifeguard, no wait", value: 'mean(where(false_positives, {config: lifeguard, probe: at_once}))', style: lifeguard}
+    series: []
     show: [interval]
-    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log}
 tables:
   - name: dial

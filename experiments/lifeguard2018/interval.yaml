@@ -49,13 +49,13 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: fig2
     title: False positives by number of slow members
-    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials for each C. The lines for SWIM and the Buddy System overlap. At C = 1, the band for LHA-Suspicion extends below the axis.
+    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials at each number of slow members. The lines for SWIM and the Buddy System overlap. With one slow member, the band for LHA-Suspicion extends below the axis.
     x: members
     y: [false_positives]
     series: [config]
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log, min: 0.01}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
@@ -71,7 +71,7 @@ figures:
     series: [config]
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives reported by healthy members, unit: per trial, min: 0}
   - name: fig2-share
     title: False positives as a percentage of plain SWIM's
@@ -79,7 +79,7 @@ figures:
     y: [{label: FP, value: '100 * mean(false_positives) / mean(baseline(false_positives, {config: swim}))'}]
     series: [config]
     show: [interval]
-    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives, unit: "% of SWIM", min: 0}
 pictures:
   - name: false-positive

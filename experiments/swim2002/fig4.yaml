@@ -40,6 +40,7 @@ figures:
     series: [variant]
     where: {when_excluded: stops}
     band: [0.1, 0.9]
+    events: [{label: processes join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 175}
     y_axis: {label: Cluster size, unit: members, min: 0, max: 18}
     published:
