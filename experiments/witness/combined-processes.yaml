@@ -9,7 +9,7 @@ method: |
   members run for about 1 ms every 3 s. Both are within Patience's one-minute limit, and the kernel keeps accepting their TCP
   connections. swimlab's Lifeguard is included to separate the effect of the layers from that of the implementation.
 
-  The machine was otherwise idle. Members use little CPU, so eight trials ran at once, and the recording includes the load. We
+  The machine was otherwise idle. Members use little CPU, so 16 trials ran at once, and the recording includes the load. We
   wrote the claims before running any trial, and ran one pilot trial of each detector with stopped members before recording.
 worlds: [memberlist-mixed]
 system:
