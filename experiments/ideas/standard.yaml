@@ -296,6 +296,13 @@ sweep:
         faults: [{at: {uniform: [30s, 40s]}, crash: {members: 2}}]
   config:
     - {name: lifeguard, label: Lifeguard, style: lifeguard}
+    # Each generation of the search mutates the best settings so far, screens them with one seed, and evaluates the most
+    # promising with four more. The tuned settings best cover a range of latency and traffic budgets, among 645 settings of
+    # 11 keys. The refined ones come from 349 more, with 19 keys and wider ranges, and six of their starting points came from
+    # trying ten settings on this definition's seeds. Challengers beat the baseline on the search's own seeds, and every
+    # challenge found some. The searches took about two CPU-hours. To challenge the current baseline (20 CPU-minutes), run
+    # `go run ./internal/checks/baseline -challenge -stored 39 -seed 6 -generations 3`.
+    #
     # The output of `go run ./internal/checks/baseline`, fastest first.
     - name: tuned1
       set: {system.gossip_nodes: 6, system.lifeguard.beta: 100, system.lifeguard.k: 1, system.lifeguard.k_from_alpha: false,

@@ -15,16 +15,47 @@ sweep:
     - {name: rollcall, label: Roll call alone, set: {system.layers: [{rollcall: {caution: 60}}]}}
     - {name: incautious, label: Without caution, set: {system.layers: [rollcall, patience]}}
     - {name: combined, label: Combined, set: {system.layers: [{rollcall: {caution: 60}}, patience]}}
-values: # each list has default Lifeguard and then the combined detector
-  - {id: unremoved, value: 'sum(by(where(unremoved_anywhere, {config: [lifeguard, combined]}), "config"))', digits: 0}
+values: # lists in the order of the configurations
   - {id: crashes, value: 'count(where(unremoved_anywhere, {config: combined}))', digits: 0}
-  - {id: median, value: 'median(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"))', digits: 1}
-  - {id: mean, value: 'mean(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"))', digits: 1}
-  - {id: p95, value: 'quantile(by(where(healthy_removal_s, {config: [lifeguard, combined]}), "config"), 0.95)', digits: 0}
-  - {id: false-removals, value: 'mean(by(where(false_removals, {config: [lifeguard, combined]}), "config"))', digits: 0}
-  - {id: at-healthy, value: 'mean(by(where(false_positives_at_healthy, {config: [lifeguard, combined]}), "config"))', digits: 2}
-  - {id: evictions, value: 'mean(by(where(evictions, {config: [lifeguard, combined]}), "config"))', digits: 1}
-  - {id: traffic, value: 'mean(by(where(bytes_sent, {config: [lifeguard, combined]}), "config")) / 1000000', digits: 1}
+  - id: unremoved
+    value: 'sum(by(where(unremoved_anywhere, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: median
+    value: 'median(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 1
+  - id: mean
+    value: 'mean(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: p95
+    value: 'quantile(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"), 0.95)'
+    digits: 0
+  - id: false-removals
+    value: 'mean(by(where(false_removals, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: at-healthy
+    value: 'mean(by(where(false_positives_at_healthy, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 2
+  - id: evictions
+    value: 'mean(by(where(evictions, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 1
+  - id: traffic
+    value: 'mean(by(where(bytes_sent, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config")) / 1000000'
+    digits: 1
+  - id: removal-two-of-three
+    value: 'mean(by(where(healthy_removal_s, {family: lost_majority, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: removal-most-crash
+    value: 'mean(by(where(healthy_removal_s, {family: most_crash, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: removal-most-blocked
+    value: 'mean(by(where(healthy_removal_s, {family: most_blocked, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: removal-two-faults
+    value: 'mean(by(where(healthy_removal_s, {family: two_faults, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
+    digits: 0
+  - id: evictions-congested
+    value: 'mean(by(where(evictions, {family: congested_rack, config: [lifeguard, incautious, combined]}), "config"))'
+    digits: 1
 claims:
   - id: third
     statement: The combined detector's median removal time is at most a third of default Lifeguard's

@@ -51,12 +51,17 @@ profiles:
 measure: [unremoved_anywhere, healthy_removal_s, false_removals, evictions, bytes_sent, sent_bytes_max]
 tables:
   - name: stress
+    whole: true
     columns:
       - {label: Crashes never removed, value: sum(unremoved_anywhere), digits: 0}
       - {label: Median removal, value: median(healthy_removal_s), unit: s, digits: 1}
       - {label: False removals, value: mean(false_removals), digits: 1}
       - {label: Evictions, value: mean(evictions), digits: 1}
       - {label: Peak of one member, value: mean(sent_bytes_max) / 1000, unit: kB/s, digits: 0}
+values: # default Lifeguard, and then the combined detector
+  - {id: removal-saturated, value: 'median(by(where(healthy_removal_s, {family: uplinks24}), "config"))', digits: 0}
+  - {id: evictions-saturated, value: 'mean(by(where(evictions, {family: uplinks24}), "config"))', digits: 0}
+  - {id: peak-large, value: 'mean(by(where(sent_bytes_max, {family: large}), "config")) / 1000', digits: 0}
 claims:
   - id: removes
     statement: On saturated links, every running member removes every crashed one under the combined detector

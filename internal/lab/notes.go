@@ -129,7 +129,7 @@ func leftOut(r *run.Results) (notes []string) {
 		if len(ofUntouched) > 1 {
 			subject += " (like " + strings.Join(ofUntouched[1:], " and ") + ")"
 		}
-		notes = append(notes, subject+" excludes members affected by a fault, which here is more than half of them. "+
+		notes = append(notes, subject+" excludes members affected by a fault, which in some trials is more than half of them. "+
 			"A value of 0 therefore doesn't mean that the cluster was stable, and – means that every member was excluded. "+advice)
 	}
 	return notes

@@ -142,7 +142,7 @@ func TestNotesSayWhatWasLeftOut(t *testing.T) {
 	require.NoError(t, err)
 	notes, err := l.Notes(p)
 	require.NoError(t, err)
-	assert.Contains(t, notes[0], "here is more than half")
+	assert.Contains(t, notes[0], "in some trials is more than half")
 	assert.Contains(t, notes[1], "Messages are delivered instantly")
 }
 
