@@ -62,6 +62,14 @@ tables:
       - {label: False removals, value: mean(false_removals), digits: 1, interval: true}
       - {label: Evictions, value: mean(evictions), digits: 1}
       - {label: Traffic, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
+values: # the defaults, and then more probes
+  - {id: loss, value: 'mean(by(where(false_removals, {family: loss}), "config"))', digits: 0}
+  - {id: blocked, value: 'mean(by(where(false_removals, {family: blocked}), "config"))', digits: 0}
+  - {id: one-way, value: 'mean(by(where(false_removals, {family: one_way}), "config"))', digits: 0}
+  - {id: rack, value: 'mean(by(where(false_removals, {family: rack}), "config"))', digits: 0}
+  - {id: large-blocked, value: 'mean(by(where(false_removals, {family: large_blocked}), "config"))', digits: 0}
+  - {id: large-rack, value: 'mean(by(where(false_removals, {family: large_rack}), "config"))', digits: 0}
+  - {id: extra-traffic, value: '100 * mean(where(bytes_sent, {config: probes})) / mean(where(bytes_sent, {config: defaults})) - 100', digits: 0}
 claims:
   - id: small
     statement: In clusters of up to 32 members, more probes leave at most 80% of the false removals
