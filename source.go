@@ -355,6 +355,7 @@ import "embed"
 //go:embed experiments/witness/patient-processes.yaml
 //go:embed experiments/witness/processes.yaml
 //go:embed experiments/witness/rapid.yaml
+//go:embed experiments/witness/recorded/combined-processes.memberlist-mixed.jsonl
 //go:embed experiments/witness/recorded/half-interval.memberlist.jsonl
 //go:embed experiments/witness/recorded/larger-beta.memberlist.jsonl
 //go:embed experiments/witness/recorded/more-probes.memberlist.jsonl

@@ -119,7 +119,10 @@ We compared unmodified memberlist v0.7.0, our own Lifeguard, and the combined de
 
 #process-table[Twelve real processes, two of which are killed (#v("witness/combined-processes.trials") trials per row, with 95% CIs). Counts are means per trial.] <tab:processes>
 
-PROCESSES
+The gains carry over (@tab:processes). The combined detector's median removal time is #vi("witness/combined-processes.sooner-crashes", digits: 2)% of memberlist's with crashes alone.
+With stopped and starved members it is #vi("witness/combined-processes.sooner-stopped", digits: 2)% and #vi("witness/combined-processes.sooner-starved", digits: 2)%, and those CIs include our goal of 50%, so these two claims are inconclusive.
+No stopped process was evicted, but starved ones still were, #real("evictions", "2 of 12 starved", "Combined") times per trial. Every detector removed every killed process.
+Our Lifeguard behaves like memberlist here, so the differences come from the layers. These scenarios have almost no false removals, so they do not test that gain.
 
 = Where it loses <sec:loses>
 

@@ -40,6 +40,7 @@ measure: [unremoved_anywhere, healthy_removal_s, false_removals, evictions]
 tables:
   - name: processes
     title: Twelve real processes, two of which are killed
+    whole: true
     columns:
       - {label: Never removed, value: sum(unremoved_anywhere), unit: crashes, digits: 0}
       - {label: Median removal time, value: median(healthy_removal_s), unit: s, digits: 1, interval: true}
