@@ -18,7 +18,7 @@
 #let summary = rows-of("tables/witness-combined-summary.typ")
 #let scenarios = rows-of("tables/witness-combined-scenarios.typ")
 #let settings = rows-of("tables/witness-combined-settings.typ")
-#let stress = rows-of("tables/witness-stress-stress.typ")
+#let stress = rows-of("tables/witness-stress.typ")
 #let processes = rows-of("tables/witness-combined-processes-processes.typ")
 #let rapid = rows-of("tables/witness-rapid-summary.typ")
 #let rapid-scenarios = rows-of("tables/witness-rapid-scenarios.typ").filter(row => row.at(1) == "Rapid")
@@ -141,7 +141,7 @@
   node(0mm, 3, blue)[*Roll call:* others ping the target, 4, 8, 16, … at a time]
   out(3, 3, [otherwise], blue)[One ack ends the vote. With no majority, keep trying]
   down(3)[a majority sends nacks]
-  node(0mm, 4, green)[*Caution:* did another member fall silent in the last 5 s?]
+  node(0mm, 4, green)[*Caution:* is another silent member also up for a vote?]
   out(4, 4, [yes], green)[Suspect it as Lifeguard does, and vote again if that times out]
   down(4)[no]
   node(0mm, 5, blue)[Declare the target dead, and tell every member directly]

@@ -64,7 +64,7 @@ A hung process is declared dead within $2M$ + 64 s of the failed probe. A member
 The two layers alone fail badly on a congested network. When 12 of 48 members are behind a link that delays packets by seconds, they cause #whole(in-scenario("evictions", "12 of 48 behind a congested link", "Without caution")) evictions per trial, where Lifeguard causes #in-scenario("evictions", "12 of 48 behind a congested link", "Lifeguard").
 A trace shows why. Voters send their nacks after 400 ms, so a vote ends in half a second, while the median round trip takes 3 s. The TCP handshake is just as late, so Patience does not step in. The removed member refutes its death, returns, and loses the next vote too.
 
-We therefore added a rule that looks for two signs of congestion: the target has refuted a suspicion or its death in the last 60 periods, or a second member has fallen silent in the last five.
+We therefore added a rule that looks for two signs of congestion: the target has refuted a suspicion or its death in the last 60 periods, or, in the last five, another prober has called a vote on a second member that is still listed and has not answered.
 In either case, the prober falls back on Lifeguard's suspicion, and votes when it times out. With this _caution_, the scenario has #in-scenario("evictions", "12 of 48 behind a congested link", "Combined") evictions per trial. The cost is that crashes which coincide are removed no sooner than by Lifeguard.
 
 = Simulation <sec:results>
@@ -107,10 +107,12 @@ Both also leave hundreds of crashes in the lists of impaired members, which the 
 == Rapid
 
 Rapid @rapid removes members by agreement, after alerts from several observers. Our model of it supports 32 of the scenarios (@tab:rapid). It has the paper's settings but no Paxos fallback, so it removes nobody unless three quarters of the cluster agree.
-That leaves crashes unremoved in #rapid-scenarios.filter(row => row.at(2) != "0").len() scenarios. In the others, it has almost no false removals, and usually removes a crash in 11 to 15 s.
-A member that it removes does not return, which lowers its evictions and raises its _absence_, the time that running members are missing from the average list. These results describe our model, not Rapid's implementation, and only Rapid gives all members the same view.
+A member that it removes does not return, and that member's list stops changing. This lowers its evictions and raises its _absence_, the time that running members are missing from the average list.
 
-#rapid-table[The 32 scenarios that our model of Rapid supports. The first column checks only healthy members' lists.] <tab:rapid>
+Crashes count as never removed in #rapid-scenarios.filter(row => row.at(2) != "0").len() scenarios, for two reasons. After a mass failure, too few members agree. Under some network faults, Rapid instead ejects healthy members, whose frozen lists keep the crashed ones even if the remaining cluster has removed them. The second reason inflates the first two columns.
+In the other scenarios, Rapid has almost no false removals, and usually removes a crash in 11 to 15 s. These results describe our model, not Rapid's implementation, and only Rapid gives all members the same view.
+
+#rapid-table[The 32 scenarios that our model of Rapid supports. The first two columns check only healthy members' lists, including those that Rapid has ejected.] <tab:rapid>
 
 = Real processes <sec:processes>
 
@@ -135,6 +137,7 @@ The hold time also grows with the cluster. In a separate study of the roll call 
 
 *Saturated links.* When the protocol's own traffic overloads 24 kbit/s uplinks, the detector removes every crash, but takes #whole(stressed("removal", "Uplinks of 24 kbit/s", "Combined")) s instead of #whole(stressed("removal", "Uplinks of 24 kbit/s", "Lifeguard")) s (@tab:stress). It does avoid Lifeguard's storm of evictions there.
 When only one or three members are congested, caution has nothing to go on at first, so about one member is evicted per trial. Lifeguard usually evicts none.
+On 64 kbit/s uplinks, the detector also has more false removals than Lifeguard: #stressed("false-removals", "Uplinks of 64 kbit/s", "Combined") per trial against #stressed("false-removals", "Uplinks of 64 kbit/s", "Lifeguard").
 
 *Peak traffic.* A prober's work for each crash grows with the cluster. With 1,000 members and one crash, the busiest member sends #stressed("peak", "1 of 1,000 crashes", "Combined") kB in one second, compared with #stressed("peak", "1 of 1,000 crashes", "Lifeguard") kB for Lifeguard.
 
@@ -185,7 +188,7 @@ Our search was brief, and we have measured none of these systems, except for our
 = Threats to validity <sec:threats>
 
 *We chose the scenarios.* The published run redraws the faults, but keeps the kinds of scenario that we used to design the detector. We added the congested link after it exposed a weakness, and other scenarios may expose more.
-A randomized bug search found no violation of its 13 rules in 1,320 histories, which is not a proof.
+Our randomized bug search (`repro trace` with `--search 1000`) found no violation of its default or optional rules, which is not a proof.
 
 *The scenarios favor Patience.* Most simulated stalls, and all of the real ones, fit within its one-minute limit. The kernel keeps accepting connections in most of them, and there are no proxies. We have evaluated Patience only for Linux.
 

@@ -22,10 +22,11 @@ type LastProbe struct {
 	// asked. Once overdue reaches limit, the suspect is declared dead without witnesses. Only the
 	// limit returned for an overdue of 0 is used. Demand must not be nil.
 	Demand func(n int, overdue time.Duration) (witnesses int, limit time.Duration)
-	// Lead and Lag determine when the last probe starts. A member whose own probe of the suspect
-	// failed starts Lead before the suspicion timeout expires. Lead is capped at the probe's
-	// duration, so the suspect is never declared dead early. Other members start Lag after the
-	// timeout, which gives them time to learn the result through gossip instead.
+	// Lead and Lag determine when the last probe starts. A member that failed to reach the suspect
+	// itself starts it Lead before the suspicion timeout expires, so that the probe adds no delay.
+	// A Lead longer than one probe is shortened, so the suspect is never declared dead before the
+	// timeout. A member that only heard of the suspicion starts Lag after the timeout, by when it
+	// has usually learned the result through gossip.
 	Lead, Lag time.Duration
 	// Spares is the number of extra candidates to draw when choosing indirect probers. They replace
 	// candidates that are themselves suspected.

@@ -34,8 +34,8 @@ sweep:
     - {name: swim, label: SWIM, style: swim}
     - {name: lifeguard, label: Lifeguard, style: lifeguard, set: {system.lifeguard.lha_probe: true, system.lifeguard.lha_suspicion: true, system.lifeguard.buddy: true}}
   probe:
-    - {name: waits, label: "March to November 2017"}
-    - {name: at_once, label: "before and since", set: {system.fallback_dial: 0s}}
+    - {name: waits, label: "waits"}
+    - {name: at_once, label: "no wait", set: {system.fallback_dial: 0s}}
 trials: {smoke: 1, standard: 5, full: 10}
 recompute: 20 trials
 profiles:
@@ -46,12 +46,9 @@ figures:
     title: False positives with and without the wait of an overdue probe
     caption: Mean per trial over all block lengths D and gaps I. memberlist waited from March to November 2017.
     x: members
-    y:
-      - {label: "SWIM, waits", value: 'mean(where(false_positives, {config: swim, probe: waits}))', style: swim}
-      - {label: "SWIM, no wait", value: 'mean(where(false_positives, {config: swim, probe: at_once}))', style: swim}
-      - {label: "Lifeguard, waits", value: 'mean(where(false_positives, {config: lifeguard, probe: waits}))', style: lifeguard}
-      - {label: "Lifeguard, no wait", value: 'mean(where(false_positives, {config: lifeguard, probe: at_once}))', style: lifeguard}
-    series: []
+    y: [false_positives]
+    series: [config, probe]
+    statistic: mean
     show: [interval]
     x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log}

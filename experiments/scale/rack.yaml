@@ -34,7 +34,7 @@ tables:
       - {label: "Last member knows, mean", value: mean(removal), unit: periods, digits: 1, interval: true}
       - {label: "Last member knows, max", value: max(removal), unit: periods, digits: 1}
       - {label: Sent by a member per period, value: mean(sent_mean), unit: messages, digits: 2}
-      - {label: Evictions, value: sum(wrong_verdicts), digits: 0}
+      - {label: Wrong declarations, value: sum(wrong_verdicts), digits: 0}
 values:
   - {id: removal, value: 'mean(by(removal, "members"))', unit: periods}
   - {id: sent, value: 'mean(by(sent_mean, "members"))', unit: messages}

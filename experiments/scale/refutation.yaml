@@ -4,9 +4,9 @@ title: Time to refute a suspicion in large clusters
 source: {paper: swim2002, section: "4.2"}
 question: Does a suspicion that lasts for log n periods still leave time to refute it?
 method: |
-  Ten members pause for 5 s (2.5 protocol periods), are suspected, and refute the suspicion when they resume. We count an
-  eviction whenever a healthy member marks one of them dead, whether by its own timeout or through gossip. The trial ends after
-  the longest suspicion timeout.
+  Ten members pause for 5 s (2.5 protocol periods), are suspected, and refute the suspicion when they resume. We count a
+  wrong declaration whenever a healthy member marks one of them dead, whether by its own timeout or through gossip. The trial ends
+  after the longest suspicion timeout.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1000, stop_when_excluded: false}
 network: {latency: {uniform: [200us, 800us]}}
@@ -28,13 +28,13 @@ figures:
     series: [suspicion_mult]
     levels: {suspicion_mult: "{} ln n periods"}
     x_axis: {label: Cluster size, unit: members, scale: log}
-    y_axis: {label: Evictions, unit: per trial, min: 0}
+    y_axis: {label: Wrong declarations, unit: per trial, min: 0}
 tables:
   - name: refutation
     title: Ten members that pause for 5 s
     rows: [members, suspicion_mult]
     columns:
-      - {label: Evictions, value: mean(wrong_verdicts), digits: 0}
+      - {label: Wrong declarations, value: mean(wrong_verdicts), digits: 0}
       - {label: Refutations, value: mean(refutations), digits: 0}
 values:
   - {id: wrong, value: 'mean(by(where(wrong_verdicts, {members: 1000}), "suspicion_mult"))', unit: verdicts}

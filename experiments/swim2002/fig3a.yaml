@@ -75,10 +75,9 @@ figures:
       In the simulator a probe fails at the end of its period, so every detection takes at least one period. A quarter of the
       published crashes were detected sooner.
     kind: cdf
-    y:
-      - {label: "ours: whole periods, random targets", value: 'where(first_detection, {timing: rounds})', style: swim-infection}
-      - {label: "ours: elapsed time, round-robin", value: 'where(first_detection, {timing: elapsed})', style: swim-infection-suspicion}
-    series: []
+    y: [first_detection]
+    series: [timing]
+    levels: {timing: "ours: {}"}
     x_axis: {label: First detection, unit: protocol periods, min: 0, max: 6}
     y_axis: {label: Fraction of crashes, min: 0, max: 1}
     published:

@@ -7,8 +7,9 @@ question: How does Rapid, which removes members by agreement, do in the benchmar
 method: |
   Our model of Rapid supports 32 of the 33 scenarios, because it can't restart a member under the same name. It has the settings of
   its paper, but no Paxos fallback, so it removes nobody unless three quarters of the cluster agree. A removed member doesn't
-  return, and its list stops changing. That lowers Rapid's evictions and raises its absence, so the table shows both, and it
-  checks only healthy members' lists for crashes that are never removed. The model sends no metadata, so we don't compare traffic.
+  return, and its list stops changing. That lowers Rapid's evictions and raises its absence, so the table shows both. It
+  checks only healthy members' lists for crashes that are never removed. If Rapid ejects a healthy member, that member's frozen
+  list still counts, which inflates this count and the removal time. The model sends no metadata, so we don't compare traffic.
 sweep:
   family: [blocked, blocked_lossy, throttled, collecting, paused, fast_clocks, delayed, lossy_senders, one_way, firewall, rack,
     rack_duplicates, flapping, lossy_links, heavy_loss, long_cut, most_blocked, most_crash, bridge, scale_out, small,

@@ -14,7 +14,7 @@ import (
 // fitComparisonToWorld keeps the part of a comparison that can run in the world of --world, and says in [Plan.Narrowed] what
 // it has left out. Levels that the user chose stay, so that the world says why it refuses them.
 func (p *Plan) fitComparisonToWorld() error {
-	spec := p.Definition.Comparison
+	spec := p.findComparisonToFit()
 	if spec == nil || p.World.Name() == p.Definition.Worlds[0] {
 		return nil
 	}
@@ -37,6 +37,22 @@ func (p *Plan) fitComparisonToWorld() error {
 	}
 	if !p.Chosen(p.Axes[families]) {
 		p.dropRefusedFamilies(families)
+	}
+	return nil
+}
+
+// findComparisonToFit returns the definition's comparison. A definition that removes its base's comparison, as
+// ideas/detectors does, gets that one instead if it still has a setting that only the simulator accepts.
+func (p *Plan) findComparisonToFit() *define.ComparisonSpec {
+	if own := p.Definition.Comparison; own != nil {
+		return own
+	}
+	setup := describeSetup(p.Definition, p.Profile, p.Settings)
+	isSet := func(path string) bool { return setup[path] == "true" }
+	for d := p.Definition.Base(); d != nil; d = d.Base() {
+		if d.Comparison != nil && slices.ContainsFunc(d.Comparison.SimulationOnly, isSet) {
+			return d.Comparison
+		}
 	}
 	return nil
 }

@@ -154,8 +154,10 @@ func TestVersionOneOfTheStandardTrialStillRuns(t *testing.T) {
 }
 
 func TestRealProcessesGetTheFamiliesThatTheyCanRun(t *testing.T) {
-	_, p := planStandardTrial(t, "loopback", "extends: ideas/standard@2\nsweep: {family: [rack, fast_clocks]}")
-	require.Len(t, p.Cells, 2)
-	assert.Equal(t, "family=rack config=witness", p.Name(p.Cells[1]))
-	assert.Contains(t, strings.Join(p.Narrowed, " "), "fast_clocks (clock)")
+	for _, suite := range []string{"ideas/standard@2", "ideas/detectors"} {
+		_, p := planStandardTrial(t, "loopback", "extends: "+suite+"\nsweep: {family: [rack, fast_clocks]}")
+		require.Len(t, p.Cells, 2, suite)
+		assert.Equal(t, "family=rack config=witness", p.Name(p.Cells[1]))
+		assert.Contains(t, strings.Join(p.Narrowed, " "), "fast_clocks (clock)")
+	}
 }
