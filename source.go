@@ -576,15 +576,20 @@ import "embed"
 //go:embed paper*/figures/vivaldi2004-placements-cities.svg
 //go:embed paper*/figures/vivaldi2004-sphere-radius-planetlab490.svg
 //go:embed paper*/figures/vivaldi2004-time-step-both-planetlab490.svg
-//go:embed paper*/figures/witness-rival-summary.svg
+//go:embed paper*/figures/witness-combined-tradeoff.svg
 //go:embed paper*/repro.code
 //go:embed paper*/repro.lock
 //go:embed paper*/scorecard.json
 //go:embed paper*/scorecard.svg
-//go:embed paper*/tables/lifeguard2018-interval-own.typ
-//go:embed paper*/tables/lifeguard2018-tuning-own.typ
 //go:embed paper*/tables/swim2002-fig4-readings-readings.typ
 //go:embed paper*/tables/vivaldi2004-authors-errors.typ
+//go:embed paper*/tables/witness-combined-processes-processes.typ
+//go:embed paper*/tables/witness-combined-scenarios.typ
+//go:embed paper*/tables/witness-combined-settings.typ
+//go:embed paper*/tables/witness-combined-summary.typ
+//go:embed paper*/tables/witness-rapid-scenarios.typ
+//go:embed paper*/tables/witness-rapid-summary.typ
+//go:embed paper*/tables/witness-stress.typ
 //go:embed paper*/values.json
 //go:embed paper*/values.typ
 
