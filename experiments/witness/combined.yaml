@@ -26,15 +26,9 @@ values: # lists in the order of the configurations
   - id: mean
     value: 'mean(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 0
-  - id: p95
-    value: 'quantile(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"), 0.95)'
-    digits: 0
   - id: false-removals
     value: 'mean(by(where(false_removals, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 0
-  - id: at-healthy
-    value: 'mean(by(where(false_positives_at_healthy, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
-    digits: 2
   - id: evictions
     value: 'mean(by(where(evictions, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 1
@@ -46,12 +40,6 @@ values: # lists in the order of the configurations
     digits: 0
   - id: removal-most-crash
     value: 'mean(by(where(healthy_removal_s, {family: most_crash, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
-    digits: 0
-  - id: removal-most-blocked
-    value: 'mean(by(where(healthy_removal_s, {family: most_blocked, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
-    digits: 0
-  - id: removal-two-faults
-    value: 'mean(by(where(healthy_removal_s, {family: two_faults, config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 0
   - id: evictions-congested
     value: 'mean(by(where(evictions, {family: congested_rack, config: [lifeguard, incautious, combined]}), "config"))'

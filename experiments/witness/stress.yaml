@@ -60,7 +60,6 @@ tables:
       - {label: Peak of one member, value: mean(sent_bytes_max) / 1000, unit: kB/s, digits: 0}
 values: # default Lifeguard, and then the combined detector
   - {id: removal-saturated, value: 'median(by(where(healthy_removal_s, {family: uplinks24}), "config"))', digits: 0}
-  - {id: evictions-saturated, value: 'mean(by(where(evictions, {family: uplinks24}), "config"))', digits: 0}
   - {id: peak-large, value: 'mean(by(where(sent_bytes_max, {family: large}), "config")) / 1000', digits: 0}
 claims:
   - id: removes
