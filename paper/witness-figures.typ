@@ -43,6 +43,12 @@
 // of-config is a configuration's entry in one of the lists of values of witness/combined.
 #let of-config(id, config) = nth("witness/combined." + id, ("Lifeguard", "tuned8", "refined2", "Witnesses", "Patience alone", "Roll call alone", "Combined").position(c => c == config) + 1)
 
+// percent-with-ci prints a claim's percentage: "36% (CI: 35% to 39%)".
+#let percent-with-ci(id) = {
+  let (value, low, high) = ("measured", "low", "high").map(part => whole(field(id, part)))
+  [#value% (CI: #low% to #high%)]
+}
+
 // Tables.
 
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
@@ -68,7 +74,7 @@
   ([], ..heads.map(head => spanning(2, head)), [scenario], ..([L], [C]) * heads.len()),
   rows,
   columns: (1fr,) + (auto,) * 2 * heads.len(),
-  inset: (x: 2.2pt, y: 2pt),
+  inset: (x: 2.7pt, y: 2pt),
   align: (left,) + (right + bottom,) * 2 * heads.len(),
 )))
 

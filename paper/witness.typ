@@ -88,11 +88,11 @@ The simulator runs the same protocol code as our networked implementation, and _
 
 == Results
 
-#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% confidence intervals (CIs). Crashes never removed are totals, out of #v("witness/combined.crashes"). The three rows after Lifeguard are tuned settings, and @sec:tuning describes Witnesses. "Without caution" combines the two layers without that rule.] <tab:summary>
+#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% confidence intervals (CIs). Crashes never removed are totals, out of #v("witness/combined.crashes"). The three rows after Lifeguard are tuned settings, and @sec:tuning describes Witnesses. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
 
 #figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed.]) <fig:tradeoff>
 
-The combined detector removes a typical crash in #vi("witness/combined.third", digits: 2)% of Lifeguard's time, which misses our goal of a third (@tab:summary). It has about a quarter of the false removals and less than a third of the evictions.
+The combined detector removes a typical crash in #percent-with-ci("witness/combined.third") of Lifeguard's time, which misses our goal of a third (@tab:summary). It has about a quarter of the false removals and less than a third of the evictions.
 Nearly all of its false removals are in the lists of impaired members. Healthy members declare a healthy one dead #detail("at-healthy", "Combined") times per trial, compared with #whole(detail("at-healthy", "Lifeguard")) times for Lifeguard.
 It meets our second goal, which was that no scenario has more than twice Lifeguard's evictions plus one (@tab:scenarios).
 
@@ -121,8 +121,8 @@ We compared unmodified memberlist v0.7.0, our own Lifeguard, and the combined de
 
 #process-table[Twelve real processes, two of which are killed (#v("witness/combined-processes.trials") trials per row, with 95% CIs). Counts are means per trial.] <tab:processes>
 
-The gains carry over (@tab:processes). The combined detector's median removal time is #vi("witness/combined-processes.sooner-crashes", digits: 2)% of memberlist's with crashes alone.
-With stopped and starved members it is #vi("witness/combined-processes.sooner-stopped", digits: 2)% and #vi("witness/combined-processes.sooner-starved", digits: 2)%, and those CIs include our goal of 50%, so these two claims are inconclusive.
+The gains carry over (@tab:processes). The combined detector's median removal time is #percent-with-ci("witness/combined-processes.sooner-crashes") of memberlist's with crashes alone.
+With stopped and starved members it is #percent-with-ci("witness/combined-processes.sooner-stopped") and #percent-with-ci("witness/combined-processes.sooner-starved"), and those CIs include our goal of 50%, so these two claims are inconclusive.
 No stopped process was evicted, but starved ones still were, #real("evictions", "2 of 12 starved", "Combined") times per trial. Every detector removed every killed process.
 Our Lifeguard behaves like memberlist here, so the differences come from the layers. These scenarios have almost no false removals, so they do not test that gain.
 
