@@ -26,12 +26,14 @@
 #let scenario-names = scenarios.map(row => row.first()).dedup()
 #let whole(text) = typeset(str(int(calc.round(float(text)))))
 
-// overall, detail, in-scenario, stressed and real each return one cell, by the name of its column.
-#let overall(column, config) = row-of(summary, config).at((unremoved: 0, median: 1, p95: 3, false-removals: 5, evictions: 7, traffic: 9).at(column))
-#let detail(column, config) = row-of(settings, config).at((by-healthy: 1, mean: 2, at-healthy: 4).at(column))
+// overall, in-scenario, stressed and real each return one cell, by the name of its column.
+#let overall(column, config) = row-of(summary, config).at((unremoved: 0, median: 1, mean: 3, false-removals: 6, evictions: 8, traffic: 10).at(column))
 #let in-scenario(column, name, config) = row-of(scenarios, name, config).at((removal: 1, false-removals: 2, evictions: 3).at(column))
 #let stressed(column, name, config) = row-of(stress, name, config).at((removal: 1, false-removals: 2, evictions: 3, peak: 4).at(column))
 #let real(column, name, detector) = row-of(processes, name, detector).at((median: 1, longest: 3, false-removals: 4, evictions: 5).at(column))
+
+// at-healthy is the number of false positives that healthy members report per trial.
+#let at-healthy(config) = row-of(settings, config).at(4)
 
 // slower-scenarios are those in which the combined detector's mean removal time exceeds Lifeguard's.
 #let slower-scenarios = scenario-names.filter(name => float(in-scenario("removal", name, "Combined")) > float(in-scenario("removal", name, "Lifeguard")))
@@ -57,8 +59,8 @@
 #let summary-table(caption) = small(caption: caption, scope: "parent", ruled(
   ([], [crashes], spanning(5)[removal time (s)], spanning(2)[false removals], spanning(2)[evictions], [traffic],
     [detector], [never removed], spanning(2)[median], [mean], spanning(2)[95th percentile], spanning(2)[per trial], spanning(2)[per trial], [(MB)]),
-  summary.map(((config, unremoved, median, median-ci, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
-    config, unremoved, median, faint(median-ci), detail("mean", config), p95, faint(p95-ci), removals, faint(removals-ci), evictions, faint(evictions-ci), traffic,
+  summary.map(((config, unremoved, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
+    config, unremoved, median, faint(median-ci), mean, p95, faint(p95-ci), removals, faint(removals-ci), evictions, faint(evictions-ci), traffic,
   ).map(cell => if config == "Combined" { strong(cell) } else { cell })),
   columns: (1fr,) + (auto,) * 11,
   inset: (x: 5pt, y: 2.2pt),

@@ -93,7 +93,7 @@ The simulator runs the same protocol code as our networked implementation, and _
 #figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed.]) <fig:tradeoff>
 
 The combined detector removes a typical crash in #percent-with-ci("witness/combined.third") of Lifeguard's time, which misses our goal of a third (@tab:summary). It has about a quarter of the false removals and less than a third of the evictions.
-Nearly all of its false removals are in the lists of impaired members. Healthy members declare a healthy one dead #detail("at-healthy", "Combined") times per trial, compared with #whole(detail("at-healthy", "Lifeguard")) times for Lifeguard.
+Nearly all of its false removals are in the lists of impaired members. Healthy members declare a healthy one dead #at-healthy("Combined") times per trial, compared with #whole(at-healthy("Lifeguard")) times for Lifeguard.
 It meets our second goal, which was that no scenario has more than twice Lifeguard's evictions plus one (@tab:scenarios).
 
 *Each layer alone.* The roll call provides the speed and prevents the false removals, but leaves #overall("evictions", "Roll call alone") evictions per trial, because a stalled member really is unreachable.
@@ -130,7 +130,7 @@ Our Lifeguard behaves like memberlist here, so the differences come from the lay
 
 *Mass failures.* The combined detector is slower than Lifeguard in #slower-scenarios.len() of the 33 scenarios, by a factor of up to #worst-slowdown("Combined"). In all of them, many members crash, stall, or join at once.
 When 38 of 48 members crash, there is no majority, and the survivors wait out the hold time: #whole(in-scenario("removal", "38 of 48 crash at once", "Combined")) s instead of #whole(in-scenario("removal", "38 of 48 crash at once", "Lifeguard")) s.
-Because each crashed member counts, these scenarios make its mean removal time #detail("mean", "Combined") s, against Lifeguard's #detail("mean", "Lifeguard") s.
+Because each crashed member counts, these scenarios make its mean removal time #overall("mean", "Combined") s, against Lifeguard's #overall("mean", "Lifeguard") s.
 The hold time also grows with the cluster. In a separate study of the roll call without caution, removing 64 of 128 members took #nth("witness/roll-call.removal-half-of-128", 3) s instead of #nth("witness/roll-call.removal-half-of-128", 1) s.
 
 #stress-table[Outside the benchmark, for Lifeguard (L) and the combined detector (C), with #v("witness/stress.trials") trials per row. The first five rows have 48 members. Both detectors removed every crash. The peak is the most that one member sent in one second.] <tab:stress>

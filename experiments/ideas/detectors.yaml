@@ -57,7 +57,7 @@ sweep:
 measure: [unremoved_anywhere, unremoved, healthy_removal_s, false_removals, false_positives_at_healthy, evictions, absence_s, bytes_sent]
 tables:
   - name: summary
-    title: All scenarios together (lower is better)
+    title: Summary of the scenarios (lower is better)
     whole: true
     rows: [config]
     except: # the figure and the last table show all tuned settings
@@ -68,12 +68,14 @@ tables:
     columns:
       - {label: Crashes never removed, value: sum(unremoved_anywhere), digits: 0}
       - {label: Median removal, value: median(healthy_removal_s), unit: s, digits: 1, interval: true}
+      - {label: Mean removal, value: mean(healthy_removal_s), unit: s, digits: 1}
       - {label: p95 removal, value: 'quantile(healthy_removal_s, 0.95)', unit: s, digits: 0, interval: true}
       - {label: False removals, value: mean(false_removals), digits: 0, interval: true}
       - {label: Evictions, value: mean(evictions), digits: 1, interval: true}
       - {label: Traffic, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
   - name: worst
-    title: The scenarios in which each variant adds the most to Lifeguard's defaults
+    title: Each variant's worst scenarios, as differences from Lifeguard's defaults
+    caption: A scenario is listed if it is one of the variant's two worst in any column.
     whole: true
     rows: [config, family]
     except:
@@ -104,7 +106,7 @@ tables:
       - {label: Absence, value: mean(absence_s), unit: s, digits: 0}
       - {label: Traffic, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
   - name: settings
-    title: All scenarios together, with every tuned setting
+    title: Summary with every tuned setting
     rows: [config]
     columns:
       - {label: Crashes never removed, value: sum(unremoved_anywhere), digits: 0}

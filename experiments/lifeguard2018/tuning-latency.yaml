@@ -144,7 +144,7 @@ controls:
     fails: [alpha-hastens]
 scorecard:
   - item: Table VII
-    topic: tuned speed
+    topic: tuning for speed
     effect: [alpha-hastens]
     numbers: [first-median, first-99, first-999, full-median, full-99, full-999]
     quantities:

@@ -20,7 +20,7 @@ sweep:
   network.dataset: [synthetic-internet, planetlab490, wondernetwork242, king1740]
   space:
     - {name: plane, label: plane, style: vivaldi-2d, set: {system.space: euclidean}}
-    - {name: sphere_30, label: sphere of 30 ms, style: level-1, set: {system.space: sphere, system.radius: 30ms}}
+    - {name: sphere_30, label: 30 ms, style: level-1, set: {system.space: sphere, system.radius: 30ms}}
     - {name: sphere_60, label: 60 ms, style: level-2, set: {system.space: sphere, system.radius: 60ms}}
     - {name: sphere_90, label: 90 ms, style: level-3, set: {system.space: sphere, system.radius: 90ms}}
     - {name: sphere_120, label: 120 ms, style: level-4, set: {system.space: sphere, system.radius: 120ms}}

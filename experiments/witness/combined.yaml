@@ -26,6 +26,9 @@ values: # lists in the order of the configurations
   - id: mean
     value: 'mean(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 0
+  - id: p95
+    value: 'quantile(by(where(healthy_removal_s, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"), 0.95)'
+    digits: 0
   - id: false-removals
     value: 'mean(by(where(false_removals, {config: [lifeguard, tuned8, refined2, witness, patience, rollcall, combined]}), "config"))'
     digits: 0

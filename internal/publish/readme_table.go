@@ -10,13 +10,13 @@ import (
 
 // summary is the README's results block: the total, and a row for each figure or table that counts in it.
 func summary(card scorecard.Card) string {
-	const rest = "The [full scorecard](paper/claims.md) gives possible causes of the differences, and has the results that aren't in the total."
+	const rest = "The [full scorecard](paper/claims.md) gives possible causes of the differences, and has further results that aren't in this table."
 	main, _ := card.Split()
 	text := table.EscapeMarkdown(main.Lead()) + "\n\n"
 	if len(main.Counted()) == 0 {
 		return text + SummaryTable(main) + joinSentences(main.Legend(), rest)
 	}
-	text += OverviewTable(main) + overviewKey + " " + scorecard.Rule + "\n\n"
+	text += overviewKey + "\n\n" + OverviewTable(main) + scorecard.Rule + "\n\n"
 	if legend := main.FootnoteLegend(); legend != "" {
 		text += legend + "\n\n"
 	}
@@ -28,7 +28,7 @@ func summary(card scorecard.Card) string {
 	return text + rest
 }
 
-const overviewKey = "The second column says how many of a result's published values we match, and how far off the worst one is."
+const overviewKey = "Each result has several published values. The first column shows one of them. The second says how many we match, and how far off the worst one is."
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 
@@ -45,7 +45,9 @@ func OverviewTable(card scorecard.Card) string {
 			result = "**" + escapeCell(r.Subject()) + "** (" + result + ")"
 		}
 		outcome := fmt.Sprintf("**%s**%s (%s)", r.Answer, r.Footnotes, strings.ReplaceAll(r.Matched, " ", "\u00a0"))
-		if r.LargestMiss != "" {
+		if r.LargestMiss == scorecard.MissByZero {
+			outcome += " <br>One of our values is 0"
+		} else if r.LargestMiss != "" {
 			outcome += " <br>Worst: " + r.LargestMiss
 		}
 		fmt.Fprintf(&b, "| %s <br>%s | %s |\n", result, escapeCell(r.HeadlineText()), outcome)

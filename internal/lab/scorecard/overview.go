@@ -60,6 +60,9 @@ func (l Line) Subject() string {
 // Matched is the count that decides an outcome: "30 of 33".
 func (b Bands) Matched() string { return fmt.Sprint(b.Within25, " of ", b.Compared) }
 
+// MissByZero is the largest miss of a row in which we measure 0 and the paper doesn't, so that there is no factor.
+const MissByZero = "ours is 0"
+
 func (l Line) describeLargestMiss() string {
 	ratios := l.AllRatios()
 	if len(ratios) == 0 {
@@ -68,7 +71,7 @@ func (l Line) describeLargestMiss() string {
 	least, most := ratios[0], ratios[len(ratios)-1]
 	switch {
 	case least == 0:
-		return "ours is 0"
+		return MissByZero
 	case least < 0 || !within(least, 0.25) && (within(most, 0.25) || factor(least) >= factor(most)):
 		return TightenPercent(Difference(least))
 	case !within(most, 0.25):
