@@ -27,7 +27,7 @@ sweep:
       style: swim-infection
       set: {system.phases: synchronised, system.selection: random, faults.0.at: 59.99s}
     - name: elapsed
-      label: by the clock, round-robin
+      label: elapsed time, round-robin
       style: swim-infection-suspicion
       set: {system.phases: uniform, system.selection: round_robin}
 trials: {smoke: 5, standard: 200, full: 2000}

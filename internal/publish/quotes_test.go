@@ -86,7 +86,7 @@ func TestAFigureAndATableShowWhatAnotherExperimentMeasured(t *testing.T) {
 	assert.Less(t, own.Low[1], own.High[1], "one trial of each combination has an interval")
 	assert.Equal(t, []float64{2, 4, 6}, other.X)
 	assert.Equal(t, []any{source.Claims[3].Measured, source.Claims[3].High}, []any{other.Y, other.High})
-	assert.Contains(t, o.Figures[0].What.Caption, "from resampling the combinations. Many throws: dice/wait.by-sides.")
+	assert.Contains(t, o.Figures[0].What.Caption, "from resampling the configurations. Many throws: dice/wait.by-sides.")
 	assert.Equal(t, table.Fixed(source.Claims[0].Measured.(float64), 3), o.Tables[0].What.Rows[1][3])
 
 	// A clone has only the lock, and draws the same without a trial of the quoted experiment.
