@@ -148,7 +148,7 @@ scorecard:
     effect: [prevents]
     numbers: [fp, fpm]
     quantities:
-      - {name: "SWIM's false positives reported by healthy members, with 4 members overloaded", claim: fpm-swim, number: 3, unit: "1", headline: true}
+      - {name: "Times per trial that one healthy member marks another dead, under SWIM with 4 members overloaded", claim: fpm-swim, number: 3, unit: "1", headline: true}
       - {name: "Lifeguard's false positives, with 32 overloaded", claim: fp-lifeguard, number: 6, unit: "1"}
     setup: changed
     note: We measured the overload on memberlist without Consul, on a current Linux kernel.

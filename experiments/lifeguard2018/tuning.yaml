@@ -104,6 +104,6 @@ scorecard:
     effect: [beta-protects]
     numbers: [fp, fpm]
     quantities:
-      - {name: "False positives reported by healthy members with the shortest timeouts, relative to SWIM", claim: fpm-l2b2, unit: "%", digits: 0, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+      - {name: "With Lifeguard's shortest timeouts, how often one healthy member marks another dead, relative to SWIM", claim: fpm-l2b2, unit: "%", digits: 0, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
     setup: fitted
     note: We use the paper's design, with the model that we fitted to Figure 2. We don't know why the authors saw so few bursts.

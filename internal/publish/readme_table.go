@@ -28,7 +28,7 @@ func summary(card scorecard.Card) string {
 	return text + rest
 }
 
-const overviewKey = "Each result has several published values. The first column shows one of them. The second says how many we match, and how far off the worst one is."
+const overviewKey = "Each result has several published values. The first column shows one of them. The second column says how many we match, and how far off the worst one is."
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 
@@ -46,7 +46,7 @@ func OverviewTable(card scorecard.Card) string {
 		}
 		outcome := fmt.Sprintf("**%s**%s (%s)", r.Answer, r.Footnotes, strings.ReplaceAll(r.Matched, " ", "\u00a0"))
 		if r.LargestMiss == scorecard.MissByZero {
-			outcome += " <br>One of our values is 0"
+			outcome += " <br>Worst: we measure 0 where the paper doesn't"
 		} else if r.LargestMiss != "" {
 			outcome += " <br>Worst: " + r.LargestMiss
 		}

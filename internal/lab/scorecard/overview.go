@@ -85,7 +85,7 @@ func (c Card) Lead() string {
 	if len(c.Counted()) == 0 {
 		return c.Total()
 	}
-	return joined(c.Counted().describeDirections(), "The outcomes rate only how closely the numbers match.", c.Total())
+	return joined(c.Counted().describeDirections(), "Whether a result counts as reproduced depends only on how closely the numbers match.", c.Total())
 }
 
 // describeDirections counts the lines whose effect holds, and names the others. It is empty if no effect was checked.
