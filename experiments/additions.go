@@ -17,9 +17,11 @@ import (
 // Each extension takes a struct of default settings. A field tagged `key:"gain"` can be set with the YAML
 // key gain. If the struct has a method Check() error, it's called before any trial runs.
 //
-// Each trial gets a deep copy of the settings, which its members share. A layer gets one copy per member.
-// Data behind an unexported field isn't copied if your source code only reads it, so a large table exists
-// once and a pointer keeps its identity. You get a warning if copying a field may break a pointer comparison
+// Each trial gets a deep copy of the settings, which its members share. Layers are the exception: each member's
+// layer gets its own copy. If the source that you pass to [Main] shows that an unexported field is only read, the
+// data behind it isn't copied, so a large table exists once and a pointer keeps its identity.
+//
+// You get a warning if copying a field may break a pointer comparison
 // or use a lot of memory. These are never copied: functions, channels, the unexported fields of other packages'
 // types, and a struct that contains a lock and is reached through an unexported pointer.
 type Addition struct{ added added.Addition }
@@ -162,8 +164,8 @@ type Trial struct {
 	OnEmit func(name string, hear func(now time.Duration, by, about swim.ID, value float64))
 	// Now returns the time since the trial began. After the trial, it returns the time at which the trial ended.
 	Now func() time.Duration
-	// Healthy reports whether a member is running and no fault has targeted it so far. With the vivaldi protocol,
-	// a malicious node is never healthy.
+	// Healthy reports whether a member is running and no fault has targeted it so far, other than a behave
+	// fault with healthy: true. With the vivaldi protocol, a malicious node is never healthy.
 	Healthy func(swim.ID) bool
 	// Coordinate returns the coordinate that a member shows to its application. For a real process, it's the last
 	// one reported. It requires the vivaldi protocol or system.coordinates.

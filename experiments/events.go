@@ -52,8 +52,8 @@ type Event struct {
 }
 
 // Events reruns the trial and returns its events in order, without messages and without the export's trial_start
-// row. It returns an error unless the trial ran in the simulator. If the definition sets run.pool, the events
-// are those of the first run.
+// row. It returns an error unless the trial ran in the simulator. If the definition's run.pool key combines
+// several simulations into each trial, Events returns only the first simulation's events.
 func (t TrialResult) Events() ([]Event, error) { return t.replay(false) }
 
 // EventsWithMessages is like [TrialResult.Events], but also reports when each message is sent, queued,

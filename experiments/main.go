@@ -36,9 +36,9 @@ import (
 // It can be nil if there are no extensions.
 //
 // To catch nondeterminism, Main repeats one trial of each configuration that uses an extension, and fails before
-// caching if the results differ. It starts a second copy of the program for this check if that is safe: main,
-// init and variable initializers must call only this package and packages without side effects, such as errors,
-// math and time. Otherwise, and in tests, the check runs in the same process.
+// caching if the results differ. Main reads your source to decide where this check runs. If main, init and
+// variable initializers call only this package and packages without side effects, such as errors, math and time,
+// it starts a second copy of the program. Otherwise, and in tests, the check runs in the same process.
 func Main(source fs.FS, additions ...Addition) {
 	runMain(source, additions, source != nil && isCalledByMain() && onlyCallsMain(source))
 }
