@@ -21,9 +21,9 @@ import (
 // layer gets its own copy. If the source that you pass to [Main] shows that an unexported field is only read, the
 // data behind it isn't copied, so a large table exists once and a pointer keeps its identity.
 //
-// You get a warning if copying a field may break a pointer comparison
-// or use a lot of memory. These are never copied: functions, channels, the unexported fields of other packages'
-// types, and a struct that contains a lock and is reached through an unexported pointer.
+// You get a warning if copying a field may break a pointer comparison or use a lot of memory. These are never
+// copied: functions, channels, the unexported fields of other packages' types, and a struct that contains a lock
+// and is reached through an unexported pointer.
 type Addition struct{ added added.Addition }
 
 // Member describes the simulated member for which a [Policy] or a [Detector] is being created.
