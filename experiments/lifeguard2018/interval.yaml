@@ -311,7 +311,7 @@ scorecard:
     effect: [every-c]
     numbers: [by-members]
     quantities:
-      - {name: "Lifeguard's false positives relative to SWIM's, with up to 32 slow members (ours is the maximum)", claim: every-c, unit: "%", digits: 1}
+      - {name: "Lifeguard's highest false positive count relative to SWIM's, with 1 to 32 slow members", claim: every-c, unit: "%", digits: 1}
       - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
     setup: fitted
     note: We fitted the model of a slow member to SWIM's curve in this figure.
