@@ -35,8 +35,9 @@ type LastProbe struct {
 	// one protocol period apart, using the period from [Policy.Probe], which Lifeguard extends for
 	// an unhealthy member.
 	BackOff bool
-	// KeepUnwitnessed stops the member from gossiping that a suspect is dead if it found fewer
-	// witnesses than Demand initially required. The member still updates its own membership list.
+	// KeepUnwitnessed keeps weakly supported deaths private. Demand can lower the required number of
+	// witnesses over time. If the member declares a suspect dead with fewer witnesses than Demand
+	// required at first, it updates its own membership list but doesn't gossip the death.
 	KeepUnwitnessed bool
 	// RepeatVerdicts makes an indirect prober say in its nack that it recently marked the target as
 	// dead, in case the requester missed the gossip. Declarations withheld by KeepUnwitnessed

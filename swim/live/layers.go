@@ -17,9 +17,11 @@ import (
 // the member's lock held, so they must not block or call [Member] methods.
 //
 // If a hook panics or takes more than 10 ms, the member logs and counts the problem, and keeps
-// using the layer. After a panic, it discards the hook's pending actions and forwards the hook's
-// argument unchanged. Timers set by a timer callback survive a panic in that callback, so periodic
-// work continues if it schedules its next run first.
+// using the layer. After a panic, it drops whatever that call had asked for, such as packets to
+// send, and passes on the packet or change as if the layer weren't there.
+//
+// There is one exception: if a timer's callback sets a new timer and then panics, the new timer
+// still fires. To keep periodic work going, schedule the next run at the start of the callback.
 type Layer struct {
 	// Name identifies the layer. It is required, and must be unique among the member's layers. Use
 	// the same name on every member, because payloads are delivered by layer name.

@@ -63,8 +63,9 @@ const maxNeighbours = 4096
 // setting's key in an experiment definition.
 type Config struct {
 	// Neighbours is the number of recently sampled peers to track, from 5 to 4096. It limits memory
-	// use and the work per sample. If the member cycles through more peers than this, it forgets
-	// them between samples, so IN1 sees only one force per peer and IN2 rarely applies.
+	// use and the work per sample. Set it to at least the number of peers that the member samples.
+	// Otherwise, each peer is forgotten before it is sampled again, which weakens the checks that
+	// need a peer's earlier samples (IN1 and IN2).
 	Neighbours int `key:"neighbours"`
 	// NearShare is the fraction of tracked peers, from 0 to 1, that are treated as near because
 	// they have the lowest round-trip times. With 0, all peers are treated as random, which matches
