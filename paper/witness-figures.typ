@@ -27,7 +27,7 @@
 #let whole(text) = typeset(str(int(calc.round(float(text)))))
 
 // overall, in-scenario, stressed and real each return one cell, by the name of its column.
-#let overall(column, config) = row-of(summary, config).at((unremoved: 0, median: 1, mean: 3, false-removals: 6, evictions: 8, traffic: 10).at(column))
+#let overall(column, config) = row-of(summary, config).at((unremoved: 0, median: 2, mean: 4, false-removals: 7, evictions: 9, traffic: 11).at(column))
 #let in-scenario(column, name, config) = row-of(scenarios, name, config).at((removal: 1, false-removals: 2, evictions: 3).at(column))
 #let stressed(column, name, config) = row-of(stress, name, config).at((removal: 1, false-removals: 2, evictions: 3, peak: 4).at(column))
 #let real(column, name, detector) = row-of(processes, name, detector).at((median: 1, longest: 3, false-removals: 4, evictions: 5).at(column))
@@ -57,14 +57,14 @@
 #let faint(interval) = text(fill: luma(90), size: 0.9em, interval.replace(" ", "\u{a0}"))
 
 #let summary-table(caption) = small(caption: caption, scope: "parent", ruled(
-  ([], [crashes], spanning(5)[removal time (s)], spanning(2)[false removals], spanning(2)[evictions], [traffic],
-    [detector], [never removed], spanning(2)[median], [mean], spanning(2)[95th percentile], spanning(2)[per trial], spanning(2)[per trial], [(MB)]),
-  summary.map(((config, unremoved, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
-    config, unremoved, median, faint(median-ci), mean, p95, faint(p95-ci), removals, faint(removals-ci), evictions, faint(evictions-ci), traffic,
+  ([], spanning(2)[crashes never removed], spanning(5)[removal time (s)], spanning(2)[false removals], spanning(2)[evictions], [traffic],
+    [detector], [anywhere], [by healthy], spanning(2)[median], [mean], spanning(2)[95th percentile], spanning(2)[per trial], spanning(2)[per trial], [(MB)]),
+  summary.map(((config, unremoved, by-healthy, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
+    config, unremoved, by-healthy, median, faint(median-ci), mean, p95, faint(p95-ci), removals, faint(removals-ci), evictions, faint(evictions-ci), traffic,
   ).map(cell => if config == "Combined" { strong(cell) } else { cell })),
-  columns: (1fr,) + (auto,) * 11,
+  columns: (1fr,) + (auto,) * 12,
   inset: (x: 5pt, y: 2.2pt),
-  align: (left, right, right, left, right, right, left, right, left, right, left, right),
+  align: (left, right, right, right, left, right, right, left, right, left, right, left, right),
 ))
 
 // paired puts each of Lifeguard's numbers next to the combined detector's, which is bold where it is higher.

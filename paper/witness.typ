@@ -88,7 +88,7 @@ The simulator runs the same protocol code as our networked implementation, and _
 
 == Results
 
-#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% confidence intervals (CIs). Crashes never removed are totals, out of #v("witness/combined.crashes"). The three rows after Lifeguard are tuned settings, and @sec:tuning describes Witnesses. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
+#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% confidence intervals (CIs). Crashes never removed are totals, out of #v("witness/combined.crashes"), for the lists of all running members and of healthy ones. The three rows after Lifeguard are tuned settings, and @sec:tuning describes Witnesses. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
 
 #figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed.]) <fig:tradeoff>
 

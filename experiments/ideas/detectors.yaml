@@ -67,6 +67,7 @@ tables:
         challenger12, challenger13, challenger14]
     columns:
       - {label: Crashes never removed, value: sum(unremoved_anywhere), digits: 0}
+      - {label: Of these by a healthy member, value: sum(unremoved), digits: 0}
       - {label: Median removal, value: median(healthy_removal_s), unit: s, digits: 1, interval: true}
       - {label: Mean removal, value: mean(healthy_removal_s), unit: s, digits: 1}
       - {label: p95 removal, value: 'quantile(healthy_removal_s, 0.95)', unit: s, digits: 0, interval: true}

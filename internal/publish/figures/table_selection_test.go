@@ -85,16 +85,23 @@ func TestNeverRemovingAMemberTwiceShowsInTheSuitesFirstTable(t *testing.T) {
 		"config: [{name: immortal, extends: tuned8, set: {system.layers: [immortal]}}]}")
 
 	first := o.Tables[0].What
-	require.Equal(t, "Crashes never removed", first.Columns[1].Name)
-	neverRemoved := map[string]int{}
-	for _, row := range readRows(t, first) {
-		count, err := strconv.Atoi(row[1])
-		require.NoError(t, err)
-		neverRemoved[row[0]] = count
+	countsIn := func(column int, name string) map[string]int {
+		require.Equal(t, name, first.Columns[column].Name)
+		counts := map[string]int{}
+		for _, row := range readRows(t, first) {
+			count, err := strconv.Atoi(row[column])
+			require.NoError(t, err)
+			counts[row[0]] = count
+		}
+		return counts
 	}
 	const relapses = 4 * 12
-	assert.GreaterOrEqual(t, neverRemoved["immortal"], neverRemoved["tuned8"]+relapses)
-	assert.GreaterOrEqual(t, neverRemoved["immortal"], neverRemoved["Lifeguard"]+relapses)
+	anywhere, byHealthy := countsIn(1, "Crashes never removed"), countsIn(2, "Of these by a healthy member")
+	assert.GreaterOrEqual(t, anywhere["immortal"], anywhere["Lifeguard"]+relapses)
+	// Over the whole suite, tuned8 itself leaves hundreds of crashes in impaired members' lists.
+	assert.GreaterOrEqual(t, byHealthy["immortal"], relapses)
+	assert.Greater(t, byHealthy["immortal"], 3*byHealthy["tuned8"])
+	t.Log(anywhere, byHealthy)
 
 	var worst []string
 	for _, row := range readRows(t, o.Tables[1].What) {
