@@ -14,8 +14,11 @@ import (
 // fitComparisonToWorld keeps the part of a comparison that can run in the world of --world, and says in [Plan.Narrowed] what
 // it has left out. Levels that the user chose stay, so that the world says why it refuses them.
 func (p *Plan) fitComparisonToWorld() error {
+	if p.World.Name() == p.Definition.Worlds[0] {
+		return nil
+	}
 	spec := p.findComparisonToFit()
-	if spec == nil || p.World.Name() == p.Definition.Worlds[0] {
+	if spec == nil {
 		return nil
 	}
 	variants, err := p.Axes.Find(spec.Variants)
