@@ -136,7 +136,7 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 
 *A shorter interval can be costly.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The 500 ms interval raised removals of running members from #nth("witness/half-interval.evictions", 1) to #nth("witness/half-interval.evictions", 2, digits: 2) per trial.
 
-*More indirect probes help only against packet loss.* At 46% loss, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
+*More indirect probes help only against packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
 They made no clear difference for stalls or partitions. With 26 of 104 members stalled, the count rose from #nth("witness/more-probes.large-blocked", 1) to #nth("witness/more-probes.large-blocked", 2), although that may be noise.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
