@@ -54,14 +54,25 @@ func (t *table) readSentence(columns []int) (sources, destinations, others []int
 
 // warnIfSourceIsWord warns if the guessed source is a fixed word that another fixed word follows.
 // Nothing shows which of the two is the host: compare "Checked paris db1" with "paris checked db1".
+// Before "to" or an arrow, it warns only if the source is capitalized and the destination isn't, as in "Probe to db1".
 func (t *table) warnIfSourceIsWord(source, destination int) {
 	if t.o.From != "" || source+1 >= destination {
 		return
 	}
 	word, next := t.fixedWord(source), t.fixedWord(source+1)
 	isPlainWord := word != "" && !strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) })
-	if isPlainWord && strings.ContainsFunc(next, unicode.IsLetter) && !towardWords[next] {
+	isDoubtful := strings.ContainsFunc(next, unicode.IsLetter)
+	if towardWords[next] {
+		isDoubtful = t.isCapitalized(source) && !t.isCapitalized(destination)
+	}
+	if isPlainWord && isDoubtful {
 		t.warn("%q in %s was read as the source host (if it is only a word of the message, use --from HOST --to %s)",
 			t.distinct(source, 1)[0], t.name(source), t.flagName(destination))
 	}
+}
+
+// isCapitalized reports whether a column's first value starts with a capital letter.
+func (t *table) isCapitalized(c int) bool {
+	cells := t.distinct(c, 1)
+	return len(cells) > 0 && strings.IndexFunc(cells[0], unicode.IsUpper) == 0
 }

@@ -29,6 +29,7 @@ func TestUnknownWordAsSourceGetsAWarning(t *testing.T) {
 		assert.Contains(t, warningsOf(t, logOf(words)), "use --from HOST --to 6", words)
 		check(t, []example{{words, logOf(words), Options{From: "p", To: "6"}, star}})
 	}
+	assert.Contains(t, warningsOf(t, logOf("Probe to")), "use --from HOST --to 5")
 	for _, words := range []string{"web1 pinged", "paris to", "paris"} {
 		assert.Empty(t, warningsOf(t, logOf(words)), words)
 	}
