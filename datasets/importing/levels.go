@@ -94,8 +94,10 @@ func (l *levels) part(keys []string) (nodes, others []string) {
 	return nodes, others
 }
 
-// walkAll converts JSON values to a table. It walks them again if the first walk shows that it took the wrong keys for sources or
-// destinations.
+// walkAll flattens JSON values into one table of measurements. Its first pass assumes that the last two keys above a
+// measurement are its source and destination, and by default reads a lone key as the destination. It rebuilds the
+// table if that pass shows that one of those levels doesn't name nodes, like "peers" in
+// {"ams": {"peers": {"fra": 8}}, "fra": {"peers": {"ams": 9}}}, or that the lone keys are sources.
 func (w *walker) walkAll(all items) []*table {
 	walk := func() {
 		for item := range all {

@@ -124,7 +124,9 @@ func visitKeys(v gjson.Result, depth int, visit func(m member, depth int)) {
 	}
 }
 
-// findNodeKeys searches a JSON value for keys that its structure shows to be node names, and adds them to w.nodeKeys.
+// findNodeKeys marks the JSON keys in v that are node names, so that a node called "mad" or "min" isn't read as a
+// statistic. It recognizes a name that identifies one entry and is also a key inside another, as in
+// {"mad": {"fra": 25}, "fra": {"mad": 26}}.
 func (w *walker) findNodeKeys(v gjson.Result) {
 	if v.IsArray() {
 		w.findPeerKeys(elements(v))

@@ -23,8 +23,10 @@ type spread struct {
 // explains reports whether the times seem to depend on the column.
 func (s *spread) explains() bool { return s.ranks || s.apart > 0.2 }
 
-// spreadOf measures how column c varies among rows with the same source and destination, and whether the times vary with it. It
-// returns nil if c is constant within each pair. withSelf includes rows from a node to itself.
+// spreadOf gathers evidence on whether rows with the same source and destination can be combined into one latency.
+// It measures how the unused column c varies among those rows, and whether the latency depends on it. For example, a
+// "protocol" column may separate slow TCP rows from fast ICMP rows. It returns nil if no pair of nodes has two
+// different nonempty values in c. If withSelf is true, it includes rows from a node to itself.
 func (o *outcome) spreadOf(c int, withSelf bool) *spread {
 	s := &spread{first: -1, counts: true}
 	total, slowestIn := map[string]int{}, map[string]int{}
