@@ -71,7 +71,7 @@ In the authors' main experiment, this reduced false positives to #pub("lifeguard
 In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
 on 32 real processes of our own implementation, 8 of them slow.
 
-#plot("currey2019-attack-list", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. LHA-Probe, LHA-Suspicion, and the Buddy System are Lifeguard's three components, each enabled alone. The SWIM and Buddy System curves overlap. Bands are 95% CIs.])
+#plot("currey2019-attack-overview", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.])
 
 Lifeguard has limits. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
@@ -105,8 +105,11 @@ If you build memberlist yourself, remove the `q.idGen = 0` reset from `deleteIte
 == Experimental extensions
 
 We built an experimental detector that lets the cluster vote on a silent member, and waits for a stalled process whose machine still accepts connections.
-In 33 simulated failure scenarios, it cuts the median time to remove a crashed member from #nth("witness/combined.median", 1) s to #nth("witness/combined.median", 7) s, and removals of running members from #nth("witness/combined.evictions", 1) to #nth("witness/combined.evictions", 7) per trial.
-It is slower when most of a cluster crashes, and it isn't ready for production. Its evaluation (`witness.pdf`) hasn't been peer-reviewed.
+In a simulated cluster of 48, it removes one crashed member in a median of #nth("witness/together.removal-one", 2) s instead of Lifeguard's #nth("witness/together.removal-one", 1) s.
+However, it is no faster when four crash together, and takes #nth("witness/together.removal-half", 2) s instead of #nth("witness/together.removal-half", 1, digits: 2) s when half of the cluster does. The vote also removes members during short network outages, and isn't ready for production.
+
+The part to try first is the wait, called _Patience_. In our 33 simulated scenarios, it cuts removals of running members from #nth("witness/combined.evictions", 1) to #nth("witness/combined.evictions", 5) per trial, but it takes a minute longer to detect a hung process or a crash behind a proxy.
+`witness.pdf`, which hasn't been peer-reviewed, lists the other costs.
 
 = Latency estimates
 
@@ -121,7 +124,7 @@ In simulation, our defenses, such as discarding outliers, preserved accuracy whe
 
 = Configuration <sec:configure>
 
-Use the LAN defaults within a site and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and change one setting at a time:
+Use the LAN defaults within a site and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and make one of these changes at a time:
 
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
@@ -129,14 +132,14 @@ Use the LAN defaults within a site and the WAN defaults between distant sites. T
   ([Slow machines that you can't fix], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
   ([Detection is too slow], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
   ([New members are missing from some lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
-  ([Heavy packet loss], [not available], raw("IndirectChecks"), [3], [8]),
+  ([Heavy packet loss], [not available], [`IndirectChecks` and \ `RetransmitMult`], [3 \ 4], [8 \ 6]),
 )
 
 If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms, and with 100 members, a stalled member has 4 s instead of 8 s to refute a confirmed suspicion. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
 
 *A shorter interval can be costly.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The 500 ms interval raised removals of running members from #nth("witness/half-interval.evictions", 1) to #nth("witness/half-interval.evictions", 2, digits: 2) per trial.
 
-*More indirect probes help only against packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
+*More indirect probes and retransmissions help only against packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
 They made no clear difference for stalls or partitions. With 26 of 104 members stalled, the count rose from #nth("witness/more-probes.large-blocked", 1) to #nth("witness/more-probes.large-blocked", 2), although that may be noise.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.

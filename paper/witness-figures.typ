@@ -20,17 +20,21 @@
 #let settings = rows-of("tables/witness-combined-settings.typ")
 #let stress = rows-of("tables/witness-stress.typ")
 #let processes = rows-of("tables/witness-combined-processes-processes.typ")
-#let rapid = rows-of("tables/witness-rapid-summary.typ")
-#let rapid-scenarios = rows-of("tables/witness-rapid-scenarios.typ").filter(row => row.at(1) == "Rapid")
+#let real-network = rows-of("tables/agreement-real-network-lists.typ")
 
 #let scenario-names = scenarios.map(row => row.first()).dedup()
 #let whole(text) = typeset(str(int(calc.round(float(text)))))
 
-// overall, in-scenario, stressed and real each return one cell, by the name of its column.
+// overall, in-scenario, stressed, real and on-network each return one cell, by the name of its column.
 #let overall(column, config) = row-of(summary, config).at((unremoved: 0, median: 2, mean: 4, false-removals: 7, evictions: 9, traffic: 11).at(column))
 #let in-scenario(column, name, config) = row-of(scenarios, name, config).at((removal: 1, false-removals: 2, evictions: 3).at(column))
 #let stressed(column, name, config) = row-of(stress, name, config).at((removal: 1, false-removals: 2, evictions: 3, peak: 4).at(column))
 #let real(column, name, detector) = row-of(processes, name, detector).at((median: 1, longest: 3, false-removals: 4, evictions: 5).at(column))
+#let on-network(column, name) = row-of(real-network, name).at((predicted-removal: 0, removal: 1, predicted-false-removals: 2, false-removals: 3).at(column))
+
+// together is the median removal time, or a bound of its CI, when "one", "two", "four" or "half" of the members crash at once.
+#let together-configs = ("Lifeguard", "Combined", "Without caution")
+#let together(crashes, config, of: "measured") = field("witness/together.removal-" + crashes, of).split(", ").at(together-configs.position(c => c == config))
 
 // at-healthy is the number of false positives that healthy members report per trial.
 #let at-healthy(config) = row-of(settings, config).at(4)
@@ -42,8 +46,15 @@
 #let worst-slowdown(config) = calc.round(digits: 1,
   calc.max(..scenario-names.map(name => float(in-scenario("removal", name, config)) / float(in-scenario("removal", name, "Lifeguard")))))
 
-// of-config is a configuration's entry in one of the lists of values of witness/combined.
-#let of-config(id, config) = nth("witness/combined." + id, ("Lifeguard", "tuned8", "refined2", "Witnesses", "Patience alone", "Roll call alone", "Combined").position(c => c == config) + 1)
+// stall-scenarios have a slow, pause or cpu_exhaustion fault that stalls processes, but not their whole machines.
+#let stall-scenarios = (
+  "14 of 53 blocked", "19 of 86 blocked, with loss", "14 of 68 throttled", "15 of 88 hardly ever run", "8 of 82 paused once",
+  "35 of 59 blocked", "48 join 24 during loss", "mass crash, then overload", "5 of 40 collect garbage", "6 of 40 swap",
+  "6 of 40 blocked repeatedly", "6 of 48 stall for 2 to 5 s", "4 of 24 stall, recover, crash",
+)
+
+// evictions-prevented is Lifeguard's evictions minus the combined detector's, summed over the named scenarios.
+#let evictions-prevented(names) = names.map(name => float(in-scenario("evictions", name, "Lifeguard")) - float(in-scenario("evictions", name, "Combined"))).sum()
 
 // percent-with-ci prints a claim's percentage: "36% (CI: 35% to 39%)".
 #let percent-with-ci(id) = {
@@ -56,10 +67,19 @@
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
 #let faint(interval) = text(fill: luma(90), size: 0.9em, interval.replace(" ", "\u{a0}"))
 
+#let together-table(caption) = small(caption: caption, placement: none, ruled(
+  ([crashes], ..together-configs.map(config => spanning(2, config))),
+  (one: [1], two: [2], four: [4], half: [24]).pairs().map(((crashes, label)) => (label, together-configs.map(config => (
+    together(crashes, config), faint("[" + ("low", "high").map(bound => together(crashes, config, of: bound)).join(", ") + "]"),
+  )))),
+  columns: (1fr,) + (auto,) * 6,
+  align: (left,) + (right, left) * 3,
+))
+
 #let summary-table(caption) = small(caption: caption, scope: "parent", ruled(
   ([], spanning(2)[crashes never removed], spanning(5)[removal time (s)], spanning(2)[false removals], spanning(2)[evictions], [traffic],
     [detector], [anywhere], [by healthy], spanning(2)[median], [mean], spanning(2)[95th percentile], spanning(2)[per trial], spanning(2)[per trial], [(MB)]),
-  summary.map(((config, unremoved, by-healthy, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
+  summary.filter(row => row.first() != "Witnesses").map(((config, unremoved, by-healthy, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
     config, unremoved, by-healthy, median, faint(median-ci), mean, p95, faint(p95-ci), removals, faint(removals-ci), evictions, faint(evictions-ci), traffic,
   ).map(cell => if config == "Combined" { strong(cell) } else { cell })),
   columns: (1fr,) + (auto,) * 12,
@@ -80,13 +100,18 @@
   align: (left,) + (right + bottom,) * 2 * heads.len(),
 )))
 
-#let scenario-table(caption) = paired-table(caption, ([mean\ removal (s)], [false\ removals], [evictions]), scenario-names.map(name => {
-  let cells(config) = (in-scenario("removal", name, config), whole(in-scenario("false-removals", name, config)).replace(",", ""), in-scenario("evictions", name, config))
-  (name, paired(cells("Lifeguard"), cells("Combined")))
-}))
+#let scenario-table(caption) = {
+  let row(name) = {
+    let cells(config) = (in-scenario("removal", name, config), whole(in-scenario("false-removals", name, config)).replace(",", ""), in-scenario("evictions", name, config))
+    (name, paired(cells("Lifeguard"), cells("Combined")))
+  }
+  let others = scenario-names.filter(name => name not in stall-scenarios)
+  paired-table(caption, ([mean\ removal (s)], [false\ removals], [evictions]), (stall-scenarios.map(row), table.hline(stroke: 0.4pt), others.map(row)))
+}
 
-#let stress-table(caption) = paired-table(caption, ([median\ removal (s)], [evictions], [peak\ (kB/s)]), stress.map(row => row.first()).dedup().map(name => {
-  let cells(config) = ("removal", "evictions", "peak").map(column => stressed(column, name, config))
+#let stress-table(caption) = paired-table(caption, ([median\ removal (s)], [false\ removals], [evictions]), stress.map(row => row.first()).dedup().map(name => {
+  let cells(config) = ("removal", "false-removals", "evictions").map(column => stressed(column, name, config))
+    .map(cell => if float(cell) >= 1000 { whole(cell).replace(",", "") } else { cell })
   (name, paired(cells("Lifeguard"), cells("Combined")))
 }))
 
@@ -100,13 +125,6 @@
   )),
   columns: (1fr,) + (auto,) * 5,
   align: (left, right, left, right, right, right),
-))
-
-#let rapid-table(caption) = small(caption: caption, ruled(
-  ([detector], [never\ removed], [median\ removal (s)], [false\ removals], [evictions], [absence\ (s)]),
-  rapid.map(((config, unremoved, median, _, removals, _, evictions, _, absence)) => (config, ..(unremoved, median, removals, evictions, absence).map(typeset))),
-  columns: (1fr,) + (auto,) * 5,
-  align: (left + bottom,) + (right + bottom,) * 5,
 ))
 
 // The diagram. Places are pairs of lengths from the top left.

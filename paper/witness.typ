@@ -2,15 +2,16 @@
 
 #show: paper.with(
   title: "Ask the Cluster, and Ask the Kernel",
-  subtitle: "What a vote and a check for stalls add to SWIM, and what they cost",
+  subtitle: "A SWIM detector that waits out stalls, and is faster only for isolated crashes",
   authors: ("The swimlab authors",),
   abstract: [
     SWIM and Lifeguard declare a member dead when a suspicion times out, so they must trade speed against mistakes. We combine two layers that gather evidence instead.
     The _roll call_ asks the cluster to vote on a silent member, and _Patience_ waits for a process whose kernel still accepts connections.
-    In 33 simulated failure scenarios, the median time to remove a crashed member falls from #overall("median", "Lifeguard") s with Lifeguard's defaults to #overall("median", "Combined") s.
-    Evictions of running members fall from #overall("evictions", "Lifeguard") to #overall("evictions", "Combined") per trial, and traffic from #overall("traffic", "Lifeguard") MB to #overall("traffic", "Combined") MB.
-    On 12 real processes, the detector removes a killed one in #real("median", "Crashes only", "Combined") s, where unmodified memberlist takes #real("median", "Crashes only", "memberlist") s.
-    It is slower when most of a cluster fails, so its _mean_ removal time is no better than Lifeguard's, and one member's peak traffic is higher in a large cluster.
+    In a simulated cluster of 48, the combined detector removes one crashed member in a median of #together("one", "Combined") s, where Lifeguard takes #together("one", "Lifeguard") s.
+    It is no faster when four members crash together, and takes #whole(together("half", "Combined")) s instead of #whole(together("half", "Lifeguard")) s when half of them do.
+    Across 33 scenarios, evictions of running members fall from #overall("evictions", "Lifeguard") to #overall("evictions", "Combined") per trial, but the mean removal time does not improve.
+    The detector also evicts members during short network outages, is slow to notice a crash behind a proxy, and sends bursts of traffic in large clusters.
+    Patience alone lowers evictions to #overall("evictions", "Patience alone"), and is the part to try first.
     We chose the scenarios, and most of their stalls are short enough for Patience. This work has not been peer-reviewed.
   ],
 )
@@ -28,7 +29,7 @@ Two kinds of error remain. First, a member that is stalled or partitioned for lo
 Second, a member that stalls for half a minute is itself declared dead, and rejoins when it resumes. Each such _flap_ can cause a scheduler to move its work needlessly.
 Longer timeouts reduce both errors, but delay the removal of every crashed member.
 
-We describe a detector with one layer for each kind of error (@sec:detector). We measure it in simulation, next to Lifeguard's default and tuned settings (@sec:results), and on real processes (@sec:processes). @sec:loses shows where it loses.
+We describe a detector with one layer for each kind of error (@sec:detector). We show that its speed depends on how many members crash together (@sec:together). We then measure it in a simulated benchmark, next to Lifeguard's default and tuned settings (@sec:results), and on real processes (@sec:processes). @sec:loses shows where it loses.
 This study is separate from our replication of the original papers.
 
 = The detector <sec:detector>
@@ -46,7 +47,7 @@ Lifeguard waits for other members to probe a suspect in their own time. The roll
 + The prober sends the result directly to every member, with retries, because gossip misses some members under loss.
 + Without a majority, the prober repeats the vote with a backoff. After a _hold time_ of $2n$ periods, it removes all members that have stayed silent from its own list, without gossiping.
 
-A stalled or isolated prober receives no nacks, so it cannot remove healthy members before the hold time. We took $2n$ from SWIM's bound on the time to probe every member, and tried no other factor.
+A stalled or isolated prober receives no nacks, so it cannot remove healthy members before the hold time. We took $2n$ from SWIM's bound on the time to probe every member, and tried no other factor before the evaluation.
 The vote is not consensus and does not prevent split brain, because the prober's list shrinks after the hold time.
 
 == Patience
@@ -65,15 +66,27 @@ The two layers alone fail badly on a congested network. When 12 of 48 members ar
 A trace shows why. Voters send their nacks after 400 ms, so a vote ends in half a second, while the median round trip takes 3 s. The TCP handshake is just as late, so Patience does not step in. The removed member refutes its death, returns, and loses the next vote too.
 
 We therefore added a rule that looks for two signs of congestion: the target has refuted a suspicion or its death in the last 60 periods, or, in the last five, another prober has called a vote on a second member that is still listed and has not answered.
-In either case, the prober falls back on Lifeguard's suspicion, and votes when it times out. With this _caution_, the scenario has #in-scenario("evictions", "12 of 48 behind a congested link", "Combined") evictions per trial. The cost is that crashes which coincide are removed no sooner than by Lifeguard.
+In either case, the prober falls back on Lifeguard's suspicion, and votes when it times out. With this _caution_, the scenario has #in-scenario("evictions", "12 of 48 behind a congested link", "Combined") evictions per trial.
 
-= Simulation <sec:results>
+= Only isolated crashes are removed sooner <sec:together>
+
+We simulated a healthy cluster of 48 members, and crashed 1, 2, 4, or 24 of them at once (@tab:together).
+The simulator runs the same protocol code as our networked implementation, and _Lifeguard_ means that code with memberlist's LAN defaults.
+We chose these cases after seeing the weakness, so they test no prediction.
+
+#together-table[Median seconds until all survivors have removed a crashed member, by the number of simultaneous crashes among 48. Brackets are 95% confidence intervals (CIs) from #v("witness/together.trials") trials.] <tab:together>
+
+The vote removes a single crash in about a quarter of Lifeguard's time. With two crashes, the CI is too wide to show a gain. With four, the gain is gone, because caution takes the crashes for congestion.
+When half of the cluster crashes, no majority is left, so the survivors wait out the hold time and take seven times as long as with Lifeguard.
+A lower `hold_per_member` (the 2 in $2n$) shortens this wait, but causes more false removals in partitions (@sec:partition).
+
+= The simulated benchmark <sec:results>
 
 == Method
 
 *Scenarios.* The 33 scenarios cover stalls, overload, packet loss, congestion, partitions, and mass crashes in clusters of 3 to 95 members. Six are modeled on reported outages, and all include real crashes.
 Each of #v("witness/combined.trials") seeds draws its own crash times, fault durations and, in most scenarios, affected members.
-The simulator runs the same protocol code as our networked implementation, and _Lifeguard_ means that code with memberlist's LAN defaults. Packet loss also affects TCP, to avoid favoring designs that rely on it.
+Packet loss also affects TCP, to avoid favoring designs that rely on it.
 
 *Metrics.* A running member is _impaired_ if an injected fault targets it, and _healthy_ otherwise. Any removal counts, whether the member is marked as dead or as having left.
 
@@ -88,13 +101,16 @@ The simulator runs the same protocol code as our networked implementation, and _
 
 == Results
 
-#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% confidence intervals (CIs). Crashes never removed are totals, out of #v("witness/combined.crashes"), for the lists of all running members and of healthy ones. The three rows after Lifeguard are tuned settings, and @sec:tuning describes Witnesses. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
+#summary-table[All 33 scenarios together. Lower is better, and brackets are 95% CIs. Crashes never removed are totals, out of #v("witness/combined.crashes"), for the lists of all running members and of healthy ones. The three rows after Lifeguard are tuned settings. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
 
-#figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed.]) <fig:tradeoff>
+#figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic, and error bars are 95% CIs. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed. _Witnesses_ are a separate extension that does about as well as tuning (see `experiments/witness/README.md`).]) <fig:tradeoff>
 
-The combined detector removes a typical crash in #percent-with-ci("witness/combined.third") of Lifeguard's time, which misses our goal of a third (@tab:summary). It has about a quarter of the false removals and less than a third of the evictions.
-Nearly all of its false removals are in the lists of impaired members. Healthy members declare a healthy one dead #at-healthy("Combined") times per trial, compared with #whole(at-healthy("Lifeguard")) times for Lifeguard.
-It meets our second goal, which was that no scenario has more than twice Lifeguard's evictions plus one (@tab:scenarios).
+In most scenarios, members crash one at a time, which favors the vote. Even so, the combined detector's median removal time is #percent-with-ci("witness/combined.third") of Lifeguard's, which misses our goal of a third (@tab:summary).
+
+The detector has about a quarter of Lifeguard's false removals and less than a third of its evictions.
+The #stall-scenarios.len() scenarios with stalled processes account for #percent(evictions-prevented(stall-scenarios) / evictions-prevented(scenario-names)) of the gain in evictions (@tab:scenarios).
+Nearly all of the remaining false removals are in the lists of impaired members. Healthy members declare a healthy one dead #at-healthy("Combined") times per trial, compared with #whole(at-healthy("Lifeguard")) times for Lifeguard.
+The detector meets our second goal, which was that none of these scenarios has more than twice Lifeguard's evictions plus one.
 
 *Each layer alone.* The roll call provides the speed and prevents the false removals, but leaves #overall("evictions", "Roll call alone") evictions per trial, because a stalled member really is unreachable.
 Patience alone lowers evictions to #overall("evictions", "Patience alone"), but it is no faster than Lifeguard and prevents few false removals. The combination keeps the gains of both.
@@ -102,17 +118,7 @@ Patience alone lowers evictions to #overall("evictions", "Patience alone"), but 
 *Tuning.* Some tuned settings are as fast, and others have as few false removals, but none achieves both (@fig:tradeoff). The fast `refined2` has #overall("false-removals", "refined2") false removals and sends twice the bytes. `tuned8` has #overall("false-removals", "tuned8"), but nearly twice the 95th percentile.
 Both also leave hundreds of crashes in the lists of impaired members, which the search did not check.
 
-#scenario-table[Each scenario, for Lifeguard (L) and the combined detector (C). Counts are means per trial. Bold marks where the combined detector's number is higher, whether or not the difference is significant.] <tab:scenarios>
-
-== Rapid
-
-Rapid @rapid removes members by agreement, after alerts from several observers. Our model of it supports 32 of the scenarios (@tab:rapid). It has the paper's settings but no Paxos fallback, so it removes nobody unless three quarters of the cluster agree.
-A member that it removes does not return, and that member's list stops changing. This lowers its evictions and raises its _absence_, the time that running members are missing from the average list.
-
-Crashes count as never removed in #rapid-scenarios.filter(row => row.at(2) != "0").len() scenarios, for two reasons. After a mass failure, too few members agree. Under some network faults, Rapid instead ejects healthy members, whose frozen lists keep the crashed ones even if the remaining cluster has removed them. The second reason inflates the first two columns.
-In the other scenarios, Rapid has almost no false removals, and usually removes a crash in 11 to 15 s. These results describe our model, not Rapid's implementation, and only Rapid gives all members the same view.
-
-#rapid-table[The 32 scenarios that our model of Rapid supports. The first two columns check only healthy members' lists, including those that Rapid has ejected.] <tab:rapid>
+#scenario-table[Each scenario, for Lifeguard (L) and the combined detector (C). The first #stall-scenarios.len() have stalled processes. Counts are means per trial. Bold marks where the combined detector's number is higher, whether or not the difference is significant.] <tab:scenarios>
 
 = Real processes <sec:processes>
 
@@ -121,31 +127,42 @@ We compared unmodified memberlist v0.7.0, our own Lifeguard, and the combined de
 
 #process-table[Twelve real processes, two of which are killed (#v("witness/combined-processes.trials") trials per row, with 95% CIs). Counts are means per trial.] <tab:processes>
 
-The gains carry over (@tab:processes). The combined detector's median removal time is #percent-with-ci("witness/combined-processes.sooner-crashes") of memberlist's with crashes alone.
+The gains for isolated crashes and stalls carry over (@tab:processes). The combined detector's median removal time is #percent-with-ci("witness/combined-processes.sooner-crashes") of memberlist's with crashes alone.
 With stopped and starved members it is #percent-with-ci("witness/combined-processes.sooner-stopped") and #percent-with-ci("witness/combined-processes.sooner-starved"), and those CIs include our goal of 50%, so these two claims are inconclusive.
 No stopped process was evicted, but starved ones still were, #real("evictions", "2 of 12 starved", "Combined") times per trial. Every detector removed every killed process.
 Our Lifeguard behaves like memberlist here, so the differences come from the layers. These scenarios have almost no false removals, so they do not test that gain.
 
+#let lossy(column) = on-network(column, "Combined, 40% loss, and a crash")
+*A real network stack.* We also ran one scenario six times with ten members on one machine, each in its own Linux network namespace.
+At 40% packet loss, the combined detector removed a crashed member in a mean of #lossy("removal") s, and had #lossy("false-removals") false removals per run. The simulator had predicted #lossy("predicted-removal") s and #lossy("predicted-false-removals").
+At the same loss rate, memberlist had #on-network("false-removals", "40% loss") false removals, but its runs had no crash, so we cannot compare speed.
+
 = Where it loses <sec:loses>
 
 *Mass failures.* The combined detector is slower than Lifeguard in #slower-scenarios.len() of the 33 scenarios, by a factor of up to #worst-slowdown("Combined"). In all of them, many members crash, stall, or join at once.
-When 38 of 48 members crash, there is no majority, and the survivors wait out the hold time: #whole(in-scenario("removal", "38 of 48 crash at once", "Combined")) s instead of #whole(in-scenario("removal", "38 of 48 crash at once", "Lifeguard")) s.
 Because each crashed member counts, these scenarios make its mean removal time #overall("mean", "Combined") s, against Lifeguard's #overall("mean", "Lifeguard") s.
 The hold time also grows with the cluster. In a separate study of the roll call without caution, removing 64 of 128 members took #nth("witness/roll-call.removal-half-of-128", 3) s instead of #nth("witness/roll-call.removal-half-of-128", 1) s.
 
-#stress-table[Outside the benchmark, for Lifeguard (L) and the combined detector (C), with #v("witness/stress.trials") trials per row. The first five rows have 48 members. Both detectors removed every crash. The peak is the most that one member sent in one second.] <tab:stress>
+#stress-table[Outside the benchmark, for Lifeguard (L) and the combined detector (C), with #v("witness/stress.trials") trials per row. The first five rows have 48 members. Counts are means per trial, and bold marks where C is higher. Both detectors removed every crash.] <tab:stress>
 
-*Saturated links.* When the protocol's own traffic overloads 24 kbit/s uplinks, the detector removes every crash, but takes #whole(stressed("removal", "Uplinks of 24 kbit/s", "Combined")) s instead of #whole(stressed("removal", "Uplinks of 24 kbit/s", "Lifeguard")) s (@tab:stress). It does avoid Lifeguard's storm of evictions there.
+*Short network outages.* A member that loses its network for a few seconds is voted out, whereas Lifeguard's timeout usually lets it return. Patience cannot help, because the member accepts no connections.
+We saw this in exploratory runs, where the detector missed our second goal. None of our published experiments measures it, so we give no number.
+
+*Saturated links.* When the protocol's own traffic overloads 24 kbit/s uplinks, the detector removes every crash, but takes #whole(stressed("removal", "Uplinks of 24 kbit/s", "Combined")) s instead of #whole(stressed("removal", "Uplinks of 24 kbit/s", "Lifeguard")) s (@tab:stress).
+However, Lifeguard's speed there comes with #whole(stressed("false-removals", "Uplinks of 24 kbit/s", "Lifeguard")) false removals per trial, compared with #stressed("false-removals", "Uplinks of 24 kbit/s", "Combined").
+On 64 kbit/s uplinks, it is the combined detector that has more: #stressed("false-removals", "Uplinks of 64 kbit/s", "Combined") per trial against #stressed("false-removals", "Uplinks of 64 kbit/s", "Lifeguard").
 When only one or three members are congested, caution has nothing to go on at first, so about one member is evicted per trial. Lifeguard usually evicts none.
-On 64 kbit/s uplinks, the detector also has more false removals than Lifeguard: #stressed("false-removals", "Uplinks of 64 kbit/s", "Combined") per trial against #stressed("false-removals", "Uplinks of 64 kbit/s", "Lifeguard").
 
-*Peak traffic.* A prober's work for each crash grows with the cluster. With 1,000 members and one crash, the busiest member sends #stressed("peak", "1 of 1,000 crashes", "Combined") kB in one second, compared with #stressed("peak", "1 of 1,000 crashes", "Lifeguard") kB for Lifeguard.
+*Peak traffic.* A prober's work for each crash grows with the cluster. With 1,000 members and one crash, the busiest member sends #nth("witness/stress.peak-large", 2) kB in one second (CI: #nth("witness/stress.peak-large", 2, of: "low") to #nth("witness/stress.peak-large", 2, of: "high")), over 100 times Lifeguard's #nth("witness/stress.peak-large", 1) kB.
+With 25 crashes, it sends #stressed("peak", "25 of 1,000 crash", "Combined") kB instead of #stressed("peak", "25 of 1,000 crash", "Lifeguard") kB. These trials contain no sync of membership lists, which would be about as large as the burst for one crash.
+We turned off reconnection in them after seeing that attempts to sync with the crashed machine counted as traffic, and hid most of the difference.
+
+*Proxies and hung processes.* Patience waits for anything that accepts connections. In a separate study, which also enabled Witnesses, a crashed member behind a proxy was declared dead after #nth("witness/patience.verdict-patient", 9) s instead of #nth("witness/patience.verdict-lan", 9) s, and a permanently hung process after #v("witness/patience.hang-declared-patient") s instead of #v("witness/patience.hang-declared-lan") s.
 
 *What Patience cannot see.* It does not help if the whole machine freezes, if a member's packets are delayed, or if a short accept queue fills up.
-In a separate study of Patience with Witnesses, removing a permanently hung process took #v("witness/patience.hang-declared-patient") s instead of #v("witness/patience.hang-declared-lan") s. A crash behind a proxy that accepts connections is delayed just as long.
 Every member must also run it. When 3 of 32 lacked it, flaps fell only from #nth("witness/without-patience.flaps", 4) to #nth("witness/without-patience.flaps", 3) per trial, instead of to #nth("witness/without-patience.flaps", 1).
 
-== A long partition looks like a mass crash
+== A long partition looks like a mass crash <sec:partition>
 
 Both Lifeguard and the combined detector have hundreds of false removals when 26 of 67 members are cut off for minutes. A standard indistinguishability argument @chandratoueg @akkasbr shows that a detector can only trade these errors for delay.
 
@@ -158,16 +175,6 @@ This assumes silent crashes and no outside channel. A refused connection or an e
 
 A detector can still choose $D$ according to how many members it hears. The roll call decides immediately with a majority, and waits for the hold time without one. Lifeguard's β makes the same trade.
 
-= Witnesses and tuning <sec:tuning>
-
-_Witnesses_ are a smaller change, which keeps Lifeguard's timeout. Before declaring a suspect dead, a member sends a final probe, and must receive nacks from $w = min(3, floor(n \/ 2))$ indirect probers. Unmodified memberlist members can serve as these witnesses.
-After a mass crash there may be none, so the requirement drops by one every $s = min(n T, "Max")$, where $T$ is the period and Max is Lifeguard's unconfirmed timeout. A member therefore declares a crashed suspect dead at most $w s$ later than Lifeguard would, unless someone forges the suspect's ack. It gossips the death only if it had all $w$ witnesses.
-
-Witnesses are about level with tuning: they lie on the line of the best settings in @fig:tradeoff. The likely reason is that a large β with $K = 3$ already makes a member wait for three others to agree.
-However, Witnesses have the better worst case. When two of three members crash, they take #of-config("removal-two-of-three", "Witnesses") s to remove them, where `tuned8` takes #of-config("removal-two-of-three", "tuned8") s and Lifeguard takes #of-config("removal-two-of-three", "Lifeguard") s.
-They also leave #overall("unremoved", "Witnesses") crashes unremoved, compared with #overall("unremoved", "tuned8").
-On real processes, their benefit was inconclusive, because our Lifeguard had almost no false removals to prevent.
-
 = Related work
 
 *Votes.* None of the roll call's main ingredients is new. Redis Cluster broadcasts a failure once a majority of masters report it @rediscluster. Galera decides quickly with a majority, and after a longer timeout without one @galera. Both monitor all pairs of members continuously.
@@ -177,17 +184,18 @@ The roll call combines these ideas using SWIM's and Lifeguard's messages. It vot
 Rapid @rapid requires alerts from several observers, and uses consensus to give all members the same view, which we do not provide.
 Akka's split brain resolver can shut down the minority side, even if the majority has really crashed @akkasbr. Its documentation warns that removal on a timeout, such as our hold time, leaves two clusters.
 
-*Rechecking a suspect.* Oracle Coherence's witness protocol shares the name and basic idea of Witnesses, but its witnesses answer from recent traffic, and one confirmation suffices @coherence.
+*Rechecking a suspect.* Oracle Coherence's witness protocol also asks other members about a suspect, but they answer from recent traffic, and one confirmation suffices @coherence.
 Orleans requires two votes in a shared table, and counts a healthy intermediary's nack as one @orleans. JGroups @jgroups and Apache Geode @geode recheck a suspect but treat silence as failure.
 
 *Kernel responses.* JGroups' FD\_SOCK suspects a member only when a TCP connection breaks, and so never suspects a hung process @fdsock.
 Ceph marks a daemon down as soon as its host refuses a connection @cephfastfail. Falcon monitors each layer of a system, and may kill a component to be certain that it is down @falcon. Patience differs in reusing an existing ping and in bounding the wait.
 
-Our search was brief, and we have measured none of these systems, except for our own model of Rapid. We relied on documentation and source code, some of it old, on Falcon's abstract, and on a summary of Chandra and Toueg's proof.
+Our search was brief, and we have measured none of these systems. The experiment `witness/rapid` runs our own model of Rapid, but its metrics overstate that model's failures. We relied on documentation and source code, some of it old, on Falcon's abstract, and on a summary of Chandra and Toueg's proof.
 
 = Threats to validity <sec:threats>
 
 *We chose the scenarios.* The published run redraws the faults, but keeps the kinds of scenario that we used to design the detector. We added the congested link after it exposed a weakness, and other scenarios may expose more.
+In a later, unpublished test on ten new scenarios, most crashes came in groups. The detector still made fewer mistakes than Lifeguard, but missed that test's goals for speed and evictions.
 Our randomized bug search (`repro trace` with `--search 1000`) found no violation of its default or optional rules, which is not a proof.
 
 *The scenarios favor Patience.* Most simulated stalls, and all of the real ones, fit within its one-minute limit. The kernel keeps accepting connections in most of them, and there are no proxies. We have evaluated Patience only for Linux.
@@ -196,13 +204,13 @@ Our randomized bug search (`repro trace` with `--search 1000`) found no violatio
 
 *Averages omit some costs.* Partitions dominate the false removals. Faults have a maximum duration, which rewards a timeout just above it, and removal times are cut off at the end of a trial. We did not measure packets or CPU time.
 
-*Simulation.* Compared with real memberlist processes, the simulator's error counts can be several times too high or too low. Its TCP model lacks fast retransmit. The real processes shared one machine, so they never saw network delay or loss.
+*Simulation.* Compared with real memberlist processes, the simulator's error counts can be several times too high or too low. Its TCP model lacks fast retransmit. The real processes shared one machine, so they saw no network delay, and only one scenario had packet loss. We have not tested a network of separate machines.
 
 *Security.* Votes are neither authenticated nor safe behind NAT, and any member can still gossip a false dead message. The roll call is not meant for production.
 
 = Using the results
 
-Patience and Witnesses are Go packages that a service can enable today. Add Patience if processes stall for up to a minute, all members can run it, and there are no proxies between them. Applications should route around members that are flagged as stalled.
+*Try Patience first.* It provides most of the gain in evictions, and is a Go package that a service can enable today. Add it if processes stall for up to a minute, all members can run it, and there are no proxies between them. Applications should route around members that are flagged as stalled.
 The roll call is available only in experiments, where the combined detector is `layers: [{rollcall: {caution: 60}}, patience]`.
 
 To test another detector, extend the `ideas/detectors` experiment definition. To regenerate our results from stored trials and recompute a sample of them, run `repro run witness/...`.

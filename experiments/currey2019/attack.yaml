@@ -41,6 +41,15 @@ figures:
     events: [{label: attack, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 80}
     y_axis: {label: Membership list size, min: 0, max: 25}
+  - name: overview
+    title: What a load balancer sees under attack, with and without Lifeguard
+    kind: curve
+    where: {lifeguard: [none, all]}
+    y: [group_size_first]
+    series: [lifeguard]
+    events: [{label: attack, key: faults.0}]
+    x_axis: {label: Time, unit: s, min: 0, max: 80}
+    y_axis: {label: Membership list size, min: 0, max: 25}
 tables:
   - name: attack
     title: Healthy servers in a minute of attack on four load balancers

@@ -1,7 +1,7 @@
 // Package witness implements Witnesses, an extension that makes a member check with its peers
 // before it declares a suspect dead. It runs alongside package lifeguard, but isn't part of the
-// Lifeguard paper. See paper/witness.pdf for an evaluation. To enable it in a service, set
-// live.Config.Witnesses to [Recommended].
+// Lifeguard paper. See experiments/witness/README.md for an evaluation. To enable it in a service,
+// set live.Config.Witnesses to [Recommended].
 //
 // Most of Lifeguard's remaining false positives start at a member that is stalled or partitioned
 // when its suspicion timeout expires. With Witnesses, the member probes the suspect once more, and
