@@ -232,8 +232,8 @@
   body
 }
 
-// plot is a generated figure, by the name of its file.
-#let plot(name, caption, width: 100%, placement: auto) = figure(
+// plot is a generated figure, by the name of its file. With scope: "parent", it spans both columns.
+#let plot(name, caption, width: 100%, placement: auto, scope: "column") = figure(
   layout(available => {
     // Without an explicit height, Typst crops the image to the space left on a crowded page.
     let picture = image.with("figures/" + name + ".svg", width: width * available.width)
@@ -242,6 +242,7 @@
   kind: image,
   caption: caption,
   placement: placement,
+  scope: scope,
   supplement: [Plot], // "Figure" is for those of the papers that we repeat
 )
 
