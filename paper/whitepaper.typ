@@ -173,7 +173,8 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
 *Our simulator's false positive counts can be several times too high or too low,* partly because real counts depend on how fast a machine processes its backlog.
 
-Our best evidence for the simulator comes from slowing all timers 30 to 45 times, which makes processing time negligible.
+On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
+Our best evidence for its model of overload comes from slowing all timers 30 to 45 times, which makes processing time negligible.
 In two configurations, stalled memberlist processes then reported #v("agreement/time-dilation.real-d8") and #v("agreement/time-dilation.real-d16") false positives per trial, and simulated ones reported #v("agreement/time-dilation.free-d8") and #v("agreement/time-dilation.free-d16").
 Our check for agreement within 20% #verdict("agreement/time-dilation.fp"), because the CIs allow a larger difference.
 

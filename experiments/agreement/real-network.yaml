@@ -7,14 +7,13 @@ question: Does the simulator predict what a cluster does with the kernel's own T
 method: |
   Ten members with LAN defaults ran on one machine, each in its own Linux network namespace, and nftables injected the faults.
   The library is unmodified memberlist v0.7.0, except in the last two scenarios, which use swim/live. This experiment only
-  computes the predictions. The measured values are means of six runs, and internal/peer/realnet can repeat those runs.
+  computes the predictions. The measured values come from internal/peer/realnet, and are means of six runs (five for "No fault").
+  Each batch of runs included a cluster without faults as a control, and no batch had to be discarded.
 
-  The current measurements come from a prototype of that program, and from swim/live as of release 8e4e1ee5, which didn't
-  repeat a returning member's ping and overcounted TCP acks. The swim/live scenario had nine runs.
-
-  We saved the scenarios and predictions before the first measurement, and fitted nothing. Only the predicted TCP acks have
-  changed since, because we corrected that metric after the comparison. We chose the checks and their 20% tolerance after
-  seeing the results. The checks treat the measured means as exact, although six runs say little about rare events.
+  We saved the scenarios and predictions before a pilot measurement, and fitted nothing. Only the predicted TCP acks have
+  changed since, because the pilot exposed a bug in that metric. After the pilot and before these measurements, we also fixed
+  swim/live, and chose the checks and their 20% tolerance.
+  The checks treat the measured means as exact, although six runs say little about rare events.
   In a check's output, "expected" is the real cluster's value, and "measured" is the simulator's.
 worlds: [simulation]
 system:
@@ -44,7 +43,7 @@ sweep:
     - {name: cut90, label: 90 s partition, set: {faults: [{at: 40s, partition: {ids: [7, 8, 9], for: 90s}}], run.duration: 200s}}
     - {name: stop20, label: 20 s pause, set: {faults: [{at: 40s, pause: {ids: [9], for: 20s}}], run.duration: 90s}}
     - name: live
-      label: swim/live 8e4e1ee5, 60% loss
+      label: swim/live, 60% loss
       set: {system.preset: lan, system.wire: {codec: memberlist, contents: memberlist}, faults: [{at: 40s, rule: {lose: 60%}}]}
     - name: combined
       label: Combined, 40% loss, and a crash
@@ -69,74 +68,74 @@ figures:
       - label: Time to remove a crash
         value: >- # measured: healthy_removal_s
           mean(healthy_removal_s) / (
-          scenario == "kill" ? 6.19 : scenario == "vanish" ? 6.177 : scenario == "noudp" ? 6.659 : scenario == "combined" ? 5.907 : 0)
+          scenario == "kill" ? 6.342 : scenario == "vanish" ? 6.394 : scenario == "noudp" ? 6.127 : scenario == "combined" ? 8.553 : 0)
       - label: Failed probes
         value: >- # measured: probe_failures
           mean(probe_failures) / (
-          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 26.5 :
-          scenario == "loss40" ? 125.5 : scenario == "loss60" ? 107.8 : scenario == "lossy" ? 9.667 : scenario == "noudp" ? 0 :
-          scenario == "oneway" ? 8.667 : scenario == "cut20" ? 12.67 : scenario == "cut90" ? 19.5 : scenario == "stop20" ? 0 :
-          scenario == "live" ? 86.44 : scenario == "combined" ? 104.5 : 0)
+          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 31 :
+          scenario == "loss40" ? 128.3 : scenario == "loss60" ? 109.3 : scenario == "lossy" ? 11.5 : scenario == "noudp" ? 0 :
+          scenario == "oneway" ? 8.5 : scenario == "cut20" ? 12.17 : scenario == "cut90" ? 18.67 : scenario == "stop20" ? 0 :
+          scenario == "live" ? 86.83 : scenario == "combined" ? 108 : 0)
       - label: Time missing from lists
         value: >- # measured: absence_s
           mean(absence_s) / (
-          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 0.005633 :
-          scenario == "loss40" ? 0.2484 : scenario == "loss60" ? 39.1 : scenario == "lossy" ? 10.02 : scenario == "noudp" ? 0 :
-          scenario == "oneway" ? 105.3 : scenario == "cut20" ? 66.42 : scenario == "cut90" ? 611 : scenario == "stop20" ? 12.81 :
-          scenario == "live" ? 226.8 : scenario == "combined" ? 2.776 : 0)
+          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 0 :
+          scenario == "loss40" ? 0.06521 : scenario == "loss60" ? 25.81 : scenario == "lossy" ? 17.02 : scenario == "noudp" ? 0 :
+          scenario == "oneway" ? 88.06 : scenario == "cut20" ? 98.05 : scenario == "cut90" ? 614.7 : scenario == "stop20" ? 12.56 :
+          scenario == "live" ? 79.09 : scenario == "combined" ? 0.02978 : 0)
       - label: Bytes sent
         value: >- # measured: bytes_sent
           mean(bytes_sent) / (
-          scenario == "control" ? 139100 : scenario == "kill" ? 39990 : scenario == "vanish" ? 41620 : scenario == "loss20" ? 602100 :
-          scenario == "loss40" ? 1076000 : scenario == "loss60" ? 692500 : scenario == "lossy" ? 511000 : scenario == "noudp" ? 218300 :
-          scenario == "oneway" ? 192500 : scenario == "cut20" ? 190700 : scenario == "cut90" ? 218800 : scenario == "stop20" ? 79200 :
-          scenario == "live" ? 478000 : scenario == "combined" ? 587600 : 0)
+          scenario == "control" ? 139100 : scenario == "kill" ? 41830 : scenario == "vanish" ? 40680 : scenario == "loss20" ? 638800 :
+          scenario == "loss40" ? 1100000 : scenario == "loss60" ? 702500 : scenario == "lossy" ? 505200 : scenario == "noudp" ? 217200 :
+          scenario == "oneway" ? 192200 : scenario == "cut20" ? 183000 : scenario == "cut90" ? 220000 : scenario == "stop20" ? 78680 :
+          scenario == "live" ? 585800 : scenario == "combined" ? 599000 : 0)
 tables:
   - name: probes
     title: Probes and traffic per run
     columns:
       - {label: "Failed probes, predicted", value: mean(probe_failures), digits: 1}
-      - {label: "Failed probes, measured", known: second-hand, digits: 1, # measured: probe_failures
-         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 26.5], [loss40, 125.5], [loss60, 107.8], [lossy, 9.667],
-                     [noudp, 0], [oneway, 8.667], [cut20, 12.67], [cut90, 19.5], [stop20, 0], [live, 86.44], [combined, 104.5]]}
+      - {label: "Failed probes, measured", known: read, digits: 1, # measured: probe_failures
+         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 31], [loss40, 128.3], [loss60, 109.3], [lossy, 11.5],
+                     [noudp, 0], [oneway, 8.5], [cut20, 12.17], [cut90, 18.67], [stop20, 0], [live, 86.83], [combined, 108]]}
       - {label: "TCP acks, predicted", value: mean(stream_acks), digits: 1}
-      - {label: "TCP acks, measured", known: second-hand, digits: 1, # measured: stream_acks
-         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 54.67], [loss40, 147.5], [loss60, 74.33], [lossy, 11],
-                     [noudp, 182.7], [oneway, 0.3333], [cut20, 0.8333], [cut90, 0], [stop20, 0], [live, 63.78], [combined, 95.83]]}
+      - {label: "TCP acks, measured", known: read, digits: 1, # measured: stream_acks
+         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 62.33], [loss40, 143.5], [loss60, 72], [lossy, 8.833],
+                     [noudp, 183.3], [oneway, 0.5], [cut20, 1.167], [cut90, 0], [stop20, 0], [live, 64.17], [combined, 86.83]]}
       - {label: "Refutations, predicted", value: mean(refutations), digits: 1}
-      - {label: "Refutations, measured", known: second-hand, digits: 1, # measured: refutations
-         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 25.67], [loss40, 98.83], [loss60, 64.5], [lossy, 39.5],
-                     [noudp, 0], [oneway, 8.167], [cut20, 8.667], [cut90, 0], [stop20, 1], [live, 45.11], [combined, 1]]}
+      - {label: "Refutations, measured", known: read, digits: 1, # measured: refutations
+         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 30], [loss40, 101.3], [loss60, 65.67], [lossy, 37.67],
+                     [noudp, 0], [oneway, 7.667], [cut20, 7.667], [cut90, 0], [stop20, 1], [live, 52.5], [combined, 1.833]]}
       - {label: "Bytes, predicted", value: mean(bytes_sent), digits: 0}
-      - {label: "Bytes, measured", known: second-hand, digits: 0, # measured: bytes_sent
-         published: [[control, 139100], [kill, 39990], [vanish, 41620], [loss20, 602100], [loss40, 1076000], [loss60, 692500], [lossy, 511000],
-                     [noudp, 218300], [oneway, 192500], [cut20, 190700], [cut90, 218800], [stop20, 79200], [live, 478000], [combined, 587600]]}
+      - {label: "Bytes, measured", known: read, digits: 0, # measured: bytes_sent
+         published: [[control, 139100], [kill, 41830], [vanish, 40680], [loss20, 638800], [loss40, 1100000], [loss60, 702500], [lossy, 505200],
+                     [noudp, 217200], [oneway, 192200], [cut20, 183000], [cut90, 220000], [stop20, 78680], [live, 585800], [combined, 599000]]}
   - name: lists
     title: Membership lists
     caption: The last two columns give the fraction of runs that ended with correct lists at all members.
     columns:
       - {label: "Crash removed, predicted", value: mean(healthy_removal_s), unit: s, digits: 1}
-      - {label: "Crash removed, measured", known: second-hand, unit: s, digits: 1, # measured: healthy_removal_s
-         published: [[kill, 6.19], [vanish, 6.177], [noudp, 6.659], [combined, 5.907]]}
+      - {label: "Crash removed, measured", known: read, unit: s, digits: 1, # measured: healthy_removal_s
+         published: [[kill, 6.342], [vanish, 6.394], [noudp, 6.127], [combined, 8.553]]}
       - {label: "False removals, predicted", value: mean(false_removals), digits: 1}
-      - {label: "False removals, measured", known: second-hand, digits: 1, # measured: false_removals
-         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 0.1667], [loss40, 1], [loss60, 24], [lossy, 0.1667],
-                     [noudp, 0], [oneway, 7.333], [cut20, 18.5], [cut90, 21], [stop20, 0], [live, 52.67], [combined, 3.833]]}
+      - {label: "False removals, measured", known: read, digits: 1, # measured: false_removals
+         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 0], [loss40, 1.833], [loss60, 29], [lossy, 0.5],
+                     [noudp, 0], [oneway, 6.5], [cut20, 23.33], [cut90, 21], [stop20, 0], [live, 37], [combined, 1.333]]}
       - {label: "Time missing, predicted", value: mean(absence_s), unit: s, digits: 1}
-      - {label: "Time missing, measured", known: second-hand, unit: s, digits: 1, # measured: absence_s
-         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 0.005633], [loss40, 0.2484], [loss60, 39.1], [lossy, 10.02],
-                     [noudp, 0], [oneway, 105.3], [cut20, 66.42], [cut90, 611], [stop20, 12.81], [live, 226.8], [combined, 2.776]]}
+      - {label: "Time missing, measured", known: read, unit: s, digits: 1, # measured: absence_s
+         published: [[control, 0], [kill, 0], [vanish, 0], [loss20, 0], [loss40, 0.06521], [loss60, 25.81], [lossy, 17.02],
+                     [noudp, 0], [oneway, 88.06], [cut20, 98.05], [cut90, 614.7], [stop20, 12.56], [live, 79.09], [combined, 0.02978]]}
       - {label: "Correct at the end, predicted", value: count(agreement) / count(absence_s), digits: 2}
-      - {label: "Correct at the end, measured", known: second-hand, digits: 2, # measured: agreed
-         published: [[control, 1], [kill, 1], [vanish, 1], [loss20, 1], [loss40, 1], [loss60, 0.6667], [lossy, 1],
-                     [noudp, 1], [oneway, 0.6667], [cut20, 1], [cut90, 0], [stop20, 1], [live, 0], [combined, 0.6667]]}
+      - {label: "Correct at the end, measured", known: read, digits: 2, # measured: agreed
+         published: [[control, 1], [kill, 1], [vanish, 1], [loss20, 1], [loss40, 1], [loss60, 0.5], [lossy, 0.8333],
+                     [noudp, 1], [oneway, 0.8333], [cut20, 0.8333], [cut90, 0], [stop20, 1], [live, 0.3333], [combined, 1]]}
 claims:
   - id: removal # measured: healthy_removal_s
     statement: The simulator predicts how long memberlist takes to remove a crashed member
     location: runs in network namespaces
     known: expected
     measured: 'mean(by(where(healthy_removal_s, {scenario: [kill, vanish, noudp]}), "scenario"))'
-    published: [6.19, 6.177, 6.659]
+    published: [6.342, 6.394, 6.127]
     kind: relative
     tolerance: 20%
     unit: s
@@ -145,7 +144,7 @@ claims:
     location: runs in network namespaces
     known: expected
     measured: 'mean(by(where(bytes_sent, {scenario: [control, kill, vanish, loss20, loss40, loss60, lossy, noudp, oneway, cut20, cut90, stop20]}), "scenario"))'
-    published: [139100, 39990, 41620, 602100, 1076000, 692500, 511000, 218300, 192500, 190700, 218800, 79200]
+    published: [139100, 41830, 40680, 638800, 1100000, 702500, 505200, 217200, 192200, 183000, 220000, 78680]
     kind: relative
     tolerance: 20%
     unit: bytes
@@ -155,7 +154,7 @@ claims:
     location: runs in network namespaces
     known: expected
     measured: 'mean(where(probe_failures, {scenario: {}}))'
-    published: {loss20: 26.5, loss40: 125.5, loss60: 107.8, lossy: 9.667, oneway: 8.667, cut20: 12.67, cut90: 19.5}
+    published: {loss20: 31, loss40: 128.3, loss60: 109.3, lossy: 11.5, oneway: 8.5, cut20: 12.17, cut90: 18.67}
     kind: relative
     tolerance: 20%
     unit: probes
@@ -164,7 +163,7 @@ claims:
     location: runs in network namespaces
     known: expected
     measured: 'mean(by(where(stream_acks, {scenario: [loss20, loss40, loss60, lossy, noudp]}), "scenario"))'
-    published: [54.67, 147.5, 74.33, 11, 182.7]
+    published: [62.33, 143.5, 72, 8.833, 183.3]
     kind: relative
     tolerance: 20%
     unit: probes
@@ -173,7 +172,7 @@ claims:
     location: runs in network namespaces
     known: expected
     measured: 'mean(by(where(false_removals, {scenario: [loss20, loss40, loss60, lossy, oneway, cut20, cut90]}), "scenario"))'
-    published: [0.1667, 1, 24, 0.1667, 7.333, 18.5, 21]
+    published: [0, 1.833, 29, 0.5, 6.5, 23.33, 21]
     kind: relative
     tolerance: 20%
     unit: removals
@@ -183,7 +182,7 @@ claims:
     location: runs in network namespaces
     known: expected
     measured: 'mean(where(absence_s, {scenario: {}}))'
-    published: {loss60: 39.1, live: 226.8}
+    published: {loss60: 25.81, live: 79.09}
     kind: relative
     tolerance: 20%
     unit: s
