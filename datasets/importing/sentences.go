@@ -15,6 +15,10 @@ var (
 	sentenceWords = wordSet("from between and for of is was took time round trip round-trip measured reply response result info debug warn notice")
 )
 
+func isSentenceWord(word string) bool {
+	return towardWords[word] || sentenceWords[word] || senseOf(word)&(latency|statistic) != 0
+}
+
 // fixedWord returns the word that a column without a header has in every row, in lowercase, or "" if the rows differ.
 func (t *table) fixedWord(c int) string {
 	if len(t.header(c).words) > 0 {
@@ -30,10 +34,9 @@ func (t *table) fixedWord(c int) string {
 // If the sentence says "from A to B" or "between A and B", it returns the columns of A and B instead.
 func (t *table) readSentence(columns []int) (sources, destinations, others []int) {
 	for _, c := range columns {
-		if word := t.fixedWord(c); towardWords[word] || sentenceWords[word] || senseOf(word)&(latency|statistic) != 0 {
-			continue
+		if !isSentenceWord(t.fixedWord(c)) {
+			others = append(others, c)
 		}
-		others = append(others, c)
 	}
 	after := func(word string) int {
 		return slices.IndexFunc(others, func(c int) bool { return c > 0 && t.fixedWord(c-1) == word })
@@ -46,17 +49,18 @@ func (t *table) readSentence(columns []int) (sources, destinations, others []int
 	switch {
 	case from >= 0 && to >= 0 && !t.o.namesAnEnd():
 		return []int{others[from]}, []int{others[to]}, nil
-	case others == nil, len(columns) == 2 && to < 0: // Two words alone may well be a pair of nodes.
+	case others == nil, len(columns) == 2 && to < 0 && t.o.From == "" && t.fixedWord(columns[0]) != "rtt":
+		// Two words alone may well be a pair of nodes, such as "time" and "db1".
 		return nil, nil, columns
 	}
 	return nil, nil, others
 }
 
-// warnIfSourceIsWord warns if the guessed source is a fixed word that another fixed word follows.
+// warnIfSourceIsWord warns if the guessed source is a common word of log messages, or a fixed word that another follows.
 // Nothing shows which of the two is the host: compare "Checked paris db1" with "paris checked db1".
 // Before "to" or an arrow, it warns only if the source is capitalized and the destination isn't, as in "Probe to db1".
 func (t *table) warnIfSourceIsWord(source, destination int) {
-	if t.o.From != "" || source+1 >= destination {
+	if t.o.From != "" {
 		return
 	}
 	word, next := t.fixedWord(source), t.fixedWord(source+1)
@@ -65,7 +69,7 @@ func (t *table) warnIfSourceIsWord(source, destination int) {
 	if towardWords[next] {
 		isDoubtful = t.isCapitalized(source) && !t.isCapitalized(destination)
 	}
-	if isPlainWord && isDoubtful {
+	if isSentenceWord(word) || source+1 < destination && isPlainWord && isDoubtful {
 		t.warn("%q in %s was read as the source host (if it is only a word of the message, use --from HOST --to %s)",
 			t.distinct(source, 1)[0], t.name(source), t.flagName(destination))
 	}

@@ -2,6 +2,7 @@ package importing
 
 import (
 	"fmt"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -32,5 +33,19 @@ func TestUnknownWordAsSourceGetsAWarning(t *testing.T) {
 	assert.Contains(t, warningsOf(t, logOf("Probe to")), "use --from HOST --to 5")
 	for _, words := range []string{"web1 pinged", "paris to", "paris"} {
 		assert.Empty(t, warningsOf(t, logOf(words)), words)
+	}
+}
+
+func TestLogOfOneHostNamesOnlyItsDestinations(t *testing.T) {
+	for _, sentence := range []string{"RTT %s %dms", "Reply from %s time=%dms"} {
+		line := "2026-03-02T10:00:0%dZ " + sentence + "\n"
+		check(t, []example{{sentence, fmt.Sprintf(line+line, 1, "q", 7, 2, "r", 9), Options{From: "p"}, star}})
+	}
+	assert.Contains(t, warningsOf(t, "2026-03-02T10:00:01Z INFO q 7ms\n2026-03-02T10:00:02Z INFO r 9ms\n"), "use --from HOST")
+}
+
+func TestTimeOfDayIsNotAnIPv6Address(t *testing.T) {
+	for _, address := range []string{"10.0.0.1", "::1", "fe80::1%eth0", "2001:db8::", "::ffff:10.0.0.1", "2001:db8:0:1:2:3:4:5"} {
+		assert.Equal(t, address, regexp.MustCompile(ipAddress).FindString("2026-03-02T10:00:01Z Antwort von "+address+" Zeit=7ms"))
 	}
 }
