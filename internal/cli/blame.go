@@ -83,7 +83,8 @@ func readLogs(cmd *cobra.Command, reader *logs.Reader, limits input.Limits, name
 	source := input.Source{Limits: limits, Stdin: cmd.InOrStdin(), Progress: meter.Read}
 	source.Skipped = func(name, reason string) { skipped = append(skipped, printable(name)+" ("+reason+")") }
 	err = source.Walk(cmd.Context(), names, func(f input.File) error {
-		if err := f.SkipLeadingNULs(); err != nil {
+		f, err := f.WithoutHoles()
+		if err != nil {
 			return err
 		}
 		switch binary := f.Binary(); {

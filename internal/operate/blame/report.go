@@ -1,6 +1,7 @@
 package blame
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -36,6 +37,8 @@ type Report struct {
 type finding struct {
 	// failingSender made all wrong accusations, and could not send when they began.
 	failingSender string
+	// advice replaces the general advice about the culprits, if another fault points to the cause.
+	advice string
 
 	worst     []suspect
 	explained int      // wrong accusations by the worst or of them
@@ -114,7 +117,7 @@ func (r Report) verdict(f finding) string {
 		return "All false suspicions come from " + f.failingSender + ", and began when it could not send packets. Fix that first."
 	case n > 0:
 		verdict := fmt.Sprintf("%s are the likely culprits.", List(r.Culprits))
-		they, look := "They explain", "Check for CPU starvation, long pauses, packet loss and restarts there."
+		they, look := "They explain", cmp.Or(f.advice, "Check for CPU starvation, long pauses, packet loss and restarts there.")
 		if n == 1 {
 			verdict = fmt.Sprintf("%s is the likely culprit: %s.", f.worst[0].name, f.worst[0].evidence())
 			they = "It explains"

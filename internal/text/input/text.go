@@ -29,22 +29,6 @@ func Text(in io.Reader) io.Reader {
 	return &textReader{in: buffered}
 }
 
-// SkipLeadingNULs consumes the NUL bytes at the start of a file, unless they belong to UTF-16 or UTF-32 text.
-// A log gets them if it is truncated while its writer keeps its offset.
-func (f File) SkipLeadingNULs() error {
-	for {
-		head, err := f.Bytes.Peek(512)
-		if err != nil && err != io.EOF {
-			return err
-		}
-		zeros := len(head) - len(bytes.TrimLeft(head, "\x00"))
-		if zeros == 0 || wideEncoding(head) != nil {
-			return nil
-		}
-		_, _ = f.Bytes.Discard(zeros) // They are in the buffer.
-	}
-}
-
 // Binary reports whether a file begins with what no text has. It consumes nothing.
 func (f File) Binary() bool {
 	head, _ := f.Bytes.Peek(512)

@@ -119,7 +119,7 @@ func (r *Reader) Read(file string, text io.Reader) error {
 		r.envelope.CheckNesting = func(depth int) error { return r.CheckNesting(file, depth) }
 	}
 	err := r.envelope.Read(text)
-	if r.understood == understood && r.lines > lines {
+	if r.understood == understood {
 		r.silent = append(r.silent, shown(file))
 	}
 	if r.lines == lines && file != "" {

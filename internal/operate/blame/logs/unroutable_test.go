@@ -38,6 +38,7 @@ func TestUnroutableAddressIsBlamedInsteadOfItsSenders(t *testing.T) {
 			}})
 			assert.Regexp(t, `^fault: wrong_address \[kv-9\]`, report)
 			assert.Equal(t, 1, strings.Count(report, "fault: "), report)
+			assert.NotContains(t, report, "CPU starvation")
 		}
 	}
 }
