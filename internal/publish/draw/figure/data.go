@@ -68,8 +68,8 @@ func (t trace) points(ys []float64) []vg.Point {
 	points := make([]vg.Point, len(ys))
 	for i, y := range ys {
 		points[i] = vg.Point{X: t.toX(t.X[i]), Y: t.toY(y)}
-		if x := points[i].X; t.look.shifts != nil && t.c.ContainsX(x) {
-			points[i].X = max(t.c.Min.X, min(t.c.Max.X, x+vg.Length(t.look.shifts[i])))
+		if x := points[i].X; t.c.ContainsX(x) {
+			points[i].X = max(t.c.Min.X, min(t.c.Max.X, x+vg.Length(t.look.shift)))
 		}
 	}
 	return points

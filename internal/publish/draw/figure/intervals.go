@@ -13,15 +13,18 @@ import (
 // outlinedAlpha is the opacity of a band that has a thin line along each edge.
 const outlinedAlpha = 0.07
 
-// simplifyBands replaces all of a figure's bands if some would be hard to read. A line with a
-// marker at each point gets error bars instead, and a dense line gets a paler band with an outline.
+// mostErrorBars is how many points a line may have before the error bars of neighboring points run together.
+const mostErrorBars = 12
+
+// simplifyBands replaces all of a figure's bands if some would be hard to read. A line with
+// few points gets error bars instead, and any other line gets a paler band with an outline.
 func (f Figure) simplifyBands(looks []look) {
 	if !f.hasIllegibleBands(looks) {
 		return
 	}
 	for i, s := range f.Series {
 		switch l := &looks[i]; {
-		case l.band && s.Kind == Line && len(s.X) <= denseLine:
+		case l.band && s.Kind == Line && len(s.X) <= mostErrorBars:
 			l.band, l.errorBar = false, true
 		case l.band:
 			l.outlined = true
@@ -79,27 +82,32 @@ func (a Axis) fraction(r span, v float64) float64 {
 	return (v - r.min) / (r.max - r.min)
 }
 
-// separateErrorBars moves a point sideways if its error bar would cover that of an earlier series. Its marker
-// and line move with the bar. Interactive charts move nothing, because the reader can hide a series there.
+// separateErrorBars moves a series sideways if one of its error bars would cover that of an earlier series. All of its
+// markers move equally, so that its line keeps its shape. Interactive charts move nothing, because the reader can hide a series there.
 func (f Figure) separateErrorBars(looks []look) {
 	const gap = 2.4
-	type bar struct{ low, high, shift float64 }
-	placed := map[float64][]bar{} // by x
+	placed := map[float64][]Series{} // by shift
 	for i, s := range f.Series {
-		if !looks[i].errorBar || s.Kind == Bars {
+		l := &looks[i]
+		if !l.errorBar || s.Kind == Bars {
 			continue
 		}
-		for k, x := range s.X {
-			b := bar{s.Low[k], s.High[k], 0}
-			collides := func(other bar) bool { return other.shift == b.shift && other.low < b.high && b.low < other.high }
-			for slices.ContainsFunc(placed[x], collides) { // tries 0, gap, -gap, 2 gap, and so on
-				if b.shift = -b.shift; b.shift >= 0 {
-					b.shift += gap
-				}
+		for slices.ContainsFunc(placed[l.shift], s.coversErrorBarOf) { // tries 0, gap, -gap, 2 gap, and so on
+			if l.shift = -l.shift; l.shift >= 0 {
+				l.shift += gap
 			}
-			placed[x], looks[i].shifts = append(placed[x], b), append(looks[i].shifts, b.shift)
+		}
+		placed[l.shift] = append(placed[l.shift], s)
+	}
+}
+
+func (s Series) coversErrorBarOf(other Series) bool {
+	for i, x := range s.X {
+		if k := slices.Index(other.X, x); k >= 0 && other.Low[k] < s.High[i] && s.Low[i] < other.High[k] {
+			return true
 		}
 	}
+	return false
 }
 
 func (l look) bandOpacity() float64 {

@@ -26,7 +26,7 @@ func TestIllegibleBandsAreReplaced(t *testing.T) {
 		"apart":                {Linear, []Series{flatBand("swim", 3, 1, 4), flatBand("buddy", 3, 5, 9)}, false, false},
 		"slight overlap":       {Linear, []Series{flatBand("swim", 3, 1, 5.2), flatBand("buddy", 3, 5, 9)}, false, false},
 		"heavy overlap":        {Linear, []Series{flatBand("swim", 3, 1, 8), flatBand("buddy", 3, 2, 9)}, true, false},
-		"dense, heavy overlap": {Linear, []Series{flatBand("swim", 50, 1, 8), flatBand("buddy", 50, 2, 9)}, false, true},
+		"dense, heavy overlap": {Linear, []Series{flatBand("swim", 20, 1, 8), flatBand("buddy", 20, 2, 9)}, false, true},
 		"inside a log axis":    {Log, []Series{flatBand("swim", 3, 1, 9)}, false, false},
 		"down to 0 on a log":   {Log, []Series{flatBand("swim", 3, 1, 2), flatBand("buddy", 3, 0, 90)}, true, false},
 	} {
@@ -40,7 +40,7 @@ func TestErrorBarsThatWouldCoincideStandSideBySide(t *testing.T) {
 	f := Figure{ID: "a", Series: []Series{flatBand("swim", 1, 1, 8), flatBand("buddy", 1, 2, 9), flatBand("rapid", 1, 3, 7), flatBand("lifeguard", 1, 10, 11)}}
 	var shifts []float64
 	for _, l := range f.drawable().looks() {
-		shifts = append(shifts, l.shifts...)
+		shifts = append(shifts, l.shift)
 	}
 	assert.Equal(t, []float64{0, 2.4, -2.4, 0}, shifts)
 
@@ -53,9 +53,9 @@ func TestErrorBarsThatWouldCoincideStandSideBySide(t *testing.T) {
 func TestMarkerAndLineMoveWithTheErrorBar(t *testing.T) {
 	var canvas recorder.Canvas
 	scale := func(v float64) vg.Length { return vg.Length(10 * v) }
-	line := trace{flatBand("swim", 3, 1, 9), look{radius: 2, shifts: []float64{-2, 2, 2}}, draw.NewCanvas(&canvas, 100, 100), scale, scale}
+	line := trace{flatBand("swim", 3, 1, 9), look{radius: 2, shift: 2}, draw.NewCanvas(&canvas, 100, 100), scale, scale}
 	line.X = []float64{0, 5, 10}
-	want := []vg.Point{{X: 0, Y: 50}, {X: 52, Y: 50}, {X: 100, Y: 50}} // Points at the edges stay in the plot.
+	want := []vg.Point{{X: 2, Y: 50}, {X: 52, Y: 50}, {X: 100, Y: 50}} // Points at the edges stay in the plot.
 	assert.Equal(t, want, line.marked())
 	assert.Equal(t, want, line.path(line.Y))
 
