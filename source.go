@@ -637,8 +637,8 @@ import "embed"
 //go:embed paper/claims.md
 //go:embed paper/figures/agreement-real-network.svg
 //go:embed paper/figures/attacks2006-disorder-synthetic-internet.svg
+//go:embed paper/figures/currey2019-attack-list-swim-lifeguard.svg
 //go:embed paper/figures/currey2019-attack-list.svg
-//go:embed paper/figures/currey2019-attack-overview.svg
 //go:embed paper/figures/currey2019-nearest-regret-wondernetwork242.svg
 //go:embed paper/figures/detectors-crash-load-of-swim.svg
 //go:embed paper/figures/ledlie2007-filters-error-over-time.svg

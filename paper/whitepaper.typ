@@ -8,11 +8,11 @@
 )
 
 A distributed system needs to know which of its machines, or _members_, are running. This guide explains which failure detector to build on, what it costs,
-how to configure it, and how it behaves under overload. It draws on published experiments and on our own, which `paper.pdf` describes in detail.
+how to configure it, and how it behaves under overload. It draws on published experiments and on our own. `paper.pdf` describes our replications, and swimlab's generated report covers the rest.
 
 = Recommendations
 
-- *Build on memberlist,* directly or through Serf or Consul. It typically declares a single crashed member dead within about 20 seconds, even with 10,000 members. If many members crash at once, it can take minutes.
+- *Build on memberlist,* directly or through Serf or Consul. By its formulas, it declares a single crashed member dead within about 20 seconds, even with 10,000 members. If many members crash at once, it can take minutes.
 - *Keep the default settings.* They include Lifeguard, which limits the damage that a slow machine can do. In particular, don't lower the suspicion multiplier to 2 (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
@@ -49,7 +49,7 @@ With the LAN defaults, memberlist's formulas give these times:
   (str(n).replace(regex("(\\d)(\\d{3})$"), m => m.captures.join(",")), second(2 - 1 / n + suspicion), second(6 * suspicion), second(lists))
 }
 #advice(
-  ([Members], [Mean time to declare a single crash], [Maximum time to refute a suspicion], [Interval between full membership syncs]),
+  ([Members], [Mean time to declare a single crash], [Time to refute an unconfirmed suspicion], [Interval between full membership syncs]),
   columns: (auto, 1fr, 1fr, 1fr),
   ..(30, 100, 1000, 10000).map(by-size),
 )
@@ -69,16 +69,16 @@ With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
 In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
-on 32 real processes of our own implementation, 8 of them slow.
+on 32 real processes of our own implementation, 8 of them slow. @fig:attack shows the effect on one machine's list.
 
-#plot("currey2019-attack-overview", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.])
+#plot("currey2019-attack-list-swim-lifeguard", width: 66%, placement: none, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
 Lifeguard has limits. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 == Find the overloaded machine
 
-When many machines _flap_ between dead and alive, look for the machine that suspects them. This command reads your agents' logs and finds the machine involved in the most false suspicions:
+When many machines _flap_ between dead and alive, look for the machine that suspects them. swimlab's `repro` command reads your agents' logs and finds the machine involved in the most false suspicions:
 
 #block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("repro blame agents/*.log")))
 
@@ -108,7 +108,8 @@ We built an experimental detector that lets the cluster vote on a silent member,
 In a simulated cluster of 48, it removes one crashed member in a median of #nth("witness/together.removal-one", 2) s instead of Lifeguard's #nth("witness/together.removal-one", 1) s.
 However, it is no faster when four crash together, and takes #nth("witness/together.removal-half", 2) s instead of #nth("witness/together.removal-half", 1, digits: 2) s when half of the cluster does. The vote also removes members during short network outages, and isn't ready for production.
 
-The part to try first is the wait, called _Patience_. In our 33 simulated scenarios, it cuts removals of running members from #nth("witness/combined.evictions", 1) to #nth("witness/combined.evictions", 5) per trial, but it takes a minute longer to detect a hung process or a crash behind a proxy.
+The part to try first is the wait, called _Patience_. In our 33 simulated scenarios, it cuts removals of running members from #nth("witness/combined.evictions", 1) to #nth("witness/combined.evictions", 5) per trial, but it takes a minute longer to detect a hung process or a crash behind a proxy that holds connections open.
+Patience requires swimlab's own Go library, so you can't enable it in memberlist, Serf, or Consul.
 `witness.pdf`, which hasn't been peer-reviewed, lists the other costs.
 
 = Latency estimates
@@ -139,7 +140,7 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 
 *A shorter interval can be costly.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The 500 ms interval raised removals of running members from #nth("witness/half-interval.evictions", 1) to #nth("witness/half-interval.evictions", 2, digits: 2) per trial.
 
-*More indirect probes and retransmissions help only against packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
+*More indirect probes and retransmissions reduce false positives only under packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 reduced removals of healthy members from #nth("witness/more-probes.loss", 1) to #nth("witness/more-probes.loss", 2) per trial, and across our scenarios they added #v("witness/more-probes.extra-traffic")% to the traffic.
 They made no clear difference for stalls or partitions. With 26 of 104 members stalled, the count rose from #nth("witness/more-probes.large-blocked", 1) to #nth("witness/more-probes.large-blocked", 2), although that may be noise.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
@@ -167,8 +168,8 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* We ran its main experiment once on unmodified 2017 memberlist with a simulated clock. False positives fell to #v("lifeguard2018/library.share")% of SWIM's (95% CI: #nth("lifeguard2018/library.share", 1, of: "low")% to #nth("lifeguard2018/library.share", 1, of: "high")%),
-  compared with #pub("lifeguard2018/library.share")% in the paper and #v("lifeguard2018/interval.fp-lifeguard")% in a model that we calibrated on the paper. We didn't reproduce its counts under CPU starvation.
-- *Vivaldi.* On latencies between PlanetLab hosts, our median error is #v("vivaldi2004/authors.error-height", digits: 2)%, and that of the authors' simulator is #pub("vivaldi2004/authors.error-height", digits: 2)%. We couldn't test the paper's #published-share("vivaldi2004/king.headline") because we don't have its dataset.
+  compared with #pub("lifeguard2018/library.share")% in the paper and #v("lifeguard2018/interval.fp-lifeguard")% in a model that we calibrated on the paper. We didn't reproduce its counts under CPU starvation, and our healthy members report about ten times the published false positives.
+- *Vivaldi.* On latencies between PlanetLab hosts, our median error is #v("vivaldi2004/authors.error-height", digits: 2)%, and that of the authors' simulator is #pub("vivaldi2004/authors.error-height", digits: 2)%, but only about half of our comparisons with that simulator clearly agree. We couldn't test the paper's #published-share("vivaldi2004/king.headline") because we don't have its dataset.
 
 Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
 *Our simulator's false positive counts can be several times too high or too low,* partly because real counts depend on how fast a machine processes its backlog.

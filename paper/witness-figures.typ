@@ -165,7 +165,7 @@
   out(2, 2, [yes], green)[Suspect it as Lifeguard does, and vote if that times out]
   down(2)[no]
   node(0mm, 3, blue)[*Roll call:* others ping the target, 4, 8, 16, … at a time]
-  out(3, 3, [otherwise], blue)[One ack ends the vote. With no majority, keep trying]
+  out(3, 3, [otherwise], blue)[One ack ends the vote. With no majority, retry for a while]
   down(3)[a majority sends nacks]
   node(0mm, 4, green)[*Caution:* is another silent member also up for a vote?]
   out(4, 4, [yes], green)[Suspect it as Lifeguard does, and vote again if that times out]

@@ -12,6 +12,7 @@
     Across 33 scenarios, evictions of running members fall from #overall("evictions", "Lifeguard") to #overall("evictions", "Combined") per trial, but the mean removal time does not improve.
     The detector also evicts members during short network outages, is slow to notice a crash behind a proxy, and sends bursts of traffic in large clusters.
     Patience alone lowers evictions to #overall("evictions", "Patience alone"), and is the part to try first.
+    The combined detector missed our goal for speed, and on new scenarios also that for evictions.
     We chose the scenarios, and most of their stalls are short enough for Patience. This work has not been peer-reviewed.
   ],
 )
@@ -103,9 +104,9 @@ Packet loss also affects TCP, to avoid favoring designs that rely on it.
 
 #summary-table[All 33 scenarios together. Lower is better, and brackets are 95% CIs. Crashes never removed are totals, out of #v("witness/combined.crashes"), for the lists of all running members and of healthy ones. The three rows after Lifeguard are tuned settings. The roll call uses caution, except in "Without caution", which combines the two layers without that rule.] <tab:summary>
 
-#figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic, and error bars are 95% CIs. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot ignores traffic and crashes that are never removed. _Witnesses_ are a separate extension that does about as well as tuning (see `experiments/witness/README.md`).]) <fig:tradeoff>
+#figure(image("figures/witness-combined-tradeoff.svg", width: 92%), placement: auto, scope: "parent", caption: [Mistakes against the _mean_ removal time, which mass crashes dominate. Both axes are logarithmic, and error bars are 95% CIs. A detector below the gray line achieves something that none of the 38 tuned settings does. The plot does not show traffic, or how many crashes are never removed. _Witnesses_ are a separate extension that does about as well as tuning (see `experiments/witness/README.md`).]) <fig:tradeoff>
 
-In most scenarios, members crash one at a time, which favors the vote. Even so, the combined detector's median removal time is #percent-with-ci("witness/combined.third") of Lifeguard's, which misses our goal of a third (@tab:summary).
+In most scenarios, members crash one at a time, which favors the vote. The combined detector's median removal time falls to #percent-with-ci("witness/combined.third") of Lifeguard's, which still misses our goal of a third (@tab:summary).
 
 The detector has about a quarter of Lifeguard's false removals and less than a third of its evictions.
 The #stall-scenarios.len() scenarios with stalled processes account for #percent(evictions-prevented(stall-scenarios) / evictions-prevented(scenario-names)) of the gain in evictions (@tab:scenarios).
@@ -157,7 +158,7 @@ When only one or three members are congested, caution has nothing to go on at fi
 With 25 crashes, it sends #stressed("peak", "25 of 1,000 crash", "Combined") kB instead of #stressed("peak", "25 of 1,000 crash", "Lifeguard") kB. These trials contain no sync of membership lists, which would be about as large as the burst for one crash.
 We turned off reconnection in them after seeing that attempts to sync with the crashed machine counted as traffic, and hid most of the difference.
 
-*Proxies and hung processes.* Patience waits for anything that accepts connections. In a separate study, which also enabled Witnesses, a crashed member behind a proxy was declared dead after #nth("witness/patience.verdict-patient", 9) s instead of #nth("witness/patience.verdict-lan", 9) s, and a permanently hung process after #v("witness/patience.hang-declared-patient") s instead of #v("witness/patience.hang-declared-lan") s.
+*Proxies and hung processes.* Patience waits for anything that accepts connections and keeps them open. In a separate study, which also enabled Witnesses, a crashed member behind a proxy was declared dead after #nth("witness/patience.verdict-patient", 9) s instead of #nth("witness/patience.verdict-lan", 9) s, and a permanently hung process after #v("witness/patience.hang-declared-patient") s instead of #v("witness/patience.hang-declared-lan") s.
 
 *What Patience cannot see.* It does not help if the whole machine freezes, if a member's packets are delayed, or if a short accept queue fills up.
 Every member must also run it. When 3 of 32 lacked it, flaps fell only from #nth("witness/without-patience.flaps", 4) to #nth("witness/without-patience.flaps", 3) per trial, instead of to #nth("witness/without-patience.flaps", 1).
@@ -200,7 +201,7 @@ Our randomized bug search (`repro trace` with `--search 1000`) found no violatio
 
 *The scenarios favor Patience.* Most simulated stalls, and all of the real ones, fit within its one-minute limit. The kernel keeps accepting connections in most of them, and there are no proxies. We have evaluated Patience only for Linux.
 
-*The search is finite.* Most tuned settings have the largest allowed β, and every further search found better ones. They were chosen for a different summary of the first 30 scenarios, so a search for this paper's metrics could move the line in @fig:tradeoff.
+*The search is finite.* Most tuned settings have the largest allowed β, and every further search found better ones. They were optimized for a different metric on the first 30 scenarios, so a search for this paper's metrics could move the line in @fig:tradeoff.
 
 *Averages omit some costs.* Partitions dominate the false removals. Faults have a maximum duration, which rewards a timeout just above it, and removal times are cut off at the end of a trial. We did not measure packets or CPU time.
 
@@ -210,10 +211,10 @@ Our randomized bug search (`repro trace` with `--search 1000`) found no violatio
 
 = Using the results
 
-*Try Patience first.* It provides most of the gain in evictions, and is a Go package that a service can enable today. Add it if processes stall for up to a minute, all members can run it, and there are no proxies between them. Applications should route around members that are flagged as stalled.
-The roll call is available only in experiments, where the combined detector is `layers: [{rollcall: {caution: 60}}, patience]`.
+*Try Patience first.* It provides most of the gain in evictions, and is a Go package for swimlab's `swim/live` library. It does not work with memberlist. Add it if processes stall for up to a minute, all members can run it, and there are no proxies between them. Applications should route around members that are flagged as stalled.
+The roll call is available only in experiments, where the combined detector is `layers: [{rollcall: {caution: 60}}, patience]`. The last layer sees a failed probe first.
 
-To test another detector, extend the `ideas/detectors` experiment definition. To regenerate our results from stored trials and recompute a sample of them, run `repro run witness/...`.
+To test another detector, extend the `ideas/detectors` experiment definition. The command `repro run witness/...` regenerates our results from stored trials, and recomputes a sample of them.
 
 #show bibliography: set par(justify: false)
 #bibliography("refs.bib")

@@ -32,11 +32,12 @@ measure: [join_latency, join_complete, join_missed]
 figures:
   - name: joining
     title: Time until a member learns of a join
-    caption: The step at 0.2 s is the joining member's first gossip round in memberlist, one interval after its start.
+    caption: In memberlist, a joining member first gossips 0.2 s after its start, which shows as a step in the smaller cluster.
     kind: cdf
     y: [join_latency]
     series: [world]
     facet: members
+    levels: {members: "{} members"}
     where: {retransmit_mult: 4}
     x_axis: {label: Time since the join, unit: s, min: 0, max: 1}
 tables:

@@ -48,6 +48,9 @@ measure: [false_positives, false_positives_at_healthy, probe_failures, messages_
 figures:
   - name: loopback-slow-members
     title: False positives per trial, with 8 of 32 members slow
+    caption: >-
+      "Plain" is SWIM with fixed timers, and "processes" run swim/live in the loopback world.
+      memberlist runs in virtual time, except where the legend says otherwise.
     x: variant
     y: [{label: false positives, value: mean(false_positives)}]
     series: [world]

@@ -76,6 +76,12 @@ figures:
           scenario == "loss40" ? 128.3 : scenario == "loss60" ? 109.3 : scenario == "lossy" ? 11.5 : scenario == "noudp" ? 0 :
           scenario == "oneway" ? 8.5 : scenario == "cut20" ? 12.17 : scenario == "cut90" ? 18.67 : scenario == "stop20" ? 0 :
           scenario == "live" ? 86.83 : scenario == "combined" ? 108 : 0)
+      - label: False removals
+        value: >- # measured: false_removals
+          mean(false_removals) / (
+          scenario == "loss20" ? 0 : scenario == "loss40" ? 1.833 : scenario == "loss60" ? 29 : scenario == "lossy" ? 0.5 :
+          scenario == "oneway" ? 6.5 : scenario == "cut20" ? 23.33 : scenario == "cut90" ? 21 : scenario == "stop20" ? 0 :
+          scenario == "live" ? 37 : scenario == "combined" ? 1.333 : 0)
       - label: Time missing from lists
         value: >- # measured: absence_s
           mean(absence_s) / (

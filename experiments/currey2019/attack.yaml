@@ -41,8 +41,8 @@ figures:
     events: [{label: attack, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 80}
     y_axis: {label: Membership list size, min: 0, max: 25}
-  - name: overview
-    title: What a load balancer sees under attack, with and without Lifeguard
+  - name: list-swim-lifeguard
+    title: What a load balancer sees while it is under attack
     kind: curve
     where: {lifeguard: [none, all]}
     y: [group_size_first]

@@ -26,6 +26,7 @@ measure: [sent_mean, messages_per_probe, messages_per_probe_max]
 figures:
   - name: load-under-failure
     title: Messages per running member when others are down
+    caption: k is the number of indirect probers, and u is the fraction of members that are up. The dashed lines show the formula.
     x: fraction
     y: [sent_mean]
     series: [ping_req_members]
