@@ -49,6 +49,7 @@ type Member struct {
 	close    context.CancelFunc
 	stopped  chan struct{} // closed when the core has stopped
 	outgoing outbox        // datagrams for the transport, or for the functions of Faults
+	direct   directWrite
 
 	mu        sync.Mutex
 	unblocked sync.Cond // on mu: Block has ended
@@ -182,7 +183,10 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 		dir: directory{limit: cfg.Limits.Members},
 	}
 	m.log, m.logs = newLog(&cfg)
-	_, isSocket := transport.(*sockets)
+	socket, isSocket := transport.(*sockets)
+	if isSocket {
+		m.direct.try = socket.nonblockingWriter()
+	}
 	m.outgoing.serial = cfg.SerialWrites || isSocket // A socket has one buffer, so no write could pass a blocked one.
 	var err error
 	if m.advertise, err = advertised(&cfg, transport.Addr()); err != nil {
@@ -322,7 +326,8 @@ func (m *Member) arm(now time.Duration) {
 // wake is the timer's: it gives the core what is due.
 func (m *Member) wake() {
 	m.mu.Lock()
-	defer m.mu.Unlock()
+	m.direct.allowed = true
+	defer m.unlockAndWrite()
 	if m.isEnd {
 		return
 	}

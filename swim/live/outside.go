@@ -11,7 +11,7 @@ import (
 type callQueue struct {
 	mu      sync.Mutex
 	waiting []func()
-	idle    chan struct{} // closed when the goroutine ends; nil if there is none
+	idle    chan struct{} // closed when the goroutine or reservation ends; nil if there is none
 	closed  bool
 }
 
@@ -28,6 +28,30 @@ func (q *callQueue) add(most int, call func()) bool {
 		go q.run()
 	}
 	return true
+}
+
+// reserve holds back all later calls until resume. It returns false if the queue is closed or busy.
+func (q *callQueue) reserve() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.closed || q.idle != nil {
+		return false
+	}
+	q.idle = make(chan struct{})
+	return true
+}
+
+// resume ends a reservation. Unless first is nil, it runs before the calls that were held back.
+func (q *callQueue) resume(first func()) {
+	if first == nil {
+		first = q.next()
+	}
+	if first != nil {
+		go func() {
+			first()
+			q.run()
+		}()
+	}
 }
 
 func (q *callQueue) run() {

@@ -63,8 +63,9 @@ func (m *Member) readPackets() {
 		for m.faults.blocked && !m.isEnd {
 			m.unblocked.Wait()
 		}
+		m.direct.allowed = true
 		m.packet(reader, buf[:n], n == len(buf), from)
-		m.mu.Unlock()
+		m.unlockAndWrite()
 		if n == len(buf) && n <= m.cfg.Limits.Datagram {
 			buf = make([]byte, m.cfg.Limits.Datagram+1)
 		}

@@ -110,6 +110,9 @@ func (m *Member) seal(to netip.AddrPort, kind swim.Kind, now time.Duration) []by
 // write queues a datagram. The transport is never called with the lock held, because even a UDP socket blocks
 // when packets that wait for ARP have filled its buffer.
 func (m *Member) write(packet []byte, to netip.AddrPort) {
+	if m.keepForDirectWrite(packet, to) {
+		return
+	}
 	kept := copied(packet)
 	write := func() { m.reportWrite(to, m.transport.WritePacket(kept, to)) }
 	if !m.outgoing.send(to, write, func() { m.reportWrite(to, errBacklog) }) {
