@@ -30,14 +30,14 @@ func (m *Member) keepForDirectWrite(packet []byte, to netip.AddrPort) bool {
 // if the write doesn't succeed at once, the outbox repeats it ahead of all later datagrams.
 func (m *Member) unlockAndWrite() {
 	d := &m.direct
-	pending := d.pending
+	pending, try := d.pending, d.try
 	d.allowed, d.pending = false, false
 	m.mu.Unlock()
 	if !pending {
 		return
 	}
 	var retry func()
-	if !d.try(d.packet, d.to) {
+	if !try(d.packet, d.to) {
 		retry = func() { m.reportWrite(d.to, m.transport.WritePacket(d.packet, d.to)) }
 	}
 	m.outgoing.calls.resume(retry)

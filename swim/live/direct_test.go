@@ -45,3 +45,13 @@ func TestDirectWriteKeepsTheOrderAndRunsWithoutTheLock(t *testing.T) {
 		}
 	}
 }
+
+func TestDirectWriteDoesNotWaitBehindABlockedWrite(t *testing.T) {
+	m := joinOverSockets(t)
+	write := m.transport.(*sockets).nonblockingWriter()
+	if write == nil {
+		t.Skip("this system has no direct writes")
+	}
+	blockWrites(t, m)
+	require.Eventually(t, func() bool { return write([]byte{0}, m.Addr()) }, time.Minute, time.Millisecond)
+}

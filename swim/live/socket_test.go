@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"net/netip"
 	"testing"
 	"time"
 
@@ -22,6 +23,11 @@ func blockWrites(t *testing.T, m *Member) (unblock func()) {
 		})
 	}()
 	<-blocked
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.direct.try != nil {
+		m.direct.try = func([]byte, netip.AddrPort) bool { return false }
+	}
 	return cancel
 }
 

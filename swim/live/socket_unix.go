@@ -32,7 +32,7 @@ func (t *sockets) peeker() func(p []byte) (fits bool) {
 }
 
 // nonblockingWriter returns a function that writes a datagram if the kernel takes it at once. The caller must
-// pass any other datagram to WritePacket, and must not write concurrently.
+// pass any other datagram to WritePacket.
 func (t *sockets) nonblockingWriter() func(p []byte, to netip.AddrPort) (written bool) {
 	raw, err := t.udp.SyscallConn()
 	if err != nil {
@@ -48,10 +48,8 @@ func (t *sockets) nonblockingWriter() func(p []byte, to netip.AddrPort) (written
 		default:
 			return false
 		}
-		err := raw.Write(func(fd uintptr) (done bool) {
-			written = syscall.Sendto(int(fd), p, 0, address) == nil
-			return true
-		})
+		// raw.Write would wait behind a Member.Send that is blocked on a full buffer.
+		err := raw.Control(func(fd uintptr) { written = syscall.Sendto(int(fd), p, 0, address) == nil })
 		return err == nil && written
 	}
 }
