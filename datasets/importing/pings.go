@@ -52,7 +52,7 @@ const (
 	decimal   = `(\d+(?:[.,]\d+)?)`
 	ipAddress = `(\d+\.\d+\.\d+\.\d+|(?:` + ipv6 + `)(?:%\w+)?)`
 	// ipv6 needs "::" or at least six groups, so that it doesn't match a time of day.
-	ipv6 = `(?:[\da-fA-F:]*::|(?:[\da-fA-F]+:){5})[\da-fA-F:.]*[\da-fA-F]|(?:[\da-fA-F]+:){2,}:`
+	ipv6 = `(?:[\da-fA-F:]*::|(?:[\da-fA-F]+:){5})[\da-fA-F:.]*[\da-fA-F]|(?:[\da-fA-F]{1,4}:){2,}:|[\da-fA-F]{4}::`
 )
 
 // Windows translates its lines, so they are recognised by their shape and not by their words.

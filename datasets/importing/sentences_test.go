@@ -45,7 +45,7 @@ func TestLogOfOneHostNamesOnlyItsDestinations(t *testing.T) {
 }
 
 func TestTimeOfDayIsNotAnIPv6Address(t *testing.T) {
-	for _, address := range []string{"10.0.0.1", "::1", "fe80::1%eth0", "2001:db8::", "::ffff:10.0.0.1", "2001:db8:0:1:2:3:4:5"} {
+	for _, address := range []string{"10.0.0.1", "::1", "fe80::1%eth0", "2001:db8::", "fd00::", "::ffff:10.0.0.1", "2001:db8:0:1:2:3:4:5"} {
 		assert.Equal(t, address, regexp.MustCompile(ipAddress).FindString("2026-03-02T10:00:01Z Antwort von "+address+" Zeit=7ms"))
 	}
 }
