@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"image/color"
+	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf16"
 
@@ -226,6 +228,18 @@ type pdfCanvas struct{ *vgpdf.Canvas }
 // color.Color gives them, multiplied by alpha, and then applies alpha again.
 func (c pdfCanvas) SetColor(col color.Color) {
 	c.Canvas.SetColor(straight(color.NRGBAModel.Convert(col).(color.NRGBA)))
+}
+
+// Stroke rounds the path's points to 0.01 pt, measured from the page's top left. vgpdf rounds the ends of lines that way,
+// but not those of curves, so it would close a circle with a tiny line whose corners print as a spike.
+func (c pdfCanvas) Stroke(path vg.Path) {
+	round := func(l vg.Length) vg.Length { return vg.Length(math.Round(100*l.Points()) / 100) }
+	_, height := c.Size()
+	path = slices.Clone(path)
+	for i, part := range path {
+		path[i].Pos = vg.Point{X: round(part.Pos.X), Y: height - round(height-part.Pos.Y)}
+	}
+	c.Canvas.Stroke(path)
 }
 
 // straight is a colour whose components are not multiplied by alpha.
