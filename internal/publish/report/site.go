@@ -276,7 +276,15 @@ func (v pageView) Findings() []claimView {
 
 // alt is what a figure's image says to those who do not see it.
 func alt(f figure.Figure) string {
-	return strings.TrimSuffix(f.Title+". "+provenance.OneLine(f.Caption), " ")
+	return strings.TrimSuffix(asSentence(f.Title)+" "+provenance.OneLine(f.Caption), " ")
+}
+
+// asSentence adds a period to a title, unless the title already ends like a sentence.
+func asSentence(title string) string {
+	if strings.TrimRight(title, ".?!") != title {
+		return title
+	}
+	return title + "."
 }
 
 // digits are a number within a text.

@@ -50,6 +50,7 @@ var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"markBeyondAxis":    markBeyondAxis,
 	"valuesKey":         func() string { return scorecard.KeyOfValues },
 	"resultAnchor":      resultAnchor,
+	"asSentence":        asSentence,
 	"alt":               alt,
 	"image":             image,
 	"parameter":         parameter,

@@ -346,3 +346,13 @@ func TestAnEmptySiteIsAReport(t *testing.T) {
 	assert.Contains(t, all["index.html"], "0 experiments, 0 claims")
 	assert.True(t, bytes.Contains([]byte(all["charts.js"]), []byte("swimlab")))
 }
+
+func TestFigureTitleKeepsItsOwnPunctuation(t *testing.T) {
+	for title, want := range map[string]string{"Is it faster?": "Is it faster?", "Faster.": "Faster.", "Faster": "Faster."} {
+		site := example()
+		site.Pages[0].Figures[0].Title = title
+		page := write(t, site)[site.Pages[0].ID+".html"]
+		assert.Contains(t, page, "<figcaption><strong>"+want+"</strong>")
+		assert.NotContains(t, page, want+".")
+	}
+}
