@@ -21,6 +21,7 @@ var (
 	release1f8bb447 = release{"1f8bb447", "20261227190006"}
 	releaseE9d30750 = release{"e9d30750", "20261228105036"}
 	release8e4e1ee5 = release{"8e4e1ee5", "20261229022509"}
+	release74e73ccc = release{"74e73ccc", "20261229194722"}
 )
 
 // correction is a fix to swimlab that changed results.
@@ -219,6 +220,26 @@ var corrections = []correction{
 			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Churn != nil || f.Joiners() > 0 })
 		},
 	},
+	{last: release74e73ccc, mistake: "applied faults and rules only to the initial members of a site", affects: namesSiteWithNewMembers},
+	{last: release74e73ccc, mistake: "let a member that was down escape a network fault at its site", affects: cutsSiteWithStoppedMembers},
+	{last: release74e73ccc, mistake: "counted members that had left or shut down toward a `fraction`", affects: takesFractionAfterDepartures},
+	{
+		last: release74e73ccc, mistake: "left members that had joined, or restarted under a new name, out of churn",
+		affects: func(s *scenario.Scenario) bool { return combines(s, isChurn, addsNames) },
+	},
+	{
+		last: release74e73ccc, mistake: "let churn start a replacement beside a member that had restarted under its name",
+		affects: func(s *scenario.Scenario) bool { return combines(s, isChurn, keepsNames) },
+	},
+	{last: release74e73ccc, mistake: "let a restart undo a later crash or leave", affects: restartsStoppedMembers},
+	{
+		last: release74e73ccc, mistake: "let a member stay slow after it restarted under its name",
+		affects: func(s *scenario.Scenario) bool {
+			return combines(s, func(f scenario.Fault) bool { return f.Slow != nil }, keepsNames)
+		},
+	},
+	{last: release74e73ccc, mistake: "applied a rule with `both_ways` twice between members that were on both of its sides", affects: hasRuleWithSharedSides},
+	{last: release74e73ccc, mistake: "used only the largest `duplicate` of the network and its rules", affects: duplicatesTwice},
 }
 
 // keyAdvice appears only in the sentences about corrections that have a key.

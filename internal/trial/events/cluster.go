@@ -166,12 +166,10 @@ func stopReason(e *scenario.Event, p process) string {
 }
 
 func (x *exporter) writeFaultPeers(e *scenario.Event) {
-	for id, isPeer := range e.Cause.Peers {
-		if isPeer {
-			row := x.startRow(e.At, "fault_peer", uint32(id))
-			row.Fault, row.FaultIndex = e.Cause.Kind, e.Cause.Index
-			x.writeRow()
-		}
+	for _, id := range e.Cause.Peers {
+		row := x.startRow(e.At, "fault_peer", id)
+		row.Fault, row.FaultIndex = e.Cause.Kind, e.Cause.Index
+		x.writeRow()
 	}
 }
 

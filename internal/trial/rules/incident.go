@@ -96,5 +96,5 @@ func (w *Watcher) isShortPause(f *scenario.Fault) bool {
 }
 
 func isCutLink(f *scenario.Fault) bool {
-	return f.OneWay != nil && max(len(f.OneWay.To.IDs), f.OneWay.To.Members) == 1
+	return f.OneWay != nil && max(f.OneWay.To.Named(), f.OneWay.To.Members) == 1
 }

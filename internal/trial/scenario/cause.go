@@ -11,13 +11,16 @@ type Cause struct {
 	Contact, Replaces uint32
 	// Harmless is set if the subject of FaultBegan still counts as healthy.
 	Harmless bool
-	// Peers is the far end of a network fault that names both ends. It is only valid while listeners run.
-	Peers Set
+	// Peers are the running members at the far end of a network fault that names both ends.
+	Peers []uint32
 }
 
 func (step faultStep) cause() *Cause {
 	return &Cause{Index: step.index, Kind: step.kind().key, Fault: step.Fault, Contact: Nobody, Replaces: Nobody}
 }
+
+// name returns the fault's full key, such as "faults.2.crash".
+func (step faultStep) name() string { return step.key + "." + step.kind().key }
 
 // logFault records what a fault does to a member now.
 func (s *Schedule) logFault(cause *Cause, id uint32, what Kind, words string) {

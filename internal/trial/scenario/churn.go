@@ -3,6 +3,7 @@ package scenario
 import (
 	"errors"
 	"fmt"
+	"math/bits"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -27,13 +28,15 @@ type ChurnFault struct {
 
 	// turns are drawn before the trial begins, because its log must know the total number of members.
 	turns []turn
+	span  time.Duration // no member departs later than this after the fault's beginning
 }
 
-// turn is one replacement: a member departs at the time at, and its successor starts at the time back. place is the ID
-// of the initial member that both descend from.
+// turn is one replacement: a member departs at the time at, and its successor starts at the time back. Both count from
+// the fault's beginning. Under Lifetime, they count from the host's opening if that is later.
 type turn struct {
-	place    int
-	at, back time.Duration // from the fault's beginning
+	host     int    // under Lifetime, whose member departs
+	pick     uint64 // under Rate, the random number that chooses among the hosts when the time comes
+	at, back time.Duration
 	leaves   bool
 }
 
@@ -58,78 +61,137 @@ func (s *Scenario) drawChurn() error {
 		if f.Churn == nil {
 			continue
 		}
-		own, span := *f.Churn, s.Run.Duration-f.At.earliest()
-		if own.For > 0 {
-			span = min(span, own.For)
+		own := *f.Churn
+		if own.span = s.Run.Duration - f.At.earliest(); own.For > 0 {
+			own.span = min(own.span, own.For)
 		}
-		own.draw(s.System.Members, span, rand.New(rand.NewPCG(s.Seed, churnStream+uint64(i))))
+		spans := slices.Repeat([]time.Duration{own.span}, s.System.Members)
+		for _, join := range s.Faults {
+			for _, at := range join.earliestJoins() {
+				spans = append(spans, own.span-max(at-f.At.latest(), 0))
+			}
+		}
+		own.draw(spans, s.System.Members, rand.New(rand.NewPCG(s.Seed, churnStream+uint64(i))))
 		s.Faults = slices.Clone(s.Faults)
 		s.Faults[i].Churn = &own
-		if len(own.turns) > maxTurns || s.System.Wire.Contents != "" && s.Capacity() > wiresize.MaxNamed {
-			return &trial.KeyError{Key: fmt.Sprintf("faults.%d.churn", i), Err: errors.New("too many members depart"), Want: fmt.Sprintf("at most %d per trial, so reduce the churn or shorten run.duration", maxTurns)}
+		const advice = ", so reduce the churn or shorten run.duration"
+		switch key := fmt.Sprintf("faults.%d.churn", i); {
+		case s.System.Wire.Contents != "" && s.Capacity() > wiresize.MaxNamed:
+			return &trial.KeyError{Key: key, Err: errors.New("the trial has too many members, including replacements"),
+				Want: fmt.Sprintf("at most %d when system.wire.contents is set%s", wiresize.MaxNamed, advice)}
+		case len(own.turns) > maxTurns:
+			return &trial.KeyError{Key: key, Err: errors.New("too many members depart"), Want: fmt.Sprintf("at most %d per trial%s", maxTurns, advice)}
 		}
 	}
 	return nil
 }
 
-// draw fills f.turns with the departures within span. It gives up after maxTurns+1, so that the caller can tell that
-// there are too many.
-func (f *ChurnFault) draw(members int, span time.Duration, rng *rand.Rand) {
-	depart := func(place int, at time.Duration) (back time.Duration) {
-		back = at + max(f.Down.Sample(rng), time.Millisecond) // so that the departure is logged before the join
-		f.turns = append(f.turns, turn{place, at, back, rng.Float64() < float64(f.Leaves)})
-		return back
+// draw fills f.turns. spans has, for each host, the longest time for which it can take part in the churn. draw gives up
+// after maxTurns+1, so that the caller can tell that there are too many.
+func (f *ChurnFault) draw(spans []time.Duration, founders int, rng *rand.Rand) {
+	depart := func(t turn) (back time.Duration) {
+		t.back = t.at + max(f.Down.Sample(rng), time.Millisecond) // so that the departure is logged before the join
+		t.leaves = rng.Float64() < float64(f.Leaves)
+		f.turns = append(f.turns, t)
+		return t.back
 	}
 	if f.Rate == 0 {
-		for place := range members {
+		for host, span := range spans {
+			if span <= 0 {
+				continue
+			}
 			for at := f.Lifetime.Sample(rng); at < span && len(f.turns) <= maxTurns; {
-				at = depart(place, at) + max(f.Lifetime.Sample(rng), time.Millisecond)
+				at = depart(turn{host: host, at: at}) + max(f.Lifetime.Sample(rng), time.Millisecond)
 			}
 		}
 		return
 	}
-	gap, back := Distribution{exponential, float64(time.Second) / f.Rate, 0}, make([]time.Duration, members)
-	var occupied []int
-	for at := gap.Sample(rng); at < span && len(f.turns) <= maxTurns; at += gap.Sample(rng) {
-		occupied = occupied[:0]
-		for place := range members {
-			if back[place] < at {
-				occupied = append(occupied, place)
-			}
-		}
-		if len(occupied) == 0 {
-			at = max(at, slices.Min(back))
+	grows := slices.ContainsFunc(spans[founders:], func(span time.Duration) bool { return span > 0 })
+	gap := Distribution{exponential, float64(time.Second) / f.Rate, 0}
+	var vacantUntil []time.Duration
+	for at := gap.Sample(rng); at < f.span && len(f.turns) <= maxTurns; at += gap.Sample(rng) {
+		vacantUntil = slices.DeleteFunc(vacantUntil, func(back time.Duration) bool { return back < at })
+		if len(vacantUntil) == founders && !grows { // nobody is left to depart
+			at = slices.Min(vacantUntil)
 			continue
 		}
-		place := occupied[rng.IntN(len(occupied))]
-		back[place] = depart(place, at)
+		vacantUntil = append(vacantUntil, depart(turn{pick: rng.Uint64(), at: at}))
 	}
 }
 
-// churn schedules a churn fault's departures and joins. New members are numbered from step.joiner. A member that
-// another fault has already stopped still gets its successor, unless a restart has replaced it.
+// churn schedules a churn fault's departures and joins. New members are numbered from step.joiner.
 func (s *Schedule) churn(step faultStep) {
-	f, first := step.Churn, step.joiner
-	if len(f.turns) == 0 {
-		s.skip(step.key + ".churn replaced no member. Use a higher rate, shorter lifetimes, or a longer run.")
-	}
-	for id := len(s.occupants); id < s.System.Members; id++ {
-		s.occupants = append(s.occupants, uint32(id))
-	}
-	began := s.Environment.Now()
+	f, began := step.Churn, s.Environment.Now()
+	s.locked(func() { s.idleChurn = append(s.idleChurn, step.key) })
+	vacantUntil := make([]time.Duration, len(s.table.hosts)) // from the fault's beginning
 	for k, t := range f.turns {
-		s.Environment.At(began+t.at, func() {
-			old := s.occupants[t.place]
-			if s.Log.Histories[old].Running() {
-				s.stopMember(step, old, t.leaves)
+		origin := began
+		if f.Rate == 0 {
+			s.locked(func() { origin = max(began, s.table.hosts[t.host].opensAt) })
+		}
+		if origin+t.at >= began+f.span {
+			continue
+		}
+		s.Environment.At(origin+t.at, func() {
+			host := t.host
+			if f.Rate > 0 {
+				s.locked(func() { host = s.pickHost(t, vacantUntil) })
 			}
-			s.Environment.At(began+t.back, func() {
-				if id := first + uint32(k); !s.Log.Histories[old].Replaced {
-					if s.join(step, id, old, "random", &RestartFault{}); s.Log.Histories[id].Started != Never {
-						s.occupants[t.place] = id
-					}
-				}
-			})
+			if host >= 0 {
+				s.replace(step, &s.table.hosts[host], step.joiner+uint32(k), t.leaves, origin+t.back)
+			}
 		})
 	}
+}
+
+// pickHost chooses a host that is open and isn't waiting for a successor, and marks it as waiting. It returns -1 if
+// there is none. The log must be locked.
+func (s *Schedule) pickHost(t turn, vacantUntil []time.Duration) int {
+	var occupied []int
+	for i, h := range s.table.hosts {
+		if h.current.member != Nobody && vacantUntil[i] < t.at {
+			occupied = append(occupied, i)
+		}
+	}
+	n := uint64(len(occupied))
+	if n == 0 {
+		return -1
+	}
+	// This is how rand.IntN reduces a random number, so a seed chooses the hosts that it always has.
+	chosen, _ := bits.Mul64(t.pick, n)
+	if n&(n-1) == 0 {
+		chosen = t.pick & (n - 1)
+	}
+	vacantUntil[occupied[chosen]] = t.back
+	return occupied[chosen]
+}
+
+// replace stops a host's member now, and starts the member successor there at the time back. A member that is already
+// down still gets its successor, unless another fault starts a process on the host first.
+func (s *Schedule) replace(step faultStep, h *host, successor uint32, leaves bool, back time.Duration) {
+	var before host
+	s.locked(func() {
+		before, s.idleChurn = *h, slices.DeleteFunc(s.idleChurn, func(key string) bool { return key == step.key })
+	})
+	old := before.current.member
+	if old == Nobody { // a real process can be late
+		return
+	}
+	wasRunning := s.history(old).Running()
+	if wasRunning {
+		s.stopMember(step, old, leaves)
+	}
+	s.Environment.At(back, func() {
+		var after host
+		s.locked(func() { after = *h })
+		if after.current != before.current {
+			s.warn(step.name() + " skipped a replacement, because another fault had already started a member on its host. Run the faults at different times.")
+			return
+		}
+		if !wasRunning || before.keptDownBy != nil || after.keptDownBy.Index != step.index {
+			s.warn(step.name() + " replaced a member that had stopped for another reason, such as another fault. " +
+				"To keep such members down, end the churn before they stop.")
+		}
+		s.join(step, successor, old, "random", &RestartFault{})
+	})
 }

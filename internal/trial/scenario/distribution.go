@@ -68,6 +68,14 @@ func (d Distribution) earliest() time.Duration {
 	return 0
 }
 
+// latest returns the largest value that can be drawn, or Never if there is none.
+func (d Distribution) latest() time.Duration {
+	if least, width, bounded := d.Span(); bounded {
+		return least + width
+	}
+	return Never
+}
+
 // Mean is the mean of the times that Sample draws.
 func (d Distribution) Mean() time.Duration {
 	switch d.kind {

@@ -56,11 +56,18 @@ type Target struct {
 	Members  int      `key:"members"`
 	Fraction Fraction `key:"fraction"`
 	IDs      []int    `key:"ids"`
-	// Site is all that a site of the network has at the start.
+	// Site is all that a site of the network has when the fault begins.
 	Site string `key:"site"`
 	// Overlap has members drawn from all that are up, those under other faults included.
 	Overlap bool `key:"overlap"`
+
+	siteMembers int // those that Site has at the start
 }
+
+// Named returns how many members the target names by their numbers, or by a site at the start of the trial.
+func (t Target) Named() int { return len(t.IDs) + t.siteMembers }
+
+func (t Target) isRandom() bool { return t.Named() == 0 }
 
 // TimedTarget is a Target for a while; For 0 is to the end.
 type TimedTarget struct {

@@ -21,6 +21,11 @@ type Hosts struct {
 	Proxy bool `key:"proxy"`
 }
 
+// ShowsStoppedMembers reports whether a connection to a member that has stopped can get any response.
+func (h Hosts) ShowsStoppedMembers() bool {
+	return h.Crash == "process" || h.Proxy || h.Firewall == "reject"
+}
+
 func (h Hosts) check() error {
 	if h.AcceptQueue < 0 {
 		return &trial.KeyError{Key: "network.hosts.accept_queue", Got: h.AcceptQueue, Want: "a number of connections, or 0 for no limit"}

@@ -59,7 +59,7 @@ func (f *Fault) kind() faultKind {
 			k.target, k.other = k.other, k.target
 		}
 		if !f.Restart.SameName {
-			k.joiners = max(f.Restart.Members, len(f.Restart.IDs))
+			k.joiners = max(f.Restart.Members, f.Restart.Named()+f.Restart.addedHosts)
 		}
 		return k
 	case f.Join != nil:
@@ -158,6 +158,17 @@ func (f *Fault) target() (key string, t *Target) {
 func (f *Fault) second() (key string, t *Target) {
 	k := f.kind()
 	return k.key + k.other.key, k.other.Target
+}
+
+// Targets returns the one or two sets of members that the fault selects, if any.
+func (f Fault) Targets() (targets []Target) {
+	k := f.kind()
+	for _, t := range []*Target{k.target.Target, k.other.Target} {
+		if t != nil {
+			targets = append(targets, *t)
+		}
+	}
+	return targets
 }
 
 // checkKeys validates the YAML entry at key, from which the fault was decoded.

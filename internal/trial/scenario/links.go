@@ -56,7 +56,7 @@ func (l *Links) Datagram(from, to uint32, bytes int) (takes, again time.Duration
 				return 0, 0, r.Why
 			}
 		}
-		copies = max(copies, float64(r.Duplicate))
+		copies += float64(float64(r.Duplicate) * (1 - copies))
 	}
 	takes, again = l.Travel(from, to), Never
 	if copies > 0 && l.Rng.Float64() < copies {

@@ -1,6 +1,9 @@
 package scenario
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Network says how messages travel: the `network` section of a definition.
 type Network struct {
@@ -52,38 +55,9 @@ type Site struct {
 	Members int    `key:"members"`
 }
 
-// at are the members of a site; false if there is none of the name.
-func (n *Network) at(site string) (ids []int, is bool) {
-	first := 0
-	for _, s := range n.Sites {
-		if s.Name == site {
-			for id := range s.Members {
-				ids = append(ids, first+id)
-			}
-			return ids, true
-		}
-		first += s.Members
-	}
-	return nil, false
-}
-
-// distances are the rules by which sites are apart.
-func (n *Network) distances(members int) (rules []*Rule) {
-	if n.BetweenSites.Zero() {
-		return nil
-	}
-	for i, s := range n.Sites {
-		ids, _ := n.at(s.Name)
-		here := make(Set, members)
-		for _, id := range ids {
-			here[id] = true
-		}
-		for id := n.founders(); i == 0 && id < members; id++ {
-			here[id] = true
-		}
-		rules = append(rules, &Rule{From: here, To: here.others(), Effect: Effect{Delay: n.BetweenSites}})
-	}
-	return rules
+// siteIndex returns the position of a site in Sites, or -1 if none has the name.
+func (n *Network) siteIndex(name string) int {
+	return slices.IndexFunc(n.Sites, func(s Site) bool { return s.Name == name })
 }
 
 // founders are the members of all sites.

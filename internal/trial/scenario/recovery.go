@@ -82,7 +82,7 @@ func (f *Fault) latestEnd(s *Scenario) time.Duration {
 	case f.Join != nil:
 		end += f.Join.GiveUpAfter
 	case f.Restart != nil:
-		members := max(len(f.Restart.IDs), f.Restart.Count(s.Capacity()))
+		members := max(f.Restart.Named()+f.Restart.addedHosts, f.Restart.Count(s.Capacity()))
 		end += time.Duration(cmp.Or(members, s.Capacity())-1)*f.Restart.Every + f.Restart.Down
 	case f.Churn != nil:
 		down, spread, known := f.Churn.Down.Span()

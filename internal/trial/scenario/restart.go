@@ -29,6 +29,18 @@ type RestartFault struct {
 
 	// mayFindLeavers is set if the definition gives no Down, and has a leave fault but no crash.
 	mayFindLeavers bool
+	// addedHosts is how many hosts the joins may have added to Site by the time of the fault.
+	addedHosts int
+}
+
+// takesLeavers reports whether a restart with Down may bring back members that a leave fault has stopped.
+func (f *RestartFault) takesLeavers() bool { return f.mayFindLeavers || len(f.IDs) > 0 }
+
+// restartee is a member that a restart has chosen, and how the restart found it.
+type restartee struct {
+	id         uint32
+	wasRunning bool
+	keptDownBy *Cause
 }
 
 // restartAtOnce lets restarts without Down kill running members, if the schedule crashes none.
@@ -47,7 +59,7 @@ func (s *Scenario) restartAtOnce() {
 // checkRestarts rejects a restart of more members than the schedule stops, where that number is known in advance.
 func (s *Scenario) checkRestarts(key string, at int) error {
 	f := s.Faults[at]
-	if f.Restart == nil || f.Restart.Down > 0 || len(f.Restart.IDs) > 0 {
+	if f.Restart == nil || f.Restart.Down > 0 || !f.Restart.isRandom() {
 		return nil
 	}
 	stopped := 0
@@ -56,7 +68,7 @@ func (s *Scenario) checkRestarts(key string, at int) error {
 			continue
 		}
 		_, t := other.target()
-		if t.Fraction > 0 || len(t.IDs) > 0 {
+		if t.Fraction > 0 || !t.isRandom() {
 			return nil
 		}
 		stopped += t.Members
@@ -79,47 +91,64 @@ func (f RestartFault) checkPace(key string, s *Scenario) error {
 
 // restart restarts the fault's members, all together or one at a time.
 func (s *Schedule) restart(step faultStep) {
-	who := s.chooseToRestart(step.Restart)
-	s.locked(func() {
-		for _, id := range who {
+	var who []restartee
+	for _, id := range s.chooseToRestart(step.Restart) {
+		s.locked(func() {
 			s.restarting[id] = step.key
-		}
-	})
+			who = append(who, restartee{id, s.Log.Histories[id].Running(), s.table.hostOfMember(id).keptDownBy})
+		})
+	}
 	if step.Restart.Every == 0 {
 		s.restartTogether(step, who)
 		return
 	}
-	for k, id := range who {
+	for k, m := range who {
 		turn := step
 		turn.joiner += uint32(k)
 		at := s.Environment.Now() + time.Duration(k)*step.Restart.Every
-		s.locked(func() { s.turnAt[id] = at })
-		s.Environment.At(at, func() { s.restartTogether(turn, []uint32{id}) })
+		s.locked(func() { s.turnAt[m.id] = at })
+		s.Environment.At(at, func() {
+			if m.wasRunning && !s.history(m.id).Running() || s.isStoppedForGood(m) {
+				s.skipRestart(step, m.id, stoppedByOther)
+				return
+			}
+			s.restartTogether(turn, []restartee{m})
+		})
 	}
 }
 
 // chooseToRestart picks members that are already down where the fault allows that, and running ones for the rest.
 func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
-	wanted, rest := max(f.Members, len(f.IDs)), f.Target
-	if f.Fraction > 0 && f.mayFindLeavers {
-		wanted = f.Count(s.System.Members)
-	}
+	var wanted int
+	rest := f.Target
 	s.locked(func() {
+		named := slices.DeleteFunc(slices.Clone(s.named(f.Target)), func(id int) bool { return f.Site != "" && s.Log.Histories[id].Replaced })
+		wanted, rest.IDs = max(f.Members, len(named)), named
 		var crashed, left []uint32
+		present := 0 // those that run, and those that left and can come back
 		for id, h := range s.Log.Histories {
-			switch {
-			case h.Replaced || len(f.IDs) > 0 && !slices.Contains(f.IDs, id):
-			case h.Crashed != Never:
-				crashed = append(crashed, uint32(id))
-			case h.Leaving != Never && slices.Contains(s.leavers, uint32(id)):
-				left = append(left, uint32(id))
+			host := s.table.hostOfMember(uint32(id))
+			if host.current.member != uint32(id) || !f.isRandom() && !slices.Contains(named, id) {
+				continue
 			}
+			switch {
+			case h.Crashed != Never || host.isKeptDownBy("crash"):
+				crashed = append(crashed, uint32(id))
+			case host.isKeptDownBy("leave"):
+				left = append(left, uint32(id))
+				present++
+			case h.Running():
+				present++
+			}
+		}
+		if f.Fraction > 0 && f.mayFindLeavers {
+			wanted = f.Count(present)
 		}
 		switch {
 		case f.Down == 0:
 			who = append(crashed, left...)
 			s.found(len(who), wanted, "members that have crashed or left by then (to restart running members, add down: 3s)")
-		case f.mayFindLeavers || len(f.IDs) > 0 && f.Site == "":
+		case f.takesLeavers():
 			who = left
 		}
 	})
@@ -129,45 +158,76 @@ func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
 	}
 	if len(who) > 0 {
 		rest.Members, rest.Fraction = wanted-len(who), 0
-		rest.IDs = slices.DeleteFunc(slices.Clone(f.IDs), func(id int) bool { return slices.Contains(who, uint32(id)) })
+		rest.IDs = slices.DeleteFunc(rest.IDs, func(id int) bool { return slices.Contains(who, uint32(id)) })
 	}
-	running := slices.DeleteFunc(s.choose(rest), func(id uint32) bool { return slices.Contains(who, id) })
+	running := slices.DeleteFunc(s.choose(rest, skippedByFault), func(id uint32) bool {
+		return slices.Contains(who, id) || f.Site != "" && s.history(id).Replaced
+	})
 	return append(who, running...)
 }
 
+// Why a restart skips a member.
+const (
+	stoppedByOther = "that had stopped for another reason"
+	startedByOther = "that another fault had already started again"
+)
+
 // restartTogether stops those of the members that are running, and starts them all after Down.
-func (s *Schedule) restartTogether(step faultStep, who []uint32) {
+func (s *Schedule) restartTogether(step faultStep, who []restartee) {
 	f := step.Restart
 	startAll := func() {
-		for _, id := range who {
-			s.endLeaver(step, id)
+		for _, m := range who {
+			if !s.isStoppedForGood(m) {
+				s.endLeaver(step, m.id)
+			}
 		}
-		for k, old := range who {
+		for k, m := range who {
 			id := step.joiner + uint32(k)
 			if f.SameName {
-				id = old
+				id = m.id
 			}
-			s.locked(func() {
-				delete(s.restarting, old)
-				delete(s.turnAt, old)
-			})
-			if h := s.history(old); h.Running() || h.Replaced {
-				s.skip(step.key + ".restart skipped a member that another fault had already started again. Give the faults different members.")
-				continue
+			switch h := s.history(m.id); {
+			case s.isStoppedForGood(m):
+				s.skipRestart(step, m.id, stoppedByOther)
+			case h.Running() || h.Replaced:
+				s.skipRestart(step, m.id, startedByOther)
+			default:
+				s.finishRestart(m.id)
+				s.join(step, id, m.id, "random", f)
 			}
-			s.join(step, id, old, "random", f)
 		}
 	}
 	if f.Down == 0 {
 		startAll()
 		return
 	}
-	for _, id := range who {
-		if h := s.history(id); h.Running() && (!f.Leave || h.Leaving == Never) {
-			s.stopMember(step, id, f.Leave)
+	for _, m := range who {
+		if h := s.history(m.id); h.Running() && (!f.Leave || h.Leaving == Never) {
+			s.stopMember(step, m.id, f.Leave)
 		}
 	}
 	s.Environment.At(s.Environment.Now()+f.Down, startAll)
+}
+
+// isStoppedForGood reports whether a crash or leave fault has hit a member since the restart chose it.
+func (s *Schedule) isStoppedForGood(m restartee) (is bool) {
+	s.locked(func() {
+		h := s.table.hostOfMember(m.id)
+		is = h.current.member == m.id && h.keptDownBy != m.keptDownBy && h.isKeptDownBy("crash", "leave")
+	})
+	return is
+}
+
+func (s *Schedule) skipRestart(step faultStep, id uint32, which string) {
+	s.finishRestart(id)
+	s.warn(step.name() + " skipped a member " + which + ". Give the faults different members.")
+}
+
+func (s *Schedule) finishRestart(id uint32) {
+	s.locked(func() {
+		delete(s.restarting, id)
+		delete(s.turnAt, id)
+	})
 }
 
 // endLeaver ends the process of a member that was told to leave, even if it is still saying goodbye.

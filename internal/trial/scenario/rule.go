@@ -76,29 +76,34 @@ func (e Effect) Words() string {
 	return strings.Join(parts, ", ")
 }
 
-// Rule is a rule in force: the members are drawn.
+// Rule is a rule in force. It stays with the hosts of its members: see [Schedule.passRulesOn].
 type Rule struct {
-	From, To Set // nil is everybody
+	From, To Set  // nil is everybody
+	BothWays bool // it also applies from To to From, and a link is drawn with its way back
 	// Links is the share of the links that it is about, 0 all of them, and Draw what decides which.
 	Links Fraction
 	Draw  uint64
-	Pairs bool // a link is drawn with its way back
 	Effect
 	Why string // fits behind "the message was"
+
+	key string // in the definition, for warnings
 }
 
-// Set is a set of members, by number.
+// Set is a set of members, by number. nil has them all.
 type Set []bool
+
+func (s Set) has(id uint32) bool { return s == nil || s[id] }
 
 // Applies says whether the rule is about messages from one member to another.
 func (r *Rule) Applies(from, to uint32) bool {
-	return (r.From == nil || r.From[from]) && (r.To == nil || r.To[to]) && (r.Links == 0 || r.drawn(from, to))
+	between := r.From.has(from) && r.To.has(to) || r.BothWays && r.From.has(to) && r.To.has(from)
+	return between && (r.Links == 0 || r.drawn(from, to))
 }
 
 // drawn says whether a link is among those drawn. It is computed anew each time: a large group has
 // more links than anybody wants to remember.
 func (r *Rule) drawn(from, to uint32) bool {
-	if r.Pairs && from > to {
+	if r.BothWays && from > to {
 		from, to = to, from
 	}
 	z := r.Draw + 0x9e3779b97f4a7c15*(uint64(from)<<32|uint64(to)) // splitmix64
@@ -106,68 +111,6 @@ func (r *Rule) drawn(from, to uint32) bool {
 	z = (z ^ z>>27) * 0x94d049bb133111eb
 	return float64((z^z>>31)>>11)/(1<<53) < float64(r.Links)
 }
-
-// move has a rule treat a process as the one whose place it takes.
-func (r *Rule) move(id, replaces uint32) {
-	for _, s := range []Set{r.From, r.To} {
-		if s != nil {
-			s[id] = s[replaces]
-		}
-	}
-}
-
-// rules draws the lossy members, and returns the rules that drop their datagrams.
-func (f *LossFault) rules(members int, choose func(Target) []uint32) (touched []uint32, rules []*Rule) {
-	touched = choose(f.Target)
-	set := setOf(touched, members)
-	// Of messages between two of them, those that survive the sender's loss still face
-	// the receiver's.
-	if f.Direction != "in" {
-		rules = append(rules, &Rule{From: set, Effect: Effect{Lose: f.Rate}, Why: "lost by its lossy sender"})
-	}
-	if f.Direction != "out" {
-		rules = append(rules, &Rule{To: set, Effect: Effect{Lose: f.Rate}, Why: "lost by its lossy receiver"})
-	}
-	return touched, rules
-}
-
-// rules draws whom the rule is about. It touches those that it is from, or else to.
-func (f *RuleFault) rules(members int, choose func(Target) []uint32, draw func() uint64, why string) (touched []uint32, rules []*Rule) {
-	r := &Rule{Links: f.Links, Pairs: f.BothWays, Effect: f.Effect, Why: why}
-	if f.From != nil {
-		touched = choose(*f.From)
-		r.From = setOf(touched, members)
-	}
-	if f.To != nil {
-		to := choose(*f.To)
-		r.To = setOf(to, members)
-		if f.From == nil {
-			touched, r.From = to, r.To.others()
-		}
-	} else if f.From != nil {
-		r.To = r.From.others()
-	}
-	if f.Links > 0 {
-		r.Draw = draw()
-	}
-	rules = []*Rule{r}
-	if f.BothWays && r.From != nil {
-		back := *r
-		back.From, back.To = r.To.clone(), r.From.clone()
-		rules = append(rules, &back)
-	}
-	return touched, rules
-}
-
-func setOf(ids []uint32, members int) Set {
-	s := make(Set, members)
-	for _, id := range ids {
-		s[id] = true
-	}
-	return s
-}
-
-func (s Set) clone() Set { return append(Set(nil), s...) }
 
 func (s Set) others() Set {
 	others := make(Set, len(s))

@@ -39,7 +39,7 @@ func checkRuleKeys(key string, args map[string]any) error {
 	return nil
 }
 
-// resolveSites puts the members of a site in the place of its name.
+// resolveSites checks the names of sites, and notes how many members each starts with.
 func (s *Scenario) resolveSites() error {
 	for i := range s.Faults {
 		if err := s.resolveSitesOfFault(i); err != nil {
@@ -62,6 +62,9 @@ func (s *Scenario) resolveSitesOfFault(i int) error {
 			return err
 		}
 	}
+	if f := s.Faults[i]; f.Restart != nil && s.Network.siteIndex(f.Restart.Site) == 0 {
+		f.Restart.addedHosts = s.joinsBy(f.At.latest())
+	}
 	return nil
 }
 
@@ -69,15 +72,15 @@ func (s *Scenario) resolveSite(key string, t *Target) error {
 	if t == nil || t.Site == "" {
 		return nil
 	}
-	ids, is := s.Network.at(t.Site)
-	if !is {
+	site := s.Network.siteIndex(t.Site)
+	if site < 0 {
 		var names []string
 		for _, site := range s.Network.Sites {
 			names = append(names, site.Name)
 		}
 		return &trial.KeyError{Key: key + ".site", Got: quoted(t.Site), Want: fmt.Sprintf("a name from network.sites: %q", names)}
 	}
-	t.IDs = ids
+	t.siteMembers = s.Network.Sites[site].Members
 	return nil
 }
 

@@ -24,7 +24,8 @@ type Environment interface {
 	// Leave has a member say goodbye; Crash ends its process without a word.
 	Leave(id uint32)
 	Crash(id uint32)
-	// Impair has a member suffer a Pause, Slow, CPU, Behave or Clock until relieve is called.
+	// Impair has a member's process suffer a Pause, Slow, CPU, Behave or Clock until relieve is called, which
+	// it isn't once the member has been started again.
 	Impair(id uint32, f *Fault) (relieve func())
 	// Rule has the network begin to keep some rules and no longer keep others.
 	Rule(begin, end []*Rule)
@@ -45,19 +46,19 @@ type Schedule struct {
 	Environment Environment
 	Log         *Log
 	Rng         *rand.Rand
-	// Lock guards the log and Rng; the Environment is called without it. nil in a world of one
+	// Lock guards the log, the table of hosts and Rng; the Environment is called without it. nil in a world of one
 	// goroutine.
 	Lock sync.Locker
 	// CrashesToCome counts the crash faults that have yet to happen.
 	CrashesToCome int
+	table         hostTable
 	inForce       []*Rule
 	toCome        []int             // of each fault, how many of its steps
-	occupants     []uint32          // under churn, who has the place of each founder
 	laid          bool              // see LayNetwork
 	current       string            // key of the fault or rule that is being done
 	unmet         string            // the first that could not be
-	skipped       []string          // see Skipped
-	leavers       []uint32          // the members that a leave fault has chosen
+	warnings      []string          // see Skipped
+	idleChurn     []string          // the keys of the churn faults that have begun, but have yet to take a member
 	restarting    map[uint32]string // the key of the fault that is about to restart each member
 
 	turnAt map[uint32]time.Duration // when a rolling restart stops each member that it has yet to start again
@@ -68,26 +69,12 @@ type Schedule struct {
 func NewSchedule(s *Scenario, environment Environment, rng *rand.Rand, lock sync.Locker) *Schedule {
 	l := NewLog(s.System.Members, s.Capacity())
 	l.Period, l.Warmup = s.System.ProtocolPeriod, s.Run.Warmup
-	return &Schedule{Scenario: s, Environment: environment, Log: l, Rng: rng, Lock: lock, restarting: map[uint32]string{}, turnAt: map[uint32]time.Duration{}}
+	return &Schedule{Scenario: s, Environment: environment, Log: l, Rng: rng, Lock: lock, table: newHostTable(s),
+		restarting: map[uint32]string{}, turnAt: map[uint32]time.Duration{}}
 }
 
 // At has f called at an instant, with the log locked.
 func (s *Schedule) At(t time.Duration, f func()) { s.Environment.At(t, func() { s.locked(f) }) }
-
-// LayNetwork puts the rules that always hold into force, once. Begin does it, unless a world
-// wants to know them earlier.
-func (s *Schedule) LayNetwork() {
-	if s.laid {
-		return
-	}
-	s.laid = true
-	s.rule(s.Network.distances(len(s.Log.Histories)), nil)
-	for i := range s.Network.Rules {
-		s.current = fmt.Sprintf("network.rules.%d", i)
-		_, rules := s.Network.Rules[i].rules(len(s.Log.Histories), s.choose, s.draw, "lost on the way")
-		s.rule(rules, nil)
-	}
-}
 
 // Begin draws the time of every fault, and returns that of the first; Never without any.
 func (s *Schedule) Begin() (first time.Duration) {
@@ -110,7 +97,11 @@ func (s *Schedule) Begin() (first time.Duration) {
 		joiner += uint32(kind.joiners)
 		for k := range max(kind.steps, 1) {
 			step := faultStep{Fault: f, index: i, key: "faults." + strconv.Itoa(i), joiner: id + uint32(k)}
-			s.step(i, at+time.Duration(k)*kind.every, func() { kind.start(s, step) })
+			stepAt := at + time.Duration(k)*kind.every
+			if f.Join != nil {
+				s.locked(func() { s.table.hostOfMember(step.joiner).opensAt = stepAt })
+			}
+			s.step(i, stepAt, func() { kind.start(s, step) })
 		}
 	}
 	return first
@@ -147,18 +138,21 @@ func (s *Schedule) Unmet() string {
 	return ""
 }
 
-// Skipped describes the faults that a finished trial didn't carry out in full. Unlike [Schedule.Unmet],
-// these can be intended or a matter of chance, so they only cause a warning.
+// Skipped describes the faults that a finished trial didn't carry out in full, or did in a way that may surprise
+// their author. Unlike [Schedule.Unmet], these can be intended or a matter of chance, so they only cause a warning.
 func (s *Schedule) Skipped() []string {
-	skipped := slices.Clone(s.skipped)
+	skipped := slices.Clone(s.warnings)
 	for _, key := range s.restarting {
 		skipped = append(skipped, key+".restart hadn't restarted all of its members when the trial ended. Use a longer run.duration.")
+	}
+	for _, key := range s.idleChurn {
+		skipped = append(skipped, key+".churn replaced no member. Use a higher rate, shorter lifetimes, or a longer run.")
 	}
 	slices.Sort(skipped)
 	return slices.Compact(skipped)
 }
 
-func (s *Schedule) skip(why string) { s.locked(func() { s.skipped = append(s.skipped, why) }) }
+func (s *Schedule) warn(why string) { s.locked(func() { s.warnings = append(s.warnings, why) }) }
 
 // found notes if the present fault has fewer members than it wants. The log must be locked.
 func (s *Schedule) found(members, wanted int, want string) {
@@ -180,60 +174,6 @@ func (s *Schedule) Tell(id uint32, what Kind, words string) {
 	s.locked(func() { s.Log.Schedule(s.Environment.Now(), what, id, words) })
 }
 
-func (s *Schedule) choose(t Target) (who []uint32) {
-	s.locked(func() {
-		var wanted int
-		who, wanted = s.Log.Choose(s.Environment.Now(), t, s.Rng)
-		if len(who) < len(t.IDs) && t.Site == "" && s.unmet == "" {
-			absent := slices.IndexFunc(t.IDs, func(id int) bool { return !s.Log.Histories[id].Running() })
-			s.unmet = fmt.Sprintf("%s: member %d isn't running at %v; choose another member, or a time when this member is running",
-				s.current, t.IDs[absent], s.Environment.Now().Round(time.Millisecond))
-		}
-		s.found(len(who), wanted, "enough running members, and a fraction large enough to select at least one")
-	})
-	return who
-}
-
-func (s *Schedule) draw() (x uint64) {
-	s.locked(func() { x = s.Rng.Uint64() })
-	return x
-}
-
-func (s *Schedule) rule(begin, end []*Rule) {
-	if len(begin)+len(end) == 0 {
-		return
-	}
-	s.locked(func() {
-		s.inForce = append(slices.DeleteFunc(s.inForce, func(r *Rule) bool { return slices.Contains(end, r) }), begin...)
-	})
-	s.Environment.Rule(begin, end)
-}
-
-// impair has members suffer a fault for as long as it lasts.
-func (s *Schedule) impair(step faultStep) {
-	f, kind := step.Fault, step.kind()
-	begins, ends, lasts := kind.begins, kind.ends, kind.lasts
-	who := s.choose(*kind.target.Target)
-	cause := step.cause()
-	cause.Harmless = f.Behave != nil && *f.Behave.Healthy
-	for _, id := range who {
-		s.logFault(cause, id, FaultBegan, begins)
-		if lasts == 0 {
-			s.Environment.Impair(id, f)
-			continue
-		}
-		relieve := make(chan func(), 1)
-		s.Environment.At(s.Environment.Now()+lasts, func() {
-			s.end(cause, id, ends)
-			(<-relieve)()
-		})
-		relieve <- s.Environment.Impair(id, f)
-	}
-	if environment, is := s.Environment.(Blocker); is && f.Slow != nil {
-		s.block(environment, who, f.Slow)
-	}
-}
-
 // end tells that a fault is over, unless its member has crashed meanwhile.
 func (s *Schedule) end(cause *Cause, id uint32, words string) {
 	s.locked(func() {
@@ -241,25 +181,4 @@ func (s *Schedule) end(cause *Cause, id uint32, words string) {
 			s.Log.Add(s.faultEvent(cause, id, FaultEnded, words))
 		}
 	})
-}
-
-// block runs the cycles of Lifeguard's anomaly (§V): all its members in step.
-func (s *Schedule) block(environment Blocker, who []uint32, f *SlowFault) {
-	end := s.Environment.Now() + f.For
-	var cycle func()
-	cycle = func() {
-		if s.Environment.Now() >= end {
-			return
-		}
-		for _, id := range who {
-			environment.Block(id)
-		}
-		s.Environment.At(min(s.Environment.Now()+f.Blocked, end), func() {
-			for _, id := range who {
-				environment.Unblock(id)
-			}
-			s.Environment.At(s.Environment.Now()+f.Normal, cycle)
-		})
-	}
-	cycle()
 }

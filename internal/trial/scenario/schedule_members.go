@@ -6,27 +6,39 @@ import "fmt"
 
 func (s *Schedule) crash(step faultStep) {
 	s.locked(func() { s.CrashesToCome-- })
-	for _, id := range s.choose(*step.Crash) {
-		s.stopMember(step, id, false)
+	s.stopForGood(step, *step.Crash, false)
+}
+
+func (s *Schedule) leave(step faultStep) { s.stopForGood(step, *step.Leave, true) }
+
+// stopForGood stops a target's members. At a site, it also keeps down those that are about to come back.
+func (s *Schedule) stopForGood(step faultStep, t Target, gracefully bool) {
+	for _, id := range s.awaitedAt(t) {
+		s.locked(func() { s.table.recordStop(id, step.cause()) })
+	}
+	for _, id := range s.choose(t, skippedByFault) {
+		s.stopMember(step, id, gracefully)
 	}
 }
 
-func (s *Schedule) leave(step faultStep) {
-	for _, id := range s.choose(*step.Leave) {
-		s.locked(func() { s.leavers = append(s.leavers, id) })
-		s.stopMember(step, id, true)
-	}
-}
+// SilentLeaver is the [Settings] of a protocol whose members may be unable to announce that they leave.
+type SilentLeaver interface{ LeavesSilently() bool }
 
 // stopMember tells a running member to leave, or kills it.
 func (s *Schedule) stopMember(step faultStep, id uint32, gracefully bool) {
-	if gracefully {
-		s.logFault(step.cause(), id, Leaving, "leaves")
-		s.Environment.Leave(id)
+	cause := step.cause()
+	s.locked(func() { s.table.recordStop(id, cause) })
+	if !gracefully {
+		s.logFault(cause, id, Crashed, "crashes")
+		s.Environment.Crash(id)
 		return
 	}
-	s.logFault(step.cause(), id, Crashed, "crashes")
-	s.Environment.Crash(id)
+	if protocol, is := s.settings.(SilentLeaver); is && protocol.LeavesSilently() {
+		s.warn(fmt.Sprintf("%s told a member to leave, but the %s protocol can't announce a leave, so the others treated it as a crash. "+
+			"Have members crash instead.", step.name(), s.System.Protocol))
+	}
+	s.logFault(cause, id, Leaving, "leaves")
+	s.Environment.Leave(id)
 }
 
 func (s *Schedule) joinNew(step faultStep) {
@@ -71,13 +83,14 @@ func (s *Schedule) join(step faultStep, id, replaces uint32, via string, how *Re
 		words = fmt.Sprintf("restarts under the same name%s, and %s", where, words)
 	case replaces != Nobody:
 		words = fmt.Sprintf("is %d restarted, and %s", replaces, words)
-		s.locked(func() {
-			s.Log.Histories[replaces].Replaced = true
-			for _, r := range s.inForce { // it runs where the old one did
-				r.move(id, replaces)
-			}
-		})
 	}
+	s.locked(func() {
+		s.table.recordStart(id, replaces)
+		if replaces != id && replaces != Nobody {
+			s.Log.Histories[replaces].Replaced = true
+			s.passRulesOn(replaces, id)
+		}
+	})
 	if s.Environment.Start(id, replaces, how) {
 		cause := step.cause()
 		cause.Contact, cause.Replaces = contact, replaces

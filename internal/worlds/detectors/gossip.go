@@ -42,6 +42,9 @@ func (g *Gossip) newMember(self scenario.Self) scenario.Member {
 	return m
 }
 
+// LeavesSilently implements [scenario.SilentLeaver].
+func (*Gossip) LeavesSilently() bool { return true }
+
 // gossipMember implements [scenario.Member].
 type gossipMember struct {
 	*Gossip

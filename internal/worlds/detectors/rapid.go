@@ -68,6 +68,9 @@ func (r *Rapid) newMember(self scenario.Self) scenario.Member {
 	return m
 }
 
+// LeavesSilently implements [scenario.SilentLeaver].
+func (*Rapid) LeavesSilently() bool { return true }
+
 // rapidMember implements [scenario.Member].
 type rapidMember struct {
 	*Rapid

@@ -161,6 +161,7 @@ func (g *group) starve(id uint32, f *scenario.CPUFault) (relieve func()) {
 		g.mu.Lock()
 		g.quotas = append(g.quotas, q)
 		g.mu.Unlock()
+		g.At(g.Now()+f.For, q.end) // also if the member is started again
 		select {
 		case <-g.over: // and nobody looks at the quotas any more
 			q.end()
@@ -169,17 +170,19 @@ func (g *group) starve(id uint32, f *scenario.CPUFault) (relieve func()) {
 		return q.end
 	}
 	end := g.Now() + f.For
-	rng := g.derived()
+	rng, starved := g.derived(), g.process(id)
 	// The times drawn are counted from the start, so that late timers do not add up.
 	var stall func(began time.Duration)
 	stall = func(began time.Duration) {
-		if began >= end {
+		if began >= end || g.process(id) != starved {
 			return
 		}
 		g.stop(id, 1)
 		until := min(began+f.Stall.Sample(rng), end)
 		g.At(until, func() {
-			g.stop(id, -1)
+			if g.process(id) == starved {
+				g.stop(id, -1)
+			}
 			next := until + max(f.Run.Sample(rng), time.Millisecond)
 			g.At(next, func() { stall(next) })
 		})

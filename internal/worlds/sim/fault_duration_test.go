@@ -16,7 +16,7 @@ func TestEachSeedDrawsItsOwnFaultDuration(t *testing.T) {
 network: {sites: [{name: a, members: 3}, {name: b, members: 5}]}
 faults: [{at: 1s, partition: {site: a, for: {uniform: [5s, 15s]}}}]`))
 		require.NoError(t, err)
-		assert.Equal(t, []int{0, 1, 2}, s.Faults[0].Partition.IDs)
+		assert.Equal(t, 3, s.Faults[0].Partition.Named())
 		assert.InDelta(t, 10, s.Faults[0].Partition.For.Seconds(), 5)
 		return s.Faults[0].Partition.For
 	}

@@ -13,14 +13,14 @@ type links struct {
 	rtts *recordings // nil without a dataset
 	host []int       // the dataset's host that each member runs on; nil without a dataset
 
-	site     []int            // see sitesOf
-	standing []*scenario.Rule // the rules that always hold
-	narrow   *bottlenecks     // nil without a bandwidth
+	siteOf   func(id uint32) int // see [scenario.Schedule.SiteOf]
+	standing []*scenario.Rule    // the rules that always hold
+	narrow   *bottlenecks        // nil without a bandwidth
 }
 
 // newLinks is the network of a scenario.
 func newLinks(s *scenario.Scenario, rtts *recordings) links {
-	l := links{Links: scenario.Links{Network: s.Network, Rng: stream(s.Seed, networkStream)}, rtts: rtts, site: sitesOf(s), narrow: newBottlenecks(s)}
+	l := links{Links: scenario.Links{Network: s.Network, Rng: stream(s.Seed, networkStream)}, rtts: rtts, narrow: newBottlenecks(s)}
 	if rtts != nil {
 		host := s.PlaceOnHosts(rtts.RTTs, stream(s.Seed, hostStream))
 		l.host = host

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial/scenario"
@@ -10,25 +9,12 @@ import (
 
 // This file models members' sites, the mean RTTs between members, and bandwidth limits.
 
-// sitesOf returns the index of each member's site, or nil without network.sites. Members that join later default to the
-// first site.
-func sitesOf(s *scenario.Scenario) []int {
-	var sites []int
-	for i, site := range s.Network.Sites {
-		sites = append(sites, slices.Repeat([]int{i}, site.Members)...)
-	}
-	if sites == nil {
-		return nil
-	}
-	return append(sites, make([]int, s.Capacity()-len(sites))...)
-}
-
 // siteName returns the name of a member's site, or "" without network.sites.
 func (l *links) siteName(id swim.ID) string {
-	if l.site == nil {
+	if len(l.Sites) == 0 {
 		return ""
 	}
-	return l.Sites[l.site[id]].Name
+	return l.Sites[l.siteOf(uint32(id))].Name
 }
 
 // trueRTT is the mean RTT between two members under the rules in force now. docs/events.md defines it.
@@ -97,8 +83,8 @@ func (l *links) occupy(now time.Duration, from, to uint32, bytes int) (wait time
 	if l.Bandwidth > 0 {
 		use(&l.narrow.uplinks[from], l.Bandwidth)
 	}
-	if l.BandwidthBetweenSites > 0 && l.site != nil && l.site[from] != l.site[to] {
-		use(&l.narrow.between[l.site[from]*len(l.Sites)+l.site[to]], l.BandwidthBetweenSites)
+	if l.BandwidthBetweenSites > 0 && len(l.Sites) > 0 && l.siteOf(from) != l.siteOf(to) {
+		use(&l.narrow.between[l.siteOf(from)*len(l.Sites)+l.siteOf(to)], l.BandwidthBetweenSites)
 	}
 	return wait
 }

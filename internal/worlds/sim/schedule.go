@@ -22,9 +22,6 @@ func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool
 	if c.links.host != nil && replaces != scenario.Nobody {
 		c.links.host[id] = c.links.host[replaces]
 	}
-	if c.links.site != nil && replaces != scenario.Nobody {
-		c.links.site[id] = c.links.site[replaces]
-	}
 	c.members[id] = c.newMember(id)
 	c.startLayers(id)
 	return true
@@ -75,7 +72,7 @@ func (c environment) Crash(id uint32) {
 }
 
 func (c environment) Impair(id uint32, f *scenario.Fault) (relieve func()) {
-	return c.inThisLife(id, c.impair(id, f))
+	return c.impair(id, f)
 }
 
 // inThisLife returns f, which does nothing once the member's process was started again.
