@@ -109,6 +109,16 @@ func (e event) ends() time.Duration {
 	return e.At + e.Slow.For
 }
 
+// describeEnd says what becomes of a slow link when the event ends, given all of the trial's events.
+func (e event) describeEnd(all []event) string {
+	for _, other := range all {
+		if other.Slow != nil && other.Slow.Stub == e.Slow.Stub && other.At < e.ends() && e.ends() < other.ends() {
+			return fmt.Sprintf("loses a factor of %g, but is still slowed by another fault", e.Slow.Factor)
+		}
+	}
+	return "returns to normal"
+}
+
 // newcomers is how many nodes the schedule lets join later.
 func (p *plan) newcomers() int {
 	for _, e := range p.events {

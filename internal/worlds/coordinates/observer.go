@@ -174,7 +174,7 @@ func (s *simulation) participants() Participants {
 		}
 		p.Events = append(p.Events, Event{e.At.Seconds(), fmt.Sprintf("the uplink of %s becomes %g times slower", stub, e.Slow.Factor)})
 		if e.Slow.For > 0 && e.ends() < *s.Duration {
-			p.Events = append(p.Events, Event{e.ends().Seconds(), fmt.Sprintf("the uplink of %s returns to normal", stub)})
+			p.Events = append(p.Events, Event{e.ends().Seconds(), fmt.Sprintf("the uplink of %s %s", stub, e.describeEnd(s.events))})
 		}
 	}
 	slices.SortStableFunc(p.Events, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
