@@ -132,7 +132,8 @@ func (s *Schedule) churn(step faultStep) {
 		if origin+t.at >= began+f.span {
 			continue
 		}
-		s.Environment.At(origin+t.at, func() {
+		s.locked(func() { s.churnUntil = max(s.churnUntil, origin+t.back) })
+		s.actAt(origin+t.at, func() {
 			host := t.host
 			if f.Rate > 0 {
 				s.locked(func() { host = s.pickHost(t, vacantUntil) })
@@ -181,7 +182,7 @@ func (s *Schedule) replace(step faultStep, h *host, successor uint32, leaves boo
 	if wasRunning {
 		s.stopMember(step, old, leaves)
 	}
-	s.Environment.At(back, func() {
+	s.actAt(back, func() {
 		var after host
 		s.locked(func() { after = *h })
 		if after.current != before.current {

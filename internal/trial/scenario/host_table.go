@@ -14,6 +14,7 @@ type host struct {
 	// keptDownBy is the fault that stopped the current process, or told it to leave. It is nil while the process
 	// runs undisturbed, and if it stopped by itself.
 	keptDownBy *Cause
+	restarts   []*restartee // those that have chosen a member here, and haven't finished with it
 }
 
 // process is one run of a member, from a start to a stop.
@@ -120,8 +121,9 @@ func (s *Schedule) processOf(id uint32) (p process) {
 // isLatest reports whether the process's member hasn't been started again since.
 func (s *Schedule) isLatest(p process) bool { return s.processOf(p.member) == p }
 
-// isAwaited reports whether a restart or churn is due to start a process in place of a member. The log must be locked.
-func (s *Schedule) isAwaited(id uint32) bool {
-	_, restarts := s.restarting[id]
-	return restarts || s.table.hostOfMember(id).isKeptDownBy("churn")
+// isAwaited reports whether a restart or churn has taken the host's member, and is due to start another process.
+func (h *host) isAwaited() bool {
+	return h.isKeptDownBy("churn") || slices.ContainsFunc(h.restarts, func(m *restartee) bool {
+		return m.isTaken && m.id == h.current.member && !m.isStoppedForGood(h)
+	})
 }

@@ -36,11 +36,18 @@ type RestartFault struct {
 // takesLeavers reports whether a restart with Down may bring back members that a leave fault has stopped.
 func (f *RestartFault) takesLeavers() bool { return f.mayFindLeavers || len(f.IDs) > 0 }
 
-// restartee is a member that a restart has chosen, and how the restart found it.
+// restartee is a member that a restart has chosen.
 type restartee struct {
 	id         uint32
-	wasRunning bool
-	keptDownBy *Cause
+	key        string        // the restart's, such as "faults.2"
+	turnAt     time.Duration // when a rolling restart stops it; Never in other restarts
+	isTaken    bool          // it was down when it was chosen, or its turn has come
+	keptDownBy *Cause        // its host's, when it was chosen
+}
+
+// isStoppedForGood reports whether a crash or leave fault has hit the member, on its host h, since it was chosen.
+func (m *restartee) isStoppedForGood(h *host) bool {
+	return h.current.member == m.id && h.keptDownBy != m.keptDownBy && h.isKeptDownBy("crash", "leave")
 }
 
 // restartAtOnce lets restarts without Down kill running members, if the schedule crashes none.
@@ -91,11 +98,12 @@ func (f RestartFault) checkPace(key string, s *Scenario) error {
 
 // restart restarts the fault's members, all together or one at a time.
 func (s *Schedule) restart(step faultStep) {
-	var who []restartee
+	var who []*restartee
 	for _, id := range s.chooseToRestart(step.Restart) {
 		s.locked(func() {
-			s.restarting[id] = step.key
-			who = append(who, restartee{id, s.Log.Histories[id].Running(), s.table.hostOfMember(id).keptDownBy})
+			h := s.table.hostOfMember(id)
+			m := &restartee{id: id, key: step.key, turnAt: Never, isTaken: !s.Log.Histories[id].Running(), keptDownBy: h.keptDownBy}
+			who, h.restarts = append(who, m), append(h.restarts, m)
 		})
 	}
 	if step.Restart.Every == 0 {
@@ -105,14 +113,13 @@ func (s *Schedule) restart(step faultStep) {
 	for k, m := range who {
 		turn := step
 		turn.joiner += uint32(k)
-		at := s.Environment.Now() + time.Duration(k)*step.Restart.Every
-		s.locked(func() { s.turnAt[m.id] = at })
-		s.Environment.At(at, func() {
-			if m.wasRunning && !s.history(m.id).Running() || s.isStoppedForGood(m) {
-				s.skipRestart(step, m.id, stoppedByOther)
+		s.locked(func() { m.turnAt = s.Environment.Now() + time.Duration(k)*step.Restart.Every })
+		s.actAt(m.turnAt, func() {
+			if !m.isTaken && !s.history(m.id).Running() || s.isStoppedForGood(m) {
+				s.skipRestart(step, m, stoppedByOther)
 				return
 			}
-			s.restartTogether(turn, []restartee{m})
+			s.restartTogether(turn, []*restartee{m})
 		})
 	}
 }
@@ -132,11 +139,11 @@ func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
 				continue
 			}
 			switch {
-			case h.Crashed != Never || host.isKeptDownBy("crash"):
-				crashed = append(crashed, uint32(id))
 			case host.isKeptDownBy("leave"):
 				left = append(left, uint32(id))
 				present++
+			case h.Crashed != Never || host.isKeptDownBy("crash"):
+				crashed = append(crashed, uint32(id))
 			case h.Running():
 				present++
 			}
@@ -146,7 +153,9 @@ func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
 		}
 		switch {
 		case f.Down == 0:
-			who = append(crashed, left...)
+			if who = append(crashed, left...); f.Site != "" { // whoever is down there
+				wanted = max(len(who), 1)
+			}
 			s.found(len(who), wanted, "members that have crashed or left by then (to restart running members, add down: 3s)")
 		case f.takesLeavers():
 			who = left
@@ -173,7 +182,7 @@ const (
 )
 
 // restartTogether stops those of the members that are running, and starts them all after Down.
-func (s *Schedule) restartTogether(step faultStep, who []restartee) {
+func (s *Schedule) restartTogether(step faultStep, who []*restartee) {
 	f := step.Restart
 	startAll := func() {
 		for _, m := range who {
@@ -188,11 +197,11 @@ func (s *Schedule) restartTogether(step faultStep, who []restartee) {
 			}
 			switch h := s.history(m.id); {
 			case s.isStoppedForGood(m):
-				s.skipRestart(step, m.id, stoppedByOther)
+				s.skipRestart(step, m, stoppedByOther)
 			case h.Running() || h.Replaced:
-				s.skipRestart(step, m.id, startedByOther)
+				s.skipRestart(step, m, startedByOther)
 			default:
-				s.finishRestart(m.id)
+				s.finishRestart(m)
 				s.join(step, id, m.id, "random", f)
 			}
 		}
@@ -202,31 +211,28 @@ func (s *Schedule) restartTogether(step faultStep, who []restartee) {
 		return
 	}
 	for _, m := range who {
+		s.locked(func() { m.isTaken = true })
 		if h := s.history(m.id); h.Running() && (!f.Leave || h.Leaving == Never) {
 			s.stopMember(step, m.id, f.Leave)
 		}
 	}
-	s.Environment.At(s.Environment.Now()+f.Down, startAll)
+	s.actAt(s.Environment.Now()+f.Down, startAll)
 }
 
-// isStoppedForGood reports whether a crash or leave fault has hit a member since the restart chose it.
-func (s *Schedule) isStoppedForGood(m restartee) (is bool) {
-	s.locked(func() {
-		h := s.table.hostOfMember(m.id)
-		is = h.current.member == m.id && h.keptDownBy != m.keptDownBy && h.isKeptDownBy("crash", "leave")
-	})
+func (s *Schedule) isStoppedForGood(m *restartee) (is bool) {
+	s.locked(func() { is = m.isStoppedForGood(s.table.hostOfMember(m.id)) })
 	return is
 }
 
-func (s *Schedule) skipRestart(step faultStep, id uint32, which string) {
-	s.finishRestart(id)
+func (s *Schedule) skipRestart(step faultStep, m *restartee, which string) {
+	s.finishRestart(m)
 	s.warn(step.name() + " skipped a member " + which + ". Give the faults different members.")
 }
 
-func (s *Schedule) finishRestart(id uint32) {
+func (s *Schedule) finishRestart(m *restartee) {
 	s.locked(func() {
-		delete(s.restarting, id)
-		delete(s.turnAt, id)
+		h := s.table.hostOfMember(m.id)
+		h.restarts = slices.DeleteFunc(h.restarts, func(other *restartee) bool { return other == m })
 	})
 }
 

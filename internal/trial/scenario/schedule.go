@@ -53,15 +53,14 @@ type Schedule struct {
 	CrashesToCome int
 	table         hostTable
 	inForce       []*Rule
-	toCome        []int             // of each fault, how many of its steps
-	laid          bool              // see LayNetwork
-	current       string            // key of the fault or rule that is being done
-	unmet         string            // the first that could not be
-	warnings      []string          // see Skipped
-	idleChurn     []string          // the keys of the churn faults that have begun, but have yet to take a member
-	restarting    map[uint32]string // the key of the fault that is about to restart each member
-
-	turnAt map[uint32]time.Duration // when a rolling restart stops each member that it has yet to start again
+	toCome        []int         // of each fault, how many of its steps
+	laid          bool          // see LayNetwork
+	current       string        // key of the fault or rule that is being done
+	unmet         string        // the first that could not be
+	warnings      []string      // see Skipped
+	idleChurn     []string      // the keys of the churn faults that have begun, but have yet to take a member
+	churnUntil    time.Duration // when the last replacement of those that have begun is due
+	acting        sync.Mutex    // see actAt
 }
 
 // NewSchedule returns the schedule of a scenario, with the log of its group. The other
@@ -69,8 +68,7 @@ type Schedule struct {
 func NewSchedule(s *Scenario, environment Environment, rng *rand.Rand, lock sync.Locker) *Schedule {
 	l := NewLog(s.System.Members, s.Capacity())
 	l.Period, l.Warmup = s.System.ProtocolPeriod, s.Run.Warmup
-	return &Schedule{Scenario: s, Environment: environment, Log: l, Rng: rng, Lock: lock, table: newHostTable(s),
-		restarting: map[uint32]string{}, turnAt: map[uint32]time.Duration{}}
+	return &Schedule{Scenario: s, Environment: environment, Log: l, Rng: rng, Lock: lock, table: newHostTable(s)}
 }
 
 // At has f called at an instant, with the log locked.
@@ -110,11 +108,21 @@ func (s *Schedule) Begin() (first time.Duration) {
 // step has a fault, or one of its joins, happen at an instant.
 func (s *Schedule) step(fault int, at time.Duration, do func()) {
 	s.locked(func() { s.toCome[fault]++ })
-	s.Environment.At(at, func() {
+	s.actAt(at, func() {
 		s.locked(func() {
 			s.toCome[fault]--
 			s.current = "faults." + strconv.Itoa(fault)
 		})
+		do()
+	})
+}
+
+// actAt schedules a step that chooses, stops, or starts members. Such steps take turns, because a real process needs
+// some time to start, during which a fault would miss it.
+func (s *Schedule) actAt(t time.Duration, do func()) {
+	s.Environment.At(t, func() {
+		s.acting.Lock()
+		defer s.acting.Unlock()
 		do()
 	})
 }
@@ -142,8 +150,10 @@ func (s *Schedule) Unmet() string {
 // their author. Unlike [Schedule.Unmet], these can be intended or a matter of chance, so they only cause a warning.
 func (s *Schedule) Skipped() []string {
 	skipped := slices.Clone(s.warnings)
-	for _, key := range s.restarting {
-		skipped = append(skipped, key+".restart hadn't restarted all of its members when the trial ended. Use a longer run.duration.")
+	for _, h := range s.table.hosts {
+		for _, m := range h.restarts {
+			skipped = append(skipped, m.key+".restart hadn't restarted all of its members when the trial ended. Use a longer run.duration.")
+		}
 	}
 	for _, key := range s.idleChurn {
 		skipped = append(skipped, key+".churn replaced no member. Use a higher rate, shorter lifetimes, or a longer run.")

@@ -112,16 +112,29 @@ func (s *Schedule) chooseSide(t Target) (chosen side) {
 // mayAnswer reports whether a host may yet respond to a message. If not, messages to it are lost under any rule, and
 // leaving it out of its site keeps the random numbers that earlier releases drew for them. The log must be locked.
 func (s *Schedule) mayAnswer(h *host) bool {
-	mayRevive := func(f Fault) bool {
-		return f.Churn != nil || f.Restart != nil && (f.Restart.Down == 0 || h.isKeptDownBy("leave") && f.Restart.takesLeavers())
+	if s.isInUse(h) || s.Network.Hosts.ShowsStoppedMembers() || s.Environment.Now() <= s.churnUntil {
+		return true
 	}
-	return s.isInUse(h) || slices.ContainsFunc(s.Faults, mayRevive) || s.Network.Hosts.ShowsStoppedMembers()
+	for i, f := range s.Faults {
+		if s.toCome[i] == 0 {
+			continue
+		}
+		if r := f.Restart; r != nil && (r.Down == 0 || h.isKeptDownBy("leave") && r.takesLeavers()) {
+			if r.isRandom() || slices.Contains(s.named(r.Target), int(h.current.member)) {
+				return true
+			}
+		}
+		if f.Churn != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // isInUse reports whether a member runs on a host, or is due to start there. The log must be locked.
 func (s *Schedule) isInUse(h *host) bool {
 	id := h.current.member
-	return id == Nobody || s.Log.Histories[id].Running() || s.isAwaited(id)
+	return id == Nobody || s.Log.Histories[id].Running() || h.isAwaited()
 }
 
 // otherSide returns the members outside one side of the rule at key, and warns if none of them runs or is due to start.

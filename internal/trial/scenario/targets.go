@@ -84,7 +84,7 @@ func (s *Schedule) awaitedAt(t Target) (down []uint32) {
 	}
 	s.locked(func() {
 		for _, id := range s.named(t) {
-			if !s.Log.Histories[id].Running() && s.isAwaited(uint32(id)) {
+			if !s.Log.Histories[id].Running() && s.table.hostOfMember(uint32(id)).isAwaited() {
 				down = append(down, uint32(id))
 			}
 		}
@@ -111,8 +111,9 @@ func (s *Schedule) chooseContact(via string, avoidLeavers bool) uint32 {
 
 // stopsSoon reports whether a rolling restart may stop a member before it can introduce a new one to the others.
 func (s *Schedule) stopsSoon(id uint32) bool {
-	at, waits := s.turnAt[id]
-	return waits && at-s.Environment.Now() < s.System.ProtocolPeriod
+	return slices.ContainsFunc(s.table.hostOfMember(id).restarts, func(m *restartee) bool {
+		return m.id == id && m.turnAt-s.Environment.Now() < s.System.ProtocolPeriod
+	})
 }
 
 // Running lists the members that are.

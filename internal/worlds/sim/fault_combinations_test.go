@@ -35,6 +35,14 @@ func TestFaultsChooseAmongTheCurrentMembers(t *testing.T) {
 		"a site's crash ends its rollout":  {rollout + `, {at: 17s, crash: {site: south}}`, 6, "faults.0.restart skipped a member that had stopped"},
 		"a crash during a graceful restart is final": {
 			`{at: 5s, restart: {ids: [3], leave: true, down: 5s}}, {at: 5001ms, crash: {ids: [3]}}`, 11, "faults.0.restart skipped"},
+		"a site's crash ends a rollout that another restart has passed": {
+			rollout + `, {at: 12s, restart: {ids: [9], down: 1s, same_name: true}}, {at: 37s, crash: {site: south}}`, 6, "faults.0.restart skipped"},
+		"a site returns after a leave": {
+			`{at: 5s, restart: {ids: [7], down: 5s}}, {at: 7s, leave: {site: south}}, {at: 20s, restart: {site: south}}`, 12, "faults.0.restart skipped"},
+		"a site returns beside its joiner": {
+			`{at: 5s, crash: {site: north}}, {at: 10s, join: {members: 1}}, {at: 20s, restart: {site: north}}`, 13, ""},
+		"a fraction leaves out those who have yet to join": {
+			`{at: 5s, join: {members: 3, every: 50s}}, {at: 9s, crash: {fraction: 100%}}`, 2, ""},
 		"a host gets only one process": {
 			`{at: 1s, churn: {lifetime: 1s, down: 20s, for: 5s}}, {at: 10s, restart: {ids: [3], same_name: true}}, {at: 99s, crash: {members: 1}}`,
 			11, "faults.0.churn skipped a replacement"},
