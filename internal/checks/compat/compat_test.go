@@ -215,8 +215,8 @@ func TestResults(t *testing.T) {
 	todays, current, err := compat.OpenLab(root, t.TempDir(), store)
 	require.NoError(t, err)
 	eachRelease(t, "results.txt", func(t *testing.T, r release) {
-		later, _, _ := strings.Cut(string(changelog), "\n## "+string(r)+"\n")
-		corrections := compat.ReadCorrections(later) // its own and earlier ones excuse nothing
+		corrections, err := compat.ReadCorrectionsAfter(string(changelog), string(r))
+		require.NoError(t, err)
 		l, definitions, err := compat.OpenLab(r.unzip(t, "definitions.zip"), t.TempDir(), store)
 		require.NoError(t, err)
 		trials, err := compat.ReadTrials(r.file("results.txt"))
@@ -295,5 +295,21 @@ func TestCorrectionsAreReadFromTheirSectionAlone(t *testing.T) {
 	c := compat.ReadCorrections("# Changes\n`a/one`\n### Corrected results\n| `a/two`, `b/...` | `--set system.x=1` |\n### Other\n`a/three`\n")
 	for address, listed := range map[string]bool{"a/one@1": false, "a/two@1": true, "b/any@2": true, "a/three@1": false} {
 		assert.Equal(t, listed, c.Lists(address), address)
+	}
+}
+
+func TestOnlyLaterCorrectionsApplyToARelease(t *testing.T) {
+	const changelog = "# Changes\n## Unreleased\n### Corrected results\n\n## bbb\n### Corrected results\n- `a/later`\n" +
+		"## aaa\n### Corrected results\n- `a/own`\n"
+	c, err := compat.ReadCorrectionsAfter(changelog, "aaa")
+	require.NoError(t, err)
+	assert.True(t, c.Lists("a/later@1"))
+	assert.False(t, c.Lists("a/own@1"))
+}
+
+func TestMissingReleaseHeadingIsAnError(t *testing.T) {
+	for _, heading := range []string{"", "### aaa", "## aaa (first)", "## Upgrade from aaa", "## aaab"} {
+		_, err := compat.ReadCorrectionsAfter("# Changes\n"+heading+"\n### Corrected results\n- `a/own`\n", "aaa")
+		assert.ErrorContains(t, err, `CHANGELOG.md has no heading "## aaa"`, heading)
 	}
 }
