@@ -32,6 +32,17 @@
 // A member keeps two connections open to each stalled peer, and closes any others within the usual
 // TCP timeout. Because it tracks at most 128 connections, it can wait for about 50 peers at a time.
 // Patience doesn't protect further peers.
+//
+// # Rejected alternatives
+//
+//   - Witnesses alone can't protect a stalled process, because it really is unresponsive.
+//   - A one-minute suspicion timeout delays the detection of every crash. We use it as the baseline.
+//   - If "connection refused" declared a member dead, a firewall rule or a quick restart would be
+//     enough to remove it.
+//   - If dead updates from other members were delayed, membership lists would disagree for a minute.
+//   - If a forwarded ack extended the wait, one misbehaving indirect prober could keep a dead member
+//     in the cluster forever.
+//   - Existing applications and memberlist wouldn't recognize a new member state.
 package patience
 
 import (

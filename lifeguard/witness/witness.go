@@ -12,6 +12,10 @@
 // member gossips a declaration only if it found the full number. The extension uses memberlist's
 // existing messages, so unmodified memberlist members can act as witnesses.
 //
+// Each request has its own random sequence number, so a duplicated nack counts once and no witness
+// can answer for another. A witness that has already removed the suspect reports this in its nack,
+// which helps members that missed the gossip.
+//
 // # Bounds on detection time
 //
 // A member never declares a suspect dead before Lifeguard's suspicion timeout expires, and does so
@@ -22,6 +26,19 @@
 //
 // If too few peers remain to act as witnesses, the member declares the suspect dead once all of
 // them have sent a nack, and doesn't gossip the declaration.
+//
+// # Rejected alternatives
+//
+//   - A longer timeout needs no code and does about as well, but it delays the detection of any
+//     crash that few members confirm.
+//   - Probing again without requiring nacks doesn't help, because a stalled member would miss the
+//     second reply too.
+//   - If three nacks were always required, the survivors of a mass failure might never remove anyone.
+//   - With a new message type for votes, unmodified memberlist agents couldn't act as witnesses.
+//   - If a forwarded ack restarted the timeout, one misbehaving indirect prober could keep a crashed
+//     member in the cluster forever.
+//   - The extension isn't on by default, because it hasn't been peer reviewed, and it delays removal
+//     when most of a cluster crashes.
 package witness
 
 import (

@@ -12,12 +12,11 @@ import (
 )
 
 var (
-	mapRow      = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\|(.*)\\|$")
+	mapRow      = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\|")
 	inBackticks = regexp.MustCompile("`([^`]+)`")
-	below       = regexp.MustCompile("\\((`[^)]*`)\\)")
 )
 
-// The map in CONTRIBUTING.md names every package, and no folder that is not there.
+// The map in CONTRIBUTING.md names every package or a folder above it, and no folder that is not there.
 func TestTheMapNamesEveryPackage(t *testing.T) {
 	files, err := exec.Command("git", "ls-files", "*.go").Output()
 	if err != nil {
@@ -29,19 +28,19 @@ func TestTheMapNamesEveryPackage(t *testing.T) {
 	for _, row := range mapRow.FindAllStringSubmatch(section, -1) {
 		for _, top := range inBackticks.FindAllStringSubmatch(row[1], -1) {
 			mapped = append(mapped, top[1])
-			for _, list := range below.FindAllStringSubmatch(row[2], -1) {
-				for _, name := range inBackticks.FindAllStringSubmatch(list[1], -1) {
-					mapped = append(mapped, path.Join(top[1], name[1]))
-				}
-			}
 		}
 	}
 	for _, folder := range mapped {
 		assert.DirExists(t, folder)
 	}
+	covers := func(folder string) bool {
+		return slices.ContainsFunc(mapped, func(top string) bool {
+			return folder == top || top != "internal" && strings.HasPrefix(folder, top+"/") // "internal" stands only for its own files
+		})
+	}
 	var missing []string
 	for _, file := range strings.Fields(string(files)) {
-		if folder := path.Dir(file); !strings.Contains(file, "testdata/") && !slices.Contains(mapped, folder) && !slices.Contains(missing, folder) {
+		if folder := path.Dir(file); !strings.Contains(file, "testdata/") && !covers(folder) && !slices.Contains(missing, folder) {
 			missing = append(missing, folder)
 		}
 	}

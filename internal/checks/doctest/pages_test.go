@@ -63,7 +63,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			if _, err := os.Stat(file); !assert.NoError(t, err, "%s: link to %s", page, m[1]) || heading == "" {
 				continue
 			}
-			assert.Contains(t, headings(read(t, file)), heading, "%s: link to %s", page, m[1])
+			assert.Contains(t, anchors(read(t, file)), heading, "%s: link to %s", page, m[1])
 		}
 	}
 }
@@ -72,7 +72,17 @@ var (
 	fenced = regexp.MustCompile("(?ms)^```.*?^```")
 	titled = regexp.MustCompile(`(?m)^#+ +(.*)$`)
 	linked = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+	marked = regexp.MustCompile(`<a id="([a-z0-9-]+)">`)
 )
+
+// anchors are a page's headings, and the names that it keeps for headings of earlier releases.
+func anchors(page string) []string {
+	names := headings(page)
+	for _, m := range marked.FindAllStringSubmatch(fenced.ReplaceAllString(page, ""), -1) {
+		names = append(names, m[1])
+	}
+	return names
+}
 
 // headings are the names by which a page's headings can be linked to.
 func headings(page string) []string {

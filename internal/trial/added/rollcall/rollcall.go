@@ -1,5 +1,6 @@
 // Package rollcall is an experimental failure detector that replaces SWIM's suspicion timeout with a vote.
-// It is a [swim.Layer] that uses only the public API.
+// It is a [swim.Layer] that uses only the public API. A timeout treats silence as evidence: a short one lets an
+// isolated member remove healthy ones, and a long one delays the removal of crashed members.
 //
 //  1. A failed probe opens an inquiry instead of gossiping a suspicion. The prober pings the target for a grace
 //     period, and then asks all members to ping it, in batches that double in size.
@@ -8,11 +9,22 @@
 //  4. Without a majority, the prober can't tell a partition from a mass crash. After a hold time, it removes the
 //     members that have stayed silent from its own list, and doesn't gossip that.
 //
-// A vote takes about half a second, which is too little on a congested network. With [Config].Caution, the layer
-// falls back on Lifeguard's suspicion when a member may only be slow to reach, and votes when that times out.
+// A vote takes about half a second, which is too little on a congested network, where a running member loses the vote,
+// returns, and loses it again. With [Config].Caution, the layer falls back on Lifeguard's suspicion when a member may
+// only be slow to reach, and votes when that times out.
 //
 // Votes are Lifeguard's nacks, so without LHA-Probe every removal waits for the hold time. The layer isn't meant
 // for production: a prober's work grows with the cluster, and votes are neither authenticated nor safe behind NAT.
+//
+// The roll call isn't consensus. Each prober counts a majority of its own list, so a long partition still splits the
+// cluster. Redis Cluster and Galera also decide by majority, and Galera falls back on a longer timeout. Both monitor
+// all pairs of members continuously, whereas the roll call collects votes only after a failed probe.
+//
+// # Rejected alternatives
+//
+//   - A constant hold time would have to be fitted to the benchmark's faults, and would apply even to a cluster of three.
+//   - If a majority were always required, the survivors of a mass crash would never remove anyone.
+//   - The package isn't public, because the layer has run only in the simulator and on one machine.
 package rollcall
 
 import (
