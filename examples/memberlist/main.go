@@ -1,5 +1,16 @@
-// This program runs unmodified hashicorp/memberlist as one simulated member.
-// memberlist doesn't need the kit's seeded runtime, as long as math/rand can be seeded.
+// This program runs unmodified hashicorp/memberlist as one simulated member, with the default LAN settings and
+// without compression. memberlist's API doesn't report suspicions, so the search sees only members being added and
+// removed. In a finding, "suspect" means that an entry still has the metadata from before a restart.
+//
+// memberlist doesn't need the kit's seeded runtime, as long as math/rand can be seeded. Without it, two limits apply:
+//
+//   - The adapter wakes up every 200 ms, because a testing/synctest bubble doesn't reveal when its next timer is due.
+//     A message sent by a timer can be that much late.
+//   - Go runs simultaneous timers and goroutines in no fixed order. The adapter staggers most timers, but two suspicions
+//     that start together can still expire in either order. If repro reports that a member behaves differently in two
+//     runs, try another --seed.
+//
+// To use the seeded runtime, add --member-program "go run ../gokit/build -o bin/ . && bin/memberlist".
 //
 //go:debug randseednop=0
 package main

@@ -5,6 +5,19 @@
 // evaluated every [scenario.RecoveryWindow] protocol periods, and count as broken if they still fail at the last evaluation.
 // The others forbid a mistake, such as removing a running member (mistakes.go). Because severe faults make such
 // mistakes unavoidable, those rules depend on what has happened since the cluster was last healthy (incident.go).
+//
+// The buries rule lets a member list a stopped peer again in two cases, because an old message may still be on its way:
+//
+//   - Since the cluster was last healthy, the peer restarted, or was suspected or removed while it was still running.
+//     It may have announced that it's alive just before it stopped, and that announcement can arrive after the removal.
+//   - The faults weren't mild, and the member removed the peer more than 15 periods ago. A fault may have held back
+//     old news until the member's record of the removal, its tombstone, expired.
+//
+// Both exceptions cover only the incident in which the peer stopped. If the cluster becomes healthy without the peer
+// and another fault then begins, listing the peer again breaks the rule.
+//
+// The spares rule applies to every mild fault. However, only a cut link and a short pause count as exercising it,
+// because only they can make a running member look dead.
 package rules
 
 import (
