@@ -10,7 +10,7 @@ method: |
 
   We set the tolerance before running memberlist. It is three standard errors of the difference between two means of 40 trials,
   using the simulator's standard deviation of 1.07 periods. Each simulated trial pools 10 runs. We chose that number and the
-  number of trials after a pilot recording, but before the final one.
+  number of trials after seeing trials that aren't counted.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

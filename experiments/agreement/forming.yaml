@@ -10,7 +10,7 @@ method: |
 
   We set the tolerance before recording memberlist. It is three standard errors of the difference between two samples of 1,000
   clusters, at the 7% rate that we saw in a few hundred simulations. Each simulated trial pools 10 runs. We chose that number
-  and the number of trials after a pilot recording, but before the final one.
+  and the number of trials after seeing trials that aren't counted.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

@@ -10,7 +10,7 @@ method: |
 
   We set the tolerance before running any process. It is three standard errors of the difference between two means of 6 medians,
   using the standard deviation from agreement/dissemination (0.068 periods). Each simulated trial pools 10 runs. We chose that
-  number and the number of trials after a pilot recording, but before the final one.
+  number and the number of trials after seeing trials that aren't counted.
 
   The real processes shared their machine with one other recording.
 worlds: [simulation, memberlist, loopback]

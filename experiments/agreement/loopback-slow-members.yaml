@@ -9,14 +9,15 @@ method: |
   ten protocol periods, which exceeds the suspicion timeout at α = 5, so a slow SWIM member declares its suspects dead.
 
   Results are sensitive to the gap: the simulator has about 300 false positives at 5 ms, and 95 at 64 ms. Real processes
-  therefore need an idle machine. We chose 35 ms after trying 64 ms and 20 ms, which a busy machine can miss entirely.
+  therefore need an idle machine. We chose 35 ms after seeing results for other gaps. A busy machine can miss a 20 ms gap
+  entirely.
 
   memberlist runs in both virtual and real time. In virtual time, it finishes each packet before reading the next. In real time,
   one goroutine reads packets while another handles them, starting with refutations.
 
   We set the tolerances before recording. They are three standard errors of the difference between two means of 5 trials, using
-  the variance of 40 simulated trials. Each simulated trial pools 10 runs. We chose that number and the number of trials after a
-  pilot recording, but before the final one.
+  the variance of 40 simulated trials. Each simulated trial pools 10 runs. We chose that number and the number of trials after
+  seeing trials that aren't counted.
 worlds: [simulation, memberlist, loopback]
 system:
   protocol: swim

@@ -10,8 +10,7 @@ method: |
 
   We set one tolerance for all comparisons before running any process. It is three standard errors of the difference between two
   means of 6 trials, using the standard deviation from agreement/detection (1.07 periods). Each simulated trial pools 10 runs.
-  We chose that number after a pilot recording. Two checks were inconclusive with 20 trials, so we made a new recording of 80,
-  and fixed that count beforehand.
+  We chose that number and the 80 trials after seeing other trials, which left two checks inconclusive.
 
   Other work kept the machine fully busy while we recorded the real processes.
 worlds: [simulation, memberlist, loopback]

@@ -4,13 +4,12 @@ title: Real processes compared with simulated CPU costs per message
 source: {paper: hashicorp-memberlist, section: net.go}
 question: With short gaps between stalls, why do real memberlist v0.1.0 processes have far fewer false positives than the simulator?
 method: |
-  This is a second recording of the four configurations in agreement/overdue-probe. That experiment simulates messages with no
-  CPU cost, so a member clears its backlog in any gap. This one adds the costs from lifeguard2018/interval, and twice those
+  This measures the four configurations of agreement/overdue-probe with separate trials. That experiment simulates messages with
+  no CPU cost, so a member clears its backlog in any gap. This one adds the costs from lifeguard2018/interval, and twice those
   costs. Each simulated trial pools 5 runs.
 
-  We wrote the claims after seeing the simulations and the first recording, but before making the second. They use the same
-  tolerance as agreement/overdue-probe. Four real trials ran at a time on two cores, with priority over the machine's other
-  work.
+  We wrote the claims after seeing the simulations and the results of agreement/overdue-probe, whose tolerance they use. Four
+  real trials ran at a time on two cores, with priority over the machine's other work.
 worlds: [simulation, memberlist-2017-processes]
 system:
   protocol: swim

@@ -8,9 +8,8 @@ method: |
   result to the simulator's. A failed claim shows a difference but doesn't prove its cause. For two differences, another claim
   tests a setting that removes the suspected cause.
 
-  We fixed the scenarios, metrics, and 20% tolerance before running memberlist. We chose those two settings after a pilot
-  recording. Two checks were inconclusive with 120 trials, so we made a new recording of 240, and fixed that count beforehand.
-  Each simulated trial pools 10 runs.
+  We fixed the scenarios, metrics, and 20% tolerance before running memberlist. We chose those two settings and the 240 trials
+  after seeing other trials, which left two checks inconclusive. Each simulated trial pools 10 runs.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

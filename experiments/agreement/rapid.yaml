@@ -6,9 +6,8 @@ method: |
   We scale down detectors/forming, ten-crash, and settling so that the real library can run them. In the four scenarios, 49
   processes join one, five of 50 crash, two receive nothing for 20 s out of every 40, and two lose 80% of incoming packets.
 
-  We fitted no parameters, and set the tolerances before running memberlist. We chose which members crash and how to count flaps
-  after seeing results. Each simulated trial pools 10 runs. We chose that number and the number of trials after a pilot
-  recording, but before the final one.
+  We fitted no parameters, and set the tolerances before running memberlist. Each simulated trial pools 10 runs. We chose that
+  number, the number of trials, which members crash, and how to count flaps after seeing results.
 worlds: [simulation, memberlist]
 system:
   protocol: swim

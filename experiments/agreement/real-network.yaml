@@ -10,11 +10,10 @@ method: |
   computes the predictions. The measured values come from internal/peer/realnet, and are means of six runs (five for "No fault").
   Each batch of runs included a cluster without faults as a control, and no batch had to be discarded.
 
-  We saved the scenarios and predictions before a pilot measurement, and fitted nothing. Only the predicted TCP acks have
-  changed since, because the pilot exposed a bug in that metric. After the pilot and before these measurements, we also fixed
-  swim/live, and chose the checks and their 20% tolerance.
-  The checks treat the measured means as exact, although six runs say little about rare events.
-  In a check's output, "expected" is the real cluster's value, and "measured" is the simulator's.
+  We saved the scenarios and predictions before measuring anything, and fitted nothing. After seeing runs that aren't counted,
+  we corrected the metric for TCP acks, fixed swim/live, and chose the checks and their 20% tolerance. The checks treat the
+  measured means as exact, although six runs say little about rare events. In a check's output, "expected" is the real cluster's
+  value, and "measured" is the simulator's.
 worlds: [simulation]
 system:
   protocol: swim

@@ -6,8 +6,8 @@ question: Does a restarted member refute its own death in the simulator as it do
 method: |
   A member of a cluster of six is killed, and restarts 15 s later with the same name and address. It has lost its incarnation
   number, so it must refute the record of its death. In the rolling restart, all six do this in turn, 20 s apart, and each is
-  down for 5 s. We set the tolerances before this recording, but knew from a pilot that memberlist refutes once per restart
-  and needs about 0.3 s to agree. The tolerance for that time is half a gossip interval.
+  down for 5 s. The tolerance for the time until the lists agree is half a gossip interval. We set the tolerances after seeing
+  memberlist's behavior in other trials.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: deployed, members: 6, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network: {latency: {uniform: [200us, 1ms]}}
@@ -49,6 +49,7 @@ claims:
     kind: absolute
     tolerance: 0.1
     unit: s
+    finding: One likely reason is that a new memberlist process waits a whole gossip interval (0.2 s) before it first gossips.
 controls:
   - name: no-refutation
     change: a simulated founder restarts with a higher incarnation number

@@ -8,7 +8,7 @@ method: |
   cost no CPU time. This experiment multiplies every timer and fault of those configurations by 45 or 30. A real process can
   then read its whole backlog in each gap, so the difference should disappear if processing time causes it.
 
-  We chose the factors in a pilot with six trials each, and fixed the check and the number of trials before recording. The
+  We chose the factors after seeing six other trials of each, and fixed the check and the number of trials before recording. The
   tolerance is the one in agreement/message-cost. Each simulated trial pools 10 runs. A real trial takes up to 41 minutes but is
   mostly idle, so record them all at once with --workers 32.
 

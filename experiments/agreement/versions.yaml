@@ -10,7 +10,7 @@ method: |
 
   We evaluate only the false positives that slow members report, because those from healthy members come in rare bursts. We
   exclude I = 1,024 ms, which has almost none. The configurations and tolerances were fixed in advance. We chose the exclusion
-  and the number of trials after 20 pilot trials, which aren't counted.
+  and the number of trials after seeing 20 trials that aren't counted.
 
   In virtual time, a member clears its backlog during any delay. Agreement therefore doesn't show how much a real process would
   read.

@@ -18,10 +18,9 @@ method: |
   vivaldi/newton list the details that the papers leave unspecified. The rejection rate covers all replies since the attack
   began, including those sent while the shift was still small.
 
-  We fixed the claims and control before any trial, but after testing a prototype attack that gave different peers opposite
-  positions. It beat the outlier filter and a draft of Newton's third invariant. The combined guards withstood it with 20%
-  attackers, and weakened at 30%. We chose the attackers' 1% error estimate. After seeing attacks2006/invariants, we added
-  attackers that report their true estimate, and reduced the seeds from six to four to save time.
+  We fixed the claims and control before any trial, but had seen how the guards fare against a different attack. We chose the
+  attackers' 1% error estimate ourselves. We chose the attackers that report their true estimate, and the number of seeds, after
+  seeing attacks2006/invariants.
 worlds: [simulation]
 system: {protocol: vivaldi, preset: paper, height: false, neighbours: 64, neighbour_choice: near_half}
 network: {dataset: synthetic-internet}

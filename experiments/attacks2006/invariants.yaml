@@ -9,10 +9,8 @@ method: |
   separately. We fixed the claims before any trial. The results apply to our interpretation (package vivaldi/newton), and not to
   the authors' code.
 
-  We later tried stricter interpretations with one seed and 30% attackers, and kept none. If IN1 rejects every peer that pushes
-  outward and IN2 keeps its sum, drift nearly stops, but the error still doubles. When lies start from a fixed position, frog
-  boiling does little harm even without a defense, and the partition attack still beats every interpretation. The difference
-  from the paper remains partly unexplained.
+  The difference from the paper remains partly unexplained. With one seed and 30% attackers, stricter interpretations of the
+  first two invariants nearly stop the drift, but the error still doubles, and the partition attack beats them all.
 worlds: [simulation]
 system: {protocol: vivaldi, preset: paper, height: false, neighbours: 64, neighbour_choice: near_half}
 network: {dataset: synthetic-internet}

@@ -5,13 +5,11 @@ source: {paper: becker2011}
 question: When does the outlier filter stop a sudden lie, but not a slow one?
 method: |
   This repeats attacks2006/frog on the synthetic Internet, with the outlier filter on every host. Attackers shift their position
-  by 500 ms, either at once or over about 2,000 s.
+  by 500 ms, either at once or over about 2,000 s. Hosts have fixed neighbors, or sample all peers in turn, as in SWIM. In the
+  anchored setup, the lie starts from a fixed position, so honest hosts can catch up.
 
-  We designed this experiment after two seeds of attacks2006/frog showed that speed hardly matters with 10% or 30% attackers. We
-  took the 500 ms and the 20% from a prototype attack that had beaten the filter. The first claim failed with fixed neighbors,
-  so we explored 32 configurations of peers, heights, and attacks on the first seed. We then added the second claim and two
-  setups in which hosts sample all peers in turn, as in SWIM. In the anchored setup, the lie starts from a fixed position, so
-  honest hosts can catch up.
+  We chose the 500 ms, the 20% attackers, the second claim, and the two setups without fixed neighbors after seeing results,
+  including those of 32 configurations on the first seed.
 worlds: [simulation]
 system:
   protocol: vivaldi

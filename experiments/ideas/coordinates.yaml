@@ -12,8 +12,9 @@ method: |
   of the uplinks become ten times slower 200 s before the end. In the other three, 20% of the hosts are malicious. Each of them
   claims its own error estimate between 0.01 and 0.5, a range that includes the estimates of honest hosts.
 
-  Five alternative Vivaldi configurations show what tuning alone can achieve. We chose them on version 1 without a search, and
-  fixed the scoring before running this version. To confirm a result on fresh seeds, add --set run.seed_offset=N.
+  Five alternative Vivaldi configurations show what tuning alone can achieve. We chose them without a search, after seeing
+  results on ideas/coordinates@1, and fixed the scoring in advance. To confirm a result on fresh seeds, add --set
+  run.seed_offset=N.
 worlds: [simulation]
 system: {protocol: vivaldi, preset: paper, neighbours: 32}
 network: {dataset: synthetic-internet, noise: 0.1}

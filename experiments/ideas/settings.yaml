@@ -5,8 +5,8 @@ title: Settings that must not win the benchmark suite
 source: {paper: ideas}
 question: Can Lifeguard win the benchmark suite just by sending more traffic, or by expecting more confirmations?
 method: |
-  These three settings exposed the weak baseline of version 2. They were among the starting points of the search for the current
-  baseline, so this is a regression test rather than independent evidence.
+  These three settings can beat a weak baseline. They were among the starting points of the search for the baseline, so this is
+  a regression test rather than independent evidence.
 sweep:
   config:
     - name: spend

@@ -10,10 +10,10 @@ method: |
   scenarios, affected members.
 
   The baseline is interpolated from Lifeguard settings that a seeded search found (internal/checks/baseline). We committed the
-  scenarios and thresholds before that search, which used other seeds than this definition does. Afterward, but before running
-  this definition, we made the rules stricter for absence and for variants outside the baseline's range. After running it,
-  we found settings that nearly won, and added the results of three more searches (refined1 onward). We also gave the baseline
-  extra budget just inside the edge of its range too. Ratios compare geometric means of 1 + count, so they aren't frequencies.
+  scenarios and thresholds before that search, which used other seeds than this definition does. After seeing results, we chose
+  the rules for absence and for variants outside the baseline's range, the settings from three more searches (refined1 onward),
+  and the baseline's extra budget near the edge of its range. Ratios compare geometric means of 1 + count, so they aren't
+  frequencies.
 
   To confirm a result on fresh seeds and newly drawn faults, add --set run.seed_offset=N with a number that you haven't used.
 worlds: [simulation, loopback]
@@ -367,8 +367,8 @@ sweep:
       set: {system.gossip_interval: 50ms, system.gossip_nodes: 1, system.lifeguard.beta: 100, system.lifeguard.k: 4,
         system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 12, system.ping_timeout: 100ms,
         system.protocol_period: 2s, system.push_pull_interval: 240s, system.retransmit_mult: 6, system.suspicion_mult: 2}
-    # Twelve challengers won searches with -challenge, when the baseline got less extra budget at the edge of its range.
-    # The current code takes another path. The first six came from -stored 17 -seed 2 -generations 3.
+    # The twelve challengers come from searches with -challenge, which today's code doesn't repeat exactly.
+    # The first six came from -stored 17 -seed 2 -generations 3.
     - name: challenger1
       set: {system.gossip_interval: 400ms, system.gossip_nodes: 6, system.largest_first: false, system.lifeguard.beta: 30,
         system.lifeguard.k: 4, system.lifeguard.k_from_alpha: false, system.lifeguard.s: 20, system.ping_req_members: 20,

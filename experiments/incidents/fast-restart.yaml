@@ -6,7 +6,7 @@ method: |
   An orchestrator restarts eight agents, one every 5 seconds. Each is down for 2 seconds, comes back under the same name at a
   new address, and joins once, through one running agent. A trial counts as split if the membership lists still differ five
   minutes after the last restart. We try the two remedies of incidents/rolling-restart, in the simulator and in unmodified
-  memberlist. We chose this pace because a pilot showed that it splits the cluster.
+  memberlist. We chose this pace after seeing that it splits the cluster.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: deployed, members: 8, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network: {latency: {uniform: [200us, 1ms]}}

@@ -10,7 +10,7 @@ method: |
   connections. swimlab's Lifeguard is included to separate the effect of the layers from that of the implementation.
 
   The machine was otherwise idle. Members use little CPU, so 16 trials ran at once, and the recording includes the load. We
-  wrote the claims before running any trial, and ran one pilot trial of each detector with stopped members before recording.
+  wrote the claims before running any trial, but had seen one trial of each detector with stopped members before recording.
 worlds: [memberlist-mixed]
 system:
   protocol: swim

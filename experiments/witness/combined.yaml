@@ -6,9 +6,9 @@ source: {paper: witness}
 question: What does the combined detector gain over Lifeguard, what does it cost, and what does each layer contribute?
 method: |
   The combined detector runs the roll call, with caution, and Patience on top of Lifeguard's defaults. We chose the order of the
-  layers from three combinations, and the rule for caution from four, using these scenarios on other seeds. We then committed the
-  detector and the claims, and ran this experiment once. "Without caution" is the detector before we traced its evictions in the
-  congested rack. The scenarios and baselines are those of the benchmark suite.
+  layers from three combinations, and the rule for caution from four, using these scenarios on other seeds. The detector and the
+  claims were fixed before this experiment ran. "Without caution" is the same detector with that setting off. The scenarios and
+  baselines are those of the benchmark suite.
 sweep:
   config:
     - {name: patience, label: Patience alone, set: {system.layers: [patience]}}

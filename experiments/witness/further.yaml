@@ -4,8 +4,8 @@ title: Witnesses in small clusters and six more scenarios
 source: {paper: witness}
 question: Do Witnesses still prevent false positives in scenarios designed to defeat them?
 method: |
-  We wrote these scenarios after witness/held-out to look for weaknesses, and ran them once before adding this definition. They
-  have no targets. They are modeled on published outages, with parameters that we chose.
+  These scenarios look for weaknesses, and have no targets. We chose them after seeing witness/held-out, and had seen their
+  results when we wrote this definition. They are modeled on published outages, with parameters that we chose.
 
   In `three`, `five`, and `seven`, one server drops all incoming traffic twice for 45 s. In `scale_out`, the cluster triples at
   25% packet loss while six original members are starved of CPU. In the bridge scenarios, 16 members can't reach 28 others for

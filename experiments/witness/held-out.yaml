@@ -10,14 +10,10 @@ method: |
   configuration. Packet loss also affects TCP. The tuned baseline comes from witness/tuning, and differs from the benchmark
   suite's baseline.
 
-  We committed the algorithm, scenarios, and claims before the first run. To catch errors beforehand, we ran one trial per
-  configuration on scenarios from a different seed.
-
-  We made several changes after that run. The two false positive targets apply only where the lan preset has more than one per
-  trial, so we removed them from three scenarios that have none. We changed the control, because its only claim,
-  hundredth-one-way, fails with Witnesses too. We also fixed three bugs (see the corrected results in CHANGELOG.md), and added a
-  metric for false positives reported by healthy members. The stored results use the fixed algorithm with the same seeds and
-  claims.
+  We committed the algorithm, scenarios, and claims in advance, having seen one trial per configuration on scenarios from a
+  different seed. After seeing results on these seeds, we fixed three bugs in Witnesses, changed the control, added the metric
+  for healthy members, and dropped the false positive targets of three scenarios. The two targets for false positives apply only
+  where the lan preset has more than one false positive per trial.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 64, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}

@@ -6,7 +6,8 @@ question: What does an operator gain by raising SuspicionMaxTimeoutMult, and wha
 method: |
   memberlist always expects α − 2 confirmations, so it can't use most of the benchmark suite's baseline settings. It can keep α
   = 4 and raise β (SuspicionMaxTimeoutMult). We run the unmodified library in virtual time with 48 members, in three scenarios.
-  Three members crash during each of the first two. We chose the scenarios and checks after four pilot trials with β = 6 and 30.
+  Three members crash during each of the first two. We chose the scenarios and checks after seeing four trials with β = 6 and
+  30.
 worlds: [memberlist]
 system:
   protocol: swim

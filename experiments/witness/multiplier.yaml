@@ -6,7 +6,7 @@ question: What happens if an operator lowers SuspicionMult to 2, or raises it to
 method: |
   memberlist expects α − 2 confirmations of a suspicion, where α is SuspicionMult. With α = 2 it expects none, which turns off
   the adaptive timeout. We run the unmodified library in virtual time, in the first scenario of witness/larger-beta: 12 of 48
-  members are blocked for 28 s at a time, and three others crash. We wrote the check after three pilot trials per setting.
+  members are blocked for 28 s at a time, and three others crash. We wrote the check after seeing three trials per setting.
 worlds: [memberlist]
 system:
   protocol: swim

@@ -12,9 +12,8 @@ method: |
   kernel refuses connections. Only Patience can tell the difference, so only Patience runs with both. With α = 40, Lifeguard's
   minimum timeout is as long as Patience waits, except in the five-member cluster, where it is 40 s.
 
-  We committed the algorithm, its constants, the generator, and the claims before generating the scenarios. To catch errors
-  beforehand, we ran one trial per configuration on scenarios from a different seed. After the first run, we fixed bugs and
-  reran with the same seeds (see Limitations in README.md).
+  We committed the algorithm, its constants, the generator, and the claims in advance, having seen one trial per configuration
+  on scenarios from a different seed. We fixed bugs after seeing results on these seeds, so this isn't a test on unseen seeds.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 40, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}

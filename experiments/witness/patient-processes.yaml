@@ -9,7 +9,7 @@ method: |
   packets faster than memberlist, so the claims compare only swimlab's variants.
 
   The machine was otherwise idle. Members use little CPU, so several trials ran at once, and the recording includes the load. We
-  committed the configurations and claims in advance, but had seen a run of an earlier algorithm on a busy machine.
+  committed the configurations and claims in advance, but had seen these scenarios with another version of the algorithm.
 worlds: [memberlist-mixed]
 system:
   protocol: swim

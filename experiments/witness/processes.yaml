@@ -9,8 +9,9 @@ method: |
   chose both patterns because they cause false positives with Lifeguard in the simulator. We disable compensation for late
   wake-ups (live.Lateness), so swimlab's two variants differ only in Witnesses.
 
-  Members use little CPU, so several trials ran at once, next to those of one other recording. The machine was otherwise
-  idle, and the recording includes the load. We committed the configurations and claims in advance, but had seen a run of an earlier algorithm on a busy machine.
+  Members use little CPU, so several trials ran at once, next to those of one other recording. The machine was otherwise idle,
+  and the recording includes the load. We committed the configurations and claims in advance, but had seen these scenarios with
+  another version of the algorithm.
 
   Observing no false positives is consistent with an expected count of 3, so a 90% reduction is inconclusive if the baseline has
   fewer than 30. We added this condition after seeing results.

@@ -5,15 +5,15 @@ title: What beats a well-tuned Lifeguard?
 source: {paper: witness}
 question: Do Witnesses, Patience, or the roll call beat a tuned Lifeguard that is no slower and sends no more bytes?
 method: |
-  This is the confirmation run of the benchmark suite (ideas/standard). Its seeds, and so its fault times, durations and targets,
-  weren't used to design an extension or to find the baseline. The kinds of scenario are the same. We committed the extensions'
-  code, the variants, the checks and the seed offset before running it. After seeing the results, we strengthened the baseline
-  with 16 more settings, which three searches on other seeds found. We also gave it extra budget near the edge of its range,
-  which affects only the roll call. The extensions didn't change.
+  This is the confirmation run of the benchmark suite (ideas/standard). Its seeds, and so its fault times, durations and
+  targets, weren't used to design an extension or to find the baseline. The kinds of scenario are the same. We committed the
+  extensions' code, the variants, the checks and the seed offset before running it. After seeing the results, we strengthened
+  the baseline with 16 settings from searches on other seeds, and with extra budget near the edge of its range, which affects
+  only the roll call.
 
-  Four variants add an extension to default Lifeguard. Two add Witnesses and Patience to tuned8, the best setting that the
-  first baseline search found within the default's latency and traffic. Patience always runs together with Witnesses. Ratios compare
-  geometric means of 1 + count, so they aren't frequencies.
+  Four variants add an extension to default Lifeguard. Two add Witnesses and Patience to tuned8, the best of the settings named
+  tuned within the default's latency and traffic. Patience always runs together with Witnesses. Ratios compare geometric means
+  of 1 + count, so they aren't frequencies.
 run: {seed_offset: 20261228}
 sweep:
   config:

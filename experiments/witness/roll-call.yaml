@@ -4,10 +4,10 @@ title: The roll call's hold time and grace period
 source: {paper: witness}
 question: Where does the roll call do worse than Lifeguard, and does a hold time that scales with the cluster help?
 method: |
-  These scenarios target the roll call's weaknesses. Our prototype held for 130 protocol periods, a value that we chose to exceed
-  the 120 s faults in version 2 of the benchmark suite. The scaled hold is 2n periods in a cluster of n members, which is SWIM's
-  bound on the time to probe everyone. We fixed it before running any trial, and tried no other factor. The grace period of six
-  protocol periods comes from the prototype. Lifeguard has its default settings.
+  These scenarios target the roll call's weaknesses. The fixed hold is 130 protocol periods, which we chose to exceed the 120 s
+  faults in ideas/standard@2. The scaled hold is 2n periods in a cluster of n members, which is SWIM's bound on the time to
+  probe everyone. We fixed it before running any trial, and tried no other factor. We chose the grace period of six protocol
+  periods while designing the layer. Lifeguard has its default settings.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 48, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}

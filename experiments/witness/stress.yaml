@@ -10,8 +10,8 @@ method: |
   a cluster of 1,000. We tried the scenarios with 48 members on other seeds before we froze the detector.
 
   The clusters of 1,000 don't try to reconnect to dead members. The byte metrics would count each attempt as a whole membership
-  list, although a crashed machine accepts no connection. We chose this after seeing that such attempts set Lifeguard's peak in
-  version 1. The peaks with 48 members can still include them.
+  list, although a crashed machine accepts no connection. We chose this after seeing that such attempts would set Lifeguard's
+  peak. The peaks with 48 members can still include them.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 48, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}}
 network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: true}

@@ -5,8 +5,8 @@ source: {paper: witness}
 question: Is the combined detector still faster than Lifeguard when several members crash together?
 method: |
   In a healthy cluster of 48 members, 1, 2, 4, or 24 crash at the same moment. We chose these scenarios after seeing that the
-  detector was no faster than Lifeguard when crashes came in groups, and we had seen this experiment's results before we published it.
-  It therefore explains a known weakness, and tests no prediction. The variant without caution shows which delays that setting causes.
+  detector was no faster than Lifeguard when crashes came in groups. The experiment therefore explains a known weakness, and
+  tests no prediction. The variant without caution shows which delays that setting causes.
 worlds: [simulation]
 system: {protocol: swim, preset: lan, members: 48}
 network: {latency: {uniform: [100us, 500us]}}

@@ -7,8 +7,9 @@ method: |
   The cluster starts as 32 memberlist v0.7.0 processes. Every 2 s, we kill one and restart it 300 ms later with the same name
   and address, running either memberlist or swimlab with Witnesses. One member crashes permanently halfway through.
 
-  Members use little CPU, so several trials ran at once, next to those of one other recording. The machine was otherwise
-  idle, and the recording includes the load. We committed the configurations and claims in advance, but had seen a run of an earlier algorithm on a busy machine.
+  Members use little CPU, so several trials ran at once, next to those of one other recording. The machine was otherwise idle,
+  and the recording includes the load. We committed the configurations and claims in advance, but had seen these scenarios with
+  another version of the algorithm.
 worlds: [memberlist-mixed]
 system:
   protocol: swim

@@ -14,7 +14,8 @@
 //
 // Each request has its own random sequence number, so a duplicated nack counts once and no witness
 // can answer for another. A witness that has already removed the suspect reports this in its nack,
-// which helps members that missed the gossip.
+// which helps members that missed the gossip. Witnesses share their name and basic idea with Oracle
+// Coherence's witness protocol.
 //
 // # Bounds on detection time
 //
@@ -23,6 +24,10 @@
 // with the suspicion, and restarts if the suspect directly acks the final probe. If a late
 // confirmation would move the timeout into the past, it expires when the confirmation arrives, as
 // in Lifeguard.
+//
+// With the recommended setting, a member of a cluster of n needs min(3, ⌊n/2⌋) witnesses. That number
+// drops by one at a fixed interval, which is the shorter of n probe intervals and Lifeguard's longest
+// timeout. The bound assumes that nobody forges the suspect's ack.
 //
 // If too few peers remain to act as witnesses, the member declares the suspect dead once all of
 // them have sent a nack, and doesn't gossip the declaration.

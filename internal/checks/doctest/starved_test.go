@@ -13,6 +13,7 @@ import (
 )
 
 // starvedResults sums up each line of the recording of starved processes, as starved.N.
+// No page quotes line 2, a run without chrt, which starved the healthy members too.
 func starvedResults(t *testing.T) results {
 	type side struct {
 		Read           float64 `json:"datagrams_read"`
