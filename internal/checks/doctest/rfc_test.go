@@ -221,10 +221,10 @@ func TestDecisionRecordsAreIndexedAndKeepTheirReleasedAnchors(t *testing.T) {
 		}
 		assert.Contains(t, index, "](#"+anchor+")")
 		if count++; count <= released {
-			assert.Contains(t, anchors(page), anchor)
+			assert.Contains(t, page, `<a id="`+anchor+`"></a>`)
 		}
 	}
 	assert.GreaterOrEqual(t, count, released)
 	// The last four were in docs/protocols.md, which redirects to RFC.md.
-	assert.Subset(t, anchors(page), []string{"the-system", "decisions", "messages", "a-members-states", "timers", "how-the-three-fit-together"})
+	assert.Subset(t, headings(page), []string{"the-system", "decisions", "messages", "a-members-states", "timers", "how-the-three-fit-together"})
 }
