@@ -48,7 +48,7 @@ func (s *Steered) Restart(id, contact uint32) {
 func (s *Steered) Impair(id uint32, f *scenario.Fault) (relieve func()) {
 	begins, _ := f.Words()
 	s.cluster.tell(id, scenario.FaultBegan, begins)
-	return environment{s.cluster}.Impair(id, f)
+	return s.cluster.inThisLife(id, s.cluster.impair(id, f))
 }
 
 // Drop discards a unicast message that is in flight, and logs it as lost for the reason why.
