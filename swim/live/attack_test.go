@@ -159,7 +159,8 @@ func TestAttackEndlessFramesFillNoMemory(t *testing.T) {
 	frame = append(frame, make([]byte, size-200)...)
 	keepOpen(t, 200, ann, frame)
 	time.Sleep(300 * time.Millisecond)
-	took := heap() - before
+	var took int64
+	live.WithLock(ann, func() { took = heap() - before }) // No stream gets more memory meanwhile, so none becomes garbage.
 	t.Logf("200 frames of %d bytes take %d", size, took)
 	assert.Less(t, took, int64(16*size))
 	assert.Equal(t, 3, requireJoins(t, ann, edit).GroupSize())

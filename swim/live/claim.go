@@ -72,7 +72,8 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	if recent >= maxPings || isRepeat {
 		return // that ping, or enough of them, is on its way
 	}
-	m.body = m.appendChallenge(m.body[:0], &c, a.Node, unanswered%2 == 1)
+	form := pingForm{withAddress: unanswered%2 == 1, withName: !m.returning.isRetrying(addr)}
+	m.body = m.appendChallenge(m.body[:0], &c, a.Node, form)
 	if m.affords(len(m.body)) {
 		m.sendChallenge(c)
 	}
@@ -107,17 +108,29 @@ func (m *Member) sendChallenge(c claim) {
 	m.sealTo(c.addr, swim.Ping, c.at)
 }
 
-// appendChallenge appends the ping for a claim. Without a source it is shortest, and its ack comes back to where it
-// came from. Some gateways pass nothing back, so some tries ask for the ack at the advertised address, if the
-// ping is then still shorter than the claim.
-func (m *Member) appendChallenge(b []byte, c *claim, name []byte, withSource bool) []byte {
-	if withSource {
-		long := (&wire.Ping{SeqNo: c.seq, Node: name, Source: m.advertise}).Append(b)
-		if len(long)-len(b) < len(c.alive) {
-			return long
+// pingForm is what a claim's ping says about its sender. A ping that says nothing is the shortest.
+type pingForm struct {
+	// withAddress asks for the ack at the advertised address, because some gateways pass nothing back.
+	withAddress bool
+	// withName is for memberlist's RequireNodeNames, with which it can't ack an anonymous ping.
+	withName bool
+}
+
+// appendChallenge appends the ping for a claim. The ping stays shorter than the claim: it leaves out an address that
+// doesn't fit, and cuts the name to the room that remains.
+func (m *Member) appendChallenge(b []byte, c *claim, name []byte, form pingForm) []byte {
+	ping := wire.Ping{SeqNo: c.seq, Node: name}
+	excess := func() int { return len(ping.Append(b)) - len(b) - (len(c.alive) - 1) }
+	if form.withAddress {
+		if ping.Source = m.advertise; excess() > 0 {
+			ping.Source = netip.AddrPort{}
 		}
 	}
-	return (&wire.Ping{SeqNo: c.seq, Node: name}).Append(b)
+	if form.withName {
+		ping.SourceNode = m.name
+		ping.SourceNode = m.name[:max(len(m.name)-max(excess(), 0), 0)]
+	}
+	return ping.Append(b)
 }
 
 // awaitsAck says whether a claim for an address has been waiting since the given time or later.

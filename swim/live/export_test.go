@@ -27,3 +27,10 @@ func NotesOfFollowers(m *Member) (n int) {
 	}
 	return n
 }
+
+// WithLock calls f while it holds the member's lock.
+func WithLock(m *Member, f func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	f()
+}

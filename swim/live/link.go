@@ -20,6 +20,7 @@ type link struct {
 	got     int          // bytes that came
 	counted int          // of them when moved was last set
 	held    int          // bytes of memory; m.mu guards it and ended
+	list    *listCopy    // the list that it is answered with; m.mu guards it
 	ended   bool         // others needed its memory
 	moved   atomic.Int64 // when its peer last took or sent as much as is expected in patience, by m.now
 	reading atomic.Bool  // the member waits for its peer's bytes
@@ -103,10 +104,11 @@ func (l *link) Lend(bytes int, complete bool) error {
 	}
 }
 
-// take counts memory as the stream's if all streams then hold no more than most. The lock is held.
+// take counts memory as the stream's if all streams then hold no more than most, and their lists still
+// fit the budget. The lock is held.
 func (l *link) take(bytes, most int) (fits bool) {
 	more := max(l.held+bytes, share) - max(l.held, share)
-	if more > 0 && l.m.lent+more > most {
+	if lent := l.m.lent + more; more > 0 && (lent > most || lent+l.m.answers.bytes > 2*l.m.cfg.Limits.StreamBytes) {
 		return false
 	}
 	l.m.lent += more

@@ -91,16 +91,15 @@ type Member struct {
 	announce time.Duration // when the present incarnation was; 0 once others have repeated it
 
 	// Scratch for one input or output at a time.
-	writer     *wire.PacketWriter
-	body       []byte
-	payload    []byte
-	list       list // this member's part in a push/pull, in the making
-	shared     list // the last list that was made for others; it serves all of them until shareUntil
-	shareUntil time.Duration
-	asking     *wire.PushPull // whose list is being answered
-	update     [1]swim.Update
-	carrier    swim.Message // of update
-	inbound    inbound
+	writer  *wire.PacketWriter
+	body    []byte
+	payload []byte
+	list    list // this member's part in a push/pull, in the making
+	answers answerLists
+	asking  *wire.PushPull // whose list is being answered
+	update  [1]swim.Update
+	carrier swim.Message // of update
+	inbound inbound
 
 	claims    []claim // a ring
 	nextClaim int
@@ -363,9 +362,7 @@ func (m *Member) trim(now time.Duration) {
 	if n := len(m.claims); n > 0 && now-m.claims[(m.nextClaim+n-1)%n].at > every { // the latest
 		m.claims, m.nextClaim = nil, 0
 	}
-	if now > m.shareUntil {
-		m.shared = list{}
-	}
+	m.answers.trim(now)
 	if m.node.Compact() {
 		m.out = swim.Output{}
 		m.writer.Trim()

@@ -48,6 +48,11 @@ func (r *returning) deadline() time.Duration {
 	return r.next
 }
 
+// isRetrying reports whether a refutation waits for an ack from an address.
+func (r *returning) isRetrying(addr netip.AddrPort) bool {
+	return slices.ContainsFunc(r.waiting, func(kept refutation) bool { return kept.addr == addr })
+}
+
 // endRetries forgets a refutation whose ping was acked. Its member may still be rejected, for example by a layer.
 // Each ack would then pay for another ping, and acked pings don't count toward maxPings.
 func (r *returning) endRetries(alive []byte) {
@@ -120,7 +125,8 @@ func (m *Member) pingReturning(now time.Duration) {
 	for i := range m.returning.waiting {
 		r := &m.returning.waiting[i]
 		c := claim{m.rng.Uint32(), r.kind, r.alive, r.addr, now}
-		m.body = m.appendChallenge(m.body[:0], &c, r.name, r.retries%4 == 3) // A ping with a source costs twice as much.
+		form := pingForm{withName: r.retries%4 == 2, withAddress: r.retries%4 == 3} // Each costs up to twice as much.
+		m.body = m.appendChallenge(m.body[:0], &c, r.name, form)
 		cost := len(m.body) + m.env.Overhead()
 		if cost > r.credit {
 			continue
@@ -134,10 +140,10 @@ func (m *Member) pingReturning(now time.Duration) {
 	}
 }
 
-// repeatAck sends extra acks if a known peer is verifying this member after a refutation. Such a ping names no sender.
-// Each extra ack counts toward maxAnswers, in place of a much longer one with gossip.
+// repeatAck sends extra acks if a known peer is verifying this member after a refutation. Unlike a probe, such a ping
+// usually lacks its sender's name or address. Each extra ack counts toward maxAnswers, in place of a much longer one with gossip.
 func (m *Member) repeatAck(ping *query, asker *peer, now time.Duration) {
-	if len(ping.asker) > 0 || now >= m.returning.ownUntil || m.node.Stopped() {
+	if len(ping.asker) > 0 && ping.source.IsValid() || now >= m.returning.ownUntil || m.node.Stopped() {
 		return
 	}
 	m.body = (&wire.Ack{SeqNo: ping.seq}).Append(m.body[:0])

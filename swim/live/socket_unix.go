@@ -38,18 +38,35 @@ func (t *sockets) nonblockingWriter() func(p []byte, to netip.AddrPort) (written
 	if err != nil {
 		return nil
 	}
+	isIPv6 := isIPv6Socket(raw)
 	return func(p []byte, to netip.AddrPort) (written bool) {
-		var address syscall.Sockaddr
-		switch ip := to.Addr(); {
-		case ip.Is4():
-			address = &syscall.SockaddrInet4{Port: int(to.Port()), Addr: ip.As4()}
-		case ip.Is6() && ip.Zone() == "":
-			address = &syscall.SockaddrInet6{Port: int(to.Port()), Addr: ip.As16()}
-		default:
+		address := socketAddress(to, isIPv6)
+		if address == nil {
 			return false
 		}
 		// raw.Write would wait behind a Member.Send that is blocked on a full buffer.
 		err := raw.Control(func(fd uintptr) { written = syscall.Sendto(int(fd), p, 0, address) == nil })
 		return err == nil && written
 	}
+}
+
+// isIPv6Socket is also true of the dual-stack socket that Go opens for 0.0.0.0.
+func isIPv6Socket(raw syscall.RawConn) (is bool) {
+	_ = raw.Control(func(fd uintptr) {
+		bound, _ := syscall.Getsockname(int(fd))
+		_, is = bound.(*syscall.SockaddrInet6)
+	})
+	return is
+}
+
+// socketAddress returns an address of the socket's own family, or nil if there is none. On an IPv6 socket, macOS and
+// FreeBSD accept an IPv4 address only in its mapped form.
+func socketAddress(to netip.AddrPort, isIPv6Socket bool) syscall.Sockaddr {
+	switch ip := to.Addr(); {
+	case isIPv6Socket && ip.IsValid() && ip.Zone() == "":
+		return &syscall.SockaddrInet6{Port: int(to.Port()), Addr: ip.As16()}
+	case ip.Is4():
+		return &syscall.SockaddrInet4{Port: int(to.Port()), Addr: ip.As4()}
+	}
+	return nil
 }

@@ -73,6 +73,7 @@ func (m *Member) untrack(l *link) {
 	m.mu.Lock()
 	delete(m.links, l)
 	m.lent -= max(l.held, share) - share
+	m.answers.drop(l)
 	if l.inbound {
 		m.serving--
 	}
@@ -94,6 +95,8 @@ func (m *Member) serve(l *link) {
 	switch {
 	case in.Type == wire.TypePushPull:
 		body = m.answerList(&in.PushPull, l)
+		in.PushPull = wire.PushPull{}
+		l.keepOnly(body)
 	case in.Type == wire.TypeUser && m.cfg.Application != nil:
 		m.enterStream()
 		m.mu.Unlock()
@@ -177,7 +180,7 @@ func (m *Member) answerList(theirs *wire.PushPull, l *link) []byte {
 	m.settle(m.now())
 	m.awaitJoining(theirs, now)
 	m.noteGuest(theirs) // a new one has a handle only now
-	own, relays := m.listFor(theirs, m.now()), m.sawState
+	own, relays := m.listFor(theirs, l, m.now()), m.sawState
 	if err == nil {
 		m.mergeSerf(theirs, routine, m.now())
 		m.settle(m.now())
@@ -207,27 +210,6 @@ func (m *Member) awaitJoining(p *wire.PushPull, arrived time.Duration) {
 			m.mu.Lock()
 		}
 	}
-}
-
-// longList is how many bytes make a list that takes longer to make than to ask for.
-const longList = 64 << 10
-
-// listFor is the answer to another's list, also for those whose own is refused: they find out by
-// it. It is made under the lock, for whoever asks;
-// so a long one serves all for ten times as long as it took to make.
-func (m *Member) listFor(theirs *wire.PushPull, now time.Duration) list {
-	if now < m.shareUntil {
-		return m.shared
-	}
-	m.asking = theirs
-	m.node.Handle(now, stranger, &swim.Message{Kind: swim.PushPull, Stream: true}, &m.out)
-	m.settle(now)
-	m.asking = nil
-	own := m.takeList()
-	if len(own.message) > longList && (!m.cfg.Visitor || own.header.Nodes > 1) { // a visitor's short list serves no joining member
-		m.shared, m.shareUntil = own, now+10*(m.now()-now)
-	}
-	return own
 }
 
 // atATime is how many rows of a list are read until others may have the lock.
