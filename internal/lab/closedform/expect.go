@@ -100,9 +100,10 @@ func (g *Group) Expect() []Expectation {
 	add("crash to its first verdict", g.verdict(g.failedProbe(1)).Seconds(), "s", "failed probes and suspicion", "lifeguard2018/threshold")
 	add("95 % of crashes are declared within", g.VerdictWithin(0.95).Seconds(), "s", "after a late first probe", "lifeguard2018/threshold")
 	switch {
+	case c.Dissemination != swim.Infection:
 	case c.GossipInterval > 0:
-		add("an update to half the group", GossipInfectionTime(n, float64(c.GossipNodes))*c.GossipInterval.Seconds(), "s", "ln(n−1)/g·G", "agreement/dissemination")
-	case c.Dissemination == swim.Infection:
+		add("an update to half the group", GossipInfectionTime(n, float64(c.GossipNodes), c.GossipInterval.Seconds()/period)*period, "s", "ln(n−1)/(g/G + 1.63/T')", "agreement/dissemination")
+	default:
 		add("an update to half the group", InfectionTimePeriodic(n)*period, "s", "ln(n−1)/1.63·T'", "swim2002/infection")
 	}
 	if c.Selection == swim.RoundRobin {

@@ -127,18 +127,17 @@ func unreachedOf(n, sources, tellings, fanout float64) []float64 {
 }
 
 // GossipInfectionTime is when half of n members have heard of an update that is
-// gossiped by itself, in intervals of gossip: ln(n-1)/fanout. Each member that has
-// heard tells fanout random others once an interval, at a phase of its own.
+// gossiped to fanout members every interval, and also rides on pings and acks. The
+// interval and the result are in protocol periods.
 //
-// One that has heard tells for the first time after a part of an interval that is
-// uniform between 0 and 1, and then once an interval. The expected number of those it
-// has told grows as e^(rt) where fanout·E[e^(-rU)]/(1-e^(-r)) = fanout/r = 1, so the
-// growth is the fanout itself; the rest is the logistic curve of SWIM section 4.1.
-// Not in the paper; derived here. memberlist, with 3 members every 200 ms, takes
-// 0.12, 0.24 and 0.32 s for 8, 32 and 128 members (agreement/dissemination); this
-// gives 0.13, 0.23 and 0.32.
-func GossipInfectionTime(n, fanout float64) float64 {
-	return portable.Log(n-1) / fanout
+// A member that has heard gossips first after a share U of the interval, uniform
+// between 0 and 1, and then once an interval. The expected number of those it has
+// told grows as e^(rt) where fanout·E[e^(-rU)]/(1-e^(-r)) = fanout/r = 1, so the growth
+// per interval is the fanout itself. Adding [PeriodicInfectionRate] for the probes is an
+// approximation; the rest is the logistic curve of SWIM section 4.1. Not in the
+// paper; derived here.
+func GossipInfectionTime(n, fanout, interval float64) float64 {
+	return portable.Log(n-1) / (fanout/interval + PeriodicInfectionRate())
 }
 
 // FailedProbes is the expected number of failed probes in a period of a member that
