@@ -38,8 +38,18 @@ func (t *table) findStatus(values []int) (all []status) {
 		}
 		cells := t.distinct(c, few)
 		s := status{c, map[string]bool{}}
+		var unlabeled map[string]bool
+		if len(h.words) == 0 {
+			unlabeled = t.findUnlabeledFailures(c, cells, values[0])
+		}
+		if unlabeled != nil && len(unlabeled) == 0 {
+			t.spent = append(slices.Clip(t.spent), c)
+			t.note("%s was read as a status, because it says %s; use --node %s if that is a node", t.name(c), short(cells[0]), cells[0])
+		}
 		for _, cell := range cells {
-			if marksFailure(h, cell, cells) && !containsFold(t.o.Nodes, cell) {
+			if unlabeled[cell] {
+				s.failed[cell] = true
+			} else if marksFailure(h, cell, cells) && !containsFold(t.o.Nodes, cell) {
 				s.failed[cell] = true
 				if h.senses == 0 && t.hasTimeBeside(c, cell, values[0]) {
 					t.doubtName(cell)

@@ -126,6 +126,10 @@ func (l *lossColumns) share(i int) (lost float64, column int) {
 	default:
 		lost = read(l.loss)
 	}
+	// A stated rate may be rounded, as in "120 packets transmitted, 119 received, 0% packet loss".
+	if counted := 1 - read(l.received)/read(l.sent); l.scale != "count" && counted >= 0 && math.Abs(counted-lost) < 0.01 {
+		lost = counted
+	}
 	return lost, column
 }
 
@@ -142,7 +146,7 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 		return l.errorf(l.line(i), "%s: %s is out of range for a %s of lost probes; correct it, or use --loss percent, share, count or none", l.name(column), short(l.cell(i, column)), cmp.Or(l.scale, "count"))
 	}
 	l.useCells(i, column, l.sent)
-	if l.scale == "count" && l.sent < 0 {
+	if l.scale != "count" || l.sent < 0 {
 		l.useCells(i, l.received)
 	}
 	g.lossy = g.lossy || column == l.loss || lost > 0

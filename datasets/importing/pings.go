@@ -72,8 +72,8 @@ var pingLines = []pingLine{
 	toolLine("/", `^[\d.]+/([\d.]+)/[\d.]+/[\d.]+:(\S+)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[2], f[1]) }),
 
 	// fping
-	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/\d+/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
-		r.add(r.line, r.host, f[1], f[4], f[3], f[2])
+	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/(\d+)/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
+		r.add(r.line, r.host, f[1], f[5], f[4], f[2], f[3])
 	}),
 	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
 		r.add(r.line, r.host, f[1], cmp.Or(f[2], "-"), "", "1", strconv.Itoa(min(len(f[2]), 1)))
@@ -127,9 +127,9 @@ var pingLines = []pingLine{
 		}
 		r.run.over = true
 	}),
-	toolLine("%", `^(\d+) [^\d,]+, \d+ .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) {
+	toolLine("%", `^(\d+) [^\d,]+, (\d+) .*?`+decimal+` ?% \D`, func(r *pingReader, f []string) {
 		run := r.summary()
-		run.sent, run.loss = f[1], f[2]+"%"
+		run.sent, run.received, run.loss = f[1], f[2], f[3]+"%"
 	}),
 	toolLine("Success rate", `\((\d+)/(\d+)\)(?:, round-trip min/avg/max = \d+/(\d+)/)?`, func(r *pingReader, f []string) {
 		run := r.summary()

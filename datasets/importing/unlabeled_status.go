@@ -1,0 +1,70 @@
+package importing
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+)
+
+// These match a whole cell of a column without a header, which could also hold the names of hosts.
+var (
+	successCell = regexp.MustCompile(`(?i)^(?:ok(?:ay)?|success(?:ful)?|succeeded|up|alive|online|reachable|pass(?:ed)?|good|reply|replied|received|answered)$`)
+	failureCell = regexp.MustCompile(`(?i)^(?:loss|lost|down|dead|drop(?:ped)?|fail(?:ure)?|err(?:or)?|miss(?:ed)?|ko|nok|bad|timed?[_-]?out|no[_-]?(?:reply|response|answer))$`)
+)
+
+// mostStatuses is how many different values a column of statuses without a header may have.
+const mostStatuses = 8
+
+// findUnlabeledFailures returns the values that mark failed probes in a column without a header, such as LOSS beside
+// ok. The result is nil if the column doesn't hold statuses, and empty if they're all successes. cells are the
+// column's distinct values, and value is the column of times.
+func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[string]bool {
+	isNode := func(cell string) bool { return containsFold(t.o.Nodes, cell) }
+	if len(cells) == 0 || len(cells) > mostStatuses || slices.ContainsFunc(cells, isNode) {
+		return nil
+	}
+	failed, saysFailure := map[string]bool{}, false
+	var timed []string
+	for _, cell := range cells {
+		isFailure := failureCell.MatchString(cell) || saysFailed(cell)
+		if saysFailure = saysFailure || isFailure; isFailure || !t.hasTimeBeside(c, cell, value) {
+			failed[cell] = true
+		} else {
+			timed = append(timed, cell)
+		}
+	}
+	isUnknown := func(cell string) bool { return !successCell.MatchString(cell) }
+	switch {
+	case len(timed) > 0 && !slices.ContainsFunc(timed, isUnknown), saysFailure && slices.ContainsFunc(timed, successCell.MatchString):
+		return failed
+	case len(timed) != 1 || len(failed) == 0:
+		return nil
+	}
+	return t.confirmStatus(c, value, timed[0], failed, saysFailure)
+}
+
+// confirmStatus decides about a column in which only one value ever has a time. That value is an unknown word for
+// success, or else the only host that answered. It returns failed for a column of statuses, and otherwise nil.
+func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
+	names := 0
+	for other := range t.widest() {
+		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() && (isName(first[0]) || isAddress(first[0])) {
+			names++
+		}
+	}
+	_, isTruth := truth(answered)
+	switch {
+	case names == 0 || isNumber(answered) && !isTruth:
+		return nil
+	case saysFailure || isTruth || names >= 2 && !isAddress(answered):
+		for _, cell := range slices.Sorted(maps.Keys(failed)) {
+			if t.hasTimeBeside(c, cell, value) {
+				t.doubtName(cell)
+			}
+		}
+		return failed
+	case !t.o.namesAnEnd() && !isAddress(answered):
+		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
+	}
+	return nil
+}
