@@ -1,6 +1,7 @@
 package closedform_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -25,8 +26,8 @@ func TestUpdatesSpreadWhenExpected(t *testing.T) {
 			for seed := range uint64(trials) {
 				o, err := sim.NewWorld(nil).Run(t.Context(), trial.Spec{
 					Seed: 1 + seed, System: system, Network: map[string]any{"latency": "500us"},
-					Faults: []any{map[string]any{"at": map[string]any{"uniform": []any{"10s", "20s"}}, "leave": map[string]any{"members": 1}}},
-					Run:    map[string]any{"duration": "100s", "stop_when": "removed"}, Measure: []string{"infection_median"},
+					Faults: []any{map[string]any{"at": map[string]any{"uniform": []any{"5s", "15s"}}, "leave": map[string]any{"members": 1}}},
+					Run:    map[string]any{"duration": fmt.Sprint(15+10*c.period, "s")}, Measure: []string{"infection_median"},
 				})
 				require.NoError(t, err)
 				periods = append(periods, o.Samples["infection_median"]...)
