@@ -76,4 +76,38 @@ type Measure struct {
 	Series bool
 	// Map is true when the measure is places of nodes.
 	Map bool
+	// Requires lists what a definition must set up for the metric to have a value.
+	Requires []Prerequisite
+	// TimeAxis describes the x axis of a curve over time in a trial. It is nil for any other metric.
+	TimeAxis func(Spec) TimeAxis
+}
+
+// DescribeMeasure returns a world's entry for a metric of a trial's protocol, or the zero value if it has none.
+func DescribeMeasure(w World, spec Spec, name string) Measure {
+	protocol, _ := spec.System["protocol"].(string)
+	for _, m := range w.Measures(protocol) {
+		if m.Name == name {
+			return m
+		}
+	}
+	return Measure{}
+}
+
+// Prerequisite is something that a metric needs from a definition.
+type Prerequisite struct {
+	// Text completes the sentence "It needs ...".
+	Text  string
+	IsMet func(Spec) bool
+}
+
+// TimeAxis is the x axis of a curve over time.
+type TimeAxis struct {
+	Label, Unit string
+	// Scale tells apart axes whose units have the same name but differ in length, such as "5s periods".
+	Scale string
+	// PerSecond converts the time since the trial began to the axis's unit. It is 0 if there is no such conversion, as
+	// on an axis that starts at each join.
+	PerSecond float64
+	// PerCount does the same for keys of the run section that are counts, such as attack_after.
+	PerCount map[string]float64
 }

@@ -211,8 +211,9 @@ func (s *sketch) draw(where map[string][]string) (figure.Figure, error) {
 	if s.dots != nil && !s.MadeUp {
 		return figure.Figure{Dots: s.dots, Interval: s.interval}, nil
 	}
-	events, err := s.events()
-	return figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Events: events, Interval: cmp.Or(s.interval, s.band())}, err
+	f := figure.Figure{X: s.xAxis(), Y: s.yAxis(), Series: s.series, Interval: cmp.Or(s.interval, s.band())}
+	err := s.markEvents(&f)
+	return f, err
 }
 
 // explainEmpty returns the error for a figure without data. It's only a mistake in the setup that the figure was written for.
@@ -409,7 +410,7 @@ func (s *sketch) xAxis() figure.Axis {
 	case "cdf", "histogram":
 		return axis(s.spec.XAxis, s.firstMeasure(), s.Plan.Units[s.firstMeasure()])
 	}
-	return axis(s.spec.XAxis, "", "")
+	return s.curveAxis()
 }
 
 func (s *sketch) yAxis() figure.Axis {

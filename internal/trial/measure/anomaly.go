@@ -11,15 +11,15 @@ import (
 // group should notice.
 var anomaly = []Measure{
 	{
-		Name: "anomaly_detection", Unit: "s", Needs: Lists, Doc: "Time from when a member's messages are first blocked until a member that has been healthy since then marks it dead. No value if none does. The measurement ends when the blocked member crashes, is told to leave, or restarts, or when a new fault targets it after one of its faults has ended.",
+		Name: "anomaly_detection", Unit: "s", Needs: Lists, Requires: aSlowMember, Doc: "Time from when a member's messages are first blocked until a member that has been healthy since then marks it dead. No value if none does. The measurement ends when the blocked member crashes, is told to leave, or restarts, or when a new fault targets it after one of its faults has ended.",
 		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 { return a.collect(s.Period, secondsToReachFirst) }),
 	},
 	{
-		Name: "anomaly_dissemination", Unit: "s", Needs: Lists, Doc: "Like anomaly_detection, but until all the members that were healthy at the start have marked it dead. No value unless all do. A member that ceases to be healthy first is left out by the rule of join_missed, with healthy in place of running.",
+		Name: "anomaly_dissemination", Unit: "s", Needs: Lists, Requires: aSlowMember, Doc: "Like anomaly_detection, but until all the members that were healthy at the start have marked it dead. No value unless all do. A member that ceases to be healthy first is left out by the rule of join_missed, with healthy in place of running.",
 		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 { return a.collect(s.Period, secondsToReachAll) }),
 	},
 	{
-		Name: "anomaly_detected", Unit: "1", Needs: Lists, Doc: "Fraction of the members with blocked messages that have a value of anomaly_detection.",
+		Name: "anomaly_detected", Unit: "1", Needs: Lists, Requires: aSlowMember, Doc: "Fraction of the members with blocked messages that have a value of anomaly_detection.",
 		Of: ofAnomalies(func(s *Source, a *anomalies) []float64 {
 			if len(a.all) == 0 {
 				return nil

@@ -10,53 +10,53 @@ import (
 // it (SWIM §3.1 and §5, Figure 3(a)).
 var detection = []Measure{
 	{
-		Name: "first_detection", Unit: "periods", Needs: Lists, Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement.",
+		Name: "first_detection", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement.",
 		OfCrashes: ofCrashes(watchCrashes, func(s *Source, _ *crashList, c *crash) (float64, bool) {
 			return s.periods(float64(c.detected - c.at)), c.detected != scenario.Never
 		}),
 	},
 	{
-		Name: "first_detection_s", Unit: "s", Needs: Lists, Doc: "The same as first_detection, in seconds.",
+		Name: "first_detection_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "The same as first_detection, in seconds.",
 		OfCrashes: ofCrashes(watchCrashes, func(s *Source, _ *crashList, c *crash) (float64, bool) {
 			return float64(c.detected-c.at) / 1e9, c.detected != scenario.Never
 		}),
 	},
 	{
-		Name: "first_verdict_s", Unit: "s", Needs: Lists, Doc: "Time from a crash until a member next marks the crashed member dead, or verdict_s if that is shorter. It can be zero or near zero if the member was already suspected or marked dead. A restart under the same name ends the measurement.",
+		Name: "first_verdict_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a member next marks the crashed member dead, or verdict_s if that is shorter. It can be zero or near zero if the member was already suspected or marked dead. A restart under the same name ends the measurement.",
 		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.first }),
 	},
 	{
-		Name: "verdict_s", Unit: "s", Needs: Lists, Doc: "Time from a crash until the crashed member is marked dead by at least half of the running members that either list it or have marked it dead. A restart under the same name ends the measurement.",
+		Name: "verdict_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the crashed member is marked dead by at least half of the running members that either list it or have marked it dead. A restart under the same name ends the measurement.",
 		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.half }),
 	},
 	{
-		Name: "removal", Unit: "periods", Needs: Lists, Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, if no member is running just after the crash, or if the last running member stops while listing it.",
+		Name: "removal", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, if no member is running just after the crash, or if the last running member stops while listing it.",
 		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, bool) {
 			last, counts := removals.result(c)
 			return s.periods(float64(last - c.at)), counts && last != scenario.Never && c.detected != scenario.Never
 		}),
 	},
 	{
-		Name: "healthy_removal_s", Unit: "s", Needs: Lists, Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, if no member is healthy just after the crash, or if the last healthy member stops or is targeted while listing it.",
+		Name: "healthy_removal_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, if no member is healthy just after the crash, or if the last healthy member stops or is targeted while listing it.",
 		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, bool) {
 			at, counts := removals.result(c)
 			return (min(at, s.Now()) - c.at).Seconds(), counts
 		}),
 	},
 	{
-		Name: "unremoved", Unit: "1", Needs: Lists, Doc: "For each crash that has a value of healthy_removal_s, 1 if the member is down and a healthy member still lists it when the trial ends, and 0 otherwise.",
+		Name: "unremoved", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "For each crash that has a value of healthy_removal_s, 1 if the member is down and a healthy member still lists it when the trial ends, and 0 otherwise.",
 		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, bool) {
 			return removals.isUnfinished(c)
 		}),
 	},
 	{
-		Name: "unremoved_anywhere", Unit: "1", Needs: Lists, Doc: "Like unremoved, but checks the lists of all running members instead of only the healthy ones, so it includes members that have recovered from a fault or still suffer from one. No value if the member is still listed when it restarts, if no member is running just after the crash, or if the last running member stops while listing it.",
+		Name: "unremoved_anywhere", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Like unremoved, but checks the lists of all running members instead of only the healthy ones, so it includes members that have recovered from a fault or still suffer from one. No value if the member is still listed when it restarts, if no member is running just after the crash, or if the last running member stops while listing it.",
 		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, bool) {
 			return removals.isUnfinished(c)
 		}),
 	},
 	{
-		Name: "undetected", Unit: "1", Needs: Lists, Doc: "Number of crashes that have no value of first_detection. No value if no member crashes.",
+		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection. No value if no member crashes.",
 		Of: func(s *Source) func() []float64 {
 			crashes := share(s, watchCrashes)
 			return func() []float64 {

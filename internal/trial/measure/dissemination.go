@@ -14,7 +14,7 @@ import (
 // themselves.
 var dissemination = []Measure{
 	{
-		Name: "infection_latency", Unit: "periods", Needs: Lists, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
+		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) (values []float64) {
 			for _, latency := range all {
 				values = append(values, s.periods(float64(latency)))
@@ -23,7 +23,7 @@ var dissemination = []Measure{
 		}),
 	},
 	{
-		Name: "infection_median", Unit: "periods", Needs: Lists, Doc: "Median of infection_latency across members. One value per update that reaches anyone.",
+		Name: "infection_median", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Median of infection_latency across members. One value per update that reaches anyone.",
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
 			if len(all) == 0 {
 				return nil
@@ -37,7 +37,7 @@ var dissemination = []Measure{
 		}),
 	},
 	{
-		Name: "infection_max", Unit: "periods", Needs: Lists, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
+		Name: "infection_max", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
 			if len(all) == 0 || missed > 0 {
 				return nil
@@ -46,12 +46,13 @@ var dissemination = []Measure{
 		}),
 	},
 	{
-		Name: "infection_missed", Unit: "1", Needs: Lists, Doc: "Number of members that an update never reaches (see infection_latency). One value per update. A member that stops unreached is left out by the rule of join_missed, unless it marked a leaving member dead.",
-		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 { return one(float64(missed)) }),
+		Name: "infection_missed", Unit: "1", Needs: Lists, Requires: anUpdate, Doc: "Number of members that an update hasn't reached when the trial ends (see infection_latency). One value per update. A member that stops unreached is left out by the rule of join_missed, unless it marked a leaving member dead.",
+		Of:     ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 { return one(float64(missed)) }),
+		Caveat: warnOfLateNews("an update", func(s *Source) *spreads { return share(s, watchUpdates).spreads }),
 	},
 	{
-		Name: "infected", Unit: "members", Needs: Lists, Doc: "Number of members that know an update, including the one with which it starts, by protocol periods since its start (see infection_latency), averaged over the trial's updates.",
-		Curve: infected,
+		Name: "infected", Unit: "members", Needs: Lists, Requires: anUpdate, Doc: "Number of members that know an update, including the one with which it starts, by protocol periods since its start (see infection_latency), averaged over the trial's updates.",
+		Curve: infected, TimeAxis: sinceEach("update", "protocol periods"),
 	},
 }
 

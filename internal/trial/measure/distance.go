@@ -12,13 +12,13 @@ import (
 
 // distance has the metrics of how far traffic travels, and how much of it crosses between sites.
 var distance = slices.Concat(
-	byDistance("messages", "Messages", func(*Source) func(*scenario.Message) int { return func(*scenario.Message) int { return 1 } }),
-	byDistance("bytes", "Bytes (sized as in bytes_sent, including TCP connections that never opened)", func(s *Source) func(*scenario.Message) int { return s.Sizes() }),
+	byDistance("messages", "Messages", nil, func(*Source) func(*scenario.Message) int { return func(*scenario.Message) int { return 1 } }),
+	byDistance("bytes", "Bytes (sized as in bytes_sent, including TCP connections that never opened)", messageSizes, func(s *Source) func(*scenario.Message) int { return s.Sizes() }),
 )
 
 // byDistance returns the three distance metrics for one unit, messages or bytes. weigher returns a function that gives
 // a message's amount in that unit, or nil if the trial has no message sizes.
-func byDistance(unit, what string, weigher func(*Source) func(*scenario.Message) int) []Measure {
+func byDistance(unit, what string, requires []trial.Prerequisite, weigher func(*Source) func(*scenario.Message) int) []Measure {
 	const when = " A message counts when it leaves its sender, which a stall delays, and a multicast counts once per receiver."
 	// follow calls count for each message sent after the warm-up. It returns false if weigher returns nil.
 	follow := func(s *Source, count func(from, to swim.ID, weight float64)) bool {
@@ -34,7 +34,7 @@ func byDistance(unit, what string, weigher func(*Source) func(*scenario.Message)
 	}
 	return []Measure{
 		{
-			Name: unit + "_between_sites", Unit: unit, Needs: Places,
+			Name: unit + "_between_sites", Unit: unit, Needs: Places, Requires: slices.Concat(requires, sites),
 			Doc: what + " sent between sites after the warm-up." + when + " Requires network.sites.",
 			Of: func(s *Source) func() []float64 {
 				total := 0.0
@@ -49,7 +49,7 @@ func byDistance(unit, what string, weigher func(*Source) func(*scenario.Message)
 			},
 		},
 		{
-			Name: unit + "_distance_ms", Unit: "ms", Needs: Places,
+			Name: unit + "_distance_ms", Unit: "ms", Needs: Places, Requires: requires,
 			Doc: what + " sent after the warm-up: the mean of the true round-trip time (RTT) between their sender and receiver at that time (see docs/events.md)." + when,
 			Of: func(s *Source) func() []float64 {
 				far, total := 0.0, 0.0
@@ -65,7 +65,7 @@ func byDistance(unit, what string, weigher func(*Source) func(*scenario.Message)
 			},
 		},
 		{
-			Name: unit + "_by_distance", Unit: unit, Needs: Places,
+			Name: unit + "_by_distance", Unit: unit, Needs: Places, Requires: requires,
 			Doc: what + " sent after the warm-up to members whose true RTT is at most x ms at that time, for x from 0.1 ms to 1 s (at 1, 1.25, 1.6, 2, 2.5, 3.15, 4, 5, 6.3, and 8 times each power of ten)." + when,
 			Curve: func(s *Source) func() trial.Series {
 				at := map[time.Duration]float64{}

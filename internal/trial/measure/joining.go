@@ -14,11 +14,11 @@ import (
 // A restarted process is a joining member, too, unless it keeps its name.
 var joining = []Measure{
 	{
-		Name: "join_latency", Unit: "s", Needs: Lists, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join.",
+		Name: "join_latency", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join.",
 		Of: ofArrivals(func(listed []float64, _ int) []float64 { return listed }),
 	},
 	{
-		Name: "join_complete", Unit: "s", Needs: Lists, Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
+		Name: "join_complete", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
 		Of: ofArrivals(func(listed []float64, missed int) []float64 {
 			if missed > 0 || len(listed) == 0 {
 				return nil
@@ -27,11 +27,13 @@ var joining = []Measure{
 		}),
 	},
 	{
-		Name: "join_missed", Unit: "members", Needs: Lists, Doc: "Number of existing members that never list a new member. One value per new member. A member that stops without listing it is left out, unless the last running member stops at that moment, or it ran for more than 10 protocol periods after the join last reached anyone.",
-		Of: ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(missed)) }),
+		Name: "join_missed", Unit: "members", Needs: Lists, Requires: aJoin, Doc: "Number of existing members that haven't listed a new member when the trial ends. One value per new member, even if it joined too late for the news to spread, so let the trial run on after the last join. A member that stops without listing it is left out, unless the last running member stops at that moment, or it ran for more than 10 protocol periods after the join last reached anyone.",
+		Of:     ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(missed)) }),
+		Caveat: warnOfLateJoins,
 	},
 	{
-		Name: "group_incomplete", Unit: "1", Needs: Lists, Doc: "1 if join_missed is above 0 for any new member, and 0 otherwise. No value if no member joins.",
+		Name: "group_incomplete", Unit: "1", Needs: Lists, Requires: aJoin, Doc: "1 if join_missed is above 0 for any new member, and 0 otherwise. No value if no member joins.",
+		Caveat: warnOfLateJoins,
 		Of: func(s *Source) func() []float64 {
 			missed := ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(min(missed, 1))) })(s)
 			return func() []float64 {
@@ -43,10 +45,12 @@ var joining = []Measure{
 		},
 	},
 	{
-		Name: "joins_open", Unit: "1", Needs: Lists, Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. The trial must run that long. Leaves out a new member that has no join_latency and a join_missed of 0, such as one that starts alone.",
-		Curve: joinsOpen,
+		Name: "joins_open", Unit: "1", Needs: Lists, Requires: aJoin, Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. The trial must run that long. Leaves out a new member that has no join_latency and a join_missed of 0, such as one that starts alone.",
+		Curve: joinsOpen, TimeAxis: sinceEach("join", "s"),
 	},
 }
+
+var warnOfLateJoins = warnOfLateNews("a join", func(s *Source) *spreads { return share(s, watchArrivals).spreads })
 
 // arrivals follow every joining member, in the order of their coming.
 type arrivals struct{ *spreads }

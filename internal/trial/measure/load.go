@@ -59,7 +59,7 @@ var load = append([]Measure{
 		Of: func(s *Source) func() []float64 { return s.sum(func(*scenario.Message) int { return 1 }) },
 	},
 	{
-		Name: "bytes_sent", Unit: "bytes", Doc: "Total size of the messages in messages_sent, after encoding and compression. The simulator also counts messages for TCP connections that never opened, such as to a crashed member. Requires system.wire.codec.", Needs: Sending,
+		Name: "bytes_sent", Unit: "bytes", Requires: messageSizes, Doc: "Total size of the messages in messages_sent, after encoding and compression. The simulator also counts messages for TCP connections that never opened, such as to a crashed member. Requires system.wire.codec.", Needs: Sending,
 		Of: func(s *Source) func() []float64 { return s.sum(s.Sizes()) },
 	},
 	{
@@ -91,7 +91,7 @@ func byteRate(name, does, sizes string, needs Ability, of func(*rates) []float64
 		{"max", "the maximum", func(all []float64) float64 { return all[len(all)-1] }},
 	} {
 		list = append(list, Measure{
-			Name: name + "_bytes_" + m.name, Unit: "bytes/s", Needs: needs,
+			Name: name + "_bytes_" + m.name, Unit: "bytes/s", Needs: needs, Requires: messageSizes,
 			Doc: "Bytes that a member " + does + " per second: " + m.doc + " over whole seconds from the end of the warm-up, and the members running at the end of each. " +
 				sizes + ", plus 28 bytes of UDP and IP headers per message.",
 			Of: func(s *Source) func() []float64 {

@@ -27,6 +27,8 @@ type Measure struct {
 	Doc  string // what is counted, from when to when, by whom
 	// Needs is what a world must tell for it. Every built-in metric must set it.
 	Needs Ability
+	// Requires is what a definition must set up for it, such as a crash. A note names these if it has no value.
+	Requires []trial.Prerequisite
 	// OfHealthy marks a count that involves healthy members. It has no value if there are none
 	// after the warm-up, and the report warns if faults have targeted most members.
 	OfHealthy bool
@@ -36,6 +38,11 @@ type Measure struct {
 	OfCrashes func(*Source) func() (values []float64, omitted int)
 	// Curve is the same for a measure that is a curve. A measure has one of the three.
 	Curve func(*Source) func() trial.Series
+	// TimeAxis must be set if the curve's x is a time. Figures use it to name the unit and to mark faults.
+	TimeAxis func(trial.Spec) trial.TimeAxis
+	// Caveat, if set, listens like Of. What it returns says why this trial's result may mislead, as the rest of a sentence
+	// that starts with the metric's name, or else is empty.
+	Caveat func(*Source) func(curve trial.Series) string
 }
 
 // Ability is what a world can tell.
@@ -133,7 +140,7 @@ func List(has Ability, own ...Measure) []trial.Measure {
 }
 
 func (m *Measure) described() trial.Measure {
-	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil}
+	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis}
 }
 
 // named finds a measure; own come before the common ones.
@@ -202,6 +209,7 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 			}
 		})
 	}
+	caveats := watchCaveats(s, wanted, own)
 	return func(o *trial.Observations) {
 		o.Samples = map[string][]float64{}
 		o.Series = map[string]trial.Series{}
@@ -221,6 +229,7 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 		} else if s.schedule != nil {
 			o.Unmet, o.Warnings = s.schedule.Unmet(), s.schedule.Skipped()
 		}
+		o.Warnings = slices.Concat(o.Warnings, caveats(o))
 	}
 }
 

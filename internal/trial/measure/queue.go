@@ -22,6 +22,7 @@ var queue = []Measure{
 	},
 	{
 		Name: "queue_length", Unit: "updates", Needs: Nodes, Doc: "Mean number of updates in a running member's gossip queue, by time in seconds, after the warm-up.",
+		TimeAxis: overSeconds,
 		Curve: func(s *Source) func() trial.Series {
 			var curve trial.Series
 			s.Every(time.Second, func() {

@@ -41,6 +41,8 @@ type measure struct {
 	series func(*view) trial.Series
 	places func(*view) []trial.Place
 	curve  func(*view) float64 // a point of a curve over time
+	// timeAxis describes the x of a curve or series over time.
+	timeAxis func(*plan) trial.TimeAxis
 	// average is evaluated during the trial, and gives a time-averaged metric its value.
 	average func(*view) []float64
 	// listen gives an added measure its values.
@@ -54,6 +56,9 @@ func (m measure) needs(of subject) bool { return m.of&of != 0 }
 func (m measure) described() trial.Measure {
 	if m.needs(ofPredictions | ofPositions) {
 		m.Doc += " Uses the coordinates that applications see."
+	}
+	if m.timeAxis != nil {
+		m.TimeAxis = describeTime(m.timeAxis)
 	}
 	return m.Measure
 }
@@ -71,7 +76,7 @@ func series(name string, of subject, doc string, f func(*view) trial.Series) mea
 }
 
 func curve(name, unit string, of subject, doc string, f func(*view) float64) measure {
-	return measure{Measure: trial.Measure{Name: name, Unit: unit, Series: true, Doc: doc}, of: of, curve: f}
+	return measure{Measure: trial.Measure{Name: name, Unit: unit, Series: true, Doc: doc}, of: of, curve: f, timeAxis: (*plan).curveAxis}
 }
 
 // measures are sorted by name. Unless it says otherwise a measure is taken at the
@@ -131,7 +136,7 @@ var ofJoining = []measure{
 var ofFrames = []measure{
 	values("median_sample_error", "1", ofStream|ofPredictions, "Median relative error in predicting each RTT sample before the node learns from it, in the second half of the trial. Leaves out impossible samples, and those taken before both nodes have accepted one.", func(v *view) []float64 { return v.stream.errorAt(0.5) }),
 	values("p95_sample_error", "1", ofStream|ofPredictions, "95th percentile of the relative error in predicting each RTT sample before the node learns from it, in the second half of the trial. Leaves out impossible samples, and those taken before both nodes have accepted one.", func(v *view) []float64 { return v.stream.errorAt(0.95) }),
-	series("sample_error_over_time", ofStream|ofPredictions, "Median relative error of the sample predictions in each 1% of the whole trial, by frame.", func(v *view) trial.Series { return v.stream.curve }),
+	series("sample_error_over_time", ofStream|ofPredictions, "Median relative error of the sample predictions in each 1% of the whole trial, by frame.", func(v *view) trial.Series { return v.stream.curve }).overFrames(),
 	values("instability_ms", "ms per frame", ofStream|ofPositions, "Total distance that a coordinate travels per frame, including height, averaged over all nodes and the frames that start in the second half of the trial. Without network.frames, a frame is one turn. A node's coordinate counts only after its first accepted sample.", func(v *view) []float64 { return v.perFrame(1e3 * v.stream.moved) }),
 	values("frame_movement_ms", "ms per frame", ofStream|ofPositions, "Net distance that a coordinate moves from the start of a frame to its end, including height, averaged over all nodes and the frames that start in the second half of the trial. Without network.frames, a frame is one turn. A node's coordinate counts only after its first accepted sample.", func(v *view) []float64 { return v.perFrame(1e3 * v.stream.between) }),
 	values("changes", "per frame", ofStream|ofPositions, "Number of times that a coordinate changes per frame, averaged over all nodes and the frames that start in the second half of the trial. Without network.frames, a frame is one turn. A node's coordinate counts only after its first accepted sample.", func(v *view) []float64 { return v.perFrame(float64(v.stream.changes)) }),

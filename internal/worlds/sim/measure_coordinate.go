@@ -11,6 +11,10 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
+var withCoordinates = []trial.Prerequisite{{
+	Text: "system.coordinates.preset=serf (or paper)", IsMet: func(s trial.Spec) bool { return s.System["coordinates"] != nil },
+}}
+
 // coordinateMeasures are the measures that this world alone can make: how well the
 // coordinates that members keep predict round trips, and those of a dedicated Vivaldi
 // with as many samples (system.coordinates). Without a cluster they can be listed.
@@ -22,7 +26,7 @@ func coordinateMeasures(c *Cluster) []measure.Measure {
 		terms    = " Compares the internal coordinates, which update_rule doesn't affect, with the true RTT at that time (see docs/events.md). No value while fewer than two members run. Requires system.coordinates."
 	)
 	list := []measure.Measure{{
-		Name: "coordinate_samples", Unit: "samples", Needs: measure.Nodes, Doc: "Number of RTT samples that members have used to update their internal coordinates, divided by the number of members that ever started. Includes the warm-up and a member's earlier processes. A sample is the target's first UDP ack to a process's latest probe (or a layer's own ping), if the process reads it within ping_timeout by its own clock, and no guard or layer rejects it. Requires system.coordinates.",
+		Name: "coordinate_samples", Unit: "samples", Needs: measure.Nodes, Requires: withCoordinates, Doc: "Number of RTT samples that members have used to update their internal coordinates, divided by the number of members that ever started. Includes the warm-up and a member's earlier processes. A sample is the target's first UDP ack to a process's latest probe (or a layer's own ping), if the process reads it within ping_timeout by its own clock, and no guard or layer rejects it. Requires system.coordinates.",
 		Of: func(*measure.Source) func() []float64 { return c.coordinateSamples },
 	}}
 	for _, kind := range []struct {
@@ -49,7 +53,7 @@ func coordinateMeasures(c *Cluster) []measure.Measure {
 				}
 			}
 			list = append(list, measure.Measure{
-				Name: m.name, Unit: m.unit, Needs: measure.Nodes | measure.Places, Doc: m.doc + kind.of + ", at the end of the trial." + terms,
+				Name: m.name, Unit: m.unit, Needs: measure.Nodes | measure.Places, Requires: withCoordinates, Doc: m.doc + kind.of + ", at the end of the trial." + terms,
 				Of: func(*measure.Source) func() []float64 {
 					if c.tracker == nil {
 						return func() []float64 { return nil }
@@ -57,7 +61,8 @@ func coordinateMeasures(c *Cluster) []measure.Measure {
 					return look()
 				},
 			}, measure.Measure{
-				Name: m.name + "_over_time", Unit: m.unit, Needs: measure.Nodes | measure.Places, Doc: m.doc + kind.of + ", by protocol period (from period 1, at points about 25% apart)." + terms,
+				Name: m.name + "_over_time", Unit: m.unit, Needs: measure.Nodes | measure.Places, Requires: withCoordinates, Doc: m.doc + kind.of + ", by protocol period (from period 1, at points about 25% apart)." + terms,
+				TimeAxis: overPeriods, Caveat: warnOfMissedFaults,
 				Curve: func(*measure.Source) func() trial.Series {
 					curve := trial.Series{X: []float64{}, Y: []float64{}}
 					if c.tracker != nil {

@@ -38,10 +38,16 @@ func (f Figure) checkEvents() error {
 	return nil
 }
 
+// Shows reports whether any part of an event is within the range of the x axis.
+func (f Figure) Shows(e Event) bool {
+	x, _ := f.spans()
+	return e.Until >= x.min && e.From <= x.max
+}
+
 // visibleEvents returns the events from left to right, cut to the range of the x axis.
 func (f Figure) visibleEvents() (visible []Event) {
 	for _, e := range f.Events {
-		if x, _ := f.spans(); e.Until >= x.min && e.From <= x.max {
+		if x, _ := f.spans(); f.Shows(e) {
 			visible = append(visible, Event{e.Label, x.nearest(e.From), x.nearest(e.Until)})
 		}
 	}

@@ -1,0 +1,63 @@
+package coordinates
+
+import (
+	"fmt"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// describeTime returns a [trial.Measure.TimeAxis] that reads the axis from a trial's plan.
+func describeTime(axisOf func(*plan) trial.TimeAxis) func(trial.Spec) trial.TimeAxis {
+	return func(spec trial.Spec) trial.TimeAxis {
+		spec, _, _ = trial.Unpool(spec)
+		read := decode
+		if protocol, _ := spec.System["protocol"].(string); protocol != Protocol {
+			read = func(spec trial.Spec) (*plan, error) { return decodeFormer(spec, protocol) }
+		}
+		p, err := read(spec)
+		if err != nil { // Planning has reported it.
+			return trial.TimeAxis{Label: "Time"}
+		}
+		return axisOf(p)
+	}
+}
+
+// overFrames marks a series whose x counts frames, or turns in a trial without frames.
+func (m measure) overFrames() measure {
+	m.timeAxis = (*plan).frameAxis
+	return m
+}
+
+// curveAxis is the trial's own clock.
+func (p *plan) curveAxis() trial.TimeAxis {
+	if p.inRounds {
+		return p.scaledAxis("samples per node", float64(p.Neighbours))
+	}
+	return p.frameAxis()
+}
+
+func (p *plan) frameAxis() trial.TimeAxis {
+	switch {
+	case p.clock == byFrames:
+		axis := p.scaledAxis("frames", 1/float64(p.frame))
+		axis.Scale = fmt.Sprintf("%d samples per frame", p.frame)
+		return axis
+	case p.clock == bySeconds:
+		axis := p.scaledAxis("s", 1)
+		axis.PerSecond = 1
+		return axis
+	case p.inRounds:
+		return p.scaledAxis("rounds", 1)
+	}
+	return p.scaledAxis("samples per node", 1)
+}
+
+// scaledAxis returns an axis on which one turn has the given length.
+func (p *plan) scaledAxis(unit string, perTurn float64) trial.TimeAxis {
+	axis, perSample := trial.TimeAxis{Label: "Time", Unit: unit}, perTurn
+	if p.inRounds {
+		axis.Scale, perSample = fmt.Sprintf("%d samples per round", p.Neighbours), perTurn/float64(p.Neighbours)
+	}
+	axis.PerCount = map[string]float64{"attack_after": perSample, "samples": perSample, "rounds": perTurn, "passes": float64(p.Frames)}
+	return axis
+}
