@@ -9,6 +9,7 @@ import (
 // This file handles ambiguous names: "mad" could be Madrid or the median absolute deviation. A file's structure decides
 // where it can, so a name that labels both a row and a column is a node. If the importer skips a name only because of its
 // meaning, it records a doubt. Doubts become warnings, which the user settles with --node or --not-node.
+// A name that labels both but holds summary statistics, such as "mean", isn't a node.
 
 // meaningless replaces the heading of a name that is known to be a node, so that its words aren't interpreted.
 var meaningless = parseHeading("x")

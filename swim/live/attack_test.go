@@ -19,7 +19,7 @@ import (
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// Attacks of docs/use-the-go-library.md, each with the bound that the page promises.
+// Attacks of package guard's documentation, each with the bound that it promises.
 
 // madeUp is a list of members that do not exist, each alive and then as it left, compressed.
 func madeUp(t testing.TB, n int, at netip.AddrPort) []byte {

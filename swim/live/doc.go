@@ -86,7 +86,7 @@
 // # Among agents of Serf and Consul
 //
 // A member acknowledges and relays queries, answers those of [Config.Queries], changes its keys when
-// all do, and passes events on. Package serf has that protocol. docs/memberlist.md lists what the agents
+// all do, and passes events on. Package serf has that protocol. docs/use-the-go-library.md lists what the agents
 // expect, such as which tags put a member into Consul's catalog.
 //
 // # Cost
@@ -111,7 +111,7 @@
 // In a group without keys anybody can send anything. [Limits] bound what a stranger can make a member
 // do: how many names it keeps, how much memory streams take, how many queries it passes on. The
 // member lists nobody who has not acked a ping (claim.go), and counts what it refuses, with the
-// reason. docs/use-the-go-library.md has the promises in numbers, and what only keys prevent.
+// reason. Package guard has the promises in numbers, and docs/use-the-go-library.md what only keys prevent.
 //
 // # Differences from memberlist and Serf
 //

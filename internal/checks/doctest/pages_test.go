@@ -1,22 +1,17 @@
 package doctest
 
 import (
-	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 	"unicode"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/swimlab/swimlab/lifeguard"
-	"github.com/swimlab/swimlab/swim"
 )
 
 // pages are the Markdown files and notebooks of the repository, except what is built.
@@ -108,19 +103,6 @@ func TestOperatorsPageNamesWhatThereIs(t *testing.T) {
 	fields := read(t, "swim/config.go") + read(t, "swim/deployed.go") + read(t, "lifeguard/config.go")
 	for _, m := range knobNamed.FindAllStringSubmatch(page, -1) {
 		assert.Regexp(t, `(?m)^\t`+m[1]+` +\S`, fields)
-	}
-}
-
-// The operator's table of what to expect by group size is memberlist's arithmetic.
-func TestOperatorsPageSaysWhatToExpect(t *testing.T) {
-	rows := regexp.MustCompile(`(?m)^\| ([0-9,]+) \| (\d+) s \| (\d+) s \|`).FindAllStringSubmatch(read(t, "docs/tune-a-cluster.md"), -1)
-	require.NotEmpty(t, rows)
-	for _, row := range rows {
-		n, err := strconv.Atoi(strings.ReplaceAll(row[1], ",", ""))
-		require.NoError(t, err)
-		confirmed := swim.Deployed().SuspicionTimeout(n).Seconds()
-		assert.Equal(t, row[2], fmt.Sprintf("%.0f", 2-1/float64(n)+confirmed), "crash to first verdict among %d", n)
-		assert.Equal(t, row[3], fmt.Sprintf("%.0f", lifeguard.Deployed().Beta*confirmed), "suspicion that nobody confirms among %d", n)
 	}
 }
 

@@ -1,4 +1,3 @@
-// Package guard bounds and counts what strangers can have a member do.
 package guard
 
 import "time"
