@@ -53,6 +53,7 @@ import "embed"
 //go:embed docs/glossary.md
 //go:embed docs/install-and-host.md
 //go:embed docs/interpreting-results.md
+//go:embed docs/keys.md
 //go:embed docs/log-messages.md
 //go:embed docs/manage-results.md
 //go:embed docs/memberlist.md
@@ -489,6 +490,7 @@ import "embed"
 //go:embed internal/checks/[a-z]*/[^._]*.go
 //go:embed internal/checks/browser/animation.js
 //go:embed internal/checks/compat/[a-z]*/[^._]*.go
+//go:embed internal/checks/keyref/descriptions.txt
 //go:embed internal/cli/[^._]*.go
 //go:embed internal/lab/[^._]*.go
 //go:embed internal/lab/[a-z]*/[^._]*.go
