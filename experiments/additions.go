@@ -18,12 +18,22 @@ import (
 // key gain. If the struct has a method Check() error, it's called before any trial runs.
 //
 // Each trial gets a deep copy of the settings, which its members share. Layers are the exception: each member's
-// layer gets its own copy. If the source that you pass to [Main] shows that an unexported field is only read, the
-// data behind it isn't copied, so a large table exists once and a pointer keeps its identity.
+// layer gets its own copy.
 //
-// You get a warning if copying a field may break a pointer comparison or use a lot of memory. These are never
-// copied: functions, channels, the unexported fields of other packages' types, and a struct that contains a lock
-// and is reached through an unexported pointer.
+// # Unexported fields
+//
+// If the settings have an unexported map, slice, or pointer, repro analyzes the source that you pass to [Main].
+// Data that your code only reads isn't copied, so a large table exists once and a pointer keeps its identity.
+// One-time setup in main, init, or Check, such as filling a lookup table, doesn't cause a copy per member.
+// The analysis can miss writes made through reflection, which leaves members and trials sharing the data that
+// they change.
+//
+// You get a warning if each member's copy is 1 MB or more. To avoid the copies, move read-only tables to package
+// variables. You also get one if you compare a pointer to copied data, or pass it to code that repro can't analyze,
+// because it no longer equals the original pointer. Compare names or numbers instead.
+//
+// These are never copied: functions, channels, the unexported fields of other packages' types, and a struct that
+// contains a lock and is reached through an unexported pointer.
 type Addition struct{ added added.Addition }
 
 // Member describes the simulated member for which a [Policy] or a [Detector] is being created.
@@ -212,6 +222,15 @@ func World[K any](name string, defaults K, program Program) Addition {
 //	← {}   or   {"error": {"key": "faults.0", "message": "…", "want": "…"}}
 //	→ {"run": {…, "seed": 1}}
 //	← {"observations": {"samples": {"first_detection": [1.5]}}}
+//
+// The world's trials stay cached until one of these changes:
+//
+//   - The command, its executable, or Version.
+//   - A file or directory that the command names, whether as an argument, in a flag such as --config=FILE, inside
+//     sh -c "...", or as -m MODULE. Files ending in .log, redirected output, and directories in flags such as
+//     --out=DIR aren't tracked. Naming any other output file invalidates the cache on every run.
+//   - A file that a named script might import: one with the same extension in or below the script's directory or,
+//     for a shell script, a source file in a common language.
 type Program struct {
 	Command  []string          // such as {"python3", "model.py"}
 	Version  string            // shown in recordings; changing it invalidates cached trials

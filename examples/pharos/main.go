@@ -3,6 +3,9 @@
 //
 // The example shows a custom method that chooses its peers (method.go), and a custom metric that evaluates it.
 // It follows summaries of the paper, and isn't a reproduction.
+//
+// Untuned, it does worse than Vivaldi: `go run . all` reports a median relative error of 13.4% against 11.1% on
+// synthetic data, and `go run . run pharos/error --set network.dataset=planetlab490` reports 10.7% against 9.5%.
 package main
 
 import (
