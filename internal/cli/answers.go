@@ -27,8 +27,9 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 	card, err := s.scorecard(l, append(scored, scorecard.Related(scored, definitions)...))
 	if !e.all {
 		card = card.OfExperiments(ids...).Where(func(line scorecard.Line) bool {
-			_, asked := define.FindPublished(e.asked, line.Paper+"/"+line.Item)
-			return asked || e.asked == nil
+			return e.asked == nil || slices.ContainsFunc(e.asked, func(r define.PublishedResult) bool {
+				return r.Paper == line.Paper && r.Item == line.Item || r.Name() == line.RunName()
+			})
 		})
 	}
 	switch {
@@ -48,7 +49,7 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 		s.printOverview(w, main)
 		return nil
 	}
-	if !s.isBrief() {
+	if s.isVerbose() || !s.isBrief() && e.asked == nil {
 		if err := s.printEvidence(w, plans, card); err != nil {
 			return err
 		}
@@ -71,6 +72,7 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 	if slices.ContainsFunc(card, scorecard.Line.Calibrated) {
 		s.printBlock(w, scorecard.CalibratedLegend)
 	}
+	s.printBlock(w, card.LibraryLegend())
 	return nil
 }
 

@@ -34,14 +34,9 @@ func findAsked(names []string, plans []*run.Plan) (asked []define.PublishedResul
 func (s *session) printPublished(w io.Writer, line scorecard.Line) error {
 	fmt.Fprintln(w)
 	s.printBlock(w, line.Heading())
-	for _, grid := range line.Grids() {
-		if s.format == "text" {
-			fmt.Fprintln(w, grid.Text(columns(w)))
-		} else if err := s.printWrapped(w, grid.Table()); err != nil {
-			return err
-		}
+	if err := s.printGrids(w, line); err != nil {
+		return err
 	}
-	s.printBlock(w, strings.TrimSpace(scorecard.Card{line}.MissLegend()+" "+line.GridLegend()))
 	remarks := line.ExplainBelowGrids()
 	s.printParagraph(w, line.Summary.TaggedOutcome()+". "+remarks[0])
 	for _, remark := range remarks[1:] {
@@ -53,6 +48,20 @@ func (s *session) printPublished(w io.Writer, line scorecard.Line) error {
 		caveats = strings.TrimSpace(scorecard.CalibratedLegend + " " + caveats)
 	}
 	s.printBlock(w, caveats)
+	return nil
+}
+
+// printGrids prints a result's values in the paper's layout, with their legends.
+func (s *session) printGrids(w io.Writer, line scorecard.Line) error {
+	for _, grid := range line.Grids() {
+		if s.format == "text" {
+			fmt.Fprintln(w, grid.Text(columns(w)))
+		} else if err := s.printWrapped(w, grid.Table()); err != nil {
+			return err
+		}
+	}
+	s.printBlock(w, strings.TrimSpace(scorecard.Card{line}.MissLegend()+" "+line.GridLegend()))
+	s.printBlock(w, line.DescribeLibrary())
 	return nil
 }
 
@@ -71,7 +80,7 @@ func (s *session) printSources(w io.Writer, asked []define.PublishedResult, name
 				return err
 			}
 			page := publish.PageID(p.Definition)
-			if plot := publish.PlotOf(outcome, result.Item); plot != "" {
+			for _, plot := range publish.DrawnPlots(outcome, result.Item) {
 				fmt.Fprintln(w, "Plot:", s.reportFile(page+"/"+plot+".svg"))
 			}
 			if i == 0 && !slices.Contains(pages, page) { // Each of its pages shows the whole result.

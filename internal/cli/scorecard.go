@@ -22,13 +22,27 @@ func newScorecardCommand(s *session) *cobra.Command {
 		Use:   "scorecard [PAPER...]",
 		Short: "Compare our results with each published figure and table (runs no trials)",
 		Long: `Show a table with a row for each published figure or table: the paper's headline value next to
-ours, how many of its values we match within 25%, and whether its numbers are reproduced. This
-command runs no trials. It uses cached results, or the committed results in paper/repro.lock.
+ours and that of the authors' library, how many of its values we match within 25%, and whether it
+is reproduced. This command runs no trials. It uses cached results, or the committed results in
+paper/repro.lock.
 
 To see all of a paper's results with explanations, including those without published values,
 name the paper.
 --verbose adds every value, the checks, their controls (variations that should make a check
-fail), and the command that recomputes them.`,
+fail), and the command that recomputes them.
+
+With --format json, each result has the outcome in "summary", and these fields:
+  reproduced  The outcome of a result with published values: yes, in part, or no.
+  limited_by  finding or headline, if that makes the outcome worse than the count of matches.
+  effect      holds, partly holds, or does not hold, if all, some, or none of the claims that
+              test the finding pass. It is undecided if some are inconclusive and none fails,
+              and no evidence if one also passes without the mechanism.
+  numbers     The tests for sampling error, combined:
+                agree           No value is beyond sampling error, and over half are within it.
+                differ          Under a third of the conclusive values are within it.
+                not comparable  All values are inconclusive, or none were published.
+                not run         The trials for at least one value are missing.
+                partly agree    Any other case.`,
 		Example: `  repro scorecard
   repro scorecard lifeguard2018 --verbose
   repro scorecard --format json`,
@@ -101,7 +115,7 @@ func withBuiltIn(l *lab.Lab, card scorecard.Card) (scorecard.Card, error) {
 
 func ofPapers(card scorecard.Card, papers []string) (scorecard.Card, error) {
 	if len(card) == 0 {
-		return nil, errors.New("the scorecard is empty; add a scorecard key to an experiment definition (see docs/experiment-definitions.md)")
+		return nil, errors.New("the scorecard is empty; add a scorecard key to an experiment definition (see docs/write-a-replication.md)")
 	}
 	known := paperNames(card)
 	for _, name := range papers {
@@ -163,6 +177,9 @@ func (s *session) printDetails(w io.Writer, card scorecard.Card) error {
 	for i, l := range card {
 		if s.printSummaries(w, card[i:i+1]); l.Command == "" {
 			continue
+		}
+		if err := s.printGrids(w, l); err != nil {
+			return err
 		}
 		s.printChecks(w, l)
 		if len(l.Values) > 0 {

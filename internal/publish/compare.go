@@ -3,6 +3,7 @@ package publish
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -137,12 +138,14 @@ func formatExact(value any) string {
 // paragraph on what may have changed them.
 func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (changes []FileProblem, cause string) {
 	var writers, edited, corrections []string
+	regraded := p.compareGrades(l)
 	for _, o := range outcomes {
 		id := o.Plan.Definition.ID
 		if !p.before.IsOfOtherSwimlab(id, l.Version) {
 			continue
 		}
-		found := p.compareNumbers(o)
+		found := append(p.compareNumbers(o), regraded[id]...)
+		delete(regraded, id)
 		if len(found) == 0 {
 			continue
 		}
@@ -151,6 +154,9 @@ func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (c
 		if !l.HasSameInputs(p.before, o.Plan) {
 			edited = append(edited, id)
 		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(regraded)) { // A run of any experiment rewrites the whole scorecard.
+		changes, writers = append(changes, regraded[id]...), append(writers, p.before.Writer(id))
 	}
 	if changes == nil {
 		return nil, ""

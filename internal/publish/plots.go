@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -14,16 +15,18 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
-// plotPrefixes returns the file name of the plot for each of a definition's scorecard items, without facet or extension.
+// plotPrefixes returns the file names of the plots for each of a definition's scorecard items, without facet or extension.
 // Without the key `plot`, "Figure 3" gets the plot named fig3. The first item gets the first plot if no name matches.
-func plotPrefixes(d *define.Definition) map[string]string {
-	prefixes := map[string]string{}
+func plotPrefixes(d *define.Definition) map[string][]string {
+	prefixes := map[string][]string{}
 	for i, line := range d.Scorecard {
+		names := slices.DeleteFunc(slices.Clone(line.Plot), func(name string) bool { return name == "" })
 		at := slices.IndexFunc(d.Figures, func(f define.FigureSpec) bool { return f.Name == plotName.Replace(line.Item) })
-		if line.Plot != "" {
-			prefixes[line.Item] = figures.ArtifactName(d, line.Plot, nil)
-		} else if line.Missing == "" && (at >= 0 || i == 0 && len(d.Figures) > 0) {
-			prefixes[line.Item] = figures.ArtifactName(d, d.Figures[max(at, 0)].Name, nil)
+		if len(names) == 0 && line.Missing == "" && (at >= 0 || i == 0 && len(d.Figures) > 0) {
+			names = []string{d.Figures[max(at, 0)].Name}
+		}
+		for _, name := range names {
+			prefixes[line.Item] = append(prefixes[line.Item], figures.ArtifactName(d, name, nil))
 		}
 	}
 	return prefixes
@@ -31,38 +34,42 @@ func plotPrefixes(d *define.Definition) map[string]string {
 
 var plotName = strings.NewReplacer("Figure ", "fig", "(", "", ")", "")
 
-// PlotOf returns the file name of a scorecard item's plot, without its extension. It returns "" if none was drawn.
-func PlotOf(o *figures.Outcome, item string) string {
+// DrawnPlots returns the file names of a scorecard item's plots that were drawn, without their extension.
+func DrawnPlots(o *figures.Outcome, item string) (plots []string) {
 	var names []string
 	for _, f := range o.Figures {
 		names = append(names, f.Name)
 	}
-	return report.FindPlot(names, plotPrefixes(o.Plan.Definition)[item])
+	for _, prefix := range plotPrefixes(o.Plan.Definition)[item] {
+		if name := report.FindPlot(names, prefix); name != "" {
+			plots = append(plots, name)
+		}
+	}
+	return plots
 }
 
-// plotFiles returns the path in paper/figures of each scorecard item's plot, as far as it is among the artifacts.
-func plotFiles(d *define.Definition, artifacts []lockfile.Artifact) map[string]string {
+// findPlotFile returns the path in paper/figures of the plot with a prefix, or "" if it isn't among the artifacts.
+func findPlotFile(artifacts []lockfile.Artifact, prefix string) string {
 	var names []string
 	for _, a := range artifacts {
 		if path.Ext(a.Path) == ".svg" {
 			names = append(names, artifactOf(a.Path))
 		}
 	}
-	files := map[string]string{}
-	for item, prefix := range plotPrefixes(d) {
-		if name := report.FindPlot(names, prefix); name != "" {
-			files[item] = "paper/figures/" + name + ".svg"
-		}
+	if name := report.FindPlot(names, prefix); name != "" {
+		return "paper/figures/" + name + ".svg"
 	}
-	return files
+	return ""
 }
 
 // markPlotsUsed keeps the plots of the replicated papers in paper/figures, so that a fresh clone's report can show them.
 func markPlotsUsed(used map[string]bool, l *lab.Lab, lock *lockfile.Lock, definitions []*define.Definition) {
 	for _, d := range scorecard.Scored(definitions) {
 		if entry, _ := lock.Experiment(d.ID); l.Swimlab == "" && scorecard.IsMain(d.Source.Paper) {
-			for _, file := range plotFiles(d, entry.Artifacts) {
-				used[file] = true
+			for _, prefix := range slices.Concat(slices.Collect(maps.Values(plotPrefixes(d)))...) {
+				if file := findPlotFile(entry.Artifacts, prefix); file != "" {
+					used[file] = true
+				}
 			}
 		}
 	}
@@ -70,15 +77,15 @@ func markPlotsUsed(used map[string]bool, l *lab.Lab, lock *lockfile.Lock, defini
 
 // plotsOf returns the plots that the report's index shows for an experiment, by scorecard item.
 func plotsOf(l *lab.Lab, d *define.Definition, claims []judge.Claim) map[string]report.Plot {
-	var committed map[string]string
+	var committed []lockfile.Artifact
 	if lock, err := l.Lock(); err == nil && l.Profile == define.Standard && judge.Count(claims)[judge.NotRunVerdict] < len(claims) {
 		entry, _ := lock.Experiment(d.Address())
-		committed = plotFiles(d, entry.Artifacts)
+		committed = entry.Artifacts
 	}
 	plots := map[string]report.Plot{}
-	for item, prefix := range plotPrefixes(d) {
-		plot := report.Plot{Prefix: prefix}
-		if file := committed[item]; file != "" {
+	for item, prefixes := range plotPrefixes(d) {
+		plot := report.Plot{Prefix: prefixes[0]}
+		if file := findPlotFile(committed, plot.Prefix); file != "" {
 			plot.Committed, _ = readKept(l.Root, file) // Without the file, the index shows the summary alone.
 		}
 		plots[item] = plot

@@ -101,13 +101,13 @@ func TestScoredResultsAreKnownBeforeTheyRun(t *testing.T) {
 	assert.Equal(t, append(names(card.Counted()), needsDataset), names(scorecard.Of(definitions, nil).Where(scorecard.Line.IsScored)))
 }
 
-func TestRemarksBelowGridsRepeatOnlyTheLargestMiss(t *testing.T) {
+func TestRemarksBelowGridsRepeatOnlyTheHeadlineAndTheLargestMiss(t *testing.T) {
 	_, _, card := committedScorecard(t)
 	remarks := map[string]string{}
 	for _, line := range card.Counted() {
 		remarks[line.RunName()] = strings.Join(line.ExplainBelowGrids()[1:], "\n")
 		assert.Contains(t, remarks[line.RunName()], line.LargestMiss())
 	}
-	assert.Regexp(t, `^Largest miss.*\nPossible cause.*$`, remarks["swim2002/fig3a"])
-	assert.Regexp(t, `^Lifeguard's highest`, remarks["lifeguard2018/fig2"], "no grid has this headline")
+	assert.Regexp(t, `^Headline value: Mean time.*\nLargest miss.*\nPossible cause.*$`, remarks["swim2002/fig3a"])
+	assert.Regexp(t, `^Headline value: Lifeguard's highest`, remarks["lifeguard2018/fig2"], "no grid has this headline")
 }

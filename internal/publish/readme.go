@@ -95,43 +95,39 @@ func Counts(claims []judge.Claim) table.Table {
 	return t
 }
 
-// claimsFile is every claim with its verdict, for people to read; the claims
-// that do not reproduce follow with what was found.
+// claimsFile renders paper/claims.md: the scorecard, and why claims aren't reproduced. Without a scorecard, it lists every claim.
 func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
-	papers, err := Counts(claims).Markdown()
-	if err != nil {
-		return nil, err
-	}
-	markdown, err := ClaimsTable(claims).Markdown()
-	if err != nil {
-		return nil, err
-	}
-	var b bytes.Buffer
 	const written = "`repro` generates this file from the `standard` profile. Don't edit it.\n\n"
-	const inconclusive = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
-	if len(card) == 0 {
-		b.WriteString("# Claims and outcomes\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + inconclusive + strings.TrimSpace(papers) + "\n\n")
-	} else {
+	const key = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
+	misses := explainClaims("What is not reproduced, and why", claims, judge.NotReproduced)
+	if len(card) > 0 {
 		lines, err := scorecardMarkdown(card)
-		if err != nil {
-			return nil, err
-		}
-		b.WriteString("# Full scorecard\n\n" + written + lines)
-		b.WriteString("## Every claim\n\nA claim is an assertion about an experiment's results. Some claims back the summaries above, and the others test our own questions. " + inconclusive)
+		const everyClaim = "## Every claim\n\nA claim is an assertion about an experiment's results. " +
+			"Some claims back the summaries above, and the others test our own questions. " +
+			"To see every claim with its values and outcome, run `repro claims`, or open All claims in the report.\n"
+		return []byte(scorecard.TightenPercent("# Full scorecard\n\n" + written + lines + everyClaim + misses)), err
 	}
-	b.WriteString(strings.TrimSpace(markdown) + "\n")
-	for _, part := range []struct {
-		head    string
-		verdict judge.Verdict
-	}{{"What is not reproduced, and why", judge.NotReproduced}, {"What is inconclusive, and why", judge.Undecided}} {
-		b.WriteString("\n## " + part.head + "\n")
-		for _, c := range claims {
-			if c.Verdict == part.verdict {
-				b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Explanation())) + "\n")
-			}
+	counts, err := Counts(claims).Markdown()
+	if err != nil {
+		return nil, err
+	}
+	every, err := ClaimsTable(claims).Markdown()
+	text := "# Claims and outcomes\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + key +
+		strings.TrimSpace(counts) + "\n\n" + strings.TrimSpace(every) + "\n" +
+		misses + explainClaims("What is inconclusive, and why", claims, judge.Undecided)
+	return []byte(scorecard.TightenPercent(text)), err
+}
+
+// explainClaims renders a section with the reason for each claim that has the given outcome.
+func explainClaims(heading string, claims []judge.Claim, verdict judge.Verdict) string {
+	var b strings.Builder
+	b.WriteString("\n## " + heading + "\n")
+	for _, c := range claims {
+		if c.Verdict == verdict {
+			b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Explanation())) + "\n")
 		}
 	}
-	return []byte(scorecard.TightenPercent(b.String())), nil
+	return b.String()
 }
 
 func upperFirst(s string) string {

@@ -16,11 +16,11 @@ func summary(card scorecard.Card) string {
 	main, _ := card.Split()
 	text := table.EscapeMarkdown(main.Lead()) + "\n\n"
 	if len(main.Counted()) == 0 {
-		return text + SummaryTable(main) + joinSentences(main.Legend(), rest)
+		return text + SummaryTable(main) + joinSentences(table.EscapeMarkdown(main.Legend()), rest)
 	}
 	text += overviewKey + "\n\n" + OverviewTable(main) + scorecard.Rule + "\n\n"
 	if legend := main.FootnoteLegend(); legend != "" {
-		text += legend + "\n\n"
+		text += table.EscapeMarkdown(legend) + "\n\n"
 	}
 	for _, p := range main.Papers() {
 		if len(p.Lines.Counted()) == 0 && len(p.Scored()) > 0 {
@@ -30,7 +30,7 @@ func summary(card scorecard.Card) string {
 	return text + rest
 }
 
-const overviewKey = "Each result has several published values. The first column shows one of them, and the second says how many we match."
+const overviewKey = "Each result has several published values. The first column shows its headline value, and the second says how many of its values we match."
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 
@@ -38,7 +38,7 @@ func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMark
 // has only two columns so that it fits a phone's screen. Its cells also read well in viewers that drop the line breaks.
 func OverviewTable(card scorecard.Card) string {
 	var b strings.Builder
-	b.WriteString("| Result and headline value | Numbers reproduced |\n|---|---|\n")
+	b.WriteString("| Result and headline value | Reproduced |\n|---|---|\n")
 	for _, r := range card.Rows() {
 		result := escapeCell(r.Title() + ", " + r.Item)
 		if r.Topic == "" {
@@ -47,7 +47,7 @@ func OverviewTable(card scorecard.Card) string {
 			result = "**" + escapeCell(r.Subject()) + "** (" + result + ")"
 		}
 		outcome := fmt.Sprintf("**%s**%s (%s)", r.Answer, r.Footnotes, strings.ReplaceAll(r.Matched, " ", "\u00a0"))
-		fmt.Fprintf(&b, "| %s <br>%s | %s |\n", result, escapeCell(r.HeadlineText()), outcome)
+		fmt.Fprintf(&b, "| %s <br>%s | %s |\n", result, escapeCell(r.DescribeValues()), outcome)
 	}
 	return b.String() + "\n"
 }
@@ -57,14 +57,25 @@ func OverviewTable(card scorecard.Card) string {
 // our value, and the outcome.
 func SummaryTable(card scorecard.Card) string {
 	var b strings.Builder
-	b.WriteString("| Figure or table | Headline value | Paper | Ours | Outcome |\n|---|---|--:|--:|---|\n")
+	heads, alignment, library := "Paper | Ours", "--:|--:", card.LibraryName()
+	if library != "" {
+		heads, alignment = heads+" | "+escapeCell(library), alignment+"|--:"
+	}
+	fmt.Fprintf(&b, "| Figure or table | Headline value | %s | Outcome |\n|---|---|%s|---|\n", heads, alignment)
 	for _, l := range card {
 		s := l.Summary
 		if l.Against != "" && s.Metric != "" {
 			s.Published += " (" + l.Against + ")"
 		}
-		fmt.Fprintf(&b, "| %s | %s | %s | %s | **%s.** %s |\n",
-			escapeCell(l.Heading()), escapeCell(s.Metric), escapeCell(s.Published), escapeCell(s.Ours), s.TaggedOutcome(), escapeCell(l.Explain()))
+		values := escapeCell(s.Published) + " | " + escapeCell(s.Ours)
+		if library != "" {
+			values += " | " + escapeCell(l.LibraryCell())
+		}
+		explanation := l.Explain()
+		for _, q := range l.SupportingQuantities() {
+			explanation += " " + l.Compare(q)
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s | **%s.** %s |\n", escapeCell(l.Heading()), escapeCell(s.Metric), values, s.TaggedOutcome(), escapeCell(explanation))
 	}
 	return b.String() + "\n"
 }

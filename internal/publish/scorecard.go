@@ -58,14 +58,14 @@ func scorecardJSON(card scorecard.Card) ([]byte, error) {
 			for i, q := range l.Quantities {
 				quantities = append(quantities, fields{
 					"label": q.Label(), "claim": q.Claim, "published": q.PublishedText(), "ours": q.OursText(),
-					"difference": q.Difference(), "far": q.IsFar(), "bands": l.BandsBeside(i),
+					"difference": q.Difference(), "far": q.IsFar(), "bands": l.BandsBeside(i), "library": q.LibraryText(),
 				})
 			}
 			lines = append(lines, fields{
 				"item": l.Item, "shows": l.Shows, "effect": l.Effect, "numbers": l.Numbers, "counts": l.Counts(), "ratios": l.Ratios(),
 				"setup": l.Setup, "source": l.Source, "control": l.Control, "note": l.Note, "checks": append([]scorecard.Check{}, l.Checks...), "values": values,
 				"quantities": quantities, "bands": l.Bands, "closeness": l.Closeness(), "outcome": l.EffectWords(), "marks": append([]string{}, l.Marks()...), "details": l.Details(), "against": l.Against,
-				"topic": l.Topic, "repeats": l.Repeats, "reproduced": l.Reproduced, "summary": l.Summary,
+				"topic": l.Topic, "repeats": l.Repeats, "reproduced": l.Reproduced, "summary": l.Summary, "limited_by": l.LimitedBy, "library": l.Library,
 			})
 		}
 		named := fields{}
@@ -132,7 +132,7 @@ const detailsHeading = "## How close the values are\n\n"
 func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
-	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scorecard.Rule, card.Legend()) + "\n\n")
+	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scorecard.Rule, table.EscapeMarkdown(card.Legend())) + "\n\n")
 	for _, p := range main.Papers() {
 		fmt.Fprintf(&b, "## %s\n\n%s", table.EscapeMarkdown(p.Title), SummaryTable(p.Lines))
 	}

@@ -13,14 +13,36 @@ import (
 // ScorecardOf is like [scorecard.Of], but a built-in experiment gets the same summary in a user's workspace as in a
 // checkout. That summary can depend on other built-in experiments, whose committed results are used.
 func ScorecardOf(l *lab.Lab, definitions []*define.Definition, claims []judge.Claim) scorecard.Card {
-	card := scorecard.Of(definitions, claims)
 	related, committed := findRelatedBuiltIn(l, definitions)
+	claims = withLibraryClaims(l, slices.Concat(definitions, related), claims)
+	card := scorecard.Of(definitions, claims)
 	if len(related) == 0 {
 		return card
 	}
 	return scorecard.Of(slices.Concat(definitions, related), slices.Concat(claims, committed)).Where(func(line scorecard.Line) bool {
 		return slices.ContainsFunc(card, func(own scorecard.Line) bool { return own.Paper == line.Paper && own.Item == line.Item })
 	})
+}
+
+// withLibraryClaims adds the claims of other experiments that the definitions show under `library`, unless claims has them.
+func withLibraryClaims(l *lab.Lab, definitions []*define.Definition, claims []judge.Claim) []judge.Claim {
+	claims = slices.Clone(claims)
+	isMissing := func(q define.Quotation) bool {
+		return !slices.ContainsFunc(claims, func(c judge.Claim) bool { return c.ID == q.Claim })
+	}
+	for _, d := range scorecard.Scored(definitions) {
+		wanted := slices.DeleteFunc(d.LibraryQuotations(), func(q define.Quotation) bool { return !isMissing(q) })
+		if len(wanted) == 0 {
+			continue
+		}
+		quotes, _ := l.Quotes(d) // Running d reports a broken reference. Until then, the values show as not run.
+		for _, q := range wanted {
+			if quote, found := quotes[q.Claim]; found {
+				claims = append(claims, quote.Claim)
+			}
+		}
+	}
+	return claims
 }
 
 func findRelatedBuiltIn(l *lab.Lab, definitions []*define.Definition) ([]*define.Definition, []judge.Claim) {

@@ -12,9 +12,10 @@ import (
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
-// PublishedResult is a numbered figure or table of a paper, which a user can ask for as lifeguard2018/table4.
+// PublishedResult is a numbered or named result of a paper, which a user can ask for as lifeguard2018/table4 or vivaldi2004/height.
 type PublishedResult struct {
 	Paper, Item string
+	Key         string // see [LineSpec.ResultKey]
 	// Experiments are the IDs of the experiments that compute it. If there are none, Missing says why.
 	Experiments []string
 	Missing     string
@@ -50,7 +51,10 @@ func ParseNumeral(text string) (n int) {
 }
 
 // Name is the result's published name in its standard spelling.
-func (r PublishedResult) Name() string { return r.Paper + "/" + ShortName(r.Item) }
+func (r PublishedResult) Name() string { return r.Paper + "/" + r.Key }
+
+// ResultKey is what follows the paper in the entry's published name, such as table4 or height. It is empty if it has no such name.
+func (l LineSpec) ResultKey() string { return cmp.Or(ShortName(l.Item), l.Name) }
 
 // ExplainChoice is the error for a place that needs the ID of one experiment, but got the result's name.
 func (r PublishedResult) ExplainChoice() error {
@@ -60,14 +64,14 @@ func (r PublishedResult) ExplainChoice() error {
 	return fmt.Errorf("%s of %s is a published result, but a single experiment is needed here; use %s", r.Item, r.Paper, strings.Join(r.Experiments, " or "))
 }
 
-// PublishedResults returns the numbered scorecard items of the current definitions, sorted by name.
+// PublishedResults returns the numbered and named scorecard items of the current definitions, sorted by name.
 func PublishedResults(definitions []*Definition) (results []PublishedResult) {
 	for _, d := range definitions {
 		for _, line := range d.Scorecard {
-			if d.Superseded() || ShortName(line.Item) == "" {
+			if d.Superseded() || line.ResultKey() == "" {
 				continue
 			}
-			result := PublishedResult{Paper: d.Source.Paper, Item: line.Item}
+			result := PublishedResult{Paper: d.Source.Paper, Item: line.Item, Key: line.ResultKey()}
 			at := slices.IndexFunc(results, func(r PublishedResult) bool { return r.Name() == result.Name() })
 			if at < 0 {
 				at, results = len(results), append(results, result)
@@ -85,7 +89,7 @@ func PublishedResults(definitions []*Definition) (results []PublishedResult) {
 // FindPublished looks up a published name in any of its spellings.
 func FindPublished(results []PublishedResult, name string) (PublishedResult, bool) {
 	paper, item := path.Split(name)
-	at := slices.IndexFunc(results, func(r PublishedResult) bool { return r.Name() == paper+ShortName(item) })
+	at := slices.IndexFunc(results, func(r PublishedResult) bool { return r.Name() == paper+cmp.Or(ShortName(item), strings.ToLower(item)) })
 	if at < 0 {
 		return PublishedResult{}, false
 	}
@@ -104,7 +108,7 @@ func scanPublishedResults(roots []string) []PublishedResult {
 			}
 			var outline struct {
 				Source    struct{ Paper string }
-				Scorecard []struct{ Item, Missing string }
+				Scorecard []struct{ Item, Name, Missing string }
 			}
 			if doc, err := parseDocument(file, text); err != nil || doc.root.Decode(&outline) != nil {
 				continue
@@ -112,7 +116,7 @@ func scanPublishedResults(roots []string) []PublishedResult {
 			id, _ := placeOf(file)
 			d := &Definition{ID: id, Source: Source{Paper: cmp.Or(outline.Source.Paper, path.Dir(id))}}
 			for _, line := range outline.Scorecard {
-				d.Scorecard = append(d.Scorecard, LineSpec{Item: line.Item, Missing: line.Missing})
+				d.Scorecard = append(d.Scorecard, LineSpec{Item: line.Item, Name: line.Name, Missing: line.Missing})
 			}
 			outlines = append(outlines, d)
 		}

@@ -20,7 +20,7 @@ type Quotation struct {
 	Axis  string // along which a figure draws the claim's numbers; empty in a table
 }
 
-// Quotations lists every place where the definition's figures and tables show another experiment's claim.
+// Quotations lists every place where the definition's figures, tables and scorecard show another experiment's claim.
 func (d *Definition) Quotations() (all []Quotation) {
 	for i, f := range d.Figures {
 		for k, q := range f.Quoted {
@@ -36,7 +36,7 @@ func (d *Definition) Quotations() (all []Quotation) {
 			}
 		}
 	}
-	return all
+	return append(all, d.LibraryQuotations()...)
 }
 
 // ClaimOfRow returns the claim ID at the end of a row under a column's `quoted` key, or "" if the last item isn't a

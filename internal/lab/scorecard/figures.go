@@ -10,36 +10,6 @@ import (
 
 // The summary counts figures and tables, not numbers: a table of 48 timeouts would outweigh four figures.
 
-// These grades say whether a figure or table is reproduced. They appear in JSON output.
-const (
-	Wholly   = "yes"
-	InPart   = "in part"
-	NotAtAll = "no"
-)
-
-// Rule describes [Line.gradeNumbers].
-const Rule = "A value matches if ours is within 25% of the paper's. " +
-	"A figure or table is reproduced if at least 90% of its values match, and partly reproduced if any do."
-
-// StoredRule is [Rule] as scorecard.json words it.
-const StoredRule = "A figure or table reproduces if we match at least 90 % of its numbers within 25 %, and does not if we match none."
-
-// IsScored reports whether the line has published values to grade, even if its trials haven't run.
-func (l Line) IsScored() bool { return len(l.Values) > 0 && l.Against == "" && !l.Setting }
-
-// gradeNumbers applies [Rule]. A line has no grade until all its numbers have been measured.
-func (l Line) gradeNumbers() string {
-	switch b := l.Bands; {
-	case b.Compared == 0 || l.Against != "" || l.Setting || l.Numbers == NotRun:
-		return ""
-	case 10*b.Within25 >= 9*b.Compared:
-		return Wholly
-	case b.Within25 == 0:
-		return NotAtAll
-	}
-	return InPart
-}
-
 func (c Card) withGrade(grade string) Card {
 	return c.Where(func(l Line) bool { return l.Reproduced == grade })
 }

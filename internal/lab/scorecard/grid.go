@@ -17,6 +17,7 @@ type Grid struct {
 	Title   string
 	Corner  string // the heading of the row names
 	Theirs  string // see [Line.Theirs]
+	Library string // the heading of the library's values
 	Columns []string
 	Rows    []GridRow
 }
@@ -30,6 +31,7 @@ type GridRow struct {
 // Pair is a published value and ours. It is empty where the paper has no value.
 type Pair struct {
 	Published, Ours string
+	Library         string // see [Library]
 	Mark            string // see [Line.GridLegend]
 }
 
@@ -49,9 +51,9 @@ type cell struct {
 }
 
 // layOut places the claims of a scorecard entry. Scored claims that its table doesn't list get one row per value.
-func layOut(spec define.LineSpec, claimsNamed func(ids []string) []judge.Claim) (cells []cell) {
-	layout, numbers := spec.Table, claimsNamed(spec.Numbers)
+func layOut(layout define.LayoutSpec, numbers []judge.Claim, claimsNamed func(ids []string) []judge.Claim, library counterparts) (cells []cell) {
 	for _, series := range slices.Concat(layout.Columns, layout.Rows) {
+		printed := series.Printed
 		for _, claim := range claimsNamed([]string{series.Claim}) {
 			scored := slices.ContainsFunc(numbers, func(c judge.Claim) bool { return c.ID == claim.ID })
 			level := claim.Spec.LevelLabel
@@ -64,6 +66,10 @@ func layOut(spec define.LineSpec, claimsNamed func(ids []string) []judge.Claim) 
 					v.Label = fmt.Sprint("#", i+1)
 				}
 				c := newCell(v, series, scored)
+				c.Library, _ = library.format(claim.ID, i, cmp.Or(series.Scale, 1), series.Digits)
+				if len(printed) > 0 {
+					c.Published, printed = shownInFull(printed[0], series.Digits), printed[1:]
+				}
 				c.place(layout, series.Name, level)
 				cells = append(cells, c)
 			}
@@ -73,8 +79,9 @@ func layOut(spec define.LineSpec, claimsNamed func(ids []string) []judge.Claim) 
 		if slices.ContainsFunc(cells, func(c cell) bool { return c.value.Claim == claim.ID }) {
 			continue
 		}
-		for _, v := range valuesOf(claim) {
+		for i, v := range valuesOf(claim) {
 			c := newCell(v, define.SeriesSpec{Digits: claim.Spec.Digits}, true)
+			c.Library, _ = library.format(claim.ID, i, 1, claim.Spec.Digits)
 			c.row, c.name = v.Name(), v.Name()
 			cells = append(cells, c)
 		}
@@ -84,7 +91,7 @@ func layOut(spec define.LineSpec, claimsNamed func(ids []string) []judge.Claim) 
 
 func newCell(v Value, format define.SeriesSpec, inNumbers bool) cell {
 	scale := cmp.Or(format.Scale, 1)
-	c := cell{Pair: Pair{Published: shown(v.Published*scale, format.Digits), Ours: "–"}, value: v, scored: inNumbers && len(v.Ratio) > 0}
+	c := cell{Pair: Pair{Published: shownInFull(v.Published*scale, format.Digits), Ours: noValue}, value: v, scored: inNumbers && len(v.Ratio) > 0}
 	if !v.isMeasured() {
 		return c
 	}
@@ -92,10 +99,18 @@ func newCell(v Value, format define.SeriesSpec, inNumbers bool) cell {
 	switch {
 	case c.scored && !within(v.Ratio[0], 0.25):
 		c.Mark = markMiss
-	case !c.scored && v.Measured != v.Published && !within(v.Measured/v.Published, 0.25):
+	case !c.scored && !matches(v.Measured, v.Published):
 		c.Mark = markUnscoredMiss
 	}
 	return c
+}
+
+// shownInFull formats a published value. Unless the definition sets its decimals, it keeps up to six significant digits.
+func shownInFull(published float64, decimals *int) string {
+	if decimals != nil {
+		return shown(published, decimals)
+	}
+	return number.Grouped(number.Rounded(published, 6))
 }
 
 // place sets the cell's position and name. level is the label of the axis value that a claim with `each` is about.
@@ -128,7 +143,7 @@ func (l Line) Grids() (grids []Grid) {
 	for _, c := range l.cells {
 		at := slices.IndexFunc(grids, func(g Grid) bool { return g.Title == c.title && g.HasHeadings() == (c.column != "") })
 		if at < 0 {
-			at, grids = len(grids), append(grids, Grid{Title: c.title, Corner: c.corner, Theirs: l.Theirs()})
+			at, grids = len(grids), append(grids, Grid{Title: c.title, Corner: c.corner, Theirs: l.Theirs(), Library: l.Library.Name})
 		}
 		grids[at].add(c)
 	}
@@ -137,6 +152,11 @@ func (l Line) Grids() (grids []Grid) {
 
 // HasHeadings is false for a plain list of values.
 func (g Grid) HasHeadings() bool { return g.Columns[0] != "" }
+
+// HasLibrary reports whether a column has any of the library's values.
+func (g Grid) HasLibrary(column int) bool {
+	return slices.ContainsFunc(g.Rows, func(r GridRow) bool { return r.Pairs[column].Library != "" })
+}
 
 // add starts a new row rather than overwrite a value that has the same names.
 func (g *Grid) add(c cell) {

@@ -52,13 +52,14 @@ func measureBlock(block []textColumn) (width int) {
 }
 
 func (g Grid) formatColumn(at int) (column textColumn) {
-	pairs := []Pair{{Published: g.Theirs, Ours: "ours"}}
+	pairs := []Pair{{Published: g.Theirs, Ours: "ours", Library: g.Library}}
 	for _, row := range g.Rows {
 		pairs = append(pairs, row.Pairs[at])
 	}
-	var published, ours, mark int
+	var published, ours, mark, library int
 	for _, p := range pairs {
 		published, ours, mark = max(published, length(p.Published)), max(ours, length(p.Ours)), max(mark, length(p.Mark))
+		library = max(library, length(p.Library))
 	}
 	unbroken := strings.Fields(g.Columns[at])
 	if length(g.Columns[at]) <= shortHeading {
@@ -68,11 +69,19 @@ func (g Grid) formatColumn(at int) (column textColumn) {
 		published = max(published, length(word)-ours-1)
 	}
 	for _, p := range pairs {
-		column.cells = append(column.cells, fmt.Sprintf("%*s %*s %-*s", published, p.Published, ours, p.Ours, mark, p.Mark))
+		text := fmt.Sprintf("%*s %*s %-*s", published, p.Published, ours, p.Ours, mark, p.Mark)
+		if g.HasLibrary(at) {
+			text += fmt.Sprintf("%*s", library+min(mark, 1), p.Library)
+		}
+		column.cells = append(column.cells, text)
 	}
 	column.width = length(column.cells[0])
-	for line := range strings.Lines(table.WrapWords(g.Columns[at], published+1+ours)) {
-		column.heading = append(column.heading, fmt.Sprintf("%*s", published+1+ours, strings.TrimSpace(line)))
+	headingWidth := published + 1 + ours
+	if g.HasLibrary(at) {
+		headingWidth = column.width
+	}
+	for line := range strings.Lines(table.WrapWords(g.Columns[at], headingWidth)) {
+		column.heading = append(column.heading, fmt.Sprintf("%*s", headingWidth, strings.TrimSpace(line)))
 	}
 	return column
 }
@@ -104,21 +113,27 @@ func (g Grid) drawBlock(block []textColumn, nameWidth int) string {
 	return b.String()
 }
 
-// Table is the grid with two plain columns for each of its own, for Markdown.
+// Table is the grid with two or three plain columns for each of its own, for Markdown.
 func (g Grid) Table() table.Table {
 	t := table.New("result", "case")
 	if t.Title = g.Title; g.Corner != "" {
 		t.Columns[0].Name = g.Corner
 	}
-	for _, column := range g.Columns {
-		for _, whose := range []string{g.Theirs, "ours"} {
+	for i, column := range g.Columns {
+		sources := []string{g.Theirs, "ours"}
+		if g.HasLibrary(i) {
+			sources = append(sources, g.Library)
+		}
+		for _, whose := range sources {
 			t.Columns = append(t.Columns, table.Column{Name: joinWithCommas(column, whose), Align: table.Right})
 		}
 	}
 	for _, row := range g.Rows {
 		cells := []any{row.Name}
-		for _, p := range row.Pairs {
-			cells = append(cells, p.Published, joined(p.Ours, p.Mark))
+		for i, p := range row.Pairs {
+			if cells = append(cells, p.Published, joined(p.Ours, p.Mark)); g.HasLibrary(i) {
+				cells = append(cells, p.Library)
+			}
 		}
 		t.Add(cells...)
 	}

@@ -15,7 +15,7 @@ func (l Line) findLargestMiss() (worst Quantity, found bool) {
 			continue
 		}
 		if gap := factor(max(c.value.Ratio[0], 0)); gap > largest {
-			largest, worst = gap, Quantity{Name: c.name, Claim: c.value.Claim, Published: c.Published, Ours: c.Ours, Ratio: &c.value.Ratio[0]}
+			largest, worst = gap, Quantity{Name: c.name, Claim: c.value.Claim, Published: c.Published, Ours: c.Ours, Library: c.Library, Ratio: &c.value.Ratio[0]}
 			if named := slices.IndexFunc(l.Quantities, func(q Quantity) bool { return q.isIn(c) }); named >= 0 {
 				worst = l.Quantities[named]
 			}

@@ -18,7 +18,7 @@ var tagMarks = map[string]string{tagCalibrated: "†", tagUnchecked: "‡"}
 // not reproduced" would read as if suspicion didn't work.
 type Row struct {
 	Line
-	// Answer says whether the numbers are reproduced: "Yes", "Partly" or "No".
+	// Answer says whether the result is reproduced: "Yes", "Partly" or "No".
 	Answer string
 	// Footnotes are the marks that [Card.FootnoteLegend] explains, such as "†".
 	Footnotes string
@@ -45,6 +45,14 @@ func (c Card) Rows() (rows []Row) {
 // Name is the item with its topic: "Figure 4: packet loss".
 func (r Row) Name() string { return strings.TrimSuffix(r.Item+": "+r.Topic, ": ") }
 
+// DescribeValues gives the row's headline values in sentences, for a table that has no columns for them.
+func (r Row) DescribeValues() string {
+	if r.Library.CannotTest != "" {
+		return joined(r.HeadlineText(), r.Shortfall(), "We can't test it on "+r.Library.Name+".")
+	}
+	return joined(r.HeadlineText(), r.Shortfall(), r.explainLibraryGap())
+}
+
 // Subject is the line's topic as a heading, or its finding if it has no topic.
 func (l Line) Subject() string {
 	if l.Topic == "" {
@@ -54,7 +62,7 @@ func (l Line) Subject() string {
 	return string(unicode.ToUpper(first)) + l.Topic[size:]
 }
 
-// Matched is the count that decides an outcome: "30 of 33".
+// Matched counts the values within 25% of the published ones: "30 of 33".
 func (b Bands) Matched() string { return fmt.Sprint(b.Within25, " of ", b.Compared) }
 
 // Lead introduces the overview. It says how many rows have the paper's effect, and then counts their outcomes.
@@ -62,7 +70,7 @@ func (c Card) Lead() string {
 	if len(c.Counted()) == 0 {
 		return c.Total()
 	}
-	return joined(c.Counted().describeDirections(), "Whether a result counts as reproduced depends only on how closely the numbers match.", c.Total())
+	return joined(c.Counted().describeDirections(), c.Total())
 }
 
 // describeDirections counts the lines whose effect holds, and names the others. It is empty if no effect was checked.
@@ -84,9 +92,9 @@ func (c Card) describeDirections() string {
 	return fmt.Sprintf("In all %d results, the %s", len(c), direction)
 }
 
-// FootnoteLegend explains the footnote marks of the card's rows. It is empty if they have none.
+// FootnoteLegend explains the footnote marks and the library's values in the card's rows. It is empty if they have none.
 func (c Card) FootnoteLegend() string {
-	return c.Counted().explainTags(func(tag string) string { return tagMarks[tag] })
+	return joined(c.Counted().explainTags(func(tag string) string { return tagMarks[tag] }), c.Counted().LibraryLegend())
 }
 
 // ExplainAbsence says why a paper has no row in the overview, and what became of its findings.

@@ -20,20 +20,24 @@ type Quantity struct {
 	// Published is empty if the paper gives no number, and Ours if we have none.
 	Published string `json:"published"`
 	Ours      string `json:"ours"`
+	Library   string `json:"library,omitempty"` // see [Library]
 	// Ratio is ours ÷ published, if both are single numbers.
 	Ratio    *float64 `json:"ratio,omitempty"`
 	Headline bool     `json:"headline,omitempty"`
 	Cause    string   `json:"cause,omitempty"` // explains a large difference
 
-	testedBy     string // the experiment that backs Cause
-	inconclusive bool   // the claim's outcome is inconclusive
+	testedBy        string // the experiment that backs Cause
+	inconclusive    bool   // the claim's outcome is inconclusive
+	notRun          bool
+	missed          bool // ours is more than 25% from the published value, range or bound
+	libraryInterval string
 }
 
 // quantityOf formats a claim's measured and published values. A value that the definition merely expects is shown as
 // published only if attributed is set, which means that the line names its source under the against key.
-func quantityOf(spec define.QuantitySpec, c judge.Claim, attributed bool) Quantity {
+func quantityOf(spec define.QuantitySpec, c judge.Claim, attributed bool, library counterparts) Quantity {
 	q := Quantity{Name: spec.Name, Claim: c.ID, Unit: cmp.Or(spec.Unit, c.Spec.Unit), Headline: spec.Headline, Cause: spec.Cause}
-	q.testedBy, q.inconclusive = spec.TestedBy, c.Verdict == judge.Undecided
+	q.testedBy, q.inconclusive, q.notRun = spec.TestedBy, c.Verdict == judge.Undecided, c.Verdict == judge.NotRunVerdict
 	if q.Unit == "1" { // dimensionless
 		q.Unit = ""
 	}
@@ -42,30 +46,45 @@ func quantityOf(spec define.QuantitySpec, c judge.Claim, attributed bool) Quanti
 	if at < len(ours) {
 		q.Ours = shown(ours[at]*scale, spec.Digits)
 	}
+	q.Library, q.libraryInterval = library.format(c.ID, at, scale, spec.Digits)
 	if c.Expected() && !attributed {
 		return q
 	}
-	if text, is := c.Published.(string); is && isRange(text) && scale == 1 {
-		q.Published = strings.TrimSuffix(text, " "+q.Unit)
+	// misses compares ours with the nearest value from low to high.
+	misses := func(low, high float64) bool {
+		return at < len(ours) && !matches(ours[at], min(max(ours[at], low), high))
+	}
+	text, _ := c.Published.(string)
+	if low, high, isRange := parseRange(text); isRange && scale == 1 {
+		q.Published, q.missed = strings.TrimSuffix(text, " "+q.Unit), misses(low, high)
 	}
 	if len(published) == 0 {
 		return q
 	}
 	theirs := published[min(at, len(published)-1)]
 	q.Published = shown(theirs*scale, spec.Digits)
-	if bound := map[string]string{"at_most": "≤ ", "at_least": "≥ "}[c.Kind]; bound != "" && c.Spec.Expect == "" {
-		q.Published = bound + q.Published
-	} else if q.Ours != "" && theirs > 0 {
-		q.Ratio = new(ours[at] / theirs)
+	switch {
+	case c.Kind == "at_most" && c.Spec.Expect == "":
+		q.Published, q.missed = "≤ "+q.Published, misses(math.Inf(-1), theirs)
+	case c.Kind == "at_least" && c.Spec.Expect == "":
+		q.Published, q.missed = "≥ "+q.Published, misses(theirs, math.Inf(1))
+	default:
+		if q.missed = misses(theirs, theirs); q.Ours != "" && theirs > 0 {
+			q.Ratio = new(ours[at] / theirs)
+		}
 	}
 	return q
 }
 
-// isRange says whether a published text gives numbers, as "1 to 2 %" does, and not a finding.
-func isRange(text string) bool {
-	var low, high float64
+// matches reports whether ours is within 25% of a published value. Only 0 matches 0.
+func matches(ours, published float64) bool { return ours == published || within(ours/published, 0.25) }
+
+func (q Quantity) isMissedHeadline() bool { return q.Headline && q.missed }
+
+// parseRange reads a published text that gives numbers, as "1 to 2 %" does, and not a finding.
+func parseRange(text string) (low, high float64, isRange bool) {
 	n, _ := fmt.Sscanf(text, "%g to %g", &low, &high)
-	return n == 2
+	return min(low, high), max(low, high), n == 2
 }
 
 // quantity converts v to a Quantity, for a line that declares none.
@@ -92,7 +111,11 @@ func numbersIn(measured any) []float64 {
 	return several
 }
 
+// shown rounds half away from zero, so that a published 31.15 becomes 31.2 although its float64 is slightly smaller.
 func shown(v float64, decimals *int) string {
+	for range 2 { // Scaling may have added a second rounding error.
+		v = math.Nextafter(v, 2*v)
+	}
 	if decimals != nil {
 		return number.Grouped(number.Fixed(v, *decimals))
 	}
@@ -111,7 +134,7 @@ func (q Quantity) Label() string {
 }
 
 // PublishedText is the published value for a table's cell.
-func (q Quantity) PublishedText() string { return q.cell(q.Published, "–") }
+func (q Quantity) PublishedText() string { return q.cell(q.Published, noValue) }
 
 // OursText is our value for a table's cell.
 func (q Quantity) OursText() string { return q.cell(q.Ours, NotRun) }

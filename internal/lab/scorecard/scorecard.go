@@ -63,10 +63,14 @@ type Line struct {
 	Repeats string `json:"repeats,omitempty"`
 	// Reproduced is [Wholly], [InPart] or [NotAtAll]; empty if the line counts in no total of figures.
 	Reproduced string `json:"reproduced,omitempty"`
+	// LimitedBy is "finding" or "headline" if that makes Reproduced worse than the numbers alone would.
+	LimitedBy string  `json:"limited_by,omitempty"`
+	Library   Library `json:"library,omitzero"`
 	// Setting marks a figure that plots a configured value. It is in no total.
 	Setting bool    `json:"setting,omitempty"`
 	Summary Summary `json:"summary"`
 
+	resultKey     string // see [define.LineSpec.ResultKey]
 	unchecked     bool   // see [judge.Claim.Unchecked]
 	cells         []cell // see [Line.Grids]
 	cause         string // see [Card.describeCause]
@@ -139,10 +143,12 @@ func Of(definitions []*define.Definition, claims []judge.Claim) Card {
 		}
 		for _, spec := range d.Scorecard {
 			k := key{d.Source.Paper, spec.Item}
-			p := part{LineSpec: spec, experiment: d.ID, effect: named(spec.Effect), numbers: named(spec.Numbers), cells: layOut(spec, named)}
+			library := findCounterparts(d, spec.Library, judged)
+			p := part{LineSpec: spec, experiment: d.ID, effect: named(spec.Effect), numbers: named(d.ScoredClaims(spec))}
+			p.cells = layOut(spec.Table, p.numbers, named, library)
 			for _, q := range spec.Quantities {
 				for _, c := range named([]string{q.Claim}) {
-					p.quantities = append(p.quantities, quantityOf(q, c, spec.Against != ""))
+					p.quantities = append(p.quantities, quantityOf(q, c, spec.Against != "", library))
 				}
 			}
 			parts[k] = append(parts[k], p)
@@ -215,6 +221,7 @@ func lineOf(paper, item string, parts []part) Line {
 	var effect, numbers []judge.Claim
 	for _, p := range parts {
 		line.Shows = cmp.Or(line.Shows, provenance.OneLine(p.Shows))
+		line.resultKey = cmp.Or(line.resultKey, p.ResultKey())
 		line.Note = provenance.OneLine(line.Note + " " + p.Note + " " + p.Missing)
 		if p.Missing == "" {
 			line.Experiments = append(line.Experiments, p.experiment)
@@ -254,10 +261,11 @@ func lineOf(paper, item string, parts []part) Line {
 		line.Source = sourceOf(numbers)
 	}
 	line.Effect, line.Numbers = effectOf(effect), numbersOf(line.Values)
-	if line.Control == string(judge.Survives) {
+	if line.Control == string(judge.Survives) && line.Effect != DoesNotHold {
 		line.Effect = NoEvidence
 	}
-	line.Topic, line.Reproduced = joinTopics(parts), line.gradeNumbers()
+	line.Topic, line.Library = joinTopics(parts), joinLibraries(parts)
+	line.Reproduced, line.LimitedBy = line.grade()
 	line.parts = line.splitByTopic(parts)
 	return line
 }

@@ -16,12 +16,18 @@ import (
 // experiment has the checks longer and loaded_never_waits, the number six, and these lines.
 func experiment(t *testing.T, name, lines string) *define.Definition {
 	t.Helper()
+	return experimentWith(t, name, lines, "", "")
+}
+
+// experimentWith is [experiment] with one replacement in its text.
+func experimentWith(t *testing.T, name, lines, old, replacement string) *define.Definition {
+	t.Helper()
 	text := strings.Replace(toy.Definition, "dice/wait", "dice/"+name, 1) + `  - {id: six, statement: Six throws, location: p. 1, published: 6, known: second-hand, measured: mean(wait), kind: agrees, repetitions: 1}
 controls:
   - {name: loaded, change: loaded dice, set: {system.loaded: true}, trials: 3, fails: [longer, loaded_never_waits]}
 scorecard:
 ` + lines
-	d, err := define.Parse("experiments/dice/"+name+".yaml", []byte(text))
+	d, err := define.Parse("experiments/dice/"+name+".yaml", []byte(strings.Replace(text, old, replacement, 1)))
 	require.NoError(t, err)
 	return d
 }

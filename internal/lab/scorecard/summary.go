@@ -31,6 +31,9 @@ const (
 
 var outcomeOfGrade = map[string]string{Wholly: outcomeReproduced, InPart: outcomePartly, NotAtAll: outcomeNot}
 
+// GradeWords is the outcome that a grade stands for, such as "partly reproduced".
+func GradeWords(grade string) string { return strings.ToLower(outcomeOfGrade[grade]) }
+
 // Summary is the answer for one published figure or table. The terminal, the report, the README and the paper all
 // print these fields as they are, so they can't disagree. Only Explanation has other forms: see [Line.Explain].
 type Summary struct {
@@ -40,6 +43,7 @@ type Summary struct {
 	Metric      string `json:"metric"`
 	Published   string `json:"published"`
 	Ours        string `json:"ours"`
+	Library     string `json:"library,omitempty"` // see [Library]
 	Explanation string `json:"explanation"`
 }
 
@@ -74,6 +78,7 @@ func (l Line) summarize() Summary {
 	s.Outcome, s.Explanation = l.decideOutcome()
 	if headline, found := l.headline(); found {
 		s.Metric, s.Published, s.Ours = headline.Label(), TightenPercent(headline.PublishedText()), TightenPercent(headline.OursText())
+		s.Library = headline.LibraryText()
 		s.Explanation = joined(s.Explanation, l.describeDoubt(), l.describeOtherValues(headline))
 	}
 	s.Explanation = joined(s.Explanation, l.cause)
@@ -103,18 +108,32 @@ func (l Line) explainInParts() []string {
 	if worst != headline {
 		sentences = append(sentences, l.LargestMiss())
 	}
-	return slices.DeleteFunc(append(sentences, l.cause), func(text string) bool { return text == "" })
+	return slices.DeleteFunc(append(sentences, l.cause, l.explainLibraryGap()), func(text string) bool { return text == "" })
 }
 
 // ExplainBelowGrids returns the reason for the outcome, the headline value, and the other remarks of [Line.Explain].
-// Of the scored values that [Line.Grids] shows, it repeats only the largest miss.
+// Of the scored values that [Line.Grids] shows, it repeats only the marked headline and the largest miss. It adds the checks
+// of the finding that don't pass, or all of them if they alone decide the outcome.
 func (l Line) ExplainBelowGrids() []string {
 	remarks := l.explainInParts()
+	var evidence []string
+	for _, q := range l.SupportingQuantities() {
+		evidence = append(evidence, l.Compare(q))
+	}
+	for _, c := range l.Checks {
+		if c.Verdict != judge.Reproduced || len(l.Values) == 0 {
+			evidence = append(evidence, TightenPercent(c.Text()))
+		}
+	}
+	remarks = slices.Insert(remarks, 1, evidence...)
 	headline, found := l.headline()
 	if !found {
 		return remarks
 	}
 	remarks = slices.Insert(remarks, 1, l.Compare(headline))
+	if headline.Headline && l.Reproduced != "" {
+		remarks[1] = "Headline value: " + remarks[1]
+	}
 	if worst, _ := l.findLargestMiss(); worst == headline {
 		remarks[1] += " " + l.LargestMiss()
 	}
@@ -124,6 +143,12 @@ func (l Line) ExplainBelowGrids() []string {
 		}
 	}
 	return remarks
+}
+
+// SupportingQuantities returns the quantities that aren't headline values, if the line has no grid to show its numbers.
+func (l Line) SupportingQuantities() []Quantity {
+	headline, _ := l.headline()
+	return slices.DeleteFunc(slices.Clone(l.Quantities), func(q Quantity) bool { return len(l.cells) > 0 || q.Headline || q == headline })
 }
 
 // SharedExplanation is what [Line.ExplainBriefly] leaves out. A page that lists several results says it once.
@@ -181,26 +206,30 @@ func (l Line) decideOutcome() (outcome, explanation string) {
 		}
 		return effect.clause + ", " + conjunction + " " + clause + "."
 	}
-	matches := fmt.Sprintf("we match %d of %s", l.Bands.Within25, number.Counted(l.Bands.Compared, "value"))
+	count := fmt.Sprintf("we match %d of %s", l.Bands.Within25, number.Counted(l.Bands.Compared, "value"))
 	switch {
 	case l.Effect == NotScored:
 		return outcomeNotScored, l.Note
 	case l.Reproduced != "":
 		conjunction := "and"
-		if (l.Effect == Holds) != (l.Reproduced == Wholly) {
+		if (l.Effect == Holds) != (l.gradeNumbers() == Wholly) {
 			conjunction = "but"
 		}
-		return outcomeOfGrade[l.Reproduced], after(conjunction, matches+" within 25%")
-	case l.Effect == NotRun || l.Numbers == NotRun:
+		explanation = after(conjunction, count+" within 25%")
+		if l.LimitedBy == byHeadline {
+			explanation += " However, w" + strings.TrimPrefix(l.Shortfall(), "W")
+		}
+		return outcomeOfGrade[l.Reproduced], explanation
+	case l.isIncomplete():
 		return outcomeNotRun, "Trials or a dataset are missing."
 	case l.Setting && l.Bands.Compared == 0:
 		return outcomeNotScored, "This is a setting, not a result. " + after("and", "we have no values to compare")
 	case l.Setting:
-		return outcomeNotScored, "This is a setting, not a result. " + after("and", matches+" within 25%")
+		return outcomeNotScored, "This is a setting, not a result. " + after("and", count+" within 25%")
 	case l.Repeats != "":
 		return outcomeNotScored, after("but", "this follow-up doesn't change the outcome of "+l.Repeats)
 	case l.Against != "":
-		return outcomeNotScored, after("and", fmt.Sprintf("%s from %s within 25%% (%d within 10%%)", matches, l.Against, l.Bands.Within10)) +
+		return outcomeNotScored, after("and", fmt.Sprintf("%s from %s within 25%% (%d within 10%%)", count, l.Against, l.Bands.Within10)) +
 			" These aren't published values."
 	}
 	return cmp.Or(effect.outcome, outcomeInconclusive), after("and", "we have no exact published values to compare")
@@ -219,13 +248,13 @@ func (l Line) describeOtherValues(headline Quantity) string {
 	largest := max(gap(headline), 2)
 	for _, q := range l.Quantities {
 		if q.Headline && q != headline {
-			sentences, largest = append(sentences, l.Compare(q)), max(largest, gap(q))
+			sentences, largest = append(sentences, l.compareWithPublished(q)), max(largest, gap(q))
 		}
 	}
 	worst := ""
 	for _, q := range l.Quantities {
 		if gap(q) > largest && l.Reproduced != "" {
-			largest, worst = gap(q), l.Compare(q)
+			largest, worst = gap(q), l.compareWithPublished(q)
 		}
 	}
 	for _, v := range l.Values {
@@ -263,7 +292,15 @@ func (c Card) describeCause(l Line) string {
 }
 
 // Compare puts one of the line's quantities into a sentence: "Members left: paper 12, ours 17."
+// The library's value follows, if it has one.
 func (l Line) Compare(q Quantity) string {
+	if q.Library == "" {
+		return l.compareWithPublished(q)
+	}
+	return fmt.Sprintf("%s, %s %s.", strings.TrimSuffix(l.compareWithPublished(q), "."), l.Library.Name, q.LibraryText())
+}
+
+func (l Line) compareWithPublished(q Quantity) string {
 	if q.Published == "" {
 		return TightenPercent(q.Label() + ": " + q.OursText() + ".")
 	}
@@ -300,14 +337,14 @@ func (c Card) Total() string {
 	var counts []string
 	for _, grade := range []string{Wholly, InPart, NotAtAll} {
 		if n := len(c.withGrade(grade)); n > 0 {
-			counts = append(counts, withVerb(n)+" "+strings.ToLower(outcomeOfGrade[grade]))
+			counts = append(counts, withVerb(n)+" "+GradeWords(grade))
 		}
 	}
 	switch counted := c.Counted(); len(counted) {
 	case 0:
 		return "No figure or table has been compared numerically."
 	case 1:
-		return "The one figure or table that we compared numerically is " + strings.ToLower(outcomeOfGrade[counted[0].Reproduced]) + "."
+		return "The one figure or table that we compared numerically is " + GradeWords(counted[0].Reproduced) + "."
 	default:
 		return fmt.Sprintf("Of the %d figures and tables that we compared numerically, %s.", len(counted), listed(counts))
 	}
@@ -316,8 +353,10 @@ func (c Card) Total() string {
 // CalibratedLegend explains the tag "calibrated".
 const CalibratedLegend = "Calibrated: we fitted the model to the paper's results, so a match isn't independent confirmation."
 
-// Legend explains the tags that the card's outcomes have.
-func (c Card) Legend() string { return c.explainTags(func(string) string { return "" }) }
+// Legend explains the tags that the card's outcomes have, and the library's values.
+func (c Card) Legend() string {
+	return joined(c.explainTags(func(string) string { return "" }), c.LibraryLegend())
+}
 
 // explainTags puts the mark of each tag in front of its explanation.
 func (c Card) explainTags(mark func(tag string) string) string {

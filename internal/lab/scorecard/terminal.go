@@ -22,17 +22,28 @@ func indent(prefix, text string, width int) string {
 
 // Text is the line's summary for a terminal of the given width.
 func (l Line) Text(width int) string {
-	return indent("", l.Heading(), width) + indent("  ", l.HeadlineText(), width) +
-		indent("  ", l.Summary.TaggedOutcome()+". "+l.Explain(), width)
+	text := indent("", l.Heading(), width) + indent("  ", l.HeadlineText(), width)
+	for _, q := range l.SupportingQuantities() {
+		text += indent("  ", l.Compare(q), width)
+	}
+	return text + indent("  ", l.Summary.TaggedOutcome()+". "+l.Explain(), width)
 }
 
 // Brief is the overview for a terminal of the given width: a table of the figures and tables that count in the total,
 // with the name of each headline value and the largest miss below its row.
 func (c Card) Brief(width int) string {
-	const leastNameWidth = 20
+	const leastNameWidth, libraryColumn = 20, 2
 	heads := []string{"Paper", "Ours", "Within 25%", "Reproduced"}
+	library := c.Counted().LibraryName()
+	if library != "" {
+		heads = slices.Insert(heads, libraryColumn, library)
+	}
 	cellsOf := func(r Row) []string {
-		return []string{r.Summary.Published, r.Summary.Ours, r.Matched, joined(r.Answer, r.Footnotes)}
+		values := []string{r.Summary.Published, r.Summary.Ours}
+		if library != "" {
+			values = append(values, r.LibraryCell())
+		}
+		return append(values, r.Matched, joined(r.Answer, r.Footnotes))
 	}
 	widths, longestName := make([]int, len(heads)), 0
 	for _, r := range c.Rows() {
@@ -50,7 +61,7 @@ func (c Card) Brief(width int) string {
 		return text + "  " + cells[last]
 	}
 	if width-length(align(heads)) < min(longestName, leastNameWidth) {
-		first = 2 // Both values move to the line below the row.
+		first = len(heads) - 2 // The values move to the line below the row.
 	}
 	nameWidth := max(min(longestName, width-length(align(heads))), 1)
 
@@ -60,14 +71,20 @@ func (c Card) Brief(width int) string {
 		fmt.Fprintf(&b, "%-*s%s\n%s", nameWidth, top, align(cells), rest)
 	}
 	for _, p := range c.Counted().Papers() {
-		write(p.Title, heads)
+		forPaper := func(cells []string) []string { // The columns stay aligned with those of the other papers.
+			if library != "" && p.Lines.LibraryName() == "" {
+				return slices.Replace(slices.Clone(cells), libraryColumn, libraryColumn+1, "")
+			}
+			return cells
+		}
+		write(p.Title, forPaper(heads))
 		b.WriteString(strings.Repeat("─", nameWidth+length(align(heads))) + "\n")
 		for _, r := range p.Lines.Rows() {
-			write(r.Name(), cellsOf(r))
+			write(r.Name(), forPaper(cellsOf(r)))
 			if first == 0 {
-				b.WriteString(indent("    ", r.Summary.Metric, width))
+				b.WriteString(indent("    ", r.Summary.Metric, width) + indent("    ", r.Shortfall(), width))
 			} else {
-				b.WriteString(indent("    ", r.HeadlineText(), width))
+				b.WriteString(indent("    ", r.DescribeValues(), width))
 			}
 			b.WriteString(indent("    ", r.LargestMiss(), width))
 		}

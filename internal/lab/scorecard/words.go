@@ -13,7 +13,8 @@ import (
 )
 
 // Key explains the detailed scorecard.
-const Key = "We chose the thresholds (10%, 25% and a factor of two) after seeing the results. " +
+const Key = "We chose the thresholds (10%, 25% and a factor of two) after seeing the results, " +
+	"and only later made an outcome depend on the finding and the headline value. " +
 	"Each effect also has a control, which is a run without the mechanism. The control passes if the effect disappears."
 
 // KeyOfValues explains [Line.ValuesTable].
@@ -130,10 +131,10 @@ func (l Line) Title() string { return Title(l.Paper) }
 
 // RunName is the argument of `repro run` that computes the line: its published name, or else its experiments.
 func (l Line) RunName() string {
-	if define.ShortName(l.Item) == "" {
+	if l.resultKey == "" {
 		return strings.Join(l.Experiments, " ")
 	}
-	return define.PublishedResult{Paper: l.Paper, Item: l.Item}.Name()
+	return define.PublishedResult{Paper: l.Paper, Key: l.resultKey}.Name()
 }
 
 // Heading names the line and what it shows.

@@ -46,6 +46,7 @@ var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"scoreRule":         func() string { return scorecard.Rule },
 	"sharedExplanation": func() string { return scorecard.SharedExplanation },
 	"keepEquations":     strings.NewReplacer(" = ", "\u00a0=\u00a0").Replace,
+	"isCrowded":         isCrowded,
 	"isTable":           isTable,
 	"markBeyondAxis":    markBeyondAxis,
 	"valuesKey":         func() string { return scorecard.KeyOfValues },
