@@ -12,8 +12,8 @@ method: |
   We vary the wait (dial_wait) in three configurations of lifeguard2018/interval, with SWIM, 32 slow members, and 16 s stalls.
   With 10s, a probe waits until the whole backlog is read, as it does in the scored model.
 
-  We chose these configurations and the claim after seeing results, so they don't affect the outcomes of Tables IV and VII. We
-  then fixed the claim, its control, and a fresh set of seeds before running these trials.
+  We chose these configurations and the claim after seeing results, so they don't affect the outcomes of Tables IV and VII.
+  These trials use fresh seeds, which were fixed in advance together with the claim and its control.
 worlds: [simulation]
 system:
   protocol: swim

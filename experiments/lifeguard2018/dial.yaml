@@ -9,8 +9,7 @@ method: |
   replies then spread the suspicion to other slow members.
 
   We run both behaviors with the model and full sweep of lifeguard2018/interval. The length of the wait is an assumption, which
-  lifeguard2018/handling varies. We wrote the claims after seeing the effect in other trials, and settled on five repetitions
-  after seeing the first two.
+  lifeguard2018/handling varies. We chose the claims and the number of repetitions after seeing results.
 worlds: [simulation]
 system:
   protocol: swim

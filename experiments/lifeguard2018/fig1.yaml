@@ -13,9 +13,8 @@ method: |
   used a cluster with two updates per second. We fixed this model before running the experiment. The other values of the
   distress axis show how much it matters.
 
-  An overloaded member buffers at most 250 packets, except in the `unbounded` variant. We chose this limit knowing that it
-  affects Lifeguard's count. The probe ticker stays on schedule, as in memberlist v0.1.0. We added that setting (keep_pace)
-  after comparing our results with Table VI.
+  An overloaded member buffers at most 250 packets, except in the `unbounded` variant. The probe ticker stays on schedule, as
+  in memberlist v0.1.0 (keep_pace). We chose both settings after seeing results, knowing that the limit affects Lifeguard's count.
 worlds: [simulation]
 system:
   protocol: swim
@@ -147,7 +146,7 @@ scorecard:
     shows: Lifeguard prevents most false positives under CPU starvation
     effect: [prevents]
     numbers: [fp, fpm]
-    plot: fig1-healthy
+    plot: [fig1-healthy, fig1]
     table:
       title: False positives in 5 minutes
       axis: overloaded members
@@ -159,5 +158,8 @@ scorecard:
     quantities:
       - {name: "Times per trial that one healthy member marks another dead, under SWIM with 4 members overloaded", claim: fpm-swim, number: 3, unit: "1", headline: true}
       - {name: "Lifeguard's false positives, with 32 overloaded", claim: fp-lifeguard, number: 6, unit: "1"}
+    library:
+      name: memberlist
+      cannot_test: we can run 100 of its members only in virtual time, where we can't starve them of CPU
     setup: changed
     note: We measured the overload on memberlist without Consul, on a current Linux kernel.

@@ -13,9 +13,9 @@ method: |
   reported by healthy members. We divide the paper's totals by its 4,320 trials per variant. Byte counts model Consul 0.8 with
   compression.
 
-  We calibrated the model of a slow member on Figure 2 and Table IV, and chose the thresholds of the main checks after seeing
-  earlier runs. README.md lists the assumptions. The probe ticker stays on schedule, as in memberlist v0.1.0. We added that
-  setting (keep_pace) after comparing our results with Table VI.
+  We calibrated the model of a slow member on Figure 2 and Table IV. README.md lists the assumptions. The probe ticker stays on
+  schedule, as in memberlist v0.1.0 (keep_pace). We chose that setting, the thresholds of the main checks, and the headline
+  values after seeing results, including those for Table VI.
 worlds: [simulation]
 system:
   protocol: swim
@@ -196,6 +196,16 @@ claims:
     kind: range
     tolerance: [103, 125]
     unit: "% of SWIM"
+  - id: extra-messages
+    statement: "Lifeguard sends 10.6% more messages than SWIM"
+    location: table VI
+    published: 10.59
+    known: derived
+    measured: '100 * mean(where(messages_sent, {config: lifeguard})) / mean(where(messages_sent, {config: swim})) - 100'
+    kind: agrees
+    repetitions: 10
+    reading_error: 0.005
+    unit: "%"
   - id: fp-count
     each: config
     statement: "{}: false positives per trial"
@@ -334,16 +344,30 @@ scorecard:
         - {name: Buddy System, claim: by-members-buddy, digits: 1}
         - {name: Lifeguard, claim: by-members-lifeguard, digits: 3}
     quantities:
-      - {name: "Lifeguard's highest false positive count relative to SWIM's, with 1 to 32 slow members", claim: every-c, unit: "%", digits: 1}
+      - {name: "Lifeguard's highest false positive count relative to SWIM's, with 1 to 32 slow members", claim: every-c, unit: "%", digits: 1, headline: true}
       - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library
+      claims:
+        - {ours: every-c, theirs: every-c}
+        - {ours: by-members-swim, theirs: by-members-swim}
+        - {ours: by-members-lifeguard, theirs: by-members-lifeguard}
+      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration, so each of its points rests on only 48 trials.
     setup: fitted
-    note: We fitted the model of a slow member to SWIM's curve in this figure.
+    note: We divided the paper's totals by its 480 trials per point. We fitted the model of a slow member to SWIM's curve in this figure.
   - item: Figure 3
     topic: reports by healthy members
     shows: Lifeguard prevents most false positives reported by healthy members
     effect: [protects-healthy]
     quantities:
       - {name: "False positives reported by healthy members, relative to SWIM", claim: protects-healthy, unit: "%", digits: 1}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library
+      claims:
+        - {ours: protects-healthy, theirs: protects-healthy}
+      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration.
     setup: fitted
     note: We don't have this figure's values. Table IV reports their sums.
   - item: Table IV
@@ -353,15 +377,26 @@ scorecard:
     numbers: [fp-count-swim, fp, fpm-count-swim, fpm]
     plot: fig2-share
     table:
-      title: False positives reported by any member (FP) and by healthy members (FP−)
+      title: False positives in 4,320 trials, reported by any member (FP) and by healthy members (FP−)
       columns:
-        - {name: FP per trial, claim: fp-count, digits: 2}
-        - {name: FP− per trial, claim: fpm-count, digits: 3}
+        - {name: FP events, claim: fp-count, scale: 4320, digits: 0, printed: [339002, 229574, 10174, 318935, 5193]}
+        - {name: FP− events, claim: fpm-count, scale: 4320, digits: 0}
         - {name: "FP as % of SWIM", claim: fp, digits: 2}
         - {name: "FP− as % of SWIM", claim: fpm, digits: 2}
     quantities:
       - {name: "False positives relative to SWIM", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library
+      claims:
+        - {ours: fp-count-swim, theirs: swim-count}
+        - {ours: fp-count-lifeguard, theirs: lifeguard-count}
+        - {ours: fpm-count-swim, theirs: healthy-count-swim}
+        - {ours: fpm-count-lifeguard, theirs: healthy-count-lifeguard}
+        - {ours: fp-lifeguard, theirs: share}
+        - {ours: fpm-lifeguard, theirs: protects-healthy}
+      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration, and multiplied its counts by ten to match the paper's ten repetitions.
     setup: fitted
     note: We use the paper's design. We had seen this table when we chose the model of a slow member. We don't know why the authors saw so few bursts.
   - item: Table VI
@@ -370,14 +405,18 @@ scorecard:
     effect: [costs-messages]
     numbers: [messages-count-swim, messages, bytes-count-swim, bytes]
     table:
-      title: Messages and bytes sent per trial
+      title: Messages and bytes sent in 4,320 trials
       columns:
-        - {name: messages (thousands), claim: messages-count, scale: 0.001, digits: 1}
-        - {name: bytes (millions), claim: bytes-count, scale: 0.000001, digits: 1}
-        - {name: "messages as % of SWIM", claim: messages, digits: 1}
-        - {name: "bytes as % of SWIM", claim: bytes, digits: 1}
+        - {name: messages (millions), claim: messages-count, scale: 0.00432, digits: 2}
+        - {name: bytes (GiB), claim: bytes-count, scale: 0.00000402331352, digits: 2} # 4,320 / 2^30
+        - {name: "messages as % of SWIM", claim: messages, digits: 2}
+        - {name: "bytes as % of SWIM", claim: bytes, digits: 2}
     quantities:
       - {name: "Messages sent, relative to SWIM", claim: messages-lifeguard, unit: "%", digits: 1}
       - {name: "Bytes sent, relative to SWIM", claim: bytes-lifeguard, unit: "%", digits: 1}
+      - {name: "Extra messages that Lifeguard sends, relative to SWIM", claim: extra-messages, digits: 1, headline: true}
+    library:
+      name: memberlist
+      cannot_test: it always gossips the confirmations that make up Lifeguard's extra messages, even with SWIM's settings
     setup: fitted
     note: We use the paper's design, with the model that we fitted to Figure 2. Byte counts assume Consul 0.8's metadata.

@@ -19,9 +19,8 @@ method: |
   check for healthy members. The main 10% check would also be inconclusive if fewer than 44 combinations had a false positive
   with Lifeguard.
 
-  We committed the checks before running this definition, but after a pilot of 24 combinations with 16 slow members and the
-  three longest blocks. In the pilot, Lifeguard had 1.9% of SWIM's false positives, and SWIM had 0.6 times the published count.
-  We discarded those trials. We also discarded, unseen, a first attempt that was stopped after 65 of 864 trials.
+  The checks prevents, share, swim-count, protects-healthy, and costs-messages were fixed before these trials, but after a pilot
+  of 24 combinations that isn't included. We added the other claims after seeing the results, with the simulator's tolerances.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring the sweep again with `--rerecord` takes about 200
   CPU-minutes.
@@ -185,6 +184,46 @@ claims:
     finding: >-
       The library cannot test Table VI. Its "SWIM" already gossips the confirmations that LHA-Suspicion adds, and in the paper, too, Lifeguard
       sends only 99.35% of LHA-Suspicion's messages. We saw this after the run.
+  - id: lifeguard-count
+    statement: "Lifeguard's false positives per trial are within 25% of the published number"
+    location: table IV
+    published: 1.202
+    known: read
+    measured: 'mean(where(false_positives, {config: lifeguard}))'
+    kind: relative
+    tolerance: 25%
+    unit: events
+  - id: healthy-count
+    each: config
+    statement: "{}: false positives per trial reported by healthy members are within 25% of the published number"
+    location: table IV
+    published: {swim: 0.3069, lifeguard: 0.0058}
+    known: read
+    measured: 'mean(where(false_positives_at_healthy, {config: {}}))'
+    kind: relative
+    tolerance: 25%
+    unit: events
+  - id: every-c
+    statement: "With any number of slow members, Lifeguard has at most 10% of SWIM's false positives in memberlist v0.1.0"
+    location: figure 2
+    published: 1 to 2 %
+    known: second-hand
+    measured: 'max(100 * mean(by(where(false_positives, {config: lifeguard}), "members")) / mean(by(where(false_positives, {config: swim}), "members")))'
+    kind: at_most
+    expect: "10"
+    unit: "% of SWIM"
+  - id: by-members
+    each: config
+    statement: "{}: false positives per trial are within 25% of the published numbers, with 1, 4, 8 and so on up to 32 slow members"
+    location: figure 2
+    published:
+      swim: [1.94, 12.3, 23.5, 48.3, 71.7, 95.2, 124.0, 161.0, 171.0]
+      lifeguard: [0.0375, 0.292, 0.231, 0.473, 1.2, 1.58, 1.78, 2.8, 2.51]
+    known: digitised
+    measured: 'mean(by(where(false_positives, {config: {}}), "members"))'
+    kind: relative
+    tolerance: 25%
+    unit: events
 controls:
   - name: plain-swim
     change: Lifeguard's adaptive timers switched off

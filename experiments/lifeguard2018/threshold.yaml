@@ -9,8 +9,8 @@ method: |
   ends when all members are healthy again, or after 120 s. We measure the time from the start of the block until the first and
   the last unblocked member declare a blocked member dead.
 
-  We chose the threshold of the main check after seeing earlier runs. The probe ticker stays on schedule, as in memberlist
-  v0.1.0. We added that setting (keep_pace) after comparing our results with Table VI.
+  The probe ticker stays on schedule, as in memberlist v0.1.0 (keep_pace). We chose that setting and the threshold of the main
+  check after seeing results.
 worlds: [simulation]
 system:
   protocol: swim

@@ -7,8 +7,8 @@ method: |
   This repeats the full sweep and ten repetitions of lifeguard2018/threshold for the paper's nine pairs of α and β. SWIM uses α
   = 5. The last row follows from Table V, and is scored there.
 
-  We chose the threshold of the main check after seeing earlier runs. The probe ticker stays on schedule, as in memberlist
-  v0.1.0. We added that setting (keep_pace) after comparing our results with Table VI.
+  The probe ticker stays on schedule, as in memberlist v0.1.0 (keep_pace). We chose that setting and the threshold of the main
+  check after seeing results.
 worlds: [simulation]
 system:
   protocol: swim
@@ -78,7 +78,7 @@ claims:
     each: setting
     statement: "{}: first detection, median, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 53.14, l2b4: 54.1, l2b6: 54.34, l4b2: 82.96, l4b4: 83.04, l4b6: 83.12, l5b2: 99.76, l5b4: 99.52}
+    published: {l2b2: 53.14, l2b4: 54.1, l2b6: 54.34, l4b2: 82.96, l4b4: 83.04, l4b6: 83.12, l5b2: 99.76, l5b4: 99.52, l5b6: 100.08}
     known: second-hand
     measured: '100 * median(where(anomaly_detection, {setting: {}})) / median(where(anomaly_detection, {setting: swim}))'
     kind: agrees
@@ -88,7 +88,7 @@ claims:
     each: setting
     statement: "{}: first detection, 99%, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 69.81, l2b4: 72.88, l2b6: 75.53, l4b2: 94.28, l4b4: 96.17, l4b6: 96.82, l5b2: 104.95, l5b4: 102.71}
+    published: {l2b2: 69.81, l2b4: 72.88, l2b6: 75.53, l4b2: 94.28, l4b4: 96.17, l4b6: 96.82, l5b2: 104.95, l5b4: 102.71, l5b6: 105.54}
     known: second-hand
     measured: '100 * quantile(where(anomaly_detection, {setting: {}}), 0.99) / quantile(where(anomaly_detection, {setting: swim}), 0.99)'
     kind: agrees
@@ -98,7 +98,7 @@ claims:
     each: setting
     statement: "{}: first detection, 99.9%, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 76.08, l2b4: 75.41, l2b6: 80.36, l4b2: 99.07, l4b4: 93.71, l4b6: 94.69, l5b2: 112.32, l5b4: 111.44}
+    published: {l2b2: 76.08, l2b4: 75.41, l2b6: 80.36, l4b2: 99.07, l4b4: 93.71, l4b6: 94.69, l5b2: 112.32, l5b4: 111.44, l5b6: 109.28}
     known: second-hand
     measured: '100 * quantile(where(anomaly_detection, {setting: {}}), 0.999) / quantile(where(anomaly_detection, {setting: swim}), 0.999)'
     kind: agrees
@@ -108,7 +108,7 @@ claims:
     each: setting
     statement: "{}: full dissemination, median, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 55.12, l2b4: 56.28, l2b6: 56.74, l4b2: 84.42, l4b4: 84.03, l4b6: 84.42, l5b2: 99.92, l5b4: 99.61}
+    published: {l2b2: 55.12, l2b4: 56.28, l2b6: 56.74, l4b2: 84.42, l4b4: 84.03, l4b6: 84.42, l5b2: 99.92, l5b4: 99.61, l5b6: 100.08}
     known: second-hand
     measured: '100 * median(where(anomaly_dissemination, {setting: {}})) / median(where(anomaly_dissemination, {setting: swim}))'
     kind: agrees
@@ -118,7 +118,7 @@ claims:
     each: setting
     statement: "{}: full dissemination, 99%, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 73.07, l2b4: 76.96, l2b6: 79.15, l4b2: 97.05, l4b4: 96.69, l4b6: 96.52, l5b2: 105.73, l5b4: 105.08}
+    published: {l2b2: 73.07, l2b4: 76.96, l2b6: 79.15, l4b2: 97.05, l4b4: 96.69, l4b6: 96.52, l5b2: 105.73, l5b4: 105.08, l5b6: 106.62}
     known: second-hand
     measured: '100 * quantile(where(anomaly_dissemination, {setting: {}}), 0.99) / quantile(where(anomaly_dissemination, {setting: swim}), 0.99)'
     kind: agrees
@@ -128,7 +128,7 @@ claims:
     each: setting
     statement: "{}: full dissemination, 99.9%, as a percentage of SWIM's"
     location: table VII
-    published: {l2b2: 76.2, l2b4: 75.11, l2b6: 78.58, l4b2: 92.17, l4b4: 95.14, l4b6: 92.71, l5b2: 107.64, l5b4: 107.93}
+    published: {l2b2: 76.2, l2b4: 75.11, l2b6: 78.58, l4b2: 92.17, l4b4: 95.14, l4b6: 92.71, l5b2: 107.64, l5b4: 107.93, l5b6: 107.49}
     known: second-hand
     measured: '100 * quantile(where(anomaly_dissemination, {setting: {}}), 0.999) / quantile(where(anomaly_dissemination, {setting: swim}), 0.999)'
     kind: agrees
@@ -147,15 +147,16 @@ scorecard:
     topic: tuning for speed
     effect: [alpha-hastens]
     numbers: [first-median, first-99, first-999, full-median, full-99, full-999]
+    counted_elsewhere: [first-median-l5b6, first-99-l5b6, first-999-l5b6, full-median-l5b6, full-99-l5b6, full-999-l5b6]
     table:
       title: Lifeguard's results as a percentage of SWIM's
       rows:
-        - {name: "First detection, median", claim: first-median, digits: 1}
-        - {name: "First detection, 99%", claim: first-99, digits: 1}
-        - {name: "First detection, 99.9%", claim: first-999, digits: 1}
-        - {name: "Full dissemination, median", claim: full-median, digits: 1}
-        - {name: "Full dissemination, 99%", claim: full-99, digits: 1}
-        - {name: "Full dissemination, 99.9%", claim: full-999, digits: 1}
+        - {name: "First detection, median", claim: first-median, digits: 2}
+        - {name: "First detection, 99%", claim: first-99, digits: 2}
+        - {name: "First detection, 99.9%", claim: first-999, digits: 2}
+        - {name: "Full dissemination, median", claim: full-median, digits: 2}
+        - {name: "Full dissemination, 99%", claim: full-99, digits: 2}
+        - {name: "Full dissemination, 99.9%", claim: full-999, digits: 2}
     quantities:
-      - {name: "Median detection time at α = β = 2, relative to SWIM", claim: first-median-l2b2, unit: "%", digits: 0}
+      - {name: "Median detection time at α = β = 2, relative to SWIM", claim: first-median-l2b2, unit: "%", digits: 2}
     setup: fitted

@@ -8,9 +8,8 @@ method: |
   log10(n) periods, and β times as long without confirmations. SWIM uses α = 5. The last row comes from Table IV, and is scored
   there.
 
-  We chose the threshold of the main check after seeing earlier runs. The probe ticker stays on schedule, as in memberlist
-  v0.1.0. We added that setting (keep_pace) after comparing our results with Table VI. We reduced the repetitions from ten to
-  three at one point, and restored them after evaluating those three. The outcome was the same.
+  The probe ticker stays on schedule, as in memberlist v0.1.0 (keep_pace). We chose that setting and the threshold of the main
+  check after seeing results, and settled on the paper's ten repetitions after seeing the outcome of three, which was the same.
 worlds: [simulation]
 system:
   protocol: swim
@@ -88,7 +87,7 @@ claims:
     each: setting
     statement: "{}: false positives, as a percentage of those with SWIM"
     location: table VII
-    published: {l2b2: 98.37, l2b4: 43.64, l2b6: 24.16, l4b2: 37.72, l4b4: 8.04, l4b6: 3.18, l5b2: 26.61, l5b4: 5.43}
+    published: {l2b2: 98.37, l2b4: 43.64, l2b6: 24.16, l4b2: 37.72, l4b4: 8.04, l4b6: 3.18, l5b2: 26.61, l5b4: 5.43, l5b6: 1.53}
     known: second-hand
     measured: '100 * mean(where(false_positives, {setting: {}})) / mean(where(false_positives, {setting: swim}))'
     kind: agrees
@@ -98,7 +97,7 @@ claims:
     each: setting
     statement: "{}: false positives reported by healthy members, as a percentage of those with SWIM"
     location: table VII
-    published: {l2b2: 31.15, l2b4: 22.47, l2b6: 13.65, l4b2: 20.29, l4b4: 9.5, l4b6: 4.83, l5b2: 15.38, l5b4: 5.05}
+    published: {l2b2: 31.15, l2b4: 22.47, l2b6: 13.65, l4b2: 20.29, l4b4: 9.5, l4b6: 4.83, l5b2: 15.38, l5b4: 5.05, l5b6: 1.89}
     known: second-hand
     measured: '100 * mean(where(false_positives_at_healthy, {setting: {}})) / mean(where(false_positives_at_healthy, {setting: swim}))'
     kind: agrees
@@ -117,12 +116,20 @@ scorecard:
     shows: A lower α detects sooner, and a higher β keeps false positives down
     effect: [beta-protects]
     numbers: [fp, fpm]
+    counted_elsewhere: [fp-l5b6, fpm-l5b6]
     table:
       title: Lifeguard's results as a percentage of SWIM's
       rows:
-        - {name: False positives (FP), claim: fp, digits: 1}
-        - {name: FP reported by healthy members, claim: fpm, digits: 1}
+        - {name: False positives (FP), claim: fp, digits: 2}
+        - {name: FP reported by healthy members, claim: fpm, digits: 2}
     quantities:
-      - {name: "With Lifeguard's shortest timeouts, how often one healthy member marks another dead, relative to SWIM", claim: fpm-l2b2, unit: "%", digits: 0, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+      - {name: "With Lifeguard's shortest timeouts, how often one healthy member marks another dead, relative to SWIM", claim: fpm-l2b2, unit: "%", digits: 2, headline: true, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library
+      claims:
+        - {ours: fp-l5b6, theirs: share}
+        - {ours: fpm-l5b6, theirs: protects-healthy}
+      note: We ran unmodified v0.1.0 only with α = 5 and β = 6, in virtual time and without calibration.
     setup: fitted
     note: We use the paper's design, with the model that we fitted to Figure 2. We don't know why the authors saw so few bursts. The paper's last setting, α = 5 and β = 6, is the Lifeguard row of Tables IV and V.

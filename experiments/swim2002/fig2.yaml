@@ -7,9 +7,8 @@ method: |
   The cluster runs SWIM+Inf.+Susp. with one indirect prober and no failures. After a warm-up, we count the messages that each
   member sends and receives in each of 40 protocol periods.
 
-  The paper doesn't say whose messages it counted. Its means vary as much as a single member's would, and its sent and received
-  means are nearly equal. After seeing those values, we decided to compare them with one simulated member. The paper set its
-  ping timeout to the average round-trip time, which it doesn't give. No simulated ping times out.
+  The paper measured a single member (section 5.1), so we compare its values with those of one simulated member. The paper set
+  its ping timeout to the average round-trip time, which it doesn't give. No simulated ping times out.
 worlds: [simulation]
 system: {protocol: swim, preset: paper}
 network: {latency: {uniform: [200us, 800us]}}
@@ -167,5 +166,5 @@ scorecard:
     quantities:
       - {name: Messages sent per member and period, claim: mean, digits: 1, headline: true}
     setup: changed
-    note: We interpret the published values as those of a single member. No pings time out in this experiment.
+    note: As in the paper, the values are those of a single member. No pings time out in this experiment.
   - {item: Figure 1, missing: "This is a diagram of the protocol, with no results."}

@@ -8,8 +8,8 @@ method: |
   lets one list borrow the slots that the other leaves empty, which is our choice. If it can't, joins, suspicions, and
   refutations compete for three slots. We approximate that with three slots in all, and count running processes.
 
-  We chose this interpretation and the claims after seeing results, so they don't affect the outcome of Figure 4. We then
-  fixed the claims and a fresh set of seeds before running these trials.
+  We chose this interpretation and the claims after seeing results, so they don't affect the outcome of Figure 4. These trials
+  use fresh seeds, which were fixed in advance together with the claims.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1}
 network: {latency: {uniform: [200us, 800us]}, loss: 10%}

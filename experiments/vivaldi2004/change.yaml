@@ -80,6 +80,7 @@ controls:
     fails: [recovers]
 scorecard:
   - item: Network changes
+    name: change
     shows: Coordinates recover after a link changes
     effect: [recovers]
     quantities:

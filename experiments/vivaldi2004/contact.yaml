@@ -75,6 +75,7 @@ controls:
     fails: [near-only, five-per-cent]
 scorecard:
   - item: Distant contacts
+    name: contact
     shows: A few distant contacts untangle the map
     effect: [near-only, five-per-cent]
     quantities:

@@ -114,6 +114,17 @@ claims:
     known: second-hand
     measured: 'mean(where(median_relative_error, {dataset: planetlab490, space: 3d})) - mean(where(median_relative_error, {dataset: planetlab490, space: 5d})) < mean(where(median_relative_error, {dataset: planetlab490, space: 2d})) - mean(where(median_relative_error, {dataset: planetlab490, space: 3d}))'
     kind: order
+  - id: falling-planetlab
+    statement: Five dimensions are more accurate than three, and three than two, on PlanetLab-490
+    location: our question
+    published: 5D < 3D < 2D
+    known: expected
+    measured: >-
+      [mean(where(median_relative_error, {dataset: planetlab490, space: 5d})),
+      mean(where(median_relative_error, {dataset: planetlab490, space: 3d})),
+      mean(where(median_relative_error, {dataset: planetlab490, space: 2d}))]
+    kind: order
+    order: rising
 controls:
   - name: no-height
     change: the height is switched off
@@ -130,6 +141,7 @@ controls:
     fails: [beyond-3d]
 scorecard:
   - item: Height
+    name: height
     shows: A height beats a third dimension
     effect: [height-planetlab, height-wondernetwork]
     quantities:
@@ -137,7 +149,12 @@ scorecard:
       - {name: "Median error on PlanetLab, 3D", claim: height-planetlab, number: 2, unit: "%", scale: 100, digits: 1}
     setup: other_data
   - item: Dimensions
+    name: dimensions
     plot: planetlab
     shows: More than three dimensions gain little
     effect: [beyond-3d]
+    quantities:
+      - {name: "Median error on PlanetLab, 2D", claim: falling-planetlab, number: 3, unit: "%", scale: 100, digits: 1}
+      - {name: "Median error on PlanetLab, 3D", claim: falling-planetlab, number: 2, unit: "%", scale: 100, digits: 1}
+      - {name: "Median error on PlanetLab, 5D", claim: falling-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
     setup: other_data

@@ -95,6 +95,16 @@ claims:
     kind: order
     finding: Near neighbors lower the error of the worst pairs, which are the short ones, by 17%. They raise the median error.
     # results: vivaldi2004/neighbours.near-tail%
+  - id: beyond-32-planetlab
+    statement: The median error is lower with 128 neighbors than with 32, on PlanetLab-490
+    location: our question
+    published: lower
+    known: expected
+    measured: >-
+      [mean(where(median_relative_error, {dataset: planetlab490, neighbours: 128, neighbour_choice: random})),
+      mean(where(median_relative_error, {dataset: planetlab490, neighbours: 32, neighbour_choice: random}))]
+    kind: order
+    order: rising
 controls:
   - name: frozen
     change: hosts do not move
@@ -104,9 +114,12 @@ controls:
     fails: [plateau-planetlab, plateau-synthetic]
 scorecard:
   - item: Neighbours
+    name: neighbours
     shows: More than 32 neighbors gain little
     effect: [plateau-planetlab]
+    plot: [neighbours-planetlab490, neighbours-p95-planetlab490]
     quantities:
       - {name: Median error with 4 neighbors, claim: up-to-32-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
       - {name: Median error with 32 neighbors, claim: up-to-32-planetlab, number: 4, unit: "%", scale: 100, digits: 1}
+      - {name: "Median error with 128 neighbors", claim: beyond-32-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
     setup: other_data

@@ -89,6 +89,28 @@ claims:
     known: remembered
     measured: 'mean(at(where(new_error_over_time_ms, {step: adaptive}), 1050)) < 0.5 * mean(at(where(new_error_over_time_ms, {step: constant}), 1050))'
     kind: order
+  - id: old-moved
+    statement: 50 s after the join, old hosts have moved less with the adaptive time step than with the constant one
+    location: our question
+    published: adaptive < constant
+    known: expected
+    measured: >-
+      [mean(at(where(old_displacement_over_time_ms, {step: adaptive}), 1050)),
+      mean(at(where(old_displacement_over_time_ms, {step: constant}), 1050))]
+    kind: order
+    order: rising
+    unit: ms
+  - id: old-error
+    statement: 50 s after the join, old hosts have a lower error with the adaptive time step than with the constant one
+    location: our question
+    published: adaptive < constant
+    known: expected
+    measured: >-
+      [mean(at(where(old_error_over_time_ms, {step: adaptive}), 1050)),
+      mean(at(where(old_error_over_time_ms, {step: constant}), 1050))]
+    kind: order
+    order: rising
+    unit: ms
 controls:
   - name: constant
     change: the time step does not adapt
@@ -97,7 +119,14 @@ controls:
     fails: [old-stay, old-accurate]
 scorecard:
   - item: Joining hosts
+    name: newcomers
     shows: With adaptive steps, new hosts do not disturb old ones
     effect: [old-stay, old-accurate]
+    plot: [error, displacement]
+    quantities:
+      - {name: "Old hosts' movement 50 s after the join, adaptive step", claim: old-moved, number: 1}
+      - {name: "Old hosts' movement 50 s after the join, constant step", claim: old-moved, number: 2}
+      - {name: "Old hosts' error 50 s after the join, adaptive step", claim: old-error, number: 1}
+      - {name: "Old hosts' error 50 s after the join, constant step", claim: old-error, number: 2}
     setup: changed
     note: We couldn't check our grid against the paper's.

@@ -61,6 +61,17 @@ claims:
     known: second-hand
     measured: 'median(where(height_ms_south_america, {dataset: wondernetwork242})) > 3 * max(median(where(height_ms_eurasia, {dataset: wondernetwork242})), median(where(height_ms_north_america, {dataset: wondernetwork242})))'
     kind: order
+  - id: heights
+    statement: South American hosts have a greater median height than those in Eurasia or North America, on WonderNetwork-242
+    location: our question
+    published: higher
+    known: expected
+    measured: >-
+      [max(median(where(height_ms_eurasia, {dataset: wondernetwork242})), median(where(height_ms_north_america, {dataset: wondernetwork242}))),
+      median(where(height_ms_south_america, {dataset: wondernetwork242}))]
+    kind: order
+    order: rising
+    unit: ms
 controls:
   - name: frozen
     change: hosts do not move
@@ -70,7 +81,11 @@ controls:
     fails: [south-america-high]
 scorecard:
   - item: Maps
+    name: placements
     shows: Badly connected hosts lie high above the plane
     effect: [south-america-high]
+    quantities:
+      - {name: "Median height in South America", claim: heights, number: 2, digits: 1}
+      - {name: "Median height in Eurasia or North America, whichever is greater", claim: heights, number: 1, digits: 1}
     setup: other_data
     note: South American cities stand in for the paper's Brazilian hosts.

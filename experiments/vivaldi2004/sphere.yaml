@@ -10,8 +10,8 @@ method: |
 
   A plane serves as a baseline. There are no heights. We do not know which radii the paper used.
 
-  The control "globe" has a sphere of 120 ms, which is large enough for the synthetic globe. We chose that radius after the
-  check had survived a control with 90 ms.
+  The control "globe" has a sphere of 120 ms, which is large enough for the synthetic globe. We chose that radius after
+  seeing that the check survives a control with 90 ms.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: false, neighbours: 32, time_step: adaptive, cc: 0.25, ce: 0.25, radius: 60ms}
 network: {dataset: synthetic-internet}
@@ -88,6 +88,15 @@ claims:
       >= 0.95 * mean(where(median_relative_error, {dataset: synthetic-internet, space: plane}))
     kind: order
     finding: The synthetic hosts lie on a globe with a radius of about 100 ms, so a sphere of that size fits them better than a plane.
+  - id: accurate-planetlab
+    statement: The plane and the best sphere both have a median error below 20%, on PlanetLab-490
+    location: our question
+    published: 0.2
+    known: expected
+    measured: >-
+      [mean(where(median_relative_error, {dataset: planetlab490, space: plane})),
+      min(mean(by(where(median_relative_error, {dataset: planetlab490, space: [sphere_30, sphere_60, sphere_90, sphere_120, sphere_200, sphere_400]}), "space")))]
+    kind: at_most
 controls:
   - name: frozen
     change: hosts do not move
@@ -103,6 +112,11 @@ controls:
     fails: [no-better-planetlab]
 scorecard:
   - item: Spheres
+    name: sphere
     shows: A sphere is no better than a plane
     effect: [no-better-planetlab]
+    plot: radius-planetlab490
+    quantities:
+      - {name: "Median error on PlanetLab, best sphere", claim: accurate-planetlab, number: 2, unit: "%", scale: 100, digits: 1}
+      - {name: "Median error on PlanetLab, plane", claim: accurate-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
     setup: other_data

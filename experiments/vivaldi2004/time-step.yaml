@@ -125,6 +125,28 @@ claims:
     measured: '[mean(where(movement_ms, {dataset: planetlab490, step: adaptive_0.25})), mean(where(movement_ms, {dataset: planetlab490, step: adaptive_0.5})), mean(where(movement_ms, {dataset: planetlab490, step: adaptive_1}))]'
     kind: order
     order: rising
+  - id: small-step
+    statement: After 600 s, the error is lower with δ = 0.1 than with δ = 0.001
+    location: our question
+    published: lower
+    known: expected
+    measured: >-
+      [mean(at(where(error_over_time_ms, {dataset: planetlab490, step: constant_0.1}), 600)),
+      mean(at(where(error_over_time_ms, {dataset: planetlab490, step: constant_0.001}), 600))]
+    kind: order
+    order: rising
+    unit: ms
+  - id: large-step
+    statement: Hosts move less per sample with δ = 0.1 than with δ = 1.0
+    location: our question
+    published: less
+    known: expected
+    measured: >-
+      [mean(where(movement_ms, {dataset: planetlab490, step: constant_0.1})),
+      mean(where(movement_ms, {dataset: planetlab490, step: constant_1}))]
+    kind: order
+    order: rising
+    unit: ms
 controls:
   - name: one-step
     change: all hosts take the same constant step
@@ -134,8 +156,13 @@ controls:
     fails: [too-slow, jumps, adaptive-quick]
 scorecard:
   - item: Time steps
+    name: time-step
     shows: Small constant steps are slow, large ones jump; adaptive ones converge quickly
     effect: [too-slow, jumps, adaptive-quick]
     quantities:
       - {name: "Error after 120 s, adaptive step", claim: adaptive-quick, number: 3, unit: ms}
+      - {name: "Error after 600 s, δ = 0.001", claim: small-step, number: 2, digits: 1}
+      - {name: "Error after 600 s, δ = 0.1", claim: small-step, number: 1, digits: 1}
+      - {name: "Movement per sample, δ = 0.1", claim: large-step, number: 1, digits: 1}
+      - {name: "Movement per sample, δ = 1.0", claim: large-step, number: 2, digits: 1}
     setup: other_data
