@@ -66,6 +66,7 @@ import "embed"
 //go:embed docs/use-datasets.md
 //go:embed docs/use-the-go-library.md
 //go:embed docs/write-a-paper.md
+//go:embed docs/write-a-replication.md
 //go:embed experiments/README.md
 //go:embed experiments/[^._]*.go
 //go:embed experiments/agreement/README.md
