@@ -14,7 +14,6 @@ import (
 	"sync"
 
 	"github.com/swimlab/swimlab"
-	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -101,7 +100,7 @@ func labHere() (*lab.Lab, error) {
 	if err != nil {
 		return nil, err
 	}
-	store, err := datasets.Default()
+	store, err := here.OpenDatasets()
 	if err != nil {
 		return nil, err
 	}

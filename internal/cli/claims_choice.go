@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/publish"
 )
 
 // claimChoice is what the arguments of `repro claims` name: whole experiments, or single claims
@@ -24,7 +25,7 @@ func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (
 	var choice claimChoice
 	var names []string
 	for _, arg := range args {
-		meant, err := l.Choose(definitions, []string{arg})
+		meant, err := publish.Choose(l, definitions, []string{arg})
 		if err == nil {
 			names = append(names, arg)
 			for _, d := range meant {
@@ -43,7 +44,7 @@ func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (
 		names, choice.single = append(names, experiment), append(choice.single, ids...)
 	}
 	var err error
-	choice.definitions, err = l.Choose(definitions, names)
+	choice.definitions, err = publish.Choose(l, definitions, names)
 	return choice, err
 }
 

@@ -71,6 +71,14 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 		e.asked = findAsked(e.names, shown)
 	}
 	printAnswer := func(w io.Writer) error { return s.printResults(w, l, definitions, e) }
+	check, err := s.compareWithRecordings(l, e)
+	if err != nil {
+		return failure{err}
+	}
+	isSpotCheck := len(check) > 0 && l.Profile == define.Smoke && s.format != "json" && !s.isVerbose()
+	if isSpotCheck { // A few trials say nothing about the experiment's tables and claims.
+		printAnswer = func(io.Writer) error { return nil }
+	}
 	var preview strings.Builder
 	if s.format == "text" && !e.papers {
 		if err := printAnswer(&preview); err != nil {
@@ -88,10 +96,13 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 		warnings = publish.CondenseNotes(warnings)
 	}
 	writeNotes(cmd.ErrOrStderr(), slices.Concat(s.describeWork(e), e.Since, warnings, publish.StoredResultsNotes(l, e.plans)))
-	if !l.Profile.Binding() {
+	if !l.Profile.Binding() && !isSpotCheck {
 		writeNotes(cmd.ErrOrStderr(), []string{fmt.Sprintf("The %s profile runs too few trials for reliable outcomes. For those, use the standard profile.", l.Profile)})
 	}
 	if err := printAnswer(cmd.OutOrStdout()); err != nil {
+		return err
+	}
+	if err := s.printRecordingChecks(cmd, check); err != nil {
 		return err
 	}
 	if e.asked != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
+	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -21,7 +22,8 @@ func papersOf(d *define.Definition) []string {
 	return []string{path.Dir(d.ID)}
 }
 
-// choosePaper looks for a paper among a workspace's experiments, and then among the built-in ones.
+// choosePaper looks for a paper among a workspace's experiments, and then among the built-in ones. If there is none of
+// that name, it returns the experiments that a document uses.
 func choosePaper(l *lab.Lab, definitions []*define.Definition, paper string) ([]*define.Definition, error) {
 	if own, err := filterByPaper(definitions, paper); err == nil {
 		return own, nil
@@ -30,7 +32,18 @@ func choosePaper(l *lab.Lab, definitions []*define.Definition, paper string) ([]
 	if err != nil {
 		return nil, err
 	}
-	return filterByPaper(slices.Concat(definitions, builtIn), paper)
+	found, unknown := filterByPaper(slices.Concat(definitions, builtIn), paper)
+	if unknown == nil {
+		return found, nil
+	}
+	document, err := publish.FindDocument(l, definitions, paper)
+	if document != nil {
+		return document.Choose(l, definitions)
+	}
+	if names := publish.NameDocuments(l, definitions); names != nil {
+		unknown = fmt.Errorf("%w, or a document: %s", unknown, strings.Join(names, ", "))
+	}
+	return nil, cmp.Or(err, unknown)
 }
 
 // filterByPaper keeps the experiments of one paper or directory, whose year may be left out.

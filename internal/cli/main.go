@@ -170,22 +170,22 @@ func newRootCommand(s *session) *cobra.Command {
 	}
 	root.SetFlagErrorFunc(s.explainFlag)
 	cobra.EnableCommandSorting = false // each group begins with what is asked first
-	group := func(title string, commands ...*cobra.Command) {
-		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
-		for _, c := range commands {
-			c.GroupID = title
-			root.AddCommand(c)
-		}
-	}
-	group("Start here", newServeCommand(s), newListCommand(s), newRunCommand(s), newInitCommand(s))
-	group("Reproduce and inspect results", newAllCommand(s), newScorecardCommand(s), newClaimsCommand(s), newVerifyCommand(s), newDiffCommand(s),
-		newTraceCommand(s), newWhyCommand(s), newMeasuresCommand(s), newNotebooksCommand(s))
-	group("Operate a cluster",
-		newBlameCommand(s), newExpectCommand(s), newTuneCommand(s), newClusterCommand(), newJoinCommand(), newCaptureCommand(), newQueryCommand(s))
-	group("Data and settings",
-		newDatasetsCommand(s, datasets.Default), newExportCommand(s), newReferenceCommand(s), newMergeCommand(s), newPackCommand(s),
-		newUnpackCommand(), newSiteCommand(s), newAssetsCommand(s), newSettingsCommand())
-	root.SetHelpCommandGroupID("Data and settings")
+	addCommandGroups(root, []commandGroup{
+		{"Learn", true, []*cobra.Command{newServeCommand(s)}},
+		{"Reproduce published results", true, []*cobra.Command{
+			newListCommand(s), newRunCommand(s), newAllCommand(s), newScorecardCommand(s), newClaimsCommand(s), newVerifyCommand(s),
+		}},
+		{"Write your own paper", true, []*cobra.Command{
+			newInitCommand(s), s.explainDocuments(newWhyCommand(s)), newTraceCommand(s), newMeasuresCommand(s),
+			newDatasetsCommand(s, s.store), newExportCommand(s), newReferenceCommand(s), newPackCommand(s),
+		}},
+		{"Operate a cluster", false, []*cobra.Command{
+			newBlameCommand(s), newExpectCommand(s), newTuneCommand(s), newClusterCommand(), newJoinCommand(), newCaptureCommand(), newQueryCommand(s),
+		}},
+		{"Results and setup", false, []*cobra.Command{
+			newDiffCommand(s), newMergeCommand(s), newUnpackCommand(), newNotebooksCommand(s), newSiteCommand(s), newAssetsCommand(s), newSettingsCommand(),
+		}},
+	})
 	root.AddCommand(newMemberCommand(), newRepeatCommand(s))
 	s.keepFormer(root)
 	return root

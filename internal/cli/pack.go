@@ -30,7 +30,8 @@ func newPackCommand(s *session) *cobra.Command {
 		Short: "Package experiments as an archive for artifact evaluation",
 		Long: `Run any missing trials, and then package the experiments for a reviewer. The archive contains the
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
-a script that builds and checks everything offline.
+a script that builds and checks everything offline. It also contains paper/paper.pdf and the PDFs
+of other packed documents that use the experiments, even if Git ignores them.
 
 The archive has every file that Git tracks. It also has all untracked files, except for:
   - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)

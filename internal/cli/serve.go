@@ -41,7 +41,7 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
     'http://127.0.0.1:8080/coordinates?dataset=wondernetwork242&space=sphere&t=end&theme=light'`,
 		Args: wants(0, 0, "no arguments"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			store, err := datasets.Default()
+			store, err := s.store()
 			if err != nil {
 				return err
 			}

@@ -145,7 +145,7 @@ func sourcesIn(carried fs.FS) run.Sources {
 }
 
 // store has the datasets.
-func (s *session) store() (*datasets.Store, error) { return datasets.Default() }
+func (s *session) store() (*datasets.Store, error) { return s.workspace.OpenDatasets() }
 
 // config is what the settings of this call say of its lab.
 func (s *session) config() run.Config {
@@ -203,7 +203,7 @@ func (s *session) planned(names []string, how func(*lab.Lab, *define.Definition)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	wanted, err := l.Choose(definitions, names)
+	wanted, err := publish.Choose(l, definitions, names)
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -227,6 +227,9 @@ func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
 	case err == nil:
 		return nil, nil, fmt.Errorf("%s is a directory of experiments; choose a single experiment, such as %s", name, meant[0].ID)
 	default:
+		if document, _ := publish.FindDocument(l, definitions, name); document != nil {
+			return nil, nil, fmt.Errorf("%s is a document, but a single experiment is needed here; choose one from `repro list %s`", document.File, name)
+		}
 		var found bool
 		if d, found = publish.FindArtifact(definitions, name); !found {
 			return nil, nil, err
@@ -243,7 +246,10 @@ func (s *session) publishes() bool { return s.config().Publishes() }
 func (s *session) experimentNames(_ *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
 	var names []string
 	if s.configure() == nil && s.unpack() == nil {
-		_, definitions, _ := s.open()
+		l, definitions, err := s.open()
+		if err == nil {
+			names = publish.NameDocuments(l, definitions)
+		}
 		for _, d := range definitions {
 			names = append(names, d.Address()+"\t"+d.Title)
 		}
@@ -268,7 +274,7 @@ func sharedFlags() *pflag.FlagSet {
 	flags.String("root", "", "workspace directory (default: the nearest enclosing workspace, or the current directory)")
 	flags.String("results", "", "directory for cached results (default: .repro/results in the workspace)")
 	flags.String("report", "", "directory for the HTML report (default: report in the workspace)")
-	flags.String("world", "", `backend to use, from the definition's "worlds" list (default: the first); runs any trials that have no recording`)
+	flags.String("world", "", `backend to use, from the definition's "worlds" list (default: the first); runs the trials that have no recording, or with --profile smoke or --no-reference, all trials`)
 	flags.Bool("verbose", false, "print all tables, claims and notes, and the progress of each experiment")
 	flags.Bool("no-reference", false, "compute every trial instead of reading stored results, and don't update paper/")
 	return flags

@@ -40,7 +40,15 @@ to the results cache.
 
 If a dataset isn't installed, verify uses stored results. If there are none, it reports the
 experiment as skipped, and only checks its files against the lockfile. It also skips trials of a
-member program (your own SWIM implementation), which it never starts.`,
+member program (your own SWIM implementation), which it never starts.
+
+The output labels each item that doesn't simply match:
+
+  different  A number changed, or someone edited the file. The exit status is 1.
+  restyled   Another version of swimlab presented the same numbers differently. JSON output lists
+             these files under "presentation".
+  skipped    The item wasn't checked, for the reason shown. If a document uses a skipped figure or
+             table, the output ends with a warning, and JSON lists it under "skipped_in_documents".`,
 		Example:           "  repro verify\n  repro verify swim2002/... --all",
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -96,6 +104,9 @@ member program (your own SWIM implementation), which it never starts.`,
 			// One line per experiment is enough: its figures, tables and claims are all skipped for the same reason.
 			found.Skipped = slices.DeleteFunc(found.Skipped, func(p publish.FileProblem) bool { return p.Problem == run.ProgramSkipped })
 			found.Skipped = append(found.Skipped, skipped...)
+			if s.format == "json" {
+				defer warnOfSkippedFiles(cmd.ErrOrStderr(), found)
+			}
 			return s.printVerification(cmd.OutOrStdout(), found)
 		},
 	}
@@ -179,6 +190,7 @@ func (s *session) printVerification(w io.Writer, v *publish.Verification) error 
 		if conclusion := v.Conclusion(s.nameCommand()); conclusion != "" {
 			writeNotes(w, []string{conclusion})
 		}
+		warnOfSkippedFiles(w, v)
 	}
 	if v.HasOnlyOrphans() {
 		return failure{fmt.Errorf("files that a document uses but nothing generates: %d; correct the document or the definition "+
@@ -188,6 +200,16 @@ func (s *session) printVerification(w io.Writer, v *publish.Verification) error 
 		return failure{fmt.Errorf("committed results and files that differ from the regenerated versions: %d; run `%s all` to update them", len(v.Different), s.nameCommand())}
 	}
 	return nil
+}
+
+// warnOfSkippedFiles ends the output with the skipped figures and tables that readers of a document will see.
+func warnOfSkippedFiles(w io.Writer, v *publish.Verification) {
+	if len(v.SkippedInDocuments) == 0 {
+		return
+	}
+	fmt.Fprintf(w, "\nWARNING: verify skipped %s that a document uses:\n  %s\n",
+		number.Counted(len(v.SkippedInDocuments), "figure or table file"), strings.Join(v.SkippedInDocuments, "\n  "))
+	writeNotes(w, []string{"Their numbers were not checked against the trials. The entries marked \"skipped\" give the reasons."})
 }
 
 func newDiffCommand(s *session) *cobra.Command {

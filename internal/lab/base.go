@@ -64,6 +64,27 @@ func (l *Lab) CheckBases(lock *lockfile.Lock, plans []*run.Plan) error {
 	return errors.Join(changed...)
 }
 
+// DescribeMovedBases returns a note for each experiment that extends a built-in one without naming a version, if it now
+// uses another version than the one in the lockfile. Only --accept allows that.
+func (l *Lab) DescribeMovedBases(lock *lockfile.Lock, plans []*run.Plan) (notes []string) {
+	for _, p := range Experiments(plans) {
+		entry, locked := lock.Experiment(p.Definition.ID)
+		heir := p.Definition.HeirOfForeign()
+		if !locked || heir == nil || strings.Contains(heir.Extends, "@") {
+			continue
+		}
+		base, was := heir.Base(), entry.Extends
+		if was == "" {
+			was = l.formerBase(p, entry)
+		}
+		if strings.HasPrefix(was, base.ID+"@") && was != base.Pinned() {
+			notes = append(notes, fmt.Sprintf("--accept moved %s from %s to %s, which can change its results. "+
+				"To go back, write `extends: %[2]s` in %[4]s, and run the command again.", p.Definition.ID, was, base.Pinned(), heir.File()))
+		}
+	}
+	return notes
+}
+
 // formerBase infers which version of the extended experiment was used, for an older lockfile that doesn't record it.
 // It returns the newest ID@VERSION that reproduces one of the lockfile's configurations, or "" if none does.
 func (l *Lab) formerBase(p *run.Plan, entry lockfile.Experiment) string {

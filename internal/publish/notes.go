@@ -115,7 +115,11 @@ func NotesWhere(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, keep func(*
 		}
 	}
 	for _, world := range slices.Sorted(maps.Keys(drawn)) {
-		notes = append(notes, fmt.Sprintf("drawn from recordings of world %s, not run: %s", world, InShort(drawn[world])))
+		note := fmt.Sprintf("drawn from recordings of world %s, not run: %s", world, InShort(drawn[world]))
+		if len(drawn[world]) == 1 {
+			note += fmt.Sprintf(". To measure a sample again, run `repro run %s --world %s --profile smoke`.", drawn[world][0], world)
+		}
+		notes = append(notes, note)
 	}
 	for _, why := range l.Missing(plans) {
 		notes = append(notes, "not run: "+why)

@@ -204,11 +204,16 @@ func folderTitle(root, folder string) string {
 	return folder
 }
 
+// FolderTitle is the title of the directory that a definition is in.
+func FolderTitle(l *lab.Lab, d *define.Definition) string {
+	return folderTitle(l.RootOf(d), folderOf(d))
+}
+
 // Titles are those of the folders that plans stand in.
 func Titles(l *lab.Lab, plans []*run.Plan) []string {
 	var titles []string
 	for _, p := range plans {
-		titles = append(titles, folderTitle(l.RootOf(p.Definition), folderOf(p.Definition)))
+		titles = append(titles, FolderTitle(l, p.Definition))
 	}
 	slices.Sort(titles)
 	return slices.Compact(titles)

@@ -15,6 +15,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 // paperLock is held by the process that reads, merges and writes paper/.
@@ -38,7 +39,7 @@ type Updated struct {
 	Regressed []string // claims that kept paper/ from being written; see [Regressed]
 	Since     []string // see [Since]
 	Changed   []string // files; see [Changes]
-	Notes     []string // about numbers in paper/ that a new version of swimlab changed, and about stale files
+	Notes     []string // about numbers in paper/ that a new version of swimlab changed, stale files, and new versions of bases
 	Outside   []string // experiments with claims or values that paper/ does not have
 	LeftOut   []string // what is not in the report, and why
 }
@@ -50,6 +51,9 @@ func (u *Publisher) Update(ctx context.Context, plans []*run.Plan, claims []judg
 	began := false
 	update := func() (err error) {
 		began = true
+		if err := u.removeAbandoned(ctx); err != nil {
+			return err
+		}
 		done, err = u.update(ctx, plans, claims)
 		return err
 	}
@@ -61,6 +65,18 @@ func (u *Publisher) Update(ctx context.Context, plans []*run.Plan, claims []judg
 		return u.update(ctx, plans, claims) // a report elsewhere can still be written
 	}
 	return done, err
+}
+
+// removeAbandoned removes the temporary files that a killed run left in paper/. The caller holds [paperLock], so no other
+// process is writing there, except to [run.CodeFile], which has its own lock.
+func (u *Publisher) removeAbandoned(ctx context.Context) error {
+	root := u.Lab.Root
+	return run.Locked(ctx, filepath.Join(root, filepath.FromSlash(run.CodeLock)), u.Lab.Store.Waits, func() error {
+		for _, folder := range []string{"paper", "paper/figures", "paper/tables"} {
+			atomicfile.RemoveAbandoned(filepath.Join(root, filepath.FromSlash(folder)))
+		}
+		return nil
+	})
 }
 
 // update does the work of [Publisher.Update], without taking the file lock.
@@ -104,9 +120,11 @@ func (u *Publisher) update(ctx context.Context, plans []*run.Plan, claims []judg
 	if len(published) == 0 {
 		return done, nil
 	}
+	moved := l.DescribeMovedBases(lock, published)
 	if done.Changed, done.Notes, err = Write(l, lab.Current(u.Definitions), published, u.Evaluate); err != nil {
 		return done, err
 	}
+	done.Notes = append(done.Notes, moved...)
 	return done, l.NoteOwnCode(ctx, published, claims)
 }
 

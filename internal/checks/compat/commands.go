@@ -10,6 +10,7 @@ import (
 
 var (
 	commandInHelp = regexp.MustCompile(`(?m)^  ([a-z]+)  +[A-Z]`)
+	namesInHelp   = regexp.MustCompile(`(?m)^  [A-Z][a-z ]+: ([a-z]+(?:, [a-z]+)+)$`)
 	flagInHelp    = regexp.MustCompile(`(?m)^  (?:(-[a-z]), |    )(--[a-z-]+)(?: ([a-zA-Z0-9]+))?  `)
 )
 
@@ -32,11 +33,15 @@ func (p Program) Commands(ctx context.Context, path ...string) ([]string, error)
 			}
 		}
 	}
-	for _, m := range commandInHelp.FindAllStringSubmatch(help, -1) {
-		if m[1] == "help" || m[1] == "completion" { // cobra's
+	var commands []string
+	for _, m := range slices.Concat(commandInHelp.FindAllStringSubmatch(help, -1), namesInHelp.FindAllStringSubmatch(help, -1)) {
+		commands = append(commands, strings.Split(m[1], ", ")...)
+	}
+	for _, command := range commands {
+		if command == "help" || command == "completion" { // cobra's
 			continue
 		}
-		below := append(slices.Clone(path), m[1])
+		below := append(slices.Clone(path), command)
 		more, err := p.Commands(ctx, below...)
 		if err != nil {
 			return nil, err

@@ -78,10 +78,13 @@ func readComputations(root string) (Computations, error) {
 	return all, nil
 }
 
+// CodeLock is held by the process that writes [CodeFile].
+const CodeLock = ".repro/code.lock"
+
 // UpdateComputations applies change to the workspace's [CodeFile] under a file lock, and drops the entries of deleted
 // files. It writes the file only if an entry has changed.
 func (l *Runner) UpdateComputations(ctx context.Context, change func(Computations)) error {
-	return Locked(ctx, filepath.Join(l.Root, ".repro", "code.lock"), l.Store.Waits, func() error {
+	return Locked(ctx, filepath.Join(l.Root, filepath.FromSlash(CodeLock)), l.Store.Waits, func() error {
 		before, err := readComputations(l.Root)
 		if err != nil {
 			return err

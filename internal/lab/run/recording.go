@@ -159,7 +159,7 @@ func (p *Plan) HowToMeasure(world string) string {
 
 // readRecordings reads the recordings of the plan's worlds, where there are any.
 func (l *Runner) readRecordings(p *Plan) error {
-	if l.Rerecord {
+	if l.Rerecord || l.MeasuresAgain() {
 		return nil
 	}
 	p.recordings = map[string]*Recording{}

@@ -49,7 +49,7 @@ type Config struct {
 	Share Share
 	// World, unless empty, is where experiments run, instead of the first world
 	// that each lists. Choosing a world that cannot be repeated is consent to run
-	// what is not recorded of it.
+	// what is not recorded of it; see also [Config.MeasuresAgain].
 	World string
 	// MemberProgram applies to experiments whose members are a user's program.
 	MemberProgram MemberProgram
@@ -77,6 +77,11 @@ type Config struct {
 // Changed says that the user changed the experiments for this call, with --set, --world or --member-program.
 func (c Config) Changed() bool {
 	return len(c.Overrides) > 0 || c.World != "" || c.MemberProgram.Override != ""
+}
+
+// MeasuresAgain reports whether trials of the named world run even if they are recorded.
+func (c Config) MeasuresAgain() bool {
+	return c.World != "" && !c.Rerecord && (c.Profile == define.Smoke || c.NoReference)
 }
 
 // Publishes says that this call gives the results that paper/ is made of.

@@ -19,8 +19,8 @@ const (
 	Referenced
 	// Recorded trials cannot be repeated, and are read from a recording.
 	Recorded
-	// Unrecorded trials cannot be repeated and are in no recording. They run only if the user passes --world or --rerecord,
-	// and are then cached.
+	// Unrecorded trials cannot be repeated and are in no recording, or the user asked to measure them again. They run only if
+	// the user passes --world or --rerecord, and are then cached.
 	Unrecorded
 	// Unavailable trials need a dataset that isn't installed, and have no stored results.
 	Unavailable
@@ -36,10 +36,8 @@ func (l *Runner) findSource(p *Plan, c *Cell) (err error) {
 	_, unrepeatable := c.World.(trial.Recorded)
 	if !unrepeatable {
 		err = l.findReference(p, c)
-	} else if r := p.recordings[c.Spec.World]; r != nil {
-		if k, _ := r.find(p, *c); k != nil && (k.code != "" || !l.meansAnother(*c, r.root == l.Swimlab)) {
-			c.recorded, c.canonical = k, k.spec // equal, except for keys that restore an old model
-		}
+	} else if k := l.findRecorded(p, *c); k != nil {
+		c.recorded, c.canonical = k, k.spec // equal, except for keys that restore an old model
 	}
 	switch {
 	case c.reference != nil:
@@ -52,6 +50,16 @@ func (l *Runner) findSource(p *Plan, c *Cell) (err error) {
 		c.Source = Unrecorded
 	}
 	return err
+}
+
+// findRecorded returns a configuration's trials in the plan's recordings, or nil.
+func (l *Runner) findRecorded(p *Plan, c Cell) *recordedCell {
+	if r := p.recordings[c.Spec.World]; r != nil {
+		if k, _ := r.find(p, c); k != nil && (k.code != "" || !l.meansAnother(c, r.root == l.Swimlab)) {
+			return k
+		}
+	}
+	return nil
 }
 
 // meansAnother reports whether a file of swimlab's own trials must not be used for a configuration, because the user's

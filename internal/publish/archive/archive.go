@@ -38,6 +38,8 @@ type Writer struct {
 	left    map[string]string // why files were left out
 	renamed map[string]string // see [Writer.avoidReserved]
 	entered []fs.FileInfo     // the folders that are being packed, outermost first
+
+	vendoredCopy string // see [Writer.addVendored]
 }
 
 // New begins an archive whose files stand below the folder name.
@@ -59,6 +61,9 @@ func (w *Writer) Add(name string, data []byte, mode fs.FileMode) error {
 		if first != sum {
 			w.left[name] = "the archive already has a different file with this name"
 		}
+		return nil
+	}
+	if w.isVendored(name, sum) {
 		return nil
 	}
 	w.had[name] = sum

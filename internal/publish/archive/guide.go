@@ -24,6 +24,8 @@ type Guide struct {
 	Warnings    []string // that a reviewer will see, and need not mind
 	Script      bool     // the report's charts need no network
 	Edits       Edits
+	Papers      []string // the PDFs that show the experiments' results
+	OmitsCopy   bool     // see [Writer.addVendored]
 }
 
 // Experiment is one of the archive's, E1, E2 ….

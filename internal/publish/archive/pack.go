@@ -16,6 +16,7 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
@@ -60,6 +61,10 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
+	guide.OmitsCopy = w.vendoredCopy != ""
+	if guide.Papers, err = w.addPapers(c); err != nil {
+		return err
+	}
 	if guide.Edits, err = w.addEdits(ctx, c); err != nil {
 		return err
 	}
@@ -80,6 +85,34 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 		return err
 	}
 	return errors.Join(w.Add(guideFile, text, 0o644), w.Add(scriptFile, script, 0o755), w.Close())
+}
+
+// addPapers packs the PDFs of the packed documents that use the experiments, and paper/paper.pdf. Git usually ignores
+// them, but reviewers need them for comparison. It returns their paths.
+func (w *Writer) addPapers(c Contents) (papers []string, err error) {
+	var definitions []*define.Definition
+	for _, p := range c.Plans {
+		definitions = append(definitions, p.Definition)
+	}
+	pdfs := []string{"paper/paper.pdf"}
+	for _, d := range publish.FindDocuments(c.Lab.Root) {
+		if _, isPacked := w.had[d.File]; isPacked && len(d.FindExperiments(definitions)) > 0 && !slices.Contains(pdfs, d.PDF()) {
+			pdfs = append(pdfs, d.PDF())
+		}
+	}
+	for _, pdf := range pdfs {
+		if err := w.AddFile(pdf, filepath.Join(c.Lab.Root, filepath.FromSlash(pdf))); errors.Is(err, fs.ErrNotExist) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		delete(w.left, pdf)
+		w.named[pdf], papers = " (for reviewers to compare with)", append(papers, pdf)
+	}
+	if papers == nil {
+		w.left[pdfs[len(pdfs)-1]] = "it doesn't exist; to give reviewers a PDF to compare with, build it and pack again"
+	}
+	return papers, nil
 }
 
 // addEdits finds the authors' edits to the copy of swimlab that the program uses, and packs them as swimlab.diff.
@@ -175,7 +208,7 @@ func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string
 		case err != nil || dir != "" && strings.HasPrefix(set.Licence, notStated):
 			line += " It is not in this archive, and experiments that need it are skipped."
 		case dir != "":
-			if err := w.AddTree(path.Join("imported", set.Name), dir); err != nil {
+			if err := w.AddTree(path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
 				return nil, err
 			}
 		}

@@ -2,10 +2,12 @@ package archive
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 
@@ -35,10 +37,25 @@ func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, er
 	if _, err := runGo(ctx, p.Module, "mod", "vendor", "-o", filepath.Join(scratch, "vendor")); err != nil {
 		return "", err
 	}
-	if err := errors.Join(w.AddFolder(ctx, p.Place, p.Module), w.AddTree(p.Place, scratch)); err != nil {
+	if err := errors.Join(w.addVendored(p, scratch), w.AddFolder(ctx, p.Place, p.Module)); err != nil {
 		return "", err
 	}
 	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.GoVersion}}")
+}
+
+// addVendored packs the vendor directory in scratch. If swimlab was vendored from the workspace's own copy, the writer
+// leaves the same files out of that copy from now on, and reproduce.sh restores them.
+func (w *Writer) addVendored(p Program, scratch string) error {
+	if (workspace.Workspace{Dir: p.Module}).FindCopy() == filepath.Join(p.Module, workspace.SourceFolder) {
+		w.vendoredCopy = path.Join(p.Place, "vendor", workspace.Module)
+	}
+	return w.AddTree(p.Place, scratch)
+}
+
+// isVendored reports whether a file of the workspace's copy of swimlab is already in the archive's vendor directory.
+func (w *Writer) isVendored(name string, sum [sha256.Size]byte) bool {
+	within, isOfCopy := strings.CutPrefix(name, workspace.SourceFolder+"/")
+	return isOfCopy && w.vendoredCopy != "" && w.had[path.Join(w.vendoredCopy, within)] == sum
 }
 
 func runGo(ctx context.Context, dir string, args ...string) (string, error) {

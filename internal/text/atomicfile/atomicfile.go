@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"time"
 )
@@ -31,6 +32,20 @@ func Write(name string, data []byte) error {
 		_ = os.Remove(temporary)
 	}
 	return err
+}
+
+// temporaryName matches the names that [Write] uses, which end in 26 random base32 characters.
+var temporaryName = regexp.MustCompile(`^\.new-[A-Z2-7]{26}$`)
+
+// RemoveAbandoned removes the temporary files that [Write] left in dir when its process was killed. The caller must make
+// sure that no other process is writing there. A file that can't be removed only wastes space, so that isn't an error.
+func RemoveAbandoned(dir string) {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if entry.Type().IsRegular() && temporaryName.MatchString(entry.Name()) {
+			_ = os.Remove(filepath.Join(dir, entry.Name()))
+		}
+	}
 }
 
 // rename tries for two seconds on Windows, which refuses to replace a file while a reader or a virus scanner has it open.

@@ -1,0 +1,44 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// commandGroup is a section of `repro --help`.
+type commandGroup struct {
+	title       string
+	isDescribed bool // otherwise, the help only names the commands
+	commands    []*cobra.Command
+}
+
+// addCommandGroups adds the commands to root, and replaces its usage text with one that fits a screen.
+func addCommandGroups(root *cobra.Command, groups []commandGroup) {
+	var described, named strings.Builder
+	for _, group := range groups {
+		root.AddCommand(group.commands...)
+		if !group.isDescribed {
+			var names []string
+			for _, c := range group.commands {
+				names = append(names, c.Name())
+			}
+			fmt.Fprintf(&named, "  %s: %s\n", group.title, strings.Join(names, ", "))
+			continue
+		}
+		fmt.Fprintf(&described, "\n%s:\n", group.title)
+		for _, c := range group.commands {
+			fmt.Fprintf(&described, "  %-10s %s\n", c.Name(), c.Short)
+		}
+	}
+	printUsual := root.UsageFunc()
+	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		if cmd != root { // Commands inherit this function.
+			return printUsual(cmd)
+		}
+		_, err := fmt.Fprintf(cmd.OutOrStderr(), "Usage:\n  repro COMMAND [flags]\n\nExamples:\n%s\n%s\nOther commands:\n%s\nFlags:\n%s\n"+
+			"For details of a command, run \"repro COMMAND --help\".\n", root.Example, &described, &named, root.LocalFlags().FlagUsages())
+		return err
+	})
+}

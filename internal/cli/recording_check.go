@@ -1,0 +1,123 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/text/table"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// compareWithRecordings returns a table for each experiment whose recorded trials this run measured again.
+func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Table, err error) {
+	for _, p := range lab.Experiments(e.plans) {
+		recording, cells, err := l.LoadRemeasured(p)
+		if err != nil {
+			return nil, err
+		}
+		t := tabulateRemeasured(p, cells)
+		if len(t.Rows) == 0 {
+			continue
+		}
+		t.Title, t.Whole = p.Definition.Address()+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
+		t.Notes = append(t.Notes, "The recording was "+recording.String()+".")
+		if e.ran == 0 {
+			t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
+		}
+		tables = append(tables, t)
+	}
+	return tables, nil
+}
+
+// tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
+// value on either side.
+func tabulateRemeasured(p *run.Plan, cells []run.Remeasured) table.Table {
+	t := table.New("recording", "metric", "configuration", "here", "recorded", "recorded range")
+	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
+	hasRanges := false
+	for _, metric := range p.Definition.Measure {
+		for _, c := range cells {
+			here, recorded := formatMean(c.Measured, metric), "not recorded"
+			if c.Recorded != nil {
+				recorded = formatMean(c.Recorded[:len(c.Measured)], metric)
+			}
+			spread := formatRange(c.Recorded, metric)
+			if here != noValue || c.Recorded != nil && recorded != noValue {
+				t.Add(metric, configuration(strings.TrimPrefix(c.Name, "world="+p.World.Name()+" ")), here, recorded, spread)
+				hasRanges = hasRanges || spread != ""
+			}
+		}
+	}
+	t.Caption = fmt.Sprintf("Means over the same %s of each configuration. Real code gives different results on every run, "+
+		"so expect similar numbers rather than equal ones.", number.Counted(p.Trials, "seed"))
+	if hasRanges {
+		t.Caption += " The range covers the means of all recorded trials."
+		return t
+	}
+	t.Columns = t.Columns[:4]
+	for i := range t.Rows {
+		t.Rows[i] = t.Rows[i][:4]
+	}
+	return t
+}
+
+const noValue = "–"
+
+// findMean returns the mean of all of a metric's values in some trials, and false if there are none.
+func findMean(trials []trial.Observations, metric string) (mean float64, found bool) {
+	sum, count := 0.0, 0
+	for _, seen := range trials {
+		for _, value := range seen.Samples[metric] {
+			sum, count = sum+value, count+1
+		}
+	}
+	return sum / float64(max(count, 1)), count > 0
+}
+
+func formatMean(trials []trial.Observations, metric string) string {
+	if mean, found := findMean(trials, metric); found {
+		return number.Rounded(mean, 4)
+	}
+	return noValue
+}
+
+// formatRange returns the lowest and the highest mean of a single trial, or "" unless several trials have values.
+func formatRange(trials []trial.Observations, metric string) string {
+	var means []float64
+	for i := range trials {
+		if mean, found := findMean(trials[i:i+1], metric); found {
+			means = append(means, mean)
+		}
+	}
+	if len(means) < 2 {
+		return ""
+	}
+	return number.Rounded(slices.Min(means), 4) + " to " + number.Rounded(slices.Max(means), 4)
+}
+
+// printRecordingChecks prints the tables of [session.compareWithRecordings]. They don't fit the run's JSON, which is a list
+// of claims, so in that format they go to standard error as text.
+func (s *session) printRecordingChecks(cmd *cobra.Command, tables []table.Table) (err error) {
+	w := cmd.OutOrStdout()
+	if s.format == "json" {
+		w = cmd.ErrOrStderr()
+	}
+	for _, t := range tables {
+		if s.isBrief() {
+			err = printFittingTables(w, []table.Table{t}, false)
+		} else {
+			err = s.printWrapped(w, t)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

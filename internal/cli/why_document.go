@@ -1,0 +1,95 @@
+package cli
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/text/table"
+)
+
+// explainDocuments makes `repro why` accept the name of a document in place of an experiment.
+func (s *session) explainDocuments(why *cobra.Command) *cobra.Command {
+	why.Use += "|DOCUMENT"
+	why.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document uses."
+	explainExperiment := why.RunE
+	why.RunE = func(cmd *cobra.Command, args []string) error {
+		if folder := path.Dir(args[0]); path.Ext(args[0]) == "" && folder != "." && !strings.HasPrefix(folder, "paper") {
+			return explainExperiment(cmd, args) // This saves reading the definitions twice for most names.
+		}
+		l, definitions, err := s.open()
+		if err != nil {
+			return err
+		}
+		document, err := publish.FindDocument(l, definitions, args[0])
+		switch {
+		case err != nil:
+			return err
+		case document == nil:
+			return explainExperiment(cmd, args)
+		}
+		chosen, err := document.Choose(l, definitions)
+		if err != nil {
+			return err
+		}
+		return s.explainDocument(cmd, l, document.File, chosen)
+	}
+	return why
+}
+
+// documentExplanation says what would run for a document. Its experiments include their controls.
+type documentExplanation struct {
+	Document    string            `json:"document"`
+	Experiments []lab.Explanation `json:"experiments"`
+}
+
+func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, chosen []*define.Definition) error {
+	lock, err := l.Lock()
+	if err != nil {
+		return err
+	}
+	all, err := run.Each(chosen, func(d *define.Definition) (lab.Explanation, error) {
+		p, err := l.Lookup(d)
+		if err != nil {
+			return lab.Explanation{}, err
+		}
+		return l.Why(p, lock)
+	})
+	if err != nil {
+		return err
+	}
+	t, total := table.New("why", "experiment", "cached", "to run", "why"), 0
+	t.Columns[3].Prose = true
+	for i, d := range chosen {
+		if d.Control() != nil {
+			continue
+		}
+		var cells []lab.CellExplanation
+		for k, other := range chosen {
+			if k == i || other.ControlOf() == d {
+				cells = append(cells, all[k].Cells...)
+			}
+		}
+		cached, pending := 0, 0
+		for _, c := range cells {
+			cached, pending = cached+c.Cached, pending+c.Pending
+		}
+		first := slices.IndexFunc(cells, func(c lab.CellExplanation) bool { return c.Pending > 0 || c.Cached == 0 })
+		t.Add(d.Address(), cached, pending, cells[max(first, 0)].Reason)
+		total += pending
+	}
+	t.Caption = fmt.Sprintf("%s uses %s: up to %s would run, including controls. For each configuration's reason, run `repro why EXPERIMENT`.",
+		file, number.Counted(len(t.Rows), "experiment"), number.Counted(total, "trial"))
+	if s.format == "json" {
+		return printJSON(cmd.OutOrStdout(), documentExplanation{file, all})
+	}
+	return s.printWrapped(cmd.OutOrStdout(), t)
+}

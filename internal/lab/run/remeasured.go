@@ -1,0 +1,51 @@
+package run
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// Remeasured holds one configuration's new and recorded trials. Each list starts with seed 1, and Recorded has at least as
+// many trials as Measured, unless the configuration isn't in the recording.
+type Remeasured struct {
+	Name               string
+	Measured, Recorded []trial.Observations
+}
+
+// LoadRemeasured returns the recording that a plan ignored because of [Config.MeasuresAgain], and the trials of each of its
+// configurations. The recording is nil if there is none.
+func (l *Runner) LoadRemeasured(p *Plan) (*Recording, []Remeasured, error) {
+	if !l.MeasuresAgain() {
+		return nil, nil, nil
+	}
+	reader, recorded := *l, *p
+	reader.World = ""
+	if err := reader.readRecordings(&recorded); err != nil {
+		return nil, nil, err
+	}
+	recording := recorded.recordings[l.World]
+	if recording == nil {
+		return nil, nil, nil
+	}
+	results, err := l.Load(p)
+	if err != nil {
+		return nil, nil, err
+	}
+	var all []Remeasured
+	for i, c := range p.Cells {
+		one := Remeasured{Name: p.Name(c), Measured: results.Trials[i]}
+		if k := l.findRecorded(&recorded, c); k != nil {
+			trials, err := decodeTrials(recording.file, k.lines)
+			if err != nil {
+				return nil, nil, err
+			}
+			for _, number := range slices.Sorted(maps.Keys(trials)) {
+				one.Recorded = append(one.Recorded, trials[number])
+			}
+		}
+		all = append(all, one)
+	}
+	return recording, all, nil
+}
