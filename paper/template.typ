@@ -1,6 +1,6 @@
 // Page layout for the papers, and the functions that read generated results.
 //
-// values.typ, scorecard.json, scorecard.svg, figures/ and tables/ are written by `repro all`.
+// values.typ, scorecard.json, scorecard.svg, repro.lock, figures/ and tables/ are written by `repro all`.
 // Don't edit them. values.typ defines
 //
 //   #let values = (
@@ -126,6 +126,44 @@
 // counted is how many claims whose ids begin so have one of the verdicts; without any, all of them.
 #let counted(prefix, ..verdicts) = claims(prefix).filter(((id, e)) => verdicts.pos() == () or e.verdict in verdicts.pos()).len()
 
+// The lockfile says which experiment generates each file, and where the experiment's trials come from.
+#let locked = yaml("repro.lock").experiments
+#let locked-entry(experiment) = {
+  let found = locked.find(e => e.id == experiment)
+  if found == none { panic("repro.lock has no experiment " + experiment + "; run `repro all`, or correct the name") }
+  found
+}
+
+// generator is the experiment that generates a file in this directory.
+#let generator(file) = {
+  let found = locked.find(e => e.at("artifacts", default: ()).any(a => a.path == "paper/" + file))
+  if found == none { panic("no experiment in repro.lock generates " + file + "; run `repro all`, or correct the name") }
+  found.id
+}
+
+// with-source ends a caption with the experiments behind it, which `repro run` accepts.
+#let with-source(caption, ..experiments) = {
+  let names = experiments.pos().dedup().map(name => box(raw(locked-entry(name).id)))
+  [#caption #if names.len() == 1 [Experiment:] else [Experiments:] #names.join(", ").]
+}
+
+// recomputed says what percentage of some experiments' trials a run computes without any dataset, and where the others
+// come from. Without arguments, it covers all experiments.
+#let recomputed(..experiments) = {
+  let (all, stored, recorded) = (0, 0, 0)
+  for e in if experiments.pos() == () { locked } else { experiments.pos().map(locked-entry) } {
+    for group in e.at("groups", default: ()) {
+      all += e.trials * group.configurations
+      if group.at("recorded", default: false) { recorded += e.trials * group.configurations }
+    }
+    stored += ("read", "on_datasets").map(kind => e.at("reference", default: (:)).at(kind, default: 0)).sum()
+  }
+  let sources = (stored: stored, recorded: recorded).pairs().filter(((_, count)) => count > 0).map(array.first).join(" or ")
+  if sources == none { return "all" }
+  if stored + recorded == all { return "none (" + sources + ")" }
+  percent(1 - (stored + recorded) / all) + " (rest " + sources + ")"
+}
+
 // ruled is a table with three lines, as papers have it.
 #let ruled(header, rows, ..style) = table(
   stroke: none,
@@ -168,6 +206,9 @@
 // with-effect counts the papers' figures and tables with published values in which we see the paper's effect.
 #let with-effect(papers) = papers.map(p => card.at(p).lines.filter(l => l.reproduced != "" and l.effect == "holds").len()).sum()
 
+// from-scorecard ends the caption of a summary of many experiments.
+#let from-scorecard = [`repro list` names the experiments behind each row.]
+
 // scorecard has a row for each figure or table, across both columns. Those with published values are named by their
 // topic, because their outcome rates only the numbers. The others are named by their finding. Follow-ups are left to the text.
 #let scorecard(caption: none, ..papers) = {
@@ -184,7 +225,7 @@
     table.cell(colspan: 7, inset: (top: 5pt), strong(card.at(p).title)),
     card.at(p).lines.filter(l => l.effect != "not scored" and l.repeats == "").sorted(key: l => int(l.reproduced == "")).map(l => row(p, l)),
   )
-  small(caption: caption, scope: "parent", text(size: 7.5pt, ruled(
+  small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
     ([figure or table], [headline value], [paper], [ours], [within 25%], [largest miss], [outcome]),
     papers.pos().map(paper),
     columns: (1fr, 1fr, auto, auto, auto, auto, 12.5em),
@@ -204,7 +245,8 @@
     }
     (fixed("published"), fixed("measured"), if entry(id).low != "" { text(fill: luma(90), size: 0.9em, "[" + fixed("low") + ",\u{a0}" + fixed("high") + "]") })
   }
-  small(caption: caption, placement: placement, scope: "parent", ruled(
+  let experiments = groups.map(((_, claim, _)) => claim.split(".").first())
+  small(caption: with-source(caption, ..experiments), placement: placement, scope: "parent", ruled(
     (none, groups.map(((head, ..)) => (none, table.cell(colspan: 3, align: center + bottom, stroke: (bottom: 0.3pt), head))), none, groups.map(_ => (none, [paper], [ours], [95% CI]))).flatten(),
     rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))),
     columns: (auto,) + (1fr, auto, auto, auto) * groups.len(),
@@ -225,6 +267,14 @@
   ))
 }
 
+// commands has a row for each (finding, where it is shown, command, minutes, how much the command recomputes).
+#let commands(caption: none, ..rows) = small(caption: caption, scope: "parent", ruled(
+  ([finding], [shown in], [command], [CPU-minutes], [trials recomputed]),
+  rows.pos().map(((finding, shown, command, minutes, share)) => (finding, shown, raw(command), minutes, share)),
+  columns: (1fr, auto, 23.5em, auto, auto),
+  align: (left, left, left, right, left),
+))
+
 // appendix gives what follows letters.
 #let appendix(body) = {
   set heading(numbering: "A.1", supplement: [Appendix])
@@ -240,14 +290,14 @@
     picture(height: measure(picture()).height)
   }),
   kind: image,
-  caption: caption,
+  caption: with-source(caption, generator("figures/" + name + ".svg")),
   placement: placement,
   scope: scope,
   supplement: [Plot], // "Figure" is for those of the papers that we repeat
 )
 
 // ratios is the picture of all published numbers, across both columns.
-#let ratios(caption) = figure(image("scorecard.svg", width: 100%), caption: caption, placement: auto, scope: "parent", supplement: [Plot])
+#let ratios(caption) = figure(image("scorecard.svg", width: 100%), caption: [#caption #from-scorecard], placement: auto, scope: "parent", supplement: [Plot])
 
 // advice is a table of text, the first column in bold.
 #let advice(header, columns: auto, ..rows) = {
@@ -268,7 +318,7 @@
   kind: table,
   placement: auto,
   scope: if wide { "parent" } else { "column" },
-  caption: caption,
+  caption: with-source(caption, generator("tables/" + name + ".typ")),
   {
     set text(size: size, hyphenate: false)
     set par(justify: false)

@@ -28,15 +28,18 @@ func newExportCommand(s *session) *cobra.Command {
 Any missing trials are run first. The columns are:
 
   experiment, version   the experiment definition and its version
-  members, config, …    one column for each parameter that the experiment varies
-  seed                  the trial number, starting at 1
+  members, config, …    one column for each parameter that the experiment varies; durations are
+                        strings such as 128ms, and the column is empty for other experiments
+  seed                  the trial number, starting at 1; configurations share their seeds, which
+                        allows paired comparisons, unless the definition sets run.seed_by_faults
   measure, unit         the metric and its unit (see "repro measures")
   at                    the x value for a curve, or the node for a metric with one value per node
   value                 the measurement; empty if undefined, such as detection time with no crash
   results               the configuration's cache file in .repro/results; trials that were read
                         from stored results are not in that file
   loss, …               one column for each other parameter that you change with --set; it holds
-                        the value that ran, and is empty if the configuration doesn't use it`,
+                        the value that ran, and is empty if the configuration doesn't use it; a
+                        configuration that ignores several values appears only once`,
 		Example: `  repro export lifeguard2018/interval > trials.csv
   repro export swim2002/fig4 --set network.loss=5%,20% --set measure=false_positives > loss.csv
   repro export swim2002/... --profile smoke --format jsonl > trials.jsonl

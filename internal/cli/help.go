@@ -37,8 +37,8 @@ func addCommandGroups(root *cobra.Command, groups []commandGroup) {
 		if cmd != root { // Commands inherit this function.
 			return printUsual(cmd)
 		}
-		_, err := fmt.Fprintf(cmd.OutOrStderr(), "Usage:\n  repro COMMAND [flags]\n\nExamples:\n%s\n%s\nOther commands:\n%s\nFlags:\n%s\n"+
-			"For details of a command, run \"repro COMMAND --help\".\n", root.Example, &described, &named, root.LocalFlags().FlagUsages())
+		_, err := fmt.Fprintf(cmd.OutOrStderr(), "Usage:\n  repro COMMAND [flags]\n  repro COMMAND --help\n\nExamples:\n%s\n%s\nOther commands:\n%s\nFlags:\n%s",
+			root.Example, &described, &named, root.LocalFlags().FlagUsages())
 		return err
 	})
 }

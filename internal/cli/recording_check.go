@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -22,7 +21,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 		if err != nil {
 			return nil, err
 		}
-		t := tabulateRemeasured(p, cells)
+		t := tabulateRemeasured(l.World, p.Definition.Measure, cells)
 		if len(t.Rows) == 0 {
 			continue
 		}
@@ -38,11 +37,11 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
 // value on either side.
-func tabulateRemeasured(p *run.Plan, cells []run.Remeasured) table.Table {
+func tabulateRemeasured(world string, metrics []string, cells []run.Remeasured) table.Table {
 	t := table.New("recording", "metric", "configuration", "here", "recorded", "recorded range")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
 	hasRanges := false
-	for _, metric := range p.Definition.Measure {
+	for _, metric := range metrics {
 		for _, c := range cells {
 			here, recorded := formatMean(c.Measured, metric), "not recorded"
 			if c.Recorded != nil {
@@ -50,13 +49,13 @@ func tabulateRemeasured(p *run.Plan, cells []run.Remeasured) table.Table {
 			}
 			spread := formatRange(c.Recorded, metric)
 			if here != noValue || c.Recorded != nil && recorded != noValue {
-				t.Add(metric, configuration(strings.TrimPrefix(c.Name, "world="+p.World.Name()+" ")), here, recorded, spread)
+				t.Add(metric, configuration(strings.TrimPrefix(c.Name, "world="+world+" ")), here, recorded, spread)
 				hasRanges = hasRanges || spread != ""
 			}
 		}
 	}
-	t.Caption = fmt.Sprintf("Means over the same %s of each configuration. Real code gives different results on every run, "+
-		"so expect similar numbers rather than equal ones.", number.Counted(p.Trials, "seed"))
+	t.Caption = "Both columns are means over the same seeds. Real code gives different results on every run, " +
+		"so expect similar numbers rather than equal ones."
 	if hasRanges {
 		t.Caption += " The range covers the means of all recorded trials."
 		return t

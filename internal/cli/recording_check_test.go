@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+const recordedDice = `version: 1
+title: Dice on a table
+worlds: [table]
+system: {protocol: dice, players: 50}
+sweep: {sides: [4, 6]}
+trials: {smoke: 1, standard: 3}
+profiles: {smoke: {sweep: {sides: [6]}}}
+measure: [wait]
+`
+
+func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
+	root, world := toy.Repository(t, map[string]string{"dice/real.yaml": recordedDice}), toy.NewTaped()
+	worlds := func(string, *datasets.Store) []trial.World { return []trial.World{world} }
+	call := func(flags string) (out string, measured int64) {
+		var text strings.Builder
+		before := world.Trials.Load()
+		args := append([]string{"run", "dice/real", "--root", root}, strings.Fields(flags)...)
+		require.Zero(t, execute(args, &text, io.Discard, worlds, run.Sources(toy.NewCode())), flags)
+		return text.String(), world.Trials.Load() - before
+	}
+	readCommitted := func() string {
+		recording, err := os.ReadFile(filepath.Join(root, "experiments/dice/recorded/real.table.jsonl"))
+		require.NoError(t, err)
+		lock, err := os.ReadFile(filepath.Join(root, "paper/repro.lock"))
+		require.NoError(t, err)
+		return string(recording) + string(lock)
+	}
+	call("--rerecord --accept")
+	committed := readCommitted()
+
+	for _, flags := range []string{"--world table", "--profile smoke", "--no-reference"} {
+		out, measured := call(flags)
+		assert.Zero(t, measured, flags)
+		assert.NotContains(t, out, "next to the recording", flags)
+	}
+	out, measured := call("--world table --profile smoke")
+	assert.EqualValues(t, 1, measured)
+	assert.Regexp(t, `(?m)^wait +sides=6 +[\d.]+ +[\d.]+ +[\d.]+ to [\d.]+$`, out)
+	assert.NotContains(t, out, "cached")
+
+	out, measured = call("--world table --no-reference")
+	assert.EqualValues(t, 5, measured, "the smoke run's trial is cached")
+	assert.Contains(t, out, "sides=4")
+
+	out, _ = call("--world table --profile smoke")
+	assert.Contains(t, out, "cached from an earlier run")
+	out, _ = call("--world table --profile smoke --set sides=8")
+	assert.Contains(t, out, "not recorded")
+	assert.Equal(t, committed, readCommitted())
+}
+
+func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
+	trials := func(waits ...float64) (all []trial.Observations) {
+		for _, wait := range waits {
+			all = append(all, trial.Observations{Samples: map[string][]float64{"wait": {wait, wait + 2}}})
+		}
+		return all
+	}
+	cells := []run.Remeasured{{Name: "world=table sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
+	text, err := tabulateRemeasured("table", []string{"wait", "a_curve"}, cells).Markdown()
+	require.NoError(t, err)
+	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 |")
+	assert.NotContains(t, text, "curve")
+}

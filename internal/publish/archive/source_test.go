@@ -1,0 +1,43 @@
+package archive
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
+	root := folderMadeBy(t, `add swimlab/internal/data.txt swimlab/NOTES.md
+		printf 'module github.com/swimlab/swimlab\ngo 1.21\n' > swimlab/go.mod
+		printf 'package swimlab\nimport _ "embed"\n//go:embed internal/data.txt\nvar Data string\n' > swimlab/source.go
+		printf 'module mine\ngo 1.21\nrequire github.com/swimlab/swimlab v0.0.0\nreplace github.com/swimlab/swimlab => ./swimlab\n' > go.mod
+		printf 'package main\nimport "github.com/swimlab/swimlab"\nfunc main() { print(swimlab.Data) }\n' > main.go`)
+	file := filepath.Join(t.TempDir(), "mine.zip")
+	out, err := os.Create(file)
+	require.NoError(t, err)
+	w, program := New(out, "mine"), Program{Module: root, Place: ".", Package: "."}
+	_, err = w.AddProgram(t.Context(), program)
+	require.NoError(t, err)
+	assert.Contains(t, w.had, "vendor/github.com/swimlab/swimlab/internal/data.txt")
+	assert.NotContains(t, w.had, "swimlab/internal/data.txt")
+
+	script, err := Guide{Program: program, Swimlab: w.vendoredCopy + "/", OmitsCopy: true}.Reproduce()
+	require.NoError(t, err)
+	require.NoError(t, w.Add(scriptFile, script, 0o755))
+	require.NoError(t, w.Close())
+	require.NoError(t, out.Close())
+	into := filepath.Join(t.TempDir(), "there")
+	require.NoError(t, Extract(file, into))
+	for range 2 {
+		said, err := exec.CommandContext(t.Context(), "sh", filepath.Join(into, scriptFile)).CombinedOutput()
+		require.NoError(t, err, "%s", said)
+		assert.Contains(t, string(said), "swimlab/internal/data.txt", "the program that was built")
+	}
+	for _, restored := range []string{"go.mod", "NOTES.md", "source.go", "internal/data.txt"} {
+		assert.FileExists(t, filepath.Join(into, "swimlab", restored))
+	}
+}
