@@ -271,7 +271,7 @@
 #let commands(caption: none, ..rows) = small(caption: caption, scope: "parent", ruled(
   ([finding], [shown in], [command], [CPU-minutes], [trials recomputed]),
   rows.pos().map(((finding, shown, command, minutes, share)) => (finding, shown, raw(command), minutes, share)),
-  columns: (1fr, auto, 23.5em, auto, auto),
+  columns: (1fr, auto, auto, auto, auto),
   align: (left, left, left, right, left),
 ))
 

@@ -71,6 +71,10 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 		e.asked = findAsked(e.names, shown)
 	}
 	printAnswer := func(w io.Writer) error { return s.printResults(w, l, definitions, e) }
+	isLongDocument := s.isBrief() && len(shown) > manyExperiments && namesDocument(l, definitions, e.names)
+	if isLongDocument {
+		printAnswer = func(w io.Writer) error { return s.printDocumentSummary(w, l, definitions, e) }
+	}
 	check, err := s.compareWithRecordings(l, e)
 	if err != nil {
 		return failure{err}
@@ -92,7 +96,7 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 	if err != nil {
 		return failure{err}
 	}
-	if e.papers && !s.isVerbose() {
+	if e.papers && !s.isVerbose() || isLongDocument {
 		warnings = publish.CondenseNotes(warnings)
 	}
 	writeNotes(cmd.ErrOrStderr(), slices.Concat(s.describeWork(e), e.Since, warnings, publish.StoredResultsNotes(l, e.plans)))

@@ -1,8 +1,8 @@
 package cli
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -21,12 +21,15 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 		if err != nil {
 			return nil, err
 		}
-		t := tabulateRemeasured(l.World, p.Definition.Measure, cells)
+		t := tabulateRemeasured(p.Definition.Measure, cells)
 		if len(t.Rows) == 0 {
 			continue
 		}
 		t.Title, t.Whole = p.Definition.Address()+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
-		t.Notes = append(t.Notes, "The recording was "+recording.String()+".")
+		if cells[0].Name != "" && cells[0].Shared != "" {
+			t.Notes = append(t.Notes, "All configurations have "+cells[0].Shared+".")
+		}
+		t.Notes = append(t.Notes, "The earlier trials were "+recording.String()+".")
 		if e.ran == 0 {
 			t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
 		}
@@ -37,7 +40,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
 // value on either side.
-func tabulateRemeasured(world string, metrics []string, cells []run.Remeasured) table.Table {
+func tabulateRemeasured(metrics []string, cells []run.Remeasured) table.Table {
 	t := table.New("recording", "metric", "configuration", "here", "recorded", "recorded range")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
 	hasRanges := false
@@ -49,7 +52,7 @@ func tabulateRemeasured(world string, metrics []string, cells []run.Remeasured) 
 			}
 			spread := formatRange(c.Recorded, metric)
 			if here != noValue || c.Recorded != nil && recorded != noValue {
-				t.Add(metric, configuration(strings.TrimPrefix(c.Name, "world="+world+" ")), here, recorded, spread)
+				t.Add(metric, cmp.Or(c.Name, c.Shared, "the only configuration"), here, recorded, spread)
 				hasRanges = hasRanges || spread != ""
 			}
 		}

@@ -74,8 +74,8 @@ func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
 		}
 		return all
 	}
-	cells := []run.Remeasured{{Name: "world=table sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
-	text, err := tabulateRemeasured("table", []string{"wait", "a_curve"}, cells).Markdown()
+	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
+	text, err := tabulateRemeasured([]string{"wait", "a_curve"}, cells).Markdown()
 	require.NoError(t, err)
 	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 |")
 	assert.NotContains(t, text, "curve")

@@ -3,6 +3,7 @@ package run
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -10,7 +11,8 @@ import (
 // Remeasured holds one configuration's new and recorded trials. Each list starts with seed 1, and Recorded has at least as
 // many trials as Measured, unless the configuration isn't in the recording.
 type Remeasured struct {
-	Name               string
+	// Name has the values of the axes that vary in this run, and Shared those of the others.
+	Name, Shared       string
 	Measured, Recorded []trial.Observations
 }
 
@@ -35,7 +37,7 @@ func (l *Runner) LoadRemeasured(p *Plan) (*Recording, []Remeasured, error) {
 	}
 	var all []Remeasured
 	for i, c := range p.Cells {
-		one := Remeasured{Name: p.Name(c), Measured: results.Trials[i]}
+		one := Remeasured{Name: nameAxes(p, c, true), Shared: nameAxes(p, c, false), Measured: results.Trials[i]}
 		if k := l.findRecorded(&recorded, c); k != nil {
 			trials, err := decodeTrials(recording.file, k.lines)
 			if err != nil {
@@ -48,4 +50,15 @@ func (l *Runner) LoadRemeasured(p *Plan) (*Recording, []Remeasured, error) {
 		all = append(all, one)
 	}
 	return recording, all, nil
+}
+
+// nameAxes is [Plan.Name] for only the axes that have several values, or only those that have one.
+func nameAxes(p *Plan, c Cell, varying bool) string {
+	var parts []string
+	for i, axis := range p.Axes {
+		if len(axis.Levels) > 1 == varying {
+			parts = append(parts, axis.Name+"="+c.Levels[i].Name)
+		}
+	}
+	return strings.Join(parts, " ")
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"path"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -92,4 +94,28 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 		return printJSON(cmd.OutOrStdout(), documentExplanation{file, all})
 	}
 	return s.printWrapped(cmd.OutOrStdout(), t)
+}
+
+// manyExperiments is how many of a document's experiments a run describes one by one.
+const manyExperiments = 10
+
+func namesDocument(l *lab.Lab, definitions []*define.Definition, names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		document, _ := publish.FindDocument(l, definitions, name) // Planning has reported any error.
+		return document != nil
+	})
+}
+
+// printDocumentSummary ends the run of a long document. It prints the scorecard if the document uses all of its results, and
+// otherwise counts the outcomes of the claims.
+func (s *session) printDocumentSummary(w io.Writer, l *lab.Lab, definitions []*define.Definition, e ending) error {
+	card, _ := scorecard.Of(definitions, nil).Split()
+	isLacking := func(line scorecard.Line) bool {
+		return line.IsScored() && !containsAll(addresses(e.plans), line.Experiments)
+	}
+	if len(card) == 0 || slices.ContainsFunc(card, isLacking) {
+		return s.printRun(w, lab.Experiments(e.plans), e.claims)
+	}
+	e.all = true
+	return s.printResults(w, l, definitions, e)
 }
