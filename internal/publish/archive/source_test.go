@@ -11,7 +11,7 @@ import (
 )
 
 func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
-	root := folderMadeBy(t, `add swimlab/internal/data.txt swimlab/NOTES.md
+	root := folderMadeBy(t, `add swimlab/internal/data.txt swimlab/internal/NOTES.md
 		printf 'module github.com/swimlab/swimlab\ngo 1.21\n' > swimlab/go.mod
 		printf 'package swimlab\nimport _ "embed"\n//go:embed internal/data.txt\nvar Data string\n' > swimlab/source.go
 		printf 'module mine\ngo 1.21\nrequire github.com/swimlab/swimlab v0.0.0\nreplace github.com/swimlab/swimlab => ./swimlab\n' > go.mod
@@ -37,7 +37,7 @@ func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
 		require.NoError(t, err, "%s", said)
 		assert.Contains(t, string(said), "swimlab/internal/data.txt", "the program that was built")
 	}
-	for _, restored := range []string{"go.mod", "NOTES.md", "source.go", "internal/data.txt"} {
+	for _, restored := range []string{"go.mod", "internal/NOTES.md", "source.go", "internal/data.txt"} {
 		assert.FileExists(t, filepath.Join(into, "swimlab", restored))
 	}
 }
