@@ -7,6 +7,18 @@ import (
 	"github.com/spf13/cobra"
 )
 
+const rootUsage = `Usage:
+  repro COMMAND [flags]
+  repro COMMAND --help
+
+Examples:
+%s
+%s
+Other commands:
+%s
+Flags:
+%s`
+
 // commandGroup is a section of `repro --help`.
 type commandGroup struct {
 	title       string
@@ -37,8 +49,7 @@ func addCommandGroups(root *cobra.Command, groups []commandGroup) {
 		if cmd != root { // Commands inherit this function.
 			return printUsual(cmd)
 		}
-		_, err := fmt.Fprintf(cmd.OutOrStderr(), "Usage:\n  repro COMMAND [flags]\n  repro COMMAND --help\n\nExamples:\n%s\n%s\nOther commands:\n%s\nFlags:\n%s",
-			root.Example, &described, &named, root.LocalFlags().FlagUsages())
+		_, err := fmt.Fprintf(cmd.OutOrStderr(), rootUsage, root.Example, &described, &named, root.LocalFlags().FlagUsages())
 		return err
 	})
 }
