@@ -50,6 +50,7 @@ import "embed"
 //go:embed docs/events.md
 //go:embed docs/experiment-definitions.md
 //go:embed docs/extension-api.md
+//go:embed docs/faults.md
 //go:embed docs/glossary.md
 //go:embed docs/install-and-host.md
 //go:embed docs/interpreting-results.md

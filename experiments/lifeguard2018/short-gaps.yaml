@@ -24,7 +24,7 @@ profiles:
 tables:
   - name: shares
     title: False positives under other costs of a message
-    caption: Means over the full parameter sweep, from five repetitions. The paper has 78.5 false positives per trial with SWIM, and percentages of 24.16, 3.18, 26.61 and 1.53%, in the order of the rows. lifeguard2018/tuning has ours under the scored model.
+    caption: Means over the full parameter sweep, from five repetitions. The paper has 78.5 false positives per trial with SWIM, and percentages of 24.16, 3.18, 26.61 and 1.53%, in the order of the rows. lifeguard2018/tuning has ours under the scored model. Neither variant brings the last setting, which is that of Table IV, closer to the paper.
     rows: [setting, costs]
     columns:
       - {label: Per trial, value: mean(false_positives), digits: 2, interval: true}

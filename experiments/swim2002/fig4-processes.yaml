@@ -28,6 +28,9 @@ measure: [processes_end, group_size_end]
 tables:
   - name: readings
     title: Running processes after 175 s, and the fraction of trials near the published size
+    caption: >-
+      Counting processes alone explains the two sizes without suspicion, but not the size with suspicion, because every simulated
+      process then keeps running.
     rows: [reading]
     columns:
       - {label: With suspicion (12), value: 'mean(where(processes_end, {variant: suspicion}))', digits: 1}

@@ -36,6 +36,9 @@ measure: [group_size_end]
 tables:
   - name: readings
     title: Cluster size after 175 s, and the fraction of trials near the published size
+    caption: >-
+      Halving the suspicion timeout and the retransmissions roughly matches the size with suspicion, but contradicts Figure 3(c).
+      Halving the loss rate roughly matches only the size with piggybacked updates.
     rows: [reading]
     columns:
       - {label: With suspicion (12), value: 'mean(where(group_size_end, {variant: suspicion}))', digits: 1}

@@ -21,10 +21,6 @@ func TestTheTutorialWorks(t *testing.T) {
 	w := newWalk(t)
 	w.installRepro()
 	for _, b := range blocksOf(read(t, tutorial)) {
-		if b.language == "console" && strings.Contains(b.lines[0], "datasets fetch") {
-			w.runOnSharedDatasets(b)
-			continue
-		}
 		if b.language == "console" {
 			w.run(b)
 			continue

@@ -44,6 +44,10 @@ func TestManualCommandsWork(t *testing.T) {
 					continue
 				}
 				require.Contains(t, []string{"test", "test: fails"}, b.marker, "line %d: unknown marker", b.line-1)
+				if strings.Contains(b.lines[0], "datasets fetch") {
+					w.runOnSharedDatasets(b)
+					continue
+				}
 				w.run(b)
 			}
 		})

@@ -32,7 +32,7 @@ go() {
 repro() {
 	case "$*" in
 	serve*) env repro "$@" --addr 127.0.0.1:0 >"$LOGS/serve" & serve_until_ready $! ;;
-	trace*--search*) command repro list | grep -F "$2" ;;
+	trace*--search*) command repro list --verbose | grep -F "$2" ;;
 	*) command repro "$@" ;;
 	esac
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Definition is one experiment as its YAML file tells it. The format, key by
-// key, stands in docs/experiment-definitions.md. Beside a key's name, need says what is wanted
+// key, stands in docs/keys.md. Beside a key's name, need says what is wanted
 // where the key must be given, and one lists the values that it may have.
 type Definition struct {
 	ID       string `key:"id"`      // the folder and file it stands in, which it need not repeat: swim2002/fig3a

@@ -240,6 +240,15 @@ var corrections = []correction{
 	},
 	{last: release74e73ccc, mistake: "applied a rule with `both_ways` twice between members that were on both of its sides", affects: hasRuleWithSharedSides},
 	{last: release74e73ccc, mistake: "used only the largest `duplicate` of the network and its rules", affects: duplicatesTwice},
+	{
+		last: release74e73ccc, mistake: "scored a figure or table by its numbers alone, even if its finding failed or its headline value was missed",
+		affectsPlan: func(p *Plan) bool {
+			return slices.ContainsFunc(p.Definition.Scorecard, func(line define.LineSpec) bool {
+				isHeadline := func(q define.QuantitySpec) bool { return q.Headline }
+				return line.Numbers != nil && (line.Effect != nil || slices.ContainsFunc(line.Quantities, isHeadline))
+			})
+		},
+	},
 }
 
 // keyAdvice appears only in the sentences about corrections that have a key.
