@@ -72,7 +72,8 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	if recent >= maxPings || isRepeat {
 		return // that ping, or enough of them, is on its way
 	}
-	form := pingForm{withAddress: unanswered%2 == 1, withName: !m.returning.isRetrying(addr)}
+	// The second try has an address and no name, because a peer that gets a cut name doesn't look the address up.
+	form := pingForm{withAddress: unanswered%2 == 1, withName: unanswered%4 != 1 && !m.returning.isRetrying(addr)}
 	m.body = m.appendChallenge(m.body[:0], &c, a.Node, form)
 	if m.affords(len(m.body)) {
 		m.sendChallenge(c)

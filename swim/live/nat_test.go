@@ -268,3 +268,17 @@ func TestAttackAPingInAMembersNameIsAnsweredToThatMemberAlone(t *testing.T) {
 		assert.Equal(w, 32*full+168*bare, bytes)
 	})
 }
+
+// The verifying ping has room for only a part of these names, by which its receiver wouldn't know the sender.
+func TestLongNamesAreVerifiedBehindAGatewayThatPassesNothingBack(t *testing.T) {
+	behindNAT(t, 2, false, func(c *live.Config) {
+		c.Name += "-with-a-name-that-is-longer-than-its-tags"
+		c.Tags["role"] = "database"
+		c.Protocol.StreamFallback = false
+	}, func(w *world) {
+		time.Sleep(time.Minute)
+		for _, m := range w.members {
+			assert.Equal(w, 2, m.GroupSize(), m.Name())
+		}
+	})
+}
