@@ -91,15 +91,17 @@ func (m *Member) listFor(theirs *wire.PushPull, l *link, now time.Duration) list
 }
 
 // keepOnly gives back the memory that a push/pull's stream no longer needs once its answer is built. An answer that
-// is the list itself needs only that copy. Any other answer, and an encrypted or compressed one, is counted separately.
+// is the list itself needs only that copy. Any other answer is counted separately.
 func (l *link) keepOnly(answer []byte) {
-	isList := l.list != nil && len(answer) > 0 && &answer[0] == &l.list.message[0]
-	if isList {
+	if l.list != nil && len(answer) > 0 && &answer[0] == &l.list.message[0] {
 		l.release()
+	} else {
+		l.dropList()
 	}
-	if !isList || l.m.env.Wraps() {
-		l.m.mu.Lock()
-		defer l.m.mu.Unlock()
-		l.m.answers.drop(l)
-	}
+}
+
+func (l *link) dropList() {
+	l.m.mu.Lock()
+	defer l.m.mu.Unlock()
+	l.m.answers.drop(l)
 }

@@ -21,13 +21,17 @@ const (
 
 // withLongList runs a test against one member whose list is nearly as long as its limit allows. send opens a stream
 // to that member, and leaves the answer unread.
-func withLongList(t *testing.T, test func(w *world, send func([]byte) net.Conn)) {
-	edit := func(c *live.Config) { c.Trusting, c.Limits.StreamBytes = true, longListLimit }
+func withLongList(t *testing.T, keys *wire.Keyring, test func(w *world, send func([]byte) net.Conn)) {
+	env, err := wire.NewEnvelope(wire.Options{Keys: keys})
+	require.NoError(t, err)
+	edit := func(c *live.Config) { c.Trusting, c.Keys, c.Limits.StreamBytes = true, keys, longListLimit }
 	inWorld(t, 1, edit, func(w *world) {
 		host := w.net.Listen()
 		defer host.Close()
 		send := func(message []byte) net.Conn {
 			conn, err := host.Dial(w.Context(), w.members[0].Addr())
+			require.NoError(w, err)
+			message, err = env.AppendRequest(nil, message)
 			require.NoError(w, err)
 			_, err = conn.Write(message)
 			require.NoError(w, err)
@@ -45,7 +49,7 @@ func withLongList(t *testing.T, test func(w *world, send func([]byte) net.Conn))
 func listRequest() []byte { return (&wire.PushPullHeader{}).Append(nil) }
 
 func TestUnreadListsStayWithinTheBudgetAndKeepNobodyOut(t *testing.T) {
-	withLongList(t, func(w *world, send func([]byte) net.Conn) {
+	withLongList(t, nil, func(w *world, send func([]byte) net.Conn) {
 		before := heap()
 		for range 40 {
 			defer send(listRequest()).Close()
@@ -68,7 +72,7 @@ func TestUnreadListsStayWithinTheBudgetAndKeepNobodyOut(t *testing.T) {
 }
 
 func TestUnreadListsKeepTheAnswerStaleForAtMostOneTimeout(t *testing.T) {
-	withLongList(t, func(w *world, send func([]byte) net.Conn) {
+	withLongList(t, nil, func(w *world, send func([]byte) net.Conn) {
 		for range 3 {
 			defer send(listRequest()).Close()
 			time.Sleep(time.Second)
@@ -90,5 +94,16 @@ func TestUnreadListsKeepTheAnswerStaleForAtMostOneTimeout(t *testing.T) {
 			isListed = isListed || string(row.Name) == "late"
 		}
 		assert.True(w, isListed)
+	})
+}
+
+func TestUnreadListsCountWhileTheyWaitToBeEncrypted(t *testing.T) {
+	withLongList(t, ringOf(t, keyOf(1)), func(w *world, send func([]byte) net.Conn) {
+		before := heap()
+		for range 40 {
+			defer send(listRequest()).Close()
+			time.Sleep(5 * time.Millisecond)
+		}
+		assert.Less(w, heap()-before, int64(4*longListLimit))
 	})
 }

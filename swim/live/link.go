@@ -105,10 +105,13 @@ func (l *link) Lend(bytes int, complete bool) error {
 }
 
 // take counts memory as the stream's if all streams then hold no more than most, and their lists still
-// fit the budget. The lock is held.
+// fit the budget. Lists don't hold up their own encryption or compression, which frees them. The lock is held.
 func (l *link) take(bytes, most int) (fits bool) {
-	more := max(l.held+bytes, share) - max(l.held, share)
-	if lent := l.m.lent + more; more > 0 && (lent > most || lent+l.m.answers.bytes > 2*l.m.cfg.Limits.StreamBytes) {
+	more, lists := max(l.held+bytes, share)-max(l.held, share), l.m.answers.bytes
+	if l.list != nil && l.m.env.Wraps() {
+		lists = 0
+	}
+	if lent := l.m.lent + more; more > 0 && (lent > most || lent+lists > 2*l.m.cfg.Limits.StreamBytes) {
 		return false
 	}
 	l.m.lent += more

@@ -118,6 +118,7 @@ func (m *Member) reply(l *link, env *wire.Envelope, body []byte) {
 		if err = l.Lend(len(body), true); err == nil {
 			b, err = env.AppendAnswer(nil, body)
 		}
+		l.dropList()
 	}
 	if err == nil {
 		_, err = l.Write(b)
