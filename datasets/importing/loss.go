@@ -126,11 +126,22 @@ func (l *lossColumns) share(i int) (lost float64, column int) {
 	default:
 		lost = read(l.loss)
 	}
-	// A stated rate may be rounded, as in "120 packets transmitted, 119 received, 0% packet loss".
-	if counted := 1 - read(l.received)/read(l.sent); l.scale != "count" && counted >= 0 && math.Abs(counted-lost) < 0.01 {
-		lost = counted
+	// A stated rate may be rounded, as in "120 packets transmitted, 119 received, 0% packet loss". A tool's counts always hold.
+	if sent, received := read(l.sent), read(l.received); l.scale != "count" && sent > 0 && received >= 0 {
+		if counted := max(1-received/sent, 0); l.rtt || isRounded(lost, counted) {
+			lost = counted
+		}
 	}
 	return lost, column
+}
+
+// isRounded reports whether a stated fraction can be the exact one, cut to a whole percent or to a tenth of one.
+func isRounded(stated, exact float64) bool {
+	step := 0.001
+	if math.Abs(math.Remainder(stated, 0.01)) < 1e-9 {
+		step = 0.01
+	}
+	return math.Abs(exact-stated) < step-1e-9
 }
 
 // takeLoss records row i's packet loss for a pair, if the row has one. It returns an error if the loss is out of range.
