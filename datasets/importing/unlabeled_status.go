@@ -46,17 +46,23 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 // confirmStatus decides about a column in which only one value ever has a time. That value is an unknown word for
 // success, or else the only host that answered. It returns failed for a column of statuses, and otherwise nil.
 func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
-	names := 0
+	names, hasAlias := 0, false
 	for other := range t.widest() {
 		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() && (isName(first[0]) || isAddress(first[0])) {
 			names++
+			hasAlias = hasAlias || t.namesSameHosts(c, other)
 		}
 	}
 	_, isTruth := truth(answered)
 	switch {
 	case names == 0 || isNumber(answered) && !isTruth:
 		return nil
+	case hasAlias && !saysFailure && !isTruth:
+		return nil
 	case saysFailure || isTruth || names >= 2 && !isAddress(answered):
+		if !saysFailure && !isTruth {
+			t.warn("%s was read as a status, because only %s ever has a time; if that is a node, use --node %s", t.name(c), short(answered), answered)
+		}
 		for _, cell := range slices.Sorted(maps.Keys(failed)) {
 			if t.hasTimeBeside(c, cell, value) {
 				t.doubtName(cell)
@@ -67,4 +73,19 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
 	}
 	return nil
+}
+
+// namesSameHosts reports whether each value of column c always stands beside its own address in another column.
+func (t *table) namesSameHosts(c, other int) bool {
+	addressOf, nameOf := map[string]string{}, map[string]string{}
+	for i := range t.rows {
+		name, address := t.cell(i, c), t.cell(i, other)
+		if _, isKnown := addressOf[name]; !isKnown && nameOf[address] == "" && isAddress(address) {
+			addressOf[name], nameOf[address] = address, name
+		}
+		if addressOf[name] != address {
+			return false
+		}
+	}
+	return true
 }
