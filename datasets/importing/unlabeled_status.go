@@ -8,7 +8,7 @@ import (
 
 // These match a whole cell of a column without a header, which could also hold the names of hosts.
 var (
-	successCell = regexp.MustCompile(`(?i)^(?:ok(?:ay)?|success(?:ful)?|succeeded|up|alive|online|reachable|pass(?:ed)?|good|reply|replied|received|answered)$`)
+	successCell = regexp.MustCompile(`(?i)^(?:ok(?:ay)?|success(?:ful)?|succeeded|up|alive|online|reachable|pass(?:ed)?|good|reply|replied|received|answered|connected|pong)$`)
 	failureCell = regexp.MustCompile(`(?i)^(?:loss|lost|down|dead|drop(?:ped)?|fail(?:ure)?|err(?:or)?|miss(?:ed)?|ko|nok|bad|timed?[_-]?out|no[_-]?(?:reply|response|answer))$`)
 )
 
@@ -36,6 +36,13 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 	isUnknown := func(cell string) bool { return !successCell.MatchString(cell) }
 	switch {
 	case len(timed) > 0 && !slices.ContainsFunc(timed, isUnknown), saysFailure && slices.ContainsFunc(timed, successCell.MatchString):
+		return failed
+	case len(timed) == 0 && saysFailure: // The status of an answered probe is empty.
+		return failed
+	case slices.ContainsFunc(timed, successCell.MatchString) && t.mostlySaysSuccess(c):
+		success, unknown := timed[slices.IndexFunc(timed, successCell.MatchString)], timed[slices.IndexFunc(timed, isUnknown)]
+		t.warn("%s was read as a status in which both %s and %s mean an answer; replace a word for failure with timeout, or use --node %s if that is a node",
+			t.name(c), success, short(unknown), success)
 		return failed
 	case len(timed) != 1 || len(failed) == 0:
 		return nil
@@ -73,6 +80,18 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
 	}
 	return nil
+}
+
+// mostlySaysSuccess reports whether more than half of the rows have a word such as ok in column c.
+func (t *table) mostlySaysSuccess(c int) bool {
+	words := slices.DeleteFunc(t.distinct(c, mostStatuses), func(cell string) bool { return !successCell.MatchString(cell) })
+	successes := 0
+	for cell := range t.column(c) {
+		if slices.Contains(words, cell) {
+			successes++
+		}
+	}
+	return 2*successes > len(t.rows)
 }
 
 // namesSameHosts reports whether each value of column c always stands beside its own address in another column.
