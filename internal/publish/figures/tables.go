@@ -71,9 +71,10 @@ func (r *drawer) meansOf(name string, metrics []string, cells []int) (tables []D
 	for _, m := range shown {
 		columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
 	}
+	var points []curvePoint
 	for _, m := range wanted {
 		if len(columns) == 0 && m.Series {
-			columns = r.curve(m, cells)
+			columns, points = r.curve(m, cells)
 		}
 	}
 	for some := range slices.Chunk(columns, abreast) {
@@ -81,7 +82,7 @@ func (r *drawer) meansOf(name string, metrics []string, cells []int) (tables []D
 		if len(tables) > 0 {
 			spec.Name = fmt.Sprintf("%s-%d", name, len(tables)+1)
 		}
-		d, _, err := r.tableOf(spec, cells)
+		d, _, err := r.tableOf(spec, cells, points...)
 		if err != nil {
 			return nil, err
 		}
@@ -120,8 +121,33 @@ func (r *drawer) sampled(measures []trial.Measure, cells []int) (shown []trial.M
 	return slices.DeleteFunc(shown, func(m trial.Measure) bool { return values[m.Name] == 0 }), empty
 }
 
+// curvePoint is the x at which a column of a default table reads a metric's curve.
+type curvePoint struct {
+	metric trial.Measure
+	x      float64
+}
+
+// endsBefore reports whether the trials of some cells all ended before a point of a curve over the trial's time.
+// Other curves, such as infected, keep their last value.
+func (r *drawer) endsBefore(p curvePoint, cells []int) bool {
+	for _, i := range cells {
+		if p.metric.TimeAxis == nil {
+			return false
+		}
+		if axis := p.metric.TimeAxis(r.Plan.Cells[i].Spec); axis.PerSecond == 0 && axis.PerCount == nil {
+			return false
+		}
+		for _, seen := range r.Trials[i] {
+			if x := seen.Series[p.metric.Name].X; len(x) > 0 && x[len(x)-1] >= p.x {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // curve is columns for the beginning, the middle and the end of a curve.
-func (r *drawer) curve(m trial.Measure, cells []int) (columns []define.ColumnSpec) {
+func (r *drawer) curve(m trial.Measure, cells []int) (columns []define.ColumnSpec, points []curvePoint) {
 	for _, i := range cells {
 		for _, seen := range r.Trials[i] {
 			x := seen.Series[m.Name].X
@@ -131,11 +157,12 @@ func (r *drawer) curve(m trial.Measure, cells []int) (columns []define.ColumnSpe
 			for _, at := range []float64{x[0], x[len(x)/2], x[len(x)-1]} {
 				place := number.Exact(at)
 				columns = append(columns, define.ColumnSpec{Label: spoken(m) + " at " + place, Unit: m.Unit, Value: fmt.Sprintf("mean(at(%s, %s))", m.Name, place), Interval: true})
+				points = append(points, curvePoint{m, at})
 			}
-			return columns
+			return columns, points
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // table fills one table. why says what keeps rows from being filled.
@@ -161,8 +188,8 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 	return r.tableOf(spec, cells)
 }
 
-// tableOf fills a table from some cells.
-func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Table], why string, err error) {
+// tableOf fills a table from some cells. If its columns are points of a curve, a row has no value after its curve's end.
+func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoint) (d Drawing[table.Table], why string, err error) {
 	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
 	written := len(spec.Rows)
 	h := r.tableHeading(spec)
@@ -194,7 +221,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int) (d Drawing[table.Ta
 	}
 	var places []*judge.Evaluation
 	for _, row := range r.keepLargest(spec, expressions, rows, written-1) {
-		line, err := r.tableRow(spec, expressions, row)
+		line, err := r.tableRow(spec, expressions, row, points)
 		if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 			why = notRun.Reason
 			continue
@@ -282,7 +309,7 @@ func (r *drawer) rows(spec define.TableSpec, cells []int) []tableLine {
 	return rows
 }
 
-func (r *drawer) tableRow(spec define.TableSpec, expressions []*judge.Expression, row tableLine) ([]table.Cell, error) {
+func (r *drawer) tableRow(spec define.TableSpec, expressions []*judge.Expression, row tableLine, points []curvePoint) ([]table.Cell, error) {
 	var line []table.Cell
 	for _, level := range row.levels {
 		if x, ok := level.Number(); ok {
@@ -299,6 +326,10 @@ func (r *drawer) tableRow(spec define.TableSpec, expressions []*judge.Expression
 		cells, err := r.measuredCells(c, expressions[i], row)
 		if err != nil {
 			return nil, fmt.Errorf("column %q: %w", c.Label, err)
+		}
+		if i < len(points) && r.endsBefore(points[i], row.cells) {
+			clear(cells)
+			cells[0] = table.Text("–")
 		}
 		line = append(line, cells...)
 	}

@@ -1,0 +1,41 @@
+package figures
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/text/table"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
+)
+
+func TestDefaultTableHasNoValueAfterTheEndOfACurve(t *testing.T) {
+	const definition = "id: mine/k\nversion: 1\ntitle: T\nsource: {paper: mine}\nquestion: Q?\nmethod: M.\nworlds: [simulation]\n" +
+		"trials: {smoke: 2, standard: 2, full: 2}\nsystem: {protocol: swim, preset: lan, members: 4}\nrun: {duration: 10s}\nmeasure: [group_size]\n"
+	l := newLab(t, toy.Repository(t, map[string]string{"mine/k.yaml": definition}), func(c *run.Config) {
+		c.Worlds = []trial.World{worlds.NewSimulation(nil)}
+		c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+		c.Overrides = []define.Override{{Key: "run.duration", Value: "10s,7s"}}
+	})
+	definitions, err := l.Discover()
+	require.NoError(t, err)
+	p, err := l.Plan(definitions[0])
+	require.NoError(t, err)
+	runAll(t, l, p)
+	o, err := Evaluator(l)(p)
+	require.NoError(t, err)
+	tables, err := o.TablesAndMeans()
+	require.NoError(t, err)
+
+	const middle, end = 3, 5 // The row's label comes first, and each value has an interval.
+	long, short := tables[0].What.Rows[0], tables[0].What.Rows[1]
+	assert.Equal(t, long[middle], long[end])
+	assert.Equal(t, long[middle], short[middle])
+	assert.Equal(t, []table.Cell{table.Text("–"), {}}, short[end:])
+}
