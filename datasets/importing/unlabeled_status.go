@@ -8,7 +8,7 @@ import (
 
 // These match a whole cell of a column without a header, which could also hold the names of hosts.
 var (
-	successCell = regexp.MustCompile(`(?i)^(?:ok(?:ay)?|success(?:ful)?|succeeded|up|alive|online|reachable|pass(?:ed)?|good|reply|replied|received|answered)$`)
+	successCell = regexp.MustCompile(`(?i)^(?:ok(?:ay)?|success(?:ful)?|succeeded|up|alive|online|reachable|pass(?:ed)?|good|reply|replied|received|answered|connected|pong)$`)
 	failureCell = regexp.MustCompile(`(?i)^(?:loss|lost|down|dead|drop(?:ped)?|fail(?:ure)?|err(?:or)?|miss(?:ed)?|ko|nok|bad|timed?[_-]?out|no[_-]?(?:reply|response|answer))$`)
 )
 
@@ -37,6 +37,13 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 	switch {
 	case len(timed) > 0 && !slices.ContainsFunc(timed, isUnknown), saysFailure && slices.ContainsFunc(timed, successCell.MatchString):
 		return failed
+	case len(timed) == 0 && saysFailure: // The status of an answered probe is empty.
+		return failed
+	case slices.ContainsFunc(timed, successCell.MatchString) && t.mostlySaysSuccess(c):
+		success, unknown := timed[slices.IndexFunc(timed, successCell.MatchString)], timed[slices.IndexFunc(timed, isUnknown)]
+		t.warn("%s was read as a status in which both %s and %s mean an answer; replace a word for failure with timeout, or use --node %s if that is a node",
+			t.name(c), success, short(unknown), success)
+		return failed
 	case len(timed) != 1 || len(failed) == 0:
 		return nil
 	}
@@ -46,17 +53,23 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 // confirmStatus decides about a column in which only one value ever has a time. That value is an unknown word for
 // success, or else the only host that answered. It returns failed for a column of statuses, and otherwise nil.
 func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
-	names := 0
+	names, hasAlias := 0, false
 	for other := range t.widest() {
 		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() && (isName(first[0]) || isAddress(first[0])) {
 			names++
+			hasAlias = hasAlias || t.namesSameHosts(c, other)
 		}
 	}
 	_, isTruth := truth(answered)
 	switch {
 	case names == 0 || isNumber(answered) && !isTruth:
 		return nil
+	case hasAlias && !saysFailure && !isTruth:
+		return nil
 	case saysFailure || isTruth || names >= 2 && !isAddress(answered):
+		if !saysFailure && !isTruth {
+			t.warn("%s was read as a status, because only %s ever has a time; if that is a node, use --node %s", t.name(c), short(answered), answered)
+		}
 		for _, cell := range slices.Sorted(maps.Keys(failed)) {
 			if t.hasTimeBeside(c, cell, value) {
 				t.doubtName(cell)
@@ -67,4 +80,31 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
 	}
 	return nil
+}
+
+// mostlySaysSuccess reports whether more than half of the rows have a word such as ok in column c.
+func (t *table) mostlySaysSuccess(c int) bool {
+	words := slices.DeleteFunc(t.distinct(c, mostStatuses), func(cell string) bool { return !successCell.MatchString(cell) })
+	successes := 0
+	for cell := range t.column(c) {
+		if slices.Contains(words, cell) {
+			successes++
+		}
+	}
+	return 2*successes > len(t.rows)
+}
+
+// namesSameHosts reports whether each value of column c always stands beside its own address in another column.
+func (t *table) namesSameHosts(c, other int) bool {
+	addressOf, nameOf := map[string]string{}, map[string]string{}
+	for i := range t.rows {
+		name, address := t.cell(i, c), t.cell(i, other)
+		if _, isKnown := addressOf[name]; !isKnown && nameOf[address] == "" && isAddress(address) {
+			addressOf[name], nameOf[address] = address, name
+		}
+		if addressOf[name] != address {
+			return false
+		}
+	}
+	return true
 }
