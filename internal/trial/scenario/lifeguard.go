@@ -1,12 +1,6 @@
 package scenario
 
-import (
-	"errors"
-	"strings"
-
-	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/lifeguard"
-)
+import "github.com/swimlab/swimlab/lifeguard"
 
 // Lifeguard is the `system.lifeguard` section: which components are on, and
 // their parameters. See lifeguard.Config.
@@ -42,7 +36,7 @@ func (l Lifeguard) On() bool { return l.LHAProbe || l.LHASuspicion || l.Buddy }
 
 func (l Lifeguard) check() error {
 	if err := l.Config().Validate(); err != nil {
-		return &trial.KeyError{Key: "system.lifeguard", Err: errors.New(strings.TrimPrefix(err.Error(), "lifeguard: "))}
+		return blameKey(err)
 	}
 	return nil
 }

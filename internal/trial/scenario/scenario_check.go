@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/wiresize"
@@ -98,7 +97,7 @@ func (s System) check() error {
 	}
 	// What is left is the protocol's to judge.
 	if err := s.Config().Validate(); err != nil {
-		return &trial.KeyError{Key: "system", Err: errors.New(strings.TrimPrefix(err.Error(), "swim: "))}
+		return blameKey(err)
 	}
 	return nil
 }
