@@ -70,13 +70,16 @@ func (r *Evidence) Evaluate(cells []int, fixed map[string]define.Level) *Evaluat
 		level, ok := fixed[axis.Name]
 		if ok {
 			e.names[axis.Name] = level.Name
-			if x, numeric := level.Number(); numeric {
+			if x, numeric := level.Quantity(); numeric {
 				e.names[axis.Name] = x
 			}
 			continue
 		}
 		var levels list
 		for _, part := range r.Plan.Split(cells, at) {
+			if x, numeric := part.Quantity(); numeric {
+				part.X = x
+			}
 			levels.values = append(levels.values, part.X)
 			levels.labels = append(levels.labels, axis.Name+"="+part.Name)
 		}

@@ -69,14 +69,14 @@ func Compile(source string, names []string) (*Expression, error) {
 
 var (
 	filterForm = regexp.MustCompile(`\{[^{}]*\}`)
-	wordForm   = regexp.MustCompile(`"[^"]*"|'[^']*'|[A-Za-z0-9_.:-]+`)
+	wordForm   = regexp.MustCompile(`"[^"]*"|'[^']*'|[A-Za-z0-9_.:-]+%?`)
 )
 
 // quoteLevels puts quotes around the words of {axis: word}, so that levels such
 // as 2d_height or synthetic-internet are written bare, as in the sweep itself.
 // Every parser gets its text from here, so former names of functions end here too.
 func quoteLevels(source string) string {
-	return filterForm.ReplaceAllStringFunc(define.UpgradeExpression(source), func(filter string) string {
+	return filterForm.ReplaceAllStringFunc(expandPercentages(define.UpgradeExpression(source)), func(filter string) string {
 		return wordForm.ReplaceAllStringFunc(filter, func(word string) string {
 			_, notNumber := strconv.ParseFloat(word, 64)
 			isKey := strings.HasSuffix(word, ":")

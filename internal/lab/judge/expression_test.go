@@ -20,6 +20,9 @@ func TestLevelsAreWrittenBare(t *testing.T) {
 		`where(x, {loss: 1e-3})`:                             `where(x, {loss: 1e-3})`,
 		`where(x, {variant: "basic", members: [8, 16]})`:     `where(x, {variant: "basic", members: [8, 16]})`,
 		`where(x, {dataset: synthetic-internet:512:7})`:      `where(x, {dataset: "synthetic-internet:512:7"})`,
+		`where(x, {loss: [0%, 2.5%], b: "1%"})`:              `where(x, {loss: ["0%", "2.5%"], b: "1%"})`,
+		`fraction(x > 5%) - 2.5% * p90% - 1%`:                `fraction(x > 0.05) - 0.025 * p90% - 0.01`,
+		`7%2 + 7 % 2 + 7% -2 + 7%(2)`:                        `7%2 + 7 % 2 + 7% -2 + 7%(2)`,
 	} {
 		assert.Equal(t, want, quoteLevels(source))
 	}

@@ -108,6 +108,7 @@ func operate(params ...any) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	a, b = readPercentage(a), readPercentage(b)
 	of, compares := operators[operator], strings.ContainsAny(operator, "<=>!")
 	if x, is := a.(float64); is && !compares { // the usual case, thousands of times in a bootstrap
 		if y, is := b.(float64); is {
