@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -47,6 +48,17 @@ func TestLongAndMultiStepHistoriesVaryTheCluster(t *testing.T) {
 		require.Greater(t, mostLost, MaxMembers/2, batch.Kind)
 	}
 	require.Equal(t, MaxMembers, s.build(Label{long, 1}).members)
+}
+
+// The same seed must keep giving the same histories, because saved findings and the calibration refer to them by number.
+func TestVariedHistoriesStayTheSameForASeed(t *testing.T) {
+	s := &searcher{Options: Options{Seed: 1, Faults: Faults}, removal: window}
+	var drawn []string
+	for pair := len(variedScripts) + 1; len(drawn) < 16; pair++ {
+		h := s.build(Label{multiStep, 2 * pair})
+		drawn = append(drawn, fmt.Sprintf("%d:%s*%d", h.members, h.faults[0].kind, len(h.faults[0].who)))
+	}
+	require.Equal(t, "GOLDEN", strings.Join(drawn, " "), "members:first fault*targets")
 }
 
 func TestLowestFailureWinsInAnyOrder(t *testing.T) {
