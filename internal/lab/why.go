@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 // Explanation says what would run for an experiment, and why.
@@ -17,6 +18,9 @@ type Explanation struct {
 	Experiment string            `json:"experiment"`
 	Version    int               `json:"version"`
 	Cells      []CellExplanation `json:"cells"`
+	// With --verbose, Settings are those that all cells share, and Notes say what no key can express.
+	Settings []sweep.Setting `json:"settings,omitempty"`
+	Notes    []string        `json:"notes,omitempty"`
 }
 
 // CellExplanation is one cell's part of it.
@@ -26,6 +30,8 @@ type CellExplanation struct {
 	Cached  int     `json:"cached"`
 	Pending int     `json:"pending"`
 	Reason  string  `json:"reason"`
+	// Settings are those that the cells don't all share.
+	Settings []sweep.Setting `json:"settings,omitzero"`
 }
 
 // Pending is how many trials would run.
@@ -106,7 +112,7 @@ func (l *Lab) Why(p *run.Plan, lock *lockfile.Lock) (Explanation, error) {
 		if !known && unchanged { // as in a fresh clone
 			old.Key = c.Key
 		}
-		x.Cells = append(x.Cells, CellExplanation{p.Name(c), c.Key, cached, pending, reason(p, c, cached, pending, entry, old, kept)})
+		x.Cells = append(x.Cells, CellExplanation{p.Name(c), c.Key, cached, pending, reason(p, c, cached, pending, entry, old, kept), nil})
 	}
 	return x, nil
 }

@@ -221,7 +221,7 @@ func fillPage(o *figures.Outcome, page report.Page, commit string) report.Page {
 	for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
 		page.Missing = append(page.Missing, name+": "+o.Missing[name])
 	}
-	page.Setup = Setup(p)
+	page.Setup, page.Settings = Setup(p), p.SettingTables(p.ListSettings())
 	page.Provenance = []provenance.Field{
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "backend", Value: strings.Join(p.Worlds(), ", ")},

@@ -78,6 +78,7 @@ func parseDocument(file string, text []byte) (*document, error) {
 	if d.root.Kind != yaml.MappingNode {
 		return nil, &FileError{File: file, Line: d.root.Line, Err: errors.New("the file is not a YAML mapping; expected top-level keys such as id and title")}
 	}
+	d.expandShorthands()
 	return d, nil
 }
 

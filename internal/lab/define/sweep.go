@@ -142,11 +142,12 @@ func (d *Definition) readSweep() (Axes, error) {
 		}
 		for _, other := range axes {
 			if other.Name == axis.Name {
-				return nil, d.Blame(axis.Path, "two axes are called %s; remove or rename one of them", axis.Name)
+				return nil, d.Blame(axis.Path, "two axes are called %s; remove or rename one of them%s", axis.Name, d.explainInheritedAxes(other, axis))
 			}
 			for _, level := range axis.Levels {
 				if _, sets := level.Set[other.Key]; sets {
-					return nil, d.Blame(level.Path, "%s sets %s, which overrides the values of the %s axis; set the key in only one place", level.Name, other.Key, other.Name)
+					return nil, d.Blame(level.Path, "%s sets %s, which overrides the values of the %s axis; set the key in only one place%s",
+						level.Name, other.Key, other.Name, d.explainInheritedAxes(other, axis))
 				}
 				for _, path := range slices.Sorted(maps.Keys(level.Set)) {
 					if strings.Contains(path+".", ".layers.") && strings.HasPrefix(other.Key, path+".") && level.Set[path] != nil {
@@ -332,10 +333,11 @@ func (d *Definition) Filter(axes Axes, where map[string]any) (map[string][]strin
 			if !ok {
 				return nil, fmt.Errorf("%s: %v is not valid; expected one of the axis's values, or a list of them", name, v)
 			}
-			if err := d.hasLevel(axes[at], text); err != nil {
+			spellings := d.findSpellings(axes[at], text)
+			if err := d.hasLevel(axes[at], spellings[0]); err != nil {
 				return nil, err
 			}
-			wanted[name] = append(wanted[name], text)
+			wanted[name] = append(wanted[name], spellings...)
 		}
 	}
 	return wanted, nil

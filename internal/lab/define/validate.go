@@ -34,7 +34,7 @@ func (d *Definition) validate() error {
 
 func (c *Checker) trials() {
 	_, given := c.Trials[string(Standard)]
-	c.Want(given, "trials.standard", "missing; expected the number of trials, as in `trials: {standard: 20}`")
+	c.Want(given, "trials.standard", "missing; expected the number of trials, as in `trials: 20`")
 	for _, profile := range Profiles {
 		n, given := c.Trials[string(profile)]
 		c.Want(!given || n >= 1 && n <= maxTrials, "trials."+string(profile), "%d is not valid; expected 1 to %d trials", n, maxTrials)

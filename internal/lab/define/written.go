@@ -1,6 +1,7 @@
 package define
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 )
@@ -36,4 +37,14 @@ func (d *Definition) findVariantWriter(axis Axis, matches func(item any) bool) *
 		return d
 	}
 	return d.base.findVariantWriter(axis, matches)
+}
+
+// explainInheritedAxes ends an error about some axes by naming the first that the definition's base has too.
+func (d *Definition) explainInheritedAxes(axes ...Axis) string {
+	for _, axis := range axes {
+		if d.base != nil && d.base.Sweep[axis.SweepKey()] != nil {
+			return fmt.Sprintf(" (the %s axis is inherited from %s; to remove it, write `sweep: {%s: null}`)", axis.Name, d.base.ID, axis.SweepKey())
+		}
+	}
+	return ""
 }

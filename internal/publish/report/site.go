@@ -73,6 +73,8 @@ type Page struct {
 	// Answers are the lines of the scorecard that the experiment adds to. They open its page.
 	Answers scorecard.Card
 	Setup   table.Table // without rows for none
+	// Settings are the tables of every setting that ran. The page shows them collapsed.
+	Settings []table.Table
 	// Method says in paragraphs how the question was answered.
 	Method  []string
 	Figures []figure.Figure

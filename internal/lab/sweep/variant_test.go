@@ -1,4 +1,4 @@
-package run
+package sweep_test
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
@@ -50,7 +51,7 @@ measure: [wait, sixes]
 `
 
 // planGroups plans a text as dice/x.yaml, which may extend groupBase as dice/base.
-func planGroups(t *testing.T, text string, sets ...string) (*Plan, error) {
+func planGroups(t *testing.T, text string, sets ...string) (*run.Plan, error) {
 	t.Helper()
 	type ringKeys struct {
 		SuspicionMult int `key:"suspicion_mult"`
@@ -64,14 +65,13 @@ func planGroups(t *testing.T, text string, sets ...string) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newLab(t, root, func(c *Config) {
-		c.Worlds = []trial.World{groupWorld{}}
-		for _, text := range sets {
-			o, err := define.ParseOverride(text)
-			require.NoError(t, err)
-			c.Overrides = append(c.Overrides, o)
-		}
-	}).Plan(d)
+	c := run.Config{Root: root, Worlds: []trial.World{groupWorld{}}, Sources: run.Sources(toy.NewCode()), Profile: define.Standard}
+	for _, text := range sets {
+		o, err := define.ParseOverride(text)
+		require.NoError(t, err)
+		c.Overrides = append(c.Overrides, o)
+	}
+	return run.New(c).Plan(d)
 }
 
 func withVariant(set string) string {

@@ -1,9 +1,7 @@
-package publish
+package sweep_test
 
 import (
-	"encoding/csv"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,8 +15,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/publish/draw/figure"
-	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
@@ -33,18 +29,24 @@ func openBuiltIns(t *testing.T) builtIns {
 	if testing.Short() {
 		t.Skip("plans the built-in experiments")
 	}
-	const root = "../.."
+	const root = "../../.."
 	store, err := datasets.Default()
 	require.NoError(t, err)
 	store = store.WithoutFetching()
 	l := lab.New(run.Config{
 		Root: root, Results: t.TempDir(), Datasets: store, NoReference: true,
 		Worlds: worlds.All(root, func(name string) (trial.RTTs, error) { return store.Open(name) }),
-	}, figure.Keys())
-	definitions, err := l.Discover()
-	require.NoError(t, err)
-	return builtIns{l, slices.DeleteFunc(definitions, func(d *define.Definition) bool { return d.Control() != nil })}
+	}, nil)
+	if discovered == nil {
+		definitions, err := l.Discover()
+		require.NoError(t, err)
+		discovered = slices.DeleteFunc(definitions, func(d *define.Definition) bool { return d.Control() != nil })
+	}
+	return builtIns{l, discovered}
 }
+
+// discovered keeps the built-in definitions for later tests.
+var discovered []*define.Definition
 
 func (b builtIns) with(t *testing.T, profile define.Profile, sets ...string) *lab.Lab {
 	c := b.lab.Config
@@ -54,7 +56,7 @@ func (b builtIns) with(t *testing.T, profile define.Profile, sets ...string) *la
 		require.NoError(t, err)
 		c.Overrides = append(c.Overrides, o)
 	}
-	return lab.New(c, figure.Keys())
+	return lab.New(c, nil)
 }
 
 // extend merges some YAML texts into one definition, as a user who edits a file would.
@@ -135,8 +137,8 @@ func (b builtIns) followAdvice(t *testing.T, plan func(*lab.Lab, *define.Definit
 		require.NoError(t, err, about)
 		p, err := plan(b.with(t, profile, sets...), d)
 		require.NoError(t, err, about)
-		warnings := p.Warnings()
-		if len(warnings) == 0 || strings.HasSuffix(warnings[0], "such an entry for each variant.") { // too many labels to list
+		warnings := slices.DeleteFunc(p.Warnings(), func(w string) bool { return strings.Contains(w, "identical settings") }) // They offer no remedy.
+		if len(warnings) == 0 || strings.HasSuffix(warnings[0], "such an entry for each variant.") {                          // too many labels to list
 			return p
 		}
 		require.Less(t, step, 3, "%s%s", about, warnings)
@@ -315,17 +317,6 @@ func TestRejectedValueComesWithItsRemedy(t *testing.T) {
 	}
 }
 
-func TestChangedClusterSizeOutdatesAnInheritedTitleAndCaption(t *testing.T) {
-	b := openBuiltIns(t)
-	p, _ := b.planExtension(t, "swim2002/fig4", "system: {members: 6}\nfaults: [{at: 20s, crash: {members: 1}}]")
-	o, err := figures.MakeUpOutcome(b.with(t, define.Smoke), p)
-	require.NoError(t, err)
-	title := figures.PlainTables(o.Tables)[0].Title
-	assert.NotContains(t, title, "17 processes")
-	assert.Contains(t, title, "system.members = 6")
-	assert.Contains(t, figures.PlainFigures(o.Figures)[0].Caption, "Original caption: 17 processes")
-}
-
 func TestColumnNamesResolveToKeysThatTheDefinitionOmits(t *testing.T) {
 	b := openBuiltIns(t)
 	d, err := b.extend(t, "vivaldi2004/time-step")
@@ -349,59 +340,4 @@ func TestAmbiguousNameComesWithTheFullPaths(t *testing.T) {
 	assert.Regexp(t, `sets system.members\..* faults.0.pause.members, faults.1.pause.members`, fmt.Sprint(p.Warnings()))
 	_, err = b.with(t, define.Smoke, "for=2s").Outline(d)
 	assert.ErrorContains(t, err, "faults.0.pause.for, faults.1.pause.for")
-}
-
-// exportByParameters runs an experiment, and returns its exported measurements by the --set flags that replay them.
-func (b builtIns) exportByParameters(t *testing.T, id string, sets []string) map[string][]string {
-	d, err := lab.Find(b.definitions, id)
-	require.NoError(t, err)
-	l := b.with(t, define.Smoke, append(sets, "trials=1")...)
-	p, err := l.Plan(d)
-	require.NoError(t, err, sets)
-	results, err := l.Try(t.Context(), p)
-	require.NoError(t, err)
-	var text strings.Builder
-	require.NoError(t, Export(&text, []*run.Results{results}, false))
-	rows, err := csv.NewReader(strings.NewReader(text.String())).ReadAll()
-	require.NoError(t, err)
-	columns := rows[0]
-	for _, note := range p.ReplayNotes() {
-		words := strings.Fields(note) // "The column NAME holds PATH."
-		columns[slices.Index(columns, words[2])] = strings.TrimSuffix(words[4], ".")
-	}
-	measured := map[string][]string{}
-	for _, row := range rows[1:] {
-		var flags []string
-		for i, column := range columns {
-			if row[i] != "" && !slices.Contains(exportedFirst, column) && !slices.Contains(exportedLast, column) {
-				flags = append(flags, column+"="+row[i])
-			}
-		}
-		key := strings.Join(flags, "\n")
-		measured[key] = append(measured[key], fmt.Sprint(row[slices.Index(columns, "seed"):slices.Index(columns, "results")]))
-	}
-	return measured
-}
-
-func TestReplayingAnExportedRowGivesTheSameMetrics(t *testing.T) {
-	b := openBuiltIns(t)
-	for _, command := range []string{
-		"swim2002/fig4 faults.0.join.members=4,8 faults.0.join.every=2s suspicion_mult=2,7",
-		"swim2002/fig4 variant=suspicion loss=30% system.wire.codec=none,memberlist max_updates=2,6",
-		"swim2002/fig3a members=8 faults.0.crash.members=1,2 run.warmup=1s",
-		"swim2002/fig3a members=6 faults.0.at=10s,30s",
-		"swim2002/fig2 members=8 dataset=synthetic-internet latency=300ms",
-		"vivaldi2004/time-step system.cc=0.05,0.5 network.noise=0.1 run.duration=240s",
-		"lifeguard2018/threshold system.members=12 members=2 config=swim,lifeguard system.lifeguard.beta=2,4",
-		"witness/combined family=small config=lifeguard,patience system.layers.patience.for=20s,40s",
-	} {
-		t.Run(command, func(t *testing.T) {
-			words := strings.Fields(command)
-			exported := b.exportByParameters(t, words[0], words[1:])
-			require.NotEmpty(t, exported)
-			for _, flags := range slices.Sorted(maps.Keys(exported)) {
-				assert.Equal(t, map[string][]string{flags: exported[flags]}, b.exportByParameters(t, words[0], strings.Split(flags, "\n")))
-			}
-		})
-	}
 }

@@ -1,0 +1,102 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// step is one source of values. A source that isn't swept is an axis with a single level.
+type step struct {
+	place place
+	axes  define.Axes
+}
+
+// listSteps states the order of overrides: each step overrides the ones before it, and the first overrides the
+// defaults and the preset. Building configurations, warnings, errors and the list of settings all follow it.
+//
+// flags are the parameters of --set that the definition doesn't sweep. A control is the last of the swept axes.
+func listSteps(d *define.Definition, profile define.Profile, flags, swept define.Axes) []step {
+	only := func(set map[string]any) define.Axes { return define.Axes{{Levels: []define.Level{{Set: set}}}} }
+	var early, inLayers define.Axes
+	for _, flag := range flags {
+		if belowLayers.MatchString(flag.Key) {
+			inLayers = append(inLayers, flag)
+		} else {
+			early = append(early, flag)
+		}
+	}
+	return []step{
+		{inSection, only(map[string]any{"system": d.System, "network": d.Network, "faults": d.Faults, "run": d.Run})}, // merged with the base's
+		{inProfile, only(d.Profiles[string(profile)].Set)},
+		{inFlag, early},
+		{inAxis, swept},
+		{inFlag, inLayers}, // last, because a variant may replace the whole list of layers
+	}
+}
+
+// build makes the configurations of the grid's axes. base has everything but the sections, and each flag has one level.
+func (p *Grid) build(base trial.Spec, flags define.Axes) error {
+	p.Configurations = []Configuration{{Spec: base}}
+	protocol := ""
+	for _, s := range listSteps(p.Definition, p.Profile, flags, p.Axes) {
+		var err error
+		switch spec := &p.Configurations[0].Spec; s.place {
+		case inSection:
+			d := p.Definition
+			spec.System, spec.Network, spec.Faults, spec.Run = d.System, d.Network, d.Faults, d.Run
+		case inProfile:
+			err = p.applyProfile(spec, s.axes[0].Levels[0].Set)
+		case inFlag:
+			err = p.applyFlags(s.axes)
+		case inAxis:
+			protocol = protocolOf(spec.System)
+			err = p.multiply(*spec)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	p.shedKeys(protocol)
+	return p.checkShed(flags)
+}
+
+func (p *Grid) applyProfile(spec *trial.Spec, set map[string]any) error {
+	for _, path := range inOrder(set) {
+		if err := setPath(spec, path, set[path]); err != nil {
+			return p.Definition.Blame("profiles."+string(p.Profile)+".set."+path, "%v", err)
+		}
+	}
+	return nil
+}
+
+// applyFlags applies --set. Except for the keys of layers, it runs before the axes, when there is only one configuration.
+func (p *Grid) applyFlags(flags define.Axes) error {
+	spec, choosesDataset := &p.Configurations[0].Spec, false
+	for _, flag := range flags {
+		set := pathValue{flag.Key, flag.Levels[0].Value}
+		at := slices.IndexFunc(p.Axes, func(a define.Axis) bool { return a.Sets(set.path) })
+		if at >= 0 && !slices.ContainsFunc(p.Axes, set.repeats) {
+			return fmt.Errorf("--set %s has no effect in %s, because the %s axis overrides it; %s",
+				set.path, p.Definition.ID, p.Axes[at].Name, adviseVariantFor(set, p.Definition.EveryLevel(p.Axes[at])))
+		}
+		var err error
+		if belowLayers.MatchString(set.path) {
+			err = p.setInLayers(set)
+		} else {
+			err = setPath(spec, set.path, set.value)
+		}
+		if err != nil {
+			return fmt.Errorf("--set %s: %w", set.path, err)
+		}
+		choosesDataset = choosesDataset || set.path == "network.dataset" && set.value != nil
+	}
+	for _, other := range insteadOfDataset {
+		if choosesDataset {
+			_ = setPath(spec, "network."+other, nil) // fails only if it is not there
+		}
+	}
+	return nil
+}

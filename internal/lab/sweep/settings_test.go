@@ -1,0 +1,166 @@
+package sweep_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+// change is an extension of a built-in experiment, with values of --set that are separated by spaces.
+type change struct{ base, text, sets string }
+
+func (b builtIns) planChange(t *testing.T, c change) (*run.Plan, error) {
+	d, err := define.ParseQuestion([]byte("extends: "+c.base+"\n"+c.text), b.lab.Root)
+	if err != nil {
+		return nil, err
+	}
+	return b.with(t, define.Smoke, strings.Fields(c.sets)...).Plan(d)
+}
+
+func (b builtIns) warnOf(t *testing.T, c change) string {
+	p, err := b.planChange(t, c)
+	require.NoError(t, err, c)
+	return strings.Join(p.Warnings(), "\n")
+}
+
+func TestSettingsSayWhereEachValueCameFrom(t *testing.T) {
+	p, err := openBuiltIns(t).planChange(t, change{"lifeguard2018/threshold",
+		"id: mine/x\nsystem: {members: 32, layers: [patience]}\nprofiles: {smoke: {set: {run.duration: 100s}}}",
+		"ping_timeout=400ms system.layers.patience.for=9s trials=3"})
+	require.NoError(t, err)
+	list, got := p.ListSettings(), map[string]string{}
+	for _, s := range slices.Concat(list.Shared, list.Own[1]) {
+		got[s.Key] = fmt.Sprint(s.Value, " from ", s.Source)
+	}
+	assert.Subset(t, got, map[string]string{
+		"system.phases":                "uniform from default",
+		"system.suspicion_mult":        "5 from preset memberlist-2017",
+		"system.keep_pace":             "true from lifeguard2018/threshold",
+		"system.members":               "32 from mine/x",
+		"run.duration":                 "100s from profile smoke",
+		"system.ping_timeout":          "400ms from --set",
+		"system.layers.0.patience.for": "9s from --set",
+		"trials":                       "3 from --set",
+		"faults.0.slow.members":        "8 from axis members",
+		"system.lifeguard.lha_probe":   "true from variant lha_probe",
+	})
+	assert.NotContains(t, got, "system.lifeguard.beta", "it has no effect without lha_suspicion")
+}
+
+func TestDifferencesAppearOncePerAxisValue(t *testing.T) {
+	p, err := openBuiltIns(t).planChange(t, change{"swim2002/fig4", "", "network.loss=1%,2% system.members=8,9,10"})
+	require.NoError(t, err)
+	rows := strings.Join(p.SettingTables(p.ListSettings())[1].Texts(), "|")
+	assert.Equal(t, 2, strings.Count(rows, "|network.loss|"))
+	assert.Contains(t, rows, "|members=9|system.members|9|--set|")
+
+	p, err = openBuiltIns(t).planChange(t, change{"lifeguard2018/threshold", "", ""})
+	require.NoError(t, err)
+	rows = strings.Join(p.SettingTables(p.ListSettings())[1].Texts(), "|")
+	assert.Equal(t, 3, strings.Count(rows, "|system.lifeguard.buddy|"), "two of five variants set it")
+	assert.Contains(t, rows, "|otherwise|system.lifeguard.buddy|false|preset memberlist-2017")
+}
+
+func TestIdenticalVariantsAreNamed(t *testing.T) {
+	const threshold, pair = "lifeguard2018/threshold", "sweep: {config: [swim, lifeguard]}\n"
+	b := openBuiltIns(t)
+	for c, want := range map[change]string{
+		{threshold, pair + "system: {preset: lan}", ""}:                                                        "swim, lifeguard. For example, swim gets system.lifeguard.lha_probe: true from preset lan",
+		{threshold, pair, "lifeguard=true"}:                                                                    "swim, lifeguard. For example, swim gets system.lifeguard.lha_probe: true from --set",
+		{threshold, pair, "preset=deployed,wan"}:                                                               "identical settings in 2 of 4 configurations, so they run the same trials: swim, lifeguard.",
+		{threshold, "", "suspicion=false"}:                                                                     "swim, lha_suspicion, buddy. With the other settings, system.lifeguard.lha_suspicion has no effect",
+		{"swim2002/fig2", "sweep: {reap_after: [60s, 1m]}", ""}:                                                "values of the reap_after axis have identical settings",
+		{"vivaldi2004/dimensions", "sweep: {space: [null, {name: a, set: {system.cc: 0.25}}, {name: b}]}", ""}: "a, b. For example, b gets system.cc",
+	} {
+		assert.Contains(t, b.warnOf(t, c), want)
+	}
+	assert.Empty(t, b.warnOf(t, change{threshold, "sweep: {system.lifeguard.beta: [2, 4]}", ""}), "a baseline may ignore an axis")
+	assert.Contains(t, b.warnOf(t, change{threshold, "sweep: {config: [{name: mine, extends: lifeguard}]}", ""}), "trials: lifeguard, mine.")
+	repaired := b.warnOf(t, change{threshold, pair + "system: {preset: lan, lifeguard: false}", ""})
+	assert.Contains(t, repaired, "your value of system.lifeguard is used in 1 of 2")
+	assert.Equal(t, 1, strings.Count(repaired, "Warning"))
+}
+
+func TestControlsMayMakeVariantsIdentical(t *testing.T) {
+	b := openBuiltIns(t)
+	d, err := b.extend(t, "lifeguard2018/threshold", `
+claims: [{id: c, statement: s, location: l, known: expected, published: 1, measured: mean(anomaly_detected), kind: at_most}]
+controls: [{name: all, change: Lifeguard everywhere, set: {system.lifeguard: true}, trials: 1, fails: [c]}]`)
+	require.NoError(t, err)
+	p, err := b.with(t, define.Smoke).Plan(d.ControlDefinitions()[0])
+	require.NoError(t, err)
+	assert.Empty(t, p.Warnings())
+	assert.Contains(t, fmt.Sprint(p.ListSettings().Own[1]), "{system.lifeguard.buddy true control all}")
+}
+
+func TestPresetContradictsALabelThatRunsAlone(t *testing.T) {
+	b := openBuiltIns(t)
+	assert.Contains(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=lan config=swim"}), `system.preset overrides the one that an inherited label stands for: "SWIM"`)
+	assert.Empty(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=deployed config=swim"}))
+}
+
+func TestLabelThatQuotesTheOldDefaultIsContradicted(t *testing.T) {
+	const base = "sweep: {config: [{name: usual, label: %s}, {name: long, label: Long, set: {system.suspicion_mult: 9}}]}"
+	for label, isContradicted := range map[string]bool{"Multiplier 4": true, "Usual": false} {
+		text := strings.Replace(groupBase, "sweep:\n  keep_pace: [true]\n  config: [{name: swim}]", fmt.Sprintf(base, label), 1)
+		p, err := planGroups(t, text, "suspicion_mult=6")
+		require.NoError(t, err)
+		assert.Equal(t, isContradicted, strings.Contains(fmt.Sprint(p.Warnings()), "label stands for"), label)
+	}
+}
+
+func TestCodecIsWarnedAboutOnce(t *testing.T) {
+	warnings := openBuiltIns(t).warnOf(t, change{"swim2002/fig4", "system: {max_updates: 2}\nsweep: {variant: [suspicion], system.wire.codec: [none, memberlist]}", ""})
+	assert.Contains(t, warnings, "codec overrides system.max_updates")
+	assert.Equal(t, 1, strings.Count(warnings, "Warning"))
+}
+
+func TestLifeguardShorthandEqualsItsLongForm(t *testing.T) {
+	const threshold, off = "lifeguard2018/threshold", "{lha_probe: false, lha_suspicion: false, buddy: false}"
+	b := openBuiltIns(t)
+	long, err := b.planChange(t, change{threshold, "system: {lifeguard: " + off + "}", ""})
+	require.NoError(t, err)
+	for _, c := range []change{
+		{threshold, "system: {lifeguard: false}", ""},
+		{threshold, "", "lifeguard=false"},
+		{threshold, "sweep: {lifeguard: [false, true]}", ""},
+		{threshold, "system: {lifeguard: false}\nsweep: {config: [swim]}", ""},
+		{threshold, "sweep: {config: [null, {name: off, extends: lifeguard, set: {system.lifeguard: false}}]}", ""},
+	} {
+		p, err := b.planChange(t, c)
+		require.NoError(t, err, c)
+		assert.Equal(t, long.Cells[0].Key, p.Cells[0].Key, c)
+	}
+	assert.Empty(t, b.warnOf(t, change{"swim2002/fig4", "system: {lifeguard: false}", ""}), "some variants have no suspicion")
+}
+
+func TestErrorNamesItsCause(t *testing.T) {
+	const threshold, inherited = "lifeguard2018/threshold", "axis, which is inherited from lifeguard2018/threshold, sets faults.0.slow."
+	b := openBuiltIns(t)
+	for c, want := range map[change]string{
+		{threshold, "faults: [{at: 15s, pause: {members: 4, for: 30s}}]", ""}:         inherited,
+		{threshold, "system: {members: 4}", ""}:                                       inherited,
+		{threshold, "faults: null", ""}:                                               inherited,
+		{"swim2002/fig3a", "faults: [{at: 20s, crash: {members: 20}}]", ""}:           "members axis, which is inherited",
+		{"swim2002/fig2", "", "gossip_interval=1s"}:                                   "--set system.gossip_interval=1s: ",
+		{"swim2002/fig2", "", "gossip_interval=3s"}:                                   "system.gossip_nodes: 0 is not valid",
+		{"swim2002/fig2", "", "precedence=deployed"}:                                  "system.stop_when_excluded: this key has no effect with system.precedence",
+		{"swim2002/fig2", "", "seed=7"}:                                               "a path such as run.seed_offset",
+		{"swim2002/fig2", "", "ping_timout=1s"}:                                       "a path such as system.ping_timeout",
+		{"vivaldi2004/time-step", "", "zzz=1"}:                                        "a path such as system.protocol",
+		{"swim2002/fig3a", "sweep: {own: [{name: a, set: {system.members: 4}}]}", ""}: "members axis is inherited from swim2002/fig3a",
+	} {
+		_, err := b.planChange(t, c)
+		assert.ErrorContains(t, err, want, c)
+	}
+	_, err := b.planChange(t, change{"swim2002/fig3a", "run: {warmup: 9000s}", ""})
+	require.ErrorContains(t, err, "run.warmup")
+	assert.NotContains(t, err.Error(), "axis", "the axis only supplies the number of members")
+}
