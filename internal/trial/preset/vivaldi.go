@@ -185,6 +185,8 @@ func (v Vivaldi) Check(key string) error {
 		at, got = "radius", v.Radius
 	case blamed.Field == "Space":
 		got = v.Dimensions
+	case blamed.Field == "MinRTT":
+		return &trial.KeyError{Key: key + ".guards.max_rtt", Got: v.Guards.MaxRTT, Want: fmt.Sprintf("at least %v with this preset", got)}
 	case at == "":
 		return &trial.KeyError{Key: key, Err: err}
 	}
