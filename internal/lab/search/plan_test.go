@@ -58,7 +58,9 @@ func TestVariedHistoriesStayTheSameForASeed(t *testing.T) {
 		h := s.build(Label{multiStep, 2 * pair})
 		drawn = append(drawn, fmt.Sprintf("%d:%s*%d", h.members, h.faults[0].kind, len(h.faults[0].who)))
 	}
-	require.Equal(t, "GOLDEN", strings.Join(drawn, " "), "members:first fault*targets")
+	const want = "6:crash*1 5:restart*1 7:crash*1 8:crash*1 2:one_way*2 3:one_way*2 4:crash*1 6:crash*1 " +
+		"8:partition*1 4:leave*1 2:one_way*2 2:restart*1 6:crash*1 8:crash*1 7:partition*3 5:partition*1"
+	require.Equal(t, want, strings.Join(drawn, " "), "members:first fault*targets")
 }
 
 func TestLowestFailureWinsInAnyOrder(t *testing.T) {
