@@ -146,9 +146,6 @@ func (l *List) addSections(spec trial.Spec, d decoded) (unread []string) {
 			l.addSection(name, reflect.ValueOf(section), written)
 		}
 	}
-	if spec.Run["attack_after"] != nil { // Even without an attack, displacements are measured from then.
-		unread = slices.DeleteFunc(unread, func(path string) bool { return path == "run.attack_after" })
-	}
 	for _, path := range unread {
 		l.remove(path)
 	}
