@@ -139,6 +139,10 @@ func (c *Checker) part(key, written string, levels any) {
 	c.Want(len(list) > 0, key, "%s is not valid; expected a list of values", asYAML{levels})
 	if at >= 0 {
 		c.filter(key, map[string]any{c.Axes[at].Name: levels})
+		for _, value := range list { // Unlike a filter's values, these become the names of levels, so the spelling must match.
+			name, _ := ScalarText(value)
+			c.Try(key, c.hasLevel(c.Axes[at], name))
+		}
 	}
 }
 

@@ -18,7 +18,7 @@ var LifeguardSwitches = []string{"buddy", "lha_probe", "lha_suspicion"}
 // expandShorthands writes out `trials: 10` and `lifeguard: false`. It runs before inheritance, so that they merge with
 // inherited keys as their long forms do.
 func (d *document) expandShorthands() {
-	if trials := valueAt(d.root, "trials"); trials != nil && trials.ShortTag() == "!!int" {
+	if trials := valueAt(d.root, "trials"); trials != nil && isScalar(trials) && trials.ShortTag() != "!!null" {
 		count := *trials
 		*trials = yaml.Node{Kind: yaml.MappingNode, Line: count.Line, Content: []*yaml.Node{scalarAt(string(Standard), count.Line), &count}}
 	}
