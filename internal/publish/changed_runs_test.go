@@ -55,6 +55,15 @@ func TestChangedClusterSizeOutdatesAnInheritedTitleAndCaption(t *testing.T) {
 	assert.Contains(t, figures.PlainFigures(o.Figures)[0].Caption, "Original caption: 17 processes")
 }
 
+func TestSetupOmitsNestedKeysThatAVariantSets(t *testing.T) {
+	d, err := define.ParseQuestion([]byte("extends: lifeguard2018/threshold\nsweep: {config: [lifeguard, swim]}"), "../..")
+	require.NoError(t, err)
+	_, p := planSmoke(t, d, nil)
+	setup := strings.Join(Setup(p).Texts(), "|")
+	assert.Contains(t, setup, "nack_share: 0.8")
+	assert.NotContains(t, setup, "lha_probe: true")
+}
+
 // exportByParameters runs an experiment, and returns its exported measurements by the --set flags that replay them.
 func exportByParameters(t *testing.T, id string, sets []string) map[string][]string {
 	d, err := define.Read("../..", "experiments/"+id+".yaml")

@@ -17,14 +17,11 @@ import (
 func Setup(p *run.Plan) table.Table {
 	t := table.New("setup", "set-up", "value")
 	first := p.Cells[0].Spec
-	// common leaves out the keys that an axis varies.
 	common := func(name string, section map[string]any) {
 		var parts []string
+		section = withoutVaried(p.Axes, name, section)
 		for _, key := range slices.Sorted(maps.Keys(section)) {
-			path, value := name+"."+key, define.InYAML(section[key])
-			if !slices.ContainsFunc(p.Axes, func(a define.Axis) bool { return a.Key == path || varies(a, path) }) {
-				parts = append(parts, key+": "+value)
-			}
+			parts = append(parts, key+": "+define.InYAML(section[key]))
 		}
 		if parts != nil {
 			t.Add(name, strings.Join(parts, ", "))
@@ -57,6 +54,22 @@ func Setup(p *run.Plan) table.Table {
 		t.Add("control", fmt.Sprintf("%s (%s per configuration)", control.Change, number.Counted(control.Trials, "trial")))
 	}
 	return t
+}
+
+// withoutVaried returns a copy of the section at a path without the keys that an axis sets, at any depth.
+func withoutVaried(axes define.Axes, path string, section map[string]any) map[string]any {
+	common := map[string]any{}
+	for key, value := range section {
+		if slices.ContainsFunc(axes, func(a define.Axis) bool { return varies(a, path+"."+key) }) {
+			continue
+		}
+		if below, isSection := value.(map[string]any); !isSection {
+			common[key] = value
+		} else if rest := withoutVaried(axes, path+"."+key, below); len(rest) > 0 {
+			common[key] = rest
+		}
+	}
+	return common
 }
 
 // varies reports whether any value of the axis sets the parameter at path. The path "faults" also matches the keys of

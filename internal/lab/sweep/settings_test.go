@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
@@ -139,6 +140,37 @@ func TestLifeguardShorthandEqualsItsLongForm(t *testing.T) {
 		assert.Equal(t, long.Cells[0].Key, p.Cells[0].Key, c)
 	}
 	assert.Empty(t, b.warnOf(t, change{"swim2002/fig4", "system: {lifeguard: false}", ""}), "some variants have no suspicion")
+}
+
+func TestPercentagesGiveTheSameValuesAsFractions(t *testing.T) {
+	const text = `title: Loss
+system: {protocol: swim, members: 8}
+run: {duration: 30s}
+sweep: {network.loss: %s}
+trials: 2
+measure: [false_suspicions]
+`
+	l := openBuiltIns(t).with(t, define.Standard)
+	evaluate := func(axis string) (values []any) {
+		d, err := define.ParseQuestion(fmt.Appendf(nil, text, axis))
+		require.NoError(t, err)
+		p, err := l.Plan(d)
+		require.NoError(t, err)
+		results, err := l.Try(t.Context(), p)
+		require.NoError(t, err)
+		for _, source := range []string{
+			`slope(false_suspicions, "loss")`, "mean(where(false_suspicions, {loss: 50%}))", "mean(where(false_suspicions, {loss: 0.5}))", "max(loss) + 1%",
+		} {
+			x, err := judge.Compile(source, d.Names())
+			require.NoError(t, err)
+			value, err := judge.EvidenceOf(results).Evaluate(p.All(), nil).Run(x)
+			require.NoError(t, err)
+			require.Positive(t, value, source)
+			values = append(values, value)
+		}
+		return values
+	}
+	assert.Equal(t, evaluate("[0, 0.125, 0.5]"), evaluate("[0%, 12.5%, 50%]"))
 }
 
 func TestErrorNamesItsCause(t *testing.T) {
