@@ -41,7 +41,7 @@ type restartee struct {
 	id         uint32
 	key        string        // the restart's, such as "faults.2"
 	turnAt     time.Duration // when a rolling restart stops it; Never in other restarts
-	isTaken    bool          // it was down when it was chosen, or its turn has come
+	isTaken    bool          // it was down or had been told to leave when it was chosen, or its turn has come
 	keptDownBy *Cause        // its host's, when it was chosen
 }
 
@@ -102,7 +102,8 @@ func (s *Schedule) restart(step faultStep) {
 	for _, id := range s.chooseToRestart(step.Restart) {
 		s.locked(func() {
 			h := s.table.hostOfMember(id)
-			m := &restartee{id: id, key: step.key, turnAt: Never, isTaken: !s.Log.Histories[id].Running(), keptDownBy: h.keptDownBy}
+			m := &restartee{id: id, key: step.key, turnAt: Never, keptDownBy: h.keptDownBy}
+			m.isTaken = !s.Log.Histories[id].Running() || h.isKeptDownBy("leave")
 			who, h.restarts = append(who, m), append(h.restarts, m)
 		})
 	}
@@ -150,6 +151,8 @@ func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
 		}
 		if f.Fraction > 0 && f.mayFindLeavers {
 			wanted = f.Count(present)
+		} else if f.Site != "" {
+			wanted = present
 		}
 		switch {
 		case f.Down == 0:

@@ -43,6 +43,8 @@ func TestFaultsChooseAmongTheCurrentMembers(t *testing.T) {
 			`{at: 5s, crash: {site: north}}, {at: 10s, join: {members: 1}}, {at: 20s, restart: {site: north}}`, 13, ""},
 		"a fraction leaves out those who have yet to join": {
 			`{at: 5s, join: {members: 3, every: 50s}}, {at: 9s, crash: {fraction: 100%}}`, 2, ""},
+		"a rollout brings back the leavers that it chose": {
+			`{at: 1s, leave: {ids: [0, 1]}}, {at: 1001ms, restart: {members: 2, every: 9s}}`, 12, ""},
 		"a host gets only one process": {
 			`{at: 1s, churn: {lifetime: 1s, down: 20s, for: 5s}}, {at: 10s, restart: {ids: [3], same_name: true}}, {at: 99s, crash: {members: 1}}`,
 			11, "faults.0.churn skipped a replacement"},
