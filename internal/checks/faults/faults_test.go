@@ -1,0 +1,174 @@
+// Package faults checks that a trial runs the scenario that its definition describes.
+//
+// It draws definitions with several faults, and decides from the manual (docs/faults.md) and the exported rows
+// (docs/events.md) whether each fault hit the right members and messages at the right time. To keep it independent,
+// don't consult package scenario or the worlds' handling of faults when you extend it. If the manual allows both the
+// test's answer and the simulator's, fix the manual first.
+//
+//	go test ./internal/checks/faults -definitions 20000
+//	go test ./internal/checks/faults -run Described -seed 17 -v   # replays a failure, and prints its events
+package faults
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/worlds/loopback"
+	"github.com/swimlab/swimlab/swim"
+)
+
+const defaultDefinitions = 600
+
+var (
+	definitions = flag.Int("definitions", defaultDefinitions, "the number of random definitions to check")
+	onlySeed    = flag.Int("seed", 0, "check only the definition with this seed")
+	maxFailures = flag.Int("failures", 5, "the number of failing definitions to shrink and print")
+)
+
+// TestMain also serves as a member of the loopback world.
+func TestMain(m *testing.M) {
+	metrics := []added.Addition{uplinks, subjectsOf("crashed", "crashed"), subjectsOf("started", "started"), subjectsOf("impaired", "fault began")}
+	if _, err := added.Register(slices.Concat(layers, metrics), "faults", nil); err != nil {
+		panic(err)
+	}
+	if len(os.Args) == 2 && os.Args[1] == "member" {
+		if loopback.Serve(os.Stdin, os.Stdout) != nil {
+			os.Exit(1)
+		}
+		return
+	}
+	os.Exit(m.Run())
+}
+
+func newMetric(name string, listen func(*struct{}, added.Trial) func() []float64) added.Addition {
+	return added.Measure(name, "1", "For a test.", struct{}{}, listen, listen)
+}
+
+// subjectsOf returns a metric that lists the members that one kind of event is about, once the trial is under way.
+func subjectsOf(metric, event string) added.Addition {
+	return newMetric(metric, func(_ *struct{}, t added.Trial) func() []float64 {
+		var members []float64
+		t.OnEvent(event, func(now time.Duration, _, subject swim.ID) {
+			if now > 0 {
+				members = append(members, float64(subject))
+			}
+		})
+		return func() []float64 { return members }
+	})
+}
+
+func seeds(count int) []int {
+	if *onlySeed != 0 {
+		return []int{*onlySeed}
+	}
+	return numbers(1, count)
+}
+
+// auditTrial runs a definition and checks it.
+func auditTrial(ctx context.Context, d definition) *audit {
+	seen, all, err := runTrial(ctx, parseSpec(d.String(), d.seed))
+	a := newAudit(d, all)
+	if err != nil {
+		a.cover("rejected")
+		if !lacksCandidates(ctx, a, keyIn(err.Error())) {
+			a.failf("errors", "the definition is rejected: %v", err)
+		}
+		return a
+	}
+	a.check(seen)
+	return a
+}
+
+// lacksCandidates reports whether a rejected fault has too few candidates. To find out, it runs the faults before that
+// one, followed by a harmless rule in its place. A definition has to work for every seed, so it tries several.
+func lacksCandidates(ctx context.Context, rejected *audit, key string) bool {
+	i := slices.IndexFunc(rejected.injected, func(f *injection) bool { return f.key == key })
+	if i < 0 {
+		return false
+	}
+	suspect, d := rejected.injected[i], rejected.definition
+	d.faults = slices.Clone(d.faults)
+	for _, f := range rejected.injected[i:] {
+		d.faults[f.index] = fault{kind: "rule", at: f.at, rule: rule{effects: effects{delay: 1}}}
+	}
+	for range 5 {
+		a := auditTrial(ctx, d)
+		if a.covered["rejected"] || a.covered["error"] {
+			return true // an earlier fault fails
+		}
+		a.faults = rejected.faults
+		for _, f := range a.injected {
+			if f.key == key {
+				f.fault = suspect.fault
+				a.checkFault(f)
+			}
+		}
+		if a.promised[notice{key, failure}] != forbidden {
+			return true
+		}
+		d.seed++
+	}
+	return false
+}
+
+// shrink drops the faults and permanent rules that a failure doesn't need.
+func shrink(ctx context.Context, a *audit) *audit {
+	try := func(d definition) {
+		if smaller := auditTrial(ctx, d); len(smaller.problems) > 0 && smaller.covered["rejected"] == a.covered["rejected"] {
+			a = smaller
+		}
+	}
+	for i := len(a.faults) - 1; i >= 0; i-- {
+		d := a.definition
+		d.faults = slices.Delete(slices.Clone(d.faults), i, i+1)
+		try(d)
+	}
+	for i := len(a.network.rules) - 1; i >= 0; i-- {
+		d := a.definition
+		d.network.rules = slices.Delete(slices.Clone(d.network.rules), i, i+1)
+		try(d)
+	}
+	return a
+}
+
+func (a *audit) report(t *testing.T) {
+	t.Errorf("seed %d: %s\n%vReplay: go test ./internal/checks/faults -run %s -seed %d -v",
+		a.seed, strings.Join(a.problems, "\n"), a.definition, t.Name(), a.seed)
+	if *onlySeed != 0 {
+		for _, r := range a.rows {
+			t.Log(keys("", r.at.String(), "", r.Kind, "", r.Reason, "", r.Message, "", r.Fault, "", r.Text,
+				"", fmt.Sprint("member ", r.Member, " message ", r.MessageID, " ", r.Sender, ">", r.Receiver)))
+		}
+	}
+}
+
+func TestFaultsHappenAsDescribed(t *testing.T) {
+	pooled, covered, failures := tallies{}, map[string]int{}, 0
+	for _, seed := range seeds(*definitions) {
+		a := auditTrial(t.Context(), drawDefinition(seed))
+		for name, more := range a.tallies {
+			pooled.add(name, more)
+		}
+		for name := range a.covered {
+			covered[name]++
+		}
+		if len(a.problems) > 0 {
+			if failures++; failures <= *maxFailures {
+				shrink(t.Context(), a).report(t)
+			}
+		}
+	}
+	assert.Zero(t, failures, "definitions that differ from the manual")
+	assert.Empty(t, pooled.implausible(), "in all definitions together")
+	t.Logf("%d definitions were rejected, and %d ended with an error", covered["rejected"], covered["error"])
+	t.Log(pooled)
+}
