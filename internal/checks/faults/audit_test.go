@@ -31,10 +31,8 @@ type injection struct {
 	start, end time.Duration
 	moment     moment
 	targets    []*process
-	// possibleTargets are those of a random restart that the rows neither confirm nor rule out.
-	possibleTargets []*process
-	peers           []*process
-	absences        []absence
+	peers      []*process
+	absences   []absence
 }
 
 // An absence is a time during which a host waits for a restart or churn to start its next process.

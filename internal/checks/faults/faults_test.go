@@ -170,5 +170,39 @@ func TestFaultsHappenAsDescribed(t *testing.T) {
 	assert.Zero(t, failures, "definitions that differ from the manual")
 	assert.Empty(t, pooled.implausible(), "in all definitions together")
 	t.Logf("%d definitions were rejected, and %d ended with an error", covered["rejected"], covered["error"])
-	t.Log(pooled)
+	if *onlySeed == 0 && *definitions >= defaultDefinitions {
+		checkCoverage(t, covered, pooled)
+	}
+}
+
+// checkCoverage fails if the definitions no longer exercise something.
+func checkCoverage(t *testing.T, covered map[string]int, pooled tallies) {
+	assert.Less(t, covered["rejected"]+covered["error"], *definitions/4, "definitions that don't run")
+	want := []string{
+		"rejected", "error", "protocol swim", "protocol heartbeat", "protocol gossip", "protocol rapid", "network.rules",
+		"process_start join", "process_start restart", "process_stop left", "process_stop leave_timeout", "process_stop join_timeout",
+		"blocked datagram", "blocked connection", "delayed datagram", "delayed connection", "replacement on a dataset",
+		"churn by lifetime", "restart of stopped members", "same name after slow", "wrong clock", "extra layer",
+	}
+	for _, kind := range slices.Concat(membershipKinds, processKinds, networkKinds) {
+		for _, earlier := range membershipKinds {
+			want = append(want, kind+" after "+earlier)
+		}
+		if kind != "join" && kind != "churn" {
+			want = append(want, kind+" by members", kind+" by fraction", kind+" by ids", kind+" by site")
+		}
+	}
+	for s := range wordings {
+		want = append(want, "warning: "+string(s))
+	}
+	assert.Empty(t, filter(want, func(name string) bool { return covered[name] == 0 }), "cases that no definition has")
+	for _, effect := range []string{"lost", "duplicated", "reordered"} {
+		for _, causes := range []string{"one cause", "several causes"} {
+			name := fmt.Sprintf("datagrams %s by %s", effect, causes)
+			assert.Greater(t, pooled[name].variance, 100.0, name)
+		}
+	}
+	for _, name := range []string{"chosen links", "graceful departures", "departures of members that other faults started", "draws of the newest candidate"} {
+		assert.Greater(t, pooled[name].variance, 10.0, name)
+	}
 }

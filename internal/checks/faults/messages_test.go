@@ -61,21 +61,24 @@ func (a *audit) usesTCP(m *message) bool {
 }
 
 func (a *audit) collectMessages() (messages []*message) {
-	byID, stalls := map[int]*message{}, map[*process][]span{}
-	for _, p := range a.processes {
-		stalls[p] = p.stalls()
-	}
+	byID, held, isStalled := map[int]*message{}, map[*process][]*message{}, map[*process]bool{}
 	for _, r := range a.rows {
-		if r.Kind == "message_send" && r.Receiver != events.None {
-			m := &message{row: r, from: r.process.host, to: a.hostOf[r.Receiver], leaves: r.at}
-			for _, s := range stalls[r.process] {
-				if s.contains(r.at) {
-					m.leaves = s.most
-				}
+		switch p := r.process; {
+		case r.Kind == "pause" || r.Kind == "block":
+			isStalled[p] = true
+		case r.Kind == "resume":
+			for _, m := range held[p] {
+				m.leaves = r.at
+			}
+			held[p], isStalled[p] = nil, false
+		case r.Kind == "message_send" && r.Receiver != events.None:
+			m := &message{row: r, from: p.host, to: a.hostOf[r.Receiver], leaves: r.at}
+			if isStalled[p] {
+				m.leaves, held[p] = never, append(held[p], m)
 			}
 			byID[r.MessageID], messages = m, append(messages, m)
-		} else if m := byID[r.MessageID]; m != nil {
-			m.outcomes = append(m.outcomes, r)
+		case byID[r.MessageID] != nil:
+			byID[r.MessageID].outcomes = append(byID[r.MessageID].outcomes, r)
 		}
 	}
 	for _, m := range messages {
@@ -210,7 +213,7 @@ func (c courier) checkReading(m *message, receiver *process) (problem string) {
 		stalling := c.faultsIn(p, stallingKinds...)
 		hasBacklog := slices.ContainsFunc(stalling, func(f *injection) bool { return f.backlog > 0 && span{f.start, f.end}.contains(r.at) })
 		switch {
-		case r.at >= c.horizon:
+		case r.at >= c.horizon || r.Kind == "message_drop" && c.usesTCP(m): // the connection may have timed out
 		case r.Kind == "message_receive" && len(stalling) > 0 && isInside(p.stalls(), r.at) && p.runsAt(r.moment):
 			return "is read during a stall"
 		case r.Kind == "message_receive" && p.stop != nil && p.stop.moment < r.moment && isCrash(p.stop):

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"iter"
+	"math"
 	"slices"
 	"time"
 )
@@ -14,32 +15,21 @@ type rollout struct {
 }
 
 // checkRestart looks for a choice of targets that explains the rows. A target that was skipped, or whose turn never
-// came, has no row, so several choices may.
+// came, has no row, so the rows alone don't show the choice.
 func (a *audit) checkRestart(f *injection) {
 	stopped, c := a.chooseForRestart(f)
 	if (c.count > 0 || len(stopped) == 0) && !a.isPossible(f, c) {
 		return
 	}
-	var best rollout
-	var fewest, explanations int
-	chosen := map[*process]int{}
+	best, fewest := rollout{}, math.MaxInt
 	for running := range subsets(c.candidates, c.count) {
 		r := a.predictRollout(f, stopped, running)
-		extra, missing := difference(stepsOf(f.rows), r.steps)
-		if errors := len(extra) + len(missing); best.steps == nil || errors < fewest {
-			best, fewest = r, errors
-		}
-		if len(extra)+len(missing) == 0 {
-			explanations++
-			for _, p := range running {
-				chosen[p]++
-			}
+		if extra, missing := difference(stepsOf(f.rows), r.steps); len(extra)+len(missing) < fewest {
+			best, fewest = r, len(extra)+len(missing)
 		}
 	}
 	a.expectSteps(f, best.steps)
 	f.absences = best.absences
-	f.possibleTargets = filter(c.candidates, func(p *process) bool { return chosen[p] > 0 })
-	f.targets = filter(f.possibleTargets, func(p *process) bool { return chosen[p] == explanations })
 	if best.skips {
 		a.promise(f.key, skippedRestart, required)
 	}

@@ -9,8 +9,6 @@ import (
 type choice struct {
 	count      int
 	candidates []*process
-	// doubtful is the number of candidates that an earlier restart may have targeted without leaving a row.
-	doubtful int
 }
 
 // choose returns whom a selector may choose when its fault starts.
@@ -28,30 +26,19 @@ func (a *audit) choose(f *injection, s selector) choice {
 		c.count = (int(s.fraction)*len(running) + 50) / 100
 	}
 	if s.isRandom() && !s.overlap {
-		c = a.withoutTargeted(f, c)
+		targeted := a.rows[:f.moment].where(func(r *row) bool { return r.Kind == "fault_start" || isLeave(r) || isCrash(r) }).members()
+		c.candidates = filter(running, func(p *process) bool { return !slices.Contains(targeted, p.member) })
 	}
-	return c
-}
-
-func (a *audit) withoutTargeted(f *injection, c choice) choice {
-	var targeted, doubtful []int
-	for _, earlier := range a.injected[:slices.Index(a.injected, f)] {
-		targeted = append(targeted, membersOf(earlier.targets)...)
-		doubtful = append(doubtful, membersOf(earlier.possibleTargets)...)
-	}
-	targeted = append(targeted, a.rows[:f.moment].where(func(r *row) bool { return isLeave(r) || isCrash(r) }).members()...)
-	c.candidates = filter(c.candidates, func(p *process) bool { return !slices.Contains(targeted, p.member) })
-	c.doubtful = len(filter(c.candidates, func(p *process) bool { return slices.Contains(doubtful, p.member) }))
 	return c
 }
 
 // isPossible reports whether there are enough candidates, and expects an error if there aren't.
 func (a *audit) isPossible(f *injection, c choice) bool {
-	tooFew := c.count == 0 || len(c.candidates) < c.count
-	if tooFew || len(c.candidates)-c.doubtful < c.count {
-		a.promise(f.key, failure, requiredIf(tooFew))
+	if c.count == 0 || len(c.candidates) < c.count {
+		a.promise(f.key, failure, required)
+		return false
 	}
-	return !tooFew
+	return true
 }
 
 // checkTargets checks that the rows name the right number of the selector's candidates, and returns those.
@@ -64,7 +51,7 @@ func (a *audit) checkTargets(f *injection, s selector, hit rows) []*process {
 	if len(targets) != c.count || len(hit) != c.count {
 		a.failf(f.key, "%s by %s hits %v, but should hit %d of %v", f.kind, s.key(), hit.members(), c.count, membersOf(c.candidates))
 	}
-	if s.isRandom() && c.doubtful == 0 {
+	if s.isRandom() {
 		chance := float64(c.count) / float64(len(c.candidates))
 		a.tallies.addChance("draws of the lowest candidate", chance, slices.Contains(targets, c.candidates[0]))
 		if last := c.candidates[len(c.candidates)-1]; last.member >= a.members {

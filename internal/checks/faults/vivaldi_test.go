@@ -48,10 +48,11 @@ func (f vivaldiFault) String() string {
 
 func drawVivaldiFaults(seed int) (faults []vivaldiFault) {
 	rng := rand.New(rand.NewPCG(uint64(seed), 2))
+	join := rng.IntN(4) // there can be only one
 	for i := range 2 + rng.IntN(3) {
 		f := vivaldiFault{at: 1 + rng.IntN(vivaldiSeconds-1), lasts: pick(rng, 0, 1, 5, 12), stub: rng.IntN(stubs), factor: pick(rng, 2, 3, 10)}
-		if i < 3 && rng.IntN(3) == 0 {
-			f = vivaldiFault{at: f.at, nodes: 1 + rng.IntN(2)}
+		if i == join {
+			f = vivaldiFault{at: f.at, nodes: 1 + rng.IntN(5)}
 		}
 		faults = append(faults, f)
 	}
