@@ -62,12 +62,16 @@ func drawDefinition(seed int) definition {
 			kind = pick(g.Rand, slices.Concat(processKinds, networkKinds, []string{"rule", "rule", "slow"})...)
 		}
 		g.offset = 0
-		if i > 0 && g.oneIn(10) {
+		if i > 0 && g.faults[i-1].every == 0 && g.oneIn(10) {
 			g.offset = time.Duration(i) * 37 * time.Nanosecond
 		} else {
 			at = at.Truncate(tick) + g.ticks(1, 40) + time.Duration(i+1)*time.Microsecond
 		}
-		g.faults = append(g.faults, g.drawFault(kind, at))
+		f := g.drawFault(kind, at)
+		if g.offset > 0 {
+			f.every = 0 // otherwise, even its first step would come in an unspecified order
+		}
+		g.faults = append(g.faults, f)
 	}
 	if g.oneIn(8) { // the list needn't be in order of time
 		slices.Reverse(g.faults)

@@ -44,6 +44,7 @@ type message struct {
 	leaves   time.Duration // later than the row if the sender is stalled
 	isLost   bool          // on the network
 	arrivals []time.Duration
+	queued   int
 	outcomes rows
 }
 
@@ -78,26 +79,29 @@ func (a *audit) collectMessages() (messages []*message) {
 			}
 			byID[r.MessageID], messages = m, append(messages, m)
 		case byID[r.MessageID] != nil:
-			byID[r.MessageID].outcomes = append(byID[r.MessageID].outcomes, r)
-		}
-	}
-	for _, m := range messages {
-		queued := 0
-		for _, r := range m.outcomes {
-			switch {
-			case r.Kind == "message_drop" && r.at <= m.leaves:
-				m.isLost = true
-			case r.Kind == "message_queue":
-				queued++
-				m.arrivals = append(m.arrivals, r.at)
-			case queued > 0:
-				queued--
-			default:
-				m.arrivals = append(m.arrivals, r.at)
-			}
+			m := byID[r.MessageID]
+			receiver := a.latest(m.Receiver, r.moment)
+			m.record(r, isStalled[receiver] && receiver.runsAt(r.moment) && !a.usesTCP(m))
 		}
 	}
 	return messages
+}
+
+// record adds a row about a message. A copy that is queued has a second row, when it's read or dropped. A drop at a
+// stalled receiver isn't such a row, but a copy that found the backlog full.
+func (m *message) record(r *row, isReceiverStalled bool) {
+	m.outcomes = append(m.outcomes, r)
+	switch {
+	case r.Kind == "message_drop" && r.at <= m.leaves:
+		m.isLost = true
+	case r.Kind == "message_queue":
+		m.queued++
+		m.arrivals = append(m.arrivals, r.at)
+	case m.queued > 0 && !isReceiverStalled:
+		m.queued--
+	default:
+		m.arrivals = append(m.arrivals, r.at)
+	}
 }
 
 // A forecast is what the network and the rules do to one message.
@@ -186,7 +190,8 @@ func (c courier) check(m *message, rules []*placedRule) (problem string) {
 		return problem
 	}
 	isReachable := receiver.runsAt(c.momentOf(0, m.leaves+longestDelay)) && !c.hasMoved(receiver)
-	if !isReachable && len(m.outcomes.ofKind("message_receive", "message_queue")) == 0 {
+	isRead := func(r *row) bool { return r.Kind != "message_drop" && c.latest(m.Receiver, r.moment).runsAt(r.moment) }
+	if receiver == nil || !isReachable && !slices.ContainsFunc(m.outcomes, isRead) {
 		return "" // it's lost whether or not a rule applies
 	}
 	f := c.forecast(m, rules)
@@ -214,6 +219,8 @@ func (c courier) checkReading(m *message, receiver *process) (problem string) {
 		hasBacklog := slices.ContainsFunc(stalling, func(f *injection) bool { return f.backlog > 0 && span{f.start, f.end}.contains(r.at) })
 		switch {
 		case r.at >= c.horizon || r.Kind == "message_drop" && c.usesTCP(m): // the connection may have timed out
+		case r.Message == "tcp_ack" && strings.Contains(c.system, "deployed") && !isInside(c.expectedStalls(p, "pause", "cpu_exhaustion"), r.at):
+			// With await_fallback, a slow member can read it while it's blocked.
 		case r.Kind == "message_receive" && len(stalling) > 0 && isInside(p.stalls(), r.at) && p.runsAt(r.moment):
 			return "is read during a stall"
 		case r.Kind == "message_receive" && p.stop != nil && p.stop.moment < r.moment && isCrash(p.stop):

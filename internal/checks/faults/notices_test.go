@@ -21,20 +21,22 @@ const (
 	sharedSides       situation = "random sides share members"
 	newLinks          situation = "a replacement draws new links"
 	emptySide         situation = "nobody is on the other side"
+	timedJump         situation = "a jump has a duration"
 )
 
 // wordings recognizes the warnings. Update it if you reword one.
 var wordings = map[situation]*regexp.Regexp{
-	silentLeave:       regexp.MustCompile(`announce`),
-	missedMembers:     regexp.MustCompile(`missed`),
-	skippedRestart:    regexp.MustCompile(`restart skip`),
+	silentLeave:       regexp.MustCompile(`can't announce a leave`),
+	missedMembers:     regexp.MustCompile(`missed a member of its site`),
+	skippedRestart:    regexp.MustCompile(`skipped a member`),
 	unfinishedRestart: regexp.MustCompile(`hadn't restarted`),
-	revival:           regexp.MustCompile(`had stopped`),
-	overtakenChurn:    regexp.MustCompile(`churn skip`),
+	revival:           regexp.MustCompile(`replaced a member that had stopped`),
+	overtakenChurn:    regexp.MustCompile(`skipped a replacement`),
 	idleChurn:         regexp.MustCompile(`replaced no member`),
-	sharedSides:       regexp.MustCompile(`overlap`),
-	newLinks:          regexp.MustCompile(`links`),
+	sharedSides:       regexp.MustCompile(`same member for from and to`),
+	newLinks:          regexp.MustCompile(`drew new links`),
 	emptySide:         regexp.MustCompile(`other side`),
+	timedJump:         regexp.MustCompile(`jump is permanent`),
 }
 
 // A notice is a warning or an error about one fault or permanent rule.
@@ -97,7 +99,8 @@ func (a *audit) checkWarnings(warnings []string) {
 	}
 	var missing []string
 	for n, c := range a.promised {
-		if c == required && !given[n] {
+		isExplained := n.situation == idleChurn && given[notice{n.key, overtakenChurn}]
+		if c == required && !given[n] && !isExplained {
 			missing = append(missing, fmt.Sprintf("warnings: %s has no warning that %s", n.key, n.situation))
 		}
 	}

@@ -78,11 +78,15 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 			r.isUnfinished = true
 			break
 		}
-		if p.host.current(atTurn) != p || i >= len(stopped) && (!p.runsAt(atTurn) || p.did(atTurn, isLeave)) {
+		wasStopped := i < len(stopped)
+		if !wasStopped {
+			p = a.latest(p.member, atTurn)
+		}
+		if p.host.current(atTurn) != p || !wasStopped && (!p.runsAt(atTurn) || p.did(atTurn, isLeaveFault)) {
 			r.skips = true
 			continue
 		}
-		if i >= len(stopped) {
+		if p.runsAt(atTurn) && !(f.leave && p.did(atTurn, isLeave)) {
 			r.steps = append(r.steps, departure(p, turn, f.leave))
 		}
 		whenDue := a.momentOf(f.index, due)
@@ -94,7 +98,7 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 		case isHit || a.stopsSite(p.host.site, turn, due, f.index) || p.host.current(whenDue) != p:
 			r.skips = true
 		default:
-			if p.runsAt(whenDue) {
+			if f.leave && p.runsAt(whenDue) {
 				r.steps = append(r.steps, step{due, "process_stop", "leave_timeout", p.member})
 			}
 			r.steps = append(r.steps, step{due, "process_start", reason, p.member})

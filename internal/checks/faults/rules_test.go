@@ -103,7 +103,8 @@ func (a *audit) promiseRuleWarnings(r *placedRule) {
 	atStart := a.running(a.momentOf(len(a.faults), r.during.least))
 	ever := filter(a.processes, func(p *process) bool { return p.start.at < r.during.most && p.stopTime() > r.during.least })
 	if !hasLink(atStart) {
-		a.promise(r.key, emptySide, requiredIf(!hasLink(ever) && (r.senders == nil) != (r.receivers == nil)))
+		later := filter(a.processes, func(p *process) bool { return p.stopTime() > r.during.least })
+		a.promise(r.key, emptySide, requiredIf(!hasLink(later) && (r.senders == nil) != (r.receivers == nil)))
 	}
 	for _, p := range ever {
 		if r.links > 0 && p.start.Replaces >= 0 && p.start.at > r.during.least {

@@ -91,6 +91,12 @@ func (a *audit) checkImpairment(f *injection) {
 	}
 	if f.kind == "clock" && f.speed == 0 {
 		want = filter(want, func(s step) bool { return s.kind != "fault_end" })
+		if f.lasts.most > 0 {
+			a.promise(f.key, timedJump, required)
+		}
+	}
+	if f.kind == "partition" && len(f.targets) == len(filter(a.processes, func(p *process) bool { return p.start.moment < f.moment })) {
+		a.promise(f.key, failure, allowed) // unless a member is still to join
 	}
 	if f.lasts.isConstant() || len(f.rows.ofKind("fault_end")) > 0 {
 		a.expectSteps(f, want)
