@@ -82,6 +82,7 @@ func (a *audit) check(seen trial.Observations) {
 		return
 	}
 	a.checkProcessRows()
+	a.checkSkips()
 	a.checkNumbers()
 	a.checkStalls()
 	a.checkClocks()
@@ -96,6 +97,9 @@ func (a *audit) checkFault(f *injection) {
 	if len(f.rows) == 0 && !f.at.isConstant() { // it must have failed, but the rows don't show when
 		a.promise(f.key, failure, required)
 		return
+	}
+	if !f.at.isConstant() {
+		a.tallies.addChance("early starts", 0.5, f.start < (f.at.least+f.at.most)/2)
 	}
 	for _, r := range f.rows {
 		if r.Fault != f.kind {
@@ -216,8 +220,22 @@ func (a *audit) checkProcessRows() {
 			a.failf("rows", "member %d starts at %v on the host of member %d, which is running", r.Member, r.at, old.member)
 		}
 		running := membersOf(a.running(r.moment))
-		if !slices.Contains(running, r.Contact) && (len(running) > 0 || r.Contact != events.None) {
+		isStaying := func(p *process) bool { return !p.did(r.moment, isLeave) }
+		if !slices.Contains(running, r.Contact) && (r.Contact != events.None || slices.ContainsFunc(a.running(r.moment), isStaying)) {
 			a.failf("rows", "member %d contacts %d at %v, but the running members are %v", r.Member, r.Contact, r.at, running)
+		}
+	}
+}
+
+// checkSkips checks that each fault_skip row is about a stopped member, at a site that a fault hits at that time.
+// Naming such a member in ids is an error.
+func (a *audit) checkSkips() {
+	for _, r := range a.rows.ofKind("fault_skip") {
+		namesSite := func(f *injection) bool {
+			return f.start == r.at && slices.Contains([]string{f.who.site, f.rule.from.site, f.rule.to.site}, r.process.host.site)
+		}
+		if r.process == nil || r.process.runsAt(r.moment) || !slices.ContainsFunc(a.injected, namesSite) {
+			a.failf("rows", "no fault should skip member %d at %v", r.Member, r.at)
 		}
 	}
 }

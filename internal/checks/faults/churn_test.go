@@ -35,17 +35,19 @@ func (a *audit) checkChurn(f *injection) {
 		want = append(want, a.predictReplacement(f, away)...)
 	}
 	a.expectSteps(f, want)
-	if len(f.rows.ofKind("process_start")) == 0 {
-		a.promise(f.key, idleChurn, required)
-	}
+	isIdle := len(f.rows) == 0
 	for _, h := range a.hosts {
 		if a.mayHideDraw(f, h, span{f.start, last}) {
+			isIdle = false
 			a.promise(f.key, revival, allowed)
 			a.promise(f.key, overtakenChurn, allowed)
 		}
 		if f.departures == 0 {
 			a.checkLifetimes(f, h, down, last)
 		}
+	}
+	if len(f.rows) == 0 {
+		a.promise(f.key, idleChurn, requiredIf(isIdle))
 	}
 	if f.departures > 0 {
 		a.checkRate(f, min(last, a.end-down))
@@ -70,7 +72,8 @@ func (a *audit) predictReplacement(f *injection, away absence) []step {
 		a.promise(f.key, overtakenChurn, requiredIf(away.most <= a.end))
 		return nil
 	}
-	if a.stopsSite(p.host.site, away.least, away.most, f.index) || p.did(due, func(r *row) bool { return r.Fault == "crash" || r.Fault == "leave" }) {
+	if isOtherFault := func(r *row) bool { return (isLeave(r) || isCrash(r)) && r.FaultIndex != f.index }; p.did(due, isOtherFault) ||
+		a.isStoppedForGood(p, a.momentOf(f.index, away.least), due) {
 		a.promise(f.key, revival, allowed)
 	}
 	return []step{{away.most, "process_start", "join", p.member}}

@@ -118,7 +118,6 @@ type fault struct {
 
 	stall, run           time.Duration // slow and cpu_exhaustion
 	wholeBlocks, suspend bool
-	perMessage           time.Duration
 	backlog              int
 
 	speed float64 // clock
@@ -143,7 +142,7 @@ func (f fault) String() string {
 	options := keys("", f.who.String(), "", f.rule.String(), "down", f.down, "every", f.every,
 		"same_name", f.sameName, "new_address", f.newAddress, "leave", f.leave, "via", f.via, "give_up_after", f.giveUpAfter,
 		"rate", f.departures, "lifetime", f.lifetime, "leaves", f.leaves, stall, f.stall, run, f.run,
-		"whole_blocks", f.wholeBlocks, "suspend", f.suspend, "per_message", f.perMessage, "backlog", f.backlog,
+		"whole_blocks", f.wholeBlocks, "suspend", f.suspend, "backlog", f.backlog,
 		"speed", f.speed, "jump", f.jump, "", layers,
 		"rate", f.lossRate, "direction", f.direction, "for", f.lasts)
 	return fmt.Sprintf("{at: %v, %s: {%s}}", f.at, f.kind, options)

@@ -13,6 +13,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -170,6 +171,9 @@ func TestFaultsHappenAsDescribed(t *testing.T) {
 	assert.Zero(t, failures, "definitions that differ from the manual")
 	assert.Empty(t, pooled.implausible(), "in all definitions together")
 	t.Logf("%d definitions were rejected, and %d ended with an error", covered["rejected"], covered["error"])
+	for _, name := range slices.Sorted(maps.Keys(pooled)) {
+		t.Logf("%s: %v", name, pooled[name])
+	}
 	if *onlySeed == 0 && *definitions >= defaultDefinitions {
 		checkCoverage(t, covered, pooled)
 	}

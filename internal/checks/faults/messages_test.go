@@ -40,7 +40,7 @@ const longestDelay = time.Second
 // A message is a message_send row, together with what became of it.
 type message struct {
 	*row
-	from, to *host
+	from, to *process
 	leaves   time.Duration // later than the row if the sender is stalled
 	isLost   bool          // on the network
 	arrivals []time.Duration
@@ -73,7 +73,7 @@ func (a *audit) collectMessages() (messages []*message) {
 			}
 			held[p], isStalled[p] = nil, false
 		case r.Kind == "message_send" && r.Receiver != events.None:
-			m := &message{row: r, from: p.host, to: a.hostOf[r.Receiver], leaves: r.at}
+			m := &message{row: r, from: p, to: a.latest(r.Receiver, r.moment), leaves: r.at}
 			if isStalled[p] {
 				m.leaves, held[p] = never, append(held[p], m)
 			}
@@ -185,13 +185,12 @@ func (a *audit) checkMessages() {
 }
 
 func (c courier) check(m *message, rules []*placedRule) (problem string) {
-	receiver := c.latest(m.Receiver, m.moment)
-	if problem := c.checkReading(m, receiver); problem != "" {
+	if problem := c.checkReading(m); problem != "" {
 		return problem
 	}
-	isReachable := receiver.runsAt(c.momentOf(0, m.leaves+longestDelay)) && !c.hasMoved(receiver)
+	isReachable := m.to.runsAt(c.momentOf(0, m.leaves+longestDelay)) && !c.hasMoved(m.to)
 	isRead := func(r *row) bool { return r.Kind != "message_drop" && c.latest(m.Receiver, r.moment).runsAt(r.moment) }
-	if receiver == nil || !isReachable && !slices.ContainsFunc(m.outcomes, isRead) {
+	if m.to == nil || !isReachable && !slices.ContainsFunc(m.outcomes, isRead) {
 		return "" // it's lost whether or not a rule applies
 	}
 	f := c.forecast(m, rules)
@@ -212,7 +211,7 @@ func (a *audit) hasMoved(p *process) bool {
 }
 
 // checkReading checks that a running member reads what arrives, except while it's stalled or its backlog is full.
-func (c courier) checkReading(m *message, receiver *process) (problem string) {
+func (c courier) checkReading(m *message) (problem string) {
 	for _, r := range m.outcomes {
 		p := c.latest(m.Receiver, r.moment)
 		stalling := c.faultsIn(p, stallingKinds...)
@@ -227,7 +226,7 @@ func (c courier) checkReading(m *message, receiver *process) (problem string) {
 			return "is read by a crashed member"
 		case r.Kind == "message_queue" && !slices.ContainsFunc(p.stalls(), func(s span) bool { return s.contains(r.at) }):
 			return "is queued, although the receiver isn't stalled"
-		case r.Kind == "message_drop" && r.at > m.leaves && p == receiver && p.runsAt(r.moment+1) && p.stopTime() > r.at && !c.hasMoved(p) && !hasBacklog:
+		case r.Kind == "message_drop" && r.at > m.leaves && p == m.to && p.runsAt(r.moment+1) && p.stopTime() > r.at && !c.hasMoved(p) && !hasBacklog:
 			return "is dropped on arrival, although the receiver is running: " + r.Text
 		}
 	}
@@ -277,7 +276,7 @@ func (c courier) explainDelay(m *message, f forecast, delay time.Duration) (appl
 func (c courier) isPlainDelay(m *message, delay time.Duration) bool {
 	n := c.network
 	matches := func(base time.Duration) bool { return span{base, base + n.jitter}.contains(delay) }
-	if !n.dataset && m.from.site != m.to.site {
+	if !n.dataset && m.from.host.site != m.to.host.site {
 		return matches(n.latency + n.betweenSites)
 	}
 	if !n.dataset {
@@ -286,9 +285,9 @@ func (c courier) isPlainDelay(m *message, delay time.Duration) bool {
 	mayBeOn := func(h *host, node int) bool { known, ok := c.nodes[h]; return !ok || known == node }
 	for from := range siteNames {
 		for to := range siteNames {
-			if mayBeOn(m.from, from) && mayBeOn(m.to, to) && matches(datasetDelay(from, to)) {
+			if mayBeOn(m.from.host, from) && mayBeOn(m.to.host, to) && matches(datasetDelay(from, to)) {
 				if from != to {
-					c.nodes[m.from], c.nodes[m.to] = from, to
+					c.nodes[m.from.host], c.nodes[m.to.host] = from, to
 				}
 				return true
 			}
@@ -341,7 +340,7 @@ func (c courier) count(m *message, f forecast) {
 	if f.delay > 0 {
 		c.cover("delayed", transport)
 	}
-	if c.network.dataset && c.latest(m.Sender, m.moment).start.Replaces != events.None {
+	if c.network.dataset && m.from.start.Replaces != events.None {
 		c.cover("replacement on a dataset")
 	}
 	add("duplicated", f.sources["duplicated"], 1-f.single, len(m.arrivals) == 2)

@@ -99,8 +99,7 @@ func (a *audit) checkWarnings(warnings []string) {
 	}
 	var missing []string
 	for n, c := range a.promised {
-		isExplained := n.situation == idleChurn && given[notice{n.key, overtakenChurn}]
-		if c == required && !given[n] && !isExplained {
+		if c == required && !given[n] {
 			missing = append(missing, fmt.Sprintf("warnings: %s has no warning that %s", n.key, n.situation))
 		}
 	}

@@ -78,33 +78,46 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 			r.isUnfinished = true
 			break
 		}
-		wasStopped := i < len(stopped)
-		if !wasStopped {
-			p = a.latest(p.member, atTurn)
-		}
-		if p.host.current(atTurn) != p || !wasStopped && (!p.runsAt(atTurn) || p.did(atTurn, isLeaveFault)) {
+		since := f.moment // from when a crash or leave fault keeps the member down
+		if i < len(stopped) {
+			r.absences = append(r.absences, absence{p, span{f.start, due}})
+		} else if p = a.latest(p.member, atTurn); !p.runsAt(atTurn) || isToldToLeave(p, f.moment, atTurn) {
 			r.skips = true
 			continue
+		} else {
+			since, r.absences = atTurn, append(r.absences, absence{p, span{turn, due}})
 		}
-		if p.runsAt(atTurn) && !(f.leave && p.did(atTurn, isLeave)) {
+		isLeaving := p.did(atTurn, isLeave) && (f.leave || down == 0)
+		if p.runsAt(atTurn) && !isLeaving {
 			r.steps = append(r.steps, departure(p, turn, f.leave))
 		}
 		whenDue := a.momentOf(f.index, due)
-		isHit := p.did(whenDue, func(r *row) bool { return r.moment >= atTurn && (r.Fault == "crash" || r.Fault == "leave") })
-		r.absences = append(r.absences, absence{p, span{turn, due}})
+		current := p.host.current(whenDue)
 		switch {
 		case due > a.end:
 			r.isUnfinished = true
-		case isHit || a.stopsSite(p.host.site, turn, due, f.index) || p.host.current(whenDue) != p:
+		case a.isStoppedForGood(p, since, whenDue) || current.member != p.member || current != p && current.runsAt(whenDue):
 			r.skips = true
 		default:
-			if f.leave && p.runsAt(whenDue) {
+			if (f.leave || down == 0) && p.runsAt(whenDue) {
 				r.steps = append(r.steps, step{due, "process_stop", "leave_timeout", p.member})
 			}
 			r.steps = append(r.steps, step{due, "process_start", reason, p.member})
 		}
 	}
 	return r
+}
+
+func isToldToLeave(p *process, from, to moment) bool {
+	return p.did(to, func(r *row) bool { return r.moment >= from && isLeaveFault(r) })
+}
+
+// isStoppedForGood reports whether a crash or leave fault hits a member or its site between two moments.
+func (a *audit) isStoppedForGood(p *process, from, to moment) bool {
+	return slices.ContainsFunc(a.injected, func(f *injection) bool {
+		isHit := f.who.site == p.host.site || slices.Contains(f.rows.members(), p.member)
+		return (f.kind == "crash" || f.kind == "leave") && isHit && from <= f.moment && f.moment < to
+	})
 }
 
 // subsets yields every way to choose some of the items, in their order.

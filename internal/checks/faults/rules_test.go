@@ -7,7 +7,7 @@ import (
 )
 
 // A side is the senders or receivers of a rule. It's nil if the rule omits it.
-type side func(*host) bool
+type side func(*process) bool
 
 // A placedRule is a rule whose hosts and times are known.
 type placedRule struct {
@@ -15,21 +15,26 @@ type placedRule struct {
 	key                string
 	senders, receivers side
 	during             span
+	moment             moment // when it starts
 }
 
-func anyHost(*host) bool { return true }
+func anyone(*process) bool { return true }
 
 func newSide(s selector, chosen []*process) side {
 	switch {
 	case s.isOmitted():
 		return nil
 	case s.site != "":
-		return func(h *host) bool { return h.site == s.site }
+		return func(p *process) bool { return p.host.site == s.site }
 	}
-	return func(h *host) bool { return slices.ContainsFunc(chosen, func(p *process) bool { return p.host == h }) }
+	return func(p *process) bool {
+		return slices.ContainsFunc(chosen, func(c *process) bool {
+			return c.host == p.host && (c.member == p.member || c.start.moment < p.start.moment)
+		})
+	}
 }
 
-func (r *placedRule) selects(from, to *host) bool {
+func (r *placedRule) selects(from, to *process) bool {
 	switch {
 	case r.senders == nil && r.receivers == nil:
 		return true
@@ -41,7 +46,7 @@ func (r *placedRule) selects(from, to *host) bool {
 	return r.senders(from) && r.receivers(to)
 }
 
-func (r *placedRule) covers(from, to *host) bool {
+func (r *placedRule) covers(from, to *process) bool {
 	return r.selects(from, to) || r.bothWays && r.selects(to, from)
 }
 
@@ -51,11 +56,11 @@ func (a *audit) placeRules() (rules []*placedRule) {
 		initial := func(s selector) side {
 			return newSide(s, filter(a.processes[:a.members], func(p *process) bool { return slices.Contains(s.ids, p.member) }))
 		}
-		rules = append(rules, &placedRule{r, fmt.Sprint("network.rules.", i), initial(r.from), initial(r.to), span{0, never}})
+		rules = append(rules, &placedRule{r, fmt.Sprint("network.rules.", i), initial(r.from), initial(r.to), span{0, never}, a.processes[a.members-1].start.moment + 1})
 		a.cover("network.rules")
 	}
 	for _, f := range filter(a.injected, func(f *injection) bool { return slices.Contains(networkKinds, f.kind) }) {
-		r := placedRule{f.rule, f.key, newSide(f.rule.from, f.targets), newSide(f.rule.to, f.peers), span{f.start, f.end}}
+		r := placedRule{f.rule, f.key, newSide(f.rule.from, f.targets), newSide(f.rule.to, f.peers), span{f.start, f.end}, f.moment}
 		if f.rule.from.isOmitted() {
 			r.receivers = newSide(f.rule.to, f.targets)
 		}
@@ -82,8 +87,8 @@ func (a *audit) placeRules() (rules []*placedRule) {
 func placeLoss(f *injection, r placedRule) (rules []*placedRule) {
 	r.lose = f.lossRate
 	out, in := r, r
-	out.senders, out.receivers = newSide(f.who, f.targets), anyHost
-	in.senders, in.receivers = anyHost, out.senders
+	out.senders, out.receivers = newSide(f.who, f.targets), anyone
+	in.senders, in.receivers = anyone, out.senders
 	if f.direction != "in" {
 		rules = append(rules, &out)
 	}
@@ -97,10 +102,10 @@ func placeLoss(f *injection, r placedRule) (rules []*placedRule) {
 func (a *audit) promiseRuleWarnings(r *placedRule) {
 	hasLink := func(processes []*process) bool {
 		return slices.ContainsFunc(processes, func(from *process) bool {
-			return slices.ContainsFunc(processes, func(to *process) bool { return from.host != to.host && r.covers(from.host, to.host) })
+			return slices.ContainsFunc(processes, func(to *process) bool { return from.host != to.host && r.covers(from, to) })
 		})
 	}
-	atStart := a.running(a.momentOf(len(a.faults), r.during.least))
+	atStart := a.running(r.moment)
 	ever := filter(a.processes, func(p *process) bool { return p.start.at < r.during.most && p.stopTime() > r.during.least })
 	if !hasLink(atStart) {
 		later := filter(a.processes, func(p *process) bool { return p.stopTime() > r.during.least })
@@ -108,8 +113,8 @@ func (a *audit) promiseRuleWarnings(r *placedRule) {
 	}
 	for _, p := range ever {
 		if r.links > 0 && p.start.Replaces >= 0 && p.start.at > r.during.least {
-			isCovered := func(other *host) bool { return other != p.host && (r.covers(p.host, other) || r.covers(other, p.host)) }
-			a.promise(r.key, newLinks, requiredIf(slices.ContainsFunc(a.hosts, isCovered) && p.start.at < a.horizon))
+			isCovered := func(other *process) bool { return other.host != p.host && (r.covers(p, other) || r.covers(other, p)) }
+			a.promise(r.key, newLinks, requiredIf(slices.ContainsFunc(a.processes, isCovered) && p.start.at < a.horizon))
 		}
 	}
 }

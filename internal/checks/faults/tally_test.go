@@ -21,6 +21,10 @@ func (t tally) isPlausible() bool {
 	return math.Abs(t.observed-t.expected) <= l/3+math.Sqrt(l*l/9+2*l*t.variance)
 }
 
+func (t tally) String() string {
+	return fmt.Sprintf("counted %.0f, and expected %.0f with a standard deviation of %.1f", t.observed, t.expected, math.Sqrt(t.variance))
+}
+
 type tallies map[string]tally
 
 func (all tallies) add(name string, more tally) {
@@ -40,7 +44,7 @@ func (all tallies) addChance(name string, chance float64, happened bool) {
 func (all tallies) implausible() (problems []string) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if t := all[name]; !t.isPlausible() {
-			problems = append(problems, fmt.Sprintf("%s: counted %.0f, but expected %.1f", name, t.observed, t.expected))
+			problems = append(problems, fmt.Sprintf("%s: %v", name, t))
 		}
 	}
 	return problems

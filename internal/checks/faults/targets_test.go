@@ -2,7 +2,6 @@ package faults
 
 import (
 	"slices"
-	"time"
 )
 
 // A choice is what the manual says about a selector's targets.
@@ -146,12 +145,4 @@ func (a *audit) promiseMissedMembers(f *injection) {
 			}
 		}
 	}
-}
-
-// stopsSite reports whether a crash or leave fault hits a site between two moments.
-func (a *audit) stopsSite(site string, from, to time.Duration, after int) bool {
-	return slices.ContainsFunc(a.injected, func(f *injection) bool {
-		isBetween := (f.start > from || f.start == from && f.index > after) && f.start < to
-		return (f.kind == "crash" || f.kind == "leave") && f.who.site == site && isBetween
-	})
 }
