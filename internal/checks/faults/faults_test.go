@@ -27,7 +27,7 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-const defaultDefinitions = 600
+const defaultDefinitions = 800
 
 var (
 	definitions = flag.Int("definitions", defaultDefinitions, "the number of random definitions to check")

@@ -59,7 +59,7 @@ func drawDefinition(seed int) definition {
 	for i := range 2 + g.IntN(4) {
 		kind := pick(g.Rand, "crash", "leave", "restart", "restart", "restart", "join", "churn")
 		if g.oneIn(2) && (i > 0 || g.oneIn(2)) {
-			kind = pick(g.Rand, slices.Concat(processKinds, networkKinds, []string{"rule", "rule", "slow"})...)
+			kind = pick(g.Rand, slices.Concat(processKinds, networkKinds, []string{"rule", "rule", "slow", "behave"})...)
 		}
 		g.offset = 0
 		if i > 0 && g.faults[i-1].every == 0 && g.oneIn(10) {
