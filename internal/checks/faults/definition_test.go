@@ -34,7 +34,7 @@ type percent int
 func (p percent) String() string    { return fmt.Sprintf("%d%%", int(p)) }
 func (p percent) fraction() float64 { return float64(p) / 100 }
 
-// A span is a constant time if its ends are equal, and a uniform distribution otherwise.
+// A span is a range of times. In a definition, it's a constant if its ends are equal, and otherwise a distribution.
 type span struct{ least, most time.Duration }
 
 func exactly(d time.Duration) span           { return span{d, d} }
@@ -42,11 +42,13 @@ func (s span) isConstant() bool              { return s.least == s.most }
 func (s span) contains(d time.Duration) bool { return s.least <= d && d <= s.most }
 func (s span) plus(other span) span          { return span{s.least + other.least, s.most + other.most} }
 
-func (s span) String() string {
+func (s span) String() string { return fmt.Sprintf("[%v, %v]", s.least, s.most) }
+
+func (s span) yaml() string {
 	if s.isConstant() {
 		return s.least.String()
 	}
-	return fmt.Sprintf("{uniform: [%v, %v]}", s.least, s.most)
+	return fmt.Sprintf("{uniform: %v}", s)
 }
 
 // A selector holds the keys that choose targets.
@@ -141,11 +143,11 @@ func (f fault) String() string {
 	}
 	options := keys("", f.who.String(), "", f.rule.String(), "down", f.down, "every", f.every,
 		"same_name", f.sameName, "new_address", f.newAddress, "leave", f.leave, "via", f.via, "give_up_after", f.giveUpAfter,
-		"rate", f.departures, "lifetime", f.lifetime, "leaves", f.leaves, stall, f.stall, run, f.run,
+		"rate", f.departures, "lifetime", f.lifetime.yaml(), "leaves", f.leaves, stall, f.stall, run, f.run,
 		"whole_blocks", f.wholeBlocks, "suspend", f.suspend, "backlog", f.backlog,
 		"speed", f.speed, "jump", f.jump, "", layers,
-		"rate", f.lossRate, "direction", f.direction, "for", f.lasts)
-	return fmt.Sprintf("{at: %v, %s: {%s}}", f.at, f.kind, options)
+		"rate", f.lossRate, "direction", f.direction, "for", f.lasts.yaml())
+	return fmt.Sprintf("{at: %v, %s: {%s}}", f.at.yaml(), f.kind, options)
 }
 
 func (n network) String() string {
@@ -160,7 +162,7 @@ func (n network) String() string {
 	if n.dataset {
 		dataset = "compass"
 	}
-	return keys("sites", list(sites), "dataset", dataset, "latency", n.latency, "jitter", span{0, n.jitter},
+	return keys("sites", list(sites), "dataset", dataset, "latency", n.latency, "jitter", span{0, n.jitter}.yaml(),
 		"between_sites", n.betweenSites, "loss", n.lose, "duplicate", n.duplicate, "reorder", n.reorder,
 		"reorder_delay", n.reorderDelay, "rules", list(rules))
 }

@@ -186,7 +186,7 @@ func checkCoverage(t *testing.T, covered map[string]int, pooled tallies) {
 		"rejected", "error", "protocol swim", "protocol heartbeat", "protocol gossip", "protocol rapid", "network.rules",
 		"process_start join", "process_start restart", "process_stop left", "process_stop leave_timeout", "process_stop join_timeout",
 		"blocked datagram", "blocked connection", "delayed datagram", "delayed connection", "replacement on a dataset",
-		"churn by lifetime", "restart of stopped members", "same name after slow", "wrong clock", "extra layer",
+		"churn by lifetime", "restart of stopped members", "wrong clock", "extra layer",
 	}
 	for _, kind := range slices.Concat(membershipKinds, processKinds, networkKinds) {
 		for _, earlier := range membershipKinds {
@@ -195,6 +195,9 @@ func checkCoverage(t *testing.T, covered map[string]int, pooled tallies) {
 		if kind != "join" && kind != "churn" {
 			want = append(want, kind+" by members", kind+" by fraction", kind+" by ids", kind+" by site")
 		}
+	}
+	for _, kind := range processKinds {
+		want = append(want, "restart during "+kind)
 	}
 	for s := range wordings {
 		want = append(want, "warning: "+string(s))

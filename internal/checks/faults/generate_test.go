@@ -61,6 +61,9 @@ func drawDefinition(seed int) definition {
 		if g.oneIn(2) && (i > 0 || g.oneIn(2)) {
 			kind = pick(g.Rand, slices.Concat(processKinds, networkKinds, []string{"rule", "rule", "slow", "behave"})...)
 		}
+		if i > 0 && slices.Contains(processKinds, g.faults[i-1].kind) && g.oneIn(3) {
+			kind = "restart"
+		}
 		g.offset = 0
 		if i > 0 && g.faults[i-1].every == 0 && g.oneIn(10) {
 			g.offset = time.Duration(i) * 37 * time.Nanosecond
@@ -131,6 +134,12 @@ func (g *generator) fixedSelector() selector {
 }
 
 func (g *generator) selector() selector {
+	if last := len(g.faults) - 1; last >= 0 && g.oneIn(2) { // aim at the same members again
+		previous := g.faults[last]
+		if !previous.who.isOmitted() && !previous.who.isRandom() && (previous.who.site != "" && previous.every > 0 || !slices.Contains(membershipKinds, previous.kind)) {
+			return previous.who
+		}
+	}
 	if g.oneIn(2) {
 		return g.fixedSelector()
 	}

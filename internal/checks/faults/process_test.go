@@ -104,8 +104,10 @@ func (a *audit) checkStalls() {
 				break
 			}
 		}
-		if p.start.Reason == "restart" && len(a.faultsIn(p.host.current(p.start.moment), "slow")) > 0 {
-			a.cover("same name after slow")
+		for _, f := range a.faultsIn(p.host.current(p.start.moment), processKinds...) {
+			if p.start.Reason == "restart" && p.start.at < f.end {
+				a.cover("restart during", f.kind)
+			}
 		}
 	}
 }
