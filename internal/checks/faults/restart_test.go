@@ -21,6 +21,8 @@ func (a *audit) checkRestart(f *injection) {
 	if (c.count > 0 || len(stopped) == 0) && !a.isPossible(f, c) {
 		return
 	}
+	// A member that is already leaving may or may not be told again.
+	f.rows = f.rows.where(func(r *row) bool { return !isLeave(r) || !r.process.did(r.moment, isLeave) })
 	best, fewest := rollout{}, math.MaxInt
 	for running := range subsets(c.candidates, c.count) {
 		r := a.predictRollout(f, stopped, running)

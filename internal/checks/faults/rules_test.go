@@ -16,11 +16,13 @@ type placedRule struct {
 	senders, receivers side
 	during             span
 	moment             moment // when it starts
+	latestEnd time.Duration
 }
 
 func anyone(*process) bool { return true }
 
-func newSide(s selector, chosen []*process) side {
+// newSide returns the side of a rule that chose some processes at a moment. It also has those that later succeed them.
+func newSide(s selector, chosen []*process, m moment) side {
 	switch {
 	case s.isOmitted():
 		return nil
@@ -28,9 +30,7 @@ func newSide(s selector, chosen []*process) side {
 		return func(p *process) bool { return p.host.site == s.site }
 	}
 	return func(p *process) bool {
-		return slices.ContainsFunc(chosen, func(c *process) bool {
-			return c.host == p.host && (c.member == p.member || c.start.moment < p.start.moment)
-		})
+		return slices.Contains(chosen, p) || p.start.moment >= m && slices.Contains(chosen, p.host.current(m))
 	}
 }
 
@@ -52,23 +52,24 @@ func (r *placedRule) covers(from, to *process) bool {
 
 // placeRules turns network.rules and the network faults into rules between hosts.
 func (a *audit) placeRules() (rules []*placedRule) {
+	start := a.processes[a.members-1].start.moment + 1
 	for i, r := range a.network.rules {
 		initial := func(s selector) side {
-			return newSide(s, filter(a.processes[:a.members], func(p *process) bool { return slices.Contains(s.ids, p.member) }))
+			return newSide(s, filter(a.processes[:a.members], func(p *process) bool { return slices.Contains(s.ids, p.member) }), start)
 		}
-		rules = append(rules, &placedRule{r, fmt.Sprint("network.rules.", i), initial(r.from), initial(r.to), span{0, never}, a.processes[a.members-1].start.moment + 1})
+		rules = append(rules, &placedRule{r, fmt.Sprint("network.rules.", i), initial(r.from), initial(r.to), span{0, never}, start, never})
 		a.cover("network.rules")
 	}
 	for _, f := range filter(a.injected, func(f *injection) bool { return slices.Contains(networkKinds, f.kind) }) {
-		r := placedRule{f.rule, f.key, newSide(f.rule.from, f.targets), newSide(f.rule.to, f.peers), span{f.start, f.end}, f.moment}
+		r := placedRule{f.rule, f.key, newSide(f.rule.from, f.targets, f.moment), newSide(f.rule.to, f.peers, f.moment), span{f.start, f.end}, f.moment, f.latestEnd}
 		if f.rule.from.isOmitted() {
-			r.receivers = newSide(f.rule.to, f.targets)
+			r.receivers = newSide(f.rule.to, f.targets, f.moment)
 		}
 		switch f.kind {
 		case "one_way":
 			r.block = "everything"
 		case "partition":
-			r.senders, r.bothWays, r.block = newSide(f.who, f.targets), true, "everything"
+			r.senders, r.bothWays, r.block = newSide(f.who, f.targets, f.moment), true, "everything"
 		case "loss":
 			rules = append(rules, placeLoss(f, r)...)
 			continue
@@ -87,7 +88,7 @@ func (a *audit) placeRules() (rules []*placedRule) {
 func placeLoss(f *injection, r placedRule) (rules []*placedRule) {
 	r.lose = f.lossRate
 	out, in := r, r
-	out.senders, out.receivers = newSide(f.who, f.targets), anyone
+	out.senders, out.receivers = newSide(f.who, f.targets, f.moment), anyone
 	in.senders, in.receivers = anyone, out.senders
 	if f.direction != "in" {
 		rules = append(rules, &out)
@@ -106,7 +107,7 @@ func (a *audit) promiseRuleWarnings(r *placedRule) {
 		})
 	}
 	atStart := a.running(r.moment)
-	ever := filter(a.processes, func(p *process) bool { return p.start.at < r.during.most && p.stopTime() > r.during.least })
+	ever := filter(a.processes, func(p *process) bool { return p.start.at < r.latestEnd && p.stopTime() > r.during.least })
 	if !hasLink(atStart) {
 		later := filter(a.processes, func(p *process) bool { return p.stopTime() > r.during.least })
 		a.promise(r.key, emptySide, requiredIf(!hasLink(later) && (r.senders == nil) != (r.receivers == nil)))
@@ -114,7 +115,7 @@ func (a *audit) promiseRuleWarnings(r *placedRule) {
 	for _, p := range ever {
 		if r.links > 0 && p.start.Replaces >= 0 && p.start.at > r.during.least {
 			isCovered := func(other *process) bool { return other.host != p.host && (r.covers(p, other) || r.covers(other, p)) }
-			a.promise(r.key, newLinks, requiredIf(slices.ContainsFunc(a.processes, isCovered) && p.start.at < a.horizon))
+			a.promise(r.key, newLinks, requiredIf(slices.ContainsFunc(a.processes, isCovered) && p.start.at < r.during.most))
 		}
 	}
 }

@@ -13,6 +13,9 @@ type choice struct {
 // choose returns whom a selector may choose when its fault starts.
 func (a *audit) choose(f *injection, s selector) choice {
 	running := a.running(f.moment)
+	if f.kind == "restart" && s.site != "" {
+		running = filter(running, func(p *process) bool { return p.host.current(f.moment) == p })
+	}
 	c := choice{count: s.members, candidates: running}
 	switch {
 	case s.ids != nil:
@@ -117,20 +120,19 @@ func (a *audit) findEnd(f *injection) {
 			f.end += f.run + f.stall
 		}
 	}
-	if f.lasts.isConstant() {
+	if f.latestEnd = f.end; f.lasts.isConstant() {
 		return
 	}
 	ends := f.rows.ofKind("fault_end")
 	if len(ends) == 0 {
-		a.horizon = min(a.horizon, f.end)
-		latest := a.momentOf(f.index, f.start+f.lasts.most)
-		survives := func(p *process) bool { return !p.did(latest, isCrash) }
-		if f.start+f.lasts.most <= a.end && (f.kind != "clock" || f.speed > 0) && slices.ContainsFunc(f.targets, survives) {
+		a.horizon, f.latestEnd = min(a.horizon, f.end), f.start+f.lasts.most
+		survives := func(p *process) bool { return !p.did(a.momentOf(f.index, f.latestEnd), isCrash) }
+		if f.latestEnd <= a.end && (f.kind != "clock" || f.speed > 0) && slices.ContainsFunc(f.targets, survives) {
 			a.failf(f.key, "it doesn't end within %v", f.lasts)
 		}
 		return
 	}
-	if f.end = ends[0].at; !f.lasts.contains(f.end - f.start) {
+	if f.end, f.latestEnd = ends[0].at, ends[0].at; !f.lasts.contains(f.end - f.start) {
 		a.failf(f.key, "it lasts %v instead of %v", f.end-f.start, f.lasts)
 	}
 	a.tallies.addChance("short durations", 0.5, f.end-f.start < (f.lasts.least+f.lasts.most)/2)
