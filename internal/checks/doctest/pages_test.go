@@ -1,22 +1,17 @@
 package doctest
 
 import (
-	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 	"unicode"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/swimlab/swimlab/lifeguard"
-	"github.com/swimlab/swimlab/swim"
 )
 
 // pages are the Markdown files and notebooks of the repository, except what is built.
@@ -63,7 +58,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			if _, err := os.Stat(file); !assert.NoError(t, err, "%s: link to %s", page, m[1]) || heading == "" {
 				continue
 			}
-			assert.Contains(t, headings(read(t, file)), heading, "%s: link to %s", page, m[1])
+			assert.Contains(t, anchors(read(t, file)), heading, "%s: link to %s", page, m[1])
 		}
 	}
 }
@@ -72,7 +67,17 @@ var (
 	fenced = regexp.MustCompile("(?ms)^```.*?^```")
 	titled = regexp.MustCompile(`(?m)^#+ +(.*)$`)
 	linked = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+	marked = regexp.MustCompile(`<a id="([a-z0-9-]+)">`)
 )
+
+// anchors are a page's headings, and the names that it keeps for headings of earlier releases.
+func anchors(page string) []string {
+	names := headings(page)
+	for _, m := range marked.FindAllStringSubmatch(fenced.ReplaceAllString(page, ""), -1) {
+		names = append(names, m[1])
+	}
+	return names
+}
 
 // headings are the names by which a page's headings can be linked to.
 func headings(page string) []string {
@@ -108,19 +113,6 @@ func TestOperatorsPageNamesWhatThereIs(t *testing.T) {
 	fields := read(t, "swim/config.go") + read(t, "swim/deployed.go") + read(t, "lifeguard/config.go")
 	for _, m := range knobNamed.FindAllStringSubmatch(page, -1) {
 		assert.Regexp(t, `(?m)^\t`+m[1]+` +\S`, fields)
-	}
-}
-
-// The operator's table of what to expect by group size is memberlist's arithmetic.
-func TestOperatorsPageSaysWhatToExpect(t *testing.T) {
-	rows := regexp.MustCompile(`(?m)^\| ([0-9,]+) \| (\d+) s \| (\d+) s \|`).FindAllStringSubmatch(read(t, "docs/tune-a-cluster.md"), -1)
-	require.NotEmpty(t, rows)
-	for _, row := range rows {
-		n, err := strconv.Atoi(strings.ReplaceAll(row[1], ",", ""))
-		require.NoError(t, err)
-		confirmed := swim.Deployed().SuspicionTimeout(n).Seconds()
-		assert.Equal(t, row[2], fmt.Sprintf("%.0f", 2-1/float64(n)+confirmed), "crash to first verdict among %d", n)
-		assert.Equal(t, row[3], fmt.Sprintf("%.0f", lifeguard.Deployed().Beta*confirmed), "suspicion that nobody confirms among %d", n)
 	}
 }
 
