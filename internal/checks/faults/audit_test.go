@@ -29,7 +29,7 @@ type injection struct {
 	key        string // as in warnings
 	rows       rows   // those with its fault_index
 	start, end time.Duration
-	latestEnd time.Duration // later than end if the rows don't show which duration was drawn
+	latestEnd  time.Duration // later than end if the rows don't show which duration was drawn
 	moment     moment
 	targets    []*process
 	peers      []*process

@@ -83,6 +83,9 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 		since := f.moment // from when a crash or leave fault keeps the member down
 		if i < len(stopped) {
 			r.absences = append(r.absences, absence{p, span{f.start, due}})
+			if down > 0 {
+				p = a.latest(p.member, atTurn)
+			}
 		} else if p = a.latest(p.member, atTurn); !p.runsAt(atTurn) || isToldToLeave(p, f.moment, atTurn) {
 			r.skips = true
 			continue
@@ -95,15 +98,15 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 		}
 		whenDue := a.momentOf(f.index, due)
 		current := p.host.current(whenDue)
+		if (f.leave || down == 0) && p.runsAt(whenDue) && due <= a.end && !a.isStoppedForGood(p, since, whenDue) {
+			r.steps = append(r.steps, step{due, "process_stop", "leave_timeout", p.member})
+		}
 		switch {
 		case due > a.end:
 			r.isUnfinished = true
 		case a.isStoppedForGood(p, since, whenDue) || current.member != p.member || current != p && current.runsAt(whenDue):
 			r.skips = true
 		default:
-			if (f.leave || down == 0) && p.runsAt(whenDue) {
-				r.steps = append(r.steps, step{due, "process_stop", "leave_timeout", p.member})
-			}
 			r.steps = append(r.steps, step{due, "process_start", reason, p.member})
 		}
 	}

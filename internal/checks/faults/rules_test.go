@@ -16,7 +16,7 @@ type placedRule struct {
 	senders, receivers side
 	during             span
 	moment             moment // when it starts
-	latestEnd time.Duration
+	latestEnd          time.Duration
 }
 
 func anyone(*process) bool { return true }
