@@ -270,16 +270,16 @@ func (g *generator) drawRestart(f *fault) {
 	if g.oneIn(2) {
 		f.every = g.ticks(5, 50)
 	}
-	var stopped []int
+	var stopped selector
 	hasStopped := false
 	for _, earlier := range g.faults {
 		if earlier.kind == "crash" || earlier.kind == "leave" {
-			stopped, hasStopped = earlier.who.ids, true
+			stopped, hasStopped = earlier.who, true
 		}
 	}
 	if hasStopped && g.oneIn(2) || g.oneIn(10) {
-		if f.who = (selector{members: pick(g.Rand, 1, 1, 2)}); stopped != nil && g.oneIn(2) {
-			f.who = selector{ids: stopped}
+		if f.who = (selector{members: pick(g.Rand, 1, 1, 2)}); hasStopped && !stopped.isRandom() && g.oneIn(2) {
+			f.who = stopped
 		}
 		if f.who.ids == nil || g.has("crash") || g.oneIn(2) {
 			return

@@ -45,15 +45,24 @@ func (a *audit) checkRestart(f *injection) {
 
 // chooseForRestart returns the targets that are already down or leaving, and the choice of the running ones.
 func (a *audit) chooseForRestart(f *injection) (stopped []*process, rest choice) {
-	isNamed := func(p *process) bool { return f.who.ids == nil || slices.Contains(f.who.ids, p.member) }
-	crashed := a.current(f.moment, func(p *process) bool { return isNamed(p) && p.did(f.moment, isCrash) })
-	left := a.current(f.moment, func(p *process) bool {
-		return isNamed(p) && p.did(f.moment, isLeaveFault) && !slices.Contains(crashed, p)
+	isNamed := func(p *process) bool {
+		return f.who.isRandom() || slices.Contains(f.who.ids, p.member) || f.who.site == p.host.site
+	}
+	crashed := a.current(f.moment, func(p *process) bool {
+		return isNamed(p) && (p.did(f.moment, isCrash) || a.isKeptDown(p, "crash", f.moment))
 	})
+	left := a.current(f.moment, func(p *process) bool {
+		return isNamed(p) && (p.did(f.moment, isLeaveFault) || a.isKeptDown(p, "leave", f.moment))
+	})
+	if a.has("crash") || f.who.site != "" {
+		left = filter(left, func(p *process) bool { return !slices.Contains(crashed, p) })
+	}
 	wanted := f.who.members + len(f.who.ids)
 	switch {
 	case f.down > 0 && f.who.ids == nil:
 		return nil, a.choose(f, f.who)
+	case f.who.site != "":
+		return slices.Concat(crashed, left), choice{}
 	case f.down == 0 && a.has("crash"):
 		stopped = slices.Concat(crashed, left)
 		stopped = stopped[:min(wanted, len(stopped))]
@@ -111,6 +120,18 @@ func (a *audit) predictRollout(f *injection, stopped, running []*process) (r rol
 		}
 	}
 	return r
+}
+
+// isKeptDown reports whether a crash or leave of a site has hit a member in the middle of a restart.
+func (a *audit) isKeptDown(p *process, kind string, before moment) bool {
+	for _, stop := range filter(a.injected, func(f *injection) bool { return f.kind == kind && f.who.site == p.host.site && f.moment < before }) {
+		for _, f := range a.injected {
+			if f.kind == "restart" && slices.ContainsFunc(f.absences, func(away absence) bool { return away.old == p && away.contains(stop.start) }) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func isToldToLeave(p *process, from, to moment) bool {
