@@ -53,6 +53,7 @@ import "embed"
 //go:embed docs/glossary.md
 //go:embed docs/install-and-host.md
 //go:embed docs/interpreting-results.md
+//go:embed docs/keys.md
 //go:embed docs/log-messages.md
 //go:embed docs/manage-results.md
 //go:embed docs/memberlist.md
@@ -66,6 +67,7 @@ import "embed"
 //go:embed docs/use-datasets.md
 //go:embed docs/use-the-go-library.md
 //go:embed docs/write-a-paper.md
+//go:embed docs/write-a-replication.md
 //go:embed experiments/README.md
 //go:embed experiments/[^._]*.go
 //go:embed experiments/agreement/README.md
@@ -489,6 +491,7 @@ import "embed"
 //go:embed internal/checks/[a-z]*/[^._]*.go
 //go:embed internal/checks/browser/animation.js
 //go:embed internal/checks/compat/[a-z]*/[^._]*.go
+//go:embed internal/checks/keyref/descriptions.txt
 //go:embed internal/cli/[^._]*.go
 //go:embed internal/lab/[^._]*.go
 //go:embed internal/lab/[a-z]*/[^._]*.go
