@@ -113,7 +113,9 @@ func lacksCandidates(ctx context.Context, rejected *audit, key string) bool {
 				a.checkFault(f)
 			}
 		}
-		if a.promised[notice{key, failure}] != forbidden {
+		stopped := a.rows.where(func(r *row) bool { return r.Fault == "crash" || r.Fault == "leave" })
+		asksForTooMany := suspect.kind == "restart" && suspect.down == 0 && a.has("crash") && suspect.who.members > len(stopped)
+		if asksForTooMany || a.promised[notice{key, failure}] != forbidden {
 			return true
 		}
 		d.seed++

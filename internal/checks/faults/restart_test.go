@@ -52,17 +52,21 @@ func (a *audit) chooseForRestart(f *injection) (stopped []*process, rest choice)
 		return isNamed(p) && (p.did(f.moment, isCrash) || a.isKeptDown(p, "crash", f.moment))
 	})
 	left := a.current(f.moment, func(p *process) bool {
-		return isNamed(p) && (p.did(f.moment, isLeaveFault) || a.isKeptDown(p, "leave", f.moment))
+		return isNamed(p) && (p.did(f.moment, isLeaveFault) && !p.did(f.moment, isCrash) || a.isKeptDown(p, "leave", f.moment))
 	})
-	if a.has("crash") || f.who.site != "" {
+	if a.has("crash") && f.down == 0 {
 		left = filter(left, func(p *process) bool { return !slices.Contains(crashed, p) })
 	}
 	wanted := f.who.members + len(f.who.ids)
 	switch {
 	case f.down > 0 && f.who.ids == nil:
 		return nil, a.choose(f, f.who)
-	case f.who.site != "":
+	case f.who.site != "" && a.has("crash"):
 		return slices.Concat(crashed, left), choice{}
+	case f.who.site != "":
+		rest = a.choose(f, f.who)
+		rest.candidates = filter(rest.candidates, func(p *process) bool { return !slices.Contains(left, p) })
+		return left, choice{len(rest.candidates), rest.candidates}
 	case f.down == 0 && a.has("crash"):
 		stopped = slices.Concat(crashed, left)
 		stopped = stopped[:min(wanted, len(stopped))]
