@@ -28,6 +28,14 @@ func TestDelicateCombinationsHappenAsDescribed(t *testing.T) {
 		"a restarting member stays at its site": {
 			{kind: "restart", at: at(1), who: selector{ids: []int{7}}, down: 3 * s, sameName: true}, {kind: "partition", at: at(2), who: south},
 		},
+		"a pause misses a member that two restarts want": {
+			{kind: "restart", at: at(1), who: south, down: s, every: 3 * s},
+			{kind: "restart", at: at(3), who: selector{ids: []int{5}}, down: 3 * s}, {kind: "pause", at: at(5), who: south, lasts: exactly(s)},
+		},
+		"a restart is unfinished although another took its member": {
+			{kind: "restart", at: at(1), who: selector{ids: []int{0, 1}}, down: s, every: 90 * s, sameName: true},
+			{kind: "restart", at: at(5), who: selector{ids: []int{1}}, down: s, sameName: true},
+		},
 		"slow ends with its process": {
 			{kind: "slow", at: at(1), who: south, stall: 2 * s, run: s / 10, lasts: exactly(20 * s)},
 			{kind: "restart", at: at(5), who: south, down: s, sameName: true},

@@ -98,8 +98,11 @@ func lacksCandidates(ctx context.Context, rejected *audit, key string) bool {
 	}
 	suspect, d := rejected.injected[i], rejected.definition
 	d.faults = slices.Clone(d.faults)
-	for _, f := range rejected.injected[i:] {
-		d.faults[f.index] = fault{kind: "rule", at: f.at, rule: rule{effects: effects{delay: 1}}}
+	for order, f := range rejected.injected {
+		if order >= i {
+			d.faults[f.index] = fault{kind: "rule", rule: rule{effects: effects{delay: 1}}}
+		}
+		d.faults[f.index].at = exactly(f.at.least)
 	}
 	for range 5 {
 		a := auditTrial(ctx, d)
