@@ -200,6 +200,9 @@ func (c courier) check(m *message, rules []*placedRule) (problem string) {
 	if problem := c.compare(m, f); problem != "" || !isReachable {
 		return problem
 	}
+	if f.single == 0 && len(m.arrivals) == 1 {
+		return "isn't duplicated, although a rule duplicates every datagram"
+	}
 	c.count(m, f)
 	return ""
 }

@@ -143,7 +143,7 @@ func (a *audit) promiseMissedMembers(f *injection) {
 	for _, earlier := range a.injected {
 		for _, away := range earlier.absences {
 			if p := away.old; p.host.site == f.who.site && away.contains(f.start) && p.host.current(f.moment) == p && !p.runsAt(f.moment) {
-				a.promise(f.key, missedMembers, requiredIf(earlier.kind == "restart"))
+				a.promise(f.key, missedMembers, requiredIf(earlier.kind == "restart" && !a.isStoppedForGood(p, earlier.moment, f.moment)))
 			}
 		}
 	}
