@@ -48,7 +48,7 @@ type uses struct {
 // addWord adds what one word refers to. If the word is only the beginning of a name, it adds every experiment that the
 // name could belong to, because running one too many is safer than leaving a result out of date.
 func (u uses) addWord(word string, isBeginning, endsString bool) {
-	id, value, hasValue := strings.Cut(word, ".")
+	id, value, hasValue := u.splitValue(word)
 	if endsString && u.readsScorecard { // as in scorecard("swim2002")
 		u.addWhere(func(e *define.Definition) bool { return e.Source.Paper == word && len(e.Scorecard) > 0 })
 	}
@@ -63,12 +63,28 @@ func (u uses) addWord(word string, isBeginning, endsString bool) {
 	}
 }
 
+// splitValue separates a value's ID into the experiment and the rest. Both can have dots, as in mine/loss0.5.mean.
+func (u uses) splitValue(word string) (id, value string, hasValue bool) {
+	for _, e := range u.definitions {
+		if value, hasValue = strings.CutPrefix(word, e.ID+"."); hasValue {
+			return e.ID, value, true
+		} else if word == e.ID {
+			return e.ID, "", false
+		}
+	}
+	return strings.Cut(word, ".")
+}
+
 // addArtifact adds the experiment that generates a figure or table, and the experiments that it quotes.
 func (u uses) addArtifact(name string, isBeginning bool) {
 	candidates := slices.DeleteFunc(slices.Clone(u.definitions), func(e *define.Definition) bool {
 		return !strings.HasPrefix(name, path.Dir(e.ID)+"-")
 	})
-	if owner, found := FindArtifact(candidates, name); found && !isBeginning {
+	owner, found := FindArtifact(candidates, name+".svg") // A dot in the name needn't start an extension.
+	if !found {
+		owner, found = FindArtifact(candidates, name)
+	}
+	if found && !isBeginning {
 		candidates = []*define.Definition{owner}
 	} else {
 		candidates = slices.DeleteFunc(candidates, func(e *define.Definition) bool {

@@ -20,8 +20,9 @@ func chooseAmong(t *testing.T, name string, documents map[string]string) (ids []
 	t.Helper()
 	root := toy.Repository(t, map[string]string{
 		"dice/wait.yaml": toy.Definition + quotedDice, "dice/once.yaml": quotingDice, "coins/scored.yaml": small("2") + scoredDice,
-		"coins/a.yaml":   small("3") + "tables: [{name: b-c, columns: [{label: Wait, value: mean(wait)}]}]\n",
-		"coins/a-b.yaml": small("4") + "tables: [{name: d, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/a.yaml":    small("3") + "tables: [{name: b-c, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/a-b.yaml":  small("4") + "tables: [{name: d, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/p0.5.yaml": small("5") + "tables: [{name: e, columns: [{label: Wait, value: mean(wait)}]}]\n",
 	})
 	for file, text := range documents {
 		file = filepath.Join(root, "paper", file)
@@ -64,7 +65,9 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 		"one paper's scorecard": {
 			files{"paper.typ": "#import \"template.typ\": *\n#scorecard(\"pascal1654\")", "template.typ": template}, []string{"coins/scored"},
 		},
-		"the scorecard's chart": {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
+		"the scorecard's chart":         {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
+		"a dot in a value's experiment": {files{"paper.tex": `\result{coins/p0.5.mean}`}, []string{"coins/p0.5"}},
+		"a dot in a table's experiment": {files{"paper.tex": `\input{tables/coins-p0.5-e}`}, []string{"coins/p0.5"}},
 		"a cycle": {
 			files{"paper.tex": `\input{a}`, "a.tex": `\input{b}`, "b.tex": `\input{a} \result{coins/a.mean}`}, []string{"coins/a"},
 		},
