@@ -2,6 +2,7 @@ package publish
 
 import (
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"regexp"
@@ -63,12 +64,19 @@ func isDocumentSource(file string) bool {
 
 var (
 	// typstComment also matches strings, raw text and URLs, in which two slashes don't start a comment.
-	typstComment = regexp.MustCompile(`("[^"\n]*"|\x60[^\x60\n]*\x60|https?://)|//.*|(?s:/\*.*?\*/)`)
+	typstComment = regexp.MustCompile(`("[^"\n]*"|(?s:\x60{3}.*?\x60{3})|\x60[^\x60\n]*\x60|https?://)|//.*|(?s:/\*.*?\*/)`)
 	htmlComment  = regexp.MustCompile(`(?s)<!--.*?-->`)
 	typstPart    = regexp.MustCompile(`\b(import|include)\s+"([^"]+)"`)
-	texPart      = regexp.MustCompile(`\\(?:input|include|subfile|usepackage|documentclass|import|subimport)\b\s*` +
+	texPart      = regexp.MustCompile(`\\(` + strings.Join(slices.Sorted(maps.Keys(texExtensions)), "|") + `)\b\*?\s*` +
 		`(?:\[[^\]]*\]\s*)?(?:\{([^}]*)\}(?:\{([^}]*)\})?|([\w./-]+))`)
 )
+
+// texExtensions has the extension that each of LaTeX's commands for loading a file assumes.
+var texExtensions = map[string]string{
+	"input": ".tex", "include": ".tex", "InputIfFileExists": ".tex", "subfile": ".tex", "subfileinclude": ".tex", "includestandalone": ".tex",
+	"import": ".tex", "subimport": ".tex", "inputfrom": ".tex", "subinputfrom": ".tex", "includefrom": ".tex", "subincludefrom": ".tex",
+	"usepackage": ".sty", "RequirePackage": ".sty", "documentclass": ".cls", "LoadClass": ".cls",
+}
 
 // read adds a file to the document's parts, followed by the files that it includes. It skips a file that it can't read,
 // because most names that LaTeX loads belong to installed packages.
@@ -90,9 +98,13 @@ func (d *Document) read(file string, isLibrary bool) {
 		d.read(path.Join(folder, m[2]), isLibrary || m[1] == "import")
 	}
 	for _, m := range texPart.FindAllStringSubmatch(text, -1) {
-		for name := range strings.SplitSeq(path.Join(m[1], m[2], m[3]), ",") {
+		command, names := m[1], m[2]+m[4]
+		if strings.HasSuffix(command, "import") || strings.HasSuffix(command, "from") { // The first argument is a directory.
+			names = path.Join(m[2], m[3])
+		}
+		for name := range strings.SplitSeq(names, ",") {
 			for _, folder := range []string{path.Dir(d.File), path.Dir(file)} {
-				for _, extension := range []string{"", ".tex", ".sty", ".cls"} {
+				for _, extension := range []string{"", texExtensions[command]} {
 					d.read(path.Join(folder, strings.TrimSpace(name)+extension), false)
 				}
 			}

@@ -68,6 +68,14 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 		"the scorecard's chart":         {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
 		"a dot in a value's experiment": {files{"paper.tex": `\result{coins/p0.5.mean}`}, []string{"coins/p0.5"}},
 		"a dot in a table's experiment": {files{"paper.tex": `\input{tables/coins-p0.5-e}`}, []string{"coins/p0.5"}},
+		"a document named like a class": {
+			files{"paper.tex": `\documentclass{report} \result{coins/a.mean}`, "report.tex": `\result{coins/a-b.mean}`}, []string{"coins/a"},
+		},
+		"other ways to include": {
+			files{"paper.tex": `\InputIfFileExists{a}{ok}{} \subimport*{parts/}{b}`, "a.tex": `\result{coins/a.mean}`, "parts/b.tex": `\result{coins/a-b.mean}`},
+			[]string{"coins/a", "coins/a-b"},
+		},
+		"a pattern in a listing": {files{"paper.typ": "```\nls paper/*\n```\n#v(\"coins/a.mean\") /* old */"}, []string{"coins/a"}},
 		"a cycle": {
 			files{"paper.tex": `\input{a}`, "a.tex": `\input{b}`, "b.tex": `\input{a} \result{coins/a.mean}`}, []string{"coins/a"},
 		},
