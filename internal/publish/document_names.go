@@ -27,12 +27,15 @@ func FindDocument(l *lab.Lab, definitions []*define.Definition, name string) (*D
 		return nil, nil
 	}
 	isOther := func(d Document) bool { return !d.isCalled(name) }
-	own := FindDocuments(l.Root)
-	found := slices.DeleteFunc(slices.Clone(own), isOther)
+	sources, included := readSources(l.Root)
+	own := slices.DeleteFunc(slices.Clone(sources), func(d Document) bool { return included[d.File] })
+	found, parts := slices.DeleteFunc(slices.Clone(own), isOther), slices.DeleteFunc(sources, isOther)
 	switch {
 	case len(found) > 0:
 	case path.Clean(name) == "paper":
 		found = own
+	case len(parts) > 0:
+		found = parts
 	case l.Swimlab != "" && stemOf(name) != "paper":
 		found = slices.DeleteFunc(FindDocuments(l.Swimlab), isOther)
 	}
@@ -40,8 +43,18 @@ func FindDocument(l *lab.Lab, definitions []*define.Definition, name string) (*D
 		return nil, nil
 	}
 	builtIn, err := l.BuiltIn()
-	if err != nil || namesExperiments(slices.Concat(definitions, builtIn), name) {
+	all := slices.Concat(definitions, builtIn)
+	if err != nil || namesExperiments(all, name) {
 		return nil, err
+	}
+	usesNothing := func(d Document) bool { return len(d.FindExperiments(all)) == 0 }
+	if len(found) > 1 { // Notes and a publisher's sample files don't make a name ambiguous.
+		if using := slices.DeleteFunc(slices.Clone(found), usesNothing); len(using) > 0 {
+			found = using
+		}
+	}
+	if len(found) > 1 && len(parts) == 1 { // as when two versions both include paper.tex
+		found = parts
 	}
 	if len(found) > 1 {
 		var files []string

@@ -34,7 +34,13 @@ func stemOf(file string) string { return strings.TrimSuffix(path.Base(file), pat
 
 // FindDocuments returns the documents in root's paper/ and its subdirectories. A file that another one includes, such as
 // a chapter or a template, is part of that document.
-func FindDocuments(root string) (documents []Document) {
+func FindDocuments(root string) []Document {
+	documents, included := readSources(root)
+	return slices.DeleteFunc(documents, func(d Document) bool { return included[d.File] })
+}
+
+// readSources reads every source file as a document, and says which of them another one includes.
+func readSources(root string) (documents []Document, included map[string]bool) {
 	files, included := os.DirFS(root), map[string]bool{}
 	top, _ := fs.Glob(files, "paper/*") // the patterns are valid
 	below, _ := fs.Glob(files, "paper/*/*")
@@ -52,7 +58,7 @@ func FindDocuments(root string) (documents []Document) {
 		}
 		documents = append(documents, d)
 	}
-	return slices.DeleteFunc(documents, func(d Document) bool { return included[d.File] })
+	return documents, included
 }
 
 // isDocumentSource reports whether an author, rather than repro or an editor, wrote a file as part of a document.

@@ -76,6 +76,10 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 			[]string{"coins/a", "coins/a-b"},
 		},
 		"a pattern in a listing": {files{"paper.typ": "```\nls paper/*\n```\n#v(\"coins/a.mean\") /* old */"}, []string{"coins/a"}},
+		"notes beside the paper": {files{"main.tex": `\result{coins/a.mean}`, "notes.md": "Ask Ada.", "acm/sample.tex": "Lorem"}, []string{"coins/a"}},
+		"two versions that include the paper": {
+			files{"paper.tex": `\result{coins/a.mean}`, "arxiv.tex": `\input{paper}`, "final.tex": `\input{paper} \result{coins/a-b.mean}`}, []string{"coins/a"},
+		},
 		"a cycle": {
 			files{"paper.tex": `\input{a}`, "a.tex": `\input{b}`, "b.tex": `\input{a} \result{coins/a.mean}`}, []string{"coins/a"},
 		},
@@ -90,7 +94,7 @@ func TestDocumentNamesYieldToExperimentsAndMustBeUnambiguous(t *testing.T) {
 	documents := map[string]string{"dice.typ": `#v("coins/a.mean")`, "talk.md": "No results.", "thesis.tex": `\result{coins/a-b.mean}`}
 	for name, want := range map[string]string{
 		"dice":   `"dice" is a directory of experiments`,
-		"paper":  "use paper/dice.typ or paper/talk.md or paper/thesis.tex",
+		"paper":  "use paper/dice.typ or paper/thesis.tex",
 		"talk":   "paper/talk.md uses no figure, table or value",
 		"thesys": "did you mean thesis?",
 	} {
@@ -102,4 +106,12 @@ func TestDocumentNamesYieldToExperimentsAndMustBeUnambiguous(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, []string{"coins/a"}, ids, name)
 	}
+}
+
+func TestDocumentKeepsItsNameIfAnotherImportsIt(t *testing.T) {
+	ids, err := chooseAmong(t, "thesis", map[string]string{
+		"thesis.typ": `#v("coins/a.mean")`, "slides.typ": `#import "thesis.typ": title` + "\n" + `#v("coins/a-b.mean")`,
+	})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"coins/a"}, ids)
 }
