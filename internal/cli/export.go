@@ -47,6 +47,7 @@ Any missing trials are run first. The columns are:
 		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			s.readsRecordings = true // Only --world can select the recording of a world that isn't the first.
 			if format != "csv" && format != "jsonl" {
 				return fmt.Errorf("unknown format %q%s; expected csv or jsonl", format, define.DidYouMean(format, []string{"csv", "jsonl"}))
 			}

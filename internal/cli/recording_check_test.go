@@ -29,13 +29,14 @@ measure: [wait]
 func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
 	root, world := toy.Repository(t, map[string]string{"dice/real.yaml": recordedDice}), toy.NewTaped()
 	worlds := func(string, *datasets.Store) []trial.World { return []trial.World{world} }
-	call := func(flags string) (out string, measured int64) {
+	callCommand := func(command, flags string) (out string, measured int64) {
 		var text strings.Builder
 		before := world.Trials.Load()
-		args := append([]string{"run", "dice/real", "--root", root}, strings.Fields(flags)...)
+		args := append([]string{command, "dice/real", "--root", root}, strings.Fields(flags)...)
 		require.Zero(t, execute(args, &text, io.Discard, worlds, run.Sources(toy.NewCode())), flags)
 		return text.String(), world.Trials.Load() - before
 	}
+	call := func(flags string) (out string, measured int64) { return callCommand("run", flags) }
 	readCommitted := func() string {
 		recording, err := os.ReadFile(filepath.Join(root, "experiments/dice/recorded/real.table.jsonl"))
 		require.NoError(t, err)
@@ -43,6 +44,8 @@ func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
 		require.NoError(t, err)
 		return string(recording) + string(lock)
 	}
+	_, measured := call("--rerecord --world table --no-reference")
+	assert.EqualValues(t, 6, measured, "a new recording isn't measured a second time")
 	call("--rerecord --accept")
 	committed := readCommitted()
 
@@ -50,6 +53,11 @@ func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
 		out, measured := call(flags)
 		assert.Zero(t, measured, flags)
 		assert.NotContains(t, out, "next to the recording", flags)
+	}
+	for _, flags := range []string{"--world table --profile smoke", "--world table --no-reference"} {
+		out, measured := callCommand("export", flags)
+		assert.Zero(t, measured, flags)
+		assert.Contains(t, out, "wait", flags)
 	}
 	out, measured := call("--world table --profile smoke")
 	assert.EqualValues(t, 1, measured)

@@ -51,6 +51,8 @@ type session struct {
 
 	evaluate func(*run.Plan) (*figures.Outcome, error) // of the lab that was opened last
 
+	readsRecordings bool // see [run.Config.ReadsRecordings]
+
 	noReference bool   // every trial is computed here
 	mirror      string // where datasets are fetched from; empty for their origins
 
@@ -152,7 +154,7 @@ func (s *session) config() run.Config {
 	c := run.Config{
 		Root: s.root, Results: s.results, Sources: s.code, Profile: s.profile, Overrides: s.overrides, Workers: s.workers, Limits: s.limits,
 		World: s.world, Rerecord: s.rerecord, Share: s.share, NoReference: s.noReference, RunInFreshProcess: s.runInFreshProcess,
-		MemberProgram: s.member,
+		MemberProgram: s.member, ReadsRecordings: s.readsRecordings,
 	}
 	if s.workspace.Kind == workspace.Own {
 		c.Swimlab = s.home
@@ -274,7 +276,7 @@ func sharedFlags() *pflag.FlagSet {
 	flags.String("root", "", "workspace directory (default: the nearest enclosing workspace, or the current directory)")
 	flags.String("results", "", "directory for cached results (default: .repro/results in the workspace)")
 	flags.String("report", "", "directory for the HTML report (default: report in the workspace)")
-	flags.String("world", "", `backend to use, from the definition's "worlds" list (default: the first); runs the trials that have no recording, or with --profile smoke or --no-reference, all trials`)
+	flags.String("world", "", `backend to use, from the definition's "worlds" list (default: the first); runs any trials that have no recording`)
 	flags.Bool("verbose", false, "print all tables, claims and notes, and the progress of each experiment")
 	flags.Bool("no-reference", false, "compute every trial instead of reading stored results, and don't update paper/")
 	return flags

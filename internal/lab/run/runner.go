@@ -61,6 +61,8 @@ type Config struct {
 	Swimlab string
 	// NoReference computes every trial here, as the profile full does anyway.
 	NoReference bool
+	// ReadsRecordings turns off [Config.MeasuresAgain].
+	ReadsRecordings bool
 	// Program tells this program's code from any other's; see [ProgramOf]. Without it there are no memos.
 	Program string
 	// CalledCode is the fingerprint of what a program's additions call beyond their own source.
@@ -81,7 +83,7 @@ func (c Config) Changed() bool {
 
 // MeasuresAgain reports whether trials of the named world run even if they are recorded.
 func (c Config) MeasuresAgain() bool {
-	return c.World != "" && !c.Rerecord && (c.Profile == define.Smoke || c.NoReference)
+	return c.World != "" && !c.Rerecord && !c.ReadsRecordings && (c.Profile == define.Smoke || c.NoReference)
 }
 
 // Publishes says that this call gives the results that paper/ is made of.
