@@ -70,6 +70,10 @@ func TestMissedHeadlineGivesAtMostPartly(t *testing.T) {
 		}
 		claims[4].Verdict, claims[4].Measured = no, c.ours
 		assert.Equal(t, c.want, Of([]*define.Definition{d}, claims)[0].Summary.Outcome, c)
+		if c.marked {
+			claims[4].Verdict, claims[4].Measured = open, nil
+			assert.Equal(t, outcomePartly, Of([]*define.Definition{d}, claims)[0].Summary.Outcome, "the headline is undefined")
+		}
 	}
 }
 

@@ -50,9 +50,9 @@ func quantityOf(spec define.QuantitySpec, c judge.Claim, attributed bool, librar
 	if c.Expected() && !attributed {
 		return q
 	}
-	// misses compares ours with the nearest value from low to high.
+	// misses compares ours with the nearest value from low to high. A value that our trials leave undefined is a miss.
 	misses := func(low, high float64) bool {
-		return at < len(ours) && !matches(ours[at], min(max(ours[at], low), high))
+		return at >= len(ours) || !matches(ours[at], min(max(ours[at], low), high))
 	}
 	text, _ := c.Published.(string)
 	if low, high, isRange := parseRange(text); isRange && scale == 1 {
