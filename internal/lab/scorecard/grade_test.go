@@ -33,6 +33,15 @@ func TestFindingLimitsTheOutcomeOfMatchingNumbers(t *testing.T) {
 	}
 }
 
+func TestSharedItemIsNotReproducedIfOneDefinitionsFindingFails(t *testing.T) {
+	const entry = "  - {item: Table I, effect: [longer, loaded_never_waits], numbers: six, setup: same}\n"
+	a, b := experiment(t, "a", entry), experiment(t, "b", entry)
+	for second, want := range map[judge.Verdict]string{no: outcomeNot, yes: outcomePartly} {
+		claims := append(judged(a, yes, yes, judge.Fails, yes), judged(b, no, second, judge.Fails, yes)...)
+		assert.Equal(t, want, Of([]*define.Definition{a, b}, claims)[0].Summary.Outcome)
+	}
+}
+
 func TestFindingNeverRaisesAnOutcome(t *testing.T) {
 	line := measured(t, waiting, 60, [2]float64{6, 60})[0]
 	line.Effect = Undecided

@@ -117,6 +117,8 @@ func (p part) claims() []judge.Claim { return slices.Concat(p.effect, p.numbers)
 
 func (p part) ran() bool { return judge.Count(p.claims())[judge.NotRunVerdict] < len(p.claims()) }
 
+func (p part) hasFailedFinding() bool { return effectOf(p.effect) == DoesNotHold }
+
 func (p part) onOtherData() bool { return p.Setup == "other_data" }
 
 // Of builds the scorecard that the definitions declare. Any claim that is missing from claims is shown as not run.
@@ -261,6 +263,9 @@ func lineOf(paper, item string, parts []part) Line {
 		line.Source = sourceOf(numbers)
 	}
 	line.Effect, line.Numbers = effectOf(effect), numbersOf(line.Values)
+	if line.Effect == PartlyHolds && line.IsScored() && slices.ContainsFunc(parts, part.hasFailedFinding) {
+		line.Effect = DoesNotHold // Another definition's finding for the same item can't make up for it.
+	}
 	if line.Control == string(judge.Survives) && line.Effect != DoesNotHold {
 		line.Effect = NoEvidence
 	}
