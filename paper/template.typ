@@ -134,16 +134,13 @@
   found
 }
 
-// generator is the experiment that generates a file in this directory.
-#let generator(file) = {
-  let found = locked.find(e => e.at("artifacts", default: ()).any(a => a.path == "paper/" + file))
-  if found == none { panic("no experiment in repro.lock generates " + file + "; run `repro all`, or correct the name") }
-  found.id
-}
+// generators lists the experiment that generates a file in this directory. It is empty for a drawing of the author's own.
+#let generators(file) = locked.filter(e => e.at("artifacts", default: ()).any(a => a.path == "paper/" + file)).map(e => e.id)
 
 // with-source ends a caption with the experiments behind it, which `repro run` accepts.
 #let with-source(caption, ..experiments) = {
   let names = experiments.pos().dedup().map(name => box(raw(locked-entry(name).id)))
+  if names == () { return caption }
   [#caption #if names.len() == 1 [Experiment:] else [Experiments:] #names.join(", ").]
 }
 
@@ -290,7 +287,7 @@
     picture(height: measure(picture()).height)
   }),
   kind: image,
-  caption: with-source(caption, generator("figures/" + name + ".svg")),
+  caption: with-source(caption, ..generators("figures/" + name + ".svg")),
   placement: placement,
   scope: scope,
   supplement: [Plot], // "Figure" is for those of the papers that we repeat
@@ -318,7 +315,7 @@
   kind: table,
   placement: auto,
   scope: if wide { "parent" } else { "column" },
-  caption: with-source(caption, generator("tables/" + name + ".typ")),
+  caption: with-source(caption, ..generators("tables/" + name + ".typ")),
   {
     set text(size: size, hyphenate: false)
     set par(justify: false)
