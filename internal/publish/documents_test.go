@@ -20,8 +20,9 @@ func chooseAmong(t *testing.T, name string, documents map[string]string) (ids []
 	t.Helper()
 	root := toy.Repository(t, map[string]string{
 		"dice/wait.yaml": toy.Definition + quotedDice, "dice/once.yaml": quotingDice, "coins/scored.yaml": small("2") + scoredDice,
-		"coins/a.yaml":   small("3") + "tables: [{name: b-c, columns: [{label: Wait, value: mean(wait)}]}]\n",
-		"coins/a-b.yaml": small("4") + "tables: [{name: d, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/a.yaml":    small("3") + "tables: [{name: b-c, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/a-b.yaml":  small("4") + "tables: [{name: d, columns: [{label: Wait, value: mean(wait)}]}]\n",
+		"coins/p0.5.yaml": small("5") + "tables: [{name: e, columns: [{label: Wait, value: mean(wait)}]}]\n",
 	})
 	for file, text := range documents {
 		file = filepath.Join(root, "paper", file)
@@ -64,7 +65,21 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 		"one paper's scorecard": {
 			files{"paper.typ": "#import \"template.typ\": *\n#scorecard(\"pascal1654\")", "template.typ": template}, []string{"coins/scored"},
 		},
-		"the scorecard's chart": {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
+		"the scorecard's chart":         {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
+		"a dot in a value's experiment": {files{"paper.tex": `\result{coins/p0.5.mean}`}, []string{"coins/p0.5"}},
+		"a dot in a table's experiment": {files{"paper.tex": `\input{tables/coins-p0.5-e}`}, []string{"coins/p0.5"}},
+		"a document named like a class": {
+			files{"paper.tex": `\documentclass{report} \result{coins/a.mean}`, "report.tex": `\result{coins/a-b.mean}`}, []string{"coins/a"},
+		},
+		"other ways to include": {
+			files{"paper.tex": `\InputIfFileExists{a}{ok}{} \subimport*{parts/}{b}`, "a.tex": `\result{coins/a.mean}`, "parts/b.tex": `\result{coins/a-b.mean}`},
+			[]string{"coins/a", "coins/a-b"},
+		},
+		"a pattern in a listing": {files{"paper.typ": "```\nls paper/*\n```\n#v(\"coins/a.mean\") /* old */"}, []string{"coins/a"}},
+		"notes beside the paper": {files{"main.tex": `\result{coins/a.mean}`, "notes.md": "Ask Ada.", "acm/sample.tex": "Lorem"}, []string{"coins/a"}},
+		"two versions that include the paper": {
+			files{"paper.tex": `\result{coins/a.mean}`, "arxiv.tex": `\input{paper}`, "final.tex": `\input{paper} \result{coins/a-b.mean}`}, []string{"coins/a"},
+		},
 		"a cycle": {
 			files{"paper.tex": `\input{a}`, "a.tex": `\input{b}`, "b.tex": `\input{a} \result{coins/a.mean}`}, []string{"coins/a"},
 		},
@@ -79,7 +94,7 @@ func TestDocumentNamesYieldToExperimentsAndMustBeUnambiguous(t *testing.T) {
 	documents := map[string]string{"dice.typ": `#v("coins/a.mean")`, "talk.md": "No results.", "thesis.tex": `\result{coins/a-b.mean}`}
 	for name, want := range map[string]string{
 		"dice":   `"dice" is a directory of experiments`,
-		"paper":  "use paper/dice.typ or paper/talk.md or paper/thesis.tex",
+		"paper":  "use paper/dice.typ or paper/thesis.tex",
 		"talk":   "paper/talk.md uses no figure, table or value",
 		"thesys": "did you mean thesis?",
 	} {
@@ -91,4 +106,12 @@ func TestDocumentNamesYieldToExperimentsAndMustBeUnambiguous(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, []string{"coins/a"}, ids, name)
 	}
+}
+
+func TestDocumentKeepsItsNameIfAnotherImportsIt(t *testing.T) {
+	ids, err := chooseAmong(t, "thesis", map[string]string{
+		"thesis.typ": `#v("coins/a.mean")`, "slides.typ": `#import "thesis.typ": title` + "\n" + `#v("coins/a-b.mean")`,
+	})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"coins/a"}, ids)
 }

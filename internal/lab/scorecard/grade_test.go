@@ -33,6 +33,15 @@ func TestFindingLimitsTheOutcomeOfMatchingNumbers(t *testing.T) {
 	}
 }
 
+func TestSharedItemIsNotReproducedIfOneDefinitionsFindingFails(t *testing.T) {
+	const entry = "  - {item: Table I, effect: [longer, loaded_never_waits], numbers: six, setup: same}\n"
+	a, b := experiment(t, "a", entry), experiment(t, "b", entry)
+	for second, want := range map[judge.Verdict]string{no: outcomeNot, yes: outcomePartly} {
+		claims := append(judged(a, yes, yes, judge.Fails, yes), judged(b, no, second, judge.Fails, yes)...)
+		assert.Equal(t, want, Of([]*define.Definition{a, b}, claims)[0].Summary.Outcome)
+	}
+}
+
 func TestFindingNeverRaisesAnOutcome(t *testing.T) {
 	line := measured(t, waiting, 60, [2]float64{6, 60})[0]
 	line.Effect = Undecided
@@ -70,6 +79,10 @@ func TestMissedHeadlineGivesAtMostPartly(t *testing.T) {
 		}
 		claims[4].Verdict, claims[4].Measured = no, c.ours
 		assert.Equal(t, c.want, Of([]*define.Definition{d}, claims)[0].Summary.Outcome, c)
+		if c.marked {
+			claims[4].Verdict, claims[4].Measured = open, nil
+			assert.Equal(t, outcomePartly, Of([]*define.Definition{d}, claims)[0].Summary.Outcome, "the headline is undefined")
+		}
 	}
 }
 
