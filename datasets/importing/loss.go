@@ -11,6 +11,7 @@ import (
 type lossColumns struct {
 	*table
 	loss, sent, received int
+	unanswered           int    // the number of lost probes, if the loss column is a rate
 	scale                string // the unit of the loss column: percent, share (0 to 1), or count
 	status               []status
 }
@@ -37,7 +38,7 @@ func (t *table) lossColumns() *lossColumns {
 		}
 		return found
 	}
-	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), t.o.Loss, nil}
+	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), -1, t.o.Loss, nil}
 	switch {
 	case l.scale == "none":
 		l.loss, l.sent = -1, -1
@@ -48,7 +49,22 @@ func (t *table) lossColumns() *lossColumns {
 		t.warn("packet loss was not imported, because %s counts lost probes and no column says how many were sent (if it is a rate, use --loss percent or --loss share)", t.name(l.loss))
 		l.loss = -1
 	}
+	if l.loss >= 0 && l.scale != "count" && (l.sent < 0) != (l.received < 0) {
+		l.findUnanswered()
+	}
 	return l
+}
+
+// findUnanswered looks for a count of lost probes beside the column with their rate.
+func (l *lossColumns) findUnanswered() {
+	for c := range l.columns {
+		h := l.header(c)
+		isCount := h.has(lost) || h.has(loss) && h.has(count)
+		if c != l.loss && isCount && !h.has(percent|share|foreign) && l.profile(c).numeric() && l.profile(c).integers() {
+			l.unanswered = c
+			return
+		}
+	}
 }
 
 // findScale decides whether the loss column holds percentages, fractions, or counts. If that isn't stated, it ignores the column
@@ -127,7 +143,14 @@ func (l *lossColumns) share(i int) (lost float64, column int) {
 		lost = read(l.loss)
 	}
 	// A stated rate may be rounded, as in "120 packets transmitted, 119 received, 0% packet loss". A tool's counts always hold.
-	if sent, received := read(l.sent), read(l.received); l.scale != "count" && sent > 0 && received >= 0 {
+	sent, received := read(l.sent), read(l.received)
+	switch unanswered := read(l.unanswered); {
+	case l.unanswered >= 0 && unanswered >= 0 && l.received < 0:
+		received = sent - unanswered
+	case l.unanswered >= 0 && unanswered >= 0 && l.sent < 0:
+		sent = received + unanswered
+	}
+	if l.scale != "count" && sent > 0 && received >= 0 {
 		if counted := max(1-received/sent, 0); l.rtt || isRounded(lost, counted) {
 			lost = counted
 		}
@@ -156,7 +179,7 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 	if lost < 0 || lost > 1 {
 		return l.errorf(l.line(i), "%s: %s is out of range for a %s of lost probes; correct it, or use --loss percent, share, count or none", l.name(column), short(l.cell(i, column)), cmp.Or(l.scale, "count"))
 	}
-	l.useCells(i, column, l.sent)
+	l.useCells(i, column, l.sent, l.unanswered)
 	if l.scale != "count" || l.sent < 0 {
 		l.useCells(i, l.received)
 	}
