@@ -74,6 +74,12 @@ func TestCurveThatMissesAFaultIsWarnedAbout(t *testing.T) {
 		"{at: 390s, rule: {delay: 40ms}}":           true,
 		"{at: 300s, join: {members: 4}}":            true,
 		"{at: 300s, crash: {members: 1}}":           false,
+		"{at: 390s, join: {members: 4}}":            true,
+		"{at: 50s, rule: {delay: 40ms, for: 340s}}": true,
+		"{at: 50s, rule: {delay: 40ms, for: 350s}}": false,
+
+		"{at: 50s, rule: {delay: 40ms, for: 10s}}, {at: 55s, rule: {delay: 9ms}}": false,
+		"{at: 50s, rule: {delay: 40ms}}, {at: 55s, rule: {delay: 9ms, for: 5s}}":  true,
 	} {
 		warnings := warningsOfRun(t, setup+"faults: ["+fault+"]")
 		assert.Equal(t, isMissed, strings.Contains(warnings, "coordinate_error_over_time has no point soon after a fault"), fault)

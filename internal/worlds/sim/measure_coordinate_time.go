@@ -27,6 +27,7 @@ const adaptPeriods = 20
 type change struct {
 	period float64
 	kind   scenario.Kind
+	cause  int // the fault's position in the definition, or -1
 }
 
 // warnOfMissedFaults is the caveat of the curves of coordinate errors, whose points get further apart as a trial goes on.
@@ -34,7 +35,11 @@ func warnOfMissedFaults(s *measure.Source) func(trial.Series) string {
 	var changes []change
 	s.Listen(func(e *scenario.Event) {
 		if e.Kind == scenario.FaultBegan || e.Kind == scenario.FaultEnded || e.Kind == scenario.Started {
-			changes = append(changes, change{float64(e.At) / float64(s.Period), e.Kind})
+			c := change{float64(e.At) / float64(s.Period), e.Kind, -1}
+			if e.Cause != nil {
+				c.cause = e.Cause.Index
+			}
+			changes = append(changes, c)
 		}
 	})
 	return func(curve trial.Series) string {
@@ -48,7 +53,7 @@ func warnOfMissedFaults(s *measure.Source) func(trial.Series) string {
 
 // missesChange reports whether a curve has no point within adaptPeriods after a change, or none during a fault.
 func missesChange(points []float64, changes []change, end float64) bool {
-	firstInFault := 0 // the first point since the latest fault began
+	firstInFault := map[int]int{} // for each fault, the first point since it began
 	for _, c := range changes {
 		i := sort.Search(len(points), func(i int) bool { return points[i] > c.period })
 		next := end
@@ -58,11 +63,11 @@ func missesChange(points []float64, changes []change, end float64) bool {
 		switch {
 		case next-c.period > adaptPeriods:
 			return true
-		case c.kind == scenario.FaultBegan && i == len(points):
+		case i == len(points) && c.period < end:
 			return true
 		case c.kind == scenario.FaultBegan:
-			firstInFault = i
-		case c.kind == scenario.FaultEnded && i == firstInFault:
+			firstInFault[c.cause] = i
+		case c.kind == scenario.FaultEnded && i == firstInFault[c.cause]:
 			return true
 		}
 	}
