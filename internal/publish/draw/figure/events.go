@@ -24,8 +24,11 @@ type Event struct {
 	From, Until float64
 }
 
-// eventRow is the height that the labels of events take above the plot area.
+// eventRow is the height of one row of the events' labels above the plot area.
 const eventRow = tickSize * lineSpacing
+
+// maxEventRows keeps the labels from taking all the room of the plot.
+const maxEventRows = 6
 
 var eventShade = color.NRGBA{0, 0, 0, 0x0E}
 
@@ -58,24 +61,41 @@ func (f Figure) visibleEvents() (visible []Event) {
 // eventMarks draws each event behind the data, as a shaded period between dotted lines, with its label above the plot area.
 type eventMarks []Event
 
-// Plot implements [plot.Plotter]. A label moves to the right if it would cover the previous one.
+// placeLabels returns the middle of the bottom of each label, and the number of rows that they take. A label is above its
+// mark, in the lowest row where it covers no other. If all rows are taken there, it moves to the right.
+func (events eventMarks) placeLabels(c draw.Canvas, p *plot.Plot) (places []vg.Point, rows int) {
+	toX, _ := p.Transforms(&c)
+	style := TextStyle(tickSize, xfont.WeightNormal, axisColor)
+	free := slices.Repeat([]vg.Length{c.Min.X}, maxEventRows) // where the unused part of each row begins
+	for _, e := range events {
+		half := style.Width(e.Label) * fontSlack / 2
+		middle := max(c.Min.X+half, min((toX(e.From)+toX(e.Until))/2, c.Max.X-half))
+		row := slices.IndexFunc(free, func(x vg.Length) bool { return x+half <= middle })
+		if row < 0 {
+			row = slices.Index(free, slices.Min(free))
+			middle = free[row] + half
+		}
+		places = append(places, vg.Point{X: middle, Y: c.Max.Y + 1 + vg.Length(row)*eventRow})
+		free[row], rows = middle+half+legendPad, max(rows, row+1)
+	}
+	return places, rows
+}
+
+// Plot implements [plot.Plotter].
 func (events eventMarks) Plot(c draw.Canvas, p *plot.Plot) {
 	toX, _ := p.Transforms(&c)
 	edge := look{color: grey, width: 0.8, dash: dotted}.lineStyle()
 	style := TextStyle(tickSize, xfont.WeightNormal, axisColor)
 	style.XAlign = draw.XCenter
-	free := c.Min.X
-	for _, e := range events {
+	places, _ := events.placeLabels(c, p)
+	for i, e := range events {
 		left, right := toX(e.From), toX(e.Until)
 		if right > left {
 			c.FillPolygon(eventShade, corners(left, right, c.Min.Y, c.Max.Y))
 			c.StrokeLine2(edge, right, c.Min.Y, right, c.Max.Y)
 		}
 		c.StrokeLine2(edge, left, c.Min.Y, left, c.Max.Y)
-		half := style.Width(e.Label) * fontSlack / 2
-		middle := max(free+half, min((left+right)/2, c.Max.X-half))
-		c.FillText(style, vg.Point{X: middle, Y: c.Max.Y + 1}, e.Label)
-		free = middle + half + legendPad
+		c.FillText(style, places[i], e.Label)
 	}
 }
 
