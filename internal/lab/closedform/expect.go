@@ -102,7 +102,10 @@ func (g *Group) Expect() []Expectation {
 	switch {
 	case c.Dissemination != swim.Infection:
 	case c.GossipInterval > 0:
-		add("an update to half the group", GossipInfectionTime(n, float64(c.GossipNodes), c.GossipInterval.Seconds()/period)*period, "s", "ln(n−1)/(g/G + 1.63/T')", "agreement/dissemination")
+		// A round of gossip can't reach more members than there are, or than a member tells of one update.
+		fanout, interval := float64(min(c.GossipNodes, g.members-1, c.RetransmitLimit(g.members))), c.GossipInterval.Seconds()/period
+		periods := GossipInfectionTime(n, fanout, interval) + gossipStartDelay(fanout, interval)
+		add("an update to half the group", periods*period, "s", "wait + ln(n−1)/(g/G+1.63/T')", "agreement/dissemination")
 	default:
 		add("an update to half the group", InfectionTimePeriodic(n)*period, "s", "ln(n−1)/1.63·T'", "swim2002/infection")
 	}

@@ -42,7 +42,7 @@ func TestTheGroupOfLifeguardsEvaluation(t *testing.T) {
 	assert.InDelta(t, 10.535, is["suspicion time-out once confirmed"], 0.001)
 	assert.InDelta(t, 63.21, is["suspicion time-out, nobody confirming"], 0.01)
 	assert.InDelta(t, 12.4, is[verdict], 0.2)
-	assert.InDelta(t, 0.291, is["an update to half the group"], 0.001)
+	assert.InDelta(t, 0.302, is["an update to half the group"], 0.001)
 	assert.InDelta(t, 2, is["messages that an idle member sends"], 0)
 	assert.InDelta(t, 90, is["between a member's push/pulls"], 0) // ⌈7−5⌉+1 = 3 times 30 s
 	assert.InDelta(t, 8, is["period of a member that doubts itself most"], 0)

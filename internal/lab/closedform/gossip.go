@@ -140,6 +140,18 @@ func GossipInfectionTime(n, fanout, interval float64) float64 {
 	return portable.Log(n-1) / (fanout/interval + PeriodicInfectionRate())
 }
 
+// gossipStartDelay is what [GossipInfectionTime] leaves out by assuming steady growth from the start: nothing spreads until the
+// first member's next probe or round of gossip. It is the mean of that wait, less the time that steady growth would need to
+// reach as many members as the first transmission does. It matters with a large fanout. Weighting it by the chance that gossip
+// comes first is an approximation, chosen after comparing with the simulator. Not in the paper.
+func gossipStartDelay(fanout, interval float64) float64 {
+	probes := PeriodicInfectionRate()
+	gossipsFirst := (1 - portable.Exp(-probes*interval)) / (probes * interval)
+	wait := (1 - gossipsFirst) / probes
+	growth := float64(gossipsFirst*portable.Log(1+fanout)) + float64((1-gossipsFirst)*portable.Log(2))
+	return max(0, gossipsFirst*(wait-growth/(fanout/interval+probes)))
+}
+
 // FailedProbes is the expected number of failed probes in a period of a member that
 // is up, with q the probability that a datagram arrives in time and k helpers:
 // (1-q²)(1-q⁴)^k. It is FalseDetection without the factor e^q/(e^q-1) and the share

@@ -14,13 +14,13 @@ import (
 
 // Whether gossip or probes carry most of an update, the prediction is within 25% of the simulated mean.
 func TestUpdatesSpreadWhenExpected(t *testing.T) {
-	const trials, tolerance = 20, 0.25
+	const tolerance = 0.25
 	for _, c := range []struct {
 		preset, interval string
 		fanout           int
 		period           float64
-	}{{"lan", "200ms", 3, 1}, {"lan", "1s", 2, 1}, {"lan", "5s", 2, 1}, {"wan", "500ms", 4, 5}, {"wan", "10s", 1, 5}} {
-		for _, n := range []int{16, 125, 400} {
+	}{{"lan", "200ms", 3, 1}, {"lan", "200ms", 20, 1}, {"lan", "1s", 2, 1}, {"lan", "5s", 2, 1}, {"wan", "500ms", 4, 5}, {"wan", "10s", 1, 5}} {
+		for n, trials := range map[int]int{16: 100, 125: 20, 400: 20} { // Small clusters vary most.
 			g, system := group(t, c.preset, n, 0, map[string]any{"gossip_interval": c.interval, "gossip_nodes": c.fanout})
 			var periods []float64
 			for seed := range uint64(trials) {
@@ -33,9 +33,14 @@ func TestUpdatesSpreadWhenExpected(t *testing.T) {
 				periods = append(periods, o.Samples["infection_median"]...)
 			}
 			require.Len(t, periods, trials)
-			simulated, predicted := c.period*portable.Sum(periods)/trials, expectations(g)["an update to half the group"]
+			simulated, predicted := c.period*portable.Sum(periods)/float64(trials), expectations(g)["an update to half the group"]
 			t.Logf("%d members, %+v: predicted %.2f s, simulated %.2f s", n, c, predicted, simulated)
 			assert.InEpsilon(t, simulated, predicted, tolerance, "%d members, %+v", n, c)
 		}
 	}
+}
+
+func TestTimeToSpreadIsNeverNegative(t *testing.T) {
+	g, _ := group(t, "lan", 2, 0, nil)
+	assert.GreaterOrEqual(t, expectations(g)["an update to half the group"], 0.0)
 }
