@@ -97,7 +97,8 @@ var otherMeanings = map[string]string{
 
 // Each node of each case is renamed to the words that the importer knows, and the matrix must stay the same. Where only names
 // can tell a node from a statistic, the import must name the word, and --node must give that matrix.
-// Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them.
+// Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them. Beside a status without a header, it also gets
+// every word for success or failure.
 func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 	words := slices.Concat(slices.Sorted(maps.Keys(vocabulary)), slices.Sorted(maps.Keys(compounds)),
 		strings.Fields("GB SD ms us links edges results meta metadata p95"))
@@ -115,8 +116,10 @@ func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 				continue
 			}
 			turn++
+			mayBeStatus := strings.HasPrefix(c.name, "status-without-header")
 			for k, word := range words {
-				if (k+turn)%stride != 0 || slices.Contains(strings.Fields(otherMeanings[c.name]), word) || c.hasName(word) {
+				isTried := (k+turn)%stride == 0 || mayBeStatus && (successCell.MatchString(word) || failureCell.MatchString(word))
+				if !isTried || slices.Contains(strings.Fields(otherMeanings[c.name]), word) || c.hasName(word) {
 					continue
 				}
 				got, err := c.readRenamed(t, node, word)

@@ -36,13 +36,18 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 	isUnknown := func(cell string) bool { return !successCell.MatchString(cell) }
 	switch {
 	case len(timed) > 0 && !slices.ContainsFunc(timed, isUnknown), saysFailure && slices.ContainsFunc(timed, successCell.MatchString):
+		if !saysFailure && len(failed) > 0 { // These could also be hosts, of which some never answered.
+			t.doubtName(timed[0])
+		}
 		return failed
 	case len(timed) == 0 && saysFailure: // The status of an answered probe is empty.
+		t.doubtTimedFailures(c, value, failed)
 		return failed
 	case slices.ContainsFunc(timed, successCell.MatchString) && t.mostlySaysSuccess(c):
 		success, unknown := timed[slices.IndexFunc(timed, successCell.MatchString)], timed[slices.IndexFunc(timed, isUnknown)]
 		t.warn("%s was read as a status in which both %s and %s mean an answer; replace a word for failure with timeout, or use --node %s if that is a node",
 			t.name(c), success, short(unknown), success)
+		t.lastDoubt = " (" + success + " may also be a node: --node " + success + ")" // An error would hide the warning.
 		return failed
 	case len(timed) != 1 || len(failed) == 0:
 		return nil
@@ -55,7 +60,8 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
 	names, hasAlias := 0, false
 	for other := range t.widest() {
-		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() && (isName(first[0]) || isAddress(first[0])) {
+		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() &&
+			(isName(first[0]) || isAddress(first[0]) || containsFold(t.o.Nodes, first[0])) {
 			names++
 			hasAlias = hasAlias || t.namesSameHosts(c, other)
 		}
@@ -70,16 +76,21 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		if !saysFailure && !isTruth {
 			t.warn("%s was read as a status, because only %s ever has a time; if that is a node, use --node %s", t.name(c), short(answered), answered)
 		}
-		for _, cell := range slices.Sorted(maps.Keys(failed)) {
-			if t.hasTimeBeside(c, cell, value) {
-				t.doubtName(cell)
-			}
-		}
+		t.doubtTimedFailures(c, value, failed)
 		return failed
 	case !t.o.namesAnEnd() && !isAddress(answered):
 		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
 	}
 	return nil
+}
+
+// doubtTimedFailures questions each word for failure in column c that stands beside a time, because it could be a host's name.
+func (t *table) doubtTimedFailures(c, value int, failed map[string]bool) {
+	for _, cell := range slices.Sorted(maps.Keys(failed)) {
+		if t.hasTimeBeside(c, cell, value) {
+			t.doubtName(cell)
+		}
+	}
 }
 
 // mostlySaysSuccess reports whether more than half of the rows have a word such as ok in column c.
