@@ -60,7 +60,7 @@ func (l *lossColumns) findUnanswered() {
 	for c := range l.columns {
 		h := l.header(c)
 		isCount := h.has(lost) || h.has(loss) && h.has(count)
-		if c != l.loss && isCount && !h.has(percent|share|foreign) && l.profile(c).numeric() && l.profile(c).integers() {
+		if c != l.loss && isCount && !h.has(percent|share|foreign) && l.profile(c).numeric() {
 			l.unanswered = c
 			return
 		}
@@ -72,10 +72,12 @@ func (l *lossColumns) findUnanswered() {
 func (l *lossColumns) findScale() {
 	h := l.header(l.loss)
 	largest, signed, answeredAtOne := 0.0, false, false
+	wholeBesideSent := l.sent >= 0 // pandas writes the count 1 as 1.0
 	for i := range l.rows {
 		digits, sign := strings.CutSuffix(l.cell(i, l.loss), "%")
 		n, _ := style{comma: true}.number(strings.TrimSpace(digits))
 		largest, signed = max(largest, n.value), signed || sign
+		wholeBesideSent = wholeBesideSent && (n.gap || n.value == math.Trunc(n.value))
 		if n.value == 1 && !answeredAtOne {
 			for c := range l.columns {
 				answeredAtOne = answeredAtOne || l.header(c).namesTime() && !isNothing(l.cell(i, c))
@@ -89,7 +91,7 @@ func (l *lossColumns) findScale() {
 		l.scale = "share"
 	case l.sent >= 0 && l.received >= 0 && largest > 0:
 		l.loss = -1
-	case (h.has(lost|count) || slices.Contains(h.words, "packets")) && l.profile(l.loss).integers() && largest > 0:
+	case (h.has(lost|count) || slices.Contains(h.words, "packets")) && (l.profile(l.loss).integers() || wholeBesideSent) && largest > 0:
 		l.scale = "count"
 	case largest > 1 || answeredAtOne: // a pair that lost everything has no time
 		if l.scale = "percent"; l.sent >= 0 && l.profile(l.loss).integers() {
