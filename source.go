@@ -135,10 +135,13 @@ import "embed"
 //go:embed experiments/agreement/reference/overdue-probe.jsonl.gz
 //go:embed experiments/agreement/reference/rapid.jsonl.gz
 //go:embed experiments/agreement/reference/slow-members.jsonl.gz
+//go:embed experiments/agreement/reference/startup.jsonl.gz
+//go:embed experiments/agreement/reference/startup~no-gossip.jsonl.gz
 //go:embed experiments/agreement/reference/versions-128.jsonl.gz
 //go:embed experiments/agreement/reference/versions.jsonl.gz
 //go:embed experiments/agreement/restart.yaml
 //go:embed experiments/agreement/slow-members.yaml
+//go:embed experiments/agreement/startup.yaml
 //go:embed experiments/agreement/superseded/detection.v1.yaml
 //go:embed experiments/agreement/superseded/dissemination.v1.yaml
 //go:embed experiments/agreement/superseded/forming.v1.yaml

@@ -35,7 +35,7 @@ sweep:
     - {name: "1000", label: "1,000", set: {faults.0.join.members: 999}}
     - {name: "1500", label: "1,500", set: {faults.0.join.members: 1499}}
     - {name: "2000", label: "2,000", set: {faults.0.join.members: 1999}}
-    - {name: "100"}
+    - {name: "100"} # last, because the figure's published points refer to sizes by position
 trials: {smoke: 1, standard: 5, full: 20}
 recompute: 1 trial
 profiles:
@@ -49,14 +49,14 @@ figures:
     caption: Times include the seed's 10 s head start. A cluster that is incomplete after 300 s counts as 300 s.
     x: size
     y:
-      - {label: "Simulator, complete", style: simulation, value: '300 + sum(crossing(group_size, max(processes_end)) - 300) / trials(group_size)'}
-      - {label: "Simulator, 99.9% full", value: 'mean(crossing(group_size, 0.999 * max(processes_end)))'}
+      - {label: Simulator, style: simulation, value: '300 + sum(crossing(group_size, max(processes_end)) - 300) / trials(group_size)'}
+    show: [points]
     published:
       - label: memberlist, published
         style: memberlist
         known: digitised
         source: figure 5
-        bars: the paper's error bars
+        bars: as drawn in the paper
         points: [[0, 45.7, 42.9, 48.6], [1, 68.6, 62.8, 74.5], [2, 97.6, 89.9, 105.3]]
     x_axis: {label: Cluster size, unit: processes}
     y_axis: {label: Mean time, unit: s, min: 0}
@@ -75,9 +75,9 @@ tables:
       - {label: Entries missing at the end, value: 'max(processes_end) * (sum(processes_end) - sum(group_size_end))', digits: 0}
     notes: [A cluster that is incomplete after 300 s counts as 300 s. Missing entries are totals over all trials.]
 values:
-  - {id: nearly-1000, value: 'mean(crossing(where(group_size, {size: "1000"}), 0.999 * 1000))', unit: s, digits: 1}
-  - {id: nearly-1500, value: 'mean(crossing(where(group_size, {size: "1500"}), 0.999 * 1500))', unit: s, digits: 1}
-  - {id: nearly-2000, value: 'mean(crossing(where(group_size, {size: "2000"}), 0.999 * 2000))', unit: s, digits: 1}
+  - {id: from-joins-1000, value: '290 + sum(crossing(where(group_size, {size: "1000"}), 1000) - 300) / trials(where(group_size, {size: "1000"}))', unit: s, digits: 1}
+  - {id: from-joins-1500, value: '290 + sum(crossing(where(group_size, {size: "1500"}), 1500) - 300) / trials(where(group_size, {size: "1500"}))', unit: s, digits: 1}
+  - {id: from-joins-2000, value: '290 + sum(crossing(where(group_size, {size: "2000"}), 2000) - 300) / trials(where(group_size, {size: "2000"}))', unit: s, digits: 1}
 claims:
   - id: time-1000
     statement: The simulator predicts the time until 1,000 processes list each other
