@@ -154,4 +154,4 @@ scorecard:
     setup: changed
     note: In our simulation Rapid is faster than memberlist.
   - {item: Table 2, missing: "Its rates depend on the length of the measurement, which the paper does not give."}
-  - {item: Other figures, missing: "We did not replicate the bootstrap times, or the experiments with ZooKeeper and applications."}
+  - {item: Other figures, missing: "We did not replicate Rapid's own bootstrap times, or the experiments with ZooKeeper and applications. agreement/startup checks the simulator against memberlist's times in Figure 5."}

@@ -97,7 +97,7 @@ func (a *audit) checkImpairment(f *injection) {
 			a.promise(f.key, timedJump, required)
 		}
 	}
-	if f.kind == "partition" && len(f.targets) == len(filter(a.processes, func(p *process) bool { return p.start.moment < f.moment })) {
+	if f.kind == "partition" && len(f.targets) == len(filter(a.processes, func(p *process) bool { return p.start.moment < f.moment && p.start.Reason != "restart" })) {
 		a.promise(f.key, failure, allowed) // unless a member is still to join
 	}
 	if f.lasts.isConstant() || len(f.rows.ofKind("fault_end")) > 0 {

@@ -41,7 +41,7 @@ type restartee struct {
 	id         uint32
 	key        string        // the restart's, such as "faults.2"
 	turnAt     time.Duration // when a rolling restart stops it; Never in other restarts
-	isTaken    bool          // it was down or had been told to leave when it was chosen, or its turn has come
+	isTaken    bool          // it was chosen for being down or leaving, or its turn has come
 	keptDownBy *Cause        // its host's, when it was chosen
 }
 
@@ -98,23 +98,24 @@ func (f RestartFault) checkPace(key string, s *Scenario) error {
 
 // restart restarts the fault's members, all together or one at a time.
 func (s *Schedule) restart(step faultStep) {
+	f := step.Restart
 	var who []*restartee
-	for _, id := range s.chooseToRestart(step.Restart) {
+	for _, id := range s.chooseToRestart(f) {
 		s.locked(func() {
 			h := s.table.hostOfMember(id)
 			m := &restartee{id: id, key: step.key, turnAt: Never, keptDownBy: h.keptDownBy}
-			m.isTaken = !s.Log.Histories[id].Running() || h.isKeptDownBy("leave")
+			m.isTaken = !s.Log.Histories[id].Running() || h.isKeptDownBy("leave") && (f.Down == 0 || f.takesLeavers())
 			who, h.restarts = append(who, m), append(h.restarts, m)
 		})
 	}
-	if step.Restart.Every == 0 {
+	if f.Every == 0 {
 		s.restartTogether(step, who)
 		return
 	}
 	for k, m := range who {
 		turn := step
 		turn.joiner += uint32(k)
-		s.locked(func() { m.turnAt = s.Environment.Now() + time.Duration(k)*step.Restart.Every })
+		s.locked(func() { m.turnAt = s.Environment.Now() + time.Duration(k)*f.Every })
 		s.actAt(m.turnAt, func() {
 			if !m.isTaken && !s.history(m.id).Running() || s.isStoppedForGood(m) {
 				s.skipRestart(step, m, stoppedByOther)
@@ -140,7 +141,7 @@ func (s *Schedule) chooseToRestart(f *RestartFault) (who []uint32) {
 				continue
 			}
 			switch {
-			case host.isKeptDownBy("leave"):
+			case host.isKeptDownBy("leave") && (h.Crashed == Never || f.Down > 0):
 				left = append(left, uint32(id))
 				present++
 			case h.Crashed != Never || host.isKeptDownBy("crash"):
