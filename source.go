@@ -304,6 +304,7 @@ import "embed"
 //go:embed experiments/lifeguard2018/late-nack.yaml
 //go:embed experiments/lifeguard2018/laundering.yaml
 //go:embed experiments/lifeguard2018/library-metadata.yaml
+//go:embed experiments/lifeguard2018/library-threshold.yaml
 //go:embed experiments/lifeguard2018/library.yaml
 //go:embed experiments/lifeguard2018/recommended-dial.yaml
 //go:embed experiments/lifeguard2018/recommended.yaml

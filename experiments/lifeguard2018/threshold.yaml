@@ -174,5 +174,22 @@ scorecard:
         - {name: "full 99.9%", claim: full-999, digits: 2}
     quantities:
       - {name: Median time to detect a failure, claim: first-median-lifeguard, digits: 2, headline: true}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library-threshold
+      claims:
+        - {ours: first-median-swim, theirs: first-median-swim}
+        - {ours: first-median-lifeguard, theirs: first-median-lifeguard}
+        - {ours: first-99-swim, theirs: first-99-swim}
+        - {ours: first-99-lifeguard, theirs: first-99-lifeguard}
+        - {ours: first-999-swim, theirs: first-999-swim}
+        - {ours: first-999-lifeguard, theirs: first-999-lifeguard}
+        - {ours: full-median-swim, theirs: full-median-swim}
+        - {ours: full-median-lifeguard, theirs: full-median-lifeguard}
+        - {ours: full-99-swim, theirs: full-99-swim}
+        - {ours: full-99-lifeguard, theirs: full-99-lifeguard}
+        - {ours: full-999-swim, theirs: full-999-swim}
+        - {ours: full-999-lifeguard, theirs: full-999-lifeguard}
+      note: We ran unmodified v0.1.0 with the paper's ten repetitions, in virtual time and without calibration. It can't run Lifeguard's components separately.
     setup: same
     note: We use the same model as for Table IV, and didn't fit any of its parameters to this table.

@@ -159,4 +159,14 @@ scorecard:
         - {name: "Full dissemination, 99.9%", claim: full-999, digits: 2}
     quantities:
       - {name: "Median detection time at α = β = 2, relative to SWIM", claim: first-median-l2b2, unit: "%", digits: 2}
+    library:
+      name: memberlist
+      experiment: lifeguard2018/library-threshold
+      claims:
+        - {ours: first-median-l5b6, theirs: as-fast}
+        - {ours: first-99-l5b6, theirs: first-99-share}
+        - {ours: first-999-l5b6, theirs: first-999-share}
+        - {ours: full-median-l5b6, theirs: full-median-share}
+        - {ours: full-99-l5b6, theirs: full-99-share}
+        - {ours: full-999-l5b6, theirs: full-999-share}
     setup: fitted
