@@ -134,6 +134,7 @@ var wrongDesigns = map[string]struct {
 	"omits dead members from its list":   {8, 3, design{lesson: 8, lifecycle: omitsDead}},
 	"never lets a dead member return":    {8, 3, design{lesson: 8, quirks: verdictIsFinal}},
 	"believes the other side's list":     {8, 4, design{lesson: 8, lifecycle: believesDead}},
+	"believes recent tombstones":         {8, 8, design{lesson: 8, lifecycle: believesDead}},
 	"suspects unknown dead members":      {8, 5, design{lesson: 8, lifecycle: suspectsUnknown}},
 	"push/pull twice per second":         {8, 6, design{lesson: 8, sync: 0.5}},
 	"ignores the leave event":            {9, 1, design{lesson: 8}},
@@ -178,16 +179,21 @@ func onlyForPlatforms(t *testing.T) {
 
 const draws = 20
 
-// gradeDraws counts the draws that pass, and those that break each promise. SWIMLAB_FIRST_DRAW chooses other draws.
-func gradeDraws(t *testing.T, launcher program.Launcher, stage int) (passes int, breaks []int) {
-	grader, s := newGrader(t), Stages()[stage-1]
+// drawContext launches a member with the random numbers of one draw. SWIMLAB_FIRST_DRAW chooses other draws.
+func drawContext(t *testing.T, launcher program.Launcher, draw int) context.Context {
 	first, _ := strconv.Atoi(os.Getenv("SWIMLAB_FIRST_DRAW"))
-	breaks, values := make([]int, len(s.Promises)), make([][]float64, len(s.Promises))
+	ctx := program.WithOptions(t.Context(), program.Options{SkipRepeatCheck: draw > 0})
+	return program.Allow(ctx, redrawn{Launcher: launcher, draw: uint32(first + draw)})
+}
+
+// countPasses counts the draws in which a member passes a stage.
+func countPasses(t *testing.T, launcher program.Launcher, s *Stage) (passes int) {
+	grader, breaks, worst := newGrader(t), make([]int, len(s.Promises)), make([]float64, len(s.Promises))
 	for draw := range draws {
-		results, err := grader.Grade(program.Allow(t.Context(), redrawn{Launcher: launcher, draw: uint32(first + draw)}), s)
+		results, err := grader.Grade(drawContext(t, launcher, draw), s)
 		require.NoError(t, err)
 		for i, r := range results {
-			if values[i] = append(values[i], r.Value); r.Broken() {
+			if worst[i] = max(worst[i], r.Value); r.Broken() {
 				breaks[i]++
 				require.NotEmpty(t, r.Evidence().Sentence)
 			}
@@ -196,26 +202,61 @@ func gradeDraws(t *testing.T, launcher program.Launcher, stage int) (passes int,
 			passes++
 		}
 	}
-	var ranges []string
-	for _, v := range values {
-		ranges = append(ranges, fmt.Sprintf("%.3g-%.3g", slices.Min(v), slices.Max(v)))
-	}
-	t.Logf("%s passes %d, breaks %v, values %v", t.Name(), passes, breaks, ranges)
-	return passes, breaks
+	t.Logf("%s passes %d, breaks %v, worst values %.3g", t.Name(), passes, breaks, worst)
+	return passes
 }
 
+// countFailures counts the draws in which a member fails a check. It runs only the scenes that it needs.
+func countFailures(t *testing.T, launcher program.Launcher, c check) (failures int) {
+	grader, s := newGrader(t), *Stages()[c.stage-1]
+	s.Promises = s.Promises[c.promise-1 : c.promise]
+	var values []float64
+	for draw := range draws {
+		value := 0.0
+		for seed := 1; seed <= len(s.Scenes); seed++ {
+			if seeds := s.Promises[0].Seeds; seeds != nil && !slices.Contains(seeds, seed) {
+				continue
+			}
+			scene, err := grader.playLearner(drawContext(t, launcher, draw), &s, seed)
+			require.NoError(t, err)
+			r := s.judge([]playedScene{scene})[0]
+			if value = max(value, r.Value); r.Broken() {
+				require.NotEmpty(t, r.Evidence().Sentence)
+				failures++
+				break
+			}
+		}
+		values = append(values, value)
+	}
+	t.Logf("%s fails %d, values %.3g to %.3g", t.Name(), failures, slices.Min(values), slices.Max(values))
+	return failures
+}
+
+// underBothRules returns a design under today's lessons and, from lesson 5 on, under the older rules too.
+func underBothRules(d design) map[string]design {
+	variants := map[string]design{"current": d}
+	if d.olderRules = true; d.lesson >= 5 {
+		variants["older"] = d
+	}
+	return variants
+}
+
+// TestMatrixOfDesigns is how the scenes and bounds in stages.yaml were fitted. It grades each design 20 times with different
+// random numbers. A correct design must pass at least 19 times, and a broken one must fail its check at least 19 times.
 func TestMatrixOfDesigns(t *testing.T) {
 	onlyForPlatforms(t)
-	for name, d := range rightDesigns {
-		t.Run(fmt.Sprintf("%d/right/%s", d.lesson, name), func(t *testing.T) {
-			passes, _ := gradeDraws(t, d, d.lesson)
-			assert.GreaterOrEqual(t, passes, draws-1)
-		})
+	for name, right := range rightDesigns {
+		for rules, d := range underBothRules(right) {
+			t.Run(fmt.Sprintf("%s/%d/right/%s", rules, d.lesson, name), func(t *testing.T) {
+				assert.GreaterOrEqual(t, countPasses(t, d, Stages()[d.lesson-1]), draws-1)
+			})
+		}
 	}
 	for name, wrong := range wrongDesigns {
-		t.Run(fmt.Sprintf("%d/wrong/%s", wrong.stage, name), func(t *testing.T) {
-			_, breaks := gradeDraws(t, wrong.design, wrong.stage)
-			assert.GreaterOrEqual(t, breaks[wrong.promise-1], draws-1)
-		})
+		for rules, d := range underBothRules(wrong.design) {
+			t.Run(fmt.Sprintf("%s/%d/wrong/%s", rules, wrong.stage, name), func(t *testing.T) {
+				assert.GreaterOrEqual(t, countFailures(t, d, check{wrong.stage, wrong.promise}), draws-1)
+			})
+		}
 	}
 }

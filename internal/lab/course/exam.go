@@ -26,7 +26,7 @@ var ExamHints = map[string]string{
 	"agrees": "Gossip can miss a member. Keep exchanging full lists with live members too, and merge them in both directions.",
 	"heals": "Keep contacting dead members, even when you have no live member left. Pick one at random, because some really are dead. " +
 		"Refute any entry that says that you are dead.",
-	"joins":   "Send your list to the seed member until it replies. When you hear of an unknown member, add it and call say with \"alive\".",
+	"joins":   "Repeat your join request until the seed member replies. When you hear that an unknown member is alive, add it and call say with \"alive\".",
 	"rejoins": "After a restart, find your own entry in the seed member's list, and refute it with that incarnation plus one.",
 	"spares":  "A suspect must refute with a higher incarnation, and the refutation must make every timer of that suspicion harmless.",
 	"relays":  "Ask other members to probe the target before you suspect it, and accept the ack that they forward.",

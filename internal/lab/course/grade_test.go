@@ -74,8 +74,8 @@ func TestExamRequiresHealing(t *testing.T) {
 }
 
 func TestSlowNewsIsOnlyAdviceInTheExam(t *testing.T) {
-	ignoresLeave := design{lesson: 8}
-	found, advice, err := newGrader(t).RunExam(program.Allow(t.Context(), ignoresLeave), Stages()[8])
+	neverLeaves := design{lesson: 8}
+	found, advice, err := newGrader(t).RunExam(program.Allow(t.Context(), neverLeaves), Stages()[8])
 	require.NoError(t, err)
 	require.Nil(t, found)
 	require.NotNil(t, advice)

@@ -20,6 +20,9 @@ type design struct {
 	helpers, sends, perMessage, k, dims, misses int
 	quirks                                      quirk
 	lifecycle                                   lifecycleQuirk
+	// olderRules follows the lessons of earlier releases, whose members must still pass: a higher incarnation
+	// or an unknown member always wins, an update has a set of authors, and a list is merged before the reply.
+	olderRules bool
 }
 
 // quirk is a set of departures from the lessons, for better or worse. designs_test.go describes them.
@@ -123,6 +126,7 @@ type peer struct {
 	at               coordinate
 	heard, suspected float64
 	left, missed     int
+	confirmedInc     int // of the latest confirmation, which is forwarded as it came
 	acked, unknown   bool
 }
 
@@ -235,7 +239,7 @@ func (m *testMember) tick() {
 	for _, id := range m.everybody() {
 		m.send(id, body{Type: "heartbeat"})
 		if heard := m.peers[id].heard; m.now-heard > m.timeout && (heard > 0 || !m.has(watchesOnlyHeard)) {
-			m.accuse(id)
+			m.accuse(id, 0)
 		}
 	}
 }
@@ -256,7 +260,7 @@ func (m *testMember) startProbe(period float64) {
 		return
 	}
 	m.seq++
-	seq, target := m.seq, m.round[0]
+	seq, target, pingedInc := m.seq, m.round[0], m.peers[m.round[0]].Inc
 	m.round, m.probes[seq] = m.round[1:], &probe{target, m.now}
 	m.send(target, body{Type: "ping", Origin: m.me, Seq: seq})
 	m.after(m.ackTimeout, func() {
@@ -269,13 +273,16 @@ func (m *testMember) startProbe(period float64) {
 	m.after(period, func() {
 		if m.probes[seq] != nil {
 			delete(m.probes, seq)
-			m.accuse(target)
+			m.accuse(target, pingedInc)
 		}
 	})
 }
 
-func (m *testMember) accuse(id uint32) {
+func (m *testMember) accuse(id uint32, inc int) {
 	p := &m.peers[id]
+	if m.olderRules {
+		inc = p.Inc
+	}
 	if m.has(localHealth) {
 		m.health = min(m.health+1, 8)
 	}
@@ -286,7 +293,7 @@ func (m *testMember) accuse(id uint32) {
 	case m.lesson < 5:
 		m.apply(update{Member: id, State: faulty}, true)
 	default:
-		m.apply(update{id, suspect, p.Inc, []uint32{m.me}}, true)
+		m.apply(update{id, suspect, inc, []uint32{m.me}}, true)
 	}
 }
 
@@ -336,101 +343,6 @@ func (m *testMember) receive(from uint32, b body) {
 	}
 }
 
-func (m *testMember) say(u update) {
-	if u.State != alive || !m.has(neverSaysAlive) {
-		m.actions = append(m.actions, program.Action{Say: []string{"alive", "suspect", "faulty"}[u.State], About: &u.Member})
-	}
-}
-
-func (m *testMember) overrides(u, known update) bool {
-	switch {
-	case m.has(verdictIsFinal) && (known.State == faulty || u.State == faulty):
-		return known.State != faulty
-	case m.has(aliveAlwaysWins) && u.State == alive && known.State != alive:
-		return true
-	case m.has(aliveWinsTies) && u.State == alive && known.State == suspect:
-		return u.Inc >= known.Inc
-	}
-	return cmp.Or(u.Inc-known.Inc, u.State-known.State) > 0
-}
-
-func (m *testMember) apply(u update, own bool) {
-	p := &m.peers[u.Member]
-	if m.has(restartsCount) {
-		p.left = m.sends
-	}
-	if own && u.State == faulty && m.has(convictsAtOwnIncarnation) {
-		u.Inc = min(u.Inc, m.peers[m.me].Inc)
-	}
-	if u.Member == m.me {
-		m.refute(u)
-		return
-	}
-	if p.unknown || m.overrides(u, p.update) {
-		old := *p
-		p.State, p.Inc, p.By, p.suspected, p.left, p.unknown = u.State, u.Inc, nil, m.now, m.sends, false
-		if m.has(keepsAccusers) {
-			p.By = old.By
-		}
-		if m.has(keepsStartTime) && old.suspected > 0 {
-			p.suspected = old.suspected
-		}
-		if m.has(keepsOldCount) && old.suspected > 0 {
-			p.left = old.left
-		}
-		if u.State == suspect && (len(u.By) == 0 || len(p.By) > 0) {
-			m.setSuspicionTimer(p)
-		}
-		if u.State == faulty && m.does(forgetsDead) {
-			m.after(8, func() { p.unknown = p.State == faulty })
-		}
-		if !own && m.has(keepsHearsay) || u.State == suspect && m.has(keepsSuspicion) {
-			p.left = 0
-		}
-		m.say(u)
-		if own && m.has(broadcasts) {
-			for _, id := range m.everybody() {
-				m.send(id, body{Type: "gossip", Updates: []update{u}})
-			}
-		}
-	}
-	if u.State == suspect && p.State == suspect && u.Inc == p.Inc {
-		for _, accuser := range u.By {
-			isNew := !slices.Contains(p.By, accuser) || own && m.has(countsOwnAgain) || !own && m.has(countsCopies)
-			if p.By == nil || m.lesson >= 6 && isNew && len(p.By) <= m.k {
-				m.addAccuser(p, accuser)
-			}
-		}
-	}
-}
-
-func (m *testMember) addAccuser(p *peer, accuser uint32) {
-	if p.By = append(p.By, accuser); len(p.By) > 1 && !m.has(keepsConfirmations) {
-		p.left = m.sends
-	}
-	m.setSuspicionTimer(p)
-}
-
-func (m *testMember) setSuspicionTimer(p *peer) {
-	timeout, inc, since := m.timeout, p.Inc, p.suspected
-	switch {
-	case m.has(needsConfirmation) && len(p.By) == 1:
-		return
-	case m.has(linearTimeout):
-		timeout *= 6 - 5*float64(len(p.By)-1)/float64(m.k)
-	case m.lesson >= 6:
-		timeout *= 6 - 5*math.Log(float64(max(1, len(p.By))))/math.Log(float64(m.k+1))
-	}
-	m.after(max(0, since+timeout-m.now), func() {
-		if m.has(checksClock) && m.now-since < timeout {
-			return
-		}
-		if p.State == suspect && (p.Inc == inc && p.suspected == since || m.has(oldTimerConvicts)) {
-			m.apply(update{Member: p.Member, State: faulty, Inc: p.Inc}, true)
-		}
-	})
-}
-
 func (m *testMember) gossip() {
 	for _, id := range m.pick(3, m.me) {
 		if slices.ContainsFunc(m.peers, func(p peer) bool { return p.left > 0 }) {
@@ -452,10 +364,10 @@ func (m *testMember) send(to uint32, b body) {
 	slices.SortStableFunc(pending, func(a, b *peer) int { return b.left - a.left })
 	for _, p := range pending[:min(len(pending), m.perMessage)] {
 		u := p.update
-		if len(u.By) > 1 && m.has(oneAccuserPerUpdate) {
-			u.By = u.By[len(u.By)-1:]
-		} else if len(u.By) > 1 && m.has(keepsConfirmations) {
+		if len(u.By) > 1 && m.has(keepsConfirmations) {
 			u.By = u.By[:1]
+		} else if len(u.By) > 1 && (m.has(oneAccuserPerUpdate) || !m.olderRules) {
+			u.By, u.Inc = u.By[len(u.By)-1:], max(u.Inc, p.confirmedInc)
 		}
 		if b.Updates = append(b.Updates, u); !m.has(gossipsForEver) {
 			p.left--

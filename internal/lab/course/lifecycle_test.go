@@ -83,6 +83,9 @@ func (m *testMember) sendList(to uint32, kind string) {
 }
 
 func (m *testMember) receiveList(from uint32, b body) {
+	if b.Type == "push" && !m.olderRules {
+		m.sendList(from, "pull")
+	}
 	for _, u := range b.List {
 		if u.State == faulty && !m.does(believesDead) && (m.peers[u.Member].State != faulty || m.does(suspectsUnknown)) {
 			u.State = suspect
@@ -90,7 +93,7 @@ func (m *testMember) receiveList(from uint32, b body) {
 		m.apply(u, false)
 	}
 	m.joined = m.joined || b.Type == "pull"
-	if b.Type == "push" {
+	if b.Type == "push" && m.olderRules {
 		m.sendList(from, "pull")
 	}
 }
@@ -114,7 +117,7 @@ func (m *testMember) leave() {
 // refute handles an update about the member itself. A member that is leaving stays dead.
 func (m *testMember) refute(u update) {
 	own := &m.peers[m.me]
-	if !m.overrides(u, own.update) || u.State == alive && m.does(ignoresOwnAlive) || u.Inc != own.Inc && m.does(refutesOnlyCurrent) {
+	if own.State == faulty && !m.olderRules || !m.overrides(u, own.update) || u.State == alive && m.does(ignoresOwnAlive) || u.Inc != own.Inc && m.does(refutesOnlyCurrent) {
 		return
 	}
 	if own.left = m.sends; m.lesson >= 5 && !m.has(sameIncarnation) {

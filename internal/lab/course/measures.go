@@ -62,8 +62,8 @@ var measures = map[string]func(playedScene) Finding{
 	"complete_lists": playedScene.timeCompleteLists,
 	"leaves":         playedScene.timeLeaves,
 	"haste":          playedScene.compareSuspicions,
-	"load":           func(s playedScene) Finding { return s.meanLoad(s.End) },
-	"quiet_load":     func(s playedScene) Finding { return s.meanLoad(s.firstCrash()) },
+	"load":           func(s playedScene) Finding { return s.meanLoad(s.End, s.countTimedGossip()) },
+	"quiet_load":     func(s playedScene) Finding { return s.meanLoad(s.firstCrash(), 0) },
 	"burst":          func(s playedScene) Finding { return s.largestBurst(0, s.End) },
 	"quiet_burst":    func(s playedScene) Finding { return s.largestBurst(0, s.firstCrash()) },
 	"growth":         playedScene.messageGrowth,
@@ -147,14 +147,19 @@ func (s playedScene) countEvents(wrong func(scenario.Event) bool) (f Finding) {
 }
 
 // compareSuspicions is the shortest suspicion on the larger side of a partition, in percent of the shortest on the
-// smaller side, which is the first. A ratio leaves the timeouts themselves to the learner.
+// smaller side, which is the first. A ratio leaves the timeouts themselves to the learner. Suspicions that start
+// after the smaller side's first removal don't count, because a member may use the minimum once its list is short.
 func (s playedScene) compareSuspicions() Finding {
 	shortest := [2]float64{math.Inf(1), math.Inf(1)}
 	var verdicts [2]scenario.Event
+	firstRemoval := scenario.Never
 	for _, e := range s.Events {
 		side := s.sideOf(e.Observer)
-		if e.Kind != scenario.Faulty {
+		if e.Kind != scenario.Faulty || side == 0 && s.noticedAt(e.Subject) > firstRemoval {
 			continue
+		}
+		if side == 0 {
+			firstRemoval = min(firstRemoval, e.At)
 		}
 		if lasted := max(e.At-s.noticedAt(e.Subject), time.Millisecond).Seconds(); lasted < shortest[side] {
 			shortest[side], verdicts[side] = lasted, e
@@ -168,44 +173,11 @@ func (s playedScene) compareSuspicions() Finding {
 	}
 	return Finding{Value: 100 * shortest[1] / shortest[0], Evidence: func() Evidence {
 		e, seconds := s.explainAccusation(verdicts[0]), Promise{Unit: "s"}
-		e.Sentence = fmt.Sprintf("Shortest time from suspect to dead with %d accusers: %s. With %d accusers: %s",
+		e.Sentence = fmt.Sprintf("Shortest time from suspect to dead with %d authors: %s. With %d authors: %s",
 			len(s.Sides[0]), seconds.Format(shortest[0]), len(s.Sides[1]), seconds.Format(shortest[1]))
 		e.Diagram.Title = e.Sentence
 		return e
 	}}
-}
-
-// meanLoad is the messages that a running member sends in a second, up to an instant.
-func (s playedScene) meanLoad(until time.Duration) Finding {
-	var sent, memberSeconds float64
-	for _, m := range s.Messages {
-		if m.Written < until {
-			sent++
-		}
-	}
-	for _, h := range s.Histories {
-		memberSeconds += max(0, min(h.Crashed, until)-h.Started).Seconds()
-	}
-	return Finding{Value: sent / memberSeconds, Evidence: s.largestBurst(0, until).Evidence}
-}
-
-// largestBurst is the most messages that one member sends in one second of the clock.
-func (s playedScene) largestBurst(from, until time.Duration) Finding {
-	type memberSecond struct {
-		member uint32
-		second time.Duration
-	}
-	var busiest memberSecond
-	sent := map[memberSecond]float64{}
-	for _, m := range s.Messages {
-		if from <= m.Written && m.Written < until {
-			this := memberSecond{m.From, m.Written.Truncate(time.Second)}
-			if sent[this]++; sent[this] > sent[busiest] {
-				busiest = this
-			}
-		}
-	}
-	return Finding{Value: sent[busiest], Evidence: func() Evidence { return evidenceOf(s.DrawTraffic(busiest.member, busiest.second)) }}
 }
 
 // errorOf is the median relative error of estimates, in percent.

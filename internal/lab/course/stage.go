@@ -1,8 +1,8 @@
 // Package course grades a member's program in the stages of experiments/course.
 //
 // A stage in stages.yaml has scenes and promises. A scene is one trial, with a fault that is made for one idea or
-// one common bug; learners know it by its seed. A promise bounds a measure (measures.go, membership.go, sizes.go), which sees only what
-// members say and how much they send. So every design passes that keeps the promises.
+// one common bug; learners know it by its seed. A promise bounds a measure (measures.go, membership.go, traffic.go, sizes.go),
+// which sees only what members say and how much they send. So every design passes that keeps the promises.
 package course
 
 import (

@@ -1,5 +1,5 @@
 # The stages of the course; stage.go explains the keys. Scenes and bounds were fitted to the right and wrong
-# designs in designs_test.go. After a change, run that test, and bring the lessons up to date.
+# designs in designs_test.go and rfc_test.go. After a change, run those tests, and bring the lessons up to date.
 
 - name: 1-heartbeats
   title: Detect a crash
@@ -111,15 +111,15 @@
     - <<: *nobody-accused
       hint: >-
         Other members can still reach the target. Ask three of them, since their links may be broken too. Allow 160 ms for
-        the forwarded ack, and accept it even though its sender isn't the target. A member may be relaying several probes
-        at once.
+        the forwarded ack, and accept it even though its sender isn't the target. It must carry the sequence number of the
+        ping-req, and a member may be relaying several probes at once.
     - <<: *somebody-declares
       seeds: [2]
       hint: >-
         An indirect prober must only forward an ack that it received from the target. An ack only counts for the probe
         that it answers.
     - &load
-      says: A member averages at most BOUND messages per second
+      says: A member averages at most BOUND messages per second, besides gossip
       measure: load
       bound: 5
       hint: >-
@@ -164,11 +164,11 @@
     - <<: *load
       bound: 3.5
       hint: >-
-        Piggyback updates on the messages that you already send, and stop pinging dead members. If you use a separate
-        gossip timer, send each update fewer times.
+        Piggyback updates on the messages that you already send, and keep to one probe per second. If you use a separate
+        gossip timer, it must send each update about 15 times, and send nothing while there is no news.
     - says: Nobody sends over BOUND messages in one second
       measure: burst
-      bound: 24
+      bound: 28
       hint: >-
         Don't send to every member at once. Use only a few indirect probers, and let gossip spread the news.
     - <<: *nobody-accused
@@ -248,7 +248,7 @@
       seeds: [3]
       hint: >-
         Check when the timer that caused this was set. A timer must only end the suspicion that started it, so put the
-        incarnation in its body. A suspicion at a higher incarnation needs a new timer.
+        incarnation in its body. A suspicion that follows a refutation needs a new timer.
     - says: No suspicion remains after the network recovers
       measure: open_suspicions
       seeds: [2, 3]
@@ -258,13 +258,13 @@
       seeds: [1]
       hint: >-
         When a suspicion times out, declare the member dead and gossip that. Don't restart the timer when you hear the
-        same suspicion again. A suspicion must carry the latest incarnation that you know for the suspect, not your own.
+        same suspicion again. A suspicion must carry the suspect's incarnation from your list, not your own.
     - <<: *everybody-learns
       says: A crashed member stays dead after BOUND, despite late messages
       seeds: [4]
       hint: >-
         A delayed message doesn't prove that its sender is still running. Alive only overrides suspect or dead at a higher
-        incarnation. Also check that a suspicion carries the suspect's latest incarnation, not your own.
+        incarnation. Also check that a suspicion carries the suspect's incarnation, not your own.
     - <<: *load
       bound: 8
       seeds: [1]
@@ -281,8 +281,8 @@
       says: A crash after a refutation is detected within BOUND
       seeds: [6]
       hint: >-
-        Each refutation raises the member's incarnation. Suspect it and declare it dead at the latest incarnation that you
-        know for it, not at 0 or at your own. Keep probing a member after it refutes.
+        Each refutation raises the member's incarnation. Suspect it and declare it dead at the incarnation in your
+        list, not at 0 or at your own. Keep probing a member after it refutes.
 
 - name: 6-lifeguard
   title: Tolerate slow members
@@ -350,22 +350,22 @@
       seeds: [1]
       hint: >-
         If nobody confirms your suspicion, you may be the slow member, so wait about 36 s. Your own failed probes make you
-        the first accuser, and never count as confirmations.
+        one author, however many there are.
     - <<: *everybody-learns
       seeds: [2, 6]
       hint: >-
         Each confirmation must shorten the timeout, measured from the start of the suspicion. Keep probing suspects, and
-        gossip the suspicion again whenever it gains an accuser, including yourself.
-    - says: Six accusers wait at most BOUND as long as two
+        gossip each update that adds an author, including your own.
+    - says: Six authors of a suspicion wait at most BOUND as long as two
       measure: haste
       bound: 80
       unit: "%"
       seeds: [3]
       hint: >-
-        The timeout must shrink gradually with the number of accusers, and two accusers must not reach the minimum. Gossip
-        delivers duplicates, so count distinct accusers instead of messages.
+        The timeout must shrink gradually with the number of authors, and two authors must not reach the minimum. Gossip
+        delivers duplicates, so count distinct authors instead of messages.
     - <<: *somebody-declares
-      says: A lone accuser still detects a crash within BOUND
+      says: Without confirmations, a member still detects a crash within BOUND
       bound: 90
       seeds: [4]
       hint: >-
@@ -379,24 +379,24 @@
       measure: verdicts
       seeds: [2]
       hint: >-
-        Several suspicions overlap in this scenario. Each needs its own accusers, start time and timers.
+        Several suspicions overlap in this scenario. Each needs its own authors, start time and timers.
     - <<: *load
       bound: 8
       seeds: [2]
       hint: >-
-        Piggyback confirmations on pings and acks instead of sending separate messages.
+        Gossip a confirmation like any other update, and only if it adds an author.
     - says: Gossip alone doesn't confirm a suspicion
       measure: verdicts
       seeds: [7]
       hint: >-
-        A member only becomes an accuser when its own probe fails. When you receive a suspicion, don't add yourself or the
-        sender to its accusers.
+        A member only becomes an author when its own probe fails. When you receive or forward a suspicion, keep the author
+        that the update names, instead of adding yourself or the sender.
     - says: A new suspicion starts with the full timeout
       measure: verdicts
       seeds: [8]
       hint: >-
-        If the previous check fails too, fix that first. Otherwise, something is left over from an earlier suspicion. When
-        the incarnation changes, discard the accusers and the start time, and ignore the old timers.
+        If the previous check fails too, fix that first. Otherwise, something is left over from an earlier suspicion. After
+        a refutation, discard the authors and the start time, and ignore the old timers.
 
 - name: 7-vivaldi
   title: Predict round-trip times
@@ -429,7 +429,7 @@
     - <<: *small
       bound: 600
       hint: >-
-        Send only your own point and error. Each member remembers the latest point that it received from every sender.
+        Send only your own point and error. Each member remembers the point from every peer's latest direct ack.
     - <<: *load
       bound: 8
       hint: >-
@@ -483,6 +483,14 @@
       duration: 80s
       network: *network
       faults: [{at: 2s, join: {members: 1}}, {at: 35s, crash: {ids: [4]}}]
+    # The RFC's lists omit tombstones after 30 s, so this partition ends while they are recent. After a shorter one,
+    # members with a health score are still declaring the other side dead, and that gossip causes false positives too.
+    - story: From 2 s to 32 s, a partition separates members 0 to 3 from members 4 to 7.
+      members: 8
+      duration: 60s
+      from: 32s
+      network: *network
+      faults: [{at: 2s, partition: {ids: [0, 1, 2, 3], for: 30s}}]
   promises:
     - says: Every list is complete within BOUND of the last join
       measure: complete_lists
@@ -490,7 +498,7 @@
       unit: s
       seeds: [1]
       hint: >-
-        Exchange full membership lists with the seed member. When you hear of an unknown member, add it to your list, call
+        Exchange full membership lists with the seed member. When you hear that an unknown member is alive, add it, call
         say with "alive", and gossip the update.
     - says: A join that loses its first messages completes within BOUND
       measure: complete_lists
@@ -498,7 +506,7 @@
       unit: s
       seeds: [2]
       hint: >-
-        Send your list to the seed member again every second until it replies.
+        Send your join request to the seed member again every second until it replies.
     - says: Every list is complete within BOUND of a partition ending
       measure: complete_lists
       bound: 90
@@ -511,15 +519,15 @@
       measure: verdicts
       seeds: [3]
       hint: >-
-        The other side's list says that all of your neighbors are dead. If you consider a member alive or suspect, treat
-        such an entry as a suspicion, so that the member has time to refute it.
+        The other side's list says that all of your neighbors are dead. Treat such an entry as a suspicion, so
+        that the member has time to refute it.
     - says: A join doesn't bring a dead member back
       measure: revivals
       seeds: [5]
       hint: >-
-        Send each member's state along with its number. If a list says that a member you have never heard of is dead,
-        record it as dead instead of suspecting it.
-    - says: A member averages at most BOUND messages per second
+        Send each member's state along with its number. Only an alive update adds a member that you have never heard of,
+        so ignore a suspect or dead entry for it.
+    - says: A member averages at most BOUND messages per second, besides gossip
       measure: load
       bound: 4.5
       seeds: [1, 3]
@@ -532,6 +540,13 @@
       seeds: [6]
       hint: >-
         Choose probe targets from your current membership list, not from the members that you knew at startup.
+    - says: Healing a short partition causes at most BOUND false positives
+      measure: verdicts
+      bound: 7
+      seeds: [7]
+      hint: >-
+        The other side's list has recent tombstones for all of your neighbors. Merge a dead entry as a suspicion without an
+        author, so that the member has time to refute it.
 
 - name: 9-leaving
   title: Leave and restart
@@ -581,7 +596,7 @@
       unit: s
       seeds: [1]
       hint: >-
-        On the leave event, gossip that you are dead, and tell a few members right away. Don't refute that update when it
+        On the leave event, gossip that you are leaving, and tell a few members right away. Don't refute that update when it
         comes back to you.
     - says: Every list is complete within BOUND of the last restart
       measure: complete_lists
