@@ -29,13 +29,43 @@ currently out of the cluster. One log is often enough, but logs from several mem
 It reads logs from swim/live and from anything built on memberlist, including Consul, Serf,
 Docker Swarm, Loki, Mimir and MetalLB.
 
-LOG is a file, a directory, an archive, or - for standard input. Logs can be plain text, logfmt,
-JSON, or a CSV or JSON export from a log service. Lines can be in any order, and can have a prefix
-from syslog, journald, docker or kubectl. If a file combines the logs of several members, each
-line must include a host name.
+LOG is a file, a directory, a zip or tar archive, or - for standard input. Files can be compressed
+with gzip, bzip2, xz or zstd. In a directory or archive, hidden, binary and Markdown files are
+skipped, and named at the end of the report.
 
-See docs/troubleshoot-a-cluster.md for formats and limits, and docs/log-messages.md for the
-meaning of each log line.`,
+Formats:
+  - Lines can be plain text, logfmt, klog or JSON, including one nested in another. Exports from
+    a log service can be CSV or TSV with a column such as "message", or JSON with one object per
+    record.
+  - Lines can have a prefix from syslog, journalctl, Docker, Compose, Kubernetes, kubectl --prefix,
+    stern, logcli, grep or tail.
+  - Text can be UTF-8, UTF-16 or Windows-1252. Color codes and runs of NUL bytes are ignored.
+  - Lines can be in any order, and duplicates count once. Lines other than JSON are truncated at
+    64 KB. The default limits keep the heap under about 400 MB.
+
+How logs are interpreted:
+  - A line's writer is the first of these that is available: the name logged at startup, a log
+    collector's label, --name, or the file or directory name. Variants such as web-4.example.net
+    and consul-web-4.log count as web-4, but a file name is used only if it resembles the member
+    names in the logs. If a file combines the logs of several members, each line must include a
+    host name.
+  - Any timestamped line proves that the member was running, unless syslog or Kubernetes
+    attributes it to another program. A log that ends is treated as a crash.
+  - A restarted member counts as back once it joins. Loki, Mimir and Tempo don't log joins, so
+    their restarts have no "state" in JSON. A force-leave, or a failed join that later succeeds,
+    isn't a problem.
+  - If the logs begin at startup, nothing shows that the two sides of a split were ever one
+    cluster, and the result is "unclear".
+  - A member that is replaced under a new name is reported as a restart. Its successor is a new
+    member that takes over the address within 3 minutes. One that starts within 10 minutes also
+    counts, if it receives pings for the old name or the names differ only in a random suffix.
+  - Timestamps without a zone are read as UTC, and those without a year can span New Year. A wrong
+    zone is corrected by matching events between logs, but clocks that are minutes apart aren't.
+    Ambiguous dates such as 03/04/2026 are rejected if the logs span several days. The probe
+    interval and suspicion timeout are inferred from the timestamps.
+
+See docs/troubleshoot-a-cluster.md for fixes and accuracy, and docs/log-messages.md for the
+meaning of each log line and the JSON output.`,
 		Example: `  repro blame consul.log
   repro blame agents/*.log --member web-7
   journalctl -u consul | repro blame - --name web-7`,

@@ -159,6 +159,8 @@ func (s *session) runStages(cmd *cobra.Command, names []string) error {
 		return err
 	}
 	defer release()
+	status := &statusLine{out: cmd.ErrOrStderr(), terminal: isTerminal(cmd.ErrOrStderr())}
+	grader.ExamStatus = status.show
 	reporter := grade.Reporter{
 		Grader: grader, Pictures: relativeToHere(s.courseReportDir()), Flags: replayFlags(cmd), Progress: cmd.ErrOrStderr(),
 		Quote: quoteArgument,
@@ -169,6 +171,7 @@ func (s *session) runStages(cmd *cobra.Command, names []string) error {
 	for i, stage := range stages {
 		maySkip := i < len(stages)-1 && !slices.Contains(named, stage)
 		report, err := reporter.Report(cmd.Context(), stage, maySkip)
+		status.erase()
 		if err != nil {
 			return failure{err}
 		}

@@ -50,8 +50,7 @@ def on_timer(body: Body) -> None:
         for helper in [member for member in shuffle_members() if member != target][:HELPERS]:
             send_with_gossip(helper, {"type": "ping-req", "origin": me, "seq": body["seq"], "target": target})
     elif body["type"] == "give up" and body["seq"] in probes:
-        target = probes.pop(body["seq"])
-        apply_update(target, "suspect", incarnations[target])
+        apply_update(probes.pop(body["seq"]), "suspect", body["incarnation"])
     elif body["type"] == "verdict":  # has no effect after a refutation, which has a higher incarnation
         apply_update(body["member"], "faulty", body["incarnation"])
 
@@ -69,11 +68,17 @@ def start_probe() -> None:
         probes[sequence] = targets.pop()
         send_with_gossip(probes[sequence], {"type": "ping", "origin": me, "seq": sequence})
         after(PERIOD / 2, {"type": "ask helpers", "seq": sequence})
-        after(PERIOD, {"type": "give up", "seq": sequence})
+        after(PERIOD, {"type": "give up", "seq": sequence, "incarnation": incarnations[probes[sequence]]})
+
+
+def replaces_entry(member: int, state: str, incarnation: int) -> bool:
+    if state == "alive":
+        return incarnation > incarnations[member]
+    return incarnation >= incarnations[member] and RANK[state] > RANK[states[member]]
 
 
 def apply_update(member: int, state: str, incarnation: int) -> None:
-    if (incarnation, RANK[state]) > (incarnations[member], RANK[states[member]]):
+    if replaces_entry(member, state, incarnation):
         if member == me:  # refute it
             state, incarnation = "alive", incarnation + 1
         states[member], incarnations[member] = state, incarnation

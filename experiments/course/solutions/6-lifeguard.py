@@ -6,6 +6,7 @@ import sys
 from typing import Any, Optional
 
 Body = dict[str, Any]  # any JSON object; diagrams label a message with its "type" field
+Update = tuple[int, str, int, Optional[int]]  # a member, its state and incarnation, and the author of a suspicion
 
 PERIOD = 1.0
 HELPERS = 3  # the number of indirect probers
@@ -20,8 +21,9 @@ incarnations: dict[int, int] = {}
 targets: list[int] = []  # the members that this round has yet to probe
 probes: dict[int, int] = {}  # the target of each probe without an ack, by sequence number
 sequence = 0
-sends_left: dict[int, int] = {}  # for the latest update about each member
-accusers: dict[int, list[int]] = {}  # of each suspect
+queued: dict[int, Update] = {}  # the latest update about each member
+sends_left: dict[int, int] = {}  # for each of those updates
+authors: dict[int, list[int]] = {}  # of each suspicion
 suspected_at: dict[int, float] = {}
 
 
@@ -54,10 +56,9 @@ def on_timer(body: Body) -> None:
         for helper in [member for member in shuffle_members() if member != target][:HELPERS]:
             send_with_gossip(helper, {"type": "ping-req", "origin": me, "seq": body["seq"], "target": target})
     elif body["type"] == "give up" and body["seq"] in probes:
-        target = probes.pop(body["seq"])
-        apply_update(target, "suspect", incarnations[target], [me])
+        apply_update(probes.pop(body["seq"]), "suspect", body["incarnation"], me)
     elif body["type"] == "verdict":  # has no effect after a refutation, which has a higher incarnation
-        apply_update(body["member"], "faulty", body["incarnation"], [])
+        apply_update(body["member"], "faulty", body["incarnation"], None)
 
 
 def shuffle_members() -> list[int]:
@@ -73,30 +74,41 @@ def start_probe() -> None:
         probes[sequence] = targets.pop()
         send_with_gossip(probes[sequence], {"type": "ping", "origin": me, "seq": sequence})
         after(PERIOD / 2, {"type": "ask helpers", "seq": sequence})
-        after(PERIOD, {"type": "give up", "seq": sequence})
+        after(PERIOD, {"type": "give up", "seq": sequence, "incarnation": incarnations[probes[sequence]]})
 
 
-def apply_update(member: int, state: str, incarnation: int, accused_by: list[int]) -> None:
-    if (incarnation, RANK[state]) > (incarnations[member], RANK[states[member]]):
+def replaces_entry(member: int, state: str, incarnation: int) -> bool:
+    if state == "alive":
+        return incarnation > incarnations[member]
+    return incarnation >= incarnations[member] and RANK[state] > RANK[states[member]]
+
+
+def apply_update(member: int, state: str, incarnation: int, author: Optional[int]) -> None:
+    if replaces_entry(member, state, incarnation):
         if member == me:  # refute it
-            state, incarnation = "alive", incarnation + 1
+            state, incarnation, author = "alive", incarnation + 1, None
         states[member], incarnations[member] = state, incarnation
-        sends_left[member] = RETRANSMITS
+        queue_update((member, state, incarnation, author))
         say(state, member)
-        accusers[member], suspected_at[member] = [], now
-    if state == states[member] == "suspect" and incarnation == incarnations[member]:
-        for accuser in accused_by:
-            add_accuser(member, accuser)
+        if state == "suspect":
+            authors[member], suspected_at[member] = [] if author is None else [author], now
+            set_suspicion_timer(member)
+    elif state == states.get(member) == "suspect" and incarnation >= incarnations[member]:
+        if author is not None and author not in authors[member] and len(authors[member]) <= CONFIRMATIONS:
+            authors[member].append(author)
+            queue_update((member, state, incarnation, author))
+            set_suspicion_timer(member)
 
 
-def add_accuser(member: int, accuser: int) -> None:
-    if accuser in accusers[member] or len(accusers[member]) > CONFIRMATIONS:
-        return
-    accusers[member].append(accuser)
-    sends_left[member] = RETRANSMITS
-    timeout = MAX_TIMEOUT - (MAX_TIMEOUT - MIN_TIMEOUT) * math.log(len(accusers[member])) / math.log(CONFIRMATIONS + 1)
+def set_suspicion_timer(member: int) -> None:
+    confirmations = max(0, len(authors[member]) - 1)
+    timeout = MAX_TIMEOUT - (MAX_TIMEOUT - MIN_TIMEOUT) * math.log(confirmations + 1) / math.log(CONFIRMATIONS + 1)
     remaining = max(0, suspected_at[member] + timeout - now)
     after(remaining, {"type": "verdict", "member": member, "incarnation": incarnations[member]})
+
+
+def queue_update(update: Update) -> None:
+    queued[update[0]], sends_left[update[0]] = update, RETRANSMITS
 
 
 def send_with_gossip(to: int, body: Body) -> None:
@@ -104,7 +116,7 @@ def send_with_gossip(to: int, body: Body) -> None:
     chosen = sorted(pending, key=lambda member: -sends_left[member])[:MAX_UPDATES]
     for member in chosen:
         sends_left[member] -= 1
-    updates = [[member, states[member], incarnations[member], accusers[member]] for member in chosen]
+    updates = [queued[member] for member in chosen]
     send(to, {**body, "updates": updates})
 
 

@@ -6,6 +6,7 @@ import sys
 from typing import Any, Optional
 
 Body = dict[str, Any]  # any JSON object; diagrams label a message with its "type" field
+Update = tuple[int, str, int, Optional[int]]  # a member, its state and incarnation, and the author of a suspicion
 
 PERIOD = 1.0
 HELPERS = 3  # the number of indirect probers
@@ -17,24 +18,26 @@ RANK = {"alive": 0, "suspect": 1, "faulty": 2}
 SYNC_INTERVAL = 10.0  # seconds between push/pull exchanges
 GOODBYES = 3  # how many members a leaving member tells directly
 GAIN = 0.25  # the paper's c_c and c_e
+ORIGIN = [0.0, 0.0, 0.0]
 
 states: dict[int, str] = {}  # dead members stay in here as tombstones
 incarnations: dict[int, int] = {}
 targets: list[int] = []  # the members that this round has yet to probe
 probes: dict[int, int] = {}  # the target of each probe without an ack, by sequence number
 sequence = 0
-sends_left: dict[int, int] = {}  # for the latest update about each member
-accusers: dict[int, list[int]] = {}  # of each suspect
+queued: dict[int, Update] = {}  # the latest update about each member
+sends_left: dict[int, int] = {}  # for each of those updates
+authors: dict[int, list[int]] = {}  # of each suspicion
 suspected_at: dict[int, float] = {}
 joined = False  # whether a push/pull reply has arrived
 pinged_at = 0.0
-point, error = [0.0, 0.0, 0.0], 1.0
-points: dict[int, list[float]] = {}  # the latest point that each member has sent
+point, error = ORIGIN, 1.0
+points: dict[int, list[float]] = {}  # from each member's latest direct ack
 
 
 def on_start() -> None:
     for member in others + [me]:
-        states[member], incarnations[member], accusers[member] = "alive", 0, []
+        states[member], incarnations[member] = "alive", 0
     after(random.random() * PERIOD, {"type": "tick"})
     after(random.random() * SYNC_INTERVAL, {"type": "sync"})
     after(0, {"type": "join"})
@@ -43,8 +46,8 @@ def on_start() -> None:
 def on_message(sender: int, body: Body) -> None:
     global joined
     if body["type"] == "push":
-        merge_list(body["list"])
         send_list(sender, "pull")
+        merge_list(body["list"])
     elif body["type"] == "pull":
         merge_list(body["list"])
         joined = True
@@ -56,16 +59,16 @@ def on_message(sender: int, body: Body) -> None:
 
 
 def handle_probe_message(sender: int, body: Body) -> None:
-    points[sender] = body["point"]
     probe = {"origin": body["origin"], "seq": body["seq"]}  # sent along, so that relaying needs no state
     if body["type"] == "ping":
-        send_with_gossip(sender, {"type": "ack", **probe})
+        send_with_gossip(sender, {"type": "ack", "point": point, "error": error, **probe})
     elif body["type"] == "ping-req":
         send_with_gossip(body["target"], {"type": "ping", **probe})
     elif body["type"] == "ack" and body["origin"] != me:
         send_with_gossip(body["origin"], {"type": "ack", **probe})
     elif body["type"] == "ack":
         if probes.pop(body["seq"], None) == sender:  # only a direct ack measures the RTT
+            points[sender] = body["point"]
             move_point(body["point"], body["error"], now - pinged_at)
 
 
@@ -78,10 +81,9 @@ def on_timer(body: Body) -> None:
         for helper in [member for member in shuffle_members() if member != target][:HELPERS]:
             send_with_gossip(helper, {"type": "ping-req", "origin": me, "seq": body["seq"], "target": target})
     elif body["type"] == "give up" and body["seq"] in probes:
-        target = probes.pop(body["seq"])
-        apply_update(target, "suspect", incarnations[target], [me])
+        apply_update(probes.pop(body["seq"]), "suspect", body["incarnation"], me)
     elif body["type"] == "verdict":  # has no effect after a refutation, which has a higher incarnation
-        apply_update(body["member"], "faulty", body["incarnation"], [])
+        apply_update(body["member"], "faulty", body["incarnation"], None)
     elif body["type"] == "join" and seed_member is not None and not joined:
         send_list(seed_member, "push")
         after(PERIOD, body)
@@ -99,9 +101,9 @@ def send_list(to: int, kind: str) -> None:
 
 def merge_list(entries: list[tuple[int, str, int]]) -> None:
     for member, state, incarnation in entries:
-        if state == "faulty" and states.get(member) in ("alive", "suspect"):
+        if state == "faulty":
             state = "suspect"  # the sender may have been cut off from this member, so let the member refute
-        apply_update(member, state, incarnation, [])
+        apply_update(member, state, incarnation, None)
 
 
 def shuffle_members() -> list[int]:
@@ -118,34 +120,45 @@ def start_probe() -> None:
         pinged_at = now
         send_with_gossip(probes[sequence], {"type": "ping", "origin": me, "seq": sequence})
         after(PERIOD / 2, {"type": "ask helpers", "seq": sequence})
-        after(PERIOD, {"type": "give up", "seq": sequence})
+        after(PERIOD, {"type": "give up", "seq": sequence, "incarnation": incarnations[probes[sequence]]})
 
 
-def apply_update(member: int, state: str, incarnation: int, accused_by: list[int]) -> None:
-    if member not in states or (incarnation, RANK[state]) > (incarnations[member], RANK[states[member]]):
-        if member == me and states[me] == "faulty":  # this member is leaving, so it must not refute
-            state = "faulty"
-        elif member == me:  # refute a suspicion, or overtake an incarnation from before a restart
-            state, incarnation = "alive", incarnation + 1
-        states[member], incarnations[member] = state, incarnation
-        sends_left[member] = RETRANSMITS
-        say(state, member)
-        accusers[member], suspected_at[member] = [], now
-        if state == "suspect" and not accused_by:
-            after(MAX_TIMEOUT, {"type": "verdict", "member": member, "incarnation": incarnation})
-    if state == states[member] == "suspect" and incarnation == incarnations[member]:
-        for accuser in accused_by:
-            add_accuser(member, accuser)
+def replaces_entry(member: int, state: str, incarnation: int) -> bool:
+    if member not in states:
+        return state == "alive"
+    if state == "alive":
+        return incarnation > incarnations[member]
+    return incarnation >= incarnations[member] and RANK[state] > RANK[states[member]]
 
 
-def add_accuser(member: int, accuser: int) -> None:
-    if accuser in accusers[member] or len(accusers[member]) > CONFIRMATIONS:
+def apply_update(member: int, state: str, incarnation: int, author: Optional[int]) -> None:
+    if member == me and states[me] == "faulty":  # this member is leaving, so it must not refute
         return
-    accusers[member].append(accuser)
-    sends_left[member] = RETRANSMITS
-    timeout = MAX_TIMEOUT - (MAX_TIMEOUT - MIN_TIMEOUT) * math.log(len(accusers[member])) / math.log(CONFIRMATIONS + 1)
+    if replaces_entry(member, state, incarnation):
+        if member == me:  # refute a suspicion, or overtake an incarnation from before a restart
+            state, incarnation, author = "alive", incarnation + 1, None
+        states[member], incarnations[member] = state, incarnation
+        queue_update((member, state, incarnation, author))
+        say(state, member)
+        if state == "suspect":
+            authors[member], suspected_at[member] = [] if author is None else [author], now
+            set_suspicion_timer(member)
+    elif state == states.get(member) == "suspect" and incarnation >= incarnations[member]:
+        if author is not None and author not in authors[member] and len(authors[member]) <= CONFIRMATIONS:
+            authors[member].append(author)
+            queue_update((member, state, incarnation, author))
+            set_suspicion_timer(member)
+
+
+def set_suspicion_timer(member: int) -> None:
+    confirmations = max(0, len(authors[member]) - 1)
+    timeout = MAX_TIMEOUT - (MAX_TIMEOUT - MIN_TIMEOUT) * math.log(confirmations + 1) / math.log(CONFIRMATIONS + 1)
     remaining = max(0, suspected_at[member] + timeout - now)
     after(remaining, {"type": "verdict", "member": member, "incarnation": incarnations[member]})
+
+
+def queue_update(update: Update) -> None:
+    queued[update[0]], sends_left[update[0]] = update, RETRANSMITS
 
 
 def send_with_gossip(to: int, body: Body) -> None:
@@ -153,8 +166,8 @@ def send_with_gossip(to: int, body: Body) -> None:
     chosen = sorted(pending, key=lambda member: -sends_left[member])[:MAX_UPDATES]
     for member in chosen:
         sends_left[member] -= 1
-    updates = [[member, states[member], incarnations[member], accusers[member]] for member in chosen]
-    send(to, {**body, "updates": updates, "point": point, "error": error})
+    updates = [queued[member] for member in chosen]
+    send(to, {**body, "updates": updates})
 
 
 def move_point(its_point: list[float], its_error: float, rtt: float) -> None:
@@ -167,13 +180,14 @@ def move_point(its_point: list[float], its_error: float, rtt: float) -> None:
 
 
 def on_leave() -> None:
-    states[me], sends_left[me] = "faulty", RETRANSMITS
+    states[me] = "faulty"
+    queue_update((me, "faulty", incarnations[me], None))
     for member in shuffle_members()[:GOODBYES]:
         send_with_gossip(member, {"type": "goodbye"})
 
 
 def estimate(a: int, b: int) -> float:
-    return math.dist(points.get(a, point), points.get(b, point))
+    return math.dist(points.get(a, ORIGIN), points.get(b, ORIGIN))
 
 
 # The code below talks to the simulator, and you don't need to change it. Runs must be repeatable, so use

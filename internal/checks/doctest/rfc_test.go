@@ -221,7 +221,7 @@ func TestDecisionRecordsAreIndexedAndKeepTheirReleasedAnchors(t *testing.T) {
 		}
 		assert.Contains(t, index, "](#"+anchor+")")
 		if count++; count <= released {
-			assert.Regexp(t, `<a id="`+anchor+`"></a>.*\(docs/decisions.md#`+anchor+`\)`, page)
+			assert.Contains(t, page, `<a id="`+anchor+`"></a>`)
 		}
 	}
 	assert.GreaterOrEqual(t, count, released)

@@ -58,6 +58,6 @@ func (g Grader) RunExam(ctx context.Context, s *Stage) (found, advice *search.Fi
 func (g Grader) ExamOptions(s *Stage) search.Options {
 	return search.Options{
 		World: program.World{Open: g.Open}, Base: s.spec(1, learner), Workers: g.Workers,
-		Histories: g.ExamHistories(s), Seed: 1, Rules: examRules, Faults: examFaults,
+		Histories: g.ExamHistories(s), Seed: 1, Rules: examRules, Faults: examFaults, Progress: g.ExamStatus,
 	}
 }

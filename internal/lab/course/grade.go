@@ -24,6 +24,8 @@ type Grader struct {
 	Open    trial.Open
 	Workers int // scenes at a time; 0 is one a core
 	Trials  int // seeds per scene; 0 means 1
+	// ExamStatus receives the exam's status lines, one at a time. It may be nil.
+	ExamStatus func(string)
 }
 
 // Result is what became of a promise: in the first scene that breaks it, or else in the one that comes closest.

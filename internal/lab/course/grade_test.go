@@ -64,8 +64,11 @@ func TestCheckFailsIfThereIsNothingToTime(t *testing.T) {
 
 func TestExamRequiresHealing(t *testing.T) {
 	member := design{lesson: 9, lifecycle: neverContactsDead}
-	found, _, err := newGrader(t).RunExam(program.Allow(t.Context(), member), Stages()[8])
+	grader, status := newGrader(t), ""
+	grader.ExamStatus = func(line string) { status += line + "\n" }
+	found, _, err := grader.RunExam(program.Allow(t.Context(), member), Stages()[8])
 	require.NoError(t, err)
+	assert.Regexp(t, `1 of \d+ histories passed`, status)
 	require.NotNil(t, found)
 	assert.Equal(t, "heals", found.Rule)
 	for _, rule := range examRules {

@@ -62,15 +62,14 @@ var measures = map[string]func(playedScene) Finding{
 	"complete_lists": playedScene.timeCompleteLists,
 	"leaves":         playedScene.timeLeaves,
 	"haste":          playedScene.compareSuspicions,
-	"load":           func(s playedScene) Finding { return s.meanLoad(s.End, s.countTimedGossip()) },
+	"load":           func(s playedScene) Finding { return s.meanLoad(s.End, s.countAllowedGossip()) },
 	"quiet_load":     func(s playedScene) Finding { return s.meanLoad(s.firstCrash(), 0) },
 	"burst":          func(s playedScene) Finding { return s.largestBurst(0, s.End) },
 	"quiet_burst":    func(s playedScene) Finding { return s.largestBurst(0, s.firstCrash()) },
 	"growth":         playedScene.messageGrowth,
-	"bytes": func(s playedScene) Finding {
-		return s.meanSize(s.End-quietEnd, s.End, func(m sizedMessage) int { return m.bytes })
-	},
-	"estimates": func(s playedScene) Finding { return errorOf(s.answers) },
+	"bytes":          func(s playedScene) Finding { return s.meanSize(s.End-quietEnd, s.End, s.routineMessages, bytesOf) },
+	"all_bytes":      playedScene.meanBytesWithLists,
+	"estimates":      func(s playedScene) Finding { return errorOf(s.answers) },
 	"unmeasured_estimates": func(s playedScene) Finding {
 		measurable := func(q program.Question) bool { return s.sideOf(q.A) != 0 || s.sideOf(q.B) != 1 }
 		return errorOf(slices.DeleteFunc(slices.Clone(s.answers), measurable))

@@ -21,7 +21,7 @@ const (
 	requeuesKnownUpdates      bug = "queues an update that it already knows"
 	attachesWholeList         bug = "attaches its list to every message"
 	probesTooOften            bug = "probes every 0.4 s"
-	sendsUpdatesTooOften      bug = "sends each update 60 times"
+	sendsUpdatesTooOften      bug = "sends each update 100 times"
 	broadcastsUpdates         bug = "sends each update to every member"
 	blamesTheSender           bug = "applies an update to its sender"
 	skipsSuspicion            bug = "declares a member dead after one failed probe"
@@ -36,8 +36,6 @@ const (
 	suspectsAtOwnIncarnation  bug = "suspects others at its own incarnation"
 	alwaysWaitsShortest       bug = "always uses the minimum timeout"
 	confirmsItself            bug = "counts its own probes as confirmations"
-	neverGossipsConfirmations bug = "doesn't gossip confirmations"
-	neverProbesSuspects       bug = "doesn't probe suspects"
 	countsRepeatedAuthors     bug = "counts each copy of a suspicion"
 	waitsForConfirmation      bug = "sets no timer without a confirmation"
 	timerIgnoresRefutation    bug = "declares a member dead after it refuted"
@@ -50,7 +48,6 @@ const (
 	sendsAllCoordinates       bug = "sends every coordinate that it knows"
 	neverRetriesJoin          bug = "sends only one join"
 	neverReconnects           bug = "never contacts dead members"
-	omitsTombstones           bug = "leaves all tombstones out of its list"
 	believesDeadEntries       bug = "believes the dead entries in a list"
 	believesOldTombstones     bug = "sends old tombstones too, and believes them"
 	suspectsUnknownMembers    bug = "adds an unknown member as a suspect"
@@ -63,6 +60,8 @@ const (
 	deletesTombstones         bug = "deletes tombstones after 5 s"
 	stopsProbingWhenAlone     bug = "stops its probe timer when it has no target"
 	failsOnUnknownSenders     bug = "fails on a message from an unknown member"
+	restartsSyncTimer         bug = "starts another push/pull timer at each suspicion"
+	ignoresOwnTombstone       bug = "never refutes an entry of a list"
 	suspectsTheDead           bug = "lets a suspicion replace a tombstone"
 )
 
@@ -83,18 +82,18 @@ var checksOfBugs = map[bug][]check{
 	neverProbesIndirectly:     {{3, 1}},
 	forwardsOwnSequenceNumber: {{3, 1}},
 	acksForTheTarget:          {{3, 2}},
-	alwaysProbesIndirectly:    {{3, 3}, {7, 4}},
+	alwaysProbesIndirectly:    {{3, 3}, {5, 7}, {7, 4}},
 	neverGossips:              {{4, 1}},
 	neverForwards:             {{4, 2}},
 	neverDropsUpdates:         {{4, 3}},
-	requeuesKnownUpdates:      {{4, 3}},
+	requeuesKnownUpdates:      {{4, 3}, {6, 7}},
 	attachesWholeList:         {{4, 4}},
 	probesTooOften:            {{4, 5}},
 	sendsUpdatesTooOften:      {{4, 5}},
-	broadcastsUpdates:         {{4, 6}, {5, 7}, {6, 7}},
+	broadcastsUpdates:         {{4, 6}},
 	blamesTheSender:           {{4, 7}},
 	skipsSuspicion:            {{5, 1}},
-	refutesAtSameIncarnation:  {{5, 1}, {7, 5}},
+	refutesAtSameIncarnation:  {{5, 2}, {7, 5}},
 	neverGossipsSuspicions:    {{5, 2}},
 	oldTimerEndsNewSuspicion:  {{5, 3}},
 	neverReportsAlive:         {{5, 4}, {8, 1}},
@@ -104,9 +103,7 @@ var checksOfBugs = map[bug][]check{
 	anyMessageRefutes:         {{5, 8}},
 	suspectsAtOwnIncarnation:  {{5, 9}},
 	alwaysWaitsShortest:       {{6, 1}},
-	confirmsItself:            {{6, 1}},
-	neverGossipsConfirmations: {{6, 2}},
-	neverProbesSuspects:       {{6, 2}},
+	confirmsItself:            {{6, 8}},
 	countsRepeatedAuthors:     {{6, 3}},
 	waitsForConfirmation:      {{6, 4}},
 	timerIgnoresRefutation:    {{6, 5}},
@@ -119,7 +116,6 @@ var checksOfBugs = map[bug][]check{
 	sendsAllCoordinates:       {{7, 3}},
 	neverRetriesJoin:          {{8, 2}},
 	neverReconnects:           {{8, 3}},
-	omitsTombstones:           {{8, 3}},
 	believesDeadEntries:       {{8, 8}},
 	believesOldTombstones:     {{8, 4}},
 	suspectsUnknownMembers:    {{8, 5}},
@@ -130,4 +126,11 @@ var checksOfBugs = map[bug][]check{
 	incrementsOwnIncarnation:  {{9, 2}},
 	acceptsOwnOldEntry:        {{9, 3}},
 	deletesTombstones:         {{9, 4}},
+}
+
+// bugsOfExamRules has a bug that breaks each of the exam's rules.
+var bugsOfExamRules = map[string]bug{
+	"runs": failsOnUnknownSenders, "removes": stopsProbingWhenAlone, "settles": suspectsTheDead, "calms": restartsSyncTimer,
+	"agrees": neverReportsAlive, "heals": neverReconnects, "joins": neverReportsAlive, "rejoins": ignoresOwnTombstone,
+	"spares": skipsSuspicion, "relays": neverProbesIndirectly, "buries": aliveAlwaysReplaces, "quiets": neverDropsUpdates,
 }

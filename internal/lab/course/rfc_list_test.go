@@ -161,6 +161,9 @@ func (m *rfcMember) startSuspicion(id uint32, authors []uint32) {
 	if e.suspicion != nil && m.bug == keepsOldStart {
 		s.start = e.suspicion.start
 	}
+	if m.bug == restartsSyncTimer {
+		m.every(func() float64 { return 1 }, m.pushPull)
+	}
 	e.suspicion = s
 	m.setTimeout(id, s)
 }
@@ -175,9 +178,7 @@ func (m *rfcMember) confirm(u rfcUpdate) {
 	}
 	s.authors = append(s.authors, *u.Author)
 	m.setTimeout(u.Member, s)
-	if m.bug != neverGossipsConfirmations {
-		m.queue(u)
-	}
+	m.queue(u)
 }
 
 func (m *rfcMember) setTimeout(id uint32, s *rfcSuspicion) {
@@ -223,10 +224,18 @@ func (m *rfcMember) leave() {
 	}
 }
 
+// hasLeft reports whether a leaving member has nothing more to announce, or nobody to announce it to.
+func (m *rfcMember) hasLeft() bool {
+	if own := m.entries[m.me]; own == nil || own.state != departed {
+		return false
+	}
+	return !m.welcomed || m.countActive() == 1 || !slices.ContainsFunc(m.queued, func(q queuedUpdate) bool { return q.Member == m.me })
+}
+
 func (m *rfcMember) listFor(receiver uint32) (list []rfcUpdate) {
 	for i, e := range m.entries {
 		id := uint32(i)
-		if e != nil && (id == m.me || e.isActive() || m.bug != omitsTombstones && (m.isRecent(e) || id == receiver || m.bug == believesOldTombstones)) {
+		if e != nil && (id == m.me || e.isActive() || m.isRecent(e) || id == receiver || m.bug == believesOldTombstones) {
 			list = append(list, rfcUpdate{Member: id, State: e.state, Inc: e.inc})
 		}
 	}
@@ -265,7 +274,9 @@ func (m *rfcMember) receiveList(from uint32, message rfcMessage) {
 		if u.State == faulty && m.bug != believesDeadEntries && m.bug != believesOldTombstones {
 			u.State = suspect
 		}
-		m.apply(u)
+		if u.Member != m.me || m.bug != ignoresOwnTombstone {
+			m.apply(u)
+		}
 	}
 	switch {
 	case message.Type == "join":

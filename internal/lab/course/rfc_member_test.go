@@ -68,6 +68,9 @@ func (m *rfcMember) Close() {}
 
 func (m *rfcMember) Answer(e program.Event) (answer program.Answer, err error) {
 	m.me, m.now, m.actions = e.Me, e.Now, nil
+	if m.hasLeft() {
+		return answer, nil
+	}
 	switch e.Type {
 	case "start":
 		m.start(e)
@@ -153,7 +156,7 @@ func (m *rfcMember) nextTarget() (target uint32, found bool) {
 }
 
 func (m *rfcMember) skips(id uint32, e *rfcEntry) bool {
-	return m.bug == skipsMemberZero && id == 0 || m.bug == neverProbesSuspects && e.state == suspect || m.bug == probesOnlyFounders && !e.founder
+	return m.bug == skipsMemberZero && id == 0 || m.bug == probesOnlyFounders && !e.founder
 }
 
 func (m *rfcMember) addTarget(id uint32) {
@@ -302,7 +305,7 @@ func (m *rfcMember) transmissionLimit() int {
 	case m.bug == neverDropsUpdates:
 		return math.MaxInt
 	case m.bug == sendsUpdatesTooOften:
-		return 60
+		return 100
 	}
 	return 15
 }

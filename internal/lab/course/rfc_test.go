@@ -1,6 +1,7 @@
 package course
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/search"
 	"github.com/swimlab/swimlab/internal/worlds/program"
 )
 
@@ -57,6 +59,26 @@ func TestMatrixOfRFCExams(t *testing.T) {
 			if found != nil {
 				t.Errorf("%s:\n%s", found.Name(), found.Definition())
 			}
+		})
+	}
+}
+
+func TestMatrixOfRFCExamBugs(t *testing.T) {
+	onlyForPlatforms(t)
+	for _, rule := range examRules {
+		t.Run(rule, func(t *testing.T) {
+			require.Contains(t, bugsOfExamRules, rule)
+			ctx, stop := context.WithCancel(program.Allow(t.Context(), rfcDesign{bug: bugsOfExamRules[rule]}))
+			defer stop()
+			var broken string
+			o := newGrader(t).ExamOptions(Stages()[8])
+			o.Rules = []string{rule} // a bug may break another rule first
+			o.Found = func(f *search.Finding) {
+				broken = f.Rule
+				stop() // shrinking is slow, and has its own tests
+			}
+			_, err := search.Run(ctx, o)
+			assert.Equal(t, rule, broken, "error: %v", err)
 		})
 	}
 }

@@ -20,10 +20,10 @@ type sizedMessage struct {
 	bytes, words int
 }
 
-// routineMessages returns the messages sent in an interval, ordered by their number of words.
-// It leaves out those that look like push/pull, so that a member from lesson 8 still passes stage 4:
-// a minority that exceeds the median by at least one word for every two members.
-func (s playedScene) routineMessages(from, until time.Duration) (sent []sizedMessage) {
+func bytesOf(m sizedMessage) int { return m.bytes }
+
+// sizeMessages returns the messages sent in an interval, ordered by their number of words.
+func (s playedScene) sizeMessages(from, until time.Duration) (sent []sizedMessage) {
 	for _, m := range s.Messages {
 		if from <= m.Written && m.Written < until {
 			content, _ := m.Content.(scenario.ProgramMessage)
@@ -31,6 +31,13 @@ func (s playedScene) routineMessages(from, until time.Duration) (sent []sizedMes
 		}
 	}
 	slices.SortStableFunc(sent, func(a, b sizedMessage) int { return cmp.Compare(a.words, b.words) })
+	return sent
+}
+
+// routineMessages leaves out the messages that look like push/pull, so that a member from lesson 8 still passes stage 4:
+// a minority that exceeds the median by at least one word for every two members.
+func (s playedScene) routineMessages(from, until time.Duration) []sizedMessage {
+	sent := s.sizeMessages(from, until)
 	firstList := slices.IndexFunc(sent, func(m sizedMessage) bool { return m.words >= sent[len(sent)/2].words+s.Members/2 })
 	if firstList > len(sent)*3/5 {
 		return sent[:firstList]
@@ -38,12 +45,12 @@ func (s playedScene) routineMessages(from, until time.Duration) (sent []sizedMes
 	return sent
 }
 
-// meanSize is the mean size of the routine messages in an interval. Its evidence quotes the longest.
-func (s playedScene) meanSize(from, until time.Duration, sizeOf func(sizedMessage) int) Finding {
+// meanSize is the mean size of the chosen messages in an interval. Its evidence quotes the longest.
+func (s playedScene) meanSize(from, until time.Duration, choose func(from, until time.Duration) []sizedMessage, sizeOf func(sizedMessage) int) Finding {
 	if !s.isLearner {
 		return Finding{Value: math.NaN()}
 	}
-	sent, total := s.routineMessages(from, until), 0
+	sent, total := choose(from, until), 0
 	for _, m := range sent {
 		total += sizeOf(m)
 	}
@@ -63,7 +70,20 @@ func (s playedScene) meanSize(from, until time.Duration, sizeOf func(sizedMessag
 // bytes also grow with the digits of sequence numbers and coordinates.
 func (s playedScene) messageGrowth() Finding {
 	words := func(m sizedMessage) int { return m.words }
-	last := s.meanSize(s.End-quietEnd, s.End, words)
-	last.Value = max(0, last.Value-s.meanSize(s.firstCrash()/2, s.firstCrash(), words).Value)
+	last := s.meanSize(s.End-quietEnd, s.End, s.routineMessages, words)
+	last.Value = max(0, last.Value-s.meanSize(s.firstCrash()/2, s.firstCrash(), s.routineMessages, words).Value)
 	return last
+}
+
+// meanBytesWithLists is the mean size of all messages at the end, or of those besides gossip if that is more.
+// A burst of small gossip messages would otherwise hide large acks.
+func (s playedScene) meanBytesWithLists() Finding {
+	all, gossip := s.meanSize(s.End-quietEnd, s.End, s.sizeMessages, bytesOf), s.findTimedGossip()
+	recording := *s.Recording
+	recording.Messages = slices.DeleteFunc(slices.Clone(s.Messages), func(m *scenario.MessageRecord) bool { return gossip[m] })
+	s.Recording = &recording
+	if others := s.meanSize(s.End-quietEnd, s.End, s.sizeMessages, bytesOf); others.Value > all.Value {
+		return others
+	}
+	return all
 }

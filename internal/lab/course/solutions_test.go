@@ -60,7 +60,7 @@ func TestOurSWIMKeepsEveryPromiseThatItCanBeAsked(t *testing.T) {
 		results, err := newGrader(t).GradeOurs(t.Context(), s)
 		require.NoError(t, err)
 		for _, r := range results {
-			needsProgram := slices.Contains([]string{"growth", "bytes", "unmeasured_estimates"}, r.Measure)
+			needsProgram := slices.Contains([]string{"growth", "bytes", "all_bytes", "unmeasured_estimates"}, r.Measure)
 			assert.Equal(t, needsProgram, r.Broken(), "%s: %s: %v", s.Name, r.Statement(), r.Value)
 		}
 	}

@@ -229,6 +229,21 @@
         - {at: 25s, pause: *short}
         - {at: 31s, pause: *short}
         - {at: 40s, crash: {ids: [2]}}
+    # The last two scenes repeat the tests of scenes 3 and 5 for members with a gossip timer, which refute much sooner.
+    - story: For a minute, messages from member 2 of 3 are delayed by 1.1 s, so the others suspect it again and again.
+      members: 3
+      duration: 62s
+      network: *network
+      faults: [{at: 2s, rule: {from: {ids: [2]}, delay: 1100ms, for: 60s}}]
+    - story: Member 1 of 2 refutes a suspicion, and crashes soon afterward. Some copies of that refutation arrive late.
+      members: 2
+      duration: 16s
+      network: *network
+      faults:
+        - {at: 2s, rule: {from: {ids: [1]}, delay: 1100ms, for: 1100ms}}
+        - {at: 4500ms, rule: {from: {ids: [0]}, block: everything, for: 12s}}
+        - {at: 4500ms, rule: {from: {ids: [1]}, duplicate: 100%, reorder: 50%, reorder_delay: 4s, for: 3s}}
+        - {at: 7500ms, crash: {ids: [1]}}
   promises:
     - says: Packet loss gets no running member declared dead
       measure: verdicts
@@ -242,10 +257,10 @@
       seeds: [2]
       hint: >-
         Retrying can't help in this scenario. Gossip has to carry the suspicion to the suspect, and the refutation all the
-        way back. The refutation must also make that suspicion's timer harmless.
+        way back. The refutation must have a higher incarnation, and make that suspicion's timer harmless.
     - says: Repeated suspicions get no running member declared dead
       measure: verdicts
-      seeds: [3]
+      seeds: [3, 7]
       hint: >-
         Check when the timer that caused this was set. A timer must only end the suspicion that started it, so put the
         incarnation in its body. A suspicion that follows a refutation needs a new timer.
@@ -273,7 +288,7 @@
         probers.
     - says: An old refutation doesn't clear a new suspicion
       measure: revivals
-      seeds: [5]
+      seeds: [5, 8]
       hint: >-
         At the same incarnation, suspect beats alive. Receiving a message from the suspect isn't a refutation either,
         because the message may have been sent before the crash.
@@ -390,7 +405,7 @@
       seeds: [7]
       hint: >-
         A member only becomes an author when its own probe fails. When you receive or forward a suspicion, keep the author
-        that the update names, instead of adding yourself or the sender.
+        that the update names, instead of adding yourself or the sender. Count each author once.
     - says: A new suspicion starts with the full timeout
       measure: verdicts
       seeds: [8]
@@ -427,6 +442,7 @@
         These RTTs can't be measured, so they have to come from the coordinates. Don't use an ack from an indirect probe
         as a measurement.
     - <<: *small
+      measure: all_bytes # with a point only on acks, large acks would be mistaken for lists
       bound: 600
       hint: >-
         Send only your own point and error. Each member remembers the point from every peer's latest direct ack.

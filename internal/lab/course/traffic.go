@@ -9,33 +9,44 @@ import (
 // This file has the metrics that count messages.
 
 // gossipPerChange is how many gossip messages a member may send for each state change that it reports.
-// It covers the update's 15 transmissions, and as many again for confirmations, which members don't report.
-const gossipPerChange = 30
+// It covers the update's 15 transmissions, and a few more for confirmations, which members don't report.
+const gossipPerChange = 20
 
-// countTimedGossip counts the messages that a gossip timer accounts for, up to [gossipPerChange] per state change.
-// The grader can't interpret a message, so it looks for those that aren't a reply and get none. Probes never
-// qualify, and neither does a timer that keeps sending when there is no news.
-func (s playedScene) countTimedGossip() int {
+// mostAtOnce is the most messages that a member can send in one instant without making it a broadcast.
+const mostAtOnce = 6
+
+// findTimedGossip returns the messages that look as if a gossip timer sent them. The grader can't interpret a message,
+// so it looks for those that aren't a reply, get none, and aren't part of a broadcast.
+func (s playedScene) findTimedGossip() map[*scenario.MessageRecord]bool {
 	type memberInstant struct {
 		member uint32
 		at     time.Duration
 	}
-	wrote, read := map[memberInstant]bool{}, map[memberInstant]bool{}
+	wrote, read := map[memberInstant]int{}, map[memberInstant]int{}
 	for _, m := range s.Messages {
-		wrote[memberInstant{m.From, m.Written}], read[memberInstant{m.To, m.Read}] = true, true
+		wrote[memberInstant{m.From, m.Written}]++
+		read[memberInstant{m.To, m.Read}]++
 	}
-	var oneWay, changes int
+	gossip := map[*scenario.MessageRecord]bool{}
 	for _, m := range s.Messages {
-		if m.Read != scenario.Never && !read[memberInstant{m.From, m.Written}] && !wrote[memberInstant{m.To, m.Read}] {
-			oneWay++
+		sending, reading := memberInstant{m.From, m.Written}, memberInstant{m.To, m.Read}
+		if m.Read != scenario.Never && read[sending] == 0 && wrote[reading] == 0 && wrote[sending] <= mostAtOnce {
+			gossip[m] = true
 		}
 	}
+	return gossip
+}
+
+// countAllowedGossip is the number of messages that the limits on load leave out.
+// A timer that keeps sending when there is no news exceeds it.
+func (s playedScene) countAllowedGossip() int {
+	changes := 0
 	for _, e := range s.Events {
 		if changeFormats[e.Kind] != "" {
 			changes++
 		}
 	}
-	return min(oneWay, gossipPerChange*changes)
+	return min(len(s.findTimedGossip()), gossipPerChange*changes)
 }
 
 // meanLoad is the messages that a running member sends in a second, up to an instant, less some that don't count.

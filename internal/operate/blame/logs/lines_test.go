@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/operate/blame"
 	"github.com/swimlab/swimlab/internal/operate/blame/logs"
 )
 
@@ -22,6 +23,14 @@ func TestThePageOfLogLinesIsTheList(t *testing.T) {
 	written, err := os.ReadFile(page)
 	require.NoError(t, err)
 	assert.Equal(t, logs.Page(), string(written))
+}
+
+func TestPageExplainsEveryKindOfDiagnosis(t *testing.T) {
+	for _, kind := range blame.FaultKinds {
+		if kind != blame.Remark {
+			assert.Regexp(t, "\n\\| `"+string(kind)+"` \\| [A-Z]", logs.Page())
+		}
+	}
 }
 
 // Each line of the list is found by the reader, and not taken for another.

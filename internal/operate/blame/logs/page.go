@@ -8,7 +8,7 @@ import (
 const pageHead = `# Log messages
 
 Search this page for a message from memberlist or a program that is built on it. To analyze whole log files instead,
-[run repro blame](troubleshoot-a-cluster.md#diagnose-an-incident-from-logs).
+[run repro blame](troubleshoot-a-cluster.md#diagnose-an-incident-from-logs), whose [JSON output](#diagnoses-in-json) is described at the end.
 
 Words in capitals are placeholders: NAME is a member's name, for example. A row lists several messages when they mean the same thing
 or their wording differs between versions. "This agent" is the process that wrote the log. The
@@ -31,5 +31,5 @@ func Page() string {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", strings.Join(l.Forms, "`, `"), l.Means, l.Do)
 		}
 	}
-	return b.String()
+	return b.String() + describeDiagnoses()
 }
