@@ -126,7 +126,7 @@ type peer struct {
 	at               coordinate
 	heard, suspected float64
 	left, missed     int
-	confirmedInc     int // of the latest confirmation, which is forwarded as it came
+	latest           update // the suspect update that was last new, which is forwarded as it came
 	acked, unknown   bool
 }
 
@@ -367,7 +367,7 @@ func (m *testMember) send(to uint32, b body) {
 		if len(u.By) > 1 && m.has(keepsConfirmations) {
 			u.By = u.By[:1]
 		} else if len(u.By) > 1 && (m.has(oneAccuserPerUpdate) || !m.olderRules) {
-			u.By, u.Inc = u.By[len(u.By)-1:], max(u.Inc, p.confirmedInc)
+			u = p.latest
 		}
 		if b.Updates = append(b.Updates, u); !m.has(gossipsForEver) {
 			p.left--

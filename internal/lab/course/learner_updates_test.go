@@ -48,7 +48,7 @@ func (m *testMember) apply(u update, own bool) {
 		old := *p
 		p.State, p.Inc, p.By, p.suspected, p.left, p.unknown = u.State, u.Inc, nil, m.now, m.sends, false
 		if m.has(keepsAccusers) {
-			p.By = old.By
+			p.By, p.latest = old.By, u
 		}
 		if m.has(keepsStartTime) && old.suspected > 0 {
 			p.suspected = old.suspected
@@ -76,7 +76,7 @@ func (m *testMember) apply(u update, own bool) {
 		for _, accuser := range u.By {
 			isNew := !slices.Contains(p.By, accuser) || own && m.has(countsOwnAgain) || !own && m.has(countsCopies)
 			if p.By == nil || m.lesson >= 6 && isNew && len(p.By) <= m.k {
-				p.confirmedInc = u.Inc
+				p.latest = update{u.Member, suspect, u.Inc, []uint32{accuser}}
 				m.addAccuser(p, accuser)
 			}
 		}
