@@ -16,7 +16,7 @@ import (
 // For advice, it saves only the definition.
 func (r Reporter) reportExam(ctx context.Context, stage *course.Stage) (Promise, error) {
 	histories := r.ExamHistories(stage)
-	fmt.Fprintf(r.Progress, "The scenarios of %s passed. Running the final exam (%d random histories)...\n", stage.Address(), histories)
+	fmt.Fprintf(r.Progress, "The scenarios of %s passed. Running the final exam (%d random histories, plus some targeted ones)...\n", stage.Address(), histories)
 	found, advice, err := r.RunExam(ctx, stage)
 	if err != nil {
 		return Promise{}, fmt.Errorf("%s, final exam: %w", stage.Address(), err)
