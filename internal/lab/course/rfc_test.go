@@ -41,6 +41,9 @@ func TestMatrixOfRFCMembers(t *testing.T) {
 			})
 		}
 		for _, d.bug = range slices.Sorted(maps.Keys(checksOfBugs)) {
+			if d.courseConstants && d.bug == neverGossipsSuspicions {
+				continue // it does no harm, because a push/pull every 10 s reaches the suspect within the 36 s timeout
+			}
 			for _, c := range checksOfBugs[d.bug] {
 				t.Run(fmt.Sprintf("%s/%d/wrong/%d/%s", name, c.stage, c.promise, d.bug), func(t *testing.T) {
 					assert.GreaterOrEqual(t, countFailures(t, d, c), draws-1)

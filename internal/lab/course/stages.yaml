@@ -336,14 +336,14 @@
       network: *network
       faults: [{at: 1ms, crash: {ids: [5]}}, {at: 1ms, pause: {ids: [1, 2, 3, 4], for: 6s}}]
     - story: >-
-        Member 5 of 6 pauses for 19 s. The clocks of members 1 to 4 have almost stopped, so they answer messages and
+        Member 5 of 6 pauses for 21 s. The clocks of members 1 to 4 have almost stopped, so they answer messages and
         forward gossip, but never probe. Only member 0's probes fail.
       members: 6
-      duration: 21s
+      duration: 23s
       network: *network
       faults:
         - {at: 1s, clock: &stopped {ids: [1, 2, 3, 4], speed: 0.001}}
-        - {at: 2s, pause: {ids: [5], for: 19s}}
+        - {at: 2s, pause: {ids: [5], for: 21s}}
     - story: >-
         Member 5 of 6 pauses briefly several times, and refutes each suspicion. At 42 s it pauses for 19 s. By then the
         clocks of members 1 to 4 have almost stopped, so only member 0's probes fail.
