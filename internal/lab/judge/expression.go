@@ -136,6 +136,8 @@ func (*arithmetic) Visit(node *ast.Node) {
 	case *ast.BinaryNode:
 		if operators[n.Operator] != nil {
 			call(n.Operator, n.Left, n.Right)
+		} else if n.Operator == "in" {
+			addFractions(n.Right)
 		}
 	case *ast.UnaryNode:
 		if n.Operator == "-" {

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 
+	"github.com/expr-lang/expr/ast"
+
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
 
@@ -30,4 +32,17 @@ func readPercentage(operand any) any {
 		}
 	}
 	return operand
+}
+
+// addFractions adds the fraction of each quoted percentage to a list, so that loss in ["10%"] holds where the axis is 10%.
+func addFractions(node ast.Node) {
+	if items, isList := node.(*ast.ArrayNode); isList {
+		for _, item := range items.Nodes {
+			if text, isText := item.(*ast.StringNode); isText {
+				if fraction, isPercentage := define.ParsePercentage(text.Value); isPercentage {
+					items.Nodes = append(items.Nodes, &ast.FloatNode{Value: fraction})
+				}
+			}
+		}
+	}
 }

@@ -5,6 +5,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 func TestQuotedPercentageStillEqualsItsLevel(t *testing.T) {
@@ -12,5 +16,28 @@ func TestQuotedPercentageStillEqualsItsLevel(t *testing.T) {
 		got, err := operate("==", 0.1, text)
 		require.NoError(t, err)
 		assert.Equal(t, want, got)
+	}
+}
+
+// evaluateAt evaluates an expression where an axis called loss has the first of its values.
+func evaluateAt(t *testing.T, source string, values ...string) any {
+	t.Helper()
+	axis := define.Axis{Name: "loss"}
+	for _, value := range values {
+		axis.Levels = append(axis.Levels, define.Level{Name: value, Value: value})
+	}
+	plan := &run.Plan{Grid: sweep.Grid{Definition: &define.Definition{}, Axes: define.Axes{axis}}}
+	x, err := Compile(source, []string{"loss"})
+	require.NoError(t, err)
+	got, err := EvidenceOf(&run.Results{Plan: plan}).Evaluate(nil, map[string]define.Level{"loss": axis.Levels[0]}).Run(x)
+	require.NoError(t, err)
+	return got
+}
+
+func TestListOfPercentagesContainsItsLevel(t *testing.T) {
+	for source, want := range map[string]bool{
+		`loss in ["5%", "40%"]`: true, `loss in [5%, 40%]`: true, `loss in ["40%"]`: false, `loss not in ["5%"]`: false,
+	} {
+		assert.Equal(t, want, evaluateAt(t, source, "5%", "40%"), source)
 	}
 }
