@@ -27,6 +27,16 @@ func (l Level) Quantity() (float64, bool) {
 	return l.Number()
 }
 
+// QuantityOf is [Level.Quantity], except that a percentage stays text on an axis that also has words, such as [auto, 50%].
+func (a Axis) QuantityOf(level Level) (float64, bool) {
+	for _, other := range a.Levels {
+		if _, isNumber := other.Quantity(); !isNumber {
+			return level.Number()
+		}
+	}
+	return level.Quantity()
+}
+
 // Normalize returns the same text for different spellings of a value, such as 2 and 2.0, 5% and 0.05, or 60s and 1m.
 func Normalize(value any) string {
 	switch value := value.(type) {

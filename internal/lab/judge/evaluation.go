@@ -70,14 +70,14 @@ func (r *Evidence) Evaluate(cells []int, fixed map[string]define.Level) *Evaluat
 		level, ok := fixed[axis.Name]
 		if ok {
 			e.names[axis.Name] = level.Name
-			if x, numeric := level.Quantity(); numeric {
+			if x, numeric := axis.QuantityOf(level); numeric {
 				e.names[axis.Name] = x
 			}
 			continue
 		}
 		var levels list
 		for _, part := range r.Plan.Split(cells, at) {
-			if x, numeric := part.Quantity(); numeric {
+			if x, numeric := axis.QuantityOf(part.Level); numeric {
 				part.X = x
 			}
 			levels.values = append(levels.values, part.X)

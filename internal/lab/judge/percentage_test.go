@@ -41,3 +41,9 @@ func TestListOfPercentagesContainsItsLevel(t *testing.T) {
 		assert.Equal(t, want, evaluateAt(t, source, "5%", "40%"), source)
 	}
 }
+
+func TestPercentageAmongWordsComparesWithThem(t *testing.T) {
+	for source, want := range map[string]bool{`loss == "auto"`: false, `loss == "50%"`: true, `loss in ["50%"]`: true, `loss > 0.4`: true} {
+		assert.Equal(t, want, evaluateAt(t, source, "50%", "auto"), source)
+	}
+}

@@ -108,6 +108,11 @@ func operate(params ...any) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if x, is := a.(string); is && (operator == "==" || operator == "!=") {
+		if y, is := b.(string); is {
+			return (x == y) == (operator == "=="), nil
+		}
+	}
 	a, b = readPercentage(a), readPercentage(b)
 	of, compares := operators[operator], strings.ContainsAny(operator, "<=>!")
 	if x, is := a.(float64); is && !compares { // the usual case, thousands of times in a bootstrap
@@ -137,10 +142,6 @@ func operate(params ...any) (any, error) {
 		switch b.(type) {
 		case *sample, groups:
 			return each(b, fmt.Sprint(x, operator), scales && x < 0 || operator == "-" && x == 0, func(v float64) float64 { return of(x, v) })
-		}
-	case string:
-		if y, is := b.(string); is && (operator == "==" || operator == "!=") {
-			return (x == y) == (operator == "=="), nil
 		}
 	}
 	value, err := elementwise(operator, []any{a, b}, func(pair []float64) float64 { return of(pair[0], pair[1]) })
