@@ -3,6 +3,7 @@ package judge
 import (
 	"regexp"
 	"strconv"
+	"strings"
 
 	"github.com/expr-lang/expr/ast"
 
@@ -13,8 +14,17 @@ import (
 // and names. A % that an operand follows is the remainder operator, as in 7%2 or 7% -2.
 var percentageForm = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|'[^']*'|[A-Za-z_]\w*|([\d.]+%)(\s*(?:$|[)\],*/^<>=!?:&|]|[-+]\s|(?:and|or)\b))`)
 
+// tightSum matches a sum or difference of percentages without spaces, as in 5%+3%. Its other alternatives are as above.
+var tightSum = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|'[^']*'|[\d.]+%(?:\s*[-+][\d.]+%)+`)
+
 // expandPercentages replaces each percentage outside a filter with its fraction: x > 5% becomes x > 0.05.
 func expandPercentages(source string) string {
+	source = tightSum.ReplaceAllStringFunc(source, func(match string) string {
+		if !strings.HasSuffix(match, "%") {
+			return match
+		}
+		return strings.NewReplacer("+", "+ ", "-", "- ").Replace(match) // The space keeps the % before it from being a remainder.
+	})
 	return percentageForm.ReplaceAllStringFunc(source, func(match string) string {
 		parts := percentageForm.FindStringSubmatch(match)
 		if fraction, isPercentage := define.ParsePercentage(parts[1]); isPercentage {

@@ -47,3 +47,10 @@ func TestPercentageAmongWordsComparesWithThem(t *testing.T) {
 		assert.Equal(t, want, evaluateAt(t, source, "50%", "auto"), source)
 	}
 }
+
+func TestPercentagesAddUpWithoutSpaces(t *testing.T) {
+	for source, want := range map[string]float64{`50%+25%`: 0.75, `100%-50%-25%`: 0.25, `50% -25%`: 0.25, `7%-2`: 1} {
+		assert.InDelta(t, want, evaluateAt(t, source, "5%"), 1e-12, source)
+	}
+	assert.Equal(t, true, evaluateAt(t, `loss == "5%-9%"`, "5%-9%"))
+}
