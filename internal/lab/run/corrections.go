@@ -249,6 +249,10 @@ var corrections = []correction{
 			})
 		},
 	},
+	{
+		last: release74e73ccc, mistake: "let an axis of percentages stand for the positions 0, 1, 2 in expressions such as `max(loss)`",
+		affectsPlan: usesPercentagesAsList,
+	},
 }
 
 // keyAdvice appears only in the sentences about corrections that have a key.

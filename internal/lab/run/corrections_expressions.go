@@ -1,0 +1,62 @@
+package run
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// nameForm matches the names in an expression. It also matches whole filters, quoted texts and the starts of calls,
+// so that their words don't count as names.
+var nameForm = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|'[^']*'|\w+\(?`)
+
+// usesPercentagesAsList reports whether an expression names an axis of percentages where it has no single value.
+func usesPercentagesAsList(p *Plan) bool {
+	return slices.ContainsFunc(p.Axes, func(axis define.Axis) bool {
+		isPercentage := func(level define.Level) bool {
+			_, isNumber := level.Number()
+			_, isQuantity := axis.QuantityOf(level)
+			return isQuantity && !isNumber
+		}
+		namesAxis := func(source string) bool { return slices.Contains(nameForm.FindAllString(source, -1), axis.Name) }
+		return slices.ContainsFunc(axis.Levels, isPercentage) && slices.ContainsFunc(listExpressionsAcross(p.Definition, axis.Name), namesAxis)
+	})
+}
+
+// listExpressionsAcross returns a definition's expressions, except those that are evaluated for each value of an axis.
+func listExpressionsAcross(d *define.Definition, axis string) (sources []string) {
+	for _, claim := range d.Claims {
+		sources = append(sources, claim.Measured, claim.Expect)
+	}
+	for _, value := range d.Values {
+		sources = append(sources, value.Value)
+	}
+	for _, table := range d.Tables {
+		for _, column := range table.Columns {
+			if !slices.Contains(table.Rows, axis) {
+				sources = append(sources, column.Value)
+			}
+		}
+	}
+	for _, figure := range d.Figures {
+		if figure.Facet == axis {
+			continue
+		}
+		for _, reference := range figure.Reference {
+			if reference.For != axis {
+				sources = append(sources, reference.Y)
+			}
+		}
+		if figure.X == axis || slices.Contains(figure.Series, axis) {
+			continue
+		}
+		for _, line := range figure.Y {
+			sources = append(sources, line.Value)
+		}
+		if figure.IsTradeOff() {
+			sources = append(sources, figure.X)
+		}
+	}
+	return sources
+}

@@ -1,0 +1,38 @@
+package run
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
+)
+
+func TestCorrectionOfPercentagesIsNamedWhereTheAxisIsAList(t *testing.T) {
+	isNamed := func(version, values, output string) bool {
+		head := "title: t\nsystem: {protocol: swim}\ntrials: 1\nmeasure: [flaps]\nsweep: {system.members: [4, 8], network.loss: " + values + "}\n"
+		d, err := define.Parse("x.yaml", []byte(head+output))
+		require.NoError(t, err)
+		plan := &Plan{Grid: sweep.Grid{Definition: d, Profile: define.Standard, Axes: d.Axes}}
+		return strings.Contains(JoinCorrections(plan.NameCorrections(version)), "axis of percentages")
+	}
+	const largest = `values: [{id: a, value: max(loss)}]`
+	for output, want := range map[string]bool{
+		largest:                                  true,
+		`values: [{id: a, value: max(members)}]`: false,
+		`values: [{id: a, value: 'max(mean(by(flaps, "loss")))'}]`:                                          false,
+		`values: [{id: a, value: 'mean(where(flaps, {loss: "5%"}))'}]`:                                      false,
+		`tables: [{name: a, rows: [members], columns: [{label: A, value: max(loss)}]}]`:                     true,
+		`tables: [{name: a, rows: [loss], columns: [{label: A, value: loss}]}]`:                             false,
+		`figures: [{name: a, x: loss, series: [members], y: flaps}]`:                                        false,
+		`figures: [{name: a, x: loss, series: [members], y: flaps, reference: [{label: R, y: max(loss)}]}]`: true,
+	} {
+		assert.Equal(t, want, isNamed("", "[0%, 5%]", output), output)
+	}
+	assert.False(t, isNamed("", "[0, 0.05]", largest), "plain numbers were always right")
+	assert.True(t, isNamed("v0.0.0-"+release74e73ccc.time+"-74e73ccc", "[0%, 5%]", largest))
+	assert.False(t, isNamed("v0.0.0-20270101000000-0123456789ab", "[0%, 5%]", largest))
+}
