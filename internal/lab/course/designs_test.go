@@ -61,6 +61,8 @@ var rightDesigns = map[string]design{
 	"one partner, dead or alive":       {lesson: 8, lifecycle: onePartner},
 	"push/pull with a gossip timer":    {lesson: 8, sends: 8, quirks: ownGossipMessages | tellsAccused},
 	"push/pull with local health":      {lesson: 8, quirks: localHealth | tellsAccused},
+	"local health and a Min of 8 s":    {lesson: 8, timeout: 8, quirks: localHealth | tellsAccused},
+	"local health and slow gossip":     {lesson: 8, quirks: localHealth | pingsOnly},
 	"graceful leaves":                  {lesson: 9},
 	"leaves by piggybacking only":      {lesson: 9, lifecycle: noGoodbyes},
 	"leaves with memberlist's timers":  {lesson: 9, sync: 30, sends: 8, timeout: 4, k: 2, quirks: ownGossipMessages | tellsAccused},

@@ -45,6 +45,19 @@ func TestPushPullIsNotMistakenForEndlessGossip(t *testing.T) {
 	assert.True(t, slices.ContainsFunc(broken, func(r Result) bool { return r.Measure == "growth" }))
 }
 
+func TestQueuedGossipIsNotMistakenForABadMerge(t *testing.T) {
+	stage := Stages()[7]
+	slow := design{lesson: 8, sends: 30, quirks: localHealth | pingsOnly}
+	scene, err := newGrader(t).playLearner(program.Allow(t.Context(), slow), stage, 7)
+	require.NoError(t, err)
+	require.Greater(t, measures["verdicts"](scene).Value, stage.Promises[7].Bound)
+	assert.False(t, stage.judge([]playedScene{scene})[0].Broken())
+
+	scene, err = newGrader(t).playLearner(program.Allow(t.Context(), rfcDesign{bug: believesDeadEntries}), stage, 7)
+	require.NoError(t, err)
+	assert.True(t, stage.judge([]playedScene{scene})[0].Broken())
+}
+
 func TestCheckFailsIfThereIsNothingToTime(t *testing.T) {
 	for want, c := range map[string]struct {
 		stage int

@@ -61,6 +61,7 @@ var measures = map[string]func(playedScene) Finding{
 	"revivals":       playedScene.countRevivals,
 	"complete_lists": playedScene.timeCompleteLists,
 	"leaves":         playedScene.timeLeaves,
+	"merge_verdicts": playedScene.countMergeVerdicts,
 	"haste":          playedScene.compareSuspicions,
 	"load":           func(s playedScene) Finding { return s.meanLoad(s.End, s.countAllowedGossip()) },
 	"quiet_load":     func(s playedScene) Finding { return s.meanLoad(s.firstCrash(), 0) },

@@ -121,3 +121,39 @@ func (s playedScene) countRevivals() (f Finding) {
 	}
 	return f
 }
+
+// gossipLifetime is the number of messages after which a member must have stopped gossiping an update.
+// It allows for twice the lessons' 15 transmissions, or for gossip on pings only.
+const gossipLifetime = 40
+
+// countMergeVerdicts counts the false positives from the first one that a merged list causes. Earlier ones come from
+// gossip that was still queued when the partition ended, which happens to correct members with a health score.
+func (s playedScene) countMergeVerdicts() Finding {
+	first := slices.IndexFunc(s.Events, func(e scenario.Event) bool {
+		return e.At >= s.From && e.Kind == scenario.Faulty && e.SubjectRunning && s.comesFromList(e)
+	})
+	if first < 0 {
+		return Finding{}
+	}
+	s.From = s.Events[first].At
+	return s.countEvents(func(e scenario.Event) bool { return e.Kind == scenario.Faulty })
+}
+
+// comesFromList reports whether a member declares another dead on reading a list. The grader can't interpret
+// a message, so it looks for a sender that declared the same member dead too long ago to be gossiping about it.
+func (s playedScene) comesFromList(verdict scenario.Event) bool {
+	return slices.ContainsFunc(s.Messages, func(m *scenario.MessageRecord) bool {
+		if m.To != verdict.Observer || m.Read != verdict.At {
+			return false
+		}
+		// The sender may have declared it dead in the same instant.
+		listed, since := s.listingAt(m.From, verdict.Subject, m.Written+1)
+		sent := 0
+		for _, earlier := range s.Messages {
+			if earlier.From == m.From && since <= earlier.Written && earlier.Written < m.Written {
+				sent++
+			}
+		}
+		return !listed && sent >= gossipLifetime
+	})
+}

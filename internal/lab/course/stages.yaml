@@ -500,7 +500,7 @@
       network: *network
       faults: [{at: 2s, join: {members: 1}}, {at: 35s, crash: {ids: [4]}}]
     # The RFC's lists omit tombstones after 30 s, so this partition ends while they are recent. After a shorter one,
-    # members with a health score are still declaring the other side dead, and that gossip causes false positives too.
+    # members would still be gossiping about them, and merge_verdicts couldn't tell that gossip from a list.
     - story: From 2 s to 32 s, a partition separates members 0 to 3 from members 4 to 7.
       members: 8
       duration: 60s
@@ -556,8 +556,8 @@
       seeds: [6]
       hint: >-
         Choose probe targets from your current membership list, not from the members that you knew at startup.
-    - says: Healing a short partition causes at most BOUND false positives
-      measure: verdicts
+    - says: Merging lists after a short partition causes at most BOUND false positives
+      measure: merge_verdicts
       bound: 7
       seeds: [7]
       hint: >-
