@@ -207,7 +207,7 @@
 #let from-scorecard = [`repro list` names the experiments behind each row.]
 
 // scorecard has a row for each figure or table, across both columns. Those with published values are named by their
-// topic, because their outcome rates only the numbers. The others are named by their finding. Follow-ups are left to the text.
+// topic, because their finding can hold although their numbers miss. The others are named by their finding. Follow-ups are left to the text.
 #let scorecard(caption: none, ..papers) = {
   let row(p, l) = {
     let s = l.summary

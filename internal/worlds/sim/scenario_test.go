@@ -37,7 +37,7 @@ func TestBadSections(t *testing.T) {
 		{`system: {order: deployed, refute_confirm: false}`, `system.refute_confirm: false is not valid; expected true with precedence: deployed, or false with precedence: paper (you can also remove this key)`},
 		{`system: {precedence: published}`, `system.precedence: "published" is not valid; expected paper or deployed`},
 		{`system: {stream_timeout: 0s}`, `system.stream_timeout: 0s is not valid; expected a positive duration, such as "10s"`},
-		{`system: {gossip_interval: -1s}`, `system: gossip interval -1s is not valid; expected 0 to 8760h0m0s`},
+		{`system: {gossip_interval: -1s}`, `system.gossip_interval: -1s is not valid; expected 0 to 8760h0m0s`},
 		{`system: {lifeguard: {lha_suspicion: true, beta: 0.5}}`, `system.lifeguard.beta: 0.5 is not valid; expected 1 to 100`},
 		{`system: {lifeguard: {lha_probe: true, nack_share: 2}}`, `system.lifeguard.nack_share: 2 is not valid; expected more than 0 and at most 1`},
 		{`system: {wire: {codec: json}}`, `system.wire.codec: "json" is not valid; expected none or memberlist`},
