@@ -645,6 +645,7 @@ import "embed"
 //go:embed paper/burst.typ
 //go:embed paper/claims.md
 //go:embed paper/figures/agreement-real-network.svg
+//go:embed paper/figures/agreement-startup.svg
 //go:embed paper/figures/attacks2006-disorder-synthetic-internet.svg
 //go:embed paper/figures/currey2019-attack-list-swim-lifeguard.svg
 //go:embed paper/figures/currey2019-attack-list.svg
@@ -669,6 +670,8 @@ import "embed"
 //go:embed paper/figures/vivaldi2004-contact-error.svg
 //go:embed paper/figures/vivaldi2004-dimensions-planetlab.svg
 //go:embed paper/figures/vivaldi2004-neighbours-p95-planetlab490.svg
+//go:embed paper/figures/vivaldi2004-neighbours-planetlab490.svg
+//go:embed paper/figures/vivaldi2004-newcomers-displacement.svg
 //go:embed paper/figures/vivaldi2004-newcomers-error.svg
 //go:embed paper/figures/vivaldi2004-placements-cities.svg
 //go:embed paper/figures/vivaldi2004-sphere-radius-planetlab490.svg
