@@ -18,6 +18,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/swimlab/swimlab"
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
@@ -33,6 +34,10 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"repro": func() {
 			s := &session{worlds: dice, code: code, carried: os.DirFS(os.Getenv("CARRIED"))}
+			os.Exit(s.execute(os.Args[1:], os.Stdout, os.Stderr))
+		},
+		"repro-with-simulator": func() {
+			s := &session{worlds: allWorlds, code: sourcesIn(swimlab.Source), carried: os.DirFS(os.Getenv("CARRIED"))}
 			os.Exit(s.execute(os.Args[1:], os.Stdout, os.Stderr))
 		},
 	})
