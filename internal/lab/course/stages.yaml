@@ -624,7 +624,7 @@
         refute it with that incarnation plus one. A member that left must be able to come back in the same way.
     - says: A leave after a quick restart takes effect within BOUND
       measure: leaves
-      bound: 7
+      bound: 5 # correct members need under 3 s, and the lan settings detect a crash in about 6 s
       unit: s
       seeds: [3]
       hint: >-
