@@ -23,7 +23,7 @@ func keepsCoordinates(s *scenario.Scenario) bool {
 }
 
 func restartsUnderSameName(s *scenario.Scenario) bool {
-	return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Restart != nil && f.Restart.SameName })
+	return slices.ContainsFunc(s.Faults, keepsNames)
 }
 
 // mayChangeMembers is false if the initial members, and only they, are certain to run for the whole trial.
