@@ -137,9 +137,12 @@ func (s *session) upToDate(l *lab.Lab, definitions []*define.Definition, plans [
 		return nil
 	}
 	found, err := verified(l, definitions, published)
+	if err == nil && found.HasOnlyOrphans() { // Another run wouldn't help.
+		return failure{fmt.Errorf("%s %s; correct the document or the definition, and then pack again", found.Different[0].Name, found.Different[0].Problem)}
+	}
 	if err == nil && len(found.Different) > 0 {
 		err = failure{fmt.Errorf("%s: %s; run `%s run %s` to update paper/, and then pack again",
-			found.Different[0].Name, found.Different[0].Problem, s.nameCommand(), strings.Join(args, " "))}
+			found.Different[0].Name, found.Different[0].Problem, s.nameCommand(), strings.Join(found.ListToRun(args), " "))}
 	}
 	return err
 }

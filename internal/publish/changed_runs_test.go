@@ -55,6 +55,24 @@ func TestChangedClusterSizeOutdatesAnInheritedTitleAndCaption(t *testing.T) {
 	assert.Contains(t, figures.PlainFigures(o.Figures)[0].Caption, "Original caption: 17 processes")
 }
 
+func TestCaptionAboutWhatDidNotRunIsMarkedAsTheOriginal(t *testing.T) {
+	for _, c := range []struct {
+		change            string
+		isFigure, isTable bool // whether their first caption is marked
+	}{
+		{"title: The same", false, false},
+		{"sweep: {config: [swim, lifeguard]}", true, false},
+		{"system: {ping_req_members: 2}", true, true},
+	} {
+		d, err := define.ParseQuestion([]byte("extends: lifeguard2018/interval\n"+c.change), "../..")
+		require.NoError(t, err)
+		o, err := figures.MakeUpOutcome(planSmoke(t, d, nil))
+		require.NoError(t, err)
+		assert.Equal(t, c.isFigure, strings.HasPrefix(figures.PlainFigures(o.Figures)[0].Caption, "Original caption: "), c.change)
+		assert.Equal(t, c.isTable, strings.HasPrefix(figures.PlainTables(o.Tables)[0].Caption, "Original caption: "), c.change)
+	}
+}
+
 func TestSetupOmitsNestedKeysThatAVariantSets(t *testing.T) {
 	d, err := define.ParseQuestion([]byte("extends: lifeguard2018/threshold\nsweep: {config: [lifeguard, swim]}"), "../..")
 	require.NoError(t, err)

@@ -3,6 +3,7 @@ package publish
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -59,6 +60,22 @@ func TestUsedFileThatNothingGeneratesNeverVerifies(t *testing.T) {
 			assert.NotContains(t, lock.Files, stale)
 		})
 	}
+}
+
+func TestUsedFileOfAnExperimentThatHasNotRunNamesIt(t *testing.T) {
+	withTable := small("3") + "tables: [{name: waits, columns: [{label: Wait, value: mean(wait)}]}]\n"
+	root := toy.Repository(t, map[string]string{"dice/a.yaml": withTable, "dice/b.yaml": strings.ReplaceAll(withTable, "dice/a", "dice/b")})
+	writePaper(t, root, `#generated-table("dice-b-waits")`)
+	begun(t, root, "dice/a")()
+
+	l := newLab(t, root, nil)
+	definitions, err := l.Discover()
+	require.NoError(t, err)
+	v, err := Verify(l, definitions, nil)
+	require.NoError(t, err)
+	assert.Contains(t, v.Different, FileProblem{"paper/tables/dice-b-waits.typ", "is used by a document, but dice/b hasn't been run"})
+	assert.False(t, v.HasOnlyOrphans())
+	assert.Equal(t, []string{"dice/a", "dice/b"}, v.ListToRun([]string{"dice/a"}))
 }
 
 func verifyAll(t *testing.T, root string) *Verification {

@@ -15,6 +15,9 @@ import (
 // written in YAML, and with the word that was surely meant. given is the value at the key, if known.
 func Explain(key *keys.Error, given any) *keys.Error {
 	plain := *key
+	if key.Key == LifeguardKey && strings.HasPrefix(key.Want, "a mapping") {
+		plain.Want = "true, false, or " + key.Want
+	}
 	if unknown, is := errors.AsType[*keys.Unknown](key.Err); is {
 		near := DidYouMean(unknown.Word, unknown.Known)
 		if meant := ForeignWords[unknown.Word]; near == "" && slices.Contains(unknown.Known, meant) {

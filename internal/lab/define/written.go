@@ -43,7 +43,8 @@ func (d *Definition) findVariantWriter(axis Axis, matches func(item any) bool) *
 func (d *Definition) explainInheritedAxes(axes ...Axis) string {
 	for _, axis := range axes {
 		if d.base != nil && d.base.Sweep[axis.SweepKey()] != nil {
-			return fmt.Sprintf(" (the %s axis is inherited from %s; to remove it, write `sweep: {%s: null}`)", axis.Name, d.base.ID, axis.SweepKey())
+			return fmt.Sprintf(" (the %s axis is inherited from %s; to change its values, write them under %s; to remove it, write `sweep: {%[3]s: null}`)",
+				axis.Name, d.base.ID, axis.SweepKey())
 		}
 	}
 	return ""

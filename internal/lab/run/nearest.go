@@ -74,9 +74,9 @@ func differences(had, wanted map[string]any) []string {
 		case strings.HasPrefix(key, "measure."):
 			different = append(different, "different metrics")
 		case !was:
-			different = append(different, fmt.Sprintf("no %s instead of %v", key, now))
+			different = append(different, fmt.Sprintf("%s unset instead of %v", key, now))
 		case !is:
-			different = append(different, fmt.Sprintf("%s=%v instead of none", key, before))
+			different = append(different, fmt.Sprintf("%s=%v instead of unset", key, before))
 		default:
 			different = append(different, fmt.Sprintf("%s=%v instead of %v", key, before, now))
 		}

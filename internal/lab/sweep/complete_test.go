@@ -26,8 +26,9 @@ func readPrintedSettings(t *testing.T, tables []table.Table, configuration strin
 		for row := range slices.Chunk(printed.Texts()[len(printed.Columns):], len(printed.Columns)) {
 			isAboutOthers := func(level string) bool { return !strings.Contains(" "+configuration+" ", " "+level+" ") }
 			key, text := row[len(row)-3], row[len(row)-2]
-			if _, isRead := values[key]; row[0] == "otherwise" && isRead ||
-				row[0] != "otherwise" && len(row) == 4 && slices.ContainsFunc(strings.Fields(row[0]), isAboutOthers) {
+			isFallback := strings.HasPrefix(row[0], "any other ")
+			if _, isRead := values[key]; isFallback && isRead ||
+				!isFallback && len(row) == 4 && slices.ContainsFunc(strings.Fields(row[0]), isAboutOthers) {
 				continue
 			}
 			var value any

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/keys"
 )
 
 // listAssignmentsTo returns what overrides the sections in one configuration, in the order in which it applies.
@@ -150,4 +152,46 @@ func Inquire(world trial.World, spec trial.Spec) (unread trial.Unread, err error
 		return unread, nil
 	}
 	return nil, err
+}
+
+// findSingleValue returns the section above a level's path to which the definition gives a single value instead, as in
+// `lifeguard: off`. It returns "" if there is none, or if the level is the likelier mistake, as in system.members.count.
+func (p *Grid) findSingleValue(axis define.Axis, level define.Level, path string) string {
+	steps := strings.Split(path, ".")
+	for depth := 2; depth < len(steps); depth++ {
+		section := strings.Join(steps[:depth], ".")
+		if _, isSingle := define.ScalarText(valueAt(sectionsOf(p.Definition), section)); !isSingle {
+			continue
+		}
+		setter := p.findAuthor("sweep", axis.SweepKey())
+		if axis.Key == "" {
+			setter = authorOf(p.Definition.AuthorOfVariantKey(axis, level, path))
+		}
+		if section == define.LifeguardKey || p.findAuthor(steps[:depth]...) > setter {
+			return section
+		}
+	}
+	return ""
+}
+
+// blameSingleValue rejects the value that [Grid.findSingleValue] found.
+func (p *Grid) blameSingleValue(section, path string, axis define.Axis) error {
+	want := fmt.Sprintf("a mapping of keys to values, because the %s axis sets %s", axis.Name, path)
+	if section == define.LifeguardKey {
+		want = "a mapping of keys to values" // [define.Explain] adds the shorthand.
+	}
+	return p.Definition.Wrap(&trial.KeyError{Key: section, Got: valueAt(sectionsOf(p.Definition), section), Want: want})
+}
+
+// listInheritedAxes names the base's axes, if an extension sweeps an unknown name. The author may have meant one of them.
+func (p *Grid) listInheritedAxes(a *assignment, key *trial.KeyError) string {
+	unknown, is := errors.AsType[*keys.Unknown](key.Err)
+	if !is || unknown.IsValue || a.place != inAxis || p.Definition.Base() == nil || p.Axes[a.axis].SweepKey() != unknown.Word {
+		return ""
+	}
+	var names []string
+	for _, axis := range p.Definition.Base().Axes {
+		names = append(names, axis.SweepKey())
+	}
+	return strings.Join(names, ", ")
 }

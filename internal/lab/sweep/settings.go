@@ -61,8 +61,10 @@ func (p *Grid) describeTrials() Setting {
 		return Setting{"trials", p.Trials, "--set"}
 	case d.Control() != nil:
 		return Setting{"trials", p.Trials, "control " + d.Control().Name}
+	case p.definitionOf(p.findAuthor("trials", profile)).Written("trials", profile) == nil:
+		return Setting{"trials", p.Trials, "default"}
 	default:
-		return Setting{"trials", p.Trials, "profile " + profile}
+		return Setting{"trials", p.Trials, p.nameDefinition(p.definitionOf(p.findAuthor("trials", profile)))}
 	}
 }
 
@@ -101,6 +103,8 @@ func (f sourceFinder) describeSource(s settings.Setting, applied map[string]*ass
 	switch {
 	case s.Preset != "":
 		return "preset " + s.Preset
+	case s.WrittenAt == "" && s.Key == "run.duration":
+		return "the faults"
 	case s.WrittenAt == "":
 		return "default"
 	case a == nil && s.Key == "worlds" && f.World != nil && f.World.Name() != d.Worlds[0]:
@@ -110,9 +114,9 @@ func (f sourceFinder) describeSource(s settings.Setting, applied map[string]*ass
 	case a == nil && !d.States(s.Key) && s.Key == "worlds":
 		return "default"
 	case a == nil && (s.Key == "worlds" || s.Key == "measure"):
-		return nameDefinition(d.AuthorOf(s.Key))
+		return f.nameDefinition(d.AuthorOf(s.Key))
 	case a == nil:
-		return nameDefinition(f.definitionOf(original))
+		return f.nameDefinition(f.definitionOf(original))
 	}
 	return f.nameAssignment(a)
 }
@@ -131,7 +135,7 @@ func (p *Grid) nameAssignment(a *assignment) string {
 	case a.place == inVariant:
 		return "variant " + a.level.Name
 	}
-	return nameDefinition(p.definitionOf(a.author))
+	return p.nameDefinition(p.definitionOf(a.author))
 }
 
 // definitionOf returns the grid's definition, or the one among its bases that an author stands for.
@@ -143,10 +147,14 @@ func (p *Grid) definitionOf(by author) *define.Definition {
 	return d
 }
 
-func nameDefinition(d *define.Definition) string {
+// nameDefinition gives a base with its version, because a later one may have other values.
+func (p *Grid) nameDefinition(d *define.Definition) string {
 	if d.Loose() {
 		return d.File()
 	}
 	id, _, _ := strings.Cut(d.ID, "~") // A control has its experiment's sections.
+	if authorOf(d) < authorOf(p.Definition) {
+		return d.Pinned()
+	}
 	return id
 }

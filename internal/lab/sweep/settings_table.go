@@ -58,7 +58,7 @@ func (c *column) merge(cells []int) Setting {
 			sources = append(sources, source)
 		}
 	}
-	kindOf := func(source string) string { // There may be dozens of variants, so they are counted.
+	kindOf := func(source string) string { // There may be dozens of variants, so more than two are counted.
 		if strings.HasPrefix(source, "variant ") {
 			return "variant"
 		}
@@ -66,9 +66,10 @@ func (c *column) merge(cells []int) Setting {
 	}
 	var parts []string
 	for _, ofKind := range groupBy(sources, kindOf) {
-		if parts = append(parts, ofKind[0]); len(ofKind) > 1 {
-			parts[len(parts)-1] = number.Counted(len(ofKind), "variant")
+		if len(ofKind) > 2 {
+			ofKind = []string{number.Counted(len(ofKind), "variant")}
 		}
+		parts = append(parts, ofKind...)
 	}
 	return Setting{c.key, c.settings[cells[0]].Value, strings.Join(parts, " or ")}
 }
@@ -116,9 +117,13 @@ func (p *Grid) tabulateDifferences(list SettingList) table.Table {
 				}
 			}
 		}
+		var names []string
+		for _, at := range columns[0].axes {
+			names = append(names, p.Axes[at].Name)
+		}
 		for _, c := range columns {
 			if usual[c] != notListed {
-				c.addRow(&t, "otherwise", slices.DeleteFunc(Indexes(c.value), func(cell int) bool { return c.value[cell] != usual[c] }))
+				c.addRow(&t, "any other "+strings.Join(names, " and "), slices.DeleteFunc(Indexes(c.value), func(cell int) bool { return c.value[cell] != usual[c] }))
 			}
 		}
 	}

@@ -43,7 +43,7 @@ func TestSettingsSayWhereEachValueCameFrom(t *testing.T) {
 	assert.Subset(t, got, map[string]string{
 		"system.phases":                "uniform from default",
 		"system.suspicion_mult":        "5 from preset memberlist-2017",
-		"system.keep_pace":             "true from lifeguard2018/threshold",
+		"system.keep_pace":             "true from " + p.Definition.Base().Pinned(),
 		"system.members":               "32 from mine/x",
 		"run.duration":                 "100s from profile smoke",
 		"system.ping_timeout":          "400ms from --set",
@@ -66,7 +66,7 @@ func TestDifferencesAppearOncePerAxisValue(t *testing.T) {
 	require.NoError(t, err)
 	rows = strings.Join(p.SettingTables(p.ListSettings())[1].Texts(), "|")
 	assert.Equal(t, 3, strings.Count(rows, "|system.lifeguard.buddy|"), "two of five variants set it")
-	assert.Contains(t, rows, "|otherwise|system.lifeguard.buddy|false|preset memberlist-2017")
+	assert.Contains(t, rows, "|any other config|system.lifeguard.buddy|false|preset memberlist-2017")
 }
 
 func TestIdenticalVariantsAreNamed(t *testing.T) {
@@ -84,9 +84,27 @@ func TestIdenticalVariantsAreNamed(t *testing.T) {
 	}
 	assert.Empty(t, b.warnOf(t, change{threshold, "sweep: {system.lifeguard.beta: [2, 4]}", ""}), "a baseline may ignore an axis")
 	assert.Contains(t, b.warnOf(t, change{threshold, "sweep: {config: [{name: mine, extends: lifeguard}]}", ""}), "trials: lifeguard, mine.")
-	repaired := b.warnOf(t, change{threshold, pair + "system: {preset: lan, lifeguard: false}", ""})
-	assert.Contains(t, repaired, "your value of system.lifeguard is used in 1 of 2")
-	assert.Equal(t, 1, strings.Count(repaired, "Warning"))
+}
+
+func TestAdviceUndoesAPresetThatChangesTheVariants(t *testing.T) {
+	const threshold = "lifeguard2018/threshold"
+	b := openBuiltIns(t)
+	assert.Contains(t, b.warnOf(t, change{threshold, "system: {preset: lan}", ""}), "also write `system: {lifeguard: false}`")
+	assert.Contains(t, b.warnOf(t, change{threshold, "", "preset=wan"}), "also pass `--set system.lifeguard=false`")
+	for _, c := range []change{{threshold, "system: {preset: lan, lifeguard: false}", ""}, {threshold, "", "preset=wan system.lifeguard=false"}} {
+		repaired := b.warnOf(t, c)
+		assert.Contains(t, repaired, "system.lifeguard is used in 1 of 5")
+		assert.NotContains(t, repaired, "Warning")
+	}
+	assert.Contains(t, b.warnOf(t, change{threshold, "system: {preset: deployed, lifeguard: false}", ""}), "Warning", "deployed has no Lifeguard to undo")
+}
+
+func TestTrialsAndDurationNameTheirSource(t *testing.T) {
+	p, err := openBuiltIns(t).planChange(t, change{"lifeguard2018/interval", "id: mine/x\ntrials: {smoke: 2}", ""})
+	require.NoError(t, err)
+	shared := fmt.Sprint(p.ListSettings().Shared)
+	assert.Contains(t, shared, "{trials 2 mine/x}")
+	assert.Regexp(t, `\{run.duration \S+ the faults\}`, shared)
 }
 
 func TestControlsMayMakeVariantsIdentical(t *testing.T) {
@@ -184,6 +202,15 @@ func TestErrorNamesItsCause(t *testing.T) {
 		{"swim2002/fig2", "", "gossip_interval=1s"}:                                   "--set system.gossip_interval=1s: ",
 		{"swim2002/fig2", "", "gossip_interval=3s"}:                                   "system.gossip_nodes: 0 is not valid",
 		{"swim2002/fig2", "", "precedence=deployed"}:                                  "system.stop_when_excluded: this key has no effect with system.precedence",
+		{threshold, "system: {lifeguard: off}", ""}:                                   "system.lifeguard: off is not valid; expected true, false, or a mapping",
+		{"swim2002/fig2", "system: {lifeguard: off}", ""}:                             "system.lifeguard: off is not valid; expected true, false, or a mapping",
+		{threshold, "sweep: {loss: [0, 0.1]}", ""}:                                    "did you mean network.loss?",
+		{threshold, "system: {duration: 9s}", ""}:                                     "did you mean run.duration?",
+		{threshold, "system: {beta: 2}", ""}:                                          "did you mean system.lifeguard.beta?",
+		{threshold, "system: {lifeguard: {alpha: 2}}", ""}:                            "did you mean system.suspicion_mult?",
+		{threshold, "lifeguard: false", ""}:                                           "did you mean system.lifeguard?",
+		{threshold, "sweep: {variant: [swim]}", ""}:                                   "config), or one of",
+		{threshold, "sweep: {blocked: [8s]}", ""}:                                     "write them under faults.0.slow.blocked",
 		{"swim2002/fig2", "", "seed=7"}:                                               "a path such as run.seed_offset",
 		{"swim2002/fig2", "", "ping_timout=1s"}:                                       "a path such as system.ping_timeout",
 		{"vivaldi2004/time-step", "", "zzz=1"}:                                        "a path such as system.protocol",

@@ -1,0 +1,88 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
+)
+
+// This file covers a new preset under inherited variants, which may rely on what the old preset left off.
+
+const presetKey = "system.preset"
+
+// findChangedByPreset is [Grid.findChangedDefaults] for the values that a new preset brings with it.
+// For example, lan turns on lha_probe.
+func (p *Grid) findChangedByPreset(change *assignment) (found []conflict) {
+	var resolver settings.Resolver
+	former := p.definitionOf(change.author - 1).System["preset"]
+	relying := map[string][]assignment{} // by key and value
+	for i, c := range p.Configurations {
+		before := c.Spec
+		if !change.appliesTo(c) || !change.holdsIn(c.Spec) || setPath(&before, presetKey, former) != nil {
+			continue
+		}
+		was := resolver.System(before)
+		for _, s := range resolver.System(c.Spec).Settings {
+			old, isListed := was.Find(s.Key)
+			if s.Preset == "" || !isListed || isSameValue(old.Value, s.Value) {
+				continue
+			}
+			id := fmt.Sprint(s.Key, "=", s.Value)
+			if _, isKnown := relying[id]; !isKnown {
+				relying[id] = p.findVariantsThatRelyOnDefault(pathValue{s.Key, s.Value}, change.author)
+			}
+			for _, variant := range relying[id] {
+				if variant.appliesTo(c) && !givesKey(variant.level.Set, presetKey) {
+					found = append(found, conflict{wanted: &variant, leaf: change.pathValue, cell: i, winner: change, former: pathValue{s.Key, old.Value}})
+				}
+			}
+		}
+	}
+	return found
+}
+
+// adviseUndoingPreset shows how to give variants back the values that a new preset took from them.
+// It returns "" if the conflicts have another cause.
+func adviseUndoingPreset(group []conflict) string {
+	var former []assignment
+	for _, c := range group {
+		if c.former.path != "" && !slices.ContainsFunc(former, func(a assignment) bool { return a.path == c.former.path }) {
+			former = append(former, assignment{pathValue: c.former})
+		}
+	}
+	if former == nil {
+		return ""
+	}
+	var flags []string
+	spec := sectionsOf(&define.Definition{})
+	for _, a := range joinLifeguard(former) {
+		flags = append(flags, fmt.Sprintf("`--set %s=%s`", a.path, formatValue(a.value)))
+		tree, _ := replace("", spec.Parameters(), strings.Split(a.path, "."), a.value) // can't fail, because the paths don't overlap
+		spec.System, _ = tree.(map[string]any)["system"].(map[string]any)
+	}
+	if group[0].winner.place == inFlag {
+		return "To keep what the labels mean, also pass " + strings.Join(flags, " and ") + "."
+	}
+	return fmt.Sprintf("To keep what the labels mean, also write `system: %s`.", inYAML(spec.System))
+}
+
+// undoesPreset reports whether an inherited variant overrides a value that only takes back what a new preset changed.
+// The variants then mean what they did in the base.
+func (p *Grid) undoesPreset(c conflict, resolver *settings.Resolver) bool {
+	if c.winner == nil || c.winner.place != inVariant || c.winner.author >= c.wanted.author || c.wanted.axis != noAxis {
+		return false
+	}
+	base := p.Configurations[c.cell].Spec
+	preset := base.System["preset"]
+	base.System = p.definitionOf(c.winner.author).System
+	changed := base
+	if setPath(&changed, presetKey, preset) != nil {
+		return false
+	}
+	was, wasListed := resolver.System(base).Find(c.leaf.path)
+	now, isListed := resolver.System(changed).Find(c.leaf.path)
+	return wasListed && isListed && isSameValue(was.Value, c.leaf.value) && !isSameValue(now.Value, c.leaf.value)
+}
