@@ -4,7 +4,12 @@
 //
 // In the resulting program, map order, select, the order of simultaneous timers, and math/rand depend only on the seed
 // that the simulator sends. Use such a program only for tests. The changes reach the compiler through -overlay,
-// so the Go installation stays as it is.
+// so the Go installation stays as it is. Go allows no overlay on a toolchain that it downloaded itself, so such a
+// toolchain is copied to swimlab/gokit in the user's cache directory.
+//
+// The edits (patch.go) also let each goroutine run until it blocks, and keep real time from deciding which goroutine
+// gets a mutex. They are tested with Go 1.26.8 and 1.27.3 on Linux (amd64). With anything other than 1.26 or 1.27, the
+// build stops and says how to select a supported version.
 package main
 
 import (
