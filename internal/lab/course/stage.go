@@ -3,6 +3,9 @@
 // A stage in stages.yaml has scenes and promises. A scene is one trial, with a fault that is made for one idea or
 // one common bug; learners know it by its seed. A promise bounds a measure (measures.go, membership.go, traffic.go, sizes.go),
 // which sees only what members say and how much they send. So every design passes that keeps the promises.
+// Prescribing the messages that members exchange would reject correct designs that differ from ours.
+//
+// Stages aren't experiments, because a stage passes or fails, and needs no confidence intervals, lockfile, or scorecard.
 package course
 
 import (

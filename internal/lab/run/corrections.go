@@ -42,6 +42,10 @@ type correction struct {
 // corrections has an entry for each cause under "Corrected results" in CHANGELOG.md since release 1f8bb447, if it can change
 // the numbers that a user's definition publishes. That excludes --set and recordings, whose published values stay the same.
 // Only append to it, because stored results record its length.
+//
+// A user who sets a correction's key to restore the old model keeps using the results that they stored before the
+// correction. The recorded length tells those from newer ones. If a definition sets such a key and its own stored results
+// lack the length, we assume that they predate the correction, and the recomputed sample tests the assumption.
 var corrections = []correction{
 	{
 		last: release1f8bb447, mistake: "wrongly included the warm-up",
