@@ -82,11 +82,25 @@ func newJoinCommand() *cobra.Command {
 		Long: `Join a cluster through the member at HOST:PORT, print the membership list, and then log joins,
 leaves, failures and suspicions as they happen. When you press Ctrl-C or --for expires, repro
 leaves gracefully. It then summarizes the suspicions and the likely cause of any false ones.
+The port defaults to 7946.
 
 By default, repro is an observer. It prints its own suspicions and failure detections, but doesn't
 gossip them, reconnect to dead members or forward Serf user events. It does answer probes,
 acknowledge Serf queries, and take part in key rotation. Set --preset to match the cluster's
 timing profile, or the suspicions that repro prints will be unreliable.
+
+In clusters of up to 128 members, an observer announces its join and leave directly to each member.
+It also has these side effects:
+  - It performs indirect probes for others, so it can keep a member alive that nobody else can
+    reach.
+  - A push/pull sync with it repairs nothing, which slows recovery in a cluster of one or two
+    members.
+  - If it loses contact with the cluster, a member that joins through it is isolated until contact
+    returns. Don't use it as a join address.
+  - It counts toward the cluster size but never confirms a suspicion. With exactly three other
+    members, this raises the suspicion timeout from 4 s to 11 s.
+
+With --full-member, repro acts like a regular member, and can get healthy members declared dead.
 
 Before you join a production cluster (see also docs/troubleshoot-a-cluster.md):
   - Alertmanager, Olric and Weaviate treat every member, including repro, as one of their instances.
