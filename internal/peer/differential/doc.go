@@ -15,4 +15,14 @@
 //	go test ./differential -run RandomStories -stories 2500       # groups of only our members heal
 //
 // The same network serves those stories, and the tests of an application's gossip beside memberlist's.
+//
+//	go test ./differential -v -run Spread
+//
+// This gossips 1,000 broadcasts among 64 members and prints the delivery times. It fails if swim/live loses a
+// broadcast, is much slower than memberlist, or sends 1% more bytes.
+//
+//	go test ./differential -v -run HeavyLoss
+//
+// This fails if running members are missing for 100 s or more, as the mean of 60 runs of swim/live. That exceeds the
+// mean in ../README.md by four standard errors of the difference, so it catches only a large regression.
 package differential

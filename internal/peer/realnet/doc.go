@@ -8,4 +8,5 @@
 //
 // Each member is a process in its own network namespace. A bridge in another namespace connects them and injects the
 // faults. The namespaces have no names and no link to the host's network, and the kernel removes them when realnet exits.
+// It runs eight clusters at a time beside one without faults, and repeats a batch if that control misses an ack.
 package main
