@@ -136,7 +136,9 @@ func writePage(machine string, outputs [][]byte) (string, error) {
 		return "", fmt.Errorf("the conclusion lacks a value; want the rows %q and %q", lifeguardRow, millionRow)
 	}
 	return fmt.Sprintf("# Performance\n\n"+
-		"On Lifeguard's main experiment, memberlist v0.1.0 in virtual time uses %s times as much CPU time as the simulator. Simulating an idle cluster of a million members takes %s bytes per member.\n\n"+
+		"On Lifeguard's main experiment, HashiCorp's memberlist library (v0.1.0) uses %s times as much CPU time as the simulator. "+
+		"Both run in *virtual time*, on a simulated clock that jumps from one event to the next instead of waiting. "+
+		"Simulating an idle cluster of a million members takes %s bytes per member.\n\n"+
 		"For the time, memory, and disk space that the experiments need, see [Run experiments](run-experiments.md#time-memory-and-disk-space).\n\n"+
 		"`make speed` generates this page. Each table comes from a single run on this machine: %s.\n"+
 		"Rates in the first two tables are based on CPU time. A virtual machine's speed varies, so the ratios are more reliable than the absolute times.\n%s",
