@@ -6,8 +6,9 @@ question: Does an update spread in the simulator as fast as in memberlist?
 method: |
   One member leaves gracefully, and we measure how long the update takes to reach each other member. We use a leave because it
   has one source and a known start time, whereas memberlist doesn't report when a suspicion starts. memberlist also reports a
-  leave and a death in the same way, so its members count as having missed a leave only if their own suspicion of the leaver
-  timed out.
+  leave and a death in the same way, so its members count as having missed a leave only if they still list the leaver, or if
+  their own suspicion of it timed out. infection_missed is therefore a lower bound with the library, because it doesn't count the
+  members that hear of such a death through gossip.
 
   We set the tolerance before running memberlist. It is three standard errors of the difference between two means of 40 medians,
   using the simulator's standard deviation of 0.068 periods. Each simulated trial pools 10 runs, which we decided after seeing

@@ -50,6 +50,11 @@ tables:
       - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 1}
       - {label: Failed probes, value: mean(probe_failures), digits: 1}
+    notes:
+      - >-
+        With the calibrated costs, the simulator's count for slow members ranges from 2.3 times too high to 1.2 times too low.
+        With 8.2 s stalls and 16 ms gaps, healthy processes report 21.4 false positives, compared with 2.9 for the calibrated
+        costs (7.4 times too low) and 0.4 for the doubled costs (53 times too low).
 values:
   - {id: real, value: 'mean(by(where(false_positives, {code: real}), "cell")) - mean(by(where(false_positives_at_healthy, {code: real}), "cell"))', digits: 0}
   - {id: real-burst, value: 'max(where(false_positives_at_healthy, {code: real}))', digits: 0}

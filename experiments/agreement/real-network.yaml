@@ -8,7 +8,8 @@ method: |
   Ten members with LAN defaults ran on one machine, each in its own Linux network namespace, and nftables injected the faults.
   The library is unmodified memberlist v0.7.0, except in the last two scenarios, which use swim/live. This experiment only
   computes the predictions. The measured values come from internal/peer/realnet, and are means of six runs (five for "No fault").
-  Each batch of runs included a cluster without faults as a control, and no batch had to be discarded.
+  Each batch of runs included a cluster without faults as a control, and no batch had to be discarded. Four more scenarios that
+  we predicted have no measurements.
 
   We saved the scenarios and predictions before measuring anything, and fitted nothing. After seeing runs that aren't counted,
   we corrected the metric for TCP acks, fixed swim/live, and chose the checks and their 20% tolerance. The checks treat the
@@ -115,6 +116,23 @@ tables:
       - {label: "Bytes, measured", known: read, digits: 0, # measured: bytes_sent
          published: [[control, 139100], [kill, 41830], [vanish, 40680], [loss20, 638800], [loss40, 1100000], [loss60, 702500], [lossy, 505200],
                      [noudp, 217200], [oneway, 192200], [cut20, 183000], [cut90, 220000], [stop20, 78680], [live, 585800], [combined, 599000]]}
+    notes:
+      - >-
+        With long partitions, memberlist counts a probe as failed even if its target was declared dead meanwhile, whereas the
+        simulator cancels the probe.
+      - >-
+        After the one-way block, real clusters healed less often than predicted. Logs suggest that the blocked member has
+        suspected or removed every peer, and memberlist doesn't sync with suspects, whereas the simulator does. We haven't
+        tested this cause.
+      - >-
+        swim/live's members are missing for longer than predicted. The simulator has no address verification, which is one of
+        the causes of slow returns (internal/peer/README.md). The six runs range from 2 s to 182 s, so the size of this miss is
+        uncertain.
+      - >-
+        We can't explain why the simulator predicts too few TCP acks at 60% loss, or too little traffic for the combined
+        detector. In both scenarios with 40% loss, members were missing far more briefly than predicted. At that loss rate, the
+        combined detector also refuted less often and removed a crash later than predicted. With only six runs, these three
+        differences may be chance.
   - name: lists
     title: Membership lists
     caption: The last two columns give the fraction of runs that ended with correct lists at all members.

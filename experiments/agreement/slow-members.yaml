@@ -61,6 +61,18 @@ tables:
       - {label: Failed probes, value: mean(probe_failures), digits: 0}
       - {label: Messages, value: mean(messages_sent), digits: 0}
       - {label: Slow members detected, value: mean(anomaly_detected), digits: 2}
+    notes:
+      - >-
+        When many members are slow, the broadcast queue in memberlist and in the deployed preset can drop a refutation. Every
+        healthy member may then declare the suspect dead. This doesn't happen with a lossless queue.
+      - >-
+        In virtual time, memberlist finishes each packet before reading the next, so a suspicion can expire while its refutation
+        is still queued. In real time (agreement/loopback-slow-members), v0.7.0 handles refutations first, which reduces
+        Lifeguard's false positives, although no check covers this. v0.1.0 always reads in order. The simulator follows the
+        real-time behavior unless you set per_message: 1ns on the slow fault.
+      - >-
+        On two cores, 128 memberlist members report far fewer false positives in real time than in virtual time. Setting
+        per_message: 500us has the same effect in the simulator.
 claims:
   - id: probe-failures
     statement: As many probes of healthy members fail in memberlist as in the simulator

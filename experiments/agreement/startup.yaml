@@ -17,9 +17,9 @@ method: |
   counts as 300 s, so a mean that includes such a cluster is a lower bound. The time until the lists are 99.9% full shows whether
   a few missing entries account for a delay. The paper has no such value.
 
-  We chose the checks after a pilot with the `lan` preset, which gave 51, 73, and 99 s. With 1,000 processes, the pilot also
-  tried no push/pull (no change), `memberlist-2017` (49 and 60 s), 36-byte names (68 s), and `deployed` (52 s in one trial, and
-  still incomplete at 90 s in the other). These trials use other seeds than the pilot.
+  We chose the checks after a pilot on other seeds, which tried the `lan`, `memberlist-2017`, and `deployed` presets, no push/pull,
+  and 36-byte names. The long names took about a third longer, and one of the pilot's two `deployed` clusters was still
+  incomplete when it ended at 90 s.
 worlds: [simulation]
 system:
   protocol: swim
