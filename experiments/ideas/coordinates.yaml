@@ -10,7 +10,8 @@ method: |
 
   Three scenarios have no attackers: a steady network for 800 s, the same network for 60 s, and a 196-host network where a third
   of the uplinks become ten times slower 200 s before the end. In the other three, 20% of the hosts are malicious. Each of them
-  claims its own error estimate between 0.01 and 0.5, a range that includes the estimates of honest hosts.
+  claims its own error estimate between 0.01 and 0.5, a range that includes the estimates of honest hosts, so a defense can't
+  recognize the attackers by one value.
 
   Five alternative Vivaldi configurations show what tuning alone can achieve. We chose them without a search, after seeing
   results on ideas/coordinates@1, and fixed the scoring in advance. To confirm a result on fresh seeds, add --set

@@ -13,6 +13,9 @@ method: |
   used a cluster with two updates per second. We fixed this model before running the experiment. The other values of the
   distress axis show how much it matters.
 
+  The model lacks two sources of bursts. Its stalls are too short for a suspicion to expire before it is sent, and a simulated
+  `dead` message can't race with a refutation (docs/memberlist.md, "Suspicion timeout race").
+
   An overloaded member buffers at most 250 packets, except in the `unbounded` variant. The probe ticker stays on schedule, as
   in memberlist v0.1.0 (keep_pace). We chose both settings after seeing results, knowing that the limit affects Lifeguard's count.
 worlds: [simulation]

@@ -26,6 +26,10 @@ tables:
       - {label: False positives, value: sum(false_positives), digits: 0}
       - {label: Reported by healthy members, value: sum(false_positives_at_healthy), digits: 0}
       - {label: Trials with such reports, value: count(false_positives_at_healthy > 0), digits: 0}
+    notes:
+      - >-
+        Healthy members probably report fewer false positives because smaller updates leave more room for refutations. In the
+        rest of the sweep, most of their false positives come from blocks of at least 16 s.
 values:
   - {id: fp, value: 'sum(where(false_positives, {config: swim}))', digits: 0}
   - {id: at-healthy, value: 'sum(where(false_positives_at_healthy, {config: swim}))', digits: 0}
