@@ -45,7 +45,32 @@ files are combined. For ping output, use one file per source host, named after t
 
 The command prints how it interpreted the input, some sample pairs, and any values that it
 skipped. Check these against your file. The interpretation and any warnings are saved with the
-dataset. If the input is ambiguous, the error tells you which flag to add.
+dataset. If the input is ambiguous, the error tells you which flag to add. An interrupted import
+writes nothing, and --replace preserves any files that you added to the dataset's directory.
+
+The importer looks for whole words in column headers, and for comments such as "# one-way delays
+in ms". The flags below override these defaults:
+
+  Node columns    Headers such as source and dst_region, or two columns that contain the same
+                  names. To combine columns, write --from cloud+region.
+  Source host     If the file has none, it is taken from the path, as in 10.0.0.1.txt,
+                  london/ping.txt or ping-london.log.
+  Latency column  In order of preference: median, mean, rtt, minimum or maximum.
+  Unit            In order of preference: the cell, a unit column, --unit, the header, a comment.
+  Quantity        One-way delays, including graph edges, are doubled.
+  Layout          A matrix, if the rows and columns name the same nodes.
+  Decimal comma   Inferred from values such as 20,5. The value 20,512 is ambiguous.
+  Missing values  Empty cells, nan, null, -, *, -1 and 0.
+  Repeated pairs  The median of the rows that differ only in a timestamp, counter or ID.
+  Several tables  They are combined, except for tables of bandwidth or cost.
+  Packet loss     A percentage, a fraction, counts next to a sent column, or gaps in ping's
+                  icmp_seq numbers. Any two of the counts of sent, received and lost probes
+                  replace a rounded percentage.
+  Failed probes   They count as loss, not latency, if status is timeout, success is false, or
+                  loss is 100%. A column of words such as ok and LOSS needs no header.
+
+Round-trip packet loss is divided equally between the two directions. When several rows or runs
+all give a probe count, their loss rates are weighted by it.
 
 For nested JSON, use --path to locate the times. Separate keys with dots, use * to match any key
 or array element, and use {from} and {to} for keys that are node names. If node names are field

@@ -26,7 +26,19 @@ func newReferenceCommand(s *session) *cobra.Command {
 		Long: `Run all uncached trials of the experiments, and save the results in experiments/<paper>/reference/
 along with the definition, commit and seeds. Commit these stored results to make later runs faster.
 A later run recomputes only the sample selected by the definition's "recompute" key, checks that it
-matches, and reads the remaining trials from the stored results.
+matches, and reads the remaining trials from the stored results. The trials of a control (a
+variation that should make a claim fail) go in EXPERIMENT~CONTROL.jsonl.gz.
+
+A run reuses a stored trial that has the same parameters, seed and metrics, even if another
+experiment stored it, provided that both have a "recompute" key. These rules also apply:
+  - The standard profile reads stored results, and the full profile doesn't. The smoke profile
+    reads them only if the definition extends another, so that it computes just your variants.
+  - If a trial uses your own Go code, its stored result is ignored after you edit that code.
+    The experiment's claims show as "not run" until you rerun it.
+  - If you haven't downloaded a trial's dataset, the stored result is used without a check. If
+    there is no stored result either, the experiment's files in paper/ stay unchanged.
+  - If swimlab's code has changed since the last full check, the sample has at least one trial
+    for each value of each swept parameter or, if the experiment sweeps scenarios, each scenario.
 
 If you give no arguments, or give directories, the command selects every experiment that has a
 "recompute" key and incomplete stored results. If it is interrupted, run it again to resume.

@@ -31,7 +31,8 @@ func newVerifyCommand(s *session) *cobra.Command {
   3. Regenerates the figures, tables and numbers in paper/ and README.md, and compares them
      byte for byte with the existing files.
 
-If another version of swimlab wrote paper/, step 3 compares only the numbers, and checks that the
+If another version of swimlab wrote paper/, step 3 compares only the values, their confidence
+intervals, the claims' outcomes, and the data in each figure and table. It also checks that the
 files haven't been edited. New wording or drawing passes. A changed number fails, and the output
 shows its old and new values and the corrections to swimlab that may explain it.
 
