@@ -208,7 +208,11 @@
 
 // scorecard has a row for each figure or table, across both columns. Those with published values are named by their
 // topic, because their finding can hold although their numbers miss. The others are named by their finding. Follow-ups are left to the text.
+// A further column has the values of the authors' library, if there are any.
 #let scorecard(caption: none, ..papers) = {
+  let lines(p) = card.at(p).lines.filter(l => l.effect != "not scored" and l.repeats == "").sorted(key: l => int(l.reproduced == ""))
+  let libraries = papers.pos().map(lines).flatten().filter(l => "library" in l.summary).map(l => l.library.name).dedup()
+  let if-library(cell) = if libraries == () { () } else { (cell,) }
   let row(p, l) = {
     let s = l.summary
     let counted = l.reproduced != ""
@@ -216,18 +220,20 @@
     let published = if l.against == "" { s.published } else { emph("theirs: " + s.published) }
     let name = if counted and l.topic != "" { l.topic } else { l.shows }
     let matches = if counted { ([#l.bands.within_25_percent of #l.bands.compared], largest-miss(p, l.item)) } else { (none, none) }
-    (table.hline(stroke: 0.2pt + luma(190)), [#emph(l.item + ":") #name], s.metric, published, s.ours, matches, [#strong(s.outcome)#tags])
+    let untested = if "cannot_test" in l.at("library", default: (:)) [can't test] else [–]
+    let library = if-library(s.at("library", default: untested))
+    (table.hline(stroke: 0.2pt + luma(190)), [#emph(l.item + ":") #name], s.metric, published, s.ours, library, matches, [#strong(s.outcome)#tags])
   }
   let paper(p) = (
-    table.cell(colspan: 7, inset: (top: 5pt), strong(card.at(p).title)),
-    card.at(p).lines.filter(l => l.effect != "not scored" and l.repeats == "").sorted(key: l => int(l.reproduced == "")).map(l => row(p, l)),
+    table.cell(colspan: 7 + if-library(none).len(), inset: (top: 5pt), strong(card.at(p).title)),
+    lines(p).map(l => row(p, l)),
   )
   small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
-    ([figure or table], [headline value], [paper], [ours], [within 25%], [largest miss], [outcome]),
+    ([figure or table], [headline value], [paper], [ours], ..if-library(libraries.join(", ")), [within 25%], [largest miss], [outcome]),
     papers.pos().map(paper),
-    columns: (1fr, 1fr, auto, auto, auto, auto, 12.5em),
+    columns: (1fr, 1fr, auto, auto, ..if-library(auto), auto, auto, 10em),
     inset: (x: 3pt, y: 2.7pt),
-    align: (left, left, right, right, right, right, left),
+    align: (left, left, right, right, ..if-library(right), right, right, left),
   )))
 }
 

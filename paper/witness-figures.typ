@@ -67,7 +67,7 @@
 #let spanning(columns, body) = table.cell(colspan: columns, align: center, body)
 #let faint(interval) = text(fill: luma(90), size: 0.9em, interval.replace(" ", "\u{a0}"))
 
-#let together-table(caption) = small(caption: caption, placement: none, ruled(
+#let together-table(caption) = small(caption: with-source(caption, "witness/together"), placement: none, ruled(
   ([crashes], ..together-configs.map(config => spanning(2, config))),
   (one: [1], two: [2], four: [4], half: [24]).pairs().map(((crashes, label)) => (label, together-configs.map(config => (
     together(crashes, config), faint("[" + ("low", "high").map(bound => together(crashes, config, of: bound)).join(", ") + "]"),
@@ -76,7 +76,7 @@
   align: (left,) + (right, left) * 3,
 ))
 
-#let summary-table(caption) = small(caption: caption, scope: "parent", ruled(
+#let summary-table(caption) = small(caption: with-source(caption, "witness/combined"), scope: "parent", ruled(
   ([], spanning(2)[crashes never removed], spanning(5)[removal time (s)], spanning(2)[false removals], spanning(2)[evictions], [traffic],
     [detector], [anywhere], [by healthy], spanning(2)[median], [mean], spanning(2)[95th percentile], spanning(2)[per trial], spanning(2)[per trial], [(MB)]),
   summary.filter(row => row.first() != "Witnesses").map(((config, unremoved, by-healthy, median, median-ci, mean, p95, p95-ci, removals, removals-ci, evictions, evictions-ci, traffic)) => (
@@ -106,16 +106,16 @@
     (name, paired(cells("Lifeguard"), cells("Combined")))
   }
   let others = scenario-names.filter(name => name not in stall-scenarios)
-  paired-table(caption, ([mean\ removal (s)], [false\ removals], [evictions]), (stall-scenarios.map(row), table.hline(stroke: 0.4pt), others.map(row)))
+  paired-table(with-source(caption, "witness/combined"), ([mean\ removal (s)], [false\ removals], [evictions]), (stall-scenarios.map(row), table.hline(stroke: 0.4pt), others.map(row)))
 }
 
-#let stress-table(caption) = paired-table(caption, ([median\ removal (s)], [false\ removals], [evictions]), stress.map(row => row.first()).dedup().map(name => {
+#let stress-table(caption) = paired-table(with-source(caption, "witness/stress"), ([median\ removal (s)], [false\ removals], [evictions]), stress.map(row => row.first()).dedup().map(name => {
   let cells(config) = ("removal", "false-removals", "evictions").map(column => stressed(column, name, config))
     .map(cell => if float(cell) >= 1000 { whole(cell).replace(",", "") } else { cell })
   (name, paired(cells("Lifeguard"), cells("Combined")))
 }))
 
-#let process-table(caption) = small(caption: caption, ruled(
+#let process-table(caption) = small(caption: with-source(caption, "witness/combined-processes"), ruled(
   ([], spanning(3)[removal time (s)], [false], [], [detector], spanning(2)[median], [longest], [removals], [evictions]),
   processes.map(row => row.first()).dedup().map(name => (
     table.cell(colspan: 6, emph(name)),

@@ -102,9 +102,9 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	misses := explainClaims("What is not reproduced, and why", claims, judge.NotReproduced)
 	if len(card) > 0 {
 		lines, err := scorecardMarkdown(card)
-		const everyClaim = "## Every claim\n\nA claim is an assertion about an experiment's results. " +
+		const everyClaim = "## Every claim\n\n<a id=\"what-is-inconclusive-and-why\"></a>A claim is an assertion about an experiment's results. " +
 			"Some claims back the summaries above, and the others test our own questions. " +
-			"To see every claim with its values and outcome, run `repro claims`, or open All claims in the report.\n"
+			"To see every claim with its values and outcome, and why any is inconclusive, run `repro claims`, or open All claims in the report.\n"
 		return []byte(scorecard.TightenPercent("# Full scorecard\n\n" + written + lines + everyClaim + misses)), err
 	}
 	counts, err := Counts(claims).Markdown()
