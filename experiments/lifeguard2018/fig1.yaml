@@ -14,7 +14,9 @@ method: |
   distress axis show how much it matters.
 
   The model lacks two sources of bursts. Its stalls are too short for a suspicion to expire before it is sent, and a simulated
-  `dead` message can't race with a refutation (docs/memberlist.md, "Suspicion timeout race").
+  `dead` message can't race with a refutation (docs/memberlist.md, "Suspicion timeout race"). We saw both kinds in exploratory
+  runs of starved Serf agents with memberlist v0.1.0, which this repository can't repeat. The scored model does have occasional
+  bursts with 16 or more overloaded members, but we haven't traced their cause.
 
   An overloaded member buffers at most 250 packets, except in the `unbounded` variant. The probe ticker stays on schedule, as
   in memberlist v0.1.0 (keep_pace). We chose both settings after seeing results, knowing that the limit affects Lifeguard's count.

@@ -100,6 +100,10 @@ func (s *session) printEnding(cmd *cobra.Command, l *lab.Lab, definitions []*def
 		warnings = publish.CondenseNotes(warnings)
 	}
 	writeNotes(cmd.ErrOrStderr(), slices.Concat(s.describeWork(e), e.Since, warnings, publish.StoredResultsNotes(l, e.plans)))
+	if s.format == "json" && !l.Changed() && len(findAsked(e.names, shown)) > 0 {
+		writeNotes(cmd.ErrOrStderr(), []string{"This JSON lists the experiment's claims. For the outcome of the published result, " +
+			"with its values and those of the authors' library, use `repro scorecard --format json`."})
+	}
 	if !l.Profile.Binding() && !isSpotCheck {
 		writeNotes(cmd.ErrOrStderr(), []string{fmt.Sprintf("The %s profile runs too few trials for reliable outcomes. For those, use the standard profile.", l.Profile)})
 	}

@@ -12,6 +12,7 @@ import (
 
 // A run's answer fits a screen of about 40 lines, and --verbose prints the rest.
 const (
+	leastRows     = 5  // that the first table keeps, however long its caption is
 	tableLines    = 24 // the part of that screen that tables may fill
 	claimsInWords = 2  // so many claims are printed with their reasons
 	claimsInLines = 8  // so many get a line each, and of more only those that fail
@@ -35,7 +36,7 @@ func printFittingTables(w io.Writer, tables []table.Table, hasComparison bool) e
 		text, err := t.TextIn(columns(w))
 		fits := func() bool { return t.Whole || strings.Count(text, "\n") < lines }
 		isSummary := hasComparison && strings.HasSuffix(t.ID, "-"+define.SummaryName)
-		for err == nil && i == 0 && !isSummary && !fits() && len(t.Rows) > 1 {
+		for err == nil && i == 0 && !isSummary && !fits() && len(t.Rows) > leastRows {
 			t.Rows = t.Rows[:min(len(t.Rows)-1, lines)]
 			text, err = t.TextIn(columns(w))
 		}

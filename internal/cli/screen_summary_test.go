@@ -21,6 +21,15 @@ func TestOnlyTheSummaryOfAComparisonMayOutgrowTheScreen(t *testing.T) {
 	}
 }
 
+func TestLongCaptionDoesNotHideTheRowsOfAShortTable(t *testing.T) {
+	short := table.New("mine-idea-variants", "variant")
+	short.Rows = slices.Repeat([][]table.Cell{{table.Text("steady")}}, leastRows)
+	short.Notes = slices.Repeat([]string{"A note."}, tableLines)
+	var out strings.Builder
+	require.NoError(t, printFittingTables(&out, []table.Table{short}, false))
+	assert.Equal(t, leastRows, strings.Count(out.String(), "steady"))
+}
+
 func TestWholeTableIsPrintedEvenAfterTheScreenIsFull(t *testing.T) {
 	long := table.New("mine-idea-scenarios", "family")
 	long.Rows = slices.Repeat([][]table.Cell{{table.Text("steady")}}, 2*tableLines)

@@ -27,7 +27,7 @@ func newVerifyCommand(s *session) *cobra.Command {
 		Long: `Check that the committed results can be reproduced. The command:
 
   1. Runs any missing trials of the standard profile.
-  2. Reruns a random sample of each experiment's trials, and checks that the results match.
+  2. Reruns a sample of each experiment's trials, and checks that the results match.
   3. Regenerates the figures, tables and numbers in paper/ and README.md, and compares them
      byte for byte with the existing files.
 

@@ -31,6 +31,14 @@ func Explain(key *keys.Error, given any) *keys.Error {
 			plain.Err = errors.New(text + rest)
 		}
 	}
+	if given == "lifeguard" && (key.Key == "system.preset" || key.Key == "system.protocol") {
+		const advice = " (Lifeguard is `protocol: swim` with `lifeguard: true`)"
+		if plain.Want == "" && plain.Err != nil {
+			plain.Err = errors.New(plain.Err.Error() + advice)
+		} else {
+			plain.Want += advice
+		}
+	}
 	return &plain
 }
 

@@ -91,6 +91,7 @@ type Check struct {
 	ControlTexts []string `json:"control_texts,omitempty"`
 
 	condition string
+	order     string // the published text that says what each measured number is, such as "3D < 2D"
 }
 
 // Value is a published number beside ours.
@@ -277,6 +278,9 @@ func lineOf(paper, item string, parts []part) Line {
 
 func checkOf(c judge.Claim) Check {
 	check := Check{Claim: c.ID, Statement: c.Statement, Measured: c.StoredMeasurement(), Verdict: c.Verdict, Controls: []string{}, condition: c.Condition()}
+	if text, isText := c.Published.(string); isText && c.Kind == "order" {
+		check.order = text
+	}
 	for _, control := range c.Controls {
 		check.Controls, check.ControlTexts = append(check.Controls, control.String()), append(check.ControlTexts, control.Text())
 	}

@@ -148,6 +148,9 @@ func (c Check) Text() string {
 	if measured := cmp.Or(c.condition, c.Measured); measured != "" {
 		text += " Result: " + measured + "."
 	}
+	if c.order != "" {
+		text += " Expected: " + c.order + "."
+	}
 	return text
 }
 

@@ -26,9 +26,10 @@ func readPrintedSettings(t *testing.T, tables []table.Table, configuration strin
 		for row := range slices.Chunk(printed.Texts()[len(printed.Columns):], len(printed.Columns)) {
 			isAboutOthers := func(level string) bool { return !strings.Contains(" "+configuration+" ", " "+level+" ") }
 			key, text := row[len(row)-3], row[len(row)-2]
+			applies := func(where string) bool { return !slices.ContainsFunc(strings.Fields(where), isAboutOthers) }
 			isFallback := strings.HasPrefix(row[0], "any other ")
 			if _, isRead := values[key]; isFallback && isRead ||
-				!isFallback && len(row) == 4 && slices.ContainsFunc(strings.Fields(row[0]), isAboutOthers) {
+				!isFallback && len(row) == 4 && !slices.ContainsFunc(strings.Split(row[0], " or "), applies) {
 				continue
 			}
 			var value any

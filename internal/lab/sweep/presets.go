@@ -69,20 +69,23 @@ func adviseUndoingPreset(group []conflict) string {
 	return fmt.Sprintf("To keep what the labels mean, also write `system: %s`.", inYAML(spec.System))
 }
 
-// undoesPreset reports whether an inherited variant overrides a value that only takes back what a new preset changed.
-// The variants then mean what they did in the base.
-func (p *Grid) undoesPreset(c conflict, resolver *settings.Resolver) bool {
-	if c.winner == nil || c.winner.place != inVariant || c.winner.author >= c.wanted.author || c.wanted.axis != noAxis {
-		return false
+// undoesPreset reports whether inherited variants override a value that only takes back what a new preset changed.
+// The conflicts are all those of that value. A sweep may also include presets that change nothing.
+func (p *Grid) undoesPreset(conflicts []conflict) (isChanged bool) {
+	var resolver settings.Resolver
+	for _, c := range conflicts {
+		if c.winner == nil || c.winner.place != inVariant || c.winner.author >= c.wanted.author || c.wanted.axis != noAxis {
+			return false
+		}
+		base := p.Configurations[c.cell].Spec
+		preset := base.System["preset"]
+		base.System = p.definitionOf(c.winner.author).System
+		was, wasListed := resolver.System(base).Find(c.leaf.path)
+		if !wasListed || !isSameValue(was.Value, c.leaf.value) || setPath(&base, presetKey, preset) != nil {
+			return false
+		}
+		now, isListed := resolver.System(base).Find(c.leaf.path)
+		isChanged = isChanged || isListed && !isSameValue(now.Value, c.leaf.value)
 	}
-	base := p.Configurations[c.cell].Spec
-	preset := base.System["preset"]
-	base.System = p.definitionOf(c.winner.author).System
-	changed := base
-	if setPath(&changed, presetKey, preset) != nil {
-		return false
-	}
-	was, wasListed := resolver.System(base).Find(c.leaf.path)
-	now, isListed := resolver.System(changed).Find(c.leaf.path)
-	return wasListed && isListed && isSameValue(was.Value, c.leaf.value) && !isSameValue(now.Value, c.leaf.value)
+	return isChanged
 }

@@ -61,7 +61,7 @@ func (p *Grid) describeTrials() Setting {
 		return Setting{"trials", p.Trials, "--set"}
 	case d.Control() != nil:
 		return Setting{"trials", p.Trials, "control " + d.Control().Name}
-	case p.definitionOf(p.findAuthor("trials", profile)).Written("trials", profile) == nil:
+	case !d.States("trials." + profile):
 		return Setting{"trials", p.Trials, "default"}
 	default:
 		return Setting{"trials", p.Trials, p.nameDefinition(p.definitionOf(p.findAuthor("trials", profile)))}

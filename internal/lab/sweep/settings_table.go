@@ -101,6 +101,13 @@ func (p *Grid) tabulateDifferences(list SettingList) table.Table {
 		c.axes = index.findDecidingAxes(c.value)
 	}
 	slices.SortStableFunc(columns, func(a, b *column) int { return cmp.Or(len(a.axes)-len(b.axes), slices.Compare(a.axes, b.axes)) })
+	var dependent []*column // These come last, so that they don't hide the differences that cause them.
+	columns = slices.DeleteFunc(columns, func(c *column) bool {
+		if c.isDependent(index) {
+			dependent = append(dependent, c)
+		}
+		return slices.Contains(dependent, c)
+	})
 	for _, columns := range groupBy(columns, func(c *column) string { return fmt.Sprint(c.axes) }) {
 		groups, usual := index.group(columns[0].axes), map[*column]int{}
 		for _, cells := range groups {
@@ -127,7 +134,34 @@ func (p *Grid) tabulateDifferences(list SettingList) table.Table {
 			}
 		}
 	}
+	for _, c := range dependent {
+		var where []string
+		cells := c.listCells()
+		for _, part := range Split(p.Configurations, p.Axes, cells, c.axes[0]) {
+			where = append(where, p.Axes[c.axes[0]].Name+"="+part.Name)
+		}
+		c.addRow(&t, strings.Join(where, " or "), cells)
+	}
 	return t
+}
+
+// listCells returns the configurations that list the key.
+func (c *column) listCells() []int {
+	return slices.DeleteFunc(Indexes(c.value), func(cell int) bool { return c.value[cell] == notListed })
+}
+
+// isDependent reports whether a key has one value, which no axis sets, but has an effect with only a few values of one axis.
+func (c *column) isDependent(index levelIndex) bool {
+	const most = 3
+	if len(c.axes) != 1 || len(c.values) != 2 || !c.values[notListed] {
+		return false
+	}
+	cells := c.listCells()
+	isSwept := func(cell int) bool {
+		kind, _, _ := strings.Cut(c.settings[cell].Source, " ")
+		return kind == "variant" || kind == "axis"
+	}
+	return !slices.ContainsFunc(cells, isSwept) && len(groupBy(cells, func(cell int) int { return index.combination(cell, c.axes) })) <= most
 }
 
 // findUsualValue returns the value that most groups have, and at least three. Otherwise, it returns notListed.

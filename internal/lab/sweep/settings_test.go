@@ -67,6 +67,7 @@ func TestDifferencesAppearOncePerAxisValue(t *testing.T) {
 	rows = strings.Join(p.SettingTables(p.ListSettings())[1].Texts(), "|")
 	assert.Equal(t, 3, strings.Count(rows, "|system.lifeguard.buddy|"), "two of five variants set it")
 	assert.Contains(t, rows, "|any other config|system.lifeguard.buddy|false|preset memberlist-2017")
+	assert.Regexp(t, `any other config.*\|config=lha_suspicion or config=lifeguard\|system.lifeguard.beta\|6\|default`, rows)
 }
 
 func TestIdenticalVariantsAreNamed(t *testing.T) {
@@ -96,7 +97,10 @@ func TestAdviceUndoesAPresetThatChangesTheVariants(t *testing.T) {
 		assert.Contains(t, repaired, "system.lifeguard is used in 1 of 5")
 		assert.NotContains(t, repaired, "Warning")
 	}
-	assert.Contains(t, b.warnOf(t, change{threshold, "system: {preset: deployed, lifeguard: false}", ""}), "Warning", "deployed has no Lifeguard to undo")
+	assert.NotContains(t, b.warnOf(t, change{threshold, "system: {lifeguard: false}\nsweep: {system.preset: [lan, memberlist-2017]}", ""}), "Warning")
+	assert.Contains(t, b.warnOf(t, change{threshold, "system: {preset: lan, lifeguard: false}", "config=lifeguard"}), "Warning", "it is used nowhere")
+	assert.Regexp(t, "^Warning.*pass `--set config=swim`.$", b.warnOf(t, change{threshold, "system: {preset: deployed, lifeguard: false}", ""}),
+		"deployed has no Lifeguard to undo")
 }
 
 func TestTrialsAndDurationNameTheirSource(t *testing.T) {
@@ -105,6 +109,23 @@ func TestTrialsAndDurationNameTheirSource(t *testing.T) {
 	shared := fmt.Sprint(p.ListSettings().Shared)
 	assert.Contains(t, shared, "{trials 2 mine/x}")
 	assert.Regexp(t, `\{run.duration \S+ the faults\}`, shared)
+
+	p, err = openBuiltIns(t).planChange(t, change{"lifeguard2018/interval", "", ""})
+	require.NoError(t, err)
+	assert.Contains(t, fmt.Sprint(p.ListSettings().Shared), "{trials 1 lifeguard2018/interval@")
+}
+
+func TestKeyOfTheSameNameIsNotSuggestedInPlaceOfATypo(t *testing.T) {
+	b := openBuiltIns(t)
+	for text, want := range map[string]string{
+		"table: []":                              "did you mean tables?",
+		"measures: [removal]":                    "did you mean measure?",
+		"network: {rules: [{loss: 0.1}]}":        "did you mean lose?",
+		"system: {lifeguard: {suspicion: true}}": "suspicion: unknown key; expected",
+	} {
+		_, err := b.planChange(t, change{"swim2002/fig4", text, ""})
+		assert.ErrorContains(t, err, want)
+	}
 }
 
 func TestControlsMayMakeVariantsIdentical(t *testing.T) {
@@ -208,6 +229,9 @@ func TestErrorNamesItsCause(t *testing.T) {
 		{threshold, "system: {duration: 9s}", ""}:                                     "did you mean run.duration?",
 		{threshold, "system: {beta: 2}", ""}:                                          "did you mean system.lifeguard.beta?",
 		{threshold, "system: {lifeguard: {alpha: 2}}", ""}:                            "did you mean system.suspicion_mult?",
+		{threshold, "system: {probe_interval: 1s}", ""}:                               "did you mean system.protocol_period?",
+		{threshold, "system: {preset: lifeguard}", ""}:                                "`lifeguard: true`",
+		{threshold, "system: {protocol: lifeguard}", ""}:                              "`lifeguard: true`",
 		{threshold, "lifeguard: false", ""}:                                           "did you mean system.lifeguard?",
 		{threshold, "sweep: {variant: [swim]}", ""}:                                   "config), or one of",
 		{threshold, "sweep: {blocked: [8s]}", ""}:                                     "write them under faults.0.slow.blocked",
