@@ -54,6 +54,17 @@ type NewLayer func(*Env) (Layer, error)
 //   - A layer can't set the member's error estimate. It can keep a separate estimate, report it in
 //     Reply, and use it in Move.
 //   - A layer isn't told which neighbors were selected because they are nearby.
+//
+// # Design
+//
+// Without hooks, an extension would have to replace Vivaldi entirely, and the replacement couldn't
+// be tested against malicious nodes or used in a live member. A Layer follows the same rules as a
+// swim.Layer (RFC-21). We rejected these alternatives, as well as letting a layer choose targets or
+// delay replies within SWIM:
+//
+//   - Adding these hooks to swim.Layer. Vivaldi can also run without SWIM.
+//   - Supporting payloads. Serf's coordinate format has no room for them. This rules out designs
+//     that need a second coordinate or a vote, such as Pharos and Veracity.
 type Layer struct {
 	// Reply is called when a peer measures this member, and returns the sample that the peer
 	// receives. The argument own is the true sample, as modified by earlier layers. The result must

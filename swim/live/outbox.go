@@ -6,6 +6,22 @@ import (
 	"time"
 )
 
+// Slow callers and peers must not block a member (RFC-16). If it blocks on a logger or an event consumer, it stops
+// answering pings and is declared dead. If it blocks on unreachable hosts, it stalls the application in the middle of
+// an outage.
+//
+// Apart from layers, no user code therefore runs while the member holds its mutex. Logging (log.go), Follow
+// (follow.go), and sending (this file) all use bounded memory, and Join waits only briefly after the first reply.
+// The cost is that queued log lines are lost if the process crashes.
+//
+// Rejected alternatives:
+//
+//   - Running callbacks under the mutex, like memberlist's EventDelegate. A callback that calls back into the member
+//     would deadlock.
+//   - An unbounded event queue. A stuck consumer would exhaust memory.
+//   - Returning from Join after the first reply. It would always report that it reached only one member, and seed
+//     members that don't know each other wouldn't be connected yet.
+
 // outbox hands datagrams to the transport without the member's lock. The writes come one at a time and in
 // order until one of them blocks, as a transport does that dials a dead host. While a write is blocked, each address has
 // a queue of its own, so that the datagrams for other addresses go ahead.

@@ -15,6 +15,12 @@ import (
 // and repeat the ping. To prevent amplification, each retry is paid for with received bytes: those of the messages that
 // carry the refutation, and of the packets that come from the member's address. The returning member helps by
 // repeating its acks.
+//
+// Rejected alternatives (RFC-27):
+//
+//   - Trusting an address that has answered before. Forged gossip could put dead members back on the list.
+//   - Retrying without counting bytes. An attacker could use the retries to amplify traffic.
+//   - Withholding the death from gossip. This alone doesn't shorten the time that members are missing.
 
 const (
 	maxReturning      = 64                    // refutations that are kept at a time

@@ -1,8 +1,20 @@
 // Package events exports a trial as flat rows of data. docs/events.md specifies the rows, and their names and
-// meanings are permanent (RFC-24).
+// meanings are permanent (RFC-24). Without them, a question that no built-in metric answers would require Go code,
+// or parsing a trace's sentences.
 //
 // [Run] runs a cluster's trial and passes each [Event] to a [Sink]. A [Writer] is the sink that encodes JSON Lines
-// or CSV. The rows are raw facts. They take nothing from package measure, so they can be used to check it.
+// or CSV. The rows are raw facts, except for each Vivaldi node's error, which can't be computed without the latency
+// dataset. They take nothing from package measure, so they can be used to check it.
+//
+// # Rejected alternatives
+//
+//   - Nested objects, or a list of targets in a fault's row, don't fit CSV. With one row per target, a data frame can
+//     join faults to members.
+//   - Snapshots of the membership lists grow with the square of the cluster size, and miss short changes.
+//   - Events aren't stored with the results, because they are far larger than the metrics, and a simulated trial can
+//     be repeated exactly.
+//   - The --seed flag takes a trial's number. Letting it also accept the derived random seed would change the meaning
+//     of numbers that it already accepts.
 package events
 
 import (
