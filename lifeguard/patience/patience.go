@@ -12,7 +12,11 @@
 // applications see the [Stalled] mark on that peer.
 //
 // Patience requires TCP pings. Run it on every member, because it never delays gossip that says a
-// peer is dead. It doesn't help when a whole machine freezes.
+// peer is dead. It doesn't help when a whole machine freezes or the accept queue fills up.
+//
+// If a proxy accepts connections for dead members and keeps them open, every crash takes over a
+// minute to detect with the default settings. A proxy that closes the connection when its backend
+// refuses adds no delay.
 //
 // # Bounds on detection time
 //

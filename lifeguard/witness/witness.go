@@ -29,6 +29,9 @@
 // drops by one at a fixed interval, which is the shorter of n probe intervals and Lifeguard's longest
 // timeout. The bound assumes that nobody forges the suspect's ack.
 //
+// If no witness ever answers, the extra delay with the LAN defaults is 10 s for 5 members, 130 s for
+// 64, and 216 s for 1,000.
+//
 // If too few peers remain to act as witnesses, the member declares the suspect dead once all of
 // them have sent a nack, and doesn't gossip the declaration.
 //

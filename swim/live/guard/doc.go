@@ -3,6 +3,20 @@
 //
 //	go test -v ./swim/live -run 'Attack|Unread'
 //
+// By comparison, unencrypted memberlist probes any address that an update names, and allows 128 concurrent syncs.
+//
+// # Address verification
+//
+// Without encryption, a new, returning, or relocated member is added to the list only after it acks a ping at its
+// advertised address. The exception is the list that Join receives, because the caller chose that seed. The metric
+// swimlab_refused_total{reason="unproven"} counts the updates that had to wait.
+//
+// Each address can have three names, since a restarted process may take a new one. Peers repeat the ping for a
+// returning member for up to 30 probe intervals (see swim/live/returning.go).
+//
+// Acks don't identify their sender, so an extension that sends its own pings may accept an ack from any address if
+// the sequence number matches.
+//
 // # Attacks that work only without encryption
 //
 //   - A list of 42,000 fake members (534 kB): none are added or probed. Lists are processed 1,000 entries at a time,
@@ -38,8 +52,14 @@
 //   - Replaying Serf events: each event is delivered once.
 //   - Replaying all traffic during a key rotation: no member is suspected.
 //
-// When other connections are waiting for the TCP budget, the member closes those that have been idle for 250 ms, or
-// else the one that uses the most memory. Under a sustained flood, the idle limit falls to 8 ms.
+// # The TCP budget
+//
+// TCP connections share a memory budget of 12 MiB, plus 32 kB each. When other connections are waiting for the
+// budget, the member closes those that have been idle for 250 ms, or else the one that uses the most memory. Under a
+// sustained flood, the idle limit falls to 8 ms.
+//
+// Once the listen backlog is full (4,096 on Linux), the kernel drops legitimate connections too, which only a firewall
+// can prevent.
 //
 // # Source NAT
 //
