@@ -10,10 +10,23 @@ import (
 	"github.com/swimlab/swimlab/internal/trial/keys"
 )
 
-// faultKind is everything that validation and the schedule need to know about one fault.
+// To add a kind of fault:
 //
-// To add a kind of fault, give [Fault] a field and [Fault.kind] a case. If it affects a process,
-// also handle it in the simulator's Impair. The other worlds reject it until their [Limits] list it.
+//  1. Add a field to Fault, and a case to Fault.kind. The case needs a check function that validates the fault, and a
+//     start function that carries it out. Put any defaults or presets in fault_check.go.
+//  2. If the fault affects a process, handle it in the simulator's impair (internal/worlds/sim/schedule.go). If it
+//     affects the network, add it to disturbsNetwork in the bug search's rules (internal/trial/rules/incident.go).
+//     Other worlds reject the fault until you list it in their Limits.
+//  3. Add an example to internal/worlds/sim/fault_kinds_test.go, and add the key to the error message in
+//     internal/worlds/sim/scenario_test.go.
+//  4. Add the fault to the random histories that test the protocols (internal/checks/chaos/history_test.go) and the
+//     metrics (internal/checks/oracle/history_test.go), and to the independent check in internal/checks/faults.
+//     Don't add it to the bug search's default faults, because a seed must keep giving the same histories.
+//  5. To label the affected members in "repro serve", add the fault's begins and ends text to
+//     internal/publish/serve/web/js/verdict.js.
+//  6. Describe what it does in docs/faults.md, and any new rows in the "Faults" section of docs/events.md.
+
+// faultKind is everything that validation and the schedule need to know about one fault.
 type faultKind struct {
 	key   string
 	check func(key string, s *Scenario) error
