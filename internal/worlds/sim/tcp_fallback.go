@@ -10,6 +10,7 @@ import (
 // With system.await_fallback, a TCP ping has the three steps of memberlist's sendPingAndWaitForAck: dial, write,
 // and read. A member can be blocked between the dial and the write, or right after the read. memberlist's probeNode
 // waits for these steps without a timeout, so an ack that was read in time counts however long the block lasts.
+// Without the key, a probe doesn't wait for its TCP ping past the end of the probe interval.
 //
 // The dial takes one round trip, and the ping and ack take another. A TCP ack doesn't end the probe interval early.
 // A member that a slow fault blocks can still read the ack in time, but a paused process can't. If the fault sets
