@@ -13,8 +13,8 @@
 //   - Snapshots of the membership lists grow with the square of the cluster size, and miss short changes.
 //   - Events aren't stored with the results, because they are far larger than the metrics, and a simulated trial can
 //     be repeated exactly.
-//   - The --seed flag takes a trial's number. Letting it also accept the derived random seed would change the meaning
-//     of numbers that it already accepts.
+//   - The --seed flag takes a trial's number. Letting it also accept the 64-bit value derived from that number would
+//     change the meaning of numbers that it already accepts.
 package events
 
 import (
