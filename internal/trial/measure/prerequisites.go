@@ -6,18 +6,6 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// A metric that counts SWIM's bytes requires a codec (see messageSizes). A codec also makes members fill packets by
-// size, which lifts the max_updates limit, so the measurement would change the protocol that it measures.
-//
-// The key system.wire.count_only therefore hides message sizes from the protocol (RFC-28). Network models that depend
-// on size, such as a bandwidth limit, still see them. Real members always fill packets by size, so only the simulator
-// supports the key.
-//
-// Rejected alternatives:
-//
-//   - Making count_only the default. Existing results would change.
-//   - Applying both limits. Members could still behave differently than they do without a codec.
-
 // These are the values of [Measure.Requires].
 var (
 	aCrash      = requireFault("a crash among the faults", "crash", "churn", "restart")
