@@ -97,8 +97,8 @@ var otherMeanings = map[string]string{
 
 // Each node of each case is renamed to the words that the importer knows, and the matrix must stay the same. Where only names
 // can tell a node from a statistic, the import must name the word, and --node must give that matrix.
-// Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them. Beside a status without a header, it also gets
-// every word for success or failure.
+// Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them. Beside a status without a header, and in the
+// smallest matrices, it also gets every word for success or failure.
 func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 	words := slices.Concat(slices.Sorted(maps.Keys(vocabulary)), slices.Sorted(maps.Keys(compounds)),
 		strings.Fields("GB SD ms us links edges results meta metadata p95"))
@@ -116,7 +116,7 @@ func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 				continue
 			}
 			turn++
-			mayBeStatus := strings.HasPrefix(c.name, "status-without-header")
+			mayBeStatus := strings.HasPrefix(c.name, "status-without-header") || c.got.Matrix.Len() <= 3
 			for k, word := range words {
 				isTried := (k+turn)%stride == 0 || mayBeStatus && (successCell.MatchString(word) || failureCell.MatchString(word))
 				if !isTried || slices.Contains(strings.Fields(otherMeanings[c.name]), word) || c.hasName(word) {

@@ -58,14 +58,8 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 // confirmStatus decides about a column in which only one value ever has a time. That value is an unknown word for
 // success, or else the only host that answered. It returns failed for a column of statuses, and otherwise nil.
 func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
-	names, hasAlias := 0, false
-	for other := range t.widest() {
-		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() &&
-			(isName(first[0]) || isAddress(first[0]) || containsFold(t.o.Nodes, first[0])) {
-			names++
-			hasAlias = hasAlias || t.namesSameHosts(c, other)
-		}
-	}
+	others := t.findOtherNames(c)
+	names, hasAlias := len(others), slices.ContainsFunc(others, func(other int) bool { return t.namesSameHosts(c, other) })
 	_, isTruth := truth(answered)
 	switch {
 	case names == 0 || isNumber(answered) && !isTruth:
@@ -82,6 +76,17 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
 	}
 	return nil
+}
+
+// findOtherNames returns the columns other than c that begin with a name or an address.
+func (t *table) findOtherNames(c int) (columns []int) {
+	for other := range t.widest() {
+		if first := t.distinct(other, 1); other != c && len(first) == 1 && !t.profile(other).stamped() &&
+			(isName(first[0]) || isAddress(first[0]) || containsFold(t.o.Nodes, first[0])) {
+			columns = append(columns, other)
+		}
+	}
+	return columns
 }
 
 // doubtTimedFailures questions each word for failure in column c that stands beside a time, because it could be a host's name.
