@@ -11,7 +11,7 @@ import (
 
 // printWhy prints the table of `repro why`, and with --verbose, the settings of the configurations after it.
 func (s *session) printWhy(w io.Writer, p *run.Plan, why lab.Explanation, cached table.Table) error {
-	if verbose, _ := s.flags.GetBool("verbose"); !verbose {
+	if !s.isVerbose() {
 		return s.print(w, why, cached)
 	}
 	list := p.ListSettings()

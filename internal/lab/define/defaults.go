@@ -51,8 +51,10 @@ func dropDefaultCountOnly(values map[string]any) {
 // required key that is missing, so in that case the result lists the other missing keys too.
 func (d *Definition) explainDecodeError(err error) error {
 	first, ok := errors.AsType[*trial.KeyError](err)
-	if ok && !strings.Contains(first.Key, ".") && d.doc.mayUseSWIM() && ExplainMisplaced(first) != nil {
-		return d.Wrap(ExplainMisplaced(first))
+	if ok && !strings.Contains(first.Key, ".") && d.doc.mayUseSWIM() {
+		if misplaced := ExplainMisplaced(first); misplaced != nil {
+			return d.Wrap(misplaced)
+		}
 	}
 	if !ok || first.Err != nil || first.Got != nil {
 		return d.Wrap(err)

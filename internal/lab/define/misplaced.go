@@ -3,19 +3,15 @@ package define
 import (
 	"cmp"
 	"errors"
-	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial/keys"
-	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
-// otherNames are what the Lifeguard paper and memberlist call some keys.
-var otherNames = map[string]string{
-	"alpha": "system.suspicion_mult", "nodes": "system.members", "indirect_checks": "system.ping_req_members",
-	"probe_interval": "system.protocol_period", "probe_timeout": "system.ping_timeout",
-}
+// paperNames are what the Lifeguard paper calls some keys. See also [deployedNames].
+var paperNames = map[string]string{"alpha": "suspicion_mult", "nodes": "members"}
 
 // ExplainMisplaced rewords an error about an unknown key of a SWIM experiment, if another section has that key.
 // For example, system.loss belongs under network. It returns nil for any other error, and for a likely typo.
@@ -27,9 +23,9 @@ func ExplainMisplaced(key *keys.Error) *keys.Error {
 	meant := ""
 	switch strings.TrimSuffix(key.Key, unknown.Word) { // Deeper down, a key of the same name would mean something else.
 	case "", "system.", "network.", "run.":
-		meant = cmp.Or(otherNames[unknown.Word], findSWIMKey(unknown.Word))
+		meant = cmp.Or(translateKey(unknown.Word), findSWIMKey(unknown.Word))
 	case LifeguardKey + ".":
-		meant = otherNames[unknown.Word]
+		meant = translateKey(unknown.Word)
 	}
 	if meant == "" || meant == key.Key { // A custom world may lack a key that the simulator has.
 		return nil
@@ -39,16 +35,20 @@ func ExplainMisplaced(key *keys.Error) *keys.Error {
 	return &plain
 }
 
+// translateKey returns the full path of the key that a paper or a deployed program calls by another name, or "".
+func translateKey(name string) string {
+	if ours := cmp.Or(paperNames[name], deployedNames[name]); ours != "" {
+		return "system." + strings.TrimPrefix(ours, "system.")
+	}
+	return ""
+}
+
 // findSWIMKey returns the full path of the key with a name, or "".
 func findSWIMKey(name string) string {
-	for _, section := range []struct {
-		path   string
-		fields any
-	}{
-		{"system", scenario.System{}}, {"network", scenario.Network{}}, {"run", scenario.Run{}}, {LifeguardKey, scenario.Lifeguard{}},
-	} {
-		if slices.ContainsFunc(keys.Fields(reflect.ValueOf(section.fields)), func(f keys.Field) bool { return f.Key == name }) {
-			return keys.Join(section.path, name)
+	known := settings.Keys("swim")
+	for _, section := range []string{"system", "network", "run", LifeguardKey} {
+		if path := keys.Join(section, name); slices.Contains(known, path) {
+			return path
 		}
 	}
 	return ""

@@ -134,8 +134,16 @@ func (p *Grid) explainInheritance(a *assignment, err error) error {
 		err, axis.Name, from, a.path, inYAML(a.value), axis.SweepKey())
 }
 
-// explainLevel is [Grid.explainInheritance] for an error in applying one path of a level.
-func (p *Grid) explainLevel(axis define.Axis, level define.Level, path string, err error) error {
+// blameLevel gives an error in applying one path of a level its place, and says if the path is inherited.
+func (p *Grid) blameLevel(axis define.Axis, level define.Level, path string, err error) error {
+	switch section := p.findSingleValue(axis, level, path); {
+	case section != "":
+		return p.blameSingleValue(section, path, axis)
+	case axis.Key == "":
+		err = p.Definition.Blame(level.Path+".set."+path, "%v", err)
+	default:
+		err = p.Definition.Blame(axis.Path, "%s: %v", level.Name, err)
+	}
 	if at := findAxis(p.Axes, axis.Name); at >= 0 && p.Definition.Base() != nil {
 		for _, a := range p.listAxisValues(at) {
 			if a.axis == at && a.level.Name == level.Name && a.path == path {

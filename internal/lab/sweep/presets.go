@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
@@ -57,16 +56,15 @@ func adviseUndoingPreset(group []conflict) string {
 		return ""
 	}
 	var flags []string
-	spec := sectionsOf(&define.Definition{})
+	var system any
 	for _, a := range joinLifeguard(former) {
 		flags = append(flags, fmt.Sprintf("`--set %s=%s`", a.path, formatValue(a.value)))
-		tree, _ := replace("", spec.Parameters(), strings.Split(a.path, "."), a.value) // can't fail, because the paths don't overlap
-		spec.System, _ = tree.(map[string]any)["system"].(map[string]any)
+		system, _ = replace("system", system, strings.Split(a.path, ".")[1:], a.value) // can't fail, because the paths don't overlap
 	}
 	if group[0].winner.place == inFlag {
 		return "To keep what the labels mean, also pass " + strings.Join(flags, " and ") + "."
 	}
-	return fmt.Sprintf("To keep what the labels mean, also write `system: %s`.", inYAML(spec.System))
+	return fmt.Sprintf("To keep what the labels mean, also write `system: %s`.", inYAML(system))
 }
 
 // undoesPreset reports whether inherited variants override a value that only takes back what a new preset changed.

@@ -101,14 +101,15 @@ func (p *Grid) tabulateDifferences(list SettingList) table.Table {
 		c.axes = index.findDecidingAxes(c.value)
 	}
 	slices.SortStableFunc(columns, func(a, b *column) int { return cmp.Or(len(a.axes)-len(b.axes), slices.Compare(a.axes, b.axes)) })
-	var dependent []*column // These come last, so that they don't hide the differences that cause them.
-	columns = slices.DeleteFunc(columns, func(c *column) bool {
+	var causes, dependent []*column // The dependent ones come last, so that they don't hide their causes.
+	for _, c := range columns {
 		if c.isDependent(index) {
 			dependent = append(dependent, c)
+		} else {
+			causes = append(causes, c)
 		}
-		return slices.Contains(dependent, c)
-	})
-	for _, columns := range groupBy(columns, func(c *column) string { return fmt.Sprint(c.axes) }) {
+	}
+	for _, columns := range groupBy(causes, func(c *column) string { return fmt.Sprint(c.axes) }) {
 		groups, usual := index.group(columns[0].axes), map[*column]int{}
 		for _, cells := range groups {
 			var where []string

@@ -135,14 +135,14 @@ func listSystem(spec trial.Spec) (list List) {
 }
 
 func listConditions(spec trial.Spec) (list List) {
-	if isCluster(spec) { // With network.sites, the key is neither written nor allowed.
-		list.addWritten("system.members", spec.System["members"])
-	}
-	if d, err := decodeConditions(spec); isCluster(spec) && err == nil {
-		list.addSections(spec, d)
-	} else if isCluster(spec) {
-		list.addWritten("network", spec.Network)
-		list.addWritten("run", spec.Run)
+	if isCluster(spec) {
+		list.addWritten("system.members", spec.System["members"]) // With network.sites, the key is neither written nor allowed.
+		if d, err := decodeConditions(spec); err == nil {
+			list.addSections(spec, d)
+		} else {
+			list.addWritten("network", spec.Network)
+			list.addWritten("run", spec.Run)
+		}
 	}
 	for _, metric := range spec.Measure {
 		if defaults := added.DefaultsOf(added.AMeasure, metric); defaults != nil {
