@@ -21,7 +21,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 		if err != nil {
 			return nil, err
 		}
-		t := tabulateRemeasured(p.Definition.Measure, cells)
+		t, conclusion := tabulateRemeasured(p.Definition.Measure, cells)
 		if len(t.Rows) == 0 {
 			continue
 		}
@@ -33,41 +33,50 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 		if e.ran == 0 {
 			t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
 		}
+		t.Notes = append(t.Notes, conclusion)
 		tables = append(tables, t)
 	}
 	return tables, nil
 }
 
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
-// value on either side.
-func tabulateRemeasured(metrics []string, cells []run.Remeasured) table.Table {
-	t := table.New("recording", "metric", "configuration", "here", "recorded", "recorded range")
+// value on either side. The conclusion says whether the recording agrees.
+func tabulateRemeasured(metrics []string, cells []run.Remeasured) (t table.Table, conclusion string) {
+	t = table.New("recording", "metric", "configuration", "here", "recorded", "recorded range", "agrees")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
-	hasRanges := false
+	hasRanges, compared, differing := false, 0, 0
 	for _, metric := range metrics {
 		for _, c := range cells {
 			here, recorded := formatMean(c.Measured, metric), "not recorded"
 			if c.Recorded != nil {
 				recorded = formatMean(c.Recorded[:len(c.Measured)], metric)
 			}
+			answer := noValue
+			agrees, isCompared := agreesWithRecording(c, metric)
+			if agrees {
+				answer, compared = "yes", compared+1
+			} else if isCompared {
+				answer, compared, differing = "✗ NO", compared+1, differing+1
+			}
 			spread := formatRange(c.Recorded, metric)
 			if here != noValue || c.Recorded != nil && recorded != noValue {
-				t.Add(metric, cmp.Or(c.Name, c.Shared, "the only configuration"), here, recorded, spread)
+				t.Add(metric, cmp.Or(c.Name, c.Shared, "the only configuration"), here, recorded, spread, answer)
 				hasRanges = hasRanges || spread != ""
+			}
+			if last := len(t.Rows) - 1; isCompared && !agrees { // These rows go first, because a long table is cut off.
+				row := t.Rows[last]
+				t.Rows = slices.Insert(t.Rows[:last], differing-1, row)
 			}
 		}
 	}
-	t.Caption = "Both columns are means over the same seeds. Real code gives different results on every run, " +
-		"so expect similar numbers rather than equal ones."
-	if hasRanges {
-		t.Caption += " The range covers the means of all recorded trials."
-		return t
+	t.Caption = "Both columns are means over the same seeds. Real code gives different results on every run. " + agreementRule
+	if !hasRanges {
+		t.Columns = slices.Delete(t.Columns, 4, 5)
+		for i := range t.Rows {
+			t.Rows[i] = slices.Delete(t.Rows[i], 4, 5)
+		}
 	}
-	t.Columns = t.Columns[:4]
-	for i := range t.Rows {
-		t.Rows[i] = t.Rows[i][:4]
-	}
-	return t
+	return t, concludeRecordingCheck(compared, differing)
 }
 
 const noValue = "–"
@@ -90,14 +99,19 @@ func formatMean(trials []trial.Observations, metric string) string {
 	return noValue
 }
 
-// formatRange returns the lowest and the highest mean of a single trial, or "" unless several trials have values.
-func formatRange(trials []trial.Observations, metric string) string {
-	var means []float64
+// listTrialMeans returns the metric's mean in each trial that has values.
+func listTrialMeans(trials []trial.Observations, metric string) (means []float64) {
 	for i := range trials {
 		if mean, found := findMean(trials[i:i+1], metric); found {
 			means = append(means, mean)
 		}
 	}
+	return means
+}
+
+// formatRange returns the lowest and the highest mean of a single trial, or "" unless several trials have values.
+func formatRange(trials []trial.Observations, metric string) string {
+	means := listTrialMeans(trials, metric)
 	if len(means) < 2 {
 		return ""
 	}

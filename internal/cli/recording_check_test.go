@@ -61,7 +61,8 @@ func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
 	}
 	out, measured := call("--world table --profile smoke")
 	assert.EqualValues(t, 1, measured)
-	assert.Regexp(t, `(?m)^wait +sides=6 +[\d.]+ +[\d.]+ +[\d.]+ to [\d.]+$`, out)
+	assert.Regexp(t, `(?m)^wait +sides=6 +[\d.]+ +[\d.]+ +[\d.]+ to [\d.]+ +yes$`, out)
+	assert.Regexp(t, `The recording agrees with these measurements \(1 value compared\)\.\s*$`, out)
 	assert.NotContains(t, out, "cached")
 
 	out, measured = call("--world table --no-reference")
@@ -72,6 +73,7 @@ func TestNamedWorldIsMeasuredAgainAndShownNextToItsRecording(t *testing.T) {
 	assert.Contains(t, out, "cached from an earlier run")
 	out, _ = call("--world table --profile smoke --set sides=8")
 	assert.Contains(t, out, "not recorded")
+	assert.Contains(t, out, "wasn't checked")
 	assert.Equal(t, committed, readCommitted())
 }
 
@@ -83,8 +85,40 @@ func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
 		return all
 	}
 	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
-	text, err := tabulateRemeasured([]string{"wait", "a_curve"}, cells).Markdown()
+	compared, conclusion := tabulateRemeasured([]string{"wait", "a_curve"}, cells)
+	text, err := compared.Markdown()
 	require.NoError(t, err)
-	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 |")
+	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 | yes |")
 	assert.NotContains(t, text, "curve")
+	assert.Contains(t, conclusion, "The recording agrees")
+}
+
+func TestSpotCheckAcceptsRepeatedMeasurementsAndMarksFalseOnes(t *testing.T) {
+	trials := func(values ...float64) (all []trial.Observations) {
+		for _, value := range values {
+			all = append(all, trial.Observations{Samples: map[string][]float64{"m": {value}}})
+		}
+		return all
+	}
+	for name, c := range map[string]struct {
+		here, recorded []float64
+		agrees         bool
+	}{
+		"the widest repetition of a count": {[]float64{9}, []float64{94}, true},
+		"messages, measured again":         {[]float64{136658}, []float64{144375}, true},
+		"no event on either side":          {[]float64{0}, []float64{0}, true},
+		"a time that is a little longer":   {[]float64{2.9}, []float64{1.6}, true},
+		"a burst that other seeds had":     {[]float64{150}, []float64{0, 0, 200}, true},
+		"a count that was erased":          {[]float64{380}, []float64{0}, false},
+		"a count that was inflated":        {[]float64{111}, []float64{5000}, false},
+		"messages that were doubled":       {[]float64{136658}, []float64{280000}, false},
+		"a time that was tripled":          {[]float64{2.9}, []float64{8.7}, false},
+		"a small gap in many trials":       {[]float64{0, 0, 0, 0}, []float64{20, 20, 20, 20}, false},
+	} {
+		compared, conclusion := tabulateRemeasured([]string{"m"}, []run.Remeasured{{Measured: trials(c.here...), Recorded: trials(c.recorded...)}})
+		text, err := compared.Markdown()
+		require.NoError(t, err)
+		assert.Equal(t, !c.agrees, strings.Contains(text, "✗"), name)
+		assert.Equal(t, !c.agrees, strings.Contains(conclusion, "doesn't agree with these measurements in 1 of 1 value"), name)
+	}
 }
