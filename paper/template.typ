@@ -4,7 +4,7 @@
 // Don't edit them. values.typ defines
 //
 //   #let values = (
-//     "swim2002/fig3a.rounds": (measured: "1.58", low: "1.55", high: "1.61",
+//     "DIRECTORY/EXPERIMENT.VALUE": (measured: "1.58", low: "1.55", high: "1.61",
 //       published: "1.582", unit: "periods", known: "analytic",
 //       verdict: "reproduced", statement: "…", location: "…", reason: "…"),
 //     …
@@ -189,7 +189,7 @@
 // largest-miss describes the value that is furthest from the published one: "9.7× higher".
 #let largest-miss(paper, item) = {
   let quotients = misses(paper, item).map(n => n.quotient)
-  if quotients == () { return "none" }
+  if quotients == () { return if line-of(paper, item).limited_by == "headline" { "the headline value" } else { "none" } }
   if calc.min(..quotients) < 0 { return "opposite sign" }
   if 0 in quotients { return "ours is 0" }
   let factor(q) = calc.max(q, 1 / q)
@@ -206,34 +206,27 @@
 // from-scorecard ends the caption of a summary of many experiments.
 #let from-scorecard = [`repro list` names the experiments behind each row.]
 
-// scorecard has a row for each figure or table, across both columns. Those with published values are named by their
-// topic, because their finding can hold although their numbers miss. The others are named by their finding. Follow-ups are left to the text.
-// A further column has the values of the authors' library, if there are any.
+// matching counts the papers' figures and tables whose numbers match ("Yes"), partly match ("Partly") or don't ("No").
+#let matching(answer, papers) = papers.map(p => card.at(p).lines.filter(l => "row" in l and l.row.match == answer).len()).sum()
+
+// scorecard has a row for each figure or table with published values, across both columns. Each row says whether the
+// finding holds, and whether the numbers match. A further column has the values of the authors' library, if there are any.
 #let scorecard(caption: none, ..papers) = {
-  let lines(p) = card.at(p).lines.filter(l => l.effect != "not scored" and l.repeats == "").sorted(key: l => int(l.reproduced == ""))
-  let libraries = papers.pos().map(lines).flatten().filter(l => "library" in l.summary).map(l => l.library.name).dedup()
+  let lines = papers.pos().map(p => card.at(p).lines.filter(l => "row" in l).map(l => l + (title: card.at(p).title))).flatten().sorted(key: l => l.row.place)
+  let libraries = lines.filter(l => "library" in l.summary).map(l => l.library.name).dedup()
   let if-library(cell) = if libraries == () { () } else { (cell,) }
-  let row(p, l) = {
-    let s = l.summary
-    let counted = l.reproduced != ""
-    let tags = if s.tags != () { " (" + s.tags.join(", ") + ")" }
-    let published = if l.against == "" { s.published } else { emph("theirs: " + s.published) }
-    let name = if counted and l.topic != "" { l.topic } else { l.shows }
-    let matches = if counted { ([#l.bands.within_25_percent of #l.bands.compared], largest-miss(p, l.item)) } else { (none, none) }
-    let untested = if "cannot_test" in l.at("library", default: (:)) [can't test] else [–]
-    let library = if-library(s.at("library", default: untested))
-    (table.hline(stroke: 0.2pt + luma(190)), [#emph(l.item + ":") #name], s.metric, published, s.ours, library, matches, [#strong(s.outcome)#tags])
-  }
-  let paper(p) = (
-    table.cell(colspan: 7 + if-library(none).len(), inset: (top: 5pt), strong(card.at(p).title)),
-    lines(p).map(l => row(p, l)),
+  let row(l) = (
+    table.hline(stroke: 0.2pt + luma(190)),
+    [#strong(l.row.finding) (#l.title #l.item) \ #text(fill: luma(70), l.summary.metric)],
+    strong(l.row.holds), l.summary.published, l.summary.ours, if-library(l.row.library),
+    [#strong(l.row.match)#l.row.footnotes #if l.row.miss != "" { linebreak() + text(fill: luma(70), l.row.miss) }],
   )
   small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
-    ([figure or table], [headline value], [paper], [ours], ..if-library(libraries.join(", ")), [within 25%], [largest miss], [outcome]),
-    papers.pos().map(paper),
-    columns: (1fr, 1fr, auto, auto, ..if-library(auto), auto, auto, 10em),
-    inset: (x: 3pt, y: 2.7pt),
-    align: (left, left, right, right, ..if-library(right), right, right, left),
+    ([finding and headline value], [holds?], [paper], [ours], ..if-library(libraries.join(", ")), [numbers match?]),
+    lines.map(row),
+    columns: (1.2fr, auto, auto, auto, ..if-library(auto), 1fr),
+    inset: (x: 4pt, y: 2.7pt),
+    align: (left, left, right, right, ..if-library(right), left),
   )))
 }
 

@@ -148,10 +148,10 @@ controls:
 scorecard:
   - item: Figure 1
     topic: CPU starvation
-    shows: Lifeguard prevents most false positives under CPU starvation
+    shows: Lifeguard helps under CPU starvation
     effect: [prevents]
     numbers: [fp, fpm]
-    plot: [fig1-healthy, fig1]
+    plot: [fig1, fig1-healthy]
     table:
       title: False positives in 5 minutes
       axis: overloaded members
@@ -161,8 +161,8 @@ scorecard:
         - {name: "SWIM, reported by healthy members", claim: fpm-swim}
         - {name: "Lifeguard, reported by healthy members", claim: fpm-lifeguard}
     quantities:
-      - {name: "Times per trial that one healthy member marks another dead, under SWIM with 4 members overloaded", claim: fpm-swim, number: 3, unit: "1", headline: true}
-      - {name: "Lifeguard's false positives, with 32 overloaded", claim: fp-lifeguard, number: 6, unit: "1"}
+      - {name: "False positives relative to SWIM", claim: prevents, unit: "%", digits: 1, headline: true}
+      - {name: "Lifeguard's false positives with 32 starved members", claim: fp-lifeguard, number: 6, unit: "1", digits: 0}
     library:
       name: memberlist
       cannot_test: we can run 100 of its members only in virtual time, where we can't starve them of CPU

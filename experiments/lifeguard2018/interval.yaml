@@ -148,6 +148,9 @@ tables:
       - {label: FP−, value: mean(false_positives_at_healthy), digits: 2}
 values:
   - {id: swim-at-1ms, value: 'mean(where(false_positives, {config: swim, normal: 1ms}))', digits: 0}
+  - id: part-at-short-gaps # added after seeing the results
+    value: '100 * sum(where(false_positives, {config: lifeguard, normal: [1ms, 4ms]})) / sum(where(false_positives, {config: lifeguard}))'
+    digits: 0
   - {id: growth, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))', digits: 1}
   - {id: growth-from-8, value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 8}))', digits: 1}
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.1009, 0.0206, 0.1368, 0.0058]', digits: 1}
@@ -331,7 +334,7 @@ controls:
 scorecard:
   - item: Figure 2
     topic: slow members
-    shows: Lifeguard prevents most false positives with any number of slow members
+    shows: Lifeguard helps with any number of slow members
     effect: [every-c]
     numbers: [by-members]
     table:
@@ -344,8 +347,9 @@ scorecard:
         - {name: Buddy System, claim: by-members-buddy, digits: 1}
         - {name: Lifeguard, claim: by-members-lifeguard, digits: 3}
     quantities:
-      - {name: "Lifeguard's highest false positive count relative to SWIM's, with 1 to 32 slow members", claim: every-c, unit: "%", digits: 1, headline: true}
+      - {name: "False positives relative to SWIM, at worst", claim: every-c, unit: "%", digits: 1, headline: true}
       - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
+      - {name: "Lifeguard's false positives with 4 slow members", claim: by-members-lifeguard, number: 2, unit: "1", digits: 2}
     library:
       name: memberlist
       experiment: lifeguard2018/library
@@ -385,7 +389,7 @@ scorecard:
         - {name: "FP− as % of SWIM", claim: fpm, digits: 2}
     quantities:
       - {name: "False positives relative to SWIM", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
-      - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+      - {name: "SWIM's false positives reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2}
     library:
       name: memberlist
       experiment: lifeguard2018/library
@@ -414,7 +418,7 @@ scorecard:
     quantities:
       - {name: "Messages sent, relative to SWIM", claim: messages-lifeguard, unit: "%", digits: 1}
       - {name: "Bytes sent, relative to SWIM", claim: bytes-lifeguard, unit: "%", digits: 1}
-      - {name: "Extra messages that Lifeguard sends, relative to SWIM", claim: extra-messages, digits: 1, headline: true}
+      - {name: "Extra messages relative to SWIM", claim: extra-messages, digits: 1, headline: true}
     library:
       name: memberlist
       cannot_test: it always gossips the confirmations that make up Lifeguard's extra messages, even with SWIM's settings

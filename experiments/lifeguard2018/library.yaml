@@ -46,7 +46,7 @@ sweep:
 trials: {smoke: 1, standard: 1, full: 1}
 resample: [members, blocked, normal]
 profiles:
-  smoke: {sweep: {faults.0.slow.members: [16], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [256ms]}}
+  smoke: {sweep: {faults.0.slow.members: [28], faults.0.slow.blocked: [32768ms], faults.0.slow.normal: [1024ms]}} # Lifeguard's largest count
 measure: [false_positives, false_positives_at_healthy, messages_sent]
 figures:
   - name: fig2
@@ -120,8 +120,15 @@ values:
   # The values from here on were added after seeing the results.
   - {id: events-at-healthy, value: 'sum(where(false_positives_at_healthy, {config: lifeguard}))', digits: 0}
   - {id: large-runs, value: 'count(where(false_positives, {config: lifeguard, normal: 1024ms}) > 40)', digits: 0}
+  - {id: events, value: 'sum(where(false_positives, {config: lifeguard}))', digits: 0}
+  - id: events-in-large-runs # the six trials that large-runs counts
+    value: 'sum(where(false_positives, {config: lifeguard, normal: 1024ms, members: [24, 28, 32], blocked: [16384ms, 32768ms]}))'
+    digits: 0
   - id: part-at-1024
     value: '100 * sum(where(false_positives, {config: lifeguard, normal: 1024ms})) / sum(where(false_positives, {config: lifeguard}))'
+    digits: 0
+  - id: part-at-short-gaps
+    value: '100 * sum(where(false_positives, {config: lifeguard, normal: [1ms, 4ms]})) / sum(where(false_positives, {config: lifeguard}))'
     digits: 0
   - id: share-at-1024
     value: '100 * sum(where(false_positives, {config: lifeguard, normal: 1024ms})) / sum(where(false_positives, {config: swim, normal: 1024ms}))'

@@ -113,7 +113,7 @@ controls:
 scorecard:
   - item: Table VII
     topic: tuning for accuracy
-    shows: A lower α detects sooner, and a higher β keeps false positives down
+    shows: Lifeguard's timeouts trade speed for accuracy
     effect: [beta-protects]
     numbers: [fp, fpm]
     counted_elsewhere: [fp-l5b6, fpm-l5b6]
@@ -123,7 +123,7 @@ scorecard:
         - {name: False positives (FP), claim: fp, digits: 2}
         - {name: FP reported by healthy members, claim: fpm, digits: 2}
     quantities:
-      - {name: "With Lifeguard's shortest timeouts, how often one healthy member marks another dead, relative to SWIM", claim: fpm-l2b2, unit: "%", digits: 2, headline: true, cause: "rare bursts dominate the counts for healthy members, and they depend on a wait that the paper doesn't give", tested_by: lifeguard2018/bursts}
+      - {name: "Healthy members' false positives relative to SWIM, with the shortest timeouts", claim: fpm-l2b2, unit: "%", digits: 2, headline: true}
     library:
       name: memberlist
       experiment: lifeguard2018/library

@@ -153,7 +153,7 @@ controls:
 scorecard:
   - item: Figure 2
     topic: message load
-    shows: Message load per member doesn't grow with cluster size
+    shows: Load per member doesn't grow with cluster size
     effect: [growth, mean]
     numbers: [sent-by-size, received-by-size, spread, received-spread, below-5]
     table:

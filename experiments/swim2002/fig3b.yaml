@@ -149,7 +149,7 @@ controls:
 scorecard:
   - item: Figure 3(b)
     topic: dissemination
-    shows: An update reaches the whole cluster within a few periods
+    shows: Updates spread within a few protocol periods
     effect: [few-periods, slow-rise]
     numbers: [mean-of-medians, largest]
     table:

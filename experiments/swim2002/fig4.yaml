@@ -149,7 +149,7 @@ controls:
 scorecard:
   - item: Figure 4
     topic: packet loss
-    shows: Suspicion keeps a cluster together when packets are lost
+    shows: Suspicion keeps a cluster together despite packet loss
     effect: [order]
     numbers: [suspicion, infection, basic]
     table:
@@ -159,7 +159,7 @@ scorecard:
         - {name: SWIM+Inf. (with gossip), claim: infection}
         - {name: SWIM+Inf.+Susp. (with gossip and a suspicion timeout), claim: suspicion}
     quantities:
-      - {name: "Members (of 17) left in the cluster at 10% packet loss, with a suspicion timeout", claim: suspicion, unit: "1", digits: 0, headline: true, cause: "the authors' messages had room for only three updates about live members instead of six, and their figure counts running processes instead of membership list entries", tested_by: swim2002/fig4-slots}
-      - {name: "Members (of 17) left in the cluster at 10% packet loss, with gossip but no suspicion timeout", claim: infection, unit: "1", digits: 0}
+      - {name: "Members left of 17, at 10% loss", claim: suspicion, unit: "1", digits: 0, headline: true, cause: "the authors' messages had room for only three updates about live members instead of six, and their figure counts running processes instead of membership list entries", tested_by: swim2002/fig4-slots}
+      - {name: "Members left without suspicion", claim: infection, unit: "1", digits: 0}
     setup: same
     note: The paper doesn't define cluster size, so we use the mean length of the membership lists. swim2002/fig4-slots comes closer, but we chose that interpretation after seeing the results, and it doesn't explain the published run's two early removals.

@@ -114,7 +114,11 @@ scorecard:
   - item: Spheres
     name: sphere
     shows: A sphere is no better than a plane
+    topic: spheres
     effect: [no-better-planetlab]
+    also_on:
+      - {data: a synthetic globe, claim: no-better-synthetic}
+      - {data: latencies between cities, claim: no-better-wondernetwork}
     plot: radius-planetlab490
     quantities:
       - {name: "Median error on PlanetLab, best sphere", claim: accurate-planetlab, number: 2, unit: "%", scale: 100, digits: 1}

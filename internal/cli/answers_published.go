@@ -38,7 +38,7 @@ func (s *session) printPublished(w io.Writer, line scorecard.Line) error {
 		return err
 	}
 	remarks := line.ExplainBelowGrids()
-	s.printParagraph(w, line.Summary.TaggedOutcome()+". "+remarks[0])
+	s.printParagraph(w, line.BothAnswers()+" "+remarks[0])
 	for _, remark := range remarks[1:] {
 		s.printItem(w, remark)
 	}

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -72,6 +73,11 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 	t.Title, t.Columns[1].Prose = "Published results (to see one, use `repro run NAME`)", true
 	card, _ := scorecard.Of(definitions, nil).Split()
 	builtInCard, _ := scorecard.Of(builtIn, nil).Split()
+	// Several entries of one experiment may have no name there, but get one from another experiment that shares the result.
+	named := sync.OnceValue(func() []define.PublishedResult {
+		scored, _ := l.DiscoverScored() // A broken definition only leaves its results without a name.
+		return define.PublishedResults(slices.Concat(scored, builtIn))
+	})
 	shown := map[[2]string]bool{}
 	for _, line := range slices.Concat(card, builtInCard) {
 		result := [2]string{line.Paper, line.Item}
@@ -85,7 +91,13 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 			t.Notes = []string{"* Scored: the scorecard compares our numbers with the paper's."}
 		}
 		experiments := strings.ReplaceAll(strings.Join(line.Experiments, ", "), line.Paper+"/", "")
-		t.Add(line.RunName(), title, experiments)
+		name := line.RunName()
+		if len(card.OfExperiments(line.Experiments...)) > 1 && name == strings.Join(line.Experiments, " ") {
+			if at := slices.IndexFunc(named(), func(r define.PublishedResult) bool { return r.Paper == line.Paper && r.Item == line.Item }); at >= 0 {
+				name = named()[at].Name()
+			}
+		}
+		t.Add(name, title, experiments)
 	}
 	return t
 }

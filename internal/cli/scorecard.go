@@ -21,10 +21,10 @@ func newScorecardCommand(s *session) *cobra.Command {
 	return s.heeds(&cobra.Command{
 		Use:   "scorecard [PAPER...]",
 		Short: "Compare our results with each published figure and table (runs no trials)",
-		Long: `Show a table with a row for each published figure or table: the paper's headline value next to
-ours and that of the authors' library, how many of its values we match within 25%, and whether it
-is reproduced. This command runs no trials. It uses cached results, or the committed results in
-paper/repro.lock.
+		Long: `Show a table with a row for each published figure or table: whether its finding holds, and
+whether our numbers match. Each row also has the paper's headline value next to ours and that of
+the authors' library, and the main miss. This command runs no trials. It uses cached results, or
+the committed results in paper/repro.lock.
 
 To see all of a paper's results with explanations, including those without published values,
 name the paper.
@@ -133,15 +133,15 @@ func paperNames(card scorecard.Card) (names []string) {
 	return names
 }
 
-// printOverview prints a table of the results that count in the total, the total, and a list of the other results.
+// printOverview prints the total, a table of the results that count in it, and a list of the other results.
 func (s *session) printOverview(w io.Writer, card scorecard.Card) {
 	if len(card.Counted()) == 0 {
 		s.printSummaries(w, card)
 		s.printTotal(w, card)
 		return
 	}
-	s.printRows(w, card)
 	s.printBlock(w, card.Lead())
+	s.printRows(w, card)
 	for _, p := range card.Papers() {
 		s.printBlock(w, p.ListUncounted())
 	}
@@ -154,7 +154,7 @@ func (s *session) printRows(w io.Writer, card scorecard.Card) {
 	} else {
 		fmt.Fprint(w, card.Brief(columns(w)))
 	}
-	s.printBlock(w, strings.TrimSpace(scorecard.Rule+" "+card.FootnoteLegend()))
+	s.printBlock(w, strings.TrimSpace(scorecard.MatchRule+" "+card.FootnoteLegend()))
 }
 
 func (s *session) printSummaries(w io.Writer, card scorecard.Card) {
@@ -169,7 +169,7 @@ func (s *session) printSummaries(w io.Writer, card scorecard.Card) {
 
 func (s *session) printTotal(w io.Writer, card scorecard.Card) {
 	s.printBlock(w, strings.TrimSpace(scorecard.Rule+" "+card.Legend()))
-	s.printParagraph(w, card.Total())
+	s.printParagraph(w, card.Lead())
 }
 
 // printDetails prints each summary with all the checks and values behind it.

@@ -8,46 +8,49 @@ import (
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
-// summary renders the scorecard for the README, in Markdown: an overall
-// result for the main papers, and a table row for each published figure or
-// table that counts toward it.
+// summary renders the scorecard of the main papers for the README, in Markdown.
 func summary(card scorecard.Card) string {
-	const rest = "The [full scorecard](paper/claims.md) names the largest misses, gives their possible causes, and has further results that aren't in this table."
+	const rest = "The [full scorecard](paper/claims.md) has every miss."
 	main, _ := card.Split()
-	text := table.EscapeMarkdown(main.Lead()) + "\n\n"
+	text := joinSentences("**"+table.EscapeMarkdown(main.CountAnswers())+"**", main.Disclosure()) + "\n\n"
 	if len(main.Counted()) == 0 {
 		return text + SummaryTable(main) + joinSentences(table.EscapeMarkdown(main.Legend()), rest)
 	}
-	text += overviewKey + "\n\n" + OverviewTable(main) + scorecard.Rule + "\n\n"
-	if legend := main.FootnoteLegend(); legend != "" {
-		text += table.EscapeMarkdown(legend) + "\n\n"
-	}
+	text += OverviewTable(main) + joinSentences(scorecard.MatchRule, table.EscapeMarkdown(main.FootnoteLegend()), rest)
 	for _, p := range main.Papers() {
-		if len(p.Lines.Counted()) == 0 && len(p.Scored()) > 0 {
-			text += table.EscapeMarkdown(p.ExplainAbsence()) + " "
+		if findings := p.BriefUncounted(); findings != "" {
+			text += "\n\n" + table.EscapeMarkdown(findings)
 		}
 	}
-	return text + rest
+	return text
 }
-
-const overviewKey = "Each result has several published values. The first column shows its headline value, and the second says how many of its values we match."
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
 
-// OverviewTable is a Markdown table of the figures and tables that count in the total, followed by an empty line. It
-// has only two columns so that it fits a phone's screen. Its cells also read well in viewers that drop the line breaks.
+// OverviewTable is a Markdown table of the figures and tables that count in the total, followed by an empty line.
 func OverviewTable(card scorecard.Card) string {
 	var b strings.Builder
-	b.WriteString("| Result and headline value | Reproduced |\n|---|---|\n")
-	for _, r := range card.Rows() {
-		result := escapeCell(r.Title() + ", " + r.Item)
-		if r.Topic == "" {
-			result = "**" + result + "**"
-		} else {
-			result = "**" + escapeCell(r.Subject()) + "** (" + result + ")"
+	heads, alignment, library := "Paper | Ours", "--:|--:", card.Counted().LibraryName()
+	if library != "" {
+		heads, alignment = heads+" | "+escapeCell(library), alignment+"|--:"
+	}
+	fmt.Fprintf(&b, "| Finding and headline value | Holds? | %s | Numbers match? |\n|---|---|%s|---|\n", heads, alignment)
+	for _, p := range card.Overview() {
+		for _, l := range p.Lines {
+			finding := escapeCell(p.Title + " " + l.Item)
+			if l.Statement() != "" {
+				finding = "**" + escapeCell(l.Statement()) + "** (" + finding + ")"
+			}
+			values := escapeCell(l.Summary.Published) + " | " + escapeCell(l.Summary.Ours)
+			if library != "" {
+				values += " | " + escapeCell(l.LibraryCell())
+			}
+			match := "**" + l.NumbersMatch().Word + "**" + l.Footnotes()
+			if miss := l.MainMiss(); miss != "" {
+				match += " <br>" + escapeCell(miss)
+			}
+			fmt.Fprintf(&b, "| %s <br>%s | **%s** | %s | %s |\n", finding, escapeCell(l.Summary.Metric), l.FindingHolds().Word, values, match)
 		}
-		outcome := fmt.Sprintf("**%s**%s (%s)", r.Answer, r.Footnotes, strings.ReplaceAll(r.Matched, " ", "\u00a0"))
-		fmt.Fprintf(&b, "| %s <br>%s | %s |\n", result, escapeCell(r.DescribeValues()), outcome)
 	}
 	return b.String() + "\n"
 }
@@ -75,7 +78,7 @@ func SummaryTable(card scorecard.Card) string {
 		for _, q := range l.SupportingQuantities() {
 			explanation += " " + l.Compare(q)
 		}
-		fmt.Fprintf(&b, "| %s | %s | %s | **%s.** %s |\n", escapeCell(l.Heading()), escapeCell(s.Metric), values, s.TaggedOutcome(), escapeCell(explanation))
+		fmt.Fprintf(&b, "| %s | %s | %s | **%s** %s |\n", escapeCell(l.Heading()), escapeCell(s.Metric), values, l.BothAnswers(), escapeCell(explanation))
 	}
 	return b.String() + "\n"
 }

@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -90,6 +91,7 @@ func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim) 
 	if site.Literature, err = LiteratureOfReport(u.Lab.Root, u.Report); err != nil { // A broken note doesn't stop the report.
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
+	site.PaperPDF, _ = os.ReadFile(filepath.Join(u.Lab.Root, "paper", "paper.pdf")) // Without a paper, the report has no link to it.
 	return leftOut, site.Write(u.Report, report.Options{AssetsDir: u.Assets, KeepUnlisted: !u.Prune}, u.Evaluate)
 }
 

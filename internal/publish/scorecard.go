@@ -45,7 +45,7 @@ func scorecardFiles(card scorecard.Card) ([]artifact, error) {
 // can print them as they are.
 func scorecardJSON(card scorecard.Card) ([]byte, error) {
 	type fields = map[string]any
-	papers := fields{}
+	papers, rows := fields{}, card.Counted().MainFirst()
 	for _, p := range card.Papers() {
 		var lines []fields
 		for _, l := range p.Lines {
@@ -67,6 +67,12 @@ func scorecardJSON(card scorecard.Card) ([]byte, error) {
 				"quantities": quantities, "bands": l.Bands, "closeness": l.Closeness(), "outcome": l.EffectWords(), "marks": append([]string{}, l.Marks()...), "details": l.Details(), "against": l.Against,
 				"topic": l.Topic, "repeats": l.Repeats, "reproduced": l.Reproduced, "summary": l.Summary, "limited_by": l.LimitedBy, "library": l.Library,
 			})
+			if at := slices.IndexFunc(rows, func(row scorecard.Line) bool { return row.Paper == l.Paper && row.Item == l.Item }); at >= 0 {
+				lines[len(lines)-1]["row"] = fields{
+					"place": at + 1, "finding": l.Statement(), "holds": l.FindingHolds().Word, "match": l.NumbersMatch().Word,
+					"miss": l.MainMiss(), "library": l.LibraryCell(), "footnotes": l.Footnotes(),
+				}
+			}
 		}
 		named := fields{}
 		for _, grade := range []string{scorecard.Wholly, scorecard.InPart, scorecard.NotAtAll} {
@@ -133,7 +139,7 @@ func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
 	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scorecard.Rule, table.EscapeMarkdown(card.Legend())) + "\n\n")
-	for _, p := range main.Papers() {
+	for _, p := range main.MainFirst().Papers() {
 		fmt.Fprintf(&b, "## %s\n\n%s", table.EscapeMarkdown(p.Title), SummaryTable(p.Lines))
 	}
 	if len(others) > 0 {

@@ -17,11 +17,13 @@ type LineSpec struct {
 	Name string `key:"name"`
 	// Shows states the item's finding in a few words. If definitions share an item, only one of them sets it.
 	Shows string `key:"shows"`
-	// Topic is a label of two or three words for the item's row in the scorecard, such as "packet loss". If definitions share
+	// Topic is a label of two or three words for the item in lists and charts, such as "packet loss". If definitions share
 	// an item and each has its own `topic`, `numbers` and `quantities`, the scorecard also counts the matches of each.
 	Topic string `key:"topic"`
 	// Effect lists the claims that test the qualitative finding. Each needs a control.
 	Effect []string `key:"effect"`
+	// AlsoOn lists tests of the same finding on other data. They don't affect the outcome, but summaries name those that don't pass.
+	AlsoOn []OtherDataSpec `key:"also_on"`
 	// Numbers lists the `agrees` claims whose published values are scored. Include each published value only once.
 	Numbers []string `key:"numbers"`
 	// CountedElsewhere lists those claims under `numbers` that another item scores. The table shows them without counting them again.
@@ -49,6 +51,12 @@ type LineSpec struct {
 	Setting bool `key:"setting"`
 	// Missing says why the item isn't regenerated.
 	Missing string `key:"missing"`
+}
+
+// OtherDataSpec is a test of a finding on data that its outcome doesn't depend on.
+type OtherDataSpec struct {
+	Data  string `key:"data" need:"a few words for the data, such as a synthetic network"`
+	Claim string `key:"claim" need:"the id of the claim that tests the finding on that data"`
 }
 
 // LibrarySpec shows what the authors' own code measures, beside the paper's values and ours. It doesn't affect the outcome.
@@ -194,6 +202,9 @@ func (c *Checker) scorecard() {
 		}
 		for k, q := range line.Quantities {
 			c.quantity(at(fmt.Sprint("quantities.", k)), q)
+		}
+		for k, also := range line.AlsoOn {
+			c.singleClaimID(at(fmt.Sprint("also_on.", k, ".claim")), also.Claim)
 		}
 		for _, name := range line.Plot {
 			c.plotName(at("plot"), name)

@@ -60,6 +60,9 @@ func (c Card) allBands() Bands {
 	return bandsOf(values)
 }
 
+// Matched counts the values within 25% of the published ones: "30 of 33".
+func (b Bands) Matched() string { return fmt.Sprint(b.Within25, " of ", b.Compared) }
+
 // Total is how many numbers have been compared, zeros included.
 func (b Bands) Total() int { return b.Compared + b.Zeros }
 

@@ -73,25 +73,19 @@ func (l Line) Parts() Card {
 	return l.parts
 }
 
-// ScoredParts are the parts of all scored lines.
-func (p Paper) ScoredParts() (parts Card) {
-	for _, l := range p.Scored() {
-		parts = append(parts, l.Parts()...)
-	}
-	return parts
-}
-
 // BandsBeside returns the counts to print in the table row of l.Quantities[quantity]. Each part's counts go next to
 // its first quantity, and other rows get none.
-func (l Line) BandsBeside(quantity int) Bands {
+func (l Line) BandsBeside(quantity int) Bands { return l.partBeside(quantity).Bands }
+
+func (l Line) partBeside(quantity int) Line {
 	first := 0
 	for _, p := range l.Parts() {
 		if first == quantity {
-			return p.Bands
+			return p
 		}
 		first += len(p.Quantities)
 	}
-	return Bands{}
+	return Line{}
 }
 
 // Closeness describes how many of the line's values we match in each band, topic by topic. It returns "" if there

@@ -41,7 +41,7 @@ func TestTheSummaryNamesFiguresByOneRule(t *testing.T) {
 		withMatches{"d", "item: Table I, topic: sums, numbers: six, setup: same", 0, 2},
 		withMatches{"e", "item: Table II, setup: same", 0, 0},
 		withMatches{"f", "item: Replica, against: a replica, numbers: six, setup: same", 5, 0})
-	assert.Equal(t, "Of the 4 figures and tables that we compared numerically, 1 is reproduced, 2 are partly reproduced and 1 is not reproduced.", card.Total())
+	assert.Equal(t, "All 4 findings that we compared hold, but the numbers match for 1 of them, partly match for 2, and don't match for 1.", card.Lead())
 	var outcomes []string
 	for _, l := range card {
 		outcomes = append(outcomes, l.Summary.TaggedOutcome())
@@ -53,7 +53,7 @@ func TestALineThatRepeatsAnotherCountsInNoTotal(t *testing.T) {
 	first := withMatches{"a", "item: Table I, numbers: six, setup: same", 3, 1}
 	alone, both := cardOf(t, first), cardOf(t, first, withMatches{"b", "item: Table I with real dice, repeats: Table I, setup: same", 1, 0})
 	require.Len(t, both, 2)
-	assert.Equal(t, alone.Total(), both.Total())
+	assert.Equal(t, alone.Lead(), both.Lead())
 	assert.Equal(t, alone.Papers()[0].Findings(), both.Papers()[0].Findings())
 	assert.Equal(t, alone.Papers()[0].Tally(), both.Papers()[0].Tally())
 	assert.Equal(t, []string{"repeats Table I, so not counted again"}, both[1].Marks())
@@ -69,7 +69,8 @@ func TestTopicsOfOneTableAreCountedApartAndGradedTogether(t *testing.T) {
 	assert.Contains(t, card.Named(InPart), "pascal1654's waits and loads (Table I)")
 	assert.Regexp(t, "^Of 48 numbers on waits, .* 48 within 25 %. Of 16 numbers on loads, .* 7 within 25 %", card[0].Closeness())
 	assert.Equal(t, []int{48, 7}, []int{card[0].BandsBeside(0).Within25, card[0].BandsBeside(1).Within25})
-	assert.Regexp(t, `Table I: waits and loads .* 55 of 64 +Partly\n`, card.Brief(200))
+	assert.Regexp(t, `Table I: Waits and loads +Yes +Partly\n`, card.Brief(200))
+	assert.Contains(t, card[0].Explain(), "We match 55 of 64 values")
 
 	half := cardOf(t, waits, withMatches{"b", "item: Table I, numbers: six, setup: same", 0, 0})
 	assert.Empty(t, half[0].Reproduced, "half of it has not run")

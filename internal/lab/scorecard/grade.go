@@ -15,9 +15,11 @@ const (
 	byHeadline = "headline"
 )
 
+// MatchRule describes [Line.NumbersMatch].
+const MatchRule = "The numbers match if the headline value and at least 90% of the values are within 25% of the paper's, and partly match if any value is."
+
 // Rule describes [Line.grade].
-const Rule = "A value matches if ours is within 25% of the paper's. " +
-	"A result is reproduced if its finding holds, and its headline value and at least 90% of its values match. " +
+const Rule = MatchRule + " A result is reproduced if its finding holds and its numbers match. " +
 	"It is not reproduced if its finding fails or no value matches, and is otherwise partly reproduced."
 
 // StoredRule is [Rule] as scorecard.json words it.
@@ -62,17 +64,46 @@ func (l Line) isIncomplete() bool {
 		l.IsScored() && slices.ContainsFunc(l.Quantities, func(q Quantity) bool { return q.Headline && q.notRun })
 }
 
-// Shortfall says why the outcome is worse than the count of matching values suggests. It is empty if it isn't.
-func (l Line) Shortfall() string {
-	switch l.LimitedBy {
-	case byFinding:
-		return effects[l.Effect].clause + "."
-	case byHeadline:
-		missed := l.Quantities[slices.IndexFunc(l.Quantities, Quantity.isMissedHeadline)]
-		if missed.Ratio == nil {
-			return "We miss the headline value."
-		}
-		return "We miss the headline value (" + TightenPercent(missed.Difference()) + ")."
+// findUncountedMiss returns a missed headline value that isn't one of the scored values, if those values alone would
+// match. A count of matches must include it, because "10 of 10" would contradict "the numbers partly match".
+func (l Line) findUncountedMiss() (missed Quantity, found bool) {
+	at := slices.IndexFunc(l.Quantities, func(q Quantity) bool { return q.isMissedHeadline() && !slices.ContainsFunc(l.cells, q.isScoredIn) })
+	if at < 0 || l.gradeNumbers() != Wholly {
+		return missed, false
 	}
-	return ""
+	return l.Quantities[at], true
+}
+
+// ShownBands is Bands for people to read. It also counts a missed headline value that isn't a scored value.
+func (l Line) ShownBands() Bands {
+	b := l.Bands
+	if missed, found := l.findUncountedMiss(); found {
+		b.Compared++
+		if missed.Ratio != nil && missed.gap() <= 2 {
+			b.WithinFactor++
+		}
+	}
+	return b
+}
+
+// ShownRatios returns the ratios of the values that [Line.ShownBands] counts, in ascending order.
+func (l Line) ShownRatios() []float64 {
+	ratios := l.AllRatios()
+	if missed, found := l.findUncountedMiss(); found && missed.Ratio != nil {
+		ratios = append(ratios, *missed.Ratio)
+		slices.Sort(ratios)
+	}
+	return ratios
+}
+
+// describeMissedHeadline says why the numbers only partly match although at least 90% of them do. Otherwise it is empty.
+func (l Line) describeMissedHeadline() string {
+	at := slices.IndexFunc(l.Quantities, Quantity.isMissedHeadline)
+	if at < 0 || l.gradeNumbers() != Wholly {
+		return ""
+	}
+	if l.Quantities[at].Ratio == nil {
+		return "However, we miss the headline value."
+	}
+	return "However, we miss the headline value (" + TightenPercent(l.Quantities[at].Difference()) + ")."
 }

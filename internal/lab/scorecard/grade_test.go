@@ -29,7 +29,10 @@ func TestFindingLimitsTheOutcomeOfMatchingNumbers(t *testing.T) {
 	} {
 		line := Of([]*define.Definition{d}, judged(d, c.first, c.second, c.control, yes))[0]
 		assert.Equal(t, c.want, line.Summary.Outcome, name)
-		assert.Equal(t, c.want == outcomeNot || c.want == outcomePartly, line.Shortfall() != "", name)
+		if c.want != outcomeNotRun {
+			assert.Equal(t, c.want == outcomeReproduced, line.FindingHolds().Word == "Yes", name)
+			assert.Equal(t, "Yes", line.NumbersMatch().Word, name)
+		}
 	}
 }
 

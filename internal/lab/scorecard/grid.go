@@ -38,6 +38,7 @@ type Pair struct {
 const (
 	markMiss         = "✗"
 	markUnscoredMiss = "(✗)"
+	markUnsettled    = "?"
 )
 
 // cell is a value with its place in a grid.
@@ -66,7 +67,7 @@ func layOut(layout define.LayoutSpec, numbers []judge.Claim, claimsNamed func(id
 					v.Label = fmt.Sprint("#", i+1)
 				}
 				c := newCell(v, series, scored)
-				c.Library, _ = library.format(claim.ID, i, cmp.Or(series.Scale, 1), series.Digits)
+				c.Library = library.formatForGrid(claim.ID, i, cmp.Or(series.Scale, 1), series.Digits)
 				if len(printed) > 0 {
 					c.Published, printed = shownInFull(printed[0], series.Digits), printed[1:]
 				}
@@ -81,7 +82,7 @@ func layOut(layout define.LayoutSpec, numbers []judge.Claim, claimsNamed func(id
 		}
 		for i, v := range valuesOf(claim) {
 			c := newCell(v, define.SeriesSpec{Digits: claim.Spec.Digits}, true)
-			c.Library, _ = library.format(claim.ID, i, 1, claim.Spec.Digits)
+			c.Library = library.formatForGrid(claim.ID, i, 1, claim.Spec.Digits)
 			c.row, c.name = v.Name(), v.Name()
 			cells = append(cells, c)
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 )
 
 // findLargestMiss returns the scored value that is furthest from the paper's, unless all values match. If the
@@ -15,7 +16,8 @@ func (l Line) findLargestMiss() (worst Quantity, found bool) {
 			continue
 		}
 		if gap := factor(max(c.value.Ratio[0], 0)); gap > largest {
-			largest, worst = gap, Quantity{Name: c.name, Claim: c.value.Claim, Published: c.Published, Ours: c.Ours, Library: c.Library, Ratio: &c.value.Ratio[0]}
+			largest, worst = gap, Quantity{Name: c.name, Claim: c.value.Claim, Published: c.Published, Ours: c.Ours, Library: strings.TrimSuffix(c.Library, markUnsettled), Ratio: &c.value.Ratio[0]}
+			worst.libraryIsUnsettled = strings.HasSuffix(c.Library, markUnsettled)
 			if named := slices.IndexFunc(l.Quantities, func(q Quantity) bool { return q.isIn(c) }); named >= 0 {
 				worst = l.Quantities[named]
 			}
@@ -23,6 +25,8 @@ func (l Line) findLargestMiss() (worst Quantity, found bool) {
 	}
 	return worst, largest > 0
 }
+
+func (q Quantity) isScoredIn(c cell) bool { return c.scored && q.isIn(c) }
 
 // isIn reports whether a cell shows the quantity.
 func (q Quantity) isIn(c cell) bool {

@@ -64,6 +64,25 @@ func (c counterparts) format(claim string, at int, scale float64, digits *int) (
 	return shown(measured[at]*scale, digits), interval
 }
 
+// isUnsettled reports whether one of the library's values is too uncertain to show without a warning. That is the case if
+// its claim is inconclusive and its confidence interval spans more than a factor of ten.
+func (c counterparts) isUnsettled(claim string, at int) bool {
+	low, high := numbersIn(c[claim].Low), numbersIn(c[claim].High)
+	if c[claim].Verdict != judge.Undecided || at >= min(len(low), len(high)) {
+		return false
+	}
+	return high[at]-low[at] > 0.9*max(high[at], -low[at])
+}
+
+// formatForGrid is the value of [counterparts.format], marked if it is unsettled.
+func (c counterparts) formatForGrid(claim string, at int, scale float64, digits *int) string {
+	value, _ := c.format(claim, at, scale, digits)
+	if c.isUnsettled(claim, at) {
+		value += markUnsettled
+	}
+	return value
+}
+
 // LibraryText is the library's value for a table's cell. It is empty if there is none.
 func (q Quantity) LibraryText() string {
 	if q.Library == NotRun {
@@ -72,10 +91,21 @@ func (q Quantity) LibraryText() string {
 	return TightenPercent(q.cell(q.Library, ""))
 }
 
+// QualifiedLibraryText is [Quantity.LibraryText], with a warning if the value settles nothing.
+func (q Quantity) QualifiedLibraryText() string {
+	if q.libraryIsUnsettled {
+		return q.LibraryText() + " (inconclusive)"
+	}
+	return q.LibraryText()
+}
+
 // LibraryCell is the library's headline value for a table with a column for it.
 func (l Line) LibraryCell() string {
 	if l.Summary.Library == "" && l.Library.CannotTest != "" {
 		return "can't test"
+	}
+	if headline, _ := l.headline(); headline.libraryIsUnsettled {
+		return "inconclusive"
 	}
 	return cmp.Or(l.Summary.Library, noValue)
 }
@@ -111,7 +141,11 @@ func (l Line) DescribeLibrary() string {
 	if q, _ := l.headline(); q.libraryInterval != "" {
 		precision = TightenPercent(fmt.Sprintf("Its headline value is %s (%s).", q.LibraryText(), q.libraryInterval))
 	}
-	return joined(Card{l}.LibraryLegend(), l.Library.Note, precision)
+	unsettled := ""
+	if slices.ContainsFunc(l.cells, func(c cell) bool { return strings.HasSuffix(c.Library, markUnsettled) }) {
+		unsettled = "A value marked " + markUnsettled + " is inconclusive, because its confidence interval spans more than a factor of ten."
+	}
+	return joined(Card{l}.LibraryLegend(), l.Library.Note, precision, unsettled)
 }
 
 // explainLibraryGap says why the library has no headline value. It is empty if it has one, or if the line has no library.

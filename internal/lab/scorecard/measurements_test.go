@@ -82,16 +82,12 @@ func TestOthersNumbersAreNeverThePapers(t *testing.T) {
 
 func TestEveryTerminalShowsBothValuesAndTheOutcome(t *testing.T) {
 	card := measured(t, waiting, 5.7, [2]float64{6, 5.7})
-	for width, want := range map[int]string{
-		40:  `Table I 1 of 1 Yes † Mean number .*: paper 6, ours 5.7`,
-		80:  `Table I 6 5.70* 1 of 1 Yes † Mean number`,
-		120: `Table I 6 5.70* 1 of 1 Yes † Mean number`,
-	} {
+	for _, width := range []int{40, 80, 120} {
 		brief := card.Brief(width)
 		for line := range strings.SplitSeq(brief, "\n") {
 			assert.LessOrEqual(t, utf8.RuneCountInString(line), width, line)
 		}
-		assert.Regexp(t, want, strings.Join(strings.Fields(brief), " "))
+		assert.Regexp(t, `Table I: The.* Yes Yes † .*Mean number .*: paper 6, ours 5.7`, strings.Join(strings.Fields(brief), " "))
 	}
 }
 

@@ -21,6 +21,25 @@ var papers = []struct{ name, title string }{
 // mainPapers is how many of them swimlab exists to reproduce.
 const mainPapers = 3
 
+// IsMain says whether a paper is one of those that swimlab exists to reproduce.
+func IsMain(paper string) bool { return placeOf(paper) < mainPapers }
+
+// MainFirst orders a card for reading. It starts with Lifeguard's main result, that it prevents most false positives
+// without delaying detection, and the rest of that paper. JSON keeps the order of [Of], on which programs may rely.
+func (c Card) MainFirst() Card {
+	leading := []string{"Table IV", "Table V"}
+	rank := func(l Line) int {
+		if l.Paper != "lifeguard2018" {
+			return len(leading) + 1
+		}
+		if at := slices.Index(leading, cmp.Or(l.Repeats, l.Item)); at >= 0 {
+			return at
+		}
+		return len(leading)
+	}
+	return slices.SortedStableFunc(slices.Values(c), func(a, b Line) int { return cmp.Compare(rank(a), rank(b)) })
+}
+
 func placeOf(paper string) int {
 	for i, p := range papers {
 		if p.name == paper {

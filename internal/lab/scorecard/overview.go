@@ -3,116 +3,113 @@ package scorecard
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
-
-	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // The marks that stand for an outcome's tags in a table.
 var tagMarks = map[string]string{tagCalibrated: "†", tagUnchecked: "‡"}
 
-// Row is a figure or table in the overview, which is the table that the terminal, the README and the report open
-// with. A row is named by its topic rather than by the paper's finding, because "Suspicion keeps a cluster together:
-// not reproduced" would read as if suspicion didn't work.
-type Row struct {
-	Line
-	// Answer says whether the result is reproduced: "Yes", "Partly" or "No".
-	Answer string
-	// Footnotes are the marks that [Card.FootnoteLegend] explains, such as "†".
-	Footnotes string
-	// Matched counts the values within 25% of the paper's: "30 of 33".
-	Matched string
-}
+// The overview is the table that the terminal, the README, the report and the paper open with. It has a row for each
+// figure or table that counts in the total.
 
-// Rows returns a row for each figure or table that counts in the total.
-func (c Card) Rows() (rows []Row) {
-	for _, l := range c.Counted() {
-		row := Row{
-			Line:    l,
-			Answer:  map[string]string{Wholly: "Yes", InPart: "Partly", NotAtAll: "No"}[l.Reproduced],
-			Matched: l.Bands.Matched(),
-		}
-		for _, tag := range l.Summary.Tags {
-			row.Footnotes += tagMarks[tag]
-		}
-		rows = append(rows, row)
+// Overview returns the overview's rows by paper, with the main results first.
+func (c Card) Overview() []Paper { return c.Counted().MainFirst().Papers() }
+
+// Footnotes are the marks that [Card.FootnoteLegend] explains, such as "†".
+func (l Line) Footnotes() (marks string) {
+	for _, tag := range l.Summary.Tags {
+		marks += tagMarks[tag]
 	}
-	return rows
-}
-
-// Name is the item with its topic: "Figure 4: packet loss".
-func (r Row) Name() string { return strings.TrimSuffix(r.Item+": "+r.Topic, ": ") }
-
-// DescribeValues gives the row's headline values in sentences, for a table that has no columns for them.
-func (r Row) DescribeValues() string {
-	if r.Library.CannotTest != "" {
-		return joined(r.HeadlineText(), r.Shortfall(), "We can't test it on "+r.Library.Name+".")
-	}
-	return joined(r.HeadlineText(), r.Shortfall(), r.explainLibraryGap())
+	return marks
 }
 
 // Subject is the line's topic as a heading, or its finding if it has no topic.
-func (l Line) Subject() string {
-	if l.Topic == "" {
-		return l.Shows
+func (l Line) Subject() string { return cmp.Or(upperFirst(l.Topic), l.Shows) }
+
+// Lead introduces the overview with its two counts: the findings that hold, and the results whose numbers match.
+func (c Card) Lead() string { return joined(c.CountAnswers(), c.Disclosure()) }
+
+// CountAnswers is the first sentence of [Card.Lead].
+func (c Card) CountAnswers() string {
+	rows := c.Counted()
+	switch len(rows) {
+	case 0:
+		return "No figure or table has been compared numerically."
+	case 1:
+		return rows[0].BothAnswers()
 	}
-	first, size := utf8.DecodeRuneInString(l.Topic)
-	return string(unicode.ToUpper(first)) + l.Topic[size:]
+	holding := len(rows.Where(func(l Line) bool { return l.Effect == Holds }))
+	checked := len(rows.Where(func(l Line) bool { return l.Effect != NotChecked }))
+	matching := len(rows.Where(func(l Line) bool { return l.gradeMatch() == Wholly }))
+	findings := fmt.Sprintf("Of the %d findings that we compared, %d %s", len(rows), holding, chooseByCount(holding, "holds", "hold"))
+	switch {
+	case holding == len(rows):
+		findings = fmt.Sprintf("All %d findings that we compared hold", holding)
+	case checked == 0:
+		findings = fmt.Sprintf("We haven't checked the findings of the %d results", len(rows))
+	case checked < len(rows):
+		findings += fmt.Sprintf(" (%s not checked)", withVerb(len(rows)-checked))
+	}
+	var numbers []string
+	for _, grade := range []string{Wholly, InPart, NotAtAll} {
+		n := len(rows.Where(func(l Line) bool { return l.gradeMatch() == grade }))
+		verb := strings.TrimPrefix(numberAnswers[grade].Clause, "the numbers ")
+		if n == len(rows) {
+			numbers = append(numbers, verb+" for all")
+		} else if n > 0 && numbers == nil {
+			numbers = append(numbers, fmt.Sprint(verb, " for ", n, " of them"))
+		} else if n > 0 {
+			numbers = append(numbers, fmt.Sprint(verb, " for ", n))
+		}
+	}
+	if len(numbers) == 3 {
+		numbers[1] += ","
+	}
+	return findings + chooseConjunction(holding == len(rows), matching == len(rows)) + "the numbers " + listed(numbers) + "."
 }
 
-// Matched counts the values within 25% of the published ones: "30 of 33".
-func (b Bands) Matched() string { return fmt.Sprint(b.Within25, " of ", b.Compared) }
-
-// Lead introduces the overview. It says how many rows have the paper's effect, and then counts their outcomes.
-func (c Card) Lead() string {
-	if len(c.Counted()) == 0 {
-		return c.Total()
-	}
-	return joined(c.Counted().describeDirections(), c.Total())
-}
-
-// describeDirections counts the lines whose effect holds, and names the others. It is empty if no effect was checked.
-func (c Card) describeDirections() string {
-	if len(c.Where(func(l Line) bool { return l.Effect != NotChecked })) == 0 {
+// Disclosure says what we chose in hindsight. It is empty for other people's replications, whose history we don't know.
+func (c Card) Disclosure() string {
+	if !slices.ContainsFunc(c.Counted(), func(l Line) bool { return IsMain(l.Paper) }) {
 		return ""
 	}
-	var exceptions []string
-	for _, l := range c.Where(func(l Line) bool { return l.Effect != Holds }) {
-		exceptions = append(exceptions, l.Title()+", "+l.Item+": "+cmp.Or(effects[l.Effect].clause, "We haven't checked the trend")+".")
-	}
-	const direction = "effect that we measure has the same direction as the paper's."
-	switch {
-	case exceptions != nil:
-		return fmt.Sprintf("In %d of %s, the %s %s", len(c)-len(exceptions), number.Counted(len(c), "result"), direction, joined(exceptions...))
-	case len(c) == 1:
-		return "The " + direction
-	}
-	return fmt.Sprintf("In all %d results, the %s", len(c), direction)
+	return "We worded the findings and chose the rule after seeing results."
 }
 
-// FootnoteLegend explains the footnote marks and the library's values in the card's rows. It is empty if they have none.
+func chooseByCount(n int, one, several string) string {
+	if n == 1 {
+		return one
+	}
+	return several
+}
+
+// FootnoteLegend explains the footnote marks and the library's column in the overview. It is empty if it has neither.
 func (c Card) FootnoteLegend() string {
-	return joined(c.Counted().explainTags(func(tag string) string { return tagMarks[tag] }), c.Counted().LibraryLegend())
-}
-
-// ExplainAbsence says why a paper has no row in the overview, and what became of its findings.
-func (p Paper) ExplainAbsence() string {
-	text := p.Title + " isn't in the table, because we haven't compared any of its published values."
-	if len(p.Lines.Where(func(l Line) bool { return l.Setup == otherData })) > 0 {
-		text += " We tested its findings on different data."
+	library := ""
+	if name := c.Counted().LibraryName(); name != "" {
+		library = "The values for " + name + " come from the authors' own code, and aren't scored."
 	}
-	return joined(text, p.Findings())
+	return joined(c.Counted().explainTags(func(tag string) string { return tagMarks[tag] }), library)
 }
 
 // BriefUncounted is the short form of [Paper.ListUncounted]. It counts the findings of a paper that has no row in the overview.
 // Of any other paper, it only lists the results whose trend is in doubt.
 func (p Paper) BriefUncounted() string {
 	checked := p.Scored().Where(func(l Line) bool { return l.Effect != NotChecked && l.Effect != NotRun })
-	if len(p.Lines.Counted()) == 0 && len(checked) > 0 {
-		return p.Title + " has no numerical comparison. " + checked.outcomes()
+	if len(p.Lines.Counted()) > 0 || len(checked) == 0 {
+		p.Lines = checked.Where(func(l Line) bool { return l.Effect != Holds })
+		return p.ListUncounted()
 	}
-	p.Lines = checked.Where(func(l Line) bool { return l.Effect != Holds })
-	return p.ListUncounted()
+	data := ""
+	if slices.ContainsFunc(checked, Line.UsesOtherData) {
+		data = " on other data"
+	}
+	findings := checked.outcomes()
+	if len(checked) > 1 && !slices.ContainsFunc(checked, func(l Line) bool { return l.Effect != Holds }) {
+		findings, data = fmt.Sprintf("All %d findings hold%s.", len(checked), data), ""
+	} else if data != "" {
+		data = "We used other data."
+	}
+	return joined("We compared none of "+p.Title+"'s numbers.", data, findings, checked.DescribeFailuresElsewhere())
 }

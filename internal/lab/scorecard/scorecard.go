@@ -75,6 +75,7 @@ type Line struct {
 	cells         []cell // see [Line.Grids]
 	cause         string // see [Card.describeCause]
 	parts         Card   // see [Line.Parts]
+	elsewhere     []otherDataCheck
 	findingSource string // how the finding is known, which may differ from its numbers
 	// committed lists the experiments whose results came from the lockfile, and judged those evaluated from trials.
 	committed, judged []string
@@ -112,6 +113,7 @@ type part struct {
 	effect, numbers []judge.Claim
 	quantities      []Quantity
 	cells           []cell
+	elsewhere       []otherDataCheck
 }
 
 func (p part) claims() []judge.Claim { return slices.Concat(p.effect, p.numbers) }
@@ -152,6 +154,11 @@ func Of(definitions []*define.Definition, claims []judge.Claim) Card {
 			for _, q := range spec.Quantities {
 				for _, c := range named([]string{q.Claim}) {
 					p.quantities = append(p.quantities, quantityOf(q, c, spec.Against != "", library))
+				}
+			}
+			for _, also := range spec.AlsoOn {
+				for _, c := range named([]string{also.Claim}) {
+					p.elsewhere = append(p.elsewhere, otherDataCheck{provenance.OneLine(also.Data), c.Verdict})
 				}
 			}
 			parts[k] = append(parts[k], p)
@@ -238,6 +245,7 @@ func lineOf(paper, item string, parts []part) Line {
 		effect, numbers = append(effect, p.effect...), append(numbers, p.numbers...)
 		line.Quantities, line.Against = append(line.Quantities, p.quantities...), cmp.Or(line.Against, provenance.OneLine(p.Against))
 		line.Repeats, line.cells = cmp.Or(line.Repeats, p.Repeats), append(line.cells, p.cells...)
+		line.elsewhere = append(line.elsewhere, p.elsewhere...)
 		line.Setting, line.unchecked = line.Setting || p.Setting, line.unchecked || judge.AnyUnchecked(p.claims())
 	}
 	if line.Experiments == nil {

@@ -34,8 +34,8 @@ var outcomeOfGrade = map[string]string{Wholly: outcomeReproduced, InPart: outcom
 // GradeWords is the outcome that a grade stands for, such as "partly reproduced".
 func GradeWords(grade string) string { return strings.ToLower(outcomeOfGrade[grade]) }
 
-// Summary is the answer for one published figure or table. The terminal, the report, the README and the paper all
-// print these fields as they are, so they can't disagree. Only Explanation has other forms: see [Line.Explain].
+// Summary holds the outcome and the headline value of one published figure or table, formatted so that the terminal, the
+// report, the README and the paper can't disagree. They show [Line.BothAnswers] and [Line.Explain] in place of Explanation.
 type Summary struct {
 	Outcome string   `json:"outcome"`
 	Tags    []string `json:"tags"`
@@ -91,13 +91,16 @@ func (l Line) summarize() Summary {
 	return s
 }
 
-// Explain is [Summary.Explanation] with the largest miss named. Users' papers print that field, so its wording is frozen.
+// Explain gives the reasons for [Line.BothAnswers], with the largest miss named.
 func (l Line) Explain() string { return joined(l.explainInParts()...) }
 
 // explainInParts is [Line.Explain] as separate remarks. The first gives the reason for the outcome.
 func (l Line) explainInParts() []string {
 	_, finding := l.decideOutcome()
-	sentences := []string{finding, l.describeDoubt()}
+	if l.Reproduced != "" {
+		finding = joined("Outcome: "+strings.ToLower(l.Summary.TaggedOutcome())+".", upperFirst(l.describeMatches())+" within 25%.", l.describeMissedHeadline())
+	}
+	sentences := []string{finding, l.describeDoubt(), l.describeFailuresElsewhere()}
 	headline, _ := l.headline()
 	worst, _ := l.findLargestMiss()
 	for _, q := range l.Quantities {
@@ -152,18 +155,12 @@ func (l Line) SupportingQuantities() []Quantity {
 }
 
 // SharedExplanation is what [Line.ExplainBriefly] leaves out. A page that lists several results says it once.
-const SharedExplanation = "Unless a result says otherwise, we see the same trend as the paper. " +
-	`"Reproduced qualitatively" means that we have no exact published values to compare.`
+const SharedExplanation = `"Reproduced qualitatively" means that the finding holds, but we have no exact published values to compare.`
 
 // ExplainBriefly is [Line.Explain] without what [SharedExplanation] covers.
 func (l Line) ExplainBriefly() string {
-	switch outcome, finding := l.decideOutcome(); {
-	case outcome == outcomeQualitative:
+	if outcome, finding := l.decideOutcome(); outcome == outcomeQualitative {
 		return strings.TrimSpace(strings.TrimPrefix(l.Explain(), finding))
-	case l.Effect == NotChecked && outcome != outcomeNotRun:
-		return l.Explain() + " We haven't checked the trend."
-	case l.Effect == Holds:
-		l.Effect = NotChecked // which has no clause
 	}
 	return l.Explain()
 }
@@ -194,6 +191,11 @@ var effects = map[string]struct{ clause, outcome string }{
 	NoEvidence:  {"This trend also appears in a control run without the mechanism", outcomeInconclusive},
 }
 
+func (l Line) describeMatches() string {
+	b := l.ShownBands()
+	return fmt.Sprintf("we match %d of %s", b.Within25, number.Counted(b.Compared, "value"))
+}
+
 func (l Line) decideOutcome() (outcome, explanation string) {
 	effect, checked := effects[l.Effect]
 	if checked && l.Setup == otherData {
@@ -202,11 +204,11 @@ func (l Line) decideOutcome() (outcome, explanation string) {
 	// after puts the effect, if it was checked, in front of a clause.
 	after := func(conjunction, clause string) string {
 		if !checked {
-			return strings.ToUpper(clause[:1]) + clause[1:] + "."
+			return upperFirst(clause) + "."
 		}
 		return effect.clause + ", " + conjunction + " " + clause + "."
 	}
-	count := fmt.Sprintf("we match %d of %s", l.Bands.Within25, number.Counted(l.Bands.Compared, "value"))
+	count := l.describeMatches()
 	switch {
 	case l.Effect == NotScored:
 		return outcomeNotScored, l.Note
@@ -215,11 +217,7 @@ func (l Line) decideOutcome() (outcome, explanation string) {
 		if (l.Effect == Holds) != (l.gradeNumbers() == Wholly) {
 			conjunction = "but"
 		}
-		explanation = after(conjunction, count+" within 25%")
-		if l.LimitedBy == byHeadline {
-			explanation += " However, w" + strings.TrimPrefix(l.Shortfall(), "W")
-		}
-		return outcomeOfGrade[l.Reproduced], explanation
+		return outcomeOfGrade[l.Reproduced], joined(after(conjunction, count+" within 25%"), l.describeMissedHeadline())
 	case l.isIncomplete():
 		return outcomeNotRun, "Trials or a dataset are missing."
 	case l.Setting && l.Bands.Compared == 0:
@@ -238,28 +236,22 @@ func (l Line) decideOutcome() (outcome, explanation string) {
 // describeOtherValues keeps one headline value from hiding the rest. It gives any further headline values, and the
 // largest gap if that is more than a factor of two.
 func (l Line) describeOtherValues(headline Quantity) string {
-	gap := func(q Quantity) float64 {
-		if q.Ratio == nil {
-			return 0
-		}
-		return factor(max(*q.Ratio, 0))
-	}
 	var sentences []string
-	largest := max(gap(headline), 2)
+	largest := max(headline.gap(), 2)
 	for _, q := range l.Quantities {
 		if q.Headline && q != headline {
-			sentences, largest = append(sentences, l.compareWithPublished(q)), max(largest, gap(q))
+			sentences, largest = append(sentences, l.compareWithPublished(q)), max(largest, q.gap())
 		}
 	}
 	worst := ""
 	for _, q := range l.Quantities {
-		if gap(q) > largest && l.Reproduced != "" {
-			largest, worst = gap(q), l.compareWithPublished(q)
+		if q.gap() > largest && l.Reproduced != "" {
+			largest, worst = q.gap(), l.compareWithPublished(q)
 		}
 	}
 	for _, v := range l.Values {
-		if q := v.quantity(); gap(q) > 1.001*largest && l.Reproduced != "" { // The margin keeps a named quantity from losing to itself.
-			largest, worst = gap(q), "The furthest value is "+Difference(*q.Ratio)+" than the paper's."
+		if q := v.quantity(); q.gap() > 1.001*largest && l.Reproduced != "" { // The margin keeps a named quantity from losing to itself.
+			largest, worst = q.gap(), "The furthest value is "+Difference(*q.Ratio)+" than the paper's."
 			if *q.Ratio <= 0 {
 				worst = l.Compare(q)
 			}
@@ -275,7 +267,7 @@ func (c Card) describeCause(l Line) string {
 	}
 	for _, q := range l.Quantities {
 		cause := strings.TrimSuffix(provenance.OneLine(q.Cause), ".")
-		if cause == "" {
+		if cause == "" || !l.isExplainedBy(q) {
 			continue
 		}
 		tests := c.OfExperiments(q.testedBy).Where(func(test Line) bool { return test.Paper == l.Paper && test.Item != l.Item })
@@ -291,13 +283,24 @@ func (c Card) describeCause(l Line) string {
 	return "Cause unknown."
 }
 
+// isExplainedBy reports whether a quantity's cause is about what went wrong in this run. An author writes a cause for one
+// miss. If that value now matches, or if the finding itself fails for a reason that the author never saw, the cause
+// would be a false explanation.
+func (l Line) isExplainedBy(q Quantity) bool {
+	isFailed := func(c Check) bool { return c.Verdict == judge.NotReproduced }
+	if slices.ContainsFunc(l.Checks, isFailed) {
+		return slices.ContainsFunc(l.Checks, func(c Check) bool { return isFailed(c) && c.Claim == q.Claim })
+	}
+	return q.missed || q.Ratio == nil
+}
+
 // Compare puts one of the line's quantities into a sentence: "Members left: paper 12, ours 17."
 // The library's value follows, if it has one.
 func (l Line) Compare(q Quantity) string {
 	if q.Library == "" {
 		return l.compareWithPublished(q)
 	}
-	return fmt.Sprintf("%s, %s %s.", strings.TrimSuffix(l.compareWithPublished(q), "."), l.Library.Name, q.LibraryText())
+	return fmt.Sprintf("%s, %s %s.", strings.TrimSuffix(l.compareWithPublished(q), "."), l.Library.Name, q.QualifiedLibraryText())
 }
 
 func (l Line) compareWithPublished(q Quantity) string {
@@ -331,24 +334,6 @@ func (l Line) Caveats() string {
 
 // Counted returns the figures and tables that were compared numerically, which are those in the total.
 func (c Card) Counted() Card { return c.Where(func(l Line) bool { return l.Reproduced != "" }) }
-
-// Total counts the outcomes of the figures and tables that were compared numerically.
-func (c Card) Total() string {
-	var counts []string
-	for _, grade := range []string{Wholly, InPart, NotAtAll} {
-		if n := len(c.withGrade(grade)); n > 0 {
-			counts = append(counts, withVerb(n)+" "+GradeWords(grade))
-		}
-	}
-	switch counted := c.Counted(); len(counted) {
-	case 0:
-		return "No figure or table has been compared numerically."
-	case 1:
-		return "The one figure or table that we compared numerically is " + GradeWords(counted[0].Reproduced) + "."
-	default:
-		return fmt.Sprintf("Of the %d figures and tables that we compared numerically, %s.", len(counted), listed(counts))
-	}
-}
 
 // CalibratedLegend explains the tag "calibrated".
 const CalibratedLegend = "Calibrated: we fitted the model to the paper's results, so a match isn't independent confirmation."

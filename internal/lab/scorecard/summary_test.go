@@ -2,6 +2,7 @@ package scorecard
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,6 +36,20 @@ func TestCauseNeedsAnExperimentThatShowsIt(t *testing.T) {
 		claims := append(judged(d, yes, yes, judge.Fails, yes, no), judged(followUp, c.followUp, yes, judge.Fails)...)
 		card := Of(append(ran, Related(ran, []*define.Definition{d, followUp})...), claims)
 		assert.Equal(t, "We see the same trend, but we match 1 of 2 values within 25%. "+c.want, card[0].Summary.Explanation)
+	}
+}
+
+func TestCauseIsShownOnlyForTheMissThatItWasWrittenFor(t *testing.T) {
+	for _, c := range []struct {
+		claim   string
+		finding judge.Verdict
+		ours    float64
+		shown   bool
+	}{{"six", yes, 12, true}, {"six", yes, 6, false}, {"six", no, 12, false}, {"longer", no, 12, true}} {
+		d := experiment(t, "wait", "  - {item: Table I, effect: longer, numbers: six, setup: same, quantities: [{name: Throws, cause: heavy dice, claim: "+c.claim+"}]}\n")
+		claims := judged(d, c.finding, yes, judge.Fails, yes, no)
+		claims[3].Measured = c.ours
+		assert.Equal(t, c.shown, strings.Contains(Of([]*define.Definition{d}, claims)[0].Explain(), "heavy dice"), c)
 	}
 }
 

@@ -26,67 +26,32 @@ func (l Line) Text(width int) string {
 	for _, q := range l.SupportingQuantities() {
 		text += indent("  ", l.Compare(q), width)
 	}
-	return text + indent("  ", l.Summary.TaggedOutcome()+". "+l.Explain(), width)
+	return text + indent("  ", joined(l.BothAnswers(), l.Explain()), width)
 }
 
-// Brief is the overview for a terminal of the given width: a table of the figures and tables that count in the total,
-// with the name of each headline value and the largest miss below its row.
+// Brief is the overview for a terminal of the given width. Each finding has its two answers to its right, and its
+// headline value and main miss below it.
 func (c Card) Brief(width int) string {
-	const leastNameWidth, libraryColumn = 20, 2
-	heads := []string{"Paper", "Ours", "Within 25%", "Reproduced"}
-	library := c.Counted().LibraryName()
-	if library != "" {
-		heads = slices.Insert(heads, libraryColumn, library)
+	const holds, match = "Holds?", "Numbers match?"
+	holdsWidth, nameWidth := length(holds), 0
+	name := func(l Line) string { return strings.TrimSuffix(l.Item+": "+l.Statement(), ": ") }
+	for _, l := range c.Counted() {
+		holdsWidth, nameWidth = max(holdsWidth, length(l.FindingHolds().Word)), max(nameWidth, length(name(l)), length(l.Title()))
 	}
-	cellsOf := func(r Row) []string {
-		values := []string{r.Summary.Published, r.Summary.Ours}
-		if library != "" {
-			values = append(values, r.LibraryCell())
-		}
-		return append(values, r.Matched, joined(r.Answer, r.Footnotes))
-	}
-	widths, longestName := make([]int, len(heads)), 0
-	for _, r := range c.Rows() {
-		longestName = max(longestName, length(r.Name()), length(r.Title()))
-		for i, cell := range cellsOf(r) {
-			widths[i] = max(widths[i], length(heads[i]), length(cell))
-		}
-	}
-	first := 0 // index of the first column to show
-	align := func(cells []string) (text string) {
-		last := len(cells) - 1
-		for i := first; i < last; i++ {
-			text += fmt.Sprintf("  %*s", widths[i], cells[i])
-		}
-		return text + "  " + cells[last]
-	}
-	if width-length(align(heads)) < min(longestName, leastNameWidth) {
-		first = len(heads) - 2 // The values move to the line below the row.
-	}
-	nameWidth := max(min(longestName, width-length(align(heads))), 1)
+	answersWidth := len(columnGap) + holdsWidth + len(columnGap) + length(match)
+	nameWidth = max(min(nameWidth, width-answersWidth), 1)
 
 	var b strings.Builder
-	write := func(name string, cells []string) {
+	write := func(name, first, second string) {
 		top, rest, _ := strings.Cut(table.WrapWords(name, nameWidth)+"\n", "\n")
-		fmt.Fprintf(&b, "%-*s%s\n%s", nameWidth, top, align(cells), rest)
+		fmt.Fprintf(&b, "%-*s%s%-*s%s%s\n%s", nameWidth, top, columnGap, holdsWidth, first, columnGap, second, rest)
 	}
-	for _, p := range c.Counted().Papers() {
-		forPaper := func(cells []string) []string { // The columns stay aligned with those of the other papers.
-			if library != "" && p.Lines.LibraryName() == "" {
-				return slices.Replace(slices.Clone(cells), libraryColumn, libraryColumn+1, "")
-			}
-			return cells
-		}
-		write(p.Title, forPaper(heads))
-		b.WriteString(strings.Repeat("─", nameWidth+length(align(heads))) + "\n")
-		for _, r := range p.Lines.Rows() {
-			write(r.Name(), forPaper(cellsOf(r)))
-			if first == 0 {
-				b.WriteString(indent("    ", r.Summary.Metric, width) + indent("    ", r.Shortfall(), width))
-			} else {
-				b.WriteString(indent("    ", r.DescribeValues(), width))
-			}
-			b.WriteString(indent("    ", r.LargestMiss(), width))
+	for _, p := range c.Overview() {
+		write(p.Title, holds, match)
+		b.WriteString(strings.Repeat("─", nameWidth+answersWidth) + "\n")
+		for _, l := range p.Lines {
+			write(name(l), l.FindingHolds().Word, joined(l.NumbersMatch().Word, l.Footnotes()))
+			b.WriteString(indent("    ", l.HeadlineText(), width) + indent("    ", l.labelMainMiss(), width))
 		}
 		b.WriteString("\n")
 	}
@@ -117,5 +82,5 @@ func (p Paper) ListUncounted() string {
 	if slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Setup == otherData }) {
 		heading += " (we used different data than the paper)"
 	}
-	return heading + ". " + joined(sentences...)
+	return joined(heading+".", joined(sentences...), p.Lines.DescribeFailuresElsewhere())
 }

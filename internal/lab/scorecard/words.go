@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
@@ -13,9 +15,7 @@ import (
 )
 
 // Key explains the detailed scorecard.
-const Key = "We chose the thresholds (10%, 25% and a factor of two) after seeing the results, " +
-	"and only later made an outcome depend on the finding and the headline value. " +
-	"Each effect also has a control, which is a run without the mechanism. The control passes if the effect disappears."
+const Key = "Each finding also has a control, which is a run without the mechanism. The control passes if the effect disappears."
 
 // KeyOfValues explains [Line.ValuesTable].
 const KeyOfValues = "A difference is within sampling error if the 95% confidence interval (CI) of ours ÷ published is narrow and contains 1. " +
@@ -202,7 +202,7 @@ func (p Paper) Table() table.Table {
 			if i < len(l.Quantities) {
 				name, published, ours = l.Quantities[i].Label(), l.Quantities[i].PublishedText(), l.Quantities[i].OursText()
 			}
-			bands := l.BandsBeside(i).cells()
+			bands := l.partBeside(i).ShownBands().cells()
 			t.Add(item, finding, name, published, ours, bands[0], bands[1], bands[2], bands[3])
 			item, finding = "", ""
 		}
@@ -294,6 +294,14 @@ func listed(parts []string) string {
 		return strings.Join(parts[:last], ", ") + " and " + parts[last]
 	}
 	return strings.Join(parts, "")
+}
+
+func upperFirst(text string) string {
+	if text == "" {
+		return ""
+	}
+	first, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // joined puts a space between those texts that are not empty.

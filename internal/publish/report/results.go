@@ -70,7 +70,7 @@ type resultSection struct {
 // last section, together with every paper's follow-ups.
 func (s Site) ResultsOf(card scorecard.Card) (sections []resultSection) {
 	rest := resultSection{Title: "Follow-ups and results that aren't scored"}
-	for _, p := range card.Papers() {
+	for _, p := range card.MainFirst().Papers() {
 		section := resultSection{Title: p.Title, Omissions: p.Omissions()}
 		for _, line := range p.Scored() {
 			isFinding := line.Repeats == "" && line.Against == "" && line.Numbers != scorecard.NotRun

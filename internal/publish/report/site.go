@@ -50,6 +50,8 @@ type Site struct {
 	Pages []Page
 	// Literature is the whole page with the map of papers; empty if the report has none.
 	Literature string
+	// PaperPDF is the typeset paper, if there is one. The report has its own copy, so that the link works wherever it is hosted.
+	PaperPDF []byte
 	// Provenance says how the report was made: profile, commit, command.
 	Provenance []provenance.Field
 	// Pending is saved with the report if some of its pages aren't drawn.

@@ -216,6 +216,9 @@ func (s Site) sharedFiles(script []byte) ([]file, error) {
 	if s.Literature != "" {
 		files = append(files, file{"literature.html", s.literaturePage()})
 	}
+	if s.PaperPDF != nil {
+		files = append(files, file{"paper.pdf", s.PaperPDF})
+	}
 	if script != nil {
 		files = append(files, file{"assets/" + ScriptName, script})
 	}

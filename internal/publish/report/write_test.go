@@ -151,7 +151,16 @@ func TestTheChartCountsTheMatchesThatDecideTheOutcome(t *testing.T) {
 	assert.Contains(t, all["scorecard.svg"], ">2 of 4<")
 	assert.Contains(t, all["scorecard.svg"], ">Detection time<")
 	assert.Contains(t, all["index.html"], "(2 of 4 within 25%)")
-	assert.Regexp(t, `(?s)href="#swim2002-Figure-3a">SWIM, Figure 3\(a\): detection time.*Partly.*2 of 4.*id="swim2002-Figure-3a"`, all["index.html"])
+	assert.Regexp(t, `(?s)href="#swim2002-Figure-3a"><strong>A crash is detected soon.*>Yes<.*>Partly<.*id="swim2002-Figure-3a".*Finding holds.*Numbers partly match.*2 of 4`, all["index.html"])
+}
+
+func TestFrontPageLinksToThePaperIfThereIsOne(t *testing.T) {
+	s := scored()
+	assert.NotContains(t, write(t, s)["index.html"], "paper.pdf")
+	s.PaperPDF = []byte("%PDF")
+	all := write(t, s)
+	assert.Contains(t, all["index.html"], `href="paper.pdf"`)
+	assert.Equal(t, "%PDF", all["paper.pdf"])
 }
 
 func TestScoredResultsComeBeforeFindingsAndFollowUps(t *testing.T) {
@@ -160,7 +169,7 @@ func TestScoredResultsComeBeforeFindingsAndFollowUps(t *testing.T) {
 		{Paper: "swim2002", Item: "Figure 2", Reproduced: scorecard.Wholly}, {Paper: "swim2002", Item: "Again", Repeats: "Figure 2"},
 		{Paper: "lifeguard2018", Item: "Table V", Reproduced: scorecard.Wholly}, {Paper: "vivaldi2004", Item: "Height"},
 	}
-	assert.Regexp(t, `(?s)id="swim2002-Figure-2".*id="lifeguard2018-Table-V".*id="vivaldi2004-Height".*id="swim2002-Again"`, write(t, s)["index.html"])
+	assert.Regexp(t, `(?s)id="lifeguard2018-Table-V".*id="swim2002-Figure-2".*id="vivaldi2004-Height".*id="swim2002-Again"`, write(t, s)["index.html"])
 }
 
 func TestRatioBeyondTheAxisIsNotAnOrdinaryDot(t *testing.T) {

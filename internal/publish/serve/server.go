@@ -124,6 +124,9 @@ func reportOverrides(isStatic bool) map[string][]byte {
 	return map[string][]byte{"site.js": web.ReportScript(isStatic), "literature.html": redirect}
 }
 
+// pdfPolicy replaces the pages' policies, which can block a browser's PDF viewer.
+const pdfPolicy = "frame-ancestors 'none'"
+
 const reportPolicy = "default-src 'self' data: 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"
 
 // remoteScript is how a page asks for ECharts if `repro assets` has not brought it. The policy forbids that
@@ -147,6 +150,9 @@ func report(dir string) http.Handler {
 			return
 		}
 		w.Header().Set("Content-Security-Policy", reportPolicy)
+		if path.Ext(r.URL.Path) == ".pdf" {
+			w.Header().Set("Content-Security-Policy", pdfPolicy)
+		}
 		if path.Ext(r.URL.Path) == ".html" {
 			if page, err := root.ReadFile(strings.TrimPrefix(r.URL.Path, "/report/")); err == nil && remoteScript.Match(page) {
 				http.ServeContent(w, r, r.URL.Path, time.Time{}, bytes.NewReader(remoteScript.ReplaceAll(page, nil)))

@@ -86,7 +86,7 @@ func sources(files fs.FS) http.Handler {
 			text = []byte(page)
 		case ".pdf":
 			w.Header().Set("Content-Type", "application/pdf")
-			w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'") // The pages' policy can block a browser's PDF viewer.
+			w.Header().Set("Content-Security-Policy", pdfPolicy)
 		case ".png":
 			w.Header().Set("Content-Type", "image/png")
 		case ".gif":
