@@ -80,6 +80,9 @@ type Measure struct {
 	Requires []Prerequisite
 	// TimeAxis describes the x axis of a curve over time in a trial. It is nil for any other metric.
 	TimeAxis func(Spec) TimeAxis
+	// DescribesDataset reports whether the metric only describes a trial's fixed RTTs, so that every seed gives the same
+	// values and one trial can decide a claim. It is nil for a metric of what a protocol does.
+	DescribesDataset func(Spec) bool
 }
 
 // DescribeMeasure returns a world's entry for a metric of a trial's protocol, or the zero value if it has none.

@@ -166,17 +166,30 @@ func (e *Evaluation) estimates(x *Expression) ([]Estimate, error) {
 		l, err := e.numbers(x)
 		return l.values, err
 	})
+	possible := x.span
+	if e.signed || slices.ContainsFunc(x.names, e.isNegativeAxis) {
+		possible = x.signedSpan
+	}
 	estimates := make([]Estimate, len(found))
 	for i := range estimates {
 		estimates[i] = Estimate{Value: all.values[i], Interval: found[i]}
-		if !e.signed || !x.span.unbounded() {
-			x.span.cut(found[i])
-		}
+		possible.cut(found[i])
 		if all.labels != nil {
 			estimates[i].label = all.labels[i]
 		}
 	}
 	return estimates, err
+}
+
+// isNegativeAxis reports whether a name is that of an axis with a negative value.
+func (e *Evaluation) isNegativeAxis(name string) bool {
+	switch value := e.names[name].(type) {
+	case float64:
+		return value < 0
+	case list:
+		return slices.ContainsFunc(value.values, func(v float64) bool { return v < 0 })
+	}
+	return false
 }
 
 // Bound settles what an expression's estimates have in several places, and returns its

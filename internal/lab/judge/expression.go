@@ -21,9 +21,11 @@ import (
 type Expression struct {
 	source  string
 	program *vm.Program
-	span    span
-	byRuns  bool // see Bound
-	isRatio bool // it is one call of versus_rival or versus_default; see [Evaluation.estimateRatio]
+	names   []string // the metrics and axes that it refers to
+	// span holds if no observed value is negative, and signedSpan holds in any case.
+	span, signedSpan span
+	byRuns           bool // see Bound
+	isRatio          bool // it is one call of versus_rival or versus_default; see [Evaluation.estimateRatio]
 }
 
 // maxExpression is the longest expression, in bytes. The parser's stack grows with it.
@@ -50,7 +52,9 @@ func Compile(source string, names []string) (*Expression, error) {
 	if seen.err != nil {
 		return nil, seen.err
 	}
+	x := &Expression{source: source}
 	for _, n := range seen.names {
+		x.names = append(x.names, n.Value)
 		if !slices.Contains(names, n.Value) {
 			return nil, errors.New("unknown name " + n.Value + define.DidYouMean(n.Value, names) + "; expected one of " + strings.Join(names, ", "))
 		}
@@ -63,8 +67,9 @@ func Compile(source string, names []string) (*Expression, error) {
 		return nil, err
 	}
 	call, isCall := program.Node().(*ast.CallNode)
-	isRatio := isCall && strings.HasPrefix(call.Callee.String(), callPrefix+"versus_")
-	return &Expression{source: source, program: program, span: spanOf(program.Node()), isRatio: isRatio}, nil
+	x.isRatio = isCall && strings.HasPrefix(call.Callee.String(), callPrefix+"versus_")
+	x.program, x.span, x.signedSpan = program, findSpan(program.Node(), notNegative), findSpan(program.Node(), anyNumber)
+	return x, nil
 }
 
 var (

@@ -30,10 +30,10 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 	c = ClaimOf(d, spec)
 	key := spec.Path + "."
 	if axis := r.cut(spec); axis != "" {
-		return c, c.settle(d, key+"measured", &run.NotRun{Reason: untestable + "it covers all values of " + axis + ", which --set or --world changed"})
+		return c, r.settle(&c, key+"measured", &run.NotRun{Reason: untestable + "it covers all values of " + axis + ", which --set or --world changed"})
 	}
 	if err := r.notPublished(spec); err != nil {
-		return c, c.settle(d, key+"measured", err)
+		return c, r.settle(&c, key+"measured", err)
 	}
 	measured, err := Compile(spec.Measured, d.Names())
 	if err != nil {
@@ -48,14 +48,14 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 			return c, d.Blame(key+"expect", "%v", err)
 		}
 		if expected, err = e.numbers(expect); err != nil {
-			return c, c.settle(d, key+"expect", err)
+			return c, r.settle(&c, key+"expect", err)
 		}
 		if spec.Published.IsZero() {
 			c.Published = plainValue(expected.values)
 		}
 	}
 	if spec.Kind == "order" {
-		return c, c.settle(d, key+"measured", c.judgeOrder(e, measured))
+		return c, r.settle(&c, key+"measured", c.judgeOrder(e, measured))
 	}
 	estimates, err := e.estimates(measured)
 	if want := len(expected.values); err == nil && want > 1 && want != len(estimates) {
@@ -65,11 +65,11 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 		}
 	}
 	if err != nil {
-		return c, c.settle(d, key+"measured", err)
+		return c, r.settle(&c, key+"measured", err)
 	}
 	if spec.Kind == define.Agrees {
 		c.show(estimates)
-		return c, c.settle(d, key+"measured", c.judgeAgreement(e, measured, estimates))
+		return c, r.settle(&c, key+"measured", c.judgeAgreement(e, measured, estimates))
 	}
 	if r.Plan.Trials == 1 && spec.Scatter.Given {
 		for i := range estimates {
@@ -97,7 +97,7 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 			m, err := e.numbers(measured)
 			return differences(m.values, func(i int, v float64) float64 { return v - x.values[min(i, len(x.values)-1)] }), err
 		}); err != nil {
-			return c, c.settle(d, key+"expect", err)
+			return c, r.settle(&c, key+"expect", err)
 		}
 	}
 	statements := make([]statement, len(estimates))
@@ -121,7 +121,7 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 	if spec.Known == "remembered" {
 		c.Reason += "; judged against our own expectation, because the published value is only remembered"
 	}
-	return c, c.settle(d, key+"measured", nil)
+	return c, r.settle(&c, key+"measured", nil)
 }
 
 // differences are made of each value and its index.
@@ -182,7 +182,7 @@ func Unjudged(d *define.Definition) []Claim {
 
 // settle turns the ways in which a value cannot be had into a verdict, and adds
 // what the definition knows to a verdict of not_reproduced.
-func (c *Claim) settle(d *define.Definition, key string, err error) error {
+func (r *Evidence) settle(c *Claim, key string, err error) error {
 	notRun, absent := errors.AsType[*run.NotRun](err)
 	_, none := errors.AsType[NoValue](err)
 	switch {
@@ -191,8 +191,9 @@ func (c *Claim) settle(d *define.Definition, key string, err error) error {
 	case none:
 		c.Verdict, c.Reason = NotReproduced, err.Error()
 	case err != nil:
-		return d.Blame(key, "%v", err)
+		return r.Plan.Definition.Blame(key, "%v", err)
 	}
+	r.doubtSingleTrial(c)
 	if (c.Verdict == NotReproduced || c.Verdict == Undecided) && c.Spec.Finding != "" {
 		c.Reason += ". " + provenance.OneLine(c.Spec.Finding)
 	}

@@ -7,9 +7,8 @@ import (
 	"github.com/expr-lang/expr/ast"
 )
 
-// span is the range of values that an expression can take, assuming that no observed value is negative. Confidence
-// intervals are clipped to it, so that a fraction doesn't exceed 1 and a time doesn't fall below 0. For example, 100
-// * fraction(x) has the span [0, 100].
+// span is the range of values that an expression can take. Confidence intervals are clipped to it, so that a fraction
+// doesn't exceed 1, and one time isn't more than 100% below another.
 type span struct{ least, most float64 }
 
 var (
@@ -18,27 +17,43 @@ var (
 	aShare      = span{0, 1}
 )
 
-// spanOf returns the range of values that a compiled expression can take,
-// such as [0, 100] for 100 * fraction(x). Confidence intervals are clipped to
-// this range.
-func spanOf(node ast.Node) span {
+// spanFinder finds the spans of a compiled expression's nodes.
+type spanFinder struct {
+	observed span              // the range of the metrics and axes
+	found    map[ast.Node]span // Without it, each nested ratio would double the work.
+}
+
+// findSpan returns the range of values that a compiled expression can take if its metrics and axes lie within observed,
+// such as [0, 100] for 100 * fraction(x).
+func findSpan(node ast.Node, observed span) span {
+	return spanFinder{observed, map[ast.Node]span{}}.spanOf(node)
+}
+
+func (f spanFinder) spanOf(node ast.Node) span {
+	if _, known := f.found[node]; !known {
+		f.found[node] = f.spanOfNew(node)
+	}
+	return f.found[node]
+}
+
+func (f spanFinder) spanOfNew(node ast.Node) span {
 	switch n := node.(type) {
 	case *ast.IntegerNode:
 		return span{float64(n.Value), float64(n.Value)}
 	case *ast.FloatNode:
 		return span{n.Value, n.Value}
 	case *ast.IdentifierNode:
-		return notNegative
+		return f.observed
 	case *ast.UnaryNode: // the operators "+" and "not"
-		return spanOf(n.Node)
+		return f.spanOf(n.Node)
 	case *ast.ArrayNode:
-		return signOf(n.Nodes...)
+		return f.signOf(n.Nodes...)
 	case *ast.ConditionalNode:
-		return signOf(n.Exp1, n.Exp2)
+		return f.signOf(n.Exp1, n.Exp2)
 	case *ast.BinaryNode: // a range such as 0..5, or a logical operator
-		return signOf(n.Left, n.Right)
+		return f.signOf(n.Left, n.Right)
 	case *ast.CallNode:
-		return spanOfCall(strings.TrimPrefix(n.Callee.String(), callPrefix), n.Arguments)
+		return f.spanOfCall(strings.TrimPrefix(n.Callee.String(), callPrefix), n.Arguments)
 	}
 	return anyNumber
 }
@@ -46,25 +61,32 @@ func spanOf(node ast.Node) span {
 // spanOfCall returns the range of values that a function call in an
 // expression can return, such as [0, 1] for fraction. Arithmetic operators
 // are compiled to calls of "operate".
-func spanOfCall(function string, args []ast.Node) span {
+func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 	if len(args) == 0 {
 		return anyNumber
 	}
 	switch function {
 	case "operate":
-		return spanOf(args[1]).combined(args[0].(*ast.StringNode).Value, spanOf(args[2]))
+		operator, right := args[0].(*ast.StringNode).Value, f.spanOf(args[2])
+		all := f.spanOf(args[1]).combined(operator, right)
+		if operator == "/" && !right.isConstant() {
+			ratio := f.spanOfRatio(args[1], args[2])
+			return span{max(all.least, ratio.least), min(all.most, ratio.most)}
+		}
+		return all
 	case "fraction":
 		return aShare
 	case "count", "trials", "sd", "within", "versus_rival", "versus_default":
 		return notNegative
 	case "mean", "median", "quantile", "sum", "where", "baseline", "by", "at":
-		return signOf(args[0])
+		// Only the sign is safe here. A negative observation shows in the values of x, but not in those of x + 5.
+		return f.signOf(args[0])
 	case "min", "max", "round", "floor", "ceil":
-		return signOf(args...)
+		return f.signOf(args...)
 	case "log", "log2", "log10":
 		return anyNumber
 	}
-	if sign := signOf(args...); sign == notNegative || function == "abs" && sign != anyNumber {
+	if sign := f.signOf(args...); sign == notNegative || function == "abs" && sign != anyNumber {
 		return notNegative
 	}
 	return anyNumber
@@ -72,9 +94,9 @@ func spanOfCall(function string, args []ast.Node) span {
 
 // signOf returns [0, ∞) if none of the nodes can be negative, (−∞, 0] if none can be positive, and any number
 // otherwise.
-func signOf(nodes ...ast.Node) (all span) {
+func (f spanFinder) signOf(nodes ...ast.Node) (all span) {
 	for _, node := range nodes {
-		all = all.joined(spanOf(node))
+		all = all.joined(f.spanOf(node))
 	}
 	return all.times(notNegative)
 }
@@ -84,7 +106,7 @@ func (s span) joined(t span) span { return span{min(s.least, t.least), max(s.mos
 
 func (s span) isConstant() bool { return s.least == s.most }
 
-// combined returns the span of "s operator t". For most sums and differences, it tracks only the sign.
+// combined returns the span of "s operator t".
 func (s span) combined(operator string, t span) span {
 	switch {
 	case s.isConstant() && t.isConstant():
@@ -95,12 +117,8 @@ func (s span) combined(operator string, t span) span {
 		return span{value, value}
 	case operator == "-":
 		return s.combined("+", t.times(span{-1, -1}))
-	case operator == "+" && s == span{}:
-		return t
-	case operator == "+" && t == span{}:
-		return s
 	case operator == "+":
-		return s.joined(t).times(notNegative)
+		return span{s.least + t.least, s.most + t.most}
 	case operator == "*":
 		return s.times(t)
 	case operator == "/" && t.isConstant() && t.least != 0:
@@ -120,17 +138,13 @@ func (s span) times(t span) span {
 		for _, b := range []float64{t.least, t.most} {
 			end := 0.0
 			if a != 0 && b != 0 { // 0 times infinity is 0 here
-				end = a * b
+				end = float64(a * b)
 			}
 			product = product.joined(span{end, end})
 		}
 	}
 	return product
 }
-
-// unbounded reports whether either end is infinite. Such a span, unlike a fraction's, holds only if no observed
-// value is negative.
-func (s span) unbounded() bool { return math.IsInf(s.least, 0) || math.IsInf(s.most, 0) }
 
 // cut clips a confidence interval, which may be nil, to the span. It leaves an observed range of runs (Runs > 0)
 // unchanged.

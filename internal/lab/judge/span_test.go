@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -119,4 +120,45 @@ func TestLogarithmsAreThoseOfPackageMath(t *testing.T) {
 		assert.InDelta(t, math.Log10(x), log10(x), 1e-14)
 	}
 	assert.Equal(t, 3.0, log2(8))
+}
+
+func TestSpansOfRatios(t *testing.T) {
+	inf := math.Inf(1)
+	for source, want := range map[string]span{
+		"100 * (A / B - 1)": {-100, inf}, "100 * A / B - 100": {-100, inf}, "100 * (1 - A / B)": {-inf, 100},
+		"100 * (A - B) / B": {-100, inf}, "(B - A) / B * 100": {-inf, 100}, "-(A - B) / (B / 2)": {-inf, 2},
+		"A / (A + B)": {0, 1}, "(A - B) / (A + B)": {-1, 1}, "A / (1 + A)": {0, 1}, "1 - fraction(v < 1)": {0, 1},
+		"A - B": anyNumber, "(A - B) / A / B": anyNumber, "A / (A - B)": anyNumber, "(log(A) - B) / B": anyNumber,
+		"mean(v + 5)": notNegative, "A" + strings.Repeat(" / B", 100): notNegative,
+	} {
+		x, err := Compile(strings.NewReplacer("A", "mean(v)", "B", "mean(baseline(v, {n: 10}))").Replace(source), []string{"v", "n"})
+		require.NoError(t, err, source)
+		assert.Equal(t, want, x.span, source)
+	}
+}
+
+func TestRatioIsClippedOnlyWhereItIsImpossible(t *testing.T) {
+	const later = "100 * (mean(where(v, {n: 20})) / mean(where(v, {n: 10})) - 1)"
+	lowOf := func(measured string, before float64, after ...float64) float64 {
+		values := make([][][]float64, 2)
+		for _, v := range after {
+			values[0], values[1] = append(values[0], []float64{before}), append(values[1], []float64{v})
+		}
+		return judgedOn(t, resultsOf([]float64{10, 20}, values), define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(0)}).Low.(float64)
+	}
+	assert.Equal(t, -100.0, lowOf(later, 1, 0.1, 0.2, 4))
+	assert.Less(t, lowOf(later, 1, -0.1, 0.2, 4), -100.0, "a metric that can be negative has no such bound")
+	assert.InDelta(t, lowOf("100 * (mean(where(v, {n: 20})) - mean(where(v, {n: 10})))", 1, 1.1, 1.2, 1.4), lowOf(later, 1, 1.1, 1.2, 1.4), 1e-9)
+
+	negative := resultsOf([]float64{-10, 20}, [][][]float64{{{1}, {2}, {4}}, {{1}, {2}, {4}}})
+	c := judgedOn(t, negative, define.ClaimSpec{Kind: "at_most", Measured: "mean(v) + min(n) - 1", Published: numbers(0)})
+	assert.Less(t, c.Low, c.Measured, "neither has an axis with a negative value")
+}
+
+func TestDifferenceOfTwoSamplesSuggestsTheirMeans(t *testing.T) {
+	r := resultsOf([]float64{10, 20}, [][][]float64{{{1}}, {{2}}})
+	x, err := Compile("mean(v - baseline(v, {n: 10}))", r.Plan.Definition.Names())
+	require.NoError(t, err)
+	_, err = r.Evaluate(r.Plan.All(), nil).Run(x)
+	assert.ErrorContains(t, err, "as in mean(v) - mean(baseline(v, {axis: value})), whose confidence interval still pairs the trials by seed")
 }

@@ -146,6 +146,10 @@ func operate(params ...any) (any, error) {
 	}
 	value, err := elementwise(operator, []any{a, b}, func(pair []float64) float64 { return of(pair[0], pair[1]) })
 	if err == errMisfit {
+		if x, y := nameMetric(a), nameMetric(b); x != "" && y != "" {
+			return nil, fmt.Errorf("%s can't pair the individual values of %s with those of %s; take a statistic of each side first, "+
+				"as in mean(%[2]s) %[1]s mean(%[4]s), whose confidence interval still pairs the trials by seed", operator, x, y, suggestOperand(x, y))
+		}
 		return nil, fmt.Errorf("%s does not work on %s and %s", operator, describe(a), describe(b))
 	}
 	if l, is := value.(list); is && compares {
@@ -155,6 +159,25 @@ func operate(params ...any) (any, error) {
 		return value == 1.0, nil
 	}
 	return value, err
+}
+
+// nameMetric returns the metric whose individual values an operand holds, or "" if it is something else.
+func nameMetric(operand any) string {
+	if g, isGroups := operand.(groups); isGroups && len(g.parts) > 0 {
+		operand = g.parts[0]
+	}
+	if s, isSample := operand.(*sample); isSample {
+		return s.measure
+	}
+	return ""
+}
+
+// suggestOperand is the right side of an example that combines two metrics. One metric is usually compared with its baseline.
+func suggestOperand(left, right string) string {
+	if left == right {
+		return "baseline(" + right + ", {axis: value})"
+	}
+	return right
 }
 
 // elementwise works on numbers, and on lists number by number.

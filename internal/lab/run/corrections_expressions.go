@@ -3,6 +3,7 @@ package run
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
@@ -59,4 +60,23 @@ func listExpressionsAcross(d *define.Definition, axis string) (sources []string)
 		}
 	}
 	return sources
+}
+
+// hasClaimOfOneTrial reports whether a claim rests on a single trial, without a key that lets one trial decide it.
+func hasClaimOfOneTrial(p *Plan) bool {
+	d := p.Definition
+	isUnsupported := func(c define.ClaimSpec) bool { return !c.Scatter.Given && !c.Required && c.Kind != define.Agrees }
+	hasOneTrial := p.Trials == 1 || slices.ContainsFunc(d.Controls, func(c define.ControlSpec) bool { return c.Trials == 1 })
+	return hasOneTrial && len(d.Resample) == 0 && slices.ContainsFunc(d.Claims, isUnsupported)
+}
+
+// boundedOperand matches what can give a sum a bound other than 0: a ratio, a fraction, or a number beside the sign.
+var boundedOperand = regexp.MustCompile(`/|\bfraction\(|[-+]\s*[\d.]|\b[\d.]+%?\s*[-+]`)
+
+// hasBoundedSum reports whether an expression has a sum or a difference that may be bounded, as a / b - 1 is.
+func hasBoundedSum(p *Plan) bool {
+	const noAxis = "*"
+	return slices.ContainsFunc(listExpressionsAcross(p.Definition, noAxis), func(source string) bool {
+		return strings.ContainsAny(nameForm.ReplaceAllString(source, ""), "+-") && boundedOperand.MatchString(source)
+	})
 }

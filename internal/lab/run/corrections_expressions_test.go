@@ -36,3 +36,19 @@ func TestCorrectionOfPercentagesIsNamedWhereTheAxisIsAList(t *testing.T) {
 	assert.True(t, isNamed("v0.0.0-"+release74e73ccc.time+"-74e73ccc", "[0%, 5%]", largest))
 	assert.False(t, isNamed("v0.0.0-20270101000000-0123456789ab", "[0%, 5%]", largest))
 }
+
+func TestCorrectionsOfOutcomesAndIntervalsApplyOnlyWhereTheyCan(t *testing.T) {
+	for source, want := range map[string]bool{
+		"100 * (mean(a) / mean(b) - 1)": true, "(mean(a) - mean(b)) / mean(b)": true, "1 - fraction(a > 0)": true, "mean(a) - 1": true,
+		"mean(a) - mean(b)": false, "mean(a) / mean(where(b, {variant: no-loss}))": false,
+	} {
+		d := &define.Definition{Values: []define.ValueSpec{{Value: source}}}
+		assert.Equal(t, want, hasBoundedSum(&Plan{Grid: sweep.Grid{Definition: d}}), source)
+	}
+	hasClaim := func(trials int, c define.ClaimSpec) bool {
+		return hasClaimOfOneTrial(&Plan{Grid: sweep.Grid{Definition: &define.Definition{Claims: []define.ClaimSpec{c}}, Trials: trials}})
+	}
+	assert.True(t, hasClaim(1, define.ClaimSpec{}))
+	assert.False(t, hasClaim(2, define.ClaimSpec{}))
+	assert.False(t, hasClaim(1, define.ClaimSpec{Required: true}))
+}

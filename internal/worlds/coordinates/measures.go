@@ -60,6 +60,9 @@ func (m measure) described() trial.Measure {
 	if m.timeAxis != nil {
 		m.TimeAxis = describeTime(m.timeAxis)
 	}
+	if m.of == ofRTTs {
+		m.DescribesDataset = hasFixedRTTs
+	}
 	return m.Measure
 }
 

@@ -9,17 +9,21 @@ import (
 // describeTime returns a [trial.Measure.TimeAxis] that reads the axis from a trial's plan.
 func describeTime(axisOf func(*plan) trial.TimeAxis) func(trial.Spec) trial.TimeAxis {
 	return func(spec trial.Spec) trial.TimeAxis {
-		spec, _, _ = trial.Unpool(spec)
-		read := decode
-		if protocol, _ := spec.System["protocol"].(string); protocol != Protocol {
-			read = func(spec trial.Spec) (*plan, error) { return decodeFormer(spec, protocol) }
-		}
-		p, err := read(spec)
+		p, err := decodeAny(spec)
 		if err != nil { // Planning has reported it.
 			return trial.TimeAxis{Label: "Time"}
 		}
 		return axisOf(p)
 	}
+}
+
+// decodeAny reads the plan of a trial of the vivaldi protocol or of a former one.
+func decodeAny(spec trial.Spec) (*plan, error) {
+	spec, _, _ = trial.Unpool(spec)
+	if protocol, _ := spec.System["protocol"].(string); protocol != Protocol {
+		return decodeFormer(spec, protocol)
+	}
+	return decode(spec)
 }
 
 // overFrames marks a series whose x counts frames, or turns in a trial without frames.

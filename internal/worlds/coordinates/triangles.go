@@ -18,6 +18,13 @@ func (v *view) triangles() *datasets.Statistics {
 	return v.summary
 }
 
+// hasFixedRTTs reports whether a trial's RTTs are the same for every seed. The seed generates a transit-stub network, and
+// chooses the hosts that become data centers.
+func hasFixedRTTs(spec trial.Spec) bool {
+	p, err := decodeAny(spec)
+	return err == nil && p.network.TransitStub == nil && p.DataCentres == 0
+}
+
 // The grid of triangle_ratio_cdf: 0.5, 0.51, … 2.5. No ratio is below a half.
 const (
 	ratioFirst   = 50
