@@ -51,6 +51,8 @@ func toolLine(sure, pattern string, read func(*pingReader, []string)) pingLine {
 const (
 	decimal   = `(\d+(?:[.,]\d+)?)`
 	ipAddress = `(\d+\.\d+\.\d+\.\d+|(?:` + ipv6 + `)(?:%\w+)?)`
+	// fpingTimes is the end of fping's summary, with the average. With -o, the length of the outage comes before it.
+	fpingTimes = `(?:.*, min/avg/max = [\d.]+/([\d.]+)/|[^/]*$)`
 	// ipv6 needs "::" or at least six groups, so that it doesn't match a time of day.
 	ipv6 = `(?:[\da-fA-F:]*::|(?:[\da-fA-F]+:){5})[\da-fA-F:.]*[\da-fA-F]|(?:[\da-fA-F]{1,4}:){2,}:|[\da-fA-F]{4}::`
 )
@@ -72,8 +74,12 @@ var pingLines = []pingLine{
 	toolLine("/", `^[\d.]+/([\d.]+)/[\d.]+/[\d.]+:(\S+)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[2], f[1]) }),
 
 	// fping
-	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/(\d+)/(\d+%)(?:, min/avg/max = [\d.]+/([\d.]+)/)?`, func(r *pingReader, f []string) {
+	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/(\d+)/(\d+%)`+fpingTimes, func(r *pingReader, f []string) {
 		r.add(r.line, r.host, f[1], f[5], f[4], f[2], f[3])
+	}),
+	// fping prints this form if duplicates made it count more replies than probes. It then reports no loss.
+	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%return = (\d+)/\d+/\d+%`+fpingTimes, func(r *pingReader, f []string) {
+		r.add(r.line, r.host, f[1], f[3], "", f[2], f[2])
 	}),
 	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
 		r.add(r.line, r.host, f[1], cmp.Or(f[2], "-"), "", "1", strconv.Itoa(min(len(f[2]), 1)))
@@ -193,6 +199,9 @@ func (r *pingReader) readLine(line string) bool {
 			continue
 		}
 		if found := known.pattern.FindStringSubmatch(line); found != nil && (known.sure != "." || r.hops != nil) {
+			if known.sure == "min/" && !r.ownsSummary(line) {
+				return false
+			}
 			r.taken = found[1:]
 			known.read(r, found)
 			r.countSequence(line)
@@ -276,6 +285,12 @@ func (r *pingReader) summary() *pingRun {
 	}
 	r.run.over = true
 	return r.run
+}
+
+// ownsSummary reports whether a line with min/avg/max belongs to the present run of ping. If it doesn't, its average
+// would be lost, or would replace that of another destination. A line of fping names its own destination.
+func (r *pingReader) ownsSummary(line string) bool {
+	return r.run != nil && r.run.name != "" && !strings.Contains(line, "xmt/rcv")
 }
 
 // end adds the rows of the present run or report.

@@ -101,7 +101,7 @@ func (e *ends) warnOfSimilarColumns(values []int) {
 	}
 }
 
-var timeWithUnit = regexp.MustCompile(`\d ?ms\b`)
+var timeWithUnit = regexp.MustCompile(`\d ?ms\b|min/avg/max`)
 
 // warnOfUnreadTimes reports the first line of a tool's output that has a time and wasn't understood.
 func (r *pingReader) warnOfUnreadTimes(text string) {
