@@ -36,6 +36,15 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4")
 }
 
+func TestTuneNeverKeepsOrNamesAMultiplierOfTwo(t *testing.T) {
+	now := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 2}, Crashes: 100, InTime: 100, Late: 1.6}
+	slower := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 3}, Crashes: 100, Late: 2.1}
+	text := strings.Join(advice(&tune.Answer{Deadline: 2 * time.Second, Settings: []tune.Outcome{now, slower}, Now: now}), " ")
+	assert.Contains(t, text, "Raise suspicion_mult to at least 3")
+	assert.Contains(t, text, "The fastest takes 2.1 s")
+	assert.NotContains(t, text, "Keep")
+}
+
 func TestTuneWarnsWhenIndirectProbesFinishTooLate(t *testing.T) {
 	a := &tune.Answer{Now: tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, ProbeTimeout: time.Second / 2}}}
 	a.RTT = 200 * time.Millisecond

@@ -91,17 +91,18 @@ func (o Outcome) Sure() float64 {
 // InTimeEnough says whether the [Share] of crashes was declared in time.
 func (o Outcome) InTimeEnough() bool { return float64(o.InTime) >= Share*float64(o.Crashes) }
 
+// MeetsTarget reports whether the setting is in time, and may be advised.
+func (o Outcome) MeetsTarget() bool { return o.InTimeEnough() && o.IsAdvisable() }
+
 // Ask answers the question with trials on all the runner's workers.
 func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress) (*Answer, error) {
 	settings, err := q.candidates()
 	if err != nil {
 		return nil, err
 	}
-	all, plans := make([]Outcome, len(settings)), q.plans()
-	for i, s := range settings {
-		all[i].Setting = s
-	}
-	if err := q.try(ctx, l, progress, plans, all); err != nil {
+	plans := q.plans()
+	all, err := q.tryAll(ctx, l, progress, plans, settings)
+	if err != nil {
 		return nil, err
 	}
 	counted := plans[len(plans)-1]
@@ -120,6 +121,28 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	})
 	a.Settings = all
 	return a, nil
+}
+
+// tryAll returns the outcome of each setting. The formulas that chose the settings ignore slow hosts, so none of them may
+// be in time. It then tries the fastest settings too, which either meet the target or show how far off it is.
+func (q *Question) tryAll(ctx context.Context, l *run.Runner, progress run.Progress, plans []plan, settings []Setting) ([]Outcome, error) {
+	var all []Outcome
+	for _, s := range settings {
+		all = append(all, Outcome{Setting: s})
+	}
+	if err := q.try(ctx, l, progress, plans, all); err != nil || slices.ContainsFunc(all, Outcome.MeetsTarget) {
+		return all, err
+	}
+	fastest, err := q.fastest(settings[0])
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range fastest {
+		if !slices.Contains(settings, s) {
+			all = append(all, Outcome{Setting: s})
+		}
+	}
+	return all, q.try(ctx, l, progress, plans, all) // The trials of the other settings are cached.
 }
 
 // try runs the experiments, and writes down what came of each setting.
@@ -200,17 +223,17 @@ func (q *Question) count(p plan, samples func(string) []float64, times float64) 
 // tolerable is below how many false verdicts an hour a setting counts as having none.
 const tolerable = 1
 
-// choose picks among the settings that are in time and have tolerable false verdicts, or no more
+// choose picks among the advisable settings that are in time and have tolerable false verdicts, or no more
 // than the setting that the group has now, which stands first. Where that is in time and tolerable,
 // nothing is to be gained. Otherwise it takes the fewest false verdicts with slow members, and of
 // equals the setting that gives suspects the most time.
 func choose(all []Outcome, of func(Outcome) False) *Outcome {
 	now := all[0]
-	if now.InTimeEnough() && of(now).Hour < tolerable {
+	if now.MeetsTarget() && of(now).Hour < tolerable {
 		return &now
 	}
 	safe := slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool {
-		return !o.InTimeEnough() || of(o).Hour >= tolerable && of(o).seen > of(now).seen
+		return !o.MeetsTarget() || of(o).Hour >= tolerable && of(o).seen > of(now).seen
 	})
 	if len(safe) == 0 {
 		return nil

@@ -48,8 +48,15 @@ type Setting struct {
 
 func (s Setting) String() string { return fmt.Sprintf("%v-x%d", s.ProbeInterval, s.SuspicionMult) }
 
-// The suspicion multipliers that are tried.
-const leastPatient, mostPatient = 2, 8
+// LeastPatient is the smallest suspicion multiplier that is advised. memberlist waits for two confirmations fewer than the
+// multiplier, so a smaller one turns off the adaptive timeout. The few slow hosts of these trials may not show the harm.
+const LeastPatient = 3
+
+// mostPatient is the largest suspicion multiplier that is tried.
+const mostPatient = 8
+
+// IsAdvisable reports whether the setting may be advised. Only the one that a group has now can fail this test.
+func (s Setting) IsAdvisable() bool { return s.SuspicionMult >= LeastPatient }
 
 // with is the group's system section with a setting.
 func (q *Question) with(s Setting) map[string]any {
@@ -71,11 +78,11 @@ func (q *Question) candidates() ([]Setting, error) {
 	}
 	all := []Setting{own}
 	add := func(s Setting) {
-		if s.SuspicionMult >= leastPatient && s.SuspicionMult <= max(mostPatient, own.SuspicionMult) && !slices.Contains(all, s) {
+		if s.IsAdvisable() && s.SuspicionMult <= max(mostPatient, own.SuspicionMult) && !slices.Contains(all, s) {
 			all = append(all, s)
 		}
 	}
-	for _, mult := range []int{leastPatient, own.SuspicionMult - 1, own.SuspicionMult + 2} {
+	for _, mult := range []int{LeastPatient, own.SuspicionMult - 1, own.SuspicionMult + 2} {
 		add(Setting{own.ProbeInterval, own.ProbeTimeout, mult})
 	}
 	parts, err := q.speedups(own)
@@ -84,7 +91,7 @@ func (q *Question) candidates() ([]Setting, error) {
 	}
 	for _, part := range parts {
 		s := Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient}
-		for ; s.SuspicionMult >= leastPatient; s.SuspicionMult-- {
+		for ; s.IsAdvisable(); s.SuspicionMult-- {
 			within, err := q.within(s)
 			if err != nil {
 				return nil, err
@@ -93,17 +100,29 @@ func (q *Question) candidates() ([]Setting, error) {
 				break
 			}
 		}
-		found := s.SuspicionMult >= leastPatient
-		if part == slices.Max(parts) { // the fastest there is, if only to tell how fast that is
-			s.SuspicionMult = max(s.SuspicionMult, leastPatient)
-		}
 		add(s)
 		if s.SuspicionMult > own.SuspicionMult { // Alertmanager's multiplier cannot be set
 			add(Setting{s.ProbeInterval, s.ProbeTimeout, own.SuspicionMult})
 		}
-		if found && part > 1 && q.members() > smallest {
+		if s.IsAdvisable() && part > 1 && q.members() > smallest {
 			break // trials of shorter intervals take long, and those cost more and gain nothing
 		}
+	}
+	return all, nil
+}
+
+// fastest returns the settings among which the fastest advisable one is. That is usually the shortest interval with the
+// smallest multiplier. But a group with fewer members than the multiplier waits for no confirmations, so there a larger
+// multiplier can be faster.
+func (q *Question) fastest(own Setting) ([]Setting, error) {
+	parts, err := q.speedups(own)
+	if err != nil {
+		return nil, err
+	}
+	part := slices.Max(parts)
+	all := []Setting{{own.ProbeInterval / part, own.ProbeTimeout / part, LeastPatient}}
+	if mult := q.members() + 1; LeastPatient < mult && mult <= mostPatient {
+		all = append(all, Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mult})
 	}
 	return all, nil
 }

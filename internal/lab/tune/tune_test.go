@@ -163,8 +163,19 @@ func TestTheChoice(t *testing.T) {
 	assert.Equal(t, 6, choice(of(4, 99, 4, 3), of(6, 99, 4, 2)), "of equals the more patient one")
 	assert.Equal(t, 6, choice(of(4, 99, 4, 90), of(6, 99, 4, 2), of(8, 99, 4, 50)), "few false verdicts come first")
 	assert.Equal(t, 3, choice(of(4, 9, 4, 0), of(2, 99, 4, 0), of(3, 99, 4, 0.2), of(8, 99, 1, 0)))
-	repaired := choose([]Outcome{of(4, 9, 4, 0), of(2, 99, 4, 0.5), of(6, 99, 2, 28)}, func(o Outcome) False { return o.Quiet })
-	assert.Equal(t, 2, repaired.SuspicionMult, "a host may become slow again")
+	repaired := choose([]Outcome{of(4, 9, 4, 0), of(3, 99, 4, 0.5), of(6, 99, 2, 28)}, func(o Outcome) False { return o.Quiet })
+	assert.Equal(t, 3, repaired.SuspicionMult, "a host may become slow again")
 	assert.Zero(t, choice(of(4, 9, 4, 0), of(3, 99, 4, 2)), "no setting that is in time and more dangerous than now")
 	assert.Zero(t, choice(of(4, 9, 4, 0)))
+	assert.Zero(t, choice(of(4, 9, 4, 0), of(2, 99, 4, 0)), "a multiplier of 2 turns off the adaptive timeout")
+	assert.Equal(t, 3, choice(of(2, 99, 4, 0), of(3, 99, 4, 0)), "even if the group has it now")
+}
+
+// The formulas expect a larger multiplier to be in time, because they ignore the slow host.
+func TestFastestSettingIsTriedIfNoOtherIsInTime(t *testing.T) {
+	a := ask(t, question(4, 2*time.Second, 0.25))
+	assert.Less(t, float64(a.Settings[0].Late), 2.5)
+	for _, o := range a.Settings {
+		assert.GreaterOrEqual(t, o.SuspicionMult, 3)
+	}
 }
