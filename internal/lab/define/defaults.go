@@ -52,7 +52,7 @@ func dropDefaultCountOnly(values map[string]any) {
 func (d *Definition) explainDecodeError(err error) error {
 	first, ok := errors.AsType[*trial.KeyError](err)
 	if ok && !strings.Contains(first.Key, ".") && d.doc.mayUseSWIM() {
-		if misplaced := ExplainMisplaced(first); misplaced != nil {
+		if misplaced := ExplainMisplaced(first, "swim"); misplaced != nil {
 			return d.Wrap(misplaced)
 		}
 	}

@@ -137,6 +137,9 @@ func (d *document) lint(n *yaml.Node, path string) error {
 		return blame(n, "YAML aliases are not supported; write out the value")
 	case yaml.MappingNode:
 		if len(n.Content) == 0 && path != "network" { // a saved finding can have "network: {}"
+			if valueAt(d.root, "extends") != nil { // Removing the key would bring the inherited section back.
+				return blame(n, "the section is empty; add a value, or remove an inherited section by setting it to null")
+			}
 			return blame(n, "the section is empty; add a value, or remove the key")
 		}
 		seen := map[string]int{}

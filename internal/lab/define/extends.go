@@ -65,6 +65,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	}
 	own := d.root
 	d.root = merge(inherited, own)
+	dropEmptied(d.root, own)
 	d.preferOwnValues(own)
 	d.leaveOutUnmeasured(base)
 	// The text includes a checksum of the whole base, because even the parts that this document replaces decide which
@@ -144,6 +145,22 @@ func merge(base, own *yaml.Node) *yaml.Node {
 		}
 	}
 	return merged
+}
+
+// dropEmptied removes the sections from which own has removed the last inherited key, as `sweep: {members: null}` can.
+// It only does so where no section means the same as an empty one. Under system.layers, for example, dropping the
+// section of a layer's last setting would silently remove the layer.
+func dropEmptied(merged, own *yaml.Node) {
+	paths := [][]string{{"sweep"}, {"run"}, {"datasets"}}
+	for _, profile := range Profiles {
+		paths = append(paths, []string{"profiles", string(profile), "sweep"}, []string{"profiles", string(profile), "set"}, []string{"profiles", string(profile)})
+	}
+	for _, path := range append(paths, []string{"profiles"}) {
+		section, written := valueAt(merged, path...), valueAt(own, path...)
+		if section != nil && section.Kind == yaml.MappingNode && len(section.Content) == 0 && written != nil && len(written.Content) > 0 {
+			prune(merged, path...)
+		}
+	}
 }
 
 var distributions = []string{"uniform", "exponential", "normal", "lognormal"}

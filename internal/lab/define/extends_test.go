@@ -166,3 +166,18 @@ func TestALooseFileNeverPassesForItsOriginal(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "file/copy", d.ID)
 }
+
+func TestNullRemovesTheLastInheritedAxis(t *testing.T) {
+	d, err := extending(t, "extends: theirs/x\nsweep: {sides: null, variant: null}\nfigures: null")
+	require.NoError(t, err)
+	assert.Empty(t, d.Axes)
+
+	d, err = extending(t, "extends: theirs/x\nprofiles: {smoke: {sweep: {variant: null}}}")
+	require.NoError(t, err)
+	assert.Empty(t, d.Profiles)
+
+	for _, text := range []string{"sweep: {}", "trials: {smoke: null, standard: null, full: null}"} {
+		_, err = extending(t, "extends: theirs/x\n"+text)
+		assert.ErrorContains(t, err, "the section is empty; add a value, or remove an inherited section by setting it to null")
+	}
+}

@@ -13,19 +13,23 @@ import (
 // paperNames are what the Lifeguard paper calls some keys. See also [deployedNames].
 var paperNames = map[string]string{"alpha": "suspicion_mult", "nodes": "members"}
 
-// ExplainMisplaced rewords an error about an unknown key of a SWIM experiment, if another section has that key.
+// ExplainMisplaced rewords an error about an unknown key, if the protocol has that key in another section.
 // For example, system.loss belongs under network. It returns nil for any other error, and for a likely typo.
-func ExplainMisplaced(key *keys.Error) *keys.Error {
+func ExplainMisplaced(key *keys.Error, protocol string) *keys.Error {
 	unknown, is := errors.AsType[*keys.Unknown](key.Err)
 	if !is || unknown.IsValue || slices.ContainsFunc(unknown.Known, func(known string) bool { return EditDistance(known, unknown.Word) == 1 }) {
 		return nil
 	}
-	meant := ""
+	protocol = cmp.Or(protocol, "swim")
+	meant, translated := "", ""
+	if protocol == "swim" {
+		translated = translateKey(unknown.Word)
+	}
 	switch strings.TrimSuffix(key.Key, unknown.Word) { // Deeper down, a key of the same name would mean something else.
 	case "", "system.", "network.", "run.":
-		meant = cmp.Or(translateKey(unknown.Word), findSWIMKey(unknown.Word))
+		meant = cmp.Or(translated, findKey(protocol, unknown.Word))
 	case LifeguardKey + ".":
-		meant = translateKey(unknown.Word)
+		meant = translated
 	}
 	if meant == "" || meant == key.Key { // A custom world may lack a key that the simulator has.
 		return nil
@@ -43,9 +47,9 @@ func translateKey(name string) string {
 	return ""
 }
 
-// findSWIMKey returns the full path of the key with a name, or "".
-func findSWIMKey(name string) string {
-	known := settings.Keys("swim")
+// findKey returns the full path of a protocol's key with a name, or "".
+func findKey(protocol, name string) string {
+	known := settings.Keys(protocol)
 	for _, section := range []string{"system", "network", "run", LifeguardKey} {
 		if path := keys.Join(section, name); slices.Contains(known, path) {
 			return path
