@@ -67,7 +67,8 @@ func LockAt(root, name string) (*lockfile.Lock, error) {
 		return nil, fmt.Errorf("%q is neither a file nor a git revision", name)
 	}
 	var out, problem bytes.Buffer
-	show := exec.Command("git", "-C", root, "show", name+":"+lockfile.Path)
+	// Without "./", Git resolves the path from the top of the repository, which may be another workspace.
+	show := exec.Command("git", "-C", root, "show", name+":./"+lockfile.Path)
 	show.Stdout, show.Stderr = &out, &problem
 	if err := show.Run(); err != nil {
 		first, _, _ := strings.Cut(strings.TrimSpace(problem.String()), "\n")

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -73,4 +74,23 @@ func TestALockIsFoundByRevisionFolderOrFile(t *testing.T) {
 		require.Error(t, err, name)
 		assert.NotContains(t, err.Error(), "\n")
 	}
+}
+
+func TestRevisionHasTheLockfileOfAWorkspaceInASubdirectory(t *testing.T) {
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("needs git")
+	}
+	l, _, _ := published(t)
+	study := filepath.Join(l.Root, "study")
+	require.NoError(t, os.CopyFS(filepath.Join(study, "paper"), os.DirFS(filepath.Join(l.Root, "paper"))))
+	want, err := LockAt(study, study)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(l.Root, lockfile.Path), []byte("another workspace's"), 0o644))
+	for _, command := range []string{"init -q", "add paper study", "-c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm results"} {
+		out, err := exec.Command("git", append([]string{"-C", l.Root}, strings.Fields(command)...)...).CombinedOutput()
+		require.NoError(t, err, string(out))
+	}
+	got, err := LockAt(study, "HEAD")
+	require.NoError(t, err)
+	assert.Equal(t, want.Experiments, got.Experiments)
 }
