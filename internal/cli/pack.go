@@ -31,7 +31,8 @@ func newPackCommand(s *session) *cobra.Command {
 		Long: `Run any missing trials, and then package the experiments for a reviewer. The archive contains the
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
 a script that builds and checks everything offline. It also contains paper/paper.pdf and the PDFs
-of other packed documents that use the experiments, even if Git ignores them.
+of other packed documents that use the experiments, even if Git ignores them. It leaves out
+any dataset that has no stated license, which you can give with "repro datasets import --licence".
 
 The archive has every file that Git tracks. It also has all untracked files, except for:
   - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)
@@ -88,6 +89,7 @@ upstream as a Git remote so that repro can find that commit.`,
 			}
 			fmt.Fprintln(cmd.OutOrStdout(), strings.Join(packed.Inventory(), "\n"))
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %d MB, %s. Try it as a reviewer would: repro unpack %[1]s\n", file, out.Len()/1e6, number.Counted(len(plans), "experiment"))
+			writeNotes(cmd.ErrOrStderr(), packed.WarnOfDatasets())
 			return nil
 		},
 	}

@@ -39,6 +39,9 @@ type Writer struct {
 	renamed map[string]string // see [Writer.avoidReserved]
 	entered []fs.FileInfo     // the folders that are being packed, outermost first
 
+	datasets map[string]string // the plans' datasets, each with the reason why it is left out, or ""
+	skipped  []string          // see [Guide.Skipped]
+
 	vendoredCopy string // see [Writer.addVendored]
 }
 
@@ -46,7 +49,7 @@ type Writer struct {
 func New(w io.Writer, name string) *Writer {
 	return &Writer{
 		zip: zip.NewWriter(w), name: name, had: map[string][sha256.Size]byte{}, date: time.Now(),
-		named: map[string]string{}, left: map[string]string{}, renamed: map[string]string{},
+		named: map[string]string{}, left: map[string]string{}, renamed: map[string]string{}, datasets: map[string]string{},
 	}
 }
 

@@ -5,7 +5,9 @@ import (
 	"bytes"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -107,4 +109,14 @@ func TestTheGuideNumbersClaimsAndEscapesText(t *testing.T) {
 	script, err := g.Reproduce()
 	require.NoError(t, err)
 	assert.Contains(t, string(script), "./repro verify a/b a/c\n")
+}
+
+func TestScriptSucceedsIfNoExperimentCanRun(t *testing.T) {
+	skipped := Experiment{Address: "a/b", Lacks: []string{"bob's"}, IsSkipped: true}
+	script, err := Guide{Experiments: []Experiment{skipped}, Skipped: []string{skipped.DescribeSkipped()}}.Reproduce()
+	require.NoError(t, err)
+	_, afterBuild, _ := strings.Cut(string(script), `echo "3.`)
+	out, err := exec.Command("sh", "-ec", `echo "3.`+afterBuild).CombinedOutput()
+	require.NoError(t, err, string(out))
+	assert.Contains(t, string(out), "Not checked: a/b, which needs the dataset bob's.")
 }

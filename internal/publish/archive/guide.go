@@ -19,7 +19,8 @@ type Guide struct {
 	Go          string // the oldest version that builds it
 	Disk        int64  // bytes of all files
 	Experiments []Experiment
-	Smallest    string   // the address of the one that runs first
+	Smallest    string   // the address of the one that runs first; empty if none can run
+	Skipped     []string // what a reviewer can't check; see [Experiment.DescribeSkipped]
 	Datasets    []string // one line each: name, origin, licence
 	Warnings    []string // that a reviewer will see, and need not mind
 	Script      bool     // the report's charts need no network
@@ -34,6 +35,17 @@ type Experiment struct {
 	Trials            int
 	Processor         time.Duration // estimate for all trials, on one core
 	Claims            []Claim
+	// Lacks names the datasets that the archive leaves out, although some trials need them and have no stored results.
+	Lacks     []string
+	IsSkipped bool // that holds for all of its trials
+}
+
+// DescribeSkipped names the trials that a reviewer can't run: "mine/a, which needs the dataset offices".
+func (e Experiment) DescribeSkipped() string {
+	if e.IsSkipped {
+		return e.Address + ", which needs the dataset " + strings.Join(e.Lacks, " and ")
+	}
+	return "the trials of " + e.Address + " that need the dataset " + strings.Join(e.Lacks, " or ")
 }
 
 // Claim is a published value and the measured one.
@@ -77,14 +89,17 @@ var functions = template.FuncMap{
 		}
 		return d.Round(time.Minute).String()[:len(d.Round(time.Minute).String())-2]
 	},
-	"add": func(a, b int) int { return a + b },
+	"shell": func(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" },
+	"add":   func(a, b int) int { return a + b },
 }
 
-// Addresses are those of the experiments, as repro takes them.
+// Addresses are those of the experiments that a reviewer can run, as repro takes them.
 func (g Guide) Addresses() string {
-	names := make([]string, len(g.Experiments))
-	for i, e := range g.Experiments {
-		names[i] = e.Address
+	var names []string
+	for _, e := range g.Experiments {
+		if !e.IsSkipped {
+			names = append(names, e.Address)
+		}
 	}
 	return strings.Join(names, " ")
 }

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -50,11 +48,6 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if guide.Experiments, err = c.described(claims); err != nil {
 		return err
 	}
-	whole := slices.DeleteFunc(slices.Clone(guide.Experiments), func(e Experiment) bool { return strings.Contains(e.Address, "~") })
-	if len(whole) == 0 { // only controls were asked for
-		whole = guide.Experiments
-	}
-	guide.Smallest = slices.MinFunc(whole, func(a, b Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
 	if guide.Go, err = w.AddProgram(ctx, c.Program); err != nil {
 		return err
 	}
@@ -69,6 +62,9 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 		return err
 	}
 	if guide.Datasets, err = w.AddDatasets(c.Datasets, c.Plans); err != nil {
+		return err
+	}
+	if err := w.planEvaluation(&guide, c); err != nil {
 		return err
 	}
 	if guide.Warnings, err = c.Warnings(claims); err != nil {
@@ -176,46 +172,3 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 	}
 	return all, nil
 }
-
-// AddDatasets packs the files of the plans' datasets, except for those without a stated license. It returns a description of
-// every dataset, packed or not, for ARTIFACT.md.
-func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
-	used := map[string]bool{}
-	for _, p := range plans {
-		for _, c := range p.Cells {
-			for name := range c.Spec.Datasets {
-				name, _, _ = strings.Cut(name, ":")
-				used[name] = true
-			}
-			for _, name := range c.Missing {
-				name, _, _ = strings.Cut(name, ":")
-				used[name] = true
-			}
-		}
-	}
-	lines := []string{}
-	for _, name := range slices.Sorted(maps.Keys(used)) {
-		set, err := store.Dataset(name)
-		if err != nil {
-			return nil, err
-		}
-		line := fmt.Sprintf("`%s`: %s. License: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
-		dir, err := store.Folder(name)
-		switch {
-		case dir == "" && set.Kind == datasets.KindIncluded:
-			line += fmt.Sprintf(" It is not in this archive, so its trials are read from stored results. "+
-				"To recompute them, first run `repro datasets fetch %s`.", set.Name)
-		case err != nil || dir != "" && strings.HasPrefix(set.Licence, notStated):
-			line += " It is not in this archive, and experiments that need it are skipped."
-		case dir != "":
-			if err := w.AddTree(path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
-				return nil, err
-			}
-		}
-		lines = append(lines, line)
-	}
-	return lines, nil
-}
-
-// notStated is the prefix of a dataset's license text if the license is unknown.
-const notStated = "not stated"

@@ -25,7 +25,7 @@ func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
 	assert.Contains(t, w.had, "vendor/github.com/swimlab/swimlab/internal/data.txt")
 	assert.NotContains(t, w.had, "swimlab/internal/data.txt")
 
-	script, err := Guide{Program: program, Swimlab: w.vendoredCopy + "/", OmitsCopy: true}.Reproduce()
+	script, err := Guide{Smallest: "a/b", Experiments: []Experiment{{Address: "a/b"}}, Program: program, Swimlab: w.vendoredCopy + "/", OmitsCopy: true}.Reproduce()
 	require.NoError(t, err)
 	require.NoError(t, w.Add(scriptFile, script, 0o755))
 	require.NoError(t, w.Close())

@@ -1,0 +1,137 @@
+package archive
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+)
+
+// notStated is the prefix of a dataset's license text if the license is unknown.
+const notStated = "not stated"
+
+// AddDatasets packs the files of the plans' datasets, except for those without a stated license. It returns a description of
+// every dataset, packed or not, for ARTIFACT.md.
+func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
+	var used []string
+	for _, p := range plans {
+		for _, c := range p.Cells {
+			used = append(used, listDatasets(c)...)
+		}
+	}
+	lines := []string{}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(used))) {
+		set, err := store.Dataset(name)
+		if err != nil {
+			return nil, err
+		}
+		line := fmt.Sprintf("`%s`: %s. License: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
+		dir, err := store.Folder(name)
+		if w.datasets[name] = whyLeftOut(set, err == nil && dir != ""); w.datasets[name] != "" {
+			w.left[path.Join(workspace.DatasetFolder, set.Name)+"/"] = "a dataset; see the warning"
+			line += " It is not in this archive, so its trials are read from stored results, or skipped if they have none."
+			if set.Kind == datasets.KindIncluded {
+				line += fmt.Sprintf(" To recompute them, first run `repro datasets fetch %s`.", set.Name)
+			}
+		} else if dir != "" {
+			if err := w.AddTree(path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
+				return nil, err
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+// whyLeftOut returns why a reviewer won't get a dataset and what the author can do about it, or "" if they will.
+func whyLeftOut(set datasets.Dataset, isHere bool) string {
+	isLicensed := !strings.HasPrefix(set.Licence, notStated)
+	switch {
+	case set.Kind == datasets.KindSynthetic, isHere && isLicensed:
+		return ""
+	case set.Kind == datasets.KindIncluded && !isLicensed:
+		return fmt.Sprintf("its authors state no license. Reviewers can download it with `repro datasets fetch %s`.", set.Name)
+	case set.Kind == datasets.KindIncluded:
+		return fmt.Sprintf("it isn't on this machine. To include it, run `repro datasets fetch %s`, and pack again.", set.Name)
+	}
+	reason := "it has no stated license"
+	if !isHere {
+		reason = "it isn't on this machine"
+	}
+	return fmt.Sprintf("%s. To include it, run `repro datasets import %s FILE... --licence LICENSE --replace`, and pack again.", reason, set.Name)
+}
+
+// listDatasets returns the datasets that a configuration needs, without the numbers of their slices.
+func listDatasets(c run.Cell) []string {
+	names := slices.AppendSeq(slices.Clone(c.Missing), maps.Keys(c.Spec.Datasets))
+	for i, name := range names {
+		names[i], _, _ = strings.Cut(name, ":")
+	}
+	return names
+}
+
+// planEvaluation finds out what a reviewer can run with the datasets that [Writer.AddDatasets] has packed. It notes in the
+// guide which experiments are skipped, and which one the script starts with.
+func (w *Writer) planEvaluation(guide *Guide, c Contents) error {
+	isAbsent := func(name string) bool {
+		if why, isUsed := w.datasets[name]; isUsed {
+			return why != ""
+		}
+		set, err := c.Datasets.Dataset(name) // Only the smoke profile uses it, so it isn't packed.
+		return err != nil || set.Kind != datasets.KindSynthetic
+	}
+	canRun := func(cell run.Cell) bool {
+		return cell.Source == run.Referenced || !slices.ContainsFunc(listDatasets(cell), isAbsent)
+	}
+	smoke := *c.Lab.Runner
+	smoke.Profile = define.Smoke
+	var whole, controls []Experiment
+	for i, p := range c.Plans {
+		e := &guide.Experiments[i]
+		for _, cell := range slices.DeleteFunc(slices.Clone(p.Cells), canRun) {
+			e.Lacks = append(e.Lacks, slices.DeleteFunc(listDatasets(cell), func(name string) bool { return !isAbsent(name) })...)
+		}
+		e.Lacks, e.IsSkipped = slices.Compact(slices.Sorted(slices.Values(e.Lacks))), !slices.ContainsFunc(p.Cells, canRun)
+		if e.Lacks != nil && p.Definition.Control() == nil {
+			w.skipped = append(w.skipped, e.DescribeSkipped())
+		}
+		quick, err := smoke.Lookup(p.Definition)
+		switch {
+		case err != nil:
+			return err
+		case !slices.ContainsFunc(quick.Cells, canRun):
+		case p.Definition.Control() == nil:
+			whole = append(whole, *e)
+		default:
+			controls = append(controls, *e)
+		}
+	}
+	if whole == nil { // Only controls were asked for.
+		whole = controls
+	}
+	if whole != nil {
+		guide.Smallest = slices.MinFunc(whole, func(a, b Experiment) int { return cmp.Compare(a.Processor, b.Processor) }).Address
+	}
+	guide.Skipped = w.skipped
+	return nil
+}
+
+// WarnOfDatasets returns a warning for each dataset that the archive lacks, and says what reviewers therefore can't check.
+func (w *Writer) WarnOfDatasets() (warnings []string) {
+	for _, name := range slices.Sorted(maps.Keys(w.datasets)) {
+		if why := w.datasets[name]; why != "" {
+			warnings = append(warnings, fmt.Sprintf("WARNING: the archive leaves out the dataset %s, because %s", name, why))
+		}
+	}
+	if w.skipped != nil {
+		warnings = append(warnings, "Reviewers can't check "+strings.Join(w.skipped, "; ")+".")
+	}
+	return warnings
+}
