@@ -32,6 +32,9 @@ func (s *session) printRun(w io.Writer, plans []*run.Plan, claims []judge.Claim)
 	if err := s.printTables(w, withTables); err != nil {
 		return err
 	}
+	if err := s.printValues(w, slices.DeleteFunc(slices.Clone(plans), func(p *run.Plan) bool { return slices.Contains(withTables, p) })); err != nil {
+		return err
+	}
 	if len(plans) > 1 || s.format != "text" {
 		return s.printVerdicts(w, claims)
 	}
@@ -90,6 +93,23 @@ func (s *session) printTables(w io.Writer, plans []*run.Plan) error {
 	}
 	for _, t := range tables {
 		if err := s.printWrapped(w, t); err != nil {
+			return err
+		}
+	}
+	return s.printValues(w, plans)
+}
+
+// printValues prints the experiments' `values` if the output is verbose.
+func (s *session) printValues(w io.Writer, plans []*run.Plan) error {
+	for _, p := range plans {
+		if !s.isVerbose() || len(p.Definition.Values) == 0 {
+			continue
+		}
+		o, err := s.evaluate(p)
+		if err != nil {
+			return err
+		}
+		if err := s.printWrapped(w, publish.TabulateValues(o)); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ import (
 // explainDocuments makes `repro why` accept the name of a document in place of an experiment.
 func (s *session) explainDocuments(why *cobra.Command) *cobra.Command {
 	why.Use += "|DOCUMENT"
-	why.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document uses."
+	why.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document selects."
 	explainExperiment := why.RunE
 	why.RunE = func(cmd *cobra.Command, args []string) error {
 		if folder := path.Dir(args[0]); path.Ext(args[0]) == "" && folder != "." && !strings.HasPrefix(folder, "paper") {
@@ -88,7 +88,7 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 		t.Add(d.Address(), cached, pending, cells[max(first, 0)].Reason)
 		total += pending
 	}
-	t.Caption = fmt.Sprintf("%s uses %s: up to %s would run, including controls. For each configuration's reason, run `repro why EXPERIMENT`.",
+	t.Caption = fmt.Sprintf("%s selects %s: up to %s would run, including controls. For each configuration's reason, run `repro why EXPERIMENT`.",
 		file, number.Counted(len(t.Rows), "experiment"), number.Counted(total, "trial"))
 	if s.format == "json" {
 		return printJSON(cmd.OutOrStdout(), documentExplanation{file, all})
@@ -104,6 +104,18 @@ func namesDocument(l *lab.Lab, definitions []*define.Definition, names []string)
 		document, _ := publish.FindDocument(l, definitions, name) // Planning has reported any error.
 		return document != nil
 	})
+}
+
+// remindOfPDF returns a note if the run updated the files that a named document reads, because it didn't typeset it.
+func remindOfPDF(l *lab.Lab, definitions []*define.Definition, names []string) []string {
+	isOwnDocument := func(name string) bool {
+		document, _ := publish.FindDocument(l, definitions, name) // Planning has reported any error.
+		return document != nil && document.IsIn(l.Root)
+	}
+	if l.Borrowed || !l.Publishes() || !slices.ContainsFunc(names, isOwnDocument) {
+		return nil
+	}
+	return []string{"This run didn't rebuild the PDF. To do that, run `make paper`."}
 }
 
 // printDocumentSummary ends the run of a long document. It prints the scorecard if the document uses all of its results, and

@@ -23,73 +23,101 @@ func (d Document) isCalled(name string) bool {
 // experiments is never a document's. In a workspace, "paper" always means the workspace's own paper, whatever its file
 // is called, and other names can also be those of swimlab's documents.
 func FindDocument(l *lab.Lab, definitions []*define.Definition, name string) (*Document, error) {
-	if _, err := lab.Match(definitions, name); err == nil {
+	if _, err := lab.Match(definitions, name); err == nil || namesExperiments(listIDs(l, definitions), name) {
 		return nil, nil
 	}
 	isOther := func(d Document) bool { return !d.isCalled(name) }
-	sources, included := readSources(l.Root)
-	own := slices.DeleteFunc(slices.Clone(sources), func(d Document) bool { return included[d.File] })
-	found, parts := slices.DeleteFunc(slices.Clone(own), isOther), slices.DeleteFunc(sources, isOther)
+	own := FindDocuments(l.Root)
+	found := slices.DeleteFunc(slices.Clone(own), isOther)
+	if len(found) == 0 && path.Clean(name) == "paper" {
+		found = listMain(own)
+	}
 	switch {
-	case len(found) > 0:
-	case path.Clean(name) == "paper":
-		found = own
-	case len(parts) > 0:
-		found = parts
-	case l.Swimlab != "" && stemOf(name) != "paper":
+	case len(found) > 0 && l.Swimlab != "":
+		return merge(found), nil
+	case l.Swimlab != "" && stemOf(name) != "paper" && !strings.Contains(strings.TrimPrefix(path.Clean(name), "paper/"), "/"):
 		found = slices.DeleteFunc(FindDocuments(l.Swimlab), isOther)
-	}
-	if len(found) == 0 {
-		return nil, nil
-	}
-	builtIn, err := l.BuiltIn()
-	all := slices.Concat(definitions, builtIn)
-	if err != nil || namesExperiments(all, name) {
-		return nil, err
-	}
-	usesNothing := func(d Document) bool { return len(d.FindExperiments(all)) == 0 }
-	if len(found) > 1 { // Notes and a publisher's sample files don't make a name ambiguous.
-		if using := slices.DeleteFunc(slices.Clone(found), usesNothing); len(using) > 0 {
+	case len(found) > 1: // Notes and a publisher's sample files don't make a name ambiguous.
+		if using := listUsing(found, definitions); len(using) > 0 {
 			found = using
 		}
 	}
-	if len(found) > 1 && len(parts) == 1 { // as when two versions both include paper.tex
-		found = parts
+	switch len(found) {
+	case 0:
+		return nil, nil
+	case 1:
+		return &found[0], nil
 	}
-	if len(found) > 1 {
-		var files []string
-		for _, d := range found {
-			files = append(files, d.File)
-		}
-		return nil, fmt.Errorf("%q could mean several documents; use %s", name, strings.Join(files, " or "))
+	var files []string
+	for _, d := range found {
+		files = append(files, d.File)
 	}
-	return &found[0], nil
+	return nil, fmt.Errorf("%q could mean several documents; use %s", name, strings.Join(files, " or "))
 }
 
-// namesExperiments reports whether a name is that of an experiment or of a directory of experiments.
-func namesExperiments(definitions []*define.Definition, name string) bool {
-	return slices.ContainsFunc(definitions, func(d *define.Definition) bool {
-		return d.ID == name || path.Dir(d.ID) == strings.TrimSuffix(name, "/")
+// merge makes one document of several in a workspace. They select nearly the same experiments, so a name that fits more
+// than one needn't be an error.
+func merge(documents []Document) *Document {
+	all := documents[0]
+	for _, d := range documents[1:] {
+		all.File, all.parts = "paper/", slices.Concat(all.parts, d.parts)
+	}
+	return &all
+}
+
+// listMain leaves out the documents that are only parts of others.
+func listMain(documents []Document) []Document {
+	return slices.DeleteFunc(slices.Clone(documents), func(d Document) bool {
+		return slices.ContainsFunc(documents, func(other Document) bool { return other.includes(d) && !d.includes(other) })
 	})
 }
 
-// NameDocuments returns an argument for each of the workspace's documents that uses one of the definitions.
-func NameDocuments(l *lab.Lab, definitions []*define.Definition) (names []string) {
-	documents := FindDocuments(l.Root)
+// listUsing leaves out the documents that use none of the definitions.
+func listUsing(documents []Document, definitions []*define.Definition) []Document {
+	return slices.DeleteFunc(slices.Clone(documents), func(d Document) bool { return len(d.FindExperiments(definitions)) == 0 })
+}
+
+// listIDs returns the names of the definitions and, in a workspace, of the built-in experiments, which it doesn't read.
+func listIDs(l *lab.Lab, definitions []*define.Definition) (ids []string) {
+	for _, d := range definitions {
+		ids = append(ids, d.ID)
+	}
+	if l.Swimlab != "" {
+		for _, file := range slices.DeleteFunc(define.Files(l.Swimlab), define.IsSuperseded) {
+			ids = append(ids, strings.TrimSuffix(strings.TrimPrefix(file, "experiments/"), ".yaml"))
+		}
+	}
+	return ids
+}
+
+// namesExperiments reports whether a name is that of an experiment or of a directory of experiments.
+func namesExperiments(ids []string, name string) bool {
+	return slices.ContainsFunc(ids, func(id string) bool { return id == name || path.Dir(id) == strings.TrimSuffix(name, "/") })
+}
+
+// NameDocuments returns an argument for each document that selects only the experiments that it uses. A workspace has no
+// such documents, because each of them selects all of its experiments.
+func NameDocuments(l *lab.Lab, definitions []*define.Definition) []string {
+	if l.Swimlab != "" {
+		return nil
+	}
+	return nameEach(listUsing(listMain(FindDocuments(l.Root)), definitions), listIDs(l, definitions))
+}
+
+// nameEach returns the shortest argument that selects each of the documents.
+func nameEach(documents []Document, ids []string) (names []string) {
 	for _, d := range documents {
 		isAmbiguous := slices.ContainsFunc(documents, func(other Document) bool { return other.File != d.File && other.Name() == d.Name() })
-		switch {
-		case len(d.FindExperiments(definitions)) == 0:
-		case isAmbiguous || namesExperiments(definitions, d.Name()):
+		if isAmbiguous || namesExperiments(ids, d.Name()) {
 			names = append(names, d.File)
-		default:
+		} else {
 			names = append(names, d.Name())
 		}
 	}
 	return names
 }
 
-// Choose is [lab.Lab.Choose] with the names of documents, each of which selects the experiments that it uses.
+// Choose is [lab.Lab.Choose] with the names of documents, each of which selects what [Document.Choose] returns.
 func Choose(l *lab.Lab, definitions []*define.Definition, names []string) (chosen []*define.Definition, err error) {
 	var others []string
 	var used []*define.Definition
@@ -126,26 +154,46 @@ func suggestDocument(l *lab.Lab, definitions []*define.Definition, names []strin
 	if len(names) != 1 || !strings.HasPrefix(unknown.Error(), "unknown experiment") {
 		return unknown
 	}
-	if suggestion := define.DidYouMean(names[0], NameDocuments(l, definitions)); suggestion != "" {
+	if suggestion := define.DidYouMean(names[0], nameEach(FindDocuments(l.Root), listIDs(l, definitions))); suggestion != "" {
 		return fmt.Errorf("unknown experiment or document %q%s; run `repro list` to see their names", names[0], suggestion)
 	}
 	return unknown
 }
 
-// Choose returns the workspace's and the built-in experiments that the document uses, each followed by its controls.
-// It's an error if there are none.
+// Choose returns the experiments that the document uses, each followed by its controls. It's an error if there are none.
+//
+// For a workspace's own document, these are all of the workspace's experiments, and the built-in ones that it uses. An
+// author's macros can build any name, so leaving out an experiment that the text doesn't seem to use could leave one of
+// the paper's numbers out of date.
 func (d Document) Choose(l *lab.Lab, definitions []*define.Definition) ([]*define.Definition, error) {
-	builtIn, err := l.BuiltIn()
-	if err != nil {
-		return nil, err
+	all := lab.Current(definitions)
+	if d.mayUseBuiltIn(l, definitions) {
+		builtIn, err := l.BuiltIn()
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, slices.DeleteFunc(lab.Current(builtIn), func(b *define.Definition) bool { return hasAddressOf(definitions, b) })...)
 	}
-	builtIn = slices.DeleteFunc(builtIn, func(b *define.Definition) bool { return hasAddressOf(definitions, b) })
-	all := slices.Concat(definitions, builtIn)
 	used := d.FindExperiments(all)
+	if l.Swimlab != "" && d.IsIn(l.Root) {
+		used = append(used, lab.Current(definitions)...)
+	}
 	if len(used) == 0 {
-		return nil, fmt.Errorf("%s uses no figure, table or value of any experiment; name an experiment from `repro list` instead", d.File)
+		return nil, fmt.Errorf("%s cites no experiment; name an experiment from `repro list` instead", d.File)
 	}
 	return slices.DeleteFunc(all, func(e *define.Definition) bool {
 		return !slices.Contains(used, e) && !slices.Contains(used, e.ControlOf())
 	}), nil
+}
+
+// mayUseBuiltIn tells from their names alone whether the built-in definitions, which are slow to read, are needed.
+func (d Document) mayUseBuiltIn(l *lab.Lab, definitions []*define.Definition) bool {
+	isQuoted := func(id string) bool {
+		return slices.ContainsFunc(definitions, func(own *define.Definition) bool {
+			return slices.ContainsFunc(own.Quotations(), func(q define.Quotation) bool { return strings.HasPrefix(q.Claim, id+".") })
+		})
+	}
+	return slices.ContainsFunc(listIDs(l, nil), func(id string) bool {
+		return d.mentions(path.Dir(id)+"/") || d.mentions(path.Dir(id)+"-") || isQuoted(id)
+	})
 }

@@ -2,7 +2,6 @@ package publish
 
 import (
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"regexp"
@@ -10,18 +9,18 @@ import (
 	"strings"
 )
 
-// Document is a paper or another text in paper/. As an argument, its name stands for the experiments that it uses.
+// Document is a paper or another text in paper/. As an argument, its name selects experiments; see [Document.Choose].
 type Document struct {
-	File string // from the workspace's root, with slashes
+	File string // from the workspace's root, with slashes; "paper/" if it stands for several
 
-	files fs.FS
-	parts []documentPart // the file itself, and then those that it includes
+	root  string
+	parts []*sourceFile // the file itself, and then those that it may include
 }
 
-// documentPart is the text of one file, without comments.
-type documentPart struct {
+// sourceFile is a file in paper/ that is a document or may be part of one.
+type sourceFile struct {
 	file, text string
-	isLibrary  bool // Typst imports it, so the document may use only some of its functions
+	words      [][]string // the matches of [wordInDocument]
 }
 
 // Name is the file's name without its directory and extension, such as "whitepaper".
@@ -30,100 +29,82 @@ func (d Document) Name() string { return stemOf(d.File) }
 // PDF is the path of the typeset document, which may not exist.
 func (d Document) PDF() string { return strings.TrimSuffix(d.File, path.Ext(d.File)) + ".pdf" }
 
+// IsIn reports whether the document belongs to the workspace or checkout at root.
+func (d Document) IsIn(root string) bool { return d.root == root }
+
 func stemOf(file string) string { return strings.TrimSuffix(path.Base(file), path.Ext(file)) }
 
-// FindDocuments returns the documents in root's paper/ and its subdirectories. A file that another one includes, such as
-// a chapter or a template, is part of that document.
-func FindDocuments(root string) []Document {
-	documents, included := readSources(root)
-	return slices.DeleteFunc(documents, func(d Document) bool { return included[d.File] })
-}
+// wordInDocument is anything that may name a file, an experiment, a value, a figure or a table. The second group matches
+// if a macro or a Typst expression completes it, as in \result{mine/#1} and "mine/" + name, and the third if it ends a string.
+var wordInDocument = regexp.MustCompile(`([\w./-]+)(?:(#[1-9]|\\[a-zA-Z]|"\s*\+)|("))?`)
 
-// readSources reads every source file as a document, and says which of them another one includes.
-func readSources(root string) (documents []Document, included map[string]bool) {
-	files, included := os.DirFS(root), map[string]bool{}
-	top, _ := fs.Glob(files, "paper/*") // the patterns are valid
-	below, _ := fs.Glob(files, "paper/*/*")
-	for _, file := range slices.Concat(top, below) {
-		isSupport := slices.Contains([]string{".sty", ".cls"}, path.Ext(file)) || stemOf(file) == "README"
-		if isSupport || !isDocumentSource(file) {
+// FindDocuments returns the documents in root's paper/ and its subdirectories. A chapter counts as a document too.
+//
+// LaTeX and Typst are programming languages, so only typesetting a document could tell which files it includes. Every file
+// that it names is therefore taken for one of its parts, even in a comment. At worst, that runs an experiment too many.
+func FindDocuments(root string) (documents []Document) {
+	const depth = 4 // This also ends a cycle of symbolic links.
+	sources := readSources(os.DirFS(root), "paper", depth)
+	for _, source := range sources {
+		if slices.Contains([]string{".sty", ".cls"}, path.Ext(source.file)) || path.Dir(source.file) == "paper/tables" {
 			continue
 		}
-		d := Document{File: file, files: files}
-		if d.read(file, false); d.parts == nil {
-			continue
-		}
-		for _, part := range d.parts[1:] {
-			included[part.file] = true
-		}
-		documents = append(documents, d)
-	}
-	return documents, included
-}
-
-// isDocumentSource reports whether an author, rather than repro or an editor, wrote a file as part of a document.
-func isDocumentSource(file string) bool {
-	generated := file == "paper/claims.md" || strings.HasPrefix(file, "paper/values.") ||
-		slices.Contains([]string{"paper/tables", "paper/node_modules"}, path.Dir(file))
-	return !generated && !strings.Contains(file, "/.") && slices.Contains(documentKinds, strings.ToLower(path.Ext(file)))
-}
-
-var (
-	// typstComment also matches strings, raw text and URLs, in which two slashes don't start a comment.
-	typstComment = regexp.MustCompile(`("[^"\n]*"|(?s:\x60{3}.*?\x60{3})|\x60[^\x60\n]*\x60|https?://)|//.*|(?s:/\*.*?\*/)`)
-	htmlComment  = regexp.MustCompile(`(?s)<!--.*?-->`)
-	typstPart    = regexp.MustCompile(`\b(import|include)\s+"([^"]+)"`)
-	texPart      = regexp.MustCompile(`\\(` + strings.Join(slices.Sorted(maps.Keys(texExtensions)), "|") + `)\b\*?\s*` +
-		`(?:\[[^\]]*\]\s*)?(?:\{([^}]*)\}(?:\{([^}]*)\})?|([\w./-]+))`)
-)
-
-// texExtensions has the extension that each of LaTeX's commands for loading a file assumes.
-var texExtensions = map[string]string{
-	"input": ".tex", "include": ".tex", "InputIfFileExists": ".tex", "subfile": ".tex", "subfileinclude": ".tex", "includestandalone": ".tex",
-	"import": ".tex", "subimport": ".tex", "inputfrom": ".tex", "subinputfrom": ".tex", "includefrom": ".tex", "subincludefrom": ".tex",
-	"usepackage": ".sty", "RequirePackage": ".sty", "documentclass": ".cls", "LoadClass": ".cls",
-}
-
-// read adds a file to the document's parts, followed by the files that it includes. It skips a file that it can't read,
-// because most names that LaTeX loads belong to installed packages.
-func (d *Document) read(file string, isLibrary bool) {
-	if !isDocumentSource(file) || slices.ContainsFunc(d.parts, func(p documentPart) bool { return p.file == file }) {
-		return
-	}
-	data, err := fs.ReadFile(d.files, file)
-	if err != nil {
-		return
-	}
-	text := removeComments(file, string(data))
-	d.parts = append(d.parts, documentPart{file, text, isLibrary})
-	for _, m := range typstPart.FindAllStringSubmatch(text, -1) {
-		folder := path.Dir(file)
-		if strings.HasPrefix(m[2], "/") {
-			folder = path.Dir(d.File)
-		}
-		d.read(path.Join(folder, m[2]), isLibrary || m[1] == "import")
-	}
-	for _, m := range texPart.FindAllStringSubmatch(text, -1) {
-		command, names := m[1], m[2]+m[4]
-		if strings.HasSuffix(command, "import") || strings.HasSuffix(command, "from") { // The first argument is a directory.
-			names = path.Join(m[2], m[3])
-		}
-		for name := range strings.SplitSeq(names, ",") {
-			for _, folder := range []string{path.Dir(d.File), path.Dir(file)} {
-				for _, extension := range []string{"", texExtensions[command]} {
-					d.read(path.Join(folder, strings.TrimSpace(name)+extension), false)
+		parts := []*sourceFile{source}
+		for i := 0; i < len(parts); i++ {
+			for _, other := range sources {
+				if !slices.Contains(parts, other) && parts[i].names(other.file) {
+					parts = append(parts, other)
 				}
 			}
 		}
+		documents = append(documents, Document{File: source.file, root: root, parts: parts})
 	}
+	return documents
 }
 
-func removeComments(file, text string) string {
-	switch strings.ToLower(path.Ext(file)) {
-	case ".typ":
-		return typstComment.ReplaceAllString(text, "$1")
-	case ".tex", ".ltx", ".sty", ".cls", ".rnw":
-		return texComment.ReplaceAllString(text, "$1")
+// readSources reads the text files in a directory, down to a depth. It skips those that it can't read, READMEs, and those in
+// which repro lists all results.
+func readSources(files fs.FS, folder string, depth int) (sources []*sourceFile) {
+	entries, _ := fs.ReadDir(files, folder) // This fails for anything but a directory.
+	for _, entry := range entries {
+		switch file := path.Join(folder, entry.Name()); {
+		case entry.Name()[0] == '.', entry.Name() == "node_modules", stemOf(file) == "README":
+		case file == "paper/claims.md", strings.HasPrefix(file, "paper/values."):
+		case slices.Contains(documentKinds, strings.ToLower(path.Ext(file))):
+			if data, err := fs.ReadFile(files, file); err == nil {
+				sources = append(sources, &sourceFile{file: file, text: string(data)})
+			}
+		case depth > 1 && !entry.Type().IsRegular():
+			sources = append(sources, readSources(files, file, depth-1)...)
+		}
 	}
-	return htmlComment.ReplaceAllString(text, "")
+	return sources
 }
+
+// names reports whether the text has a file's name. LaTeX may leave out the extension, and nothing else does.
+func (s *sourceFile) names(file string) bool {
+	isTeX := func(file string) bool {
+		return slices.Contains([]string{".tex", ".ltx", ".sty", ".cls", ".rnw"}, strings.ToLower(path.Ext(file)))
+	}
+	name := path.Base(file)
+	if isTeX(s.file) && isTeX(file) {
+		name = stemOf(file)
+	}
+	return strings.Contains(s.text, name)
+}
+
+// listWords returns the matches of [wordInDocument], which are slow to find.
+func (s *sourceFile) listWords() [][]string {
+	if s.words == nil {
+		s.words = wordInDocument.FindAllStringSubmatch(s.text, -1)
+	}
+	return s.words
+}
+
+// mentions reports whether any of the document's parts contains a text.
+func (d Document) mentions(text string) bool {
+	return slices.ContainsFunc(d.parts, func(part *sourceFile) bool { return strings.Contains(part.text, text) })
+}
+
+// includes reports whether another document is one of this one's parts.
+func (d Document) includes(other Document) bool { return slices.Contains(d.parts[1:], other.parts[0]) }

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
 
@@ -15,21 +17,33 @@ const scoredDice = `claims: [{id: six, statement: Six throws, location: table I,
 scorecard: [{item: Table I, numbers: six, setup: same}]
 `
 
-// chooseAmong returns the experiments that a name selects in a repository with the given files in paper/.
+// chooseAmong returns the experiments that a name selects in a checkout with the given files in paper/.
 func chooseAmong(t *testing.T, name string, documents map[string]string) (ids []string, err error) {
 	t.Helper()
-	root := toy.Repository(t, map[string]string{
+	return chooseIn(t, newLab(t, writeDocuments(t, diceAndCoins(t), documents), nil), name)
+}
+
+func diceAndCoins(t *testing.T) (root string) {
+	return toy.Repository(t, map[string]string{
 		"dice/wait.yaml": toy.Definition + quotedDice, "dice/once.yaml": quotingDice, "coins/scored.yaml": small("2") + scoredDice,
 		"coins/a.yaml":    small("3") + "tables: [{name: b-c, columns: [{label: Wait, value: mean(wait)}]}]\n",
 		"coins/a-b.yaml":  small("4") + "tables: [{name: d, columns: [{label: Wait, value: mean(wait)}]}]\n",
 		"coins/p0.5.yaml": small("5") + "tables: [{name: e, columns: [{label: Wait, value: mean(wait)}]}]\n",
 	})
+}
+
+func writeDocuments(t *testing.T, root string, documents map[string]string) string {
+	t.Helper()
 	for file, text := range documents {
 		file = filepath.Join(root, "paper", file)
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	}
-	l := newLab(t, root, nil)
+	return root
+}
+
+func chooseIn(t *testing.T, l *lab.Lab, name string) (ids []string, err error) {
+	t.Helper()
 	definitions, err := l.Discover()
 	require.NoError(t, err)
 	chosen, err := Choose(l, definitions, []string{name})
@@ -39,21 +53,25 @@ func chooseAmong(t *testing.T, name string, documents map[string]string) (ids []
 	return ids, err
 }
 
-func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
-	type files = map[string]string
-	const template = `#let card = json("scorecard.json") // as in v("dice/once.mean")` + "\n" + `#import "values.typ": values`
+type files = map[string]string
+
+func TestDocumentSelectsTheExperimentsThatItShowsOrCites(t *testing.T) {
+	const template = `#let card = json("scorecard.json")` + "\n" + `#import "values.typ": values`
 	for name, c := range map[string]struct {
 		documents files
 		want      []string
 	}{
-		"values, but not totals, comments or mentions": {files{
-			"paper.typ":    "#import \"template.typ\": *\nhttps://a.org #v(\"coins/a.mean\") #v(\"all.trials\") `dice/wait` /* \"dice/once.x\" */",
-			"template.typ": template, "values.typ": `"coins/a-b.mean": ()`,
-		}, []string{"coins/a"}},
+		"values and citations, but not totals": {files{
+			"paper.typ":    "#import \"template.typ\": *\n#v(\"coins/a.mean\") #v(\"all.trials\") `dice/wait`, see README.md",
+			"template.typ": template, "values.typ": `"coins/a-b.mean": ()`, "README.md": "dice/once",
+		}, []string{"coins/a", "dice/wait"}},
+		"a definition's path": {files{"paper.md": "See experiments/dice/wait.yaml."}, []string{"dice/wait"}},
 		"LaTeX with chapters": {files{
-			"main.tex":      "\\input{values}\\include{parts/one} % \\input{parts/two}\nSee dice/wait.yaml and dice/once.",
-			"parts/one.tex": `5\% \result[low]{coins/a-b.mean}`, "values.tex": `{coins/a.mean}`,
+			"main.tex": `\input{values}\include{parts/one}`, "parts/one.tex": `5\% \result[low]{coins/a-b.mean}`, "values.tex": `{coins/a.mean}`,
 		}, []string{"coins/a-b"}},
+		"a handwritten table":    {files{"paper.tex": `\input{tables/summary}`, "tables/summary.tex": `\result{coins/a.mean}`}, []string{"coins/a"}},
+		"any form of including":  {files{"paper.typ": `#include("results.typ")`, "results.typ": `#v("coins/a.mean")`}, []string{"coins/a"}},
+		"a macro for a value":    {files{"paper.tex": `\url{a%20b} \size{coins/a}`}, []string{"coins/a"}},
 		"similar file names":     {files{"paper.tex": `\input{tables/coins-a-b-c.tex}`}, []string{"coins/a"}},
 		"a panel behind a macro": {files{"paper.tex": `\myfigure{dice-wait-total-6}`}, []string{"dice/wait"}},
 		"a quoting figure":       {files{"paper.md": `![](figures/dice-once.svg)`}, []string{"dice/once", "dice/wait"}},
@@ -68,20 +86,12 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 		"the scorecard's chart":         {files{"paper.md": `![](scorecard.svg)`}, []string{"coins/scored"}},
 		"a dot in a value's experiment": {files{"paper.tex": `\result{coins/p0.5.mean}`}, []string{"coins/p0.5"}},
 		"a dot in a table's experiment": {files{"paper.tex": `\input{tables/coins-p0.5-e}`}, []string{"coins/p0.5"}},
-		"a document named like a class": {
-			files{"paper.tex": `\documentclass{report} \result{coins/a.mean}`, "report.tex": `\result{coins/a-b.mean}`}, []string{"coins/a"},
-		},
-		"other ways to include": {
-			files{"paper.tex": `\InputIfFileExists{a}{ok}{} \subimport*{parts/}{b}`, "a.tex": `\result{coins/a.mean}`, "parts/b.tex": `\result{coins/a-b.mean}`},
-			[]string{"coins/a", "coins/a-b"},
-		},
-		"a pattern in a listing": {files{"paper.typ": "```\nls paper/*\n```\n#v(\"coins/a.mean\") /* old */"}, []string{"coins/a"}},
-		"notes beside the paper": {files{"main.tex": `\result{coins/a.mean}`, "notes.md": "Ask Ada.", "acm/sample.tex": "Lorem"}, []string{"coins/a"}},
+		"notes beside the paper":        {files{"main.tex": `\result{coins/a.mean}`, "notes.md": "Ask Ada.", "acm/sample.tex": "Lorem"}, []string{"coins/a"}},
 		"two versions that include the paper": {
 			files{"paper.tex": `\result{coins/a.mean}`, "arxiv.tex": `\input{paper}`, "final.tex": `\input{paper} \result{coins/a-b.mean}`}, []string{"coins/a"},
 		},
 		"a cycle": {
-			files{"paper.tex": `\input{a}`, "a.tex": `\input{b}`, "b.tex": `\input{a} \result{coins/a.mean}`}, []string{"coins/a"},
+			files{"paper.tex": `\input{one}`, "one.tex": `\input{two}`, "two.tex": `\input{one} \result{coins/a.mean}`}, []string{"coins/a"},
 		},
 	} {
 		ids, err := chooseAmong(t, "paper", c.documents)
@@ -90,12 +100,32 @@ func TestDocumentSelectsTheExperimentsThatItUses(t *testing.T) {
 	}
 }
 
+func TestWorkspaceDocumentSelectsAllOwnExperiments(t *testing.T) {
+	swimlab := writeDocuments(t, diceAndCoins(t), files{"whitepaper.typ": `#v("coins/a-b.mean")`})
+	root := writeDocuments(t, toy.Repository(t, files{"w/a.yaml": small("2"), "w/b.yaml": small("3")}), files{
+		"thesis.tex": `\def\dir{w} \result{\dir/\name.mean} \input{deep/er/chapter}`, "deep/er/chapter.tex": `As in dice/wait.`,
+		"slides.typ": `#image("scorecard.svg")`,
+	})
+	l := newLab(t, root, func(c *run.Config) { c.Swimlab = swimlab })
+	for name, want := range map[string][]string{
+		"thesis": {"w/a", "w/b", "dice/wait"}, "paper": {"w/a", "w/b", "dice/wait"}, "slides": {"w/a", "w/b"}, "whitepaper": {"coins/a-b"},
+	} {
+		ids, err := chooseIn(t, l, name)
+		require.NoError(t, err, name)
+		assert.Equal(t, want, ids, name)
+	}
+
+	require.NoError(t, os.WriteFile(filepath.Join(swimlab, "experiments/dice/once.yaml"), []byte("broken: ["), 0o644))
+	_, err := chooseIn(t, newLab(t, root, func(c *run.Config) { c.Swimlab = swimlab }), "slides")
+	assert.NoError(t, err, "a document that names no built-in experiment doesn't read their definitions")
+}
+
 func TestDocumentNamesYieldToExperimentsAndMustBeUnambiguous(t *testing.T) {
 	documents := map[string]string{"dice.typ": `#v("coins/a.mean")`, "talk.md": "No results.", "thesis.tex": `\result{coins/a-b.mean}`}
 	for name, want := range map[string]string{
 		"dice":   `"dice" is a directory of experiments`,
 		"paper":  "use paper/dice.typ or paper/thesis.tex",
-		"talk":   "paper/talk.md uses no figure, table or value",
+		"talk":   "paper/talk.md cites no experiment",
 		"thesys": "did you mean thesis?",
 	} {
 		_, err := chooseAmong(t, name, documents)

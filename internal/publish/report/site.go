@@ -83,7 +83,9 @@ type Page struct {
 	// Pictures are drawings of single trials.
 	Pictures []Picture
 	Tables   []table.Table
-	Claims   []judge.Claim
+	// Values are the numbers that the definition names for a paper's text. The page shows them collapsed.
+	Values table.Table
+	Claims []judge.Claim
 	// Warnings are shown before everything else.
 	Warnings []string
 	// Missing says of each figure and table that is absent or incomplete why it is.
