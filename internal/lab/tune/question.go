@@ -101,8 +101,8 @@ func (q *Question) candidates() ([]Setting, error) {
 			}
 		}
 		add(s)
-		if s.SuspicionMult > own.SuspicionMult { // Alertmanager's multiplier cannot be set
-			add(Setting{s.ProbeInterval, s.ProbeTimeout, own.SuspicionMult})
+		if kept := max(own.SuspicionMult, LeastPatient); s.SuspicionMult > kept { // Alertmanager's multiplier cannot be set
+			add(Setting{s.ProbeInterval, s.ProbeTimeout, kept})
 		}
 		if s.IsAdvisable() && part > 1 && q.members() > smallest {
 			break // trials of shorter intervals take long, and those cost more and gain nothing
