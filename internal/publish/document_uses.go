@@ -10,10 +10,11 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
 
-var (
-	generatedFile = regexp.MustCompile(`^(?:.*/)?(?:figures|tables)/`)
-	scorecardUse  = regexp.MustCompile(`\bscorecard\.(?:svg|json)\b`)
-)
+var generatedFile = regexp.MustCompile(`^(?:.*/)?(?:figures|tables)/`)
+
+func (s *sourceFile) readsScorecard() bool {
+	return strings.Contains(s.text, "scorecard.svg") || strings.Contains(s.text, "scorecard.json")
+}
 
 // FindExperiments returns the current definitions that the document cites, or whose figures, tables, values or scorecard it
 // shows, and those whose claims such a figure or table quotes. A total such as all.trials selects nothing, because it
@@ -23,13 +24,13 @@ func (d Document) FindExperiments(definitions []*define.Definition) []*define.De
 	u := uses{definitions: slices.Clone(current), found: map[*define.Definition]bool{}}
 	// The file mine-a-b belongs to mine/a-b rather than to a panel of mine/a.
 	slices.SortStableFunc(u.definitions, func(a, b *define.Definition) int { return len(b.ID) - len(a.ID) })
-	u.readsScorecard = slices.ContainsFunc(d.parts, func(p *sourceFile) bool { return scorecardUse.MatchString(p.text) })
+	u.readsScorecard = slices.ContainsFunc(d.parts, (*sourceFile).readsScorecard)
 	for _, part := range d.parts {
 		for _, m := range part.listWords() {
 			u.addWord(m[1], m[2] != "", m[3] != "")
 		}
 		// A document may use only some functions of a template that it imports.
-		if scorecardUse.MatchString(part.text) && !d.mentions(`import "`+path.Base(part.file)+`"`) {
+		if part.readsScorecard() && !d.mentions(`import "`+path.Base(part.file)+`"`) {
 			u.addWhere(func(e *define.Definition) bool { return len(e.Scorecard) > 0 && d.IsIn(e.Root()) })
 		}
 	}
@@ -48,6 +49,9 @@ type uses struct {
 func (u uses) addWord(word string, isBeginning, endsString bool) {
 	if endsString && u.readsScorecard { // as in scorecard("swim2002")
 		u.addWhere(func(e *define.Definition) bool { return e.Source.Paper == word && len(e.Scorecard) > 0 })
+	}
+	if !strings.ContainsAny(word, "-/") { // Most words are prose, and the pattern below is slow.
+		return
 	}
 	switch file := generatedFile.ReplaceAllString(word, ""); {
 	case strings.Contains(file, "-") && !strings.Contains(file, "/"):

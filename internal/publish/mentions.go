@@ -16,6 +16,9 @@ var (
 	nameInDocument = regexp.MustCompile(`[a-z0-9][a-z0-9_-]*(?:\.[0-9][a-z0-9_-]*)*`)
 	// nameFromMacro is the beginning of a name that a macro completes: tables/mine-#1, figures/\name.
 	nameFromMacro = regexp.MustCompile(`\b((?:figures|tables)/[a-z0-9._-]*)(?:#[1-9]|\\[a-zA-Z])`)
+	// These two find the same much faster, because each begins with a fixed word.
+	figureFromMacro = regexp.MustCompile(`figures/[a-z0-9._-]*(?:#[1-9]|\\[a-zA-Z])`)
+	tableFromMacro  = regexp.MustCompile(`tables/[a-z0-9._-]*(?:#[1-9]|\\[a-zA-Z])`)
 )
 
 // addMentioned marks a figure or table in paper/ as used if any document below root mentions its name. The match is loose on
@@ -49,6 +52,11 @@ func addMentioned(root string, used map[string]bool) error {
 		text := string(data)
 		if kind == ".tex" {
 			text = texComment.ReplaceAllString(text, "$1")
+		}
+		// The patterns below are slow, and most documents have no word that any of them could match.
+		isMentioned := func(file string) bool { return strings.Contains(text, stemOf(file)) }
+		if !slices.ContainsFunc(others, isMentioned) && !figureFromMacro.MatchString(text) && !tableFromMacro.MatchString(text) {
+			return nil
 		}
 		included, text := takeInclusions(text)
 		names, beginnings := nameInDocument.FindAllString(text, -1), nameFromMacro.FindAllStringSubmatch(text, -1)
