@@ -78,7 +78,7 @@ type action struct {
 // verbArguments names the numbers that follow each verb.
 var verbArguments = map[string][]string{
 	"crash": {"MEMBER"}, "revive": {"MEMBER"}, "stall": {"MEMBER"}, "overload": {"MEMBER"},
-	"cut": {"MEMBER", "MEMBER"}, "mend": {"MEMBER", "MEMBER"}, "drop": {"MESSAGE"},
+	"cut": {"MEMBER", "MEMBER"}, "mend": {"MEMBER", "MEMBER"}, "drop": {"MESSAGE"}, "split": {}, "repair": {},
 	"move": {"MEMBER", "X", "Y"}, "lengthen": {"MEMBER", "MEMBER"}, "restore": {"MEMBER", "MEMBER"},
 }
 
@@ -133,7 +133,7 @@ func parseAction(text string, verbs []string, members int) (action, error) {
 	}
 	a.at, a.verb = time.Duration(math.Round(seconds*1000))*time.Millisecond, fields[1]
 	names := verbArguments[a.verb]
-	form := "SECONDS:" + a.verb + ":" + strings.Join(names, ":")
+	form := strings.Join(append([]string{"SECONDS", a.verb}, names...), ":")
 	if len(fields) != 2+len(names) {
 		return a, a.refuse("%s", form)
 	}

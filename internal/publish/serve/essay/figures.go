@@ -43,6 +43,15 @@ var (
 	withSuspicion = withGossip.with(system{
 		"suspicion": true, "fixed_suspicion_timeout": suspicionTimeout.String(), "pinger_clears": false, "precedence": "deployed",
 	})
+	// The next two follow RFC.md: two confirmations bring a timeout to its minimum, each missing nack raises the health score,
+	// and the score lengthens only the period.
+	withConfirmations = withSuspicion.with(system{"lifeguard": map[string]any{"lha_suspicion": true, "k": 2}})
+	withHealthScore   = withSuspicion.with(system{"lifeguard": map[string]any{
+		"lha_suspicion": true, "k": 2, "lha_probe": true, "s": 7, "every_nack": true, "nacks_excuse": true, "keep_timeout": true,
+	}})
+	// The RFC's intervals are 30 periods long, which would leave the reader with nothing to watch.
+	withReconnection = withSuspicion.with(system{"push_pull_interval": (8 * period).String(), "reconnect_interval": (2 * period).String()})
+	// The page shows Lifeguard with its paper's rules only to a reader who follows a link to that figure.
 	withLifeguard = withSuspicion.with(system{"lifeguard": map[string]any{"lha_probe": true, "lha_suspicion": true, "buddy": true}})
 )
 
@@ -56,6 +65,8 @@ type groupFigure struct {
 
 type groupTasks = []task[*GroupRun]
 
+// Shared links name a figure and list actions, which refer to messages by their index. A change to a released figure's
+// system, size or seed would make those links show something else, so add a figure instead.
 var groupFigures = map[string]groupFigure{
 	"heartbeats":    {heartbeats, 5, nil, groupTasks{{findCrashKnownToAll, "6:crash:3"}}},
 	"heartbeats-10": {heartbeats, 10, nil, groupTasks{{findCrashKnownToAll, "6:crash:3"}}},
@@ -66,6 +77,12 @@ var groupFigures = map[string]groupFigure{
 		groupTasks{{findCrashKnownToAll, "2:crash:3"}, {findExpulsion, "1:stall:3"}}},
 	"suspicion": {withSuspicion, 5, []string{"stall", "revive"}, groupTasks{{findRefutation, "1:stall:3"}}},
 	"slow":      {withSuspicion, 5, []string{"overload", "stall", "revive"}, groupTasks{{findSlowAccuser, "2:overload:2"}}},
+	"timeout": {withConfirmations, 5, []string{"overload", "revive"},
+		groupTasks{{findConfirmedCrash, "2:crash:3"}, {findLateRefutation, "2:overload:2"}}},
+	"health": {withHealthScore, 5, []string{"overload", "revive"},
+		groupTasks{{findExcusedProbe, "2:crash:3"}, {findSlowedProber, "2:overload:2"}}},
+	"partition": {withReconnection, 4, []string{"split", "repair", "revive"},
+		groupTasks{{findSplitCluster, "2:split"}, {findHealedCluster, "2:split,80:repair"}}},
 	"lifeguard": {withLifeguard, 5, []string{"overload", "stall", "revive"},
 		groupTasks{{findHarmlessOverload, "2:overload:2"}, {findConfirmedCrash, "2:crash:3"}}},
 }

@@ -52,8 +52,11 @@ func (f groupFigure) run(list string) (*GroupRun, error) {
 	}
 	g := &group{recorder: newRecorder(steered.Log), trial: steered, isCut: map[[2]int]bool{}, changes: make([]int, f.members)}
 	for _, a := range actions {
-		if a.verb == "cut" {
+		switch a.verb {
+		case "cut":
 			g.isCut[a.link()] = false
+		case "split":
+			g.setPartition(false)
 		}
 		steered.At(a.at, func() { err = cmp.Or(err, g.apply(a)) })
 	}
@@ -70,6 +73,11 @@ func (f groupFigure) run(list string) (*GroupRun, error) {
 
 // apply does an action, or says why it is impossible at its time.
 func (g *group) apply(a action) error {
+	if a.verb == "split" || a.verb == "repair" {
+		g.setPartition(a.verb == "split")
+		g.recordEvent(a.at, a.verb, 0, 0)
+		return nil
+	}
 	id := a.args[0]
 	switch a.verb {
 	case "cut", "mend":
@@ -98,6 +106,20 @@ func (g *group) apply(a action) error {
 		return g.impair(a, overloaded, overloadTime, &scenario.Fault{Slow: &scenario.SlowFault{PerMessage: overloadTime}})
 	}
 	return nil
+}
+
+// crossesPartition reports whether a "split" action separates two members. It divides a cluster into its first and second half.
+func crossesPartition(a, b, members int) bool { return (a < members/2) != (b < members/2) }
+
+// setPartition cuts or restores every link between the two halves of the cluster.
+func (g *group) setPartition(isCut bool) {
+	for b := range g.conditions {
+		for a := range b {
+			if crossesPartition(a, b, len(g.conditions)) {
+				g.isCut[linkBetween(a, b)] = isCut
+			}
+		}
+	}
 }
 
 // chooseContact picks the member through which a revived one joins: if possible a running one that it can reach,

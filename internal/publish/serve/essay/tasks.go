@@ -152,29 +152,6 @@ func findSlowAccuser(r *GroupRun) (float64, string) {
 	return 0, ""
 }
 
-// findHarmlessOverload looks for an overload of slowMember that caused no
-// false positive about another member. It returns when the cluster recovered
-// (or else when the overload ended) and a message for the reader, or 0.
-func findHarmlessOverload(r *GroupRun) (float64, string) {
-	isWrong := func(e event) bool { return e.About != slowMember && r.conditionAt(e.About, e.At) == healthy }
-	for _, e := range r.eventsOf(overloaded, 0, r.End) {
-		end := e.At + overloadTime.Seconds()
-		before := end - justBefore
-		if e.By != slowMember || r.hasDone(slowMember, crashed, e.At, before) || len(r.listOthersRunning(slowMember, before)) == 0 {
-			continue
-		}
-		shown, recovery := end, "The overload is over"
-		if healed := r.findRecovery(before); healed > 0 {
-			shown, recovery = healed, "The cluster has recovered"
-		}
-		if !slices.ContainsFunc(r.eventsOf(dead, e.At, shown), isWrong) {
-			return shown, fmt.Sprintf("%s, and no healthy member was declared dead. Member %c’s local health score rose to %d.",
-				recovery, letter(slowMember), r.Members[slowMember].valueAt(before).HealthScore)
-		}
-	}
-	return 0, ""
-}
-
 // findRecovery returns the first time after from at which all running members list each other as alive, or 0.
 func (r *GroupRun) findRecovery(from float64) float64 {
 	for _, e := range r.Events {
@@ -184,20 +161,6 @@ func (r *GroupRun) findRecovery(from float64) float64 {
 		}
 	}
 	return 0
-}
-
-// findConfirmedCrash returns the time at which a crashed member was declared
-// dead after confirmations had shortened its suspicion timeout, and a message
-// for the reader. It returns 0 if that never happened.
-func findConfirmedCrash(r *GroupRun) (float64, string) {
-	for _, e := range r.eventsOf(dead, 0, r.End) {
-		before := r.Lists[e.By][e.About].valueAt(e.At - justBefore)
-		if !e.Hearsay && r.conditionAt(e.About, e.At) == crashed && before.Confirmations > 0 {
-			return e.At, fmt.Sprintf("Others confirmed the suspicion, so member %c waited only %.0f seconds to declare %c dead.",
-				letter(e.By), e.At-before.Began, letter(e.About))
-		}
-	}
-	return 0, ""
 }
 
 // findRecoveryFromSqueeze checks whether the reader dragged two members'

@@ -23,7 +23,7 @@ const headerMark = "<!-- header -->"
 type tab struct{ name, url string }
 
 var siteTabs = []tab{
-	{"Essay", "index.html"}, {"Course", "source/" + CourseDir + "/README.md"}, {"Docs", "source/docs/README.md"},
+	{"Essay", "index.html"}, {"RFC", "source/RFC.md"}, {"Course", "source/" + CourseDir + "/README.md"}, {"Docs", "source/docs/README.md"},
 	{"Membership", "membership.html"}, {"Coordinates", "coordinates.html"},
 	{"Literature", "literature.html"}, {"Report", "report/index.html"},
 }

@@ -88,7 +88,8 @@ func Standalone(page string, lab []byte) (string, error) {
 	}
 	within := fmt.Sprintf("<script type=\"importmap\">%s</script>\n<script type=\"module\">\n%s</script>\n", imports, begin.String())
 	if slices.Contains(slices.Collect(maps.Keys(modules)), "lab/lab") {
-		within = "<script src=\"data.js\"></script>\n" + within
+		// The file holds the simulator, and is large. Deferred, it lets the text appear first, and still runs before the modules.
+		within = "<script defer src=\"data.js\"></script>\n" + within
 	}
 	page = strings.Replace(page, scripts, within, 1)
 	return rewriteSourceLinks(page, lab != nil), nil

@@ -1,4 +1,4 @@
-// The essay's last figure: a trial of the experiment currey2019/attack, drawn as on the Membership page.
+// The essay's figure that compares Lifeguard's parts: a trial of the experiment currey2019/attack, drawn as on the Membership page.
 import { Group } from "./group.js";
 import { catalogue, make } from "./lab.js";
 import { line, marks } from "./marks.js";
@@ -12,9 +12,33 @@ const experiment = "currey2019/attack";
 const speed = 4;
 const singleRemedies = ["probe", "suspicion", "buddy"];
 
+/** @type {Map<string, Promise<any>>} by what the members run */
+const replays = new Map();
+
+/**
+ * Simulates the attack, unless that has been done, and returns the trial at its start.
+ * @param {string} remedy a value of the experiment's axis "lifeguard"
+ */
+export async function runAttack(remedy) {
+  const replay = replays.get(remedy) ?? recordAttack(remedy);
+  replays.set(remedy, replay);
+  replay.catch(() => replays.delete(remedy));
+  return new Group(await replay);
+}
+
+/** @param {string} remedy */
+async function recordAttack(remedy) {
+  if (!(await catalogue()).groups?.some((/** @type {{id: string}} */ e) => e.id === experiment)) {
+    throw new Error(`This figure replays the experiment ${experiment}, which this workspace does not have.`);
+  }
+  const query = new URLSearchParams({ experiment, cell: `lifeguard=${remedy}` });
+  const replay = decode(await make("cluster", query, new AbortController().signal));
+  replay.faultEvents = lasting(replay);
+  return replay;
+}
+
 export class Attack {
   /** @type {Group | undefined} */ group;
-  /** @type {Map<string, Group>} the trials so far, by what their members run */ trials = new Map();
   time = 40; // the middle of the attack
   isPlaying = false;
   #hasPlayed = false;
@@ -47,27 +71,15 @@ export class Attack {
     addEventListener("resize", () => this.redraw());
   }
 
-  /** @type {(remedy: string, signal: AbortSignal) => Promise<Group>} */
-  async runTrial(remedy, signal) {
-    let group = this.trials.get(remedy);
-    if (!group) {
-      const replay = decode(await make("cluster", new URLSearchParams({ experiment, cell: `lifeguard=${remedy}` }), signal));
-      replay.faultEvents = lasting(replay);
-      this.trials.set(remedy, group = new Group(replay));
-    }
-    return group;
-  }
-
   async open() {
     this.#request.abort();
     const { signal } = this.#request = new AbortController(), { element } = this;
     element.ariaBusy = "true";
     setText(find(element, ".problem"), "");
     try {
-      if (!this.group && !(await catalogue()).groups?.some((/** @type {{id: string}} */ e) => e.id === experiment)) {
-        throw new Error(`This figure replays the experiment ${experiment}, which this workspace does not have.`);
-      }
-      const plain = await this.runTrial("none", signal), group = this.group = await this.runTrial(this.choice.value, signal);
+      const [plain, group] = await Promise.all([runAttack("none"), runAttack(this.choice.value)]);
+      if (signal.aborted) return;
+      this.group = group;
       this.ring.load(group.replay, group);
       this.scrub.max = group.replay.end;
       this.judgeTask(group.falselyInAll ?? 0, plain.falselyInAll ?? 0);

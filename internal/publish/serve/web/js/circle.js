@@ -2,7 +2,7 @@
 /** @import { GroupRun, Message } from "./runs.js" */
 /** @import { Sketch } from "./sketch.js" */
 import { describeMessage, nameMessage, nameUpdate } from "./narration.js";
-import { endOfTravel, letter, listInbox, listLinks, valueAt } from "./runs.js";
+import { endOfTravel, isSplit, letter, listInbox, listLinks, toneOf, valueAt } from "./runs.js";
 import { asButton, clamp, crossPath, distance, interpolate } from "./sketch.js";
 
 const lossFadesIn = 1.5; // seconds
@@ -14,13 +14,15 @@ export class Circle {
     const n = run.members.length, isSmall = n <= 5;
     this.radius = isSmall ? 22 : 15; // of a member
     this.cell = isSmall ? 21 : 15; // an entry of a list
+    // A cluster that can be split has its first half on the left, and its second half on the right.
+    const canSplit = run.verbs.includes("split");
     /** @param {number} reach */
     const spread = (reach) => run.members.map((_, id) => {
-      const angle = 2 * Math.PI * id / n;
-      return [reach * Math.sin(angle), (isSmall ? 20 : 0) - reach * Math.cos(angle)];
+      const angle = 2 * Math.PI * (canSplit ? -id - 0.5 : id) / n;
+      return [reach * Math.sin(angle), (isSmall && !canSplit ? 20 : 0) - reach * Math.cos(angle)];
     });
     this.places = spread(isSmall ? 146 : 136);
-    this.listPlaces = spread(isSmall ? 206 : 188);
+    this.listPlaces = spread(canSplit ? 216 : isSmall ? 206 : 188);
   }
 
   /**
@@ -31,6 +33,7 @@ export class Circle {
   draw(sketch, t, tool) {
     const [links, members, messages] = ["links", "members", "messages"].map((layer) => sketch.draw(`g ${layer}`));
     for (const [a, b] of listLinks(this.places.length)) this.drawLink(links, a, b, t);
+    if (isSplit(this.run, t)) links.draw("path wall", { class: "wall", d: "M0,-170 V170" });
     for (const id of this.places.keys()) {
       this.drawMember(members, id, t, tool);
       this.drawList(members, id, t);
@@ -48,13 +51,17 @@ export class Circle {
 
   /** @type {(layer: Sketch, a: number, b: number, t: number) => void} */
   drawLink(layer, a, b, t) {
-    const last = this.run.events.findLast((e) => e.at <= t && e.by === a && e.about === b && ["cut", "mend"].includes(e.kind));
-    const isCut = last?.kind === "cut", verb = isCut ? "mend" : "cut", d = `M${this.places[a]} L${this.places[b]}`;
+    const half = this.places.length / 2, crosses = a < half && b >= half;
+    const last = this.run.events.findLast((e) => e.at <= t &&
+      (e.by === a && e.about === b && ["cut", "mend"].includes(e.kind) || crosses && ["split", "repair"].includes(e.kind)));
+    const isCut = last?.kind === "cut" || last?.kind === "split", verb = isCut ? "mend" : "cut", d = `M${this.places[a]} L${this.places[b]}`;
     const button = asButton(`${isCut ? "restore" : "cut"} the link between ${letter(a)} and ${letter(b)}`, `${verb}:${a}:${b}`);
-    const link = layer.draw(`g ${a} ${b}`, { class: isCut ? "link cut" : "link", ...button });
+    // Ten members have 45 links, so only the first is a tab stop, and the arrow keys lead to the others.
+    if (a + b === 1) button["aria-description"] = "The arrow keys choose another link.";
+    const link = layer.draw(`g ${a} ${b}`, { class: isCut ? "link cut" : "link", ...button, tabindex: a + b === 1 ? 0 : -1 });
     link.draw("path reach", { class: "reach", d });
     link.draw("path wire", { class: "wire", d });
-    if (isCut) link.draw("path cut", { class: "loss", d: crossPath(interpolate(this.places[a], this.places[b], 0.5), 6) });
+    if (last?.kind === "cut") link.draw("path cut", { class: "loss", d: crossPath(interpolate(this.places[a], this.places[b], 0.5), 6) });
   }
 
   /** @type {(layer: Sketch, id: number, t: number, tool: string) => void} */
@@ -108,16 +115,20 @@ export class Circle {
     if (valueAt(run.members[id], t).condition === "crashed") return;
     const list = layer.draw(`g list ${id}`, {
       class: "list", transform: `translate(${this.listPlaces[id].map((x) => x - columns * cell / 2 + 1)})`, "font-size": 6 + cell * 0.3,
+    });
+    // The squares are a picture, which the button opens as text. They lie outside the button, so that they aren't taken for its label.
+    const squares = list.draw("g", { "aria-hidden": "true" });
+    list.draw("rect", {
+      class: "frame", x: -2, y: -2, width: columns * cell + 2, height: columns * cell + 2, rx: 5,
       ...asButton(`show the list of member ${letter(id)}`, `inspect:${id}`),
     });
-    list.draw("rect", { class: "frame", x: -2, y: -2, width: columns * cell + 2, height: columns * cell + 2, rx: 5 });
     [...run.members.keys()].filter((other) => other !== id).forEach((other, place) => {
       const { state, began, deadline } = valueAt(run.lists[id][other], t);
       // A full square is the timer's first length, so the level drops when a confirmation shortens it.
       const firstDeadline = run.lists[id][other].find(({ value }) => value.deadline && value.began === began)?.value.deadline ?? 0;
       const height = side * (deadline ? clamp((deadline - t) / (firstDeadline - began), 0, 1) : 1);
       const transform = `translate(${place % columns * cell},${Math.floor(place / columns) * cell})`;
-      const entry = list.draw(`g ${other}`, { class: `entry ${state}${deadline ? " timed" : ""}`, transform });
+      const entry = squares.draw(`g ${other}`, { class: `entry ${state}${deadline ? " timed" : ""}`, transform });
       entry.draw("rect level", { class: "level", y: side - height, width: side, height, rx: 3 });
       entry.draw("rect edge", { class: "edge", width: side, height: side, rx: 3 });
       entry.draw("text", { x: side / 2, y: side / 2 }, nameSquare(other, state));
@@ -133,18 +144,18 @@ export class Circle {
   /** @type {(layer: Sketch, message: Message, index: number, t: number) => void} */
   drawMessage(layer, message, index, t) {
     const at = this.locateMessage(message, t), from = this.places[message.from];
-    const tail = interpolate(from, at, (this.radius + 6) / distance(from, at)), colour = message.helped ? "helped" : "direct";
+    const tail = interpolate(from, at, (this.radius + 6) / distance(from, at)), colour = toneOf(message);
     layer.draw("g trails").draw(`path ${index}`, { class: `trail ${colour}`, d: `M${tail} L${at}` });
     // A message grows out of its sender, and shrinks into its receiver.
-    const share = (t - message.sent) / this.run.latency, size = Math.min(1, 0.6 + 4 * Math.min(share, 1 - share));
+    const share = (t - message.sent) / this.run.latency, size = Math.min(1, 10 * share, 0.6 + 4 * (1 - share));
     const description = describeMessage(this.run, message);
     const packet = layer.draw(`g ${index}`, {
-      class: `message ${colour} ${message.kind}`, transform: `translate(${at}) scale(${size})`,
-      ...asButton(`drop this message: ${description}`, `drop:${index}`),
+      class: `message ${colour} ${message.kind}`, transform: `translate(${at}) scale(${size})`, "data-action": `drop:${index}`,
     });
     packet.draw("title", {}, description);
     const name = nameMessage(message), updates = message.updates ?? [];
-    drawLabel(packet.draw("g head", { class: "head" }), name, 12 + 6.2 * name.length, 20, 10);
+    const button = asButton(`drop this ${name}: ${description}`, `drop:${index}`);
+    drawLabel(packet.draw("g head", { class: "head", ...button }), name, 12 + 6.2 * name.length, 20, 10);
     // One update is spelled out. Several are squares, like those of a list.
     updates.forEach((update, i) => {
       const transform = `translate(${19 * (i - (updates.length - 1) / 2)},19)`, text = nameUpdate(this.run, update);

@@ -1,14 +1,23 @@
 // The start page. It opens each figure when the reader comes near it, and runs the clocks of those in sight.
 import { Attack } from "./attack.js";
 import { Figure } from "./figure.js";
+import { Opening } from "./opening.js";
 import { mark } from "./replay.js";
+import { find } from "./sketch.js";
 import { Tradeoff } from "./tradeoff.js";
+import { WorldMap } from "./worldmap.js";
 
-/** @type {Set<Figure | Attack>} */
+/** @type {Set<Figure | Attack | Opening | WorldMap>} */
 const inSight = new Set();
+const kindsBySection = new Map(Object.entries({ incident: Opening, tradeoff: Tradeoff, attack: Attack, world: WorldMap }));
+
+// Shared links can lead to a figure that the essay doesn't otherwise show.
+const linked = [...new URLSearchParams(location.search).keys()].some((key) => key.split(".")[0] === "lifeguard");
+const paperRules = find(document, "#paper-rules");
+paperRules.hidden = !linked;
 
 for (const element of document.querySelectorAll("figure")) {
-  const Kind = element.dataset.figure ? Figure : element.closest("#tradeoff") ? Tradeoff : Attack;
+  const Kind = kindsBySection.get(element.closest("section")?.id ?? "") ?? Figure;
   const figure = new Kind(element);
   new IntersectionObserver((entries, observer) => {
     if (!entries.some((entry) => entry.isIntersecting)) return;
@@ -21,7 +30,7 @@ for (const element of document.querySelectorAll("figure")) {
   }, { rootMargin: "-60px 0px -25%" }).observe(element);
 }
 // The figures have their heights only now.
-document.getElementById(location.hash.slice(1))?.scrollIntoView();
+(linked && location.hash === "#lifeguard" ? paperRules : document.getElementById(location.hash.slice(1)))?.scrollIntoView();
 mark("ready");
 
 let lastFrame = 0;

@@ -3,11 +3,13 @@
 /** @import { GroupRun, SpringRun } from "./runs.js" */
 import { GroupView } from "./groupview.js";
 import { make } from "./lab.js";
+import { chooseSpeed } from "./pace.js";
 import { clamp, find, setText, Sketch } from "./sketch.js";
 import { SpringView } from "./springview.js";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 const hintDelay = 20; // simulated seconds after an attempt
+const fastForwardFrom = 2.5; // the speed from which messages are too quick to read
 const stillFrameLasts = 1.2; // seconds, when a figure plays with reduced motion
 
 /** Rounds a time up to a whole millisecond, as actions and addresses have it. @param {number} t */
@@ -22,6 +24,7 @@ export class Figure {
   isPlaying = false;
   #request = new AbortController();
   #sinceStep = 0;
+  #isReplay = false; // whether the reader is watching a solution again, without hurry
   /** @type {string[] | undefined} the actions including those still unanswered; undefined while the figure starts over */ #asked;
 
   /** @param {HTMLElement} element a figure whose data-figure names one of package essay */
@@ -29,12 +32,14 @@ export class Figure {
     this.element = element;
     this.name = element.dataset.figure ?? "";
     element.prepend(find(document, "#figure", HTMLTemplateElement).content.cloneNode(true));
-    for (const part of element.querySelectorAll(`[data-only]:not([data-only=${element.dataset.kind ?? "group"}])`)) part.remove();
+    const { kind = "group", chart = kind === "group" ? "lanes" : kind } = element.dataset;
+    for (const part of element.querySelectorAll("[data-only]")) {
+      if (![kind, chart, this.name].includes(part.getAttribute("data-only") ?? "")) part.remove();
+    }
     this.scene = new Sketch(find(element, ".scene"));
     this.history = new Sketch(find(element, ".history"));
     this.scrub = find(element, ".scrub", HTMLInputElement);
     this.speed = find(element, ".speed", HTMLSelectElement);
-    this.speed.value = element.dataset.speed ?? "1";
     this.size = find(element, ".size", HTMLSelectElement);
     this.size.hidden = !("resizable" in element.dataset);
     this.tasks = [...element.querySelectorAll(".task")];
@@ -44,6 +49,18 @@ export class Figure {
   }
 
   get isAnimated() { return this.isPlaying && !reducedMotion.matches; }
+
+  /** The simulated seconds that pass in one of the reader's. Unless the reader has chosen a speed, it hurries toward a result. */
+  get rate() {
+    if (this.speed.value !== "auto") return Number(this.speed.value);
+    const usual = Number(this.element.dataset.speed ?? 1), action = this.actions.map(parseFloat).findLast((t) => t <= this.time);
+    if (action === undefined || !(this.view instanceof GroupView) || this.#isReplay) return usual;
+    const solved = this.listSolvedTimes().filter((t) => t > action);
+    // An attempt that solves nothing hurries toward the hint instead.
+    const hasOpenTask = this.tasks.some((task) => !task.matches(".solved"));
+    const result = solved.length ? Math.min(...solved) : action + (hasOpenTask ? hintDelay : 0);
+    return Math.max(usual, chooseSpeed(this.time, action, this.view.findOnset(action), result));
+  }
 
   /** Shows the figure as the address has it. */
   async open() {
@@ -73,8 +90,28 @@ export class Figure {
     };
     this.scrub.onchange = () => this.writeAddress();
     this.tasks.forEach((task, i) => {
-      find(task, "button").onclick = () => this.showExample(i);
+      find(task, ".show").onclick = () => this.showExample(i);
+      find(task, ".again").onclick = () => this.replaySolution(i);
     });
+    element.querySelector(".split")?.addEventListener("click", () => this.act(find(element, ".split").dataset.action ?? "split"));
+  }
+
+  /** @param {number} task */
+  replaySolution(task) {
+    const solvedAt = this.view?.run.tasks[task].solvedAt ?? 0, action = this.actions.map(parseFloat).findLast((t) => t < solvedAt) ?? 0;
+    find(this.element, ".scene").scrollIntoView({ block: "nearest" });
+    find(this.element, ".play").focus({ preventScroll: true }); // The button that was pressed is about to vanish.
+    this.#isReplay = this.isPlaying = true;
+    this.seek(Math.max(action, (this.view instanceof GroupView ? this.view.findOnset(action) : action) - 1));
+  }
+
+  /**
+   * Selects the tool that a task needs.
+   * @param {number} task
+   */
+  selectTool(task) {
+    const verb = this.view?.run.tasks[task]?.example.split(":")[1];
+    for (const tool of this.element.querySelectorAll("input")) if (tool.value === verb) tool.checked = true;
   }
 
   /**
@@ -85,7 +122,7 @@ export class Figure {
     if (!this.view) return;
     const actions = this.view.run.tasks[task].example.split(",");
     find(this.element, ".scene").scrollIntoView({ block: "nearest" });
-    for (const tool of this.element.querySelectorAll("input")) if (tool.value === actions[0].split(":")[1]) tool.checked = true;
+    this.selectTool(task);
     await this.startOver(actions);
     if (reducedMotion.matches && this.actions === actions) this.pauseAt(this.view.run.tasks[task].solvedAt ?? this.time);
   }
@@ -109,7 +146,14 @@ export class Figure {
       this.act(action);
     };
     scene.addEventListener("click", activate);
-    scene.addEventListener("keydown", (event) => { if (event.key === "Enter" || event.key === " ") activate(event); });
+    scene.addEventListener("keydown", (event) => {
+      if (event.key === "Enter" || event.key === " ") activate(event);
+      const links = [...scene.querySelectorAll(".link")], index = links.findIndex((link) => link === event.target);
+      if (index < 0 || !event.key.startsWith("Arrow")) return;
+      event.preventDefault();
+      const next = links.at((index + (["ArrowRight", "ArrowDown"].includes(event.key) ? 1 : -1)) % links.length);
+      if (next instanceof SVGElement) next.focus();
+    });
     // Time waits while the reader points at a message, which would otherwise be hard to hit.
     for (const type of ["pointermove", "pointerdown", "pointerleave", "focusin", "focusout"]) {
       scene.addEventListener(type, (event) => {
@@ -138,12 +182,13 @@ export class Figure {
   /** @param {string[]} actions */
   startOver(actions) {
     this.inspected = undefined;
-    return this.playActions(actions, actions.length ? parseFloat(actions[0]) - 2 : 0);
+    return this.playActions(actions, parseFloat(actions.at(-1) ?? "1") - 1);
   }
 
   /** @type {(actions: string[], from?: number) => Promise<void>} */
   async playActions(actions, from) {
     this.isPlaying ||= !reducedMotion.matches;
+    this.#isReplay = false;
     if (await this.load(actions, from)) this.writeAddress();
   }
 
@@ -168,7 +213,7 @@ export class Figure {
       this.view = "frames" in run ? new SpringView(this, run) : new GroupView(this, run);
       this.actions = actions;
       const [, verb, member] = actions.at(-1)?.split(":") ?? [];
-      if (verb === "overload") this.inspected = Number(member); // Its inbox tells the story.
+      if (verb === "overload" && !this.element.dataset.chart) this.inspected = Number(member); // Its inbox tells the story.
       this.scrub.max = String(run.end);
       this.seek(time ?? this.time);
     } catch (error) {
@@ -203,16 +248,18 @@ export class Figure {
    */
   advance(seconds) {
     if (!this.view || !this.isPlaying || this.holds.size) return;
-    const passed = seconds * Number(this.speed.value), { end } = this.view.run;
-    let next = this.time + passed;
+    const { end, tasks } = this.view.run;
+    let next = this.time + seconds * this.rate;
     if (reducedMotion.matches) {
-      if ((this.#sinceStep += passed) < stillFrameLasts) return;
+      if ((this.#sinceStep += seconds * (Number(this.speed.value) || 1)) < stillFrameLasts) return;
       this.#sinceStep = 0;
       next = this.findNextStop();
     }
     const solved = this.listSolvedTimes().find((t) => this.time < t && t <= next);
-    if (solved) this.pauseAt(solved);
-    else if (next < end) this.seek(next);
+    if (solved) {
+      this.selectTool(tasks.findIndex((task) => roundTime(task.solvedAt ?? 0) === solved) + 1);
+      this.pauseAt(solved);
+    } else if (next < end) this.seek(next);
     else if (this.view instanceof GroupView && !this.actions.length) this.seek(0); // An untouched group plays on.
     else {
       this.isPlaying = false;
@@ -241,11 +288,15 @@ export class Figure {
     this.scrub.value = String(time);
     this.scrub.ariaValueText = clock;
     setText(find(element, ".clock"), clock);
+    const rate = this.isAnimated ? this.rate : 0, isHurrying = this.speed.value === "auto" && rate >= fastForwardFrom;
+    element.classList.toggle("hurrying", isHurrying);
+    setText(find(element, ".hurry"), isHurrying ? `▸▸ ${Math.round(rate)}×` : "");
     setText(find(element, ".play"), this.isPlaying ? "Pause" : "Play");
     this.view.run.tasks.forEach(({ solvedAt = Infinity, outcome }, i) => {
       // A task keeps its tick when the reader starts over, but its outcome is always that of the run shown.
       if (solvedAt <= time) this.tasks[i].classList.add("solved");
       setText(find(this.tasks[i], "output"), solvedAt <= time ? `Done. ${outcome}` : "");
+      find(this.tasks[i], ".again").hidden = solvedAt > time || !(this.view instanceof GroupView);
     });
     this.drawHint(this.view.run);
   }

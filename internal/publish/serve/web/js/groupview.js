@@ -4,8 +4,10 @@
 import { Circle } from "./circle.js";
 import { drawLanes } from "./lanes.js";
 import { describeBelief, describeEvent, describeMessage, describeSelfDoubt, nameUpdate } from "./narration.js";
-import { endOfTravel, isGossip, letter, listInbox, valueAt, valueBefore } from "./runs.js";
+import { endOfTravel, isGossip, isReconnection, isSplit, letter, listInbox, valueAt, valueBefore } from "./runs.js";
+import { drawScores } from "./scores.js";
 import { find, setLines, setText } from "./sketch.js";
+import { drawTimers, listSuspicions } from "./timers.js";
 
 // A step ends just before a message is halfway, where a cut link would lose it.
 const stepShare = 0.45;
@@ -37,31 +39,55 @@ export class GroupView {
    */
   constructor(figure, run) {
     this.figure = figure;
-    // The figures about overload leave out routine gossip, which would bury the accusations.
-    const isAboutOverload = run.verbs.includes("overload");
-    const events = run.events.filter((e) => !isAboutOverload || !isRoutineGossip(run, e));
+    this.chart = figure.element.dataset.chart ?? "lanes";
+    // The later figures leave out routine gossip, which would bury what they are about.
+    const isLater = run.verbs.includes("overload") || run.verbs.includes("split");
+    const events = run.events.filter((e) => !(isLater && isRoutineGossip(run, e)) && !(this.chart === "scores" && e.kind === "confirm"));
     this.run = { ...run, events };
-    this.periodsShown = isAboutOverload ? 7 : run.verbs.includes("stall") ? 4 : 3;
+    this.periodsShown = run.verbs.includes("split") ? 5 : isLater ? 7 : run.verbs.includes("stall") ? 4 : 3;
     this.solutions = run.tasks.flatMap(({ solvedAt: at }) => at ? [{ at, text: describeInstant(run, at) }] : []);
     this.circle = new Circle(run);
     this.stops = [...run.messages.map((m) => m.sent + stepShare * run.latency), ...events.map((e) => e.at)];
-    const helpersMessages = figure.name === "helpers" ? run.messages.filter((m) => m.helped && m.from !== m.target) : [];
+    this.suspicions = this.chart === "timers" ? listSuspicions(run) : [];
+    const told = run.messages.filter((m) => figure.name === "helpers" ? m.helped && m.from !== m.target : figure.name === "health" && m.kind === "nack");
     const cutOff = figure.name === "helpers" ? run.messages.filter((m) => m.lost === "cut") : [];
     this.log = [
       ...events.map((e) => ({ at: e.at, text: describeEvent(run, e), kind: e.kind })),
-      ...helpersMessages.map((m) => ({ at: m.sent, text: describeMessage(run, m), kind: "helped" })),
+      ...told.map((m) => ({ at: m.sent, text: describeMessage(run, { ...m, updates: undefined }), kind: "helped" })),
+      ...run.messages.filter((m) => isReconnection(run, m)).map((m) => (
+        { at: m.ended, text: `${describeMessage(run, { ...m, updates: undefined })}${m.lost && ", in vain" || ""}`, kind: "exchange" })),
       ...cutOff.map((m) => ({ at: m.ended, text: `A message from ${letter(m.from)} to ${letter(m.to)} is lost`, kind: "dead" })),
       ...describeSelfDoubt(run),
     ].sort((a, b) => a.at - b.at);
+    if (this.chart !== "lanes") return;
     find(figure.element, ".told").hidden = !events.some(isGossip);
     find(figure.element, ".key .helped").hidden = !run.messages.some((m) => m.helped);
+    find(figure.element, ".key .exchange").hidden = !run.verbs.includes("split");
+  }
+
+  /**
+   * Returns when an action first makes a difference to a message. Until then, the reader has nothing to watch.
+   * @param {number} at the time of the action
+   */
+  findOnset(at) {
+    const { run } = this, isRepair = run.events.some((e) => e.kind === "repair" && Math.abs(e.at - at) < 1e-6);
+    const first = run.messages.find((m) => m.ended >= at &&
+      (isRepair ? isReconnection(run, m) && !m.lost : m.lost || m.ended > m.sent + run.latency + 1e-6));
+    return Math.max(at, first?.sent ?? at);
   }
 
   /** @param {number} t */
   draw(t) {
     const { figure, run } = this, { element } = figure;
     this.circle.draw(figure.scene, t, find(element, ".tools :checked", HTMLInputElement).value);
-    drawLanes(figure.history, run, t, this.periodsShown);
+    if (this.chart === "lanes") drawLanes(figure.history, run, t, this.periodsShown);
+    if (this.chart === "timers") drawTimers(figure.history, run, this.suspicions, t);
+    if (this.chart === "scores") drawScores(figure.history, run, t);
+    if (run.verbs.includes("split")) {
+      const button = find(element, ".split");
+      button.dataset.action = isSplit(run, t) ? "repair" : "split";
+      setText(button, isSplit(run, t) ? "Repair the network" : "Split the network");
+    }
     setText(find(element, ".caption"), this.chooseCaption(t));
 
     const lines = this.log.filter(({ at }) => at <= t).slice(-6).map(({ at, text, kind }) => [`${at.toFixed(0)} s\t${text}.`, kind]);

@@ -1,7 +1,7 @@
 // Draws the space-time diagram of a group of the essay. Each member has a lane, and time runs to the right.
 /** @import { GroupRun } from "./runs.js" */
 /** @import { Sketch } from "./sketch.js" */
-import { endOfTravel, isGossip, letter } from "./runs.js";
+import { endOfTravel, isGossip, letter, toneOf } from "./runs.js";
 import { clamp, crossPath, interpolate } from "./sketch.js";
 
 const left = 26, right = 446, top = 28, bottom = 240;
@@ -31,6 +31,11 @@ export function drawLanes(sketch, run, now, periods) {
       axes.draw(`path ${id} ${i}`, { class: `lane ${value.condition}`, d });
     });
   });
+  const changes = run.events.filter((e) => ["split", "repair"].includes(e.kind));
+  changes.forEach(({ at, kind }, i) => {
+    const d = `M${scale.x(at)},${(top + bottom) / 2} H${scale.x(changes[i + 1]?.at ?? now)}`;
+    if (kind === "split") axes.draw(`path wall ${i}`, { class: "wall", d });
+  });
   drawMessages(sketch.draw("g messages"), run, scale);
   drawEvents(sketch.draw("g events"), run, scale);
   sketch.endFrame();
@@ -46,8 +51,8 @@ function drawMessages(layer, run, { from, now, x, y }) {
     const locate = (t) => [x(t), ...interpolate([y(m.from)], [y(m.to)], (clamp(t, from, now) - m.sent) / run.latency)];
     // A message that told its receiver something new has that update's colour. The others fade.
     const news = m.updates && run.events.find((e) => isGossip(e) && e.at === end && e.by === m.to);
-    const tip = locate(end), line = layer.draw(`g ${index}`, { class: news ? `news ${news.kind}` : m.helped ? "helped" : "direct" });
-    const opacity = news ? 1 : clamp(0.9 - (now - end) / run.period, faintest, 0.9).toFixed(2);
+    const tip = locate(end), line = layer.draw(`g ${index}`, { class: news ? `news ${news.kind}` : toneOf(m) });
+    const opacity = news || toneOf(m) === "exchange" ? 1 : clamp(0.9 - (now - end) / run.period, faintest, 0.9).toFixed(2);
     line.draw("path", { class: "flight", d: `M${locate(m.sent)} L${tip}`, opacity });
     if (m.lost && m.ended <= Math.min(end, now)) line.draw("path loss", { class: "loss", d: crossPath(tip, 3) });
     else line.draw("circle", { class: "tip", cx: tip[0], cy: tip[1], r: 1.8, opacity });

@@ -104,7 +104,7 @@ function member() {
   const some = (l) => l.length ? l.slice(0, 12).join(", ") + (l.length > 12 ? ` and ${l.length - 12} more` : "") : "nobody";
   list(dl, [
     ["actual state", ["not started", "running", "crashed", "has stopped"][group.life[i]] + (group.stalled[i] && group.life[i] === life.running ? ", reads and sends nothing now" : group.touched[i] ? ", affected by an injected fault" : "")],
-    replay.lifeguard && ["health score", `${group.health[i]}: timeouts × ${group.health[i] + 1}`],
+    replay.lifeguard && ["health score", `${group.health[i]}: protocol period × ${group.health[i] + 1}`],
     replay.mark_at.length && ["marked as stalled by", `${group.countMarks(i)} members`],
     ["suspected by", `${group.suspects[i]} members`],
     ["declared dead by", `${group.faulties[i]} members`],

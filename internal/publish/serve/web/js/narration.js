@@ -1,12 +1,13 @@
 // The words for what happens in a group of the essay.
 /** @import { Belief, GroupEvent, GroupRun, History, Message, Update } from "./runs.js" */
-import { letter, valueAt, valueBefore } from "./runs.js";
+import { isReconnection, letter, valueAt, valueBefore } from "./runs.js";
 
 /** @type {(run: GroupRun, update: Update) => string} */
 export const nameUpdate = (run, u) => `${letter(u.member)} ${u.state}${run.incarnations ? ` #${u.incarnation}` : ""}`;
 
 /** @type {(message: Message) => string} */
 export function nameMessage(m) {
+  if (m.kind === "push/pull reply") return "reply";
   if (m.kind === "ping-req") return `please ping ${letter(m.target)}`;
   return m.kind === "ack" && m.from !== m.target ? `${letter(m.target)}’s ack` : m.kind;
 }
@@ -26,6 +27,8 @@ export function describeMessage(run, m) {
     nack: `tells ${letter(m.to)} that it cannot reach ${letter(m.target)} either`,
     join: `asks ${letter(m.to)} to let it join`,
     welcome: `sends its list to ${letter(m.to)}`,
+    "push/pull": `offers its list to ${isReconnection(run, m) ? "“dead” " : ""}${letter(m.to)}`,
+    "push/pull reply": `answers ${letter(m.to)} with its own list`,
   }[m.kind] ?? `sends ${m.kind} to ${letter(m.to)}`;
   return `${letter(m.from)} ${deed}${describeCargo(run, m)}`;
 }
@@ -65,6 +68,8 @@ export function describeEvent(run, { at, kind, by, about, hearsay }) {
     healthy: `${who} runs normally again`,
     cut: `You cut the link between ${who} and ${whom}`,
     mend: `You restore the link between ${who} and ${whom}`,
+    split: "You split the network",
+    repair: "You repair the network",
     drop: `You drop a message from ${who} to ${whom}`,
   }[kind] ?? kind;
 }

@@ -57,6 +57,26 @@ export const listInbox = (run, id, t) => run.messages.filter((m) => m.to === id 
 export const listLinks = (members) => [...Array(members).keys()].flatMap((b) => [...Array(b).keys()].map((a) => [a, b]));
 
 /**
+ * Says whether the network is partitioned at an instant.
+ * @param {GroupRun} run
+ * @param {number} t
+ */
+export const isSplit = (run, t) => run.events.findLast((e) => e.at <= t && ["split", "repair"].includes(e.kind))?.kind === "split";
+
+/**
+ * Says whether a message is a push/pull to a member that its sender lists as dead.
+ * @param {GroupRun} run
+ * @param {Message} m
+ */
+export const isReconnection = (run, m) => m.kind === "push/pull" && valueAt(run.lists[m.from][m.to], m.sent).state === "dead";
+
+/**
+ * Returns the class that gives a message its color.
+ * @param {Message} m
+ */
+export const toneOf = (m) => m.kind.startsWith("push/pull") ? "exchange" : m.helped ? "helped" : "direct";
+
+/**
  * Says whether an event is only that gossip has reached one more member.
  * @param {GroupEvent} event
  */

@@ -16,7 +16,7 @@ const troubles = {
   "begins to lose messages both ways": ["loses messages", "losing messages both ways"],
   "is no longer slow": null, "has enough CPU time again": null, "goes on": null, "is no longer cut off": null, "is heard by all again": null, "loses none any more": null,
 };
-const late = ["overloaded", "paused"]; // such a member misses answers that did come
+const late = ["overloaded", "paused"]; // such a member is itself the reason why probes fail
 
 // troublesAt is what is wrong with each member at an instant, by its number.
 export function troublesAt(replay, t) {
@@ -59,11 +59,12 @@ export function sentence(replay, c) {
   const at = c.declared ?? c.began, now = troublesAt(replay, at), cause = now.get(c.accuser), own = now.get(c.member);
   const crashed = replay.faultEvents.some((d) => d.id === c.member && d.at <= at && d.what === "crashes");
   const accuser = cause ? `${begin(by)} is ${cause[1]}. It` : begin(by);
-  const missed = cause && late.includes(cause[0]) ? `missed the ack from ${of}` : `got no ack from ${of} in time`;
+  // A slow member's probe can fail before its ping has even left, so there may have been no ack to miss.
+  const missed = cause && late.includes(cause[0]) ? `could not finish its probe of ${of} in time` : `got no ack from ${of} in time`;
   if (c.declared === undefined) return `${accuser} ${missed}. Nobody declared ${of} dead.`;
   if (c.false_positive) {
-    if (probed(replay, c)) return `${accuser} ${missed} and declares it dead, although it is running.`;
-    return `${accuser} heard that ${of} is suspected, but read no refutation in time. It declares ${of} dead, although it is running.`;
+    if (probed(replay, c)) return `${accuser} ${missed} and declares it dead, although it is healthy.`;
+    return `${accuser} heard that ${of} is suspected, but read no refutation in time. It declares ${of} dead, although it is healthy.`;
   }
   if (crashed) return `${begin(of)} has crashed. ${begin(by)} declares it dead, which is correct.`;
   if (own) return `${begin(of)} is ${own[1]}${late.includes(own[0]) ? " and answers too late" : ""}. ${begin(by)} declares it dead.`;
