@@ -30,7 +30,7 @@ func BenchmarkEssayClick(bench *testing.B) {
 	for _, host := range [][2]string{{"serve", b.base}, {"site", "file://" + site}} {
 		b.base = host[1]
 		b.openEssay("?heartbeats.members=10")
-		for _, name := range []string{"heartbeats", "gossip", "lifeguard", "springs"} {
+		for _, name := range []string{"heartbeats", "gossip", "health", "springs"} {
 			f := b.scrollToFigure(name)
 			bench.Run(host[0]+"/"+name, func(bench *testing.B) {
 				var took, sum, worst float64

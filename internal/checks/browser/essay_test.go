@@ -37,7 +37,8 @@ func (b *browser) scrollToFigure(name string) essayFigure {
 
 // find is a JavaScript expression for an element.
 func (f essayFigure) find(selector string) string {
-	return fmt.Sprintf("document.querySelector(%q)", "#"+f.name+" "+selector)
+	figure := fmt.Sprintf(`(document.querySelector("[data-figure=%[1]s]") ?? document.querySelector("#%[1]s figure"))`, f.name)
+	return fmt.Sprintf(`%s.closest("section").querySelector(%q)`, figure, selector)
 }
 
 func (f essayFigure) awaitSimulator() { f.b.until(f.find("figure") + `.ariaBusy === "false"`) }
@@ -105,15 +106,29 @@ func (b *browser) solveEssay() (outcomes []string) {
 		{"gossip", 2, []string{"[value=stall]", target("stall:3")}, "Member D is running"},
 		{"suspicion", 1, []string{target("stall:4")}, "“E alive #1” overrode “E suspect #0”"},
 		{"slow", 1, []string{target("overload:2")}, "lying in its inbox"},
-		{"lifeguard", 1, []string{target("overload:2")}, "no healthy member was declared dead"},
-		{"lifeguard", 2, []string{"[value=crash]", target("crash:0")}, "Others confirmed"},
+		{"timeout", 1, []string{target("crash:0")}, "Others confirmed"},
+		{"timeout", 2, []string{"[value=overload]", target("overload:1")}, "Member B read no confirmation"},
+		{"health", 1, []string{target("crash:0")}, "its score stays at 0"},
+		{"health", 2, []string{"[value=overload]", target("overload:4")}, "every 40 seconds instead of every 8"},
+		{"partition", 1, []string{".split"}, "two clusters"},
 		{"springs", 1, []string{target("lengthen:1:2") + " .reach", target("lengthen:2:4") + " .reach"}, "No map has such a triangle"},
 	} {
 		f := b.scrollToFigure(c.figure)
 		expect(c.want, f.solve(c.task, func() { f.click(c.clicks...) }))
 	}
 
-	f := b.scrollToFigure("spring")
+	f := b.scrollToFigure("partition")
+	assert.Equal(b, "Repair the network", f.read(".split"))
+	f.click(".split")
+	f.press(".scrub", kb.End)
+	expect("it got through", f.read(".task + .task output"))
+
+	f = b.scrollToFigure("world")
+	assert.Empty(b, f.read(".task output"))
+	f.click("canvas")
+	expect("From London to", f.read(".task output"))
+
+	f = b.scrollToFigure("spring")
 	expect("pushed them apart", f.solve(1, func() {
 		x, y := f.locate(`[data-id="1"]`)
 		near, _ := f.locate(`[data-id="0"]`)
@@ -137,9 +152,9 @@ func (b *browser) solveEssay() (outcomes []string) {
 
 	f = b.scrollToFigure("attack")
 	assert.Empty(b, f.read(".task output"))
-	f.press("select", "c") // confirmed suspicions
+	f.press("select", "c") // confirmations
 	expect("the false positives fall", f.read(".task output"))
-	assert.Zero(b, value[int](b, `document.querySelectorAll(".task:not(.solved)").length`))
+	assert.Zero(b, value[int](b, `document.querySelectorAll("section:not([hidden]) .task:not(.solved)").length`))
 	return outcomes
 }
 
@@ -159,7 +174,7 @@ func TestALinkRestoresWhatAReaderDidByKeyboard(t *testing.T) {
 	f := b.scrollToFigure("suspicion")
 	f.press(".step", kb.Enter)
 	assert.Equal(t, "C pings E.", f.read(".caption"))
-	f.press(".message", kb.Enter)
+	f.press(".message .head", kb.Enter)
 	f.press(".step", kb.Enter)
 	f.press(target("stall:0"), kb.Enter)
 	f.press(".back", kb.Enter)
@@ -195,6 +210,7 @@ func TestWhatAReaderDoesBeforeTheAnswerCounts(t *testing.T) {
 func TestShowMeShowsTheResultUnderReducedMotion(t *testing.T) {
 	b := newBrowser(t)
 	b.openEssay("?lifeguard=2:overload:2&lifeguard.t=9&slow=2:overload:2&slow.t=62#lifeguard")
+	assert.InDelta(t, 0, value[float64](b, `document.querySelector("#paper-rules").getBoundingClientRect().top`), 100, "the link leads to its figure")
 	assert.Contains(t, b.scrollToFigure("slow").read(".log"), "C hears “E alive #1”")
 	f := b.scrollToFigure("lifeguard")
 	assert.Contains(t, f.read(".log"), "C’s health score rises to 2: a ping every 24 s")
@@ -215,12 +231,12 @@ func TestAPassingMessageDoesNotTakeAMembersClick(t *testing.T) {
 func (b *browser) followEssayLinks() {
 	b.openEssay("")
 	links := value[[]string](b, `[...new Set([...document.querySelectorAll(".further a, #next p a")].map(a => a.href))].sort()`)
-	assert.Len(b, links, 8+6)
+	assert.Len(b, links, 7+6+2, "lessons, notes, and the RFC with one of its sections")
 	for _, link := range links {
 		b.do(chromedp.Navigate(link))
 		wanted := ".document h1"
-		if _, note, isNote := strings.Cut(link, "#"); isNote {
-			wanted = "article#" + note
+		if _, fragment, has := strings.Cut(link, "#"); has {
+			wanted = ":is(article, h2)#" + fragment
 		}
 		assert.True(b, value[bool](b, fmt.Sprintf("Boolean(document.querySelector(%q))", wanted)), link)
 	}

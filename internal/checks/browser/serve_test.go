@@ -188,7 +188,7 @@ func TestAGroupOpensAtItsFirstFalsePositiveAndNamesTheCauseInABrowser(t *testing
 	b.open("/membership")
 	slow := value[int](b, `live.ring.replay.faultEvents.find(d => d.what === "becomes slow").id`)
 	accused := value[int](b, `live.ring.replay.cases.filter(c => c.false_positive).sort((a, b) => a.declared - b.declared)[0].member`)
-	assert.Equal(t, fmt.Sprintf("Member %d is overloaded. It missed the ack from member %d and declares it dead, although it is running.", slow, accused), b.text("#headline"))
+	assert.Equal(t, fmt.Sprintf("Member %d is overloaded. It could not finish its probe of member %d in time and declares it dead, although it is healthy.", slow, accused), b.text("#headline"))
 	assert.Contains(t, b.text("#cases [aria-pressed=true]"), fmt.Sprintf("%d declares healthy %d dead", slow, accused))
 	assert.Contains(t, b.text("#subline"), "1 overloaded and 1 healthy but declared dead")
 	assert.Contains(t, b.text("#blame"), fmt.Sprintf("Member %d is the likely culprit", slow))

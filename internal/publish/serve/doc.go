@@ -25,8 +25,9 @@
 // [Embedding.Predicted] does.
 //
 // The start page is an essay with figures in which the reader causes the faults. Package essay
-// runs them, and web/js/figure.js plays them. README.md's animation, attack.gif, shows the
-// Membership page; `make pictures` records it in Chromium.
+// runs them, and web/js/figure.js plays them, at a speed that brings each task's result within
+// ten seconds (web/js/pace.js). The attack and the world map are replays. README.md's animation,
+// attack.gif, shows the Membership page; `make pictures` records it in Chromium.
 //
 // The pages need nothing that is not built in: no other host is ever asked, and
 // the browser is told to refuse any attempt. What is drawn, and how, is in

@@ -116,10 +116,6 @@ func resolveDirectory(sources fs.FS, name string) string {
 	return name
 }
 
-// scrollingBlock matches the start of an element that scrolls sideways on a narrow screen. A keyboard can scroll it only if
-// it takes the focus.
-var scrollingBlock = regexp.MustCompile(`(<pre|<table)([ >])`)
-
 // frameDocument makes a complete page of a rendered document.
 func frameDocument(name string, text template.HTML, root string) (string, error) {
 	tab := "Docs"
@@ -128,7 +124,6 @@ func frameDocument(name string, text template.HTML, root string) (string, error)
 	} else if name == "RFC.md" {
 		tab = "RFC"
 	}
-	text = template.HTML(scrollingBlock.ReplaceAllString(string(text), `$1 tabindex="0"$2`))
 	var page strings.Builder
 	err := document.Execute(&page, map[string]any{"Name": name, "Text": text, "Root": root, "Header": web.Header(root, tab)})
 	return page.String(), err

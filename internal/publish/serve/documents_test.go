@@ -32,7 +32,9 @@ func TestDocumentURLs(t *testing.T) {
 	assert.Equal(t, "application/pdf", get("/source/paper/paper.pdf").Header().Get("Content-Type"))
 	for _, page := range []string{"/", "/membership", "/coordinates.html", "/literature", "/report/", "/report/site.js"} {
 		assert.Contains(t, get(page).Body.String(), "source/experiments/course/README.md", page)
+		assert.Contains(t, get(page).Body.String(), "source/RFC.md", page)
 	}
+	assert.Contains(t, get("/source/RFC.md").Body.String(), `aria-current="page">RFC<`)
 }
 
 func TestStaticDocumentsKeepLinksAndImages(t *testing.T) {

@@ -2,6 +2,7 @@ package essay
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -41,6 +42,7 @@ func TestNearMissesSolveNothing(t *testing.T) {
 	for figure, actions := range map[string]string{
 		"heartbeats": "2:cut:0:3", "ping": "2:cut:0:3", "helpers": "2:crash:3", "gossip": "2:cut:0:3", "suspicion": "2:crash:3",
 		"slow": "2:overload:1", "lifeguard": "2:overload:1", "spring": "2:move:1:200:0", "springs": "2:lengthen:0:1",
+		"timeout": "2:overload:2,20:crash:2,21:revive:2", "health": "2:cut:0:3", "partition": "2:split,20:repair",
 	} {
 		for _, task := range runTasks(t, figure, actions) {
 			assert.Zero(t, task.SolvedAt, "%s: %s", figure, task.Outcome)
@@ -96,13 +98,18 @@ func describeUntil(r *GroupRun, until float64) (lines []string) {
 }
 
 func TestAnActionChangesAGroupsFutureAndNotItsPast(t *testing.T) {
-	const earlier, now = "1:crash:4,8.5:cut:0:1", 10.0
+	const earlier = "1:crash:3,8.5:cut:0:2"
 	for figure := range groupFigures {
 		before := runGroup(t, figure, earlier)
-		travelling := slices.IndexFunc(before.Messages, func(m message) bool { return m.Sent < now && now < m.Ended })
-		arguments := map[string]any{"crash": 2, "stall": 2, "overload": 2, "revive": 4, "cut": "2:3", "mend": "0:1", "drop": travelling}
+		travelling := slices.IndexFunc(before.Messages, func(m message) bool { return m.Sent > 9 && m.Lost == "" })
+		now := math.Round(10*before.Messages[travelling].Sent+2) / 10
+		arguments := map[string]any{"crash": 2, "stall": 2, "overload": 2, "revive": 3, "cut": "1:2", "mend": "0:2", "drop": travelling}
 		for _, verb := range before.Verbs {
-			after := runGroup(t, figure, fmt.Sprintf("%s,%g:%s:%v", earlier, now, verb, arguments[verb]))
+			action := verb
+			if argument, has := arguments[verb]; has {
+				action = fmt.Sprint(verb, ":", argument)
+			}
+			after := runGroup(t, figure, fmt.Sprintf("%s,%g:%s", earlier, now, action))
 			assert.Equal(t, describeUntil(before, now), describeUntil(after, now), "%s %s", figure, verb)
 			assert.False(t, slices.Equal(describeUntil(before, before.End), describeUntil(after, before.End)), "%s %s", figure, verb)
 		}
@@ -142,7 +149,7 @@ func TestTheFiguresDoWhatTheTextSays(t *testing.T) {
 		messages := runGroup(t, figure, "").Messages
 		assert.Len(t, slices.DeleteFunc(messages, func(m message) bool { return m.Sent < 8 || m.Sent >= 16 }), want, figure)
 	}
-	for figure, timeout := range map[string]float64{"suspicion": 32, "lifeguard": 192} {
+	for figure, timeout := range map[string]float64{"suspicion": 32, "lifeguard": 192, "timeout": 192, "health": 192} {
 		run := runGroup(t, figure, "2:crash:3,80:revive:3")
 		first := run.eventsOf(suspect, 0, run.End)[0]
 		assert.InDelta(t, timeout, run.Lists[first.By][3].valueAt(first.At).Deadline-first.At, 1e-6, figure)
@@ -172,6 +179,7 @@ func TestAWrongActionIsRefusedWithWhatWouldBeRight(t *testing.T) {
 		{"ping", strings.Repeat("1:cut:0:1,", maxActions) + "1:cut:0:1", "at most 200"},
 		{"slow", "1:revive:1", "a crashed member"},
 		{"slow", "1:stall:1,2:overload:1", "1 is stalled"},
+		{"partition", "1:split:0", "expected SECONDS:split"},
 		{"spring", "1:move:0:0:99999", "X and Y from"},
 	} {
 		_, err := Run(c[0], c[1])
@@ -182,7 +190,7 @@ func TestAWrongActionIsRefusedWithWhatWouldBeRight(t *testing.T) {
 // A reader who clicks wildly combines faults in ways that no task does.
 func TestRandomActionsKeepThePast(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
-	for _, figure := range []string{"gossip", "slow", "lifeguard"} {
+	for _, figure := range []string{"gossip", "slow", "lifeguard", "timeout", "health", "partition"} {
 		actions, before := "0:cut:0:1", runGroup(t, figure, "0:cut:0:1")
 		for now := 3; now < 120; now += 3 {
 			verb := before.Verbs[random.IntN(len(before.Verbs))]

@@ -70,14 +70,15 @@ export class Circle {
     let verb = tool;
     if (condition === "crashed") verb = run.verbs.includes("revive") ? "revive" : "inspect";
     else if (condition !== "healthy" && tool !== "crash") verb = "inspect";
+    const incarnation = run.incarnations ? ` #${status.incarnation}` : "";
     const member = layer.draw(`g member ${id}`, {
       class: `member ${condition}`, transform: `translate(${this.places[id]})`,
-      ...asButton(`${verb} member ${letter(id)}, which is ${condition}`, `${verb}:${id}`),
+      ...asButton(`${verb} member ${letter(id)}${incarnation}, which is ${condition}`, `${verb}:${id}`),
     });
     member.draw("circle track", { class: "track", r: radius + 4 });
     member.draw("circle disc", { class: "disc", r: radius });
     member.draw("text id", { class: "id", y: run.incarnations ? -5 : 0 }, letter(id));
-    if (run.incarnations) member.draw("text incarnation", { class: "incarnation", y: 11 }, `#${status.incarnation}`);
+    if (incarnation) member.draw("text incarnation", { class: "incarnation", y: 11 }, incarnation);
 
     const notes = condition === "healthy" ? [] : [condition], unread = listInbox(run, id, t).length;
     if (unread) notes.push(`${unread} unread`);

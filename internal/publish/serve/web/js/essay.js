@@ -13,8 +13,8 @@ const kindsBySection = new Map(Object.entries({ incident: Opening, tradeoff: Tra
 
 // Shared links can lead to a figure that the essay doesn't otherwise show.
 const linked = [...new URLSearchParams(location.search).keys()].some((key) => key.split(".")[0] === "lifeguard");
-const paperRules = find(document, "#paper-rules");
-paperRules.hidden = !linked;
+find(document, "#paper-rules").hidden = !linked;
+if (linked && location.hash === "#lifeguard") location.replace("#paper-rules");
 
 for (const element of document.querySelectorAll("figure")) {
   const Kind = kindsBySection.get(element.closest("section")?.id ?? "") ?? Figure;
@@ -30,7 +30,7 @@ for (const element of document.querySelectorAll("figure")) {
   }, { rootMargin: "-60px 0px -25%" }).observe(element);
 }
 // The figures have their heights only now.
-(linked && location.hash === "#lifeguard" ? paperRules : document.getElementById(location.hash.slice(1)))?.scrollIntoView();
+document.getElementById(location.hash.slice(1))?.scrollIntoView();
 mark("ready");
 
 let lastFrame = 0;

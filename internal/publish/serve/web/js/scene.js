@@ -297,7 +297,8 @@ export class Scene {
     }
   }
 
-  radiusOfBalls() { return this.n > 300 ? 3.4 : this.n > 120 ? 4.4 : 6; }
+  // On a phone, a crowd's balls shrink so that they don't hide the stalks.
+  radiusOfBalls() { return this.n > 120 ? Math.min(this.n > 300 ? 3.4 : 4.4, this.canvas.clientWidth / 150) : 6; }
 
   // names are chosen once, one for each part of the picture as it ends, so that
   // they do not flicker while it moves.

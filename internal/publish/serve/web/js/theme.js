@@ -1,3 +1,4 @@
+// Every page loads this script, including the report's, so it also holds their one rule for the keyboard (at the end).
 // Light or dark: the system's choice unless the address or the button says otherwise.
 const root = document.documentElement;
 const asked = new URLSearchParams(location.search).get("theme") ?? stored((s) => s.getItem("theme"));
@@ -30,4 +31,14 @@ addEventListener("DOMContentLoaded", () => {
     stored((s) => s.setItem("theme", root.dataset.theme));
     tell();
   });
+});
+
+// A keyboard can scroll a block only if the block takes the focus. Blocks that fit stay out of the tab order.
+addEventListener("DOMContentLoaded", () => {
+  const observer = new ResizeObserver((entries) => {
+    for (const { target } of entries) {
+      if (target.scrollWidth > target.clientWidth) target.setAttribute("tabindex", "0"); else target.removeAttribute("tabindex");
+    }
+  });
+  for (const block of document.querySelectorAll("pre, table, .scroll, .sheet")) observer.observe(block);
 });

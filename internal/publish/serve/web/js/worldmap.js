@@ -15,11 +15,6 @@ const trial = new URLSearchParams({ dataset: "synthetic-internet", space: "2D+he
 const framesPerSecond = 28;
 const home = "London";
 
-/** Its dots shrink with the canvas, so that they don't hide the stalks on a phone. */
-class SmallScene extends Scene {
-  radiusOfBalls() { return Math.min(super.radiusOfBalls(), this.canvas.clientWidth / 150); }
-}
-
 export class WorldMap {
   /** @type {{scene: Scene, moment: Moment} | undefined} */ view;
   frame = 0;
@@ -51,7 +46,7 @@ export class WorldMap {
     element.ariaBusy = "true";
     try {
       const replay = decode(await make("embedding", trial, new AbortController().signal));
-      const camera = new Camera(canvas, undefined, undefined), moment = new Moment(replay), scene = new SmallScene(canvas, camera);
+      const camera = new Camera(canvas, undefined, undefined), moment = new Moment(replay), scene = new Scene(canvas, camera);
       camera.home = { yaw: 0, tilt: 0.95 };
       camera.reset();
       camera.zoom = 0.92; // The reader can't pan to the members at the edge.
