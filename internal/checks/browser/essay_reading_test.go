@@ -1,8 +1,10 @@
 package browser
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"net/url"
 	"strconv"
 	"testing"
 
@@ -11,6 +13,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/publish/serve/essay"
 )
 
 // steppedClock takes over the essay's animation loop, so that the reader's time passes only when a test calls pass(seconds).
@@ -55,6 +59,18 @@ func TestTheFirstScreenPlaysTheAttack(t *testing.T) {
 	f.run("figure", "pass(10)")
 	assert.Equal(t, still, count("none"))
 	assert.Empty(t, b.problems)
+}
+
+func TestTheEssaysAttackIsTheExperimentsFirstTrial(t *testing.T) {
+	pages, err := livePages()
+	require.NoError(t, err)
+	for _, remedy := range essay.Remedies {
+		want, err := pages.Replays["cluster"](t.Context(), url.Values{"experiment": {essay.AttackExperiment}, "cell": {"lifeguard=" + remedy}})
+		require.NoError(t, err)
+		got, err := pages.Replays["attack"](t.Context(), url.Values{"remedy": {remedy}})
+		require.NoError(t, err)
+		assert.True(t, bytes.Equal(want, got), "%s: update essay.AttackTrial to match the experiment's definition", remedy)
+	}
 }
 
 func TestEveryTaskPaysOffWithinTenSeconds(t *testing.T) {

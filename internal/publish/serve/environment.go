@@ -24,6 +24,7 @@ type Environment struct {
 func (e Environment) Replays() map[string]func(context.Context, url.Values) ([]byte, error) {
 	return map[string]func(context.Context, url.Values) ([]byte, error){
 		"essay":      runEssayFigure,
+		"attack":     e.runAttack,
 		"tradeoff":   runTradeoff,
 		"accusation": e.traceAccusation,
 		"embedding": func(ctx context.Context, query url.Values) ([]byte, error) {

@@ -6,6 +6,7 @@ import (
 	"net/url"
 
 	"github.com/swimlab/swimlab/internal/publish/serve/essay"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // runEssayFigure simulates one of the start page's interactive figures with the reader's actions, and returns the run as
@@ -21,6 +22,19 @@ func runEssayFigure(_ context.Context, query url.Values) ([]byte, error) {
 		return nil, err
 	}
 	return json.Marshal(run)
+}
+
+// runAttack returns the replay of the essay's attack with one remedy, in the format of [Environment.Group].
+func (e Environment) runAttack(ctx context.Context, query url.Values) ([]byte, error) {
+	r := read(query)
+	remedy := r.one("remedy", "none", essay.Remedies...)
+	if err := r.done(); err != nil {
+		return nil, err
+	}
+	e.Resolve = func(_, _ string, number int) (trial.Spec, error) {
+		return essay.AttackTrial(remedy, e.Seed(number)), nil
+	}
+	return e.Group(ctx, GroupOptions{Experiment: essay.AttackExperiment, Cell: "lifeguard=" + remedy, Seed: 1})
 }
 
 // runTradeoff returns the curve of the essay's trade-off figure for one loss rate, as JSON.

@@ -28,11 +28,7 @@ export async function runAttack(remedy) {
 
 /** @param {string} remedy */
 async function recordAttack(remedy) {
-  if (!(await catalogue()).groups?.some((/** @type {{id: string}} */ e) => e.id === experiment)) {
-    throw new Error(`This figure replays the experiment ${experiment}, which this workspace does not have.`);
-  }
-  const query = new URLSearchParams({ experiment, cell: `lifeguard=${remedy}` });
-  const replay = decode(await make("cluster", query, new AbortController().signal));
+  const replay = decode(await make("attack", new URLSearchParams({ remedy }), new AbortController().signal));
   replay.faultEvents = lasting(replay);
   return replay;
 }
@@ -77,6 +73,8 @@ export class Attack {
     element.ariaBusy = "true";
     setText(find(element, ".problem"), "");
     try {
+      // The Membership page can replay only the experiments of the workspace that it serves.
+      if (!this.group) find(element, ".closer").hidden = !(await catalogue()).groups?.some((/** @type {{id: string}} */ e) => e.id === experiment);
       const [plain, group] = await Promise.all([runAttack("none"), runAttack(this.choice.value)]);
       if (signal.aborted) return;
       this.group = group;
