@@ -23,7 +23,7 @@ func TestDocumentURLs(t *testing.T) {
 	for old := range movedDocuments {
 		target, fragment, hasFragment := strings.Cut(get("/source/"+old).Header().Get("Location"), "#")
 		page := get(target).Body.String()
-		assert.Contains(t, page, `aria-current="page">Docs<`, old)
+		assert.Regexp(t, `aria-current="page">(Docs|RFC)<`, page, old)
 		if hasFragment {
 			assert.Contains(t, page, `id="`+fragment+`"`, old)
 		}

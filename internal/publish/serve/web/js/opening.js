@@ -6,7 +6,9 @@ import { troublesAt } from "./verdict.js";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 // These are simulated seconds. The attack lasts from 10 s to 70 s.
-const start = 8, end = 69.9, speed = 6;
+const start = 8, end = 69.9;
+// The first false alarm takes about 25 s of attack, through which a new visitor shouldn't have to sit.
+const speedUntilAlarm = 18, usualSpeed = 4.5;
 const endStays = 4; // seconds of the reader's time, before the figure starts again
 const width = 300, columns = 5, radius = 12;
 
@@ -47,6 +49,7 @@ export class Opening {
   /** @param {number} seconds of the reader's time */
   advance(seconds) {
     if (!this.isPlaying || !this.groups.length) return;
+    const speed = this.groups[0].falsely ? usualSpeed : speedUntilAlarm;
     if (this.time < end) this.seek(this.time + speed * seconds);
     else if ((this.#stayed += seconds) > endStays) this.seek(start);
   }

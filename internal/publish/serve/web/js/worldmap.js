@@ -1,5 +1,6 @@
 // The essay's last figure: the Coordinates page's map of the world, on which the reader checks one prediction.
 import { Camera } from "./camera.js";
+import { findLandmarks } from "./cities.js";
 import { Colouring } from "./colouring.js";
 import { make } from "./lab.js";
 import { Moment } from "./moment.js";
@@ -101,7 +102,11 @@ export class WorldMap {
     this.isPlaying &&= this.frame < replay.frames - 1;
     moment.seek(this.frame);
     const [from, to] = this.ends.map((select) => Number(select.value)), isChosen = this.ends[1].value !== "" && from !== to;
-    scene.labels = isChosen ? [] : null; // The route has its own labels. Without any, the scene chooses well-known cities.
+    // The route's ends have labels of their own, which those of nearby cities would overlap.
+    scene.project(this.canvas.clientWidth, this.canvas.clientHeight);
+    const { sx = [], sy = [] } = scene;
+    const isNear = (/** @type {number} */ host) => [from, to].some((end) => Math.abs(sx[host] + 35 - sx[end]) < 85 && Math.abs(sy[host] + 14 - sy[end]) < 22);
+    scene.labels = findLandmarks(replay.places).filter((host) => !isChosen || !isNear(host));
     scene.draw(new Colouring(replay, "region", isDark()));
     setText(find(element, ".big b"), `Typical error: ${Math.round(100 * moment.value(replay.median))}%`);
     setText(find(element, ".big span"), this.scrub.ariaValueText = `after ${Math.round(moment.value(replay.at))} pings per member`);
