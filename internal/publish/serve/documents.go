@@ -121,6 +121,8 @@ func frameDocument(name string, text template.HTML, root string) (string, error)
 	tab := "Docs"
 	if strings.HasPrefix(name, web.CourseDir+"/") {
 		tab = "Course"
+	} else if name == "RFC.md" {
+		tab = "RFC"
 	}
 	var page strings.Builder
 	err := document.Execute(&page, map[string]any{"Name": name, "Text": text, "Root": root, "Header": web.Header(root, tab)})
