@@ -35,7 +35,7 @@ sweep:
     - {name: "1000", label: "1,000", set: {faults.0.join.members: 999}}
     - {name: "1500", label: "1,500", set: {faults.0.join.members: 1499}}
     - {name: "2000", label: "2,000", set: {faults.0.join.members: 1999}}
-    - {name: "100"} # last, because the figure's published points refer to sizes by position
+    - {name: "100"}
 trials: {smoke: 1, standard: 5, full: 20}
 recompute: 1 trial
 profiles:

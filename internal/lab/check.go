@@ -125,7 +125,7 @@ func checkUnits(p *run.Plan) error {
 			check(fmt.Sprintf("figures.%d.x", i), f.X, "", "")
 		}
 		for k, line := range f.Y {
-			// What an axis says is for readers: where a period takes a second, s is no slip.
+			// A period may last a second, so an axis with another unit only gets a warning, from package figures.
 			check(fmt.Sprintf("figures.%d.y.%d.value", i, k), line.Value, "", "")
 		}
 	}

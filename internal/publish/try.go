@@ -66,7 +66,7 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 		return nil, err
 	}
 	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: c.Overrides[0], Tables: figures.PlainTables(means)}
-	tried.Missing = append(p.Warnings(), slices.Sorted(maps.Values(o.Missing))...)
+	tried.Missing = slices.Concat(p.Warnings(), figures.Warnings(p), slices.Sorted(maps.Values(o.Missing)))
 	for _, f := range figures.PlainFigures(o.Figures) {
 		f.Watermark, f.X = strings.ToUpper("your "+tried.Trials), widened(f.X, f.Series)
 		for i, panel := range f.Panels {

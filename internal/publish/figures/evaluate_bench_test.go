@@ -50,7 +50,7 @@ func BenchmarkEvaluate(b *testing.B) {
 	require.Len(b, cells, 3240)
 	b.ReportAllocs()
 	for b.Loop() {
-		r := &drawer{judge.EvidenceOf(&run.Results{Plan: p, Trials: cells, Absent: make([]string, len(cells))}), map[string]string{}, nil}
+		r := &drawer{Evidence: judge.EvidenceOf(&run.Results{Plan: p, Trials: cells, Absent: make([]string, len(cells))}), missing: map[string]string{}}
 		_, err := r.Judge()
 		require.NoError(b, err)
 		_, err = r.figures()

@@ -66,7 +66,7 @@ func (s *sketch) caption() string {
 	if len(sources) > 1 && len(slices.Compact(sources)) == 1 {
 		labelled = []string{"Published values: " + sources[0] + "."}
 	}
-	return strings.TrimSpace(strings.Join(append(parts, labelled...), " ") + " " + s.note)
+	return joinSentences(slices.Concat(parts, labelled, []string{s.note}, r.describeOutdatedLabels("figures", labelsOfFigure(spec)))...)
 }
 
 // band describes the shaded band around a curve, such as "the middle 90% of the trials". It returns "" if there is no band.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -41,7 +42,8 @@ func (s *sketch) drawReferences() error {
 			if at, err := s.Plan.Axes.Find(r.For); err == nil && len(levels) > 1 && level.Style == "" {
 				level.Style = levelStyle(s.Plan.Axes[at], level)
 			}
-			series, err := s.reference(r, level, s.places(r, low, high))
+			positions, xs := s.places(r, low, high)
+			series, err := s.reference(r, level, positions, xs)
 			if err != nil {
 				return fmt.Errorf("reference %q: %w", r.Label, err)
 			}
@@ -52,14 +54,19 @@ func (s *sketch) drawReferences() error {
 	return nil
 }
 
-// places are the x at which a closed form is evaluated: the measured ones for
-// points, else finely spaced.
-func (s *sketch) places(r define.ReferenceSpec, low, high float64) []float64 {
-	var xs []float64
+// places returns where a closed form is drawn, and the value of x there. Those are the measured places for points, and
+// otherwise finely spaced. Percentages are evenly spaced categories, so x has a value only at each of them.
+func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, xs []float64) {
+	if fractions := s.fractionsOfTicks(); fractions != nil && usesX(r) {
+		for i := range fractions {
+			positions = append(positions, float64(i))
+		}
+		return positions, fractions
+	}
 	if r.Draw == "points" {
 		for _, series := range s.series {
 			if series.Role == figure.Measured && series.Kind != figure.Points {
-				return series.X
+				return series.X, series.X
 			}
 		}
 	}
@@ -71,10 +78,28 @@ func (s *sketch) places(r define.ReferenceSpec, low, high float64) []float64 {
 		}
 		xs = append(xs, low+float64((high-low)*share))
 	}
-	return xs
+	return xs, xs
 }
 
-func (s *sketch) reference(r define.ReferenceSpec, level define.Level, xs []float64) (figure.Series, error) {
+func usesX(r define.ReferenceSpec) bool { return slices.Contains(tokensOf(r.Y), "x") }
+
+// fractionsOfTicks returns the value of each category on an x axis of percentages, and nil for any other axis.
+func (s *sketch) fractionsOfTicks() (fractions []float64) {
+	at, err := s.Plan.Axes.Find(s.spec.X)
+	if err != nil || s.spec.Kind != "xy" || s.ticks() == nil {
+		return nil
+	}
+	for _, level := range s.Plan.Axes[at].Levels {
+		fraction, isQuantity := level.Quantity()
+		if !isQuantity {
+			return nil
+		}
+		fractions = append(fractions, fraction)
+	}
+	return fractions
+}
+
+func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions, xs []float64) (figure.Series, error) {
 	series := figure.Series{Key: cmp.Or(r.Style, level.Style), Role: figure.Analytic, Kind: cmp.Or(figure.Kind(r.Draw), figure.Line)}
 	x, err := judge.Compile(r.Y, append(s.Plan.Definition.Names(), "x"))
 	if err != nil {
@@ -90,11 +115,14 @@ func (s *sketch) reference(r define.ReferenceSpec, level define.Level, xs []floa
 	}
 	for i, y := range ys { // a closed form has no value outside its domain
 		if !math.IsNaN(y) && !math.IsInf(y, 0) {
-			series.X, series.Y = append(series.X, xs[i]), append(series.Y, y)
+			series.X, series.Y = append(series.X, positions[i]), append(series.Y, y)
 		}
 	}
 	if len(series.X) == 0 {
 		return series, fmt.Errorf("%s has no value from x = %g to %g", r.Y, xs[0], xs[len(xs)-1])
+	}
+	if len(series.X) == 1 { // A line would be invisible.
+		series.Kind = figure.Points
 	}
 	return series, nil
 }

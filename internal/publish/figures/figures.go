@@ -16,6 +16,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
@@ -26,6 +27,8 @@ type drawer struct {
 	missing map[string]string // see [Outcome.Missing]
 	// quotes are nil for results without a workspace. Quoted lines and columns are then left out.
 	quotes map[string]lab.Quote
+
+	differences run.Once[[]sweep.Difference] // by definition; see [drawer.differencesFrom]
 }
 
 // Drawing is a figure or table with the cells it was drawn from.
@@ -187,11 +190,12 @@ func (s *sketch) draw(where map[string][]string) (figure.Figure, error) {
 	if s.spec.Kind == "map" {
 		return s.drawMap()
 	}
-	if s.spec.IsTradeOff() {
-		return s.drawTradeOff()
-	}
 	if err := s.keepComparable(where); err != nil {
 		return figure.Figure{}, err
+	}
+	s.flagFormulas()
+	if s.spec.IsTradeOff() {
+		return s.drawTradeOff()
 	}
 	draw := map[string]func() error{"xy": s.drawXY, "curve": s.drawCurves, "cdf": s.drawDistributions, "histogram": s.drawHistograms}[s.spec.Kind]
 	if s.spec.Kind == "dots" {
@@ -449,14 +453,14 @@ func (s *sketch) firstMeasure() string {
 	return value
 }
 
-// ticks name the levels of an x axis that has no numbers.
+// ticks name the levels of an x axis of categories.
 func (s *sketch) ticks() []figure.Tick {
 	at, _ := s.Plan.Axes.Find(s.spec.X)
+	if sweep.IsNumeric(s.Plan.Axes[at]) {
+		return nil
+	}
 	var ticks []figure.Tick
 	for i, level := range s.Plan.Axes[at].Levels {
-		if _, numeric := level.Number(); numeric {
-			return nil
-		}
 		ticks = append(ticks, figure.Tick{Value: float64(i), Label: s.levelText(s.spec.X, level)})
 	}
 	return ticks

@@ -42,7 +42,7 @@ func Evaluator(l *lab.Lab) func(*run.Plan) (*Outcome, error) {
 func OutcomeOf(results *run.Results) (*Outcome, error) { return outcomeWithQuotes(results, nil) }
 
 func outcomeWithQuotes(results *run.Results, quotes map[string]lab.Quote) (o *Outcome, err error) {
-	r := &drawer{judge.EvidenceOf(results), map[string]string{}, quotes}
+	r := &drawer{Evidence: judge.EvidenceOf(results), missing: map[string]string{}, quotes: quotes}
 	o = &Outcome{Plan: results.Plan, results: r, Missing: r.missing}
 	if o.Figures, err = r.figures(); err != nil {
 		return nil, err

@@ -4,10 +4,14 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 // After --set or extends changes an experiment, its published values may describe a different setup than the one that ran.
@@ -21,6 +25,19 @@ func (r *drawer) design(section, freeAxis string) (*judge.Design, error) {
 		return nil, nil
 	}
 	return judge.DesignOf(r.Plan, publisher, freeAxis)
+}
+
+// compare is [judge.Design.Compare], except that it ignores overrides that leave every setting as it was, such as a
+// default that is written out.
+func (r *drawer) compare(design *judge.Design, sources []string, filter map[string][]string, fixed []string) *judge.Difference {
+	found, published := design.Compare(sources, filter, fixed), design.Published().Plan
+	if found == nil || found.Levels || published.Profile != r.Plan.Profile || r.Plan.NewAxes(published.Definition) != nil {
+		return found
+	}
+	if !slices.ContainsFunc(r.differencesFrom(published.Definition), func(c sweep.Difference) bool { return c.Axis == "" && c.Key != "world" }) {
+		return nil
+	}
+	return found
 }
 
 // leftOutNote says in a caption why published numbers are not shown.
@@ -57,7 +74,7 @@ func (r *drawer) comparable(spec define.TableSpec, rows []tableLine) (define.Tab
 		if !slices.ContainsFunc(spec.Columns, func(c define.ColumnSpec) bool { return slices.ContainsFunc(c.Published, row.has) }) {
 			continue
 		}
-		if found := design.Compare(measured, narrowed(where, row.fixed), spec.Rows); found != nil {
+		if found := r.compare(design, measured, narrowed(where, row.fixed), spec.Rows); found != nil {
 			why, rows[i].isUnpublished = cmp.Or(why, found), true
 		} else {
 			kept = append(kept, row)
@@ -98,10 +115,12 @@ func narrowed(where map[string][]string, fixed map[string]define.Level) map[stri
 	return filter
 }
 
-// keepComparable removes the figure's published series whose setup has changed, and says why in its caption. where is the
-// filter that selects the figure's configurations.
+// keepComparable removes the figure's published series and lines whose setup has changed, and says why in its caption.
+// It moves the other points to their configurations. where is the filter that selects the figure's configurations.
 func (s *sketch) keepComparable(where map[string][]string) error {
-	if len(s.spec.Published) == 0 {
+	hasPoints := len(s.spec.Published) > 0
+	isPublished := func(r define.ReferenceSpec) bool { return showsPublishedValue(r, hasPoints) }
+	if !hasPoints && !slices.ContainsFunc(s.spec.Reference, isPublished) {
 		return nil
 	}
 	free := ""
@@ -109,48 +128,67 @@ func (s *sketch) keepComparable(where map[string][]string) error {
 		free = s.spec.X
 	}
 	design, err := s.design("figures", free)
-	if design == nil {
+	if err != nil {
 		return err
 	}
-	// original is the figure as it would be without the changes from --set or extends.
-	original := &sketch{drawer: &drawer{Evidence: design.Published()}, spec: s.spec, fixed: s.fixed}
-	original.cells = original.Plan.Match(original.Plan.All(), design.PublishedFilter(where))
-	var kept []define.PublishedSpec
 	var why *judge.Difference
+	// applies reports whether a published series or line has any configuration in this figure, and all are unchanged.
+	applies := func(style string, own map[string][]string) bool {
+		if design == nil {
+			return true
+		}
+		// original is the figure as it would be without the changes from --set or extends.
+		original := &sketch{drawer: &drawer{Evidence: design.Published()}, spec: s.spec, fixed: s.fixed}
+		original.cells = original.Plan.Match(original.Plan.All(), design.PublishedFilter(where))
+		drawn, found := s.compareLines(design, original.linesOf(style, own), where)
+		if found != nil || len(original.cells) == 0 {
+			why = cmp.Or(why, found, &judge.Difference{})
+			return false
+		}
+		return drawn
+	}
+	var kept []define.PublishedSpec
 	for _, p := range s.spec.Published {
 		own, err := s.Plan.Filter(p.Where)
 		if err != nil {
 			return err
 		}
-		if len(s.Plan.Match(s.cells, own)) == 0 {
-			continue // The series belongs to another facet.
-		}
-		drawn, found := s.compareLines(design, original.linesOf(p, own), where)
-		if found != nil || len(original.cells) == 0 {
-			why = cmp.Or(why, found, &judge.Difference{})
+		isElsewhere := len(s.Plan.Match(s.cells, own)) == 0 // The series belongs to another facet.
+		if design != nil && isElsewhere || !applies(p.Style, own) {
 			continue
 		}
-		if drawn && s.spec.Kind == "xy" && free == "" {
-			p.Points = s.atOwnTicks(p.Points, original)
-		}
-		if drawn && len(p.Points) > 0 {
+		if p.Points = s.placePoints(p.Points); len(p.Points) > 0 {
 			kept = append(kept, p)
 		}
 	}
-	if s.spec.Published = kept; why != nil {
-		s.note = leftOutNote(kept != nil, why)
+	s.spec.Published = kept
+	s.spec.Reference = slices.DeleteFunc(slices.Clone(s.spec.Reference), func(r define.ReferenceSpec) bool { return isPublished(r) && !applies(r.Style, nil) })
+	if why != nil {
+		s.note = leftOutNote(kept != nil || slices.ContainsFunc(s.spec.Reference, isPublished), why)
 	}
 	return nil
 }
 
+var (
+	saysPublished = regexp.MustCompile(`(?i)\bpublished\b`)
+	saysPaper     = regexp.MustCompile(`(?i)\bpaper\b|\bet al\b|\breported\b`)
+)
+
+// showsPublishedValue reports whether a reference line is a result from the literature, and not a prediction. No key says
+// so. It is one if its label does, or if it is a plain number in a figure that has published points or a label that cites a paper.
+func showsPublishedValue(r define.ReferenceSpec, hasPoints bool) bool {
+	_, err := strconv.ParseFloat(strings.TrimSpace(r.Y), 64)
+	return saysPublished.MatchString(r.Label) || err == nil && (hasPoints || saysPaper.MatchString(r.Label))
+}
+
 // linesOf returns the measured lines that a published series is compared with: those with a configuration that matches
 // where. If some of them have the series' style, it returns only those.
-func (s *sketch) linesOf(p define.PublishedSpec, where map[string][]string) []lineCells {
+func (s *sketch) linesOf(style string, where map[string][]string) []lineCells {
 	if len(s.cells) == 0 {
 		return nil
 	}
 	lines := slices.DeleteFunc(s.lines(), func(l lineCells) bool { return len(s.Plan.Match(l.cells, where)) == 0 })
-	if alike := slices.DeleteFunc(slices.Clone(lines), func(l lineCells) bool { return l.style != p.Style }); len(alike) > 0 {
+	if alike := slices.DeleteFunc(slices.Clone(lines), func(l lineCells) bool { return l.style != style }); len(alike) > 0 {
 		return alike
 	}
 	return lines
@@ -173,7 +211,7 @@ func (s *sketch) compareLines(design *judge.Design, lines []lineCells, where map
 			if len(s.Plan.Match(s.cells, filter)) == 0 {
 				continue
 			}
-			if found := design.Compare([]string{s.spec.Expression(l.line)}, filter, slices.Collect(maps.Keys(fixed))); found != nil {
+			if found := s.compare(design, []string{s.spec.Expression(l.line)}, filter, slices.Collect(maps.Keys(fixed))); found != nil {
 				return true, found
 			}
 			drawn = true
@@ -182,23 +220,50 @@ func (s *sketch) compareLines(design *judge.Design, lines []lineCells, where map
 	return drawn, nil
 }
 
-// atOwnTicks repositions published points on a categorical x axis whose values may have been reordered or removed. It
-// converts each x from the category's index in the original figure to its index in this one, and drops the points of removed
-// categories.
-func (s *sketch) atOwnTicks(points [][]float64, original *sketch) (moved [][]float64) {
-	theirs, err := original.Plan.Axes.Find(s.spec.X)
-	if err != nil {
-		return nil
+// placePoints moves published points to where their configurations are on this figure's x axis, and drops those whose
+// configurations it lacks. A profile, --set or an extension may have removed or reordered categories, or replaced
+// percentages with plain numbers. If the axis had numbers and still does, every point stays where it is.
+func (s *sketch) placePoints(points [][]float64) (placed [][]float64) {
+	at, err := s.Plan.Axes.Find(s.spec.X)
+	if err != nil || s.spec.Kind != "xy" {
+		return points
 	}
-	ours, _ := s.Plan.Axes.Find(s.spec.X)
+	theirs := listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, points)
+	isNumeric, ours := sweep.IsNumeric(theirs), s.Plan.Axes[at]
+	if isNumeric && sweep.IsNumeric(ours) {
+		return points
+	}
 	for _, point := range points {
-		levels, was := original.Plan.Axes[theirs].Levels, int(math.Round(point[0]))
-		if was < 0 || was >= len(levels) {
+		name := define.Normalize(point[0])
+		position := math.Round(point[0]) // An author may shift a point a little, to set it beside a bar.
+		if !isNumeric {
+			if position < 0 || int(position) >= len(theirs.Levels) {
+				continue
+			}
+			name = theirs.Levels[int(position)].Name
+		}
+		now := slices.IndexFunc(ours.Levels, func(l define.Level) bool { return define.Normalize(l.Name) == define.Normalize(name) })
+		if now < 0 {
 			continue
 		}
-		if now := slices.IndexFunc(s.Plan.Axes[ours].Levels, func(l define.Level) bool { return l.Name == levels[was].Name }); now >= 0 {
-			moved = append(moved, append([]float64{point[0] + float64(now-was)}, point[1:]...))
+		x := float64(now)
+		if sweep.IsNumeric(ours) {
+			x, _ = ours.Levels[now].Number()
+		} else if !isNumeric {
+			x = point[0] + (x - position)
 		}
+		placed = append(placed, append([]float64{x}, point[1:]...))
 	}
-	return moved
+	return placed
+}
+
+// listPublishedAxis returns the axis whose positions some published points refer to. That is the standard profile's, whose
+// figure the author publishes. If it is too short for the points, it is the axis as the sweep section lists it.
+func listPublishedAxis(publisher *define.Definition, name string, points [][]float64) define.Axis {
+	standard, _ := publisher.AxesIn(define.Standard) // checked when the definition was read
+	at, err := standard.Find(name)
+	if err == nil && !slices.ContainsFunc(points, func(point []float64) bool { return math.Round(point[0]) >= float64(len(standard[at].Levels)) }) {
+		return standard[at]
+	}
+	return publisher.EveryLevel(define.Axis{Name: name})
 }

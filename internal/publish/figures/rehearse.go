@@ -21,7 +21,7 @@ func Prepare(l *lab.Lab, plans []*run.Plan) ([]string, error) {
 	notes, err := run.Each(lab.Experiments(plans), func(p *run.Plan) ([]string, error) {
 		if d := p.Definition; l.Swimlab == "" && !d.Loose() && !p.Overridden { // To save time, skip cached built-in experiments.
 			if size, err := l.Size(d); err != nil || size.Pending == 0 {
-				return nil, err
+				return Warnings(p), err
 			}
 		}
 		notes, err := rehearse(l, p)
@@ -62,6 +62,7 @@ func rehearse(l *lab.Lab, p *run.Plan) (notes []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+	notes = Warnings(p)
 	if d := p.Definition; p.Profile.Binding() || p.Overridden || d.Base() != nil { // A plain smoke run is expected to leave things out.
 		for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
 			how := "left out"

@@ -9,6 +9,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -185,13 +186,15 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 	if err != nil {
 		return d, "", err
 	}
-	return r.tableOf(spec, cells)
+	d, why, err = r.tableOf(spec, cells)
+	d.What.Caveat = joinSentences(d.What.Caveat, r.describeDoubts(spec))
+	return d, why, err
 }
 
 // tableOf fills a table from some cells. If its columns are points of a curve, a row has no value after its curve's end.
 func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoint) (d Drawing[table.Table], why string, err error) {
 	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
-	written := len(spec.Rows)
+	written, writtenNotes := len(spec.Rows), len(spec.Notes)
 	h := r.tableHeading(spec)
 	author := r.Plan.Definition.AuthorOf(h.section)
 	widened := slices.DeleteFunc(r.Plan.WidenedAxes(author), func(axis string) bool { return slices.Contains(h.visibleAxes, axis) })
@@ -216,7 +219,10 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 	}
 	t := table.Table{ID: name, Columns: columns, Whole: spec.Whole, Provenance: r.provenance(cells)}
 	t.Title, t.Caption = r.describeChanges(r.tableHeading(spec))
-	for _, note := range spec.Notes {
+	for i, note := range spec.Notes {
+		if i < writtenNotes && sweep.HasNumber(note) && isOutdatedBy(note, r.differencesFrom(author)) {
+			note = "Original note: " + note
+		}
 		t.Notes = append(t.Notes, provenance.OneLine(note))
 	}
 	var places []*judge.Evaluation

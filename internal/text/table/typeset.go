@@ -6,29 +6,55 @@ import (
 )
 
 // LaTeX is the table as a tabular with the rules of the booktabs package. It
-// brings no float and no caption: the paper that includes it has its own.
+// brings no float and no caption: the paper that includes it has its own. A wide table has
+// each interval below its value, and headings of several lines.
 func (t Table) LaTeX() (string, error) {
 	if err := t.Validate(); err != nil {
 		return "", err
 	}
 	var b strings.Builder
 	b.WriteString("% table: " + t.ID + "\n" + t.Provenance.Comments("% ") + `\begin{tabular}{`)
-	for i := range t.Columns {
-		b.WriteString(string(t.align(i)[0])) // l or r
+	layout := t.layOutForPrint()
+	for _, align := range layout.aligns {
+		b.WriteString(string(align[0])) // l or r
 	}
 	b.WriteString("}\n\\toprule\n")
-	for i, row := range t.texts(Cell.typeset, EscapeLaTeX) {
-		b.WriteString(strings.Join(row, " & ") + " \\\\\n")
+	for i, row := range layout.rows {
+		cells := make([]string, len(row))
+		for k, cell := range row {
+			cells[k] = cell.latex(layout.aligns[k], i == 0)
+		}
+		b.WriteString(strings.Join(cells, " & ") + " \\\\\n")
 		if i == 0 {
 			b.WriteString("\\midrule\n")
 		}
 	}
 	b.WriteString("\\bottomrule\n")
 	if t.Caveat != "" {
-		fmt.Fprintf(&b, "\\multicolumn{%d}{p{0.9\\linewidth}}{\\footnotesize %s} \\\\\n", len(t.Columns), EscapeLaTeX(t.Caveat))
+		fmt.Fprintf(&b, "\\multicolumn{%d}{p{0.9\\linewidth}}{\\footnotesize %s} \\\\\n", len(layout.aligns), EscapeLaTeX(t.Caveat))
 	}
 	b.WriteString("\\end{tabular}\n")
 	return b.String(), nil
+}
+
+// latex sets a cell of several lines as a tabular of its own, which needs no package. Headings line up at their last
+// line, and other cells at their first.
+func (c printedCell) latex(align Align, isHeading bool) string {
+	var lines []string
+	for _, line := range c.lines {
+		lines = append(lines, EscapeLaTeX(line))
+	}
+	for _, line := range c.small {
+		lines = append(lines, `\footnotesize `+EscapeLaTeX(line))
+	}
+	if len(lines) == 1 {
+		return lines[0]
+	}
+	anchor := "t"
+	if isHeading {
+		anchor = "b"
+	}
+	return fmt.Sprintf(`\begin{tabular}[%s]{@{}%s@{}}%s\end{tabular}`, anchor, align[:1], strings.Join(lines, `\\`))
 }
 
 // Typst is the table as a call of Typst's table function, with rules above,

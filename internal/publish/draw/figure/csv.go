@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"encoding/csv"
 	"fmt"
+	"math"
 	"regexp"
+	"slices"
+	"strconv"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -14,7 +17,7 @@ import (
 // CSV is the figure's data in long form, one line a point, every number in its
 // shortest exact text, also those that a log axis has no place for. Lines that begin with
 // "# " say what the columns hold and where the data comes from; low and high are empty
-// where there is no interval.
+// where there is no interval. On an axis of categories, x is a position, and a last column names it.
 func (f Figure) CSV() ([]byte, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err
@@ -38,7 +41,7 @@ func (f Figure) CSV() ([]byte, error) {
 	comment("low, high", f.bounds())
 	comment("watermark", f.Watermark)
 	out.WriteString(spreadsheet.Comments(f.Provenance.Comments("# ")))
-	rows := f.rows()
+	rows := f.X.nameCategories(f.rows())
 	for i, row := range rows {
 		rows[i] = spreadsheet.Row(row)
 	}
@@ -47,6 +50,28 @@ func (f Figure) CSV() ([]byte, error) {
 		return nil, fmt.Errorf("figure %s: %w", f.ID, err)
 	}
 	return append(out.Bytes(), hashFirst.ReplaceAll(body.Bytes(), []byte(`"$0"`))...), nil
+}
+
+// nameCategories adds the column x_label to the rows of a figure whose x axis has named ticks. The label is empty for a
+// formula's points between the ticks. A published point belongs to the nearest tick, because it may be set beside a bar.
+func (a Axis) nameCategories(rows [][]string) [][]string {
+	x, role := slices.Index(rows[0], "x"), slices.Index(rows[0], "role")
+	if a.Ticks == nil || x < 0 || role < 0 {
+		return rows
+	}
+	rows[0] = append(rows[0], "x_label")
+	for i, row := range rows[1:] {
+		position, _ := strconv.ParseFloat(row[x], 64) // written without rounding
+		if row[role] == string(Published) {
+			position = math.Round(position)
+		}
+		label := ""
+		if at := slices.IndexFunc(a.Ticks, func(t Tick) bool { return t.Value == position }); at >= 0 {
+			label = a.Ticks[at].Label
+		}
+		rows[i+1] = append(row, label)
+	}
+	return rows
 }
 
 // hashFirst is a first cell such as "#helpers", which without quotes would begin a comment.

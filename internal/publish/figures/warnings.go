@@ -1,0 +1,60 @@
+package figures
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
+)
+
+// Warnings says where a plan's figures and tables may mislead their reader. It needs no results.
+func Warnings(p *run.Plan) (warnings []string) {
+	r, d := &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: p}}}, p.Definition
+	add := func(key string, texts ...string) {
+		for _, text := range texts {
+			warnings = append(warnings, fmt.Sprint("Warning: ", d.Blame(key, "%s", text)))
+		}
+	}
+	for i, spec := range d.Figures {
+		where, err := p.Filter(spec.Where)
+		s := &sketch{drawer: r, spec: spec, fixed: map[string]define.Level{}, cells: p.Match(p.All(), where)}
+		if err != nil || len(s.cells) == 0 { // Drawing reports why there is no such figure.
+			continue
+		}
+		key := fmt.Sprintf("figures.%d", i)
+		x, y := s.warnOfUnits()
+		add(key+".x_axis", x...)
+		add(key+".y_axis", y...)
+		for k, reference := range spec.Reference {
+			if spec.Kind == "xy" && usesX(reference) && s.ticks() != nil && s.fractionsOfTicks() == nil {
+				add(fmt.Sprintf("%s.reference.%d.y", key, k), fmt.Sprintf("the values of %s are categories, so x is their position (0, 1, 2, and so on) "+
+					"and not their value; sweep plain numbers, or write the formula without x", spec.X))
+			}
+		}
+	}
+	for _, section := range []string{"figures", "tables"} {
+		for _, text := range r.describeOutdatedLabels(section, labelsOf(d, section)) {
+			warnings = append(warnings, fmt.Sprintf("Warning: %s To choose other labels, write your own `%s` in a definition that extends %s.",
+				strings.ToLower(text[:1])+text[1:], section, d.AuthorOf(section).ID))
+		}
+	}
+	return warnings
+}
+
+// labelsOf returns the distinct labels of a definition's figures or tables.
+func labelsOf(d *define.Definition, section string) (labels []string) {
+	if section == "figures" {
+		for _, spec := range d.Figures {
+			labels = append(labels, labelsOfFigure(spec)...)
+		}
+	} else {
+		for _, spec := range d.Tables {
+			labels = append(labels, labelsOfTable(spec)...)
+		}
+	}
+	slices.Sort(labels)
+	return slices.Compact(labels)
+}
