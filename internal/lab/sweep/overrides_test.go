@@ -118,9 +118,10 @@ func checkOverride(t *testing.T, p *run.Plan, base *define.Definition, path, val
 	}
 	assert.Contains(t, warnings, path+" is used in "+scope, about)
 	for _, difference := range p.DifferencesFrom(base) {
-		if difference.Key == path && difference.Now == value {
-			assert.Positive(t, used, about)
-			assert.Contains(t, difference.Scope, scope, about)
+		if difference.Key == path && slices.Equal(difference.Now, []string{value}) {
+			listed := countListed(p.ListSettings(), path, value)
+			assert.Positive(t, listed, about)
+			assert.Contains(t, difference.Scope, fmt.Sprintf("%d of %d configuration", listed, len(p.Cells)), about)
 		}
 	}
 	return false

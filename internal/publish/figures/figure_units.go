@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -68,7 +69,7 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 			y = append(y, s.compareUnits(s.metricAxis(s.spec.YAxis, line), line.Value, unit, true)...)
 		case s.spec.Kind == "dots":
 			panel := own.yAxis()
-			panel.Label = line.Label
+			panel.Label = cmp.Or(s.spec.YAxis.Label, line.Label)
 			y = append(y, s.compareUnits(panel, line.Value, unit, true)...)
 		case s.spec.Kind == "cdf" || s.spec.Kind == "histogram":
 			x = append(x, s.compareUnits(s.xAxis(), line.Value, unit, false)...)

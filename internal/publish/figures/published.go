@@ -123,8 +123,8 @@ func (s *sketch) keepComparable(where map[string][]string) error {
 	if !hasPoints && !slices.ContainsFunc(s.spec.Reference, isPublished) {
 		return nil
 	}
-	free := ""
-	if s.spec.Kind == "xy" && s.ticks() == nil {
+	free := "" // Other values on the x axis don't change what a point means; see [sketch.placePoints].
+	if s.spec.HasPoints() {
 		free = s.spec.X
 	}
 	design, err := s.design("figures", free)
@@ -200,7 +200,7 @@ func (s *sketch) compareLines(design *judge.Design, lines []lineCells, where map
 	published := design.Published().Plan
 	for _, l := range lines {
 		points := []map[string]define.Level{l.fixed}
-		if at, err := published.Axes.Find(s.spec.X); err == nil && s.spec.Kind == "xy" {
+		if at, err := published.Axes.Find(s.spec.X); err == nil && s.spec.HasPoints() {
 			points = nil
 			for _, of := range published.Split(l.cells, at) {
 				points = append(points, with(l.fixed, s.spec.X, of.Level))
@@ -225,7 +225,7 @@ func (s *sketch) compareLines(design *judge.Design, lines []lineCells, where map
 // percentages with plain numbers. If the axis had numbers and still does, every point stays where it is.
 func (s *sketch) placePoints(points [][]float64) (placed [][]float64) {
 	at, err := s.Plan.Axes.Find(s.spec.X)
-	if err != nil || s.spec.Kind != "xy" {
+	if err != nil || !s.spec.HasPoints() {
 		return points
 	}
 	theirs := listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, points)

@@ -13,7 +13,7 @@ import (
 const (
 	columnWidth   = 229.0 // of one of two columns
 	pageWidth     = 345.0 // of the text on a page with one column
-	columnPadding = 12.0
+	columnPadding = 12
 	smallScale    = 0.85 // the width of \footnotesize, relative to the normal size
 )
 
@@ -27,27 +27,31 @@ type printedCell struct{ lines, small []string }
 type printLayout struct {
 	aligns []Align
 	rows   [][]printedCell
+	// isTight halves the space between the columns, and removes it at the edges.
+	isTight bool
 }
 
 // layOutForPrint returns the layout with the fewest line breaks that fits a column, or else the page. If there is none,
 // it returns the narrowest.
 func (t Table) layOutForPrint() (layout printLayout) {
-	const widest, readable, cramped = 40, 10, 4 // the lengths of lines, in characters
+	const widest, readable, cramped = 40, 10, 6 // the lengths of lines, in characters
 	if layout = t.layOut(false, 0, false); layout.width() <= columnWidth {
 		return layout
 	}
 	isTall := len(t.Rows) > tallestStack
 	for _, attempt := range []struct {
-		stacks, wrapsCells bool
-		shortest           int
-		room               float64
+		stacks, wrapsCells, isTight bool
+		shortest                    int
+		room                        float64
 	}{
-		{!isTall, false, readable, columnWidth},
-		{!isTall, false, readable, pageWidth},
-		{true, true, cramped, pageWidth},
+		{stacks: !isTall, shortest: readable, room: columnWidth},
+		{stacks: !isTall, shortest: readable, room: pageWidth},
+		{stacks: true, wrapsCells: true, shortest: readable, room: pageWidth},
+		{stacks: true, wrapsCells: true, isTight: true, shortest: cramped, room: pageWidth},
 	} {
 		for length := widest; length >= attempt.shortest; length-- {
-			if layout = t.layOut(attempt.stacks, length, attempt.wrapsCells); layout.width() <= attempt.room {
+			layout = t.layOut(attempt.stacks, length, attempt.wrapsCells)
+			if layout.isTight = attempt.isTight; layout.width() <= attempt.room {
 				return layout
 			}
 		}
@@ -78,6 +82,9 @@ func (t Table) layOut(stacks bool, length int, wrapsCells bool) printLayout {
 			}
 			for _, line := range cell.lines {
 				longest = max(longest, utf8.RuneCountInString(line))
+			}
+			if stacks && k+1 < len(row) && t.Columns[k+1].Interval { // Its characters are about two thirds as wide as a heading's.
+				longest = max(longest, utf8.RuneCountInString(row[k+1].shown)*2/3)
 			}
 			l.rows[i+1] = append(l.rows[i+1], cell)
 		}
@@ -115,9 +122,12 @@ func (l printLayout) width() (total float64) {
 				widest = max(widest, smallScale*estimateWidth(line))
 			}
 		}
-		total += widest + columnPadding
+		total += widest
 	}
-	return total
+	if l.isTight {
+		return total + float64((len(l.aligns)-1)*columnPadding/2)
+	}
+	return total + float64(len(l.aligns)*columnPadding)
 }
 
 // estimateWidth rounds up the widths of Computer Modern's characters, so that a layout that seems to fit does.

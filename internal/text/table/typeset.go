@@ -15,8 +15,14 @@ func (t Table) LaTeX() (string, error) {
 	var b strings.Builder
 	b.WriteString("% table: " + t.ID + "\n" + t.Provenance.Comments("% ") + `\begin{tabular}{`)
 	layout := t.layOutForPrint()
-	for _, align := range layout.aligns {
-		b.WriteString(string(align[0])) // l or r
+	letters := make([]string, len(layout.aligns))
+	for k, align := range layout.aligns {
+		letters[k] = string(align[0]) // l or r
+	}
+	if layout.isTight {
+		b.WriteString("@{}" + strings.Join(letters, `@{\hspace{\tabcolsep}}`) + "@{}")
+	} else {
+		b.WriteString(strings.Join(letters, ""))
 	}
 	b.WriteString("}\n\\toprule\n")
 	for i, row := range layout.rows {
