@@ -32,13 +32,13 @@ func TestDifferencesAreThoseOfTheResolvedSettings(t *testing.T) {
 			"system.lifeguard.lha_probe: [false] to [true]",
 			"system.lifeguard.lha_suspicion: [false] to [true] 6 of 9 configurations",
 		},
-		{fig4, "network: {loss: 0.1}", "protocol_period=2000ms"}:                    nil, // other spellings of the original values
-		{fig3b, "", "preset=lan update=suspicion"}:                                  {"system.preset: [paper] to [lan]", "update: [infection suspicion goodbye] to [suspicion]"},
-		{fig4, "", "loss=10%,40%"}:                                                  {"network.loss: [10%] to [10% 40%]"},
-		{"joining/fan-out", "system: {layers: [patience]}", ""}:                     {"system.layers: [] to [[patience]]"},
-		{"joining/fan-out", "system: {layers: [{patience: {for: 9s}}]}", ""}:        {"system.layers: [] to [[patience]]", "system.layers.patience.for: [] to [9s]"},
-		{fig4, "sweep: {variant: [{name: basic, set: {network.loss: 1%}}]}", ""}:    {"network.loss: [10%] to [1%] 2 of 6 configurations"},
-		{fig4, "sweep: {own: [{name: a}, {name: b, set: {network.loss: 1%}}]}", ""}: {"own: [] to [a b]"},
+		{fig4, "network: {loss: 0.1}", "protocol_period=2000ms"}:                                 nil, // other spellings of the original values
+		{fig3b, "", "preset=lan update=suspicion"}:                                               {"system.preset: [paper] to [lan]", "update: [infection suspicion goodbye] to [suspicion]"},
+		{fig4, "", "loss=10%,40%"}:                                                               {"network.loss: [10%] to [10% 40%]"},
+		{"joining/fan-out", "system: {layers: [patience]}", ""}:                                  {"system.layers: [] to [[patience]]"},
+		{"joining/fan-out", "system: {layers: [{patience: {for: 9s}}]}", ""}:                     {"system.layers: [] to [[patience]]", "system.layers.patience.for: [] to [9s]"},
+		{fig4, "sweep: {variant: [{name: basic, extends: basic, set: {network.loss: 1%}}]}", ""}: {"network.loss: [10%] to [1%] 2 of 6 configurations"},
+		{fig4, "sweep: {own: [{name: a}, {name: b, set: {network.loss: 1%}}]}", ""}:              {"own: [] to [a b]"},
 		{fig4, "run: {duration: 99s}\nfaults: [{at: 3.6s, join: {members: 16, every: 5.03s, via: random}}, {at: 90s, crash: {members: 1}}]\n" +
 			"sweep: {variant: [null, {name: mine, set: {faults.1.crash.members: 2}}]}", ""}: {
 			"faults.1.at: [] to [90s]", "faults.1.crash.members: [] to [2]", "run.duration: [175s] to [99s]", "variant: [basic infection suspicion] to [mine]",
