@@ -46,7 +46,7 @@ func (f Figure) Chart() (Chart, error) {
 	if f.Panels != nil {
 		return f.chartPanels(id)
 	}
-	legend := opts.Legend{Show: opts.Bool(len(f.Series) > 1), Left: "10", Right: "100", Top: "4", Data: legendSamples(looks)}
+	legend := opts.Legend{Show: opts.Bool(len(f.Series) > 1 && (f.Dots == nil || !f.Dots.IsList)), Left: "10", Right: "100", Top: "4", Data: legendSamples(looks)}
 	fill := f.fillChart
 	if f.Map != nil {
 		legend.Right = "10"

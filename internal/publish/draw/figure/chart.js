@@ -205,10 +205,10 @@ var swimlab = (function () {
   }
 
   // across is the interval of a dot plot's mark. Rows are [x, y, low, high, text].
-  function across(color) {
+  function across(color, width) {
     return function (params, api) {
       var low = api.coord([api.value(2), api.value(1)]), high = api.coord([api.value(3), api.value(1)]);
-      return { type: "line", style: { stroke: color, lineWidth: 1.2 }, shape: { x1: low[0], y1: low[1], x2: high[0], y2: high[1] } };
+      return { type: "line", style: { stroke: color, lineWidth: width }, shape: { x1: low[0], y1: low[1], x2: high[0], y2: high[1] } };
     };
   }
 
@@ -240,22 +240,27 @@ var swimlab = (function () {
   function pointTip(p) { return dot(p) + "<b>" + html(p.value[2]) + "</b><br>" + html(p.value[3]) + "<br>" + html(p.value[4]); }
 
   /**
-   * fitPanels fills a figure's box with a heading and a chart for each panel.
+   * fitPanels fills a figure's box with a heading and a chart for each panel. Plots of series stand side by side if they fit.
    * @param {HTMLElement} box
    * @param {{title: string, option: object, chart?: object}[]} panels
    */
   function fitPanels(box, panels) {
     box.firstChild.style.display = "none"; // the figure's own chart is empty
     box.style.height = "auto";
+    var fits = panels[0].option.dataZoom ? Math.max(1, Math.floor(box.clientWidth / 340)) : 1;
+    var columns = Math.ceil(panels.length / Math.ceil(panels.length / fits));
     panels.forEach(function (panel) {
       if (!panel.chart) {
-        var heading = box.appendChild(document.createElement("div")), area = box.appendChild(document.createElement("div"));
+        var cell = box.appendChild(document.createElement("div"));
+        cell.style.cssText = "display: inline-block; vertical-align: bottom; overflow: hidden; width: 100%";
+        var heading = cell.appendChild(document.createElement("div")), area = cell.appendChild(document.createElement("div"));
         heading.textContent = panel.title;
         heading.style.cssText = "font: bold 14px sans-serif; color: #222222; padding: 10px 10px 0";
         area.style.height = "28rem";
         panel.chart = echarts.init(area, null, { renderer: "svg" });
         panel.chart.setOption(panel.option);
       }
+      panel.chart.getDom().parentNode.style.width = 100 / columns + "%";
       panel.chart.resize();
       fit(panel.chart, panel.option);
     });

@@ -7,21 +7,20 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
-
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // Dots is a dot plot: named rows that run through panels side by side. Each series has its own
-// height within a row, so that no mark hides another.
+// height within a row, so that no mark hides another. A published series runs through the middle, behind the others.
 type Dots struct {
 	Rows   []string
 	Panels []DotPanel
 	// FillsPage widens the panels if they would leave a part of the page empty.
 	FillsPage bool
+	// IsList says that there is one panel with one dot in each row. The dots get their values, and need no legend.
+	IsList bool
 }
 
 // DotPanel shows one quantity. All panels have the same series, in the same order. The X of a
@@ -41,22 +40,30 @@ type DotLimit struct {
 // Lengths of a dot plot, in points.
 const (
 	dotPanelWidth = 116.0
+	leastDotPanel = 84.0
 	dotPanelAir   = 6.0 // between a panel's frame and the ends of its axis
 	dotPanelGap   = 8.0
-	dotPitch      = 5.4 // from one series to the next, within a row
-	dotMarkRadius = 2.0
-	dotTitleRows  = 2 * legendSize * lineSpacing
+	dotPitch      = 5.8 // from one series to the next, within a row
+	dotMarkRadius = 2.2
+	dotTitleRow   = legendSize * lineSpacing
+	dotListRow    = 26.0 // has room for a value above the dot
 	dotTickRow    = 13.0
 )
+
+// dotOverhang is how far the frame of a panel lies beyond each end of its axis, at most, as a fraction of the axis.
+const dotOverhang = 0.09
 
 // series merges each series across the panels, so that it gets one legend entry and one style.
 func (d Dots) series() (all []Series) {
 	for _, panel := range d.Panels {
 		for i, s := range panel.Series {
 			if i == len(all) {
-				all = append(all, Series{Name: s.Name, Key: s.Key, Kind: Points})
+				all = append(all, Series{Name: s.Name, Key: s.Key, Role: s.Role, Kind: Points, Bars: s.Bars})
 			}
 			all[i].X, all[i].Y = append(all[i].X, s.X...), append(all[i].Y, s.Y...)
+			if s.Role == Published { // The legend and the small print show whether it has intervals.
+				all[i].Low, all[i].High = append(all[i].Low, s.Low...), append(all[i].High, s.High...)
+			}
 		}
 	}
 	return all
@@ -115,6 +122,8 @@ type placedDot struct {
 	at, low, high float64
 	depth         float64 // in rows, from the top
 	text          string  // the row, the value and its interval
+	value         string
+	beyond        int // -1 or 1 if the value is below or above a fixed end of the axis, where an arrow points to it
 }
 
 // place lays out one panel of a dot plot, converting its ticks, values and
@@ -124,7 +133,14 @@ func (d Dots) place(panel DotPanel) placedPanel {
 	placed := placedPanel{dots: make([][]placedDot, len(panel.Series))}
 	values, positive := span{math.Inf(1), math.Inf(-1)}, span{math.Inf(1), math.Inf(-1)}
 	zero := mark{0, "0"}
-	for _, s := range panel.Series {
+	onAxis := panel.Series
+	if d.sharesScale() {
+		onAxis = d.series()
+	}
+	for _, s := range onAxis {
+		if panel.Axis.Min != nil { // An interval that reaches 0 then ends at the axis's end, and needs no extra tick.
+			s.Low = nil
+		}
 		for _, v := range slices.Concat(s.Y, s.Low, s.High) {
 			values.include(v)
 		}
@@ -162,20 +178,31 @@ func (d Dots) place(panel DotPanel) placedPanel {
 		return portable.Round(start+float64((1-start)*max(0, min(1, share))), 1e4)
 	}
 	placed.limit = placeOf(panel.Limit.Value)
-	for _, m := range axis.marks(r, 3) {
+	for _, m := range axis.marks(r, int(d.panelWidth()/36)) {
 		if m.label != "" {
-			placed.addTick(mark{placeOf(m.value), m.label})
+			placed.addTick(mark{placeOf(m.value), m.label}, d.panelWidth())
 		}
 	}
 	for i, s := range panel.Series {
 		for k, v := range s.Y {
-			if axis.Min != nil && v < r.min && placeOf(v) == start || v > r.max {
-				continue // beyond a fixed end of the axis
+			dot := placedDot{at: placeOf(v), low: placeOf(v), high: placeOf(v), depth: s.X[k] + d.depthInRow(i), value: tickText(number.Rounded(v, 3))}
+			if v > r.max {
+				dot.beyond = 1
+			} else if v < r.min && dot.at == start {
+				dot.beyond = -1
 			}
-			dot := placedDot{at: placeOf(v), low: placeOf(v), high: placeOf(v), depth: s.X[k] + float64(i+1)/float64(len(panel.Series)+1)}
+			if dot.beyond != 0 {
+				dot.value = tickText(number.Rounded(v, 2))
+			}
 			dot.text = d.Rows[int(s.X[k])] + ": " + number.Rounded(v, 4)
 			if s.hasInterval() && s.Low[k] < s.High[k] {
 				dot.low, dot.high = placeOf(s.Low[k]), placeOf(s.High[k])
+				if s.Low[k] < r.min && dot.low == start && placed.gap == 0 { // An interval that is cut off runs on to the frame.
+					dot.low = -dotOverhang
+				}
+				if s.High[k] > r.max {
+					dot.high = 1 + dotOverhang
+				}
 				dot.text += fmt.Sprintf(" [%s, %s]", number.Rounded(s.Low[k], 4), number.Rounded(s.High[k], 4))
 			}
 			placed.dots[i] = append(placed.dots[i], dot)
@@ -185,84 +212,38 @@ func (d Dots) place(panel DotPanel) placedPanel {
 }
 
 // addTick adds a tick if its label has room beside the last one.
-func (p *placedPanel) addTick(m mark) {
+func (p *placedPanel) addTick(m mark, panelWidth float64) {
 	if n := len(p.ticks); n > 0 {
 		needed := findingStyle.Width(p.ticks[n-1].label+m.label).Points()/2 + 3
-		if (m.value-p.ticks[n-1].value)*(dotPanelWidth-2*dotPanelAir) < needed {
+		if (m.value-p.ticks[n-1].value)*(panelWidth-2*dotPanelAir) < needed {
 			return
 		}
 	}
 	p.ticks = append(p.ticks, m)
 }
 
-func (d Dots) rowHeight() float64 {
-	return float64(dotPitch * float64(max(2, len(d.Panels[0].Series)+1)))
+// sharesScale reports whether several panels have the same unit and the same fixed range.
+func (d Dots) sharesScale() bool {
+	first := d.Panels[0].Axis
+	return len(d.Panels) > 1 && !slices.ContainsFunc(d.Panels, func(p DotPanel) bool {
+		a := p.Axis
+		return a.Min == nil || a.Max == nil || *a.Min != *first.Min || *a.Max != *first.Max || a.Unit != first.Unit || a.Scale != first.Scale
+	})
 }
 
-// leastWidth returns the page width that fits the row names and all panels at their default width.
-func (d Dots) leastWidth() (width float64) {
-	for _, row := range d.Rows {
-		width = max(width, findingStyle.Width(row).Points())
-	}
-	width += 2*pageMargin + float64(float64(len(d.Panels))*(dotPanelWidth+dotPanelGap))
-	return math.Ceil(width) + dotPanelAir
+// countOurs counts the series that aren't published, among the first n.
+func (d Dots) countOurs(n int) int {
+	return countFunc(d.Panels[0].Series[:n], func(s Series) bool { return s.Role != Published })
 }
 
-func (d Dots) panelWidth() float64 {
-	if !d.FillsPage {
-		return dotPanelWidth
+// depthInRow returns where a series is drawn, from 0 at the top of a row to 1 at its bottom.
+func (d Dots) depthInRow(series int) float64 {
+	all := d.Panels[0].Series
+	switch {
+	case d.IsList:
+		return 0.68
+	case all[series].Role == Published:
+		return 0.5
 	}
-	return dotPanelWidth + max(0, pageWidth-d.leastWidth())/float64(len(d.Panels))
-}
-
-// size returns the page's size in points, without its title, legend and small print.
-func (d Dots) size() (width, height float64) {
-	return max(pageWidth, d.leastWidth()), dotTitleRows + 2*dotTickRow + float64(float64(len(d.Rows))*d.rowHeight())
-}
-
-func (p page) drawDots(c draw.Canvas) {
-	d, width := p.fig.Dots, p.fig.Dots.panelWidth()
-	s := ratioSheet{c: c, height: c.Max.Y.Points()}
-	y := func(depth float64) float64 { return dotTitleRows + dotTickRow + float64(depth*d.rowHeight()) }
-	top, bottom := y(0), y(float64(len(d.Rows)))
-	left := p.width - pageMargin - dotPanelAir - float64(float64(len(d.Panels))*(width+dotPanelGap))
-	for i := 0; i < len(d.Rows); i += 2 {
-		s.fill(bandShades[0], pageMargin, p.width-pageMargin, y(float64(i)), y(float64(i+1)))
-	}
-	watermark(p.fig.Watermark).Plot(c, nil)
-	for i, row := range d.Rows {
-		s.write(findingStyle, draw.XLeft, pageMargin+2, y(float64(i)+0.5), row)
-	}
-	for _, panel := range d.Panels {
-		left += dotPanelGap
-		x := func(place float64) float64 { return left + dotPanelAir + float64(place*(width-2*dotPanelAir)) }
-		title := fillLines(panel.Axis.Title(), legendStyle, width)
-		for i, line := range title {
-			s.write(legendStyle, draw.XCenter, x(0.5), dotTitleRows-float64((float64(len(title)-i)-0.5)*legendSize*lineSpacing), line)
-		}
-		placed := d.place(panel)
-		for _, tick := range placed.ticks {
-			s.line(bandShades[2], 0.4, x(tick.value), top, x(tick.value), bottom)
-			s.write(findingStyle, draw.XCenter, x(tick.value), top-dotTickRow/2, tick.label)
-			s.write(findingStyle, draw.XCenter, x(tick.value), bottom+dotTickRow/2, tick.label)
-		}
-		right := left + width
-		frame := []vg.Point{s.at(left, top), s.at(right, top), s.at(right, bottom), s.at(left, bottom), s.at(left, top)}
-		c.StrokeLines(draw.LineStyle{Color: axisColor, Width: 0.6}, frame)
-		if placed.gap > 0 {
-			gap := []vg.Point{s.at(x(placed.gap), top), s.at(x(placed.gap), bottom)}
-			c.StrokeLines(look{color: grey, width: 0.6, dash: dotted}.lineStyle(), gap)
-		}
-		for _, row := range panel.Limit.Rows {
-			limit := []vg.Point{s.at(x(placed.limit), y(float64(row))), s.at(x(placed.limit), y(float64(row+1)))}
-			c.StrokeLines(look{color: grey, width: 0.8, dash: dashed}.lineStyle(), limit)
-		}
-		for i, dots := range placed.dots {
-			for _, dot := range dots {
-				s.line(p.looks[i].color, 0.9, x(dot.low), y(dot.depth), x(dot.high), y(dot.depth))
-				drawMarkers(c, p.looks[i], []vg.Point{s.at(x(dot.at), y(dot.depth))})
-			}
-		}
-		left = right
-	}
+	return float64(d.countOurs(series)+1) / float64(d.countOurs(len(all))+1)
 }

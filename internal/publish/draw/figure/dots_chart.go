@@ -54,14 +54,18 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 		for i, dots := range placed.dots {
 			l, data := looks[i], []any{}
 			for _, dot := range dots {
-				data = append(data, []any{dot.at, dot.depth, dot.low, dot.high, dot.text})
+				data = append(data, d.chartDot(dot))
+			}
+			interval, layer := script("swimlab.across(%s, %s)", hex(l.color), 1.2), 2
+			if l.hollow {
+				interval, layer = script("swimlab.across(%s, %s)", hex(rangeShade), 10), 1
 			}
 			series = append(series, object{
 				"type": "scatter", "name": l.label, "xAxisIndex": p, "yAxisIndex": p, "data": data,
-				"itemStyle": l.chartItem(), "symbol": l.marker.chartSymbol(), "symbolSize": 1.2 * symbolScale * l.radius,
+				"z": layer + 2, "itemStyle": l.chartItem(), "symbol": l.marker.chartSymbol(), "symbolSize": 1.2 * symbolScale * l.radius,
 			}, object{
 				"type": "custom", "name": l.label, "xAxisIndex": p, "yAxisIndex": p, "data": data, "silent": true,
-				"renderItem": script("swimlab.across(%s)", hex(l.color)),
+				"renderItem": interval, "z": layer,
 			})
 		}
 	}
@@ -70,4 +74,18 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 		"tooltip":       object{"trigger": "item", "confine": true, "formatter": script("swimlab.dotTip")},
 		"swimlabHeight": int(pixelsPerPoint * float64(len(d.Rows)) * d.rowHeight()),
 	}
+}
+
+// chartDot returns a dot's entry in the chart. As in the static figure, an arrow with a value replaces a dot beyond the axis.
+func (d Dots) chartDot(dot placedDot) map[string]any {
+	entry := map[string]any{"value": []any{dot.at, dot.depth, max(dot.low, -0.06), min(dot.high, 1.06), dot.text}}
+	label := map[string]any{"show": true, "formatter": dot.value, "position": "top", "color": hex(ink)}
+	if dot.beyond != 0 {
+		entry["symbol"], entry["symbolRotate"] = "triangle", -90*dot.beyond
+		label["position"] = map[int]string{-1: "right", 1: "left"}[dot.beyond]
+	}
+	if dot.beyond != 0 || d.IsList {
+		entry["label"] = label
+	}
+	return entry
 }

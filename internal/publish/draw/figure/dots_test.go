@@ -35,7 +35,7 @@ func TestADotPlotKeepsZeroApartFromItsLogarithmicAxis(t *testing.T) {
 	assert.Contains(t, placed.ticks, mark{dots[2].at, "10"})
 
 	zeros := d.place(DotPanel{Axis: Axis{Scale: Log}, Series: []Series{{X: []float64{0}, Y: []float64{0}}}})
-	assert.Equal(t, []placedDot{{depth: 0.5, text: "none: 0"}}, zeros.dots[0])
+	assert.Equal(t, []placedDot{{depth: 1.0 / 6, text: "none: 0", value: "0"}}, zeros.dots[0])
 }
 
 func TestNoMarkOfADotPlotHidesAnother(t *testing.T) {
@@ -95,4 +95,30 @@ func TestASinglePanelCanFillThePage(t *testing.T) {
 	d.FillsPage = true
 	width, _ := d.size()
 	assert.InDelta(t, 0.85, d.panelWidth()/width, 0.1)
+}
+
+func TestADotBeyondAFixedAxisBecomesAnArrowWithItsValue(t *testing.T) {
+	f := Figure{ID: "example/dots", Dots: equalDots()}
+	f.Dots.Panels[0].Axis.Min, f.Dots.Panels[0].Axis.Max = new(0.5), new(15.0)
+	dots := f.Dots.place(f.Dots.Panels[0]).dots[0]
+	require.Len(t, dots, 4)
+	assert.Equal(t, []int{0, -1, 0, 1}, []int{dots[0].beyond, dots[1].beyond, dots[2].beyond, dots[3].beyond})
+	assert.Greater(t, dots[2].high, 1.0, "an interval that is cut off runs to the frame")
+	svg, err := f.SVG()
+	require.NoError(t, err)
+	assert.Contains(t, string(svg), ">0.1</text>")
+}
+
+func TestDotPanelsWithOneFixedRangeShareItsScale(t *testing.T) {
+	axis := Axis{Label: "first", Unit: "ratio", Scale: Log, Min: new(0.25), Max: new(4.0)}
+	panel := func(y, low float64) DotPanel {
+		return DotPanel{Axis: axis, Series: []Series{{Name: "a", X: []float64{0}, Y: []float64{y}, Low: []float64{low}, High: []float64{3}}}}
+	}
+	for _, second := range []DotPanel{panel(1, 0), panel(0, 0)} {
+		d := &Dots{Rows: []string{"row"}, Panels: []DotPanel{panel(2, 1), second}}
+		assert.Equal(t, d.place(d.Panels[0]).ticks, d.place(d.Panels[1]).ticks)
+		svg, err := Figure{ID: "a", Dots: d}.SVG()
+		require.NoError(t, err)
+		assert.Equal(t, 1, strings.Count(string(svg), "ratio</text>"))
+	}
 }

@@ -19,7 +19,7 @@ const mostErrorBars = 12
 // simplifyBands replaces all of a figure's bands if some would be hard to read. A line with
 // few points gets error bars instead, and any other line gets a paler band with an outline.
 func (f Figure) simplifyBands(looks []look) {
-	if !f.hasIllegibleBands(looks) {
+	if !f.followsSimplerPanel && !f.hasIllegibleBands(looks) {
 		return
 	}
 	for i, s := range f.Series {
@@ -30,6 +30,17 @@ func (f Figure) simplifyBands(looks []look) {
 			l.outlined = true
 		}
 	}
+}
+
+// hasSimplifiedBands reports whether [Figure.simplifyBands] replaces any band of the figure.
+func (f Figure) hasSimplifiedBands() bool {
+	f = f.drawable()
+	for i, l := range f.looks() {
+		if l.outlined || l.errorBar && f.Series[i].Kind == Line {
+			return true
+		}
+	}
+	return false
 }
 
 // hasIllegibleBands reports whether a band floods the plot or covers much of another band.

@@ -23,7 +23,7 @@ func (s Series) legendLabel() string {
 // layOutLegend lists each label once, from left to right and top to bottom. A
 // figure with a single series needs no legend: its title says what it shows.
 func (p *page) layOutLegend() {
-	if len(p.fig.Series) < 2 {
+	if len(p.fig.Series) < 2 || p.fig.Dots != nil && p.fig.Dots.IsList {
 		return
 	}
 	var entries, key []legendEntry
@@ -138,6 +138,9 @@ func (p page) drawEntry(c draw.Canvas, e legendEntry, y vg.Length) {
 	center := vg.Point{X: (left + right) / 2, Y: y + legendSize*0.5}
 	box := corners(left, right, center.Y-half, center.Y+half)
 	switch {
+	case e.look.shadesRange:
+		drawRange(c, e.look, left, right, center)
+		e.look.radius = 0
 	case e.kind == Bars:
 		drawBar(c, e.look, box)
 	case e.look.band:

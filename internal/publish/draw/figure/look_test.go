@@ -96,7 +96,7 @@ func TestClosedFormsDifferInDash(t *testing.T) {
 func TestEveryTextIsHeldWhereItIsAligned(t *testing.T) {
 	f := Figure{
 		ID: "a/b", Title: "Title", X: Axis{Label: "across"}, Y: Axis{Label: "up"},
-		Series: []Series{{Name: "one", Key: "swim", X: []float64{1, 2}, Y: []float64{100, 200}}, {Name: "two", Key: "lifeguard", X: []float64{1, 2}, Y: []float64{150, 300}}},
+		Series: []Series{{Name: "one", Key: "swim", X: []float64{1, 2}, Y: []float64{100, 200}}, {Name: "two", Key: "lifeguard", X: []float64{1, 2}, Y: []float64{100, 200}}},
 	}
 	svg, err := f.SVG()
 	require.NoError(t, err)

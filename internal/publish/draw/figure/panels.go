@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // Subfigure is one panel of a figure that is repeated, for example for each rate of packet loss.
@@ -30,8 +31,10 @@ func (f Figure) panelFigures() []Figure {
 		own.ID, own.Watermark, own.Interval = f.ID, f.Watermark, ""
 		if own.Map == nil && own.Dots == nil {
 			var xs, ys []span
+			own.Y = f.shareZero(own.Y)
 			for _, other := range f.Panels {
 				if other.Y.Title() == own.Y.Title() {
+					other.Y.zero = own.Y.zero
 					x, y := other.drawable().spans()
 					xs, ys = append(xs, x), append(ys, y)
 				}
@@ -40,7 +43,24 @@ func (f Figure) panelFigures() []Figure {
 		}
 		figures[i] = own
 	}
+	if slices.ContainsFunc(figures, Figure.hasSimplifiedBands) {
+		for i := range figures {
+			figures[i].followsSimplerPanel = true
+		}
+	}
 	return figures
+}
+
+// shareZero gives a panel's y axis the place for 0 that it would have with the data of all panels that share it.
+// Otherwise, each log axis would begin just below its own smallest value, and the scales would differ.
+func (f Figure) shareZero(y Axis) Axis {
+	all := Figure{Y: y}
+	for _, panel := range f.Panels {
+		if panel.Y.Title() == y.Title() {
+			all.Series = append(all.Series, panel.Series...)
+		}
+	}
+	return all.drawable().Y
 }
 
 // covering fixes the axis to a range that includes all spans, unless they are equal anyway.
@@ -93,15 +113,21 @@ func (f Figure) panelRows() (all [][]string) {
 	return all
 }
 
-// panelGrid is the layout of a figure's panels, in cells of equal size.
+// panelGrid is the layout of a figure's panels, in rows of equal height.
 type panelGrid struct {
-	pages         []page
-	columns       int
-	width, height float64 // of a cell
+	pages   []page
+	columns int
+	widths  []float64       // of the columns
+	height  float64         // of a row
+	xTitle  []string        // for all panels, if they share it
+	legend  [][]legendEntry // for all panels, if they have none of their own
 }
 
 func (f Figure) layOutPanels() *panelGrid {
-	g, legendRows := &panelGrid{columns: min(2, len(f.Panels))}, 0
+	if g := f.layOutSharedPanels(); g != nil {
+		return g
+	}
+	g, legendRows, width := &panelGrid{columns: min(2, len(f.Panels))}, 0, 0.0
 	for _, panel := range f.panelFigures() {
 		p := layOut(panel)
 		g.pages, legendRows = append(g.pages, p), max(legendRows, len(p.legend))
@@ -109,26 +135,32 @@ func (f Figure) layOutPanels() *panelGrid {
 	for i := range g.pages {
 		p := &g.pages[i]
 		p.height += rows(legendRows, legendSize) - rows(len(p.legend), legendSize) // so that the plots line up
-		g.width, g.height = max(g.width, p.width), max(g.height, p.height)
+		width, g.height = max(width, p.width), max(g.height, p.height)
 	}
-	if g.width > 1.5*pageWidth {
+	if width > 1.5*pageWidth {
 		g.columns = 1
 	}
+	g.widths = slices.Repeat([]float64{width}, g.columns)
 	return g
 }
 
+// left returns where a column begins.
+func (g *panelGrid) left(column int) float64 { return portable.Sum(g.widths[:column]) }
+
 func (g *panelGrid) size() (width, height float64) {
-	return g.width * float64(g.columns), g.height * float64((len(g.pages)+g.columns-1)/g.columns)
+	rowCount := (len(g.pages) + g.columns - 1) / g.columns
+	return g.left(g.columns), float64(g.height*float64(rowCount)) + float64(axisTitleRow*float64(len(g.xTitle)))
 }
 
 func (g *panelGrid) draw(c draw.Canvas) {
 	for i, p := range g.pages {
-		left, down := float64(g.width*float64(i%g.columns)), float64(g.height*float64(i/g.columns))
+		down := float64(g.height * float64(i/g.columns))
 		c.Push()
-		c.Translate(vg.Point{X: vg.Length(left), Y: c.Max.Y - vg.Length(down+p.height)})
+		c.Translate(vg.Point{X: vg.Length(g.left(i % g.columns)), Y: c.Max.Y - vg.Length(down+p.height)})
 		p.draw(draw.NewCanvas(c.Canvas, vg.Length(p.width), vg.Length(p.height)))
 		c.Pop()
 	}
+	g.drawXTitle(c)
 }
 
 // chartPanels lists each panel's own chart, which swimlab.fit puts on the page.

@@ -24,7 +24,16 @@ func TestEachRatioHasADotOfItsOwnOnALogarithmicAxis(t *testing.T) {
 	}
 	svg, err := picture.SVG()
 	require.NoError(t, err)
-	for _, text := range []string{">×2<", ">×3<", ">1/100<", ">100<"} {
+	for _, text := range []string{">3<", ">1/100<", ">100<"} {
 		assert.Contains(t, string(svg), text)
 	}
+}
+
+func TestAHeadlineGetsItsOwnMarkerAndHidesNoDot(t *testing.T) {
+	row := RatioRow{Ratios: []float64{1.48, 1.48, 1}, Headlines: []float64{1.48}}
+	axis := Ratios{Groups: []RatioGroup{{Rows: []RatioRow{row}}}}.axis()
+	laid := axis.lay(row)
+	assert.Equal(t, []float64{axis.x(1.48)}, laid.headlines)
+	require.Len(t, laid.dots, 2)
+	assert.Greater(t, math.Abs(laid.dots[1][1]), swarmSpace)
 }

@@ -103,11 +103,11 @@ func TestALogAxisNamesTheFewValuesThatWereMeasured(t *testing.T) {
 		{Name: "a", X: []float64{8, 32, 128}, Y: []float64{1, 2, 3}}, {Name: "b", X: []float64{32, 64}, Y: []float64{1, 2}},
 		{Name: "form", Role: Analytic, X: []float64{5, 6, 7}, Y: []float64{1, 1, 1}},
 	}}.withDefaults()
-	assert.Equal(t, []string{"8", "32", "64", "128"}, labels(f.xMarks(span{6, 160})))
+	assert.Equal(t, []string{"8", "32", "64", "128"}, labels(f.xMarks(span{6, 160}, 268)))
 	for x := range fewValues {
 		f.Series[0].X, f.Series[0].Y = append(f.Series[0].X, float64(1000+x)), append(f.Series[0].Y, 1)
 	}
-	assert.Equal(t, []string{"10", "100", "1000"}, labels(f.xMarks(span{6, 2000})))
+	assert.Equal(t, []string{"10", "100", "1000"}, labels(f.xMarks(span{6, 2000}, 268)))
 
 	marks := valueMarks([]float64{100, 101, 1000}, span{90, 1100}, func(string) float64 { return 0.1 })
 	assert.Equal(t, []string{"100", "1000"}, labels(marks), "what has no room beside its neighbour stays without a label")
@@ -119,7 +119,7 @@ func TestNamesUnderAnAxisBreakIntoLines(t *testing.T) {
 	for i := range 7 {
 		f.X.Ticks = append(f.X.Ticks, Tick{Value: float64(i), Label: "sphere of 30 ms"})
 	}
-	for _, label := range labels(f.xMarks(span{-0.5, 6.5})) {
+	for _, label := range labels(f.xMarks(span{-0.5, 6.5}, 268)) {
 		assert.Equal(t, "sphere\nof 30\nms", label)
 	}
 }

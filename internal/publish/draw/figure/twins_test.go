@@ -35,5 +35,5 @@ func TestLinesThroughPublishedPointsHaveNoMarkers(t *testing.T) {
 func TestLinesFarFromPublishedPointsKeepTheirMarkers(t *testing.T) {
 	p := layOut(twinFigure(4))
 	assert.Positive(t, p.looks[0].radius)
-	assert.Len(t, p.legend, 1)
+	assert.Len(t, p.labels, 4, "and need no key")
 }
