@@ -101,6 +101,32 @@ func TestAFigureAndATableShowWhatAnotherExperimentMeasured(t *testing.T) {
 	assert.Contains(t, writePlans(t, l, quoting, quoted), "paper/figures/dice-once.svg")
 }
 
+func TestADotPlotWithoutXListsPublishedMeasuredAndQuotedNumbers(t *testing.T) {
+	const list = `figures:
+  - name: list
+    kind: dots
+    y: [{label: one throw, value: wait}]
+    series: []
+    where: {sides: 6}
+    published: [{label: Pascal, known: read, points: 6}]
+    quoted: [{label: many throws, claim: dice/wait.mean_of_six}]
+`
+	once := strings.Replace(quotingDice, "figures:\n", list, 1)
+	l, quoting, quoted := planQuoting(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition + quotedDice, "dice/once.yaml": once}))
+	writePlans(t, l, quoting, quoted)
+	source, err := figures.Evaluator(l)(quoted)
+	require.NoError(t, err)
+	o, err := figures.Evaluator(l)(quoting)
+	require.NoError(t, err)
+	dots := o.Figures[0].What.Dots
+	assert.Equal(t, []string{"Pascal", "one throw", "many throws"}, dots.Rows)
+	ours, theirs := dots.Panels[0].Series[0], dots.Panels[0].Series[1]
+	assert.Equal(t, []float64{6}, theirs.Y)
+	assert.Equal(t, []float64{1, 2}, ours.X)
+	assert.Equal(t, []any{o.Figures[1].What.Series[0].Y[1], source.Claims[0].Measured}, []any{ours.Y[0], ours.Y[1]})
+	assert.Equal(t, source.Claims[0].High, ours.High[1])
+}
+
 func TestMistakesInQuotationsAndResampledAxesNameTheirKey(t *testing.T) {
 	for _, c := range []struct{ right, wrong, want string }{
 		{"dice/wait.by-sides", "dice/wiat.by-sides", `quoted.0.claim: unknown experiment "dice/wiat" (did you mean dice/wait?)`},

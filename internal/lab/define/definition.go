@@ -117,6 +117,7 @@ type FigureSpec struct {
 	Y         []Line         `key:"y" need:"a measure or a list of them"`
 	Series    []string       `key:"series"`
 	Facet     string         `key:"facet"`
+	Panels    *PanelsSpec    `key:"panels"`
 	Where     map[string]any `key:"where"`
 	Statistic string         `key:"statistic" one:"mean median min max sd"` // of a bare measure, "mean" by default
 	Show      []string       `key:"show" one:"trials interval band points"` // "interval" by default
@@ -184,6 +185,7 @@ type PublishedSpec struct {
 	Style  string         `key:"style"`
 	Draw   string         `key:"draw" one:"line step points"` // "points" by default
 	Where  map[string]any `key:"where"`
+	Panel  string         `key:"panel"` // the label of an entry of the figure's y
 }
 
 // TableSpec asks for one table: a row for each combination of the Rows axes.
@@ -360,7 +362,7 @@ func (d *Definition) fillIn() {
 	}
 }
 
-// writeOut knows a definition's short forms: one item for a list of one, a bare string for a line,
+// writeOut knows a definition's short forms: one item for a list of one, a bare string for a line or for panels,
 // and a bare number where a name is wanted (figure: 2).
 func writeOut(to reflect.Type, value any) any {
 	switch from := reflect.ValueOf(value).Kind(); {
@@ -368,6 +370,8 @@ func writeOut(to reflect.Type, value any) any {
 		return []any{value}
 	case to == reflect.TypeFor[Line]() && from == reflect.String:
 		return map[string]any{"value": value}
+	case (to == reflect.TypeFor[PanelsSpec]() || to == reflect.TypeFor[*PanelsSpec]()) && from == reflect.String:
+		return map[string]any{"by": value}
 	case to.Kind() == reflect.String && (from == reflect.Int || from == reflect.Float64):
 		text, _ := ScalarText(value)
 		return text

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// QuotedSpec draws what a claim of another experiment measured, as a line of an xy figure.
+// QuotedSpec draws what a claim of another experiment measured, as a line of an xy figure or a row of a dot plot.
 type QuotedSpec struct {
 	Label string `key:"label" need:"a text for the legend"`
 	Claim string `key:"claim" need:"a claim with a number for each x, such as lifeguard2018/interval.by-members-swim"`
@@ -17,7 +17,7 @@ type QuotedSpec struct {
 type Quotation struct {
 	Key   string // in the quoting definition: "figures.0.quoted.1.claim"
 	Claim string
-	Axis  string // along which a figure draws the claim's numbers; empty in a table
+	Axis  string // along which a figure draws the claim's numbers; empty for a single number
 }
 
 // Quotations lists every place where the definition's figures, tables and scorecard show another experiment's claim.

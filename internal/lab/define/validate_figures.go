@@ -13,7 +13,7 @@ func (c *Checker) figures() {
 		at := func(key string) string { return fmt.Sprintf("figures.%d.%s", i, key) }
 		c.id(names, at("name"), f.Name)
 		c.checkTradeOff(f, at)
-		c.Want(!f.HasPoints() || f.X != "", at("x"), "missing; expected an axis of the sweep")
+		c.Want(!f.HasPoints() || f.X != "" || f.IsList(), at("x"), "missing; expected an axis of the sweep")
 		c.filter(at("where"), f.Where)
 		c.bounds(at("x_axis"), f.XAxis)
 		c.bounds(at("y_axis"), f.YAxis)
@@ -28,9 +28,11 @@ func (c *Checker) figures() {
 			c.axis(at("levels."+axis), axis)
 			c.Want(strings.Contains(f.Levels[axis], "{}"), at("levels."+axis), "%q has no placeholder; add {} where the value should appear", f.Levels[axis])
 		}
-		c.Want(f.Kind == "xy" || f.Quoted == nil, at("quoted"), "not supported with `kind: %s`; remove quoted, or use `kind: xy`", f.Kind)
+		c.Want(f.Kind == "xy" || f.IsList() || f.Quoted == nil, at("quoted"),
+			"not supported with `kind: %s`; remove quoted, or use `kind: xy`, or `kind: dots` without x", f.Kind)
 		c.Want(f.Kind == "curve" || f.Events == nil, at("events"), "not supported with `kind: %s`; remove events, or use `kind: curve`", f.Kind)
 		c.lines(f, at)
+		c.checkPanels(f, at)
 		if f.Kind == "dots" {
 			c.checkDots(f, at)
 		}
@@ -63,10 +65,12 @@ func (c *Checker) checkTradeOff(f FigureSpec, at func(string) string) {
 // checkDots blames the keys that a dot plot has no use for.
 func (c *Checker) checkDots(f FigureSpec, at func(string) string) {
 	c.Want(f.Reference == nil, at("reference"), "`kind: dots` cannot draw formulas; use `kind: xy`")
-	c.Want(f.Published == nil, at("published"), "`kind: dots` cannot draw published points; use `kind: xy`")
+	for i, p := range f.Published {
+		c.Want(p.Draw == "" || p.Draw == "points", at(fmt.Sprintf("published.%d.draw", i)), "`kind: dots` cannot join published points; remove draw")
+	}
 	c.Want(!f.Shows("trials") && !f.Shows("band"), at("show"), "`kind: dots` can show only confidence intervals; use [interval] or []")
 	c.Want(f.XAxis == AxisSpec{}, at("x_axis"), "not supported with `kind: dots`, where x selects the rows; use y_axis to set the scale")
-	c.Want(f.YAxis.Label == "", at("y_axis.label"), "with `kind: dots`, each panel has its own label; set label on the entries of y instead")
+	c.Want(f.YAxis.Label == "" || f.IsList(), at("y_axis.label"), "with `kind: dots`, each panel has its own label; set label on the entries of y instead")
 	for i, line := range f.Y {
 		c.Want(line.Style == "", at(fmt.Sprintf("y.%d.style", i)), "a dot plot panel cannot have a style; set style on a variant in the sweep instead")
 	}
@@ -80,6 +84,11 @@ func (c *Checker) lines(f FigureSpec, at func(string) string) {
 	for k, p := range f.Published {
 		key := at(fmt.Sprintf("published.%d.", k))
 		c.filter(key+"where", p.Where)
+		if f.IsList() {
+			c.Want(len(p.Points) == 1 && (len(p.Points[0]) == 1 || len(p.Points[0]) == 3), key+"points",
+				"%s is not valid in a dot plot without x; expected one number, or [[value, low, high]]", asYAML{p.Points})
+			continue
+		}
 		for n, point := range p.Points {
 			c.Want(len(point) == len(p.Points[0]) && (len(point) == 2 || len(point) == 4), fmt.Sprintf("%spoints.%d", key, n),
 				"%s is not valid; expected [x, y] or [x, y, low, high], in the same form for every point", asYAML{point})
@@ -114,6 +123,7 @@ func (c *Checker) figureAxes(f FigureSpec, at func(string) string) {
 		use("x", f.X)
 	}
 	use("facet", f.Facet)
+	use("panels", f.PanelAxis())
 	for _, axis := range f.Series {
 		use("series", axis)
 	}

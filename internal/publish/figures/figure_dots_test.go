@@ -23,3 +23,22 @@ func TestADotPlotHasARowForEachLevelAndAPanelForEachLine(t *testing.T) {
 	assert.Equal(t, want.Low, got.Low)
 	assert.Equal(t, []float64{2, 2, 2}, d.Panels[1].Series[1].Y, "loaded dice")
 }
+
+func TestADotPlotPutsPublishedPointsInTheirPanelAndRow(t *testing.T) {
+	const dots = `figures:
+  - name: dots
+    kind: dots
+    x: sides
+    where: {variant: fair}
+    y: [{label: once, value: wait}, {label: twice, value: 2 * mean(wait)}]
+    published: [{label: Pascal, known: read, panel: twice, points: [[6, 12, 11, 13], [20, 40, 39, 41]]}]
+`
+	f := diceOutcome(t, "figures:\n", dots).figure(t, "dice-wait-dots")
+	once, twice := f.Dots.Panels[0].Series, f.Dots.Panels[1].Series
+	require.Len(t, once, 2)
+	assert.Equal(t, "measured", once[0].Name, "the legend doesn't repeat the first panel's title")
+	assert.Empty(t, once[1].X)
+	assert.Equal(t, [][]float64{{2}, {12}, {11}, {13}}, [][]float64{twice[1].X, twice[1].Y, twice[1].Low, twice[1].High})
+	_, err := f.SVG()
+	assert.NoError(t, err)
+}

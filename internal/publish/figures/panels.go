@@ -11,8 +11,17 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
-// panelAxes names the axes that get a panel per value, because the figure was written without them.
+// panelAxes names the axes that get a panel per value: the one that the figure asks for, and those that it was written without.
 func (s *sketch) panelAxes() []string {
+	asked := s.spec.PanelAxis()
+	if asked == "" {
+		return s.unforeseenAxes()
+	}
+	return append([]string{asked}, slices.DeleteFunc(s.unforeseenAxes(), func(axis string) bool { return axis == asked })...)
+}
+
+// unforeseenAxes names the axes that --set or an extension has added or widened, and that the figure would otherwise pool.
+func (s *sketch) unforeseenAxes() []string {
 	if s.spec.Series == nil { // every axis of the sweep already gets its own lines
 		return s.Plan.NewAxes(s.Plan.Definition)
 	}
@@ -21,16 +30,21 @@ func (s *sketch) panelAxes() []string {
 	return append(s.Plan.NewAxes(author), widened...)
 }
 
-// splitIntoPanels returns a sketch for each combination of the axes' values and, in a trade-off figure, each y.
-func (s *sketch) splitIntoPanels(axes []string) (panels []*sketch) {
+// splitIntoPanels returns a sketch for each combination of the axes' values and, with byMetric, each y.
+func (s *sketch) splitIntoPanels(axes []string, byMetric bool) (panels []*sketch) {
 	ys := [][]define.Line{s.spec.Y}
-	if s.spec.IsTradeOff() {
+	if byMetric {
 		ys = slices.Collect(slices.Chunk(s.spec.Y, 1))
+	}
+	if s.spec.PanelAxis() != "" { // The axis that the figure asks for varies fastest, so that its panels stay side by side.
+		axes = append(slices.Clone(axes[1:]), axes[0])
 	}
 	for _, part := range s.rows(define.TableSpec{Rows: axes}, s.cells) {
 		for _, y := range ys {
 			panel := &sketch{drawer: s.drawer, spec: s.spec, fixed: s.fixed, cells: part.cells}
-			panel.spec.Y = y
+			if panel.spec.Y = y; byMetric {
+				panel.spec.Published = publishedFor(y[0], s.spec.Published)
+			}
 			for i, level := range part.levels {
 				panel.fixed = with(panel.fixed, axes[i], level)
 			}
@@ -40,16 +54,21 @@ func (s *sketch) splitIntoPanels(axes []string) (panels []*sketch) {
 	return panels
 }
 
+// publishedFor returns the published series that belong in the panel of one entry of y.
+func publishedFor(line define.Line, all []define.PublishedSpec) []define.PublishedSpec {
+	return slices.DeleteFunc(slices.Clone(all), func(p define.PublishedSpec) bool { return p.Panel != "" && p.Panel != line.Name() })
+}
+
 // drawPanels draws the sketch, in several panels if it needs them. where selects the sketch's cells.
 func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err error) {
-	axes, byMetric := s.panelAxes(), s.spec.IsTradeOff() && len(s.spec.Y) > 1
+	axes, byMetric := s.panelAxes(), s.spec.HasPanelPerLine() && s.spec.Kind != "dots" // A dot plot draws its own.
 	if axes == nil && !byMetric {
 		return s.draw(where)
 	}
 	if whole.PanelColumns = axes; byMetric {
 		whole.PanelColumns = append([]string{"panel"}, axes...)
 	}
-	panels := s.splitIntoPanels(axes)
+	panels := s.splitIntoPanels(axes, byMetric)
 	s.spec.Published = nil // the caption cites only what a panel shows
 	var notes panelNotes
 	var whyEmpty error
@@ -63,20 +82,29 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 		} else if err != nil {
 			return whole, err
 		}
-		if axes != nil { // otherwise the title would only repeat the y axis
+		if byMetric {
+			panel.nameLineBySource(drawn.Series)
+		}
+		if axes != nil || !s.spec.IsTradeOff() { // otherwise the title would only repeat the y axis
 			drawn.Title = title
 		}
 		whole.Panels = append(whole.Panels, figure.Subfigure{Figure: drawn, Values: values})
 		whole.X, whole.Interval = drawn.X, joinIntervalNames(whole.Interval, drawn.Interval)
-		if !byMetric {
+		if !byMetric || s.spec.YAxis.Label != "" {
 			whole.Y = drawn.Y
 		}
 		notes.add(title, panel.note)
 		s.interval, s.cellsAPoint = joinIntervalNames(s.interval, panel.interval), max(s.cellsAPoint, panel.cellsAPoint)
 		s.evaluations = append(s.evaluations, panel.evaluations...)
-		if len(panel.spec.Published) > len(s.spec.Published) {
-			s.spec.Published = panel.spec.Published
+		for _, p := range panel.spec.Published {
+			if !slices.ContainsFunc(s.spec.Published, func(cited define.PublishedSpec) bool { return cited.Label == p.Label && cited.Source == p.Source }) {
+				s.spec.Published = append(s.spec.Published, p)
+			}
 		}
+	}
+	if axis := s.spec.PanelAxis(); axis != "" && s.spec.Series != nil {
+		// The panels show this axis's values as lines would, so the title needn't list a change to them.
+		s.spec.Series = append(slices.Clone(s.spec.Series), axis)
 	}
 	if whole.Panels == nil {
 		return whole, whyEmpty
@@ -85,18 +113,44 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 	return whole, nil
 }
 
+// nameLineBySource renames the line of a panel that shows one entry of y, if its name would only repeat the panel's title.
+// What tells it from the panel's published series or formula is how we obtained it.
+func (s *sketch) nameLineBySource(series []figure.Series) {
+	name, line := "simulated", s.spec.Y[0]
+	if slices.ContainsFunc(s.cells, func(cell int) bool { return s.Plan.Cells[cell].Spec.World != "simulation" }) {
+		name = "measured"
+	}
+	for i := range series {
+		if series[i].Role == figure.Measured && series[i].Name == cmp.Or(line.Label, strings.ReplaceAll(line.Value, "_", " ")) {
+			series[i].Name = name
+		}
+	}
+}
+
 // namePanel returns a panel's title, such as "loss 5%", and its values for [figure.Figure.PanelColumns].
 func (s *sketch) namePanel(axes []string, byMetric bool) (title string, values []string) {
 	var parts []string
 	if byMetric {
-		name := cmp.Or(s.spec.Y[0].Label, s.spec.Y[0].Value)
+		name := s.spec.Y[0].Name()
 		parts, values = []string{name}, []string{name}
 	}
 	for _, axis := range axes {
 		level := s.fixed[axis]
-		parts, values = append(parts, strings.ReplaceAll(axis, "_", " ")+" "+s.levelText(axis, level)), append(values, level.Name)
+		parts, values = append(parts, s.titleOfLevel(axis, level)), append(values, level.Name)
 	}
 	return strings.Join(parts, ", "), values
+}
+
+// titleOfLevel returns the part of a panel's title that names one value. Only the axis that the figure asks for
+// can go unnamed, because its author has seen to it that the values speak for themselves.
+func (s *sketch) titleOfLevel(axis string, level define.Level) string {
+	switch {
+	case axis != s.spec.PanelAxis():
+		return strings.ReplaceAll(axis, "_", " ") + " " + s.levelText(axis, level)
+	case level.Value == nil:
+		return cmp.Or(s.spec.Panels.Titles[level.Name], level.Label)
+	}
+	return cmp.Or(s.spec.Panels.Titles[level.Name], s.levelName(axis, level))
 }
 
 // joinIntervalNames adds a kind of interval, such as "95 % interval", to those that a figure already shows.

@@ -44,7 +44,7 @@ func (r *drawer) findQuote(id string) (lab.Quote, error) {
 // drawQuoted adds a line for each claim under the figure's `quoted` key. Its x values come from the sweep of the quoted
 // experiment.
 func (s *sketch) drawQuoted() error {
-	if s.quotes == nil {
+	if s.quotes == nil || s.spec.IsList() { // A list has already made rows of them.
 		return nil
 	}
 	for _, spec := range s.spec.Quoted {
@@ -73,9 +73,14 @@ func (s *sketch) drawQuoted() error {
 			line.High, _ = q.High.([]float64)
 		}
 		s.series = append(s.series, inOrder(line))
-		s.note = strings.TrimSpace(s.note + " " + upperFirst(spec.Label) + ": " + spec.Claim + ".")
+		s.noteQuoted(spec)
 	}
 	return nil
+}
+
+// noteQuoted names a quoted claim in the caption.
+func (s *sketch) noteQuoted(spec define.QuotedSpec) {
+	s.note = strings.TrimSpace(s.note + " " + upperFirst(spec.Label) + ": " + spec.Claim + ".")
 }
 
 // fillQuoted fills a table's `quoted` columns with the claims' values. It stores them as published values, so that
