@@ -1,4 +1,4 @@
-# The numbers in each entry marked "measured:" are means of recorded/real-network.jsonl. README.md shows how to update them.
+# The numbers in each entry marked "measured:" or "error of:" come from recorded/real-network.jsonl. README.md shows how to update them.
 id: agreement/real-network
 version: 1
 title: The simulator's predictions compared with a real network stack
@@ -96,6 +96,63 @@ figures:
           scenario == "loss40" ? 1100000 : scenario == "loss60" ? 702500 : scenario == "lossy" ? 505200 : scenario == "noudp" ? 217200 :
           scenario == "oneway" ? 192200 : scenario == "cut20" ? 183000 : scenario == "cut90" ? 220000 : scenario == "stop20" ? 78680 :
           scenario == "live" ? 585800 : scenario == "combined" ? 599000 : 0)
+  - name: ratios
+    title: Predicted divided by measured, for ten members on a real network stack
+    caption: >-
+      A ratio of 1 is a perfect prediction. The gray bars are the confidence intervals of the measurements, from Student's t
+      distribution, which is rough for rare events. An arrow gives a ratio beyond the axis. A row has no marker if the measured
+      value is 0 or doesn't apply. All rows but the last two use memberlist.
+    kind: dots
+    x: scenario
+    y_axis: {scale: log, unit: "Ratio to the real cluster's mean, with 95% CIs", min: 0.25, max: 4}
+    y:
+      - label: Time to remove a crash
+        value: >- # measured: healthy_removal_s
+          mean(healthy_removal_s) / (
+          scenario == "kill" ? 6.342 : scenario == "vanish" ? 6.394 : scenario == "noudp" ? 6.127 : scenario == "combined" ? 8.553 : 0)
+      - label: Bytes sent
+        value: >- # measured: bytes_sent
+          mean(bytes_sent) / (
+          scenario == "control" ? 139100 : scenario == "kill" ? 41830 : scenario == "vanish" ? 40680 : scenario == "loss20" ? 638800 :
+          scenario == "loss40" ? 1100000 : scenario == "loss60" ? 702500 : scenario == "lossy" ? 505200 : scenario == "noudp" ? 217200 :
+          scenario == "oneway" ? 192200 : scenario == "cut20" ? 183000 : scenario == "cut90" ? 220000 : scenario == "stop20" ? 78680 :
+          scenario == "live" ? 585800 : scenario == "combined" ? 599000 : 0)
+      - label: Failed probes
+        value: >- # measured: probe_failures
+          mean(probe_failures) / (
+          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 31 :
+          scenario == "loss40" ? 128.3 : scenario == "loss60" ? 109.3 : scenario == "lossy" ? 11.5 : scenario == "noudp" ? 0 :
+          scenario == "oneway" ? 8.5 : scenario == "cut20" ? 12.17 : scenario == "cut90" ? 18.67 : scenario == "stop20" ? 0 :
+          scenario == "live" ? 86.83 : scenario == "combined" ? 108 : 0)
+      - label: False removals
+        value: >- # measured: false_removals
+          mean(false_removals) / (
+          scenario == "loss20" ? 0 : scenario == "loss40" ? 1.833 : scenario == "loss60" ? 29 : scenario == "lossy" ? 0.5 :
+          scenario == "oneway" ? 6.5 : scenario == "cut20" ? 23.33 : scenario == "cut90" ? 21 : scenario == "stop20" ? 0 :
+          scenario == "live" ? 37 : scenario == "combined" ? 1.333 : 0)
+      - label: Time missing from lists
+        value: >- # measured: absence_s
+          mean(absence_s) / (
+          scenario == "control" ? 0 : scenario == "kill" ? 0 : scenario == "vanish" ? 0 : scenario == "loss20" ? 0 :
+          scenario == "loss40" ? 0.06521 : scenario == "loss60" ? 25.81 : scenario == "lossy" ? 17.02 : scenario == "noudp" ? 0 :
+          scenario == "oneway" ? 88.06 : scenario == "cut20" ? 98.05 : scenario == "cut90" ? 614.7 : scenario == "stop20" ? 12.56 :
+          scenario == "live" ? 79.09 : scenario == "combined" ? 0.02978 : 0)
+    published:
+      - {label: real cluster, known: read, bars: 95% CI, panel: Time to remove a crash, # error of: healthy_removal_s
+         points: [[1, 1, 0.814, 1.186], [2, 1, 0.871, 1.129], [7, 1, 0.788, 1.212], [13, 1, 0.608, 1.392]]}
+      - {label: real cluster, known: read, bars: 95% CI, panel: Bytes sent, # error of: bytes_sent
+         points: [[0, 1, 1.000, 1.000], [1, 1, 0.956, 1.044], [2, 1, 0.945, 1.055], [3, 1, 0.918, 1.082], [4, 1, 0.967, 1.033],
+                  [5, 1, 0.927, 1.073], [6, 1, 0.823, 1.177], [7, 1, 0.987, 1.013], [8, 1, 0.980, 1.020], [9, 1, 0.900, 1.100],
+                  [10, 1, 0.987, 1.013], [11, 1, 0.975, 1.025], [12, 1, 0.865, 1.135], [13, 1, 0.963, 1.037]]}
+      - {label: real cluster, known: read, bars: 95% CI, panel: Failed probes, # error of: probe_failures
+         points: [[3, 1, 0.732, 1.268], [4, 1, 0.948, 1.052], [5, 1, 0.956, 1.044], [6, 1, 0.811, 1.189], [8, 1, 0.932, 1.068],
+                  [9, 1, 0.899, 1.101], [10, 1, 0.869, 1.131], [12, 1, 0.950, 1.050], [13, 1, 0.950, 1.050]]}
+      - {label: real cluster, known: read, bars: 95% CI, panel: False removals, # error of: false_removals
+         points: [[4, 1, 0.000, 2.752], [5, 1, 0.447, 1.553], [6, 1, 0.000, 3.571], [8, 1, 0.698, 1.302], [9, 1, 0.743, 1.257],
+                  [10, 1, 1.000, 1.000], [12, 1, 0.199, 1.801], [13, 1, 0.000, 3.571]]}
+      - {label: real cluster, known: read, bars: 95% CI, panel: Time missing from lists, # error of: absence_s
+         points: [[4, 1, 0.000, 2.714], [5, 1, 0.295, 1.705], [6, 1, 0.000, 3.035], [8, 1, 0.605, 1.395], [9, 1, 0.000, 2.230],
+                  [10, 1, 0.993, 1.007], [11, 1, 0.965, 1.035], [12, 1, 0.000, 2.010], [13, 1, 0.000, 3.571]]}
 tables:
   - name: probes
     title: Probes and traffic per run

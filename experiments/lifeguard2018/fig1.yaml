@@ -77,6 +77,29 @@ figures:
     published:
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
+  - name: panels
+    title: False positives under CPU starvation
+    caption: Overload as measured on starved processes of memberlist v0.1.0.
+    x: members
+    y:
+      - {label: "SWIM: reported by any member", value: 'mean(where(false_positives, {config: swim}))', style: simulation}
+      - {label: "Lifeguard: reported by any member", value: 'mean(where(false_positives, {config: lifeguard}))', style: simulation}
+      - {label: "SWIM: reported by healthy members", value: 'mean(where(false_positives_at_healthy, {config: swim}))', style: simulation}
+      - {label: "Lifeguard: reported by healthy members", value: 'mean(where(false_positives_at_healthy, {config: lifeguard}))', style: simulation}
+    panels: y
+    series: []
+    where: {distress: measured}
+    x_axis: {label: Overloaded members, unit: of 100, scale: log}
+    y_axis: {label: False positives, unit: in 5 min, scale: log}
+    published:
+      - {label: published, known: digitised, source: figure 1, draw: line, panel: "SWIM: reported by any member",
+         points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
+      - {label: published, known: digitised, source: figure 1, draw: line, panel: "Lifeguard: reported by any member",
+         points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
+      - {label: published, known: digitised, source: figure 1, draw: line, panel: "SWIM: reported by healthy members",
+         points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
+      - {label: published, known: digitised, source: figure 1, draw: line, panel: "Lifeguard: reported by healthy members",
+         points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}
 pictures:
   - name: false-positive
     title: How a CPU-starved member produces a false positive

@@ -58,6 +58,23 @@ figures:
         known: digitised
         source: figure 3(b)
         points: [[6, 2.55], [13, 2.50], [20, 4.98], [28, 5.53], [35, 3.47], [43, 5.49], [52, 4.26], [56, 3.55]]
+  - name: sources
+    title: Time until half of the members know, after a crash and for an update with a single source
+    caption: >-
+      Our lines are means of trials. Each published point is the median of one crash. Several members can detect a crash,
+      and each spreads the news, whereas the update about a leave has a single source.
+    x: members
+    y:
+      - {label: simulated crash, value: 'mean(where(infection_median, {update: suspicion}))', style: swim}
+      - {label: "simulated, single source", value: 'mean(where(infection_median, {update: goodbye}))', style: goodbye}
+    series: []
+    x_axis: {label: Cluster size, unit: members, min: 0, max: 60}
+    y_axis: {label: Time until half of the members know, unit: periods, min: 0, max: 3.6}
+    published:
+      - label: published crashes
+        known: digitised
+        source: figure 3(b)
+        points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
 tables:
   - name: infection
     title: Infection latency, in protocol periods
@@ -66,6 +83,8 @@ tables:
       - {label: Median, value: mean(infection_median), digits: 2, interval: true}
       - {label: Maximum, value: mean(infection_max), digits: 2, interval: true}
       - {label: Maximum (99th percentile), value: 'quantile(infection_max, 0.99)', digits: 2}
+values:
+  - {id: single-source-largest, value: 'mean(where(infection_max, {update: goodbye}))', unit: periods, digits: 2}
 claims:
   - id: few-periods
     statement: At the cluster size where it is longest, the median infection latency is a few periods, within the published 1.03 to 3.03

@@ -62,6 +62,49 @@ figures:
         draw: step
         style: swim-basic
         points: [[70, 8], [74, 8], [83.9, 5], [104.4, 4], [108.5, 3], [133.4, 2], [175, 2]]
+  - name: curves
+    title: Cluster size under 10% packet loss, by protocol variant
+    caption: >-
+      17 processes join, one every 5 s. Our lines are the mean length of the running processes' membership lists. The paper calls
+      the variants SWIM:Basic, SWIM+Inf., and SWIM+Inf.+Susp. A process stops when it learns that it was declared dead.
+    kind: curve
+    y: [{label: simulated, value: group_size, style: swim}]
+    series: []
+    panels:
+      by: variant
+      titles: {basic: "Multicast, no suspicion", infection: "Gossip, no suspicion", suspicion: Gossip and suspicion}
+    where: {when_excluded: stops}
+    band: [0.1, 0.9]
+    events: [{label: processes join, key: faults.0}]
+    x_axis: {label: Time, unit: s, min: 0, max: 175}
+    y_axis: {label: Cluster size, unit: of 17, min: 0, max: 19.5}
+    published:
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {variant: basic}
+        points: [
+          [0, 1], [3.4, 2], [9, 3], [13.6, 4], [14.6, 5], [20.7, 4], [23.7, 5], [27.2, 4], [28.8, 5], [32.8, 4], [33.8, 5],
+          [35.3, 4], [38.8, 5], [43.8, 6], [48.8, 5], [48.8, 6], [53.4, 5], [53.9, 6], [58.9, 7], [62.4, 6], [63, 5], [63.3, 4],
+          [64, 5], [68.9, 6], [70, 8], [73.9, 7], [80, 6], [83.9, 5], [104.4, 4], [108.5, 3], [133.4, 2], [175, 2]]
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {variant: infection}
+        points: [
+          [0, 1], [3.5, 2], [8.5, 3], [13.6, 2], [14.1, 3], [18.7, 4], [21.2, 3], [23.8, 4], [23.8, 3], [28.9, 4], [28.9, 3],
+          [34, 4], [36.5, 3], [39.1, 4], [42.1, 3], [44.1, 4], [46.6, 3], [49.1, 4], [54.1, 3], [54.1, 4], [59, 5], [59.7, 4],
+          [64.2, 3], [65.6, 4], [69.1, 5], [71.6, 4], [74.2, 5], [79.1, 4], [79.1, 5], [85.6, 4], [175, 4]]
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {variant: suspicion}
+        points: [
+          [0, 1], [3.5, 2], [13.5, 3], [18.5, 4], [23.5, 5], [28.5, 6], [31, 5], [39.1, 6], [44.1, 7], [47.6, 6], [49.6, 7],
+          [54.2, 8], [59.1, 9], [64.2, 10], [69.2, 11], [74.1, 12], [84.7, 13], [89.7, 14], [109.7, 13], [122.2, 12], [175, 12]]
 tables:
   - name: sizes
     title: Cluster size after 175 s, of 17 processes

@@ -73,7 +73,56 @@ sweep:
     - {name: b52, extends: b6, set: {system.members: 52}}
     - {name: b56, extends: b6, set: {system.members: 56}}
 trials: {smoke: 2, standard: 200, full: 2000}
+recompute: 20 trials
 measure: [first_verdict_s, infection_median, infection_max, processes, processes_end]
+figures:
+  - name: fig4
+    title: Running processes under 10% packet loss, in the joint model
+    caption: 17 processes join, one every 5 s. With suspicion, the published run loses two members sooner than any of our trials.
+    kind: curve
+    y: [{label: joint model, value: processes, style: swim}]
+    series: []
+    panels: case
+    where: {case: [basic, infection, suspicion]}
+    band: [0.1, 0.9]
+    events: [{label: processes join, key: faults.0}]
+    x_axis: {label: Time, unit: s, min: 0, max: 175}
+    y_axis: {label: Cluster size, unit: of 17, min: 0, max: 19.5}
+    published:
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {case: basic}
+        points: [
+          [0, 1], [3.4, 2], [9, 3], [13.6, 4], [14.6, 5], [20.7, 4], [23.7, 5], [27.2, 4], [28.8, 5], [32.8, 4], [33.8, 5],
+          [35.3, 4], [38.8, 5], [43.8, 6], [48.8, 5], [48.8, 6], [53.4, 5], [53.9, 6], [58.9, 7], [62.4, 6], [63, 5], [63.3, 4],
+          [64, 5], [68.9, 6], [70, 8], [73.9, 7], [80, 6], [83.9, 5], [104.4, 4], [108.5, 3], [133.4, 2], [175, 2]]
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {case: infection}
+        points: [
+          [0, 1], [3.5, 2], [8.5, 3], [13.6, 2], [14.1, 3], [18.7, 4], [21.2, 3], [23.8, 4], [23.8, 3], [28.9, 4], [28.9, 3],
+          [34, 4], [36.5, 3], [39.1, 4], [42.1, 3], [44.1, 4], [46.6, 3], [49.1, 4], [54.1, 3], [54.1, 4], [59, 5], [59.7, 4],
+          [64.2, 3], [65.6, 4], [69.1, 5], [71.6, 4], [74.2, 5], [79.1, 4], [79.1, 5], [85.6, 4], [175, 4]]
+      - label: published run
+        known: digitised
+        source: figure 4
+        draw: step
+        where: {case: suspicion}
+        points: [
+          [0, 1], [3.5, 2], [13.5, 3], [18.5, 4], [23.5, 5], [28.5, 6], [31, 5], [39.1, 6], [44.1, 7], [47.6, 6], [49.6, 7],
+          [54.2, 8], [59.1, 9], [64.2, 10], [69.2, 11], [74.1, 12], [84.7, 13], [89.7, 14], [109.7, 13], [122.2, 12], [175, 12]]
+tables:
+  - name: sizes
+    title: Running processes after 175 s
+    rows: [case]
+    where: {case: [basic, infection, suspicion]}
+    columns:
+      - {label: Joint model, value: mean(processes_end), digits: 2, interval: true}
+      - {label: Published, published: [[basic, 2], [infection, 4], [suspicion, 12]], known: read}
 claims:
   - id: some-sooner
     statement: At least 10% of the crashes are detected in less than 2 s
@@ -110,6 +159,7 @@ claims:
     measured: '100 * fraction(at(where(processes, {case: suspicion}), 50) <= 9)'
     kind: at_least
     unit: "%"
+    finding: No trial loses two processes that early, so the model doesn't explain how the published run begins.
   - id: sample-mean
     statement: The first detection takes 1.76 periods of 2 s on average, as in the 29 published crashes
     location: figure 3(a)

@@ -5,8 +5,10 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -23,7 +25,9 @@ const (
 var (
 	entryStart    = regexp.MustCompile(`^ *- |^\w`)
 	metricMarker  = regexp.MustCompile(`# measured: (\w+)`)
-	namedNumber   = regexp.MustCompile(`(\w+)(" \? |, |: )[\d.]+`) // as in `"kill" ? 6.2`, `[kill, 6.2]`, and `kill: 6.2`
+	errorMarker   = regexp.MustCompile(`# error of: (\w+)\n +points: (\[\[[^}]*\]\])}`)
+	scenarioName  = regexp.MustCompile(`(?m)^    - \{?name: (\w+)`) // in the sweep, whose order numbers the rows of a figure
+	namedNumber   = regexp.MustCompile(`(\w+)(" \? |, |: )[\d.]+`)  // as in `"kill" ? 6.2`, `[kill, 6.2]`, and `kill: 6.2`
 	scenarioList  = regexp.MustCompile(`scenario: \[(.*?)\]`)
 	publishedList = regexp.MustCompile(`published: \[[\d., ]+\]`) // in the order of the scenarioList above it
 )
@@ -92,11 +96,44 @@ func (m measurements) fillIn(definition string) string {
 	return filled.String()
 }
 
+// studentsT has the 97.5% quantile of Student's t distribution for the mean of so many runs.
+var studentsT = map[int]float64{2: 12.706, 3: 4.303, 4: 3.182, 5: 2.776, 6: 2.571, 7: 2.447, 8: 2.365, 9: 2.306, 10: 2.262}
+
+// relativeError returns half of the 95% confidence interval of a mean, as a fraction of the mean. It is NaN if the mean is 0.
+func (m measurements) relativeError(t *testing.T, scenario, metric string) float64 {
+	n := float64(len(m[scenario]))
+	require.Contains(t, studentsT, len(m[scenario]), "add the quantile for the number of runs of %s", scenario)
+	var sum, squares float64
+	for _, run := range m[scenario] {
+		value, _ := run[metric].(float64)
+		sum, squares = sum+value, squares+value*value
+	}
+	return studentsT[len(m[scenario])] * math.Sqrt(max(0, squares-sum*sum/n)/(n-1)/n) / (sum / n)
+}
+
+// fillInErrors replaces the points of each entry that draws the measurements' confidence intervals around a ratio of 1.
+func (m measurements) fillInErrors(t *testing.T, definition string) string {
+	return errorMarker.ReplaceAllStringFunc(definition, func(entry string) string {
+		parts := errorMarker.FindStringSubmatch(entry)
+		var points, lines []string
+		for row, name := range scenarioName.FindAllStringSubmatch(definition, -1) {
+			if spread := m.relativeError(t, name[1], parts[1]); !math.IsNaN(spread) {
+				points = append(points, fmt.Sprintf("[%d, 1, %.3f, %.3f]", row, max(0, 1-spread), 1+spread))
+			}
+		}
+		for line := range slices.Chunk(points, 5) {
+			lines = append(lines, strings.Join(line, ", "))
+		}
+		return strings.Replace(entry, parts[2], "["+strings.Join(lines, ",\n                  ")+"]", 1)
+	})
+}
+
 func TestExperimentQuotesTheMeasurements(t *testing.T) {
 	definition, err := os.ReadFile(definitionFile)
 	require.NoError(t, err)
 	require.Regexp(t, metricMarker, string(definition))
-	want := readMeasurements(t).fillIn(string(definition))
+	m := readMeasurements(t)
+	want := m.fillInErrors(t, m.fillIn(string(definition)))
 	if os.Getenv("REWRITE") != "" {
 		require.NoError(t, os.WriteFile(definitionFile, []byte(want), 0o644))
 		return
