@@ -138,19 +138,19 @@ figures:
           scenario == "oneway" ? 88.06 : scenario == "cut20" ? 98.05 : scenario == "cut90" ? 614.7 : scenario == "stop20" ? 12.56 :
           scenario == "live" ? 79.09 : scenario == "combined" ? 0.02978 : 0)
     published:
-      - {label: real cluster, known: read, bars: 95% CI, panel: Time to remove a crash, # error of: healthy_removal_s
+      - {label: real cluster, known: read, source: our recording, bars: 95% CI, panel: Time to remove a crash, # error of: healthy_removal_s
          points: [[1, 1, 0.814, 1.186], [2, 1, 0.871, 1.129], [7, 1, 0.788, 1.212], [13, 1, 0.608, 1.392]]}
-      - {label: real cluster, known: read, bars: 95% CI, panel: Bytes sent, # error of: bytes_sent
+      - {label: real cluster, known: read, source: our recording, bars: 95% CI, panel: Bytes sent, # error of: bytes_sent
          points: [[0, 1, 1.000, 1.000], [1, 1, 0.956, 1.044], [2, 1, 0.945, 1.055], [3, 1, 0.918, 1.082], [4, 1, 0.967, 1.033],
                   [5, 1, 0.927, 1.073], [6, 1, 0.823, 1.177], [7, 1, 0.987, 1.013], [8, 1, 0.980, 1.020], [9, 1, 0.900, 1.100],
                   [10, 1, 0.987, 1.013], [11, 1, 0.975, 1.025], [12, 1, 0.865, 1.135], [13, 1, 0.963, 1.037]]}
-      - {label: real cluster, known: read, bars: 95% CI, panel: Failed probes, # error of: probe_failures
+      - {label: real cluster, known: read, source: our recording, bars: 95% CI, panel: Failed probes, # error of: probe_failures
          points: [[3, 1, 0.732, 1.268], [4, 1, 0.948, 1.052], [5, 1, 0.956, 1.044], [6, 1, 0.811, 1.189], [8, 1, 0.932, 1.068],
                   [9, 1, 0.899, 1.101], [10, 1, 0.869, 1.131], [12, 1, 0.950, 1.050], [13, 1, 0.950, 1.050]]}
-      - {label: real cluster, known: read, bars: 95% CI, panel: False removals, # error of: false_removals
+      - {label: real cluster, known: read, source: our recording, bars: 95% CI, panel: False removals, # error of: false_removals
          points: [[4, 1, 0.000, 2.752], [5, 1, 0.447, 1.553], [6, 1, 0.000, 3.571], [8, 1, 0.698, 1.302], [9, 1, 0.743, 1.257],
                   [10, 1, 1.000, 1.000], [12, 1, 0.199, 1.801], [13, 1, 0.000, 3.571]]}
-      - {label: real cluster, known: read, bars: 95% CI, panel: Time missing from lists, # error of: absence_s
+      - {label: real cluster, known: read, source: our recording, bars: 95% CI, panel: Time missing from lists, # error of: absence_s
          points: [[4, 1, 0.000, 2.714], [5, 1, 0.295, 1.705], [6, 1, 0.000, 3.035], [8, 1, 0.605, 1.395], [9, 1, 0.000, 2.230],
                   [10, 1, 0.993, 1.007], [11, 1, 0.965, 1.035], [12, 1, 0.000, 2.010], [13, 1, 0.000, 3.571]]}
 tables:

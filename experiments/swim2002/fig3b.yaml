@@ -106,6 +106,7 @@ claims:
     finding: >-
       The published points suggest a ping every 2.5 s and a 1 s probe deadline, although the text gives 2 s for both. These
       timers give the published median (swim2002/fig3b-timers), but we chose them after seeing the published values.
+      With the stated timers, an update with a single source also comes close.
     repetitions: 1
     reading_error: 0.02
   - id: single-source

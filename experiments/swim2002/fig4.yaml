@@ -149,7 +149,7 @@ claims:
     unit: members
     finding: >-
       Packets are lost independently, as in the paper, so almost every suspected member refutes the suspicion in time.
-      swim2002/fig4-readings and swim2002/fig4-slots try other interpretations of the protocol.
+      swim2002/fig4-readings, swim2002/fig4-slots, and swim2002/joint try other interpretations of the protocol.
     repetitions: 1
   - id: infection
     statement: SWIM+Inf. holds a stable cluster of 4 members

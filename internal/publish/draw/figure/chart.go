@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
@@ -93,11 +94,26 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 		base.MultiSeries = append(base.MultiSeries, f.chartSeries(i, looks[i])...)
 	}
 	base.MultiSeries = append(base.MultiSeries, f.chartEvents()...)
+	if low, _ := f.Y.chartRange(y); f.Y.Scale == Log && low != nil {
+		// ECharts rounds a log axis's fixed end to the decimals of the smallest value in the data. If that is a whole
+		// number, an end below 1 becomes 0, which has no logarithm. An invisible point at the end prevents this.
+		base.MultiSeries = append(base.MultiSeries, charts.SingleSeries{Type: types.ChartScatter, Symbol: "none", Data: [][]any{{f.firstX(), low}}})
+	}
 	more := map[string]any{"toolbox": toolbox}
 	if values := f.sweptValues(); f.X.Scale == Log && values != nil {
 		more["swimlabTicks"] = values
 	}
 	return more
+}
+
+// firstX returns the x of the figure's first point, or 1 if a log axis has left it none.
+func (f Figure) firstX() float64 {
+	for _, s := range f.Series {
+		if len(s.X) > 0 {
+			return s.X[0]
+		}
+	}
+	return 1
 }
 
 // toolbox has the buttons to zoom and reset. By default its zoom drops every row with a value
@@ -286,6 +302,10 @@ func (f Figure) chartY(r span) opts.YAxis {
 		AxisLabel: &opts.AxisLabel{HideOverlap: opts.Bool(true)}, SplitLine: paleLine(),
 	}
 	axis.Min, axis.Max = f.Y.chartRange(r)
+	short, _ := strconv.ParseFloat(strconv.FormatFloat(r.max, 'g', 2, 64), 64)
+	if f.Y.Max != nil && short != r.max { // An end such as 5974 only leaves room for the data.
+		axis.AxisLabel.ShowMaxLabel = opts.Bool(false)
+	}
 	if f.Y.zero.value > 0 {
 		axis.AxisLabel.Formatter = script("swimlab.fromZero(%s, %s, %s)", f.Y.zero.value, f.Y.zero.label, f.Y.aboveZero(r))
 		axis.AxisLabel.ShowMinLabel = opts.Bool(true)

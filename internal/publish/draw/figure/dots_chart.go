@@ -19,6 +19,8 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 	for i, row := range d.Rows {
 		rows, middles = append(rows, []any{float64(i) + 0.5, row}), append(middles, float64(i)+0.5)
 	}
+	above, below := d.titles()
+	foot := 10 + 18*len(below) // in pixels
 	width := (100 - names) / float64(len(d.Panels))
 	for p, panel := range d.Panels {
 		placed, ticks, places := d.place(panel), []any{}, []float64{}
@@ -27,11 +29,11 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 		}
 		left := names + float64(float64(p)*width)
 		grids = append(grids, object{
-			"left": fmt.Sprintf("%.2f%%", left), "width": fmt.Sprintf("%.2f%%", width-1.5), "bottom": 10, "show": true, "borderColor": hex(grey),
+			"left": fmt.Sprintf("%.2f%%", left), "width": fmt.Sprintf("%.2f%%", width-1.5), "bottom": foot, "show": true, "borderColor": hex(grey),
 		})
 		xAxes = append(xAxes, object{
 			"gridIndex": p, "min": -0.06, "max": 1.06, "position": "top", "nameLocation": "middle", "nameGap": 26,
-			"name":     strings.Join(fillLines(panel.Axis.Title(), legendStyle, 0.9*dotPanelWidth), "\n"),
+			"name": strings.Join(above[p], "\n"), "nameTextStyle": object{"lineHeight": 14},
 			"axisLine": object{"onZero": false}, "axisTick": object{"customValues": places},
 			"axisLabel": object{"customValues": places, "formatter": script("swimlab.names(%s)", ticks), "hideOverlap": true, "fontSize": 11},
 		})
@@ -72,7 +74,11 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 	return object{
 		"grid": grids, "xAxis": xAxes, "yAxis": yAxes, "series": series,
 		"tooltip":       object{"trigger": "item", "confine": true, "formatter": script("swimlab.dotTip")},
-		"swimlabHeight": int(pixelsPerPoint * float64(len(d.Rows)) * d.rowHeight()),
+		"swimlabHeight": int(pixelsPerPoint*float64(len(d.Rows))*d.rowHeight()) + foot - 10,
+		"title": object{
+			"text": strings.Join(below, "\n"), "left": fmt.Sprintf("%.2f%%", (names+100)/2), "bottom": 0, "textAlign": "center",
+			"textStyle": object{"fontSize": 12, "fontWeight": "normal", "lineHeight": 16},
+		},
 	}
 }
 

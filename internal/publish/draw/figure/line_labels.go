@@ -188,7 +188,7 @@ func beside(r image.Rectangle, size, side image.Point) image.Rectangle {
 }
 
 // rate reports whether a label in box would cover nothing and couldn't be taken for another series' label. Its cost
-// is lowest if it lies along its series, far from the others, and toward the right, where readers look for it.
+// is lowest if it lies along its series, far from everything else, and toward the right, where readers look for it.
 func (s labelSearch) rate(box image.Rectangle) (cost int, isClear bool) {
 	const farEnough = 16
 	if !box.In(s.bounds) || slices.ContainsFunc(s.taken, box.Overlaps) || slices.ContainsFunc(s.own.all, box.Inset(-1).Overlaps) ||
@@ -198,7 +198,8 @@ func (s labelSearch) rate(box image.Rectangle) (cost int, isClear bool) {
 	middle := box
 	middle.Min.X, middle.Max.X = box.Min.X+box.Dx()/3, box.Max.X-box.Dx()/3
 	toOwn := distance(middle, s.own.core)
-	return 2*toOwn - min(distance(box, s.others.all), farEnough) - box.Max.X/12, toOwn < distance(middle, s.others.core)
+	air := min(distance(box, s.others.all), farEnough) + min(distance(box, s.taken), farEnough/2)
+	return 2*toOwn - air - box.Max.X/12, toOwn < distance(middle, s.others.core)
 }
 
 // distance returns how far a box is from the nearest of some rectangles.
