@@ -1,6 +1,6 @@
 // A space-time diagram of one burst of false positives. Time runs to the right, and not to scale.
 #let burst = box(width: 7.6cm, height: 4.5cm, {
-  set text(size: 6.5pt)
+  set text(size: 7pt)
   let (blue, red, green) = (rgb("#0072b2"), rgb("#d55e00"), rgb("#009e73"))
   let at(x, lane) = (x * 1cm, 0.75cm + lane * 0.8cm)
   let label(x, lane, dy, body, colour: black) = place(dx: at(x, lane).at(0), dy: at(x, lane).at(1) + dy, text(fill: colour, body))

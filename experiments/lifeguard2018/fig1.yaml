@@ -174,7 +174,7 @@ scorecard:
     shows: Lifeguard helps under CPU starvation
     effect: [prevents]
     numbers: [fp, fpm]
-    plot: [fig1, fig1-healthy]
+    plot: panels
     table:
       title: False positives in 5 minutes
       axis: overloaded members

@@ -70,6 +70,17 @@ figures:
          points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard,
          points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
+  - name: share
+    title: Lifeguard's false positives as a percentage of SWIM's, in the paper, the library and the simulator
+    caption: The simulator is calibrated on the paper's results, and uses ten repetitions. The paper gives no confidence interval.
+    kind: dots
+    y:
+      - label: memberlist v0.1.0
+        value: '100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim}))'
+    series: []
+    y_axis: {label: False positives with Lifeguard, unit: "% of SWIM's", min: 0}
+    published: [{label: Published, known: read, source: table IV, points: 1.53}]
+    quoted: [{label: Calibrated model, claim: lifeguard2018/interval.fp-lifeguard}]
 tables:
   - name: table4
     title: False positives per trial, means over all configurations
@@ -244,6 +255,7 @@ scorecard:
     repeats: Table IV
     shows: Lifeguard prevents most false positives in the authors' library, without calibration
     effect: [prevents]
+    plot: share
     quantities:
       - {name: "False positives relative to SWIM in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per trial", claim: swim-count, unit: "1", digits: 1}

@@ -172,6 +172,7 @@ scorecard:
     shows: Updates spread within a few protocol periods
     effect: [few-periods, slow-rise]
     numbers: [mean-of-medians, largest]
+    plot: sources
     table:
       rows:
         - {name: Median dissemination time (periods), claim: mean-of-medians, digits: 2}

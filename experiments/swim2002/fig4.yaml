@@ -195,6 +195,7 @@ scorecard:
     shows: Suspicion keeps a cluster together despite packet loss
     effect: [order]
     numbers: [suspicion, infection, basic]
+    plot: curves
     table:
       title: Members (of 17) left in the cluster at 10% packet loss
       rows:

@@ -75,6 +75,7 @@ func (l *Lab) mistakes(d *define.Definition, found error) error {
 
 // checkFigure checks what a figure draws; key is where it stands.
 func (l *Lab) checkFigure(c *define.Checker, f define.FigureSpec, key string, try *judge.Rehearsal) {
+	f.Series = append(slices.Clone(f.Series), f.PanelAxis()) // Within a panel, an expression may use that axis's value.
 	if f.IsTradeOff() && f.X != "" {
 		c.Try(key+"x", try.Line(f, define.Line{Value: f.X}))
 	}

@@ -73,6 +73,8 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 			y = append(y, s.compareUnits(panel, line.Value, unit, true)...)
 		case s.spec.Kind == "cdf" || s.spec.Kind == "histogram":
 			x = append(x, s.compareUnits(s.xAxis(), line.Value, unit, false)...)
+		case s.spec.HasPanelPerLine(): // Each panel's axis has the unit of its own line.
+			y = append(y, s.compareUnits(own.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
 		default:
 			y = append(y, s.compareUnits(s.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
 		}
