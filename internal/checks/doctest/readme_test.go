@@ -10,13 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReadmeLayerRuns pastes the README's code into a new workspace and runs it, as a reader would.
-func TestReadmeLayerRuns(t *testing.T) {
+// TestSampleLayerRuns pastes the manual's code into a new workspace and runs it, as a reader would.
+func TestSampleLayerRuns(t *testing.T) {
 	const create, run = "repro init ../idea --go", "go run . all"
-	readme := read(t, "README.md")
-	require.Contains(t, readme, create+"\n")
-	require.Contains(t, readme, "`"+run+"`")
-	samples := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(readme, -1)
+	page := read(t, "docs/extension-api.md")
+	require.Contains(t, page, create+"\n")
+	require.Contains(t, page, "`"+run+"`")
+	samples := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(page, -1)
 	require.Len(t, samples, 1)
 
 	w := newWalk(t)
@@ -31,11 +31,11 @@ func TestReadmeLayerRuns(t *testing.T) {
 	assert.Contains(t, w.command("cat paper/tables/*", 0), "Wary")
 }
 
-func TestTheReadmeNamesTheVersionsThatAreTested(t *testing.T) {
+func TestTheLibraryGuideNamesTheVersionsThatAreTested(t *testing.T) {
 	for _, library := range []string{"Serf", "memberlist"} {
 		version := regexp.MustCompile(`hashicorp/` + strings.ToLower(library) + ` (v\S+)`).FindStringSubmatch(read(t, "internal/peer/go.mod"))
 		require.NotNil(t, version)
-		assert.Contains(t, read(t, "README.md"), library+" "+version[1])
+		assert.Contains(t, read(t, "docs/use-the-go-library.md"), library+" "+version[1])
 	}
 }
 

@@ -14,7 +14,7 @@ var movedDocuments = map[string]string{
 	"datasets/IMPORT.md":       "docs/use-datasets.md",
 	"datasets/README.md":       "docs/use-datasets.md",
 	"docs/protocols.md":        "RFC.md",
-	"docs/sampling-error.md":   "docs/interpreting-results.md#the-test-for-sampling-error",
+	"docs/sampling-error.md":   "docs/write-a-replication.md#the-test-for-sampling-error",
 	"experiments/EXTENDING.md": "docs/write-a-paper.md",
 	"experiments/GLOSSARY.md":  "docs/glossary.md",
 	"experiments/KEYS.md":      "docs/experiment-definitions.md",
