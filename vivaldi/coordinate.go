@@ -27,7 +27,8 @@ type Coordinate struct {
 
 // Distance is the predicted round-trip time between the nodes at c and d, to the
 // nanosecond: ‖c−d‖ and both adjustments, unless those leave nothing over zero. The two are meant
-// to be of one space; a component that one of them lacks counts as zero.
+// to be of one space; a component that one of them lacks counts as zero. If either may be
+// unknown, use the function [Distance], which checks for that.
 func (c Coordinate) Distance(d Coordinate) time.Duration { return c.distance(&d) }
 
 // distance spares the copies, which cost more than the arithmetic.

@@ -57,7 +57,6 @@ func newNeighbours[ID comparable](config DecayConfig) neighbours[ID] {
 	n := neighbours[ID]{config: config}
 	if config.on() {
 		n.peers = newRecent[ID](config.Neighbours)
-		n.samples = make([]neighbour, config.Neighbours)
 	}
 	return n
 }
@@ -65,6 +64,9 @@ func newNeighbours[ID comparable](config DecayConfig) neighbours[ID] {
 // add remembers a neighbour's sample in place of its last.
 func (n *neighbours[ID]) add(now time.Duration, from ID, sample *neighbour) {
 	slot, _ := n.peers.hear(from, now, 0)
+	if int(slot) == len(n.samples) {
+		n.samples = append(n.samples, neighbour{})
+	}
 	n.samples[slot] = *sample
 }
 

@@ -24,7 +24,8 @@
 //
 // [Node] and [Population] share that one kernel, so a result about a simulated
 // population is a result about the code a live member runs. Nothing here has a clock,
-// a socket, a goroutine or a global random source, and no update allocates.
+// a socket, a goroutine or a global random source. An update allocates only when a
+// [Member] needs room to remember one more peer.
 //
 // Round-trip times and distances are time.Duration at the API: always the full
 // round trip, never half of it. Inside, and in a [Coordinate], they are float64

@@ -22,8 +22,8 @@ type FilterConfig struct {
 	// is the moving median. Of n round trips in ascending order it takes number
 	// ⌈n·p/100⌉, counted from 1, the nearest rank: MP(4, 25) is the least of four.
 	Percentile float64
-	// Peers is how many peers are remembered, at least 1: the memory is bounded
-	// by it. The peer heard of longest ago is forgotten for a new one.
+	// Peers is how many peers are remembered, at least 1: the memory grows with
+	// the peers up to that bound. The peer heard of longest ago is forgotten for a new one.
 	Peers int
 	// MaxAge is how long a peer may be silent before its old round trips are
 	// dropped, because they say little about today's route; 0s keeps them.
@@ -66,8 +66,6 @@ func newLatencyFilter[ID comparable](config FilterConfig) latencyFilter[ID] {
 	f := latencyFilter[ID]{config: config}
 	if config.Window > 1 {
 		f.peers = newRecent[ID](config.Peers)
-		f.windows = make([]window, config.Peers)
-		f.samples = make([]time.Duration, config.Peers*config.Window)
 	}
 	return f
 }
@@ -80,6 +78,10 @@ func (f *latencyFilter[ID]) add(now time.Duration, peer ID, rtt time.Duration) t
 		return rtt
 	}
 	slot, fresh := f.peers.hear(peer, now, f.config.MaxAge)
+	if int(slot) == len(f.windows) {
+		f.windows = append(f.windows, window{})
+		f.samples = append(f.samples, make([]time.Duration, size)...)
+	}
 	w := &f.windows[slot]
 	if fresh {
 		*w = window{}

@@ -252,8 +252,8 @@ func (m *Member[ID]) ErrorEstimate() float64 { return m.node.estimate }
 func (m *Member[ID]) Refusals() Refusals { return m.node.refusals }
 
 // Distance is the predicted round-trip time to a member at peer, adjustments
-// included.
-func (m *Member[ID]) Distance(peer *Coordinate) time.Duration { return m.node.place.distance(peer) }
+// included. It is [Unknown] if peer is unknown or of another space.
+func (m *Member[ID]) Distance(peer *Coordinate) time.Duration { return m.node.Distance(peer) }
 
 // Config is what the member runs with.
 func (m *Member[ID]) Config() MemberConfig { return m.config }

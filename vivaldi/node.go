@@ -77,8 +77,9 @@ func (n *Node) Coordinate() Coordinate { return n.place }
 // 0.1 is ten percent.
 func (n *Node) ErrorEstimate() float64 { return n.estimate }
 
-// Distance is the predicted round-trip time to a node at peer.
-func (n *Node) Distance(peer *Coordinate) time.Duration { return n.place.distance(peer) }
+// Distance is the predicted round-trip time to a node at peer. It is [Unknown] if
+// peer is unknown or of another space.
+func (n *Node) Distance(peer *Coordinate) time.Duration { return Distance(&n.place, peer) }
 
 // Restore puts the node where it was before a restart. Heights and estimates are
 // brought within the node's own bounds; what no node can have been at is refused

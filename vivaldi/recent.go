@@ -6,12 +6,12 @@ import (
 )
 
 // recent remembers the members heard of last: at most so many, each in a slot of
-// its own number. When all slots are taken, the member heard of longest ago
-// gives up its slot.
+// its own number. Slots are added as they are needed, and numbered from 0. When all
+// are taken, the member heard of longest ago gives up its slot.
 type recent[ID comparable] struct {
 	slots      map[ID]int32
 	entries    []recentEntry[ID]
-	used       int32
+	limit      int   // of the entries
 	head, tail int32 // heard of last and longest ago; −1 for none
 }
 
@@ -23,13 +23,8 @@ type recentEntry[ID comparable] struct {
 	forgotten    bool
 }
 
-func newRecent[ID comparable](size int) recent[ID] {
-	return recent[ID]{
-		slots:   make(map[ID]int32, size),
-		entries: make([]recentEntry[ID], size),
-		head:    -1,
-		tail:    -1,
-	}
+func newRecent[ID comparable](limit int) recent[ID] {
+	return recent[ID]{slots: map[ID]int32{}, limit: limit, head: -1, tail: -1}
 }
 
 // hear notes that a member was heard of now, and returns its slot and whether
@@ -40,9 +35,11 @@ func (r *recent[ID]) hear(id ID, now, maxAge time.Duration) (slot int32, fresh b
 	switch {
 	case found:
 		fresh = maxAge > 0 && now-r.entries[slot].at > maxAge
-	case int(r.used) < len(r.entries):
-		slot, fresh = r.used, true
-		r.used++
+	case len(r.slots) == len(r.entries) && len(r.entries) < r.limit:
+		// A slot is added only if none is free. Otherwise, a small cluster whose members
+		// keep being replaced would in time take as much memory as the limit allows.
+		slot, fresh = int32(len(r.entries)), true
+		r.entries = append(r.entries, recentEntry[ID]{})
 	default:
 		slot, fresh = r.tail, true
 		if e := &r.entries[slot]; !e.forgotten {
@@ -67,7 +64,7 @@ func (r *recent[ID]) hear(id ID, now, maxAge time.Duration) (slot int32, fresh b
 	return slot, fresh
 }
 
-// forget frees a member's slot: it is the next to be taken once all are.
+// forget frees a member's slot: it is the next to be taken.
 func (r *recent[ID]) forget(id ID) {
 	slot, found := r.slots[id]
 	if !found {
