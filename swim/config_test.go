@@ -25,6 +25,7 @@ func TestValidateNamesWhatIsWrong(t *testing.T) {
 		{func(c *swim.Config) { c.Dissemination = 9 }, "swim: dissemination 9 is not valid; expected Infection, Multicast or NoDissemination"},
 		{func(c *swim.Config) { c.SuspicionMult = math.NaN() }, "swim: suspicion multiplier NaN is not valid; expected a number above 0"},
 		{func(c *swim.Config) { c.RetransmitMult = math.Inf(1) }, "swim: retransmit multiplier +Inf is not valid; expected a number above 0"},
+		{func(c *swim.Config) { c.RetransmitMinMembers = -1 }, "swim: RetransmitMinMembers -1 is not valid; expected 0 to 1000000000"},
 		{func(c *swim.Config) { c.MaxUpdates = 0 }, "swim: 0 updates per message is not valid; expected 1 to 64"},
 		{func(c *swim.Config) { c.MaxUpdates = 65 }, "swim: 65 updates per message is not valid; expected 1 to 64"},
 		{func(c *swim.Config) { c.Precedence = 9 }, "swim: precedence 9 is not valid; expected PaperPrecedence or DeployedPrecedence"},

@@ -193,6 +193,22 @@ func TestCommonLog(t *testing.T) {
 	}
 }
 
+// ---- RetransmitMinMembers
+
+func TestSmallClusterRetransmitsAsOftenAsTheMinimumSize(t *testing.T) {
+	cfg := swim.Deployed()
+	cfg.RetransmitMinMembers = 10
+	for n, limit := range map[int]int{1: 8, 9: 8, 10: 8, 99: 8, 100: 12} {
+		assert.Equal(t, limit, cfg.RetransmitLimit(n), "n = %d", n)
+	}
+	cfg.RetransmitMult = 2
+	assert.Equal(t, 4, cfg.RetransmitLimit(3), "the multiplier still applies")
+	cfg.FixedRetransmitLimit = 1
+	assert.Equal(t, 1, cfg.RetransmitLimit(3), "a fixed limit takes precedence")
+	cfg.RetransmitMinMembers = 1000
+	assert.Equal(t, swim.Deployed().SuspicionTimeout(3), cfg.SuspicionTimeout(3))
+}
+
 // ---- GossipInterval, GossipNodes
 
 // forever keeps updates from ever having been told often enough.

@@ -12,8 +12,9 @@ import (
 )
 
 // broadcasts are messages that ride on what the core sends, where it leaves room, and go by themselves in the
-// rhythm of its gossip. Each is sent as often as an update. Its last transmission goes to the successor, the next
-// member by name: random targets alone miss some member, and a ring misses none unless a datagram is lost.
+// rhythm of its gossip. Each is sent as often as an update, except in small groups (see Member.queue). Its last
+// transmission goes to the successor, the next member by name: random targets alone miss some member, and a ring
+// misses none unless a datagram is lost.
 type broadcasts struct {
 	queues [numQueues]queue // in the order of precedence
 	next   time.Duration
@@ -204,7 +205,11 @@ func (m *Member) queue(q *queue, x *broadcast, now time.Duration) {
 	if m.gossip.isEmpty() {
 		m.gossip.next = now
 	}
-	x.left = max(m.cfg.Protocol.RetransmitLimit(m.node.GroupSize()), 1)
+	// The minimum for small clusters applies only to membership updates. A broadcast's last transmission already
+	// goes to the successor, so more of them would double an application's traffic for little gain.
+	protocol := m.cfg.Protocol
+	protocol.RetransmitMinMembers = 0
+	x.left = max(protocol.RetransmitLimit(m.node.GroupSize()), 1)
 	q.add(x)
 }
 

@@ -23,7 +23,8 @@ const (
 	// Serf is Serf's: tags in the metadata, coordinates in the acks, intents.
 	Serf Family = iota
 	// Plain is that of memberlist without more, and so Alertmanager's. Its members
-	// have no tags, and metadata is the application's.
+	// have no tags, and metadata is the application's. Only this family has an [Application] and
+	// [Member.Send], but it has no coordinates, so a member can't have both.
 	Plain
 	// Consul is Consul's, which is Serf's with an older delegate version.
 	Consul
@@ -92,6 +93,10 @@ type Config struct {
 	// Protocol and Lifeguard are the protocol's parameters. Members that have gone are
 	// reaped after 24 hours unless Protocol.ReapAfter says otherwise, as in Serf; when the
 	// list is full, those gone for longest make room before that.
+	//
+	// [LAN], [WAN] and [Local] differ from their profiles in two settings, which keep small clusters from
+	// missing updates: Protocol.RetransmitMinMembers is 10, and Protocol.NoGossipToLeft is true. Neither
+	// affects broadcasts, or Serf's events and queries. To gossip as the profile does, set them to 0 and false.
 	Protocol  swim.Config
 	Lifeguard lifeguard.Config
 	// Witnesses is how many other members must nack a last probe before this one declares a suspect faulty:
@@ -152,6 +157,7 @@ type Config struct {
 	Compress bool
 	// PacketBytes is the largest datagram sent, 1,400 in memberlist. Longer
 	// ones are cut up on their way in most networks, and lost with any of the pieces.
+	// The member's name, address and tags or metadata must fit in one.
 	PacketBytes int
 	// StreamTimeout is how long a whole exchange over a stream may take.
 	StreamTimeout time.Duration
@@ -230,7 +236,12 @@ type Limits struct {
 	Queries, Events int
 }
 
+// begin returns a profile's settings with the library's own defaults. They are set here and not in package profile,
+// because the experiments' presets are made from the profiles, and a preset's results must not change.
 func begin(name string, p profile.Profile) Config {
+	// Below ten members, a profile sends each update only half as often, and during a deploy it spends many of those
+	// packets on members that have left. Somebody would then miss joins and leaves even without packet loss.
+	p.Protocol.RetransmitMinMembers, p.Protocol.NoGossipToLeft = 10, true
 	return Config{
 		Name:          name,
 		Protocol:      p.Protocol,
@@ -295,6 +306,8 @@ func (c *Config) Validate() error {
 		return fmt.Errorf("live: %s: the plain family has no Lamport clocks to save; leave ClockFile empty", c.Name)
 	case c.KeyringFile != "" && c.Keys == nil:
 		return fmt.Errorf("live: %s: KeyringFile is %s, but Keys is nil; set Keys, for example with LoadKeyring", c.Name, c.KeyringFile)
+	case c.Keys != nil && len(c.Keys.Keys()) == 0:
+		return fmt.Errorf("live: %s: Keys is an empty keyring; make one with wire.NewKeyring, or leave Keys nil for no encryption", c.Name)
 	case c.StreamTimeout <= 0:
 		return fmt.Errorf("live: %s: a stream timeout of %v is not valid; expected more than 0", c.Name, c.StreamTimeout)
 	case c.Limits.Datagram < c.PacketBytes || c.Limits.Datagram > wire.MaxPacket:

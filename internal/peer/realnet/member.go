@@ -15,6 +15,7 @@ import (
 	"github.com/swimlab/swimlab/internal/trial/added/rollcall"
 	"github.com/swimlab/swimlab/lifeguard/patience"
 	"github.com/swimlab/swimlab/swim/live"
+	"github.com/swimlab/swimlab/swim/live/profile"
 )
 
 // event is a line of a member's output.
@@ -91,6 +92,7 @@ var liveKinds = map[live.EventKind]string{
 
 func startLive(id int, seeds []string, isCombined bool) error {
 	c := live.LAN(nameOf(id))
+	c.Protocol = profile.LAN().Protocol // The saved predictions are for the lan preset, and the library's defaults differ from it.
 	c.Family, c.Bind = live.Plain, addressOf(id)+":7946"
 	if isCombined {
 		vote := rollcall.Default()

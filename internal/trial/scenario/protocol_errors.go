@@ -24,6 +24,7 @@ var protocolErrors = []struct{ phrase, key, conflict string }{
 	{phrase: "updates per message", key: "max_updates"},
 	{phrase: "fixed suspicion timeout", key: "fixed_suspicion_timeout"},
 	{phrase: "fixed retransmit limit", key: "fixed_retransmit_limit"},
+	{phrase: "RetransmitMinMembers", key: "retransmit_min_members"},
 	{phrase: "gossip interval", key: "gossip_interval"},
 	{phrase: "GossipToTheDead", key: "gossip_to_the_dead"},
 	{phrase: "push/pull interval", key: "push_pull_interval"},
