@@ -56,6 +56,10 @@
 //  4. Number members densely ([ID]), and reuse a number only after its [Reaped] event.
 //  5. Start a process again with the incarnation that it had ([Node.Restore]), or with none.
 //
+// A [Message] is a Go value, and members are only numbers. This package has no encoding, and doesn't map
+// names or addresses to IDs. A short program can give all members one fixed list of addresses, and use
+// the indexes as IDs. If members come and go, use package live, which does both.
+//
 // # Where the paper is
 //
 //	§3.1  ping, ping-req, ack     probe.go       beginPeriod, askHelpers, endPeriod

@@ -75,7 +75,7 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	// The second try has an address and no name, because a peer that gets a cut name doesn't look the address up.
 	form := pingForm{withAddress: unanswered%2 == 1, withName: unanswered%4 != 1 && !m.returning.isRetrying(addr)}
 	m.body = m.appendChallenge(m.body[:0], &c, a.Node, form)
-	if m.affords(len(m.body)) {
+	if m.affords(len(m.body), len((&wire.Ping{SeqNo: c.seq, Node: a.Node}).Append(nil))) {
 		m.sendChallenge(c)
 	}
 }
@@ -158,22 +158,40 @@ func (m *Member) proves(seq uint32, now time.Duration) bool {
 	return false
 }
 
-// Nobody who has not acked is sent more bytes than came with what is being read. Of a long list
-// no more than maxAllowance count, so that it does not hold up the member.
+// allowance is what the packet or list that is being read may still have sent to addresses that have not acked.
+type allowance struct {
+	// bytes prevents amplification: no more is sent than was received. A compressed list can be much shorter than
+	// its claims, so it isn't enough that each ping is shorter than its claim.
+	bytes int
+	// work keeps a long list from holding up the member. It counts pings without their sender's name and address,
+	// because a member with a long name would otherwise verify fewer peers.
+	work int
+}
+
 const (
 	minAllowance = 32
-	maxAllowance = 16 << 10
+	maxAllowance = 16 << 10 // of work
 )
 
-func (m *Member) allow(received int) { m.allowance = min(max(received, minAllowance), maxAllowance) }
+func (m *Member) allow(received int) {
+	size := max(received, minAllowance)
+	m.allowance = allowance{bytes: size, work: min(size, maxAllowance)}
+}
 
-// affords says whether so many bytes may be sent to an address that has not acked, and counts them.
-func (m *Member) affords(size int) bool {
-	if size > m.allowance {
+// allowRequested is allow for a list that this member asked for, which may trigger more pings.
+func (m *Member) allowRequested(received int) {
+	const most = 4 * maxAllowance
+	m.allowance = allowance{bytes: max(received, most), work: most}
+}
+
+// affords says whether a message of some size may be sent to an address that has not acked, and counts it.
+func (m *Member) affords(size, work int) bool {
+	left := allowance{bytes: m.allowance.bytes - size, work: m.allowance.work - work}
+	if left.bytes < 0 || left.work < 0 {
 		m.stats.refused[guard.TooMany]++ // not logged: an honest list with many new members exceeds it, too
 		return false
 	}
-	m.allowance -= size
+	m.allowance = left
 	return true
 }
 

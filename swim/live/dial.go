@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -172,18 +173,21 @@ func (m *Member) askOn(ctx context.Context, l *link, message []byte) (*wire.Inco
 	return in, nil
 }
 
+var errClosedUnanswered = errors.New("closed without an answer")
+
 // explainStreamError rewords a timeout or an early close on an established connection, so that users see
 // its likely cause.
 func (m *Member) explainStreamError(ctx context.Context, err error) error {
 	switch {
 	case ctx.Err() != nil, errors.Is(err, os.ErrDeadlineExceeded):
-		return errors.New("connected, but no answer came in time")
+		// The connection's own deadline may expire just before the context's.
+		return fmt.Errorf("connected, but no answer came in time: %w", cmp.Or(ctx.Err(), context.DeadlineExceeded))
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrClosedPipe), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
 		own := "none"
 		if m.cfg.Label != "" {
 			own = fmt.Sprintf("%q", m.cfg.Label)
 		}
-		return fmt.Errorf("closed without an answer, as memberlist does if the labels differ (this member has %s): %w", own, err)
+		return fmt.Errorf("%w, as memberlist does if the labels differ (this member has %s): %w", errClosedUnanswered, own, err)
 	}
 	return err
 }
@@ -222,7 +226,7 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 	row := m.ownRow(theirs)
 	m.mu.Lock()
 	now := m.now()
-	m.allowance = 4 * maxAllowance // We requested this list, so it may trigger more verification pings.
+	m.allowRequested(received)
 	err = m.merge(theirs, why.origin(), now)
 	m.fundRetries(netip.AddrPort{}, received, now)
 	if err == nil {

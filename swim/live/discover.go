@@ -16,7 +16,7 @@ type Query struct {
 	// about to leave, nor marked by a layer.
 	Healthy bool
 	// Near sorts by the estimated round trip to the member of that name, those
-	// without a coordinate last; empty sorts by name.
+	// without a coordinate last; empty sorts by name. The Plain family has no coordinates.
 	Near string
 }
 
@@ -37,7 +37,7 @@ func (m *Member) Find(q Query) ([]Peer, error) {
 	if q.Near == "" {
 		return found, nil
 	}
-	near, err := placed(all, q.Near)
+	near, err := m.placed(all, q.Near)
 	if err != nil {
 		return nil, err
 	}
@@ -58,11 +58,13 @@ func rank(from, to *Peer) time.Duration {
 }
 
 // placed finds a member that has a coordinate.
-func placed(all []Peer, name string) (Peer, error) {
+func (m *Member) placed(all []Peer, name string) (Peer, error) {
 	i, ok := slices.BinarySearchFunc(all, name, func(p Peer, name string) int { return strings.Compare(p.Name, name) })
 	switch {
 	case !ok:
 		return Peer{}, fmt.Errorf("live: no member is called %q", name)
+	case m.vivaldi == nil:
+		return Peer{}, fmt.Errorf("live: %s keeps no coordinates; use the Serf or Consul family, and leave NoCoordinates off", m.cfg.Name)
 	case !all[i].HasCoordinate:
 		return Peer{}, fmt.Errorf("live: %s hasn't reported a coordinate yet", name)
 	}
@@ -73,11 +75,11 @@ func placed(all []Peer, name string) (Peer, error) {
 // need never have met.
 func (m *Member) RTT(one, other string) (time.Duration, error) {
 	all := m.Members()
-	a, err := placed(all, one)
+	a, err := m.placed(all, one)
 	if err != nil {
 		return 0, err
 	}
-	b, err := placed(all, other)
+	b, err := m.placed(all, other)
 	if err != nil {
 		return 0, err
 	}
@@ -96,7 +98,7 @@ type Centre struct {
 // places do not move a median.
 func (m *Member) NearestCentres(from string) ([]Centre, error) {
 	all := m.Members()
-	near, err := placed(all, from)
+	near, err := m.placed(all, from)
 	if err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@
 //	GetHealthScore                        Member.Status().Health: Config.FirstDoubt once the member has company, and then falling
 //	EventDelegate                         Member.Follow: a slow reader gets each member's latest state
 //	ConflictDelegate                      Member.Subscribe, for the event NameConflict
-//	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta
+//	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta, which doesn't wait for the gossip
 //	Delegate.NotifyMsg                    Application.Receive
 //	Delegate.LocalState, MergeRemoteState Application.State, Application.Merge; see Limits.StreamBytes
 //	GetBroadcasts, TransmitLimitedQueue   Member.Broadcast, whose key is NamedBroadcast's name
@@ -68,6 +68,13 @@
 //	Transport                             Config.Transport, another interface
 //	Ping-, Alive- and MergeDelegate       none
 //	Broadcast.Finished                    none
+//	Ping                                  none
+//	CIDRsAllowed                          none; use a firewall, or Config.Keys
+//	DelegateProtocolVersion, -Min, -Max   none; Plain has version 0 only, and can't join a group that sets another
+//	Join("name/host:port")                Member.Join, without the name
+//
+// memberlist lets a program have both its own messages and coordinates. Here, messages need the Plain family, and
+// coordinates the Serf or Consul family.
 //
 // A member without an Application, in a group that has one, relays that state in each push/pull.
 //
@@ -116,6 +123,7 @@
 // # Differences from memberlist and Serf
 //
 //   - A list with one row of unknown versions loses that row. memberlist refuses the whole list.
+//   - A group of fewer than ten members sends each update as often as a group of ten ([Config].Protocol).
 //   - Datagrams have no checksum beside UDP's.
 //   - A suspicion found in a list names no accuser, unless [swim.Config].PushPullConfirms is set.
 //   - A suspicion whose author is unknown, or has left in good order, is no confirmation here. It is passed on

@@ -33,7 +33,7 @@ const (
 	Refuted
 	// ProbeFailed: this member's probe of Member got no answer.
 	ProbeFailed
-	// NameConflict: another at Addr calls itself Member.
+	// NameConflict: another at Addr calls itself Member. The event comes at most once a second for each name.
 	NameConflict
 	// Late: this member was woken later than it asked for, by Delay.
 	Late
@@ -62,7 +62,7 @@ const (
 	// unless their pings over TCP arrive.
 	Unreached
 	// OtherGroup: a list came that shares nobody with this member's own. Member, at Addr, is on it.
-	// Unless Config.RefuseMerge is set, the two groups become one now.
+	// Unless Config.RefuseMerge is set, the two groups become one now. The event comes at most once a second.
 	OtherGroup
 	// TooLarge: a push/pull or a message, to or from Addr, exceeds Limits.StreamBytes at one of the two ends; Err says
 	// at which. While an application's state is too large, no push/pull repairs anything and nobody can join.
@@ -212,6 +212,10 @@ func (s *Subscription) Close() {
 
 // Subscribe has the events from now on delivered, with room for so many that are
 // not yet received. Events that find no room are dropped; to keep a list of the members, use [Member.Follow].
+//
+// A member runs from the moment that [Start] returns, and others may already know its address. It can therefore list
+// peers before you subscribe, and their Joined events are not repeated. Follow misses nobody, because it begins with
+// the whole list.
 func (m *Member) Subscribe(room int) *Subscription {
 	c := make(chan Event, max(room, 1))
 	s := &Subscription{C: c, c: c, m: m}

@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"errors"
 	"net/netip"
 	"testing"
 )
@@ -15,6 +16,13 @@ func Resolve(t *testing.T, addrs ...netip.Addr) {
 func ResolveBy(t *testing.T, addrs func() []netip.Addr) {
 	before := lookup
 	lookup = func(context.Context, string) ([]netip.Addr, error) { return addrs(), nil }
+	t.Cleanup(func() { lookup = before })
+}
+
+// ResolveNothing has every lookup fail until the test ends. The test must not run in parallel.
+func ResolveNothing(t *testing.T) {
+	before := lookup
+	lookup = func(context.Context, string) ([]netip.Addr, error) { return nil, errors.New("no such host") }
 	t.Cleanup(func() { lookup = before })
 }
 

@@ -1,14 +1,12 @@
 package live
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/netip"
+	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -20,10 +18,13 @@ import (
 // DefaultPort is the port of an address that has none: memberlist's.
 const DefaultPort = 7946
 
-// JoinError says why no address could be joined.
+// JoinError says why no address could be joined. If Join gave up because its context ended, the error
+// also wraps the context's error.
 type JoinError struct {
 	// Failed are the addresses in the order given.
 	Failed []AddressError
+
+	ctxErr error
 }
 
 // AddressError is what went wrong with one address, the last time it was tried.
@@ -51,11 +52,14 @@ func (e *JoinError) Error() string {
 	return "live: no member could be joined: " + strings.Join(parts, "; ")
 }
 
-// Unwrap gives the errors of the addresses.
+// Unwrap gives the errors of the addresses, and then that of the context, if it ended.
 func (e *JoinError) Unwrap() []error {
 	errs := make([]error, len(e.Failed))
 	for i := range e.Failed {
 		errs[i] = &e.Failed[i]
+	}
+	if e.ctxErr != nil {
+		errs = append(errs, e.ctxErr)
 	}
 	return errs
 }
@@ -69,8 +73,12 @@ func (e *JoinError) Unwrap() []error {
 //
 // If none answers, all are tried again, less and less often, until ctx is done or all fail for a reason that no waiting
 // repairs: other keys or none, another label, versions of another family, a state that is too large, another refusal,
-// or a port that nobody can have. What went wrong with each is then a [JoinError]. A member that has left cannot join
-// again. If every address is the member's own, as for the first member of a shared seed list, Join returns 0 and no error.
+// or a malformed address. What went wrong with each is then a [JoinError]. memberlist rejects another label by closing
+// the connection without an answer, so Join gives up on any peer that waits for a request and then closes. It keeps trying
+// one that closes by itself, as most proxies do while nothing runs behind them.
+//
+// A member that has left cannot join again.
+// If every address is the member's own, as for the first member of a shared seed list, Join returns 0 and no error.
 // It then looks the host names among them up again in the background, even if ctx ends, until another member answers there.
 //
 // The member knows the group when Join returns, and not yet the group the member. Gossip
@@ -114,8 +122,11 @@ func (m *Member) Join(ctx context.Context, addresses ...string) (int, error) {
 			break
 		}
 	}
+	if endedBy(ctx) == nil {
+		return 0, &JoinError{Failed: failed, ctxErr: ctx.Err()}
+	}
 	for i := range failed {
-		failed[i].Err = cmp.Or(endedBy(ctx), failed[i].Err)
+		failed[i].Err = errEnded
 	}
 	return 0, &JoinError{Failed: failed}
 }
@@ -157,15 +168,20 @@ func isOwnAddress(err error) bool {
 	return err == errOwnAddress
 }
 
+// lasting marks an error that another try would only repeat.
+type lasting struct{ error }
+
+func (e lasting) Unwrap() error { return e.error }
+
 // isLasting says whether it takes another configuration, or address, to join. For a host that must hold of all addresses.
 func isLasting(err error) bool {
 	if host, is := err.(*hostError); is {
 		return all(host.each, isLasting)
 	}
 	var no refused
-	var port badPort
+	var final lasting
 	return errors.Is(err, wire.NotDecrypted) || errors.Is(err, wire.Incompatible) || isTooLarge(err) ||
-		errors.As(err, &no) && !isBusy(err) || errors.As(err, &port) || err == errOwnAddress
+		errors.As(err, &no) && !isBusy(err) || errors.As(err, &final) || err == errOwnAddress
 }
 
 // whileMember is a context that also ends when Leave or Shutdown begins.
@@ -287,20 +303,45 @@ func (r *joinRound) joinHost(ctx context.Context, address string) error {
 		if to == r.m.advertise {
 			return errOwnAddress
 		}
-		return r.attempt(ctx, to.String(), func(connected func()) error {
-			ctx, cancel := context.WithTimeout(ctx, r.m.cfg.StreamTimeout)
-			defer cancel()
-			err := r.m.exchange(ctx, to, &r.own, r.why, connected)
-			if err == nil {
-				r.answered()
-			}
-			return err
-		})
+		return r.attempt(ctx, to.String(), func(connected func()) error { return r.joinAddress(ctx, to, connected) })
 	})
 	if len(errs) == 0 || slices.Contains(errs, nil) {
 		return nil
 	}
 	return &hostError{errs}
+}
+
+// joinAddress runs the push/pull with one address.
+func (r *joinRound) joinAddress(ctx context.Context, to netip.AddrPort, connected func()) error {
+	ctx, cancel := context.WithTimeout(ctx, r.m.cfg.StreamTimeout)
+	defer cancel()
+	began := time.Now()
+	err := r.m.exchange(ctx, to, &r.own, r.why, connected)
+	switch {
+	case err == nil:
+		r.answered()
+	case r.why == joining && errors.Is(err, errClosedUnanswered) && r.m.closesOnEveryRequest(ctx, to, time.Since(began)):
+		return lasting{err}
+	}
+	return err
+}
+
+// closesOnEveryRequest reports whether a peer that closed a connection without an answer, after the given time,
+// rejects whatever this member sends. memberlist does that if the labels differ. Two other peers also close without
+// an answer, and Join must keep trying them. A proxy with nothing behind it closes after about the same time even if
+// we send nothing. A member that is too busy for another push/pull still answers a ping.
+func (m *Member) closesOnEveryRequest(ctx context.Context, to netip.AddrPort, closedAfter time.Duration) bool {
+	const margin = 300 * time.Millisecond
+	var pingErr error
+	_ = m.connect(ctx, to, func(l *link) error {
+		_ = l.SetReadDeadline(time.Now().Add(2*closedAfter + margin))
+		if _, err := l.Read(make([]byte, 1)); errors.Is(err, os.ErrDeadlineExceeded) {
+			_ = l.SetReadDeadline(time.Time{}) // The context ends the wait.
+			_, pingErr = m.askOn(ctx, l, (&wire.Ping{}).Append(nil))
+		}
+		return nil
+	})
+	return errors.Is(pingErr, errClosedUnanswered)
 }
 
 // attempt takes one step towards an address in its turn, and notes the address as open if ctx cuts the step short.
@@ -333,43 +374,6 @@ func (m *Member) joined() {
 	m.serf.Join()
 	m.tellEach(swim.Alive, now)
 	m.settle(now)
-}
-
-// badPort is a port that nobody can have.
-type badPort string
-
-func (p badPort) Error() string {
-	return fmt.Sprintf("port %q is not valid; expected 1 to 65535", string(p))
-}
-
-// lookup is the resolver's, except in tests.
-var lookup = func(ctx context.Context, host string) ([]netip.Addr, error) {
-	return net.DefaultResolver.LookupNetIP(ctx, "ip", host)
-}
-
-// resolve gives the addresses of a host, with the port.
-func resolve(ctx context.Context, address string) ([]netip.AddrPort, error) {
-	if a, err := netip.ParseAddrPort(address); err == nil && a.Port() != 0 {
-		return []netip.AddrPort{unmap(a)}, nil
-	}
-	host, port := address, DefaultPort
-	if h, p, err := net.SplitHostPort(address); err == nil {
-		n, err := strconv.ParseUint(p, 10, 16)
-		if err != nil || n == 0 {
-			return nil, badPort(p)
-		}
-		host, port = h, int(n)
-	}
-	host = strings.Trim(host, "[]")
-	ips, err := lookup(ctx, host)
-	if err != nil {
-		return nil, err
-	}
-	addrs := make([]netip.AddrPort, len(ips))
-	for i, ip := range ips {
-		addrs[i] = netip.AddrPortFrom(ip.Unmap(), uint16(port))
-	}
-	return addrs, nil
 }
 
 // announceAgain takes the member to its next incarnation, with which others take

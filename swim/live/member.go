@@ -6,6 +6,7 @@ import (
 	crand "crypto/rand"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"log/slog"
 	"maps"
 	"math/rand/v2"
@@ -58,6 +59,7 @@ type Member struct {
 	layers    *layers // nil until it has a layer
 	rng       *rand.Rand
 	out       swim.Output
+	taken     int // how many of out's events have been taken in
 	dir       directory
 	vivaldi   *vivaldi.Member[swim.ID]
 
@@ -105,7 +107,7 @@ type Member struct {
 	nextClaim int
 	returning returning
 	trusts    bool // whoever can speak is a member
-	allowance int  // bytes that what is being read may have sent to who has not acked
+	allowance allowance
 
 	translated map[swim.ID]netip.AddrPort // source addresses of members behind NAT; only with RefuseMerge
 	isPulling  bool                       // one of them is being asked for its list
@@ -120,8 +122,9 @@ type Member struct {
 	standing standing
 	serf     *serf.Node // nil in the plain family
 
-	limits    struct{ relays, conflicts, sizes guard.Rate }
-	trimAt    time.Duration // when unused memory is next given back
+	limits    struct{ relays, otherGroups, sizes guard.Rate }
+	conflicts map[swim.ID]time.Duration // when NameConflict was last published for each name
+	trimAt    time.Duration             // when unused memory is next given back
 	stats     stats
 	subs      []*Subscription
 	followers []*follower
@@ -178,7 +181,7 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 		writer: writer, started: time.Now(), armed: never,
 		outbound: make(chan struct{}, cfg.Limits.Outbound),
 		stating:  make(chan struct{}, 1),
-		stopped:  make(chan struct{}), links: map[*link]struct{}{},
+		stopped:  make(chan struct{}), links: map[*link]struct{}{}, conflicts: map[swim.ID]time.Duration{},
 		dir: directory{limit: cfg.Limits.Members},
 	}
 	m.log, m.logs = newLog(&cfg)
@@ -193,7 +196,7 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	}
 	m.closed, m.close = context.WithCancel(context.Background())
 	m.unblocked.L = &m.mu
-	m.limits.relays, m.limits.conflicts, m.limits.sizes = guard.PerSecond(cfg.Limits.Relays), guard.PerSecond(1), guard.PerSecond(1)
+	m.limits.relays, m.limits.otherGroups, m.limits.sizes = guard.PerSecond(cfg.Limits.Relays), guard.PerSecond(1), guard.PerSecond(1)
 	m.trusts = cfg.Trusting || cfg.Keys != nil && !cfg.AcceptPlain
 	m.rng = rand.New(rand.NewPCG(seeds(cfg.Seed)))
 	m.seqBase = m.rng.Uint32()
@@ -219,6 +222,9 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.cfg.Protocol.PacketBytes = cfg.PacketBytes - env.Overhead() - compoundBytes
 	m.cfg.Protocol.ReapAfter = cmp.Or(cfg.Protocol.ReapAfter, reapAfter)
 	m.cfg.Protocol.PingerClears = cfg.Protocol.PingerClears || cfg.Visitor // nobody refutes what a visitor keeps to itself
+	if err := m.checkRoomToRefute(); err != nil {
+		return nil, fmt.Errorf("live: %s: %w", cfg.Name, err)
+	}
 	m.node = swim.NewNode(self, &m.cfg.Protocol, &swim.DenseTable{}, m.rng)
 	m.policy.Policy = lifeguard.New(m.cfg.Protocol, cfg.Lifeguard)
 	watch := swim.Policy{Name: "live", ProbeEnded: func(r swim.ProbeResult) { m.policy.last = r }}
@@ -291,11 +297,18 @@ func (m *Member) act(now time.Duration) {
 	for i := range m.out.Sends {
 		m.send(&m.out.Sends[i], now)
 	}
-	for i := range m.out.Events {
-		m.happened(m.out.Events[i], now)
-	}
+	m.takeInEvents(now)
 	m.out.Reset()
+	m.taken = 0
 	m.arm(now)
+}
+
+// takeInEvents takes in the core's new events. They stay in m.out until it is reset, because the layers read them there.
+func (m *Member) takeInEvents(now time.Duration) {
+	for m.taken < len(m.out.Events) {
+		m.taken++
+		m.happened(m.out.Events[m.taken-1], now)
+	}
 }
 
 // arm sets the timer for what is due next. It is put off, too: to set a timer takes a

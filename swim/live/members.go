@@ -2,6 +2,7 @@ package live
 
 import (
 	"fmt"
+	"math"
 	"net/netip"
 	"time"
 
@@ -22,9 +23,12 @@ type Peer struct {
 	Versions    wire.Versions
 	// Since is for how long it has been in this state.
 	Since time.Duration
-	// RTT is the last round trip measured to it; 0 if there was none.
+	// RTT is the last round trip measured to it; 0 if there was none. Only an ack with a coordinate
+	// is measured, so RTT is always 0 in the Plain family.
 	RTT time.Duration
-	// Coordinate is where it said it is, if HasCoordinate.
+	// Coordinate is where it said it is, if HasCoordinate. [Member.RTT] and [Query].Near compare coordinates.
+	// For package vivaldi's functions, copy Vec, Height and Adjustment into a vivaldi.Coordinate, and set its
+	// Dimensions to [wire.Dimensions].
 	Coordinate    wire.Coordinate
 	HasCoordinate bool
 	// Marks are what this member's layers find wrong with it, such as "stalled", sorted. They do not change its State.
@@ -74,7 +78,8 @@ func (m *Member) Lookup(name string) (Peer, bool) {
 	return m.peer(id, m.now())
 }
 
-// GroupSize is the number of members in the group, this one included.
+// GroupSize is the number of members in the group, this one included. It counts this member even
+// after its Leave.
 func (m *Member) GroupSize() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -109,7 +114,12 @@ func (m *Member) peer(id swim.ID, now time.Duration) (Peer, bool) {
 	return x, true
 }
 
-// SetTags changes what the member tells others of itself, and has them hear of it.
+// SetTags changes what the member tells others of itself, and has them hear of it. It returns an error if the
+// tags don't fit in a UDP packet.
+//
+// Unlike memberlist's UpdateNode, it doesn't wait for the gossip. A later update about the member replaces this one,
+// and a leave carries no tags. If others must see the change before you call [Member.Leave], wait for
+// [Member.RetransmitTime] in between.
 func (m *Member) SetTags(tags map[string]string) error {
 	cfg := m.cfg
 	cfg.Tags = tags
@@ -123,7 +133,7 @@ func (m *Member) SetTags(tags map[string]string) error {
 	return m.setMeta(meta)
 }
 
-// SetMeta is SetTags for the family that has metadata instead.
+// SetMeta is [Member.SetTags] for the family that has metadata instead.
 func (m *Member) SetMeta(meta []byte) error {
 	switch {
 	case m.cfg.Family.hasSerf():
@@ -143,15 +153,32 @@ func (m *Member) setMeta(meta []byte) error {
 	own := m.dir.at(self)
 	before := copied(own.meta())
 	own.setMeta(meta)
-	if m.layers != nil {
-		if err := m.layers.CheckRoomToRefute(); err != nil {
-			own.setMeta(before)
-			return fmt.Errorf("live: %s: %w", m.cfg.Name, err)
-		}
+	if err := m.checkRoomToRefute(); err != nil {
+		own.setMeta(before)
+		return fmt.Errorf("live: %s: %w", m.cfg.Name, err)
 	}
 	m.changed(self)
 	now := m.now()
 	m.announceAgain(now)
 	m.settle(now)
+	return nil
+}
+
+// checkRoomToRefute returns an error if the member's own update doesn't fit in a UDP packet. Such an update would
+// wait in the queue forever, so the member could neither announce a change nor refute a suspicion.
+func (m *Member) checkRoomToRefute() error {
+	c := &m.cfg.Protocol
+	head := c.Sizer.MessageBytes(swim.Gossip)
+	if c.GossipInterval == 0 { // Updates then travel only on probes.
+		head = min(c.Sizer.MessageBytes(swim.Ping), c.Sizer.MessageBytes(swim.Ack))
+	}
+	update := swim.Update{Member: self, Incarnation: math.MaxUint32, From: self, State: swim.Alive}
+	if excess := head + c.Sizer.UpdateBytes(update) - c.PacketBytes; excess > 0 {
+		return fmt.Errorf("the name and the tags or metadata don't fit in a UDP packet; shorten them by %d bytes, or raise PacketBytes from %d to %d",
+			excess, m.cfg.PacketBytes, m.cfg.PacketBytes+excess)
+	}
+	if m.layers != nil {
+		return m.layers.CheckRoomToRefute()
+	}
 	return nil
 }

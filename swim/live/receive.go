@@ -238,7 +238,7 @@ func (m *Member) pinged(q *query, now time.Duration) {
 		return
 	}
 	m.body = (&wire.Ack{SeqNo: q.seq}).Append(m.body[:0])
-	if m.node.Stopped() || !m.affords(len(m.body)) {
+	if m.node.Stopped() || !m.affords(len(m.body), len(m.body)) {
 		return
 	}
 	to := m.inbound.from

@@ -111,7 +111,7 @@ func (m *Member) fundRetries(from netip.AddrPort, size int, now time.Duration) {
 		}
 	}
 	for _, r := range concerned {
-		share := min(m.allowance, size)/len(concerned) - m.env.Overhead() // The first ping was charged only for its body.
+		share := min(m.allowance.bytes, m.allowance.work, size)/len(concerned) - m.env.Overhead() // The first ping was charged only for its body.
 		r.credit, r.isInMessage = min(r.credit+max(share, 0), maxRetryCredit), false
 		m.scheduleRetry(now)
 	}

@@ -191,7 +191,7 @@ func (m *Member) keepApart(p *wire.PushPull, now time.Duration) error {
 		}
 	}
 	err := fmt.Errorf("%w: %s and %d more, none of them among this one's %d", errOtherGroup, first.Name, p.Nodes-1, len(m.dir.byName))
-	if m.limits.conflicts.Take(now) {
+	if m.limits.otherGroups.Take(now) {
 		m.publish(Event{Kind: OtherGroup, Member: string(first.Name), Addr: unmap(first.Addr)}, now)
 	}
 	if m.cfg.RefuseMerge {

@@ -147,6 +147,9 @@ func (m *Member) answerStream(in *wire.Incoming) []byte {
 	defer m.mu.Unlock()
 	switch in.Type {
 	case wire.TypePing:
+		if len(in.Ping.Node) == 0 && m.node.Stopped() { // The asker would take silence for another label; see closesOnEveryRequest.
+			return refusalOf(errEnded)
+		}
 		if len(in.Ping.Node) > 0 && string(in.Ping.Node) != m.cfg.Name || m.node.Stopped() {
 			m.refuseAbout(guard.NotForUs, in.Ping.Node)
 			return nil

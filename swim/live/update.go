@@ -19,6 +19,9 @@ func (m *Member) handle(via origin, u swim.Update, now time.Duration) {
 		shell.Attach(&m.carrier, &shell.Attachment{Updates: map[swim.Update]string{u: via.payloads}})
 	}
 	m.node.Handle(now, stranger, &m.carrier, &m.out)
+	// The rest of the packet or list may publish events directly, such as Updated. If this update's events waited
+	// until the end, subscribers would hear that a member has changed before they hear that it has joined.
+	m.takeInEvents(now)
 	if is := m.node.Lookup(u.Member).State; is != was && !was.InGroup() && !is.InGroup() {
 		m.changed(u.Member) // the core has no event for a failed member that turns out to have left
 	}
@@ -102,7 +105,7 @@ func (m *Member) aliveAgain(via origin, id swim.ID, a *wire.Alive, addr netip.Ad
 		return
 	}
 	if addr != p.addr() && !m.mayMove(e, p, now) { // The incarnation is ignored, because a second member with this name starts at 1.
-		m.reportConflict(p, addr, now)
+		m.reportConflict(id, addr, now)
 		return
 	}
 	pardoned := a.Incarnation <= e.Incarnation && m.mayBePardoned(via.kind, e, p, addr, now)
@@ -152,7 +155,7 @@ func (m *Member) aliveSelf(via origin, e swim.Entry, p *peer, a *wire.Alive, add
 		m.challenge(via.kind, a, addr, now) // It may be this member's address from before a restart.
 	case addr != p.addr():
 		m.standing.retell = 0
-		m.reportConflict(p, addr, now)
+		m.reportConflict(self, addr, now)
 	case via.trust == vouched && a.Addr.Addr().Is4In6() && !p.long:
 		// This member replaces an agent whose IPv4 address the cluster stores in 16 bytes. It must use that form
 		// too, because memberlist compares the bytes.
@@ -193,14 +196,16 @@ func (m *Member) mayMove(e swim.Entry, p *peer, now time.Duration) bool {
 		e.State == swim.Faulty && m.cfg.ReclaimAfter > 0 && now-p.since >= m.cfg.ReclaimAfter
 }
 
-// reportConflict counts an update that claims p's name for another address,
-// and publishes a rate-limited NameConflict event.
-func (m *Member) reportConflict(p *peer, addr netip.AddrPort, now time.Duration) {
-	m.stats.refused[guard.Conflict]++  // the event has its own line in the log
-	if !m.limits.conflicts.Take(now) { // Peers can repeat the conflicting update without limit.
+// reportConflict counts an update that claims a member's name for another address, and publishes NameConflict.
+// Peers can repeat the conflicting update without limit, so each name gets at most one event per second. A limit that
+// all names shared would let one conflict hide another.
+func (m *Member) reportConflict(id swim.ID, addr netip.AddrPort, now time.Duration) {
+	m.stats.refused[guard.Conflict]++ // the event has its own line in the log
+	if last, wasReported := m.conflicts[id]; wasReported && now-last < time.Second {
 		return
 	}
-	m.publish(Event{Kind: NameConflict, Member: string(p.name()), Addr: addr}, now)
+	m.conflicts[id] = now
+	m.publish(Event{Kind: NameConflict, Member: string(m.dir.name(id)), Addr: addr}, now)
 }
 
 // understands reports whether this member and a peer with versions v support each other's current protocol
@@ -228,6 +233,7 @@ func (m *Member) forget(id swim.ID) {
 	}
 	m.company.forget(id)
 	delete(m.translated, id)
+	delete(m.conflicts, id)
 	m.serf.Forget(id)
 	if m.vivaldi != nil {
 		m.vivaldi.Forget(id)

@@ -34,7 +34,7 @@ func (e *Envelope) appendSealed(b, plain, associated []byte) ([]byte, error) {
 	if _, err := io.ReadFull(e.Nonces, nonce); err != nil {
 		return b, err
 	}
-	return (*e.Keys.keys.Load())[0].aead.Seal(b, nonce, plain, associated), nil
+	return e.Keys.load()[0].aead.Seal(b, nonce, plain, associated), nil
 }
 
 // sealedSize is how many bytes appendSealed appends for so many.
@@ -56,7 +56,7 @@ func (e *Envelope) appendOpened(b []byte, what string, sealed, associated []byte
 	}
 	start := len(b)
 	nonce, text := sealed[1:1+nonceBytes], sealed[1+nonceBytes:]
-	keys := *e.Keys.keys.Load()
+	keys := e.Keys.load()
 	for i := range keys {
 		opened, err := keys[i].aead.Open(b, nonce, text, associated)
 		if err != nil {

@@ -47,6 +47,9 @@ func NewEnvelope(o Options) (*Envelope, error) {
 	if o.MaxStream < 0 || o.MaxStream > 2*MaxStream {
 		return nil, &Error{TooLarge, "options", "MaxStream", o.MaxStream, "0 to " + decimal(2*MaxStream)}
 	}
+	if o.Keys != nil && len(o.Keys.load()) == 0 { // A ring never loses its last key, so one check is enough.
+		return nil, &Error{Malformed, "keyring", "", "no key", "at least one"}
+	}
 	if o.MaxStream == 0 {
 		o.MaxStream = MaxStream
 	}

@@ -14,6 +14,8 @@ import (
 // decrypt, so that a key can be changed while the group runs: add the new one
 // everywhere, then use it everywhere, then remove the old one everywhere. It may
 // be changed while it is in use.
+//
+// The zero value has no keys, and can't be used until one is added.
 type Keyring struct {
 	mu   sync.Mutex // one change at a time
 	keys atomic.Pointer[[]key]
@@ -27,7 +29,6 @@ type key struct {
 // NewKeyring makes a ring of keys of 16, 24 or 32 bytes; the first encrypts.
 func NewKeyring(keys ...[]byte) (*Keyring, error) {
 	k := &Keyring{}
-	k.keys.Store(new([]key))
 	for _, secret := range keys {
 		if err := k.Add(secret); err != nil {
 			return nil, err
@@ -37,6 +38,14 @@ func NewKeyring(keys ...[]byte) (*Keyring, error) {
 		return nil, &Error{Malformed, "keyring", "", "no key", "at least one"}
 	}
 	return k, nil
+}
+
+// load returns the present keys, which the caller must not change.
+func (k *Keyring) load() []key {
+	if keys := k.keys.Load(); keys != nil {
+		return *keys
+	}
+	return nil
 }
 
 // ParseKey reads a key as Serf's and Consul's users have it: in base64.
@@ -63,7 +72,7 @@ func (k *Keyring) Add(secret []byte) error {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	keys := *k.keys.Load()
+	keys := k.load()
 	if find(keys, secret) >= 0 {
 		return nil
 	}
@@ -84,7 +93,7 @@ func (k *Keyring) Add(secret []byte) error {
 func (k *Keyring) Use(secret []byte) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	keys := slices.Clone(*k.keys.Load())
+	keys := slices.Clone(k.load())
 	i := find(keys, secret)
 	if i < 0 {
 		return &Error{Malformed, "keyring", "", "another key", "a key that is already installed"}
@@ -98,7 +107,7 @@ func (k *Keyring) Use(secret []byte) error {
 func (k *Keyring) Remove(secret []byte) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	keys := *k.keys.Load()
+	keys := k.load()
 	switch i := find(keys, secret); {
 	case i == 0:
 		return &Error{Malformed, "keyring", "", "can't remove the primary key", "a secondary key"}
@@ -112,7 +121,7 @@ func (k *Keyring) Remove(secret []byte) error {
 // Keys gives copies of the keys; the first encrypts.
 func (k *Keyring) Keys() [][]byte {
 	var secrets [][]byte
-	for _, key := range *k.keys.Load() {
+	for _, key := range k.load() {
 		secrets = append(secrets, slices.Clone(key.secret))
 	}
 	return secrets
