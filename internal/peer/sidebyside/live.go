@@ -10,9 +10,15 @@ import (
 // ours is a member of swim/live.
 type ours struct{ *live.Member }
 
-func startLive(i int, s settings) (member, error) {
+// startDefault starts the member that live.LAN describes, which speaks Serf's protocol and keeps coordinates.
+func startDefault(i int, s settings) (member, error) { return startFamily(live.Serf, i, s) }
+
+// startLive starts a member that does only what memberlist does.
+func startLive(i int, s settings) (member, error) { return startFamily(live.Plain, i, s) }
+
+func startFamily(family live.Family, i int, s settings) (member, error) {
 	c := live.LAN(fmt.Sprintf("member-%04d", i))
-	c.Bind, c.Family, c.Compress, c.NoCoordinates = "127.0.0.1:0", live.Plain, false, true
+	c.Bind, c.Family = "127.0.0.1:0", family
 	if s.doubt >= 0 {
 		c.FirstDoubt = s.doubt
 	}

@@ -5,6 +5,9 @@
 //	go run ./sidebyside -members 512 -quiet 0s -patience 6m   # all joining at once, and no more
 //	go run ./sidebyside -application       # each member has an application
 //
+// The row swimlab is the library's default member, with Serf's protocol and coordinates.
+// The row swimlab-plain is the Plain family, which does only what memberlist does.
+//
 // Each group is a process of its own with all its members, so that nothing of the
 // one falls on the other. Both have memberlist's LAN profile, without compression;
 // every member joins through the first, all at once. -doubt 0 takes from ours what
@@ -82,7 +85,7 @@ func main() {
 	if *child != "" {
 		err = measureOne(*child, *sizes, s)
 	} else {
-		err = compare(*sizes, os.Args[1:])
+		err = compare(*sizes, s, os.Args[1:])
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "sidebyside:", err)
@@ -90,13 +93,17 @@ func main() {
 	}
 }
 
-// compare runs both implementations at each size and prints the table.
-func compare(sizes string, flags []string) error {
+// compare runs the implementations at each size and prints the table.
+func compare(sizes string, s settings, flags []string) error {
+	names := []string{"memberlist", "swimlab", "swimlab-plain"}
+	if s.application { // The default family can't have one.
+		names = []string{"memberlist", "swimlab-plain"}
+	}
 	t := table.NewWriter()
 	t.SetOutputMirror(os.Stdout)
 	t.AppendHeader(table.Row{"members", "", "converged s", "false Confirms", "CPU ms/s", "switches/s", "allocations/s", "kB", "goroutines", "packets/s", "bytes/s", "crash: first s", "last s"})
 	for size := range strings.SplitSeq(sizes, ",") {
-		for _, name := range []string{"memberlist", "swimlab"} {
+		for _, name := range names {
 			f, err := runChild(name, append(flags, "-child", name, "-members", size))
 			if err != nil {
 				return fmt.Errorf("%s with %s members: %w", name, size, err)
@@ -154,13 +161,13 @@ type member interface {
 // group is the members of one process.
 type group struct{ members []member }
 
-var starters = map[string]func(i int, s settings) (member, error){"memberlist": startMemberlist, "swimlab": startLive}
+var starters = map[string]func(i int, s settings) (member, error){"memberlist": startMemberlist, "swimlab": startDefault, "swimlab-plain": startLive}
 
 func measureOne(name, size string, s settings) error {
 	start, known := starters[name]
 	n, err := strconv.Atoi(size)
 	if !known || err != nil || n < 2 && s.contact == "" {
-		return errors.New("invalid arguments; choose memberlist or swimlab as the implementation, and at least 2 members")
+		return errors.New("invalid arguments; choose memberlist, swimlab or swimlab-plain as the implementation, and at least 2 members")
 	}
 	if s.contact == "" {
 		s.size = n
