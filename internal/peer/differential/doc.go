@@ -21,8 +21,7 @@
 // This gossips 1,000 broadcasts among 64 members and prints the delivery times. It fails if swim/live loses a
 // broadcast, is much slower than memberlist, or sends 1% more bytes.
 //
-//	go test ./differential -v -run HeavyLoss
+//	go test ./differential -v -run DeploysAndLoss
 //
-// This fails if running members are missing for 100 s or more, as the mean of 60 runs of swim/live. That exceeds the
-// mean in ../README.md by four standard errors of the difference, so it catches only a large regression.
+// This is the short version of the benchmark of deploys and packet loss in ../README.md.
 package differential

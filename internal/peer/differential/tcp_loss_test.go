@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"net/netip"
+	"slices"
 	"time"
 )
 
@@ -23,7 +24,25 @@ var lossyExchanges = [][3]float64{
 	{9.2, 30, 30}, {30, 30, 30}, {30, 30, 30}, {30, 30, 30}, {30, 30, 30}, {30, 30, 30},
 }
 
-// dialThroughLoss opens a connection that has the delays of one of lossyExchanges.
+// drawExchange returns the delays of one exchange. They were measured only at 60% loss. At other rates they come from
+// a model, in which TCP repeats its handshake after 1 s and its data after 0.2 s, and doubles each wait.
+func (l lossy) drawExchange() [3]float64 {
+	if l.percentLost.Load() == 60 {
+		return lossyExchanges[l.draw(len(lossyExchanges))]
+	}
+	const never = 30
+	retry := func(at, wait float64, isLost func() bool) float64 {
+		for ; at < never && isLost(); wait *= 2 {
+			at += wait
+		}
+		return min(at, never)
+	}
+	opened := retry(0, 1, func() bool { return slices.Contains([]bool{l.losesPacket(), l.losesPacket()}, true) }) // SYN, SYN-ACK
+	requested := retry(opened, 0.2, l.losesPacket)
+	return [3]float64{opened, requested, retry(requested, 0.2, l.losesPacket)}
+}
+
+// dialThroughLoss opens a connection that has the delays of an exchange.
 func dialThroughLoss(ctx context.Context, l lossy, to netip.AddrPort, exchange [3]float64) (net.Conn, error) {
 	opened, requested, replied := exchange[0], exchange[1], exchange[2]
 	select {

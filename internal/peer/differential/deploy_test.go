@@ -1,0 +1,142 @@
+package differential
+
+import (
+	"flag"
+	"fmt"
+	"math"
+	"net/netip"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+)
+
+var isFullBenchmark = flag.Bool("full", false, "run all of TestDeploysAndLoss, and print its table")
+
+// The full benchmark runs each scenario at each size, with consecutive seeds from fullFirstSeed. The seeds fix the
+// schedule, the losses and swim/live's choices. They don't fix memberlist's choices or the order of goroutines.
+const fullFirstSeed = 7001
+
+var fullSizes = []struct{ members, runs int }{{5, 40}, {8, 40}, {10, 40}, {16, 30}, {50, 6}}
+
+// sample has the readings of one library in one scenario at one size.
+type sample []reading
+
+func takeSample(t *testing.T, lib library, members int, s scenario, firstSeed uint64, runs int) (all sample) {
+	for i := range uint64(runs) {
+		all = append(all, measure(t, lib, members, s.play, firstSeed+i))
+	}
+	return all
+}
+
+func (s sample) mean() (mean reading) {
+	n := float64(len(s))
+	for _, o := range s {
+		mean = reading{mean.missing + o.missing/n, mean.lingering + o.lingering/n, mean.bytes + o.bytes/n}
+	}
+	return mean
+}
+
+// variance is that of the mean total, and so the square of its standard error.
+func (s sample) variance() (sum float64) {
+	mean, n := s.mean().total(), float64(len(s))
+	for _, o := range s {
+		sum += (o.total() - mean) * (o.total() - mean)
+	}
+	return sum / (n - 1) / n
+}
+
+// isClearlyWorse reports whether the mean total of a exceeds that of b both by 10% and by three standard errors of the
+// difference. With two standard errors, one of the 30 comparisons would often qualify by chance.
+func isClearlyWorse(a, b sample) bool {
+	excess := a.mean().total() - b.mean().total()
+	return excess > 0.1*b.mean().total() && excess > 3*math.Sqrt(a.variance()+b.variance())
+}
+
+// tally adds up the mean totals of several samples.
+type tally struct{ seconds, variance float64 }
+
+func (t *tally) add(s sample) {
+	t.seconds, t.variance = t.seconds+s.mean().total(), t.variance+s.variance()
+}
+
+func (t tally) String() string {
+	return fmt.Sprintf("%.1f ± %.1f s", t.seconds, 1.96*math.Sqrt(t.variance))
+}
+
+// The goals of the full benchmark are a tenth of memberlist's total, summed over all scenarios and sizes, and no row
+// that is clearly worse. It reports both, and doesn't fail if it misses them.
+func runFullBenchmark(t *testing.T) {
+	var liveSum, memberlistSum tally
+	fmt.Println("| Scenario | Members | Missing (s) | Lingering (s) | Bytes per second | `swim/live` is |\n|---|--:|--:|--:|--:|---|")
+	for _, s := range scenarios {
+		var livePart, memberlistPart tally
+		for _, size := range fullSizes {
+			a := takeSample(t, startLiveProcess, size.members, s, fullFirstSeed, size.runs)
+			b := takeSample(t, startMemberlistProcess, size.members, s, fullFirstSeed, size.runs)
+			verdict := ""
+			switch {
+			case isClearlyWorse(a, b):
+				verdict = "**clearly worse**"
+			case isClearlyWorse(b, a):
+				verdict = "clearly better"
+			}
+			x, y := a.mean(), b.mean()
+			fmt.Printf("| %s | %d | %.2f / %.2f | %.2f / %.2f | %.0f / %.0f | %s |\n",
+				s.name, size.members, x.missing, y.missing, x.lingering, y.lingering, x.bytes, y.bytes, verdict)
+			liveSum.add(a)
+			livePart.add(a)
+			memberlistSum.add(b)
+			memberlistPart.add(b)
+		}
+		t.Logf("%s: swim/live %v, memberlist %v", s.name, livePart, memberlistPart)
+	}
+	t.Logf("Total: swim/live %v, memberlist %v, ratio %.3f", liveSum, memberlistSum, liveSum.seconds/memberlistSum.seconds)
+}
+
+// The short version runs every scenario with eight members. Its bound is loose, because memberlist has no seed.
+func TestDeploysAndLoss(t *testing.T) {
+	if *isFullBenchmark {
+		runFullBenchmark(t)
+		return
+	}
+	const members, firstSeed, runs = 8, 1, 5
+	var liveSum, memberlistSum tally
+	for _, s := range scenarios {
+		a := takeSample(t, startLiveProcess, members, s, firstSeed, runs)
+		b := takeSample(t, startMemberlistProcess, members, s, firstSeed, runs)
+		t.Logf("%s: swim/live %.2f s, memberlist %.2f s", s.name, a.mean().total(), b.mean().total())
+		liveSum.add(a)
+		memberlistSum.add(b)
+	}
+	assert.Positive(t, liveSum.seconds, "no update spreads instantly")
+	assert.Less(t, liveSum.seconds, memberlistSum.seconds/2)
+}
+
+// One of three members vanishes from a list for 6 s, and another stays on it for 3 s after its departure.
+func TestFleetIntegratesWrongEntries(t *testing.T) {
+	result := measure(t, startLiveProcess, 3, func(f *fleet) {
+		all := f.processes()
+		all[0].note(all[1].name, netip.AddrPort{})
+		time.Sleep(6 * time.Second)
+		all[0].note(all[1].name, all[1].host.Addr())
+		f.setRunning(all[2].name, nil)
+		time.Sleep(3 * time.Second)
+		all[2].stop()
+	}, 1)
+	assert.InDelta(t, 6.0/3, result.missing, 1e-9)
+	assert.InDelta(t, 3, result.lingering, 1e-9)
+}
+
+func TestClearlyWorseNeedsBothMargins(t *testing.T) {
+	of := func(totals ...float64) (s sample) {
+		for _, total := range totals {
+			s = append(s, reading{missing: total})
+		}
+		return s
+	}
+	baseline := of(10, 10.1, 9.9)
+	assert.True(t, isClearlyWorse(of(12, 12.1, 11.9), baseline))
+	assert.False(t, isClearlyWorse(of(10.8, 10.9, 10.7), baseline), "less than 10%")
+	assert.False(t, isClearlyWorse(of(1, 10, 40), baseline), "within the noise")
+}
