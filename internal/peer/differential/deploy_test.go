@@ -70,28 +70,35 @@ func runFullBenchmark(t *testing.T) {
 	var liveSum, memberlistSum tally
 	fmt.Println("| Scenario | Members | Missing (s) | Lingering (s) | Bytes per second | `swim/live` is |\n|---|--:|--:|--:|--:|---|")
 	for _, s := range scenarios {
-		var livePart, memberlistPart tally
-		for _, size := range fullSizes {
-			a := takeSample(t, startLiveProcess, size.members, s, fullFirstSeed, size.runs)
-			b := takeSample(t, startMemberlistProcess, size.members, s, fullFirstSeed, size.runs)
-			verdict := ""
-			switch {
-			case isClearlyWorse(a, b):
-				verdict = "**clearly worse**"
-			case isClearlyWorse(b, a):
-				verdict = "clearly better"
+		t.Run(s.name, func(t *testing.T) {
+			var livePart, memberlistPart tally
+			for _, size := range fullSizes {
+				a := takeSample(t, startLiveProcess, size.members, s, fullFirstSeed, size.runs)
+				b := takeSample(t, startMemberlistProcess, size.members, s, fullFirstSeed, size.runs)
+				printRow(s, size.members, a, b)
+				liveSum.add(a)
+				livePart.add(a)
+				memberlistSum.add(b)
+				memberlistPart.add(b)
 			}
-			x, y := a.mean(), b.mean()
-			fmt.Printf("| %s | %d | %.2f / %.2f | %.2f / %.2f | %.0f / %.0f | %s |\n",
-				s.name, size.members, x.missing, y.missing, x.lingering, y.lingering, x.bytes, y.bytes, verdict)
-			liveSum.add(a)
-			livePart.add(a)
-			memberlistSum.add(b)
-			memberlistPart.add(b)
-		}
-		t.Logf("%s: swim/live %v, memberlist %v", s.name, livePart, memberlistPart)
+			t.Logf("swim/live %v, memberlist %v", livePart, memberlistPart)
+		})
 	}
 	t.Logf("Total: swim/live %v, memberlist %v, ratio %.3f", liveSum, memberlistSum, liveSum.seconds/memberlistSum.seconds)
+}
+
+// printRow prints a row of the table, in which a is swim/live's sample and b is memberlist's.
+func printRow(s scenario, members int, a, b sample) {
+	verdict := ""
+	switch {
+	case isClearlyWorse(a, b):
+		verdict = "**clearly worse**"
+	case isClearlyWorse(b, a):
+		verdict = "clearly better"
+	}
+	x, y := a.mean(), b.mean()
+	fmt.Printf("| %s | %d | %.2f / %.2f | %.2f / %.2f | %.0f / %.0f | %s |\n",
+		s.name, members, x.missing, y.missing, x.lingering, y.lingering, x.bytes, y.bytes, verdict)
 }
 
 // The short version runs every scenario with eight members. Its bound is loose, because memberlist has no seed.
