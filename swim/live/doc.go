@@ -105,8 +105,9 @@
 // the ack, and for another member's ping. It skips gossip rounds without updates. Wake-ups dominate
 // the CPU cost of an idle member.
 //
-// A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. The member itself
-// takes some 12 kB, a buffer for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
+// A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. Its coordinate and round trips
+// take about 200 bytes more, except in the Plain family. The member itself takes some 12 kB, a buffer
+// for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
 // within ten seconds. The buffer has 1.4 kB until a longer datagram comes, and then 64 kB. With an Application, or in a
 // visitor, it has 64 kB from the start if the Transport is yours or the system is not Unix.
 //

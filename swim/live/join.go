@@ -77,9 +77,9 @@ func (e *JoinError) Unwrap() []error {
 // the connection without an answer, so Join gives up on any peer that waits for a request and then closes. It keeps trying
 // one that closes by itself, as most proxies do while nothing runs behind them.
 //
-// A member that has left cannot join again.
-// If every address is the member's own, as for the first member of a shared seed list, Join returns 0 and no error.
-// It then looks the host names among them up again in the background, even if ctx ends, until another member answers there.
+// A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
+// seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
+// ctx ends, until another member answers there.
 //
 // The member knows the group when Join returns, and not yet the group the member. Gossip
 // takes less than a second, but now and then misses somebody. So a member that is no visitor exchanges
