@@ -101,13 +101,14 @@ func printRow(s scenario, members int, a, b sample) {
 		s.name, members, x.missing, y.missing, x.lingering, y.lingering, x.bytes, y.bytes, verdict)
 }
 
-// The short version runs every scenario with eight members. Its bound is loose, because memberlist has no seed.
+// The short version runs every scenario with eight members. The full run's ratio at that size is about a seventh.
+// The bound of a half is loose, because memberlist has no seed, so it catches only a large regression.
 func TestDeploysAndLoss(t *testing.T) {
 	if *isFullBenchmark {
 		runFullBenchmark(t)
 		return
 	}
-	const members, firstSeed, runs = 8, 1, 5
+	const members, firstSeed, runs = 8, 1, 10
 	var liveSum, memberlistSum tally
 	for _, s := range scenarios {
 		a := takeSample(t, startLiveProcess, members, s, firstSeed, runs)
