@@ -56,7 +56,7 @@
 //	GetHealthScore                        Member.Status().Health: Config.FirstDoubt once the member has company, and then falling
 //	EventDelegate                         Member.Follow: a slow reader gets each member's latest state
 //	ConflictDelegate                      Member.Subscribe, for the event NameConflict
-//	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta
+//	Delegate.NodeMeta, UpdateNode         Config.Meta, Member.SetMeta, which doesn't wait for the gossip
 //	Delegate.NotifyMsg                    Application.Receive
 //	Delegate.LocalState, MergeRemoteState Application.State, Application.Merge; see Limits.StreamBytes
 //	GetBroadcasts, TransmitLimitedQueue   Member.Broadcast, whose key is NamedBroadcast's name
@@ -68,6 +68,13 @@
 //	Transport                             Config.Transport, another interface
 //	Ping-, Alive- and MergeDelegate       none
 //	Broadcast.Finished                    none
+//	Ping                                  none
+//	CIDRsAllowed                          none; use a firewall, or Config.Keys
+//	DelegateProtocolVersion, -Min, -Max   none; Plain has version 0 only, and can't join a group that sets another
+//	Join("name/host:port")                Member.Join, without the name
+//
+// memberlist lets a program have both its own messages and coordinates. Here, messages need the Plain family, and
+// coordinates the Serf or Consul family.
 //
 // A member without an Application, in a group that has one, relays that state in each push/pull.
 //
@@ -98,8 +105,9 @@
 // the ack, and for another member's ping. It skips gossip rounds without updates. Wake-ups dominate
 // the CPU cost of an idle member.
 //
-// A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. The member itself
-// takes some 12 kB, a buffer for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
+// A peer takes 80 bytes, its name and metadata, and 4 bytes in the order of names. Its coordinate and round trips
+// take about 200 bytes more, except in the Plain family. The member itself takes some 12 kB, a buffer
+// for one datagram, and in Serf's family the recent events. Memory that a burst of updates took is free again
 // within ten seconds. The buffer has 1.4 kB until a longer datagram comes, and then 64 kB. With an Application, or in a
 // visitor, it has 64 kB from the start if the Transport is yours or the system is not Unix.
 //
@@ -116,6 +124,7 @@
 // # Differences from memberlist and Serf
 //
 //   - A list with one row of unknown versions loses that row. memberlist refuses the whole list.
+//   - A group of fewer than ten members sends each update as often as a group of ten ([Config].Protocol).
 //   - Datagrams have no checksum beside UDP's.
 //   - A suspicion found in a list names no accuser, unless [swim.Config].PushPullConfirms is set.
 //   - A suspicion whose author is unknown, or has left in good order, is no confirmation here. It is passed on
