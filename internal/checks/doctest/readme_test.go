@@ -16,7 +16,7 @@ func TestSampleLayerRuns(t *testing.T) {
 	page := read(t, "docs/extension-api.md")
 	require.Contains(t, page, create+"\n")
 	require.Contains(t, page, "`"+run+"`")
-	samples := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(page, -1)
+	samples := regexp.MustCompile("(?s)```go\n(func \\(w \\*wary\\) .*?)```").FindAllStringSubmatch(page, -1)
 	require.Len(t, samples, 1)
 
 	w := newWalk(t)

@@ -215,7 +215,7 @@ func TestDecisionRecordsAreIndexedAndKeepTheirReleasedAnchors(t *testing.T) {
 	const released = 26 // Later records have never been in RFC.md.
 	page, records, count := read(t, design), read(t, "docs/decisions.md"), 0
 	index, _, _ := strings.Cut(records, "\n## ")
-	for _, anchor := range headings(records) {
+	for _, anchor := range anchors(records) {
 		if !strings.HasPrefix(anchor, "rfc-") {
 			continue
 		}

@@ -151,6 +151,9 @@ func formatValue(v reflect.Value) string {
 func formatConditions(conditions []string) string {
 	var all []string
 	for _, condition := range conditions {
+		if slices.ContainsFunc(conditions, func(other string) bool { return isNarrower(other, condition) }) {
+			continue
+		}
 		var alternatives []string
 		for alternative := range strings.SplitSeq(condition, " or ") {
 			name, list, hasValues := strings.Cut(strings.Replace(alternative, "?=", "=", 1), "=")
@@ -169,6 +172,17 @@ func formatConditions(conditions []string) string {
 		all = append(all, joinWords(alternatives, "or"))
 	}
 	return strings.Join(all, "; ")
+}
+
+// isNarrower reports whether one condition allows only some of another's values, as "method=a" does of "method=a|b".
+func isNarrower(one, other string) bool {
+	name, values, _ := strings.Cut(one, "=")
+	otherName, otherValues, _ := strings.Cut(other, "=")
+	if one == other || name != otherName || strings.HasSuffix(name, "!") || strings.Contains(one+other, " or ") {
+		return false
+	}
+	allowed := strings.Split(otherValues, "|")
+	return !slices.ContainsFunc(strings.Split(values, "|"), func(value string) bool { return !slices.Contains(allowed, value) })
 }
 
 func quoteAll(words []string) (quoted []string) {
