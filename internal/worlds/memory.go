@@ -38,11 +38,16 @@ func (w *Simulation) Memory(spec trial.Spec) int64 {
 	if s == nil {
 		return 0
 	}
-	members, perPair := int64(s.Capacity()), bytesPerPair[protocol]
+	listed := int64(s.System.Members)
 	if protocol == "swim" && s.System.SharesRoster() {
-		perPair = 0
+		listed = 0 // The shared roster has only the initial members.
 	}
-	return members*(bytesPerMember+perPair*int64(s.System.Members)) + coordinateBytes(s)
+	for _, f := range s.Faults {
+		if f.Join != nil { // Restarts and churn replace members, so they don't lengthen a list.
+			listed += int64(f.Join.Members)
+		}
+	}
+	return int64(s.Capacity())*(bytesPerMember+bytesPerPair[protocol]*listed) + coordinateBytes(s)
 }
 
 // coordinateBytes estimates the memory of a cluster's coordinates, and of the metrics that evaluate them.

@@ -37,3 +37,18 @@ func TestMemoryEstimateCountsCoordinates(t *testing.T) {
 		runtime.KeepAlive(session)
 	}
 }
+
+func TestMemoryEstimateCountsMembersThatJoin(t *testing.T) {
+	type keys = map[string]any
+	estimate := func(system keys, faults ...any) int64 {
+		system["protocol"], system["preset"] = "swim", "lan"
+		return NewSimulation(nil).Memory(trial.Spec{System: system, Network: keys{"latency": "1ms"}, Faults: faults, Run: keys{"duration": "60s"}})
+	}
+	join := func(members int) any { return keys{"at": "1s", "join": keys{"members": members, "every": "1ms"}} }
+	together := estimate(keys{"members": 3000})
+	require.Greater(t, together, int64(100e6))
+	assert.Equal(t, together, estimate(keys{"members": 1}, join(2999)))
+	assert.Equal(t, together, estimate(keys{"members": 1000}, join(1000), join(1000)))
+	assert.InEpsilon(t, together, estimate(keys{"members": 1, "table": "roster"}, join(2999)), 0.01, "a roster has only the initial members")
+	assert.Less(t, estimate(keys{"members": 10_000}, join(10)), int64(10e6))
+}
