@@ -39,6 +39,10 @@ var wordings = map[situation]*regexp.Regexp{
 	timedJump:         regexp.MustCompile(`jump is permanent`),
 }
 
+// aboutProtocol recognizes the warnings about how the protocol responded, which the schedule alone doesn't determine.
+// The simulator's own tests cover them.
+var aboutProtocol = regexp.MustCompile(`never joined the cluster|shut themselves down|preset doesn't, set system\.`)
+
 // A notice is a warning or an error about one fault or permanent rule.
 type notice struct {
 	key string
@@ -86,7 +90,7 @@ func (a *audit) checkError(unmet string) bool {
 func (a *audit) checkWarnings(warnings []string) {
 	given := map[notice]bool{}
 	for _, text := range warnings {
-		isExpected := false
+		isExpected := aboutProtocol.MatchString(text)
 		for s, wording := range wordings {
 			if n := (notice{keyIn(text), s}); wording.MatchString(text) && a.promised[n] != forbidden {
 				given[n], isExpected = true, true

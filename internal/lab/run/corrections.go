@@ -22,6 +22,7 @@ var (
 	releaseE9d30750 = release{"e9d30750", "20261228105036"}
 	release8e4e1ee5 = release{"8e4e1ee5", "20261229022509"}
 	release74e73ccc = release{"74e73ccc", "20261229194722"}
+	release87774b7d = release{"87774b7d", "20261230035027"}
 )
 
 // correction is a fix to swimlab that changed results.
@@ -124,9 +125,7 @@ var corrections = []correction{
 	},
 	{
 		last: release1f8bb447, mistake: "could leave a forgotten member unreachable after it restarted at a new address",
-		affects: func(s *scenario.Scenario) bool {
-			return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Restart != nil && f.Restart.NewAddress })
-		},
+		affects: restartsAtNewAddress,
 	},
 	{
 		last: release1f8bb447, mistake: "made a restart without `down` kill another member, instead of bringing back the one that left",
@@ -256,6 +255,10 @@ var corrections = []correction{
 	{
 		last: release74e73ccc, mistake: "let an axis of percentages stand for the positions 0, 1, 2 in expressions such as `max(loss)`",
 		affectsPlan: usesPercentagesAsList,
+	},
+	{
+		last: release87774b7d, mistake: "ignored a restarted member's new address, even if its name was free, until it had raised its incarnation",
+		affects: restartsAtNewAddress,
 	},
 }
 

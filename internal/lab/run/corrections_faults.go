@@ -29,6 +29,10 @@ func addsNames(f scenario.Fault) bool {
 
 func keepsNames(f scenario.Fault) bool { return f.Restart != nil && f.Restart.SameName }
 
+func restartsAtNewAddress(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Restart != nil && f.Restart.NewAddress })
+}
+
 func stopsMembers(f scenario.Fault) bool {
 	return f.Crash != nil || f.Leave != nil || f.Restart != nil || f.Churn != nil || f.Join != nil && f.Join.GiveUpAfter > 0
 }

@@ -42,3 +42,14 @@ func TestFaultCorrectionsAreNamedOnlyWhereTheyApply(t *testing.T) {
 		assert.Empty(t, explain(faults), faults)
 	}
 }
+
+func TestNewAddressCorrectionIsNamedOnlyForNewAddresses(t *testing.T) {
+	explain := func(version string, moves bool) string {
+		restart := map[string]any{"at": "9s", "restart": map[string]any{"members": 1, "down": "5s", "same_name": true, "new_address": moves}}
+		cell := Cell{Configuration: sweep.Configuration{Spec: swimSpec(map[string]any{"preset": "lan"}, restart)}}
+		return JoinCorrections((&Plan{Grid: sweep.Grid{Definition: &define.Definition{}}, Cells: []Cell{cell}}).NameCorrections(version))
+	}
+	assert.Contains(t, explain(release87774b7d.time, true), "Releases up to 87774b7d ignored a restarted member's new address")
+	assert.Empty(t, explain(release87774b7d.time, false))
+	assert.Empty(t, explain("20270101000000", true))
+}

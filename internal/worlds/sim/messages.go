@@ -146,6 +146,9 @@ func (c *Cluster) hold(from uint32, m *swim.Message, probe probeID) uint32 {
 		s.updates = append(s.updates[:0], m.Updates...)
 		s.message.Updates = s.updates
 	}
+	if c.moved != nil {
+		c.writeAddresses(i)
+	}
 	return i
 }
 

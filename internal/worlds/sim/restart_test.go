@@ -19,7 +19,7 @@ func back(t *testing.T, restart string) (whole time.Duration, declared int) {
 	look = func() {
 		for id := range k.members {
 			m := &k.members[id]
-			if !m.up || m.swim().Lookup(3).State != swim.Alive || len(k.moved) > 0 && !k.moved[3].known[uint32(id)] || m.swim().GroupSize() != 8 {
+			if !m.up || m.swim().Lookup(3).State != swim.Alive || len(k.moved) > 0 && k.moved[3].held[uint32(id)] == 0 || m.swim().GroupSize() != 8 {
 				whole = 0
 				break
 			} else if id == 7 && whole == 0 {

@@ -30,7 +30,7 @@ func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool
 func (c environment) Join(id, contact uint32) {
 	m := &c.members[id]
 	if moved := c.moved[contact]; moved != nil {
-		moved.known[id] = true // it is given the address
+		moved.held[id] = moved.address // it is given the address
 	}
 	if contact != scenario.Nobody {
 		m.node.Join(m.time(c.now), contact, &c.out)

@@ -1,0 +1,24 @@
+package shell
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/shell/link"
+	"github.com/swimlab/swimlab/swim"
+)
+
+// DelayFirstRound gives a node that has just been welcomed the timers of a memberlist process that began at the time
+// started. Such a process first gossips, and first probes, one whole interval after its start (state.go: schedule).
+func DelayFirstRound(n *swim.Node, started, now time.Duration) {
+	link.Swim.(interface {
+		DelayFirstRound(n *swim.Node, started, now time.Duration)
+	}).DelayFirstRound(n, started, now)
+}
+
+// IsLongGone reports whether a node remembers a member that died or left at least GossipToTheDead ago. memberlist
+// forgets such members (state.go: resetNodes).
+func IsLongGone(n *swim.Node, id swim.ID, now time.Duration) bool {
+	return link.Swim.(interface {
+		IsLongGone(*swim.Node, swim.ID, time.Duration) bool
+	}).IsLongGone(n, id, now)
+}

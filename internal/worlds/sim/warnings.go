@@ -1,0 +1,128 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+)
+
+// This file warns about courses of events that make a trial's results misleading. A watcher only listens, so it can't
+// change a result. Its sentences follow "Warning: in at least one trial, " and contain nothing that differs between
+// trials, because the run prints each distinct sentence once.
+
+// A watcher returns its warnings about a trial that has ended.
+type watcher func(*trial.Observations) []string
+
+// watchForWarnings starts all watchers. It must be called before the trial runs.
+func (c *Cluster) watchForWarnings(spec trial.Spec) watcher {
+	joins := c.watchJoins()
+	omissions := c.watchOmissions(spec, joins)
+	return func(o *trial.Observations) []string {
+		return slices.Concat(c.warnOfCollapse(spec), joins.warnOfStranded(), omissions(o))
+	}
+}
+
+// warnOfCollapse warns if at least half of the cluster has shut itself down. Half is enough, because the last member
+// has nobody to declare it dead, so a cluster of two can't lose more.
+func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
+	showsSize := func(metric string) bool {
+		return strings.HasPrefix(metric, "group_size") || strings.HasPrefix(metric, "processes") || strings.HasPrefix(metric, "standing")
+	}
+	if spec.System["stop_when_excluded"] != nil || slices.ContainsFunc(spec.Measure, showsSize) {
+		return nil
+	}
+	var running, shutDown int
+	for _, h := range c.log.Histories {
+		if h.Running() {
+			running++
+		} else if h.Gone != scenario.Never && h.Crashed == scenario.Never && h.Leaving == scenario.Never && !h.Replaced {
+			shutDown++
+		}
+	}
+	if shutDown == 0 || shutDown < running {
+		return nil
+	}
+	return []string{"at least half of the members shut themselves down after they were declared dead, so rates and counts describe " +
+		"what was left of the cluster. To see how many members remain, add processes_end to the measure list. " +
+		"To keep their processes running, set system.stop_when_excluded: false."}
+}
+
+// gossipPeriods is more protocol periods than a join or a leave needs to take effect when nothing goes wrong.
+const gossipPeriods = 3
+
+// joins follows the members that start during a trial.
+type joins struct {
+	*Cluster
+	// pending has the cause of each running member's start, until the member lists a member of the existing cluster.
+	pending []*scenario.Cause
+
+	count         int      // of those after the warm-up
+	throughJoiner bool     // a member's contact had yet to join the cluster itself
+	stranded      []string // the keys of the faults that started a member whose contact never answered
+}
+
+func (c *Cluster) watchJoins() *joins {
+	j := &joins{Cluster: c}
+	if slices.ContainsFunc(c.scenario.Faults, func(f scenario.Fault) bool { return f.Joiners() > 0 || f.Restart != nil }) {
+		j.pending = make([]*scenario.Cause, len(c.members))
+		c.log.ListenFor(scenario.Of(scenario.Started, scenario.Joined, scenario.Crashed, scenario.Stopped), j.applyEvent)
+	}
+	return j
+}
+
+func (j *joins) applyEvent(e *scenario.Event) {
+	switch e.Kind {
+	case scenario.Started:
+		if contact := e.Cause.Contact; contact != scenario.Nobody {
+			j.pending[e.Subject] = e.Cause
+			j.throughJoiner = j.throughJoiner || j.pending[contact] != nil
+			if e.At >= j.log.Warmup {
+				j.count++
+			}
+		}
+	case scenario.Joined:
+		// A younger member proves nothing, because it may have joined through this one and share its isolation.
+		start := j.pending[e.Observer]
+		if start != nil && (e.Subject == start.Contact || j.log.Histories[e.Subject].Started <= j.log.Histories[e.Observer].Started) {
+			j.pending[e.Observer] = nil
+		}
+	case scenario.Crashed, scenario.Stopped:
+		j.endJoin(e.Subject)
+	}
+}
+
+// endJoin notes whether a member was stranded, now that it has stopped or the trial has ended.
+func (j *joins) endJoin(id uint32) {
+	start := j.pending[id]
+	if start == nil {
+		return
+	}
+	j.pending[id] = nil
+	lostAt := j.log.Histories[start.Contact].Gone
+	if moved := j.moved[start.Contact]; moved != nil && moved.held[id] != moved.address {
+		lostAt = min(lostAt, moved.at)
+	}
+	if j.isOverdue(lostAt) {
+		j.stranded = append(j.stranded, fmt.Sprintf("faults.%d.%s", start.Index, start.Kind))
+	}
+}
+
+// isOverdue reports whether news of something that happened at the time t should have spread by now.
+func (c *Cluster) isOverdue(t time.Duration) bool { return c.now-t > gossipPeriods*c.log.Period }
+
+func (j *joins) warnOfStranded() (warnings []string) {
+	for id := range j.pending {
+		j.endJoin(uint32(id))
+	}
+	slices.Sort(j.stranded)
+	for _, fault := range slices.Compact(j.stranded) {
+		warnings = append(warnings, fault+" started a member that never joined the cluster, because its only contact stopped before answering. "+
+			"Real agents usually retry a list of seeds, so don't blame the protocol if the lists differ. "+
+			"To avoid this, start members when their contacts are reachable and stay up.")
+	}
+	return warnings
+}

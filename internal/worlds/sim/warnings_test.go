@@ -1,0 +1,52 @@
+package sim
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// countWarned returns in how many of ten trials a warning contains some text.
+func countWarned(t *testing.T, text string, sections ...string) (count int) {
+	for seed := range uint64(10) {
+		if strings.Contains(strings.Join(mustRun(t, specOf(t, seed, sections...)).Warnings, "\n"), text) {
+			count++
+		}
+	}
+	return count
+}
+
+func TestCollapseWarnsUnlessTheDefinitionExpectsIt(t *testing.T) {
+	const lossy = `
+system: {protocol: swim, members: 6, protocol_period: 1s, suspicion: false}
+network: {latency: 500us, loss: 30%}
+run: {duration: 5m}
+measure: [false_detections]`
+	const warning = "shut themselves down"
+	assert.GreaterOrEqual(t, countWarned(t, warning, lossy), 5)
+	assert.Positive(t, countWarned(t, warning, lossy, `system: {members: 2}`))
+	for _, quiet := range []string{
+		`system: {stop_when_excluded: true}`, `system: {stop_when_excluded: false}`,
+		`measure: [processes_end]`, `measure: [group_size]`, `measure: [standing]`,
+		`{network: {loss: 0}, faults: [{at: 5s, crash: {members: 2}}, {at: 20s, leave: {members: 3}}]}`,
+		`{network: {loss: 0}, faults: [{at: 5s, pause: {members: 1, for: 3s}}]}`,
+	} {
+		assert.Zero(t, countWarned(t, warning, lossy, quiet), quiet)
+	}
+}
+
+func TestStrandedMemberWarns(t *testing.T) {
+	const warning = "faults.1.join started a member that never joined"
+	const joinsDuringPause = `{at: 5s, pause: {ids: [0], for: 10s}}, {at: 6s, join: {members: 1}}`
+	for then, warned := range map[string]int{
+		`{at: 7s, crash: {ids: [0]}}`:                                                   10,
+		`{at: 7s, crash: {ids: [0]}}, {at: 30s, crash: {ids: [8]}}`:                     10,
+		`{at: 7s, restart: {ids: [0], down: 1s, same_name: true, new_address: true}}`:   9, // In one trial, the contact rejoins through the new member.
+		`{at: 7s, restart: {ids: [0], down: 10s, same_name: true, new_address: false}}`: 0,
+		`{at: 20s, crash: {ids: [0]}}`:                                                  0,
+	} {
+		count := countWarned(t, warning, lan, deployed, `run: {duration: 60s}`, "faults: ["+joinsDuringPause+", "+then+"]")
+		assert.Equal(t, warned, count, then)
+	}
+}
