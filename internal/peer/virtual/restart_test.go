@@ -33,3 +33,17 @@ func TestClusterIsWholeAfterRestarts(t *testing.T) {
 		})
 	}
 }
+
+func TestChurnReplacesMembers(t *testing.T) {
+	for _, leaves := range []float64{0, 1} {
+		spec := aCrash(1)
+		spec.System["members"] = 6
+		spec.Faults = []any{map[string]any{"at": "20s", "churn": map[string]any{"rate": 0.1, "down": "2s", "leaves": leaves, "for": "60s"}}}
+		spec.Run, spec.Measure = map[string]any{"duration": "300s"}, []string{"processes_end", "join_latency"}
+		seen, err := virtual.Run(t.Context(), t, spec)
+		require.NoError(t, err)
+		assert.Empty(t, seen.Unmet)
+		assert.Equal(t, []float64{6}, seen.Samples["processes_end"])
+		assert.NotEmpty(t, seen.Samples["join_latency"], "the others list the replacements")
+	}
+}

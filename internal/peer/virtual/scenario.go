@@ -130,6 +130,7 @@ var Limits = scenario.Limits{
 		"faults.crash":                    scenario.Any,
 		"faults.restart":                  scenario.Any,
 		"faults.restart.same_incarnation": scenario.Unread,
+		"faults.churn":                    scenario.Any,
 		"faults.leave":                    scenario.Any,
 		"faults.join":                     scenario.Any,
 		"faults.pause":                    scenario.Any,
