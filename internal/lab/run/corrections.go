@@ -260,6 +260,28 @@ var corrections = []correction{
 		last: release87774b7d, mistake: "ignored a restarted member's new address, even if its name was free, until it had raised its incarnation",
 		affects: restartsAtNewAddress,
 	},
+	{
+		last:    release87774b7d,
+		mistake: "misplaced formulas and points on an axis of categories, or kept a published reference line in a changed setup,",
+		affectsPlan: func(p *Plan) bool {
+			return slices.ContainsFunc(p.Definition.Figures, func(f define.FigureSpec) bool {
+				if f.Reference != nil && p.Definition.AuthorOf("figures") != p.Definition {
+					return true
+				}
+				at, err := p.Axes.Find(f.X)
+				if err != nil || f.Kind != "xy" {
+					return false
+				}
+				numbers := 0
+				for _, level := range p.Axes[at].Levels {
+					if _, isNumber := level.Number(); isNumber {
+						numbers++
+					}
+				}
+				return numbers < len(p.Axes[at].Levels) && (numbers > 0 || f.Reference != nil || f.Published != nil)
+			})
+		},
+	},
 }
 
 // keyAdvice appears only in the sentences about corrections that have a key.

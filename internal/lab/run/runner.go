@@ -133,7 +133,13 @@ func (l *Runner) memoryOf(p *Plan, c Cell) (int64, error) {
 	need := world.Memory(c.Spec)
 	if need > l.Limits.Memory {
 		cluster := "the cluster"
-		if members, given := c.Spec.System["members"]; given {
+		joins := func(fault any) bool {
+			keys, _ := fault.(map[string]any)
+			return keys["join"] != nil
+		}
+		if slices.ContainsFunc(c.Spec.Faults, joins) {
+			cluster = "the cluster, with the members that join it,"
+		} else if members, given := c.Spec.System["members"]; given {
 			cluster = fmt.Sprintf("a cluster of %v members", members)
 		}
 		return 0, fmt.Errorf("%s: %s needs about %.3g GB of memory, but the limit is %.3g GB; %w",

@@ -30,8 +30,10 @@ func (c *Cluster) watchOmissions(spec trial.Spec, joins *joins) watcher {
 			return []string{problem + " To model that, which the " + preset + " preset doesn't, set system." + key + ": " + value + "."}
 		})
 	}
-	watch("reap_after", "the lists still differed at the end, because a member ignored news of another that it had removed long before. "+
-		"memberlist forgets removed members, so it can add them again.", max(c.config.GossipToTheDead, time.Second).String(), c.watchRememberedDead)
+	if c.config.ReconnectInterval == 0 { // A member that reconnects, as in Serf, must remember the dead in order to try them.
+		watch("reap_after", "the lists still differed at the end, because a member ignored news of another that it had removed long before. "+
+			"memberlist forgets removed members, so it can add them again.", max(c.config.GossipToTheDead, time.Second).String(), c.watchRememberedDead)
+	}
 	if preset == "deployed" { // memberlist v0.1.0 doesn't tell members that left from dead ones.
 		watch("no_gossip_to_left", "gossip missed a member while much of it went to members that had left, so the time until the lists agree may be wrong. "+
 			"memberlist sends no gossip to members that have left.", "true", c.watchGossipToLeft)
@@ -97,7 +99,7 @@ func (c *Cluster) watchGossipToLeft() func(*trial.Observations) bool {
 	}) {
 		return func(*trial.Observations) bool { return false }
 	}
-	const largeShare = 0.15
+	const largeShare = 0.2
 	var sent, wasted float64
 	c.log.OnMessage(scenario.Written, func(_ time.Duration, m *scenario.Message) {
 		if m.Content.(*swim.Message).Kind == swim.Gossip && m.To != scenario.Nobody {

@@ -39,7 +39,7 @@ func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
 	for _, h := range c.log.Histories {
 		if h.Running() {
 			running++
-		} else if h.Gone != scenario.Never && h.Crashed == scenario.Never && h.Leaving == scenario.Never && !h.Replaced {
+		} else if hasShutItselfDown(h) && !h.Replaced {
 			shutDown++
 		}
 	}
@@ -49,6 +49,11 @@ func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
 	return []string{"at least half of the members shut themselves down after they were declared dead, so rates and counts describe " +
 		"what was left of the cluster. To see how many members remain, add processes_end to the measure list. " +
 		"To keep their processes running, set system.stop_when_excluded: false."}
+}
+
+// hasShutItselfDown reports whether a member has stopped although no fault crashed it or told it to leave.
+func hasShutItselfDown(h scenario.History) bool {
+	return h.Gone != scenario.Never && h.Crashed == scenario.Never && h.Leaving == scenario.Never
 }
 
 // gossipPeriods is more protocol periods than a join or a leave needs to take effect when nothing goes wrong.
@@ -102,7 +107,11 @@ func (j *joins) endJoin(id uint32) {
 		return
 	}
 	j.pending[id] = nil
-	lostAt := j.log.Histories[start.Contact].Gone
+	contact := j.log.Histories[start.Contact]
+	if hasShutItselfDown(contact) { // That is the protocol's own doing, and part of the result.
+		return
+	}
+	lostAt := contact.Gone
 	if moved := j.moved[start.Contact]; moved != nil && moved.held[id] != moved.address {
 		lostAt = min(lostAt, moved.at)
 	}

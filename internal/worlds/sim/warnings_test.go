@@ -50,3 +50,13 @@ func TestStrandedMemberWarns(t *testing.T) {
 		assert.Equal(t, warned, count, then)
 	}
 }
+
+// In the SWIM paper's Figure 4, packet loss makes members shut themselves down while others join through them.
+func TestContactThatShutsItselfDownGivesNoWarning(t *testing.T) {
+	assert.Zero(t, countWarned(t, ".", `
+system: {protocol: swim, members: 1, suspicion: false}
+network: {latency: 500us, loss: 40%}
+faults: [{at: 3s, join: {members: 16, every: 2s, via: random}}]
+run: {duration: 100s}
+measure: [group_size_end]`))
+}
