@@ -92,7 +92,7 @@ func (c *Cluster) noteIgnoredReturns(reader uint32, s *slot) {
 }
 
 // watchGossipToLeft returns whether a member missed a join or a leave, in a trial that sent a large share of its gossip
-// to members that had left.
+// to members that had left. A single leave wastes too little to matter, although its share can be large by chance.
 func (c *Cluster) watchGossipToLeft() func(*trial.Observations) bool {
 	if !slices.ContainsFunc(c.scenario.Faults, func(f scenario.Fault) bool {
 		return f.Leave != nil || f.Restart != nil && f.Restart.Leave || f.Churn != nil && f.Churn.Leaves > 0
@@ -109,7 +109,7 @@ func (c *Cluster) watchGossipToLeft() func(*trial.Observations) bool {
 			}
 		}
 	})
-	missed, lastChange := false, time.Duration(0)
+	missed, leaves, lastChange := false, 0, time.Duration(0)
 	hindered := map[uint32]bool{} // A member that was paused or cut off has another reason to be late.
 	c.log.ListenFor(scenario.Of(scenario.Joined, scenario.Suspected), func(e *scenario.Event) {
 		isExcused := hindered[e.Observer] || hindered[e.Subject]
@@ -120,14 +120,16 @@ func (c *Cluster) watchGossipToLeft() func(*trial.Observations) bool {
 			missed = missed || !isExcused && c.isOverdue(histories[e.Subject].Leaving)
 		case scenario.FaultBegan:
 			hindered[e.Subject] = true
-		case scenario.Started, scenario.Leaving, scenario.Crashed:
+		case scenario.Leaving:
+			leaves, lastChange = leaves+1, e.At
+		case scenario.Started, scenario.Crashed:
 			lastChange = e.At
 		}
 	})
 	return func(*trial.Observations) bool {
 		running := c.running()
 		isShort := func(id uint32) bool { return c.node(swim.ID(id)).GroupSize() < len(running) }
-		return wasted > largeShare*sent && (missed || len(hindered) == 0 && c.isOverdue(lastChange) && slices.ContainsFunc(running, isShort))
+		return leaves > 1 && wasted > largeShare*sent && (missed || len(hindered) == 0 && c.isOverdue(lastChange) && slices.ContainsFunc(running, isShort))
 	}
 }
 
