@@ -1,7 +1,7 @@
 // Package everyday compares the simulator with unmodified memberlist on random scenarios of one or two everyday faults.
 // It has only tests. scenarios_test.go draws the scenarios, and rule_test.go decides whether two worlds differ.
 //
-//	go test ./everyday -v -timeout 1h -scenarios 200       # the full comparison, with each difference
+//	go test ./everyday -v -timeout 1h -scenarios 200               # the full comparison, with each difference
 //	go test ./everyday -v -run Memberlist -first 17 -scenarios 1   # one scenario again
 //
 // A difference is printed with an experiment definition, which you can save and pass to `repro run` or `repro trace`.
