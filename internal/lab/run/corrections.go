@@ -282,6 +282,11 @@ var corrections = []correction{
 			})
 		},
 	},
+	{last: release87774b7d, mistake: "let one trial decide a claim about a random quantity", affectsPlan: hasClaimOfOneTrial},
+	{
+		last: release87774b7d, mistake: "let a confidence interval include impossible values, such as a time that is more than 100% below another",
+		affectsPlan: hasBoundedSum,
+	},
 }
 
 // keyAdvice appears only in the sentences about corrections that have a key.

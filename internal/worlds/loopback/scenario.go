@@ -50,6 +50,8 @@ var limits = scenario.Limits{
 		"system.witnesses_without":          scenario.Unread,
 		"network.hosts":                     scenario.Unread,
 		"network.loss_harms_streams":        scenario.Unread,
+		"system.delay_first_round":          scenario.Unread,
+		"system.skip_suspects":              scenario.Unread,
 		"system.policies":                   scenario.Unread,
 		"system.fixed_suspicion_timeout":    scenario.Unread,
 		"system.fixed_retransmit_limit":     scenario.Unread,

@@ -57,6 +57,9 @@ func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table
 	*m = swimMember{Node: *swim.NewNode(self.ID, &p.config, list, self.Rand)}
 	var policies []swim.Policy
 	policies, m.lifeguard = p.OwnPolicies(p.config)
+	if p.SkipSuspects {
+		policies = append(policies, m.skipSuspects(self.Rand))
+	}
 	for _, policy := range p.policies {
 		policies = append(policies, policy(*self))
 	}
@@ -65,7 +68,20 @@ func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table
 	}
 	m.announces = p.config.Precedence == swim.DeployedPrecedence
 	m.awaitsFallback = p.config.AwaitFallback
+	m.delaysFirstRound = p.DelayFirstRound
 	return m
+}
+
+// skipSuspects returns the policy of memberlist, which never chooses a suspect as an indirect prober or for a push/pull
+// (state.go: probeNode, pushPull).
+func (m *swimMember) skipSuspects(rng *rand.Rand) swim.Policy {
+	choose := swim.Weighted(rng, func(id swim.ID) float64 {
+		if m.Lookup(id).State == swim.Suspect {
+			return 0
+		}
+		return 1
+	})
+	return swim.Policy{Name: "skip_suspects", ChooseHelpers: choose, ChoosePushPull: choose}
 }
 
 // table is the list of a member that is not on a roster.
@@ -91,6 +107,9 @@ type swimMember struct {
 	awaitsFallback bool
 	// startsAsFounder makes a restarted founder announce incarnation 0, which its first process had. Others announce 1.
 	startsAsFounder bool
+	// delaysFirstRound makes a member that joins count its first gossip and probe intervals from the time started.
+	delaysFirstRound bool
+	started          time.Duration
 }
 
 func (m *swimMember) announce(now time.Duration, out *scenario.Output) {
@@ -102,6 +121,7 @@ func (m *swimMember) announce(now time.Duration, out *scenario.Output) {
 }
 
 func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
+	m.started = now
 	m.announce(now, out)
 	m.Node.Join(now, swim.ID(contact), &out.Output)
 }
@@ -115,11 +135,16 @@ func (m *swimMember) StartAlone(now time.Duration, out *scenario.Output) {
 func (m *swimMember) Leave(now time.Duration, out *scenario.Output) { m.Node.Leave(now, &out.Output) }
 
 func (m *swimMember) Handle(now time.Duration, from uint32, content any, out *scenario.Output) {
+	message := content.(*swim.Message)
+	isWelcome := message.Kind == swim.Welcome
 	if m.layers != nil {
-		m.layers.Handle(swim.ID(from), content.(*swim.Message))
-		return
+		m.layers.Handle(swim.ID(from), message)
+	} else {
+		m.Node.Handle(now, swim.ID(from), message, &out.Output)
 	}
-	m.Node.Handle(now, swim.ID(from), content.(*swim.Message), &out.Output)
+	if isWelcome && m.delaysFirstRound {
+		shell.DelayFirstRound(&m.Node, m.started, now)
+	}
 }
 
 func (m *swimMember) Tick(now time.Duration, out *scenario.Output) { m.Node.Tick(now, &out.Output) }
