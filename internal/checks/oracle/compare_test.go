@@ -189,11 +189,15 @@ func TestEveryMetricIsImplementedOrOutOfScope(t *testing.T) {
 		}
 	}
 	assert.ElementsMatch(t, slices.Collect(maps.Keys(metrics)), slices.Concat(implemented(), outOfScope),
-		"a new metric needs a second implementation in this package, or an entry in outOfScope if the rows don't determine it")
+		"a new metric needs a second implementation in this package and an entry in internal/worlds/cross_checked.go, "+
+			"or an entry in outOfScope if the rows don't determine it")
 }
 
 func TestExactlyTheComparedMetricsAreShownAsCrossChecked(t *testing.T) {
-	const fix = "update internal/worlds/cross_checked.go"
-	assert.ElementsMatch(t, implemented(), slices.Concat(worlds.CrossCheckedCluster, worlds.CrossCheckedVivaldi), fix)
-	assert.ElementsMatch(t, vivaldiMetrics, worlds.CrossCheckedVivaldi, fix)
+	const fix = "each group in internal/worlds/cross_checked.go must be among the metrics of a suite"
+	listAll := func(groups map[string][]string) []string {
+		return slices.Concat(slices.Collect(maps.Values(groups))...)
+	}
+	assert.ElementsMatch(t, implemented(), slices.Concat(listAll(worlds.CrossCheckedCluster), listAll(worlds.CrossCheckedVivaldi)), fix)
+	assert.ElementsMatch(t, vivaldiMetrics, listAll(worlds.CrossCheckedVivaldi), fix)
 }

@@ -1,10 +1,9 @@
 package oracle
 
-import "strings"
+import "github.com/swimlab/swimlab/internal/worlds"
 
 // coordinateMetrics are about the coordinates that a SWIM cluster learns from its probes.
-var coordinateMetrics = strings.Fields(`
-	coordinate_error coordinate_error_ms coordinate_error_over_time coordinate_error_ms_over_time coordinate_samples`)
+var coordinateMetrics = worlds.CrossCheckedCluster["coordinate"]
 
 func (t *trace) measureCoordinateErrors(out *results, n *network) {
 	snapshots := t.snapshots()

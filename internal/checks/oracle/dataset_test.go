@@ -7,13 +7,13 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 var regions = []string{"Africa", "Asia", "Eurasia", "Europe", "North America", "Oceania", "South America"}
@@ -77,8 +77,7 @@ func (rtt matrix) symmetric(a, b int) float64 {
 	return (there + back) / 2
 }
 
-var datasetMetrics = strings.Fields(`
-	triangle_ratio_cdf triangle_violations triangle_violations_notable detour_share detour_20_share direction_share`)
+var datasetMetrics = worlds.CrossCheckedVivaldi["dataset"]
 
 func (rtt matrix) measureTriangles(out *results, nodes int) {
 	var ratios, notable []float64

@@ -16,19 +16,10 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-var membershipMetrics = strings.Fields(`
-	first_detection first_detection_s undetected first_verdict_s verdict_s removal healthy_removal_s unremoved unremoved_anywhere
-	join_latency join_missed join_complete joins_open group_incomplete
-	infection_latency infection_missed infection_median infection_max infected
-	anomaly_detection anomaly_detected anomaly_dissemination stall_known_s suspicion_time
-	false_positives false_positives_at_healthy own_verdicts_at_healthy own_verdicts_at_impaired false_removals
-	wrong_verdicts verdicts_on_impaired false_suspicions refutations stream_acks
-	probe_failures probe_failures_at_healthy false_detections falsely_detected
-	flaps flaps_of_healthy evictions absence_s off_lists
-	agreement group_size group_size_end group_size_first group_size_first_end group_sizes
-	processes processes_end standing standing_end`)
+var membershipMetrics = worlds.CrossCheckedCluster["membership"]
 
 // outOfScope lists the metrics without a second implementation. Line by line, they depend on what the rows don't show:
 // members' internal state, the baseline's coordinates, rejected samples, random choices, and the RTTs within a data

@@ -1,8 +1,8 @@
 package oracle
 
-import "strings"
+import "github.com/swimlab/swimlab/internal/worlds"
 
-var probeMetrics = strings.Fields("messages_per_probe messages_per_probe_max probe_gap_max probe_gap_share chosen")
+var probeMetrics = worlds.CrossCheckedCluster["probe"]
 
 type probe struct {
 	ping     *row

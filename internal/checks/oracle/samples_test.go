@@ -2,15 +2,16 @@ package oracle
 
 import (
 	"slices"
-	"strings"
+
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 // The rows of a Vivaldi trial don't say which peer a node sampled. But the paper's algorithm moves the node straight
 // toward that peer or away from it, so the direction of the move identifies the peer.
 
 var (
-	sampleMetrics = strings.Fields("median_sample_error p95_sample_error")
-	unseenMetrics = strings.Fields("unseen_median_relative_error unseen_honest_error unseen_honest_error_p90")
+	sampleMetrics = worlds.CrossCheckedVivaldi["sample"]
+	unseenMetrics = worlds.CrossCheckedVivaldi["unseen"]
 )
 
 func (e embedding) showsPeers() bool {

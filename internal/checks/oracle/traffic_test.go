@@ -2,17 +2,17 @@ package oracle
 
 import (
 	"slices"
-	"strings"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 var (
-	perPeriodMetrics = strings.Fields("sent_mean sent_sd sent_first sent_below_5 received_mean received_sd received_first")
-	perSecondMetrics = strings.Fields("sent_bytes_mean sent_bytes_p99 sent_bytes_max received_bytes_mean received_bytes_p99 received_bytes_max")
-	distanceMetrics  = strings.Fields(`
-		messages_between_sites messages_distance_ms messages_by_distance bytes_between_sites bytes_distance_ms bytes_by_distance`)
-	totalMetrics   = strings.Fields("messages_sent bytes_sent busiest_messages busiest_bytes")
-	trafficMetrics = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics)
+	perPeriodMetrics = worlds.CrossCheckedCluster["per period"]
+	perSecondMetrics = worlds.CrossCheckedCluster["per second"]
+	distanceMetrics  = worlds.CrossCheckedCluster["distance"]
+	totalMetrics     = worlds.CrossCheckedCluster["total"]
+	trafficMetrics   = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics)
 )
 
 // measureMessages computes the metrics of a cluster that need its message rows.

@@ -5,20 +5,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 var (
-	errorMetrics = strings.Fields(`
-		median_relative_error p90_relative_error p95_relative_error relative_error_cdf error_over_time
-		median_absolute_error_ms rms_error_ms node_median_absolute_error_ms error_over_time_ms
-		honest_error honest_error_p95 honest_error_ms honest_error_over_time`)
-	heightMetrics = strings.Fields(`
-		height_ms height_ms_africa height_ms_asia height_ms_eurasia height_ms_europe height_ms_north_america
-		height_ms_oceania height_ms_south_america`)
-	movementMetrics = strings.Fields("centroid_drift_ms displacement_ms frame_movement_ms instability_ms changes movement_ms")
-	newcomerMetrics = strings.Fields("new_error_over_time_ms old_error_over_time_ms old_displacement_over_time_ms")
-	victimMetrics   = strings.Fields("victim_stretch victim_displacement_ms")
-	serviceMetrics  = strings.Fields("stretch regret_ms nearest_found")
+	errorMetrics    = worlds.CrossCheckedVivaldi["error"]
+	heightMetrics   = worlds.CrossCheckedVivaldi["height"]
+	movementMetrics = worlds.CrossCheckedVivaldi["movement"]
+	newcomerMetrics = worlds.CrossCheckedVivaldi["newcomer"]
+	victimMetrics   = worlds.CrossCheckedVivaldi["victim"]
+	serviceMetrics  = worlds.CrossCheckedVivaldi["service"]
 	vivaldiMetrics  = slices.Concat(errorMetrics, heightMetrics, movementMetrics, newcomerMetrics, victimMetrics,
 		serviceMetrics, sampleMetrics, unseenMetrics, datasetMetrics)
 )
