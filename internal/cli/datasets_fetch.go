@@ -108,17 +108,24 @@ func (s *session) fetchFor(cmd *cobra.Command, plans []*run.Plan, needs func(run
 
 func everyCell(run.Cell) bool { return true }
 
-// plannedToRun is [session.planned] for commands that compute: it fetches the sets of the cells that
-// need their numbers. `make repro` and `make smoke`, which name no experiment, never use the network.
-func (s *session) plannedToRun(cmd *cobra.Command, names []string, needs func(run.Cell) bool) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
+// plannedToRun is [session.planned] for commands that run trials. It first downloads the missing public datasets of the
+// configurations for which needsData is true. For example, a run needs no data for those that it can read from stored results.
+func (s *session) plannedToRun(cmd *cobra.Command, names []string, needsData func(run.Cell) bool) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
 	l, definitions, plans, err := s.planned(names, (*lab.Lab).Plan)
-	if err != nil || len(names) == 0 && (s.publishes() || s.profile == define.Smoke) {
+	if err != nil || s.staysOffline(names) {
 		return l, definitions, plans, err
 	}
-	if fetched, err := s.fetchFor(cmd, plans, needs); err != nil || !fetched {
+	if fetched, err := s.fetchFor(cmd, plans, needsData); err != nil || !fetched {
 		return l, definitions, plans, err
 	}
+	// A plan records which datasets are missing, and its cache keys include the others' checksums. The download has made
+	// both out of date.
 	return s.planned(names, (*lab.Lab).Plan)
+}
+
+// staysOffline reports whether this is `make repro` or `make smoke`, which name no experiment and promise not to use the network.
+func (s *session) staysOffline(names []string) bool {
+	return len(names) == 0 && (s.publishes() || s.profile == define.Smoke)
 }
 
 // oneToTrace is [session.one] with the sets of its first cell, which is the one that is traced.

@@ -22,11 +22,11 @@ type twinFinder struct {
 	resolver   settings.Resolver
 	identities map[*settings.List]string
 	faults     map[faultList]string
-	references map[author]*reference
+	originals  map[author]*originalSweep
 }
 
-// reference is the sweep as one of the definition's authors wrote it, before any later override.
-type reference struct {
+// originalSweep is the sweep as one of the definition's authors wrote it, before any later override.
+type originalSweep struct {
 	axes  []int                 // the grid's axes that this author has
 	specs map[string]trial.Spec // by the names of their levels, one per line
 }
@@ -36,7 +36,7 @@ func (p *Grid) warnOfIdenticalVariants() (warnings []string) {
 	if p.Definition.Control() != nil { // Erasing a difference is a control's purpose.
 		return nil
 	}
-	f := &twinFinder{Grid: p, identities: map[*settings.List]string{}, faults: map[faultList]string{}, references: map[author]*reference{}}
+	f := &twinFinder{Grid: p, identities: map[*settings.List]string{}, faults: map[faultList]string{}, originals: map[author]*originalSweep{}}
 	index := p.indexLevels()
 	for at, axis := range p.Axes {
 		if len(axis.Levels) < 2 {
@@ -192,16 +192,16 @@ func (f *twinFinder) wereTwins(by author, twins []int) bool {
 	if d == f.Definition && len(f.Settings) == 0 {
 		return true
 	}
-	if f.references[by] == nil {
-		f.references[by] = f.buildReference(d)
+	if f.originals[by] == nil {
+		f.originals[by] = f.expandOriginal(d)
 	}
 	specs := map[int]trial.Spec{}
 	for _, cell := range twins {
 		c, name := f.Configurations[cell], ""
-		for _, at := range f.references[by].axes {
+		for _, at := range f.originals[by].axes {
 			name += c.Levels[at].Name + "\n"
 		}
-		spec, isBuilt := f.references[by].specs[name]
+		spec, isBuilt := f.originals[by].specs[name]
 		if !isBuilt {
 			return false
 		}
@@ -212,8 +212,11 @@ func (f *twinFinder) wereTwins(by author, twins []int) bool {
 	return len(before) == 1 && len(before[0]) == len(twins)
 }
 
-func (f *twinFinder) buildReference(d *define.Definition) *reference {
-	r := &reference{specs: map[string]trial.Spec{}}
+// expandOriginal expands the sweep as d wrote it, where d is the grid's definition or one that it extends. It takes the
+// grid's values for the axes that d has, but leaves out the other axes, the extensions' keys, and --set. If twins differ in
+// the result, one of those must have made them the same, which deserves a warning.
+func (f *twinFinder) expandOriginal(d *define.Definition) *originalSweep {
+	r := &originalSweep{specs: map[string]trial.Spec{}}
 	var axes define.Axes
 	for at, axis := range f.DefinedAxes() {
 		if findAxis(d.Axes, axis.Name) >= 0 {

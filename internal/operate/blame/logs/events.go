@@ -152,18 +152,50 @@ type narrator struct {
 // narrate merges all agents' log entries in chronological order, drops duplicates, and converts them to membership
 // events, such as suspicions, joins, and restarts. They are in the result's events field.
 func narrate(writers []*writer, names *roster) *narrator {
-	n := &narrator{
-		names: names, zone: time.UTC, listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
-		lives: map[string]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
-		current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{}, firstListed: map[string]int64{}, firstMissed: map[string]int64{}, overheard: map[view]bool{},
+	n, all := newNarrator(names, chooseZone(writers)), mergeLogs(writers)
+	n.findBirths(all)
+	n.events = make([]blame.Event, 0, len(all))
+	for _, e := range all {
+		// Pieces of one agent's log may overlap. Merging has put the copies of a line next to each other.
+		if e.by.last == nil || !e.same(*e.by.last) || e.tally != e.by.last.tally {
+			n.take(e.by, e.entry)
+		}
+		e.by.last = e.entry
+	}
+	return n
+}
+
+// newNarrator returns a narrator that has seen no line yet.
+func newNarrator(names *roster, zone *time.Location) *narrator {
+	return &narrator{
+		names: names, zone: zone,
+		listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
+		lives: map[string]bool{}, current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{},
+		firstListed: map[string]int64{}, firstMissed: map[string]int64{},
+		overheard: map[view]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		stalls:    stalls{marked: map[view]int64{}, stallsOf: map[string][]*stall{}},
 		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
 	}
-	type written struct {
-		*entry
-		by *agent
+}
+
+// chooseZone returns the time zone in which events are shown. It is that of the first log that isn't in UTC, if any.
+func chooseZone(writers []*writer) *time.Location {
+	for _, w := range writers {
+		if w.zone != nil && w.zone != time.UTC {
+			return w.zone
+		}
 	}
-	var all []written
+	return time.UTC
+}
+
+// written is a log entry and the agent that wrote it.
+type written struct {
+	*entry
+	by *agent
+}
+
+// mergeLogs returns the entries of all logs in chronological order. Writers with the same name are one agent.
+func mergeLogs(writers []*writer) (all []written) {
 	agents := map[string]*agent{}
 	for _, w := range slices.Backward(writers) {
 		if agents[w.name] == nil {
@@ -172,9 +204,6 @@ func narrate(writers []*writer, names *roster) *narrator {
 		for i := range w.entries {
 			all = append(all, written{&w.entries[i], agents[w.name]})
 		}
-		if w.zone != nil && (w.zone != time.UTC || n.zone == time.UTC) {
-			n.zone = w.zone
-		}
 	}
 	slices.SortFunc(all, func(a, b written) int {
 		if order := compareEntries(a.entry, b.entry); order != 0 {
@@ -182,26 +211,31 @@ func narrate(writers []*writer, names *roster) *narrator {
 		}
 		return cmp.Or(cmp.Compare(a.by.name, b.by.name), cmp.Compare(a.marks, b.marks))
 	})
+	return all
+}
+
+// lingering is how long after a restart the other members may first mention the name of the member's previous process.
+const lingering = 5 * minute
+
+// findBirths fills in births and ranBefore, for members that get a new name such as "loki-0-3f9a1c2b" at each start.
+func (n *narrator) findBirths(all []written) {
 	firstBirth := map[string]int64{}
-	for _, e := range slices.Backward(all) {
+	for _, e := range slices.Backward(all) { // Going backward leaves each member with its earliest start.
 		if e.kind == starts && e.name != "" {
-			n.births[e.name], firstBirth[names.member(e.name)] = e.at, e.at
+			n.births[e.name], firstBirth[n.names.member(e.name)] = e.at, e.at
 		}
 	}
+	// A member's log often begins with a restart, so the start of its previous process is in no log. The others go on
+	// suspecting that process for a while. [narrator.meet] would take its unknown name for yet another restart, and blame
+	// the running process for those suspicions. So if a name without a start line turns up before the member's first start
+	// or soon after it, we date its birth one microsecond before that start, which makes it the older process.
 	for _, e := range all {
-		member := names.member(e.name)
-		if born, is := firstBirth[member]; is && n.births[e.name] == 0 && isLife(e.name, member) && e.at-born < 5*minute {
+		member := n.names.member(e.name)
+		born, hasStarted := firstBirth[member]
+		if hasStarted && n.births[e.name] == 0 && isLife(e.name, member) && e.at-born < lingering {
 			n.births[e.name], n.ranBefore[member] = born-1, true
 		}
 	}
-	n.events = make([]blame.Event, 0, len(all))
-	for _, e := range all {
-		if e.by.last == nil || !e.same(*e.by.last) || e.tally != e.by.last.tally {
-			n.take(e.by, e.entry)
-		}
-		e.by.last = e.entry
-	}
-	return n
 }
 
 // add appends a copy of event e with another kind, subject (the member that it's about), and description.
