@@ -1,5 +1,6 @@
 // Command speed measures the simulator and the protocols beside their peers, and prints
-// docs/performance.md. `make speed` runs it from the repository's root.
+// docs/performance.md. `make speed` runs it from the repository's root. Given the title of one
+// section, it measures and prints only that section.
 package main
 
 import (
@@ -79,8 +80,17 @@ var sections = []section{
 			{label: "Time relative to no compression", unit: "sec/op", base: func(name string) string { plain, _, _ := strings.Cut(name, ","); return plain }}},
 	},
 	{
+		title: "Small commands",
+		text: "`t.yaml` simulates three members for five seconds. All trials are cached, and each value is the median of three runs. " +
+			"A command reads only the experiment definitions that it needs, but a run that changes the report reads them all, because the report's overview lists every experiment.",
+		command: bench + "Commands -benchtime 1x ./internal/checks/speed", read: readBenchmarks,
+		columns: []column{{label: "CPU time outside a clone (s)", unit: "s-outside"}, {label: "CPU time in a clone (s)", unit: "s-in-clone"},
+			{label: "Peak memory outside a clone (MB)", unit: "megabytes-outside"}},
+	},
+	{
 		title: "Go library",
 		text: "Each library runs a 64-member cluster on the loopback interface, one after the other. Costs are per idle member. " +
+			"The default member also speaks Serf's protocol and keeps network coordinates, which memberlist and the `Plain` family don't. " +
 			"Most CPU time goes to waking up, which swimlab avoids when it has nothing to gossip.",
 		dir: "internal/peer", command: "go run ./sidebyside -members 64", read: readSideBySide,
 		columns: []column{{label: "CPU (µs per second)", unit: "CPU MS/S", factor: 1e3}, {label: "Memory (kB)", unit: "KB"},
@@ -90,21 +100,21 @@ var sections = []section{
 
 // rowLabels replace the names of rows that would tell a reader nothing.
 var rowLabels = map[string]string{
-	lifeguardRow: "ten configurations",
-	"memberlist": "memberlist v0.7.0",
+	lifeguardRow:         "ten configurations",
+	"memberlist":         "memberlist v0.7.0",
+	"swimlab":            "swim/live, default",
+	"swimlab-plain":      "swim/live, `Plain` family",
+	"repro run figure3a": "repro run swim2002/figure3a",
 }
 
 func main() {
+	if len(os.Args) > 1 {
+		printSection(os.Args[1])
+		return
+	}
 	var outputs [][]byte
 	for _, s := range sections {
-		words := strings.Fields(s.command)
-		cmd := exec.Command(words[0], words[1:]...)
-		cmd.Dir, cmd.Stderr = s.dir, os.Stderr
-		output, err := cmd.Output()
-		if err != nil {
-			log.Fatalf("%s: %v\n%s", s.command, err, output)
-		}
-		outputs = append(outputs, output)
+		outputs = append(outputs, s.measure())
 	}
 	page, err := writePage(fmt.Sprintf("%s; %s", run.Machine(), runtime.Version()), outputs)
 	if err != nil {
@@ -113,20 +123,51 @@ func main() {
 	fmt.Print(page)
 }
 
+func printSection(title string) {
+	at := slices.IndexFunc(sections, func(s section) bool { return s.title == title })
+	if at < 0 {
+		log.Fatalf("no section is called %q; use one of the headings in docs/performance.md", title)
+	}
+	text, _, err := sections[at].write(sections[at].measure())
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Print(text)
+}
+
+// measure runs the section's command and returns its output. It exits if the command fails.
+func (s section) measure() []byte {
+	words := strings.Fields(s.command)
+	cmd := exec.Command(words[0], words[1:]...)
+	cmd.Dir, cmd.Stderr = s.dir, os.Stderr
+	output, err := cmd.Output()
+	if err != nil {
+		log.Fatalf("%s: %v\n%s", s.command, err, output)
+	}
+	return output
+}
+
+// write makes the section of its command's output.
+func (s section) write(output []byte) (text string, measured results, err error) {
+	if measured, err = s.read(output); err == nil {
+		text, err = tabulate(measured, s.columns)
+	}
+	if err != nil {
+		return "", measured, fmt.Errorf("%s: %w", s.command, err)
+	}
+	return fmt.Sprintf("\n## %s\n\n%s\n\n%s", s.title, s.text, text), measured, nil
+}
+
 // writePage makes the page of the outputs of all sections' commands.
 func writePage(machine string, outputs [][]byte) (string, error) {
 	var all results
 	var body strings.Builder
 	for i, s := range sections {
-		measured, err := s.read(outputs[i])
+		text, measured, err := s.write(outputs[i])
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", s.command, err)
+			return "", err
 		}
-		table, err := tabulate(measured, s.columns)
-		if err != nil {
-			return "", fmt.Errorf("%s: %w", s.command, err)
-		}
-		fmt.Fprintf(&body, "\n## %s\n\n%s\n\n%s", s.title, s.text, table)
+		body.WriteString(text)
 		for _, name := range measured.names {
 			all.add(name, measured.values[name])
 		}
