@@ -47,6 +47,7 @@ Any missing trials are run first. The columns are:
 		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			s.namedOnly = true
 			s.readsRecordings = true // Only --world can select the recording of a world that isn't the first.
 			if format != "csv" && format != "jsonl" {
 				return fmt.Errorf("unknown format %q%s; expected csv or jsonl", format, define.DidYouMean(format, []string{"csv", "jsonl"}))
@@ -63,6 +64,7 @@ Any missing trials are run first. The columns are:
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}
+			paceCollector(workingPace)
 			results := make([]*run.Results, len(plans))
 			for i, p := range plans {
 				if results[i], err = l.Load(p); err != nil {

@@ -1,25 +1,84 @@
 package cli
 
 import (
+	"bytes"
+	"io/fs"
+	"os"
 	"path"
+	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
-// listDirectories has one row for each directory of experiments. definitions are grouped by directory, and sizes are theirs.
-func listDirectories(l *lab.Lab, definitions []*define.Definition, sizes []lab.Size) table.Table {
-	t := table.New("directories", "directory", "topic", "experiments", "trials to run")
+// groupByDirectory returns the IDs of the current experiments below root, by directory. It reads no definition.
+func groupByDirectory(root string) map[string][]string {
+	ids := map[string][]string{}
+	for _, file := range slices.DeleteFunc(define.Files(root), define.IsSuperseded) {
+		id := define.IDOf(file)
+		ids[path.Dir(id)] = append(ids[path.Dir(id)], id)
+	}
+	return ids
+}
+
+// discoverForOverview reads just enough of swimlab's definitions for the overview of `repro list`. That is those which score
+// the main papers, one from each directory, and one that each document mentions, which shows that the document can be run.
+// It reads them all wherever the overview needs more than that.
+func discoverForOverview(l *lab.Lab) ([]*define.Definition, error) {
+	directories := groupByDirectory(l.Root)
+	if l.Swimlab != "" || l.Changed() || len(directories) < 2 {
+		return l.DiscoverCurrent()
+	}
+	scored, err := l.DiscoverScoredIn(scorecard.IsMain)
+	if err != nil || len(scorecard.Scored(scored)) == 0 { // Without the main papers, the overview shows all others.
+		return l.DiscoverCurrent()
+	}
+	var all, wanted []string
+	for _, ids := range directories {
+		all, wanted = append(all, ids...), append(wanted, ids[0])
+	}
+	slices.Sort(all)
+	for _, d := range scored {
+		wanted = append(wanted, d.ID)
+	}
+	return l.DiscoverNamed(append(wanted, findMentioned(l.Root, all)...))
+}
+
+// findMentioned returns the first of the IDs that each text in paper/ has, as part of the name of a value or a file.
+func findMentioned(root string, ids []string) (found []string) {
+	top, _ := fs.Glob(os.DirFS(root), "paper/*") // The patterns are valid.
+	below, _ := fs.Glob(os.DirFS(root), "paper/*/*")
+	for _, file := range slices.Concat(top, below) {
+		if !slices.Contains([]string{".typ", ".tex", ".md"}, path.Ext(file)) || path.Dir(file) == "paper/tables" {
+			continue
+		}
+		text, _ := fs.ReadFile(os.DirFS(root), file) // A file that can't be read is no document.
+		if at := slices.IndexFunc(ids, func(id string) bool {
+			return bytes.Contains(text, []byte(id+".")) || bytes.Contains(text, []byte(strings.ReplaceAll(id, "/", "-")))
+		}); at >= 0 {
+			found = append(found, ids[at])
+		}
+	}
+	return found
+}
+
+// listDirectories has one row for each directory of experiments. definitions are grouped by directory. They may be only a
+// few from each, so the experiments are counted by their files.
+func listDirectories(l *lab.Lab, definitions []*define.Definition) table.Table {
+	t := table.New("directories", "directory", "topic", "experiments")
 	t.Title, t.Columns[1].Prose = "Experiments by directory", true
-	t.Notes = []string{"To list the experiments, use `repro list DIRECTORY` or `repro list --verbose`."}
-	experiments, pending := 0, 0
+	t.Notes = []string{"To list the experiments and their trials to run, use `repro list DIRECTORY` or `repro list --verbose`."}
+	var ids map[string][]string
 	for i, d := range definitions {
-		experiments, pending = experiments+1, pending+sizes[i].Pending
-		if i+1 == len(definitions) || path.Dir(definitions[i+1].ID) != path.Dir(d.ID) {
-			t.Add(path.Dir(d.ID), publish.FolderTitle(l, d), experiments, pending)
-			experiments, pending = 0, 0
+		if i == 0 {
+			ids = groupByDirectory(l.RootOf(d))
+		}
+		if directory := path.Dir(d.ID); i == 0 || path.Dir(definitions[i-1].ID) != directory {
+			t.Add(directory, publish.FolderTitle(l, d), len(ids[directory]))
 		}
 	}
 	return t

@@ -20,6 +20,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -120,7 +121,7 @@ func (s *session) execute(args []string, out, problems io.Writer) (code int) {
 	case ctx.Err() != nil, startsProgram(cmd) && errors.Is(err, context.Canceled): // allowProgram also catches SIGHUP
 		fmt.Fprintln(problems, "repro: interrupted")
 		return exitInterrupted
-	case errors.As(err, &failed) && !errors.Is(err, run.ErrMemory):
+	case errors.As(err, &failed) && !errors.Is(err, run.ErrMemory) && !errors.As(err, new(publish.DefinitionError)):
 		fmt.Fprintln(problems, "repro:", err)
 		return exitFailed
 	}
@@ -147,7 +148,7 @@ func newRootCommand(s *session) *cobra.Command {
 			switch {
 			case cmd.Name() == "all":
 				paceCollector(planningPace)
-			case cmd.Name() == "run": // It holds few plans, and may find everything cached.
+			case cmd.Name() == "run", cmd.Name() == "export": // It holds few plans, and may find everything cached.
 				paceCollector(lookingPace)
 			case cmd.Flags().Lookup("workers") == s.flags.Lookup("workers"):
 				paceCollector(workingPace)

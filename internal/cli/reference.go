@@ -147,7 +147,7 @@ func notRecomputed(plans []*run.Plan) (notes []string) {
 
 // checkLockedReferences refuses bases and references that are not what the lock records.
 func checkLockedReferences(l *lab.Lab, plans []*run.Plan) error {
-	lock, err := l.Lock()
+	lock, err := l.LockOf(definitionsOf(plans)...)
 	if err != nil {
 		return err
 	}

@@ -57,10 +57,12 @@ type session struct {
 	mirror      string // where datasets are fetched from; empty for their origins
 
 	currentOnly   bool // superseded definitions aren't needed, so they aren't read
+	namedOnly     bool // [session.planned] may read only the definitions that the arguments name
 	upgradesBases bool // see [lab.Lab.UpgradesBases]
 	restartable   bool // see [Main]
 
-	releaseHome func() // lets other versions remove home from the user's cache; nil in a checkout
+	onRead      func(file string) // see [lab.Lab.OnRead]
+	releaseHome func()            // lets other versions remove home from the user's cache; nil in a checkout
 }
 
 // settings are the keys that flags, environment and repro.yaml share. The environment never gives member-program.
@@ -163,11 +165,25 @@ func (s *session) config() run.Config {
 }
 
 // open sets up the lab and reads every definition.
-func (s *session) open() (*lab.Lab, []*define.Definition, error) {
+func (s *session) open() (*lab.Lab, []*define.Definition, error) { return s.openWith(s.discoverAll) }
+
+func (s *session) discoverAll(l *lab.Lab) ([]*define.Definition, error) {
 	if s.currentOnly {
-		return s.openWith((*lab.Lab).DiscoverCurrent)
+		return l.DiscoverCurrent()
 	}
-	return s.openWith((*lab.Lab).Discover)
+	return l.Discover()
+}
+
+// openNamed is [session.open] for a command that needs only the named experiments. If it has found them without reading
+// every definition, it also returns them as chosen. Otherwise, the caller must resolve the names.
+func (s *session) openNamed(names []string) (l *lab.Lab, definitions, chosen []*define.Definition, err error) {
+	l, definitions, err = s.openWith(func(l *lab.Lab) (read []*define.Definition, err error) {
+		if read, chosen, err = chooseNamed(l, names); err != nil || chosen != nil {
+			return read, err
+		}
+		return s.discoverAll(l)
+	})
+	return l, definitions, chosen, err
 }
 
 // openWith is [session.open] with another way to find the definitions.
@@ -188,7 +204,7 @@ func (s *session) openWith(discover func(*lab.Lab) ([]*define.Definition, error)
 		}
 	}
 	l := lab.New(c, figure.Keys())
-	l.UpgradesBases = s.upgradesBases
+	l.UpgradesBases, l.OnRead = s.upgradesBases, s.onRead
 	l.Borrowed = s.workspace.Kind == workspace.Plain
 	if c.Swimlab != "" {
 		l.Version = workspace.Version(release, s.home)
@@ -199,13 +215,18 @@ func (s *session) openWith(discover func(*lab.Lab) ([]*define.Definition, error)
 }
 
 // planned sets up the lab and plans the named experiments, or all current ones: how is the
-// lab's Plan or Lookup.
+// lab's Plan or Lookup. It also returns all definitions, or none if namedOnly let it skip some.
 func (s *session) planned(names []string, how func(*lab.Lab, *define.Definition) (*run.Plan, error)) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
-	l, definitions, err := s.open()
-	if err != nil {
-		return nil, nil, nil, err
+	var sufficient []string
+	if s.namedOnly {
+		sufficient = names
 	}
-	wanted, err := publish.Choose(l, definitions, names)
+	l, definitions, wanted, err := s.openNamed(sufficient)
+	if wanted != nil {
+		definitions = nil // A caller that took these for all of them would drop the others from the lockfile.
+	} else if err == nil {
+		wanted, err = publish.Choose(l, definitions, names)
+	}
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -215,12 +236,15 @@ func (s *session) planned(names []string, how func(*lab.Lab, *define.Definition)
 
 // one plans the experiment with an address, or the one that a figure or table is of.
 func (s *session) one(name string) (*lab.Lab, *run.Plan, error) {
-	l, definitions, err := s.open()
+	l, definitions, meant, err := s.openNamed([]string{name})
 	if err != nil {
 		return nil, nil, err
 	}
+	if meant == nil {
+		meant, err = l.Choose(definitions, []string{name})
+	}
 	var d *define.Definition
-	switch meant, err := l.Choose(definitions, []string{name}); {
+	switch {
 	case err == nil && !strings.HasSuffix(name, "..."): // its controls follow it
 		if result, _ := define.FindPublished(define.PublishedResults(meant), name); len(result.Experiments) > 1 {
 			return nil, nil, result.ExplainChoice()

@@ -17,7 +17,7 @@ func (l *Lab) BuiltIn() ([]*define.Definition, error) {
 	if l.Swimlab == "" {
 		return nil, nil
 	}
-	return l.discover(l.Swimlab, anyFile)
+	return l.discover(l.Swimlab, l.readOnce, anyFile)
 }
 
 // BuiltInScored is [Lab.DiscoverScored] for swimlab's own definitions. Only call it in a user's workspace.
@@ -54,7 +54,7 @@ func (l *Lab) Choose(definitions []*define.Definition, names []string) ([]*defin
 }
 
 func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.Definition, error) {
-	isYAML := slices.Contains([]string{".yaml", ".yml"}, strings.ToLower(filepath.Ext(name)))
+	isYAML := hasYAMLExtension(name)
 	if file, err := os.Stat(name); err == nil && isYAML {
 		d, err := l.ofFile(definitions, name, file)
 		switch {
@@ -71,12 +71,14 @@ func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.D
 	if unknown == nil {
 		return meant, nil
 	}
-	builtIn, err := l.BuiltIn()
-	if err != nil {
-		return nil, err
+	var builtIn []*define.Definition
+	var err error
+	if l.Swimlab != "" {
+		if builtIn, err = l.discoverNamed(l.Swimlab, name); err != nil {
+			return nil, err
+		}
 	}
-	meant, unknown = Match(slices.Concat(definitions, builtIn), name)
-	if unknown == nil {
+	if meant, unknown = Match(slices.Concat(definitions, builtIn), name); unknown == nil {
 		return meant, nil
 	}
 	for _, among := range [][]*define.Definition{definitions, builtIn} {
@@ -84,6 +86,10 @@ func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.D
 			return meant, nil
 		}
 	}
+	if builtIn, err = l.BuiltIn(); err != nil { // The error suggests similar names, so it needs them all.
+		return nil, err
+	}
+	_, unknown = Match(slices.Concat(definitions, builtIn), name)
 	file := "experiments/" + name + ".yaml"
 	switch _, absent := os.Stat(file); {
 	case absent == nil:
@@ -115,6 +121,7 @@ func (l *Lab) ofFile(definitions []*define.Definition, name string, file os.File
 	if filepath.IsAbs(name) {
 		root, name = filepath.Split(name)
 	}
+	l.noteRead(name)
 	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), l.Root, l.Swimlab)
 	if err != nil && d != nil {
 		err = l.mistakes(d, err)

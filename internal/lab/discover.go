@@ -1,48 +1,42 @@
 package lab
 
 import (
-	"bytes"
+	"crypto/rand"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/memo"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 // Discover reads every definition below root, superseded ones too (see [define.Files]). They come
 // sorted by id, newest version first, each followed by its controls. All files that are no definitions are
 // reported, not the first alone. [Lab.Plan] finds what else is wrong with one.
-func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root, anyFile) }
+func (l *Lab) Discover() ([]*define.Definition, error) { return l.discover(l.Root, l.read, anyFile) }
 
 func anyFile(string) bool { return true }
 
 // DiscoverCurrent is [Lab.Discover] without the superseded versions.
 func (l *Lab) DiscoverCurrent() ([]*define.Definition, error) {
-	return l.discover(l.Root, func(file string) bool { return !define.IsSuperseded(file) })
+	return l.discover(l.Root, l.read, func(file string) bool { return !define.IsSuperseded(file) })
 }
 
-// DiscoverScored is [Lab.DiscoverCurrent] without the files that cannot declare a line of the scorecard,
-// which are most. Lines are not inherited, so a file with one has the key's name in it. A file in
-// which no key can be seen, such as one in UTF-16, is read.
+// DiscoverScored is [Lab.DiscoverCurrent] without the files that cannot declare a line of the scorecard, which are most.
 func (l *Lab) DiscoverScored() ([]*define.Definition, error) { return l.discoverScored(l.Root) }
 
 func (l *Lab) discoverScored(root string) ([]*define.Definition, error) {
-	return l.discover(root, func(file string) bool {
-		if define.IsSuperseded(file) {
-			return false
-		}
-		text, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(file)))
-		return err != nil || !bytes.Contains(text, []byte("version")) || bytes.Contains(text, []byte("scorecard"))
+	return l.discover(root, l.readOnce, func(file string) bool {
+		_, mayBeScored := readIfScored(root, file)
+		return mayBeScored
 	})
 }
 
 // lockedVersion is the version that an experiment was published with; 0 if it never was.
 func (l *Lab) lockedVersion(id string) int {
-	lock, err := l.Lock()
+	lock, err := l.lockFile().Select(id)
 	if err != nil {
 		return 0 // who needs the lock complains of it
 	}
@@ -50,25 +44,64 @@ func (l *Lab) lockedVersion(id string) int {
 	return entry.Version
 }
 
-func (l *Lab) discover(root string, wanted func(file string) bool) ([]*define.Definition, error) {
+// read parses one of root's definitions.
+func (l *Lab) read(root, file string) (*define.Definition, error) {
+	l.noteRead(file)
+	d, err := define.Read(root, file, l.Swimlab)
+	if err == nil && root == l.Root && !l.UpgradesBases {
+		d = l.withLockedBase(d)
+	}
+	if d != nil {
+		d.KeepLockedVersion(l.lockedVersion)
+	}
+	if err != nil && d != nil { // one message has all that is wrong
+		err = l.mistakes(d, err)
+	}
+	return d, err
+}
+
+// readOnce is [Lab.read] for the searches that one command repeats. It doesn't notice later edits. [Lab.Discover] and
+// [Lab.DiscoverCurrent] must not use it, because a run calls them again if another process has changed paper/.
+func (l *Lab) readOnce(root, file string) (*define.Definition, error) {
+	return l.parsed.Get([2]string{root, file}, func() (*define.Definition, error) { return l.read(root, file) })
+}
+
+func (l *Lab) noteRead(file string) {
+	if l.OnRead != nil {
+		l.OnRead(file)
+	}
+}
+
+// SumDefinitions returns a digest of the text of all definitions below Root and of the built-in ones, without parsing any.
+//
+// Callers record the digest next to something that they derived from parsed definitions. If a file has been edited since
+// the lab first looked, we can't tell which text was parsed, so the result is random and matches no other.
+func (l *Lab) SumDefinitions() string {
+	if l.firstSum() != l.sumDefinitions() {
+		return rand.Text()
+	}
+	return l.firstSum()
+}
+
+func (l *Lab) sumDefinitions() string {
+	lines := []string{l.Version} // In a workspace, it identifies the built-in definitions.
+	for _, file := range define.Files(l.Root) {
+		text, err := define.ReadText(l.Root, file)
+		lines = append(lines, fmt.Sprint(file, " ", memo.ContentSum(text), err))
+	}
+	return run.HashLines(lines)
+}
+
+type reader func(root, file string) (*define.Definition, error)
+
+func (l *Lab) discover(root string, read reader, wanted func(file string) bool) ([]*define.Definition, error) {
 	files := define.Files(root)
 	if len(files) == 0 {
 		return nil, fmt.Errorf("no experiment definitions found in %s; add one as experiments/<paper>/<name>.yaml", root)
 	}
+	l.firstSum()
 	files = slices.DeleteFunc(files, func(file string) bool { return !wanted(file) })
-	definitions, err := run.Each(files, func(file string) (*define.Definition, error) {
-		d, err := define.Read(root, file, l.Swimlab)
-		if err == nil && root == l.Root && !l.UpgradesBases {
-			d = l.withLockedBase(d)
-		}
-		if d != nil {
-			d.KeepLockedVersion(l.lockedVersion)
-		}
-		if err != nil && d != nil { // one message has all that is wrong
-			err = l.mistakes(d, err)
-		}
-		return d, err
-	})
+	definitions, err := run.Each(files, func(file string) (*define.Definition, error) { return read(root, file) })
 	if err != nil {
 		return nil, err
 	}

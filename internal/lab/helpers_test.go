@@ -32,7 +32,8 @@ func parse(text string, curves map[string]bool) (*define.Definition, error) {
 	}
 	l := &Lab{
 		Runner: &run.Runner{}, styles: styles, curves: func() map[string]bool { return curves },
-		Lock: func() (*lockfile.Lock, error) { return &lockfile.Lock{}, nil },
+		Lock:     func() (*lockfile.Lock, error) { return &lockfile.Lock{}, nil },
+		lockFile: func() *lockfile.File { return lockfile.Open("no such directory") },
 	}
 	return d, l.check(d)
 }

@@ -22,9 +22,16 @@ type Lab struct {
 	UpgradesBases bool
 	// Lock is what was last published. It is read once, and again by [Lab.RereadLock].
 	Lock func() (*lockfile.Lock, error)
+	// OnRead, unless it is nil, is told of each definition that the lab parses, other than the bases that it extends.
+	// Several goroutines may call it at once.
+	OnRead func(file string)
 
-	styles  []string
-	lockSum func() string // of the file that Lock has read
+	styles   []string
+	lockSum  func() string // of the file that Lock has read
+	lockFile func() *lockfile.File
+	parsed   *run.Once[*define.Definition] // see [Lab.readOnce]
+	// firstSum is what [Lab.SumDefinitions] found before any definition was read.
+	firstSum func() string
 	// curves names every measure of any world, and says which are curves.
 	curves func() map[string]bool
 }
@@ -33,6 +40,7 @@ type Lab struct {
 // a name that is nearly one of them is a slip.
 func New(c run.Config, styles []string) *Lab {
 	l := &Lab{Runner: run.New(c), styles: styles, curves: sync.OnceValue(func() map[string]bool { return curvesOf(c.Worlds) })}
+	l.parsed, l.firstSum = &run.Once[*define.Definition]{}, sync.OnceValue(l.sumDefinitions)
 	l.openLock()
 	l.LockedVersion = l.findLockedVersion
 	return l
@@ -64,7 +72,7 @@ func (l *Lab) Plan(d *define.Definition) (*run.Plan, error) {
 	memo, stamp := l.MemoName("checked", d.Address()), ""
 	if !l.Changed() && !l.Rerecord {
 		p, err := l.Lookup(d)
-		if lock, wrong := l.Lock(); err == nil && wrong == nil {
+		if lock, wrong := l.LockOf(d); err == nil && wrong == nil {
 			entry, _ := lock.Experiment(d.ID)
 			stamp = fmt.Sprintln(entry.Version, l.Limits.Trials, l.StampWithoutTrials(p))
 			if _, checked := l.Recall(memo, stamp); checked && findsQuoted(d) {

@@ -17,14 +17,25 @@ import (
 func (l *Lab) openLock() {
 	l.lockSum = sync.OnceValue(l.sumLock)
 	sum, root := l.lockSum, l.Root
-	l.Lock = sync.OnceValues(func() (*lockfile.Lock, error) {
+	l.lockFile = sync.OnceValue(func() *lockfile.File {
 		sum() // before the file is read, so that no later change goes unnoticed
-		return lockfile.Read(root)
+		return lockfile.Open(root)
 	})
+	file := l.lockFile
+	l.Lock = sync.OnceValues(func() (*lockfile.Lock, error) { return file().All() })
+}
+
+// LockOf is [Lab.Lock] for callers that look up only these definitions and their controls. Other entries may be missing.
+func (l *Lab) LockOf(definitions ...*define.Definition) (*lockfile.Lock, error) {
+	ids := make([]string, len(definitions))
+	for i, d := range definitions {
+		ids[i] = d.ID
+	}
+	return l.lockFile().Select(ids...)
 }
 
 func (l *Lab) findLockedVersion(id string) string {
-	lock, err := l.Lock()
+	lock, err := l.lockFile().Select(id)
 	if err != nil {
 		return "" // The commands that need the lockfile report this.
 	}
@@ -48,10 +59,10 @@ func (l *Lab) RereadLock() bool {
 	return true
 }
 
-// compareLock is a copy of the lock whose entries say which of their inputs differ here. The lock itself gets no such
+// compareLock is a copy of [Lab.LockOf] whose entries say which of their inputs differ here. The lock itself gets no such
 // marks, because paper/ is written from it and must be the same on every machine.
-func (l *Lab) compareLock() (*lockfile.Lock, error) {
-	lock, err := l.Lock()
+func (l *Lab) compareLock(definitions []*define.Definition) (*lockfile.Lock, error) {
+	lock, err := l.LockOf(definitions...)
 	if err != nil {
 		return nil, err
 	}

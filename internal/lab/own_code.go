@@ -63,8 +63,11 @@ func (l *Lab) WarnOfHiddenData(plans ...*run.Plan) []string {
 // NoteOwnCode records in [run.CodeFile] which version of the user's Go program computed the plans. Call it after
 // writing their claims to the lockfile.
 func (l *Lab) NoteOwnCode(ctx context.Context, plans []*run.Plan, claims []judge.Claim) error {
+	if l.OwnCode == "" && l.Swimlab == "" { // without user code, a workspace may still have old records to remove
+		return nil
+	}
 	lock, err := l.Lock()
-	if err != nil || l.OwnCode == "" && l.Swimlab == "" { // without user code, a workspace may still have old records to remove
+	if err != nil {
 		return err
 	}
 	verdicts, keepsOld := lock.Verdicts(), map[string]bool{}

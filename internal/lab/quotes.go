@@ -71,13 +71,13 @@ func (l *Lab) standardClaims(d *define.Definition) ([]judge.Claim, error) {
 	one := []*define.Definition{d}
 	switch {
 	case l.Swimlab != "" && d.Root() == l.Swimlab:
-		lock, err := lockfile.Read(l.Swimlab)
+		lock, err := lockfile.Open(l.Swimlab).Select(d.ID)
 		if err != nil {
 			return nil, err
 		}
 		return lock.Claims(one), nil
 	case l.Profile != define.Standard:
-		lock, err := l.compareLock()
+		lock, err := l.compareLock(one)
 		if err != nil {
 			return nil, err
 		}

@@ -2,7 +2,10 @@ package lab
 
 import (
 	"encoding/json"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
@@ -26,7 +29,7 @@ func (l *Lab) Judge(plans []*run.Plan) ([]judge.Claim, error) {
 // Claims is [Lab.Judge] for those who run nothing. A claim whose trials are not in the store is as
 // the lock has it, if the lock is of such a call as this one, and of the claim as it is now defined.
 func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
-	lock, err := l.comparableLock()
+	lock, err := l.comparableLock(definitions)
 	if err != nil {
 		return nil, err
 	}
@@ -46,17 +49,17 @@ func (l *Lab) Claims(definitions []*define.Definition) ([]judge.Claim, error) {
 }
 
 // comparableLock returns the lockfile if its outcomes apply to this command's profile and flags, and an empty one otherwise.
-func (l *Lab) comparableLock() (*lockfile.Lock, error) {
+func (l *Lab) comparableLock(definitions []*define.Definition) (*lockfile.Lock, error) {
 	if l.Profile != define.Standard || l.Changed() {
 		return &lockfile.Lock{}, nil
 	}
-	return l.compareLock()
+	return l.compareLock(definitions)
 }
 
 // KnownVerdicts returns each experiment's outcomes without planning it or evaluating any trial. They come from an earlier
 // run if its inputs are unchanged. Otherwise they come from the lockfile, and Inputs is empty.
 func (l *Lab) KnownVerdicts(experiments []*define.Definition) ([]Verdicts, error) {
-	lock, err := l.comparableLock()
+	lock, err := l.comparableLock(experiments)
 	if err != nil {
 		return nil, err
 	}
@@ -74,6 +77,30 @@ func (l *Lab) KnownVerdicts(experiments []*define.Definition) ([]Verdicts, error
 		lock.Fill(d, v.Claims)
 		return v, nil
 	})
+}
+
+// SumKnownVerdicts returns a digest of everything that [Lab.KnownVerdicts] depends on, other than the definitions and the
+// program. It parses no definition.
+func (l *Lab) SumKnownVerdicts() string {
+	plain := l.Unchanged()
+	computed, damaged := l.Computations(l.Root)
+	lines := []string{l.lockSum(), l.OwnCode, plain.SumState(run.Inputs{}), fmt.Sprint(computed, damaged)}
+	if lock, err := l.lockFile().SelectWithDatasets(); err == nil { // The sum of a broken lockfile is enough.
+		for _, entry := range lock.Experiments {
+			lines = append(lines, plain.SumState(run.Inputs{Datasets: slices.Sorted(maps.Keys(entry.Datasets))}))
+		}
+	}
+	for _, name := range l.ListMemos("verdicts") {
+		if !strings.HasSuffix(name, "."+string(l.Profile)+".json") {
+			continue
+		}
+		// A memo stops applying when its trials or datasets change, although its own text stays the same.
+		var v struct{ Inputs run.Inputs }
+		if text, found := l.Recall(name, ""); found && json.Unmarshal(text, &v) == nil {
+			lines = append(lines, name, v.Inputs.Digest, plain.SumState(v.Inputs))
+		}
+	}
+	return run.HashLines(lines)
 }
 
 // withoutControls is [Experiments] for definitions.
@@ -122,6 +149,11 @@ func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) 
 		l.Remember(l.verdictsMemo(p.Definition), "", text)
 	}
 	return v, err
+}
+
+// HasVerdicts reports whether an earlier command has evaluated the plan with the same trials as the cache has now.
+func (l *Lab) HasVerdicts(p *run.Plan) bool {
+	return l.readVerdicts(p.Definition).Inputs.Digest == l.Stamp(p)
 }
 
 // verdictsOf is [Lab.Verdicts] for one who has no plan. It makes one only if it must judge.

@@ -34,13 +34,23 @@ func plotPrefixes(d *define.Definition) map[string][]string {
 
 var plotName = strings.NewReplacer("Figure ", "fig", "(", "", ")", "")
 
+// PlotsInReport returns the file names of a scorecard item's plots on an experiment's page in the report in dir, without
+// their extension.
+func PlotsInReport(dir string, d *define.Definition, item string) []string {
+	return findPlots(report.ListFigures(dir, PageID(d)), d, item)
+}
+
 // DrawnPlots returns the file names of a scorecard item's plots that were drawn, without their extension.
 func DrawnPlots(o *figures.Outcome, item string) (plots []string) {
 	var names []string
 	for _, f := range o.Figures {
 		names = append(names, f.Name)
 	}
-	for _, prefix := range plotPrefixes(o.Plan.Definition)[item] {
+	return findPlots(names, o.Plan.Definition, item)
+}
+
+func findPlots(names []string, d *define.Definition, item string) (plots []string) {
+	for _, prefix := range plotPrefixes(d)[item] {
 		if name := report.FindPlot(names, prefix); name != "" {
 			plots = append(plots, name)
 		}
@@ -78,7 +88,7 @@ func markPlotsUsed(used map[string]bool, l *lab.Lab, lock *lockfile.Lock, defini
 // plotsOf returns the plots that the report's index shows for an experiment, by scorecard item.
 func plotsOf(l *lab.Lab, d *define.Definition, claims []judge.Claim) map[string]report.Plot {
 	var committed []lockfile.Artifact
-	if lock, err := l.Lock(); err == nil && l.Profile == define.Standard && judge.Count(claims)[judge.NotRunVerdict] < len(claims) {
+	if lock, err := l.LockOf(d); err == nil && l.Profile == define.Standard && judge.Count(claims)[judge.NotRunVerdict] < len(claims) {
 		entry, _ := lock.Experiment(d.Address())
 		committed = entry.Artifacts
 	}

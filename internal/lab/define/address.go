@@ -43,11 +43,20 @@ func (d *Definition) Home() string { return home(d.File()) }
 // version is 0 if the file name has none.
 func placeOf(file string) (id string, version int) {
 	id = strings.TrimSuffix(strings.TrimPrefix(home(file), "experiments/"), ".yaml")
+	if !strings.Contains(id, ".v") { // Every search calls this for every file, and the pattern is slow.
+		return id, 0
+	}
 	if m := versionSuffix.FindStringSubmatch(id); m != nil {
 		id = m[1]
 		version, _ = strconv.Atoi(m[2])
 	}
 	return id, version
+}
+
+// IDOf returns the ID that the definition in one of the [Files] must have.
+func IDOf(file string) string {
+	id, _ := placeOf(file)
+	return id
 }
 
 // IsSuperseded reports whether a file has the name of an old version, such as fig3a.v1.yaml.

@@ -125,6 +125,9 @@ func parse(file string, text []byte, s search) (*Definition, error) {
 	return d, err
 }
 
+// ReadText returns the text of one of the [Files] without parsing it.
+func ReadText(root, file string) ([]byte, error) { return readText(root, file) }
+
 // readText reads a definition's file. It rejects pipes, devices, and files
 // over 1 MB.
 func readText(root, file string) ([]byte, error) {

@@ -10,8 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -108,16 +106,7 @@ type Outcome struct {
 }
 
 // Read reads the lockfile of a clone or workspace. If the file doesn't exist, it returns an empty Lock.
-func Read(root string) (*Lock, error) {
-	text, err := run.ReadText(filepath.Join(root, filepath.FromSlash(Path)))
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return &Lock{Format: Format}, nil
-	case err != nil:
-		return nil, err
-	}
-	return Parse(Path, text)
-}
+func Read(root string) (*Lock, error) { return Open(root).All() }
 
 // Parse decodes a lockfile. name is the file name to use in errors.
 func Parse(name string, text []byte) (*Lock, error) {

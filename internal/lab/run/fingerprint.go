@@ -95,6 +95,7 @@ func (p *codePackage) read(name string, text []byte, module string) error {
 	if err != nil {
 		return err
 	}
+	offset := set.File(file.Package).Offset
 	imported := map[string]string{} // paths by the names that the file has for them
 	for _, spec := range file.Imports {
 		whole, err := strconv.Unquote(spec.Path.Value)
@@ -114,18 +115,18 @@ func (p *codePackage) read(name string, text []byte, module string) error {
 	ast.Inspect(file, func(n ast.Node) bool {
 		if s, is := n.(*ast.SelectorExpr); is {
 			if x, is := s.X.(*ast.Ident); is && x.Obj == nil && imported[x.Name] != "" {
-				qualifiers[set.Position(x.Pos()).Offset] = imported[x.Name]
+				qualifiers[offset(x.Pos())] = imported[x.Name]
 			}
 		}
 		return true
 	})
-	constraint := string(buildConstraint.Find(text[:set.Position(file.Package).Offset]))
+	constraint := string(buildConstraint.Find(text[:offset(file.Package)]))
 	p.constrained = p.constrained || constraint != ""
 	for _, d := range file.Decls {
 		if g, is := d.(*ast.GenDecl); is && g.Tok == token.IMPORT {
 			continue
 		}
-		from, to := set.Position(d.Pos()).Offset, set.Position(d.End()).Offset
+		from, to := offset(d.Pos()), offset(d.End())
 		place := path.Dir(name) + constraint
 		hash := hashTokens(text[from:to], func(at int) string {
 			word := qualifier(qualifiers[from+at], module)
@@ -160,17 +161,17 @@ func qualifier(imported, module string) string {
 // hashTokens hashes a piece of Go source that has been parsed. qualifier says what
 // to take for the name at an offset if that means a package, and "" if not.
 func hashTokens(text []byte, qualifier func(at int) string) string {
-	h := sha256.New()
-	set := token.NewFileSet()
+	file := token.NewFileSet().AddFile("", -1, len(text))
 	var s scanner.Scanner
-	s.Init(set.AddFile("", -1, len(text)), text, nil, 0)
+	s.Init(file, text, nil, 0)
 	separator := token.ILLEGAL // one that has not been written yet
 	own := false               // the token before was a package of the module
-	var line []byte
+	lines := make([]byte, 0, 2*len(text))
 	for {
 		pos, tok, literal := s.Scan()
 		if tok == token.EOF {
-			return hex.EncodeToString(h.Sum(nil)[:16])
+			sum := sha256.Sum256(lines)
+			return hex.EncodeToString(sum[:16])
 		}
 		if own { // its dot
 			own = false
@@ -179,11 +180,14 @@ func hashTokens(text []byte, qualifier func(at int) string) string {
 		// Before a closing bracket a separator is a matter of layout.
 		closes := tok == token.RBRACE || tok == token.RPAREN || tok == token.RBRACK
 		if separator != token.ILLEGAL && !closes {
-			line = append(strconv.AppendInt(line[:0], int64(separator), 10), '\n')
-			h.Write(line)
+			lines = append(strconv.AppendInt(lines, int64(separator), 10), '\n')
 		}
 		separator = token.ILLEGAL
-		switch of := qualifier(set.Position(pos).Offset); {
+		of := ""
+		if tok == token.IDENT {
+			of = qualifier(file.Offset(pos))
+		}
+		switch {
 		case of == "own":
 			own = true
 			continue
@@ -193,8 +197,7 @@ func hashTokens(text []byte, qualifier func(at int) string) string {
 			separator = tok
 			continue
 		}
-		line = append(append(append(strconv.AppendInt(line[:0], int64(tok), 10), ' '), literal...), '\n')
-		h.Write(line)
+		lines = append(append(append(strconv.AppendInt(lines, int64(tok), 10), ' '), literal...), '\n')
 	}
 }
 

@@ -38,8 +38,9 @@ func TestUnpackingRemovesOnlyWhatAKilledProgramLeft(t *testing.T) {
 		require.NoError(t, writeFile(cache, name, nil))
 	}
 	require.NoError(t, os.Chtimes(filepath.Join(cache, ".new-1"), time.Time{}, time.Now().Add(-time.Hour)))
-	require.NoError(t, unpack(source, filepath.Join(cache, "digest")))
-	assert.True(t, whole(source, filepath.Join(cache, "digest")))
+	names := []string{"a.md"}
+	require.NoError(t, unpack(source, names, filepath.Join(cache, "digest")))
+	assert.True(t, whole(source, names, filepath.Join(cache, "digest")))
 	assert.FileExists(t, filepath.Join(cache, "digest/mine.md"))
 	assert.NoDirExists(t, filepath.Join(cache, ".new-1"))
 	assert.DirExists(t, filepath.Join(cache, ".new-2"), "another program may be filling it")

@@ -1,33 +1,43 @@
 package workspace
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"time"
-
-	"github.com/swimlab/swimlab/internal/lab/memo"
 )
 
 // Digest returns a short hash of swimlab's source. A copy made by [WriteSource] has the same hash.
 func Digest(source fs.FS) (string, error) {
+	names, err := Files(source)
+	if err != nil {
+		return "", err
+	}
+	return digestFiles(source, names)
+}
+
+func digestFiles(source fs.FS, names []string) (string, error) {
 	h, buffer := sha256.New(), make([]byte, 64<<10)
-	err := eachFile(source, func(name string) error {
+	for _, name := range names {
 		f, err := source.Open(name)
 		if err != nil {
-			return err
+			return "", err
 		}
-		defer f.Close()
 		size, err := io.CopyBuffer(h, f, buffer)
+		if err = errors.Join(err, f.Close()); err != nil {
+			return "", err
+		}
 		fmt.Fprintln(h, name, size)
-		return err
-	})
-	return hex.EncodeToString(h.Sum(nil)[:6]), err
+	}
+	return hex.EncodeToString(h.Sum(nil)[:6]), nil
 }
 
 // WriteSource writes swimlab's source into a folder, as a module that builds.
@@ -52,14 +62,18 @@ func writeFile(dir, name string, data []byte) error {
 // Unpack returns a folder that holds swimlab's source, named by its digest. The folder is in the
 // user's cache, or in the workspace's .repro/ where there is no cache to write to.
 func (w Workspace) Unpack(source fs.FS) (string, error) {
-	digest, err := Digest(source)
+	names, err := Files(source)
+	if err != nil {
+		return "", err
+	}
+	digest, err := digestFiles(source, names)
 	if err != nil {
 		return "", err
 	}
 	for _, cache := range w.sourceCaches() {
 		dir := filepath.Join(cache, digest)
 		_, absent := os.Stat(dir)
-		if err = unpack(source, dir); err == nil {
+		if err = unpack(source, names, dir); err == nil {
 			noteUse(dir, "")
 			if absent != nil {
 				w.removeOldSources(cache)
@@ -79,8 +93,8 @@ func (w Workspace) sourceCaches() (folders []string) {
 
 // unpack writes source to dir, or repairs an existing copy. It creates dir atomically, because the tasks of a Slurm
 // job array start at the same time.
-func unpack(source fs.FS, dir string) error {
-	if whole(source, dir) {
+func unpack(source fs.FS, names []string, dir string) error {
+	if whole(source, names, dir) {
 		return nil
 	}
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
@@ -95,7 +109,7 @@ func unpack(source fs.FS, dir string) error {
 	if err := WriteSource(source, scratch); err != nil {
 		return err
 	}
-	if os.Rename(scratch, dir) == nil || whole(source, dir) {
+	if os.Rename(scratch, dir) == nil || whole(source, names, dir) {
 		return nil
 	}
 	return eachFile(source, func(name string) error { // the folder is damaged, and may hold other files
@@ -121,15 +135,33 @@ func removeAbandoned(cache string) {
 	}
 }
 
-// whole reports whether dir has an unchanged copy of every source file. Cache cleaners may have deleted some.
-func whole(source fs.FS, dir string) bool {
-	return eachFile(source, func(name string) error {
-		carried, err := fs.ReadFile(source, name)
-		if err == nil && memo.FileSum(filepath.Join(dir, filepath.FromSlash(name))) != memo.ContentSum(carried) {
-			return fs.ErrInvalid
+// whole reports whether dir has an unchanged copy of each named file of source. Cache cleaners may have deleted some, and
+// an edit can keep a file's size and time, so nothing short of comparing the contents would do.
+func whole(source fs.FS, names []string, dir string) bool {
+	ours, theirs := make([]byte, 64<<10), make([]byte, 64<<10)
+	isSame := func(name string) bool {
+		carried, err := source.Open(name)
+		if err != nil {
+			return false
 		}
-		return err
-	}) == nil
+		defer carried.Close()
+		unpacked, err := os.Open(filepath.Join(dir, filepath.FromSlash(name)))
+		if err != nil {
+			return false
+		}
+		defer unpacked.Close()
+		for {
+			n, ourEnd := io.ReadFull(carried, ours)
+			m, theirEnd := io.ReadFull(unpacked, theirs)
+			if !bytes.Equal(ours[:n], theirs[:m]) || !errors.Is(theirEnd, ourEnd) {
+				return false
+			}
+			if ourEnd != nil {
+				return true
+			}
+		}
+	}
+	return !slices.ContainsFunc(names, func(name string) bool { return !isSame(name) })
 }
 
 // Version returns swimlab's version as "RELEASE MODULE-VERSION, source DIGEST", omitting the module version if it is

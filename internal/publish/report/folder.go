@@ -99,6 +99,9 @@ func readMarks(place string) (pages map[string]pageMark) {
 	return pages
 }
 
+// ListFigures returns the names of the figures on a page of the report in dir.
+func ListFigures(dir, id string) []string { return strings.Fields(readMarks(dir)[id].Figures) }
+
 // IsIn says whether repro has written a report into a folder.
 func IsIn(dir string) bool {
 	_, unmarked := os.Stat(filepath.Join(dir, markFile))

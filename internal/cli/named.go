@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/publish"
+)
+
+// chooseNamed is [lab.Lab.Choose] for a command that needs no other definitions than those that it names. It returns the
+// definitions that it read, and the chosen ones. It chooses nothing if the names can only be resolved with all definitions,
+// because one of them is a document or is unknown.
+func chooseNamed(l *lab.Lab, names []string) (read, chosen []*define.Definition, err error) {
+	if len(names) == 0 || slices.ContainsFunc(names, func(name string) bool { return mayBeDocument(l.Root, name) }) {
+		return nil, nil, nil
+	}
+	if read, err = l.DiscoverNamed(names); err == nil {
+		chosen, err = l.Choose(read, names)
+	}
+	if _, isBroken := errors.AsType[*define.FileError](err); err != nil && !isBroken {
+		return nil, nil, nil
+	}
+	return read, chosen, err
+}
+
+// mayBeDocument reports whether a file in paper/ has this name. A document takes precedence over a published result of the
+// same name, so we have to rule it out. Finding the actual documents means parsing them, which is much slower.
+func mayBeDocument(root, name string) bool {
+	top, _ := fs.Glob(os.DirFS(root), "paper/*") // The patterns are valid.
+	below, _ := fs.Glob(os.DirFS(root), "paper/*/*")
+	stem := path.Base(filepath.ToSlash(name)) + "."
+	return slices.ContainsFunc(slices.Concat(top, below), func(file string) bool { return strings.HasPrefix(path.Base(file), stem) })
+}
+
+// listForAnswer returns the definitions that the printed answer of a run can depend on. They are all of them if the
+// publisher has had to read them, and otherwise those that share a line of the scorecard with the plans.
+func listForAnswer(publisher *publish.Publisher, plans []*run.Plan) ([]*define.Definition, error) {
+	if publisher.Definitions != nil {
+		return publisher.Definitions, nil
+	}
+	return publisher.Lab.DiscoverRelated(definitionsOf(plans))
+}

@@ -1,0 +1,131 @@
+package lab
+
+import (
+	"bytes"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// This file finds definitions without parsing the others, because parsing all of swimlab's takes far longer than a small
+// experiment. Each filter looks only at file names and raw text. It may accept a file that turns out not to matter, but
+// it must never reject one that does.
+
+// DiscoverNamed is [Lab.Discover] for only the definitions that [Lab.Choose] could return for these names. If Choose
+// rejects a name, call it again with all definitions, because its error suggests similar names.
+func (l *Lab) DiscoverNamed(names []string) ([]*define.Definition, error) {
+	return l.discoverNamed(l.Root, names...)
+}
+
+func (l *Lab) discoverNamed(root string, names ...string) ([]*define.Definition, error) {
+	files, wanted := define.Files(root), map[string]bool{}
+	for _, name := range names {
+		for _, file := range listNamed(root, files, name) {
+			wanted[file] = true
+		}
+	}
+	return l.discover(root, l.readOnce, func(file string) bool { return wanted[file] })
+}
+
+// listNamed returns those of root's files that a name on the command line can stand for.
+func listNamed(root string, files []string, name string) []string {
+	keep := func(isWanted func(file string) bool) []string {
+		return slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !isWanted(file) })
+	}
+	if named, err := os.Stat(name); err == nil && hasYAMLExtension(name) {
+		at := slices.IndexFunc(files, func(file string) bool {
+			other, err := os.Stat(filepath.Join(root, file))
+			return err == nil && os.SameFile(named, other)
+		})
+		if at < 0 {
+			return nil
+		}
+		name = define.IDOf(files[at]) + "@" // The file may hold any version.
+	}
+	if prefix, isFolder := strings.CutSuffix(name, "..."); isFolder {
+		return keep(func(file string) bool {
+			return strings.HasPrefix(define.IDOf(file), prefix) && !define.IsSuperseded(file)
+		})
+	}
+	id, _, hasVersion := strings.Cut(name, "@")
+	experiment, _, _ := strings.Cut(id, "~") // A control is in its experiment's file.
+	versions := keep(func(file string) bool {
+		return slices.Contains([]string{id, experiment}, define.IDOf(file)) && (hasVersion || !define.IsSuperseded(file))
+	})
+	if len(versions) > 0 { // An experiment's ID takes precedence over the name of a published result.
+		return versions
+	}
+	isNamed := func(paper string) bool { return paper == path.Dir(name) }
+	return keep(func(file string) bool { return mayScore(root, file, isNamed) })
+}
+
+// DiscoverScoredIn is [Lab.DiscoverScored] for only the definitions that could score a wanted paper.
+func (l *Lab) DiscoverScoredIn(isWanted func(paper string) bool) ([]*define.Definition, error) {
+	return l.discover(l.Root, l.readOnce, func(file string) bool { return mayScore(l.Root, file, isWanted) })
+}
+
+// DiscoverRelated returns the definitions that the scorecard's summary of these experiments can depend on. They are the
+// others that score the same papers, and those that test a cause which one of them names.
+func (l *Lab) DiscoverRelated(experiments []*define.Definition) ([]*define.Definition, error) {
+	var papers, tests []string
+	for _, d := range experiments {
+		if len(d.Scorecard) > 0 {
+			papers = append(papers, d.Source.Paper)
+		}
+	}
+	if papers == nil {
+		return nil, nil
+	}
+	scored, err := l.DiscoverScoredIn(func(paper string) bool { return slices.Contains(papers, paper) })
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range slices.Concat(experiments, scored) {
+		for _, line := range d.Scorecard {
+			for _, q := range line.Quantities {
+				tests = append(tests, q.TestedBy)
+			}
+		}
+	}
+	return l.discover(l.Root, l.readOnce, func(file string) bool {
+		return slices.Contains(tests, define.IDOf(file)) && !define.IsSuperseded(file) ||
+			slices.ContainsFunc(scored, func(d *define.Definition) bool { return d.File() == file })
+	})
+}
+
+// readIfScored returns the text of a current definition that may have a scorecard section. That section isn't inherited,
+// so such a file contains the key's name. The text is nil if we can't tell, because the file is unreadable or in UTF-16.
+// The caller must then parse the file, which also reports what is wrong with it.
+func readIfScored(root, file string) (text []byte, mayBeScored bool) {
+	if define.IsSuperseded(file) {
+		return nil, false
+	}
+	text, err := define.ReadText(root, file)
+	if err != nil || bytes.IndexByte(text, 0) >= 0 {
+		return nil, true
+	}
+	return text, bytes.Contains(text, []byte("scorecard"))
+}
+
+// statedPaper matches the usual ways to write the key source.paper.
+var statedPaper = regexp.MustCompile(`\nsource:\s*\{?\s*paper: +([\w.-]+) *[,}\r\n]`)
+
+// mayScore reports whether a file may have a scorecard section for a wanted paper. If the file doesn't plainly state its
+// paper, which it may also inherit, only parsing can tell.
+func mayScore(root, file string, isWanted func(paper string) bool) bool {
+	text, mayBeScored := readIfScored(root, file)
+	if !mayBeScored {
+		return false
+	}
+	stated := statedPaper.FindSubmatch(text)
+	return stated == nil || isWanted(string(stated[1]))
+}
+
+func hasYAMLExtension(name string) bool {
+	return slices.Contains([]string{".yaml", ".yml"}, strings.ToLower(filepath.Ext(name)))
+}

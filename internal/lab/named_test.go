@@ -1,0 +1,81 @@
+package lab
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/scorecard"
+	"github.com/swimlab/swimlab/internal/lab/toy"
+)
+
+func listAddresses(definitions []*define.Definition) (addresses []string) {
+	for _, d := range definitions {
+		addresses = append(addresses, d.Address())
+	}
+	return addresses
+}
+
+func TestANameChoosesTheSameAmongTheNamedDefinitionsAsAmongAll(t *testing.T) {
+	l := newLab(t, "../..", nil)
+	all, err := l.discover(l.Root, l.readOnce, anyFile)
+	require.NoError(t, err)
+	names := []string{"swim2002/...", "swim2002/figure3a", "lifeguard2018/tableIV"}
+	for _, result := range define.PublishedResults(all) {
+		if len(result.Experiments) > 0 {
+			names = append(names, result.Name())
+		}
+	}
+	for i, d := range all {
+		if i%10 == 0 {
+			names = append(names, d.Address(), d.Pinned(), filepath.Join(l.Root, d.File()))
+		}
+	}
+	for _, name := range names {
+		want, err := l.Choose(all, []string{name})
+		require.NoError(t, err)
+		named, err := l.DiscoverNamed([]string{name})
+		require.NoError(t, err)
+		got, err := l.Choose(named, []string{name})
+		require.NoError(t, err)
+		assert.Equal(t, listAddresses(want), listAddresses(got), name)
+	}
+
+	for _, d := range scorecard.Scored(all) {
+		one := []*define.Definition{d}
+		related, err := l.DiscoverRelated(one)
+		require.NoError(t, err)
+		assert.Equal(t, listAddresses(scorecard.Related(one, all)), listAddresses(scorecard.Related(one, related)), d.ID)
+	}
+}
+
+func TestAPublishedNameFindsAnExperimentThatInheritsItsPaper(t *testing.T) {
+	l := newLab(t, toy.Repository(t, map[string]string{
+		"dice/wait.yaml":   toy.Definition,
+		"other/heir.yaml":  "extends: dice/wait\nscorecard: [{item: Figure 7, shows: Waits, missing: No data.}]\n",
+		"other/plain.yaml": "extends: dice/wait\n",
+	}), nil)
+	named, err := l.DiscoverNamed([]string{"pascal1654/fig7"})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"other/heir"}, listAddresses(named))
+}
+
+func TestAnEditDuringACommandMatchesNoSumOfDefinitions(t *testing.T) {
+	root := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition})
+	l := newLab(t, root, nil)
+	_, err := l.Discover()
+	require.NoError(t, err)
+	before := l.SumDefinitions()
+	assert.Equal(t, before, newLab(t, root, nil).SumDefinitions())
+
+	edited := strings.Replace(toy.Definition, "title: ", "title: New ", 1)
+	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(edited), 0o644))
+	after := newLab(t, root, nil).SumDefinitions()
+	assert.NotEqual(t, before, after)
+	assert.NotContains(t, []string{before, after}, l.SumDefinitions())
+}
