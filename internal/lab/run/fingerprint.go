@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"crypto/sha256"
+	"embed"
 	"encoding/hex"
 	"fmt"
 	"go/ast"
@@ -36,7 +37,10 @@ func SourcesOf(module string, files fs.FS) Sources {
 // Code is the source code that trials run. It reads a package once, when a fingerprint first reaches it.
 type Code struct {
 	Sources
+	*parsedPackages
+}
 
+type parsedPackages struct {
 	mu       sync.Mutex
 	packages map[string]*codePackage // by import path; nil for one that is not among the Sources
 }
@@ -48,9 +52,19 @@ type codePackage struct {
 	constrained  bool // one of its files has a build constraint
 }
 
+// embeddedPackages holds the [parsedPackages] of each embedded module, so that a notebook, a server or a test parses the
+// simulator once, however many labs it sets up.
+var embeddedPackages sync.Map
+
 // NewCode reads nothing yet.
 func NewCode(from Sources) *Code {
-	return &Code{Sources: from, packages: map[string]*codePackage{}}
+	parsed := &parsedPackages{packages: map[string]*codePackage{}}
+	// Only embedded files can't change while the program runs. Sharing any others could hide an edit from the fingerprint.
+	if files, isEmbedded := from.Trees["."].(embed.FS); isEmbedded && len(from.Trees) == 1 {
+		shared, _ := embeddedPackages.LoadOrStore([2]any{from.Module, files}, parsed)
+		parsed = shared.(*parsedPackages)
+	}
+	return &Code{from, parsed}
 }
 
 // readPackage reads a package's Go files, except tests. It returns nil if the Sources have none.

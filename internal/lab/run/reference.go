@@ -80,9 +80,9 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 	if len(c.Missing) > 0 {
 		least = p.Trials
 	}
-	code := added.CodeOf(c.Spec)
-	formerNames := namesOfCode(code)[1:]
-	canonical, wanted := c.canonical, referenceID(c.canonical, code)
+	// There are over a hundred files, and encoding the parameters is slow. The IDs depend on a file only through its number
+	// of corrections and its datasets, so we keep them until the datasets change.
+	canonical, idsByCorrections := c.canonical, map[int][]storedID{}
 	for _, f := range files {
 		if slices.ContainsFunc(c.Missing, func(name string) bool { return f.Datasets[name] == "" }) {
 			continue
@@ -95,28 +95,44 @@ func (l *Runner) findReference(p *Plan, c *Cell) error {
 			if canonical, err = spec.Canonical(); err != nil {
 				return p.Definition.Wrap(err)
 			}
-			wanted = referenceID(canonical, code)
+			clear(idsByCorrections)
 		}
-		id, namesCode := wanted, true
-		earlier := earlierCanonicals(spec, l.correctionsIn(f, f.Path == own))
-		for _, parameters := range earlier {
-			if f.Trials(id) == 0 {
-				id = referenceID(parameters, code)
-			}
+		applied := l.correctionsIn(f, f.Path == own)
+		if idsByCorrections[applied] == nil {
+			idsByCorrections[applied] = listStoredIDs(spec, canonical, applied)
 		}
-		for _, former := range formerNames {
-			for _, parameters := range slices.Concat([][]byte{canonical}, earlier) {
-				if f.Trials(id) == 0 && !l.meansAnother(*c, f.Foreign) {
-					id, namesCode = referenceID(parameters, former), false
-				}
-			}
+		at := slices.IndexFunc(idsByCorrections[applied], func(s storedID) bool {
+			return f.Trials(s.id) > 0 && (s.namesCode || !l.meansAnother(*c, f.Foreign))
+		})
+		if at < 0 {
+			continue
 		}
-		trials, best := min(f.Trials(id), p.Trials), c.reference
+		found := idsByCorrections[applied][at]
+		trials, best := min(f.Trials(found.id), p.Trials), c.reference
 		if trials >= least && (best == nil || trials > best.trials || trials == best.trials && f.Path == own) {
-			c.Spec, c.canonical, c.reference = spec, canonical, &referenced{file: f, id: id, trials: trials, again: map[int]bool{}, namesCode: namesCode}
+			c.Spec, c.canonical = spec, canonical
+			c.reference = &referenced{file: f, id: found.id, trials: trials, again: map[int]bool{}, namesCode: found.namesCode}
 		}
 	}
 	return nil
+}
+
+// storedID is one of the IDs that a configuration may have in a file of stored results.
+type storedID struct {
+	id        reference.ID
+	namesCode bool // see [referenced]
+}
+
+// listStoredIDs returns a configuration's IDs for a file whose code had `applied` corrections, from the current form to the
+// oldest. The order matters, because a file may also have another configuration under one of the older forms.
+func listStoredIDs(spec trial.Spec, canonical []byte, applied int) (ids []storedID) {
+	forms := append([][]byte{canonical}, earlierCanonicals(spec, applied)...)
+	for i, code := range namesOfCode(added.CodeOf(spec)) {
+		for _, parameters := range forms {
+			ids = append(ids, storedID{referenceID(parameters, code), i == 0})
+		}
+	}
+	return ids
 }
 
 // References lists the files that the plan reads trials from.

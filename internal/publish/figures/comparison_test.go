@@ -22,18 +22,27 @@ import (
 	"github.com/swimlab/swimlab/swim"
 )
 
-// planStandardTrial plans an extension of one of swimlab's own definitions, which reads its stored results.
+// sharedLab has the stored results and the datasets' checksums that earlier tests have read. No test changes those.
+var sharedLab *lab.Lab
+
+// planStandardTrial plans an extension of one of swimlab's own definitions, which reads its stored results. Each call gets
+// an empty trial cache.
 func planStandardTrial(t *testing.T, world, text string) (*lab.Lab, *run.Plan) {
 	t.Helper()
 	const root = "../../.."
-	store, err := datasets.Default()
-	require.NoError(t, err)
-	store = store.WithoutFetching()
-	open := func(name string) (trial.RTTs, error) { return store.Open(name) }
-	l := newLab(t, root, func(c *run.Config) {
-		c.Worlds, c.World, c.Results, c.Datasets = worlds.All(root, open), world, t.TempDir(), store
-		c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
-	})
+	if sharedLab == nil {
+		store, err := datasets.Default()
+		require.NoError(t, err)
+		store = store.WithoutFetching()
+		open := func(name string) (trial.RTTs, error) { return store.Open(name) }
+		sharedLab = newLab(t, root, func(c *run.Config) {
+			c.Worlds, c.Datasets = worlds.All(root, open), store
+			c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+		})
+	}
+	l := sharedLab.Unchanged()
+	l.World, l.Results = world, t.TempDir()
+	l.Store = run.OpenStore(l.Results)
 	d, err := define.ParseQuestion([]byte("title: A test\n"+text), root)
 	require.NoError(t, err)
 	p, err := l.Plan(d)
