@@ -45,6 +45,8 @@ type pace struct{ reserveMegabytes, gcPercent int }
 var (
 	// lookingPace is for commands that run no trials.
 	lookingPace = pace{16, 100}
+	// exportingPace is for `repro export` until it runs or loads trials. Scripts may start many small exports at once.
+	exportingPace = pace{8, 100}
 	// planningPace is for `repro all` until it finds work. It holds the plans of all experiments, some 90 MB.
 	planningPace = pace{1, 40}
 	// workingPace is for trials and drawing, which make garbage and leave little behind. Collecting
@@ -148,7 +150,9 @@ func newRootCommand(s *session) *cobra.Command {
 			switch {
 			case cmd.Name() == "all":
 				paceCollector(planningPace)
-			case cmd.Name() == "run", cmd.Name() == "export": // It holds few plans, and may find everything cached.
+			case cmd.Name() == "export":
+				paceCollector(exportingPace)
+			case cmd.Name() == "run": // It holds few plans, and may find everything cached.
 				paceCollector(lookingPace)
 			case cmd.Flags().Lookup("workers") == s.flags.Lookup("workers"):
 				paceCollector(workingPace)
