@@ -20,6 +20,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -44,6 +45,8 @@ type pace struct{ reserveMegabytes, gcPercent int }
 var (
 	// lookingPace is for commands that run no trials.
 	lookingPace = pace{16, 100}
+	// exportingPace is for `repro export` until it runs or loads trials. Scripts may start many small exports at once.
+	exportingPace = pace{8, 100}
 	// planningPace is for `repro all` until it finds work. It holds the plans of all experiments, some 90 MB.
 	planningPace = pace{1, 40}
 	// workingPace is for trials and drawing, which make garbage and leave little behind. Collecting
@@ -120,7 +123,7 @@ func (s *session) execute(args []string, out, problems io.Writer) (code int) {
 	case ctx.Err() != nil, startsProgram(cmd) && errors.Is(err, context.Canceled): // allowProgram also catches SIGHUP
 		fmt.Fprintln(problems, "repro: interrupted")
 		return exitInterrupted
-	case errors.As(err, &failed) && !errors.Is(err, run.ErrMemory):
+	case errors.As(err, &failed) && !errors.Is(err, run.ErrMemory) && !errors.As(err, new(publish.DefinitionError)):
 		fmt.Fprintln(problems, "repro:", err)
 		return exitFailed
 	}
@@ -147,6 +150,8 @@ func newRootCommand(s *session) *cobra.Command {
 			switch {
 			case cmd.Name() == "all":
 				paceCollector(planningPace)
+			case cmd.Name() == "export":
+				paceCollector(exportingPace)
 			case cmd.Name() == "run": // It holds few plans, and may find everything cached.
 				paceCollector(lookingPace)
 			case cmd.Flags().Lookup("workers") == s.flags.Lookup("workers"):
