@@ -170,6 +170,21 @@ func (r *Recording) LastToLearn(crashed uint32) (member uint32, at time.Duration
 	return member, at
 }
 
+// FindRelapse finds the last time that a member put a crashed one back on its list after the crash.
+func (r *Recording) FindRelapse(by, crashed uint32) (relapse scenario.Event, found bool) {
+	removed := false
+	for _, e := range r.Events {
+		if e.Observer != by || e.Subject != crashed {
+			continue
+		}
+		removed = removed || e.Kind == scenario.Faulty
+		if removed && e.Kind == scenario.Joined && e.At >= r.Histories[crashed].Crashed {
+			relapse, found = e, true
+		}
+	}
+	return relapse, found
+}
+
 // labelOf names a recorded message. A program's is named by its field "type", or else by its beginning.
 func labelOf(m *scenario.MessageRecord) string {
 	if body := bodyOf(m); body != nil {
@@ -201,6 +216,10 @@ func statement(e *scenario.Event) string {
 		return ""
 	}
 	text := fmt.Sprintf("says that %d is %s", e.Subject, stateAfter[e.Kind])
+	if e.Kind == scenario.Joined {
+		// The program may never have said "alive". It also adds a member by calling it suspect, and its seed by starting.
+		text = fmt.Sprintf("adds %d to its list", e.Subject)
+	}
 	switch saysAlive := stateAfter[e.Kind] == "alive"; {
 	case e.Kind == scenario.Left:
 		text += " (it has left)"

@@ -98,7 +98,11 @@ func (s *sketch) addStateChange(i int) {
 	s.footnotes++
 	ref := fmt.Sprintf("note %d", s.footnotes)
 	lead := fmt.Sprintf("Note %d: At %s, member %d ", s.footnotes, seconds(e.At), e.Observer)
-	s.mark(e.Observer, e.At, "says "+stateAfter[e.Kind]+" ("+ref+")")
+	label := "says " + stateAfter[e.Kind]
+	if e.Kind == scenario.Joined {
+		label = "adds it"
+	}
+	s.mark(e.Observer, e.At, label+" ("+ref+")")
 	if step == nil { // a built-in protocol, which reports its own reasons
 		before := r.Events[max(i-1, 0)]
 		probed := before.Kind == scenario.ProbeFailed && before.At == e.At && before.Observer == e.Observer

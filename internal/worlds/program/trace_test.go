@@ -107,3 +107,11 @@ esac`, `{system: {protocol_period: 1s}, faults: [{at: 1s, crash: {ids: [1]}}]}`)
 	}
 	assert.Subset(t, marks, []string{"2s sets timer: expire", "3s sets another: expire", "8s timer: expire"})
 }
+
+func TestTraceQuotesOnlyStatesThatTheProgramReported(t *testing.T) {
+	text := traceOf(t, script(t, `case $event in
+*start*'"me":0'*) actions='{"say":"faulty","about":1},{"say":"suspect","about":1}' ;;
+esac`), "")
+	assert.Regexp(t, `(?s)says that 1 is faulty.*adds 1 to its list.*says that 1 is suspect`, text)
+	assert.NotContains(t, text, "alive")
+}
