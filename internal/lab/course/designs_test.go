@@ -216,7 +216,7 @@ func countFailures(t *testing.T, launcher program.Launcher, c check) (failures i
 	for draw := range draws {
 		value := 0.0
 		for seed := 1; seed <= len(s.Scenes); seed++ {
-			if seeds := s.Promises[0].Seeds; seeds != nil && !slices.Contains(seeds, seed) {
+			if !s.Promises[0].concerns(seed) {
 				continue
 			}
 			scene, err := grader.playLearner(drawContext(t, launcher, draw), &s, seed)

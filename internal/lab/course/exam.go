@@ -19,7 +19,8 @@ var ExamHints = map[string]string{
 	"runs": "Any message can mention a member that you don't know yet, or answer a probe from before your restart. " +
 		"Also check what happens when you have no live member to pick.",
 	"removes": "Probe every member that you add to your list, and give every suspicion a timer, including one that came from push/pull. " +
-		"Keep your probe timer running while you have nobody to probe.",
+		"Keep your probe timer running while you have nobody to probe. An update that doesn't win must not cancel or restart a timer. " +
+		"If the removal only comes late, look for something that an earlier failure left behind in your probe order, period or timeouts.",
 	"settles": "Ignore updates that don't win, keep tombstones, and give every suspicion a timer. " +
 		"A list entry must not turn a dead member back into a suspect.",
 	"calms":  "Look for a retry that never stops, a periodic timer that was started twice, or an update whose count keeps being reset.",
@@ -59,5 +60,6 @@ func (g Grader) ExamOptions(s *Stage) search.Options {
 	return search.Options{
 		World: program.World{Open: g.Open}, Base: s.spec(1, learner), Workers: g.Workers,
 		Histories: g.ExamHistories(s), Seed: 1, Rules: examRules, Faults: examFaults, Progress: g.ExamStatus,
+		LimitRemovalTime: true,
 	}
 }

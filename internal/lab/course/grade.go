@@ -64,6 +64,7 @@ type playedScene struct {
 	isLearner bool
 	remarks   []string
 	answers   []program.Question
+	aftermath Finding
 }
 
 var learner = map[string]any{"protocol": scenario.MemberProgram}
@@ -96,10 +97,15 @@ func (e SceneError) Unwrap() error { return e.Err }
 
 func playScene(ctx context.Context, w replay.World, s *Stage, seed int, system map[string]any) (playedScene, error) {
 	played := playedScene{Scene: s.Scene(seed), seed: seed}
-	session, err := w.Session(s.spec(seed, system))
+	world, spec := &watchedWorld{World: w, stage: s, seed: seed}, s.spec(seed, system)
+	session, err := world.Session(spec)
 	if err == nil {
 		session.Log.OnEmit(program.Remark, func(e scenario.Emission) { played.remarks = append(played.remarks, e.Text) })
 		played.Recording, err = replay.Record(ctx, session)
+	}
+	if err == nil && world.watcher != nil {
+		played.aftermath, err = world.judgeAftermath(ctx, spec, played)
+		played.Recording = cutAt(played.Recording, played.Duration)
 	}
 	if err != nil {
 		return played, SceneError{s, seed, err}
@@ -183,7 +189,7 @@ func (s *Stage) judge(scenes []playedScene) (results []Result) {
 	for _, p := range s.Promises {
 		var worst Result
 		for _, scene := range scenes {
-			if p.Seeds != nil && !slices.Contains(p.Seeds, s.sceneNumber(scene.seed)) || worst.Broken() {
+			if !p.concerns(s.sceneNumber(scene.seed)) || worst.Broken() {
 				continue
 			}
 			r := Result{p, measures[p.Measure](scene), scene.seed, scene.remarks}
@@ -200,7 +206,8 @@ func (s *Stage) judge(scenes []playedScene) (results []Result) {
 
 // Trace writes down what happens in a scene.
 func (g Grader) Trace(ctx context.Context, s *Stage, seed int, options trial.TraceOptions, out io.Writer) error {
-	if err := replay.Trace(ctx, g.worldOf(s, seed), s.spec(seed, learner), options, out); err != nil {
+	world := &watchedWorld{World: g.worldOf(s, seed), stage: s, seed: seed}
+	if err := replay.Trace(ctx, world, s.spec(seed, learner), options, out); err != nil {
 		return SceneError{s, seed, err}
 	}
 	return nil

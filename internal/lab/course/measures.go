@@ -25,6 +25,7 @@ type Finding struct {
 type Evidence struct {
 	Sentence  string
 	Cause     string // the timer or message behind a wrong state change, if there was one
+	Hint      string // replaces the promise's hint if that describes another bug
 	Member    int    // whose part of the trace shows it
 	Diagram   trial.SpaceTime
 	Estimates []program.Question
@@ -58,6 +59,7 @@ var measures = map[string]func(playedScene) Finding{
 			return e.Kind == scenario.Suspected && e == s.LastWord(e.Observer, e.Subject)
 		})
 	},
+	"aftermath":      func(s playedScene) Finding { return s.aftermath },
 	"revivals":       playedScene.countRevivals,
 	"complete_lists": playedScene.timeCompleteLists,
 	"leaves":         playedScene.timeLeaves,
@@ -110,6 +112,9 @@ func (s playedScene) firstCrash() time.Duration {
 	return first
 }
 
+const relapseHint = "Your member declared the crashed member dead, but then took that back. Old news and leftover timers must not " +
+	"bring a dead member back, even as a suspect. From lesson 5 on, only an alive update with a higher incarnation may do that."
+
 // timeCrashes combines the seconds between two instants of each crash. Its evidence is the slowest.
 func (s playedScene) timeCrashes(from, to func(id uint32) time.Duration, combine func([]float64) float64) Finding {
 	var crashed []uint32
@@ -132,6 +137,9 @@ func (s playedScene) timeCrashes(from, to func(id uint32) time.Duration, combine
 		e := evidenceOf(s.DrawCrash(slowest))
 		last, _ := s.LastToLearn(slowest)
 		e.Member, e.Cause = int(last), s.explainLastRevival(last, slowest, s.crashedAt(slowest))
+		if relapse, found := s.FindRelapse(last, slowest); found && relapse.At <= to(slowest) {
+			e.Hint = relapseHint
+		}
 		return e
 	}}
 }

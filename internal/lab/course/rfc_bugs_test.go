@@ -63,6 +63,16 @@ const (
 	restartsSyncTimer         bug = "starts another push/pull timer at each suspicion"
 	ignoresOwnTombstone       bug = "never refutes an entry of a list"
 	suspectsTheDead           bug = "lets a suspicion replace a tombstone"
+
+	// These bookkeeping errors stop or delay a removal only after something else has happened.
+	oldNewsCancelsTimer        bug = "cancels a suspicion's timer on an outdated alive update"
+	oldNewsPostponesTimer      bug = "adds 30 s to a suspicion for each outdated alive update"
+	sharesOneTimer             bug = "has one timer for all suspicions"
+	neverProbesReturned        bug = "never probes a member that came back"
+	keepsRemovedFlag           bug = "never removes a member a second time"
+	doublesTimeout             bug = "doubles its timeouts after each removal"
+	waitsForDeadlineOfReturned bug = "uses the deadline as the delay for a member that came back"
+	delaysNewcomers            bug = "waits ten times as long for a member that joined"
 )
 
 var wrongPeriods = map[bug]float64{probesRarely: 5, probesTooOften: 0.4}
@@ -126,6 +136,11 @@ var checksOfBugs = map[bug][]check{
 	incrementsOwnIncarnation:  {{9, 2}},
 	acceptsOwnOldEntry:        {{9, 3}},
 	deletesTombstones:         {{9, 4}},
+	ignoresOwnTombstone:       {{9, 5}},
+	oldNewsCancelsTimer:       {{5, 10}},
+	oldNewsPostponesTimer:     {{5, 10}},
+	sharesOneTimer:            {{6, 10}},
+	suspectsTheDead:           {{8, 9}},
 }
 
 // bugsOfExamRules has a bug that breaks each of the exam's rules.

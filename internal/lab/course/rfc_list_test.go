@@ -24,11 +24,14 @@ type rfcEntry struct {
 	suspicion          *rfcSuspicion // the latest one, which is open only while the state is suspect
 	at                 coordinate
 	founder, everAcked bool
+	wasRemoved         bool
 }
 
 type rfcSuspicion struct {
 	start, min float64
 	k          int
+	canceled   bool
+	postponed  float64
 	authors    []uint32
 }
 
@@ -88,6 +91,11 @@ func (m *rfcMember) apply(u rfcUpdate) {
 		m.store(u)
 		m.queue(u)
 	case e == nil:
+	case u.State == alive && e.state == suspect:
+		e.suspicion.canceled = m.bug == oldNewsCancelsTimer
+		if m.bug == oldNewsPostponesTimer {
+			e.suspicion.postponed += 30
+		}
 	case u.State == suspect && e.state == suspect && u.Inc >= e.inc:
 		m.confirm(u)
 	case u.State == alive && e.state == faulty && u.Inc == e.inc && !m.isRecent(e) && m.now-e.pinged >= 1:
@@ -127,6 +135,10 @@ func (m *rfcMember) store(u rfcUpdate) {
 		m.addTarget(u.Member)
 	}
 	e.state, e.inc, e.stored = u.State, u.Inc, m.now
+	if !e.isActive() {
+		e.wasRemoved = true
+		m.removals++
+	}
 	if u.State != alive || m.bug != neverReportsAlive {
 		m.actions = append(m.actions, program.Action{Say: []string{"alive", "suspect", "faulty", "faulty"}[u.State], About: &u.Member})
 	}
@@ -164,7 +176,7 @@ func (m *rfcMember) startSuspicion(id uint32, authors []uint32) {
 	if m.bug == restartsSyncTimer {
 		m.every(func() float64 { return 1 }, m.pushPull)
 	}
-	e.suspicion = s
+	e.suspicion, m.latestSuspicion = s, s
 	m.setTimeout(id, s)
 }
 
@@ -191,7 +203,16 @@ func (m *rfcMember) setTimeout(id uint32, s *rfcSuspicion) {
 	case confirmations < s.k && m.bug != alwaysWaitsShortest:
 		timeout *= 6 - 5*math.Log(float64(confirmations+1))/math.Log(float64(s.k+1))
 	}
-	m.after(s.start+timeout-m.now, func() {
+	var expire func()
+	expire = func() {
+		if s.postponed > 0 {
+			m.after(s.postponed, expire)
+			s.postponed = 0
+			return
+		}
+		if m.hasLostTimer(e, s) {
+			return
+		}
 		isOpen := e.state == suspect && (e.suspicion == s || m.bug == oldTimerEndsNewSuspicion)
 		if m.bug == timerEndsCurrentProbe && m.next > 0 {
 			id = m.order[m.next-1]
@@ -200,7 +221,24 @@ func (m *rfcMember) setTimeout(id uint32, s *rfcSuspicion) {
 		if isOpen || m.bug == timerIgnoresRefutation {
 			m.apply(rfcUpdate{Member: id, State: faulty, Inc: e.inc})
 		}
-	})
+	}
+	m.after(s.start+m.distortTimeout(e, timeout)-m.now, expire)
+}
+
+func (m *rfcMember) hasLostTimer(e *rfcEntry, s *rfcSuspicion) bool {
+	return s.canceled || m.bug == sharesOneTimer && s != m.latestSuspicion || m.bug == keepsRemovedFlag && e.wasRemoved
+}
+
+func (m *rfcMember) distortTimeout(e *rfcEntry, timeout float64) float64 {
+	switch {
+	case m.bug == doublesTimeout:
+		return math.Ldexp(timeout, min(m.removals, 4))
+	case m.bug == waitsForDeadlineOfReturned && e.wasRemoved:
+		return m.now + timeout
+	case m.bug == delaysNewcomers && !e.founder:
+		return 10 * timeout
+	}
+	return timeout
 }
 
 func (m *rfcMember) join(seed uint32) {

@@ -62,6 +62,10 @@ type rfcMember struct {
 	welcomed    bool
 	timers      []func()
 	actions     []program.Action
+
+	// Only bugs use these.
+	removals        int
+	latestSuspicion *rfcSuspicion
 }
 
 func (m *rfcMember) Close() {}
@@ -156,7 +160,7 @@ func (m *rfcMember) nextTarget() (target uint32, found bool) {
 }
 
 func (m *rfcMember) skips(id uint32, e *rfcEntry) bool {
-	return m.bug == skipsMemberZero && id == 0 || m.bug == probesOnlyFounders && !e.founder
+	return m.bug == skipsMemberZero && id == 0 || m.bug == probesOnlyFounders && !e.founder || m.bug == neverProbesReturned && e.wasRemoved
 }
 
 func (m *rfcMember) addTarget(id uint32) {

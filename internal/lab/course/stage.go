@@ -1,8 +1,8 @@
 // Package course grades a member's program in the stages of experiments/course.
 //
 // A stage in stages.yaml has scenes and promises. A scene is one trial, with a fault that is made for one idea or
-// one common bug; learners know it by its seed. A promise bounds a measure (measures.go, membership.go, traffic.go, sizes.go),
-// which sees only what members say and how much they send. So every design passes that keeps the promises.
+// one common bug; learners know it by its seed. A promise bounds a measure (measures.go, membership.go, traffic.go, sizes.go,
+// aftermath.go), which sees only what members say and how much they send. So every design passes that keeps the promises.
 // Prescribing the messages that members exchange would reject correct designs that differ from ours.
 //
 // Stages aren't experiments, because a stage passes or fails, and needs no confidence intervals, lockfile, or scorecard.
@@ -65,8 +65,13 @@ type Promise struct {
 	Unit    string
 	// Seeds are the scenes in which it must hold, from 1; none means all.
 	Seeds []int
+	// Rules makes those scenes run on after their duration, until these rules of the exam hold (aftermath.go).
+	Rules []string
 	Hint  string
 }
+
+// concerns reports whether the promise must hold in the scene with a number.
+func (p Promise) concerns(scene int) bool { return p.Seeds == nil || slices.Contains(p.Seeds, scene) }
 
 // Statement is the promise in words.
 func (p Promise) Statement() string { return strings.ReplaceAll(p.Says, "BOUND", p.Format(p.Bound)) }
@@ -115,6 +120,9 @@ func (s *Stage) sceneNumber(seed int) int { return (seed-1)%len(s.Scenes) + 1 }
 // spec is the trial of the scene with a seed, for a system.
 func (s *Stage) spec(seed int, system map[string]any) trial.Spec {
 	scene := s.Scene(seed)
+	if s.endRules(seed) != nil {
+		scene.Duration += longestAftermath
+	}
 	system = maps.Clone(system)
 	system["members"], system["protocol_period"] = scene.Members, "1s"
 	return trial.Spec{

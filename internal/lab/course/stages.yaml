@@ -298,6 +298,15 @@
       hint: >-
         Each refutation raises the member's incarnation. Suspect it and declare it dead at the incarnation in your
         list, not at 0 or at your own. Keep probing a member after it refutes.
+    # This leaves out scene 1, whose packet loss never ends.
+    - &aftermath
+      says: Afterward, lists settle and no crashed member lingers
+      measure: aftermath
+      rules: [removes, settles]
+      seeds: [2, 3, 4, 5, 6, 7, 8]
+      hint: >-
+        Every suspicion must end, with a refutation or with a timeout. An update that doesn't win must not cancel or restart
+        the timer. When the timer fires, declare the member dead at the incarnation that your list has for it.
 
 - name: 6-lifeguard
   title: Tolerate slow members
@@ -412,6 +421,12 @@
       hint: >-
         If the previous check fails too, fix that first. Otherwise, something is left over from an earlier suspicion. After
         a refutation, discard the authors and the start time, and ignore the old timers.
+    # This leaves out the last two scenes, whose clocks never start again.
+    - <<: *aftermath
+      seeds: [1, 2, 3, 4, 5, 6]
+      hint: >-
+        A suspicion must always have a timer that can end it. A confirmation only shortens the timeout, so it must not
+        change the suspicion's start time or incarnation. Keep probing all of the others after you remove a member.
 
 - name: 7-vivaldi
   title: Predict round-trip times
@@ -556,13 +571,20 @@
       seeds: [6]
       hint: >-
         Choose probe targets from your current membership list, not from the members that you knew at startup.
-    - says: Merging lists after a short partition causes at most BOUND false positives
+    - says: Merging lists gets running members declared dead at most BOUND times
       measure: merge_verdicts
       bound: 7
       seeds: [7]
       hint: >-
         The other side's list has recent tombstones for all of your neighbors. Merge a dead entry as a suspicion without an
         author, so that the member has time to refute it.
+    - &aftermath-with-lists
+      says: Afterward, lists agree and no crashed member lingers
+      measure: aftermath
+      rules: [removes, settles, agrees, heals]
+      hint: >-
+        A suspicion that comes from a list needs a timer too. Probe every member that you add, including one that returns
+        from the dead, and don't let a list entry turn a dead member back into a suspect.
 
 - name: 9-leaving
   title: Leave and restart
@@ -636,3 +658,7 @@
       hint: >-
         Keep a tombstone with the incarnation of each dead member. Without it, an old alive update looks like a new member
         joining.
+    - <<: *aftermath-with-lists
+      hint: >-
+        A restarted member must be probed and suspected like any other, so clear whatever you kept about its earlier life,
+        except the incarnation. A member that left must stay removed until it announces a higher incarnation.

@@ -49,7 +49,7 @@ func (s playedScene) countAllowedGossip() int {
 	return min(len(s.findTimedGossip()), gossipPerChange*changes)
 }
 
-// meanLoad is the messages that a running member sends in a second, up to an instant, less some that don't count.
+// meanLoad is the messages that a running member sends per second before until, leaving out the uncounted messages.
 func (s playedScene) meanLoad(until time.Duration, uncounted int) Finding {
 	sent, memberSeconds := -uncounted, 0.0
 	for _, m := range s.Messages {

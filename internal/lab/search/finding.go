@@ -40,6 +40,11 @@ func (s *searcher) describe(h history, label Label, o outcome) *Finding {
 	if h.watch > 0 {
 		check["watch"] = seconds(s.duration(h.watch)) + "s"
 	}
+	if after := o.deadline - s.duration(window); after >= s.duration(h.end()) {
+		// The removal does happen in the end, so the definition fails only if the trial stops when the removal is overdue.
+		check = section{"rules": []string{o.Rule}, "after": seconds(after) + "s"}
+		f.Spec.Run["duration"] = seconds(o.deadline) + "s"
+	}
 	f.Spec.Run["check"] = check
 	for _, fault := range h.faults {
 		_, sentence := s.encodeFault(fault)
@@ -54,13 +59,13 @@ func (s *searcher) confirm(ctx context.Context, h history, label Label, rule str
 	if err != nil {
 		return nil, err
 	}
-	watcher, simulate := s.watch(session, h, s.Rules), session.Run
+	watcher, removals, simulate := s.watch(session, h, s.Rules), TimeRemovals(session.Log), session.Run
 	session.Run = func(ctx context.Context) (steps uint64, _ error) {
 		steps, err = simulate(ctx)
 		return steps, err
 	}
 	recording, _ := replay.Record(ctx, session) // a recording that is cut short still shows the finding
-	o, err := outcomeOf(watcher, cmp.Or(ctx.Err(), err))
+	o, err := s.judge(ctx, watcher, removals, cmp.Or(ctx.Err(), err))
 	switch {
 	case err != nil:
 		return nil, err
@@ -86,7 +91,8 @@ func (s *searcher) confirm(ctx context.Context, h history, label Label, rule str
 }
 
 var stateNames = map[scenario.Kind]string{
-	scenario.Joined: "alive", scenario.Cleared: "alive", scenario.Suspected: "suspect", scenario.Faulty: "dead", scenario.Left: "left",
+	scenario.Joined:  "added to the list", // which a program can also do by reporting a suspicion
+	scenario.Cleared: "alive", scenario.Suspected: "suspect", scenario.Faulty: "dead", scenario.Left: "left",
 }
 
 // describeChanges lists the last few states that one member gave another since the first fault, with their causes where known.

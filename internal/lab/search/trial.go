@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -59,6 +61,7 @@ type outcome struct {
 	// exercised and doubted are those of [rules.Watcher].
 	exercised, doubted map[string]bool
 	recurrence         Recurrence
+	deadline           time.Duration // by which a late removal should have happened; 0 for any other outcome
 }
 
 func (o outcome) hung() bool { return errors.Is(o.crash, program.ErrNoAnswer) }
@@ -110,13 +113,13 @@ func (s *searcher) try(ctx context.Context, h history, recovery ticks) (outcome,
 	if err != nil {
 		return outcome{}, err
 	}
-	watcher := s.watch(session, h, s.Rules)
+	watcher, removals := s.watch(session, h, s.Rules), TimeRemovals(session.Log)
 	var unmet []int
 	for _, step := range h.steps {
 		watcher.Checkpoint(s.duration(h.faults[step].at-1), func() { unmet = append(unmet, step) })
 	}
 	_, err = session.Run(ctx)
-	o, err := outcomeOf(watcher, err)
+	o, err := s.judge(ctx, watcher, removals, err)
 	if err != nil {
 		return o, err
 	}
@@ -130,6 +133,15 @@ func (s *searcher) try(ctx context.Context, h history, recovery ticks) (outcome,
 		}
 	}
 	return o, nil
+}
+
+// judge is [outcomeOf], except that a late removal also breaks the removes rule if the options say so.
+func (s *searcher) judge(ctx context.Context, watcher *rules.Watcher, removals *Removals, err error) (outcome, error) {
+	o, err := outcomeOf(watcher, err)
+	if err != nil || o.Rule != "" || !s.LimitRemovalTime || !slices.Contains(s.Rules, "removes") {
+		return o, err
+	}
+	return s.findLateRemoval(ctx, removals)
 }
 
 // outcomeOf separates the bugs of the system under test from errors that keep the search from working.

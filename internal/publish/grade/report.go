@@ -2,6 +2,7 @@
 package grade
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,7 +77,7 @@ func (r Reporter) Report(ctx context.Context, stage *course.Stage, maySkip bool)
 			if err := Draw(evidence, picture); err != nil {
 				return report, err
 			}
-			p.Seed, p.Picture, p.Hint = result.Seed, picture, result.Hint
+			p.Seed, p.Picture, p.Hint = result.Seed, picture, cmp.Or(evidence.Hint, result.Hint)
 			p.Scenario, p.Cause = stage.Scene(result.Seed).Story, evidence.Cause
 			p.Seen = strings.Join(append([]string{evidence.Sentence}, result.Remarks...), ". ") + "."
 			p.Replay = fmt.Sprintf("%s --member %d", r.replayCommand(stage, result.Seed), evidence.Member)
@@ -159,7 +160,7 @@ func NextStep(passed *course.Stage) string {
 	later := course.Stages()[passed.Number:]
 	if len(later) == 0 {
 		return wrapLines(fmt.Sprintf("Passed. That was the last stage. Your member recovered from a fixed sample of failures in clusters of 2 to %d members. "+
-			"That doesn't prove it correct: the exam can miss rare races, slow detection, and bugs that need a larger cluster.\n"+
+			"That doesn't prove it correct: the exam can miss rare races, moderately slow detection, and bugs that need a larger cluster.\n"+
 			"Read %s to see how your member compares with a production library.", search.MaxMembers, course.ClosingPage))
 	}
 	next := fmt.Sprintf("Passed. Next, read %s and run `repro run %s`.", later[0].Lesson(), later[0].Address())
