@@ -35,3 +35,20 @@ func TestNotebooksShowWhatIsRecorded(t *testing.T) {
 		})
 	}
 }
+
+func TestNotebooksLinkToTheRFCAndDescribeTheirPlots(t *testing.T) {
+	paths, err := filepath.Glob("*.ipynb")
+	require.NoError(t, err)
+	for _, path := range append(paths, pythonNotebook) {
+		n, err := notebook.Read(path)
+		require.NoError(t, err)
+		assert.Contains(t, n.Cells[0].Source, "/RFC.md#", path)
+		for _, cell := range n.Cells {
+			for _, output := range cell.Outputs {
+				if output.Data["image/png"] != "" {
+					assert.True(t, output.Metadata["alt"] != nil || cell.Metadata["alt"] != nil, "%s: cell %s needs alt in its metadata", path, cell.ID)
+				}
+			}
+		}
+	}
+}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -54,36 +55,42 @@ printed, and images are written to a page in report/notebooks/. Use --write to s
 				}
 			}
 			here, _ := os.Getwd()
-			wrong := 0
+			counts := map[string]int{}
 			for i, path := range args {
 				began := time.Now()
 				state, detail := s.runNotebook(cmd.Context(), module, path, recorded[i], write, timeout)
 				if err := cmd.Context().Err(); err != nil {
 					return err
 				}
-				if state == "failed" || state == "changed" {
-					wrong++
-				}
+				counts[state]++
 				fmt.Fprintf(cmd.OutOrStdout(), "%-8s %s (%.1fs)\n", state, strings.TrimPrefix(path, here+string(filepath.Separator)), time.Since(began).Seconds())
 				if detail != "" {
 					fmt.Fprintf(cmd.OutOrStdout(), "         %s\n", strings.ReplaceAll(detail, "\n", "\n         "))
 				}
 			}
-			if wrong > 0 {
-				return failure{fmt.Errorf("%d of %d notebooks failed or changed; if the changes are intended, save them with --write", wrong, len(args))}
+			var problems []string
+			if n := counts["failed"]; n > 0 {
+				problems = append(problems, fmt.Sprintf("%d of %d notebooks failed", n, len(args)))
+			}
+			if n := counts["changed"]; n > 0 {
+				problems = append(problems, fmt.Sprintf("%d of %d notebooks changed; if the changes are intended, save them with --write", n, len(args)))
+			}
+			if problems != nil {
+				return failure{errors.New(strings.Join(problems, ", and "))}
 			}
 			return nil
 		},
 	}
 	cmd.Flags().BoolVar(&write, "write", false, "save the new outputs in the notebook files")
-	cmd.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "time limit for each notebook")
+	cmd.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "time limit for each notebook, including compiling it")
 	return s.heeds(cmd, "root")
 }
 
 // runNotebook executes one notebook. Its state is "ok", "changed", "written"
 // or "failed"; detail says what changed or failed.
 func (s *session) runNotebook(ctx context.Context, root, path string, recorded *notebook.Notebook, write bool, timeout time.Duration) (state, detail string) {
-	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("exceeded --timeout %v", timeout))
+	tooSlow := fmt.Errorf("exceeded --timeout %v, which includes compiling; try again with a longer --timeout", timeout)
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, tooSlow)
 	defer cancel()
 	produced, err := notebook.Run(ctx, root, filepath.Dir(path), recorded)
 	if err != nil {

@@ -37,7 +37,7 @@ func TestANotebookIsCheckedRecordedAndCheckedAgain(t *testing.T) {
 	}
 
 	out, err := repro()
-	assert.EqualError(t, err, "1 of 1 notebooks failed or changed; if the changes are intended, save them with --write")
+	assert.EqualError(t, err, "1 of 1 notebooks changed; if the changes are intended, save them with --write")
 	assert.Contains(t, out, "changed  notebooks/sum.ipynb")
 	assert.Contains(t, out, "cell 1 (id sum): execution count 0 recorded, 1 now")
 	assert.Contains(t, out, "cell 1 now prints:\n         2\n")
@@ -59,6 +59,6 @@ func TestANotebookIsCheckedRecordedAndCheckedAgain(t *testing.T) {
 	_, err = repro("notebooks/sum.ipynb", "notebooks/absent.ipynb")
 	assert.ErrorContains(t, err, "notebooks/absent.ipynb: no such file")
 	out, err = repro("--timeout", "1ns")
-	require.Error(t, err)
-	assert.Contains(t, out, "failed ")
+	assert.EqualError(t, err, "1 of 1 notebooks failed")
+	assert.Regexp(t, `failed .*\n.*try again with a longer --timeout`, out)
 }

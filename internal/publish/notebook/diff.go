@@ -7,35 +7,40 @@ import (
 	"strings"
 )
 
-// Diff says where two runs of one notebook first show different things, or
-// "" when they show the same.
+// Diff has a line for each output in which two runs of one notebook differ. It is "" if they show the same.
 func Diff(recorded, produced *Notebook) string {
+	var lines []string
 	number := 0
 	for i, was := range recorded.Cells {
 		if was.Kind != "code" {
 			continue
 		}
 		number++
-		now := produced.Cells[i]
-		where := fmt.Sprintf("cell %d (id %s)", number, was.ID)
-		if was.Count != now.Count {
-			return fmt.Sprintf("%s: execution count %d recorded, %d now", where, was.Count, now.Count)
-		}
-		for k := range max(len(was.Outputs), len(now.Outputs)) {
-			switch {
-			case k >= len(now.Outputs):
-				return fmt.Sprintf("%s: output %d (%s) recorded, none now", where, k+1, was.Outputs[k].Kind)
-			case k >= len(was.Outputs):
-				return fmt.Sprintf("%s: output %d (%s) not recorded", where, k+1, now.Outputs[k].Kind)
-			case was.Outputs[k].isPicture() && now.Outputs[k].isPicture() && was.Outputs[k].flat() != now.Outputs[k].flat():
-				return fmt.Sprintf("%s: output %d: the picture has changed", where, k+1)
-			}
-			if d := diffText(was.Outputs[k].flat(), now.Outputs[k].flat()); d != "" {
-				return fmt.Sprintf("%s: output %d: %s", where, k+1, d)
-			}
+		for _, difference := range diffCell(was, produced.Cells[i]) {
+			lines = append(lines, fmt.Sprintf("cell %d (id %s): %s", number, was.ID, difference))
 		}
 	}
-	return ""
+	return strings.Join(lines, "\n")
+}
+
+func diffCell(was, now Cell) (differences []string) {
+	if was.Count != now.Count {
+		return []string{fmt.Sprintf("execution count %d recorded, %d now", was.Count, now.Count)}
+	}
+	for k := range max(len(was.Outputs), len(now.Outputs)) {
+		switch {
+		case k >= len(now.Outputs):
+			differences = append(differences, fmt.Sprintf("output %d (%s) recorded, none now", k+1, was.Outputs[k].Kind))
+		case k >= len(was.Outputs):
+			differences = append(differences, fmt.Sprintf("output %d (%s) not recorded", k+1, now.Outputs[k].Kind))
+		case was.Outputs[k].flat() == now.Outputs[k].flat():
+		case was.Outputs[k].isPicture() && now.Outputs[k].isPicture():
+			differences = append(differences, fmt.Sprintf("output %d: the picture has changed", k+1))
+		default:
+			differences = append(differences, fmt.Sprintf("output %d: %s", k+1, diffText(was.Outputs[k].flat(), now.Outputs[k].flat())))
+		}
+	}
+	return differences
 }
 
 func (o Output) isPicture() bool { return o.Data["image/svg+xml"] != "" || o.Data["image/png"] != "" }

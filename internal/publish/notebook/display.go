@@ -3,6 +3,8 @@ package notebook
 import (
 	"crypto/sha256"
 	"fmt"
+	"html"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -53,11 +55,18 @@ func appendText(outputs []Output, text string) []Output {
 // svgDigestKey is the key in an output's metadata for the hash of a picture's SVG form.
 const svgDigestKey = "svg_sha256"
 
+// altKey is nbconvert's key for a picture's alternative text, in the metadata of the output or else of its cell.
+const altKey = "alt"
+
+var svgTitle = regexp.MustCompile(`<svg[^>]*>\s*<title>([^<]+)</title>`)
+
 // keepPixels stores each picture that has both forms as a PNG alone, because nbconvert 6 prefers the SVG
 // and then damages it. Pixels differ between processors and between versions of Go, and SVG does not, so the
 // SVG's hash decides whether the picture has changed. If it hasn't, the recorded output stays.
-func keepPixels(recorded, produced []Output) {
+// A new picture's title becomes its alternative text, unless the cell has its own.
+func keepPixels(cell Cell, produced []Output) {
 	const svg, png = "image/svg+xml", "image/png"
+	recorded := cell.Outputs
 	for i, now := range produced {
 		if now.Data[svg] == "" || now.Data[png] == "" {
 			continue
@@ -70,7 +79,10 @@ func keepPixels(recorded, produced []Output) {
 				continue
 			}
 		}
-		delete(now.Data, svg)
 		produced[i].Metadata = map[string]any{svgDigestKey: digest}
+		if title := svgTitle.FindStringSubmatch(string(now.Data[svg])); title != nil && cell.Metadata[altKey] == nil {
+			produced[i].Metadata[altKey] = html.UnescapeString(title[1])
+		}
+		delete(now.Data, svg)
 	}
 }

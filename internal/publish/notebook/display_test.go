@@ -11,7 +11,7 @@ func TestPicturesAreStoredAsPNGAndComparedBySVG(t *testing.T) {
 		return []Output{{Kind: "display_data", Data: map[string]Text{"image/svg+xml": svg, "image/png": png}}}
 	}
 	store := func(recorded, produced []Output) []Output {
-		keepPixels(recorded, produced)
+		keepPixels(Cell{Outputs: recorded}, produced)
 		return produced
 	}
 	first := store(nil, both("<svg/>", "pixels"))
@@ -21,4 +21,22 @@ func TestPicturesAreStoredAsPNGAndComparedBySVG(t *testing.T) {
 
 	older := both("<svg/>", "pixels")
 	assert.Equal(t, older, store(older, both("<svg/>", "another processor's pixels")))
+}
+
+func TestPicturesGetAlternativeText(t *testing.T) {
+	render := func(cell Cell) string {
+		produced := []Output{{Data: map[string]Text{"image/svg+xml": "<svg>\n<title>a &lt; b</title></svg>", "image/png": "pixels"}}}
+		keepPixels(cell, produced)
+		return produced[0].SafeHTML(cell)
+	}
+	assert.Contains(t, render(Cell{}), `alt="a &lt; b"`)
+	assert.Contains(t, render(Cell{Metadata: map[string]any{"alt": `A "rising" line`}}), `alt="A &#34;rising&#34; line"`)
+}
+
+func TestDiffReportsEveryChangedPicture(t *testing.T) {
+	book := func(pixels Text) *Notebook {
+		cell := Cell{Kind: "code", ID: "plot", Outputs: []Output{{Data: map[string]Text{"image/png": pixels}}}}
+		return &Notebook{Cells: []Cell{cell, cell}}
+	}
+	assert.Regexp(t, `^cell 1 .* has changed\ncell 2 .* has changed$`, Diff(book("old"), book("new")))
 }

@@ -2,6 +2,7 @@ package notebook
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"fmt"
 	"html"
@@ -58,7 +59,7 @@ func (n *Notebook) Page(title string) ([]byte, error) {
 		}
 		fmt.Fprintf(&b, "<pre class=\"source\">%s</pre>\n", html.EscapeString(string(cell.Source)))
 		for _, o := range cell.Outputs {
-			b.WriteString(o.html() + "\n")
+			b.WriteString(o.html(cell) + "\n")
 		}
 	}
 	return b.Bytes(), nil
@@ -66,13 +67,16 @@ func (n *Notebook) Page(title string) ([]byte, error) {
 
 // html renders an output in its richest format. It doesn't escape a cell's HTML output, because the user has already trusted
 // the cell by running it.
-func (o Output) html() string {
-	const picture = `<img alt="The picture that the cell draws" src="data:%s;base64,%s">`
+func (o Output) html(cell Cell) string {
+	const picture = `<img alt="%s" src="data:%s;base64,%s">`
+	own, _ := o.Metadata[altKey].(string)
+	shared, _ := cell.Metadata[altKey].(string)
+	alt := html.EscapeString(cmp.Or(own, shared, "The picture that the cell draws"))
 	switch {
 	case o.Data["image/svg+xml"] != "":
-		return fmt.Sprintf(picture, "image/svg+xml", base64.StdEncoding.EncodeToString([]byte(o.Data["image/svg+xml"])))
+		return fmt.Sprintf(picture, alt, "image/svg+xml", base64.StdEncoding.EncodeToString([]byte(o.Data["image/svg+xml"])))
 	case o.Data["image/png"] != "": // in base64 already
-		return fmt.Sprintf(picture, "image/png", html.EscapeString(string(o.Data["image/png"])))
+		return fmt.Sprintf(picture, alt, "image/png", html.EscapeString(string(o.Data["image/png"])))
 	case o.Data["text/html"] != "":
 		return string(o.Data["text/html"])
 	}

@@ -68,7 +68,7 @@ func Run(ctx context.Context, module, dir string, n *Notebook) (*Notebook, error
 		if err != nil {
 			return nil, err
 		}
-		keepPixels(n.Cells[u.index].Outputs, cell.Outputs)
+		keepPixels(n.Cells[u.index], cell.Outputs)
 	}
 	return &out, nil
 }
@@ -181,7 +181,7 @@ func (b *book) goBuild(ctx context.Context, bin string, units []*unit) (output s
 	case err == nil:
 		return "", nil
 	case ctx.Err() != nil:
-		return "", ctx.Err()
+		return "", fmt.Errorf("the build was stopped: %w", context.Cause(ctx))
 	case errors.Is(err, exec.ErrNotFound):
 		return "", errors.New("go was not found in PATH; install the Go toolchain to build the notebook's cells")
 	}

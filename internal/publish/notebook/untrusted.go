@@ -17,18 +17,18 @@ var (
 	plainParagraph  = regexp.MustCompile(`^<p>[^<>]*</p>$`)
 )
 
-// SafeHTML renders a saved output for a site. The notebook could come from anyone, so pictures become img elements,
+// SafeHTML renders a saved output of a cell for a site. The notebook could come from anyone, so pictures become img elements,
 // and of any HTML, only the first table or a lone paragraph without markup is kept. Other outputs appear as text.
-func (o Output) SafeHTML() string {
+func (o Output) SafeHTML(cell Cell) string {
 	if table, err := extractTable(string(o.Data["text/html"])); err == nil && !o.isPicture() {
 		return table
 	}
 	if plainParagraph.MatchString(string(o.Data["text/html"])) {
-		return o.html()
+		return o.html(cell)
 	}
 	o.Data = maps.Clone(o.Data)
 	delete(o.Data, "text/html")
-	return o.html()
+	return o.html(cell)
 }
 
 // extractTable rebuilds the first table in an HTML fragment from its text and structure alone.

@@ -18,6 +18,6 @@ func TestSafeHTMLKeepsOnlyTablesAndCaptions(t *testing.T) {
 		`<p>a &lt; b</p>`:                                                         `<p>a &lt; b</p>`,
 		`<p><img src="x"></p>`:                                                    `<pre>plain</pre>`,
 	} {
-		assert.Equal(t, want, Output{Data: map[string]Text{"text/html": saved, "text/plain": "plain"}}.SafeHTML())
+		assert.Equal(t, want, Output{Data: map[string]Text{"text/html": saved, "text/plain": "plain"}}.SafeHTML(Cell{}))
 	}
 }

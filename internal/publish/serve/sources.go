@@ -43,7 +43,7 @@ func book(file []byte) (template.HTML, error) {
 		}
 		verbatim(c.Source)
 		for _, o := range c.Outputs {
-			fmt.Fprintf(&b, "<div class=\"output\">%s</div>\n", o.SafeHTML())
+			fmt.Fprintf(&b, "<div class=\"output\">%s</div>\n", o.SafeHTML(c))
 		}
 	}
 	return template.HTML(b.String()), nil
