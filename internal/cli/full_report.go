@@ -2,14 +2,19 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"io"
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
+	"github.com/swimlab/swimlab/internal/publish/serve"
 )
 
 const retryDelay = 5 * time.Second
@@ -18,6 +23,9 @@ const retryDelay = 5 * time.Second
 type fullReport struct {
 	session *session
 	notes   io.Writer
+
+	progress atomic.Pointer[serve.Progress] // nil until the pages have been counted
+	closing  atomic.Bool
 
 	mu        sync.Mutex
 	temporary string    // holds the committed results until a run writes a report
@@ -45,7 +53,7 @@ func (f *fullReport) prepare() (dir string) {
 		}
 		dir = cmp.Or(f.temporary, dir)
 	}
-	if err != nil {
+	if err != nil && !f.closing.Load() {
 		f.retryAt = time.Now().Add(retryDelay)
 		writeNotes(f.notes, []string{"Can't draw the report's missing pages: " + err.Error()})
 	}
@@ -66,7 +74,17 @@ func (f *fullReport) draw(dir string, pending report.Pending) error {
 	if err != nil {
 		return err
 	}
-	publisher := &publish.Publisher{Lab: l, Definitions: definitions, Evaluate: s.evaluate, Report: dir, Assets: s.assets()}
+	evaluate := func(p *run.Plan) (*figures.Outcome, error) {
+		if f.closing.Load() { // Otherwise, Ctrl-C would have to wait for the last page.
+			return nil, context.Canceled
+		}
+		return s.evaluate(p)
+	}
+	defer f.progress.Store(nil)
+	publisher := &publish.Publisher{
+		Lab: l, Definitions: definitions, Evaluate: evaluate, Report: dir, Assets: s.assets(),
+		Progress: func(drawn, total int) { f.progress.Store(&serve.Progress{Drawn: drawn, Total: total}) },
+	}
 	leftOut, err := publisher.CompleteReport(pending.Extra)
 	for _, problem := range leftOut {
 		writeNotes(f.notes, []string{"not in the report: " + problem})
@@ -75,6 +93,7 @@ func (f *fullReport) draw(dir string, pending report.Pending) error {
 }
 
 func (f *fullReport) removeTemporary() {
+	f.closing.Store(true)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.temporary != "" {

@@ -55,7 +55,7 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
 			}
 			full := &fullReport{session: s, notes: cmd.ErrOrStderr()}
 			defer full.removeTemporary()
-			pages.PrepareReport = full.prepare
+			pages.PrepareReport, pages.ReportProgress = full.prepare, full.progress.Load
 			fmt.Fprintf(cmd.OutOrStdout(), "http://%s/ is serving the swimlab site. Press Ctrl-C to stop.\n", listener.Addr())
 			return serve.Serve(cmd.Context(), listener, serve.Handler(pages))
 		},

@@ -75,7 +75,7 @@ func (u *Publisher) CompleteReport(extra []string) (leftOut []string, err error)
 
 func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim) (leftOut []string, err error) {
 	site := siteWith(u.Lab, entries, claims, asWritten)
-	site.Origin, site.Profile = originOfReport(asWritten), string(u.Lab.Profile)
+	site.Origin, site.Profile, site.Progress = originOfReport(asWritten), string(u.Lab.Profile), u.Progress
 	if u.Lab.Results != filepath.Join(u.Lab.Root, run.DefaultResults) {
 		site.Pending.Results, _ = filepath.Abs(u.Lab.Results) // Without it, the default applies.
 	}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
@@ -28,6 +29,8 @@ import (
 // Site is a report whose pages have only what its overview shows.
 type Site struct {
 	report.Site
+	// Progress, if set, is called before the first page is drawn and after each one, possibly from several goroutines.
+	Progress func(drawn, total int)
 
 	lab    *lab.Lab
 	plans  []*run.Plan // one for each page; nil for a page that is only listed
@@ -46,10 +49,18 @@ func (s Site) Write(dir string, o report.Options, evaluate func(*run.Plan) (*fig
 	if err != nil {
 		return err
 	}
+	var drawn atomic.Int64
+	advance := func(pages int64) {
+		if s.Progress != nil {
+			s.Progress(int(drawn.Add(pages)), len(draft.Lacking))
+		}
+	}
+	advance(0)
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, place := range draft.Lacking {
 		group.Go(func() error {
+			defer advance(1)
 			page, err := s.whole(place, evaluate)
 			if err != nil {
 				return err
@@ -147,7 +158,7 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 		}
 		s.Pages = append(s.Pages, page)
 	}
-	return Site{s, l, plans, commit}
+	return Site{Site: s, lab: l, plans: plans, commit: commit}
 }
 
 // PageID is the address of an experiment's page in the report, without .html, and the folder of its files.

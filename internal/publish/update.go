@@ -32,6 +32,8 @@ type Publisher struct {
 	Accept bool
 	// Prune removes the pages of experiments that are no longer in the report.
 	Prune bool
+	// Progress is [Site.Progress], and may be nil.
+	Progress func(drawn, total int)
 }
 
 // Updated is what [Publisher.Update] found and did.

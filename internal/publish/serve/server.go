@@ -29,6 +29,8 @@ type Config struct {
 	Report string
 	// PrepareReport, if set, draws any missing pages and returns the directory to serve instead of Report.
 	PrepareReport func() (dir string)
+	// ReportProgress, which must be set along with PrepareReport, returns how far that has got, or nil if it isn't known.
+	ReportProgress func() *Progress
 	// Sources is the code and the documents that the pages speak of.
 	Sources fs.FS
 	// Catalogue lists what there is to choose from; it is sent as JSON.
@@ -60,13 +62,11 @@ func Handler(c Config) http.Handler {
 			_, _ = w.Write([]byte(page))
 		})
 	}
-	mux.HandleFunc("GET /report/", func(w http.ResponseWriter, r *http.Request) {
-		dir := c.Report
-		if c.PrepareReport != nil {
-			dir = c.PrepareReport()
-		}
-		report(dir).ServeHTTP(w, r)
-	})
+	if c.PrepareReport != nil {
+		mux.Handle("GET /report/", &preparedReport{prepare: c.PrepareReport, progress: c.ReportProgress})
+	} else {
+		mux.Handle("GET /report/", report(c.Report))
+	}
 	mux.HandleFunc("GET /report/simulator.js", func(w http.ResponseWriter, _ *http.Request) { // of a site it is the simulator itself
 		w.Header().Set("Content-Type", "text/javascript")
 		_, _ = io.WriteString(w, `swimlab.simulator = import("/js/lab.js");`)
