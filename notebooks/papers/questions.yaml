@@ -3,7 +3,7 @@
 - id: slow-member
   question: How does one slow member hurt the others?
   answer: >-
-    It reads acks too late, so it suspects healthy members. They refute the suspicion, but it also reads their refutations too late, and declares them dead. With Lifeguard, a member that misses replies lengthens its own timeouts.
+    It reads acks too late, so it suspects healthy members. They refute the suspicion, but it also reads their refutations too late, and declares them dead. With Lifeguard, it waits longer because it hears no confirmations, and its health score makes it probe less often.
   papers: [lifeguard2018, swim2002, currey2019]
   run: repro trace currey2019/attack --summary
 - id: why-random
@@ -23,8 +23,8 @@
 - id: false-alarms
   question: Why not just wait longer before declaring a member dead?
   answer: >-
-    That works, but every crash is then found later. Lifeguard waits longer only while nobody confirms a suspicion, and while
-    the suspecting member shows signs of being slow itself.
+    That works, but every crash is then found later. Lifeguard waits longer only while too few members confirm a suspicion.
+    After a real crash, their probes fail too, and the timeout shrinks.
   papers: [lifeguard2018, safetimer2018, chen2000, flp1985]
   run: repro run lifeguard2018/tuning --verbose
 - id: heartbeats

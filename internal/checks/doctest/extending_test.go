@@ -104,6 +104,7 @@ type walk struct {
 	*testing.T
 	checkout, bin, dir string
 	env                []string
+	wantsSoundResults  bool // see doubtfulResult
 }
 
 func newWalk(t *testing.T) *walk {
@@ -172,6 +173,12 @@ func (w *walk) run(b block) {
 		}
 		if missing := findMissingLine(printed, b.lines[first:i+1]); missing != "" {
 			w.Errorf("line %d: %s\nThis quoted line is missing or out of order:\n%s\nActual output:\n%s", at, command, missing, printed)
+		}
+		if hidden := findHiddenWarning(printed, b.lines[first:i+1]); hidden != "" {
+			w.Errorf("line %d: %s\n%s\n%s", at, command, hiddenWarningAdvice, hidden)
+		}
+		if doubt := doubtfulResult.FindString(printed); doubt != "" && w.wantsSoundResults {
+			w.Errorf("line %d: %s\nThe page offers this command as evidence, but it prints %q:\n%s", at, command, doubt, printed)
 		}
 	}
 }

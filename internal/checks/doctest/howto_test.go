@@ -17,7 +17,8 @@ import (
 //	<!-- test: fails -->     the same, but the commands must exit with an error
 //	<!-- test: file NAME --> write the block to the file NAME
 //
-// See findMissingLine for how output is compared. Mark only commands that are quick and work offline.
+// See findMissingLine for how output is compared. A page must also quote every warning that a command prints.
+// Mark only commands that are quick and work offline.
 func TestManualCommandsWork(t *testing.T) {
 	shell := newWalk(t)
 	shell.installRepro()
@@ -36,6 +37,7 @@ func TestManualCommandsWork(t *testing.T) {
 		t.Run(path.Base(page), func(t *testing.T) {
 			w := *shell
 			w.T, w.dir, w.env = t, t.TempDir(), slices.Concat(shell.env, []string{"REPRO_OFFLINE=1"})
+			w.wantsSoundResults = page == design
 			w.command("repro init mypaper", 0)
 			w.enter("mypaper")
 			for _, b := range blocks {

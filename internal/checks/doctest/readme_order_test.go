@@ -136,6 +136,7 @@ func TestReadmeWorksInOrder(t *testing.T) {
 	for i, step := range steps {
 		if printed := read(t, filepath.Join(logs, strconv.Itoa(i))); !replacedSlow.MatchString(step.command) {
 			assert.Empty(t, findMissingLine(printed, step.quoted), "README.md:%d: %s printed:\n%s", step.line, step.command, printed)
+			assert.Empty(t, findHiddenWarning(printed, step.quoted), "README.md:%d: %s\n%s", step.line, step.command, hiddenWarningAdvice)
 		}
 	}
 }
