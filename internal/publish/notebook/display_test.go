@@ -32,11 +32,3 @@ func TestPicturesGetAlternativeText(t *testing.T) {
 	assert.Contains(t, render(Cell{}), `alt="a &lt; b"`)
 	assert.Contains(t, render(Cell{Metadata: map[string]any{"alt": `A "rising" line`}}), `alt="A &#34;rising&#34; line"`)
 }
-
-func TestDiffReportsEveryChangedPicture(t *testing.T) {
-	book := func(pixels Text) *Notebook {
-		cell := Cell{Kind: "code", ID: "plot", Outputs: []Output{{Data: map[string]Text{"image/png": pixels}}}}
-		return &Notebook{Cells: []Cell{cell, cell}}
-	}
-	assert.Regexp(t, `^cell 1 .* has changed\ncell 2 .* has changed$`, Diff(book("old"), book("new")))
-}

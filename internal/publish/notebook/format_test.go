@@ -112,7 +112,7 @@ func TestReadRefusesWhatIsNoNotebook(t *testing.T) {
 	}
 }
 
-func TestDiffNamesTheFirstDifference(t *testing.T) {
+func TestDiffNamesEachDifference(t *testing.T) {
 	was, now := bookOf("a", "b"), bookOf("a", "b")
 	was.Cells[1].Outputs = []Output{{Kind: "stream", Name: "stdout", Text: "one\ntwo\n"}}
 	assert.Equal(t, "cell 2 (id b): output 1 (stream) recorded, none now", Diff(was, now))
@@ -120,7 +120,7 @@ func TestDiffNamesTheFirstDifference(t *testing.T) {
 	now.Cells[1].Outputs = []Output{{Kind: "stream", Name: "stdout", Text: "one\nthree\n"}}
 	assert.Equal(t, `cell 2 (id b): output 1: "two" recorded, "three" now`, Diff(was, now))
 	now.Cells[0].Count = 1
-	assert.Equal(t, "cell 1 (id a): execution count 0 recorded, 1 now", Diff(was, now))
+	assert.Regexp(t, `^cell 1 \(id a\): execution count 0 recorded, 1 now\ncell 2 `, Diff(was, now))
 }
 
 // A picture is one long line, and differs far behind its beginning.

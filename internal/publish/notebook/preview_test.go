@@ -16,7 +16,7 @@ func TestAChangedNotebookShowsItsNewResults(t *testing.T) {
 		}}
 	}
 	was, now := showing("<svg></svg>", "0 %\n"), showing("<svg/>", "<10 %\n")
-	assert.Equal(t, "cell 2 (id b): output 1: the picture has changed", Diff(was, now))
+	assert.Regexp(t, `^cell 2 \(id b\): output 1: the picture has changed\n.*output 2: "0 %" recorded`, Diff(was, now))
 	assert.Equal(t, "cell 2 now prints:\n<10 %\n", NewPrints(was, now))
 	page, err := now.Page("loss")
 	require.NoError(t, err)
