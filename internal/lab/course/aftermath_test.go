@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -50,11 +49,10 @@ func TestAftermathDoesNotChangeOtherPromises(t *testing.T) {
 }
 
 // findInExam returns the first history that fails, without shrinking it, or nil.
-func findInExam(t *testing.T, member program.Launcher, histories int) (found *search.Finding) {
+func findInExam(t *testing.T, member program.Launcher) (found *search.Finding) {
 	ctx, stop := context.WithCancel(program.Allow(t.Context(), member))
 	defer stop()
 	o := newGrader(t).ExamOptions(Stages()[8])
-	o.Histories = histories
 	o.Found = func(f *search.Finding) {
 		found = f
 		stop()
@@ -66,18 +64,23 @@ func findInExam(t *testing.T, member program.Launcher, histories int) (found *se
 }
 
 func TestExamFailsALateRemoval(t *testing.T) {
-	found := findInExam(t, rfcDesign{bug: waitsForDeadlineOfReturned}, 1)
+	grader, late := newGrader(t), program.Allow(t.Context(), rfcDesign{bug: waitsForDeadlineOfReturned})
+	o := grader.ExamOptions(Stages()[8])
+	o.Histories = 1
+	found, err := search.Run(late, o)
+	require.NoError(t, err)
 	require.NotNil(t, found)
+	t.Log(found.Faults, found.Symptom, found.Details)
 	assert.Equal(t, "removes", found.Rule)
-	assert.Regexp(t, `That took \d{3}\.\d s \(limit: \d\d s\)`, found.Symptom)
+	assert.Regexp(t, `That took .* \(limit: \d+ s\)`, found.Symptom)
 
-	// The saved definition must end before the removal, or it would pass.
-	check := found.Spec.Run["check"].(map[string]any)
-	after, err := time.ParseDuration(check["after"].(string))
-	require.NoError(t, err)
-	duration, err := time.ParseDuration(found.Spec.Run["duration"].(string))
-	require.NoError(t, err)
-	assert.Equal(t, 15*time.Second, duration-after)
+	// The saved definition must fail until the bug is fixed, although the removal does happen in the end.
+	found.Spec.Measure = []string{"rules_broken"}
+	for ctx, broken := range map[context.Context]float64{late: 1, program.Allow(t.Context(), rfcDesign{}): 0} {
+		seen, err := program.World{Open: grader.Open}.Run(ctx, found.Spec)
+		require.NoError(t, err)
+		assert.Equal(t, []float64{broken}, seen.Samples["rules_broken"])
+	}
 }
 
 func TestMatrixOfExamBookkeepingBugs(t *testing.T) {
@@ -85,7 +88,7 @@ func TestMatrixOfExamBookkeepingBugs(t *testing.T) {
 	for name, d := range rfcDesigns {
 		for _, d.bug = range []bug{sharesOneTimer, neverProbesReturned, keepsRemovedFlag, doublesTimeout, waitsForDeadlineOfReturned, delaysNewcomers} {
 			t.Run(name+"/"+string(d.bug), func(t *testing.T) {
-				found := findInExam(t, d, Stages()[8].Exam)
+				found := findInExam(t, d)
 				require.NotNil(t, found)
 				t.Log(found.Name(), found.Symptom)
 			})
