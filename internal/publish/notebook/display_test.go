@@ -11,7 +11,7 @@ func TestPicturesAreStoredAsPNGAndComparedBySVG(t *testing.T) {
 		return []Output{{Kind: "display_data", Data: map[string]Text{"image/svg+xml": svg, "image/png": png}}}
 	}
 	store := func(recorded, produced []Output) []Output {
-		keepPixels(recorded, produced)
+		keepPixels(Cell{Outputs: recorded}, produced)
 		return produced
 	}
 	first := store(nil, both("<svg/>", "pixels"))
@@ -21,4 +21,14 @@ func TestPicturesAreStoredAsPNGAndComparedBySVG(t *testing.T) {
 
 	older := both("<svg/>", "pixels")
 	assert.Equal(t, older, store(older, both("<svg/>", "another processor's pixels")))
+}
+
+func TestPicturesGetAlternativeText(t *testing.T) {
+	render := func(cell Cell) string {
+		produced := []Output{{Data: map[string]Text{"image/svg+xml": "<svg>\n<title>a &lt; b</title></svg>", "image/png": "pixels"}}}
+		keepPixels(cell, produced)
+		return produced[0].SafeHTML(cell)
+	}
+	assert.Contains(t, render(Cell{}), `alt="a &lt; b"`)
+	assert.Contains(t, render(Cell{Metadata: map[string]any{"alt": `A "rising" line`}}), `alt="A &#34;rising&#34; line"`)
 }
