@@ -388,6 +388,7 @@ import "embed"
 //go:embed experiments/swim2002/fig4-slots.yaml
 //go:embed experiments/swim2002/fig4.yaml
 //go:embed experiments/swim2002/infection.yaml
+//go:embed experiments/swim2002/joint.yaml
 //go:embed experiments/swim2002/load-under-failure.yaml
 //go:embed experiments/swim2002/probe-bound.yaml
 //go:embed experiments/swim2002/reference/fig3a-timers.jsonl.gz
@@ -568,6 +569,8 @@ import "embed"
 //go:embed internal/publish/serve/web/js/moment.js
 //go:embed internal/publish/serve/web/js/narration.js
 //go:embed internal/publish/serve/web/js/node.js
+//go:embed internal/publish/serve/web/js/opening.js
+//go:embed internal/publish/serve/web/js/pace.js
 //go:embed internal/publish/serve/web/js/paper.js
 //go:embed internal/publish/serve/web/js/player.js
 //go:embed internal/publish/serve/web/js/replay.js
@@ -575,15 +578,18 @@ import "embed"
 //go:embed internal/publish/serve/web/js/roles.js
 //go:embed internal/publish/serve/web/js/runs.js
 //go:embed internal/publish/serve/web/js/scene.js
+//go:embed internal/publish/serve/web/js/scores.js
 //go:embed internal/publish/serve/web/js/sketch.js
 //go:embed internal/publish/serve/web/js/springview.js
 //go:embed internal/publish/serve/web/js/stories.js
 //go:embed internal/publish/serve/web/js/theme.js
 //go:embed internal/publish/serve/web/js/tiers.js
 //go:embed internal/publish/serve/web/js/timeline.js
+//go:embed internal/publish/serve/web/js/timers.js
 //go:embed internal/publish/serve/web/js/tradeoff.js
 //go:embed internal/publish/serve/web/js/trial.js
 //go:embed internal/publish/serve/web/js/verdict.js
+//go:embed internal/publish/serve/web/js/worldmap.js
 //go:embed internal/publish/serve/web/literature.html
 //go:embed internal/publish/serve/web/membership.html
 //go:embed internal/publish/serve/web/noreport.html

@@ -238,6 +238,7 @@ func fillPage(o *figures.Outcome, page report.Page, commit string) report.Page {
 		page.Missing = append(page.Missing, name+": "+o.Missing[name])
 	}
 	page.Setup, page.Settings = Setup(p), p.SettingTables(p.ListSettings())
+	page.Values = TabulateValues(o)
 	page.Provenance = []provenance.Field{
 		{Name: "source", Value: d.Source.String()}, {Name: "definition", Value: fmt.Sprintf("%s, version %d", d.File(), d.Version)},
 		{Name: "profile", Value: string(p.Profile)}, {Name: "backend", Value: strings.Join(p.Worlds(), ", ")},
@@ -282,7 +283,7 @@ func pageWarnings(o *figures.Outcome) []string {
 	for _, set := range o.Plan.Changes {
 		warnings = append(warnings, fmt.Sprintf("Requested for this run: %s=%s.", set.Key, set.Value))
 	}
-	return append(warnings, o.Plan.Warnings()...)
+	return slices.Concat(warnings, o.Plan.Warnings(), figures.Warnings(o.Plan))
 }
 
 // paragraphs splits a text at its empty lines and folds each part.

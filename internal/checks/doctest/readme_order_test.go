@@ -17,7 +17,7 @@ import (
 )
 
 // quickShell replaces the README's slow commands with checks that they would start in the current directory.
-// TestReadmeLayerRuns runs the Go workspace, and the tests in examples/ run the bug searches.
+// TestSampleLayerRuns runs the Go workspace, and the tests in examples/ run the bug searches.
 const quickShell = `
 make() {
 	test -f Makefile || { echo "there is no Makefile in $PWD"; return 2; }

@@ -16,31 +16,58 @@ import (
 // seed, and must fail for as long as that seed breaks a rule.
 func (r *Evidence) doubtSingleTrial(c *Claim) {
 	isDecided := c.Verdict == Reproduced || c.Verdict == NotReproduced
-	if !isDecided || r.HasIntervals() || c.Spec.Scatter.Given || c.Spec.Required || !r.dependsOnSeed(c.Spec) {
+	if !isDecided || c.Spec.Scatter.Given || c.Spec.Required || r.HasIntervals() && c.Low != nil {
+		return
+	}
+	metrics := r.listRandomMetrics(c.Spec)
+	if metrics == nil || r.HasIntervals() && r.countSeedsWithValues(metrics) != 1 {
 		return
 	}
 	advice := "set trials to 10 or more"
-	if r.Plan.Profile == define.Smoke {
+	if r.HasIntervals() {
+		advice = "raise trials, or change the setup so that more trials have a value"
+	} else if r.Plan.Profile == define.Smoke {
 		advice = "use the standard profile"
 	} else if r.Plan.Definition.Control() != nil {
 		advice = "set the control's trials to 2 or more"
 	}
 	c.Verdict = Undecided
-	c.Reason += "; but that is only one trial, and other seeds could say otherwise, so " + advice
+	c.Reason += onlyOneTrial + advice
 }
 
-// dependsOnSeed reports whether the claim names a metric that another seed could change.
-func (r *Evidence) dependsOnSeed(spec define.ClaimSpec) bool {
+const onlyOneTrial = "; but that is only one trial, and other seeds could say otherwise, so "
+
+// countSeedsWithValues counts the seeds that gave any of the metrics a value, in any configuration.
+func (r *Evidence) countSeedsWithValues(metrics []string) int {
+	seeds := map[int]bool{}
+	for _, trials := range r.Trials {
+		for seed, seen := range trials {
+			if slices.ContainsFunc(metrics, func(name string) bool { return len(seen.Samples[name]) > 0 }) {
+				seeds[seed] = true
+			}
+		}
+	}
+	return len(seeds)
+}
+
+// listRandomMetrics returns the claim's metrics that another seed could change.
+func (r *Evidence) listRandomMetrics(spec define.ClaimSpec) (metrics []string) {
 	d := r.Plan.Definition
 	isRandom := func(name string) bool {
 		return slices.Contains(d.Measure, name) && slices.ContainsFunc(r.Plan.Cells, func(c run.Cell) bool {
 			return c.Measures(name) && !describesDataset(c, name)
 		})
 	}
-	return slices.ContainsFunc([]string{spec.Measured, spec.Expect}, func(source string) bool {
-		x, err := Compile(source, d.Names())
-		return err == nil && slices.ContainsFunc(x.names, isRandom) // Only an absent expect key fails to compile here.
-	})
+	for _, source := range []string{spec.Measured, spec.Expect} {
+		if x, err := Compile(source, d.Names()); err == nil { // Only an absent expect key fails to compile here.
+			for _, name := range x.names {
+				if isRandom(name) {
+					metrics = append(metrics, name)
+				}
+			}
+		}
+	}
+	return metrics
 }
 
 func describesDataset(c run.Cell, metric string) bool {

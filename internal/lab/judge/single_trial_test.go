@@ -62,3 +62,16 @@ func TestOneTrialDecidesIfOtherSeedsAreKnown(t *testing.T) {
 	r.Plan.Cells[0].Spec.Network = map[string]any{"generated": true}
 	assert.Equal(t, Undecided, judgedOn(t, r, small).Verdict, "a generated network")
 }
+
+func TestOneTrialWithAValueAmongSeveralDecidesNothing(t *testing.T) {
+	small := define.ClaimSpec{Kind: "at_most", Measured: "mean(v)", Published: numbers(9)}
+	lone := judgedOn(t, resultsOf([]float64{10}, [][][]float64{{{}, {2}, {}, {}}}), small)
+	assert.Equal(t, Undecided, lone.Verdict)
+	assert.Contains(t, lone.Reason, "so that more trials have a value")
+	assert.Equal(t, Reproduced, judgedOn(t, resultsOf([]float64{10}, [][][]float64{{{2}, {2}, {2}}}), small).Verdict)
+}
+
+func TestControlWithOneTrialSaysWhatToSet(t *testing.T) {
+	changed := judgedOn(t, oneTrial(), define.ClaimSpec{Kind: "at_most", Measured: "mean(v)", Published: numbers(9)})
+	assert.Contains(t, Control{Outcome: Inconclusive, Changed: changed}.Text(), "it rests on one trial, so set trials")
+}

@@ -78,18 +78,44 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		return aShare
 	case "count", "trials", "sd", "within", "versus_rival", "versus_default":
 		return notNegative
-	case "mean", "median", "quantile", "sum", "where", "baseline", "by", "at":
+	case "abs":
+		return notNegative
+	case "round", "floor", "ceil":
+		exact := f.spanOf(args[0])
+		return span{math.Floor(exact.least), math.Ceil(exact.most)}
+	case "mean", "median", "quantile", "min", "max":
+		if isStatistic(args[0]) && (len(args) == 1 || function == "quantile") {
+			return f.spanOf(args[0])
+		} else if function == "min" || function == "max" {
+			return f.signOf(args...)
+		}
+		fallthrough
+	case "sum", "where", "baseline", "by", "at":
 		// Only the sign is safe here. A negative observation shows in the values of x, but not in those of x + 5.
 		return f.signOf(args[0])
-	case "min", "max", "round", "floor", "ceil":
-		return f.signOf(args...)
 	case "log", "log2", "log10":
 		return anyNumber
 	}
-	if sign := f.signOf(args...); sign == notNegative || function == "abs" && sign != anyNumber {
+	if f.signOf(args...) == notNegative {
 		return notNegative
 	}
 	return anyNumber
+}
+
+// isStatistic reports whether an expression uses its metrics only through statistics, as mean(a) / mean(b) - 1 does.
+func isStatistic(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.IntegerNode, *ast.FloatNode:
+		return true
+	case *ast.CallNode:
+		switch strings.TrimPrefix(n.Callee.String(), callPrefix) {
+		case "operate":
+			return isStatistic(n.Arguments[1]) && isStatistic(n.Arguments[2])
+		case "mean", "median", "quantile", "sum", "min", "max", "count", "fraction":
+			return true
+		}
+	}
+	return false
 }
 
 // signOf returns [0, ∞) if none of the nodes can be negative, (−∞, 0] if none can be positive, and any number

@@ -129,6 +129,7 @@ func TestSpansOfRatios(t *testing.T) {
 		"100 * (A - B) / B": {-100, inf}, "(B - A) / B * 100": {-inf, 100}, "-(A - B) / (B / 2)": {-inf, 2},
 		"A / (A + B)": {0, 1}, "(A - B) / (A + B)": {-1, 1}, "A / (1 + A)": {0, 1}, "1 - fraction(v < 1)": {0, 1},
 		"A - B": anyNumber, "(A - B) / A / B": anyNumber, "A / (A - B)": anyNumber, "(log(A) - B) / B": anyNumber,
+		"mean(100 * (A / B - 1))": {-100, inf}, "max(A / B - 1)": {-1, inf}, "round(100 * (A / B - 1))": {-100, inf}, "abs(A / B - 1)": notNegative,
 		"mean(v + 5)": notNegative, "A" + strings.Repeat(" / B", 100): notNegative,
 	} {
 		x, err := Compile(strings.NewReplacer("A", "mean(v)", "B", "mean(baseline(v, {n: 10}))").Replace(source), []string{"v", "n"})

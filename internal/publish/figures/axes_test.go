@@ -35,6 +35,8 @@ func TestAxisWithAnotherUnitOfTimeGetsAWarning(t *testing.T) {
 		{paper, periods + "y_axis: {unit: s}", "question:9: figures.0.y_axis: the axis states the unit s, but first_detection is in periods"},
 		{paper, periods + "y_axis: {label: Detection (seconds)}", "plot `2 * mean(first_detection)`"},
 		{paper, periods + "y_axis: {label: Seconds until detection}", "states the unit Seconds"},
+		{paper, periods + "y_axis: {label: 'Detection in seconds, mean'}", "states the unit seconds"},
+		{paper, periods + "y_axis: {label: Detection time / s}", "states the unit s"},
 		{paper, periods + "y_axis: {unit: protocol periods}", ""},
 		{paper, periods + "y_axis: {label: Detection (min), unit: periods}", ""},
 		{paper, "x: preset, y: '2 * mean(first_detection)', y_axis: {unit: s}", ""},
@@ -61,6 +63,12 @@ func TestFormulaOfPositionsGetsAWarning(t *testing.T) {
 	const spec = "x: latency, y: first_detection, reference: [{label: theory, y: '%s'}]"
 	assert.Contains(t, warnOfFigure(t, "network.latency: [1ms, 50ms]", fmt.Sprintf(spec, "2 * x")), "figures.0.reference.0.y: the values of latency are categories")
 	assert.Empty(t, warnOfFigure(t, "network.latency: [1ms, 50ms]", fmt.Sprintf(spec, "exp(1)")))
+}
+
+func TestPublishedFractionsOnAnAxisOfPercentagesGetAWarning(t *testing.T) {
+	const spec = "x: loss, y: first_detection, published: [{label: then, known: read, points: [[%s, 2]]}]"
+	assert.Contains(t, warnOfFigure(t, "network.loss: [0%, 30%]", fmt.Sprintf(spec, "0.3")), "figures.0.published.0.points: on an axis of percentages")
+	assert.Empty(t, warnOfFigure(t, "network.loss: [0%, 30%]", fmt.Sprintf(spec, "1")))
 }
 
 func TestAxisOfPercentagesIsNamedAndGivesAFormulaItsFractions(t *testing.T) {

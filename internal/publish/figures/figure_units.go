@@ -40,9 +40,9 @@ func lengthOf(unit string) time.Duration {
 	return timeUnits[strings.TrimSuffix(unit, "s")]
 }
 
-// unitInLabel matches the places where a label may name a unit, as in "Time (s)", "Time, s", "Time in seconds" and
+// unitInLabel matches the places where a label may name a unit, as in "Time (s)", "Time / s", "Time in seconds, mean" and
 // "Seconds until removal".
-var unitInLabel = regexp.MustCompile(`(?i)[(\[]([^()\[\]]+)[)\]]|(?:,|\bin) ((?:protocol )?\pL+)$|^((?:protocol )?\pL{4,}s)\b`)
+var unitInLabel = regexp.MustCompile(`(?i)[(\[]([^()\[\]]+)[)\]]|(?:,|\bin|(?:time|delay|latency|duration) /) ((?:protocol )?\pL+)(?:$|,)|^((?:protocol )?\pL{4,}s)\b`)
 
 // listStatedUnits returns the units of time that an axis shows its reader.
 func listStatedUnits(a figure.Axis) []string {

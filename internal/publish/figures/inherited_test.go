@@ -87,6 +87,21 @@ func makeUpTable(t *testing.T, id string, sets ...string) (table.Table, string) 
 	return o.Tables[0].What, strings.Join(Warnings(p), "\n")
 }
 
+func TestPublishedLineIsLeftOutForANewCategory(t *testing.T) {
+	const text = `title: Presets
+system: {protocol: swim, members: 4}
+network: {latency: 1ms}
+run: {duration: 5s}
+trials: 2
+sweep: {system.preset: [paper, lan]}
+measure: [sent_mean]
+figures: [{name: f, x: preset, y: sent_mean, reference: [{label: published mean, y: "2"}]}]`
+	for set, isKept := range map[string]bool{"preset=lan": true, "preset=lan,wan": false} {
+		f := simulate(t, text, set).Figures[0].What
+		assert.Equal(t, isKept, len(seriesWithRole(f, figure.Analytic)) == 1, set)
+	}
+}
+
 func TestTableFlagsAFormulaOnlyForAChangeThatItCannotFollow(t *testing.T) {
 	followed, _ := makeUpTable(t, "joining/fan-out", "members=16", "gossip_nodes=5")
 	assert.Empty(t, followed.Caveat)

@@ -148,6 +148,11 @@ func (s *sketch) keepComparable(where map[string][]string) error {
 		return drawn
 	}
 	var kept []define.PublishedSpec
+	var all [][]float64 // All series number the categories in the same way.
+	for _, p := range s.spec.Published {
+		all = append(all, p.Points...)
+	}
+	theirs := listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, all)
 	for _, p := range s.spec.Published {
 		own, err := s.Plan.Filter(p.Where)
 		if err != nil {
@@ -157,16 +162,38 @@ func (s *sketch) keepComparable(where map[string][]string) error {
 		if design != nil && isElsewhere || !applies(p.Style, own) {
 			continue
 		}
-		if p.Points = s.placePoints(p.Points); len(p.Points) > 0 {
+		if p.Points = s.placePoints(p.Points, theirs); len(p.Points) > 0 {
 			kept = append(kept, p)
 		}
 	}
 	s.spec.Published = kept
-	s.spec.Reference = slices.DeleteFunc(slices.Clone(s.spec.Reference), func(r define.ReferenceSpec) bool { return isPublished(r) && !applies(r.Style, nil) })
+	s.spec.Reference = slices.DeleteFunc(slices.Clone(s.spec.Reference), func(r define.ReferenceSpec) bool {
+		if isPublished(r) && s.hasNewCategory() {
+			why = cmp.Or(why, &judge.Difference{})
+			return true
+		}
+		return isPublished(r) && !applies(r.Style, nil)
+	})
 	if why != nil {
 		s.note = leftOutNote(kept != nil || slices.ContainsFunc(s.spec.Reference, isPublished), why)
 	}
 	return nil
+}
+
+// hasNewCategory reports whether the x axis has a category that the figure's author didn't have. A line runs across all
+// categories, so it would claim a published value for that one too. On an axis of numbers, a line is a function of x.
+func (s *sketch) hasNewCategory() bool {
+	at, err := s.Plan.Axes.Find(s.spec.X)
+	if err != nil || !s.spec.HasPoints() || sweep.IsNumeric(s.Plan.Axes[at]) || s.fractionsOfTicks() != nil {
+		return false
+	}
+	theirs := s.Plan.Definition.AuthorOf("figures").EveryLevel(define.Axis{Name: s.spec.X})
+	for _, ours := range s.Plan.Split(s.cells, at) {
+		if !slices.ContainsFunc(theirs.Levels, func(l define.Level) bool { return define.Normalize(l.Name) == define.Normalize(ours.Level.Name) }) {
+			return true
+		}
+	}
+	return false
 }
 
 var (
@@ -223,12 +250,11 @@ func (s *sketch) compareLines(design *judge.Design, lines []lineCells, where map
 // placePoints moves published points to where their configurations are on this figure's x axis, and drops those whose
 // configurations it lacks. A profile, --set or an extension may have removed or reordered categories, or replaced
 // percentages with plain numbers. If the axis had numbers and still does, every point stays where it is.
-func (s *sketch) placePoints(points [][]float64) (placed [][]float64) {
+func (s *sketch) placePoints(points [][]float64, theirs define.Axis) (placed [][]float64) {
 	at, err := s.Plan.Axes.Find(s.spec.X)
 	if err != nil || !s.spec.HasPoints() {
 		return points
 	}
-	theirs := listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, points)
 	isNumeric, ours := sweep.IsNumeric(theirs), s.Plan.Axes[at]
 	if isNumeric && sweep.IsNumeric(ours) {
 		return points

@@ -8,6 +8,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 // Warnings says where a plan's figures and tables may mislead their reader. It needs no results.
@@ -34,6 +35,12 @@ func Warnings(p *run.Plan) (warnings []string) {
 					"and not their value; sweep plain numbers, or write the formula without x", spec.X))
 			}
 		}
+		for k, series := range spec.Published {
+			if s.mistakesFractionsForPositions(series.Points) {
+				add(fmt.Sprintf("%s.published.%d.points", key, k), "on an axis of percentages, a point's x is a position (0, 1, 2, and so on) "+
+					"and not a fraction; use positions, or sweep plain numbers")
+			}
+		}
 	}
 	for _, section := range []string{"figures", "tables"} {
 		for _, text := range r.describeOutdatedLabels(section, labelsOf(d, section)) {
@@ -42,6 +49,17 @@ func Warnings(p *run.Plan) (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// mistakesFractionsForPositions reports whether a published point's x is one of the axis's percentages, such as 0.3 for 30%.
+// That is right only if the figure's author swept plain numbers.
+func (s *sketch) mistakesFractionsForPositions(points [][]float64) bool {
+	if s.spec.Kind != "xy" || sweep.IsNumeric(listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, nil)) {
+		return false
+	}
+	return slices.ContainsFunc(points, func(point []float64) bool {
+		return point[0] > 0 && point[0] < 1 && slices.Contains(s.fractionsOfTicks(), point[0])
+	})
 }
 
 // labelsOf returns the distinct labels of a definition's figures or tables.
