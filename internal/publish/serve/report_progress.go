@@ -47,7 +47,7 @@ func (p *preparedReport) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case <-giveUp:
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.Header().Set("Cache-Control", "no-store")
-		w.Header().Set("Refresh", "1")
+		w.Header().Set("Content-Security-Policy", reportPolicy) // for the inline script
 		_ = progressPage.Execute(w, map[string]any{"Header": web.Header("/", "Report"), "Progress": p.progress()})
 	case <-job.done:
 		report(job.dir).ServeHTTP(w, r)
@@ -83,6 +83,7 @@ func (p *preparedReport) run(job *preparation) {
 	close(job.done)
 }
 
+// progressPage reloads itself with a script, because Chromium doesn't reload on a Refresh header if the URL has a fragment.
 var progressPage = template.Must(template.New("").Parse(`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -91,6 +92,7 @@ var progressPage = template.Must(template.New("").Parse(`<!doctype html>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="/style.css">
 <script type="module" src="/js/theme.js"></script>
+<script>setTimeout(() => location.reload(), 1000)</script>
 {{.Header}}
 <main class="home">
 <h1>Drawing the report</h1>
@@ -100,6 +102,7 @@ var progressPage = template.Must(template.New("").Parse(`<!doctype html>
 </label></p>
 <p>The report is drawn from cached and committed results, so no trials have to run. It will open here when it's ready,
 and you can use the other pages in the meantime.</p>
+<noscript><p>Without JavaScript, you have to reload this page yourself.</p></noscript>
 </main>
 </html>
 `))

@@ -40,7 +40,8 @@ func TestReportShowsProgressWhileItIsDrawn(t *testing.T) {
 		for _, page := range []string{"", "index.html", "swim2002/fig3a.html"} {
 			answer := get(page)
 			assert.Contains(t, answer.Body.String(), "3 of 40 pages")
-			assert.Equal(t, "1", answer.Header().Get("Refresh"))
+			assert.Contains(t, answer.Body.String(), "location.reload()")
+			assert.Contains(t, answer.Header().Get("Content-Security-Policy"), "'unsafe-inline'")
 		}
 		assert.Equal(t, "the real plot.svg", get("plot.svg").Body.String())
 		time.Sleep(time.Second)
