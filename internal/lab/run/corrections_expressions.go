@@ -77,6 +77,7 @@ var boundedOperand = regexp.MustCompile(`/|\bfraction\(|[-+]\s*[\d.]|\b[\d.]+%?\
 func hasBoundedSum(p *Plan) bool {
 	const noAxis = "*"
 	return slices.ContainsFunc(listExpressionsAcross(p.Definition, noAxis), func(source string) bool {
-		return strings.ContainsAny(nameForm.ReplaceAllString(source, ""), "+-") && boundedOperand.MatchString(source)
+		isSum := strings.ContainsAny(nameForm.ReplaceAllString(source, ""), "+-")
+		return isSum && (boundedOperand.MatchString(source) || strings.Contains(source, "abs("))
 	})
 }
