@@ -48,7 +48,7 @@ func (u *Publisher) isInReport(plans []*run.Plan) bool {
 }
 
 // shownFiles match the files below the root that the overview shows or depends on, other than definitions and results.
-var shownFiles = []string{"*.md", "docs/*.md", "experiments/*/README.md", "paper/figures/*", literature.Dir + "/*"}
+var shownFiles = []string{"*.md", "docs/*.md", "experiments/*/README.md", "paper/figures/*", "paper/paper.pdf", literature.Dir + "/*"}
 
 // reportOptions returns the options for a report that is written for the entries that aren't aside.
 //
