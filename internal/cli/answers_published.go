@@ -75,12 +75,8 @@ func (s *session) printSources(w io.Writer, asked []define.PublishedResult, name
 	for _, result := range asked {
 		for i, id := range result.Experiments {
 			p := plans[slices.Index(addresses(plans), id)]
-			outcome, err := s.evaluate(p)
-			if err != nil {
-				return err
-			}
 			page := publish.PageID(p.Definition)
-			for _, plot := range publish.DrawnPlots(outcome, result.Item) {
+			for _, plot := range publish.PlotsInReport(s.report, p.Definition, result.Item) {
 				fmt.Fprintln(w, "Plot:", s.reportFile(page+"/"+plot+".svg"))
 			}
 			if i == 0 && !slices.Contains(pages, page) { // Each of its pages shows the whole result.

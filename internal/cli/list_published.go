@@ -105,10 +105,6 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 // lacksDataset reports whether a missing dataset keeps one of the experiments from running at all.
 func lacksDataset(l *lab.Lab, definitions []*define.Definition, experiments []string) bool {
 	return slices.ContainsFunc(definitions, func(d *define.Definition) bool {
-		if !slices.Contains(experiments, d.Address()) {
-			return false
-		}
-		size, err := l.Size(d) // An override for the user's experiments needn't fit a built-in one.
-		return err == nil && size.Unavailable == size.Cells
+		return slices.Contains(experiments, d.Address()) && l.LacksData(d)
 	})
 }

@@ -17,7 +17,7 @@ import (
 // expressions, the figures' styles and what was published.
 func (l *Lab) check(d *define.Definition) error {
 	c := &define.Checker{Definition: d}
-	if lock, err := l.Lock(); err == nil && !d.Superseded() { // who needs the lock complains of it
+	if lock, err := l.LockOf(d); err == nil && !d.Superseded() { // who needs the lock complains of it
 		entry, _ := lock.Experiment(d.ID)
 		c.Want(d.Version >= entry.Version, "version", "%d is lower than version %d, which %s records; restore that version, or use a higher one if the experiment has changed",
 			d.Version, entry.Version, lockfile.Path)

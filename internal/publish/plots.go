@@ -36,20 +36,8 @@ var plotName = strings.NewReplacer("Figure ", "fig", "(", "", ")", "")
 
 // PlotsInReport returns the file names of a scorecard item's plots on an experiment's page in the report in dir, without
 // their extension.
-func PlotsInReport(dir string, d *define.Definition, item string) []string {
-	return findPlots(report.ListFigures(dir, PageID(d)), d, item)
-}
-
-// DrawnPlots returns the file names of a scorecard item's plots that were drawn, without their extension.
-func DrawnPlots(o *figures.Outcome, item string) (plots []string) {
-	var names []string
-	for _, f := range o.Figures {
-		names = append(names, f.Name)
-	}
-	return findPlots(names, o.Plan.Definition, item)
-}
-
-func findPlots(names []string, d *define.Definition, item string) (plots []string) {
+func PlotsInReport(dir string, d *define.Definition, item string) (plots []string) {
+	names := report.ListFigures(dir, PageID(d))
 	for _, prefix := range plotPrefixes(d)[item] {
 		if name := report.FindPlot(names, prefix); name != "" {
 			plots = append(plots, name)

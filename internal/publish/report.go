@@ -11,12 +11,17 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
-	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
 // WriteReport draws the pages of the experiments that ran, and updates the index. The index lists the other experiments
 // with their known outcomes, and only links to pages that are up to date. It returns what it had to leave out, and why.
 func (u *Publisher) WriteReport(plans []*run.Plan, claims []judge.Claim) (leftOut []string, err error) {
+	if u.Definitions == nil && u.isInReport(plans) {
+		return nil, nil
+	}
+	if err := u.readDefinitions(); err != nil {
+		return nil, err
+	}
 	ran, plain := definitionsOf(plans), u.Lab.Unchanged()
 	others := slices.DeleteFunc(lab.Current(u.Definitions), func(d *define.Definition) bool {
 		return d.Control() != nil || hasAddressOf(ran, d)
@@ -36,8 +41,7 @@ func (u *Publisher) WriteReport(plans []*run.Plan, claims []judge.Claim) (leftOu
 		entries = append(entries, entry{definition: d, stamp: known[i].Inputs.Digest, aside: true})
 		claims = append(claims, known[i].Claims...)
 	}
-	problems, err := u.writeSite(entries, claims, claimsAsWritten(plain, plans, claims))
-	return append(leftOut, problems...), err
+	return u.writeSite(entries, claims, claimsAsWritten(plain, plans, claims), leftOut)
 }
 
 // hasAddressOf compares addresses rather than pointers, because --set measure runs a copy of a definition.
@@ -70,11 +74,11 @@ func (u *Publisher) CompleteReport(extra []string) (leftOut []string, err error)
 	for i := range entries {
 		entries[i].aside = true
 	}
-	problems, err := u.writeSite(entries, claims, claims)
-	return append(leftOut, problems...), err
+	return u.writeSite(entries, claims, claims, leftOut)
 }
 
-func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim) (leftOut []string, err error) {
+// writeSite returns leftOut with whatever else it had to leave out.
+func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim, leftOut []string) (_ []string, err error) {
 	site := siteWith(u.Lab, entries, claims, asWritten)
 	site.Origin, site.Profile, site.Progress = originOfReport(asWritten), string(u.Lab.Profile), u.Progress
 	if u.Lab.Results != filepath.Join(u.Lab.Root, run.DefaultResults) {
@@ -92,7 +96,11 @@ func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim) 
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
 	site.PaperPDF, _ = os.ReadFile(filepath.Join(u.Lab.Root, "paper", "paper.pdf")) // Without a paper, the report has no link to it.
-	return leftOut, site.Write(u.Report, report.Options{AssetsDir: u.Assets, KeepUnlisted: !u.Prune}, u.Evaluate)
+	options := u.reportOptions(entries, site.commit)
+	if len(leftOut) > 0 { // The next run must come across the same problems, so that it reports them too.
+		options.MadeOf = ""
+	}
+	return leftOut, site.Write(u.Report, options, u.Evaluate)
 }
 
 // claimsAsWritten replaces the claims of plans that were changed for this call by those of their
