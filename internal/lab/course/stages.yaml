@@ -312,7 +312,7 @@
   title: Tolerate slow members
   ours: {<<: *suspecting, fixed_suspicion_timeout: 6s, lifeguard: {lha_suspicion: true, lha_probe: true, buddy: true}}
   scenes:
-    - story: For the last 22 s, the messages of member 4 of 6 wait in its queues, while its timers keep firing.
+    - story: From 3 s on, for 30 s, the messages of member 4 of 6 wait in its queues, while its timers keep firing.
       members: 6
       duration: 25s
       network: *network

@@ -134,7 +134,10 @@ func (r *Removals) recordChange(e *scenario.Event) {
 	}
 	if since := max(r.calm, entry.added); removed && entry.listed && r.running[e.Observer] && !r.running[e.Subject] && e.At > since {
 		in := r.simple
-		if in.crashes == 0 || since > r.calm { // the others may no longer probe a member that comes back from old news
+		// A design that counts its tombstones still waits for confirmations in a cluster that has shrunk, although it
+		// would expect none in a new cluster of that size.
+		hasShrunk := in.members < min(len(r.entries), rules.MinTolerant)
+		if in.crashes == 0 || hasShrunk || since > r.calm { // the others may no longer probe a member that comes back from old news
 			// A smaller cluster could be faster, because Lifeguard expects no confirmations there.
 			in.members = max(len(r.entries), rules.MinTolerant)
 			in.crashes = in.members - 1

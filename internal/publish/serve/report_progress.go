@@ -2,8 +2,10 @@ package serve
 
 import (
 	"html/template"
+	"log"
 	"net/http"
 	"path"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"time"
@@ -67,7 +69,7 @@ func (p *preparedReport) joinPreparation() *preparation {
 
 func (p *preparedReport) run(job *preparation) {
 	began := time.Now()
-	job.dir = p.prepare()
+	job.dir = p.prepareOrLog()
 	forget := func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -106,3 +108,14 @@ and you can use the other pages in the meantime.</p>
 </main>
 </html>
 `))
+
+// prepareOrLog keeps a panic from ending the server, because net/http recovers only in a request's own goroutine.
+// After a panic there is no directory, so the browser is told that there is no report.
+func (p *preparedReport) prepareOrLog() (dir string) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			log.Printf("can't draw the report: %v\n%s", problem, debug.Stack())
+		}
+	}()
+	return p.prepare()
+}
