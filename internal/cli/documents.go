@@ -24,8 +24,9 @@ func (s *session) explainDocuments(why *cobra.Command) *cobra.Command {
 	why.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document selects."
 	explainExperiment := why.RunE
 	why.RunE = func(cmd *cobra.Command, args []string) error {
-		if folder := path.Dir(args[0]); path.Ext(args[0]) == "" && folder != "." && !strings.HasPrefix(folder, "paper") {
-			return explainExperiment(cmd, args) // This saves reading the definitions twice for most names.
+		folder, extension := path.Dir(args[0]), path.Ext(args[0])
+		if extension == ".yaml" || extension == ".yml" || extension == "" && folder != "." && !strings.HasPrefix(folder, "paper") {
+			return explainExperiment(cmd, args) // Only a document needs all definitions to be read.
 		}
 		l, definitions, err := s.open()
 		if err != nil {

@@ -1,9 +1,6 @@
 package cli
 
 import (
-	"bytes"
-	"io/fs"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -48,17 +45,11 @@ func discoverForOverview(l *lab.Lab) ([]*define.Definition, error) {
 	return l.DiscoverNamed(append(wanted, findMentioned(l.Root, all)...))
 }
 
-// findMentioned returns the first of the IDs that each text in paper/ has, as part of the name of a value or a file.
+// findMentioned returns the first of the IDs that each document has, as part of the name of a value or a file.
 func findMentioned(root string, ids []string) (found []string) {
-	top, _ := fs.Glob(os.DirFS(root), "paper/*") // The patterns are valid.
-	below, _ := fs.Glob(os.DirFS(root), "paper/*/*")
-	for _, file := range slices.Concat(top, below) {
-		if !slices.Contains([]string{".typ", ".tex", ".md"}, path.Ext(file)) || path.Dir(file) == "paper/tables" {
-			continue
-		}
-		text, _ := fs.ReadFile(os.DirFS(root), file) // A file that can't be read is no document.
+	for _, document := range publish.FindDocuments(root) {
 		if at := slices.IndexFunc(ids, func(id string) bool {
-			return bytes.Contains(text, []byte(id+".")) || bytes.Contains(text, []byte(strings.ReplaceAll(id, "/", "-")))
+			return document.Mentions(id+".") || document.Mentions(strings.ReplaceAll(id, "/", "-"))
 		}); at >= 0 {
 			found = append(found, ids[at])
 		}

@@ -2,12 +2,7 @@ package cli
 
 import (
 	"errors"
-	"io/fs"
-	"os"
-	"path"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -19,7 +14,8 @@ import (
 // definitions that it read, and the chosen ones. It chooses nothing if the names can only be resolved with all definitions,
 // because one of them is a document or is unknown.
 func chooseNamed(l *lab.Lab, names []string) (read, chosen []*define.Definition, err error) {
-	if len(names) == 0 || slices.ContainsFunc(names, func(name string) bool { return mayBeDocument(l.Root, name) }) {
+	// A document takes precedence over a published result of the same name, so we have to rule it out first.
+	if len(names) == 0 || slices.ContainsFunc(publish.FindDocuments(l.Root), func(d publish.Document) bool { return slices.ContainsFunc(names, d.IsCalled) }) {
 		return nil, nil, nil
 	}
 	if read, err = l.DiscoverNamed(names); err == nil {
@@ -29,15 +25,6 @@ func chooseNamed(l *lab.Lab, names []string) (read, chosen []*define.Definition,
 		return nil, nil, nil
 	}
 	return read, chosen, err
-}
-
-// mayBeDocument reports whether a file in paper/ has this name. A document takes precedence over a published result of the
-// same name, so we have to rule it out. Finding the actual documents means parsing them, which is much slower.
-func mayBeDocument(root, name string) bool {
-	top, _ := fs.Glob(os.DirFS(root), "paper/*") // The patterns are valid.
-	below, _ := fs.Glob(os.DirFS(root), "paper/*/*")
-	stem := path.Base(filepath.ToSlash(name)) + "."
-	return slices.ContainsFunc(slices.Concat(top, below), func(file string) bool { return strings.HasPrefix(path.Base(file), stem) })
 }
 
 // listForAnswer returns the definitions that the printed answer of a run can depend on. They are all of them if the

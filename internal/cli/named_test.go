@@ -106,6 +106,7 @@ func TestACommandReadsOnlyTheDefinitionsThatItNames(t *testing.T) {
 				"export dice/plain": {"dice/plain.yaml"},
 				"export dice/fig1":  {"dice/first.yaml", "dice/second.yaml"},
 				"export coins/...":  {"coins/toss.yaml"},
+				"why t.yaml":        {"t.yaml"},
 				"why dice/plain":    {"dice/plain.yaml"},
 			} {
 				read, _ := executeCounting(t, exitOK, command)

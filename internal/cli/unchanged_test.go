@@ -3,6 +3,7 @@ package cli
 import (
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -93,9 +94,20 @@ func TestARepeatedRunNoticesWhatElseHasChanged(t *testing.T) {
 func TestARunThatWritesTheOverviewReportsABrokenDefinitionAsBadInput(t *testing.T) {
 	enterPlace(t, "in a clone")
 	executeCounting(t, exitOK, "run dice/plain")
+	executeCounting(t, exitOK, "claims coins/toss --results unrun")
 	writeHere(t, "experiments/coins/broken.yaml", "title: [")
 	executeCounting(t, exitBadInput, "run dice/plain")
 
 	executeCounting(t, exitBadInput, "run dice/plain --set trials=7 --results fresh")
 	assert.NoDirExists(t, "fresh", "the error comes before the first trial")
+
+	listTrials := func() []string {
+		files, err := filepath.Glob("unrun/[0-9a-f][0-9a-f]/*")
+		require.NoError(t, err)
+		return files
+	}
+	executeCounting(t, exitBadInput, "run coins/toss --results unrun")
+	assert.Empty(t, listTrials(), "that also holds if an earlier command has found that the experiment hasn't run")
+	executeCounting(t, exitOK, "export coins/toss --results unrun")
+	assert.NotEmpty(t, listTrials())
 }

@@ -151,9 +151,11 @@ func (l *Lab) Verdicts(p *run.Plan, evidence *judge.Evidence) (Verdicts, error) 
 	return v, err
 }
 
-// HasVerdicts reports whether an earlier command has evaluated the plan with the same trials as the cache has now.
+// HasVerdicts reports whether an earlier command has evaluated the plan with the same trials as the cache has now, and
+// found none missing. A command such as `repro claims` also records that an experiment hasn't run.
 func (l *Lab) HasVerdicts(p *run.Plan) bool {
-	return l.readVerdicts(p.Definition).Inputs.Digest == l.Stamp(p)
+	v := l.readVerdicts(p.Definition)
+	return v.Inputs.Digest == l.Stamp(p) && v.Size.Pending == 0
 }
 
 // verdictsOf is [Lab.Verdicts] for one who has no plan. It makes one only if it must judge.

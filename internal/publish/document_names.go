@@ -11,8 +11,8 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
 
-// isCalled reports whether an argument is the document's name, or the name or path of its source or PDF.
-func (d Document) isCalled(name string) bool {
+// IsCalled reports whether an argument is the document's name, or the name or path of its source or PDF.
+func (d Document) IsCalled(name string) bool {
 	name = path.Clean(filepath.ToSlash(name))
 	return slices.ContainsFunc([]string{d.File, d.PDF(), strings.TrimSuffix(d.PDF(), ".pdf")}, func(file string) bool {
 		return strings.HasSuffix("/"+file, "/"+name)
@@ -26,7 +26,7 @@ func FindDocument(l *lab.Lab, definitions []*define.Definition, name string) (*D
 	if _, err := lab.Match(definitions, name); err == nil || namesExperiments(listIDs(l, definitions), name) {
 		return nil, nil
 	}
-	isOther := func(d Document) bool { return !d.isCalled(name) }
+	isOther := func(d Document) bool { return !d.IsCalled(name) }
 	own := FindDocuments(l.Root)
 	found := slices.DeleteFunc(slices.Clone(own), isOther)
 	if len(found) == 0 && path.Clean(name) == "paper" {
@@ -194,6 +194,6 @@ func (d Document) mayUseBuiltIn(l *lab.Lab, definitions []*define.Definition) bo
 		})
 	}
 	return slices.ContainsFunc(listIDs(l, nil), func(id string) bool {
-		return d.mentions(path.Dir(id)+"/") || d.mentions(path.Dir(id)+"-") || isQuoted(id)
+		return d.Mentions(path.Dir(id)+"/") || d.Mentions(path.Dir(id)+"-") || isQuoted(id)
 	})
 }

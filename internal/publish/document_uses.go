@@ -30,7 +30,7 @@ func (d Document) FindExperiments(definitions []*define.Definition) []*define.De
 			u.addWord(m[1], m[2] != "", m[3] != "")
 		}
 		// A document may use only some functions of a template that it imports.
-		if part.readsScorecard() && !d.mentions(`import "`+path.Base(part.file)+`"`) {
+		if part.readsScorecard() && !d.Mentions(`import "`+path.Base(part.file)+`"`) {
 			u.addWhere(func(e *define.Definition) bool { return len(e.Scorecard) > 0 && d.IsIn(e.Root()) })
 		}
 	}

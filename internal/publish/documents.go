@@ -101,8 +101,8 @@ func (s *sourceFile) listWords() [][]string {
 	return s.words
 }
 
-// mentions reports whether any of the document's parts contains a text.
-func (d Document) mentions(text string) bool {
+// Mentions reports whether any of the document's parts contains a text.
+func (d Document) Mentions(text string) bool {
 	return slices.ContainsFunc(d.parts, func(part *sourceFile) bool { return strings.Contains(part.text, text) })
 }
 

@@ -80,6 +80,8 @@ func (u *Publisher) CompleteReport(extra []string) (leftOut []string, err error)
 // writeSite returns leftOut with whatever else it had to leave out.
 func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim, leftOut []string) (_ []string, err error) {
 	site := siteWith(u.Lab, entries, claims, asWritten)
+	// The checksum comes before the files are read below. If one changes meanwhile, the next run then sees a difference.
+	options := u.reportOptions(entries, site.commit)
 	site.Origin, site.Profile, site.Progress = originOfReport(asWritten), string(u.Lab.Profile), u.Progress
 	if u.Lab.Results != filepath.Join(u.Lab.Root, run.DefaultResults) {
 		site.Pending.Results, _ = filepath.Abs(u.Lab.Results) // Without it, the default applies.
@@ -96,7 +98,6 @@ func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim, 
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
 	site.PaperPDF, _ = os.ReadFile(filepath.Join(u.Lab.Root, "paper", "paper.pdf")) // Without a paper, the report has no link to it.
-	options := u.reportOptions(entries, site.commit)
 	if len(leftOut) > 0 { // The next run must come across the same problems, so that it reports them too.
 		options.MadeOf = ""
 	}

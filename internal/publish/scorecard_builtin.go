@@ -50,7 +50,7 @@ func findRelatedBuiltIn(l *lab.Lab, definitions []*define.Definition) ([]*define
 	if l.Swimlab == "" || len(builtIn) == 0 {
 		return nil, nil
 	}
-	all, _ := l.BuiltInScored() // Choosing the built-in experiment has already read these files.
+	all, _ := l.BuiltInScored() // These files parse, because they have been compared with the embedded ones.
 	related := slices.DeleteFunc(scorecard.Related(builtIn, all), func(d *define.Definition) bool {
 		return slices.ContainsFunc(definitions, func(own *define.Definition) bool { return own.ID == d.ID })
 	})
