@@ -35,10 +35,11 @@ type Application interface {
 	Merge(state []byte, join bool)
 }
 
-// Broadcast queues an application message for gossip, to be sent as many times as a membership
-// update. Recipients don't forward it automatically (see [Application]). If key isn't empty, the
-// message replaces any queued broadcast with the same key. A member that has no peers discards the
-// message.
+// Broadcast queues an application message for gossip. It is sent as many times as a membership
+// update, except that Protocol.RetransmitMinMembers doesn't apply, so by default it is sent half as
+// often below ten members. Recipients don't forward it automatically (see [Application]). If key
+// isn't empty, the message replaces any queued broadcast with the same key. A member that has no
+// peers discards the message.
 //
 // Broadcast requires the [Plain] family. The message must be small enough for memberlist to forward
 // in one UDP packet: 1,395 bytes by default, or less with encryption or a label. Broadcast returns

@@ -3,6 +3,7 @@ package live
 import (
 	"bytes"
 	"context"
+	"math"
 	"net/netip"
 	"slices"
 	"time"
@@ -74,8 +75,11 @@ func (m *Member) challenge(kind swim.Kind, a *wire.Alive, addr netip.AddrPort, n
 	}
 	// The second try has an address and no name, because a peer that gets a cut name doesn't look the address up.
 	form := pingForm{withAddress: unanswered%2 == 1, withName: unanswered%4 != 1 && !m.returning.isRetrying(addr)}
+	if unanswered == 0 && m.allowance.coversNames != nil && !m.allowance.coversNames() {
+		form.withName = false // A peer that requires the name gets it with the third try.
+	}
 	m.body = m.appendChallenge(m.body[:0], &c, a.Node, form)
-	if m.affords(len(m.body), len((&wire.Ping{SeqNo: c.seq, Node: a.Node}).Append(nil))) {
+	if m.affords(len(m.body), len(m.appendChallenge(nil, &c, a.Node, pingForm{}))) {
 		m.sendChallenge(c)
 	}
 }
@@ -166,6 +170,9 @@ type allowance struct {
 	// work keeps a long list from holding up the member. It counts pings without their sender's name and address,
 	// because a member with a long name would otherwise verify fewer peers.
 	work int
+	// coversNames reports whether bytes is enough to name this member in every ping that a list calls for. If it isn't,
+	// first pings leave the name out, so that more peers get one. It is nil unless a list is being read.
+	coversNames func() bool
 }
 
 const (
@@ -186,12 +193,36 @@ func (m *Member) allowRequested(received int) {
 
 // affords says whether a message of some size may be sent to an address that has not acked, and counts it.
 func (m *Member) affords(size, work int) bool {
-	left := allowance{bytes: m.allowance.bytes - size, work: m.allowance.work - work}
-	if left.bytes < 0 || left.work < 0 {
+	if !m.allowance.spend(size, work) {
 		m.stats.refused[guard.TooMany]++ // not logged: an honest list with many new members exceeds it, too
 		return false
 	}
-	m.allowance = left
+	return true
+}
+
+// spend deducts a message from the allowance, or returns false if it doesn't fit.
+func (a *allowance) spend(size, work int) bool {
+	if size > a.bytes || work > a.work {
+		return false
+	}
+	a.bytes, a.work = a.bytes-size, a.work-work
+	return true
+}
+
+// affordsNamedPings reports whether the allowance has the bytes for a named ping to each peer in a list that
+// isn't in the group, or to as many of them as the limit on work allows. It spends nothing.
+func (m *Member) affordsNamedPings(p *wire.PushPull) bool {
+	left, c := m.allowance, claim{seq: math.MaxUint32}
+	for row := range p.Rows() {
+		if id, known := m.dir.find(row.Name); row.State != wire.StateAlive || known && m.node.Lookup(id).State.InGroup() {
+			continue
+		}
+		c.alive = (&wire.Alive{Incarnation: row.Incarnation, Node: row.Name, Addr: row.Addr, Meta: row.Meta, Vsn: row.Vsn}).Append(c.alive[:0])
+		work := len(m.appendChallenge(nil, &c, row.Name, pingForm{}))
+		if !left.spend(len(m.appendChallenge(nil, &c, row.Name, pingForm{withName: true})), work) {
+			return work > left.work
+		}
+	}
 	return true
 }
 

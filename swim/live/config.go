@@ -157,7 +157,8 @@ type Config struct {
 	Compress bool
 	// PacketBytes is the largest datagram sent, 1,400 in memberlist. Longer
 	// ones are cut up on their way in most networks, and lost with any of the pieces.
-	// The member's name, address and tags or metadata must fit in one.
+	// The member's name, address and tags or metadata should fit in one, or the member can't refute a suspicion by
+	// gossip. If they don't, Start logs a warning, and SetTags and SetMeta return an error.
 	PacketBytes int
 	// StreamTimeout is how long a whole exchange over a stream may take.
 	StreamTimeout time.Duration

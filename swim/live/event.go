@@ -33,7 +33,8 @@ const (
 	Refuted
 	// ProbeFailed: this member's probe of Member got no answer.
 	ProbeFailed
-	// NameConflict: another at Addr calls itself Member. The event comes at most once a second for each name.
+	// NameConflict: another at Addr calls itself Member. The event comes at most once a second for each name,
+	// and 16 times a second for all names together. [Subscription.Dropped] counts those above the second limit.
 	NameConflict
 	// Late: this member was woken later than it asked for, by Delay.
 	Late
@@ -194,8 +195,14 @@ type Subscription struct {
 }
 
 // Dropped is how many events found no room in C: the member does not wait for its
-// subscribers.
+// subscribers. It also counts the [NameConflict] events that exceeded their overall limit.
 func (s *Subscription) Dropped() uint64 { return s.dropped.Load() }
+
+// countDropped counts an event that the subscriber doesn't get. The caller must hold the member's lock.
+func (s *Subscription) countDropped() {
+	s.dropped.Add(1)
+	s.m.stats.eventsDropped++
+}
 
 // Close ends the subscription.
 func (s *Subscription) Close() {
@@ -241,8 +248,7 @@ func (m *Member) publish(e Event, now time.Duration) {
 		select {
 		case s.c <- e:
 		default:
-			s.dropped.Add(1)
-			m.stats.eventsDropped++
+			s.countDropped()
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -18,13 +17,11 @@ import (
 // DefaultPort is the port of an address that has none: memberlist's.
 const DefaultPort = 7946
 
-// JoinError says why no address could be joined. If Join gave up because its context ended, the error
+// JoinError says why no address could be joined. If Join gave up because its context ended, each address's error
 // also wraps the context's error.
 type JoinError struct {
 	// Failed are the addresses in the order given.
 	Failed []AddressError
-
-	ctxErr error
 }
 
 // AddressError is what went wrong with one address, the last time it was tried.
@@ -52,14 +49,11 @@ func (e *JoinError) Error() string {
 	return "live: no member could be joined: " + strings.Join(parts, "; ")
 }
 
-// Unwrap gives the errors of the addresses, and then that of the context, if it ended.
+// Unwrap gives the errors of the addresses.
 func (e *JoinError) Unwrap() []error {
 	errs := make([]error, len(e.Failed))
 	for i := range e.Failed {
 		errs[i] = &e.Failed[i]
-	}
-	if e.ctxErr != nil {
-		errs = append(errs, e.ctxErr)
 	}
 	return errs
 }
@@ -74,8 +68,8 @@ func (e *JoinError) Unwrap() []error {
 // If none answers, all are tried again, less and less often, until ctx is done or all fail for a reason that no waiting
 // repairs: other keys or none, another label, versions of another family, a state that is too large, another refusal,
 // or a malformed address. What went wrong with each is then a [JoinError]. memberlist rejects another label by closing
-// the connection without an answer, so Join gives up on any peer that waits for a request and then closes. It keeps trying
-// one that closes by itself, as most proxies do while nothing runs behind them.
+// the connection without an answer, as do a proxy without a backend and a member that is busy or has left. After such
+// a close, Join opens up to six short connections to test whether the label was the reason, and keeps trying if it wasn't.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
@@ -122,13 +116,21 @@ func (m *Member) Join(ctx context.Context, addresses ...string) (int, error) {
 			break
 		}
 	}
-	if endedBy(ctx) == nil {
-		return 0, &JoinError{Failed: failed, ctxErr: ctx.Err()}
-	}
 	for i := range failed {
-		failed[i].Err = errEnded
+		failed[i].Err = withContextError(ctx, failed[i].Err)
 	}
 	return 0, &JoinError{Failed: failed}
+}
+
+// withContextError returns the error to report for an address whose last try failed with err.
+func withContextError(ctx context.Context, err error) error {
+	switch {
+	case endedBy(ctx) != nil:
+		return errEnded
+	case ctx.Err() == nil || errors.Is(err, ctx.Err()):
+		return err
+	}
+	return fmt.Errorf("%w (gave up: %w)", err, ctx.Err())
 }
 
 // joinGrace is how long Join waits for the other addresses after the first answer.
@@ -315,33 +317,14 @@ func (r *joinRound) joinHost(ctx context.Context, address string) error {
 func (r *joinRound) joinAddress(ctx context.Context, to netip.AddrPort, connected func()) error {
 	ctx, cancel := context.WithTimeout(ctx, r.m.cfg.StreamTimeout)
 	defer cancel()
-	began := time.Now()
 	err := r.m.exchange(ctx, to, &r.own, r.why, connected)
 	switch {
 	case err == nil:
 		r.answered()
-	case r.why == joining && errors.Is(err, errClosedUnanswered) && r.m.closesOnEveryRequest(ctx, to, time.Since(began)):
+	case r.why == joining && errors.Is(err, errClosedUnanswered) && r.m.rejectsLabel(ctx, to):
 		return lasting{err}
 	}
 	return err
-}
-
-// closesOnEveryRequest reports whether a peer that closed a connection without an answer, after the given time,
-// rejects whatever this member sends. memberlist does that if the labels differ. Two other peers also close without
-// an answer, and Join must keep trying them. A proxy with nothing behind it closes after about the same time even if
-// we send nothing. A member that is too busy for another push/pull still answers a ping.
-func (m *Member) closesOnEveryRequest(ctx context.Context, to netip.AddrPort, closedAfter time.Duration) bool {
-	const margin = 300 * time.Millisecond
-	var pingErr error
-	_ = m.connect(ctx, to, func(l *link) error {
-		_ = l.SetReadDeadline(time.Now().Add(2*closedAfter + margin))
-		if _, err := l.Read(make([]byte, 1)); errors.Is(err, os.ErrDeadlineExceeded) {
-			_ = l.SetReadDeadline(time.Time{}) // The context ends the wait.
-			_, pingErr = m.askOn(ctx, l, (&wire.Ping{}).Append(nil))
-		}
-		return nil
-	})
-	return errors.Is(pingErr, errClosedUnanswered)
 }
 
 // attempt takes one step towards an address in its turn, and notes the address as open if ctx cuts the step short.

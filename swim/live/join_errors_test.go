@@ -2,10 +2,13 @@ package live_test
 
 import (
 	"context"
+	"io"
+	"math/rand/v2"
 	"net"
 	"net/netip"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -45,7 +48,13 @@ func TestJoinRetriesUntilItsContextEndsAndWrapsThatError(t *testing.T) {
 			time.AfterFunc(time.Minute, cancel)
 			_, err = w.members[0].Join(ctx, address)
 			assert.ErrorIs(w, err, context.Canceled, address)
-			assert.IsType(w, &live.JoinError{}, err)
+			var failed *live.JoinError
+			require.ErrorAs(w, err, &failed)
+			require.Len(w, failed.Unwrap(), 1)
+			assert.IsType(w, &live.AddressError{}, failed.Unwrap()[0])
+			assert.ErrorIs(w, failed.Failed[0].Err, context.Canceled, address)
+			// The conversion compiles only while Failed is the sole field, which unkeyed literals rely on.
+			assert.Equal(w, *failed, live.JoinError(struct{ Failed []live.AddressError }{failed.Failed}))
 		})
 	}
 }
@@ -68,36 +77,80 @@ func (w *world) serveWith(handle func(net.Conn)) (addr netip.AddrPort, stop func
 	}
 }
 
-// memberlist reads a connection's label, and closes it without an answer if that differs from its own.
-func TestJoinGivesUpOnAPeerThatClosesOnEveryRequest(t *testing.T) {
-	inWorld(t, 1, nil, func(w *world) {
-		addr, stop := w.serveWith(func(conn net.Conn) { _, _ = conn.Read(make([]byte, 1)) })
+// joinMock has a member with a label join a mock peer, for at most ten minutes.
+func joinMock(t *testing.T, label string, handle func(net.Conn)) (err error) {
+	inWorld(t, 1, func(c *live.Config) { c.Label = label }, func(w *world) {
+		addr, stop := w.serveWith(handle)
 		defer stop()
-		_, err := w.members[0].Join(within(w.T, time.Minute), addr.String())
-		assert.ErrorContains(w, err, "(tried once): closed without an answer, as memberlist does if the labels differ")
-		assert.NotErrorIs(w, err, context.DeadlineExceeded)
+		_, err = w.members[0].Join(within(w.T, 10*time.Minute), addr.String())
 	})
+	return err
+}
+
+// rejectLabel closes a connection once it has read the label, as memberlist does if that differs from its own.
+func rejectLabel(conn net.Conn) {
+	b := make([]byte, 1)
+	if _, err := conn.Read(b); err != nil || wire.Type(b[0]) != wire.TypeHasLabel {
+		return
+	}
+	if _, err := conn.Read(b); err == nil {
+		_, _ = io.CopyN(io.Discard, conn, int64(b[0]))
+	}
+}
+
+// discardFor reads from a connection for some time, as a proxy's kernel does while the proxy dials its backend.
+func discardFor(conn net.Conn, d time.Duration) {
+	_ = conn.SetReadDeadline(time.Now().Add(d))
+	_, _ = io.Copy(io.Discard, conn)
+}
+
+func TestJoinGivesUpOnAPeerThatRejectsItsLabel(t *testing.T) {
+	for _, label := range []string{"", "blue"} {
+		err := joinMock(t, label, rejectLabel)
+		assert.ErrorContains(t, err, "(tried once): closed without an answer, as memberlist does if the labels differ")
+		assert.NotErrorIs(t, err, context.DeadlineExceeded)
+	}
 }
 
 func TestJoinKeepsTryingPeersThatCloseForOtherReasons(t *testing.T) {
-	env, err := wire.NewEnvelope(wire.Options{})
-	require.NoError(t, err)
-	for name, handle := range map[string]func(net.Conn){
-		"proxy without a backend":       func(net.Conn) {},
-		"proxy whose backend times out": func(net.Conn) { time.Sleep(time.Second) },
-		"busy member": func(conn net.Conn) {
-			if in, err := env.ReadRequest(conn); err == nil && in.Type == wire.TypePing {
-				_, _ = conn.Write((&wire.Ack{}).Append(nil))
-			}
-		},
-	} {
-		inWorld(t, 1, nil, func(w *world) {
-			addr, stop := w.serveWith(handle)
-			defer stop()
-			_, err := w.members[0].Join(within(w.T, time.Minute), addr.String())
-			assert.ErrorIs(w, err, context.DeadlineExceeded, name)
-		})
+	for _, label := range []string{"", "blue"} {
+		env, err := wire.NewEnvelope(wire.Options{Label: label})
+		require.NoError(t, err)
+		var connections atomic.Uint64
+		for name, handle := range map[string]func(net.Conn){
+			"proxy without a backend":              func(net.Conn) {},
+			"proxy whose backend times out":        func(conn net.Conn) { discardFor(conn, time.Second) },
+			"proxy that waits for the first bytes": func(conn net.Conn) { _, _ = conn.Read(make([]byte, 4096)) },
+			"proxy that waits for a TLS header":    func(conn net.Conn) { _, _ = io.ReadAtLeast(conn, make([]byte, 4096), 5) },
+			"proxy whose closing time varies": func(conn net.Conn) {
+				rng := rand.New(rand.NewPCG(connections.Add(1), 1))
+				discardFor(conn, time.Duration(rng.ExpFloat64()*float64(300*time.Millisecond)))
+			},
+			"member that has left and answers nothing": func(conn net.Conn) { _, _ = env.ReadRequest(conn) },
+			"busy member": func(conn net.Conn) {
+				if in, err := env.ReadRequest(conn); err == nil && in.Type == wire.TypePing {
+					_, _ = conn.Write((&wire.Ack{}).Append(nil))
+				}
+			},
+		} {
+			assert.ErrorIs(t, joinMock(t, label, handle), context.DeadlineExceeded, "%s, label %q", name, label)
+		}
 	}
+}
+
+func TestJoinKeepsTryingAPeerThatClosesAndThenRefusesConnections(t *testing.T) {
+	inWorld(t, 1, nil, func(w *world) {
+		host := w.net.Listen()
+		go func() {
+			conn, err := host.Accept()
+			_ = host.Close()
+			if err == nil {
+				_ = conn.Close()
+			}
+		}()
+		_, err := w.members[0].Join(within(w.T, time.Minute), host.Addr().String())
+		assert.ErrorIs(w, err, context.DeadlineExceeded)
+	})
 }
 
 func TestJoinWaitsForASeedThatHasLeftAndRestarts(t *testing.T) {

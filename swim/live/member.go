@@ -6,7 +6,6 @@ import (
 	crand "crypto/rand"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"log/slog"
 	"maps"
 	"math/rand/v2"
@@ -122,8 +121,8 @@ type Member struct {
 	standing standing
 	serf     *serf.Node // nil in the plain family
 
-	limits    struct{ relays, otherGroups, sizes guard.Rate }
-	conflicts map[swim.ID]time.Duration // when NameConflict was last published for each name
+	limits    struct{ relays, conflicts, otherGroups, sizes guard.Rate }
+	conflicts map[swim.ID]time.Duration // when NameConflict was last due for each name
 	trimAt    time.Duration             // when unused memory is next given back
 	stats     stats
 	subs      []*Subscription
@@ -197,6 +196,7 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.closed, m.close = context.WithCancel(context.Background())
 	m.unblocked.L = &m.mu
 	m.limits.relays, m.limits.otherGroups, m.limits.sizes = guard.PerSecond(cfg.Limits.Relays), guard.PerSecond(1), guard.PerSecond(1)
+	m.limits.conflicts = guard.PerSecond(maxConflictEvents)
 	m.trusts = cfg.Trusting || cfg.Keys != nil && !cfg.AcceptPlain
 	m.rng = rand.New(rand.NewPCG(seeds(cfg.Seed)))
 	m.seqBase = m.rng.Uint32()
@@ -222,9 +222,6 @@ func newMember(cfg Config, transport Transport, env *wire.Envelope, writer *wire
 	m.cfg.Protocol.PacketBytes = cfg.PacketBytes - env.Overhead() - compoundBytes
 	m.cfg.Protocol.ReapAfter = cmp.Or(cfg.Protocol.ReapAfter, reapAfter)
 	m.cfg.Protocol.PingerClears = cfg.Protocol.PingerClears || cfg.Visitor // nobody refutes what a visitor keeps to itself
-	if err := m.checkRoomToRefute(); err != nil {
-		return nil, fmt.Errorf("live: %s: %w", cfg.Name, err)
-	}
 	m.node = swim.NewNode(self, &m.cfg.Protocol, &swim.DenseTable{}, m.rng)
 	m.policy.Policy = lifeguard.New(m.cfg.Protocol, cfg.Lifeguard)
 	watch := swim.Policy{Name: "live", ProbeEnded: func(r swim.ProbeResult) { m.policy.last = r }}
@@ -252,6 +249,9 @@ func (m *Member) begin() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.logStart()
+	if err := m.checkRoomToRefute(); err != nil { // The member still runs, because push/pulls carry its entry.
+		m.log.Warn(eventLines[TooLarge].message, "error", err)
+	}
 	m.node.Restore(m.cfg.Incarnation)
 	// The member begins in the middle of a period in which it had nobody to probe. So members that are started together
 	// do not probe together, and gossip does not wait for the first probe.

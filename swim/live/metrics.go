@@ -157,7 +157,7 @@ func (m *Member) WriteMetrics(w io.Writer) error {
 	for r := 1; r < len(s.unread); r++ {
 		x.value(label("reason", wire.Reason(r).String()), float64(s.unread[r]))
 	}
-	x.counter("events_dropped_total", "Events dropped because a subscriber's buffer was full.", s.eventsDropped)
+	x.counter("events_dropped_total", "Events dropped because a subscriber's buffer was full, or name conflicts exceeded their rate limit.", s.eventsDropped)
 
 	x.counter("queries_total", "Serf queries received.", queries.Queries)
 	x.counter("query_responses_total", "Query responses and acks sent.", queries.Responses)

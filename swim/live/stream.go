@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"sync"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
@@ -147,9 +148,6 @@ func (m *Member) answerStream(in *wire.Incoming) []byte {
 	defer m.mu.Unlock()
 	switch in.Type {
 	case wire.TypePing:
-		if len(in.Ping.Node) == 0 && m.node.Stopped() { // The asker would take silence for another label; see closesOnEveryRequest.
-			return refusalOf(errEnded)
-		}
 		if len(in.Ping.Node) > 0 && string(in.Ping.Node) != m.cfg.Name || m.node.Stopped() {
 			m.refuseAbout(guard.NotForUs, in.Ping.Node)
 			return nil
@@ -226,6 +224,9 @@ func (m *Member) merge(p *wire.PushPull, via origin, now time.Duration) error {
 	if err := m.keepApart(p, now); err != nil {
 		return err
 	}
+	// Most lists have no new peer, so the second pass over the rows waits until a ping needs its result.
+	m.allowance.coversNames = sync.OnceValue(func() bool { return m.affordsNamedPings(p) })
+	defer func() { m.allowance.coversNames = nil }()
 	var odd error
 	good, rows := 0, 0
 	for row := range p.Rows() {

@@ -196,15 +196,25 @@ func (m *Member) mayMove(e swim.Entry, p *peer, now time.Duration) bool {
 		e.State == swim.Faulty && m.cfg.ReclaimAfter > 0 && now-p.since >= m.cfg.ReclaimAfter
 }
 
+// maxConflictEvents is how many NameConflict events are published per second for all names together.
+const maxConflictEvents = 16
+
 // reportConflict counts an update that claims a member's name for another address, and publishes NameConflict.
-// Peers can repeat the conflicting update without limit, so each name gets at most one event per second. A limit that
-// all names shared would let one conflict hide another.
+// Peers can repeat the conflicting update without limit, so each name gets at most one event per second, which keeps
+// one conflict from hiding another. One forged list can claim every name, so there is an overall limit too. Events
+// above it count as dropped, which tells subscribers that they have missed a name.
 func (m *Member) reportConflict(id swim.ID, addr netip.AddrPort, now time.Duration) {
 	m.stats.refused[guard.Conflict]++ // the event has its own line in the log
 	if last, wasReported := m.conflicts[id]; wasReported && now-last < time.Second {
 		return
 	}
 	m.conflicts[id] = now
+	if !m.limits.conflicts.Take(now) {
+		for _, s := range m.subs {
+			s.countDropped()
+		}
+		return
+	}
 	m.publish(Event{Kind: NameConflict, Member: string(m.dir.name(id)), Addr: addr}, now)
 }
 

@@ -1,11 +1,13 @@
 package live_test
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"net/netip"
+	"slices"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"testing"
 	"time"
 
@@ -67,6 +69,27 @@ func TestEachNameGetsOneConflictEventPerSecond(t *testing.T) {
 	})
 }
 
+func TestConflictsAboveTheOverallLimitCountAsDropped(t *testing.T) {
+	inWorld(t, 1, func(c *live.Config) { c.Family, c.Tags, c.Trusting = live.Plain, nil, true }, func(w *world) {
+		m, other := w.members[0], w.net.Listen()
+		var conflicting [][]byte
+		for i := range 20 {
+			w.gossipTo(m, other, aliveAt(w.net.Listen().Addr(), fmt.Sprint("p", i), 1, ""))
+			conflicting = append(conflicting, aliveAt(other.Addr(), fmt.Sprint("p", i), 1, ""))
+		}
+		events := m.Subscribe(256)
+		w.gossipTo(m, other, conflicting...)
+		w.gossipTo(m, other, conflicting...)
+		assert.Equal(w, slices.Repeat([]live.EventKind{live.NameConflict}, 16), kindsOf(events))
+		assert.EqualValues(w, 4, events.Dropped())
+		assert.EqualValues(w, 4, m.Status().EventsDropped)
+
+		time.Sleep(time.Second)
+		w.gossipTo(m, other, conflicting[19])
+		assert.Contains(w, kindsOf(events), live.NameConflict)
+	})
+}
+
 func TestMetadataIsEitherRejectedOrGossiped(t *testing.T) {
 	for _, keys := range []*wire.Keyring{nil, ringOf(t, keyOf(1))} {
 		edit := func(c *live.Config) { c.Family, c.Tags, c.PacketBytes, c.Keys = live.Plain, nil, 512, keys }
@@ -86,18 +109,29 @@ func TestMetadataIsEitherRejectedOrGossiped(t *testing.T) {
 	}
 }
 
-func TestStartRejectsAMemberThatCouldNotGossip(t *testing.T) {
-	for want, edit := range map[string]func(*live.Config){
-		"don't fit in a UDP packet": func(c *live.Config) { c.PacketBytes, c.Tags = 512, map[string]string{"k": strings.Repeat("v", 480)} },
-		"shorten them by":           func(c *live.Config) { c.PacketBytes, c.Name = 256, strings.Repeat("n", live.MaxName) },
-		"Keys is an empty keyring":  func(c *live.Config) { c.Keys = &wire.Keyring{} },
-	} {
-		cfg := live.LAN("m")
-		cfg.Transport = new(live.Network).Listen()
-		edit(&cfg)
-		_, err := live.Start(cfg)
-		assert.ErrorContains(t, err, want)
-	}
+func TestStartWarnsOfAnEntryThatDoesNotFitInAPacket(t *testing.T) {
+	tags := map[string]string{"k": strings.Repeat("v", 480)}
+	log := &journal{}
+	inWorld(t, 1, func(c *live.Config) { c.PacketBytes, c.Tags, c.Log = 512, tags, log.logger() }, func(w *world) {
+		time.Sleep(time.Second)
+		lines := log.find("state or message too large", "level", "WARN")
+		require.Len(w, lines, 1)
+		assert.Contains(w, lines[0]["error"], "raise PacketBytes from 512 to ")
+		assert.ErrorContains(w, w.members[0].SetTags(tags), "don't fit in a UDP packet")
+
+		joiner := w.start()
+		_, err := joiner.Join(w.Context(), w.members[0].Addr().String())
+		require.NoError(w, err)
+		seen, _ := joiner.Lookup("m0")
+		assert.Equal(w, tags, seen.Tags)
+	})
+}
+
+func TestStartRejectsAnEmptyKeyring(t *testing.T) {
+	cfg := live.LAN("m")
+	cfg.Transport, cfg.Keys = new(live.Network).Listen(), &wire.Keyring{}
+	_, err := live.Start(cfg)
+	assert.ErrorContains(t, err, "Keys is an empty keyring")
 }
 
 func TestZeroKeyringWorksOnceItHasAKey(t *testing.T) {
@@ -119,22 +153,30 @@ func TestFindSaysThatThePlainFamilyHasNoCoordinates(t *testing.T) {
 	})
 }
 
-// tally is a transport that counts what a member sends, and delivers none of it.
-type tally struct {
+// packetSink is a transport that keeps the packets that a member sends, and delivers none of them.
+type packetSink struct {
 	live.Transport
-	packets, bytes atomic.Int64
+	mu      sync.Mutex
+	packets [][]byte
 }
 
-func (c *tally) WritePacket(p []byte, _ netip.AddrPort) error {
-	c.packets.Add(1)
-	c.bytes.Add(int64(len(p)))
+func (r *packetSink) WritePacket(p []byte, _ netip.AddrPort) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.packets = append(r.packets, slices.Clone(p))
 	return nil
 }
 
-// pushList sends a member with the given name a list of 300 new peers. It returns the
-// number of pings that this triggered, their bytes, and the bytes of the request.
-func pushList(t *testing.T, name string, options wire.Options) (pings, sent, received int64) {
-	const peers = 300
+func (r *packetSink) take() (packets [][]byte) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	packets, r.packets = r.packets, nil
+	return packets
+}
+
+// pushList sends a member with the given name the same list of new peers three times. It returns the pings that
+// each time triggered, and the size of the request.
+func pushList(t *testing.T, name string, peers int, options wire.Options) (pings [3][][]byte, received int) {
 	list := (&wire.PushPullHeader{Nodes: peers}).Append(nil)
 	for i := range peers {
 		addr := netip.AddrPortFrom(netip.AddrFrom4([4]byte{10, 1, byte(i >> 8), byte(i)}), live.DefaultPort)
@@ -145,27 +187,46 @@ func pushList(t *testing.T, name string, options wire.Options) (pings, sent, rec
 	require.NoError(t, err)
 	request, err := env.AppendRequest(nil, list)
 	require.NoError(t, err)
-	var counted tally
-	inWorld(t, 1, func(c *live.Config) { counted.Transport, c.Transport, c.Name = c.Transport, &counted, name }, func(w *world) {
-		conn, err := w.net.Listen().Dial(w.Context(), w.members[0].Addr())
-		require.NoError(w, err)
-		_, err = conn.Write(request)
-		require.NoError(w, err)
-		_, _ = io.Copy(io.Discard, conn)
-		time.Sleep(time.Second)
+	var sent packetSink
+	inWorld(t, 1, func(c *live.Config) { sent.Transport, c.Transport, c.Name = c.Transport, &sent, name }, func(w *world) {
+		for i := range pings {
+			conn, err := w.net.Listen().Dial(w.Context(), w.members[0].Addr())
+			require.NoError(w, err)
+			_, err = conn.Write(request)
+			require.NoError(w, err)
+			_, _ = io.Copy(io.Discard, conn)
+			time.Sleep(time.Second)
+			pings[i] = sent.take()
+		}
 	})
-	return counted.packets.Load(), counted.bytes.Load(), int64(len(request))
+	return pings, len(request)
 }
 
 func TestLongOwnNameDoesNotReduceThePeersThatAListVerifies(t *testing.T) {
 	for _, name := range []string{"m", strings.Repeat("m", 26), strings.Repeat("m", live.MaxName)} {
-		pings, _, _ := pushList(t, name, wire.Options{})
-		assert.EqualValues(t, 300, pings, "with a name of %d bytes", len(name))
+		pings, _ := pushList(t, name, 300, wire.Options{})
+		require.Len(t, pings[0], 300, "with a name of %d bytes", len(name))
+		assert.Contains(t, string(pings[0][299]), "SourceNode")
+
+		pings, received := pushList(t, name, 300, wire.Options{Compress: true})
+		anonymous := (&wire.Ping{SeqNo: 1 << 31, Node: []byte("consul-client-eu-west-0000")}).Append(nil)
+		assert.Len(t, pings[0], received/len(anonymous), "compressed, with a name of %d bytes", len(name))
 	}
 }
 
 func TestCompressedListTriggersNoMoreBytesThanItHas(t *testing.T) {
-	pings, sent, received := pushList(t, strings.Repeat("m", 26), wire.Options{Compress: true})
-	assert.Positive(t, pings)
-	assert.LessOrEqual(t, sent, received)
+	pings, received := pushList(t, strings.Repeat("m", 26), 300, wire.Options{Compress: true})
+	for _, try := range pings {
+		assert.NotEmpty(t, try)
+		assert.LessOrEqual(t, len(bytes.Join(try, nil)), received)
+	}
+}
+
+// memberlist with RequireNodeNames acks only a ping that names its sender.
+func TestCompressedListNamesTheSenderAtOnceOrInTheThirdTry(t *testing.T) {
+	for peers, try := range map[int]int{1: 0, 300: 2} {
+		pings, _ := pushList(t, "own-name", peers, wire.Options{Compress: true})
+		require.NotEmpty(t, pings[try])
+		assert.Contains(t, string(pings[try][0]), "own-name", "with %d peers", peers)
+	}
 }
