@@ -38,7 +38,17 @@ func (p *process) NotifyUpdate(n *memberlist.Node) { p.NotifyJoin(n) }
 func (p *process) NotifyLeave(n *memberlist.Node)  { p.note(n.Name, netip.AddrPort{}) }
 
 func startLiveProcess(p *process, seed uint64) member {
+	return startConfigured(p, seed, live.LAN(p.name))
+}
+
+// startWithoutSmallClusterRules starts a swim/live member that gossips as the lan preset does.
+func startWithoutSmallClusterRules(p *process, seed uint64) member {
 	c := live.LAN(p.name)
+	c.Protocol.RetransmitMinMembers, c.Protocol.NoGossipToLeft = 0, false
+	return startConfigured(p, seed, c)
+}
+
+func startConfigured(p *process, seed uint64, c live.Config) member {
 	c.Family, c.Transport, c.Seed = live.Plain, p.host, seed
 	m, err := live.Start(c)
 	assert.NoError(p.fleet.t, err)

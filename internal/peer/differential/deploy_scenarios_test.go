@@ -3,6 +3,7 @@ package differential
 import (
 	"fmt"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 )
@@ -13,14 +14,14 @@ type scenario struct {
 	play func(*fleet)
 }
 
-var scenarios = []scenario{
+var deploys = []scenario{
 	{"Replacement", replaceAll},
 	{"Restart, same address", restartAll(true)},
 	{"Restart, new address", restartAll(false)},
 	{"Scale down and up", scaleDownAndUp},
-	{"30% loss", losePackets(30)},
-	{"60% loss", losePackets(60)},
 }
+
+var scenarios = slices.Concat(deploys, []scenario{{"30% loss", losePackets(30)}, {"60% loss", losePackets(60)}})
 
 // aftermath is how long a deploy is watched after its last step. It gives every member time for a periodic push/pull.
 const aftermath = time.Minute

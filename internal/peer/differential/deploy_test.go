@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"net/netip"
+	"slices"
 	"testing"
 	"time"
 
@@ -102,7 +103,8 @@ func printRow(s scenario, members int, a, b sample) {
 }
 
 // The short version runs every scenario with eight members. The full run's ratio at that size is about a seventh.
-// The bound of a half is loose, because memberlist has no seed, so it catches only a large regression.
+// The bound of a half is loose, because memberlist has no seed, and 60% loss dominates the totals, so it catches
+// only a large regression under loss. TestDeploysMissFewUpdates checks the deploys.
 func TestDeploysAndLoss(t *testing.T) {
 	if *isFullBenchmark {
 		runFullBenchmark(t)
@@ -119,6 +121,28 @@ func TestDeploysAndLoss(t *testing.T) {
 	}
 	assert.Positive(t, liveSum.seconds, "no update spreads instantly")
 	assert.Less(t, liveSum.seconds, memberlistSum.seconds/2)
+}
+
+// medianOfDeploys adds up the totals of all deploy scenarios for each of ten seeds, with eight members, and returns the
+// median. A mean would be flaky, because seeds don't fix the order of goroutines, and one missed update can add a minute.
+func medianOfDeploys(t *testing.T, lib library) float64 {
+	const members, firstSeed, runs = 8, 1, 10
+	sums := make([]float64, runs)
+	for _, s := range deploys {
+		for i, r := range takeSample(t, lib, members, s, firstSeed, runs) {
+			sums[i] += r.total()
+		}
+	}
+	slices.Sort(sums)
+	t.Logf("sums in seconds: %.1f", sums)
+	return sums[runs/2]
+}
+
+// The bound was chosen after measuring medians of about 7 s with the rules for small clusters, and 20 s without them.
+func TestDeploysMissFewUpdates(t *testing.T) {
+	const boundSeconds = 10.0
+	assert.Less(t, medianOfDeploys(t, startLiveProcess), boundSeconds)
+	assert.Greater(t, medianOfDeploys(t, startWithoutSmallClusterRules), boundSeconds, "the bound must notice if the rules are off")
 }
 
 // One of three members vanishes from a list for 6 s, and another stays on it for 3 s after its departure.
