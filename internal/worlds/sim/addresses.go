@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -22,12 +23,14 @@ type address uint32
 type move struct {
 	at      time.Duration
 	address address
-	held    map[uint32]address // the address that each member has for it
+	// held is the address that each member has for it. Unlike in memberlist, that outlasts the holder's own restart,
+	// because forgetting it would change the results of released trials.
+	held map[uint32]address
 }
 
 func (c *Cluster) moveToNewAddress(id uint32) {
 	if c.moved == nil {
-		c.moved, c.addresses = map[uint32]*move{}, map[uint32][]address{}
+		c.moved, c.addresses = make([]*move, len(c.members)), map[uint32][]address{}
 	}
 	if c.moved[id] == nil {
 		c.moved[id] = &move{held: map[uint32]address{}}
@@ -38,17 +41,25 @@ func (c *Cluster) moveToNewAddress(id uint32) {
 	moved.held[id] = moved.address
 }
 
+// moveOf returns a member's latest move, or nil. It runs for every update that is written or read, so it avoids a map.
+func (c *Cluster) moveOf(id uint32) *move {
+	if uint64(id) >= uint64(len(c.moved)) { // Nobody has moved yet, or the ID is scenario.Nobody.
+		return nil
+	}
+	return c.moved[id]
+}
+
 const toFormerAddress = "sent to its former address"
 
 // outdated says whether a message was on its way when its receiver moved, or answers one that was.
 func (c *Cluster) outdated(s *slot, to uint32) bool {
-	moved := c.moved[to]
+	moved := c.moveOf(to)
 	return moved != nil && s.asked < moved.at
 }
 
 // misses says whether a message goes to an address at which its receiver is no longer.
 func (c *Cluster) misses(s *slot, to uint32) bool {
-	moved := c.moved[to]
+	moved := c.moveOf(to)
 	if moved == nil {
 		return false
 	}
@@ -68,7 +79,7 @@ func (c *Cluster) writeAddresses(slot uint32) {
 	s, named := &c.slots[slot], c.addresses[slot][:0]
 	for _, u := range s.message.Updates {
 		var a address
-		if moved := c.moved[uint32(u.Member)]; moved != nil {
+		if moved := c.moveOf(uint32(u.Member)); moved != nil {
 			a = moved.held[s.from]
 		}
 		named = append(named, a)
@@ -82,35 +93,89 @@ type nameClaim struct {
 	address address
 }
 
+// claimAt returns a message's update i with the address that it names.
+func claimAt(m *swim.Message, named []address, i int) nameClaim {
+	if i >= len(named) { // A message from before the first move has no notes.
+		return nameClaim{update: m.Updates[i]}
+	}
+	return nameClaim{m.Updates[i], named[i]}
+}
+
+// namesOtherAddress reports whether an update calls a member alive at another address than the reader has for it.
+func (c *Cluster) namesOtherAddress(reader uint32, claim nameClaim) bool {
+	subject := uint32(claim.update.Member)
+	moved := c.moveOf(subject)
+	return moved != nil && claim.update.State == swim.Alive && subject != reader && claim.address != moved.held[reader]
+}
+
+// readAfterMove hands a message to its reader in a cluster in which a member has moved. It may replace the updates.
+func (c *Cluster) readAfterMove(reader, slot uint32) {
+	s, m, named := &c.slots[slot], &c.members[reader], c.addresses[slot]
+	if m.swim().layers != nil && isPacket(s.message.Kind) && c.erasesTombstone(reader, &s.message, named) {
+		c.readBehindLayers(reader, s, named)
+		return
+	}
+	claim := c.readAddresses(reader, s.from, &s.message, named)
+	m.node.Handle(m.time(c.now), s.from, &s.message, &c.out)
+	if claim != nil {
+		c.acceptClaim(reader, s, claim)
+	}
+}
+
+// isPacket reports whether messages of a kind pass through the Receive hooks of layers, which lists don't.
+func isPacket(k swim.Kind) bool {
+	return k == swim.Ping || k == swim.PingReq || k == swim.Ack || k == swim.Nack || k == swim.Gossip
+}
+
+// erasesTombstone reports whether a message would make its reader forget a member's old process.
+func (c *Cluster) erasesTombstone(reader uint32, m *swim.Message, named []address) bool {
+	for i := range m.Updates {
+		if claim := claimAt(m, named, i); c.namesOtherAddress(reader, claim) && c.isFree(reader, claim) && c.isOutranked(reader, claim.update) {
+			return true
+		}
+	}
+	return false
+}
+
+// readBehindLayers reads a packet's addresses only when the reader's layers pass the packet on. If a layer dropped it
+// after the reader had forgotten the old process, any news about that process could revive the member.
+func (c *Cluster) readBehindLayers(reader uint32, s *slot, named []address) {
+	m, attached := &c.members[reader], shell.AttachmentOf(&s.message)
+	updates, named := slices.Clone(s.message.Updates), slices.Clone(named) // A layer may hold the packet until its slot is reused.
+	m.swim().layers.Receive(swim.Packet{Peer: swim.ID(s.from), Message: s.message}, attached.OnMessage(), func(p swim.Packet) {
+		p.Updates = updates
+		shell.Attach(&p.Message, attached)
+		c.readAddresses(reader, uint32(p.Peer), &p.Message, named) // Only the claims in lists are postponed.
+		m.swim().Node.Handle(m.time(c.now), p.Peer, &p.Message, &c.out.Output)
+	})
+}
+
 // readAddresses has a reader accept the new addresses in a message, and replaces the message's updates with those whose
-// address it doesn't reject.
+// address it doesn't reject. It copies the updates only if it rejects one.
 //
 // If the sender asks for the reader's list and claims its own name, that claim is returned for [Cluster.acceptClaim].
 // memberlist answers before it merges, so the sender must find the record of its old process in the answer, and refute it.
-func (c *Cluster) readAddresses(reader, slot uint32) (postponed *nameClaim) {
-	if c.moved == nil {
-		return nil
-	}
-	s, named := &c.slots[slot], c.addresses[slot]
-	asksForList := s.message.Kind == swim.Join || s.message.Kind == swim.PushPull
-	var accepted []swim.Update
-	for i, u := range s.message.Updates {
-		claim := nameClaim{update: u}
-		if i < len(named) { // A message from before the first move has no notes.
-			claim.address = named[i]
-		}
-		switch moved := c.moved[uint32(u.Member)]; {
-		case moved == nil || u.State != swim.Alive || uint32(u.Member) == reader || claim.address == moved.held[reader]:
+func (c *Cluster) readAddresses(reader, from uint32, m *swim.Message, named []address) (postponed *nameClaim) {
+	asksForList := m.Kind == swim.Join || m.Kind == swim.PushPull
+	accepted, hasRejected := m.Updates, false
+	for i, u := range m.Updates {
+		switch claim := claimAt(m, named, i); {
+		case !c.namesOtherAddress(reader, claim):
 		case !c.isFree(reader, claim):
+			if !hasRejected { // Clipping makes append copy, so the message stays whole for its other readers.
+				accepted, hasRejected = slices.Clip(accepted[:i]), true
+			}
 			continue
-		case asksForList && uint32(u.Member) == s.from && c.isOutranked(reader, u):
+		case asksForList && uint32(u.Member) == from && c.isOutranked(reader, u):
 			postponed = &nameClaim{u, claim.address}
 		default:
 			c.takeAddress(reader, claim)
 		}
-		accepted = append(accepted, u)
+		if hasRejected {
+			accepted = append(accepted, u)
+		}
 	}
-	s.message.Updates = accepted
+	m.Updates = accepted
 	return postponed
 }
 

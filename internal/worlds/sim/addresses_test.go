@@ -94,3 +94,57 @@ func TestContactListsAMovedMemberAndTellsItOfItsDeparture(t *testing.T) {
 	require.Greater(t, len(concluded), 2)
 	assert.Equal(t, []scenario.Kind{scenario.Joined, scenario.Refuted}, concluded[:2])
 }
+
+func TestNameIsClaimedOnlyWhenLayersPassThePacketOn(t *testing.T) {
+	addLayer(t, "holds", func(env *swim.Env) swim.Layer {
+		return swim.Layer{Receive: func(p swim.Packet, next func(swim.Packet)) {
+			if p.Peer == 3 {
+				env.AfterFunc(time.Millisecond, func() { next(p) })
+			} else {
+				next(p)
+			}
+		}}
+	})
+	k := newAddressStage(t, "leave")
+	k.layered = true
+	k.addLayers(0, []scenario.Layer{{Name: "holds"}})
+	k.moveToNewAddress(3)
+
+	k.handle(0, k.writeAlive(3, 0))
+	assert.Equal(t, swim.Left, k.node(0).Lookup(3).State)
+	assert.Zero(t, k.moved[3].held[0])
+
+	k.handle(0, k.writeAlive(1, 0)) // This news of the old process reuses the claim's slot.
+	assert.Equal(t, swim.Left, k.node(0).Lookup(3).State)
+
+	k.scenario.Run.Duration += 2 * time.Millisecond
+	require.NoError(t, k.run(t.Context()))
+	assert.Equal(t, swim.Alive, k.node(0).Lookup(3).State)
+	assert.Equal(t, address(1), k.moved[3].held[0])
+}
+
+func TestLayerThatDoesNothingChangesNoRollout(t *testing.T) {
+	addLayer(t, "nothing", passAll)
+	const rollout = `
+system: {protocol: swim, preset: lan, members: 12}
+network: {latency: 300us}
+faults: [` + overlappingRollout + `]
+run: {duration: 60s}
+measure: [agreement, absence_s, messages_sent]`
+	for seed := range uint64(3) {
+		assert.Equal(t, mustRun(t, specOf(t, seed, rollout)).Samples, mustRun(t, specOf(t, seed, rollout, `system: {layers: [nothing]}`)).Samples)
+	}
+}
+
+func TestUpdatesAreCopiedOnlyIfAnAddressIsRejected(t *testing.T) {
+	k := newAddressStage(t, "crash")
+	k.faultySince = map[[2]uint32]time.Duration{{0, 3}: k.now}
+	k.moveToNewAddress(3)
+	updates := []swim.Update{{Member: 1, State: swim.Alive}, {Member: 3, State: swim.Alive}, {Member: 2, State: swim.Alive}}
+	m := &swim.Message{Kind: swim.Gossip, Updates: updates}
+	assert.Zero(t, testing.AllocsPerRun(10, func() { k.readAddresses(0, 1, m, []address{0, 0, 0}) }))
+
+	k.readAddresses(0, 1, m, []address{0, 1, 0})
+	assert.Equal(t, []swim.Update{updates[0], updates[2]}, m.Updates)
+	assert.Equal(t, swim.ID(3), updates[1].Member, "other readers still get the whole message")
+}

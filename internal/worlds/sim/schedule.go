@@ -29,7 +29,7 @@ func (c environment) Start(id, replaces uint32, how *scenario.RestartFault) bool
 
 func (c environment) Join(id, contact uint32) {
 	m := &c.members[id]
-	if moved := c.moved[contact]; moved != nil {
+	if moved := c.moveOf(contact); moved != nil {
 		moved.held[id] = moved.address // it is given the address
 	}
 	if contact != scenario.Nobody {

@@ -26,8 +26,8 @@ func (c *Cluster) watchForWarnings(spec trial.Spec) watcher {
 	}
 }
 
-// warnOfCollapse warns if at least half of the cluster has shut itself down. Half is enough, because the last member
-// has nobody to declare it dead, so a cluster of two can't lose more.
+// warnOfCollapse warns if at least half of the members that no fault stopped have shut themselves down. Half is enough,
+// because the last member has nobody to declare it dead, so a cluster of two can't lose more.
 func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
 	showsSize := func(metric string) bool {
 		return strings.HasPrefix(metric, "group_size") || strings.HasPrefix(metric, "processes") || strings.HasPrefix(metric, "standing")
@@ -46,9 +46,12 @@ func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
 	if shutDown == 0 || shutDown < running {
 		return nil
 	}
-	return []string{"at least half of the members shut themselves down after they were declared dead, so rates and counts describe " +
-		"what was left of the cluster. To see how many members remain, add processes_end to the measure list. " +
-		"To keep their processes running, set system.stop_when_excluded: false."}
+	warning := "at least half of the members that no fault stopped shut themselves down after they were declared dead, " +
+		"so rates and counts describe what was left of the cluster. To see how many members remain, add processes_end to the measure list."
+	if _, isSWIM := c.detector.(*swimProtocol); isSWIM { // Other protocols reject the key.
+		warning += " To keep their processes running, set system.stop_when_excluded: false."
+	}
+	return []string{warning}
 }
 
 // hasShutItselfDown reports whether a member has stopped although no fault crashed it or told it to leave.
@@ -62,8 +65,11 @@ const gossipPeriods = 3
 // joins follows the members that start during a trial.
 type joins struct {
 	*Cluster
-	// pending has the cause of each running member's start, until the member lists a member of the existing cluster.
+	// pending has the cause of each running member's start, until the existing cluster admits or rejects the member.
 	pending []*scenario.Cause
+	// startNumber orders the members by their latest start, even within one instant. It is 0 for a founder's first process.
+	startNumber []int
+	starts      int
 
 	count         int      // of those after the warm-up
 	throughJoiner bool     // a member's contact had yet to join the cluster itself
@@ -73,8 +79,8 @@ type joins struct {
 func (c *Cluster) watchJoins() *joins {
 	j := &joins{Cluster: c}
 	if slices.ContainsFunc(c.scenario.Faults, func(f scenario.Fault) bool { return f.Joiners() > 0 || f.Restart != nil }) {
-		j.pending = make([]*scenario.Cause, len(c.members))
-		c.log.ListenFor(scenario.Of(scenario.Started, scenario.Joined, scenario.Crashed, scenario.Stopped), j.applyEvent)
+		j.pending, j.startNumber = make([]*scenario.Cause, len(c.members)), make([]int, len(c.members))
+		c.log.ListenFor(scenario.Of(scenario.Started, scenario.Joined, scenario.Excluded, scenario.Crashed, scenario.Stopped), j.applyEvent)
 	}
 	return j
 }
@@ -82,6 +88,8 @@ func (c *Cluster) watchJoins() *joins {
 func (j *joins) applyEvent(e *scenario.Event) {
 	switch e.Kind {
 	case scenario.Started:
+		j.starts++
+		j.startNumber[e.Subject] = j.starts
 		if contact := e.Cause.Contact; contact != scenario.Nobody {
 			j.pending[e.Subject] = e.Cause
 			j.throughJoiner = j.throughJoiner || j.pending[contact] != nil
@@ -92,9 +100,11 @@ func (j *joins) applyEvent(e *scenario.Event) {
 	case scenario.Joined:
 		// A younger member proves nothing, because it may have joined through this one and share its isolation.
 		start := j.pending[e.Observer]
-		if start != nil && (e.Subject == start.Contact || j.log.Histories[e.Subject].Started <= j.log.Histories[e.Observer].Started) {
+		if start != nil && (e.Subject == start.Contact || j.startNumber[e.Subject] < j.startNumber[e.Observer]) {
 			j.pending[e.Observer] = nil
 		}
+	case scenario.Excluded: // A rejection is an answer too, so the member stays alone by the protocol's decision.
+		j.pending[e.Observer] = nil
 	case scenario.Crashed, scenario.Stopped:
 		j.endJoin(e.Subject)
 	}
@@ -112,7 +122,7 @@ func (j *joins) endJoin(id uint32) {
 		return
 	}
 	lostAt := contact.Gone
-	if moved := j.moved[start.Contact]; moved != nil && moved.held[id] != moved.address {
+	if moved := j.moveOf(start.Contact); moved != nil && moved.held[id] != moved.address {
 		lostAt = min(lostAt, moved.at)
 	}
 	if j.isOverdue(lostAt) {

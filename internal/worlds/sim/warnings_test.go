@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // countWarned returns in how many of ten trials a warning contains some text.
@@ -59,4 +62,50 @@ network: {latency: 500us, loss: 40%}
 faults: [{at: 3s, join: {members: 16, every: 2s, via: random}}]
 run: {duration: 100s}
 measure: [group_size_end]`))
+}
+
+func TestCollapseWarningFitsTheFaultsAndTheProtocol(t *testing.T) {
+	const mostCrash = `
+system: {protocol: swim, members: 10, protocol_period: 1s}
+network: {latency: 300us}
+faults: [{at: 5s, crash: {members: 8}}, {at: 60s, pause: {members: 1, for: 20s}}]
+run: {duration: 100s}
+measure: [false_detections]`
+	assert.Positive(t, countWarned(t, "half of the members that no fault stopped", mostCrash))
+	assert.Positive(t, countWarned(t, "stop_when_excluded", mostCrash))
+
+	spec := specOf(t, 1, mostCrash)
+	k := play(t, spec)
+	k.detector = struct{ scenario.Detector }{k.detector} // It now counts as another protocol.
+	warnings := k.warnOfCollapse(spec)
+	require.Len(t, warnings, 1)
+	assert.NotContains(t, warnings[0], "stop_when_excluded")
+}
+
+func TestMemberThatJoinsAStrandedOneAtTheSameInstantDoesNotHideIt(t *testing.T) {
+	assert.Equal(t, 10, countWarned(t, "never joined", `
+system: {protocol: swim, preset: lan, members: 3}
+network: {latency: 300us}
+faults: [{at: 5s, pause: {ids: [0], for: 10s}}, {at: 4s, restart: {ids: [1, 2], down: 2s}}, {at: 7s, crash: {ids: [0]}}]
+run: {duration: 60s}
+measure: [agreement]`))
+}
+
+func TestSimultaneousRestartsStrandNobody(t *testing.T) {
+	for _, restart := range []string{
+		`members: 4`, `members: 8`, `members: 4, same_name: true`, `members: 8, same_name: true`,
+		`members: 8, same_name: true, new_address: true, leave: true`,
+	} {
+		faults := `faults: [{at: 5s, restart: {down: 2s, ` + restart + `}}, {at: 20s, crash: {members: 4, overlap: true}}]`
+		assert.Zero(t, countWarned(t, "never joined", lan, deployed, `run: {duration: 40s}`, faults), restart)
+	}
+}
+
+func TestRejectedMemberIsNotStranded(t *testing.T) {
+	assert.Zero(t, countWarned(t, "never joined", `
+system: {protocol: swim, members: 4, stop_when_excluded: false}
+network: {latency: 300us}
+faults: [{at: 5s, restart: {ids: [3], down: 40s, same_name: true}}, {at: 100s, crash: {ids: [0]}}]
+run: {duration: 150s}
+measure: [agreement]`))
 }
