@@ -71,6 +71,8 @@ func (e *JoinError) Unwrap() []error {
 // the connection without an answer, as do a proxy without a backend and a member that is busy or has left. After such
 // a close, Join opens up to six short connections to test whether the label was the reason, and keeps trying if it wasn't.
 //
+// Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
+//
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
 // ctx ends, until another member answers there.

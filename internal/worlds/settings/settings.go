@@ -1,7 +1,7 @@
 // Package settings resolves a configuration to one flat list of settings, with presets and defaults expanded, under the
 // keys that an experiment definition uses. A definition written from that list runs the same trials.
 //
-// The values come from the decoders that the simulators use. No trial imports this package, so it is in no fingerprint.
+// The values come from the decoders that the simulators use. No trial imports this package, so editing it invalidates no cached trial.
 package settings
 
 import (
