@@ -186,6 +186,7 @@
   compared.map(n => n + (quotient: float(n.measured) / float(n.published))).filter(n => calc.abs(n.quotient - 1) > 0.25)
 }
 
+// Papers that import this template may use rule and largest-miss, although ours don't.
 // largest-miss describes the value that is furthest from the published one: "9.7× higher".
 #let largest-miss(paper, item) = {
   let quotients = misses(paper, item).map(n => n.quotient)
@@ -217,22 +218,23 @@
   let if-library(cell) = if libraries == () { () } else { (cell,) }
   let row(l) = (
     table.hline(stroke: 0.2pt + luma(190)),
-    [#strong(l.row.finding) (#l.title #l.item) \ #text(fill: luma(70), l.summary.metric)],
+    [#strong(l.row.finding) \ #text(fill: luma(70))[#emph[#l.title #l.item.] #l.summary.metric]],
     strong(l.row.holds), l.summary.published, l.summary.ours, if-library(l.row.library),
     [#strong(l.row.match)#l.row.footnotes #if l.row.miss != "" { linebreak() + text(fill: luma(70), l.row.miss) }],
   )
   small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
     ([finding and headline value], [holds?], [paper], [ours], ..if-library(libraries.join(", ")), [numbers match?]),
     lines.map(row),
-    columns: (1.2fr, auto, auto, auto, ..if-library(auto), 1fr),
+    columns: (1.45fr, auto, auto, auto, ..if-library(auto), 1fr),
     inset: (x: 4pt, y: 2.7pt),
     align: (left, left, right, right, ..if-library(right), left),
   )))
 }
 
 // side-by-side has a row for each (label, level), and for each (head, claim, decimals) the published
-// value and ours with its interval. The claim of a cell is named claim-level.
-#let side-by-side(rows, groups, caption: none, placement: auto) = {
+// value and ours with its interval. The claim of a cell is named claim-level. library adds rows for the authors' own code:
+// it is a heading followed by (label, claims), with a claim or none for each group.
+#let side-by-side(rows, groups, caption: none, placement: auto, library: ()) = {
   let cells(id, decimals) = if id not in values { (none, none, none) } else {
     let fixed(name) = {
       let (whole, ..fraction) = str(calc.round(float(field(id, name)), digits: decimals)).split(".")
@@ -241,10 +243,18 @@
     }
     (fixed("published"), fixed("measured"), if entry(id).low != "" { text(fill: luma(90), size: 0.9em, "[" + fixed("low") + ",\u{a0}" + fixed("high") + "]") })
   }
-  let experiments = groups.map(((_, claim, _)) => claim.split(".").first())
+  let library-rows = if library == () { () } else {
+    (
+      table.hline(stroke: 0.2pt),
+      table.cell(colspan: 1 + 4 * groups.len(), emph(library.first())),
+      library.slice(1).map(((label, ids)) => (label, ids.zip(groups).map(((id, (.., decimals))) => (none, cells(if id == none { "" } else { id }, decimals))))),
+    )
+  }
+  let ids = groups.map(((_, claim, _)) => claim) + library.slice(calc.min(1, library.len())).map(array.last).flatten()
+  let experiments = ids.filter(id => id != none).map(id => id.split(".").first())
   small(caption: with-source(caption, ..experiments), placement: placement, scope: "parent", ruled(
     (none, groups.map(((head, ..)) => (none, table.cell(colspan: 3, align: center + bottom, stroke: (bottom: 0.3pt), head))), none, groups.map(_ => (none, [paper], [ours], [95% CI]))).flatten(),
-    rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))),
+    rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))) + library-rows,
     columns: (auto,) + (1fr, auto, auto, auto) * groups.len(),
     align: (left,) + (left, right, right, left) * groups.len(),
     inset: (x, y) => (x: if calc.rem(x, 4) == 1 { 0pt } else { 2.5pt }, y: 2.2pt),

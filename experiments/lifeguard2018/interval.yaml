@@ -347,7 +347,7 @@ scorecard:
         - {name: Buddy System, claim: by-members-buddy, digits: 1}
         - {name: Lifeguard, claim: by-members-lifeguard, digits: 3}
     quantities:
-      - {name: "False positives relative to SWIM, at worst", claim: every-c, unit: "%", digits: 1, headline: true}
+      - {name: "False positives relative to SWIM (our worst case)", claim: every-c, unit: "%", digits: 1, headline: true}
       - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
       - {name: "Lifeguard's false positives with 4 slow members", claim: by-members-lifeguard, number: 2, unit: "1", digits: 2}
     library:
@@ -389,7 +389,7 @@ scorecard:
         - {name: "FP− as % of SWIM", claim: fpm, digits: 2}
     quantities:
       - {name: "False positives relative to SWIM", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
-      - {name: "SWIM's false positives reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2}
+      - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2}
     library:
       name: memberlist
       experiment: lifeguard2018/library

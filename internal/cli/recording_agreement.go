@@ -12,38 +12,44 @@ import (
 
 // These limits decide whether a new measurement agrees with a recording. They are wide because real code is noisy.
 //
-// False positives come in bursts, so a count varies far more than a Poisson count does. Its spread is roughly constant on a
+// False positives come in bursts, so a count of events varies far more than a Poisson count does. Its spread is roughly constant on a
 // square-root scale. We measured the six largest counts of lifeguard2018/library again, and the widest difference was 9
-// against 94, which is 6.7 on that scale. Large counts, such as messages, stayed within 6%.
+// against 94, which is 6.7 on that scale. Large counts, such as messages, stayed within 6%. Other small counts
+// get about three standard deviations of the difference between two Poisson counts.
 //
 // We also compared each trial of swimlab's recordings with another seed of the same configuration, which differs more than
-// a repetition does. The rule rejects 2.3% of those pairs, and 0.2% if it also knows the range of the other seeds.
+// a repetition does. The rule rejects 2.4% of those pairs, and 0.2% if it also knows the range of the other seeds.
 const (
-	countRootLimit  = 7.0
+	eventRootLimit  = 7.0
+	countRootLimit  = 2.0
 	countRatioLimit = 1.25
 	otherRatioLimit = 2.0
 )
 
-const agreementRule = "A value agrees if it is in the range of the recorded trials, or within a factor of two of the recorded value. " +
-	"Counts must instead be within 25%, or have totals whose square roots differ by at most 7, because rare events come in bursts."
+const agreementRule = "A value agrees if it is in the range of the recording's other seeds, or within a factor of two of the recorded value. " +
+	"Whole numbers must instead be within 25%, or have totals whose square roots differ by at most 2 (7 for events, which come in bursts)."
 
 // agreesWithRecording compares a metric's mean in the new trials with its mean in the recorded trials of the same seeds.
 // It can't compare them if either side has no value, which is normal for a metric that times a rare event.
-func agreesWithRecording(c run.Remeasured, metric string) (agrees, compared bool) {
+func agreesWithRecording(c run.Remeasured, metric, unit string) (agrees, compared bool) {
 	here, isMeasured := findMean(c.Measured, metric)
 	recorded, isRecorded := findMean(c.Recorded[:min(len(c.Recorded), len(c.Measured))], metric)
 	if !isMeasured || !isRecorded {
 		return false, false
 	}
-	if means := listTrialMeans(c.Recorded, metric); slices.Min(means) <= here && here <= slices.Max(means) {
+	// The trials that are being checked must not count, or a false value would widen the range that is to expose it.
+	if others := listTrialMeans(c.Recorded[len(c.Measured):], metric); others != nil && slices.Min(others) <= here && here <= slices.Max(others) {
 		return true, true
 	}
 	isWithin := func(limit float64) bool { return here/recorded >= 1/limit && here/recorded <= limit }
 	if !isCount(slices.Concat(c.Measured, c.Recorded), metric) {
 		return isWithin(otherRatioLimit), true
 	}
-	trials := float64(len(c.Measured))
-	return isWithin(countRatioLimit) || math.Abs(math.Sqrt(here*trials)-math.Sqrt(recorded*trials)) <= countRootLimit, true
+	trials, rootLimit := float64(len(c.Measured)), countRootLimit
+	if unit == "events" {
+		rootLimit = eventRootLimit
+	}
+	return isWithin(countRatioLimit) || math.Abs(math.Sqrt(here*trials)-math.Sqrt(recorded*trials)) <= rootLimit, true
 }
 
 func isCount(trials []trial.Observations, metric string) bool {
@@ -60,6 +66,6 @@ func concludeRecordingCheck(compared, differing int) string {
 	case differing == 0:
 		return "The recording agrees with these measurements (" + number.Counted(compared, "value") + " compared)."
 	}
-	return fmt.Sprintf("The recording doesn't agree with these measurements in %d of %s. About one value in fifty can differ by chance, "+
+	return fmt.Sprintf("The recording doesn't agree with these measurements in %d of %s. About one value in forty can differ by chance, "+
 		"and more on a busy machine, so measure again with --results and a new directory.", differing, number.Counted(compared, "value"))
 }

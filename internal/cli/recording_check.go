@@ -21,7 +21,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 		if err != nil {
 			return nil, err
 		}
-		t, conclusion := tabulateRemeasured(p.Definition.Measure, cells)
+		t, conclusion := tabulateRemeasured(p.Definition.Measure, p.Units, cells)
 		if len(t.Rows) == 0 {
 			continue
 		}
@@ -41,7 +41,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Ta
 
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
 // value on either side. The conclusion says whether the recording agrees.
-func tabulateRemeasured(metrics []string, cells []run.Remeasured) (t table.Table, conclusion string) {
+func tabulateRemeasured(metrics []string, units map[string]string, cells []run.Remeasured) (t table.Table, conclusion string) {
 	t = table.New("recording", "metric", "configuration", "here", "recorded", "recorded range", "agrees")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
 	hasRanges, compared, differing := false, 0, 0
@@ -52,7 +52,7 @@ func tabulateRemeasured(metrics []string, cells []run.Remeasured) (t table.Table
 				recorded = formatMean(c.Recorded[:len(c.Measured)], metric)
 			}
 			answer := noValue
-			agrees, isCompared := agreesWithRecording(c, metric)
+			agrees, isCompared := agreesWithRecording(c, metric, units[metric])
 			if agrees {
 				answer, compared = "yes", compared+1
 			} else if isCompared {

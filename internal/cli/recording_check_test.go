@@ -85,12 +85,12 @@ func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
 		return all
 	}
 	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
-	compared, conclusion := tabulateRemeasured([]string{"wait", "a_curve"}, cells)
+	compared, conclusion := tabulateRemeasured([]string{"wait", "a_curve"}, nil, cells)
 	text, err := compared.Markdown()
 	require.NoError(t, err)
-	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 | yes |")
+	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 | ✗ NO |")
 	assert.NotContains(t, text, "curve")
-	assert.Contains(t, conclusion, "The recording agrees")
+	assert.Contains(t, conclusion, "The recording doesn't agree")
 }
 
 func TestSpotCheckAcceptsRepeatedMeasurementsAndMarksFalseOnes(t *testing.T) {
@@ -111,11 +111,12 @@ func TestSpotCheckAcceptsRepeatedMeasurementsAndMarksFalseOnes(t *testing.T) {
 		"a burst that other seeds had":     {[]float64{150}, []float64{0, 0, 200}, true},
 		"a count that was erased":          {[]float64{380}, []float64{0}, false},
 		"a count that was inflated":        {[]float64{111}, []float64{5000}, false},
+		"one seed that was inflated":       {[]float64{111}, []float64{5000, 60, 90}, false},
 		"messages that were doubled":       {[]float64{136658}, []float64{280000}, false},
 		"a time that was tripled":          {[]float64{2.9}, []float64{8.7}, false},
 		"a small gap in many trials":       {[]float64{0, 0, 0, 0}, []float64{20, 20, 20, 20}, false},
 	} {
-		compared, conclusion := tabulateRemeasured([]string{"m"}, []run.Remeasured{{Measured: trials(c.here...), Recorded: trials(c.recorded...)}})
+		compared, conclusion := tabulateRemeasured([]string{"m"}, map[string]string{"m": "events"}, []run.Remeasured{{Measured: trials(c.here...), Recorded: trials(c.recorded...)}})
 		text, err := compared.Markdown()
 		require.NoError(t, err)
 		assert.Equal(t, !c.agrees, strings.Contains(text, "✗"), name)

@@ -10,7 +10,7 @@ import (
 
 // summary renders the scorecard of the main papers for the README, in Markdown.
 func summary(card scorecard.Card) string {
-	const rest = "The [full scorecard](paper/claims.md) has every miss."
+	const rest = "The [full scorecard](paper/claims.md) has the largest misses."
 	main, _ := card.Split()
 	text := joinSentences("**"+table.EscapeMarkdown(main.CountAnswers())+"**", main.Disclosure()) + "\n\n"
 	if len(main.Counted()) == 0 {

@@ -138,7 +138,11 @@ const detailsHeading = "## How close the values are\n\n"
 func scorecardMarkdown(card scorecard.Card) (string, error) {
 	var b strings.Builder
 	main, others := card.Split()
-	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scorecard.Rule, table.EscapeMarkdown(card.Legend())) + "\n\n")
+	scope := ""
+	if len(others) > 0 {
+		scope = "These counts leave out the [other papers and talks](#other-papers-and-talks)."
+	}
+	b.WriteString(joinSentences(table.EscapeMarkdown(main.Lead()), scope, scorecard.Rule, table.EscapeMarkdown(card.Legend())) + "\n\n")
 	for _, p := range main.MainFirst().Papers() {
 		fmt.Fprintf(&b, "## %s\n\n%s", table.EscapeMarkdown(p.Title), SummaryTable(p.Lines))
 	}

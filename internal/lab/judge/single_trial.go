@@ -16,7 +16,8 @@ import (
 // seed, and must fail for as long as that seed breaks a rule.
 func (r *Evidence) doubtSingleTrial(c *Claim) {
 	isDecided := c.Verdict == Reproduced || c.Verdict == NotReproduced
-	if !isDecided || c.Spec.Scatter.Given || c.Spec.Required || r.HasIntervals() && c.Low != nil {
+	isResampled := r.HasIntervals() && len(r.Plan.Definition.Resample) > 0
+	if !isDecided || c.Spec.Scatter.Given || c.Spec.Required || isResampled || r.HasIntervals() && c.Low != nil {
 		return
 	}
 	metrics := r.listRandomMetrics(c.Spec)

@@ -50,6 +50,8 @@ func TestOneTrialDecidesIfOtherSeedsAreKnown(t *testing.T) {
 	r := oneTrial()
 	r.Plan.Definition.Resample = []string{"n"}
 	assert.Equal(t, Reproduced, judgedOn(t, r, small).Verdict, "resample")
+	same := define.ClaimSpec{Kind: "at_most", Measured: "0 * mean(v) + 5", Published: numbers(99)}
+	assert.Equal(t, Reproduced, judgedOn(t, r, same).Verdict, "resampled combinations that all agree")
 
 	formula := define.ClaimSpec{Kind: "exact", Measured: "max(n)", Published: numbers(30)}
 	assert.Equal(t, Reproduced, judgedOn(t, oneTrial(), formula).Verdict, "no metric")

@@ -93,14 +93,13 @@ func (l Line) MainMiss() string {
 	if headline, _ := l.headline(); worst != headline {
 		return l.compareWithPublished(worst)
 	}
-	difference := "differs"
-	if worst.Ratio != nil && *worst.Ratio > 0 {
-		difference = "is " + TightenPercent(worst.Difference())
-	}
 	if 2*l.Bands.Within25 > l.Bands.Compared {
-		return "Most values match, but this one " + difference + "."
+		return "Most values match, but not the headline value."
 	}
-	return "Ours " + difference + "."
+	if worst.Ratio == nil || *worst.Ratio <= 0 {
+		return "The headline value differs."
+	}
+	return "Ours is " + TightenPercent(worst.Difference()) + "."
 }
 
 // labelMainMiss is [Line.MainMiss] for the line below the headline value, where another value needs an introduction.

@@ -55,7 +55,7 @@ func (c Card) DescribeFailuresElsewhere() string {
 	var clauses []string
 	for _, check := range checks {
 		n := len(topics[check])
-		clauses = append(clauses, chooseByCount(n, "the one about ", "those about ")+listed(topics[check])+" "+check.describe(n))
+		clauses = append(clauses, chooseByCount(n, "the finding about ", "the findings about ")+listed(topics[check])+" "+check.describe(n))
 	}
 	if clauses == nil {
 		return ""

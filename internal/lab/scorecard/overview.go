@@ -74,7 +74,7 @@ func (c Card) Disclosure() string {
 	if !slices.ContainsFunc(c.Counted(), func(l Line) bool { return IsMain(l.Paper) }) {
 		return ""
 	}
-	return "We worded the findings and chose the rule after seeing results."
+	return "We worded the findings and chose the scoring rule after seeing results."
 }
 
 func chooseByCount(n int, one, several string) string {
@@ -98,16 +98,17 @@ func (c Card) FootnoteLegend() string {
 func (p Paper) BriefUncounted() string {
 	checked := p.Scored().Where(func(l Line) bool { return l.Effect != NotChecked && l.Effect != NotRun })
 	if len(p.Lines.Counted()) > 0 || len(checked) == 0 {
+		failures := p.Lines.DescribeFailuresElsewhere()
 		p.Lines = checked.Where(func(l Line) bool { return l.Effect != Holds })
-		return p.ListUncounted()
+		return joined(p.listUncountedByOutcome(), failures)
 	}
 	data := ""
 	if slices.ContainsFunc(checked, Line.UsesOtherData) {
-		data = " on other data"
+		data = " on the substitute data that we scored"
 	}
 	findings := checked.outcomes()
 	if len(checked) > 1 && !slices.ContainsFunc(checked, func(l Line) bool { return l.Effect != Holds }) {
-		findings, data = fmt.Sprintf("All %d findings hold%s.", len(checked), data), ""
+		findings, data = fmt.Sprintf("All %d of its findings hold%s.", len(checked), data), ""
 	} else if data != "" {
 		data = "We used other data."
 	}

@@ -42,7 +42,7 @@ func TestLifeguardsMainResultComesFirst(t *testing.T) {
 func TestMainMissIsTheWorstNamedValueOrElseTheWorstOfAll(t *testing.T) {
 	assert.Empty(t, measured(t, waiting, 6, [2]float64{6, 6})[0].MainMiss())
 	assert.Equal(t, "Ours is 50% higher.", measured(t, waiting, 9, [2]float64{6, 9}, [2]float64{1, 100})[0].MainMiss())
-	assert.Equal(t, "Most values match, but this one is 50% higher.", measured(t, waiting, 9, [2]float64{6, 9}, [2]float64{1, 1}, [2]float64{2, 2})[0].MainMiss())
+	assert.Equal(t, "Most values match, but not the headline value.", measured(t, waiting, 9, [2]float64{6, 9}, [2]float64{1, 1}, [2]float64{2, 2})[0].MainMiss())
 	assert.Equal(t, "Six throws: paper 1, ours 100.", measured(t, waiting, 6, [2]float64{6, 6}, [2]float64{1, 100})[0].MainMiss())
 }
 
@@ -62,7 +62,10 @@ func TestFailuresOnOtherDataAreNamedAndChangeNoOutcome(t *testing.T) {
 	for verdict, want := range map[judge.Verdict]string{no: "fails on loaded dice.", open: "is inconclusive on loaded dice.", yes: ""} {
 		card := Of([]*define.Definition{d}, judged(d, yes, verdict, judge.Fails))
 		assert.Equal(t, outcomeQualitative, card[0].Summary.Outcome)
-		for _, text := range []string{card[0].ExplainBriefly(), card.Papers()[0].BriefUncounted(), card.Papers()[0].ListUncounted()} {
+		counted := Paper{Lines: Card{card[0]}}
+		counted.Lines[0].Reproduced = Wholly
+		paper := card.Papers()[0]
+		for _, text := range []string{card[0].ExplainBriefly(), paper.BriefUncounted(), paper.ListUncounted(), counted.BriefUncounted(), counted.ListUncounted()} {
 			assert.Contains(t, text, want)
 			assert.Equal(t, want != "", strings.Contains(text, "loaded dice"), text)
 		}

@@ -291,7 +291,7 @@ func (l Line) isExplainedBy(q Quantity) bool {
 	if slices.ContainsFunc(l.Checks, isFailed) {
 		return slices.ContainsFunc(l.Checks, func(c Check) bool { return isFailed(c) && c.Claim == q.Claim })
 	}
-	return q.missed || q.Ratio == nil
+	return q.missed || q.Published == ""
 }
 
 // Compare puts one of the line's quantities into a sentence: "Members left: paper 12, ours 17."

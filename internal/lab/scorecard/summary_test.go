@@ -53,6 +53,14 @@ func TestCauseIsShownOnlyForTheMissThatItWasWrittenFor(t *testing.T) {
 	}
 }
 
+func TestCauseOfASatisfiedBoundIsNotShown(t *testing.T) {
+	d := experimentWith(t, "wait", "  - {item: Table I, numbers: six, setup: same, quantities: [{name: Most, cause: heavy dice, claim: most}]}\n",
+		"controls:", "  - {id: most, statement: Most, location: p. 1, known: read, measured: mean(wait), kind: at_most, published: 50}\ncontrols:")
+	claims := judged(d, yes, yes, judge.Fails, yes, no)
+	claims[4].Verdict, claims[4].Measured = yes, 2.0
+	assert.Contains(t, Of([]*define.Definition{d}, claims)[0].Explain(), "Cause unknown.")
+}
+
 func TestMatchingHeadlineDoesNotHideTheLargestGap(t *testing.T) {
 	line := measured(t, waiting, 6, [2]float64{6, 6}, [2]float64{10, 30}, [2]float64{100, 1})[0]
 	assert.Contains(t, line.Summary.Explanation, "The furthest value is 100× lower than the paper's.")

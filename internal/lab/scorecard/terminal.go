@@ -60,6 +60,10 @@ func (c Card) Brief(width int) string {
 
 // ListUncounted names the paper's results that aren't in the total, by outcome. It leaves out those without an experiment.
 func (p Paper) ListUncounted() string {
+	return joined(p.listUncountedByOutcome(), p.Lines.DescribeFailuresElsewhere())
+}
+
+func (p Paper) listUncountedByOutcome() string {
 	var outcomes, sentences []string
 	items := map[string][]string{}
 	for _, l := range p.Scored().Where(func(l Line) bool { return l.Reproduced == "" }) {
@@ -82,5 +86,5 @@ func (p Paper) ListUncounted() string {
 	if slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Setup == otherData }) {
 		heading += " (we used different data than the paper)"
 	}
-	return joined(heading+".", joined(sentences...), p.Lines.DescribeFailuresElsewhere())
+	return heading + ". " + joined(sentences...)
 }
