@@ -98,7 +98,7 @@ func (u *Publisher) writeSite(entries []entry, claims, asWritten []judge.Claim, 
 		leftOut = append(leftOut, "the literature: "+err.Error())
 	}
 	site.PaperPDF, _ = os.ReadFile(filepath.Join(u.Lab.Root, "paper", "paper.pdf")) // Without a paper, the report has no link to it.
-	if len(leftOut) > 0 { // The next run must come across the same problems, so that it reports them too.
+	if len(leftOut) > 0 {                                                           // The next run must come across the same problems, so that it reports them too.
 		options.MadeOf = ""
 	}
 	return leftOut, site.Write(u.Report, options, u.Evaluate)
