@@ -85,3 +85,11 @@ func TestCurveThatMissesAFaultIsWarnedAbout(t *testing.T) {
 		assert.Equal(t, isMissed, strings.Contains(warnings, "coordinate_error_over_time has no point soon after a fault"), fault)
 	}
 }
+
+func TestTrialWarningNamesTheFirstConfigurationThatHasIt(t *testing.T) {
+	const body = "system: {protocol: swim, members: 10, suspicion: false}\nrun: {duration: 120s}\nmeasure: [sent_mean]\n"
+	swept := warningsOfRun(t, body+"sweep: {network.loss: [0, 0.3, 0.35]}")
+	assert.Contains(t, swept, "Warning: in at least one trial (first with loss=0.3), at least half of the members")
+	assert.Equal(t, 1, strings.Count(swept, "at least half"))
+	assert.Contains(t, warningsOfRun(t, body+"network: {loss: 0.3}"), "Warning: in at least one trial, at least half of the members")
+}

@@ -79,7 +79,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 	ours, papers := make([][]float64, len(estimates)), make([][]float64, len(estimates))
 	switch {
 	case seeds < leastSeeds:
-		unknown = fmt.Sprintf("the rule needs %d seeds", leastSeeds)
+		unknown = fmt.Sprintf("the rule needs more seeds, so set `trials` to at least %d", leastSeeds)
 	case e.beyond < leastBeyond:
 		unknown = "too few values lie beyond the quantile"
 	default:

@@ -163,6 +163,14 @@ func TestNoneInManyTrialsDiffersFromAFew(t *testing.T) {
 	}
 }
 
+func TestAgreementWithTooFewSeedsNamesTheKeyToChange(t *testing.T) {
+	r := designs[0].perform(rand.New(rand.NewPCG(1, 1)), 1, 1, false)
+	r.Plan.Definition.Claims = []define.ClaimSpec{{Kind: define.Agrees, Published: numbers(2), Repetitions: 1, Measured: "mean(v)"}}
+	claims, err := r.Judge()
+	require.NoError(t, err)
+	assert.Contains(t, claims[0].Reason, "set `trials` to at least 3")
+}
+
 func TestWhatComparesNothingNeverPasses(t *testing.T) {
 	const none = "0 * mean(v)"
 	for _, spec := range []define.ClaimSpec{

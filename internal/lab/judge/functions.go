@@ -24,6 +24,14 @@ type function struct {
 
 var errMisfit = errors.New("arguments that the function does not work on")
 
+// missingSelectors explains the second argument of the functions that select or group configurations.
+var missingSelectors = map[string]string{
+	"baseline": "a selector that names the configurations to compare with, as in mean(x) - mean(baseline(x, {axis: value}))",
+	"where":    "a selector that names the configurations to keep, as in mean(where(x, {axis: value}))",
+	"by":       `the name of an axis, as in mean(by(x, "axis"))`,
+	"slope":    `the name of an axis, as in slope(x, "axis")`,
+}
+
 // functions by name; docs/experiment-definitions.md explains each to its user.
 var functions = map[string]function{}
 
@@ -95,6 +103,11 @@ func (f function) call(params ...any) (any, error) {
 		return value, err
 	case len(args) == 0:
 		return nil, fmt.Errorf("%s was called without arguments; expected %s", name, f.usage)
+	}
+	if missing, isKnown := missingSelectors[name]; isKnown && len(args) == 1 {
+		if _, isSample := args[0].(*sample); isSample {
+			return nil, fmt.Errorf("%s needs %s", name, missing)
+		}
 	}
 	given := make([]string, len(args))
 	for i, a := range args {

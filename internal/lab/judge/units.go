@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/expr-lang/expr"
@@ -52,6 +53,39 @@ func UnitOf(source string, measures map[string]string) (string, error) {
 	m := &meter{measures: measures, of: map[ast.Node]string{}}
 	ast.Walk(&tree.Node, m)
 	return m.of[tree.Node], m.err
+}
+
+// FactorOf returns the number by which an expression scales a quantity, and that quantity's unit. For example, it
+// returns 100 and "s" for mean(removal_s) * 100. The unit is empty for an expression of any other form.
+func FactorOf(source string, measures map[string]string) (factor float64, unit string) {
+	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
+	if err != nil {
+		return 0, ""
+	}
+	m := &meter{measures: measures, of: map[ast.Node]string{}}
+	ast.Walk(&tree.Node, m)
+	return m.factorOf(tree.Node)
+}
+
+func (m *meter) factorOf(node ast.Node) (factor float64, unit string) {
+	switch n := node.(type) {
+	case *ast.CallNode:
+		if len(n.Arguments) > 0 && slices.Contains([]string{"mean", "median", "quantile", "min", "max"}, n.Callee.String()) {
+			return m.factorOf(n.Arguments[0])
+		}
+	case *ast.BinaryNode:
+		left, leftErr := strconv.ParseFloat(n.Left.String(), 64)
+		right, rightErr := strconv.ParseFloat(n.Right.String(), 64)
+		switch {
+		case n.Operator == "*" && leftErr == nil:
+			return left, m.of[n.Right]
+		case n.Operator == "*" && rightErr == nil:
+			return right, m.of[n.Left]
+		case n.Operator == "/" && rightErr == nil:
+			return 1 / right, m.of[n.Left]
+		}
+	}
+	return 0, ""
 }
 
 // grammar is the language's: that of expr with our functions in place of its own.

@@ -142,7 +142,7 @@ controls: [{name: all, change: Lifeguard everywhere, set: {system.lifeguard: tru
 
 func TestPresetContradictsALabelThatRunsAlone(t *testing.T) {
 	b := openBuiltIns(t)
-	assert.Contains(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=lan config=swim"}), `system.preset overrides the one that an inherited label stands for: "SWIM"`)
+	assert.Contains(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=lan config=swim"}), `system.preset changes what an inherited label stands for: "SWIM"`)
 	assert.Empty(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=deployed config=swim"}))
 }
 

@@ -45,7 +45,23 @@ func TestAxisWithAnotherUnitOfTimeGetsAWarning(t *testing.T) {
 		{both, periods + "y_axis: {unit: s}", "change the axis's unit to periods"},
 		{both, periods + "where: {preset: lan}, y_axis: {unit: s}", ""},
 		{paper, "x: preset, y: healthy_removal_s, y_axis: {unit: periods}", "plot `0.5 * mean(healthy_removal_s)`"},
-		{paper, "x: preset, y: [healthy_removal_s, first_detection]", "first_detection is in periods"},
+		{paper, "x: preset, y: [healthy_removal_s, first_detection]", "the lines have different units: healthy_removal_s is in s, but first_detection is in periods; draw them in separate figures, or plot `2 * mean"},
+		{paper, "x: preset, y: [healthy_removal_s, first_detection], y_axis: {unit: periods}", "the lines have different units"},
+		{paper, "kind: cdf, y: [healthy_removal_s, first_detection]", "the lines have different units"},
+		{paper, "kind: dots, y: [healthy_removal_s, first_detection]", "the lines have different units"},
+		{lan, "x: preset, y: [healthy_removal_s, first_detection]", ""},
+		{paper, periods + "y_axis: {unit: 's, mean'}", "states the unit s,"},
+		{paper, periods + "y_axis: {unit: 's (mean)'}", "states the unit s,"},
+		{paper, periods + "y_axis: {unit: 'periods, min'}", ""},
+		{paper, "x: preset, y: 'mean(healthy_removal_s) * 100', y_axis: {unit: ms}", "multiplies a time in s by 100; to convert it, multiply by 1000"},
+		{paper, "x: preset, y: 'mean(healthy_removal_s / 1000)', y_axis: {unit: ms}", "multiply by 1000"},
+		{paper, "x: preset, y: 'mean(first_detection) / 2', y_axis: {unit: s}", "multiply by 2"},
+		{both, "x: preset, y: '5 * mean(first_detection)', y_axis: {unit: s}", "the length of a period varies"},
+		{paper, "x: preset, y: 'mean(healthy_removal_s) * 1000', y_axis: {unit: ms}", ""},
+		{paper, "x: preset, y: 'mean(healthy_removal_s) * 0.0167', y_axis: {unit: min}", ""},
+		{paper, "x: preset, y: 'mean(healthy_removal_s) * 500', y_axis: {unit: ms}", ""},
+		{paper, "x: preset, y: 'mean(healthy_removal_s) / 100', y_axis: {unit: s}", ""},
+		{paper, "x: preset, y: '1000 * mean(healthy_removal_s) / 10', y_axis: {unit: ms}", ""},
 		{paper, "kind: dots, x: preset, y: [healthy_removal_s, first_detection]", ""},
 		{paper, "kind: dots, " + periods + "y_axis: {unit: s}", "first_detection is in periods"},
 		{paper, "kind: cdf, y: first_detection, x_axis: {unit: s}", "figures.0.x_axis"},
@@ -115,5 +131,6 @@ func TestBuiltInFiguresAndTablesHaveNoWarnings(t *testing.T) {
 			p.Units[m.Name] = m.Unit
 		}
 		assert.Empty(t, Warnings(p), d.Address())
+		assert.Empty(t, p.ListOutdatedLabels(), d.Address())
 	}
 }

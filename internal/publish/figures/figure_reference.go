@@ -155,3 +155,22 @@ func (s *sketch) drawPublished() error {
 	}
 	return nil
 }
+
+// span is the range of all x drawn so far, for closed forms.
+func (s *sketch) span() (low, high float64) {
+	low, high = math.Inf(1), math.Inf(-1)
+	for _, series := range s.series {
+		for _, x := range series.X {
+			if x > 0 || s.spec.XAxis.Scale != "log" {
+				low, high = min(low, x), max(high, x)
+			}
+		}
+	}
+	if m := s.spec.XAxis.Min; m != nil {
+		low = *m
+	}
+	if m := s.spec.XAxis.Max; m != nil {
+		high = *m
+	}
+	return low, high
+}

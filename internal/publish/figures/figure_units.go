@@ -3,6 +3,7 @@ package figures
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,7 +47,12 @@ var unitInLabel = regexp.MustCompile(`(?i)[(\[]([^()\[\]]+)[)\]]|(?:,|\bin|(?:ti
 
 // listStatedUnits returns the units of time that an axis shows its reader.
 func listStatedUnits(a figure.Axis) []string {
-	units := []string{a.Unit}
+	units := strings.FieldsFunc(a.Unit, func(c rune) bool { return strings.ContainsRune(",;()", c) }) // as in "s, mean"
+	for i, part := range units {
+		if units[i] = strings.TrimSpace(part); units[i] == "min" && i > 0 { // After a unit, it means the minimum.
+			units[i] = ""
+		}
+	}
 	for _, match := range unitInLabel.FindAllStringSubmatch(a.Label, -1) {
 		if unit := match[1] + match[2] + match[3]; unit != "min" || a.Unit == "" { // Next to a unit, it means the minimum.
 			units = append(units, unit)
@@ -66,21 +72,21 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 		own.spec.Y = []define.Line{line}
 		switch {
 		case s.spec.IsTradeOff():
-			y = append(y, s.compareUnits(s.metricAxis(s.spec.YAxis, line), line.Value, unit, true)...)
-		case s.spec.Kind == "dots":
+			y = append(y, own.compareUnits(s.metricAxis(s.spec.YAxis, line), line.Value, unit, true)...)
+		case s.spec.Kind == "dots" && !s.spec.IsList():
 			panel := own.yAxis()
 			panel.Label = cmp.Or(s.spec.YAxis.Label, line.Label)
-			y = append(y, s.compareUnits(panel, line.Value, unit, true)...)
+			y = append(y, own.compareUnits(panel, line.Value, unit, true)...)
 		case s.spec.Kind == "cdf" || s.spec.Kind == "histogram":
 			x = append(x, s.compareUnits(s.xAxis(), line.Value, unit, false)...)
 		case s.spec.HasPanelPerLine(): // Each panel's axis has the unit of its own line.
-			y = append(y, s.compareUnits(own.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
+			y = append(y, own.compareUnits(own.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
 		default:
-			y = append(y, s.compareUnits(s.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
+			y = append(y, s.compareUnits(s.yAxis(), line.Value, unit, s.spec.Kind != "curve")...)
 		}
 		if s.spec.Kind == "curve" {
 			if axes := own.timeAxes(); axes != nil {
-				x = append(x, s.compareUnits(s.xAxis(), "the time of "+line.Value, axes[0].Unit, false)...)
+				x = append(x, own.compareUnits(s.xAxis(), "the time of "+line.Value, axes[0].Unit, false)...)
 			}
 		}
 	}
@@ -95,6 +101,9 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 // mayConvert is true if the figure accepts an expression there, which could convert the values.
 func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool) []string {
 	for _, stated := range listStatedUnits(a) {
+		if text := s.checkFactor(shown, stated); text != "" {
+			return []string{text}
+		}
 		if lengthOf(unit) == 0 || lengthOf(unit) == lengthOf(stated) {
 			continue
 		}
@@ -103,6 +112,9 @@ func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool
 			continue
 		}
 		text := fmt.Sprintf("the axis states the unit %s, but %s is in %s, and nothing is converted; change the axis's unit to %[3]s", stated, shown, unit)
+		if other, otherUnit := s.findLineInOtherUnit(shown, unit); other != "" { // No unit would be true for both lines.
+			text = fmt.Sprintf("the lines have different units: %s is in %s, but %s is in %s; draw them in separate figures", other, otherUnit, shown, unit)
+		}
 		if len(factors) == 1 && mayConvert {
 			converted := "(" + shown + ")"
 			if define.IsName(shown) {
@@ -115,10 +127,48 @@ func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool
 	return nil
 }
 
+// findLineInOtherUnit returns a line that shares its axis with the line shown, but has another unit of time.
+func (s *sketch) findLineInOtherUnit(shown, unit string) (value, otherUnit string) {
+	for _, line := range s.spec.Y {
+		other, _ := judge.UnitOf(line.Value, s.Plan.Units)
+		isShared := len(s.spec.Y) > 1 && !s.spec.IsTradeOff() && line.Value != shown
+		if isShared && lengthOf(other) != 0 && !slices.Equal(s.listFactors(lengthOf(unit), lengthOf(other)), []float64{1}) {
+			return line.Value, other
+		}
+	}
+	return "", ""
+}
+
+// checkFactor returns a warning if an expression multiplies a time by a number that fails to convert it to the stated unit.
+//
+// A factor may have another purpose, such as halving a round trip or averaging over members. It is therefore only
+// checked if the units need converting, and if it looks like a conversion: a power of ten, 60, 3600, the inverse of one of
+// these or of the right factor, or a factor that is right for only some of the configurations.
+func (s *sketch) checkFactor(shown, stated string) string {
+	factor, unit := judge.FactorOf(shown, s.Plan.Units)
+	if lengthOf(unit) == 0 || lengthOf(unit) == lengthOf(stated) || slices.Contains(tokensOf(shown), "sum(") {
+		return ""
+	}
+	isNear := func(a, b float64) bool { return math.Abs(a/b-1) < 0.01 }
+	needed := s.listFactors(lengthOf(unit), lengthOf(stated))
+	if needed == nil || len(needed) == 1 && (needed[0] == 1 || isNear(factor, needed[0])) {
+		return ""
+	}
+	conversions := append([]float64{1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e9, 60, 3600}, needed...)
+	if !slices.ContainsFunc(conversions, func(c float64) bool { return isNear(factor, c) || isNear(factor, 1/c) }) {
+		return ""
+	}
+	text := fmt.Sprintf("the axis states the unit %s, but %s multiplies a time in %s by %s", stated, shown, unit, number.Rounded(factor, 6))
+	if len(needed) > 1 {
+		return text + ", although the length of a period varies; plot a metric in the axis's unit"
+	}
+	return text + "; to convert it, multiply by " + number.Rounded(needed[0], 6)
+}
+
 // listFactors returns the distinct factors that convert one unit to another in the sketch's configurations. It returns
 // nil if the length of a period is needed, and unknown.
 func (s *sketch) listFactors(from, to time.Duration) (factors []float64) {
-	if from != protocolPeriod && to != protocolPeriod {
+	if from == to || from != protocolPeriod && to != protocolPeriod {
 		return []float64{float64(from) / float64(to)}
 	}
 	var resolver settings.Resolver

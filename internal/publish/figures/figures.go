@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math"
 	"path"
 	"reflect"
 	"regexp"
@@ -28,7 +27,8 @@ type drawer struct {
 	// quotes are nil for results without a workspace. Quoted lines and columns are then left out.
 	quotes map[string]lab.Quote
 
-	differences run.Once[[]sweep.Difference] // by definition; see [drawer.differencesFrom]
+	differences    run.Once[[]sweep.Difference] // by definition; see [drawer.differencesFrom]
+	outdatedLabels run.Once[[]sweep.OutdatedLabel]
 }
 
 // Drawing is a figure or table with the cells it was drawn from.
@@ -235,6 +235,7 @@ func (s *sketch) finish(what figure.Figure, facet *define.Level) (Drawing[figure
 	name := ArtifactName(r.Plan.Definition, spec.Name, facet)
 	what.ID, what.Title, what.Caption, what.Provenance = name, provenance.OneLine(cmp.Or(spec.Title, r.Plan.Definition.Title)), s.caption(), r.provenance(s.cells)
 	what.Interval = intervalWords.Replace(what.Interval)
+	s.markOutdatedLabels(&what)
 	h := heading{what.Title, what.Caption, "figures", s.visibleAxes(), spec.YAxis.Label}
 	if r.Plan.Definition.Comparison != nil && spec.Name == define.SummaryName {
 		h.section = "comparison"
@@ -329,6 +330,7 @@ func (s *sketch) split(l lineCells, at int) []lineCells {
 		} else if form, ok := s.spec.Levels[axis.Name]; ok { // only in legends: locks record titles without the form
 			label = strings.ReplaceAll(form, "{}", label)
 		}
+		label += s.markOfVariant(of.Cells, axis.Name, level)
 		if part.label == "" || len(s.spec.Y) == 1 && part.label == l.line.Label { // the axis says what a single line is
 			part.label = label
 		} else {
@@ -377,7 +379,7 @@ func (s *sketch) levelText(axis string, level define.Level) string {
 	if level.Value != nil {
 		return duration.ReplaceAllString(level.Label, "$1 $2")
 	}
-	return level.Label
+	return level.Label + s.markOfVariant(s.cells, axis, level)
 }
 
 // levelStyle is the style of a plain value: its own where the registry knows it,
@@ -402,7 +404,7 @@ func (s *sketch) defaultStyle(l lineCells) string {
 		protocol, _ := s.Plan.Cells[l.cells[0]].Spec.System["protocol"].(string)
 		return protocol
 	}
-	return strings.ToLower(l.label)
+	return strings.ToLower(strings.ReplaceAll(l.label, originalSetupMark, ""))
 }
 
 func (s *sketch) xAxis() figure.Axis {
@@ -464,25 +466,6 @@ func (s *sketch) ticks() []figure.Tick {
 		ticks = append(ticks, figure.Tick{Value: float64(i), Label: s.levelText(s.spec.X, level)})
 	}
 	return ticks
-}
-
-// span is the range of all x drawn so far, for closed forms.
-func (s *sketch) span() (low, high float64) {
-	low, high = math.Inf(1), math.Inf(-1)
-	for _, series := range s.series {
-		for _, x := range series.X {
-			if x > 0 || s.spec.XAxis.Scale != "log" {
-				low, high = min(low, x), max(high, x)
-			}
-		}
-	}
-	if m := s.spec.XAxis.Min; m != nil {
-		low = *m
-	}
-	if m := s.spec.XAxis.Max; m != nil {
-		high = *m
-	}
-	return low, high
 }
 
 // observed names what the figure draws.

@@ -119,7 +119,7 @@ func (s *sketch) flagFormulas() {
 	for i, r := range s.spec.Reference {
 		if ignored := s.findIgnoredChanges("figures", r.Y, followed...); len(ignored) > 0 {
 			labels, changes = addLabel(labels, r.Label), append(changes, ignored...)
-			s.spec.Reference[i].Label += " (original setup)"
+			s.spec.Reference[i].Label += originalSetupMark
 		}
 	}
 	for _, line := range s.spec.Y {
@@ -173,12 +173,8 @@ func (r *drawer) describeOutdatedLabels(section string, labels []string) (senten
 	}
 	for _, c := range r.differencesFrom(r.Plan.Definition.AuthorOf(section)) {
 		outdated := slices.DeleteFunc(slices.Clone(labels), func(label string) bool { return !c.IsQuotedIn(label) })
-		subject := "The label " + quoteAll(outdated)
-		if len(outdated) > 1 {
-			subject = "The labels " + quoteAll(outdated)
-		}
 		if len(outdated) > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s may describe the original setup, but this one has %s.", subject, listChanges([]sweep.Difference{c}, 1, true)))
+			sentences = append(sentences, describeOutdated(outdated, listChanges([]sweep.Difference{c}, 1, true)))
 		}
 	}
 	return sentences

@@ -152,3 +152,37 @@ figures: [{name: f, x: die, y: wait, published: [{label: then, known: read, poin
 		assert.Equal(t, c.want, got, c)
 	}
 }
+
+func TestOutdatedLabelsAreMarkedInFiguresAndNotedInTables(t *testing.T) {
+	const text = `title: Links
+system: {protocol: swim, members: 4}
+network: {latency: 1ms}
+run: {duration: 5s}
+trials: 2
+sweep:
+  ping_req_members: [1, 2]
+  config: [{name: fast, label: 1 ms links}, {name: lossy, label: 2% loss, set: {network.loss: 2%}}]
+measure: [sent_mean]
+figures:
+  - {name: lines, x: ping_req_members, y: sent_mean, y_axis: {label: Load among 4 members}}
+  - {name: bars, x: config, y: sent_mean}
+  - {name: panels, x: ping_req_members, y: sent_mean, panels: {by: config}}
+tables:
+  - {name: shown, rows: [config], columns: [{label: Load, value: mean(sent_mean)}]}
+  - {name: other, rows: [config], where: {config: lossy}, columns: [{label: Load, value: mean(sent_mean)}]}`
+	const note = `The label "1 ms links" may describe the original setup, but this one has network.latency = 20ms instead of 1ms.`
+	original, changed := simulate(t, text), simulate(t, text, "network.latency=20ms", "members=6")
+	assert.NotContains(t, fmt.Sprint(PlainFigures(original.Figures), PlainTables(original.Tables)), "original setup")
+
+	lines, bars, panels := changed.Figures[0].What, changed.Figures[1].What, changed.Figures[2].What
+	assert.Equal(t, "1 ms links (original setup)", lines.Series[0].Name)
+	assert.Equal(t, "2% loss", lines.Series[1].Name)
+	assert.Equal(t, "Load among 4 members (original setup)", lines.Y.Label)
+	assert.Contains(t, lines.Caption, note)
+	assert.Equal(t, "1 ms links (original setup)", bars.X.Ticks[0].Label)
+	assert.Equal(t, "1 ms links (original setup)", panels.Panels[0].Title)
+
+	assert.Equal(t, note, changed.Tables[0].What.Caveat)
+	assert.Equal(t, original.Tables[0].What.Columns, changed.Tables[0].What.Columns)
+	assert.Empty(t, changed.Tables[1].What.Caveat)
+}

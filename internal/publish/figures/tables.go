@@ -237,7 +237,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 		}
 		t.Rows, places = append(t.Rows, line), append(places, row.at)
 	}
-	t.Caveat = r.DescribeOmitted(places...)
+	t.Caveat = joinSentences(r.DescribeOmitted(places...), r.describeOutdatedVariants(cells, spec.Rows...))
 	if r.Plan.Profile == define.Smoke {
 		t.Notes = append(t.Notes, "Smoke run: too few trials to mean anything.")
 	}

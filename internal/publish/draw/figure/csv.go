@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -53,16 +54,23 @@ func (f Figure) CSV() ([]byte, error) {
 }
 
 // nameCategories adds the column x_label to the rows of a figure whose x axis has named ticks. The label is empty for a
-// formula's points between the ticks. A published point belongs to the nearest tick, because it may be set beside a bar.
+// formula's points between the ticks, and for a published point that isn't at a category.
 func (a Axis) nameCategories(rows [][]string) [][]string {
 	x, role := slices.Index(rows[0], "x"), slices.Index(rows[0], "role")
 	if a.Ticks == nil || x < 0 || role < 0 {
 		return rows
 	}
+	series, published := slices.Index(rows[0], "series"), map[string][]float64{}
+	for _, row := range rows[1:] {
+		if row[role] == string(Published) {
+			position, _ := strconv.ParseFloat(row[x], 64)
+			published[row[series]] = append(published[row[series]], position)
+		}
+	}
 	rows[0] = append(rows[0], "x_label")
 	for i, row := range rows[1:] {
 		position, _ := strconv.ParseFloat(row[x], 64) // written without rounding
-		if row[role] == string(Published) {
+		if row[role] == string(Published) && a.isBesideTick(position, published[row[series]]) {
 			position = math.Round(position)
 		}
 		label := ""
@@ -72,6 +80,18 @@ func (a Axis) nameCategories(rows [][]string) [][]string {
 		rows[i+1] = append(row, label)
 	}
 	return rows
+}
+
+// isBesideTick reports whether a published point belongs to the nearest tick, as one does that is set beside a bar. It
+// doesn't if it is about halfway between two ticks, or if the x values of its series look like values instead of
+// positions: several are near that one tick, or all could be fractions on an axis of percentages.
+func (a Axis) isBesideTick(x float64, series []float64) bool {
+	const widestShift = 0.45
+	tick := math.Round(x)
+	sharesTick := slices.ContainsFunc(series, func(other float64) bool { return other != x && math.Round(other) == tick })
+	hasPercentages := slices.ContainsFunc(a.Ticks, func(t Tick) bool { return strings.Contains(t.Label, "%") })
+	mayBeFraction := hasPercentages && slices.Min(series) >= 0 && slices.Max(series) <= 1
+	return math.Abs(x-tick) <= widestShift && !sharesTick && !mayBeFraction
 }
 
 // hashFirst is a first cell such as "#helpers", which without quotes would begin a comment.
