@@ -143,7 +143,7 @@ func TestNotesSayWhatWasLeftOut(t *testing.T) {
 	notes, err := l.Notes(p)
 	require.NoError(t, err)
 	assert.Contains(t, notes[0], "in some trials is more than half")
-	assert.Contains(t, notes[1], "Messages are delivered instantly")
+	assert.Contains(t, notes[len(notes)-1], "Messages are delivered instantly")
 }
 
 func TestAnEmptyMetricNamesWhatItNeeds(t *testing.T) {
