@@ -86,7 +86,11 @@ func TestEveryTaskPaysOffWithinTenSeconds(t *testing.T) {
 			f.run(task+".show", "e.click()")
 			assert.Empty(t, f.read(task+"output"), name)
 			f.run("figure", "pass(11)") // The example begins a second before its action.
-			assert.Contains(t, f.read(task+"output"), "Done", name)
+			assert.Contains(t, f.read(task+"output"), "Done.", name)
+			if name == "timeout" {
+				assert.Equal(t, []string{"crash", "overload"}[i], f.read("label:has(:checked)"), "the tool matches the picture")
+				assert.Contains(t, f.read(".task output"), "Others confirmed", "the first task keeps its outcome")
+			}
 		}
 	}
 
@@ -98,6 +102,22 @@ func TestEveryTaskPaysOffWithinTenSeconds(t *testing.T) {
 	f.run(".show", "e.click()")
 	f.run("figure", "pass(11)")
 	assert.Equal(t, "12.0 s", f.read(".clock"), "nor does a speed that the reader chose")
+	assert.Empty(t, b.problems)
+}
+
+func TestTheAttackAndTheSlowObserverFitAPhoneWithTheirResults(t *testing.T) {
+	b := newBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 700))
+	b.openEssay("?attack=buddy&slow=2:overload:2&slow.t=41")
+	f := b.scrollToFigure("attack")
+	assert.Equal(t, f.read("[data-remedy=none] .count"), f.read(".chosen .count"), "the text says that the buddy system doesn't help")
+	assert.Less(t, value[float64](b, f.find("figure")+".offsetHeight"), 700.0)
+	assert.LessOrEqual(t, value[int](b, "document.documentElement.scrollWidth"), 390)
+
+	f = b.scrollToFigure("slow")
+	assert.Contains(t, f.read(".task output"), "Done")
+	assert.Contains(t, f.read(".inbox"), "Unread")
+	assert.Less(t, value[int](b, f.find(".task")+".offsetTop"), value[int](b, f.find(".inspector")+".offsetTop"))
 	assert.Empty(t, b.problems)
 }
 
@@ -116,11 +136,12 @@ func TestALinkRestoresThePredictionOnTheWorldMap(t *testing.T) {
 	b.openEssay("?world.from=Tokyo&world.to=Lima&world.t=nonsense#world")
 	f := b.scrollToFigure("world")
 	f.press(".scrub", kb.End)
-	var down, across, up, predicted, measured int
-	_, err := fmt.Sscanf(f.read("output"), "From Tokyo to Lima, the map predicts %d ms down + %d across + %d up = %d ms. "+
-		"The real round trip takes %d ms", &down, &across, &up, &predicted, &measured)
+	var predicted, across, fromHeight, toHeight, measured int
+	_, err := fmt.Sscanf(f.read("output"), "From Tokyo to Lima, the predicted round trip is %d ms: %d on the map, plus heights of %d and %d. "+
+		"The real one takes %d ms", &predicted, &across, &fromHeight, &toHeight, &measured)
 	require.NoError(t, err, f.read("output"))
 	assert.InEpsilon(t, measured, predicted, 0.5)
+	assert.Contains(t, f.read(".regions"), "Oceania")
 	assert.Empty(t, b.problems)
 }
 

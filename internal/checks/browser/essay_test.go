@@ -216,7 +216,7 @@ func TestShowMeShowsTheResultUnderReducedMotion(t *testing.T) {
 	assert.Contains(t, f.read(".log"), "C’s health score rises to 2: a ping every 24 s")
 	f.run(".task + .task button", "e.click()")
 	assert.Contains(t, f.read(".task + .task output"), "Others confirmed")
-	assert.Regexp(t, `“D suspect”: \d+ s left, not \d+`, f.read(".log"))
+	assert.Regexp(t, `reads a confirmation about D: its wait falls from \d+ to \d+ s`, f.read(".log"))
 	assert.Equal(t, "crash", f.read("label:has(:checked)"))
 }
 

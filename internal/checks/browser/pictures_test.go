@@ -43,10 +43,11 @@ func (b *browser) openForRecording(page string) {
 func TestRecordTheStillOfTheAttack(t *testing.T) {
 	folder := picturesFolder(t)
 	b := newBrowser(t)
-	b.openForRecording("/?theme=light")
-	b.scrollToFigure("attack")
+	query := url.Values{"experiment": {"currey2019/attack"}, "cell": {"lifeguard=none"}, "t": {"40"}, "messages": {"none"}, "theme": {"light"}}
+	b.openForRecording("/membership.html?" + query.Encode())
+	b.awaitFrame()
 	var still []byte
-	b.do(chromedp.Screenshot("#attack canvas", &still, chromedp.ByQuery))
+	b.do(chromedp.Screenshot("#stage", &still, chromedp.ByQuery))
 	b.stayedHome()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "../../../notebooks/attack.png"), still, 0o644))
 }

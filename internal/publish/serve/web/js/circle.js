@@ -93,7 +93,10 @@ export class Circle {
       if (status.healthScore) notes.push(`health score ${status.healthScore}`);
     }
     const [x, y] = condition === "crashed" ? this.listPlaces[id] : this.locateNotes(id, notes.length);
-    notes.forEach((note, row) => layer.draw(`text ${id} ${row}`, { class: `note ${condition}`, x, y: y + 14 * row }, note));
+    // A phone enlarges the notes. They grow away from the member, so that they don't cover it.
+    const [memberX, memberY] = this.places[id], origin = `${x < memberX ? "right" : "left"} ${y > memberY ? "top" : "bottom"}`;
+    const block = layer.draw(`g notes ${id}`, { class: "notes", style: `transform-origin: ${condition === "crashed" ? "center" : origin}` });
+    notes.forEach((note, row) => block.draw(`text ${row}`, { class: `note ${condition}`, x, y: y + 14 * row }, note));
   }
 
   /**

@@ -23,6 +23,7 @@ export class Figure {
   time = 0;
   isPlaying = false;
   #request = new AbortController();
+  /** @type {string[]} what each task's latest solution showed */ #outcomes = [];
   #sinceStep = 0;
   #isReplay = false; // whether the reader is watching a solution again, without hurry
   /** @type {string[] | undefined} the actions including those still unanswered; undefined while the figure starts over */ #asked;
@@ -213,7 +214,7 @@ export class Figure {
       this.view = "frames" in run ? new SpringView(this, run) : new GroupView(this, run);
       this.actions = actions;
       const [, verb, member] = actions.at(-1)?.split(":") ?? [];
-      if (verb === "overload" && !this.element.dataset.chart) this.inspected = Number(member); // Its inbox tells the story.
+      if (verb === "overload" && !this.element.dataset.chart) this.showInbox(Number(member));
       this.scrub.max = String(run.end);
       this.seek(time ?? this.time);
     } catch (error) {
@@ -225,6 +226,16 @@ export class Figure {
     this.holds.delete("loading");
     this.element.ariaBusy = "false";
     return !problem;
+  }
+
+  /**
+   * Opens an overloaded member's list and inbox, which tell its story. They grow while the figure plays, so they go below the
+   * tasks, where they can't push a task's result off the screen.
+   * @param {number} member
+   */
+  showInbox(member) {
+    this.inspected = member;
+    this.element.append(find(this.element, ".inspector"));
   }
 
   /** @param {string[]} verbs */
@@ -248,7 +259,7 @@ export class Figure {
    */
   advance(seconds) {
     if (!this.view || !this.isPlaying || this.holds.size) return;
-    const { end, tasks } = this.view.run;
+    const { end } = this.view.run;
     let next = this.time + seconds * this.rate;
     if (reducedMotion.matches) {
       if ((this.#sinceStep += seconds * (Number(this.speed.value) || 1)) < stillFrameLasts) return;
@@ -256,10 +267,8 @@ export class Figure {
       next = this.findNextStop();
     }
     const solved = this.listSolvedTimes().find((t) => this.time < t && t <= next);
-    if (solved) {
-      this.selectTool(tasks.findIndex((task) => roundTime(task.solvedAt ?? 0) === solved) + 1);
-      this.pauseAt(solved);
-    } else if (next < end) this.seek(next);
+    if (solved) this.pauseAt(solved);
+    else if (next < end) this.seek(next);
     else if (this.view instanceof GroupView && !this.actions.length) this.seek(0); // An untouched group plays on.
     else {
       this.isPlaying = false;
@@ -293,9 +302,14 @@ export class Figure {
     setText(find(element, ".hurry"), isHurrying ? `▸▸ ${Math.round(rate)}×` : "");
     setText(find(element, ".play"), this.isPlaying ? "Pause" : "Play");
     this.view.run.tasks.forEach(({ solvedAt = Infinity, outcome }, i) => {
-      // A task keeps its tick when the reader starts over, but its outcome is always that of the run shown.
-      if (solvedAt <= time) this.tasks[i].classList.add("solved");
-      setText(find(this.tasks[i], "output"), solvedAt <= time ? `Done. ${outcome}` : "");
+      if (solvedAt <= time) {
+        this.tasks[i].classList.add("solved");
+        this.#outcomes[i] = outcome ?? "";
+      }
+      // A task keeps its tick and its outcome when the reader starts over, unless the new run is about to solve it again.
+      const output = find(this.tasks[i], "output"), isEarlier = solvedAt === Infinity && i in this.#outcomes;
+      output.classList.toggle("earlier", isEarlier);
+      setText(output, solvedAt <= time ? `Done. ${outcome}` : isEarlier ? `Done in an earlier run. ${this.#outcomes[i]}` : "");
       find(this.tasks[i], ".again").hidden = solvedAt > time || !(this.view instanceof GroupView);
     });
     this.drawHint(this.view.run);

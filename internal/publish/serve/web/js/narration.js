@@ -36,7 +36,7 @@ export function describeMessage(run, m) {
 /** @type {(entry: History<Belief>, at: number) => string} */
 function describeShortening(entry, at) {
   const [before, after] = [valueBefore(entry, at), valueAt(entry, at)].map(({ deadline }) => Math.ceil(Math.max(deadline - at, 0)));
-  return after < before ? `: ${after} s left, not ${before}` : "";
+  return after < before ? `: its wait falls from ${before} to ${after} s` : "";
 }
 
 /**
@@ -61,7 +61,8 @@ export function describeEvent(run, { at, kind, by, about, hearsay }) {
     dead: hearsay ? `${who} hears “${whom} dead${incarnation}”` : `${who} stops waiting, and declares ${whom} dead`,
     alive: run.incarnations ? `${who} hears “${whom} alive${incarnation}”` : `${who} lists ${whom} as alive again`,
     refute: `${who} hears the rumor, and refutes it: “${who} alive${incarnation}”`,
-    confirm: `${who} ${hearsay ? "hears another confirm" : "confirms"} “${whom} suspect”${describeShortening(run.lists[by][about], at)}`,
+    confirm: `${who} ${hearsay ? `reads a confirmation about ${whom}` : `gets no ack from ${whom} either`}` +
+      describeShortening(run.lists[by][about], at),
     crashed: `You crash ${who}`,
     stalled: `You stall ${who}`,
     overloaded: `You overload ${who}`,

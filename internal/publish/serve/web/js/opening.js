@@ -1,27 +1,51 @@
 // The essay's first figure: the same attack on two clusters, of which one runs Lifeguard. It shows only who is wronged.
-/** @import { Group } from "./group.js" */
-import { runAttack } from "./attack.js";
+import { Group } from "./group.js";
+import { make } from "./lab.js";
+import { decode } from "./replay.js";
 import { clamp, find, setText, Sketch } from "./sketch.js";
-import { troublesAt } from "./verdict.js";
+import { lasting, troublesAt } from "./verdict.js";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 // These are simulated seconds. The attack lasts from 10 s to 70 s.
-const start = 8, end = 69.9;
-// The first false alarm takes about 25 s of attack, through which a new visitor shouldn't have to sit.
+const start = 8;
+export const end = 69.9;
+// The first false positive takes about 25 s of attack, through which a new visitor shouldn't have to sit.
 const speedUntilAlarm = 18, usualSpeed = 4.5;
 const endStays = 4; // seconds of the reader's time, before the figure starts again
 const width = 300, columns = 5, radius = 12;
+
+/** @type {Map<string, Promise<any>>} by what the members run */
+const replays = new Map();
+
+/**
+ * Simulates the attack, unless that has been done, and returns the trial at its start.
+ * @param {string} remedy a value of the experiment's axis "lifeguard"
+ */
+async function runAttack(remedy) {
+  const replay = replays.get(remedy) ?? recordAttack(remedy);
+  replays.set(remedy, replay);
+  replay.catch(() => replays.delete(remedy));
+  return new Group(await replay);
+}
+
+/** @param {string} remedy */
+async function recordAttack(remedy) {
+  const replay = decode(await make("attack", new URLSearchParams({ remedy }), new AbortController().signal));
+  replay.faultEvents = lasting(replay);
+  return replay;
+}
 
 export class Opening {
   /** @type {Group[]} */ groups = [];
   isPlaying = !reducedMotion.matches;
   time = this.isPlaying ? start : end;
   #stayed = 0;
+  #requests = 0;
 
   /** @param {HTMLElement} element */
   constructor(element) {
     this.element = element;
-    this.panes = [...element.querySelectorAll("[data-remedy]")].map((pane) => ({ pane, sketch: new Sketch(find(pane, "svg")) }));
+    this.panes = [...element.querySelectorAll(".versus > div")].map((pane) => ({ pane, sketch: new Sketch(find(pane, "svg")) }));
     this.scrub = Object.assign(find(element, ".scrub", HTMLInputElement), { min: String(start), max: String(end) });
     this.scrub.oninput = () => {
       this.isPlaying = false;
@@ -34,12 +58,16 @@ export class Opening {
   }
 
   async open() {
-    const { element } = this;
+    const { element } = this, request = ++this.#requests;
     element.ariaBusy = "true";
+    setText(find(element, ".problem"), "");
     try {
-      this.groups = await Promise.all(this.panes.map(({ pane }) => runAttack(pane.getAttribute("data-remedy") ?? "")));
+      const groups = await Promise.all(this.panes.map(({ pane }) => runAttack(pane.getAttribute("data-remedy") ?? "")));
+      if (request !== this.#requests) return; // The reader has chosen another remedy meanwhile.
+      this.groups = groups;
       this.seek(this.time);
     } catch (error) {
+      if (request !== this.#requests) return;
       setText(find(element, ".clock"), "");
       setText(find(element, ".problem"), error instanceof Error ? error.message : String(error));
     }

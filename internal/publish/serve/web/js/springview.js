@@ -15,6 +15,7 @@ const arrowKeys = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Ar
 export class SpringView {
   /** @type {{id: number, from: number[], place?: number[]} | undefined} */ dragged;
   /** @type {number[][]} */ places = [];
+  /** @type {number[][]} where the frame being drawn has labels */ labeled = [];
   camera = [0, 0, usualZoom];
 
   /**
@@ -76,6 +77,7 @@ export class SpringView {
     if (this.dragged?.place) this.places[this.dragged.id] = this.dragged.place;
     const points = this.places.map((place) => place.map((x, axis) => (x - this.camera[axis]) * this.camera[2]));
 
+    this.labeled = [];
     for (const [a, b] of listLinks(points.length)) this.drawSpring(figure.scene, a, b, points, run.rtts[frame.network][a][b]);
     points.forEach((point, id) => {
       const member = figure.scene.draw(`g ${id}`, {
@@ -96,7 +98,7 @@ export class SpringView {
   /** @type {(scene: Sketch, a: number, b: number, points: number[][], rtt: number) => void} */
   drawSpring(scene, a, b, points, rtt) {
     const length = distance(this.places[a], this.places[b]), isLong = rtt > this.run.rtts[0][a][b];
-    const verb = isLong ? "restore" : "lengthen", [x, y] = interpolate(points[a], points[b], 0.5);
+    const verb = isLong ? "restore" : "lengthen";
     const spring = scene.draw("g springs").draw(`g ${a} ${b}`, {
       class: `spring ${nameStrain(length, rtt)}${isLong ? " long" : ""}`,
       ...asButton(`${verb} the link between ${letter(a)} and ${letter(b)}`, `${verb}:${a}:${b}`),
@@ -105,6 +107,11 @@ export class SpringView {
     spring.draw("path coil", { class: "coil", d: coilPath(points[a], points[b], Math.round(rtt / 9), points.length > 2 ? 3.5 : 9) });
     const labels = scene.draw("g labels").draw(`g ${a} ${b}`, { class: `lengths ${nameStrain(length, rtt)}` });
     if (points.length > 2) {
+      // Springs that cross near their middles would print one label over the other, so the later label slides along its spring.
+      const spots = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map((share) => interpolate(points[a], points[b], share));
+      const isFree = (/** @type {number[]} */ at) => this.labeled.every((p) => Math.abs(p[0] - at[0]) > 50 || Math.abs(p[1] - at[1]) > 19);
+      const [x, y] = spots.find(isFree) ?? spots[0];
+      this.labeled.push([x, y]);
       labels.draw("text", { x, y }, `${Math.round(rtt)} ms`);
       return;
     }

@@ -61,7 +61,7 @@ export function drawTimers(sketch, run, suspicions, t) {
     const bar = { x: left, y: 17, height: barHeight, rx: 3 };
     row.draw("rect track", { ...bar, class: "track", width: right - left });
     const text = s ? describeSuspicion(run, s, t) : `${letter(id)} ${isCrashed ? "has crashed" : "suspects nobody"}`;
-    row.draw("text", { class: "start", x: left, y: 6 }, text);
+    row.draw("text", { class: "start", x: left, y: 5 }, text);
     if (s) {
       const timeouts = listTimeouts(s, t);
       const waited = Math.min(t, s.ended) - s.began, timeout = Math.max(timeouts[timeouts.length - 1], waited);
@@ -70,7 +70,7 @@ export function drawTimers(sketch, run, suspicions, t) {
       bars.draw("rect timeout", { ...bar, class: "timeout", width: x(timeout) - left });
       bars.draw("rect waited", { ...bar, class: "waited", width: x(waited) - left });
     }
-    row.draw(`path ${s?.about} ${s?.began}`, { class: "fixed", d: `M${x(shortest)},14 v${barHeight + 6}` });
+    row.draw(`path ${s?.about} ${s?.began}`, { class: "fixed", d: `M${x(shortest)},17 v${barHeight + 4}` });
   });
   sketch.endFrame();
 }

@@ -1,12 +1,11 @@
 // The essay's figure of detection time against false positives. One request simulates every timeout at one loss rate.
 import { make } from "./lab.js";
-import { find, setText, Sketch } from "./sketch.js";
+import { distance, find, interpolate, setText, Sketch } from "./sketch.js";
 
 /** @typedef {{timeout: number, detection: number, falsePositives: number}} Point Go's essay.TradeoffPoint */
 
 const left = 44, right = 440, top = 36, bottom = 250;
 const goal = { loss: 15, detection: 8, falsePositives: 2 }; // as in the text of the task
-const labeledTimeout = 3; // The lines are farthest apart there, so their labels don't overlap.
 
 export class Tradeoff {
   /** @type {Map<number, Point[]>} by the percentage of packets lost */ curves = new Map();
@@ -87,13 +86,14 @@ export class Tradeoff {
     for (let t = 0; t <= longest; t += 2) axes.draw(`text x${t}`, { class: "tick", x: x(t), y: bottom + 18 }, `${t} s`);
     axes.draw("text y", { class: "who", x: 150, y: 14 }, "False positives per minute (log scale)");
     axes.draw("text x", { class: "who", x: (left + right) / 2, y: bottom + 40 }, "Time to detect a crash");
-    const trace = (/** @type {Point[]} */ points) => `M${points.map((p) => [x(p.detection), y(p.falsePositives)]).join(" ")}`;
-    for (const [loss, points] of this.curves) {
-      if (points === curve) continue;
+    const locate = (/** @type {Point[]} */ points) => points.map((p) => [x(p.detection), y(p.falsePositives)]);
+    const trace = (/** @type {Point[]} */ points) => `M${locate(points).join(" ")}`;
+    const places = placeLabels([...this.curves.values()].map(locate));
+    [...this.curves].forEach(([loss, points], i) => {
+      if (points === curve) return;
       others.draw(`path ${loss}`, { class: "lane", opacity: 0.5, d: trace(points) });
-      const at = points[labeledTimeout - 1];
-      labels.draw(`text ${loss}`, { class: "note", x: x(at.detection), y: y(at.falsePositives) }, `${loss}%`);
-    }
+      labels.draw(`text ${loss}`, { class: "note", x: places[i][0], y: places[i][1] }, `${loss}%`);
+    });
     chart.draw("path", { class: "curve", d: trace(curve) });
     for (const p of curve) {
       const style = p === chosen ? { class: "tip stretched", r: 7 } : { class: "tip direct", r: 3 };
@@ -101,6 +101,23 @@ export class Tradeoff {
     }
     chart.endFrame();
   }
+}
+
+/**
+ * Returns the place on each line that is farthest from all the other lines, and from the labels before it.
+ * @type {(lines: number[][][]) => number[][]}
+ */
+function placeLabels(lines) {
+  const shares = [0, 0.2, 0.4, 0.6, 0.8, 1];
+  const samples = lines.map((line) => line.slice(1).flatMap((to, i) => shares.map((share) => interpolate(line[i], to, share))));
+  /** @type {number[][]} */
+  const places = [];
+  for (const own of samples) {
+    const others = samples.filter((line) => line !== own).flat();
+    const room = own.map((at) => Math.min(...others.map((p) => distance(at, p)), ...places.map((p) => distance(at, p) / 3)));
+    places.push(own[room.indexOf(Math.max(...room))]);
+  }
+  return places;
 }
 
 /** @type {(loss: number) => Promise<Point[]>} */

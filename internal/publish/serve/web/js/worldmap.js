@@ -1,8 +1,9 @@
 // The essay's last figure: the Coordinates page's map of the world, on which the reader checks one prediction.
+/** @import { Name } from "./mapnames.js" */
 import { Camera } from "./camera.js";
-import { findLandmarks } from "./cities.js";
 import { Colouring } from "./colouring.js";
 import { make } from "./lab.js";
+import { drawNames, placeNames } from "./mapnames.js";
 import { Moment } from "./moment.js";
 import { font, paper } from "./paper.js";
 import { decode } from "./replay.js";
@@ -20,6 +21,7 @@ export class WorldMap {
   /** @type {{scene: Scene, moment: Moment} | undefined} */ view;
   frame = 0;
   isPlaying = false;
+  /** @type {{key: string, names: Name[]} | undefined} */ #layout;
 
   /** @param {HTMLElement} element */
   constructor(element) {
@@ -50,9 +52,8 @@ export class WorldMap {
       const camera = new Camera(canvas, undefined, undefined), moment = new Moment(replay), scene = new Scene(canvas, camera);
       camera.home = { yaw: 0, tilt: 0.95 };
       camera.reset();
-      camera.zoom = 0.92; // The reader can't pan to the members at the edge.
       scene.load(replay, moment);
-      scene.springs = "none";
+      Object.assign(scene, { springs: "none", labels: [], box: measureMap(moment, camera.home.tilt) });
       this.view = { scene, moment };
       /** @type {string[]} */
       const cities = replay.places.map((/** @type {{city: string}} */ place) => place.city);
@@ -100,14 +101,19 @@ export class WorldMap {
     const { element, view: { scene, moment } } = this, { replay } = moment;
     this.frame = clamp(frame, 0, replay.frames - 1);
     this.isPlaying &&= this.frame < replay.frames - 1;
-    moment.seek(this.frame);
     const [from, to] = this.ends.map((select) => Number(select.value)), isChosen = this.ends[1].value !== "" && from !== to;
-    // The route's ends have labels of their own, which those of nearby cities would overlap.
-    scene.project(this.canvas.clientWidth, this.canvas.clientHeight);
-    const { sx = [], sy = [] } = scene;
-    const isNear = (/** @type {number} */ host) => [from, to].some((end) => Math.abs(sx[host] + 35 - sx[end]) < 85 && Math.abs(sy[host] + 14 - sy[end]) < 22);
-    scene.labels = findLandmarks(replay.places).filter((host) => !isChosen || !isNear(host));
-    scene.draw(new Colouring(replay, "region", isDark()));
+    // The names are laid out for the last frame, so that they don't jump about while the members move.
+    const { clientWidth: width, clientHeight: height } = this.canvas, key = String([width, height, isChosen && [from, to]]);
+    if (this.#layout?.key !== key) {
+      moment.seek(replay.frames - 1);
+      scene.project(width, height);
+      this.#layout = { key, names: placeNames(scene, isChosen ? [from, to] : []) };
+    }
+    moment.seek(this.frame);
+    const colouring = new Colouring(replay, "region", isDark());
+    scene.draw(colouring);
+    if (this.frame > replay.frames / 2) drawNames(scene, this.#layout.names);
+    drawKey(find(element, ".regions"), colouring);
     setText(find(element, ".big b"), `Typical error: ${Math.round(100 * moment.value(replay.median))}%`);
     setText(find(element, ".big span"), this.scrub.ariaValueText = `after ${Math.round(moment.value(replay.at))} pings per member`);
     this.scrub.value = String(this.frame);
@@ -120,6 +126,31 @@ export class WorldMap {
     task.classList.add("solved");
     drawRoute(scene, from, to);
   }
+}
+
+/**
+ * Returns the box, in milliseconds, that holds every member and its stalk in the last frame. The Coordinates page leaves
+ * outliers out of its box, but here the reader can't pan to them.
+ * @type {(moment: Moment, tilt: number) => {across: number, up: number, wide: number, high: number}}
+ */
+function measureMap(moment, tilt) {
+  moment.seek(moment.replay.frames - 1);
+  const heights = [...moment.heights], xs = heights.map((_, i) => moment.points[2 * i]);
+  const feet = heights.map((_, i) => moment.points[2 * i + 1] * Math.cos(tilt)), tops = feet.map((y, i) => y + heights[i] * Math.sin(tilt));
+  const [left, right, bottom, top] = [Math.min(...xs), Math.max(...xs), Math.min(...feet), Math.max(...tops)];
+  return { across: (left + right) / 2, up: (bottom + top) / 2, wide: right - left, high: top - bottom };
+}
+
+/** @type {(key: HTMLElement, colouring: Colouring) => void} */
+function drawKey(key, colouring) {
+  if (key.dataset.dark === String(colouring.dark)) return;
+  key.dataset.dark = String(colouring.dark);
+  key.replaceChildren(...colouring.regions.map((region) => {
+    const entry = document.createElement("span"), dot = Object.assign(document.createElement("i"), { textContent: "●" });
+    dot.style.color = colouring.region(region);
+    entry.append(dot, region);
+    return entry;
+  }));
 }
 
 /**
@@ -152,6 +183,6 @@ function describePrediction(moment, from, to) {
   const [down, across, up] = [moment.heights[from], moment.across(from, to), moment.heights[to]].map(Math.round);
   const [a, b] = [from, to].map((host) => moment.replay.places[host].city);
   const haveMet = moment.neighbours(from).includes(to) || moment.neighbours(to).includes(from);
-  return `From ${a} to ${b}, the map predicts ${down} ms down + ${across} across + ${up} up = ${down + across + up} ms. ` +
-    `The real round trip takes ${Math.round(moment.measured(from, to))} ms${haveMet ? "" : ", and these two have never pinged each other"}.`;
+  return `From ${a} to ${b}, the predicted round trip is ${down + across + up} ms: ${across} on the map, plus heights of ${down} and ${up}. ` +
+    `The real one takes ${Math.round(moment.measured(from, to))} ms${haveMet ? "" : ", and these two have never pinged each other"}.`;
 }
