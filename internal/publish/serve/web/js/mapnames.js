@@ -15,11 +15,12 @@ const gaps = [7, 18, 32]; // pixels between a dot and its name
  * @param {Scene} scene
  * @param {number[]} ends the hosts at the ends of the route, which have larger names above their dots
  */
-export function placeNames({ canvas, replay, sx = [], sy = [] }, ends) {
+export function placeNames(scene, ends) {
+  const { canvas, replay } = scene, sx = [...scene.sx ?? []], sy = [...scene.sy ?? []];
   const { g, w, h } = paper(canvas);
   g.font = font(size);
   // A box is its center, and half its width and height. The first two hold the headline and the ruler.
-  const taken = [[100, 30, 120, 34], [w - 70, h - 25, 70, 20], ...[...sx].map((x, i) => [x, sy[i], 4, 4])];
+  const taken = [[100, 30, 120, 34], [w - 70, h - 25, 70, 20], ...sx.map((x, i) => [x, sy[i], 4, 4])];
   taken.push(...ends.map((host) => [sx[host], sy[host] - 4, 5 * replay.places[host].city.length, 22]));
   /** @type {Name[]} */
   const names = [];
