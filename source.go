@@ -566,6 +566,7 @@ import "embed"
 //go:embed internal/publish/serve/web/js/lab.js
 //go:embed internal/publish/serve/web/js/lanes.js
 //go:embed internal/publish/serve/web/js/literature.js
+//go:embed internal/publish/serve/web/js/mapnames.js
 //go:embed internal/publish/serve/web/js/marks.js
 //go:embed internal/publish/serve/web/js/membership.js
 //go:embed internal/publish/serve/web/js/moment.js
