@@ -96,7 +96,7 @@ func TestFreshCloneServesTheCommittedResults(t *testing.T) {
 		require.NoError(t, os.RemoveAll(filepath.Join(h.dir, generated)))
 	}
 	served := h.read(h.completeReport(h.dir), ".")
-	assert.Regexp(t, `(?s)Showing the committed results.*Figure 1.*Not reproduced`, served["index.html"])
+	assert.Regexp(t, `(?s)Showing the committed results.*Figure 1.*Numbers don&#39;t match`, served["index.html"])
 	assert.NotEmpty(t, served["mine/near.html"])
 	assert.NoDirExists(t, filepath.Join(h.dir, "mine/report"))
 }

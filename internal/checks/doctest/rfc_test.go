@@ -220,7 +220,8 @@ func TestDecisionRecordsAreIndexedAndKeepTheirReleasedAnchors(t *testing.T) {
 			continue
 		}
 		assert.Contains(t, index, "](#"+anchor+")")
-		if count++; count <= released {
+		if number, _ := strconv.Atoi(strings.Split(anchor, "-")[1]); number <= released {
+			count++
 			assert.Contains(t, page, `<a id="`+anchor+`"></a>`)
 		}
 	}

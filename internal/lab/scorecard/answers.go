@@ -55,8 +55,12 @@ func (l Line) BothAnswers() string {
 	if l.Reproduced == "" {
 		return l.Summary.TaggedOutcome() + "."
 	}
+	conjunction := chooseConjunction(l.Effect == Holds, l.gradeMatch() == Wholly)
+	if l.Effect == NotChecked {
+		conjunction = ", and "
+	}
 	numbers := strings.Replace(l.NumbersMatch().Clause, "partly", "only partly", 1)
-	return upperFirst(l.FindingHolds().Clause + chooseConjunction(l.Effect == Holds, l.gradeMatch() == Wholly) + numbers + ".")
+	return upperFirst(l.FindingHolds().Clause + conjunction + numbers + ".")
 }
 
 func chooseConjunction(first, second bool) string {
