@@ -109,5 +109,5 @@ func TestRemarksBelowGridsRepeatOnlyTheHeadlineAndTheLargestMiss(t *testing.T) {
 		assert.Contains(t, remarks[line.RunName()], line.LargestMiss())
 	}
 	assert.Regexp(t, `^Headline value: Mean time.*\nLargest miss.*\nPossible cause.*$`, remarks["swim2002/fig3a"])
-	assert.Regexp(t, `^Headline value: Lifeguard's highest`, remarks["lifeguard2018/fig2"], "no grid has this headline")
+	assert.Regexp(t, `^Headline value: False positives relative to SWIM`, remarks["lifeguard2018/fig2"], "no grid has this headline")
 }

@@ -19,10 +19,13 @@ import (
 func matchingClaims(lock *lockfile.Lock, definitions []*define.Definition) []judge.Claim {
 	claims := lock.Claims(scorecard.Scored(definitions))
 	for i, c := range claims {
+		if len(c.Spec.Published.Numbers) > 0 {
+			claims[i].Measured = c.Spec.Published.Numbers
+		}
 		if c.Comparisons == nil {
 			continue
 		}
-		claims[i].Measured, claims[i].Comparisons = c.Spec.Published.Numbers, nil
+		claims[i].Comparisons = nil
 		for _, published := range c.Spec.Published.Numbers {
 			claims[i].Comparisons = append(claims[i].Comparisons, judge.Comparison{Published: published, Measured: published, Ratio: []float64{1}, Verdict: judge.Reproduced})
 		}
@@ -72,7 +75,7 @@ func TestPublishedTablesHaveThePapersDigitsAndTheLibrarysValues(t *testing.T) {
 	}
 	assert.Len(t, lines["lifeguard2018/table7"].Grids()[0].Columns, 9)
 	assert.Equal(t, 64, lines["lifeguard2018/table7"].Bands.Compared, "Tables IV and V score the ninth setting")
-	assert.Regexp(t, `paper 1.53%, ours [\d.]+%, memberlist [\d.]+%`, OverviewTable(card))
+	assert.Regexp(t, `Table IV.*\| 1.53% \| [\d.]+% \| [\d.]+% \|`, OverviewTable(card))
 	assert.Contains(t, lines["lifeguard2018/table6"].Explain(), "can't test this result on memberlist")
 }
 

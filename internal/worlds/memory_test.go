@@ -27,12 +27,15 @@ func TestMemoryEstimateCountsCoordinates(t *testing.T) {
 		"decay":        {"coordinates": keys{"decay_neighbours": 256}},
 		"encoded acks": {"wire": keys{"codec": "memberlist", "contents": "serf"}},
 	} {
-		system["protocol"], system["preset"], system["members"] = "swim", "lan", 500
-		spec := trial.Spec{System: system, Network: keys{"latency": "1ms"}, Run: keys{"duration": "1s"}, Measure: []string{"bytes_sent"}}
+		system["protocol"], system["preset"], system["members"] = "swim", "lan", 250
+		// A latency filter grows with each new peer, so the trial lasts until every member has probed all others.
+		spec := trial.Spec{System: system, Network: keys{"latency": "1ms"}, Run: keys{"duration": "260s"}, Measure: []string{"bytes_sent"}}
 		before := liveHeap()
 		session, err := w.Session(spec)
 		require.NoError(t, err, name)
 		session.Sizes()
+		_, err = session.Run(t.Context())
+		require.NoError(t, err, name)
 		assert.InEpsilon(t, liveHeap()-before, w.Memory(spec), 0.25, name)
 		runtime.KeepAlive(session)
 	}

@@ -105,7 +105,10 @@ func (b builtIns) checkPrintedSettings(t *testing.T, p *run.Plan, cells []int) (
 			delete(values, "system.preset")
 			written = b.planValues(t, values)
 		}
-		assert.Equal(t, runFirstTrial(t, c), runFirstTrial(t, written), p.Name(c))
+		want, got := runFirstTrial(t, c), runFirstTrial(t, written)
+		assert.Subset(t, want.Warnings, got.Warnings, p.Name(c)) // Writing a key out ends the warning that advises it.
+		want.Warnings, got.Warnings = nil, nil
+		assert.Equal(t, want, got, p.Name(c))
 		compared++
 	}
 	return compared

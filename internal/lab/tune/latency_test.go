@@ -19,8 +19,10 @@ func TestCandidatesLeaveTimeForIndirectProbes(t *testing.T) {
 		q.Spec.Network["latency"] = latency
 		settings, err := q.candidates()
 		require.NoError(t, err)
+		fastest, err := q.fastest(settings[0])
+		require.NoError(t, err)
 		shortest := time.Hour
-		for _, s := range settings {
+		for _, s := range append(settings, fastest...) {
 			shortest = min(shortest, s.ProbeInterval)
 		}
 		assert.Equal(t, want, shortest, latency)

@@ -16,7 +16,7 @@ import (
 // keysOutsideConfig are the keys under system that the worlds read themselves. Any other key must reach swim.Config.
 var keysOutsideConfig = []string{
 	"protocol", "members", "phases", "preset", "mixed", "table", "stream_timeout", "reclaim_after", "refute_first_restart",
-	"wire", "lifeguard", "witnesses", "witnesses_without", "policies", "layers", "coordinates",
+	"wire", "lifeguard", "witnesses", "witnesses_without", "policies", "layers", "coordinates", "delay_first_round", "skip_suspects",
 }
 
 // copySame pairs fields by name and type, and skips the rest. A key without a partner would be accepted and ignored.
