@@ -108,14 +108,17 @@ func copyClone(t *testing.T) string {
 	return root
 }
 
-// TestReadmeWorksInOrder runs the README's commands in one shell, starting at the root of a clone. A command must
-// succeed, unless its comment says that it "fails", and must print the lines that are quoted below it.
+// TestReadmeWorksInOrder runs the README's commands in one shell, starting at the root of a clone, and then
+// those that open the course's page. A command must succeed, unless its comment says that it "fails", and must
+// print the lines that are quoted below it.
 func TestReadmeWorksInOrder(t *testing.T) {
 	w := newWalk(t)
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("the course's member program needs python3")
 	}
 	steps := parseReadmeSteps(read(t, "README.md"))
+	opening, _, _ := strings.Cut(read(t, "experiments/course/README.md"), "\n## ")
+	steps = append(steps, parseReadmeSteps(opening)...)
 	require.Greater(t, len(steps), 8, "the README has lost its commands, or this test no longer recognizes them")
 	w.installRepro()
 	logs := t.TempDir()
