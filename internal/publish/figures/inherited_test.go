@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
@@ -27,6 +28,11 @@ func runDice(t *testing.T, text string, profile define.Profile, sets ...string) 
 			c.Overrides = append(c.Overrides, o)
 		}
 	})
+	return runFirstDefinition(t, l)
+}
+
+func runFirstDefinition(t *testing.T, l *lab.Lab) *Outcome {
+	t.Helper()
 	definitions, err := l.Discover()
 	require.NoError(t, err)
 	p, err := l.Plan(definitions[0])

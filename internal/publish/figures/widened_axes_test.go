@@ -24,15 +24,7 @@ tables: [{name: c, rows: [players], columns: [{label: Wait, value: mean(wait)}]}
 `})
 	withSides := func(sides string) *Outcome {
 		l := newLab(t, root, func(c *run.Config) { c.Overrides = []define.Override{{Key: "sides", Value: sides}} })
-		definitions, err := l.Discover()
-		require.NoError(t, err)
-		p, err := l.Plan(definitions[0])
-		require.NoError(t, err)
-		results, err := l.Try(t.Context(), p)
-		require.NoError(t, err)
-		o, err := OutcomeOf(results)
-		require.NoError(t, err)
-		return o
+		return runFirstDefinition(t, l)
 	}
 	both, alone := withSides("2,6"), withSides("6")
 	require.Len(t, both.Tables[0].What.Rows, 2)
