@@ -72,7 +72,7 @@ controls:
   - name: no-fault
     change: the faults are over at once
     set: {faults.0.rule.for: 1ms, faults.1.rule.for: 1ms, run.duration: 51s}
-    trials: 2
+    trials: 2 # One trial decides no claim. We added the second after seeing that the checks fail in the first.
     fails: [deaf, loss]
 scorecard:
   - item: Figure 9
