@@ -85,7 +85,11 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 			continue
 		}
 		shown[result] = true
-		title := strings.TrimSuffix(line.Item+": "+cmp.Or(line.Topic, line.Shows), ": ")
+		subject := cmp.Or(line.Topic, line.Shows)
+		if line.Shows != "" && strings.HasPrefix(strings.ToLower(subject), strings.ToLower(line.Item)) { // as in "Height: heights"
+			subject = line.Shows
+		}
+		title := strings.TrimSuffix(line.Item+": "+subject, ": ")
 		if line.IsScored() && !lacksDataset(l, slices.Concat(definitions, builtIn), line.Experiments) {
 			title += "*"
 			t.Notes = []string{"* Scored: the scorecard compares our numbers with the paper's."}

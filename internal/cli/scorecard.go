@@ -83,7 +83,7 @@ With --format json, each result has the outcome in "summary", and these fields:
 				s.printOverview(out, shown)
 			}
 			if len(papers) == 0 {
-				s.printParagraph(out, "For one paper's results with explanations, run `repro scorecard PAPER` with one of: "+strings.Join(paperNames(card), ", ")+".")
+				s.printParagraph(out, "For one paper's results with explanations and the largest misses, run `repro scorecard PAPER` with one of: "+strings.Join(paperNames(card), ", ")+".")
 			}
 			return nil
 		},

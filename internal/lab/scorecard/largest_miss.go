@@ -35,6 +35,14 @@ func (q Quantity) isIn(c cell) bool {
 		math.Abs(*q.Ratio-c.value.Ratio[0]) <= rounding*math.Abs(*q.Ratio)
 }
 
+// describeGap returns " (4× lower)" for a missed value, and nothing if ours is 0.
+func describeGap(missed Quantity) string {
+	if *missed.Ratio == 0 {
+		return ""
+	}
+	return " (" + TightenPercent(missed.Difference()) + ")"
+}
+
 // LargestMiss names the value that is furthest from the paper's, for a place that shows the headline value just before
 // it. It is empty if all values match.
 func (l Line) LargestMiss() string {
@@ -42,10 +50,7 @@ func (l Line) LargestMiss() string {
 	if !found {
 		return ""
 	}
-	gap := ""
-	if *worst.Ratio != 0 {
-		gap = " (" + TightenPercent(worst.Difference()) + ")"
-	}
+	gap := describeGap(worst)
 	if headline, _ := l.headline(); worst == headline {
 		return "This is the largest miss" + gap + "."
 	}

@@ -92,9 +92,16 @@ func (l Line) summarize() Summary {
 }
 
 // Explain gives the reasons for [Line.BothAnswers], with the largest miss named.
-func (l Line) Explain() string { return joined(l.explainInParts()...) }
+func (l Line) Explain() string {
+	remarks := l.explainInParts()
+	headline, _ := l.headline()
+	if worst, found := l.findLargestMiss(); found && worst == headline && l.describeMissedHeadline() == "" {
+		remarks = slices.Insert(remarks, 1, "The headline value is the largest miss"+describeGap(worst)+".")
+	}
+	return joined(remarks...)
+}
 
-// explainInParts is [Line.Explain] as separate remarks. The first gives the reason for the outcome.
+// explainInParts has the remarks of [Line.Explain] that aren't about the headline value. The first gives the reason for the outcome.
 func (l Line) explainInParts() []string {
 	_, finding := l.decideOutcome()
 	if l.Reproduced != "" {
@@ -272,15 +279,27 @@ func (c Card) describeCause(l Line) string {
 		}
 		tests := c.OfExperiments(q.testedBy).Where(func(test Line) bool { return test.Paper == l.Paper && test.Item != l.Item })
 		if len(tests) == 0 || slices.ContainsFunc(tests, func(test Line) bool { return test.Effect != Holds }) {
-			return "Cause unknown (unconfirmed guess: " + cause + ")."
+			return "Cause unknown (unconfirmed guess" + l.nameExplainedValue(q) + ": " + cause + ")."
 		}
 		evidence := q.testedBy
 		if slices.ContainsFunc(tests, Line.Calibrated) {
 			evidence += ", " + tagCalibrated
 		}
-		return "Possible cause: " + cause + " (tested in " + evidence + ")."
+		return "Possible cause" + l.nameExplainedValue(q) + ": " + cause + " (tested in " + evidence + ")."
 	}
 	return "Cause unknown."
+}
+
+// nameExplainedValue says which value a cause is for, if that isn't the largest miss. A cause is printed right after the
+// largest miss, so readers would otherwise take it for an explanation of that one.
+func (l Line) nameExplainedValue(q Quantity) string {
+	if worst, found := l.findLargestMiss(); !found || worst == q || !q.missed {
+		return ""
+	}
+	if headline, _ := l.headline(); q == headline {
+		return " for the headline value"
+	}
+	return ` for "` + q.Name + `"`
 }
 
 // isExplainedBy reports whether a quantity's cause is about what went wrong in this run. An author writes a cause for one

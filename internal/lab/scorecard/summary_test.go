@@ -27,9 +27,9 @@ func TestCauseNeedsAnExperimentThatShowsIt(t *testing.T) {
 		want     string
 	}{
 		{"", yes, "Cause unknown."},
-		{", cause: heavy dice", yes, "Cause unknown (unconfirmed guess: heavy dice)."},
-		{", cause: heavy dice, tested_by: dice/heavy", no, "Cause unknown (unconfirmed guess: heavy dice)."},
-		{", cause: heavy dice, tested_by: dice/heavy", yes, "Possible cause: heavy dice (tested in dice/heavy, calibrated)."},
+		{", cause: heavy dice", yes, "Cause unknown (unconfirmed guess for the headline value: heavy dice)."},
+		{", cause: heavy dice, tested_by: dice/heavy", no, "Cause unknown (unconfirmed guess for the headline value: heavy dice)."},
+		{", cause: heavy dice, tested_by: dice/heavy", yes, "Possible cause for the headline value: heavy dice (tested in dice/heavy, calibrated)."},
 	} {
 		d := experiment(t, "wait", fmt.Sprintf(figure, c.keys))
 		ran := []*define.Definition{d}
@@ -37,6 +37,14 @@ func TestCauseNeedsAnExperimentThatShowsIt(t *testing.T) {
 		card := Of(append(ran, Related(ran, []*define.Definition{d, followUp})...), claims)
 		assert.Equal(t, "We see the same trend, but we match 1 of 2 values within 25%. "+c.want, card[0].Summary.Explanation)
 	}
+}
+
+func TestCauseNamesItsValueIfAnotherMissIsLarger(t *testing.T) {
+	explained := strings.Replace(waiting, "headline: true", "headline: true, cause: heavy dice", 1)
+	assert.Contains(t, measured(t, explained, 9, [2]float64{6, 9}, [2]float64{1, 100})[0].Explain(),
+		"ours 100. Cause unknown (unconfirmed guess for the headline value: heavy dice).")
+	assert.Contains(t, measured(t, explained, 9, [2]float64{6, 9}, [2]float64{1, 1})[0].Explain(),
+		"The headline value is the largest miss (50% higher). Cause unknown (unconfirmed guess: heavy dice).")
 }
 
 func TestCauseIsShownOnlyForTheMissThatItWasWrittenFor(t *testing.T) {
