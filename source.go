@@ -658,16 +658,18 @@ import "embed"
 //go:embed paper/figures/attacks2006-disorder-synthetic-internet.svg
 //go:embed paper/figures/currey2019-attack-list-swim-lifeguard.svg
 //go:embed paper/figures/currey2019-attack-list.svg
-//go:embed paper/figures/currey2019-nearest-regret-wondernetwork242.svg
+//go:embed paper/figures/currey2019-nearest-cities.svg
 //go:embed paper/figures/detectors-crash-load-of-swim.svg
 //go:embed paper/figures/ledlie2007-filters-error-over-time.svg
 //go:embed paper/figures/lifeguard2018-fig1-panels.svg
+//go:embed paper/figures/lifeguard2018-interval-fig2-main.svg
 //go:embed paper/figures/lifeguard2018-interval-fig2-share.svg
 //go:embed paper/figures/lifeguard2018-interval-fig2.svg
 //go:embed paper/figures/lifeguard2018-interval-fig3.svg
 //go:embed paper/figures/lifeguard2018-library-share.svg
 //go:embed paper/figures/lifeguard2018-threshold-detection.svg
 //go:embed paper/figures/swim2002-fig2.svg
+//go:embed paper/figures/swim2002-fig3a-earliest.svg
 //go:embed paper/figures/swim2002-fig3a-timers.svg
 //go:embed paper/figures/swim2002-fig3a.svg
 //go:embed paper/figures/swim2002-fig3b-sources.svg
@@ -676,6 +678,7 @@ import "embed"
 //go:embed paper/figures/swim2002-fig4-curves.svg
 //go:embed paper/figures/vivaldi2004-change.svg
 //go:embed paper/figures/vivaldi2004-contact-error.svg
+//go:embed paper/figures/vivaldi2004-dimensions-planetlab-percent.svg
 //go:embed paper/figures/vivaldi2004-dimensions-planetlab.svg
 //go:embed paper/figures/vivaldi2004-neighbours-p95-planetlab490.svg
 //go:embed paper/figures/vivaldi2004-neighbours-planetlab490.svg

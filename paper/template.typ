@@ -257,7 +257,7 @@
     rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))) + library-rows,
     columns: (auto,) + (1fr, auto, auto, auto) * groups.len(),
     align: (left,) + (left, right, right, left) * groups.len(),
-    inset: (x, y) => (x: if calc.rem(x, 4) == 1 { 0pt } else { 2.5pt }, y: 2.2pt),
+    inset: (x, y) => (x: (2.5pt, 0pt, 2pt, 4pt).at(calc.rem(x, 4)), y: 2.2pt),
   ))
 }
 
@@ -274,12 +274,12 @@
 }
 
 // commands has a row for each (finding, where it is shown, command, minutes, how much the command recomputes).
-#let commands(caption: none, ..rows) = small(caption: caption, scope: "parent", ruled(
-  ([finding], [shown in], [command], [CPU-minutes], [trials recomputed]),
+#let commands(caption: none, ..rows) = small(caption: caption, scope: "parent", text(size: 7.5pt, ruled(
+  ([finding], [shown in], [command], [CPU-min], [trials recomputed]),
   rows.pos().map(((finding, shown, command, minutes, share)) => (finding, shown, raw(command), minutes, share)),
   columns: (1fr, auto, auto, auto, auto),
   align: (left, left, left, right, left),
-))
+)))
 
 // appendix gives what follows letters.
 #let appendix(body) = {
@@ -350,7 +350,8 @@
   set std.columns(gutter: 7mm)
   set text(font: "Libertinus Serif", size: if columns == 1 { 10.5pt } else { 9.5pt }, lang: "en")
   set par(justify: true, leading: 0.56em, spacing: 0.56em, first-line-indent: 1.2em)
-  show raw: set text(font: "DejaVu Sans Mono", size: 0.82em)
+  // Code is set smaller than the text around it, but never below 7 pt.
+  show raw: it => context text(font: "DejaVu Sans Mono", size: calc.max(0.82 * text.size, 7pt), it)
   set heading(numbering: "1.1")
   set math.equation(numbering: "(1)")
   show heading: set par(first-line-indent: 0pt, justify: false)

@@ -131,7 +131,7 @@
 
 #let (blue, orange, green, gray) = ("#0072b2", "#d55e00", "#009e73", "#777777").map(rgb)
 #let segment(from, to) = place(top + left, line(start: from, end: to, stroke: 0.6pt))
-#let note-at(at, body) = place(top + left, dx: at.first(), dy: at.last(), text(size: 6.5pt, body))
+#let note-at(at, body) = place(top + left, dx: at.first(), dy: at.last(), text(size: 7pt, body))
 #let arrow(from, to) = {
   let angle = calc.atan2((to.first() - from.first()).pt(), (to.last() - from.last()).pt())
   segment(from, to)
@@ -141,9 +141,9 @@
 }
 
 // mechanism-diagram follows a failed probe down the left column. Each way out is on the right.
-#let mechanism-diagram = box(width: 82mm, height: 80mm, {
+#let mechanism-diagram = box(width: 82.5mm, height: 85mm, {
   set par(justify: false, first-line-indent: 0pt, leading: 0.4em)
-  let (width, height, pitch, right-x) = (35mm, 9mm, 14mm, 47mm)
+  let (width, height, pitch, right-x) = (34mm, 10mm, 15mm, 48.5mm)
   let node(x, row, color, body) = place(top + left, dx: x, dy: row * pitch,
     box(width: width, height: height, radius: 1mm, inset: 1mm, stroke: 0.7pt + color, fill: color.lighten(92%),
       align(center + horizon, text(size: 7pt, hyphenate: false, body))))

@@ -49,7 +49,7 @@ figures:
     series: [lifeguard]
     events: [{label: attack, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 80}
-    y_axis: {label: Membership list size, min: 0, max: 25}
+    y_axis: {label: Considered alive, min: 0, max: 25}
 tables:
   - name: attack
     title: Healthy servers in a minute of attack on four load balancers

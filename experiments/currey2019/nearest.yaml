@@ -35,6 +35,18 @@ figures:
     show: [interval]
     x_axis: {label: Instances to choose from, scale: log}
     y_axis: {label: Extra RTT, unit: ms, min: 0}
+  - name: nearest-cities
+    title: Extra RTT of the chosen server among 242 cities
+    x: services
+    y:
+      - {label: chosen by coordinates, value: regret_ms, style: by-coordinates}
+      - {label: chosen at random, value: regret_random_ms, style: by-chance}
+    series: []
+    where: {dataset: wondernetwork242}
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Servers to choose from, scale: log}
+    y_axis: {label: Extra round-trip time, unit: ms, min: 0}
 tables:
   - name: nearest-synthetic
     title: Choice of the nearest of k services, on the synthetic Internet

@@ -64,6 +64,20 @@ figures:
       - {label: "LHA-Suspicion, published", known: digitised, source: figure 2, style: lha-suspicion, points: [[1, 0.102], [4, 0.652], [8, 0.296], [12, 1.21], [16, 2.83], [20, 2.35], [24, 3.69], [28, 6.07], [32, 4.14]]}
       - {label: "Buddy System, published", known: digitised, source: figure 2, style: buddy, points: [[1, 2.0], [4, 13.4], [8, 17.8], [12, 42.2], [16, 72.0], [20, 96.6], [24, 121.0], [28, 148.0], [32, 149.0]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard, points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
+  - name: fig2-main
+    title: False positives by number of slow members, with and without Lifeguard
+    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials at each number of slow members.
+    x: members
+    y: [false_positives]
+    series: [config]
+    where: {config: [swim, lifeguard]}
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    y_axis: {label: False positives, unit: per trial, scale: log, min: 0.01}
+    published:
+      - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
+      - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard, points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
   - name: fig3
     title: False positives reported by healthy members by number of slow members
     caption: Mean per trial over all block lengths D and gaps I. We don't have the published values.
@@ -359,7 +373,7 @@ scorecard:
         - {ours: by-members-lifeguard, theirs: by-members-lifeguard}
       note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration, so each of its points rests on only 48 trials.
     setup: fitted
-    note: We divided the paper's totals by its 480 trials per point. We fitted the model of a slow member to SWIM's curve in this figure.
+    note: We divided the paper's totals by its 480 trials per point. We fitted the model of a slow member to SWIM's curve in this figure. The range of 1 to 2% is second-hand, and the figure's own worst case is 2.4%, with four slow members.
   - item: Figure 3
     topic: reports by healthy members
     shows: Lifeguard prevents most false positives reported by healthy members

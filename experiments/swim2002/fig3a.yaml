@@ -54,6 +54,25 @@ figures:
         known: digitised
         source: figure 3(a)
         points: [[8, 2.08], [9, 2.05], [10, 1.04], [11, 0.53], [12, 0.82], [13, 3.58], [15, 3.52], [16, 3.42], [17, 2.52], [18, 1.16], [19, 2.33], [20, 2.96], [21, 1.48], [22, 1.38], [23, 1.27], [24, 1.56], [26, 0.80], [27, 4.44], [28, 0.50], [29, 1.65], [30, 1.64], [31, 1.28], [32, 0.68], [33, 1.98], [34, 1.61], [35, 1.52], [37, 0.57], [38, 0.47], [40, 2.12]]
+  - name: fig3a-earliest
+    title: Time from a crash to its first detection, and the earliest time that the protocol allows
+    caption: >-
+      Each published point is a single crash, and our line is the mean of many crashes. As the paper describes it, a probe
+      fails only at the end of its period, so no crash can be detected in less than one period.
+    x: members
+    y: [{label: "simulated, mean", value: first_detection, style: swim-infection-suspicion}]
+    series: []
+    where: {timing: elapsed}
+    statistic: mean
+    show: [interval]
+    x_axis: {label: Cluster size, unit: members, min: 4, max: 52}
+    y_axis: {label: First detection, unit: protocol periods, min: 0, max: 5}
+    reference: [{label: earliest possible, y: "1"}]
+    published:
+      - label: published crashes
+        known: digitised
+        source: figure 3(a)
+        points: [[8, 2.08], [9, 2.05], [10, 1.04], [11, 0.53], [12, 0.82], [13, 3.58], [15, 3.52], [16, 3.42], [17, 2.52], [18, 1.16], [19, 2.33], [20, 2.96], [21, 1.48], [22, 1.38], [23, 1.27], [24, 1.56], [26, 0.80], [27, 4.44], [28, 0.50], [29, 1.65], [30, 1.64], [31, 1.28], [32, 0.68], [33, 1.98], [34, 1.61], [35, 1.52], [37, 0.57], [38, 0.47], [40, 2.12]]
   - name: fig3a-means
     title: Mean time to first detection, in rounds and in elapsed time
     caption: >-

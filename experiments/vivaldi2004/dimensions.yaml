@@ -35,6 +35,17 @@ figures:
     where: {dataset: planetlab490}
     x_axis: {label: Space}
     y_axis: {label: Median relative error, min: 0}
+  - name: planetlab-percent
+    title: Median error on PlanetLab as a percentage, by coordinate space
+    kind: dots
+    y:
+      - {label: 2D, value: '100 * mean(where(median_relative_error, {space: 2d}))'}
+      - {label: 3D, value: '100 * mean(where(median_relative_error, {space: 3d}))'}
+      - {label: 5D, value: '100 * mean(where(median_relative_error, {space: 5d}))'}
+      - {label: 2D + height, value: '100 * mean(where(median_relative_error, {space: 2d_height}))'}
+    series: []
+    where: {dataset: planetlab490}
+    y_axis: {label: Median error of predicted RTTs, unit: "%"}
   - name: relative-error
     title: Relative error of predicted RTTs, by dimensions
     kind: curve

@@ -185,7 +185,7 @@ func (d Dots) place(panel DotPanel) placedPanel {
 	}
 	for i, s := range panel.Series {
 		for k, v := range s.Y {
-			dot := placedDot{at: placeOf(v), low: placeOf(v), high: placeOf(v), depth: s.X[k] + d.depthInRow(i), value: tickText(number.Rounded(v, 3))}
+			dot := placedDot{at: placeOf(v), low: placeOf(v), high: placeOf(v), depth: s.X[k] + d.depthInRow(i), value: tickText(threeDigits(v))}
 			if v > r.max {
 				dot.beyond = 1
 			} else if v < r.min && dot.at == start {
@@ -209,6 +209,15 @@ func (d Dots) place(panel DotPanel) placedPanel {
 		}
 	}
 	return placed
+}
+
+// threeDigits rounds a dot's value. It keeps trailing zeros unless the value is exact, so that 8.003 reads 8.00 beside 8.09.
+func threeDigits(v float64) string {
+	short := number.Rounded(v, 3)
+	if size := math.Abs(v); short != number.Exact(v) && size < 100 && size > 1e-5 {
+		return number.Fixed(v, 2-int(math.Floor(math.Log10(size))))
+	}
+	return short
 }
 
 // addTick adds a tick if its label has room beside the last one.

@@ -122,3 +122,9 @@ func TestDotPanelsWithOneFixedRangeShareItsScale(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(string(svg), "ratio</text>"))
 	}
 }
+
+func TestRoundedValuesOfDotsKeepTheirZeros(t *testing.T) {
+	for v, want := range map[float64]string{8.003: "8.00", -0.09703: "-0.0970", 8.094: "8.09", 1.5: "1.5", 0: "0", 1234.5: "1234"} {
+		assert.Equal(t, want, threeDigits(v))
+	}
+}

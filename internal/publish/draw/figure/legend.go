@@ -44,7 +44,12 @@ func (p *page) layOutLegend() {
 			*list = append(*list, entry)
 		}
 	}
-	p.legend = arrangeLegend(entries, p.width-pageMargin)
+	if hasKey && p.plotHeight > 0 { // The panels' shared legend has no plot to put labels in.
+		p.labels = p.placeTwinLabels()
+	}
+	if p.labels == nil {
+		p.legend = arrangeLegend(entries, p.width-pageMargin)
+	}
 	if hasKey {
 		p.addKey(key)
 	}
@@ -65,7 +70,7 @@ func (p *page) addKey(published []legendEntry) {
 	ours := legendEntry{look: look{label: "ours", color: grey, width: 1.5}, kind: Line, x: pageMargin}
 	ours.look.band = slices.ContainsFunc(p.looks, func(l look) bool { return l.band })
 	key := arrangeLegend(append([]legendEntry{ours}, published...), p.width-pageMargin)
-	if row := key[0]; len(row) == 2 {
+	if row := key[0]; len(row) == 2 && p.legend != nil {
 		fits := func(above legendEntry) bool {
 			return above.x >= row[1].x && above.x+row[1].width() <= p.width-pageMargin
 		}

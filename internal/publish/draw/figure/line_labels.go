@@ -12,7 +12,7 @@ import (
 )
 
 // A plot with few series names each of them next to its line, which saves the reader from looking up a legend.
-// If a series would be left without a label, the figure gets a legend instead, so that it never mixes the two.
+// If a series would be left without a label, the figure gets a legend instead, so that the names are all in one place.
 //
 // Positions are whole points from the bottom left corner of the plot area. The search compares many nearly equal
 // distances, and with fractions, a processor's rounding could change which place wins.
@@ -35,17 +35,47 @@ type lineLabel struct {
 }
 
 // placeLineLabels returns a label for each series that has a clear place for one.
-func (p page) placeLineLabels() (labels []lineLabel) {
+func (p page) placeLineLabels() []lineLabel {
 	if !p.suitsLineLabels() {
 		return nil
 	}
+	groups := make([][]int, len(p.looks))
+	for i := range groups {
+		groups[i] = []int{i}
+	}
+	return p.placeGroupLabels(groups)
+}
+
+// placeTwinLabels returns one label for each plain line and its published points, which are too close together for a
+// label each. It returns nil unless these labels name every series.
+func (p page) placeTwinLabels() []lineLabel {
+	var pairs [][]int
+	for i, l := range p.looks {
+		if l.plain {
+			pairs = append(pairs, []int{i, p.fig.twinOf(p.fig.Series[i])})
+		}
+	}
+	named := slices.Compact(slices.Sorted(slices.Values(slices.Concat(pairs...))))
+	if len(pairs) > mostLineLabels || len(named) < len(p.looks) {
+		return nil
+	}
+	if labels := p.placeGroupLabels(pairs); len(labels) == len(pairs) {
+		return labels
+	}
+	return nil
+}
+
+// placeGroupLabels labels each group of series that has a clear place, with the name of the group's first series.
+func (p page) placeGroupLabels(groups [][]int) (labels []lineLabel) {
 	g, inner := p.frame(p.measuringCanvas())
 	area := g.DataCanvas(inner)
 	toX, toY := g.Transforms(&area)
 	bounds := image.Rectangle{Max: wholePoint(area.Size())}
-	inks := make([]seriesInk, len(p.fig.Series))
-	for i, s := range p.fig.Series {
-		inks[i] = trace{s, p.looks[i], area, toX, toY}.ink(bounds)
+	inks := make([]seriesInk, len(groups))
+	for i, group := range groups {
+		for _, member := range group {
+			inks[i].add(trace{p.fig.Series[member], p.looks[member], area, toX, toY}.ink(bounds))
+		}
 	}
 	var taken []image.Rectangle
 	for _, e := range p.fig.visibleEvents() {
@@ -54,10 +84,11 @@ func (p page) placeLineLabels() (labels []lineLabel) {
 			taken = append(taken, image.Rect(left-labelGap, 0, left+labelGap, bounds.Max.Y))
 		}
 	}
-	for i, l := range p.looks {
+	for i, group := range groups {
+		l := p.looks[group[0]]
 		search := labelSearch{bounds: bounds.Inset(labelGap), own: inks[i], taken: taken}
 		for _, other := range slices.Concat(inks[:i], inks[i+1:]) {
-			search.others = seriesInk{append(search.others.all, other.all...), append(search.others.core, other.core...)}
+			search.others.add(other)
 		}
 		if label, found := search.findPlace(l.label); found {
 			label.name, label.color = l.label, readable(l.color)
@@ -68,7 +99,7 @@ func (p page) placeLineLabels() (labels []lineLabel) {
 }
 
 // suitsLineLabels reports whether the plot has a few series that labels can tell apart. Bars and clouds of trials
-// have no line to follow, and a plain line needs the legend's key to its published markers.
+// have no line to follow, and a plain line shares a label with its published points (see [page.placeTwinLabels]).
 func (p page) suitsLineLabels() bool {
 	if n := len(p.fig.Series); n < 2 || n > mostLineLabels || p.fig.Map != nil || p.fig.Dots != nil {
 		return false
@@ -92,6 +123,10 @@ func wholePoint(p vg.Point) image.Point {
 type seriesInk struct {
 	all  []image.Rectangle
 	core []image.Rectangle // only the line and the markers, without a band or error bars
+}
+
+func (s *seriesInk) add(other seriesInk) {
+	s.all, s.core = append(s.all, other.all...), append(s.core, other.core...)
 }
 
 func (t trace) ink(bounds image.Rectangle) seriesInk {

@@ -58,7 +58,7 @@ func TestMarkersAtZeroStayClearOfTheTicks(t *testing.T) {
 
 func TestTypeIsAtLeastSevenPointsInPrint(t *testing.T) {
 	const column, bothColumns = 236.7, 493.2 // of an A4 paper with margins of 18 mm
-	smallest := min(tickSize, legendSize, labelSize, findingStyle.Font.Size.Points(), nameStyle.Font.Size.Points())
+	smallest := min(tickSize, legendSize, labelSize, pointLabelSize, findingStyle.Font.Size.Points(), nameStyle.Font.Size.Points())
 	assert.GreaterOrEqual(t, smallest*column/pageWidth, 7.0)
 
 	dots := Dots{Rows: []string{"Combined, 40% loss, and a crash"}, Panels: slices.Repeat(equalDots().Panels, 5)}

@@ -265,6 +265,9 @@ func (s *tradeOffScene) draw(c draw.Canvas) {
 	for _, p := range s.points {
 		drawMarkers(c, p.look, []vg.Point{to(p.at)})
 		if !p.InBackground {
+			edge := p.look // In grayscale, a pale marker without it would pass for the background.
+			edge.color = ink
+			strokeMarkers(c, edge, []vg.Point{to(p.at)})
 			style.XAlign, style.YAlign = draw.XAlignment(-p.label.align[0]), draw.YAlignment(-p.label.align[1])
 			c.FillText(style, to(p.label.anchor), p.Label)
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	pointLabelSize = 8.0
+	pointLabelSize = legendSize
 	// The room that a page needs around its plot area, for margins, ticks and the axes' titles.
 	axesWidth, axesHeight = 60.0, 34.0
 	markerClearance       = 3.5 // from a marker's center to any label

@@ -23,6 +23,17 @@ func TestLinesThroughPublishedPointsHaveNoMarkers(t *testing.T) {
 	assert.Zero(t, p.looks[0].radius)
 	assert.Positive(t, p.looks[1].radius)
 
+	require.Len(t, p.labels, 2)
+	assert.Equal(t, []string{"SWIM", "Lifeguard"}, []string{p.labels[0].name, p.labels[1].name})
+	require.Len(t, p.legend, 1, "only the key")
+	assert.Equal(t, []string{"ours", "published"}, []string{p.legend[0][0].look.label, p.legend[0][1].look.label})
+}
+
+func TestCoincidingLinesThroughPublishedPointsGetALegend(t *testing.T) {
+	f := twinFigure(0.001)
+	f.Series[2].Y, f.Series[3].Y = f.Series[0].Y, f.Series[1].Y
+	p := layOut(f)
+	assert.Empty(t, p.labels)
 	require.Len(t, p.legend, 2)
 	lifeguard, key := p.legend[0][1], p.legend[1]
 	assert.True(t, lifeguard.look.hollow, "the sample shows the published marker")
