@@ -225,7 +225,7 @@
   small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
     ([finding and headline value], [holds?], [paper], [ours], ..if-library(libraries.join(", ")), [numbers match?]),
     lines.map(row),
-    columns: (1.45fr, auto, auto, auto, ..if-library(auto), 1fr),
+    columns: (1.25fr, auto, auto, auto, ..if-library(auto), 1fr),
     inset: (x: 4pt, y: 2.7pt),
     align: (left, left, right, right, ..if-library(right), left),
   )))
@@ -340,7 +340,7 @@
 // edition is the date and the commit of the results, which the build reads from Git; none without it.
 #let edition = if "commit" in sys.inputs {
   let (year, month, day) = sys.inputs.date.split("-").map(int)
-  [#datetime(year: year, month: month, day: day).display("[day padding:none] [month repr:long] [year]"), with the results of commit #raw(sys.inputs.commit)]
+  [#datetime(year: year, month: month, day: day).display("[day padding:none] [month repr:long] [year]"), with the results of commit #text(size: 1.06em, raw(sys.inputs.commit))]
 }
 
 // The page: two columns for a paper, one for a note.
@@ -350,8 +350,9 @@
   set std.columns(gutter: 7mm)
   set text(font: "Libertinus Serif", size: if columns == 1 { 10.5pt } else { 9.5pt }, lang: "en")
   set par(justify: true, leading: 0.56em, spacing: 0.56em, first-line-indent: 1.2em)
-  // Code is set smaller than the text around it, but never below 7 pt.
-  show raw: it => context text(font: "DejaVu Sans Mono", size: calc.max(0.82 * text.size, 7pt), it)
+  // Typst shrinks code by a further fifth, which gives 7 pt in a paper's body. Captions and tables would get less.
+  show raw: set text(font: "DejaVu Sans Mono", size: 0.93em)
+  show figure: it => { show raw: set text(size: 7pt); it }
   set heading(numbering: "1.1")
   set math.equation(numbering: "(1)")
   show heading: set par(first-line-indent: 0pt, justify: false)

@@ -116,12 +116,12 @@ Patience requires swimlab's own Go library, so you can't enable it in memberlist
 
 Serf and Consul also use Vivaldi @vivaldi to estimate the latency between any two machines. The data travels with the probes, and adds #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes per second per member.
 You can use the estimates to route requests to a nearby server (@fig:nearest). With 16 servers, the chosen server is on average #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther away than the nearest,
-compared with #v("currey2019/nearest.regret-of-16-cities-random") ms for a random choice.
+compared with #v("currey2019/nearest.regret-of-16-cities-random") ms for a random choice. Round-robin does no better than chance.
 
 Don't rely on any single estimate. The chosen server often isn't the nearest, and a malicious machine can distort the estimates of others.
 In simulation, our defenses, such as discarding outliers, preserved accuracy when 10% of the machines colluded, but rarely when 30% did.
 
-#plot("currey2019-nearest-cities", width: 66%, placement: none, [Extra latency of the chosen server over the nearest, with servers placed among 242 cities. Round-robin does no better than a random choice. The 95% CIs are about as wide as the lines.]) <fig:nearest>
+#plot("currey2019-nearest-cities", width: 66%, placement: none, [Extra latency of the chosen server over the nearest, with servers placed among 242 cities. The 95% CIs are about as wide as the lines.]) <fig:nearest>
 
 = Configuration <sec:configure>
 

@@ -38,12 +38,8 @@ figures:
   - name: planetlab-percent
     title: Median error on PlanetLab as a percentage, by coordinate space
     kind: dots
-    y:
-      - {label: 2D, value: '100 * mean(where(median_relative_error, {space: 2d}))'}
-      - {label: 3D, value: '100 * mean(where(median_relative_error, {space: 3d}))'}
-      - {label: 5D, value: '100 * mean(where(median_relative_error, {space: 5d}))'}
-      - {label: 2D + height, value: '100 * mean(where(median_relative_error, {space: 2d_height}))'}
-    series: []
+    y: ['100 * mean(median_relative_error)']
+    series: [space]
     where: {dataset: planetlab490}
     y_axis: {label: Median error of predicted RTTs, unit: "%"}
   - name: relative-error

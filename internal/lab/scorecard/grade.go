@@ -86,16 +86,6 @@ func (l Line) ShownBands() Bands {
 	return b
 }
 
-// ShownRatios returns the ratios of the values that [Line.ShownBands] counts, in ascending order.
-func (l Line) ShownRatios() []float64 {
-	ratios := l.AllRatios()
-	if missed, found := l.findUncountedMiss(); found && missed.Ratio != nil {
-		ratios = append(ratios, *missed.Ratio)
-		slices.Sort(ratios)
-	}
-	return ratios
-}
-
 // describeMissedHeadline says why the numbers only partly match although at least 90% of them do. Otherwise it is empty.
 func (l Line) describeMissedHeadline() string {
 	at := slices.IndexFunc(l.Quantities, Quantity.isMissedHeadline)

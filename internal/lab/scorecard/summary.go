@@ -101,7 +101,7 @@ func (l Line) Explain() string {
 	return joined(remarks...)
 }
 
-// explainInParts has the remarks of [Line.Explain] that aren't about the headline value. The first gives the reason for the outcome.
+// explainInParts returns the remarks that [Line.Explain] and [Line.ExplainBelowGrids] share. The first gives the reason for the outcome.
 func (l Line) explainInParts() []string {
 	_, finding := l.decideOutcome()
 	if l.Reproduced != "" {

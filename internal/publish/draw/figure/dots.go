@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -214,8 +215,8 @@ func (d Dots) place(panel DotPanel) placedPanel {
 // threeDigits rounds a dot's value. It keeps trailing zeros unless the value is exact, so that 8.003 reads 8.00 beside 8.09.
 func threeDigits(v float64) string {
 	short := number.Rounded(v, 3)
-	if size := math.Abs(v); short != number.Exact(v) && size < 100 && size > 1e-5 {
-		return number.Fixed(v, 2-int(math.Floor(math.Log10(size))))
+	if size := math.Abs(v); short != number.Exact(v) && size < 100 && size > 1e-4 {
+		return strings.TrimSuffix(fmt.Sprintf("%#.3g", v), ".")
 	}
 	return short
 }

@@ -124,7 +124,7 @@ func TestDotPanelsWithOneFixedRangeShareItsScale(t *testing.T) {
 }
 
 func TestRoundedValuesOfDotsKeepTheirZeros(t *testing.T) {
-	for v, want := range map[float64]string{8.003: "8.00", -0.09703: "-0.0970", 8.094: "8.09", 1.5: "1.5", 0: "0", 1234.5: "1234"} {
+	for v, want := range map[float64]string{8.003: "8.00", -0.09703: "-0.0970", 8.094: "8.09", 9.997: "10.0", 99.97: "100", 1.5: "1.5", 0: "0", 1234.5: "1234"} {
 		assert.Equal(t, want, threeDigits(v))
 	}
 }

@@ -44,15 +44,26 @@ func (p *page) layOutLegend() {
 			*list = append(*list, entry)
 		}
 	}
-	if hasKey && p.plotHeight > 0 { // The panels' shared legend has no plot to put labels in.
+	p.legend = arrangeLegend(entries, p.width-pageMargin)
+	if !hasKey {
+		return
+	}
+	// Labels can replace the entries if the key covers all other series. The panels' shared legend has no plot for them.
+	if p.plotHeight > 0 && 2*len(twins) == len(p.fig.Series) {
 		p.labels = p.placeTwinLabels()
 	}
-	if p.labels == nil {
-		p.legend = arrangeLegend(entries, p.width-pageMargin)
+	if p.labels != nil {
+		p.legend = nil
 	}
-	if hasKey {
-		p.addKey(key)
+	if p.labels != nil && p.fig.areTwinsApart() { // The points need no color or shape to say which line is theirs.
+		for i := range twins {
+			p.looks[i].color, p.looks[i].marker = black, Circle
+		}
+		for i := range key {
+			key[i].look.color = black
+		}
 	}
+	p.addKey(key)
 }
 
 // hasOnlyPlainLines reports whether every measured series is a line without markers, next to its published twin.

@@ -196,6 +196,7 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 	at := func(x, y float64) spot { return spot{s.x.place(x), s.y.place(y)} }
 	var worn wardrobe
 	var labeled []scenePoint
+	var looks []look // of the labeled points
 	for _, p := range f.TradeOff.Points {
 		point := scenePoint{TradeOffPoint: p, look: backgroundLook, at: at(p.X.Value, p.Y.Value)}
 		if p.InBackground {
@@ -209,7 +210,8 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 		if style.Color == silver { // which would pass for the background
 			style.Color = ink
 		}
-		point.look = look{color: style.Color, marker: style.Marker, radius: 2.8, alpha: 1}
+		point.look = look{color: style.Color, marker: unusedMarker(style.Marker, looks), radius: 2.8, alpha: 1}
+		looks = append(looks, point.look)
 		if p.X.hasInterval() {
 			point.bars = append(point.bars, [2]spot{at(p.X.Low, p.Y.Value), at(p.X.High, p.Y.Value)})
 		}

@@ -93,7 +93,7 @@ type obstacles struct {
 
 // The costs of a label's flaws, in points of extra distance from its marker.
 const (
-	lineCost   = 15
+	lineCost   = 40
 	barCost    = 100
 	leaderCost = 1000
 )

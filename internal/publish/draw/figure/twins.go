@@ -44,3 +44,33 @@ func (f Figure) yieldToPublished(looks []look) {
 		looks[i].radius, looks[i].plain, looks[twin].radius = 0, true, 2.4
 	}
 }
+
+// areTwinsApart reports whether each line and its published points lie entirely above or below every other such pair.
+// Pairs that are measured at different values of x can't be compared, and don't count as apart.
+func (f Figure) areTwinsApart() bool {
+	var pairs [][2]Series
+	for _, line := range f.Series {
+		if twin := f.twinOf(line); twin >= 0 {
+			pairs = append(pairs, [2]Series{line, f.Series[twin]})
+		}
+	}
+	for i, pair := range pairs {
+		for _, other := range pairs[:i] {
+			if !liesAbove(pair, other) && !liesAbove(other, pair) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func liesAbove(upper, lower [2]Series) bool {
+	for _, high := range upper {
+		for _, low := range lower {
+			if !slices.Equal(high.X, low.X) || !slices.EqualFunc(high.Y, low.Y, func(a, b float64) bool { return a > b }) {
+				return false
+			}
+		}
+	}
+	return true
+}

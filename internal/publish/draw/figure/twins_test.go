@@ -29,6 +29,28 @@ func TestLinesThroughPublishedPointsHaveNoMarkers(t *testing.T) {
 	assert.Equal(t, []string{"ours", "published"}, []string{p.legend[0][0].look.label, p.legend[0][1].look.label})
 }
 
+func TestPublishedPointsKeepTheirLinesColorOnlyIfLinesCross(t *testing.T) {
+	f := twinFigure(0.1)
+	apart := layOut(f).looks[3]
+	assert.Equal(t, black, apart.color)
+	assert.Equal(t, Circle, apart.marker)
+
+	f.Series[2].Y[0], f.Series[3].Y[0] = -5, -5
+	crossing := layOut(f)
+	require.Len(t, crossing.labels, 2)
+	assert.Equal(t, crossing.looks[2].color, crossing.looks[3].color)
+}
+
+func TestPublishedPointsWithANameOfTheirOwnKeepTheLegend(t *testing.T) {
+	f := twinFigure(0.1)
+	third := flatBand("buddy", 4, 20, 21)
+	f.Series = append(f.Series, third, Series{Name: "Smith's testbed", Key: "buddy", Role: Published, Kind: Points, X: third.X, Y: third.Y})
+	f.ID = "twins"
+	svg, err := f.SVG()
+	require.NoError(t, err)
+	assert.Contains(t, string(svg), "testbed</text>")
+}
+
 func TestCoincidingLinesThroughPublishedPointsGetALegend(t *testing.T) {
 	f := twinFigure(0.001)
 	f.Series[2].Y, f.Series[3].Y = f.Series[0].Y, f.Series[1].Y
