@@ -39,7 +39,7 @@ func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
 	require.Zero(t, cli.Execute(swimlab.Source, []string{"run", "swim2002/fig3a", "--profile", "smoke", "--root", root, "--report", b.report, "--results", t.TempDir()}, &said, &said), &said)
 	tried := b.tries("members", "8,64")
 	assert.Contains(t, tried, "Your 3 trials with members = 8,64, not part of the results")
-	assert.Equal(t, 3, strings.Count(tried, "<img"))
+	assert.Equal(t, 4, strings.Count(tried, "<img"))
 	assert.Equal(t, "--set system.members=eight: swim2002/fig3a: system.members: eight is not valid; expected a whole number", b.tries("members", "eight"))
 
 	b.open("/membership?members=24&slow=1&blocked=16s")
