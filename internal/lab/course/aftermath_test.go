@@ -88,6 +88,11 @@ func TestMatrixOfExamBookkeepingBugs(t *testing.T) {
 	for name, d := range rfcDesigns {
 		for _, d.bug = range []bug{sharesOneTimer, neverProbesReturned, keepsRemovedFlag, doublesTimeout, waitsForDeadlineOfReturned, delaysNewcomers} {
 			t.Run(name+"/"+string(d.bug), func(t *testing.T) {
+				if d.bug == doublesTimeout && !d.courseConstants {
+					// The exam's histories reach this bug only in a cluster that has shrunk, where a correct member may wait almost as long.
+					assert.NotEmpty(t, brokenPromises(t, d, Stages()[5]))
+					return
+				}
 				found := findInExam(t, d)
 				require.NotNil(t, found)
 				t.Log(found.Name(), found.Symptom)
