@@ -35,6 +35,13 @@ figures:
     where: {dataset: planetlab490}
     x_axis: {label: Space}
     y_axis: {label: Median relative error, min: 0}
+  - name: planetlab-percent
+    title: Median error on PlanetLab as a percentage, by coordinate space
+    kind: dots
+    y: ['100 * mean(median_relative_error)']
+    series: [space]
+    where: {dataset: planetlab490}
+    y_axis: {label: Median error of predicted RTTs, unit: "%"}
   - name: relative-error
     title: Relative error of predicted RTTs, by dimensions
     kind: curve

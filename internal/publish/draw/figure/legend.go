@@ -45,9 +45,25 @@ func (p *page) layOutLegend() {
 		}
 	}
 	p.legend = arrangeLegend(entries, p.width-pageMargin)
-	if hasKey {
-		p.addKey(key)
+	if !hasKey {
+		return
 	}
+	// Labels can replace the entries if the key covers all other series. The panels' shared legend has no plot for them.
+	if p.plotHeight > 0 && 2*len(twins) == len(p.fig.Series) {
+		p.labels = p.placeTwinLabels()
+	}
+	if p.labels != nil {
+		p.legend = nil
+	}
+	if p.labels != nil && p.fig.areTwinsApart() { // The points need no color or shape to say which line is theirs.
+		for i := range twins {
+			p.looks[i].color, p.looks[i].marker = black, Circle
+		}
+		for i := range key {
+			key[i].look.color = black
+		}
+	}
+	p.addKey(key)
 }
 
 // hasOnlyPlainLines reports whether every measured series is a line without markers, next to its published twin.
@@ -65,7 +81,7 @@ func (p *page) addKey(published []legendEntry) {
 	ours := legendEntry{look: look{label: "ours", color: grey, width: 1.5}, kind: Line, x: pageMargin}
 	ours.look.band = slices.ContainsFunc(p.looks, func(l look) bool { return l.band })
 	key := arrangeLegend(append([]legendEntry{ours}, published...), p.width-pageMargin)
-	if row := key[0]; len(row) == 2 {
+	if row := key[0]; len(row) == 2 && p.legend != nil {
 		fits := func(above legendEntry) bool {
 			return above.x >= row[1].x && above.x+row[1].width() <= p.width-pageMargin
 		}

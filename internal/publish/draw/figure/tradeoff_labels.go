@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	pointLabelSize = 8.0
+	pointLabelSize = legendSize
 	// The room that a page needs around its plot area, for margins, ticks and the axes' titles.
 	axesWidth, axesHeight = 60.0, 34.0
 	markerClearance       = 3.5 // from a marker's center to any label
@@ -93,7 +93,7 @@ type obstacles struct {
 
 // The costs of a label's flaws, in points of extra distance from its marker.
 const (
-	lineCost   = 15
+	lineCost   = 40
 	barCost    = 100
 	leaderCost = 1000
 )
