@@ -95,7 +95,7 @@ func (l Line) summarize() Summary {
 func (l Line) Explain() string {
 	remarks := l.explainInParts()
 	headline, _ := l.headline()
-	if worst, found := l.findLargestMiss(); found && worst == headline && l.describeMissedHeadline() == "" {
+	if worst, found := l.findLargestMiss(); found && worst == headline && l.Bands.Compared > 1 && l.describeMissedHeadline() == "" {
 		remarks = slices.Insert(remarks, 1, "The headline value is the largest miss"+describeGap(worst)+".")
 	}
 	return joined(remarks...)
