@@ -50,20 +50,26 @@ func (p *page) layOutLegend() {
 	}
 	// Labels can replace the entries if the key covers all other series. The panels' shared legend has no plot for them.
 	if p.plotHeight > 0 && 2*len(twins) == len(p.fig.Series) {
-		p.labels = p.placeTwinLabels()
-	}
-	if p.labels != nil {
-		p.legend = nil
-	}
-	if p.labels != nil && p.fig.areTwinsApart() { // The points need no color or shape to say which line is theirs.
-		for i := range twins {
-			p.looks[i].color, p.looks[i].marker = black, Circle
-		}
-		for i := range key {
-			key[i].look.color = black
-		}
+		p.replaceEntriesWithLabels(twins, key)
 	}
 	p.addKey(key)
+}
+
+// replaceEntriesWithLabels names each line next to its published points instead of in the legend, if all labels fit.
+func (p *page) replaceEntriesWithLabels(twins map[int]string, key []legendEntry) {
+	if p.labels = p.placeTwinLabels(); p.labels == nil {
+		return
+	}
+	p.legend = nil
+	if !p.fig.areTwinsApart() { // Only their color and shape say which line the points belong to.
+		return
+	}
+	for i := range twins {
+		p.looks[i].color, p.looks[i].marker = black, Circle
+	}
+	for i := range key {
+		key[i].look.color = black
+	}
 }
 
 // hasOnlyPlainLines reports whether every measured series is a line without markers, next to its published twin.
