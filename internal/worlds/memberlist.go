@@ -33,9 +33,11 @@ func (l Library) IsModeledBy(preset string) bool {
 	return preset == l.Preset || l == Memberlist && preset == "deployed"
 }
 
-// MemberlistMeasures are what can be observed of the library: it tells of no suspicions, and of
+// MemberlistMeasures are what can be observed of the library: it tells of suspicions only when they time out, and of
 // messages only that they are sent.
-func MemberlistMeasures() []trial.Measure { return measure.List(measure.Reasons | measure.Sending) }
+func MemberlistMeasures() []trial.Measure {
+	return measure.List(measure.Reasons | measure.Timeouts | measure.Sending)
+}
 
 // In is the library's world in the repository at root.
 func (l Library) In(root string) trial.World {

@@ -46,7 +46,7 @@ type Measure struct {
 }
 
 // Ability is what a world can tell.
-type Ability uint8
+type Ability uint16
 
 // What some worlds can tell and others cannot.
 const (
@@ -58,7 +58,8 @@ const (
 	Probing                        // which probe a message belongs to
 	Places                         // where members are, and every message when it is sent
 	Nodes                          // the state of SWIM's members
-	Everything = Lists | Reasons | Suspicions | Sending | Reading | Probing | Places | Nodes
+	Timeouts                       // whether a member declared another dead because its own suspicion timed out
+	Everything = Lists | Reasons | Suspicions | Sending | Reading | Probing | Places | Nodes | Timeouts
 )
 
 // Source is a trial as measures see it.
