@@ -303,6 +303,7 @@ import "embed"
 //go:embed experiments/ledlie2007/superseded/gravity.v1.yaml
 //go:embed experiments/lifeguard2018/README.md
 //go:embed experiments/lifeguard2018/assumptions.yaml
+//go:embed experiments/lifeguard2018/authors.yaml
 //go:embed experiments/lifeguard2018/buddy.yaml
 //go:embed experiments/lifeguard2018/bursts.yaml
 //go:embed experiments/lifeguard2018/compression.yaml
