@@ -15,7 +15,7 @@ import (
 // none, all of Lifeguard was on, or the protocol does not suspect. Seed, schedule and
 // phases are the same; what is drawn after members first act otherwise is not.
 func (t *Incidents) compare(ctx context.Context, w World, spec trial.Spec, told []*incident) error {
-	if !t.session.Protocol.Suspicion || !slices.ContainsFunc(told, (*incident).isFalsePositive) {
+	if p := t.session.Protocol; !p.Suspicion || p.AllOfLifeguard || !slices.ContainsFunc(told, (*incident).isFalsePositive) {
 		return nil
 	}
 	section, _ := spec.System["lifeguard"].(map[string]any)
@@ -25,9 +25,6 @@ func (t *Incidents) compare(ctx context.Context, w World, spec trial.Spec, told 
 	}
 	for _, component := range []string{"lha_probe", "lha_suspicion", "buddy"} {
 		all[component] = true
-	}
-	if maps.EqualFunc(section, all, func(a, b any) bool { return a == b }) {
-		return nil
 	}
 	spec.System = maps.Clone(spec.System)
 	spec.System["lifeguard"] = all

@@ -1,6 +1,7 @@
 package replay_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -25,6 +26,24 @@ func spaceTime(t *testing.T, spec trial.Spec, members ...int) trial.SpaceTime {
 	s, err := replay.Diagram(t.Context(), sim.NewWorld(nil), spec, members)
 	require.NoError(t, err)
 	return s
+}
+
+func TestATrialIsComparedWithLifeguardOnlyIfSomeMemberLacksIt(t *testing.T) {
+	const stalls = `
+network: {latency: 1ms}
+faults: [{at: 5s, slow: {members: 4, blocked: 40s, normal: 10ms, for: 150s}}]
+run: {duration: 180s}
+system: {protocol: swim, members: 16, `
+	for system, isCompared := range map[string]bool{
+		"preset: memberlist": false,
+		"preset: lan":        false,
+		"preset: memberlist, lifeguard: {buddy: false}":               true,
+		"preset: memberlist, mixed: [{members: 8, preset: deployed}]": true,
+	} {
+		summary := mustTrace(t, specOf(t, 1, stalls+system+"}"), trial.TraceOptions{Summary: true})
+		require.Contains(t, summary, "false positive", system)
+		assert.Equal(t, isCompared, strings.Contains(summary, "all of Lifeguard on"), system)
+	}
 }
 
 func TestASpaceTimePictureShowsHowAFalsePositiveCameAbout(t *testing.T) {

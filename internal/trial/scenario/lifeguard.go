@@ -1,6 +1,10 @@
 package scenario
 
-import "github.com/swimlab/swimlab/lifeguard"
+import (
+	"slices"
+
+	"github.com/swimlab/swimlab/lifeguard"
+)
 
 // Lifeguard is the `system.lifeguard` section: which components are on, and
 // their parameters. See lifeguard.Config.
@@ -33,6 +37,12 @@ func (l Lifeguard) Config() (c lifeguard.Config) {
 
 // On says whether any component is.
 func (l Lifeguard) On() bool { return l.LHAProbe || l.LHASuspicion || l.Buddy }
+
+// HasAllOfLifeguard reports whether all three components are on, also in each part of a mixed cluster.
+func (s *System) HasAllOfLifeguard() bool {
+	isAllOn := s.Lifeguard.LHAProbe && s.Lifeguard.LHASuspicion && s.Lifeguard.Buddy
+	return isAllOn && !slices.ContainsFunc(s.Mixed, func(p Part) bool { return !p.System.HasAllOfLifeguard() })
+}
 
 func (l Lifeguard) check() error {
 	if err := l.Config().Validate(); err != nil {
