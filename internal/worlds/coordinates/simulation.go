@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"sort"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/shell"
@@ -38,9 +39,9 @@ func (runs World) Check(spec trial.Spec) error {
 	if err != nil {
 		return err
 	}
-	if p.Frames > 0 { // the last slice of time is there only if all are
-		if _, err := runs.Open(fmt.Sprintf("%s:%d", p.Dataset, p.Frames)); err != nil {
-			return &trial.KeyError{Key: "network.dataset", Err: err}
+	if p.Frames > 0 {
+		if err := runs.checkFrames(p.Dataset, p.Frames); err != nil {
+			return err
 		}
 		p.Frames = 1
 	}
@@ -56,6 +57,19 @@ func (runs World) Check(spec trial.Spec) error {
 		return unread
 	}
 	return nil
+}
+
+// checkFrames returns an error unless a dataset has at least so many time slices.
+func (runs World) checkFrames(dataset string, frames int) error {
+	open := func(slice int) error { _, err := runs.Open(fmt.Sprintf("%s:%d", dataset, slice)); return err }
+	if open(frames) == nil { // the last slice is there only if all are
+		return nil
+	}
+	if err := open(1); err != nil {
+		return &trial.KeyError{Key: "network.dataset", Err: err}
+	}
+	has := sort.Search(frames, func(i int) bool { return open(i+1) != nil })
+	return &trial.KeyError{Key: "network.frames", Got: frames, Want: fmt.Sprintf("at most %d, the number of time slices in dataset %s", has, dataset)}
 }
 
 // Memory estimates the bytes that a trial needs, or returns 0 if the trial can't run.

@@ -141,6 +141,19 @@ func TestOldNamesSayWhatTheyAreNow(t *testing.T) {
 	}
 }
 
+func TestTooManyFramesBlameThatKey(t *testing.T) {
+	twoSlices := World{func(name string) (trial.RTTs, error) {
+		if name != "line:1" && name != "line:2" {
+			return nil, fmt.Errorf("no dataset %s", name)
+		}
+		return openLine(name)
+	}}
+	spec := streamed(nil, "changes")
+	assert.EqualError(t, twoSlices.Check(spec), "network.frames: 3 is not valid; expected at most 2, the number of time slices in dataset line")
+	spec.Network["dataset"] = "other"
+	assert.EqualError(t, twoSlices.Check(spec), "network.dataset: no dataset other:1")
+}
+
 func TestBadDefinitionsBlameTheKey(t *testing.T) {
 	for key, system := range map[string]map[string]any{
 		"system.preset":            {"preset": "best"},
