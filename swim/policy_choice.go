@@ -5,6 +5,8 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+
+	"github.com/swimlab/swimlab/internal/shell/link"
 )
 
 // Choice is a function that selects the peers to contact, such as probe targets or gossip
@@ -62,12 +64,11 @@ func draw(weights []float64, rng *rand.Rand) (at int) {
 
 // choose has a policy pick among the live members other than target, and some that have departed.
 func (n *Node) choose(choice Choice, k int, target ID, departed []departed) []ID {
-	candidates := make([]ID, 0, n.table.Live()+len(departed))
-	n.table.Each(func(id ID, e Entry) {
-		if e.State.InGroup() && id != target {
-			candidates = append(candidates, id)
-		}
-	})
+	candidates := n.appendLive(link.TakeBuffer[ID](n.table.Live() + len(departed)))
+	defer link.ReturnBuffer(candidates)
+	if at := slices.Index(candidates, target); at >= 0 {
+		candidates = slices.Delete(candidates, at, at+1)
+	}
 	for _, d := range departed {
 		candidates = append(candidates, d.id)
 	}
@@ -75,11 +76,24 @@ func (n *Node) choose(choice Choice, k int, target ID, departed []departed) []ID
 		return nil
 	}
 	slices.Sort(candidates)
-	chosen := choice(slices.Clone(candidates), k, target)
+	chosen := choice(append(link.TakeBuffer[ID](len(candidates)), candidates...), k, target) // a Choice may keep its copy
 	if !isChoiceOf(candidates, k, chosen) {
 		panic(fmt.Errorf("swim: a policy of member %d chose %v; choose at most %d distinct members from the candidates", n.id, chosen, k))
 	}
 	return chosen
+}
+
+// appendLive appends the live members to dst. The tables of very large simulated clusters have a faster way to list them.
+func (n *Node) appendLive(dst []ID) []ID {
+	if table, is := n.table.(interface{ AppendLive([]ID) []ID }); is {
+		return table.AppendLive(dst)
+	}
+	n.table.Each(func(id ID, e Entry) {
+		if e.State.InGroup() {
+			dst = append(dst, id)
+		}
+	})
+	return dst
 }
 
 // isChoiceOf says whether chosen has at most k different members of candidates, which are sorted.

@@ -3,6 +3,7 @@ package swim_test
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -46,6 +47,19 @@ func TestAPolicyChoosesPeersForEachPurpose(t *testing.T) {
 		swim.Ping: {1: true}, swim.PingReq: {2: true, 3: true}, swim.Gossip: {4: true}, swim.PushPull: {5: true},
 	}, contacted(t, swim.Policy{ChooseTarget: only(1), ChooseHelpers: helpers, ChooseGossip: only(4), ChoosePushPull: only(5)}))
 	assert.Empty(t, contacted(t, swim.Policy{ChooseTarget: only()})[swim.Ping])
+}
+
+func TestAChoiceMayKeepItsCandidates(t *testing.T) {
+	var kept, copies [][]swim.ID
+	keep := func(candidates []swim.ID, _ int, _ swim.ID) []swim.ID {
+		assert.IsIncreasing(t, candidates)
+		slices.Reverse(candidates)
+		kept, copies = append(kept, candidates), append(copies, slices.Clone(candidates))
+		return candidates[:1]
+	}
+	contacted(t, swim.Policy{ChooseTarget: keep, ChooseHelpers: keep, ChooseGossip: keep})
+	require.Greater(t, len(kept), 10)
+	assert.Equal(t, copies, kept)
 }
 
 func TestAChoiceBeyondTheCandidatesIsRefused(t *testing.T) {

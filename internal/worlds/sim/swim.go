@@ -58,7 +58,7 @@ func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table
 	var policies []swim.Policy
 	policies, m.lifeguard = p.OwnPolicies(p.config)
 	if p.SkipSuspects {
-		policies = append(policies, m.skipSuspects(self.Rand))
+		policies = append(policies, skipSuspects(list, self.Rand))
 	}
 	for _, policy := range p.policies {
 		policies = append(policies, policy(*self))
@@ -70,18 +70,6 @@ func (p *swimProtocol) setUp(m *swimMember, self *scenario.Self, list swim.Table
 	m.awaitsFallback = p.config.AwaitFallback
 	m.delaysFirstRound = p.DelayFirstRound
 	return m
-}
-
-// skipSuspects returns the policy of memberlist, which never chooses a suspect as an indirect prober or for a push/pull
-// (state.go: probeNode, pushPull).
-func (m *swimMember) skipSuspects(rng *rand.Rand) swim.Policy {
-	choose := swim.Weighted(rng, func(id swim.ID) float64 {
-		if m.Lookup(id).State == swim.Suspect {
-			return 0
-		}
-		return 1
-	})
-	return swim.Policy{Name: "system.skip_suspects (on in the memberlist preset)", ChooseHelpers: choose, ChoosePushPull: choose}
 }
 
 // table is the list of a member that is not on a roster.

@@ -127,6 +127,11 @@ func TestRosterTableAgreesWithPlainTable(t *testing.T) {
 			},
 			"": func(t *rapid.T) {
 				plain.RequireSame(t, table)
+				live := table.AppendLive(nil)
+				require.ElementsMatch(t, plain.Live(), live)
+				require.IsIncreasing(t, live)
+				alive := slices.DeleteFunc(slices.Clone(live), func(id swim.ID) bool { return plain.Entries[id].State == swim.Suspect })
+				require.Equal(t, alive, table.DeleteSuspects(live))
 			},
 		})
 	})
