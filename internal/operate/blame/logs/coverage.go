@@ -70,10 +70,10 @@ func (c *coverage) noteUnread(file string, rec *envelope.Record) {
 	}
 }
 
-// noteDamage adds a note to the report that a file's JSON is truncated. Only the first few are kept.
-func (c *coverage) noteDamage(file string, line int) {
+// noteDamage adds a note to the report that a file's JSON is damaged. Only the first few are kept.
+func (c *coverage) noteDamage(note string) {
 	if len(c.damage) < mostErrorsShown {
-		c.damage = append(c.damage, fmt.Sprintf("The JSON in %s is truncated at line %d.", shown(file), line))
+		c.damage = append(c.damage, note)
 	}
 }
 

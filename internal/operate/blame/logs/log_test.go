@@ -77,7 +77,7 @@ func TestWhatIsNotUnderstoodIsSaid(t *testing.T) {
 	var reader logs.Reader
 	require.NoError(t, reader.Read("raft.log", strings.NewReader("raft: elected\n")))
 	_, err := reader.Report("")
-	assert.ErrorContains(t, err, "read 1 line, but found no membership messages; use an agent log")
+	assert.ErrorContains(t, err, "read 1 line, but found no membership messages; use a log")
 }
 
 // readAda reads one log, which the user says is ada's.

@@ -114,12 +114,18 @@ func (r *Reader) Read(file string, text io.Reader) error {
 	file = clean(file)
 	r.files, r.errorLists = append(r.files, file), errorLists{}
 	understood, lines := r.understood, r.lines
-	r.envelope.Visit = func(rec *envelope.Record) error { return r.take(file, rec) }
-	r.envelope.Damaged = func(line int) { r.noteDamage(file, line) }
+	filter := &malformedFilter{reader: r, file: file}
+	r.envelope.Visit = filter.take
+	r.envelope.Damaged = func(line int) {
+		r.noteDamage(fmt.Sprintf("The JSON in %s is truncated at line %d.", shown(file), line))
+	}
 	if r.CheckNesting != nil {
 		r.envelope.CheckNesting = func(depth int) error { return r.CheckNesting(file, depth) }
 	}
 	err := r.envelope.Read(text)
+	if err == nil {
+		err = filter.flush()
+	}
 	if r.understood == understood {
 		r.silent = append(r.silent, shown(file))
 	}

@@ -73,7 +73,7 @@ func (r *Reader) checkUsable() error {
 	switch {
 	case errors > 0:
 	case r.understood == 0:
-		return r.errorf("read %s, but found no membership messages; use an agent log from Consul, Serf, Nomad or swim/live at level INFO, or from Alertmanager with --log.level=debug", number.Counted(r.lines, "line"))
+		return r.errorf("read %s, but found no membership messages; use a log that includes the time of the incident, at level INFO or more verbose (Alertmanager needs --log.level=debug)", number.Counted(r.lines, "line"))
 	case r.untimed == r.matched:
 		return r.errorf("found %s about members, but no timestamps; export the log with its timestamps", number.Counted(r.understood, "line"))
 	}
