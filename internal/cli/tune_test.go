@@ -20,7 +20,7 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	fast := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second / 2, ProbeTimeout: time.Second / 4, SuspicionMult: 3}, Crashes: 100, InTime: 99, Late: 7.9, Slow: tune.False{Hour: 19936}}
 	a := &tune.Answer{Members: 3000, Slow: 60, Deadline: 8 * time.Second, Settings: []tune.Outcome{fast, now}, Now: now, Repaired: &fast, Counted: 1000, CountedSlow: 20}
 	var out bytes.Buffer
-	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, "lan"))
+	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, subject{preset: "lan"}))
 	text := strings.Join(strings.Fields(out.String()), " ")
 	assert.Contains(t, text, "Keep the current settings, although they take 18.5 s.")
 	assert.Contains(t, text, "running members are declared dead 20,000 times per hour, nearly all of them the slow hosts")
@@ -30,7 +30,7 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 
 	a.Advice = &fast
 	out.Reset()
-	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, "lan"))
+	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, subject{preset: "lan"}))
 	assert.Contains(t, out.String(), `probe_interval = "500ms"`)
 	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
 	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4")

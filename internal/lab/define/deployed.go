@@ -3,7 +3,6 @@ package define
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -48,26 +47,4 @@ func ourKey(key string) (string, error) {
 		return ours, nil
 	}
 	return name, nil
-}
-
-// WANPreset is the override that a key of Consul's gossip_wan implies.
-var WANPreset = Override{Key: "system.preset", Value: "wan"}
-
-// InGossipPool puts before the overrides, which were read from texts, what their keys imply. One of gossip_wan means
-// Consul's WAN pool: memberlist's WAN profile, but gossip to 3 members. What the user has set stays.
-func InGossipPool(texts []string, overrides []Override) ([]Override, error) {
-	inPool := func(pool string) int {
-		return slices.IndexFunc(texts, func(text string) bool { return strings.HasPrefix(text, pool) })
-	}
-	wan, lan := inPool("gossip_wan."), inPool("gossip_lan.")
-	switch {
-	case wan < 0:
-		return overrides, nil
-	case lan >= 0:
-		return nil, fmt.Errorf("--set %s and --set %s configure different gossip pools; use only gossip_lan keys or only gossip_wan keys", texts[lan], texts[wan])
-	}
-	implied := slices.DeleteFunc([]Override{WANPreset, {Key: "system.gossip_nodes", Value: "3"}}, func(x Override) bool {
-		return slices.ContainsFunc(overrides, func(o Override) bool { return o.Key == x.Key || "system."+o.Key == x.Key })
-	})
-	return append(implied, overrides...), nil
 }

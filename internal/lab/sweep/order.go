@@ -41,7 +41,7 @@ func listSteps(d *define.Definition, profile define.Profile, flags, swept define
 func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 	p.Configurations = []Configuration{{Spec: base}}
 	protocol := ""
-	for _, s := range listSteps(p.Definition, p.Profile, flags, p.Axes) {
+	for _, s := range listSteps(p.Definition, p.Profile, slices.DeleteFunc(slices.Clone(flags), p.isWANTimer), p.Axes) {
 		var err error
 		switch spec := &p.Configurations[0].Spec; s.place {
 		case inSection:
@@ -59,6 +59,7 @@ func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 			return err
 		}
 	}
+	p.applyWANTimers(flags)
 	p.shedKeys(protocol)
 	return p.checkShed(flags)
 }
