@@ -167,10 +167,45 @@ func TestControlCanAddALayerToTheBaseline(t *testing.T) {
 	}
 }
 
-func TestLayersSectionPlacesItForAnotherAxisKey(t *testing.T) {
+func TestControlsSettingReachesOnlyTheVariantsThatRunTheLayer(t *testing.T) {
+	for _, sweeps := range []string{
+		listsLayer,
+		"rule: [{name: plain}, {name: patient, set: {system.layers.patience.for: 60s}}]",
+		"rule: [{name: plain}, {name: patient, set: {system.layers.patience: {for: 60s}}}]",
+		"system.preset: [lan, patient]",
+	} {
+		for _, set := range []string{"system.layers.patience.for: 40s", "system.layers.patience: {for: 40s}"} {
+			d := readLayered(t, "sweep: {"+sweeps+"}\n"+
+				"claims: [{id: c, statement: s, location: l, known: expected, published: x, kind: order, measured: 'mean(evictions) < 1'}]\n"+
+				"controls: [{name: shorter, change: c, set: {"+set+"}, trials: 2, fails: [c]}]")
+			waits := listWaits(t, d.ControlDefinitions()[0])
+			assert.Equal(t, []any{nil, "40s"}, []any{waits[1], waits[3]}, "%s with %s", sweeps, set)
+		}
+	}
+}
+
+func TestTwoAxesThatAddALayerBothAddItWithAWarning(t *testing.T) {
 	const wait, rule = "wait: [{name: usual}, " + waitsLong + "]", "rule: [{name: plain}, {name: patient, set: {system.layers.patience: {for: 5s}}}]"
-	assert.Equal(t, []any{nil, "5s", nil, "40s"}, listWaits(t, readLayered(t, "sweep: {"+wait+", "+rule+"}")))
-	assert.Equal(t, []any{nil, nil, "5s", "40s"}, listWaits(t, readLayered(t, "sweep: {"+rule+", "+wait+"}")))
+	for axes, c := range map[string]struct {
+		waits    []any
+		warnings int
+	}{
+		wait + ", " + rule:       {[]any{nil, "5s", "40s", "5s"}, 1},
+		rule + ", " + wait:       {[]any{nil, "40s", "5s", "40s"}, 1},
+		listsLayer + ", " + wait: {[]any{nil, nil, nil, "40s"}, 0},
+	} {
+		d := readLayered(t, "sweep: {"+axes+"}")
+		assert.Equal(t, c.waits, listWaits(t, d), axes)
+		p, err := sweep.Published(d, define.Standard, d.Axes)
+		require.NoError(t, err)
+		assert.Equal(t, c.warnings, strings.Count(strings.Join(p.WarnOfSharedLayers(), ""), "as in `system.layers: [patience]`"), axes)
+	}
+}
+
+func TestVariantThatListsTheBasesLayerAgainKeepsTheSweptSetting(t *testing.T) {
+	d := readLayered(t, "", "system: {layers: [patience]}\n"+
+		"sweep: {system.layers.patience.for: [40s], rule: [{name: usual}, {name: more, set: {system.layers: [patience, rollcall]}}]}")
+	assert.Equal(t, []any{"40s", "40s"}, listWaits(t, d))
 }
 
 func TestVariantAddsItsLayerToEveryPreset(t *testing.T) {
