@@ -80,7 +80,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 	switch {
 	case seeds < leastSeeds:
 		unknown = fmt.Sprintf("the rule needs more seeds, so set `trials` to at least %d", leastSeeds)
-	case e.findDoubt(c.Spec, nil) != "":
+	case e.findDoubt(c, nil) != "":
 		unknown = "its sampling error is unknown"
 	case e.beyond < leastBeyond:
 		unknown = "too few values lie beyond the quantile"

@@ -8,13 +8,15 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // This file has the rule for whether the trials can decide a claim. Each function returns a doubt, which says what is
 // lacking and what to set, or "" if there is none.
 
-// leastTiedSeeds is how many seeds must give the same value before it counts as certain.
+// leastTiedSeeds is how many seeds must give the same value before it counts as certain. The range of their values needs
+// as many before it stands in for a confidence interval.
 const leastTiedSeeds = 10
 
 // doubtPrefix precedes the doubt in a claim's reason, which is how the lockfile keeps it.
@@ -52,10 +54,12 @@ const (
 //
 // A required claim is exempt because it tests these very trials: a finding of the bug search replays one seed, and must
 // fail for as long as that seed breaks a rule.
-func (e *Evaluation) findDoubt(spec define.ClaimSpec, err error) string {
+func (e *Evaluation) findDoubt(c *Claim, err error) string {
+	spec := c.Spec
 	lack, isLacking := errors.AsType[undecidable](err)
+	readsPastEnd := isLacking && lack.doubt == e.pastEnd
 	switch {
-	case spec.Required && !strings.HasSuffix(lack.doubt, lengthenTrials):
+	case spec.Required && !readsPastEnd:
 		return ""
 	case isLacking:
 		return lack.doubt
@@ -66,12 +70,45 @@ func (e *Evaluation) findDoubt(spec define.ClaimSpec, err error) string {
 	case spec.Scatter.Given || len(e.results.Plan.Definition.Resample) > 0:
 		return "" // These keys supply the variation that the seeds don't show.
 	}
+	isRandom := false
 	for _, s := range e.reduced {
-		if doubt := s.findDoubt(); doubt != "" && !s.isScenario && !s.describesDataset() {
+		if s.isScenario || s.describesDataset() {
+			continue
+		}
+		if doubt := s.findDoubt(); doubt != "" {
 			return doubt
 		}
+		isRandom = true
+	}
+	if !isRandom || spec.Kind == define.Agrees { // Agreement has its own test of quantiles.
+		return ""
+	}
+	return e.findDoubtOfQuantile(c)
+}
+
+// findDoubtOfQuantile rejects a quantile, max or min that has too few trials behind it.
+func (e *Evaluation) findDoubtOfQuantile(c *Claim) string {
+	switch {
+	case e.hasCounterexample:
+	case e.fewestRuns > 0 && e.fewestRuns < leastTiedSeeds:
+		return fmt.Sprintf("the range of %s is no confidence interval, so %s", number.Counted(e.fewestRuns, "run"), e.adviseMoreTrials(e.fewestRuns))
+	case c.Spec.Kind == "at_most" && c.Verdict == Reproduced && e.hasThinTail:
+		return fmt.Sprintf("fewer than %d values lie above the quantile, so raise trials (a 99th percentile needs 200 values)", leastBeyond)
 	}
 	return ""
+}
+
+// adviseMoreTrials says what to set if only so many seeds have a value.
+func (e *Evaluation) adviseMoreTrials(seeds int) string {
+	switch plan := e.results.Plan; {
+	case plan.Profile == define.Smoke:
+		return "use the standard profile"
+	case plan.Trials > max(seeds, 1):
+		return needsValues
+	case plan.Definition.Control() != nil:
+		return fmt.Sprintf("set the control's trials to %d or more", leastTiedSeeds)
+	}
+	return fmt.Sprintf("set trials to %d or more", leastTiedSeeds)
 }
 
 // findDoubt rejects a sample that comes from one seed, or from a few that tie. Such a sample has no spread, so its
@@ -80,15 +117,10 @@ func (s *sample) findDoubt() string {
 	plan := s.eval.results.Plan
 	m, _ := s.moments() // The sample has been read without an error.
 	seeds := len(slices.DeleteFunc(slices.Clone(m.n), func(n float64) bool { return n == 0 }))
-	advice := fmt.Sprintf("set trials to %d or more", leastTiedSeeds)
-	switch {
-	case plan.Profile == define.Smoke:
-		advice = "use the standard profile"
-	case plan.Trials > max(seeds, 1):
-		advice = needsValues
-	case plan.Definition.Control() != nil:
-		advice = fmt.Sprintf("set the control's trials to %d or more", leastTiedSeeds)
+	if s.isCounted {
+		seeds = plan.Trials
 	}
+	advice := s.eval.adviseMoreTrials(seeds)
 	switch {
 	case seeds == 1 || plan.Trials == 1:
 		return "it rests on one trial, so " + advice
@@ -98,8 +130,19 @@ func (s *sample) findDoubt() string {
 	return ""
 }
 
-// isTied reports whether all values are equal, or every seed that has values has the same ones.
+// isTied reports whether all values are equal, or every seed that has values has the same ones. Of a counted sample,
+// it reports whether every seed has the same count.
 func (s *sample) isTied() bool {
+	if s.isCounted {
+		m, _ := s.moments()
+		counts := slices.Clone(m.n)
+		for seed, n := range m.n {
+			if s.isTruth() && n > 0 {
+				counts[seed] = float64(n*m.centre) + m.sum[seed]
+			}
+		}
+		return slices.Min(counts) == slices.Max(counts)
+	}
 	const rounding = 1e-9
 	equal := func(a, b float64) bool { return math.Abs(a-b) <= rounding*math.Abs(a) }
 	all, _ := s.sorted()

@@ -62,7 +62,11 @@ type Evaluation struct {
 	undefinedSeeds map[int]bool // the same, for each seed alone
 	isUnanimous    bool         // a condition that is tested on each seed has the same result on all
 	pastEnd        string       // see [Evaluation.PastEnd]
-	medianAs       *float64     // the quantile that stands in for a median; see [Evaluation.clipMedians]
+	fewestRuns     int          // that a range of runs was made of; 0 if there was no such range
+	// hasThinTail says that a quantile below 1 had fewer than [leastBeyond] values above it.
+	hasThinTail       bool
+	hasCounterexample bool     // see [Evaluation.acceptCounterexample]
+	medianAs          *float64 // the quantile that stands in for a median; see [Evaluation.clipMedians]
 }
 
 // evaluate restricts results to cells. fixed are the axes that have one level

@@ -27,6 +27,7 @@ type Expression struct {
 	byRuns           bool // see Bound
 	isRatio          bool // it is one call of versus_rival or versus_default; see [Evaluation.estimateRatio]
 	isMedian         bool // see [isMedian]
+	drift            drift
 }
 
 // maxExpression is the longest expression, in bytes. The parser's stack grows with it.
@@ -69,7 +70,7 @@ func Compile(source string, names []string) (*Expression, error) {
 	}
 	call, isCall := program.Node().(*ast.CallNode)
 	x.isRatio = isCall && strings.HasPrefix(call.Callee.String(), callPrefix+"versus_")
-	x.isMedian = isMedian(program.Node())
+	x.isMedian, x.drift = isMedian(program.Node()), findDrift(program.Node())
 	x.program, x.span, x.signedSpan = program, findSpan(program.Node(), notNegative), findSpan(program.Node(), anyNumber)
 	return x, nil
 }

@@ -142,6 +142,7 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
 	if e.edge {
 		for i, values := range e.eachAlone(seeds, len(first), evaluate) {
+			e.fewestRuns = min(cmp.Or(e.fewestRuns, seeds), max(len(values), 1))
 			if len(values) > 0 && slices.Min(values) < slices.Max(values) {
 				found[i] = &Interval{slices.Min(values), slices.Max(values), seeds}
 			}

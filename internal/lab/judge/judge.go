@@ -113,6 +113,9 @@ func (r *Evidence) judge(at int) (c Claim, err error) {
 				st.words += nothing
 			}
 		}
+		if !e.measures(spec.Expect) {
+			e.acceptCounterexample(&st, measured)
+		}
 		statements[i] = st
 	}
 	c.conclude(statements, fmt.Sprintf("all %d values are within what is claimed", len(statements)))
@@ -200,7 +203,7 @@ func (e *Evaluation) settle(c *Claim, key string, err error) error {
 	case err != nil:
 		return e.results.Plan.Definition.Blame(key, "%v", err)
 	}
-	if doubt := e.findDoubt(c.Spec, err); none && strings.HasPrefix(doubt, c.Reason) {
+	if doubt := e.findDoubt(c, err); none && strings.HasPrefix(doubt, c.Reason) {
 		c.Verdict, c.Reason = Undecided, lackPrefix+doubt
 	} else if doubt != "" {
 		c.Verdict, c.Reason = Undecided, strings.TrimSuffix(c.Reason, otherSeeds)+doubtPrefix+doubt

@@ -34,6 +34,7 @@ func (c *Claim) judgeOrder(e *Evaluation, x *Expression) error {
 			e.undefined = cmp.Or(share.Interval, &Interval{High: share.Value}).High+unknown >= c.Spec.Share.Value
 		}
 		pooled, err := e.comparisons(x)
+		e.fewestRuns = 0 // The share decides the claim, and no range of runs does.
 		if c.Verdict == Reproduced && slices.ContainsFunc(pooled, func(s statement) bool { return s.empty }) {
 			c.Verdict, c.Reason = Undecided, c.Reason+nothing
 		}
@@ -123,6 +124,7 @@ func (e *Evaluation) comparisons(x *Expression) ([]statement, error) {
 					if s.empty = e.isZero(n.Left, names, i) && e.isZero(n.Right, names, i); s.empty {
 						s.words += nothing
 					}
+					e.acceptCounterexample(&s, difference)
 					statements = append(statements, s)
 				}
 				return nil

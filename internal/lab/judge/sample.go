@@ -25,6 +25,7 @@ type sample struct {
 	made    map[string]any // what was made of it, see once
 	// isScenario marks one of the many parts of a benchmark's score. Some always tie, as where no variant makes a mistake.
 	isScenario bool
+	isCounted  bool // see [sample.counted]
 }
 
 // once returns what build gives, built at the first call with this name. The
@@ -81,6 +82,16 @@ func (s *sample) with(t step) *sample {
 			eval: s.eval, measure: s.measure, cells: s.cells,
 			steps: append(slices.Clone(s.steps), t), key: s.key + "|" + t.name,
 		}, nil
+	})
+	return c
+}
+
+// counted returns the sample as count() reads it. A trial without a value then contributes a count of 0.
+func (s *sample) counted() *sample {
+	c, _ := once(s, "counted", func() (*sample, error) {
+		c := *s
+		c.made, c.isCounted = nil, true
+		return &c, nil
 	})
 	return c
 }
@@ -146,7 +157,8 @@ func (s *sample) usable() error {
 }
 
 // checkEnd returns an error if at() reads a curve over the trial's time past the end of one of the configurations.
-// A trial that stopped before its configured end keeps its last value until then.
+// A trial that stopped before its configured end keeps its last value until then, because the cluster had settled.
+// That isn't so if it stopped at the first detection of a crash.
 func (s *sample) checkEnd() error {
 	if len(s.steps) == 0 || s.steps[0].x <= 0 {
 		return nil
@@ -158,19 +170,34 @@ func (s *sample) checkEnd() error {
 		return len(xs) > 0 && xs[len(xs)-1] >= x
 	}
 	for _, cell := range s.cells {
-		if slices.ContainsFunc(s.eval.results.Trials[cell], reaches) {
+		trials := s.eval.results.Trials[cell]
+		if !slices.ContainsFunc(trials, func(seen trial.Observations) bool { return !reaches(seen) }) {
 			continue
 		}
-		if metric, spec := s.describeIn(cell); metric.TimeAxis != nil {
-			axis := metric.TimeAxis(spec)
-			if end := settings.FindEnd(spec, axis); end > 0 && x > end*(1+rounding) {
-				lack := fmt.Sprintf("%s ends at %.6g %s and has no value at %v %[3]s", s.measure, end, axis.Unit, x)
-				if s.eval.pastEnd = lack + lengthenTrials; s.eval.results.MadeUp {
-					return nil // A rehearsal goes on to check the rest of the expression.
-				}
-				return undecidable{NoValue(lack), s.eval.pastEnd}
-			}
+		metric, spec := s.describeIn(cell)
+		if metric.TimeAxis == nil {
+			continue
 		}
+		axis := metric.TimeAxis(spec)
+		end := settings.FindEnd(spec, axis)
+		stoppedSooner := func(seen trial.Observations) bool {
+			return !reaches(seen) && x > seen.Virtual.Seconds()*axis.PerSecond*(1+rounding)
+		}
+		var lack, advice string
+		switch {
+		case end == 0:
+			continue
+		case x > end*(1+rounding) && !slices.ContainsFunc(trials, reaches):
+			lack, advice = fmt.Sprintf("%s ends at %.6g %s and has no value at %v %[3]s", s.measure, end, axis.Unit, x), lengthenTrials
+		case spec.Run["stop_when"] == "detected" && !s.eval.results.MadeUp && slices.ContainsFunc(trials, stoppedSooner):
+			lack, advice = fmt.Sprintf("%s has no value at %v %s in a trial that stopped at an earlier detection", s.measure, x, axis.Unit), "; remove run.stop_when"
+		default:
+			continue
+		}
+		if s.eval.pastEnd = lack + advice; s.eval.results.MadeUp {
+			return nil // A rehearsal goes on to check the rest of the expression.
+		}
+		return undecidable{NoValue(lack), s.eval.pastEnd}
 	}
 	return nil
 }

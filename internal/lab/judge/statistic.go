@@ -104,7 +104,7 @@ func total(s *sample, _ []float64) (float64, error) {
 
 // count is the number of values; of a condition, the number that fulfil it.
 func count(s *sample, _ []float64) (float64, error) {
-	n, sum, _, centre, err := tally(s)
+	n, sum, _, centre, err := tally(s.counted())
 	if s.isTruth() && n > 0 {
 		n = float64(n*centre) + sum
 	}
@@ -157,6 +157,8 @@ func quantile(s *sample, args []float64) (float64, error) {
 	}
 	if weights == nil {
 		s.eval.beyond = min(s.eval.beyond, math.Min(q, 1-q)*float64(len(all.value)))
+		const rounding = 1e-9
+		s.eval.hasThinTail = s.eval.hasThinTail || q < 1 && float64((1-q)*float64(len(all.value))) < leastBeyond-rounding
 		s.eval.cost += len(all.value)
 		s.eval.signed = s.eval.signed || s.unexpected(all.value[0]) || s.unexpected(all.value[len(all.value)-1])
 		s.eval.edge = s.eval.edge || math.Min(q, 1-q)*float64(len(all.value)) < leastTail

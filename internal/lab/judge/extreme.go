@@ -1,0 +1,69 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/expr-lang/expr/ast"
+)
+
+// drift is the only direction in which more trials can move an expression's value.
+type drift int
+
+const (
+	eitherWay drift = 0
+	upward    drift = 1  // as with max(x)
+	downward  drift = -1 // as with min(x), or 3 - max(x)
+)
+
+// findDrift recognizes a largest or smallest observation, also if it is shifted or scaled.
+func findDrift(node ast.Node) drift {
+	call, isCall := node.(*ast.CallNode)
+	if !isCall {
+		return eitherWay
+	}
+	name, args := strings.TrimPrefix(call.Callee.String(), callPrefix), call.Arguments
+	switch {
+	case name == "operate" && !hasStatistic(args[2]):
+		switch args[0].(*ast.StringNode).Value {
+		case "+", "-":
+			return findDrift(args[1])
+		case "*", "/":
+			return findDrift(args[1]).scaledBy(args[2])
+		}
+	case name == "operate" && !hasStatistic(args[1]):
+		switch args[0].(*ast.StringNode).Value {
+		case "+":
+			return findDrift(args[2])
+		case "-":
+			return -findDrift(args[2])
+		case "*":
+			return findDrift(args[2]).scaledBy(args[1])
+		}
+	case name == "max" || name == "min":
+		own := map[string]drift{"max": upward, "min": downward}[name]
+		if !slices.ContainsFunc(args, func(arg ast.Node) bool { return hasStatistic(arg) && findDrift(arg) != own }) {
+			return own
+		}
+	}
+	return eitherWay
+}
+
+// scaledBy returns the drift of the product with a factor that doesn't depend on the trials.
+func (d drift) scaledBy(factor ast.Node) drift {
+	switch values := findSpan(factor, anyNumber); {
+	case values.least > 0:
+		return d
+	case values.most < 0:
+		return -d
+	}
+	return eitherWay
+}
+
+// acceptCounterexample makes a statement fail regardless of its interval, if an observed extreme is already beyond its
+// bound. No further trial could bring the value back.
+func (e *Evaluation) acceptCounterexample(s *statement, x *Expression) {
+	if x.drift == upward && s.value > s.high || x.drift == downward && s.value < s.low {
+		s.sure, e.hasCounterexample = nil, true
+	}
+}
