@@ -56,7 +56,7 @@ Any missing trials are run first. The columns are:
 			if err != nil {
 				return err
 			}
-			plans = lab.Experiments(plans)
+			plans, l.SkipsPictures = lab.Experiments(plans), true
 			if err := checkLockedReferences(l, plans); err != nil {
 				return err
 			}

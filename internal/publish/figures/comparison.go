@@ -82,7 +82,7 @@ func (c comparison) newTable(name, title string, heads []string) table.Table {
 
 func (c comparison) wrapTable(t table.Table) Drawing[table.Table] {
 	t.Title, t.Caption = c.describeChanges(c.tableHeading(define.TableSpec{Name: define.SummaryName, Title: t.Title, Caption: t.Caption}))
-	t.Caveat = joinSentences(t.Caveat, c.noteInherited("table", "comparison"))
+	c.addInheritedNote(&t, "comparison")
 	return Drawing[table.Table]{Name: t.ID, What: t, Cells: c.Plan.All()}
 }
 

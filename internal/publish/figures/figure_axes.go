@@ -18,11 +18,8 @@ func (s *sketch) xAxis() figure.Axis {
 		a := axis(s.spec.XAxis, s.spec.X, "")
 		a.Ticks = s.ticks()
 		for i, tick := range a.Ticks {
-			hasPoint := func(drawn figure.Series) bool {
-				return drawn.Role != figure.Analytic && slices.Contains(drawn.X, tick.Value)
-			}
-			if !tick.IsOmitted && !slices.ContainsFunc(s.series, hasPoint) { // A missing bar would read as zero.
-				a.Ticks[i].Label += " (no value)"
+			if remark := s.remarkOnMissing(tick); remark != "" {
+				a.Ticks[i].Name, a.Ticks[i].Label = tick.Label, tick.Label+" ("+remark+")"
 			}
 		}
 		return a
@@ -30,6 +27,27 @@ func (s *sketch) xAxis() figure.Axis {
 		return s.valueAxis(s.spec.XAxis, s.Plan.Units[s.firstMeasure()])
 	}
 	return s.curveAxis()
+}
+
+// remarkOnMissing says which bars a category lacks, because a missing bar would read as zero.
+func (s *sketch) remarkOnMissing(tick figure.Tick) string {
+	var missing []string
+	isEmpty := true
+	for _, drawn := range s.series {
+		if slices.Contains(drawn.X, tick.Value) {
+			isEmpty = isEmpty && drawn.Role == figure.Analytic
+		} else if drawn.Role == figure.Measured && drawn.Kind == figure.Bars {
+			missing = append(missing, drawn.Label())
+		}
+	}
+	switch {
+	case tick.IsOmitted:
+	case isEmpty:
+		return "no value"
+	case missing != nil:
+		return "no value for " + strings.Join(missing, "; ")
+	}
+	return ""
 }
 
 func (s *sketch) yAxis() figure.Axis {

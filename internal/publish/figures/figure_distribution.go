@@ -43,11 +43,11 @@ func (s *sketch) drawDistributions() error {
 	return nil
 }
 
-// rangeOfBins returns the range of the values in this panel, and in all others that share its x axis.
+// rangeOfBins returns the range of the values in this panel, and in all others of the same metric.
 func (s *sketch) rangeOfBins() (low, high float64) {
 	low, high = math.Inf(1), math.Inf(-1)
 	for _, panel := range append([]*sketch{s}, s.panels...) {
-		if panel.xAxis().Unit != s.xAxis().Unit {
+		if s.quantityOf(panel.spec.Y[0]) != s.quantityOf(s.spec.Y[0]) {
 			continue
 		}
 		for _, l := range panel.lines() {
@@ -59,7 +59,7 @@ func (s *sketch) rangeOfBins() (low, high float64) {
 	return low, high
 }
 
-// drawHistograms draws the share of values in each of evenly wide bins, which all lines and panels share.
+// drawHistograms draws the share of values in each of evenly wide bins, which all lines and all panels of one metric share.
 func (s *sketch) drawHistograms() error {
 	low, high := s.rangeOfBins()
 	bins := s.spec.Bins

@@ -55,7 +55,7 @@ func (r *drawer) figures() (drawn []Drawing[figure.Figure], err error) {
 			spec.Name = r.Plan.Definition.Figures[i].Name
 		}
 		for _, facet := range r.facets(spec) {
-			d, err := r.figure(spec, facet)
+			d, err := r.figureOfAllData(spec, facet)
 			if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 				r.missing[ArtifactName(r.Plan.Definition, spec.Name, facet)] = notRun.Reason
 				continue

@@ -6,6 +6,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // A formula or label can have the original setup built in, as retransmit_limit(members, 4) and "Three slow" do. We can't
@@ -43,6 +44,13 @@ func (r *drawer) noteInherited(what, section string) string {
 		return ""
 	}
 	return "This " + what + " was written for the original setup, so its labels and formulas may no longer apply."
+}
+
+// addInheritedNote gives a table its notice. It's a note rather than a caveat, so that it stays out of an author's paper.
+func (r *drawer) addInheritedNote(t *table.Table, section string) {
+	if note := r.noteInherited("table", section); note != "" {
+		t.Notes = append([]string{note}, t.Notes...)
+	}
 }
 
 // warnOfInherited returns one sentence if anything that the plan shows was written for another setup.

@@ -58,6 +58,35 @@ func TestHistogramPanelsShareTheirBins(t *testing.T) {
 	}
 }
 
+func TestHistogramsOfDifferentMetricsHaveTheirOwnBins(t *testing.T) {
+	const definition = `title: Two times
+system: {protocol: swim, preset: lan, members: 6}
+faults: [{at: {uniform: [5s, 6s]}, crash: {members: 1}}]
+run: {duration: 40s}
+trials: 6
+measure: [first_detection_s, verdict_s]
+figures: [{name: both, kind: histogram, y: [first_detection_s, verdict_s], panels: y}, {name: one, kind: histogram, y: first_detection_s}]`
+	o := simulate(t, definition)
+	assert.Equal(t, o.Figures[1].What.Series[0].X, o.Figures[0].What.Panels[0].Series[0].X)
+}
+
+func TestMissingBarIsNamedInThePictureButNotInTheData(t *testing.T) {
+	f := simulate(t, `title: Declaring a crash
+system: {protocol: swim, preset: lan, members: 12}
+faults: [{at: 5s, crash: {members: 1}}]
+run: {duration: 40s}
+sweep:
+  timers: [{name: quick}, {name: slow, set: {system.protocol_period: 3s}}]
+  rule: [{name: usual}, {name: careful, set: {system.suspicion_mult: 15}}]
+trials: 3
+measure: [first_verdict_s]
+figures: [{name: bars, x: timers, y: first_verdict_s}]`).Figures[0].What
+	assert.Equal(t, []string{"quick", "slow (no value for careful)"}, []string{f.X.Ticks[0].Label, f.X.Ticks[1].Label})
+	data, err := f.CSV()
+	require.NoError(t, err)
+	assert.Contains(t, string(data), ",slow\n")
+}
+
 func TestReferenceStaysOutOfOtherMetricsPanels(t *testing.T) {
 	for _, c := range []struct {
 		second, formula string

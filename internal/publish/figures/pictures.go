@@ -39,6 +39,10 @@ func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
 		from := r.provenance(nil)
 		from.Seeds, from.Key = fmt.Sprint(s.Seed), digest
 		drawing, err := spacetime.Draw(seen)
+		if err != nil && r.Plan.Overridden {
+			r.missing[name] = err.Error()
+			continue
+		}
 		if err != nil {
 			return nil, d.Blame(fmt.Sprintf("pictures.%d", i), "%v", err)
 		}

@@ -186,7 +186,7 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 		return d, "", err
 	}
 	d, why, err = r.tableOf(spec, cells)
-	d.What.Caveat = joinSentences(d.What.Caveat, r.noteInherited("table", r.tableHeading(spec).section))
+	r.addInheritedNote(&d.What, r.tableHeading(spec).section)
 	return d, why, err
 }
 

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"math"
@@ -75,7 +76,7 @@ func (a Axis) nameCategories(rows [][]string) [][]string {
 		}
 		label := ""
 		if at := slices.IndexFunc(a.Ticks, func(t Tick) bool { return t.Value == position }); at >= 0 {
-			label = a.Ticks[at].Label
+			label = cmp.Or(a.Ticks[at].Name, a.Ticks[at].Label)
 		}
 		rows[i+1] = append(row, label)
 	}
