@@ -48,7 +48,8 @@ figures:
     x_axis: {label: Time from the crash to its removal by all members, unit: s}
 tables:
   - name: detection
-    title: Time to detect and remove a crashed member, in protocol periods of 1 s
+    title: Time to detect and remove a crashed member, in protocol periods
+    caption: A period lasts 1 s.
     rows: [members, world]
     columns:
       - {label: First detection, value: mean(first_detection), digits: 2, interval: true}

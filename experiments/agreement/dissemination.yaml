@@ -40,7 +40,8 @@ figures:
     x_axis: {label: Time since the leave, unit: s, min: 0, max: 1.2}
 tables:
   - name: dissemination
-    title: Time until the members learn of a leave, in protocol periods of 1 s
+    title: Time until the members learn of a leave, in protocol periods
+    caption: A period lasts 1 s.
     rows: [members, world]
     columns:
       - {label: Half of the members, value: mean(infection_median), digits: 3, interval: true}

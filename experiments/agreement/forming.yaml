@@ -1,6 +1,6 @@
 id: agreement/forming
 version: 2
-title: Incomplete clusters of eight, in the simulator and in memberlist
+title: Incomplete small clusters, in the simulator and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: How often is a membership list incomplete in a newly formed cluster?
 method: |
@@ -36,7 +36,8 @@ recompute: 200 trials
 measure: [join_missed, group_incomplete]
 tables:
   - name: forming
-    title: Clusters of eight that are incomplete five seconds after the last join
+    title: Clusters that are incomplete after the last join
+    caption: Each has eight members, and is checked five seconds after the last join.
     rows: [every, world]
     columns:
       - {label: Incomplete, value: 100 * mean(group_incomplete), unit: "%", digits: 1, interval: true}

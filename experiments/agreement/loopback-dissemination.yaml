@@ -46,7 +46,8 @@ figures:
     x_axis: {label: Time since the leave, unit: periods, min: 0, max: 1.2}
 tables:
   - name: loopback-dissemination
-    title: Time until the members learn of a leave, in protocol periods of 0.5 s
+    title: Time until the members learn of a leave, in protocol periods
+    caption: A period lasts 0.5 s.
     rows: [members, world]
     columns:
       - {label: Half of the members, value: mean(infection_median), digits: 3, interval: true}

@@ -10,7 +10,7 @@ method: |
 
   Results are sensitive to the gap: the simulator has about 300 false positives at 5 ms, and 95 at 64 ms. Real processes
   therefore need an idle machine. We chose 35 ms after seeing results for other gaps. A busy machine can miss a 20 ms gap
-  entirely.
+  entirely. We chose an idle machine after the check on failed probes had failed on a busy one.
 
   memberlist runs in both virtual and real time. In virtual time, it finishes each packet before reading the next. In real time,
   one goroutine reads packets while another handles them, starting with refutations.
@@ -48,9 +48,9 @@ recompute: 4 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
 figures:
   - name: loopback-slow-members
-    title: False positives per trial, with 8 of 32 members slow
+    title: False positives per trial, with slow members
     caption: >-
-      "Plain" is SWIM with fixed timers, and "processes" run swim/live in the loopback world.
+      Of 32 members, 8 are slow. "Plain" is SWIM with fixed timers, and "processes" run swim/live in the loopback world.
       memberlist runs in virtual time, except where the legend says otherwise.
     x: variant
     y: [{label: false positives, value: mean(false_positives)}]
@@ -60,7 +60,8 @@ figures:
     y_axis: {label: False positives, unit: per trial, min: 0}
 tables:
   - name: loopback-slow-members
-    title: False positives and load per trial, with 8 of 32 members slow
+    title: False positives and load per trial, with slow members
+    caption: Of 32 members, 8 are slow.
     rows: [variant, world]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}
@@ -68,6 +69,10 @@ tables:
       - {label: Failed probes, value: mean(probe_failures), digits: 0}
       - {label: Messages, value: mean(messages_sent), digits: 0}
       - {label: Slow members detected, value: mean(anomaly_detected), digits: 2}
+    notes:
+      - >-
+        The simulator probably undercounts failed probes. Its errors are larger against memberlist in real time than against
+        swim/live.
 claims:
   - id: fp
     statement: With 8 of 32 members slow, real processes without Lifeguard have as many false positives as the simulator

@@ -45,7 +45,8 @@ figures:
     y_axis: {label: Time since the crash, unit: periods, min: 0}
 tables:
   - name: loopback
-    title: Time to detect and remove a crashed member, in protocol periods of 0.5 s
+    title: Time to detect and remove a crashed member, in protocol periods
+    caption: A period lasts 0.5 s.
     rows: [members, world]
     columns:
       - {label: First detection, value: mean(first_detection), digits: 2, interval: true}

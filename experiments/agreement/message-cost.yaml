@@ -8,7 +8,8 @@ method: |
   no CPU cost, so a member clears its backlog in any gap. This one adds the costs from lifeguard2018/interval, and twice those
   costs. Each simulated trial pools 5 runs.
 
-  We wrote the claims after seeing the simulations and the results of agreement/overdue-probe, whose tolerance they use. Four
+  We wrote the claims after seeing the simulations and the results of agreement/overdue-probe, whose tolerance they use. We
+  also added the doubled costs afterward, and the Lifeguard replication doesn't use them. Four
   real trials ran at a time on two cores, with priority over the machine's other work.
 worlds: [simulation, memberlist-2017-processes]
 system:
@@ -44,7 +45,8 @@ recompute: 6 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, probe_failures_at_healthy]
 tables:
   - name: message-cost
-    title: False positives per trial, with 8 of 24 members slow
+    title: False positives per trial, with slow members
+    caption: Of 24 members, 8 are slow.
     rows: [cell, code]
     columns:
       - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}
@@ -55,6 +57,10 @@ tables:
         With the calibrated costs, the simulator's count for slow members ranges from 2.3 times too high to 1.2 times too low.
         With 8.2 s stalls and 16 ms gaps, healthy processes report 21.4 false positives, compared with 2.9 for the calibrated
         costs (7.4 times too low) and 0.4 for the doubled costs (53 times too low).
+      - >-
+        During a short gap, a real process has time to read only part of its backlog, so it receives fewer suspicions from other
+        slow members. A simulated member reads the whole backlog unless messages have a CPU cost. That cost accounts for much of
+        the difference, but no cost fits every configuration.
 values:
   - {id: real, value: 'mean(by(where(false_positives, {code: real}), "cell")) - mean(by(where(false_positives_at_healthy, {code: real}), "cell"))', digits: 0}
   - {id: real-burst, value: 'max(where(false_positives_at_healthy, {code: real}))', digits: 0}

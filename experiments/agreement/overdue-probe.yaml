@@ -41,7 +41,8 @@ recompute: 6 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, probe_failures_at_healthy]
 tables:
   - name: overdue-probe
-    title: False positives per trial, with 8 of 24 members slow
+    title: False positives per trial, with slow members
+    caption: Of 24 members, 8 are slow.
     rows: [cell, code]
     columns:
       - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}

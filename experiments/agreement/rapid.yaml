@@ -1,5 +1,5 @@
 version: 2
-title: The Rapid paper's scenarios with 50 members, in the simulator and in memberlist
+title: The Rapid paper's scenarios, in the simulator and in memberlist
 source: {paper: hashicorp-memberlist, section: state.go}
 question: Is the simulator a fair substitute for memberlist in our comparisons with Rapid?
 method: |
@@ -40,7 +40,8 @@ recompute: 12 trials
 measure: [group_sizes, verdict_s, flaps, group_size_first_end, sent_mean]
 tables:
   - name: rapid
-    title: A cluster of 50 in the scenarios of Rapid's paper
+    title: The scenarios of Rapid's paper
+    caption: The cluster has 50 members.
     columns:
       - {label: Sizes seen, value: mean(group_sizes), digits: 1, interval: true}
       - {label: Flaps, value: mean(flaps), digits: 1, interval: true}

@@ -59,11 +59,11 @@ trials: {smoke: 1, standard: 60, full: 60}
 measure: [probe_failures, stream_acks, refutations, false_removals, absence_s, agreement, healthy_removal_s, bytes_sent]
 figures:
   - name: real-network
-    title: Predicted divided by measured, for ten members on a real network stack
+    title: Predicted divided by measured, on a real network stack
     caption: >-
-      A ratio of 1 is a perfect prediction, and each panel has its own scale. The error bars leave out the sampling error of the
-      measurements, which is about three times as large.
-      A row has no marker if the measured value is 0 or doesn't apply. All rows but the last two use memberlist.
+      The cluster has ten members. A ratio of 1 is a perfect prediction, and each panel has its own scale. The error bars leave
+      out the sampling error of the measurements, which is about three times as large. A row has no marker if the measured value
+      is 0 or doesn't apply. All rows but the last two use memberlist.
     kind: dots
     x: scenario
     y_axis: {scale: log, unit: predicted ÷ measured}
@@ -100,11 +100,11 @@ figures:
           scenario == "oneway" ? 192200 : scenario == "cut20" ? 183000 : scenario == "cut90" ? 220000 : scenario == "stop20" ? 78680 :
           scenario == "live" ? 585800 : scenario == "combined" ? 599000 : 0)
   - name: ratios
-    title: Predicted divided by measured, for ten members on a real network stack
+    title: Predicted divided by measured, on a real network stack
     caption: >-
-      A ratio of 1 is a perfect prediction. The gray bars are the confidence intervals of the measurements, from Student's t
-      distribution, which is rough for rare events. An arrow gives a ratio beyond the axis. A row has no marker if the measured
-      value is 0 or doesn't apply. All rows but the last two use memberlist.
+      The cluster has ten members. A ratio of 1 is a perfect prediction. The gray bars are the confidence intervals of the
+      measurements, from Student's t distribution, which is rough for rare events. An arrow gives a ratio beyond the axis. A row
+      has no marker if the measured value is 0 or doesn't apply. All rows but the last two use memberlist.
     kind: dots
     x: scenario
     y_axis: {scale: log, unit: "Ratio to the real cluster's mean, with 95% CIs", min: 0.25, max: 4}

@@ -43,13 +43,14 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, probe_failures, messages_sent, bytes_sent, anomaly_detected]
 figures:
   - name: slow-members
-    title: False positives reported by slow members per trial, with blocks of 32.8 s
+    title: False positives reported by slow members per trial
+    caption: The cluster has 128 members, and each block lasts 32.8 s.
     x: members
     y: [{label: at slow members, value: 'mean(false_positives) - mean(false_positives_at_healthy)'}]
     series: [world]
     facet: variant
     where: {blocked: 32768ms}
-    x_axis: {label: Slow members C, unit: of 128, min: 0, max: 18}
+    x_axis: {label: Slow members C, min: 0, max: 18}
     y_axis: {label: False positives, unit: per trial, min: 0}
 tables:
   - name: slow-members

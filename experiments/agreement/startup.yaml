@@ -73,7 +73,13 @@ tables:
       - {label: 99.9% full, value: 'mean(crossing(group_size, 0.999 * max(processes_end)))', unit: s, digits: 1}
       - {label: Incomplete clusters, value: 'trials(group_size) - count(crossing(group_size, max(processes_end)))', digits: 0}
       - {label: Entries missing at the end, value: 'max(processes_end) * (sum(processes_end) - sum(group_size_end))', digits: 0}
-    notes: [A cluster that is incomplete after 300 s counts as 300 s. Missing entries are totals over all trials.]
+    notes:
+      - A cluster that is incomplete after 300 s counts as 300 s. Missing entries are totals over all trials.
+      - >-
+        The times agree, but the mechanism may not. The Rapid paper attributes memberlist's times to the push/pull that members
+        run every 30 s. With 1,000 simulated processes and the `lan` preset, the time is the same without periodic push/pull. The
+        agreement also depends on settings that the paper doesn't give. With `--set size=1000 --set name_bytes=36`, the time is
+        outside the tolerance.
 values:
   - {id: from-joins-1000, value: '290 + sum(crossing(where(group_size, {size: "1000"}), 1000) - 300) / trials(where(group_size, {size: "1000"}))', unit: s, digits: 1}
   - {id: from-joins-1500, value: '290 + sum(crossing(where(group_size, {size: "1500"}), 1500) - 300) / trials(where(group_size, {size: "1500"}))', unit: s, digits: 1}

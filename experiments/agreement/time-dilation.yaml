@@ -56,12 +56,18 @@ trials: {smoke: 1, standard: 16, full: 16}
 measure: [false_positives, false_positives_at_healthy, probe_failures]
 tables:
   - name: time-dilation
-    title: False positives per trial, with 8 of 24 members slow
+    title: False positives per trial, with slow members
+    caption: Of 24 members, 8 are slow.
     rows: [cell, code]
     columns:
       - {label: Reported by slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}
       - {label: Reported by healthy members, value: mean(false_positives_at_healthy), digits: 1}
       - {label: Failed probes, value: mean(probe_failures), digits: 1}
+    notes:
+      - >-
+        At normal speed, the simulator's counts are three to four times the real ones. With stretched timers, the real counts are
+        slightly above the simulator's, without any fitted costs. The two confidence intervals for 16.4 s stalls don't overlap, so
+        the simulator probably undercounts there. The experiment doesn't test v0.7.0, Lifeguard, or the calibrated costs.
 values:
   - {id: real-d8, value: 'mean(where(false_positives, {code: real, cell: d8_i16})) - mean(where(false_positives_at_healthy, {code: real, cell: d8_i16}))', digits: 0}
   - {id: free-d8, value: 'mean(where(false_positives, {code: free, cell: d8_i16})) - mean(where(false_positives_at_healthy, {code: free, cell: d8_i16}))', digits: 0}

@@ -37,7 +37,8 @@ recompute: 4 trials
 measure: [false_positives, false_positives_at_healthy, probe_failures, refutations, messages_sent]
 tables:
   - name: versions-128
-    title: False positives and load per trial, in a cluster of 128
+    title: False positives and load per trial
+    caption: The cluster has 128 members.
     rows: [cell, code]
     columns:
       - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}

@@ -62,7 +62,8 @@ figures:
     y_axis: {label: False positives reported by slow members, unit: per trial, min: 0}
 tables:
   - name: versions
-    title: False positives and load per trial, in a cluster of 32
+    title: False positives and load per trial
+    caption: The cluster has 32 members.
     rows: [cell, code]
     columns:
       - {label: FP at slow members, value: mean(false_positives) - mean(false_positives_at_healthy), digits: 1, interval: true}
@@ -70,12 +71,22 @@ tables:
       - {label: Failed probes, value: mean(probe_failures), digits: 1}
       - {label: Refutations, value: mean(refutations), digits: 1}
       - {label: Messages, value: mean(messages_sent), digits: 0}
+    notes:
+      - >-
+        memberlist v0.7.0 logs up to 19% more failed probes than the simulator. With 8.2 s stalls and 16 ms gaps, healthy members
+        report 8.6 false positives in the simulator, compared with 62.5 in v0.1.0.
+    # results: agreement/versions.more-failed-probes% .at-healthy
   - name: versions-ratios
     title: False positives reported by slow members, ratio of memberlist to the simulator
     rows: [cell]
     columns:
       - {label: v0.1.0, value: '(mean(where(false_positives, {code: library-2017})) - mean(where(false_positives_at_healthy, {code: library-2017}))) / (mean(where(false_positives, {code: preset-2017})) - mean(where(false_positives_at_healthy, {code: preset-2017})))', digits: 2, interval: true}
       - {label: v0.7.0, value: '(mean(where(false_positives, {code: library-today})) - mean(where(false_positives_at_healthy, {code: library-today}))) / (mean(where(false_positives, {code: preset-today})) - mean(where(false_positives_at_healthy, {code: preset-today})))', digits: 2, interval: true}
+    notes:
+      - >-
+        Excluding the configuration with almost no false positives, the library's count is 0.88 to 1.12 times the simulator's for
+        v0.1.0, and 0.92 to 1.24 times for v0.7.0.
+    # results: agreement/versions.least-2017 .most-2017 .least-today .most-today
 values:
   - {id: least-2017, digits: 2, value: 'min((mean(by(where(false_positives, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}
   - {id: most-2017, digits: 2, value: 'max((mean(by(where(false_positives, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: library-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))) / (mean(by(where(false_positives, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell")) - mean(by(where(false_positives_at_healthy, {code: preset-2017, cell: [d8-i16, d8-i256, d16-i1, d16-i16, d16-i256, d32-i16, d32-i256, c4, c12, lifeguard-i16, lifeguard-i256]}), "cell"))))'}

@@ -72,6 +72,21 @@ tables:
       - {label: Displacement, unit: ms, value: mean(displacement_ms), digits: 1}
       - {label: Honest samples rejected, value: mean(refused_honest), digits: 3}
       - {label: Lies rejected, value: mean(refused_lies), digits: 2}
+    notes:
+      - >-
+        The outlier filter (MemberConfig.Outliers) discards a sample if its prediction error is over five times the recent median.
+        With 20% attackers, it rejects 81% of their samples, and the error grows 1.3-fold. With 30% attackers, the error grows
+        3.6-fold.
+    # results: attacks2006/disorder.lies-refused% .harm-outlier
+      - >-
+        A step limit (Config.MaxStep) and a minimum for reported error estimates (PeerErrorFloor) strengthen the filter. With all
+        three, the error grows 1.2-fold with 30% attackers, and 2.1-fold with 50%. Range checks (MaxRTT, MaxDistance) catch only
+        accidents, such as NaN values, wrong units, and paused processes.
+    # results: attacks2006/disorder.harm-guarded
+      - >-
+        Serf's latency filter depends on repeated samples, and doesn't stop this attack. With 5% attackers, Serf's error grows
+        6-fold.
+    # results: attacks2006/disorder.harm-serf
   - name: disorder-wondernetwork
     title: Disorder attack, on WonderNetwork-242
     rows: [guards, share]

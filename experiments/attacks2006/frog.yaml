@@ -68,7 +68,8 @@ measure: [honest_error, honest_error_ms, honest_error_over_time, centroid_drift_
 figures:
   - name: frog
     kind: dots
-    title: Error of honest hosts after 20 minutes of lies
+    title: Error of honest hosts at the end of the attack
+    caption: The lies last 20 minutes.
     x: lie
     y: [{label: Median relative error of honest pairs, value: mean(honest_error)}]
     series: [guards]
@@ -78,7 +79,8 @@ figures:
     y_axis: {scale: log}
   - name: frog-over-time
     kind: curve
-    title: Frog boiling by 30% of hosts from 600 s on, WonderNetwork-242
+    title: Frog boiling over time, on WonderNetwork-242
+    caption: From 600 s on, 30% of the hosts lie.
     y: [honest_error_over_time]
     series: [guards]
     where: {dataset: wondernetwork242, lie: frog30}

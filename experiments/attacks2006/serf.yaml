@@ -49,7 +49,8 @@ measure: [honest_error, honest_error_ms, honest_error_p95, centroid_drift_ms, re
 figures:
   - name: serf
     kind: dots
-    title: Error of Serf's coordinates after 20 minutes of lies
+    title: Error of Serf's coordinates at the end of the attack
+    caption: The lies last 20 minutes.
     x: lie
     y: [{label: Median relative error of honest pairs, value: mean(honest_error)}]
     series: [guards]

@@ -34,7 +34,8 @@ trials: {smoke: 1, standard: 50, full: 1000}
 measure: [false_positives, false_positives_at_healthy, flaps_of_healthy, group_size_first]
 figures:
   - name: list
-    title: What a load balancer sees of 24 running members while it is under attack
+    title: What a load balancer sees of the running members while it is under attack
+    caption: All 24 members are running.
     kind: curve
     y: [group_size_first]
     series: [lifeguard]
@@ -52,7 +53,8 @@ figures:
     y_axis: {label: Considered alive, min: 0, max: 25}
 tables:
   - name: attack
-    title: Healthy servers in a minute of attack on four load balancers
+    title: Healthy servers during an attack on load balancers
+    caption: The attack hits four load balancers for a minute.
     rows: [lifeguard]
     columns:
       - {label: Declared dead, value: mean(false_positives), unit: times, digits: 1, interval: true}

@@ -60,7 +60,8 @@ figures:
     y_axis: {label: Median relative error, min: 0, max: 1}
 tables:
   - name: free-coordinates-synthetic
-    title: Coordinates from SWIM's probes after 600 periods, on the synthetic Internet
+    title: Coordinates from SWIM's probes, on the synthetic Internet
+    caption: The trials last 600 periods.
     rows: [variant]
     where: {dataset: synthetic-internet}
     columns:
@@ -71,7 +72,8 @@ tables:
       - {label: Messages, value: mean(messages_sent) / 128 / 600, digits: 3, unit: a member and second}
       - {label: Sent, value: mean(bytes_sent) / 128 / 600, digits: 1, unit: bytes a member and second}
   - name: free-coordinates-planetlab
-    title: Coordinates from SWIM's probes after 600 periods, on PlanetLab-490
+    title: Coordinates from SWIM's probes, on PlanetLab-490
+    caption: The trials last 600 periods.
     rows: [variant]
     where: {dataset: planetlab490}
     columns:
@@ -82,7 +84,8 @@ tables:
       - {label: Messages, value: mean(messages_sent) / 128 / 600, digits: 3, unit: a member and second}
       - {label: Sent, value: mean(bytes_sent) / 128 / 600, digits: 1, unit: bytes a member and second}
   - name: free-coordinates-wondernetwork
-    title: Coordinates from SWIM's probes after 600 periods, on WonderNetwork-242
+    title: Coordinates from SWIM's probes, on WonderNetwork-242
+    caption: The trials last 600 periods.
     rows: [variant]
     where: {dataset: wondernetwork242}
     columns:

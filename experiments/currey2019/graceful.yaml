@@ -1,6 +1,6 @@
 id: currey2019/graceful
 version: 1
-title: Detection delay caused by three slow members
+title: Detection delay caused by slow members
 source: {paper: currey2019, section: on tuning Lifeguard}
 question: If Lifeguard slows down the slow members, do the others detect a crash later?
 method: |
@@ -29,7 +29,8 @@ profiles:
 measure: [first_detection]
 tables:
   - name: graceful
-    title: First failed probe of a crashed member, with three slow members and without
+    title: First failed probe of a crashed member, with slow members and without
+    caption: Three members are slow.
     rows: [members]
     columns:
       - {label: None slow, value: 'mean(where(first_detection, {slow: none}))', unit: periods, digits: 2, interval: true}

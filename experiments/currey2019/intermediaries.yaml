@@ -23,7 +23,8 @@ trials: {smoke: 2, standard: 20, full: 1000}
 measure: [join_latency]
 tables:
   - name: intermediaries
-    title: Members that know about the join, out of 100
+    title: Members that know about the join
+    caption: The cluster has 100 members.
     columns:
       - {label: After 0.5 s, value: fraction(join_latency <= 0.5) * count(join_latency) / trials(join_latency), unit: members, digits: 1, interval: true}
       - {label: After 1 s, value: fraction(join_latency <= 1) * count(join_latency) / trials(join_latency), unit: members, digits: 1, interval: true}

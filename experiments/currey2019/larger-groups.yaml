@@ -1,6 +1,6 @@
 id: currey2019/larger-groups
 version: 1
-title: Detection delay caused by three slow members, by cluster size
+title: Detection delay caused by slow members, by cluster size
 source: {paper: currey2019, section: on tuning Lifeguard}
 question: Do slow members delay detection less in a larger cluster?
 method: |

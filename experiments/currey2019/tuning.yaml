@@ -1,6 +1,6 @@
 id: currey2019/tuning
 version: 2
-title: Lifeguard's sensitivity to its settings when 25% of members are slow
+title: Lifeguard's sensitivity to its settings when members are slow
 source: {paper: currey2019, section: on testing and tuning Lifeguard}
 question: Is Lifeguard easy to tune?
 method: |
@@ -30,7 +30,8 @@ trials: {smoke: 2, standard: 25, full: 1000}
 measure: [first_verdict_s, false_positives]
 tables:
   - name: tuning
-    title: A cluster of 32 with eight slow members
+    title: A cluster with slow members
+    caption: Of 32 members, 8 are slow.
     rows: [setting]
     columns:
       - {label: False positives, value: mean(false_positives), unit: a trial, digits: 1, interval: true}

@@ -41,7 +41,8 @@ trials: {smoke: 3, standard: 20, full: 200}
 measure: [sent_mean, first_verdict_s, removal, false_positives, false_positives_at_healthy, undetected, standing_end]
 tables:
   - name: compare
-    title: Failure detectors in a cluster of 32 where some members crash
+    title: Failure detectors in a cluster where some members crash
+    caption: The cluster has 32 members.
     rows: [detector]
     columns:
       - {label: Sent, value: 'mean(where(sent_mean, {situation: crash}))', unit: a member and second, digits: 1, interval: true}
@@ -49,12 +50,12 @@ tables:
       - {label: Removed by all, value: 'mean(where(removal, {situation: crash}))', unit: periods, digits: 1, interval: true}
       - {label: Rack crashes missed, value: 'mean(where(undetected, {situation: rack}))', unit: of 4, digits: 1, interval: true}
   - name: mistakes
-    title: Healthy members declared dead in a cluster of 32
+    title: Healthy members declared dead
     caption: >-
-      Each member that declares a healthy member dead counts as one false positive. The optimum is the fewest messages that any
-      detector needs for the same speed and accuracy at 10% loss (Gupta, Chandra, and Goldszmidt, PODC 2001). If no trial has a
-      mistake, we assume one, which overstates the distance from the optimum. φ accrual has no ratio, because it is wrong about
-      every member at some point.
+      The cluster has 32 members. Each member that declares a healthy member dead counts as one false positive. The optimum is the
+      fewest messages that any detector needs for the same speed and accuracy at 10% loss (Gupta, Chandra, and Goldszmidt, PODC
+      2001). If no trial has a mistake, we assume one, which overstates the distance from the optimum. φ accrual has no ratio,
+      because it is wrong about every member at some point.
     rows: [detector]
     columns:
       - {label: Three members overloaded, value: 'mean(where(false_positives, {situation: overload}))', unit: a trial, digits: 1, interval: true}

@@ -26,7 +26,8 @@ trials: {smoke: 2, standard: 20, full: 200}
 measure: [first_verdict_s, false_positives]
 tables:
   - name: gossip
-    title: Gossiped heartbeats with 250 bytes per second
+    title: Gossiped heartbeats with a fixed bandwidth
+    caption: Each member may send 250 bytes per second.
     rows: [group]
     columns:
       - {label: First declared dead, value: mean(first_verdict_s), unit: s, digits: 1, interval: true}

@@ -22,7 +22,8 @@ trials: {smoke: 4, standard: 100, full: 1000}
 measure: [false_positives, sent_mean]
 tables:
   - name: loss
-    title: Healthy members declared dead at 10% packet loss
+    title: Healthy members declared dead under packet loss
+    caption: The network loses 10% of the packets.
     rows: [detector]
     columns:
       - {label: False positives, value: mean(false_positives), unit: a trial, digits: 2, interval: true}

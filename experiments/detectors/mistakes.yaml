@@ -27,15 +27,17 @@ trials: {smoke: 4, standard: 15, full: 1000}
 measure: [false_positives, standing_end]
 figures:
   - name: mistakes
-    title: Healthy members that somebody declares dead at 10% packet loss
+    title: Healthy members that somebody declares dead under packet loss
+    caption: The network loses 10% of the packets, and the count covers 208 s.
     x: members
     y: [{value: '100 * (1 - mean(standing_end) / members)'}]
     series: [detector]
     x_axis: {label: Cluster size, unit: members, min: 0, max: 70}
-    y_axis: {label: Declared dead within 208 s, unit: "%", min: 0, max: 100}
+    y_axis: {label: Declared dead, unit: "%", min: 0, max: 100}
 tables:
   - name: mistakes
-    title: Healthy members declared dead at 10% packet loss
+    title: Healthy members declared dead under packet loss
+    caption: The network loses 10% of the packets.
     rows: [members, detector]
     columns:
       - {label: Declared dead, value: '100 * (1 - mean(standing_end) / members)', unit: "%", digits: 0}

@@ -17,7 +17,8 @@ trials: {smoke: 1, standard: 20, full: 200}
 measure: [false_positives, messages_sent]
 tables:
   - name: phi-loss
-    title: Wrong suspicions of φ accrual at 0.4% loss
+    title: Wrong suspicions of φ accrual under packet loss
+    caption: The network loses 0.4% of the packets.
     rows: [phi]
     columns:
       - {label: Simulated, value: 100 * sum(false_positives) / sum(messages_sent), unit: "% of heartbeats", digits: 3, interval: true}

@@ -1,6 +1,6 @@
 id: detectors/settling
 version: 2
-title: Cluster size while ten of 1,000 members hardly receive anything
+title: Cluster size while some members hardly receive anything
 source: {paper: rapid2018, figure: 9 and 10}
 question: Does membership stabilize when a few members can send but receive almost nothing?
 method: |
@@ -45,7 +45,8 @@ figures:
     y_axis: {label: Cluster size, unit: members, min: 985, max: 1001}
 tables:
   - name: settling
-    title: Ten of 1,000 members hardly receive anything
+    title: Some members hardly receive anything
+    caption: This affects ten of 1,000 members.
     rows: [situation, detector]
     columns:
       - {label: Cluster size after 90 s, value: mean(group_size_first_end), unit: members, digits: 1}

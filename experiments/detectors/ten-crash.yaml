@@ -27,8 +27,8 @@ measure: [group_size_first, verdict_s, sent_bytes_mean, sent_bytes_p99, sent_byt
 figures:
   - name: ten-crash
     kind: curve
-    title: Cluster size on a healthy member's list while ten crash
-    caption: Bands are the range of the trials.
+    title: Cluster size on a healthy member's list while several members crash
+    caption: Ten of 1,000 members crash. Bands are the range of the trials.
     y: [group_size_first]
     series: [detector]
     band: [0, 1]

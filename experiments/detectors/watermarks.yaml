@@ -25,8 +25,8 @@ trials: {smoke: 2, standard: 20, full: 500}
 measure: [removal]
 figures:
   - name: watermarks
-    title: Early proposals when two members fail together
-    caption: Lines are computed, points are published. A wide gap between the watermarks makes early proposals rare.
+    title: Early proposals when members fail together
+    caption: Two members fail. Lines are computed, points are published. A wide gap between the watermarks makes early proposals rare.
     x: low
     y: [{label: computed, value: '100 * early_cut(10, high, low, 2)'}]
     series: [high]

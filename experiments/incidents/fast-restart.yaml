@@ -25,7 +25,8 @@ trials: {smoke: 2, standard: 50, full: 400}
 measure: [agreement, group_size_end]
 tables:
   - name: fast-restart
-    title: Five minutes after a fast rolling restart of eight agents
+    title: After a fast rolling restart
+    caption: Eight agents restart, and the lists are compared five minutes later.
     rows: [restart, world]
     columns:
       - {label: Still split, value: 100 * (1 - count(agreement) / count(group_size_end)), unit: "% of trials", digits: 0}

@@ -1,5 +1,5 @@
 version: 1
-title: One-way packet loss on 20% of links
+title: One-way packet loss on some links
 source: {paper: hashicorp-memberlist, section: "state.go, probeNode"}
 question: Do lossy links make healthy members flap, or hide a crash?
 method: |
@@ -17,7 +17,8 @@ trials: {smoke: 1, standard: 10, full: 100}
 measure: [flaps, probe_failures, stream_acks, agreement]
 tables:
   - name: lossy-links
-    title: Ten minutes with lossy links, and a crash
+    title: Lossy links, and a crash
+    caption: The trials cover ten minutes.
     columns:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Failed probes of running members, value: mean(probe_failures), digits: 1}

@@ -1,5 +1,5 @@
 version: 1
-title: UDP packets over 1,280 bytes are dropped
+title: Large UDP packets are dropped
 source: {paper: hashicorp-memberlist, section: "config.go, UDPBufferSize"}
 question: What does a tunnel with a small MTU do to a cluster that sends UDP packets of up to 1,400 bytes?
 method: |
@@ -25,7 +25,8 @@ trials: {smoke: 1, standard: 20, full: 200}
 measure: [agreement, off_lists]
 tables:
   - name: mtu
-    title: Time until all 40 members know each other
+    title: Time until all members know each other
+    caption: The cluster has 40 members, and packets over 1,280 bytes are dropped.
     columns:
       - {label: Median time, value: median(agreement), unit: s, digits: 1}
       - {label: Time missing from lists, value: 100 * mean(off_lists), unit: "%", digits: 2}

@@ -20,7 +20,8 @@ trials: {smoke: 1, standard: 20, full: 200}
 measure: [flaps, false_positives]
 tables:
   - name: overloaded
-    title: Totals over ten minutes, by number of overloaded members
+    title: Totals by number of overloaded members
+    caption: The totals cover ten minutes.
     columns:
       - {label: Flaps, value: mean(flaps), digits: 0}
       - {label: Healthy members declared dead, value: mean(false_positives), digits: 1}

@@ -21,7 +21,8 @@ trials: {smoke: 1, standard: 10, full: 100}
 measure: [flaps, off_lists, false_positives, refutations]
 tables:
   - name: pauses
-    title: Four members, for an hour
+    title: Throttled and paused members
+    caption: Four members run for an hour.
     columns:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Time missing from lists, value: 100 * mean(off_lists), unit: "%", digits: 1}

@@ -22,7 +22,8 @@ trials: {smoke: 2, standard: 50, full: 1000}
 measure: [agreement, off_lists, group_size_end]
 tables:
   - name: rolling-restart
-    title: A rolling restart of eight agents
+    title: A rolling restart
+    caption: Eight agents restart.
     columns:
       - {label: Median time until lists agree after the last restart, value: median(agreement), unit: s, digits: 1}
       - {label: Time missing from lists, value: 100 * mean(off_lists), unit: "%", digits: 1}

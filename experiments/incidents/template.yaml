@@ -10,6 +10,16 @@ system:
   protocol: swim
   preset: memberlist
   reconnect_interval: 30s  # Remove this line for plain memberlist, which never tries a dead member again.
+  # For Consul, add the next line. Serf doesn't have this setting.
+  # reclaim_after: 30s
+  # For a WAN pool, add these timers:
+  # protocol_period: 5s
+  # ping_timeout: 3s
+  # suspicion_mult: 6
+  # gossip_interval: 500ms
+  # gossip_to_the_dead: 60s
+  # push_pull_interval: 60s
+  # stream_timeout: 30s
 network:
   latency: {uniform: [200us, 1ms]}
   sites: [{name: paris, members: 5}, {name: sydney, members: 5}]

@@ -1,5 +1,5 @@
 version: 1
-title: Two sites 300 ms apart
+title: Two distant sites
 source: {paper: hashicorp-memberlist, section: "config.go, DefaultWANConfig"}
 question: Do LAN or WAN settings work better for two data centers with a 300 ms round-trip time?
 method: |

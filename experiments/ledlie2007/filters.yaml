@@ -55,7 +55,8 @@ figures:
     caption: Each point covers one hundredth of the stream. Some parts of the stream are noisier than others.
 tables:
   - name: filters
-    title: Prediction error and movement by filter, on Seattle-99
+    title: Prediction error and movement by filter
+    caption: The dataset is Seattle-99.
     rows: [variant]
     columns:
       - {label: Median error, value: mean(median_sample_error), digits: 3, interval: true}

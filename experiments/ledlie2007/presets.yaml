@@ -38,6 +38,10 @@ tables:
       - {label: 95th percentile, value: mean(p95_sample_error), digits: 2}
       - {label: Instability, value: mean(instability_ms), unit: ms per slice, digits: 2, interval: true}
       - {label: Rejected, value: 100 * mean(refused), unit: "% of samples", digits: 1}
+    notes:
+      - >-
+        The recommended preset was chosen on these datasets, so this isn't an independent test. Without its outlier filter, it's
+        less accurate than Serf's preset on PlanetLab-490.
 values:
   - {id: movement, value: 'mean(by(where(instability_ms, {preset: recommended}), "stream")) / mean(by(where(instability_ms, {preset: serf}), "stream"))'}
 claims:

@@ -51,7 +51,9 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: fig2
     title: False positives by number of slow members, in the paper, the library and the simulator
-    caption: Mean per trial over all block lengths D and gaps I. The simulator is calibrated on this figure, and uses ten repetitions.
+    caption: >-
+      The cluster has 128 members. Mean per trial over all block lengths D and gaps I. The simulator is calibrated on this figure,
+      and uses ten repetitions.
     x: members
     y:
       - {label: "SWIM, memberlist v0.1.0", value: 'mean(where(false_positives, {config: swim}))', style: swim}

@@ -43,13 +43,15 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: dial
     title: False positives with and without the wait of an overdue probe
-    caption: Mean per trial over all block lengths D and gaps I. memberlist waited from March to November 2017.
+    caption: >-
+      The cluster has 128 members. Mean per trial over all block lengths D and gaps I. memberlist waited from March to November
+      2017.
     x: members
     y: [false_positives]
     series: [config, probe]
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log}
 tables:
   - name: dial

@@ -64,35 +64,41 @@ measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: fig1
     title: False positives by number of overloaded members
-    caption: Overload as measured on starved processes of memberlist v0.1.0.
+    caption: >-
+      The cluster has 100 members, and a trial counts 5 minutes of overload. Overload as measured on starved processes of
+      memberlist v0.1.0.
     x: members
     y: [false_positives]
     series: [config]
     where: {distress: measured}
     statistic: mean
     show: [interval]
-    x_axis: {label: Overloaded members, unit: of 100, scale: log}
-    y_axis: {label: False positives, unit: in 5 minutes, scale: log}
+    x_axis: {label: Overloaded members, scale: log}
+    y_axis: {label: False positives, unit: per trial, scale: log}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 94], [32, 1267]]}
   - name: fig1-healthy
     title: False positives reported by healthy members by number of overloaded members
-    caption: Overload as measured on starved processes of memberlist v0.1.0. With 1 or 2 overloaded members, both published counts are 0.
+    caption: >-
+      The cluster has 100 members, and a trial counts 5 minutes of overload. Overload as measured on starved processes of
+      memberlist v0.1.0. With 1 or 2 overloaded members, both published counts are 0.
     x: members
     y: [false_positives_at_healthy]
     series: [config]
     where: {distress: measured}
     statistic: mean
     show: [interval]
-    x_axis: {label: Overloaded members, unit: of 100, scale: log}
-    y_axis: {label: False positives reported by healthy members, unit: in 5 minutes, scale: log}
+    x_axis: {label: Overloaded members, scale: log}
+    y_axis: {label: False positives reported by healthy members, unit: per trial, scale: log}
     published:
       - {label: "Lifeguard, published", known: digitised, source: figure 1, style: lifeguard, points: [[1, 0], [2, 0], [4, 0], [8, 0], [16, 0], [32, 53]]}
       - {label: "SWIM, published", known: digitised, source: figure 1, style: swim, points: [[1, 0], [2, 0], [4, 215], [8, 325], [16, 361], [32, 607]]}
   - name: panels
     title: False positives under CPU starvation
-    caption: Overload as measured on starved processes of memberlist v0.1.0.
+    caption: >-
+      The cluster has 100 members, and a trial counts 5 minutes of overload. Overload as measured on starved processes of
+      memberlist v0.1.0.
     x: members
     y:
       - {label: "SWIM: reported by any member", value: 'mean(where(false_positives, {config: swim}))', style: simulation}
@@ -102,8 +108,8 @@ figures:
     panels: y
     series: []
     where: {distress: measured}
-    x_axis: {label: Overloaded members, unit: of 100, scale: log}
-    y_axis: {label: False positives, unit: in 5 min, scale: log}
+    x_axis: {label: Overloaded members, scale: log}
+    y_axis: {label: False positives, unit: per trial, scale: log}
     published:
       - {label: published, known: digitised, source: figure 1, draw: line, panel: "SWIM: reported by any member",
          points: [[1, 8], [2, 39], [4, 361], [8, 952], [16, 1773], [32, 3307]]}
@@ -122,7 +128,8 @@ pictures:
     seed: 1
 tables:
   - name: fig1
-    title: False positives in 5 minutes by model of overload
+    title: False positives per trial by model of overload
+    caption: A trial counts 5 minutes of overload.
     rows: [distress, config, members]
     columns:
       - {label: FP, value: mean(false_positives), digits: 1, interval: true}

@@ -25,7 +25,8 @@ profiles:
 measure: [false_positives, false_positives_at_healthy]
 figures:
   - name: group-size
-    title: False positives by size of the cluster, one member in eight slow
+    title: False positives by size of the cluster
+    caption: One member in eight is slow.
     x: members
     y: [{label: FP, value: mean(false_positives) / members}]
     series: [config]

@@ -59,13 +59,16 @@ measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, 
 figures:
   - name: fig2
     title: False positives by number of slow members
-    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials at each number of slow members. The lines for SWIM and the Buddy System overlap. With one slow member, the band for LHA-Suspicion extends below the axis.
+    caption: >-
+      The cluster has 128 members. Mean per trial over all block lengths D and gaps I. The published values are the totals in
+      Figure 2, divided by the 480 trials at each number of slow members. The lines for SWIM and the Buddy System overlap. With
+      one slow member, the band for LHA-Suspicion extends below the axis.
     x: members
     y: [false_positives]
     series: [config]
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log, min: 0.01}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
@@ -75,35 +78,38 @@ figures:
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard, points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
   - name: fig2-main
     title: False positives by number of slow members, with and without Lifeguard
-    caption: Mean per trial over all block lengths D and gaps I. The published values are the totals in Figure 2, divided by the 480 trials at each number of slow members.
+    caption: >-
+      The cluster has 128 members. Mean per trial over all block lengths D and gaps I. The published values are the totals in
+      Figure 2, divided by the 480 trials at each number of slow members.
     x: members
     y: [false_positives]
     series: [config]
     where: {config: [swim, lifeguard]}
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log, min: 0.01}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim, points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard, points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
   - name: fig3
     title: False positives reported by healthy members by number of slow members
-    caption: Mean per trial over all block lengths D and gaps I. We don't have the published values.
+    caption: The cluster has 128 members. Mean per trial over all block lengths D and gaps I. We don't have the published values.
     x: members
     y: [false_positives_at_healthy]
     series: [config]
     statistic: mean
     show: [interval]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives reported by healthy members, unit: per trial, min: 0}
   - name: fig2-share
     title: False positives as a percentage of plain SWIM's
+    caption: The cluster has 128 members.
     x: members
     y: [{label: FP, value: '100 * mean(false_positives) / mean(baseline(false_positives, {config: swim}))'}]
     series: [config]
     show: [interval]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: "% of SWIM", min: 0}
 pictures:
   - name: false-positive

@@ -36,7 +36,7 @@ figures:
     statistic: mean
     show: [interval]
     x_axis: {label: When the nack is sent, unit: share of the ping timeout, min: 0.4, max: 1.1}
-    y_axis: {label: Mean health score, unit: of 0 to 7, min: 0}
+    y_axis: {label: Mean health score, min: 0}
 tables:
   - name: late-nack
     title: Local health scores and false positives, by nack timing

@@ -20,7 +20,8 @@ profiles:
 figures: []
 tables:
   - name: metadata
-    title: False positives in 72 trials with blocks of 2,048 ms and 106 bytes of metadata
+    title: False positives with less metadata
+    caption: The counts cover 72 trials with blocks of 2,048 ms and 106 bytes of metadata.
     rows: [config]
     columns:
       - {label: False positives, value: sum(false_positives), digits: 0}

@@ -53,15 +53,15 @@ figures:
   - name: fig2
     title: False positives by number of slow members, in the paper, the library and the simulator
     caption: >-
-      Mean per trial over all block lengths D and gaps I. The simulator is calibrated on this figure, and uses ten repetitions.
-      The library's error bars are longest where few configurations had a false positive.
+      The cluster has 128 members. Mean per trial over all block lengths D and gaps I. The simulator is calibrated on this figure,
+      and uses ten repetitions. The library's error bars are longest where few configurations had a false positive.
     x: members
     y:
       - {label: "SWIM, memberlist v0.1.0", value: 'mean(where(false_positives, {config: swim}))', style: swim}
       - {label: "Lifeguard, memberlist v0.1.0", value: 'mean(where(false_positives, {config: lifeguard}))', style: lifeguard}
     series: []
     show: [interval, points]
-    x_axis: {label: Slow members, unit: of 128, min: 0, max: 34}
+    x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log}
     quoted:
       - {label: "SWIM, simulator", claim: lifeguard2018/interval.by-members-swim, style: swim}

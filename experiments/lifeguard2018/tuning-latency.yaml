@@ -45,7 +45,8 @@ profiles:
 measure: [anomaly_detection, anomaly_dissemination, anomaly_detected]
 tables:
   - name: table7
-    title: Latency of the first detection as a percentage of SWIM's with α = 5
+    title: Latency of the first detection as a percentage of SWIM's
+    caption: SWIM has α = 5.
     rows: [setting]
     columns:
       - {label: "Median", value: '100 * median(anomaly_detection) / median(baseline(anomaly_detection, {setting: swim}))', digits: 1, interval: true}
@@ -55,7 +56,8 @@ tables:
       - {label: "99.9%", value: '100 * quantile(anomaly_detection, 0.999) / quantile(baseline(anomaly_detection, {setting: swim}), 0.999)', digits: 1, interval: true}
       - {label: "99.9%, published", published: [[l2b2, 76.08], [l2b4, 75.41], [l2b6, 80.36], [l4b2, 99.07], [l4b4, 93.71], [l4b6, 94.69], [l5b2, 112.32], [l5b4, 111.44], [l5b6, 109.28]], known: second-hand, digits: 1}
   - name: table7-full
-    title: Latency of full dissemination as a percentage of SWIM's with α = 5
+    title: Latency of full dissemination as a percentage of SWIM's
+    caption: SWIM has α = 5.
     rows: [setting]
     columns:
       - {label: "Median", value: '100 * median(anomaly_dissemination) / median(baseline(anomaly_dissemination, {setting: swim}))', digits: 1, interval: true}

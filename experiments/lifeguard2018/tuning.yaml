@@ -48,7 +48,8 @@ profiles:
 measure: [false_positives, false_positives_at_healthy, own_verdicts_at_healthy, messages_sent, bytes_sent]
 tables:
   - name: table7
-    title: False positives as a percentage of SWIM's with α = 5
+    title: False positives as a percentage of SWIM's
+    caption: SWIM has α = 5.
     rows: [setting]
     columns:
       - {label: "FP", unit: "%", value: '100 * mean(false_positives) / mean(baseline(false_positives, {setting: swim}))', digits: 2, interval: true}

@@ -31,7 +31,8 @@ figures:
     y_axis: {label: Wrong declarations, unit: per trial, min: 0}
 tables:
   - name: refutation
-    title: Ten members that pause for 5 s
+    title: Members that pause briefly
+    caption: Ten members pause for 5 s.
     rows: [members, suspicion_mult]
     columns:
       - {label: Wrong declarations, value: mean(wrong_verdicts), digits: 0}

@@ -24,12 +24,14 @@ profiles:
 measure: [first_verdict_s]
 figures:
   - name: fig3a-timers
-    title: Time to first detection, with a ping every 2.5 s and a 1 s probe deadline
-    caption: We chose both timers after seeing the published values.
+    title: Time to first detection, with other timers
+    caption: >-
+      A member pings every 2.5 s with a 1 s probe deadline, and a period is 2 s. We chose both timers after seeing the published
+      values.
     kind: cdf
     y: [{label: simulated, value: first_verdict_s / 2, style: swim}]
     series: []
-    x_axis: {label: First detection, unit: periods of 2 s, min: 0, max: 6}
+    x_axis: {label: First detection, unit: periods, min: 0, max: 6}
     y_axis: {label: Fraction of crashes, min: 0, max: 1}
     published:
       - label: 29 crashes, published
@@ -43,7 +45,8 @@ figures:
           [2.96, 0.862], [3.42, 0.897], [3.52, 0.931], [3.58, 0.966], [4.44, 1.0]]
 tables:
   - name: detection
-    title: Time to first detection, in periods of 2 s
+    title: Time to first detection, in periods
+    caption: A period is 2 s.
     rows: [members]
     columns:
       - {label: Mean, value: mean(first_verdict_s) / 2, digits: 2, interval: true}

@@ -28,13 +28,13 @@ figures:
   - name: waves
     title: In the paper, members learn of a crash in waves 2.5 s apart
     caption: >-
-      With 56 members, the published steps are at 1.0, 2.25 and 3.5 periods. With 28, the two largest are at 1.8 and 3.05.
-      Our curve is smooth, because it pools many crashes and our members ping at independent times.
+      A period is 2 s. With 56 members, the published steps are at 1.0, 2.25 and 3.5 periods. With 28, the two largest are at 1.8
+      and 3.05. Our curve is smooth, because it pools many crashes and our members ping at independent times.
     kind: cdf
     y: [{label: "56 members, simulated", value: 1.25 * infection_latency, style: swim}]
     where: {members: 56}
     series: []
-    x_axis: {label: Time since the first detection, unit: periods of 2 s, min: 0, max: 6}
+    x_axis: {label: Time since the first detection, unit: periods, min: 0, max: 6}
     y_axis: {label: Fraction of members that know, min: 0, max: 1}
     published:
       - label: 56 members, published
@@ -55,15 +55,17 @@ figures:
           [3.02, 0.429], [3.03, 0.571], [3.04, 0.643], [3.07, 0.714], [3.51, 0.786], [3.78, 0.821], [3.79, 0.893], [4.27, 0.964],
           [5.53, 1]]
   - name: fig3b-timers
-    title: Time until members know, with a ping every 2.5 s and a 1 s probe deadline
-    caption: Our lines are means of many crashes. Each published point is one member, and each column one crash. Many points coincide.
+    title: Time until members know, with other timers
+    caption: >-
+      A member pings every 2.5 s with a 1 s probe deadline, and a period is 2 s. Our lines are means of many crashes. Each
+      published point is one member, and each column one crash. Many points coincide.
     x: members
     y:
       - {label: median member, value: 1.25 * mean(infection_median), style: swim}
       - {label: last member, value: 1.25 * mean(infection_max), style: goodbye}
     show: [interval]
     x_axis: {label: Cluster size, unit: members, min: 0, max: 60}
-    y_axis: {label: Infection latency, unit: periods of 2 s, min: 0, max: 6}
+    y_axis: {label: Infection latency, unit: periods, min: 0, max: 6}
     published:
       - label: each member, published
         known: digitised
@@ -96,7 +98,8 @@ figures:
           [56, 3.51], [56, 3.52], [56, 3.55]]
 tables:
   - name: infection
-    title: Infection latency, in periods of 2 s
+    title: Infection latency, in periods
+    caption: A period is 2 s.
     rows: [members]
     columns:
       - {label: Median, value: 1.25 * mean(infection_median), digits: 2, interval: true}

@@ -38,7 +38,8 @@ figures:
       - {label: "SWIM:Basic, published", known: read, source: section 5, style: swim-basic, points: [[0.1, 2]]}
 tables:
   - name: sizes
-    title: Cluster size after 175 s, of 17 processes
+    title: Cluster size after 175 s
+    caption: There are 17 processes.
     rows: [loss, variant]
     columns:
       - {label: Mean list length, value: mean(group_size_end), digits: 1, interval: true}

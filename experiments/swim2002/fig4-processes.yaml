@@ -1,6 +1,6 @@
 id: swim2002/fig4-processes
 version: 1
-title: Running processes under 10% packet loss
+title: Running processes under packet loss
 source: {paper: swim2002, figure: 4}
 question: Does Figure 4 count running processes, and not the members on their lists?
 method: |

@@ -1,6 +1,6 @@
 id: swim2002/fig4-readings
 version: 1
-title: Other interpretations of the protocol under 10% packet loss
+title: Other interpretations of the protocol under packet loss
 source: {paper: swim2002, figure: 4}
 question: Does another interpretation of the paper give the published cluster sizes of 12, 4 and 2?
 method: |

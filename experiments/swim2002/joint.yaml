@@ -77,8 +77,10 @@ recompute: 20 trials
 measure: [first_verdict_s, infection_median, infection_max, processes, processes_end]
 figures:
   - name: fig4
-    title: Running processes under 10% packet loss, in the joint model
-    caption: 17 processes join, one every 5 s. With suspicion, the published run loses two members sooner than any of our trials.
+    title: Running processes under packet loss, in the joint model
+    caption: >-
+      There are 17 processes, and the network loses 10% of the packets. 17 processes join, one every 5 s. With suspicion, the
+      published run loses two members sooner than any of our trials.
     kind: curve
     y: [{label: joint model, value: processes, style: swim}]
     series: []
@@ -87,7 +89,7 @@ figures:
     band: [0.1, 0.9]
     events: [{label: processes join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 175}
-    y_axis: {label: Cluster size, unit: of 17, min: 0, max: 19.5}
+    y_axis: {label: Cluster size, unit: members, min: 0, max: 19.5}
     published:
       - label: published run
         known: digitised

@@ -1,6 +1,6 @@
 id: vivaldi2004/change
 version: 1
-title: Recovery after a link becomes ten times slower
+title: Recovery after a link becomes slower
 source: {paper: vivaldi2004, section: on network changes}
 question: How fast do coordinates adapt when the network changes?
 method: |
@@ -26,7 +26,8 @@ profiles:
 measure: [error_over_time_ms, error_over_time]
 figures:
   - name: change
-    title: Absolute error while a link is ten times slower, from 400 to 600 s
+    title: Absolute error while a link is slower
+    caption: The link is ten times slower from 400 to 600 s.
     kind: curve
     y: [error_over_time_ms]
     series: [step]
@@ -34,7 +35,8 @@ figures:
     x_axis: {label: Time, unit: s, min: 300, max: 800}
     y_axis: {label: Median error of a host, unit: ms, min: 0, max: 8}
   - name: relative
-    title: Relative error while a link is ten times slower, from 400 to 600 s
+    title: Relative error while a link is slower
+    caption: The link is ten times slower from 400 to 600 s.
     kind: curve
     y: [error_over_time]
     series: [step]

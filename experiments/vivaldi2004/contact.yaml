@@ -33,8 +33,8 @@ figures:
     x_axis: {label: Time, unit: s}
     y_axis: {label: Median error of a host, unit: ms, scale: log}
   - name: map
-    title: Coordinates after 1000 s by the fraction p of distant contacts
-    caption: Each map is rotated and shifted onto the true grid.
+    title: Final coordinates by the fraction p of distant contacts
+    caption: The trials last 1,000 s. Each map is rotated and shifted onto the true grid.
     kind: map
     y: [places]
     series: [far_share]

@@ -62,7 +62,7 @@ tables:
   - name: spaces
     title: Error of predicted RTTs, by dimensions
     rows: [dataset, space]
-    where: {dataset: [synthetic-internet, planetlab490, wondernetwork242]}
+    except: {dataset: king1740}
     columns:
       - {label: Median, value: mean(median_relative_error), digits: 3, interval: true}
       - {label: 90th percentile, value: mean(p90_relative_error), digits: 2}

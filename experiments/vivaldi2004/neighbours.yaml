@@ -48,7 +48,7 @@ tables:
   - name: neighbours
     title: Error by the number and choice of neighbors
     rows: [dataset, neighbours, neighbour_choice]
-    where: {dataset: [synthetic-internet, planetlab490, wondernetwork242]}
+    except: {dataset: king1740}
     columns:
       - {label: Median, value: mean(median_relative_error), digits: 3, interval: true}
       - {label: 95th percentile, value: mean(p95_relative_error), digits: 2, interval: true}

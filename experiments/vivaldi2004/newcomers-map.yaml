@@ -27,8 +27,8 @@ profiles:
 measure: [places, node_median_absolute_error_ms]
 figures:
   - name: newcomers-map
-    title: Coordinates after 200 new hosts joined 200 others
-    caption: Times are counted from the join. There are no heights.
+    title: Coordinates after new hosts joined the others
+    caption: 200 new hosts joined 200 others. Times are counted from the join. There are no heights.
     kind: map
     y: [places]
     series: [step, instant]

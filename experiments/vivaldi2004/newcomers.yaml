@@ -28,7 +28,8 @@ profiles:
 measure: [error_over_time_ms, error_over_time, old_error_over_time_ms, new_error_over_time_ms, old_displacement_over_time_ms]
 figures:
   - name: error
-    title: Error of all hosts over time, with 200 joining at 1000 s
+    title: Error of all hosts over time, as new hosts join
+    caption: At 1,000 s, 200 hosts join.
     kind: curve
     statistic: median
     band: [0.25, 0.75]

@@ -44,7 +44,7 @@ tables:
   - name: heights
     title: Median height by continent
     rows: [dataset]
-    where: {dataset: [synthetic-internet, wondernetwork242]}
+    except: {dataset: aws2025}
     columns:
       - {label: Eurasia, unit: ms, value: median(height_ms_eurasia), digits: 1}
       - {label: Europe, unit: ms, value: median(height_ms_europe), digits: 1}

@@ -73,7 +73,7 @@ tables:
   - name: steps
     title: Error and movement after an hour, by time step
     rows: [dataset, step]
-    where: {dataset: [synthetic-internet, planetlab490]}
+    except: {dataset: king1740}
     columns:
       - {label: After 120 s, unit: ms, value: 'mean(at(error_over_time_ms, 120))', digits: 1}
       - {label: After an hour, unit: ms, value: mean(node_median_absolute_error_ms), digits: 1, interval: true}

@@ -34,7 +34,7 @@ tables:
   - name: triangles
     title: Triples that violate the triangle inequality
     rows: [dataset]
-    where: {dataset: [synthetic-internet, planetlab490, wondernetwork242, aws2025, seattle99]}
+    except: {dataset: king1740}
     columns:
       - {label: All violations, value: 100 * mean(triangle_violations), unit: "% of triples", digits: 1}
       - {label: By more than 5% and 1 ms, value: 100 * mean(triangle_violations_notable), unit: "% of triples", digits: 1}

@@ -39,7 +39,8 @@ trials: {smoke: 1, standard: 16, full: 16}
 measure: [unremoved_anywhere, healthy_removal_s, false_removals, evictions]
 tables:
   - name: processes
-    title: Twelve real processes, two of which are killed
+    title: Real processes, some of which are killed
+    caption: Of twelve processes, two are killed.
     whole: true
     columns:
       - {label: Never removed, value: sum(unremoved_anywhere), unit: crashes, digits: 0}

@@ -159,6 +159,10 @@ tables:
       - {label: Healthy members, value: mean(false_positives), digits: 2, interval: true}
       - {label: Impaired members, value: mean(verdicts_on_impaired), digits: 0, interval: true}
       - {label: Flaps, value: mean(flaps), digits: 1, interval: true}
+    notes:
+      - >-
+        Witnesses prevent 99% of Lifeguard's false positives in 9 of the 14 scenarios in which it has any. They help less in the
+        scenario where 95 members lose 46% of their packets, and not at all in long partitions.
   - name: costs
     title: Detection of crashes, and traffic
     rows: [family, config]

@@ -30,7 +30,8 @@ profiles:
 measure: [false_positives, verdict_s, healthy_removal_s, bytes_sent]
 tables:
   - name: large
-    title: Among 1,000 members, per trial
+    title: A large cluster, per trial
+    caption: The cluster has 1,000 members.
     rows: [fault, config]
     columns:
       - {label: False positives, value: mean(false_positives), digits: 1, interval: true}

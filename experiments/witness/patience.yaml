@@ -150,6 +150,11 @@ tables:
       - {label: "Declared dead, median", value: median(verdict_s), unit: s, digits: 1, interval: true}
       - {label: Not removed, value: 100 * mean(unremoved), unit: "%", digits: 1}
       - {label: Sent, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
+    notes:
+      - >-
+        Together with Witnesses, Patience stops stalled members from flapping. A permanently hung process is declared dead after
+        68.7 s instead of 8.6 s.
+    # results: witness/patience.hang-declared-patient .hang-declared-lan
 values: # lists in the order of the families
   - {id: flaps-lan, value: 'mean(by(where(flaps, {config: lan}), "family"))', digits: 1}
   - {id: flaps-a16, value: 'mean(by(where(flaps, {config: a16}), "family"))', digits: 1}

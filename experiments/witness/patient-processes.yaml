@@ -34,12 +34,16 @@ trials: {smoke: 1, standard: 10, full: 10}
 measure: [verdicts_on_impaired, false_positives, verdict_s, unremoved]
 tables:
   - name: processes
-    title: Results per trial with 2 of 10 real processes paused
+    title: Results per trial with paused real processes
+    caption: Of 10 processes, 2 are paused.
     rows: [fault, group]
     columns:
       - {label: Impaired members, value: mean(verdicts_on_impaired), digits: 0, interval: true}
       - {label: False positives, value: mean(false_positives), digits: 1, interval: true}
       - {label: "Declared dead, median", value: median(verdict_s), unit: s, digits: 1, interval: true}
+    notes:
+      - >-
+        Patience doesn't help if the whole machine freezes, or if its queue of TCP connections fills up.
 values: # lists in the order of the groups
   - {id: impaired-stopped, value: 'mean(by(where(verdicts_on_impaired, {fault: stopped}), "group"))', digits: 1}
   - {id: impaired-starved, value: 'mean(by(where(verdicts_on_impaired, {fault: starved}), "group"))', digits: 1}

@@ -40,7 +40,8 @@ trials: {smoke: 1, standard: 6, full: 6}
 measure: [false_positives, false_positives_at_healthy, verdicts_on_impaired, verdict_s, healthy_removal_s, unremoved]
 tables:
   - name: processes
-    title: Results per trial with 8 of 32 real processes paused
+    title: Results per trial with paused real processes
+    caption: Of 32 processes, 8 are paused.
     rows: [fault, group]
     columns:
       - {label: False positives, value: mean(false_positives), digits: 1, interval: true}
