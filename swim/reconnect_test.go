@@ -93,3 +93,19 @@ func TestNobodyIsTriedWhoLeft(t *testing.T) {
 	s.learn(0, 1, left(1, 0))
 	assert.Empty(t, ofKind(s.live(300*T), swim.PushPull))
 }
+
+// The cut lasts so long that each side forgets the other, and keeps only the IDs to reconnect to.
+func TestReconnectionEndsWhenAForgottenMemberIsBack(t *testing.T) {
+	cfg := swim.Deployed()
+	cfg.ReapAfterPass, cfg.ReconnectInterval, cfg.PushPullInterval = true, 30*time.Second, 0
+	c := newCluster(cfg, 8, 100*time.Millisecond, time.Millisecond, 1)
+	cut(c, 4)
+	c.Run(5 * time.Minute)
+	require.Equal(t, swim.Unknown, c.Members[0].Lookup(7).State)
+	c.Heal()
+	c.Run(10 * time.Minute)
+	require.True(t, whole(c))
+	clear(c.Sent)
+	c.Run(5 * time.Minute)
+	assert.Zero(t, c.Sent[swim.PushPull])
+}

@@ -83,6 +83,23 @@ func TestLateGossipDoesNotBringBackAProcessThatLeftButAcks(t *testing.T) {
 	})
 }
 
+func TestAJoinersStaleListDoesNotBringBackAProcessThatLeftButAcks(t *testing.T) {
+	inWorld(t, 1, nil, func(w *world) {
+		m, x, joiner := w.members[0], w.asker("x", wire.Options{}), w.asker("joiner", wire.Options{})
+		defer x.end()
+		defer joiner.end()
+		x.joins()
+		x.send(m, (&wire.Dead{Incarnation: 1, Node: []byte("x"), From: []byte("x")}).Append(nil))
+		for _, wait := range []time.Duration{time.Second, 5 * time.Second, time.Minute} {
+			time.Sleep(wait)
+			rows := []wire.Row{aliveRow("joiner", joiner.host.Addr(), 1), aliveRow("x", x.host.Addr(), 1)}
+			joiner.exchange(m, wire.PushPullHeader{Nodes: len(rows), Join: true}, nil, rows)
+			time.Sleep(time.Second)
+			assert.Equal(w, "left", statusOf(m, "x"), wait)
+		}
+	})
+}
+
 func TestSyncRepairsAMissedLeaveWithSlowTimers(t *testing.T) {
 	const syncInterval = time.Minute
 	repairs := 0

@@ -15,7 +15,12 @@ import (
 // pushPull sends a member a list and the state of an application, and returns its answer.
 func (a *asker) pushPull(m *live.Member, state []byte, rows ...wire.Row) *wire.PushPull {
 	a.Helper()
-	list := (&wire.PushPullHeader{Nodes: len(rows), UserStateLen: len(state)}).Append(nil)
+	return a.exchange(m, wire.PushPullHeader{Nodes: len(rows), UserStateLen: len(state)}, state, rows)
+}
+
+func (a *asker) exchange(m *live.Member, header wire.PushPullHeader, state []byte, rows []wire.Row) *wire.PushPull {
+	a.Helper()
+	list := header.Append(nil)
 	for _, row := range rows {
 		list = row.Append(list)
 	}
