@@ -2,7 +2,6 @@ package lab
 
 import (
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -27,7 +26,7 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 			"members don't reconnect to dead members. To reconnect as Serf and Consul do, use --set system.reconnect_interval=30s.")
 	}
 	for i, note := range ofSetup {
-		if fact, _, hasAdvice := strings.Cut(note, adviceStart); hasAdvice && l.runsAsShipped(p) {
+		if fact, _, hasAdvice := strings.Cut(note, adviceStart); hasAdvice && p.IsBuiltIn && !p.Overridden {
 			ofSetup[i] = fact + "."
 		}
 	}
@@ -36,6 +35,10 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 		notes = append(notes, "Warning: the claims are pooled over all values of "+strings.Join(v.Claims[at].PooledOver, " and ")+
 			". To evaluate them for one value, give --set only that value.")
 	}
+	if d := p.Definition; d.Superseded() && len(d.Controls) > 0 {
+		notes = append(notes, fmt.Sprintf("This is an old version, so its controls are skipped. Those of the current version run with `repro run %s`.", d.ID))
+	}
+	notes = append(notes, p.SkippedPictures()...)
 	if read := p.NotRecomputed(); read != "" {
 		notes = append(notes, read)
 	}
@@ -64,24 +67,6 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 
 // adviceStart separates what a note says about an experiment's setup from its advice on how to change that setup.
 const adviceStart = ". To "
-
-// runsAsShipped reports whether a plan is one of swimlab's own experiments without --set. In a clone, those are the
-// experiments that the program embeds.
-func (l *Lab) runsAsShipped(p *run.Plan) bool {
-	d := p.Definition
-	if p.Overridden || d.Loose() {
-		return false
-	}
-	if l.Swimlab != "" {
-		return !l.Owns(d)
-	}
-	embedded := l.Sources.Trees["."]
-	if embedded == nil {
-		return false
-	}
-	_, err := fs.Stat(embedded, d.File())
-	return err == nil
-}
 
 // instantaneous says whether a simulated group's definition has left out how long messages take.
 func instantaneous(c run.Cell) bool {

@@ -187,14 +187,35 @@ func TestNotesCountTrialsWithoutAValue(t *testing.T) {
 	assert.Contains(t, strings.Join(leftOut(r), ""), "3 of 5 trials in 2 configurations")
 }
 
-func TestOnlyAnEmbeddedExperimentRunsAsShipped(t *testing.T) {
+func TestOnlyAnEmbeddedExperimentIsBuiltIn(t *testing.T) {
 	root := toy.Repository(t, map[string]string{"mine/k.yaml": slowMembers, "swim2002/fig4.yaml": strings.Replace(slowMembers, "mine/k", "swim2002/fig4", 1)})
-	l := newLab(t, root, func(c *run.Config) { c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source) })
+	l := newLab(t, root, func(c *run.Config) {
+		c.Worlds, c.Sources = []trial.World{worlds.NewSimulation(nil)}, run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
+	})
 	for id, want := range map[string]bool{"mine/k": false, "swim2002/fig4": true} {
 		d, err := define.Read(root, "experiments/"+id+".yaml")
 		require.NoError(t, err)
-		p := &run.Plan{}
-		p.Definition = d
-		assert.Equal(t, want, l.runsAsShipped(p), id)
+		p, err := l.Outline(d)
+		require.NoError(t, err)
+		assert.Equal(t, want, p.IsBuiltIn, id)
+	}
+}
+
+func TestOldVersionSaysThatItsControlsAreSkipped(t *testing.T) {
+	const controlled = "version: 1\ntitle: T\nquestion: Q?\nmethod: M.\nworlds: [toy]\nsystem: {protocol: dice, sides: 2}\ntrials: 2\nmeasure: [wait]\n" +
+		"claims: [{id: c, statement: s, location: l, known: expected, published: 9, kind: at_most, measured: mean(wait)}]\n" +
+		"controls: [{name: more, change: c, set: {system.sides: 99}, trials: 2, fails: [c]}]"
+	root := toy.Repository(t, map[string]string{
+		"mine/k.yaml": strings.Replace(controlled, "version: 1", "version: 2", 1), "mine/superseded/k.v1.yaml": controlled,
+	})
+	l := newLab(t, root, nil)
+	for file, isSkipped := range map[string]bool{"k.yaml": false, "superseded/k.v1.yaml": true} {
+		d, err := define.Read(root, "experiments/mine/"+file)
+		require.NoError(t, err)
+		p, err := l.Plan(d)
+		require.NoError(t, err)
+		notes, err := l.Notes(p)
+		require.NoError(t, err)
+		assert.Equal(t, isSkipped, strings.Contains(strings.Join(notes, ""), "its controls are skipped"), file)
 	}
 }

@@ -100,6 +100,11 @@ func (l *Runner) runPictures(ctx context.Context, plans []*Plan) error {
 			}
 			group.Go(func() error {
 				seen, err := p.World.(trial.SpaceTimer).SpaceTime(ctx, c.trial(s.Seed), s.Members)
+				if err != nil && p.Overridden && ctx.Err() == nil { // The picture was chosen for another setup.
+					why, _, _ := strings.Cut(err.Error(), "; ") // The advice that follows is for `repro trace`.
+					p.undrawn.Store(s.Name, why)
+					return nil
+				}
 				if err != nil {
 					return fmt.Errorf("%s, picture %s, %s, seed %d: %w", p.Definition.Address(), s.Name, p.Name(c), s.Seed, err)
 				}
@@ -108,6 +113,16 @@ func (l *Runner) runPictures(ctx context.Context, plans []*Plan) error {
 		}
 	}
 	return group.Wait()
+}
+
+// SkippedPictures returns a note for each picture that --set has left with nothing to show.
+func (p *Plan) SkippedPictures() (notes []string) {
+	for _, s := range p.Definition.Pictures {
+		if why, isSkipped := p.undrawn.Load(s.Name); isSkipped {
+			notes = append(notes, fmt.Sprintf("The picture %s is skipped: %s.", s.Name, why))
+		}
+	}
+	return notes
 }
 
 // Case is the case that a picture shows, if its trial has been run again, and its cell
@@ -121,7 +136,9 @@ func (l *Runner) Case(p *Plan, s define.PictureSpec) (c Cell, digest string, see
 		return c, "", trial.SpaceTime{}, err
 	}
 	seen, kept, err := l.Store.Case(key)
-	if err == nil && !kept {
+	if why, isSkipped := p.undrawn.Load(s.Name); isSkipped {
+		err = &NotRun{why.(string)}
+	} else if err == nil && !kept {
 		err = &NotRun{fmt.Sprintf("the trial for this picture has not been replayed yet; run `repro run %s`", p.Definition.Argument())}
 	}
 	text, _ := json.Marshal(seen) // it was read from JSON

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"encoding/json"
 	"regexp"
 	"slices"
@@ -24,6 +25,7 @@ var (
 	release74e73ccc = release{"74e73ccc", "20261229194722"}
 	release87774b7d = release{"87774b7d", "20261230035027"}
 	release396d272c = release{"396d272c", "20261230115040"}
+	release92420732 = release{"92420732", "20261230235825"}
 )
 
 // correction is a fix to swimlab that changed results.
@@ -310,6 +312,32 @@ var corrections = []correction{
 	{
 		last: release396d272c, mistake: "let one axis's setting of a layer add that layer to another axis's baseline, or get lost in its candidate",
 		affectsPlan: (*Plan).DefersLayerSettings,
+	},
+	{last: release92420732, mistake: "let a control's setting of a layer add that layer to the baseline", affectsPlan: hasControlOfLayer},
+	{
+		last: release92420732, mistake: "took a layer away from a variant that set its key, if another axis set that layer's section",
+		affectsPlan: func(p *Plan) bool { return p.WarnOfSharedLayers() != nil },
+	},
+	{
+		last: release92420732, affectsPlan: claimsMatching(quantileCall),
+		mistake: "let the range of fewer than ten runs, or a quantile with fewer than two values above it, decide a claim, " +
+			"but not always an observed `max` or `min` beyond its bound",
+	},
+	{last: release92420732, mistake: "ignored the trials without a value when they checked whether a `count` can decide a claim", affectsPlan: claimsMatching(countCall)},
+	{
+		last: release92420732, mistake: "let `at()` repeat a curve's last value after a trial had stopped at a detection",
+		affectsPlan: func(p *Plan) bool {
+			return callsAt(p) && slices.ContainsFunc(p.Cells, func(c Cell) bool { return c.Spec.Run["stop_when"] == "detected" })
+		},
+	},
+	{
+		last: release92420732, mistake: "gave histograms of different metrics the same bins, or let an inherited limit of an axis hide data",
+		affectsPlan: func(p *Plan) bool {
+			return slices.ContainsFunc(p.Definition.Figures, func(f define.FigureSpec) bool {
+				hasLimit := cmp.Or(f.XAxis.Min, f.XAxis.Max, f.YAxis.Min, f.YAxis.Max) != nil
+				return f.Kind == "histogram" && f.HasPanelPerLine() || hasLimit && p.Definition.AuthorOf("figures") != p.Definition
+			})
+		},
 	},
 }
 

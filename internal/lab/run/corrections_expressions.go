@@ -1,6 +1,7 @@
 package run
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -85,8 +86,10 @@ func hasBoundedSum(p *Plan) bool {
 }
 
 var (
-	atCall     = regexp.MustCompile(`\bat\s*\(`)
-	medianCall = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
+	atCall       = regexp.MustCompile(`\bat\s*\(`)
+	countCall    = regexp.MustCompile(`\bcount\s*\(`)
+	quantileCall = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(`)
+	medianCall   = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
 )
 
 func callsAt(p *Plan) bool {
@@ -96,4 +99,17 @@ func callsAt(p *Plan) bool {
 func takesMedian(p *Plan) bool {
 	return slices.ContainsFunc(listExpressionsAcross(p.Definition, noAxis), medianCall.MatchString) ||
 		slices.ContainsFunc(p.Definition.Figures, func(f define.FigureSpec) bool { return f.Statistic == "median" })
+}
+
+// claimsMatching returns a test of whether one of a plan's claims has an expression of some form.
+func claimsMatching(form *regexp.Regexp) func(*Plan) bool {
+	return func(p *Plan) bool {
+		return slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool { return form.MatchString(c.Measured + " " + c.Expect) })
+	}
+}
+
+func hasControlOfLayer(p *Plan) bool {
+	return slices.ContainsFunc(p.Definition.Controls, func(c define.ControlSpec) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Keys(c.Set)), func(path string) bool { return strings.Contains(path, ".layers.") })
+	})
 }

@@ -87,6 +87,9 @@ func (l *Runner) complete(ctx context.Context, plans []*Plan) error {
 	if _, err := Each(plans, func(p *Plan) (any, error) { return nil, l.checkReferences(p) }); err != nil {
 		return err
 	}
+	if l.SkipsPictures {
+		return nil
+	}
 	return l.runPictures(ctx, plans)
 }
 

@@ -61,6 +61,8 @@ type Config struct {
 	Swimlab string
 	// NoReference computes every trial here, as the profile full does anyway.
 	NoReference bool
+	// SkipsPictures keeps [Runner.Run] from replaying the trials that pictures show.
+	SkipsPictures bool
 	// ReadsRecordings turns off [Config.MeasuresAgain].
 	ReadsRecordings bool
 	// Program tells this program's code from any other's; see [ProgramOf]. Without it there are no memos.
