@@ -49,10 +49,8 @@ func readme(root string, claims []judge.Claim, card scorecard.Card) (text []byte
 const howKnown = "We read each published value in the paper itself, unless it is marked as second-hand, digitised, derived, analytic or remembered. " +
 	"Remembered values are unverified, so we evaluate them against our own thresholds. Values marked as expected are our own predictions."
 
-// byOrigin counts the published claims, between marks of emphasis, apart from our own. It is
-// the tally where no definition declares a line of the scorecard.
-func byOrigin(claims []judge.Claim, emphasis string) string {
-	var published, own []judge.Claim
+// splitByOrigin separates the claims about published results from those about our own expectations.
+func splitByOrigin(claims []judge.Claim) (published, own []judge.Claim) {
 	for _, c := range claims {
 		if c.Expected() || c.Known == "remembered" {
 			own = append(own, c)
@@ -60,6 +58,13 @@ func byOrigin(claims []judge.Claim, emphasis string) string {
 			published = append(published, c)
 		}
 	}
+	return published, own
+}
+
+// byOrigin counts the published claims, between marks of emphasis, apart from our own. It is
+// the tally where no definition declares a line of the scorecard.
+func byOrigin(claims []judge.Claim, emphasis string) string {
+	published, own := splitByOrigin(claims)
 	n := judge.Count(published)
 	return fmt.Sprintf("%sOf %d published claims: %d reproduced, %d not reproduced, %d inconclusive, %d not run.%s Of %d claims that we added: %d reproduced.",
 		emphasis, len(published), n[judge.Reproduced], n[judge.NotReproduced], n[judge.Undecided], n[judge.NotRunVerdict], emphasis, len(own), judge.Count(own)[judge.Reproduced])
@@ -95,17 +100,20 @@ func Counts(claims []judge.Claim) table.Table {
 	return t
 }
 
-// claimsFile renders paper/claims.md: the scorecard, and why claims aren't reproduced. Without a scorecard, it lists every claim.
+// claimsFile renders paper/claims.md: the scorecard, and why published results aren't reproduced. Without a scorecard, it lists every claim.
 func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	const written = "`repro` generates this file from the `standard` profile. Don't edit it.\n\n"
 	const key = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
-	misses := explainClaims("What is not reproduced, and why", claims, judge.NotReproduced)
+	const misses = "What is not reproduced, and why"
 	if len(card) > 0 {
 		lines, err := scorecardMarkdown(card)
-		const everyClaim = "## Every claim\n\n<a id=\"what-is-inconclusive-and-why\"></a>A claim is an assertion about an experiment's results. " +
-			"Some claims back the summaries above, and the others test our own questions. " +
-			"To see every claim with its values and outcome, and why any is inconclusive, run `repro claims`, or open All claims in the report.\n"
-		return []byte(scorecard.TightenPercent("# Full scorecard\n\n" + written + lines + everyClaim + misses)), err
+		published, own := splitByOrigin(claims)
+		everyClaim := "## Every claim\n\n<a id=\"what-is-inconclusive-and-why\"></a>A claim is an assertion about an experiment's results. " +
+			"The next section lists every failed claim about a published result. " +
+			fmt.Sprintf("The others test our own expectations, and %d of those %d failed. ", judge.Count(own)[judge.NotReproduced], len(own)) +
+			"To see every claim with its values and outcome, and why any failed or is inconclusive, run `repro claims`, or open All claims in the report.\n"
+		text := "# Full scorecard\n\n" + written + lines + everyClaim + explainClaims(misses, published, judge.NotReproduced)
+		return []byte(scorecard.TightenPercent(text)), err
 	}
 	counts, err := Counts(claims).Markdown()
 	if err != nil {
@@ -114,7 +122,7 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	every, err := ClaimsTable(claims).Markdown()
 	text := "# Claims and outcomes\n\n" + written + byOrigin(claims, "") + " The table counts both kinds. " + key +
 		strings.TrimSpace(counts) + "\n\n" + strings.TrimSpace(every) + "\n" +
-		misses + explainClaims("What is inconclusive, and why", claims, judge.Undecided)
+		explainClaims(misses, claims, judge.NotReproduced) + explainClaims("What is inconclusive, and why", claims, judge.Undecided)
 	return []byte(scorecard.TightenPercent(text)), err
 }
 

@@ -107,16 +107,16 @@ func (p Paper) BriefUncounted() string {
 		p.Lines = checked.Where(func(l Line) bool { return l.Effect != Holds })
 		return joined(p.listUncountedByOutcome(), failures)
 	}
-	data := ""
-	if slices.ContainsFunc(checked, Line.UsesOtherData) {
-		data = " on our main substitute data"
-	}
 	holding := len(checked.Where(func(l Line) bool { return l.Effect == Holds }))
-	findings := fmt.Sprintf("%d of its %d findings %s", holding, len(checked), chooseByCount(holding, "holds", "hold"))
+	findings := fmt.Sprintf("%d of its %d conclusions %s", holding, len(checked), chooseByCount(holding, "holds", "hold"))
 	if len(checked) == 1 {
 		findings = checked[0].FindingHolds().Clause
 	} else if holding == len(checked) {
-		findings = fmt.Sprintf("all %d of its qualitative findings hold", holding)
+		findings = fmt.Sprintf("all %d of its conclusions hold", holding)
 	}
-	return joined("We compared none of "+p.Title+"'s numbers"+chooseConjunction(false, holding > 0)+findings+data+".", checked.DescribeFailuresElsewhere())
+	text := "We compared none of " + p.Title + "'s numbers" + chooseConjunction(false, holding > 0) + findings + "."
+	if slices.ContainsFunc(checked, Line.UsesOtherData) {
+		text = "We lack " + p.Title + "'s dataset, so we compared none of its numbers. On the data that we used instead, " + findings + "."
+	}
+	return joined(text, checked.DescribeFailuresElsewhere())
 }
