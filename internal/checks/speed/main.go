@@ -31,12 +31,10 @@ type section struct {
 	columns     []column
 }
 
-// column is one metric of a section's results. With a base, it is the metric divided by that of the
-// row whose name base gives.
+// column is one metric of a section's results.
 type column struct {
 	label, unit string
 	factor      float64 // from the unit to the label's; 0 means 1
-	base        func(name string) string
 }
 
 // results are the rows that a command has measured, each with its values by unit.
@@ -72,20 +70,6 @@ var sections = []section{
 		title: "Idle simulated cluster", text: "With `table=dense`, each member has its own membership list. With `table=roster`, members store only their differences from a shared list.",
 		command: bench + "QuietGroup ./internal/worlds/sim", read: readBenchmarks,
 		columns: []column{{label: "Events per second", unit: "events/s"}, {label: "Members × simulated seconds per second", unit: "member-s/s"}, {label: "Bytes per member", unit: "B/member"}},
-	},
-	{
-		title: "Compression", text: "Each trial simulates 128 members, including 16 slow ones, for 135 s. The `compressed` rows compress every datagram, and the `sampled` rows use `compress_every`.",
-		command: bench + "Compression -benchtime 8x ./internal/worlds/sim", read: readBenchmarks,
-		columns: []column{{label: "Trials per minute", unit: "trials/min"},
-			{label: "Time relative to no compression", unit: "sec/op", base: func(name string) string { plain, _, _ := strings.Cut(name, ","); return plain }}},
-	},
-	{
-		title: "Small commands",
-		text: "`t.yaml` simulates three members for five seconds. All trials are cached, and each value is the median of three runs. " +
-			"A command reads only the experiment definitions that it needs, but a run reads them all, because the report's overview lists every experiment.",
-		command: bench + "Commands -benchtime 1x ./internal/checks/speed", read: readBenchmarks,
-		columns: []column{{label: "CPU time outside a clone (s)", unit: "s-outside"}, {label: "CPU time in a clone (s)", unit: "s-in-clone"},
-			{label: "Peak memory outside a clone (MB)", unit: "megabytes-outside"}},
 	},
 	{
 		title: "Go library",
@@ -259,21 +243,10 @@ func tabulate(measured results, columns []column) (string, error) {
 			if !found {
 				return "", fmt.Errorf("%s reports no %s", name, c.unit)
 			}
-			switch {
-			case c.base != nil:
-				base := measured.values[c.base(name)][c.unit]
-				if base == 0 {
-					return "", fmt.Errorf("%s reports no %s to compare %s with", c.base(name), c.unit, name)
-				}
-				value /= base
-			case c.factor != 0:
+			if c.factor != 0 {
 				value *= c.factor
 			}
-			text := formatValue(value)
-			if c.base != nil && c.base(name) != name && math.Abs(value-1) < 0.1 { // within the noise of a single run
-				text = "about 1"
-			}
-			table += " " + text + " |"
+			table += " " + formatValue(value) + " |"
 		}
 		table += "\n"
 	}

@@ -11,8 +11,6 @@ func sampleOutputs() [][]byte {
 	return [][]byte{
 		[]byte("BenchmarkInterval/ten_cells 1 1 ns/op 225.8 trials/min 782900 events/s 66.51 memberlist/ours\n"),
 		[]byte("BenchmarkQuietGroup/members=1000000/table=roster 1 1701000 events/s 425100 member-s/s 635.2 B/member\n"),
-		[]byte("BenchmarkCompression/swim 8 1000 ns/op 73 trials/min\nBenchmarkCompression/swim,_sampled 8 937 ns/op 78 trials/min\n"),
-		[]byte("BenchmarkCommands/repro_run_figure3a 1 1 ns/op 0.412 s-outside 0.5 s-in-clone 91.2 megabytes-outside\n"),
 		[]byte("+---+\n| MEMBERS |  | CPU MS/S | KB | BYTES/S | CRASH: FIRST S |\n+---+\n| 64 | memberlist | 1.517 | 133 | 97 | 8.7 |\n2 cores\n"),
 	}
 }
@@ -23,9 +21,6 @@ func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
 	assert.Regexp(t, `^# Performance\n\n.* 66\.5 times .* 635 bytes per member`, page)
 	for _, row := range []string{
 		"| ten configurations | 226 | 783,000 | 66.5 |",
-		"| swim | 73 | 1 |",
-		"| swim, sampled | 78 | about 1 |",
-		"| repro run swim2002/figure3a | 0.41 | 0.5 | 91.2 |",
 		"| memberlist v0.7.0 | 1520 | 133 | 97 | 8.7 |",
 	} {
 		assert.Contains(t, page, row)
@@ -34,7 +29,7 @@ func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
 
 func TestAMissingValueIsAnError(t *testing.T) {
 	outputs := sampleOutputs()
-	outputs[1] = outputs[2]
+	outputs[1] = []byte("BenchmarkQuietGroup/members=10 1 1 B/member\n")
 	_, err := writePage("a machine", outputs)
 	assert.ErrorContains(t, err, "reports no events/s")
 

@@ -1,9 +1,14 @@
 // Package incidents grades `repro blame` on logs that unmodified Serf and memberlist write in virtual time, under
-// faults of known cause. The package has only tests. docs/troubleshoot-a-cluster.md has the results of this command:
+// faults of known cause. The package has only tests. To repeat the measurement, run:
 //
 //	go test ./incidents -v -run Grades -first 200016 -incidents 216 -logs /tmp/incidents
 //
 // It takes about three CPU-minutes, and prints the counts for each kind of incident.
+//
+// Of the 216 incidents, blame correctly diagnosed 202 from all logs, 134 from half of the logs, and 55 from one random
+// log. One diagnosis from a single log was wrong, and the rest were inconclusive. A single log rarely identifies a
+// partition or a crash. Expect lower accuracy in production, because these incidents have few members and few kinds of
+// cause. Even with all logs, a partition or packet loss can make a member look slow or dead.
 //
 // An incident runs 2 to 12 members of Serf 0.11.0 or memberlist 0.7.0 for 300 probe intervals. Half of the logs start
 // after the cluster has formed, and half contain only membership lines. Some incidents imitate Grafana Mimir by using
