@@ -662,7 +662,6 @@ import "embed"
 //go:embed paper/build.mjs
 //go:embed paper/burst.typ
 //go:embed paper/claims.md
-//go:embed paper/figures/agreement-startup.svg
 //go:embed paper/figures/attacks2006-disorder-synthetic-internet.svg
 //go:embed paper/figures/currey2019-attack-list-swim-lifeguard.svg
 //go:embed paper/figures/currey2019-attack-list.svg

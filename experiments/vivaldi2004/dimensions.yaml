@@ -150,9 +150,9 @@ scorecard:
   - item: Height
     name: height
     shows: A height beats a third dimension
-    topic: heights
+    topic: height coordinates
     effect: [height-planetlab, height-wondernetwork]
-    also_on: [{data: a synthetic globe, claim: height-synthetic}]
+    also_on: [{data: a synthetic network whose hosts lie on a globe, claim: height-synthetic}]
     quantities:
       - {name: "Median error on PlanetLab, 2D + height", claim: height-planetlab, number: 1, unit: "%", scale: 100, digits: 1}
       - {name: "Median error on PlanetLab, 3D", claim: height-planetlab, number: 2, unit: "%", scale: 100, digits: 1}

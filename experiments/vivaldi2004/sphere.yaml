@@ -114,10 +114,10 @@ scorecard:
   - item: Spheres
     name: sphere
     shows: A sphere is no better than a plane
-    topic: spheres
+    topic: spherical coordinates
     effect: [no-better-planetlab]
     also_on:
-      - {data: a synthetic globe, claim: no-better-synthetic}
+      - {data: a synthetic network whose hosts lie on a globe, claim: no-better-synthetic}
       - {data: latencies between cities, claim: no-better-wondernetwork}
     plot: radius-planetlab490
     quantities:

@@ -60,5 +60,5 @@ func (c Card) DescribeFailuresElsewhere() string {
 	if clauses == nil {
 		return ""
 	}
-	return "On other networks, " + strings.Join(clauses, ", and ") + "."
+	return "In further tests, " + strings.Join(clauses, ", and ") + "."
 }

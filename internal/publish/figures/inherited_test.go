@@ -110,10 +110,12 @@ figures: [{name: f, x: preset, y: sent_mean, reference: [{label: published mean,
 
 func TestSetAddsANoteToATableAndWarnsOnce(t *testing.T) {
 	original, warnings := makeUpTable(t, "currey2019/graceful", "trials=3")
-	assert.Empty(t, original.Caveat+warnings)
+	assert.Empty(t, warnings)
+	assert.NotContains(t, strings.Join(original.Notes, " "), "original setup")
 
 	changed, warnings := makeUpTable(t, "currey2019/graceful", "faults.0.slow.members=10", "members=20")
-	assert.Contains(t, changed.Caveat, "written for the original setup")
+	assert.Contains(t, changed.Notes[0], "written for the original setup")
+	assert.Empty(t, changed.Caveat, "a caveat would be printed in an author's paper")
 	assert.Contains(t, changed.Caption, "faults.0.slow.members = 10 instead of 3")
 	assert.Equal(t, 1, strings.Count(warnings, "inherited labels, formulas, and claims may no longer apply"))
 	assert.Equal(t, original.Columns, changed.Columns, "the CSV file keeps its columns")
