@@ -12,7 +12,7 @@ method: |
   we predicted have no measurements.
 
   We saved the scenarios and predictions before measuring anything, and fitted nothing. After seeing runs that aren't counted,
-  we corrected the metric for TCP acks, fixed swim/live, and chose the checks and their 20% tolerance. The checks treat the
+  we corrected the metric and the prediction for TCP acks, fixed swim/live, and chose the checks and their 20% tolerance. The checks treat the
   measured means as exact, although six runs say little about rare events. In a check's output, "expected" is the real cluster's
   value, and "measured" is the simulator's.
 

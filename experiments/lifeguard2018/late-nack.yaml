@@ -30,6 +30,7 @@ measure: [health_score, false_positives, false_positives_at_healthy, first_detec
 figures:
   - name: late-nack
     title: Local health scores of healthy members after one crash
+    caption: The score ranges from 0 to 7.
     x: nack_share
     y: [{label: mean health score, value: health_score, style: lifeguard}]
     where: {anomaly: crash}

@@ -79,7 +79,7 @@ figures:
   - name: fig4
     title: Running processes under packet loss, in the joint model
     caption: >-
-      There are 17 processes, and the network loses 10% of the packets. 17 processes join, one every 5 s. With suspicion, the
+      The network loses 10% of the packets. 17 processes join, one every 5 s. With suspicion, the
       published run loses two members sooner than any of our trials.
     kind: curve
     y: [{label: joint model, value: processes, style: swim}]

@@ -51,9 +51,8 @@
 - id: spread
   question: How does everybody learn of a change without a central server?
   answer: >-
-    Members pass updates on with their probes, as people pass on rumors. A few members can be missed: in 6.0% of the joins
-    that grow a cluster to nine members. Comparing whole lists now and then repairs this.
-  # results: joining/missed.at-8
+    Members pass updates on with their probes, as people pass on rumors. Now and then, an update misses a member.
+    Comparing whole lists from time to time repairs this.
   papers: [demers1987, scuttlebutt2008, plumtree2007, memberlist, karp2000, bailey1975]
   run: repro run joining/missed
 - id: agreement
@@ -73,8 +72,7 @@
 - id: nearest
   question: How do I find the nearest server without measuring them all?
   answer: >-
-    Give each host coordinates, so that distances predict round-trip times. A host needs to measure about 32 others to find its position. Among 490 hosts the median error is 8%.
-  # results: vivaldi2004/neighbours.up-to-32-planetlab[3]%
+    Give each host coordinates, so that distances predict round-trip times. A host needs to measure about 32 others to find its position.
   papers: [vivaldi2004, gnp2002, meridian2005, king2002, serf]
   run: repro run vivaldi2004/neighbours --verbose
 - id: trust-coordinates
@@ -94,8 +92,8 @@
 - id: running-it
   question: What did practice add to the papers?
   answer: >-
-    Gossip between probes, comparing whole lists, probes over TCP, and a way back for members declared dead. Some of this changes
-    what Lifeguard's paper promises.
+    Gossip between probes, comparing whole lists, probes over TCP, and a way back for members declared dead. One addition
+    weakens Lifeguard: memberlist can count a suspicion that it copies from a peer's list as an independent confirmation.
   papers: [memberlist, serf, ringpop, swiftcluster2020, habitat, lifeguard2018]
   run: repro run agreement/...
 - id: operators
