@@ -4,7 +4,8 @@ source: {paper: hashicorp-memberlist, section: "config.go, DefaultWANConfig"}
 question: Does a cluster that spans two data centers detect a link failure, and how quickly does it recover?
 method: |
   Two sites with five members each have an 80 ms round-trip time. The only fault is a temporary failure of the link between
-  them. In Consul, this would affect the WAN gossip pool of servers, but not each data center's LAN pool.
+  them. In Consul, this would affect the WAN gossip pool of servers, but not each data center's LAN pool. The lan and wan
+  presets are the RFC's design, so use the memberlist preset to predict Consul.
 worlds: [simulation]
 system: {protocol: swim, preset: lan}
 network:

@@ -67,20 +67,20 @@ func (e *Evaluation) findDoubt(c *Claim, err error) string {
 		return "" // The event never happened, or the candidate is disqualified.
 	case e.undefined:
 		return isUndefined
+	case e.hasCounterexample && e.results.Plan.Trials > 1:
+		return ""
 	case spec.Scatter.Given || len(e.results.Plan.Definition.Resample) > 0:
 		return "" // These keys supply the variation that the seeds don't show.
 	}
-	isRandom := false
-	for _, s := range e.reduced {
-		if s.isScenario || s.describesDataset() {
-			continue
-		}
-		if doubt := s.findDoubt(); doubt != "" {
+	random := slices.DeleteFunc(slices.Clone(e.reduced), func(s *sample) bool { return s.isScenario || s.describesDataset() })
+	anyVaries := slices.ContainsFunc(random, func(s *sample) bool { return s.findDoubt() == "" })
+	for _, s := range random {
+		isDenominator := anyVaries && s.countsEveryTrial() // as in sum(x) / count(x), where only the count ties
+		if doubt := s.findDoubt(); doubt != "" && !isDenominator {
 			return doubt
 		}
-		isRandom = true
 	}
-	if !isRandom || spec.Kind == define.Agrees { // Agreement has its own test of quantiles.
+	if len(random) == 0 || spec.Kind == define.Agrees { // Agreement has its own test of quantiles.
 		return ""
 	}
 	return e.findDoubtOfQuantile(c)
@@ -89,7 +89,7 @@ func (e *Evaluation) findDoubt(c *Claim, err error) string {
 // findDoubtOfQuantile rejects a quantile, max or min that has too few trials behind it.
 func (e *Evaluation) findDoubtOfQuantile(c *Claim) string {
 	switch {
-	case e.hasCounterexample:
+	case e.failsWithoutRange:
 	case e.fewestRuns > 0 && e.fewestRuns < leastTiedSeeds:
 		return fmt.Sprintf("the range of %s is no confidence interval, so %s", number.Counted(e.fewestRuns, "run"), e.adviseMoreTrials(e.fewestRuns))
 	case c.Spec.Kind == "at_most" && c.Verdict == Reproduced && e.hasThinTail:
@@ -128,6 +128,12 @@ func (s *sample) findDoubt() string {
 		return fmt.Sprintf("only %d trials measured %s and they tie, so %s", seeds, s.measure, advice)
 	}
 	return ""
+}
+
+// countsEveryTrial reports whether the sample is the plain count of a metric for which every seed has a value.
+func (s *sample) countsEveryTrial() bool {
+	m, _ := s.moments()
+	return s.isCounted && !s.isTruth() && !slices.Contains(m.n, 0)
 }
 
 // isTied reports whether all values are equal, or every seed that has values has the same ones. Of a counted sample,

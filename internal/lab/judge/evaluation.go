@@ -66,6 +66,7 @@ type Evaluation struct {
 	// hasThinTail says that a quantile below 1 had fewer than [leastBeyond] values above it.
 	hasThinTail       bool
 	hasCounterexample bool     // see [Evaluation.acceptCounterexample]
+	failsWithoutRange bool     // a part of the claim fails that doesn't rest on a range of runs
 	medianAs          *float64 // the quantile that stands in for a median; see [Evaluation.clipMedians]
 }
 

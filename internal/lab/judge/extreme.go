@@ -16,7 +16,7 @@ const (
 	downward  drift = -1 // as with min(x), or 3 - max(x)
 )
 
-// findDrift recognizes a largest or smallest observation, also if it is shifted or scaled.
+// findDrift recognizes a largest or smallest observation, also if it is shifted, scaled, or rounded.
 func findDrift(node ast.Node) drift {
 	call, isCall := node.(*ast.CallNode)
 	if !isCall {
@@ -40,6 +40,10 @@ func findDrift(node ast.Node) drift {
 		case "*":
 			return findDrift(args[2]).scaledBy(args[1])
 		}
+	case slices.Contains([]string{"round", "floor", "ceil", "sqrt", "exp", "log", "log2", "log10"}, name) && len(args) == 1:
+		return findDrift(args[0])
+	case name == "quantile" && len(args) == 2 && !hasStatistic(args[0]):
+		return map[span]drift{{1, 1}: upward, {0, 0}: downward}[findSpan(args[1], anyNumber)]
 	case name == "max" || name == "min":
 		own := map[string]drift{"max": upward, "min": downward}[name]
 		if !slices.ContainsFunc(args, func(arg ast.Node) bool { return hasStatistic(arg) && findDrift(arg) != own }) {
@@ -61,9 +65,11 @@ func (d drift) scaledBy(factor ast.Node) drift {
 }
 
 // acceptCounterexample makes a statement fail regardless of its interval, if an observed extreme is already beyond its
-// bound. No further trial could bring the value back.
+// bound. No further trial could bring the value back. Call it right after the statement's interval was computed.
 func (e *Evaluation) acceptCounterexample(s *statement, x *Expression) {
 	if x.drift == upward && s.value > s.high || x.drift == downward && s.value < s.low {
 		s.sure, e.hasCounterexample = nil, true
+	} else if _, verdict := s.judge(); verdict == NotReproduced && !e.edge {
+		e.failsWithoutRange = true
 	}
 }

@@ -34,6 +34,10 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 		{10, "at_most", "max(v)", 99, Reproduced},
 		{3, "at_most", "max(v)", 2, NotReproduced},
 		{3, "at_most", "max(v) / 60", 0.04, NotReproduced},
+		{1, "at_most", "max(v)", 0.5, Undecided},
+		{3, "at_most", "ceil(max(v))", 2, NotReproduced},
+		{3, "at_most", "quantile(v, 1)", 2, NotReproduced},
+		{5, "at_most", "sum(v) / count(v)", 99, Reproduced},
 		{3, "at_least", "min(v)", 2, NotReproduced},
 		{3, "at_least", "10 - max(v)", 8, NotReproduced},
 		{3, "at_least", "max(v)", 9, Undecided},
@@ -51,6 +55,8 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 	}
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(3, 3), "max(v) < 2.5").Verdict)
 	assert.Equal(t, Undecided, judgeCondition(t, rising(3, 3), "max(v) < 9").Verdict)
+	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 5), "mean(v) > 99 and max(v) < 9").Verdict)
+	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 1), "max(v) < 0.5").Verdict)
 	assert.Contains(t, judgeCondition(t, rising(20, 3), "max(v) < 9").Doubt(), "the range of 3 runs")
 
 	required := define.ClaimSpec{Kind: "at_most", Measured: "quantile(v, 0.99)", Published: numbers(9), Required: true}

@@ -190,7 +190,8 @@ func TestTwoAxesThatAddALayerBothAddItWithAWarning(t *testing.T) {
 		waits    []any
 		warnings int
 	}{
-		wait + ", " + rule:       {[]any{nil, "5s", "40s", "5s"}, 1},
+		wait + ", " + rule: {[]any{nil, "5s", "40s", "5s"}, 1},
+		wait + ", " + strings.Replace(rule, "for: 5s", "silence: 3s", 1): {[]any{nil, nil, "40s", "40s"}, 1},
 		rule + ", " + wait:       {[]any{nil, "40s", "5s", "40s"}, 1},
 		listsLayer + ", " + wait: {[]any{nil, nil, nil, "40s"}, 0},
 	} {

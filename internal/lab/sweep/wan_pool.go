@@ -18,12 +18,15 @@ func (l *Request) implyWANPool(d *define.Definition) (timers []string, err error
 		return nil, err
 	}
 	ofLibrary := slices.DeleteFunc(slices.Clone(plain.Configurations), hasOtherPreset)
-	if len(ofLibrary) < len(plain.Configurations) {
-		preset := define.WANPreset
-		if len(ofLibrary) > 0 { // The definition sweeps the preset.
-			preset.Value += "," + define.MemberlistPreset
+	if len(ofLibrary) == 0 || slices.ContainsFunc(plain.Configurations, hasOtherSWIMPreset) {
+		implied := []define.Override{define.WANPreset, define.WANFanout}
+		switch sweepsPreset := slices.ContainsFunc(plain.Axes, func(a define.Axis) bool { return a.Key == define.WANPreset.Key }); {
+		case len(ofLibrary) > 0 && sweepsPreset:
+			implied[0].Value += "," + define.MemberlistPreset
+		case len(ofLibrary) > 0 && d.System["preset"] == define.MemberlistPreset: // Variants choose the other presets.
+			implied = implied[1:]
 		}
-		l.Overrides = define.Imply(l.Overrides, preset, define.WANFanout)
+		l.Overrides = define.Imply(l.Overrides, implied...)
 	}
 	for _, timer := range define.WANTimers() {
 		isOpen := slices.ContainsFunc(ofLibrary, func(c Configuration) bool { return c.Spec.Given(timer.Key) == nil })
@@ -35,6 +38,10 @@ func (l *Request) implyWANPool(d *define.Definition) (timers []string, err error
 }
 
 func hasOtherPreset(c Configuration) bool { return c.Spec.System["preset"] != define.MemberlistPreset }
+
+func hasOtherSWIMPreset(c Configuration) bool {
+	return hasOtherPreset(c) && protocolOf(c.Spec.System) == "swim"
+}
 
 // isWANTimer reports whether a parameter of --set is one that a gossip_wan key only implies.
 func (p *Grid) isWANTimer(flag define.Axis) bool { return slices.Contains(p.wanTimers, flag.Key) }

@@ -51,6 +51,10 @@ func TestWANKeySelectsOnlyTheTimersOfTheMemberlistPreset(t *testing.T) {
 			library + "}\nsweep: {sync: [{name: usual}, {name: rare, set: {system.push_pull_interval: 2m}}]}", key,
 			[]string{"memberlist 6s 6 3 1m0s", "memberlist 6s 6 3 2m0s"},
 		},
+		{
+			library + "}\nsweep: {v: [{name: a}, {name: b, set: {system.preset: lan}}]}", key,
+			[]string{"memberlist 6s 6 3 1m0s", "lan 6s 4 3 30s"},
+		},
 		{design + "}", key + " preset=memberlist", []string{"memberlist 6s 6 3 1m0s"}},
 		{design + "}\nsweep: {preset: [lan, memberlist]}", key, []string{"wan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
 		{design + ", gossip_nodes: 4}", key, []string{"wan 6s 6 3 1m0s"}},
