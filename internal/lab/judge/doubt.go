@@ -73,10 +73,8 @@ func (e *Evaluation) findDoubt(c *Claim, err error) string {
 		return "" // These keys supply the variation that the seeds don't show.
 	}
 	random := slices.DeleteFunc(slices.Clone(e.reduced), func(s *sample) bool { return s.isScenario || s.describesDataset() })
-	anyVaries := slices.ContainsFunc(random, func(s *sample) bool { return s.findDoubt() == "" })
 	for _, s := range random {
-		isDenominator := anyVaries && s.countsEveryTrial() // as in sum(x) / count(x), where only the count ties
-		if doubt := s.findDoubt(); doubt != "" && !isDenominator {
+		if doubt := s.findDoubt(); doubt != "" {
 			return doubt
 		}
 	}
@@ -88,11 +86,13 @@ func (e *Evaluation) findDoubt(c *Claim, err error) string {
 
 // findDoubtOfQuantile rejects a quantile, max or min that has too few trials behind it.
 func (e *Evaluation) findDoubtOfQuantile(c *Claim) string {
+	// A comparison with a baseline takes quantiles too, but the claim's bound isn't on those.
+	boundsQuantile := c.Spec.Kind == "at_most" && slices.Contains(wordForm.FindAllString(c.Spec.Measured, -1), "quantile")
 	switch {
 	case e.failsWithoutRange:
 	case e.fewestRuns > 0 && e.fewestRuns < leastTiedSeeds:
 		return fmt.Sprintf("the range of %s is no confidence interval, so %s", number.Counted(e.fewestRuns, "run"), e.adviseMoreTrials(e.fewestRuns))
-	case c.Spec.Kind == "at_most" && c.Verdict == Reproduced && e.hasThinTail:
+	case boundsQuantile && c.Verdict == Reproduced && e.hasThinTail:
 		return fmt.Sprintf("fewer than %d values lie above the quantile, so raise trials (a 99th percentile needs 200 values)", leastBeyond)
 	}
 	return ""
@@ -130,17 +130,10 @@ func (s *sample) findDoubt() string {
 	return ""
 }
 
-// countsEveryTrial reports whether the sample is the plain count of a metric for which every seed has a value.
-func (s *sample) countsEveryTrial() bool {
-	m, _ := s.moments()
-	return s.isCounted && !s.isTruth() && !slices.Contains(m.n, 0)
-}
-
-// isTied reports whether all values are equal, or every seed that has values has the same ones. Of a counted sample,
-// it reports whether every seed has the same count.
+// isTied reports whether all values are equal, or every seed that has values has the same ones. Of a counted sample
+// in which some seed has no value, it reports whether every seed has the same count.
 func (s *sample) isTied() bool {
-	if s.isCounted {
-		m, _ := s.moments()
+	if m, _ := s.moments(); s.isCounted && slices.Contains(m.n, 0) {
 		counts := slices.Clone(m.n)
 		for seed, n := range m.n {
 			if s.isTruth() && n > 0 {

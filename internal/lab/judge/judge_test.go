@@ -52,8 +52,8 @@ func TestVerdictsByKind(t *testing.T) {
 		verdict Verdict
 		reason  string
 	}{
-		{"exact", define.ClaimSpec{Kind: "exact", Published: numbers(16), Measured: "trials(v)"}, Reproduced, "measured 16 is exactly 16"},
-		{"not exact", define.ClaimSpec{Kind: "exact", Published: numbers(15), Measured: "trials(v)"}, NotReproduced, "is not exactly 15"},
+		{"exact", define.ClaimSpec{Kind: "exact", Published: numbers(16), Measured: "count(v)"}, Reproduced, "measured 16 is exactly 16"},
+		{"not exact", define.ClaimSpec{Kind: "exact", Published: numbers(15), Measured: "count(v)"}, NotReproduced, "is not exactly 15"},
 		{"exact as luck has it", define.ClaimSpec{Kind: "exact", Published: numbers(2), Measured: low}, Undecided, "measured 2 [1.901, 2.106] is exactly 2; other seeds could say otherwise"},
 		{"relative", define.ClaimSpec{Kind: "relative", Published: numbers(2.09), Tolerance: tolerance(t, "10%"), Measured: low}, Reproduced, "is within 2.09 ± 10%"},
 		{"just inside", define.ClaimSpec{Kind: "relative", Published: numbers(2.09), Tolerance: tolerance(t, "5%"), Measured: low}, Undecided, "is within 2.09 ± 5%; other seeds could say otherwise"},
@@ -68,7 +68,7 @@ func TestVerdictsByKind(t *testing.T) {
 		{"at least", define.ClaimSpec{Kind: "at_least", Published: numbers(3), Measured: low}, NotReproduced, "is not at least 3"},
 		{"a list", define.ClaimSpec{Kind: "relative", Published: numbers(2, 7.1), Tolerance: tolerance(t, "6%"), Measured: both}, Reproduced, "all 2 values are within what is claimed"},
 		{"a list with one outside", define.ClaimSpec{Kind: "relative", Published: numbers(2, 9), Tolerance: tolerance(t, "2%"), Measured: both}, NotReproduced, "measured at n=20: 7 [6.896, 7.119] is not within 9 ± 2%"},
-		{"a formula at each level", define.ClaimSpec{Kind: "exact", Expect: "n * 0 + 8", Known: "analytic", Measured: `trials(by(v, "n"))`}, Reproduced, "all 2 values"},
+		{"a formula at each level", define.ClaimSpec{Kind: "exact", Expect: "n * 0 + 8", Known: "analytic", Measured: `count(by(v, "n"))`}, Reproduced, "all 2 values"},
 		{"a condition", define.ClaimSpec{Kind: "order", Published: define.Published{Text: "larger"}, Measured: low + " < 3"}, Reproduced, "condition is met: "},
 		{"a condition that fails", define.ClaimSpec{Kind: "order", Published: define.Published{Text: "larger"}, Measured: low + " > 3"}, NotReproduced, "condition is not met: "},
 		{"in half of the seeds", define.ClaimSpec{Kind: "order", Share: tolerance(t, "50%"), Published: define.Published{Text: "smaller"}, Measured: low + " < 2"}, Undecided, "holds in 50% of 8 seeds, which is the 50% that was asked for; other seeds could say otherwise"},
@@ -128,7 +128,7 @@ func TestAFindingIsToldOnlyWhenItIsNeeded(t *testing.T) {
 }
 
 func TestClaimsAsJSON(t *testing.T) {
-	text, err := json.Marshal(judged(t, define.ClaimSpec{Kind: "relative", Published: numbers(1.582), Tolerance: tolerance(t, "5%"), Known: "analytic", Measured: "trials(v) / 8"}))
+	text, err := json.Marshal(judged(t, define.ClaimSpec{Kind: "relative", Published: numbers(1.582), Tolerance: tolerance(t, "5%"), Known: "analytic", Measured: "count(v) / 8"}))
 	require.NoError(t, err)
 	assert.JSONEq(t, `{"id": "some/thing.c", "paper": "", "experiment": "some/thing", "statement": "the claim", "location": "p. 1",
 		"known": "analytic", "published": 1.582, "measured": 2, "low": null, "high": null, "kind": "relative", "tolerance": "5%",
