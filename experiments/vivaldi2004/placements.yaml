@@ -44,7 +44,7 @@ tables:
   - name: heights
     title: Median height by continent
     rows: [dataset]
-    except: {dataset: aws2025}
+    where: {dataset: [synthetic-internet, wondernetwork242]}  # Most other datasets don't place their nodes on continents.
     columns:
       - {label: Eurasia, unit: ms, value: median(height_ms_eurasia), digits: 1}
       - {label: Europe, unit: ms, value: median(height_ms_europe), digits: 1}

@@ -58,7 +58,7 @@ func TestInheritedTablesAndFiguresSayThatTheSetupDiffers(t *testing.T) {
 		require.NoError(t, err)
 		o, err := figures.MakeUpOutcome(planSmoke(t, d, nil))
 		require.NoError(t, err)
-		for _, text := range []string{o.Tables[0].What.Caveat, o.Figures[0].What.Caption, fmt.Sprint(figures.Warnings(o.Plan))} {
+		for _, text := range []string{fmt.Sprint(o.Tables[0].What.Notes), o.Figures[0].What.Caption, fmt.Sprint(figures.Warnings(o.Plan))} {
 			assert.Equal(t, differs, strings.Contains(text, "original setup"), "%s: %s", change, text)
 		}
 	}

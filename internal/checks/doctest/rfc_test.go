@@ -28,7 +28,7 @@ func readDesignTable(t *testing.T, columns string) (rows [][]string) {
 	_, table, found := strings.Cut(read(t, design), "\n\n| "+columns+" |")
 	require.True(t, found, "%s has no table with the columns %q", design, columns)
 	table, _, _ = strings.Cut(table, "\n\n")
-	for _, line := range strings.Split(table, "\n")[2:] {
+	for _, line := range strings.Split(strings.TrimRight(table, "\n"), "\n")[2:] {
 		rows = append(rows, strings.Split(strings.Trim(line, "| "), " | "))
 	}
 	require.NotEmpty(t, rows)
@@ -56,26 +56,24 @@ func parseColumn(t *testing.T, rows [][]string, column int) map[string]float64 {
 }
 
 func TestDesignTimersMatchThePresets(t *testing.T) {
-	rows := readDesignTable(t, "Setting | `lan` | `wan`")
-	for i, preset := range []profile.Profile{profile.LAN(), profile.WAN()} {
-		c := preset.Protocol
-		assert.Equal(t, map[string]float64{
-			"Protocol period":                   c.ProtocolPeriod.Seconds(),
-			"Ping timeout":                      c.PingTimeout.Seconds(),
-			"Nack delay":                        lifeguard.New(c, preset.Lifeguard).NackAfter.Seconds(),
-			"Indirect probers":                  float64(c.PingReqMembers),
-			"Gossip interval":                   c.GossipInterval.Seconds(),
-			"Gossip fanout":                     float64(c.GossipNodes),
-			"Retransmit multiplier λ":           c.RetransmitMult,
-			"Suspicion multiplier α":            c.SuspicionMult,
-			"Maximum timeout multiplier β":      preset.Lifeguard.Beta,
-			"Maximum health score":              float64(preset.Lifeguard.S),
-			"Push/pull interval":                c.PushPullInterval.Seconds(),
-			"Reconnect interval":                c.ReconnectInterval.Seconds(),
-			"Time that a tombstone is recent":   c.GossipToTheDead.Seconds(),
-			"Time until a tombstone is deleted": c.ReapAfter.Seconds(),
-		}, parseColumn(t, rows, i+1))
-	}
+	preset := profile.LAN()
+	c := preset.Protocol
+	assert.Equal(t, map[string]float64{
+		"Protocol period":                   c.ProtocolPeriod.Seconds(),
+		"Ping timeout":                      c.PingTimeout.Seconds(),
+		"Nack delay":                        lifeguard.New(c, preset.Lifeguard).NackAfter.Seconds(),
+		"Indirect probers":                  float64(c.PingReqMembers),
+		"Gossip interval":                   c.GossipInterval.Seconds(),
+		"Gossip fanout":                     float64(c.GossipNodes),
+		"Retransmit multiplier λ":           c.RetransmitMult,
+		"Suspicion multiplier α":            c.SuspicionMult,
+		"Maximum timeout multiplier β":      preset.Lifeguard.Beta,
+		"Maximum health score":              float64(preset.Lifeguard.S),
+		"Push/pull interval":                c.PushPullInterval.Seconds(),
+		"Reconnect interval":                c.ReconnectInterval.Seconds(),
+		"Time that a tombstone is recent":   c.GossipToTheDead.Seconds(),
+		"Time until a tombstone is deleted": c.ReapAfter.Seconds(),
+	}, parseColumn(t, readDesignTable(t, "Setting | Value"), 1))
 }
 
 func TestDesignPrecedenceMatchesTheProtocol(t *testing.T) {
