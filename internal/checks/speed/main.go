@@ -84,11 +84,10 @@ var sections = []section{
 
 // rowLabels replace the names of rows that would tell a reader nothing.
 var rowLabels = map[string]string{
-	lifeguardRow:         "ten configurations",
-	"memberlist":         "memberlist v0.7.0",
-	"swimlab":            "swim/live, default",
-	"swimlab-plain":      "swim/live, `Plain` family",
-	"repro run figure3a": "repro run swim2002/figure3a",
+	lifeguardRow:    "ten configurations",
+	"memberlist":    "memberlist v0.7.0",
+	"swimlab":       "swim/live, default",
+	"swimlab-plain": "swim/live, `Plain` family",
 }
 
 func main() {

@@ -41,7 +41,8 @@ func listSteps(d *define.Definition, profile define.Profile, flags, swept define
 func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 	p.Configurations = []Configuration{{Spec: base}}
 	protocol := ""
-	for _, s := range listSteps(p.Definition, p.Profile, slices.DeleteFunc(slices.Clone(flags), p.isWANTimer), p.Axes) {
+	given := slices.DeleteFunc(slices.Clone(flags), p.isWANTimer)
+	for _, s := range listSteps(p.Definition, p.Profile, given, p.Axes) {
 		var err error
 		switch spec := &p.Configurations[0].Spec; s.place {
 		case inSection:
@@ -61,7 +62,7 @@ func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 	}
 	p.applyWANTimers(flags)
 	p.shedKeys(protocol)
-	return p.checkShed(flags)
+	return p.checkShed(given)
 }
 
 func (p *Grid) applyProfile(spec *trial.Spec, set map[string]any) error {
