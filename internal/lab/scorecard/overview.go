@@ -108,11 +108,11 @@ func (p Paper) BriefUncounted() string {
 		return joined(p.listUncountedByOutcome(), failures)
 	}
 	holding := len(checked.Where(func(l Line) bool { return l.Effect == Holds }))
-	findings := fmt.Sprintf("%d of its %d conclusions %s", holding, len(checked), chooseByCount(holding, "holds", "hold"))
+	findings := fmt.Sprintf("%d of the %d conclusions that we tested %s", holding, len(checked), chooseByCount(holding, "holds", "hold"))
 	if len(checked) == 1 {
 		findings = checked[0].FindingHolds().Clause
 	} else if holding == len(checked) {
-		findings = fmt.Sprintf("all %d of its conclusions hold", holding)
+		findings = fmt.Sprintf("all %d conclusions that we tested hold", holding)
 	}
 	text := "We compared none of " + p.Title + "'s numbers" + chooseConjunction(false, holding > 0) + findings + "."
 	if slices.ContainsFunc(checked, Line.UsesOtherData) {

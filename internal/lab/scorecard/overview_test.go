@@ -69,7 +69,7 @@ func TestFailuresOnOtherDataAreNamedAndChangeNoOutcome(t *testing.T) {
 			assert.Equal(t, want != "", strings.Contains(text, "loaded dice"), text)
 		}
 		if paper.Lines = (Card{card[0], card[0]}); verdict == no {
-			assert.Contains(t, paper.BriefUncounted(), "all 2 of its conclusions hold. In further tests, 2 of them fail on loaded dice.")
+			assert.Contains(t, paper.BriefUncounted(), "all 2 conclusions that we tested hold. In further tests, 2 of them fail on loaded dice.")
 		}
 	}
 }
