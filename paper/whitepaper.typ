@@ -12,7 +12,7 @@ how to configure it, and how it behaves under overload. It draws on published ex
 
 = Recommendations
 
-- *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, it declares a single crashed member dead in under 20 seconds on average, even with 10,000 members. If many members crash at once, it can take minutes.
+- *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, it declares a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
 - *Keep the default settings.* They include Lifeguard, which limits the damage that a slow machine can do. In particular, don't lower the suspicion multiplier to 2 (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
@@ -65,7 +65,7 @@ memberlist is a Go library that implements SWIM with Lifeguard. Serf packages th
 
 memberlist and Serf are open source, under the Mozilla Public License 2.0. Consul moved to the Business Source License 1.1 in 2023. That license allows production use, but not offering Consul to others in a product that competes with HashiCorp's.
 
-= Detection time and cost
+= Detection time and cost <sec:cost>
 
 *A single crash is detected in seconds.* The time until some member first suspects a crash doesn't depend on cluster size. We measured #v("swim2002/fig3a.elapsed") periods with up to 40 members.
 The cluster then waits for a _suspicion timeout_, so that a suspect that is still running can _refute_ the suspicion. This timeout grows with the logarithm of the cluster size.
@@ -176,7 +176,7 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 + *Open the gossip port for both UDP and TCP,* in both directions between all machines. Blocked UDP is easy to miss, because probes fall back to TCP, but it slows the spread of updates.
 + *Reserve CPU* for the agent, or for the process that embeds the library.
 + *Alert on sustained problems.* An occasional false positive is normal. Investigate a member whose Lifeguard health score stays above 0, the healthy value, for ten minutes.
-+ *Allow time for lists to converge.* Gossip can fail to tell some member about a join, and a later sync repairs this. How often depends on the cluster size. In simulation, gossip missed a member in #v("joining/missed.at-8", digits: 2)% of joins into a cluster of eight, but only #v("joining/missed.at-9")% with nine, where memberlist starts to send each update twice as often.
++ *Allow time for lists to converge.* Gossip can fail to tell some member about a join, and a later sync repairs this. How often depends on the cluster size. In simulation, gossip missed a member in #v("joining/missed.at-8", digits: 2)% of joins into a cluster of eight, but only #v("joining/missed.at-9")% with nine, where memberlist doubles the number of times that it sends each update.
 + *Leave gracefully before stopping a machine.* The cluster then has no crash to detect, and the machine can return at a new address.
 + *Test an overload.* Starve one test machine of CPU, and see how your product handles the false positives.
 
