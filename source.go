@@ -319,6 +319,7 @@ import "embed"
 //go:embed experiments/lifeguard2018/library.yaml
 //go:embed experiments/lifeguard2018/recommended-dial.yaml
 //go:embed experiments/lifeguard2018/recommended.yaml
+//go:embed experiments/lifeguard2018/recorded/authors.memberlist-2017.jsonl
 //go:embed experiments/lifeguard2018/recorded/library-metadata.memberlist-2017.jsonl
 //go:embed experiments/lifeguard2018/recorded/library-threshold.memberlist-2017.jsonl
 //go:embed experiments/lifeguard2018/recorded/library.memberlist-2017.jsonl
