@@ -669,6 +669,8 @@ import "embed"
 //go:embed paper/figures/currey2019-nearest-cities.svg
 //go:embed paper/figures/detectors-crash-load-of-swim.svg
 //go:embed paper/figures/ledlie2007-filters-error-over-time.svg
+//go:embed paper/figures/lifeguard2018-authors-fig2.svg
+//go:embed paper/figures/lifeguard2018-authors-share.svg
 //go:embed paper/figures/lifeguard2018-fig1-panels.svg
 //go:embed paper/figures/lifeguard2018-interval-fig2-main.svg
 //go:embed paper/figures/lifeguard2018-interval-fig2-share.svg

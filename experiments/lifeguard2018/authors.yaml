@@ -21,9 +21,10 @@ method: |
   positives there. Its claims are repeated here, and some of them were written after that run. With 106 bytes, we had seen
   lifeguard2018/library-metadata, and a pilot with three trials each of four combinations that we chose for their large counts.
   The pilot's means added up to 1,557 false positives for SWIM and 83 for Lifeguard, compared with 2,032 and 162 in the first
-  run. None of these earlier trials is included.
+  run. A first attempt at this experiment was lost after 2,518 trials, before we had examined them. None of these earlier trials
+  is included.
 
-  The control uses SWIM's settings, so it reuses SWIM's trials. Measuring the sweep again with `--rerecord` takes 9 to 17
+  The control uses SWIM's settings, so it reuses SWIM's trials. Measuring the sweep again with `--rerecord` takes 7 to 17
   CPU-hours.
 worlds: [memberlist-2017]
 system:
@@ -61,7 +62,7 @@ figures:
     series: []
     show: [interval, points]
     x_axis: {label: Slow members, min: 0, max: 34}
-    y_axis: {label: False positives, unit: per trial, scale: log}
+    y_axis: {label: False positives, unit: per trial, scale: log, min: 0.003}
     quoted:
       - {label: "SWIM, simulator", claim: lifeguard2018/interval.by-members-swim, style: swim}
       - {label: "Lifeguard, simulator", claim: lifeguard2018/interval.by-members-lifeguard, style: lifeguard}

@@ -22,7 +22,7 @@ method: |
   await_fallback off. To compare, run interval@3 and tuning@3, which have both keep_pace and await_fallback off.
 
   A quarter of SWIM's false positives come from D = 512 ms with I = 1 ms. A probe's outcome then depends on whether the member
-  can write its TCP ping within that millisecond, and so on the assumed latency and CPU costs. lifeguard2018/library has no
+  can write its TCP ping within that millisecond, and so on the assumed latency and CPU costs. lifeguard2018/authors has no
   false positives there, because its computation takes no virtual time. Both experiments give their counts for each D as
   swim-by-block.
 worlds: [simulation]
@@ -381,12 +381,12 @@ scorecard:
       - {name: "Lifeguard's false positives with 4 slow members", claim: by-members-lifeguard, number: 2, unit: "1", digits: 2}
     library:
       name: memberlist
-      experiment: lifeguard2018/library
+      experiment: lifeguard2018/authors
       claims:
         - {ours: every-c, theirs: every-c}
         - {ours: by-members-swim, theirs: by-members-swim}
         - {ours: by-members-lifeguard, theirs: by-members-lifeguard}
-      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration, so each of its points rests on only 48 trials.
+      note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration, so each of its points is the mean of 240 trials.
     setup: fitted
     note: We divided the paper's totals by its 480 trials per point. We fitted the model of a slow member to SWIM's curve in this figure. The range of 1 to 2% is second-hand, and the figure's own worst case is 2.4%, with four slow members.
   - item: Figure 3
@@ -397,10 +397,10 @@ scorecard:
       - {name: "False positives reported by healthy members, relative to SWIM", claim: protects-healthy, unit: "%", digits: 1}
     library:
       name: memberlist
-      experiment: lifeguard2018/library
+      experiment: lifeguard2018/authors
       claims:
         - {ours: protects-healthy, theirs: protects-healthy}
-      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration.
+      note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration.
     setup: fitted
     note: We don't have this figure's values. Table IV reports their sums.
   - item: Table IV
@@ -422,15 +422,15 @@ scorecard:
          cause: "rare bursts, in which many healthy members accept one slow member's mistake", tested_by: lifeguard2018/bursts}
     library:
       name: memberlist
-      experiment: lifeguard2018/library
+      experiment: lifeguard2018/authors
       claims:
         - {ours: fp-count-swim, theirs: swim-count}
         - {ours: fp-count-lifeguard, theirs: lifeguard-count}
         - {ours: fpm-count-swim, theirs: healthy-count-swim}
         - {ours: fpm-count-lifeguard, theirs: healthy-count-lifeguard}
-        - {ours: fp-lifeguard, theirs: share}
+        - {ours: fp-lifeguard, theirs: headline}
         - {ours: fpm-lifeguard, theirs: protects-healthy}
-      note: We ran unmodified v0.1.0 once per configuration, in virtual time and without calibration, and multiplied its counts by ten to match the paper's ten repetitions.
+      note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration, and doubled its counts to match the paper's ten repetitions.
     setup: fitted
     note: We use the paper's design. We had seen this table when we chose the model of a slow member. Without bursts, our counts for healthy members are much closer to the paper's (post hoc, and not scored), but the Buddy System still helps far less than published. We don't know why the published counts show no sign of bursts.
   - item: Table VI

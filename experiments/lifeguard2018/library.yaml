@@ -1,9 +1,12 @@
 id: lifeguard2018/library
 version: 1
-title: Table IV's parameter sweep on unmodified memberlist v0.1.0
+title: One repetition of Table IV on memberlist v0.1.0, with more metadata
 source: {paper: lifeguard2018, table: IV, figure: "2"}
 question: What percentage of SWIM's false positives remains with Lifeguard in the authors' own library, without calibration?
 method: |
+  For our estimate of the paper's result, see lifeguard2018/authors, which has five repetitions and Consul's 106 bytes of
+  metadata. This experiment gives each member 150 bytes, which raises the false positives that healthy members report.
+
   We ran the paper's full sweep of C, D, and I once each for SWIM and Lifeguard, on 128 members of unmodified memberlist v0.1.0
   in virtual time. Slow members have their messages blocked, and handling a message takes no time. "SWIM" is the library with
   its health score held at 0 and β = 1. Lifeguard uses the library's defaults with α = 5. We chose the latency, socket buffer,
@@ -21,7 +24,7 @@ method: |
 
   The checks prevents, share, swim-count, protects-healthy, and costs-messages were fixed before these trials, but after a pilot
   of 24 combinations that isn't included. We added the other claims after seeing the results, with the simulator's tolerances.
-  The breakdowns by D and I are also post hoc.
+  The breakdowns by D and I are also post hoc. We stopped a first attempt after 65 trials, and discarded them unexamined.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring the sweep again with `--rerecord` takes about 200
   CPU-minutes.
@@ -254,11 +257,11 @@ controls:
 scorecard:
   - item: Table IV on memberlist
     repeats: Table IV
-    shows: Lifeguard prevents most false positives in the authors' library, without calibration
+    shows: Lifeguard also prevents most false positives in the authors' library with 150 bytes of metadata
     effect: [prevents]
     plot: share
     quantities:
-      - {name: "False positives relative to SWIM in unmodified memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
+      - {name: "False positives relative to SWIM in one repetition on memberlist v0.1.0", claim: share, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per trial", claim: swim-count, unit: "1", digits: 1}
     setup: changed
-    note: We ran the paper's parameter sweep once on memberlist without Consul, so the confidence intervals are wide. memberlist can't disable nacks, confirmations or the Buddy System, so this experiment can't test Table VI.
+    note: We ran the paper's parameter sweep once on memberlist without Consul, so the confidence intervals are wide. lifeguard2018/authors has five repetitions and Consul's metadata size. memberlist can't disable nacks, confirmations or the Buddy System, so this experiment can't test Table VI.

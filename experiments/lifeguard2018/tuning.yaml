@@ -128,9 +128,9 @@ scorecard:
          cause: "rare bursts, in which many healthy members accept one slow member's mistake", tested_by: lifeguard2018/bursts}
     library:
       name: memberlist
-      experiment: lifeguard2018/library
+      experiment: lifeguard2018/authors
       claims:
-        - {ours: fp-l5b6, theirs: share}
+        - {ours: fp-l5b6, theirs: headline}
         - {ours: fpm-l5b6, theirs: protects-healthy}
       note: We ran unmodified v0.1.0 only with α = 5 and β = 6, in virtual time and without calibration.
     setup: fitted
