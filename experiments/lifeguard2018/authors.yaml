@@ -64,8 +64,8 @@ figures:
     x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log, min: 0.003}
     quoted:
-      - {label: "SWIM, simulator", claim: lifeguard2018/interval.by-members-swim, style: swim}
-      - {label: "Lifeguard, simulator", claim: lifeguard2018/interval.by-members-lifeguard, style: lifeguard}
+      - {label: "SWIM, calibrated model", claim: lifeguard2018/interval.by-members-swim, style: swim}
+      - {label: "Lifeguard, calibrated model", claim: lifeguard2018/interval.by-members-lifeguard, style: lifeguard}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim,
          points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
@@ -79,7 +79,7 @@ figures:
       - label: memberlist v0.1.0
         value: '100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim}))'
     series: []
-    y_axis: {label: False positives with Lifeguard, unit: "% of SWIM's", min: 0}
+    y_axis: {label: False positives with Lifeguard, unit: "% of SWIM's", min: 0.5}
     published: [{label: Published, known: read, source: table IV, points: 1.53}]
     quoted: [{label: Calibrated model, claim: lifeguard2018/interval.fp-lifeguard}]
 tables:
