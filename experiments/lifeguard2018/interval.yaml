@@ -432,7 +432,7 @@ scorecard:
         - {ours: fpm-lifeguard, theirs: protects-healthy}
       note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration, and doubled its counts to match the paper's ten repetitions.
     setup: fitted
-    note: We use the paper's design. We had seen this table when we chose the model of a slow member. Without bursts, our counts for healthy members are much closer to the paper's (post hoc, and not scored), but the Buddy System still helps far less than published. We don't know why the published counts show no sign of bursts.
+    note: We use the paper's design. We had seen this table when we chose the model of a slow member. Without bursts, our counts for healthy members are much closer to the paper's (post hoc, and not scored), but the Buddy System still helps far less than published. We don't know why the authors' sweep had far fewer bursts, if any.
   - item: Table VI
     topic: message load
     shows: Lifeguard sends slightly more messages

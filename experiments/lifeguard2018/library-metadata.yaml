@@ -1,7 +1,7 @@
 id: lifeguard2018/library-metadata
 version: 1
 extends: lifeguard2018/library@1
-title: memberlist v0.1.0 with Consul's metadata size
+title: Effect of metadata size on memberlist v0.1.0, with 2 s stalls
 source: {paper: lifeguard2018, table: IV}
 question: Does our choice of 150 bytes of metadata explain why healthy members report more false positives than in the paper?
 method: |
@@ -10,7 +10,7 @@ method: |
   combinations.
 
   We chose this subset, the size, and the check after seeing the full sweep and one 106-byte trial, in which the count fell from
-  49 to 9. We didn't rerun the other block lengths.
+  49 to 9. For all block lengths with 106 bytes, see lifeguard2018/authors.
 system: {wire: {meta_bytes: 106}}
 sweep:
   faults.0.slow.blocked: [2048ms]

@@ -128,6 +128,7 @@ values:
   - {id: fp, value: 'mean(by(false_positives, "config"))', digits: 2}
   - {id: fp-at-healthy, value: 'mean(by(false_positives_at_healthy, "config"))', digits: 3}
   - {id: runs-with-any, value: 'count(by(false_positives, "config") > 0)', digits: 0}
+  # With 150 bytes of metadata, this count includes trials with 2 s stalls, whose reports come one at a time and not in bursts.
   - {id: runs-with-burst, value: 'count(by(false_positives_at_healthy, "config") > 50)', digits: 0}
   - id: growth
     value: 'mean(where(false_positives, {config: swim, members: 32})) / mean(where(false_positives, {config: swim, members: 4}))'

@@ -134,4 +134,4 @@ scorecard:
         - {ours: fpm-l5b6, theirs: protects-healthy}
       note: We ran unmodified v0.1.0 only with α = 5 and β = 6, in virtual time and without calibration.
     setup: fitted
-    note: We use the paper's design, with the model that we fitted to Figure 2. Without bursts, the headline value is close to the paper's (post hoc, and not scored). We don't know why the published counts show no sign of bursts. The paper's last setting, α = 5 and β = 6, is the Lifeguard row of Tables IV and V.
+    note: We use the paper's design, with the model that we fitted to Figure 2. Without bursts, the headline value is close to the paper's (post hoc, and not scored). We don't know why the authors' sweep had far fewer bursts, if any. The paper's last setting, α = 5 and β = 6, is the Lifeguard row of Tables IV and V.
