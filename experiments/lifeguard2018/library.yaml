@@ -258,7 +258,7 @@ controls:
 scorecard:
   - item: Table IV on memberlist
     repeats: Table IV
-    shows: Lifeguard also prevents most false positives in the authors' library with 150 bytes of metadata
+    shows: Lifeguard also prevents most false positives in an earlier, single run with 150 bytes of metadata
     effect: [prevents]
     plot: share
     quantities:

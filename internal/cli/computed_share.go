@@ -27,7 +27,7 @@ func describeComputedShare(plans []*run.Plan) string {
 		names, origins = append(names, paper.Title), append(origins, run.OriginsOf(own))
 		others = slices.DeleteFunc(others, isOfPaper)
 	}
-	return describeShares(append(names, "the other experiments"), append(origins, run.OriginsOf(others)))
+	return describeShares(append(names, "the experiments outside the scorecard"), append(origins, run.OriginsOf(others)))
 }
 
 // describeShares gives the percentage of computed trials for each named set of experiments that has trials.
