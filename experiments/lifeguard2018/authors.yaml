@@ -135,7 +135,7 @@ values:
   - id: times-published
     value: '100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim})) / 1.53'
     digits: 2
-  - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.0058]', digits: 2}
+  - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.0058]', digits: 1}
   - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "config")) / [0.3069, 0.0058]', digits: 2}
   - {id: own-at-slow, value: 'mean(by(own_verdicts_at_impaired, "config"))', digits: 2}
   - id: heard
