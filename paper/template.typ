@@ -83,6 +83,9 @@
 // nth is one of a claim's several numbers, from 1, rounded as v rounds.
 #let nth(id, n, of: "measured", digits: 3) = typeset(rounded(field(id, of).split(", ").at(n - 1), digits))
 
+// ci is a value's confidence interval for prose, as in "1.1% to 2.2%".
+#let ci(id, unit: "", digits: 3) = ("low", "high").map(of => nth(id, 1, of: of, digits: digits) + unit).join(" to ")
+
 // worst-errors is the range of the simulator's false positive counts, relative to those of real processes.
 #let worst-errors() = [from #v("agreement/overdue-probe.most-too-high") times too high to #v("agreement/message-cost.most-too-low") times too low]
 

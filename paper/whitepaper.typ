@@ -164,7 +164,7 @@ Across our scenarios, they added #v("witness/more-probes.extra-traffic")% to the
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
-With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #nth("witness/multiplier.twice", 1, of: "low", digits: 2) to #nth("witness/multiplier.twice", 1, of: "high", digits: 2)).
+With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #ci("witness/multiplier.twice", digits: 2)).
 Raising it to 6 lowered them from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 3) per trial.
 The median detection time was #nth("witness/multiplier.verdict", 1) s with a multiplier of 2, #nth("witness/multiplier.verdict", 2) s with 4, and #nth("witness/multiplier.verdict", 3) s with 6.
 The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, because the paper keeps the adaptive timeout at every multiplier.
@@ -186,7 +186,7 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
-- *Lifeguard.* Its headline result replicates. We repeated its main experiment five times on unmodified 2017 memberlist with a simulated clock. False positives fell to #v("lifeguard2018/authors.headline")% of SWIM's (95% CI: #nth("lifeguard2018/authors.headline", 1, of: "low")% to #nth("lifeguard2018/authors.headline", 1, of: "high")%),
+- *Lifeguard.* Its headline result replicates. We repeated its main experiment five times on unmodified 2017 memberlist with a simulated clock. False positives fell to #v("lifeguard2018/authors.headline")% of SWIM's (95% CI: #ci("lifeguard2018/authors.headline", unit: "%")),
   compared with #pub("lifeguard2018/authors.headline")% in the paper. Our absolute counts are about a third lower, and we didn't reproduce the paper's counts under CPU starvation. With SWIM's settings, the library's healthy members report #nth("lifeguard2018/authors.times-at-healthy", 1, digits: 2) times the published false positives, mostly in rare bursts that reach most of the cluster. Lifeguard makes these bursts much rarer, but doesn't rule them out.
 - *Vivaldi.* On latencies between PlanetLab hosts, our median error is #v("vivaldi2004/authors.error-height", digits: 2)% when each host samples one neighbor per second, and that of the authors' simulator is #pub("vivaldi2004/authors.error-height", digits: 2)%.
   A different sampling schedule, in which each host samples all of its neighbors in rounds, lowers our error to the #share("vivaldi2004/dimensions.planetlab-reference") that `paper.pdf` plots. Only about half of our comparisons with the authors' simulator clearly agree. We couldn't test the paper's #published-share("vivaldi2004/king.headline") because we don't have its dataset.
