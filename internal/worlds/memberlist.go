@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/swimlab/swimlab/internal/trial"
@@ -75,7 +76,13 @@ func (l Library) program(root, pkg, name string) func(context.Context) (string, 
 	return external.GoProgram(filepath.Join(root, "internal", "peer"), pkg, filepath.Join(root, ".repro", "bin", name), "-modfile="+l.ModFile)
 }
 
-// digestPeer identifies the source of the programs in internal/peer, which repro does not embed.
+// digestPeer identifies the source of the programs in internal/peer. They are built from the checkout, including its
+// other packages, so they can differ from the code that repro embeds.
 func digestPeer(root string) func() string {
-	return sync.OnceValue(func() string { return external.DigestFolder(filepath.Join(root, "internal", "peer")) })
+	return sync.OnceValue(func() string { return external.DigestFolder(root, isPeerSource) })
+}
+
+func isPeerSource(name string) bool {
+	isUnused := name == "source.go" || strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/")
+	return !isUnused && slices.Contains([]string{".go", ".mod", ".s"}, filepath.Ext(name))
 }

@@ -59,6 +59,9 @@ func ProgramOf(source fs.FS, module string) (string, error) {
 // program's digest. Non-test Go files and assets such as templates do, but
 // docs, experiment definitions and results don't.
 func isCodeOrAsset(name string) bool {
+	if name == "source.go" || name == "internal/carried/files.txt" {
+		return false // These only list the embedded files, and change with each new page or experiment.
+	}
 	if path.Ext(name) == ".go" {
 		return !strings.HasSuffix(name, "_test.go")
 	}

@@ -46,6 +46,7 @@ func recordedRepository(t *testing.T) (root string, w toy.Taped) {
 	root, w = toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
 	l, p := sideLab(t, root, w, recording)
 	require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
+	require.NoError(t, l.EndRecording([]*Plan{p}))
 	return root, w
 }
 
@@ -67,6 +68,7 @@ func TestRecordingAgainReplacesARecording(t *testing.T) {
 	now, err = os.ReadFile(filepath.Join(root, tape))
 	require.NoError(t, err)
 	assert.NotEqual(t, string(before), string(now))
+	require.NoError(t, l.EndRecording([]*Plan{p}))
 	run = w.Trials.Load()
 	require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
 	assert.EqualValues(t, 6*40, w.Trials.Load()-run, "what is complete is measured anew")

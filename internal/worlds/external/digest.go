@@ -58,14 +58,20 @@ func DigestCommand(dir string, command ...string) string {
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
-// DigestFolder digests the files below a folder, except hidden ones.
-func DigestFolder(dir string) string {
+// DigestFolder digests the files below dir whose relative paths match, except hidden ones.
+func DigestFolder(dir string, matches func(name string) bool) string {
 	h := sha256.New()
-	hashFolder(h, dir, "")
+	hashMatching(h, dir, matches)
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
 func hashFolder(h io.Writer, dir string, suffixes ...string) {
+	hashMatching(h, dir, func(name string) bool {
+		return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) })
+	})
+}
+
+func hashMatching(h io.Writer, dir string, matches func(name string) bool) {
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || name == ".": // the program cannot read it either
@@ -75,7 +81,7 @@ func hashFolder(h io.Writer, dir string, suffixes ...string) {
 			}
 		case entry.IsDir() && isGenerated(dir, name):
 			return fs.SkipDir
-		case slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) }):
+		case matches(name):
 			hashFile(h, filepath.Join(dir, name))
 		}
 		return nil
