@@ -154,7 +154,7 @@ func (m *Member) proves(seq uint32, now time.Duration) bool {
 			if a.Decode(c.alive[1:]) == nil { // it was written here
 				m.handleAlive(origin{kind: c.kind, trust: proven, firstHand: c.firstHand}, &a, now)
 				if id, known := m.dir.find(a.Node); known && m.dir.at(id).addr() == c.addr {
-					m.dir.at(id).heard = now
+					m.noteProof(id, c.at, now)
 				}
 			}
 			return true

@@ -16,6 +16,9 @@ import (
 // carry the refutation, and of the packets that come from the member's address. The returning member helps by
 // repeating its acks.
 //
+// Retries help only if pings are lost. A stalled member gets them all, so they just lengthen its backlog. We therefore
+// stop when a member stays silent for maxSilentRetries pings, and send none to a member that has recently acked late.
+//
 // Rejected alternatives (RFC-27):
 //
 //   - Trusting an address that has answered before. Forged gossip could put dead members back on the list.
@@ -30,6 +33,9 @@ const (
 	refutationPeriods = 30                    // protocol periods for which one is kept
 	retryEvery        = 10 * time.Millisecond // The death keeps spreading meanwhile, so a gossip interval's pings go out early.
 	extraAcks         = 2
+	repeatAcksUpTo    = 2 * (1 + extraAcks) // acks per peer and second. More pings than that are probably a backlog.
+	slowPeriods       = 300                 // protocol periods without retries after a late ack
+	maxSilentRetries  = 8                   // At 60% packet loss, this many pings get an ack 95% of the time.
 )
 
 // refutation is a removed member's latest update that it is alive at its old address.
@@ -39,6 +45,7 @@ type refutation struct {
 	incarnation uint32
 	credit      int // bytes that retries may still send
 	retries     int
+	silentFor   int  // retries since the last packet from the member
 	isInMessage bool // the message that is being read carries it
 }
 
@@ -47,6 +54,8 @@ type returning struct {
 	waiting  []refutation
 	next     time.Duration // when to retry; 0 if no refutation has credit
 	ownUntil time.Duration // until when peers may keep this member's own refutation
+
+	slowUntil map[swim.ID]time.Duration // peers that get no retries, because they acked late
 }
 
 func (r *returning) deadline() time.Duration {
@@ -71,9 +80,18 @@ func (m *Member) refutationLifetime() time.Duration {
 	return refutationPeriods * m.cfg.Protocol.ProtocolPeriod
 }
 
+// noteProof records that a peer has acked a ping that was sent at some earlier time.
+func (m *Member) noteProof(id swim.ID, sent, now time.Duration) {
+	m.dir.at(id).heard = now
+	if now-sent > m.cfg.Protocol.PingTimeout {
+		m.returning.slowUntil[id] = now + slowPeriods*m.cfg.Protocol.ProtocolPeriod
+	}
+}
+
 // keepRefutation remembers an unproven update about a removed member, if that member has answered at the address before.
-func (m *Member) keepRefutation(kind swim.Kind, a *wire.Alive, p *peer, now time.Duration) {
-	if p.heard == 0 || unmap(a.Addr) != p.addr() {
+func (m *Member) keepRefutation(kind swim.Kind, a *wire.Alive, id swim.ID, now time.Duration) {
+	p := m.dir.at(id)
+	if p.heard == 0 || unmap(a.Addr) != p.addr() || now < m.returning.slowUntil[id] {
 		return
 	}
 	m.dropStaleRefutations(now)
@@ -115,6 +133,9 @@ func (m *Member) fundRetries(from netip.AddrPort, size int, now time.Duration) {
 	for _, r := range concerned {
 		share := min(m.allowance.bytes, m.allowance.work, size)/len(concerned) - m.env.Overhead() // The first ping was charged only for its body.
 		r.credit, r.isInMessage = min(r.credit+max(share, 0), maxRetryCredit), false
+		if r.addr == from {
+			r.silentFor = 0
+		}
 		m.scheduleRetry(now)
 	}
 }
@@ -136,13 +157,14 @@ func (m *Member) pingReturning(now time.Duration) {
 		form := pingForm{withName: r.retries%4 == 2, withAddress: r.retries%4 == 3} // Each costs up to twice as much.
 		m.body = m.appendChallenge(m.body[:0], &c, r.name, form)
 		cost := len(m.body) + m.env.Overhead()
-		if cost > r.credit {
+		if cost > r.credit || r.silentFor >= maxSilentRetries {
 			continue
 		}
 		m.scheduleRetry(now)
 		if recent, _, _ := m.countChallenges(&c); recent < maxPings {
 			r.credit -= cost
 			r.retries++
+			r.silentFor++
 			m.sendChallenge(c)
 		}
 	}
@@ -156,7 +178,7 @@ func (m *Member) repeatAck(ping *query, asker *peer, now time.Duration) {
 	}
 	m.body = (&wire.Ack{SeqNo: ping.seq}).Append(m.body[:0])
 	for range extraAcks {
-		if asker.takesUpdates(now) {
+		if asker.answers < repeatAcksUpTo && asker.takesUpdates(now) {
 			m.writer.Reset()
 			m.writer.Add(m.body)
 			m.sealTo(asker.addr(), swim.Ack, now)

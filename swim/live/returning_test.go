@@ -66,7 +66,7 @@ func TestAcksAreRepeatedOnlyAfterARefutationAndWithinALimit(t *testing.T) {
 		x.send(m, (&wire.Dead{Incarnation: 5, Node: []byte("m0"), From: []byte("x")}).Append(nil))
 		time.Sleep(time.Second)
 		assert.Equal(w, 3, acksFor(1))
-		assert.LessOrEqual(w, acksFor(100), 100+32)
+		assert.Equal(w, 100+4, acksFor(100))
 		time.Sleep(time.Minute)
 		assert.Equal(w, 1, acksFor(1))
 	})
