@@ -2,7 +2,9 @@ package cli
 
 import (
 	"cmp"
+	"path"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,45 +16,71 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// compareWithRecordings returns a table for each experiment whose recorded trials this run measured again.
-func (s *session) compareWithRecordings(l *lab.Lab, e ending) (tables []table.Table, err error) {
+// compareWithRecordings returns a table of the recorded trials that this run measured again, or none. Experiments share
+// the table, so that its explanation appears once.
+func (s *session) compareWithRecordings(l *lab.Lab, e ending) ([]table.Table, error) {
+	var checks []recordingCheck
+	var notes []string
 	for _, p := range lab.Experiments(e.plans) {
 		recording, cells, err := l.LoadRemeasured(p)
 		if err != nil {
 			return nil, err
 		}
-		t, conclusion := tabulateRemeasured(p.Definition.Measure, p.Units, cells)
-		if len(t.Rows) == 0 {
-			continue
+		if recording != nil {
+			checks = append(checks, recordingCheck{p.Definition.Address(), p.Definition.Measure, p.Units, cells})
+			from := recording.Provenance
+			if len(lab.Experiments(e.plans)) > 1 {
+				from.Load = run.Load{} // It differs between recordings that otherwise share a note.
+			}
+			notes = append(notes, "The earlier trials were "+from.String()+".")
 		}
-		t.Title, t.Whole = p.Definition.Address()+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
-		if cells[0].Name != "" && cells[0].Shared != "" {
-			t.Notes = append(t.Notes, "All configurations have "+cells[0].Shared+".")
-		}
-		t.Notes = append(t.Notes, "The earlier trials were "+recording.String()+".")
-		if e.ran == 0 {
-			t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
-		}
-		t.Notes = append(t.Notes, conclusion)
-		tables = append(tables, t)
 	}
-	return tables, nil
+	t, conclusion := tabulateRemeasured(checks...)
+	if len(t.Rows) == 0 {
+		return nil, nil
+	}
+	subject := number.Counted(len(checks), "experiment")
+	if len(checks) == 1 {
+		subject = checks[0].experiment
+		if first := checks[0].cells[0]; first.Name != "" && first.Shared != "" {
+			t.Notes = append(t.Notes, "All configurations have "+first.Shared+".")
+		}
+	}
+	t.Title, t.Whole = subject+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
+	t.Notes = append(t.Notes, slices.Compact(notes)...)
+	if e.ran == 0 {
+		t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
+	}
+	t.Notes = append(t.Notes, conclusion)
+	return []table.Table{t}, nil
+}
+
+// recordingCheck holds one experiment's new and recorded trials.
+type recordingCheck struct {
+	experiment string
+	metrics    []string
+	units      map[string]string
+	cells      []run.Remeasured
 }
 
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
-// value on either side. The conclusion says whether the recording agrees.
-func tabulateRemeasured(metrics []string, units map[string]string, cells []run.Remeasured) (t table.Table, conclusion string) {
+// value on either side. The conclusion says whether the recordings agree.
+func tabulateRemeasured(checks ...recordingCheck) (t table.Table, conclusion string) {
 	t = table.New("recording", "metric", "configuration", "here", "recorded", "recorded range", "agrees")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
 	hasRanges, compared, differing := false, 0, 0
-	for _, metric := range metrics {
-		for _, c := range cells {
+	addRows := func(check recordingCheck, metric string) {
+		for _, c := range check.cells {
+			name := cmp.Or(c.Name, c.Shared, "the only configuration")
+			if len(checks) > 1 {
+				name = strings.TrimSpace(path.Base(check.experiment) + " " + c.Name)
+			}
 			here, recorded := formatMean(c.Measured, metric), "not recorded"
 			if c.Recorded != nil {
 				recorded = formatMean(c.Recorded[:len(c.Measured)], metric)
 			}
 			answer := noValue
-			agrees, isCompared := agreesWithRecording(c, metric, units[metric])
+			agrees, isCompared := agreesWithRecording(c, metric, check.units[metric])
 			if agrees {
 				answer, compared = "yes", compared+1
 			} else if isCompared {
@@ -60,13 +88,18 @@ func tabulateRemeasured(metrics []string, units map[string]string, cells []run.R
 			}
 			spread := formatRange(c.Recorded, metric)
 			if here != noValue || c.Recorded != nil && recorded != noValue {
-				t.Add(metric, cmp.Or(c.Name, c.Shared, "the only configuration"), here, recorded, spread, answer)
+				t.Add(metric, name, here, recorded, spread, answer)
 				hasRanges = hasRanges || spread != ""
 			}
 			if last := len(t.Rows) - 1; isCompared && !agrees { // These rows go first, because a long table is cut off.
 				row := t.Rows[last]
 				t.Rows = slices.Insert(t.Rows[:last], differing-1, row)
 			}
+		}
+	}
+	for _, check := range checks {
+		for _, metric := range check.metrics {
+			addRows(check, metric)
 		}
 	}
 	t.Caption = "Both columns are means over the same seeds. Real code gives different results on every run. " + agreementRule

@@ -85,7 +85,7 @@ func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
 		return all
 	}
 	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
-	compared, conclusion := tabulateRemeasured([]string{"wait", "a_curve"}, nil, cells)
+	compared, conclusion := tabulateRemeasured(recordingCheck{"dice/real", []string{"wait", "a_curve"}, nil, cells})
 	text, err := compared.Markdown()
 	require.NoError(t, err)
 	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 | ✗ NO |")
@@ -116,7 +116,7 @@ func TestSpotCheckAcceptsRepeatedMeasurementsAndMarksFalseOnes(t *testing.T) {
 		"a time that was tripled":          {[]float64{2.9}, []float64{8.7}, false},
 		"a small gap in many trials":       {[]float64{0, 0, 0, 0}, []float64{20, 20, 20, 20}, false},
 	} {
-		compared, conclusion := tabulateRemeasured([]string{"m"}, map[string]string{"m": "events"}, []run.Remeasured{{Measured: trials(c.here...), Recorded: trials(c.recorded...)}})
+		compared, conclusion := tabulateRemeasured(recordingCheck{"dice/real", []string{"m"}, map[string]string{"m": "events"}, []run.Remeasured{{Measured: trials(c.here...), Recorded: trials(c.recorded...)}}})
 		text, err := compared.Markdown()
 		require.NoError(t, err)
 		assert.Equal(t, !c.agrees, strings.Contains(text, "✗"), name)

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/worlds/loopback"
 )
 
 type samples = map[string][]float64
@@ -36,10 +35,10 @@ func (e expectation) isMetBy(seen trial.Observations) bool {
 func expectEventually(t *testing.T, s trial.Spec, expect expectation) {
 	t.Helper()
 	const overtime = 3 * time.Minute
-	seen, err := loopback.RunUntil(t.Context(), s, overtime, expect.isMetBy)
+	seen, err := world().RunUntil(t.Context(), s, overtime, expect.isMetBy)
 	if err != nil && strings.Contains(err.Error(), syscall.EADDRINUSE.Error()) {
 		t.Log("another program took the port of a member that was down: ", err)
-		seen, err = loopback.RunUntil(t.Context(), s, overtime, expect.isMetBy)
+		seen, err = world().RunUntil(t.Context(), s, overtime, expect.isMetBy)
 	}
 	require.NoError(t, err)
 	t.Log(seen.Samples)

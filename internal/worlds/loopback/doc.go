@@ -9,6 +9,12 @@
 //	│ World         │  reports: events, status         └──────────────┘
 //	└───────────────┘  signals: KILL, STOP, CONT
 //
+// # Two kinds of member
+//
+// A member normally runs package live. With the paper preset, it is a [Paper] member instead: a bare swim.Node that
+// sends JSON over UDP, and multicasts by sending to every member. Both share the simulator's protocol code, so they
+// test its clock and network. With network.dataset, each sender delays its datagrams by half of the dataset's RTT.
+//
 // # No process is left behind
 //
 // A member ends when its standard input does, which is when its parent closes it or

@@ -3,6 +3,7 @@ package loopback
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/worlds/process"
@@ -68,11 +70,30 @@ func startProcess(command []string, s Settings, hear func(Report)) (*Process, er
 		p.Addr = r.Ready
 		return p, nil
 	case <-p.exited:
-		return nil, fmt.Errorf("member %s exited before it was ready: %v: %s", s.Name, p.cmd.ProcessState, p.Complaints())
+		return nil, p.exitError("before it was ready")
 	case <-time.After(readyWithin):
 		p.Kill()
 		return nil, fmt.Errorf("member %s was not ready within %v", s.Name, readyWithin)
 	}
+}
+
+const limitAdvice = "lower --workers or the number of members, or raise the limits on processes and open files (ulimit -u and ulimit -n)"
+
+// adviseOnLimits says what to do if a process couldn't start because the system had run out of something.
+func adviseOnLimits(err error) error {
+	for _, shortage := range []error{syscall.EAGAIN, syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM} {
+		if errors.Is(err, shortage) {
+			return fmt.Errorf("cannot start another member: %w; %s", err, limitAdvice)
+		}
+	}
+	return err
+}
+
+// exitError describes a process that has ended by itself. A Go program does that if it can't create a thread.
+func (p *Process) exitError(when string) error {
+	complaint, _, _ := strings.Cut(p.Complaints(), "\n")
+	return fmt.Errorf("member %s exited %s: %v: %s; if the system ran out of processes, files, or memory, %s",
+		p.Name, when, p.cmd.ProcessState, cmp.Or(complaint, "no message"), limitAdvice)
 }
 
 // listen hears a process out. The first report says whether it is ready.
