@@ -4,6 +4,7 @@ package loopback_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -87,4 +88,23 @@ func TestOnlyCalmPaperClustersRunSideBySide(t *testing.T) {
 	assert.False(t, world().IsMostlyIdle(slowly(paperSpec(section{"at": "1s", "pause": section{"members": 1, "for": "1s"}}))))
 	assert.False(t, world().IsMostlyIdle(slowly(spec())), "package live")
 	assert.EqualValues(t, 7*8<<20, world().Memory(paperSpec(section{"at": "1s", "join": section{"members": 2}})))
+}
+
+// Each join sends every member its paths, which soon fills the pipe of a stopped process.
+func TestPausedMemberDelaysNeitherJoinsNorCurves(t *testing.T) {
+	if testing.Short() {
+		t.Skip("real time")
+	}
+	s := paperSpec(
+		section{"at": "100ms", "pause": section{"ids": []any{1}, "for": "1h"}},
+		section{"at": "200ms", "join": section{"members": 50, "every": "20ms"}},
+	)
+	s.Network, s.Measure = section{"dataset": "line", "unmeasured": "shortest_path"}, []string{"processes", "processes_end"}
+	s.System["stop_when_excluded"] = false
+	seen, err := world().RunUntil(t.Context(), s, 3*time.Minute, func(o trial.Observations) bool {
+		return o.Samples["processes_end"][0] == 55 && len(o.Series["processes"].X) >= 3
+	})
+	require.NoError(t, err)
+	assert.Equal(t, []float64{55}, seen.Samples["processes_end"])
+	assert.Equal(t, []float64{0, 1, 2}, seen.Series["processes"].X[:3])
 }

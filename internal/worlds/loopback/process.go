@@ -26,8 +26,9 @@ type Process struct {
 	exited     chan struct{} // closed when it has ended and all that it wrote is heard
 	complaints bytes.Buffer  // its standard error
 
-	mu sync.Mutex // guards in
-	in io.WriteCloser
+	in      io.WriteCloser
+	mu      sync.Mutex    // guards written
+	written chan struct{} // closed when the latest command has been written; nil before the first
 }
 
 // PID is the process's id, also once it has ended.
@@ -115,10 +116,19 @@ func listen(out io.Reader, ready chan<- Report, hear func(Report)) {
 // Tell sends the process a command. One that has ended does not hear it.
 func (p *Process) Tell(c Command) { p.tell(c) }
 
+// tell keeps the order of lines, but doesn't wait, because a stopped process lets its pipe fill up.
 func (p *Process) tell(line any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	_ = json.NewEncoder(p.in).Encode(line)
+	earlier, written := p.written, make(chan struct{})
+	p.written = written
+	go func() {
+		defer close(written)
+		if earlier != nil {
+			<-earlier
+		}
+		_ = json.NewEncoder(p.in).Encode(line)
+	}()
 }
 
 // Kill ends the process at once, and returns when it has.
