@@ -133,10 +133,11 @@ function legend() {
 // blame names the likely culprits and sums up who accused whom.
 function blame() {
   const names = (l) => l.length > 2 ? `${l.length} members` : l.join(" and ").replaceAll("member ", "");
+  const known = (l) => l.length > 1 ? l.filter((name) => name !== "somebody") : l; // An unknown accuser may be one of the others.
   $("blame").textContent = replay.blame.verdict;
   $("accusers").replaceChildren(...replay.blame.rows.map((r) => {
     const tr = document.createElement("tr");
-    for (const text of [names(r.accusers), names(r.accused), r.accusations, r.wrong]) tr.insertCell().textContent = text;
+    for (const text of [names(known(r.accusers)), names(r.accused), r.accusations, r.wrong]) tr.insertCell().textContent = text;
     return tr;
   }));
   $("accusers").parentElement.hidden = !replay.blame.rows.length;
