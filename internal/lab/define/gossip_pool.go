@@ -8,8 +8,8 @@ import (
 	"github.com/swimlab/swimlab/swim/live/profile"
 )
 
-// A --set key from Consul's gossip_wan section also selects the defaults of Consul's WAN pool. The memberlist preset
-// gets that pool's timers. Any other preset is replaced by the wan preset.
+// A --set key from Consul's gossip_wan section also selects the defaults of Consul's WAN pool. If any configuration
+// has the memberlist preset, all get that pool's timers. Otherwise, their preset is replaced by the wan preset.
 
 const wanPool = "gossip_wan."
 

@@ -46,8 +46,10 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 		{199, "at_most", "quantile(v, 0.99)", 999, Undecided},
 		{200, "at_most", "quantile(v, 0.99)", 999, Reproduced},
 		{20, "at_most", "quantile(v, 0.9)", 999, Reproduced},
-		{20, "at_most", "quantile(v, 0.99)", 0.5, NotReproduced},
-		{20, "at_least", "quantile(v, 0.99)", 0.5, Reproduced},
+		{20, "at_most", "quantile(v, 0.99)", 0.5, Undecided},
+		{20, "at_least", "quantile(v, 0.99)", 0.5, Undecided},
+		{199, "at_least", "quantile(v, 0.01)", -999, Undecided},
+		{200, "at_least", "quantile(v, 0.01)", -999, Reproduced},
 	} {
 		spec := define.ClaimSpec{Kind: c.kind, Measured: c.measured, Published: numbers(c.bound)}
 		got := judgedOn(t, rising(c.trials, c.trials), spec)
@@ -58,6 +60,13 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 5), "mean(v) > 99 and max(v) < 9").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 1), "max(v) < 0.5").Verdict)
 	assert.Contains(t, judgeCondition(t, rising(20, 3), "max(v) < 9").Doubt(), "the range of 3 runs")
+
+	assert.Equal(t, Undecided, judgeCondition(t, rising(10, 10), "quantile(v, 0.99) < 99").Verdict)
+	assert.Equal(t, Undecided, judgeCondition(t, rising(10, 10), "quantile(v, 0.01) > 99").Verdict)
+	assert.Equal(t, NotReproduced, judgeCondition(t, rising(10, 10), "mean(v) > 99 and quantile(v, 0.99) < 99").Verdict)
+	for _, bound := range []string{"quantile(v, 0.99) / 99", "quantile(v, 0.99) * 99"} {
+		assert.Equal(t, Undecided, judgedOn(t, rising(10, 10), define.ClaimSpec{Kind: "at_most", Measured: "mean(v)", Expect: bound}).Verdict, bound)
+	}
 
 	required := define.ClaimSpec{Kind: "at_most", Measured: "quantile(v, 0.99)", Published: numbers(9), Required: true}
 	assert.Equal(t, Reproduced, judgedOn(t, rising(3, 3), required).Verdict)

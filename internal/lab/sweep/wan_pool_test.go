@@ -53,12 +53,13 @@ func TestWANKeySelectsOnlyTheTimersOfTheMemberlistPreset(t *testing.T) {
 		},
 		{
 			library + "}\nsweep: {v: [{name: a}, {name: b, set: {system.preset: lan}}]}", key,
-			[]string{"memberlist 6s 6 3 1m0s", "lan 6s 4 3 30s"},
+			[]string{"memberlist 6s 6 3 1m0s", "lan 6s 6 3 1m0s"},
 		},
 		{design + "}", key + " preset=memberlist", []string{"memberlist 6s 6 3 1m0s"}},
-		{design + "}\nsweep: {preset: [lan, memberlist]}", key, []string{"wan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
+		{design + "}\nsweep: {preset: [lan, memberlist]}", key, []string{"lan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
+		{design + "}", "gossip_wan.beta=4", []string{"wan 5s 6 3 1m0s"}},
 		{design + ", gossip_nodes: 4}", key, []string{"wan 6s 6 3 1m0s"}},
-		{design + "}", key + " preset=lan,memberlist", []string{"lan 6s 4 3 30s", "memberlist 6s 6 3 1m0s"}},
+		{design + "}", key + " preset=lan,memberlist", []string{"lan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
 	} {
 		assert.Equal(t, c.want, describeWANPool(t, c.text, c.sets), "%s with %s", c.text, c.sets)
 	}

@@ -12,10 +12,11 @@ import (
 // A formula or label can have the original setup built in, as retransmit_limit(members, 4) and "Three slow" do. We can't
 // tell which ones do, so after --set or extends has changed the setup, all inherited ones get the same notice.
 
-// leavesSetupOf reports whether the plan runs a setup that a definition wasn't written for. Other seeds, another world,
-// fewer values on an axis, and new candidates don't count.
+// leavesSetupOf reports whether the plan runs a setup that a definition wasn't written for. Other seeds, another of its
+// worlds, fewer values on an axis, and new candidates don't count.
 func (r *drawer) leavesSetupOf(author *define.Definition) bool {
-	return slices.ContainsFunc(r.differencesFrom(author), func(c sweep.Difference) bool {
+	hasNewWorld := slices.ContainsFunc(r.Plan.Worlds(), func(world string) bool { return !slices.Contains(author.Worlds, world) })
+	return hasNewWorld || slices.ContainsFunc(r.differencesFrom(author), func(c sweep.Difference) bool {
 		if c.Key == "world" || c.Key == "run.seed_offset" {
 			return false
 		}
