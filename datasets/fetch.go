@@ -252,7 +252,7 @@ func (d *downloading) singly(ctx context.Context) error {
 
 // writeWhole writes a file that is either absent or whole, and makes its folder.
 func writeWhole(name string, data []byte) error {
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		return err
 	}
 	return atomicfile.Write(name, data)

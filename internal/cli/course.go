@@ -113,7 +113,7 @@ const useOwnDefinition = "To change other settings, write an experiment definiti
 
 // namesStage says whether an argument is meant for the course. A workspace's own folder of that name comes first.
 func (s *session) namesStage(name string) bool {
-	own, _ := fs.Glob(os.DirFS(s.root), course.Folder+"/*.yaml")
+	own, _ := fs.Glob(os.DirFS(s.root), course.Folder+"/[^.]*.yaml")
 	file, err := os.Stat(name)
 	return own == nil && (err != nil || file.IsDir()) && strings.HasPrefix(name+"/", "course/")
 }

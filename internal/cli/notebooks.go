@@ -36,7 +36,7 @@ printed, and images are written to a page in report/notebooks/. Use --write to s
 				return err
 			}
 			if len(args) == 0 {
-				names, _ := fs.Glob(os.DirFS(s.root), "notebooks/*.ipynb") // the pattern is valid
+				names, _ := fs.Glob(os.DirFS(s.root), "notebooks/[^.]*.ipynb") // the pattern is valid
 				for _, name := range names {
 					args = append(args, filepath.Join(s.root, name))
 				}
@@ -122,7 +122,7 @@ func (s *session) writeNotebookPage(path string, n *notebook.Notebook) (string, 
 		return "", err
 	}
 	file := filepath.Join(s.report, "notebooks", name+".html")
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 		return "", err
 	}
 	return file, atomicfile.Write(file, page)

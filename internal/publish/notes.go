@@ -105,12 +105,15 @@ func NotesWhere(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, keep func(*
 			}
 		}
 		for _, r := range p.Recordings() {
-			drawn[r.World] = append(drawn[r.World], p.Definition.Address())
+			drawn[r.World] = append(drawn[r.World], p.Definition.Argument())
 		}
 		if l.World != "" {
 			continue // With --world, the trials ran in that world and need no recording.
 		}
 		for _, world := range p.Unrecorded() {
+			if !l.LacksTrials(p, world) {
+				continue
+			}
 			notes = append(notes, fmt.Sprintf("not run: %s is not recorded in world %s; %s", p.Definition.Address(), world, p.HowToMeasure(world)))
 		}
 	}

@@ -114,7 +114,7 @@ func TestUsedFigurePastTheEndOfACurveGivesTheReason(t *testing.T) {
 	runAll(t, l, plan)
 	o, err := figures.Evaluator(l)(plan)
 	require.NoError(t, err)
-	p, err := publish(l, definitions, []*figures.Outcome{o})
+	p, err := publish(l, definitions, []*figures.Outcome{o}, nil)
 	require.NoError(t, err)
 
 	// An earlier release drew the figure, and a document uses it.

@@ -38,7 +38,7 @@ func (f Folder) Recall(name, stamp string) (data []byte, found bool) {
 
 // Remember writes a memo. It ignores errors, because the data can be computed again.
 func (f Folder) Remember(name, stamp string, data []byte) {
-	if file := filepath.Join(f.Dir, name); f.Program != "" && os.MkdirAll(filepath.Dir(file), 0o755) == nil {
+	if file := filepath.Join(f.Dir, name); f.Program != "" && os.MkdirAll(filepath.Dir(file), 0o777) == nil {
 		_ = atomicfile.Write(file, append(f.firstLine(stamp, data), data...))
 	}
 }

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 )
@@ -39,4 +41,30 @@ func (l *Runner) WatchWorldFiles(plans []*Plan) func() []string {
 		}
 		return notes
 	}
+}
+
+// isCachedOnly reports whether a configuration's results are measured trials that no recording holds.
+func (l *Runner) isCachedOnly(p *Plan, c Cell) bool {
+	if c.Source != Unrecorded {
+		return false
+	}
+	finished, _, _ := l.Store.Finished(c) // Loading the results reports any error.
+	return len(finished) >= p.Trials
+}
+
+// LacksTrials reports whether a plan has configurations in a world that are neither recorded nor cached.
+func (l *Runner) LacksTrials(p *Plan, world string) bool {
+	return slices.ContainsFunc(p.Cells, func(c Cell) bool { return c.Spec.World == world && c.Source == Unrecorded && !l.isCachedOnly(p, c) })
+}
+
+// WarnOfCachedOnly has a line for each published experiment whose measurements would be lost with the cache.
+func (l *Runner) WarnOfCachedOnly(published []*Plan) (warnings []string) {
+	for _, p := range published {
+		if slices.ContainsFunc(p.Cells, func(c Cell) bool { return l.isCachedOnly(p, c) }) {
+			d := cmp.Or(p.Definition.ControlOf(), p.Definition)
+			warnings = append(warnings, fmt.Sprintf("warning: the numbers of %s in paper/ come from measured trials that exist only in the cache, "+
+				"so nobody else can check them. To measure them anew and keep them, run `repro run %s --rerecord`.", d.Address(), d.Argument()))
+		}
+	}
+	return slices.Compact(warnings)
 }

@@ -114,10 +114,10 @@ func (m *loadMeter) endTrial() {
 
 // saveSums overwrites the file in place, because replacing it would wait for the disk. The sums never get shorter.
 func (m *loadMeter) saveSums() error {
-	if err := os.MkdirAll(filepath.Dir(m.sumsFile), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(m.sumsFile), 0o777); err != nil {
 		return err
 	}
-	f, err := os.OpenFile(m.sumsFile, os.O_WRONLY|os.O_CREATE, 0o644)
+	f, err := os.OpenFile(m.sumsFile, os.O_WRONLY|os.O_CREATE, 0o666)
 	if err != nil {
 		return err
 	}

@@ -28,13 +28,13 @@ var tryFlock = (*flock.Flock).TryLockContext
 // The lock is an flock, which is released even if the process is killed. On file systems without flock, such as Lustre
 // mounted with noflock, it is a directory next to the file instead.
 func Locked(ctx context.Context, file string, waits func(lock string), do func() error) error {
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 		return err
 	}
 	if about, err := os.Stat(file); err == nil && !about.Mode().IsRegular() { // opening a pipe takes for ever
 		return fmt.Errorf("%s: cannot be locked because it is not a regular file; remove it", file)
 	}
-	lock := flock.New(file)
+	lock := flock.New(file, flock.SetPermissions(0o666))
 	release := lock.Close
 	err := telling(waits, file, func() error {
 		_, err := tryFlock(lock, ctx, retryLock)
@@ -66,7 +66,7 @@ func telling(waits func(lock string), lock string, take func() error) error {
 // killed process leaves its directory behind, so an old one causes an error that asks the user to remove it.
 func lockByFolder(ctx context.Context, folder string) error {
 	for {
-		if err := os.Mkdir(folder, 0o755); !errors.Is(err, fs.ErrExist) {
+		if err := os.Mkdir(folder, 0o777); !errors.Is(err, fs.ErrExist) {
 			return err
 		}
 		if held, err := os.Stat(folder); err == nil && time.Since(held.ModTime()) > abandonedAfter {

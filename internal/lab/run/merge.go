@@ -26,7 +26,11 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 	var all Merged
 	for _, dir := range dirs {
 		found := 0
-		err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+		root := dir
+		if target, err := filepath.EvalSymlinks(dir); err == nil { // The walk follows no links, and reports any error.
+			root = target
+		}
+		err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() || !ofCell.MatchString(entry.Name()) {
 				return err
 			}

@@ -19,7 +19,7 @@ type Kept []map[string]any
 
 // Kept reads the first line of each file.
 func (s *Store) Kept() Kept {
-	files, _ := fs.Glob(os.DirFS(s.dir), "*/*.jsonl") // the pattern is a good one
+	files, _ := fs.Glob(os.DirFS(s.dir), "*/[^.]*.jsonl") // the pattern is a good one
 	all := make(Kept, len(files))
 	for i, name := range files {
 		all[i] = leaves(firstLine(filepath.Join(s.dir, name)))

@@ -152,12 +152,12 @@ func (s *Store) Append(ctx context.Context, c Cell, number int, seen trial.Obser
 	}
 	line := append(append(checksum([]byte(c.Key), payload), ' '), payload...)
 	path := s.path(c.Key)
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
 	defer s.sums.Delete(path)
 	return s.alone(ctx, func() error {
-		f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
+		f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o666)
 		if err != nil {
 			return err
 		}
@@ -243,7 +243,7 @@ func ReadText(path string) ([]byte, error) {
 // WriteFile replaces a file at once, and makes its folder: a reader sees the old bytes
 // or the new ones, and a crash leaves one of the two.
 func WriteFile(path string, data []byte) error {
-	err := os.MkdirAll(filepath.Dir(path), 0o755)
+	err := os.MkdirAll(filepath.Dir(path), 0o777)
 	if err == nil {
 		err = atomicfile.Write(path, data)
 	}

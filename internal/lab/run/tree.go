@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"os/exec"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/leftover"
 )
 
 // Commit is the git commit of the repository, with "+" behind it when files
@@ -60,7 +62,9 @@ func ReadTree(root string) Tree {
 		tree.Edited = "the tree, whose status Git cannot read,"
 	}
 	for line := range strings.Lines(string(status)) {
-		if name := strings.TrimSpace(line[2:]); line[0] != '?' || strings.HasSuffix(strings.Trim(name, `"`), ".go") {
+		name := strings.TrimSpace(line[2:])
+		isCode := strings.HasSuffix(strings.Trim(name, `"`), ".go") && !leftover.Is(name)
+		if line[0] != '?' || isCode {
 			tree.Edited = cmp.Or(tree.Edited, name)
 		}
 	}

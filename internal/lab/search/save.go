@@ -71,7 +71,7 @@ func flow(value any) string {
 // Save writes the definition and the diagram (unless it's nil) into dir, and returns their path without its extension.
 // It never overwrites a file: it takes the first name RULE-N whose files are missing or already have the same content.
 func (f *Finding) Save(dir string, svg []byte) (string, error) {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return "", err
 	}
 	definition := f.Definition()
@@ -93,7 +93,7 @@ func (f *Finding) Save(dir string, svg []byte) (string, error) {
 // SaveUnshrunk writes the definition into dir as RULE-unshrunk-N.yaml, without overwriting a file.
 // Call discard once the file is obsolete. It keeps a file that was there before, or that has been edited since.
 func (f *Finding) SaveUnshrunk(dir string) (name string, discard func(), err error) {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return "", func() {}, err
 	}
 	definition := f.Definition()
@@ -122,7 +122,7 @@ func createFile(name string, data []byte) error {
 	if hasContent(name, data) {
 		return nil
 	}
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return err
 	}

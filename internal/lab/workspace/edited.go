@@ -6,9 +6,12 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/swimlab/swimlab/internal/text/leftover"
 )
 
 // FindEdit detects a stale build. It returns a source file under root that was changed or added after the program
@@ -21,7 +24,7 @@ func (p *Program) FindEdit(root string) string {
 	for _, pattern := range p.patterns {
 		matches, _ := fs.Glob(os.DirFS(dir), pattern) // the compiler has checked it
 		inFolders, _ := fs.Glob(os.DirFS(dir), pattern+"/[^._]*.go")
-		for _, name := range append(matches, inFolders...) {
+		for _, name := range slices.DeleteFunc(append(matches, inFolders...), leftover.Is) {
 			if _, err := fs.Stat(p.Source, name); err != nil && !strings.HasSuffix(name, "_test.go") {
 				return path.Join(p.Folder, name)
 			}

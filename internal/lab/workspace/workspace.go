@@ -76,6 +76,6 @@ func isCheckout(dir string) bool {
 }
 
 func hasDefinitions(dir string) bool {
-	files, _ := fs.Glob(os.DirFS(dir), "experiments/*/*.yaml")
+	files, _ := fs.Glob(os.DirFS(dir), "experiments/*/[^.]*.yaml")
 	return len(files) > 0
 }

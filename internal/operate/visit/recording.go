@@ -25,7 +25,7 @@ import (
 // writable says whether files can be written to a folder, which it makes, so that a long
 // recording does not end with the error that they cannot.
 func writable(dir string) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
 	probe, err := os.MkdirTemp(dir, ".writable-")

@@ -42,7 +42,7 @@ func InstallAssets(ctx context.Context, from, dir string) error {
 	if err := checkScript(from, script); err != nil {
 		return err
 	}
-	if err = os.MkdirAll(dir, 0o755); err == nil {
+	if err = os.MkdirAll(dir, 0o777); err == nil {
 		err = atomicfile.Write(filepath.Join(dir, ScriptName), script)
 	}
 	if err != nil {

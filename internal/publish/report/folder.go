@@ -159,7 +159,7 @@ func ownFiles(place string) (names []string, listed bool) {
 // programs wait, if the file system has locks.
 func (f *folder) begin() (err error) {
 	_, absent := os.Stat(f.place)
-	if err := os.MkdirAll(f.place, 0o755); err != nil {
+	if err := os.MkdirAll(f.place, 0o777); err != nil {
 		return err
 	}
 	f.created, f.kept, f.lock = absent != nil, &sync.Map{}, flock.New(f.place, flock.SetFlag(os.O_RDONLY))
@@ -209,9 +209,9 @@ func (f folder) keepFiles(id string) error {
 func (f folder) write(files []file) error {
 	for _, one := range files {
 		name := filepath.Join(f.build, filepath.FromSlash(one.name))
-		err := os.MkdirAll(filepath.Dir(name), 0o755)
+		err := os.MkdirAll(filepath.Dir(name), 0o777)
 		if err == nil {
-			err = os.WriteFile(name, one.content, 0o644)
+			err = os.WriteFile(name, one.content, 0o666)
 		}
 		if err != nil {
 			return fmt.Errorf("report: cannot write %s: %w", one.name, cause(err))
@@ -281,7 +281,7 @@ func (f folder) recordList(names []string) error {
 }
 
 func (f folder) moveIn(name string) error {
-	if err := os.MkdirAll(filepath.Dir(f.path(name)), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(f.path(name)), 0o777); err != nil {
 		return err
 	}
 	return os.Rename(filepath.Join(f.build, filepath.FromSlash(name)), f.path(name))

@@ -47,7 +47,7 @@ func writeRedirects(dir string) error {
 		if hasFragment {
 			link += "#" + fragment
 		}
-		if err := os.WriteFile(filepath.Join(dir, file), fmt.Appendf(nil, redirectPage, link), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, file), fmt.Appendf(nil, redirectPage, link), 0o666); err != nil {
 			return err
 		}
 	}

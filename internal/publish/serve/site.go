@@ -50,7 +50,7 @@ func Replaceable(dir string) error {
 //	data.js                                         the simulator, what there is to choose from
 //	report/                                         with a simulator.js that draws figures, too
 func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(from, to string, over map[string][]byte) error) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
 	list, err := c.Catalogue()
@@ -59,7 +59,7 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 	}
 	script, err := simulatorScript(ctx, root, "", c.Cells, list)
 	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, "data.js"), script, 0o644)
+		err = os.WriteFile(filepath.Join(dir, "data.js"), script, 0o666)
 	}
 	if err != nil {
 		return err
@@ -89,14 +89,14 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 		}
 		if filepath.Base(name) == "noreport.html" {
 			over["index.html"] = []byte(text) // until there is a report
-		} else if err := os.WriteFile(filepath.Join(dir, filepath.Base(name)), []byte(text), 0o644); err != nil {
+		} else if err := os.WriteFile(filepath.Join(dir, filepath.Base(name)), []byte(text), 0o666); err != nil {
 			return err
 		}
 	}
 	for _, name := range []string{"style.css", "essay.css"} {
 		style, err := web.Render(name)
 		if err == nil {
-			err = os.WriteFile(filepath.Join(dir, name), style, 0o644)
+			err = os.WriteFile(filepath.Join(dir, name), style, 0o666)
 		}
 		if err != nil {
 			return err

@@ -16,7 +16,7 @@ import (
 // Write writes data to a temporary file beside name, and renames that. A file that exists keeps its permissions.
 func Write(name string, data []byte) error {
 	temporary := filepath.Join(filepath.Dir(name), ".new-"+rand.Text())
-	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return err
 	}

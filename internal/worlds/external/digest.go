@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/leftover"
 )
 
 // A shell script usually starts a program in another language. Other files beside it, such as logs, may change with each trial.
@@ -75,7 +77,7 @@ func hashMatching(h io.Writer, dir string, matches func(name string) bool) {
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || name == ".": // the program cannot read it either
-		case strings.HasPrefix(entry.Name(), "."):
+		case leftover.Is(name):
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
