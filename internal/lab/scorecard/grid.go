@@ -159,6 +159,13 @@ func (g Grid) HasLibrary(column int) bool {
 	return slices.ContainsFunc(g.Rows, func(r GridRow) bool { return r.Pairs[column].Library != "" })
 }
 
+// LibraryRows returns the rows that have any of the library's values.
+func (g Grid) LibraryRows() []GridRow {
+	return slices.DeleteFunc(slices.Clone(g.Rows), func(r GridRow) bool {
+		return !slices.ContainsFunc(r.Pairs, func(p Pair) bool { return p.Library != "" })
+	})
+}
+
 // add starts a new row rather than overwrite a value that has the same names.
 func (g *Grid) add(c cell) {
 	if !slices.Contains(g.Columns, c.column) {

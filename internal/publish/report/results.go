@@ -48,14 +48,9 @@ func isTable(l scorecard.Line) bool {
 	return strings.HasPrefix(define.ShortName(l.Item), "table") && l.Grids() != nil
 }
 
-// isCrowded reports whether a grid has too many numbers in a row to put the paper's, ours and the library's side by side.
+// isCrowded reports whether a grid has too many numbers in a row to put the paper's and ours side by side.
 func isCrowded(g scorecard.Grid) bool {
 	const mostColumns = 6
-	for i := range g.Columns {
-		if g.HasLibrary(i) {
-			return true
-		}
-	}
 	return len(g.Columns) > mostColumns
 }
 

@@ -50,8 +50,10 @@ type Site struct {
 	Pages []Page
 	// Literature is the whole page with the map of papers; empty if the report has none.
 	Literature string
-	// PaperPDF is swimlab's own paper, or nil. The report has its own copy, so that the link works wherever it is hosted.
-	PaperPDF []byte
+	// PaperPDF and WhitepaperPDF are swimlab's own, or nil. The report has copies, so that the links work wherever it is hosted.
+	PaperPDF, WhitepaperPDF []byte
+	// LeadPlot is the SVG of Lifeguard's Figure 2, with which the report of swimlab's own results opens. It may be nil.
+	LeadPlot []byte
 	// Provenance says how the report was made: profile, commit, command.
 	Provenance []provenance.Field
 	// Pending is saved with the report if some of its pages aren't drawn.

@@ -157,10 +157,15 @@ func TestTheChartCountsTheMatchesThatDecideTheOutcome(t *testing.T) {
 func TestFrontPageLinksToThePaperIfThereIsOne(t *testing.T) {
 	s := scored()
 	assert.NotContains(t, write(t, s)["index.html"], "paper.pdf")
-	s.PaperPDF = []byte("%PDF")
+	assert.NotContains(t, write(t, s)["index.html"], "lead.svg")
+	s.PaperPDF, s.WhitepaperPDF, s.LeadPlot = []byte("%PDF"), []byte("%PDF white"), []byte("<svg/>")
 	all := write(t, s)
 	assert.Contains(t, all["index.html"], `href="paper.pdf"`)
 	assert.Equal(t, "%PDF", all["paper.pdf"])
+	assert.Contains(t, all["index.html"], `href="whitepaper.pdf"`)
+	assert.Equal(t, "%PDF white", all["whitepaper.pdf"])
+	assert.Contains(t, all["index.html"], `src="assets/lead.svg"`)
+	assert.Equal(t, "<svg/>", all["assets/lead.svg"])
 }
 
 func TestScoredResultsComeBeforeFindingsAndFollowUps(t *testing.T) {
