@@ -67,6 +67,20 @@ func TestASetIsReplacedOnlyIfAsked(t *testing.T) {
 	assert.NotEqual(t, before, after)
 }
 
+func TestFilesOfEditorsAreIgnoredAndKept(t *testing.T) {
+	cache, lab := t.TempDir(), Dataset{Name: "lab", Title: "Our lab"}
+	_, err := NewStore(cache).Add(lab, pair(t, ms, ms, nil), false)
+	require.NoError(t, err)
+	for _, name := range []string{".DS_Store", "._matrix", "matrix~", "#matrix#"} {
+		file := write(t, cache, "lab/raw/"+name, "no matrix")
+		_, err = NewStore(cache).Open("lab")
+		require.NoError(t, err, name)
+		_, err = NewStore(cache).Add(lab, pair(t, 5*ms, ms, nil), true)
+		require.NoError(t, err, name)
+		assert.FileExists(t, file)
+	}
+}
+
 func TestAddRemovesOnlyWhatItWrote(t *testing.T) {
 	cache := t.TempDir()
 	s, lab := NewStore(cache), Dataset{Name: "lab", Title: "Our lab"}

@@ -47,7 +47,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) ([]table.Table, er
 		}
 	}
 	t.Title, t.Whole = subject+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
-	t.Notes = append(t.Notes, slices.Compact(notes)...)
+	t.Notes = append(t.Notes, slices.Compact(slices.Sorted(slices.Values(notes)))...)
 	if e.ran == 0 {
 		t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")
 	}

@@ -16,6 +16,20 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
+func TestSpotChecksOfSeveralExperimentsShareATable(t *testing.T) {
+	check := func(experiment string, here float64) recordingCheck {
+		seen := func(v float64) []trial.Observations {
+			return []trial.Observations{{Samples: map[string][]float64{"m": {v}}}}
+		}
+		return recordingCheck{experiment, []string{"m"}, nil, []run.Remeasured{{Name: "n=1", Measured: seen(here), Recorded: seen(1.5)}}}
+	}
+	compared, conclusion := tabulateRemeasured(check("dice/a", 1.5), check("dice/b", 9.5))
+	text, err := compared.Markdown()
+	require.NoError(t, err)
+	assert.Contains(t, text, "| m | b n=1 | 9.5 | 1.5 | ✗ NO |\n| m | a n=1 | 1.5 | 1.5 | yes |")
+	assert.Contains(t, conclusion, "1 of 2 values")
+}
+
 const recordedDice = `version: 1
 title: Dice on a table
 worlds: [table]

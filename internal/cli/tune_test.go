@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/tune"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
@@ -63,4 +64,11 @@ func TestTuneWarnsWhenIndirectProbesFinishTooLate(t *testing.T) {
 func TestTuneKeysItsTrialsByTheCodeThatALayerCalls(t *testing.T) {
 	s := &session{program: &workspace.Program{CalledCode: "edited"}}
 	assert.Equal(t, "edited", s.configureTuning().CalledCode)
+}
+
+func TestTuneAcceptsTheWANPresetAsASetting(t *testing.T) {
+	g := subject{preset: "lan", members: 5, loss: "0%"}
+	q, err := g.question(&session{overrides: []define.Override{define.WANPreset}}, time.Minute, "0%")
+	require.NoError(t, err)
+	assert.Equal(t, "wan", q.Spec.System["preset"])
 }

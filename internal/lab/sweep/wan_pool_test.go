@@ -58,6 +58,11 @@ func TestWANKeySelectsOnlyTheTimersOfTheMemberlistPreset(t *testing.T) {
 		{design + "}", key + " preset=memberlist", []string{"memberlist 6s 6 3 1m0s"}},
 		{design + "}\nsweep: {preset: [lan, memberlist]}", key, []string{"lan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
 		{design + "}", "gossip_wan.beta=4", []string{"wan 5s 6 3 1m0s"}},
+		{design + "}", key + " preset=paper,memberlist", []string{"paper 6s 6 0 0s", "memberlist 6s 6 3 1m0s"}},
+		{
+			library + "}\nsweep: {v: [{name: a}, {name: b, set: {system.preset: lan, system.protocol_period: 2s}}]}", "gossip_wan.retransmit_mult=5",
+			[]string{"memberlist 5s 6 3 1m0s", "lan 2s 6 3 1m0s"},
+		},
 		{design + ", gossip_nodes: 4}", key, []string{"wan 6s 6 3 1m0s"}},
 		{design + "}", key + " preset=lan,memberlist", []string{"lan 6s 6 3 1m0s", "memberlist 6s 6 3 1m0s"}},
 	} {

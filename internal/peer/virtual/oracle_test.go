@@ -150,6 +150,20 @@ func TestMembersMayLeaveAsTheWarmUpEnds(t *testing.T) {
 	assert.NoError(t, err)
 }
 
+// The member can't send its leave as many times as this multiplier asks for.
+func TestLeavingMemberStopsAfterSerfsTimeout(t *testing.T) {
+	spec := aCrash(1)
+	spec.System["retransmit_mult"] = 1000
+	spec.Faults = []any{map[string]any{"at": "20s", "leave": map[string]any{"members": 1}}}
+	spec.Measure = []string{"processes_end"}
+	for duration, running := range map[string]float64{"24s": 16, "26s": 15} {
+		spec.Run = map[string]any{"warmup": "10s", "duration": duration}
+		seen, err := virtual.Run(context.Background(), t, spec)
+		require.NoError(t, err)
+		assert.Equal(t, []float64{running}, seen.Samples["processes_end"], duration)
+	}
+}
+
 func TestAGoodbyeReachesEverybodyBeforeItsSenderStops(t *testing.T) {
 	spec := aCrash(1)
 	spec.Faults = []any{map[string]any{"at": "20s", "leave": map[string]any{"members": 1}}}

@@ -64,7 +64,8 @@ func rehearse(l *lab.Lab, p *run.Plan) (notes []string, err error) {
 		return nil, err
 	}
 	notes = Warnings(p)
-	if d := p.Definition; p.Profile.Binding() || p.Overridden || d.Base() != nil { // A plain smoke run is expected to leave things out.
+	isChanged := p.Overridden || p.Definition.Base() != nil
+	if p.Profile.Binding() || isChanged && !l.MeasuresAgain() { // A plain smoke run and a spot check are expected to leave things out.
 		for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
 			how := "left out"
 			if slices.ContainsFunc(o.Tables, func(t Drawing[table.Table]) bool { return t.Name == name }) {
