@@ -86,8 +86,9 @@
 // ci is a value's confidence interval for prose, as in "1.1% to 2.2%".
 #let ci(id, unit: "", digits: 3) = ("low", "high").map(of => nth(id, 1, of: of, digits: digits) + unit).join(" to ")
 
-// worst-errors is the range of the simulator's false positive counts, relative to those of real processes.
-#let worst-errors() = [from #v("agreement/overdue-probe.most-too-high") times too high to #v("agreement/message-cost.most-too-low") times too low]
+// worst-errors is the range of the simulator's false positive counts, relative to those of real processes. The largest
+// underestimate has no number, because its confidence interval includes 0.
+#let worst-errors() = [from #v("agreement/overdue-probe.most-too-high") times too high to several times too low]
 
 // The scorecard, by paper. Its sentences are computed, so they are true whatever the results are.
 #let card = json("scorecard.json")
@@ -350,7 +351,7 @@
 )
 
 // edition is the version of swimlab, and the date and commit of the results if the build could read them from Git.
-#let edition = [swimlab 0.3.0] + if "commit" in sys.inputs {
+#let edition = [swimlab 0.4.0] + if "commit" in sys.inputs {
   let (year, month, day) = sys.inputs.date.split("-").map(int)
   [, #datetime(year: year, month: month, day: day).display("[day padding:none] [month repr:long] [year]"), with the results of commit #text(size: 1.06em, raw(sys.inputs.commit))]
 }

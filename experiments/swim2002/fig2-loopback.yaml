@@ -25,11 +25,13 @@ measure: [sent_mean, sent_sd, received_mean]
 figures:
   - name: fig2-loopback
     title: Messages that a member sends per protocol period, on real processes and in the simulator
-    caption: Our lines are means over all members. Each published point is the mean of one member, with one standard deviation.
+    caption: >-
+      Our two lines coincide. They are means over all members, so their confidence intervals are too narrow to see. Each published
+      point is the mean of one member, and its bar shows how much the count varies from period to period.
     x: members
     y: [sent_mean]
     series: [world]
-    show: [interval, points]
+    show: [interval]
     x_axis: {label: Cluster size, unit: members, min: 0, max: 60}
     y_axis: {label: Messages sent per member, unit: per protocol period, min: 0, max: 4}
     published:

@@ -30,9 +30,10 @@ figures:
     x: members
     y: [first_detection]
     series: [world]
-    show: [interval, points]
+    show: [interval]
     x_axis: {label: Cluster size, unit: members, min: 4, max: 44}
     y_axis: {label: First detection, unit: protocol periods, min: 0, max: 5}
+    reference: [{label: "mean of the published crashes, 1.76", y: "1.757"}]
     published:
       - label: single crashes, published
         known: digitised

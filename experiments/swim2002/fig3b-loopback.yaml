@@ -30,9 +30,9 @@ figures:
     x: members
     y: [infection_median]
     series: [world]
-    show: [interval, points]
+    show: [interval]
     x_axis: {label: Cluster size, unit: members, min: 0, max: 60}
-    y_axis: {label: Time until half of the members know, unit: periods, min: 0, max: 3.6}
+    y_axis: {label: From first detection until half know, unit: periods, min: 0, max: 3.6}
     published:
       - label: single crashes, published
         known: digitised
@@ -40,7 +40,7 @@ figures:
         points: [[6, 1.03], [13, 1.27], [20, 3.02], [28, 3.03], [35, 1.97], [43, 2.49], [52, 1.51], [56, 2.26]]
 tables:
   - name: infection
-    title: "SWIM, Figure 3(b): periods until half of the members know of a crash"
+    title: "SWIM, Figure 3(b): periods from the first detection until half of the members know"
     rows: [world]
     columns:
       - {label: Mean over all sizes, value: mean(infection_median), digits: 2, interval: true}
@@ -76,3 +76,4 @@ claims:
     kind: relative
     tolerance: 25%
     unit: periods
+    finding: The simulator misses this value by as much (swim2002/fig3b), so its clock and network aren't the cause.

@@ -17,9 +17,9 @@ faults: [{at: 3.6s, join: {members: 16, every: 5.03s, via: random}}]
 run: {duration: 175s}
 sweep:
   variant:
-    - {name: basic, label: "SWIM:Basic", style: swim-basic, set: {system.dissemination: multicast, system.suspicion: false}}
-    - {name: infection, label: SWIM+Inf., style: swim-infection, set: {system.suspicion: false}}
-    - {name: suspicion, label: SWIM+Inf.+Susp., style: swim-infection-suspicion, set: {system.suspicion: true}}
+    - {name: basic, label: "Multicast, no suspicion", style: swim-basic, set: {system.dissemination: multicast, system.suspicion: false}}
+    - {name: infection, label: "Gossip, no suspicion", style: swim-infection, set: {system.suspicion: false}}
+    - {name: suspicion, label: Gossip and suspicion, style: swim-infection-suspicion, set: {system.suspicion: true}}
   world:
     - {name: simulation, label: simulator, style: simulation, set: {world: simulation, network.latency: {uniform: [200us, 800us]}}}
     - {name: loopback, label: real processes, style: loopback, set: {world: loopback}}
@@ -28,14 +28,15 @@ measure: [group_size, group_size_end]
 figures:
   - name: fig4-loopback
     title: Cluster size under 10% packet loss, on real processes and in the simulator
-    caption: 17 processes start, one every 5 s. Our lines are the mean length of the running processes' membership lists.
+    caption: >-
+      17 processes start, one every 5 s. Our lines are the mean length of the running processes' membership lists. The paper calls
+      the variants SWIM:Basic, SWIM+Inf., and SWIM+Inf.+Susp.
     kind: curve
     y: [group_size]
     series: [world]
     panels:
       by: variant
       titles: {basic: "Multicast, no suspicion", infection: "Gossip, no suspicion", suspicion: Gossip and suspicion}
-    band: [0.1, 0.9]
     events: [{label: processes join, key: faults.0}]
     x_axis: {label: Time, unit: s, min: 0, max: 175}
     y_axis: {label: Cluster size, unit: members, min: 0, max: 19.5}
@@ -71,8 +72,8 @@ tables:
     title: "SWIM, Figure 4: members left of 17, at 10% packet loss"
     rows: [variant]
     columns:
-      - {label: Real processes, value: 'mean(where(group_size_end, {world: loopback}))', digits: 1, interval: true}
-      - {label: Simulator, value: 'mean(where(group_size_end, {world: simulation}))', digits: 1, interval: true}
+      - {label: Real processes, value: 'mean(where(group_size_end, {world: loopback}))', digits: 1}
+      - {label: Simulator, value: 'mean(where(group_size_end, {world: simulation}))', digits: 1}
       - {label: Published, published: [[basic, 2], [infection, 4], [suspicion, 12]], known: read}
 values:
   - {id: real, value: 'mean(where(group_size_end, {world: loopback, variant: suspicion}))', digits: 1}
@@ -114,3 +115,4 @@ claims:
     kind: relative
     tolerance: 25%
     unit: members
+    finding: The simulator misses this value by as much (swim2002/fig4), so its clock and network aren't the cause.

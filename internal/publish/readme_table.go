@@ -16,7 +16,7 @@ func summary(card scorecard.Card) string {
 	if len(main.Counted()) == 0 {
 		return text + SummaryTable(main) + joinSentences(table.EscapeMarkdown(main.Legend()), rest)
 	}
-	text += readmeTable(main) + joinSentences(scorecard.MatchRule, table.EscapeMarkdown(main.ExplainFootnotes()), rest)
+	text += OverviewTable(main) + joinSentences(scorecard.MatchRule, table.EscapeMarkdown(main.FootnoteLegend()), rest)
 	for _, p := range main.Papers() {
 		if findings := p.BriefUncounted(); findings != "" {
 			text += "\n\n" + table.EscapeMarkdown(findings)
@@ -26,18 +26,6 @@ func summary(card scorecard.Card) string {
 }
 
 func escapeCell(text string) string { return strings.ReplaceAll(table.EscapeMarkdown(text), "|", `\|`) }
-
-// readmeTable is [OverviewTable] for a newcomer, without the library's values and the main misses.
-func readmeTable(card scorecard.Card) string {
-	var b strings.Builder
-	b.WriteString("| Finding and headline value | Holds? | Published | Ours | Numbers match? |\n|---|---|--:|--:|---|\n")
-	for _, l := range card.Counted().MainFirst() {
-		s := l.Summary
-		fmt.Fprintf(&b, "| %s <br>%s | %s | %s | %s | %s |\n", nameFinding(l), escapeCell(s.Metric),
-			l.FindingHolds().Word, escapeCell(s.Published), escapeCell(s.Ours), l.NumbersMatch().Word+l.Footnotes())
-	}
-	return b.String() + "\n"
-}
 
 // nameFinding returns a table cell with a finding, and the figure or table that shows it.
 func nameFinding(l scorecard.Line) string {
