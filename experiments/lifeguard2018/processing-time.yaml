@@ -17,6 +17,7 @@ method: |
   trials, and tried no other cost afterward. A count "without bursts" includes only the false positives that come from a healthy
   member's own timeout.
 system: {peer: {read_time: 80us}}
+sweep: {config: [swim, lifeguard]} # Both inherited variants, whose labels still apply
 figures:
   - name: fig2
     title: False positives by number of slow members, in the paper and in the library with and without processing time

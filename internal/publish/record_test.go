@@ -49,6 +49,7 @@ func recordedRepository(t *testing.T) (root string, w toy.Taped) {
 	root, w = toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
 	l, p := sideLab(t, root, w, recording)
 	require.NoError(t, l.Record(context.Background(), []*run.Plan{p}, &toy.Progress{}))
+	require.NoError(t, l.EndRecording([]*run.Plan{p}))
 	return root, w
 }
 

@@ -26,7 +26,7 @@ import (
 func ProgramOf(source fs.FS, module string) (string, error) {
 	h := sha256.New()
 	fmt.Fprintln(h, runtime.Version(), runtime.GOARCH, ModuleVersions(module))
-	embedded, imported := map[string]bool{}, map[string]bool{} // packages
+	embedded, imported := map[string]bool{module: true}, map[string]bool{} // packages; the root one has only source.go
 	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
