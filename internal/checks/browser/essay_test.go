@@ -230,7 +230,7 @@ func TestAPassingMessageDoesNotTakeAMembersClick(t *testing.T) {
 func (b *browser) followEssayLinks() {
 	b.openEssay("")
 	links := value[[]string](b, `[...new Set([...document.querySelectorAll(".further a, #next p a")].map(a => a.href))].sort()`)
-	assert.Len(b, links, 7+6+2, "lessons, notes, and the RFC with one of its sections")
+	assert.Len(b, links, 7+6+2+1, "lessons, notes, the RFC with one of its sections, and the verdict on the talk")
 	for _, link := range links {
 		b.do(chromedp.Navigate(link))
 		wanted := ".document h1"

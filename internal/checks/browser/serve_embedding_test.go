@@ -174,6 +174,7 @@ func TestThePageSaysOfWhichExperimentsThereIsNoReplay(t *testing.T) {
 	why := map[string]string{
 		"currey2019/free-coordinates": "the Membership page", "ledlie2007/detours": "nothing to replay",
 		"vivaldi2004/eigenvalues": "nothing to replay", "vivaldi2004/triangle-inequality": "nothing to replay", "vivaldi2004/king": "king1740",
+		"vivaldi2004/convergence-loopback": "the Membership page",
 	}
 	for i, id := range cannot {
 		reason, known := why[id]
