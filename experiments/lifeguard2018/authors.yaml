@@ -135,6 +135,16 @@ values:
   - id: times-published
     value: '100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim})) / 1.53'
     digits: 2
+  - id: share-with-few # We chose this split after seeing the results of lifeguard2018/authors.
+    value: >-
+      100 * mean(where(false_positives, {config: lifeguard, members: [1, 4, 8, 12, 16]}))
+      / mean(where(false_positives, {config: swim, members: [1, 4, 8, 12, 16]}))
+    digits: 2
+  - id: share-with-many
+    value: >-
+      100 * mean(where(false_positives, {config: lifeguard, members: [20, 24, 28, 32]}))
+      / mean(where(false_positives, {config: swim, members: [20, 24, 28, 32]}))
+    digits: 2
   - {id: times-at-healthy, value: 'mean(by(false_positives_at_healthy, "config")) / [0.3069, 0.0058]', digits: 1}
   - {id: times-own, value: 'mean(by(own_verdicts_at_healthy, "config")) / [0.3069, 0.0058]', digits: 2}
   - {id: own-at-slow, value: 'mean(by(own_verdicts_at_impaired, "config"))', digits: 2}

@@ -76,4 +76,4 @@ claims:
     kind: relative
     tolerance: 25%
     unit: periods
-    finding: The simulator misses this value by as much (swim2002/fig3b), so its clock and network aren't the cause.
+    finding: The simulator misses this value by as much (swim2002/fig3b), so real clocks and sockets don't change our result.

@@ -115,4 +115,4 @@ claims:
     kind: relative
     tolerance: 25%
     unit: members
-    finding: The simulator misses this value by as much (swim2002/fig4), so its clock and network aren't the cause.
+    finding: The simulator misses this value by as much (swim2002/fig4), so real clocks and sockets don't change our result.

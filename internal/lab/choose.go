@@ -93,7 +93,7 @@ func (l *Lab) choose(definitions []*define.Definition, name string) ([]*define.D
 	file := "experiments/" + name + ".yaml"
 	switch _, absent := os.Stat(file); {
 	case absent == nil:
-		return nil, fmt.Errorf("cannot find experiment %q because this directory is not a workspace, or --root names another one; "+
+		return nil, fmt.Errorf("cannot find experiment %q because this directory is not a workspace, or --root points elsewhere; "+
 			"create an empty repro.yaml here, or give the file name, %s", name, file)
 	case isYAML && !strings.Contains(unknown.Error(), "did you mean"):
 		return nil, fmt.Errorf("%s: no such file; give the path of an experiment definition, or a name from `repro list`", name)

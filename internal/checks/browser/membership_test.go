@@ -28,3 +28,11 @@ func TestAMemberIsMarkedOnlyWhileItIsStalled(t *testing.T) {
 	b.scrub("5")
 	b.until(marked + " === 0")
 }
+
+func TestUnknownAccuserIsNotCountedAsAMember(t *testing.T) {
+	b := newBrowser(t)
+	b.open("/membership?experiment=currey2019/attack&seed=2")
+	assert.True(t, value[bool](b, `live.ring.replay.blame.rows.some(r => r.accusers.length === 24 && r.accusers.includes("somebody"))`))
+	assert.Contains(t, b.text("#accusers"), "23 members")
+	assert.NotContains(t, b.text("#accusers"), "24 members")
+}
