@@ -71,7 +71,7 @@ func TestFilesOfEditorsAreIgnoredAndKept(t *testing.T) {
 	cache, lab := t.TempDir(), Dataset{Name: "lab", Title: "Our lab"}
 	_, err := NewStore(cache).Add(lab, pair(t, ms, ms, nil), false)
 	require.NoError(t, err)
-	for _, name := range []string{".DS_Store", "._matrix", "matrix~", "#matrix#"} {
+	for _, name := range []string{".DS_Store", "._matrix", "matrix~", "#matrix#", "Icon\r"} {
 		file := write(t, cache, "lab/raw/"+name, "no matrix")
 		_, err = NewStore(cache).Open("lab")
 		require.NoError(t, err, name)

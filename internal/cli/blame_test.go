@@ -27,7 +27,7 @@ func TestBlameReadsTruncatedLogsAndNamesSkippedFiles(t *testing.T) {
 		cmd.SetContext(t.Context())
 		skipped, err := readLogs(cmd, reader, input.Limits{}, []string{dir})
 		require.NoError(t, err)
-		assert.Regexp(t, `swp \(hidden\).*core \(not text\).*notes.md \(Markdown\)`, strings.Join(skipped, " "))
+		assert.Regexp(t, `swp \(hidden or a backup\).*core \(not text\).*notes.md \(Markdown\)`, strings.Join(skipped, " "))
 		assert.Len(t, skipped, 3)
 		_, err = reader.Report("web-2")
 		assert.NoError(t, err, "the log mentions web-2")

@@ -126,6 +126,9 @@ func (l *Lab) ofFile(definitions []*define.Definition, name string, file os.File
 	}
 	l.noteRead(name)
 	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), l.Root, l.Swimlab)
+	if err != nil && d == nil { // Its base may be in its own workspace, of which it is experiments/PAPER/NAME.yaml.
+		d, err = define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), filepath.Join(root, name, "..", "..", ".."), l.Root, l.Swimlab)
+	}
 	if err != nil && d != nil {
 		err = l.mistakes(d, err)
 	}

@@ -68,6 +68,12 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 		assert.Equal(t, Undecided, judgedOn(t, rising(10, 10), define.ClaimSpec{Kind: "at_most", Measured: "mean(v)", Expect: bound}).Verdict, bound)
 	}
 
+	for _, measured := range []string{"quantile(v, 0.1)", "quantile(v, 0.9)"} {
+		farOff := define.ClaimSpec{Kind: define.Agrees, Measured: measured, Published: numbers(9999), Repetitions: 20}
+		assert.Equal(t, NotReproduced, judgedOn(t, rising(20, 20), farOff).Verdict, measured)
+		assert.Equal(t, Undecided, judgedOn(t, rising(19, 19), farOff).Verdict, measured)
+	}
+
 	required := define.ClaimSpec{Kind: "at_most", Measured: "quantile(v, 0.99)", Published: numbers(9), Required: true}
 	assert.Equal(t, Reproduced, judgedOn(t, rising(3, 3), required).Verdict)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 )
@@ -26,14 +27,7 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 	var all Merged
 	for _, dir := range dirs {
 		found := 0
-		root := dir
-		if target, err := filepath.EvalSymlinks(dir); err == nil { // The walk follows no links, and reports any error.
-			root = target
-		}
-		err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
-			if err != nil || entry.IsDir() || !ofCell.MatchString(entry.Name()) {
-				return err
-			}
+		err := walkCellFiles(dir, map[string]bool{}, func(path string) error {
 			found++
 			return s.alone(ctx, func() error { return s.mergeFile(path, &all) })
 		})
@@ -45,6 +39,31 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 		}
 	}
 	return all, nil
+}
+
+// walkCellFiles visits the files of trials in and below dir. It follows links to directories that it hasn't seen.
+func walkCellFiles(dir string, seen map[string]bool, visit func(path string) error) error {
+	root, err := filepath.EvalSymlinks(dir)
+	if err != nil {
+		return err
+	}
+	return filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case seen[path]:
+			return fs.SkipDir
+		case entry.IsDir():
+			seen[path] = true
+		case ofCell.MatchString(entry.Name()):
+			return visit(path)
+		case entry.Type() == fs.ModeSymlink:
+			if target, err := os.Stat(path); err == nil && target.IsDir() {
+				return walkCellFiles(path, seen, visit)
+			}
+		}
+		return nil
+	})
 }
 
 func (s *Store) mergeFile(path string, all *Merged) error {

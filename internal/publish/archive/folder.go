@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/text/leftover"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
@@ -45,6 +46,9 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		case entry.known, file == ".gitignore", file == ".gitattributes": // repro init writes these
 		case isHidden(file):
 			w.leaveOut(entry, "hidden, and not tracked by Git")
+			continue
+		case leftover.Is(file):
+			w.leaveOut(entry, "left by an editor or macOS, and not tracked by Git")
 			continue
 		case linksToUnpacked(dir, file, files, tracked):
 			w.leaveOut(entry, "an untracked link to a file that is ignored or hidden")

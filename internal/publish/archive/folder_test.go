@@ -41,7 +41,7 @@ func folderAfter(t *testing.T, script string) (files []string, inventory string)
 }
 
 func TestUntrackedHiddenFilesAreLeftOutAndNamed(t *testing.T) {
-	const mine = ": > .gitignore; add .env paper/.env .aws/credentials paper/paper.tex report/index.html; "
+	const mine = ": > .gitignore; add .env paper/.env .aws/credentials paper/paper.tex paper/paper.tex~ report/index.html; "
 	for name, script := range map[string]string{"without Git": mine, "with Git": mine + "git init -q"} {
 		files, inventory := folderAfter(t, script)
 		assert.Equal(t, []string{".gitignore", "paper/paper.tex"}, files, name)

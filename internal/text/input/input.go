@@ -15,6 +15,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/leftover"
 )
 
 // Source says how input is read. Its zero value has no limits and no standard input.
@@ -126,7 +128,7 @@ func (w *walker) listFolder(folder string, add func(path) error) error {
 		case err != nil || name == root:
 			return err
 		case entry.IsDir() && hidden(entry.Name()):
-			w.skip(name, "hidden")
+			w.skip(name, "hidden or a backup")
 			return filepath.SkipDir
 		case entry.IsDir():
 			return nil
@@ -145,7 +147,7 @@ func (w *walker) listFolder(folder string, add func(path) error) error {
 func (w *walker) admit(fullName, entryName string, isRegular bool) bool {
 	switch {
 	case hidden(entryName):
-		w.skip(fullName, "hidden")
+		w.skip(fullName, "hidden or a backup")
 	case !isRegular:
 		w.skip(fullName, "not a regular file")
 	default:
@@ -160,10 +162,10 @@ func (w *walker) skip(name, reason string) {
 	}
 }
 
-// hidden recognises what systems put beside the user's files.
+// hidden recognises what systems and editors put beside the user's files.
 func hidden(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
-		if part == "__MACOSX" || part == "Thumbs.db" || strings.HasPrefix(part, ".") && part != "." && part != ".." {
+		if part == "__MACOSX" || part == "Thumbs.db" || leftover.Is(part) && strings.Trim(part, ".") != "" {
 			return true
 		}
 	}

@@ -66,6 +66,8 @@ func write(t *testing.T, name, content string) {
 func TestWalkEntersFoldersAndArchives(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "d/.hidden", "no")
+	write(t, "d/a.csv~", "no")
+	write(t, "d/#a.csv#", "no")
 	write(t, "d/a.xz", pack("xz", "one"))
 	write(t, "d/b.zip", pack("zip", pack("zst", "two")))
 	write(t, "d/e/c.tgz", pack("gz", pack("tar", "three")))

@@ -10,5 +10,6 @@ import (
 func Is(file string) bool {
 	name := path.Base(file)
 	isAutosave := strings.HasPrefix(name, "#") && strings.HasSuffix(name, "#")
-	return isAutosave || strings.HasPrefix(name, ".") || strings.HasSuffix(name, "~")
+	isFinderIcon := name == "Icon\r"
+	return isAutosave || isFinderIcon || strings.HasPrefix(name, ".") || strings.HasSuffix(name, "~")
 }

@@ -146,7 +146,8 @@ func GoProgram(module, pkg, path string, flags ...string) func(context.Context) 
 		}
 		if _, absent := os.Stat(module); absent != nil {
 			err = errors.New("this world is built from source, so it needs Go and a checkout of swimlab; " +
-				"give the definition's file and the checkout, as in `repro run experiments/PAPER/NAME.yaml --rerecord --root CHECKOUT`")
+				"keep your flags, give the definition's file instead of its name, and add --root CHECKOUT " +
+				"(to record: `repro run experiments/PAPER/NAME.yaml --rerecord --root CHECKOUT`)")
 			return path, err
 		}
 		cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-o", path}, flags, []string{pkg})...)
