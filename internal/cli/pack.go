@@ -36,7 +36,7 @@ any dataset that has no stated license, which you can give with "repro datasets 
 
 The archive has every file that Git tracks. It also has all untracked files, except for:
   - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)
-  - hidden files other than .gitignore and .gitattributes
+  - hidden files other than .gitignore and .gitattributes, and editor backups such as paper.tex~
   - bin/, site/, and zip files in the top-level directory
   - earlier archives, even if they are extracted
   - in a swimlab checkout, non-Go files outside experiments/ and paper/

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 )
 
 // Merged counts the trials that [Store.Merge] found.
@@ -27,7 +28,7 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 	var all Merged
 	for _, dir := range dirs {
 		found := 0
-		err := walkCellFiles(dir, map[string]bool{}, func(path string) error {
+		err := walkCellFiles(dir, nil, func(path string) error {
 			found++
 			return s.alone(ctx, func() error { return s.mergeFile(path, &all) })
 		})
@@ -41,29 +42,26 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 	return all, nil
 }
 
-// walkCellFiles visits the files of trials in and below dir. It follows links to directories that it hasn't seen.
-func walkCellFiles(dir string, seen map[string]bool, visit func(path string) error) error {
-	root, err := filepath.EvalSymlinks(dir)
-	if err != nil {
-		return err
-	}
-	return filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case seen[path]:
-			return fs.SkipDir
-		case entry.IsDir():
-			seen[path] = true
-		case ofCell.MatchString(entry.Name()):
-			return visit(path)
-		case entry.Type() == fs.ModeSymlink:
-			if target, err := os.Stat(path); err == nil && target.IsDir() {
-				return walkCellFiles(path, seen, visit)
-			}
-		}
+// walkCellFiles visits the files of trials at and below path, and follows links. above holds the enclosing directories.
+func walkCellFiles(path string, above []fs.FileInfo, visit func(path string) error) error {
+	info, err := os.Stat(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && above != nil: // An editor's lock file is a broken link.
 		return nil
-	})
+	case err != nil:
+		return err
+	case ofCell.MatchString(info.Name()):
+		return visit(path)
+	case !info.IsDir(), slices.ContainsFunc(above, func(other fs.FileInfo) bool { return os.SameFile(info, other) }):
+		return nil
+	}
+	entries, err := os.ReadDir(path)
+	for _, entry := range entries {
+		if err := walkCellFiles(filepath.Join(path, entry.Name()), append(above, info), visit); err != nil {
+			return err
+		}
+	}
+	return err
 }
 
 func (s *Store) mergeFile(path string, all *Merged) error {
