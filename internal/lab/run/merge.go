@@ -46,12 +46,12 @@ func (s *Store) Merge(ctx context.Context, dirs ...string) (Merged, error) {
 func walkCellFiles(path string, above []fs.FileInfo, visit func(path string) error) error {
 	info, err := os.Stat(path)
 	switch {
+	case ofCell.MatchString(filepath.Base(path)): // If this is a broken link, visit reports the missing trials.
+		return visit(path)
 	case errors.Is(err, fs.ErrNotExist) && above != nil: // An editor's lock file is a broken link.
 		return nil
 	case err != nil:
 		return err
-	case ofCell.MatchString(info.Name()):
-		return visit(path)
 	case !info.IsDir(), slices.ContainsFunc(above, func(other fs.FileInfo) bool { return os.SameFile(info, other) }):
 		return nil
 	}
