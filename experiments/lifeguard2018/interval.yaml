@@ -22,9 +22,9 @@ method: |
   await_fallback off. To compare, run interval@3 and tuning@3, which have both keep_pace and await_fallback off.
 
   A quarter of SWIM's false positives come from D = 512 ms with I = 1 ms. A probe's outcome then depends on whether the member
-  can write its TCP ping within that millisecond, and so on the assumed latency and CPU costs. lifeguard2018/authors has no
-  false positives there, because its computation takes no virtual time. Both experiments give their counts for each D as
-  swim-by-block.
+  can write its TCP ping within that millisecond, and so on the assumed latency and CPU costs. lifeguard2018/authors, in
+  which computation is free, has no false positives there. Neither has lifeguard2018/processing-time, in which only reading
+  takes time. All three experiments give their counts for each D as swim-by-block.
 worlds: [simulation]
 system:
   protocol: swim

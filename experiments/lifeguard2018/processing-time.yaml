@@ -33,8 +33,8 @@ figures:
     x_axis: {label: Slow members, min: 0, max: 34}
     y_axis: {label: False positives, unit: per trial, scale: log, min: 0.003}
     quoted:
-      - {label: "SWIM, no processing time", claim: lifeguard2018/authors.by-members-swim, style: swim}
-      - {label: "Lifeguard, no processing time", claim: lifeguard2018/authors.by-members-lifeguard, style: lifeguard}
+      - {label: "SWIM, 0 µs per packet", claim: lifeguard2018/authors.by-members-swim, style: swim}
+      - {label: "Lifeguard, 0 µs per packet", claim: lifeguard2018/authors.by-members-lifeguard, style: lifeguard}
     published:
       - {label: "SWIM, published", known: digitised, source: figure 2, style: swim,
          points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
