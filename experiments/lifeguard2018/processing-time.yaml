@@ -40,6 +40,22 @@ figures:
          points: [[1, 1.94], [4, 12.3], [8, 23.5], [12, 48.3], [16, 71.7], [20, 95.2], [24, 124.0], [28, 161.0], [32, 171.0]]}
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard,
          points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
+  - name: share # We added this figure after seeing the results.
+    title: Lifeguard's false positives as a percentage of SWIM's, in the paper, three runs of the library, and the simulator
+    caption: >-
+      The main run is lifeguard2018/authors. The earlier run is lifeguard2018/library, which has one repetition and more metadata.
+      The run with 80 µs per packet is post hoc. The paper gives no confidence interval.
+    kind: dots
+    y:
+      - label: memberlist, 80 µs
+        value: '100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim}))'
+    series: []
+    y_axis: {label: False positives with Lifeguard, unit: "% of SWIM's", min: 0.5}
+    published: [{label: Published, known: read, source: table IV, points: 1.53}]
+    quoted:
+      - {label: "memberlist, main run", claim: lifeguard2018/authors.headline}
+      - {label: "memberlist, earlier run", claim: lifeguard2018/library.share}
+      - {label: Calibrated model, claim: lifeguard2018/interval.fp-lifeguard}
 tables:
   - name: table4
     title: False positives per trial, means over all configurations
