@@ -67,3 +67,29 @@ func TestSummaryCountsOnlyKnownAccusers(t *testing.T) {
 func TestSummaryTellsTheFalsePositiveThatSpreadFurthest(t *testing.T) {
 	assert.Regexp(t, `\b100 members`, callOnBuiltIns(t, t.TempDir(), exitOK, "trace", "lifeguard2018/bursts", "--summary"))
 }
+
+// The firewall isolates member 1, which declares everyone dead. Member 0 later crashes, and the other six notice.
+func TestSummarySeparatesAFalsePositiveFromALaterCrash(t *testing.T) {
+	args := []string{"trace", "incidents/firewall", "--set", "firewall=nothing", "--summary"}
+	assert.Contains(t, callOnBuiltIns(t, t.TempDir(), exitOK, args...), "member 1 is the only one to mark it dead")
+	assert.Contains(t, callOnBuiltIns(t, t.TempDir(), exitOK, append(args, "--member", "0")...),
+		"Only 1 of the 7 members marked it dead while it was healthy. Injected faults: member 0 crashes at 120.000 s.")
+}
+
+func TestSummaryWithoutAFalsePositiveIsAboutTheCulprit(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "x.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(`title: A slow member and an unrelated crash
+system: {protocol: swim, preset: lan, members: 16}
+run: {duration: 200s}
+faults:
+  - {at: 10s, slow: {members: 1, blocked: 2500ms, normal: 1s, for: 180s}}
+  - {at: 100s, crash: {members: 1}}
+measure: [false_positives]
+trials: 1
+`), 0o644))
+	out := callOnBuiltIns(t, dir, exitOK, "trace", file, "--summary")
+	assert.Contains(t, out, "Member 0 is the likely culprit")
+	assert.Contains(t, out, "1. A probe of member 0 ")
+	assert.Contains(t, out, "more incidents involve member 0")
+}

@@ -265,7 +265,7 @@ func (r Report) Table() table.Table {
 	}
 	t.Notes = []string{"An accusation is one member suspecting another. wrong: the suspect kept running, or came back without a restart. refuted in time: no member was seen to declare it dead."}
 	if r.known {
-		t.Notes = []string{"An accusation is one member suspecting another. wrong: the suspect was running. refuted in time: the accuser cleared the suspicion instead of declaring it dead."}
+		t.Notes = []string{"An accusation is one member suspecting another, and counts only if the accuser's own probe failed or its own timeout expired. wrong: the suspect was running. refuted in time: the accuser cleared the suspicion instead of declaring it dead."}
 	}
 	return t
 }

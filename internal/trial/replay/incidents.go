@@ -65,6 +65,7 @@ type incident struct {
 	cleared     roll
 	declared    *declaration // the first; nil if there is none
 	convinced   roll         // those who consider it faulty
+	mistaken    roll         // those who marked it dead while it was healthy
 	returned    roll         // those who list it again, with a higher incarnation
 	excluded    time.Duration
 }
@@ -229,6 +230,9 @@ func (t *Incidents) conclusion(e *scenario.Event) {
 			}
 		}
 		a.convinced.sign(by, e.At)
+		if e.SubjectHealthy {
+			a.mistaken.sign(by, e.At)
+		}
 	case scenario.Joined:
 		a.returned.sign(by, e.At)
 	}
