@@ -91,5 +91,5 @@ trials: 1
 	out := callOnBuiltIns(t, dir, exitOK, "trace", file, "--summary")
 	assert.Contains(t, out, "Member 0 is the likely culprit")
 	assert.Contains(t, out, "1. A probe of member 0 ")
-	assert.Contains(t, out, "more incidents involve member 0")
+	assert.Contains(t, out, "To see them all, use --member 0.")
 }
