@@ -1453,7 +1453,7 @@
   "all.trials_on_datasets": (measured: "2322", low: "", high: "", bounds: "", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "all.trials_read": (measured: "230566", low: "", high: "", bounds: "", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "all.swim2002_recomputed_percent": (measured: "92.51", low: "", high: "", bounds: "", published: "", unit: "%", known: "", verdict: "", statement: "", location: "", reason: ""),
-  "all.lifeguard2018_recomputed_percent": (measured: "0.53", low: "", high: "", bounds: "", published: "", unit: "%", known: "", verdict: "", statement: "", location: "", reason: ""),
+  "all.lifeguard2018_recomputed_percent": (measured: "0.50", low: "", high: "", bounds: "", published: "", unit: "%", known: "", verdict: "", statement: "", location: "", reason: ""),
   "all.vivaldi2004_recomputed_percent": (measured: "66.20", low: "", high: "", bounds: "", published: "", unit: "%", known: "", verdict: "", statement: "", location: "", reason: ""),
   "all.rapid2018_recomputed_percent": (measured: "73.53", low: "", high: "", bounds: "", published: "", unit: "%", known: "", verdict: "", statement: "", location: "", reason: ""),
   "all.agreement_claims": (measured: "84", low: "", high: "", bounds: "", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),

@@ -430,7 +430,7 @@ scorecard:
         - {ours: fpm-count-lifeguard, theirs: healthy-count-lifeguard}
         - {ours: fp-lifeguard, theirs: headline}
         - {ours: fpm-lifeguard, theirs: protects-healthy}
-      note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration, and doubled its counts to match the paper's ten repetitions.
+      note: We ran unmodified v0.1.0 five times per configuration, in virtual time and without calibration, and doubled its counts to match the paper's ten repetitions. The close match of Lifeguard's percentage is partly luck, because it rises when reading a packet takes time (lifeguard2018/processing-time).
     setup: fitted
     note: We use the paper's design. We had seen this table when we chose the model of a slow member. Without bursts, our counts for healthy members are much closer to the paper's (post hoc, and not scored), but the Buddy System still helps far less than published. We don't know why the authors' sweep had far fewer bursts, if any.
   - item: Table VI

@@ -253,3 +253,15 @@ controls:
     sweep: {faults.0.slow.members: [8, 16], faults.0.slow.blocked: [16384ms, 32768ms], faults.0.slow.normal: [4ms, 64ms, 256ms]}
     trials: 5
     fails: [prevents]
+scorecard:
+  - item: Table IV with processing time
+    repeats: Table IV
+    shows: Lifeguard still prevents most false positives in a post hoc run in which reading a packet takes time
+    effect: [prevents]
+    plot: share
+    quantities:
+      - {name: "False positives relative to SWIM in memberlist v0.1.0, with 80 µs per packet", claim: headline, unit: "%", digits: 2, headline: true}
+      - {name: "SWIM's false positives per trial", claim: swim-count, unit: "1", digits: 1}
+      - {name: "Lifeguard's false positives per trial", claim: lifeguard-count, unit: "1", digits: 2}
+    setup: changed
+    note: We repeated lifeguard2018/authors with 80 µs to read each packet. Pilots had shown that this cost brings SWIM's count close to the paper's, so that match isn't independent confirmation.
