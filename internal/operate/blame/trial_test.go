@@ -113,3 +113,32 @@ func TestSummaryShowsARestartedMemberThatWasDeclaredDead(t *testing.T) {
 		assert.Equal(t, isRunning, strings.Contains(out.String(), "By then, it was running again."), out.String())
 	}
 }
+
+func TestEachSuspicionIsInOneRow(t *testing.T) {
+	blocked := map[string]any{"at": "60s", "rule": map[string]any{"from": map[string]any{"members": 1}, "both_ways": true, "block": "everything"}}
+	split := func(lasts string) any {
+		return map[string]any{"at": "60s", "partition": map[string]any{"members": 3, "for": lasts}}
+	}
+	crash := func(at string) any { return map[string]any{"at": at, "crash": map[string]any{"members": 1}} }
+	for i, faults := range [][]any{{blocked, crash("120s")}, {blocked, crash("65s")}, {split("40s"), crash("80s")}, {split("200s"), crash("120s")}, {split("30s")}} {
+		for seed := range uint64(40) {
+			s, err := worlds.NewSimulation(nil).Session(trial.Spec{
+				Experiment: "blame", World: "simulation", Seed: seed + 1,
+				System:  map[string]any{"protocol": "swim", "preset": "deployed", "members": 8},
+				Network: map[string]any{"latency": "300us"}, Run: map[string]any{"duration": "300s"}, Faults: faults,
+			})
+			require.NoError(t, err)
+			followed := blame.Watch(s.Log)
+			_, err = s.Run(t.Context())
+			require.NoError(t, err)
+			r, inRows := followed.Report(), 0
+			for _, row := range r.Rows {
+				inRows += row.Accusations
+			}
+			assert.Equal(t, blame.CountAccusations(followed), inRows, "faults %d, seed %d", i, seed+1)
+			if i == 0 {
+				assert.NotContains(t, r.Verdict, "Not enough evidence", "seed %d", seed+1)
+			}
+		}
+	}
+}

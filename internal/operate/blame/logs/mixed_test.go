@@ -23,7 +23,7 @@ func TestAFileOfSeveralMembersIsNobodysLog(t *testing.T) {
 		"it suspects its own name":    {"Node name: 'ada'\n" + log(t, "09:14:02 suspect ada"), "line 2 suspects ada, the member that seems to have written the log"},
 		"it has two names":            {strings.ReplaceAll(own, "NAME", "ada") + strings.ReplaceAll(own, "NAME", "bert"), "line 2 is by bert, and others by ada"},
 		"servers and clients":         {consul("server", suspect) + later("14:", "15:", consul("client", suspect)) + later("14:", "16:", consul("server", suspect)), "line 3 follows alternating server and client lines"},
-		"two probe at once":           {log(t, "09:14:02 suspect app-17,09:14:02 suspect db-02"), "line 2 suspects db-02 only 0s after app-17, but an agent probes one member per second"},
+		"two probe at once":           {log(t, "09:14:02 suspect app-17,09:14:02 suspect db-02"), "line 2 suspects db-02 only 0s after app-17, but by default an agent probes one member per second (if yours probes faster, give its name with --name)"},
 		"one behind the other":        {log(t, "09:14:02 fail app-17,09:20:00 join app-17") + log(t, "09:14:03 fail app-17"), "line 3 marks app-17 dead again"},
 		"sorted by time":              {log(t, "09:14:02 suspect ada,09:14:05 fail ada,09:14:05 fail ada,09:14:07 join ada,09:14:07 join ada,09:15:02 suspect ada,09:15:05 fail ada,09:15:05 fail ada,09:16:02 suspect ada"), "line 8 is duplicated"},
 		"two list the same as failed": {log(t, "09:14:02 fail app-17,09:14:03 fail app-17"), "line 2 marks app-17 dead again"},
