@@ -28,7 +28,7 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 		want           Verdict
 	}{
 		{3, "at_most", "quantile(v, 0.99)", 9, Undecided},
-		{3, "at_most", "quantile(v, 0.99)", 0.5, Undecided},
+		{3, "at_most", "quantile(v, 0.99)", 0.5, NotReproduced},
 		{3, "at_most", "median(v)", 9, Undecided},
 		{9, "at_most", "max(v)", 99, Undecided},
 		{10, "at_most", "max(v)", 99, Reproduced},
@@ -46,7 +46,7 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 		{199, "at_most", "quantile(v, 0.99)", 999, Undecided},
 		{200, "at_most", "quantile(v, 0.99)", 999, Reproduced},
 		{20, "at_most", "quantile(v, 0.9)", 999, Reproduced},
-		{20, "at_most", "quantile(v, 0.99)", 0.5, Undecided},
+		{20, "at_most", "quantile(v, 0.99)", 0.5, NotReproduced},
 		{20, "at_least", "quantile(v, 0.99)", 0.5, Undecided},
 		{199, "at_least", "quantile(v, 0.01)", -999, Undecided},
 		{200, "at_least", "quantile(v, 0.01)", -999, Reproduced},
@@ -62,7 +62,7 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 	assert.Contains(t, judgeCondition(t, rising(20, 3), "max(v) < 9").Doubt(), "the range of 3 runs")
 
 	assert.Equal(t, Undecided, judgeCondition(t, rising(10, 10), "quantile(v, 0.99) < 99").Verdict)
-	assert.Equal(t, Undecided, judgeCondition(t, rising(10, 10), "quantile(v, 0.01) > 99").Verdict)
+	assert.Equal(t, NotReproduced, judgeCondition(t, rising(10, 10), "quantile(v, 0.01) > 99").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(10, 10), "mean(v) > 99 and quantile(v, 0.99) < 99").Verdict)
 	for _, bound := range []string{"quantile(v, 0.99) / 99", "quantile(v, 0.99) * 99"} {
 		assert.Equal(t, Undecided, judgedOn(t, rising(10, 10), define.ClaimSpec{Kind: "at_most", Measured: "mean(v)", Expect: bound}).Verdict, bound)
