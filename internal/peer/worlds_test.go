@@ -72,3 +72,10 @@ func TestAProcessThatWasBlockedAccusesAHealthyOne(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyProcessesTakeTheCompressionKey(t *testing.T) {
+	root, spec := repositoryRoot(t), threeMembers(worlds.Memberlist2017)
+	spec.System["peer"], spec.Run = map[string]any{"compression": false}, map[string]any{"duration": "40s"}
+	require.NoError(t, worlds.Memberlist2017.ProcessesIn(root).Check(spec))
+	assert.ErrorContains(t, worlds.Memberlist2017.In(root).Check(spec), "system.peer.compression")
+}
