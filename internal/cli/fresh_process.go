@@ -19,6 +19,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // repeatCommand is the hidden command by which a user's program has a second process of itself repeat trials.
@@ -38,7 +39,7 @@ func (s *session) runInFreshProcess(ctx context.Context, specs []trial.Spec, wor
 
 // askFreshProcess gets its answer in a file, because the user's code may print.
 func askFreshProcess(ctx context.Context, code string, specs []trial.Spec, workers int) ([]trial.Observations, error) {
-	self, err := os.Executable()
+	self, err := process.Self()
 	if err != nil {
 		return nil, err
 	}

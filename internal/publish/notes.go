@@ -105,7 +105,9 @@ func NotesWhere(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, keep func(*
 			}
 		}
 		for _, r := range p.Recordings() {
-			drawn[r.World] = append(drawn[r.World], p.Definition.Argument())
+			if !l.HasRecorded {
+				drawn[r.World] = append(drawn[r.World], p.Definition.Argument())
+			}
 		}
 		if l.World != "" {
 			continue // With --world, the trials ran in that world and need no recording.

@@ -3,6 +3,7 @@ package worlds
 import (
 	"context"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -42,12 +43,14 @@ func MemberlistMeasures() []trial.Measure {
 
 // In is the library's world in the repository at root.
 func (l Library) In(root string) trial.World {
+	digest := digestPeer(root)
 	return &external.World{
-		Called:   l.World,
-		Runs:     "hashicorp/memberlist " + l.Version + ", unmodified, in virtual time",
-		Observes: map[string][]trial.Measure{"swim": MemberlistMeasures()},
-		Digest:   digestPeer(root),
-		Program:  l.program(root, "./memberlist", l.World),
+		Called:     l.World,
+		Runs:       "hashicorp/memberlist " + l.Version + ", unmodified, in virtual time",
+		Observes:   map[string][]trial.Measure{"swim": MemberlistMeasures()},
+		Digest:     digest,
+		Program:    l.program(root, "./memberlist", l.World, digest),
+		IsRealTime: func(spec trial.Spec) bool { return spec.Given("system.peer.real_time") == true },
 	}
 }
 
@@ -63,17 +66,29 @@ func ProcessMeasures() []trial.Measure {
 // ProcessesIn is that world in the repository at root. The processes mostly sleep, so trials may
 // run side by side.
 func (l Library) ProcessesIn(root string) trial.World {
+	digest := digestPeer(root)
 	return &external.World{
-		Called:   l.ProcessWorld(),
-		Runs:     "hashicorp/memberlist " + l.Version + ", unmodified, a process for each member, on loopback",
-		Observes: map[string][]trial.Measure{"swim": ProcessMeasures()},
-		Digest:   digestPeer(root),
-		Program:  l.program(root, "./processes", l.ProcessWorld()),
+		Called:     l.ProcessWorld(),
+		Runs:       "hashicorp/memberlist " + l.Version + ", unmodified, a process for each member, on loopback",
+		Observes:   map[string][]trial.Measure{"swim": ProcessMeasures()},
+		Digest:     digest,
+		Program:    l.program(root, "./processes", l.ProcessWorld(), digest),
+		IsRealTime: always,
 	}
 }
 
-func (l Library) program(root, pkg, name string) func(context.Context) (string, error) {
-	return external.GoProgram(filepath.Join(root, "internal", "peer"), pkg, filepath.Join(root, ".repro", "bin", name), "-modfile="+l.ModFile)
+func always(trial.Spec) bool { return true }
+
+// program builds a world's program in a directory that is named after its source, so that a run of other source can't
+// replace it during a recording.
+func (l Library) program(root, pkg, name string, digest func() string) func(context.Context) (string, error) {
+	if runtime.GOOS == "windows" {
+		name += ".exe"
+	}
+	build := sync.OnceValue(func() func(context.Context) (string, error) {
+		return external.GoProgram(filepath.Join(root, "internal", "peer"), pkg, filepath.Join(root, ".repro", "bin", digest(), name), "-modfile="+l.ModFile)
+	})
+	return func(ctx context.Context) (string, error) { return build()(ctx) }
 }
 
 // digestPeer identifies the source of the programs in internal/peer. They are built from the checkout, including its

@@ -21,12 +21,14 @@ func MixedMeasures() []trial.Measure {
 
 // mixedIn is that world in the repository at root. The processes mostly sleep, so trials may run side by side.
 func mixedIn(root string) trial.World {
+	digest := digestPeer(root)
 	return &external.World{
-		Called:   MixedWorld,
-		Runs:     "hashicorp/memberlist " + Memberlist.Version + ", unmodified, and swim/live, a process for each member, on loopback",
-		Observes: map[string][]trial.Measure{"swim": MixedMeasures()},
-		Members:  "github.com/swimlab/swimlab/swim/live",
-		Digest:   digestPeer(root),
-		Program:  Memberlist.program(root, "./mixed", MixedWorld),
+		Called:     MixedWorld,
+		Runs:       "hashicorp/memberlist " + Memberlist.Version + ", unmodified, and swim/live, a process for each member, on loopback",
+		Observes:   map[string][]trial.Measure{"swim": MixedMeasures()},
+		Members:    "github.com/swimlab/swimlab/swim/live",
+		Digest:     digest,
+		IsRealTime: always,
+		Program:    Memberlist.program(root, "./mixed", MixedWorld, digest),
 	}
 }

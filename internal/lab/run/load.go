@@ -35,6 +35,9 @@ func (l Load) describe() (clauses string) {
 	return clauses
 }
 
+// statFile is where Linux counts the time of its cores.
+const statFile = "/proc/stat"
+
 // cpuTicks is the time of all cores together, in the kernel's unit.
 type cpuTicks struct{ Busy, Total int64 }
 

@@ -2,6 +2,7 @@ package external
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -33,6 +34,10 @@ type World struct {
 	Dir string
 	// Undisturbed says that a trial must run alone on the machine.
 	Undisturbed bool
+	// IsRealTime reports whether a trial runs on a real clock. It is nil if only the program knows.
+	IsRealTime func(trial.Spec) bool
+	// CheckProgram, unless nil, fails once the program has changed; see [WatchCommand].
+	CheckProgram func() error
 	// Digest changes when the program does; see [DigestCommand].
 	Digest func() string
 	// IsUntracked, unless nil, reports whether Digest misses the program's code; see [IsUntracked].
@@ -51,6 +56,11 @@ func (w *World) With() string { return w.Runs }
 
 // Alone implements [trial.Recorded].
 func (w *World) Alone() bool { return w.Undisturbed }
+
+// UsesRealClock tells the lab which trials to guard against suspensions and a saturated machine.
+func (w *World) UsesRealClock(spec trial.Spec) (uses, isKnown bool) {
+	return w.IsRealTime != nil && w.IsRealTime(spec), w.IsRealTime != nil
+}
 
 // Protocols implements [trial.World].
 func (w *World) Protocols() []string {
@@ -79,6 +89,9 @@ func (w *World) Check(spec trial.Spec) error {
 // Run implements [trial.World].
 func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
 	a, err := w.ask(ctx, request{Run: &spec})
+	if w.CheckProgram != nil {
+		err = cmp.Or(w.CheckProgram(), err)
+	}
 	if err == nil && a.Observations == nil {
 		err = fmt.Errorf("world %s: the program's response to a run request contains no observations", w.Called)
 	}

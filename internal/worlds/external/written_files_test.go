@@ -24,3 +24,18 @@ func TestFileWrittenDuringARunIsNamed(t *testing.T) {
 		assert.Regexp(t, `^out.txt changed.*\.log`, changed()[0])
 	}
 }
+
+func TestOnlyAChangeOfTheProgramStopsItsTrials(t *testing.T) {
+	dir := t.TempDir()
+	write := func(name, text string) { require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755)) }
+	for _, program := range []string{"run", "main.py"} {
+		for _, name := range []string{"run", "main.py", "out.csv"} {
+			write(name, "")
+		}
+		check := WatchCommand(dir, "./run", "main.py", "out.csv")
+		write("out.csv", "output")
+		require.NoError(t, check())
+		write(program, "edited")
+		require.ErrorContains(t, check(), program+" changed during this run")
+	}
+}

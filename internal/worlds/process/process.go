@@ -1,5 +1,6 @@
 // Package process starts processes that end with this one, stops and resumes them, and
-// measures this one, as far as the system can.
+// measures this one, as far as the system can. It also detects what would spoil a measurement of real
+// processes: a suspension, a blocked loopback interface, or a rebuilt program.
 package process
 
 import "time"

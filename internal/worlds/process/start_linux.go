@@ -14,6 +14,9 @@ import (
 // are started on one that lasts.
 func Start(cmd *exec.Cmd) error {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
+	if self, _ := Self(); cmd.Path == self {
+		cmd.Args[0] = selfPath // for ps and pgrep -f
+	}
 	begin.Do(func() {
 		go func() {
 			runtime.LockOSThread()

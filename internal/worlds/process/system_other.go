@@ -15,5 +15,8 @@ func Stop(*os.Process) error {
 // Resume has nothing to do here.
 func Resume(*os.Process) error { return nil }
 
+// notifyOfResume sends nothing, because this system has no such signal.
+func notifyOfResume(chan<- os.Signal) {}
+
 // Used measures nothing here.
 func Used() Usage { return Usage{} }
