@@ -60,7 +60,7 @@ type gatherer struct {
 func newGatherer(ctx context.Context, o Options) (*gatherer, error) {
 	g := &gatherer{job: newJob(ctx, o), index: map[string]int32{}, same: map[int32]int32{}, sorted: true, unit: units[strings.ToLower(o.Unit)]}
 	if o.Unit != "" && g.unit == 0 {
-		return nil, fmt.Errorf("--unit %s is not valid; expected us, ms or s", short(o.Unit))
+		return nil, fmt.Errorf("--unit %s is not valid; expected ns, us, ms or s", short(o.Unit))
 	}
 	if o.Quantity != "" && o.Quantity != datasets.RTT && o.Quantity != datasets.OneWay {
 		return nil, fmt.Errorf("--quantity %s is not valid; expected rtt (round-trip time) or one_way", short(string(o.Quantity)))
@@ -272,7 +272,7 @@ func likely(median float64) string {
 		{"within a data center", shortestUsual, 5*time.Millisecond - 1},
 		{"between Internet hosts", 5 * time.Millisecond, 500 * time.Millisecond},
 	} {
-		for _, unit := range []time.Duration{time.Millisecond, time.Microsecond, time.Second} {
+		for _, unit := range []time.Duration{time.Millisecond, time.Microsecond, time.Nanosecond, time.Second} {
 			if rtt := median * float64(unit); rtt >= float64(network.least) && rtt <= float64(network.most) {
 				hints = append(hints, unitName(unit)+" "+network.where)
 			}
@@ -291,10 +291,10 @@ const shortestUsual = 10 * time.Microsecond
 func (g *gatherer) checkUnits() error {
 	switch {
 	case len(g.bare) > 0 && g.stated:
-		return fmt.Errorf("%s: some times have a unit and others, such as %.6g, have none; set their unit with --unit ms, us or s", g.bareFile, g.bare[0])
+		return fmt.Errorf("%s: some times have a unit and others, such as %.6g, have none; set their unit with --unit ns, us, ms or s", g.bareFile, g.bare[0])
 	case len(g.bare) > 0:
 		middle := quantile.Median(g.bare)
-		return fmt.Errorf("%s: no unit is stated, and the median is %.6g; use --unit ms, us or s%s", g.bareFile, middle, likely(middle))
+		return fmt.Errorf("%s: no unit is stated, and the median is %.6g; use --unit ns, us, ms or s%s", g.bareFile, middle, likely(middle))
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ type Options struct {
 	// From, To and Value are columns of a list, by name or by number from 1; "cloud+region" joins
 	// two. From and To may also be the name of a host, where no column tells it.
 	From, To, Value string
-	// Unit is that of numbers that state none: us, ms, s. It overrides a header, and not a unit
+	// Unit is that of numbers that state none: ns, us, ms, s. It overrides a header, and not a unit
 	// that the format fixes.
 	Unit     string
 	Quantity datasets.Quantity

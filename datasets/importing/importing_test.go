@@ -171,10 +171,10 @@ func TestWhatCannotBeReadGetsOneLineThatSaysHowToGoOn(t *testing.T) {
 		want string
 	}{
 		{"", ms, "f.txt: is empty"},
-		{"0 82\n80 0\n", Options{}, "f.txt: no unit is stated, and the median is 81; use --unit ms, us or s (usual: us within a data center, or ms between Internet hosts)"},
-		{"from,to,time\na,b,20 ms\nb,a,21\n", Options{}, "some times have a unit and others, such as 21, have none; set their unit with --unit ms, us or s"},
+		{"0 82\n80 0\n", Options{}, "f.txt: no unit is stated, and the median is 81; use --unit ns, us, ms or s (usual: us within a data center, or ms between Internet hosts)"},
+		{"from,to,time\na,b,20 ms\nb,a,21\n", Options{}, "some times have a unit and others, such as 21, have none; set their unit with --unit ns, us, ms or s"},
 		{"a,b,c\n", ms, "f.txt: found a header but no data"},
-		{"0 82\n80 0\n", Options{Unit: "min"}, `--unit "min" is not valid; expected us, ms or s`},
+		{"0 82\n80 0\n", Options{Unit: "min"}, `--unit "min" is not valid; expected ns, us, ms or s`},
 		{"from,to,ms\na,b,20\nb,a,fast\n", ms, `f.txt:3: from "b" to "a": "fast" is not a time; use a positive number, or mark a missing value with -`},
 		{"0 82\n-7 0\n", ms, `f.txt:2: from "1" to "0": "-7" is negative; correct it`},
 		{"0 200\n200 0\n", Options{Unit: "s"}, `"200" gives an RTT of 3m20s, outside the range 1ns to 2m0s; check that the unit is s,`},

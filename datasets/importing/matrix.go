@@ -283,7 +283,7 @@ func (g *gatherer) judge(rtt []time.Duration) {
 	}
 	all := slices.DeleteFunc(slices.Clone(rtt), func(t time.Duration) bool { return t == 0 })
 	if middle := quantile.Median(all); middle < shortestUsual || middle > time.Second {
-		g.warn("the median RTT is %v, which is unusual; check the unit (--unit us, ms or s)", middle)
+		g.warn("the median RTT is %v, which is unusual; check the unit (--unit ns, us, ms or s)", middle)
 	} else if middle < time.Millisecond {
 		g.note("the median round trip is %v, as within a data center and not across the Internet", middle)
 	}

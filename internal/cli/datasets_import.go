@@ -132,7 +132,7 @@ values instead, select those fields with --from and --to. See docs/use-datasets.
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.Unit, "unit", "", "unit for values that don't include one: us, ms or s")
+	flags.StringVar(&o.Unit, "unit", "", "unit for values that don't include one: ns, us, ms or s")
 	flags.StringVar((*string)(&o.Quantity), "quantity", "", "what the values measure: rtt (round-trip time) or one_way")
 	flags.StringVar(&o.From, "from", "", "column with the source node, or the name of the source host")
 	flags.StringVar(&o.To, "to", "", "column with the destination node, or the name of the destination host")
