@@ -13,17 +13,31 @@ import (
 )
 
 // printResults prints what a run found: the lines of the scorecard that its experiments add to,
-// and else their claims.
+// and the claims of the other experiments.
 func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.Definition, e ending) error {
-	plans := lab.Experiments(e.plans)
-	var scored []*define.Definition
-	for _, p := range plans {
-		scored = append(scored, scorecard.Scored([]*define.Definition{p.Definition})...)
+	var scored, others []*run.Plan
+	for _, p := range lab.Experiments(e.plans) {
+		if len(scorecard.Scored([]*define.Definition{p.Definition})) > 0 {
+			scored = append(scored, p)
+		} else {
+			others = append(others, p)
+		}
 	}
-	if s.format == "json" || len(scored) == 0 || s.config().Changed() {
-		return s.printRun(w, plans, e.claims)
+	switch {
+	case s.format == "json" || len(scored) == 0 || s.config().Changed():
+		return s.printRun(w, lab.Experiments(e.plans), e.claims)
+	case e.all || e.longDocument || e.asked != nil: // The user named none of the others.
+		return s.printScored(w, l, definitions, lab.Experiments(e.plans), e)
 	}
-	ids := addresses(plans)
+	if err := s.printScored(w, l, definitions, scored, e); err != nil {
+		return err
+	}
+	return s.printUnscored(w, others, e.claims)
+}
+
+// printScored prints the lines of the scorecard that some experiments add to.
+func (s *session) printScored(w io.Writer, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, e ending) error {
+	ids, scored := addresses(plans), scorecard.Scored(definitionsOf(plans))
 	card, err := s.scorecard(l, append(scored, scorecard.Related(scored, definitions)...))
 	if !e.all {
 		card = card.OfExperiments(ids...).Where(func(line scorecard.Line) bool {
@@ -36,7 +50,7 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 	case err != nil:
 		return err
 	case len(card) == 0:
-		return s.printRun(w, plans, e.claims)
+		return s.printRun(w, plans, claimsOf(plans, e.claims))
 	case e.printedRows:
 		main, _ := card.Split()
 		for _, p := range main.Papers() {

@@ -3,8 +3,11 @@ package define
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // eachLevel makes claims of those that stand for several: with each, a table's column of
@@ -41,7 +44,7 @@ func (d *Definition) eachLevel() error {
 				continue
 			}
 			one := c
-			one.ID += "-" + strings.ReplaceAll(level.Name, "_", "-")
+			one.ID += "-" + idOfLevel(level.Name)
 			one.Published, one.LevelLabel = published, level.Label
 			one.Statement = strings.ReplaceAll(c.Statement, "{}", level.Label)
 			one.Measured = strings.ReplaceAll(c.Measured, "{}", level.Name)
@@ -51,4 +54,29 @@ func (d *Definition) eachLevel() error {
 	}
 	d.Claims = claims
 	return nil
+}
+
+var (
+	// publishedPath is the only mapping whose keys are values of an axis, which can have any form.
+	publishedPath = regexp.MustCompile(`^claims(\.\d+)?\.published$`)
+	idPart        = regexp.MustCompile(`[a-z0-9]+`)
+)
+
+// idOfLevel turns an axis's value into the end of a claim's ID: 0.5 becomes 0-5, and 3D becomes 3d.
+func idOfLevel(name string) string {
+	if rest, isNegative := strings.CutPrefix(name, "-"); isNegative {
+		name = "minus-" + rest
+	}
+	return strings.Join(idPart.FindAllString(strings.ToLower(name), -1), "-")
+}
+
+// nameLevels makes each key of a claim's published values the name that the sweep gives that value, as in "0.1" for 0.10.
+func nameLevels(published *yaml.Node) {
+	for i := 0; published != nil && published.Kind == yaml.MappingNode && i < len(published.Content); i += 2 {
+		var value any
+		_ = published.Content[i].Decode(&value) // The lint reports a key that isn't a plain value.
+		if name, isPlain := ScalarText(value); isPlain {
+			published.Content[i].SetString(name)
+		}
+	}
 }

@@ -27,6 +27,9 @@ func (d *document) expandShorthands() {
 		addSwitches(&section, "", lifeguard)
 		*lifeguard = section
 	}
+	for _, claim := range itemsOf(valueAt(d.root, "claims")) {
+		nameLevels(valueAt(claim, "published"))
+	}
 	for _, variants := range pairs(valueAt(d.root, "sweep")) {
 		for _, variant := range variants.Content {
 			set := valueAt(variant, "set")
