@@ -168,6 +168,7 @@ func TestCountHasValueRegardlessOfCount(t *testing.T) {
 		}
 	}
 	if isFullRun() {
-		assert.ElementsMatch(t, counts(), slices.Collect(maps.Keys(roseFromZero)), "loss must raise each count from 0")
+		assert.ElementsMatch(t, counts(), slices.Collect(maps.Keys(roseFromZero)), "loss must raise each count from 0; "+
+			"if the missing metric is new, add it to internal/worlds/cross_checked.go")
 	}
 }
