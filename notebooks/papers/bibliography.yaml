@@ -118,6 +118,19 @@ frogboiling2011:
   known: abstract
   cites: [zage2007]
 
+fu2019:
+  title: A Skewness-Aware Matrix Factorization Approach for Mesh-Structured Cloud Services
+  short: Skewed latencies
+  authors: "Y. Fu, D. Li, P. Barlet-Ros, C. Huang, Z. Huang, S. Shen, H. Su"
+  venue: IEEE/ACM Transactions on Networking
+  year: 2019
+  link: "https://doi.org/10.1109/TNET.2019.2923815"
+  topic: coordinates
+  idea: Predict each round-trip time from its own choice of a matrix's rank-one factors, which beats Vivaldi on three datasets.
+  known: "paper, in part"
+  cites: [vivaldi2004, zhu2017]
+  experiments: [fu2019]
+
 gnp2002:
   title: Predicting Internet Network Distance with Coordinates-Based Approaches
   short: GNP

@@ -127,16 +127,20 @@ func (c Card) Closeness() string {
 
 // nameUncompared names the papers of which no number has been compared; it is empty if there is none.
 func (c Card) nameUncompared() string {
-	var without []string
+	var without, sentences []string
 	for _, p := range c.Papers() {
-		if p.Lines.Bands().Total() == 0 {
+		switch later := p.compareLaterPapers(); {
+		case p.Lines.Bands().Total() > 0:
+		case later == "":
 			without = append(without, p.Title)
+		default:
+			sentences = append(sentences, "These counts leave out the "+p.Title+" paper, because "+p.nameUntested()+".", later)
 		}
 	}
-	if without == nil {
-		return ""
+	if without != nil {
+		sentences = append(sentences, "No published number of "+strings.Join(without, " or ")+" has been compared.")
 	}
-	return "No published number of " + strings.Join(without, " or ") + " has been compared."
+	return joined(sentences...)
 }
 
 // AllRatios returns ours ÷ published for each of the line's values, in ascending order.

@@ -14,7 +14,7 @@ import (
 // under its short name.
 var papers = []struct{ name, title string }{
 	{"swim2002", "SWIM"}, {"lifeguard2018", "Lifeguard"}, {"vivaldi2004", "Vivaldi"},
-	{"currey2019", "Currey's talk"}, {"rapid2018", "Rapid"},
+	{"zhu2017", "Zhu and others"}, {"fu2019", "Fu and others"}, {"currey2019", "Currey's talk"}, {"rapid2018", "Rapid"},
 	{"ledlie2006", "Ledlie and others, 2006"}, {"ledlie2007", "Ledlie and others, 2007"}, {"lee2006", "Lee and others"},
 }
 

@@ -116,7 +116,7 @@ func (p Paper) BriefUncounted() string {
 	}
 	text := "We compared none of " + p.Title + "'s numbers" + chooseConjunction(false, holding > 0) + findings + "."
 	if slices.ContainsFunc(checked, Line.UsesOtherData) {
-		text = "We lack " + p.Title + "'s dataset, so we compared none of its numbers. On the data that we used instead, " + findings + "."
+		text = "We lack the " + p.Title + " paper's dataset, so " + p.nameUntested() + ". On the data that we used instead, " + findings + "."
 	}
-	return joined(text, checked.countFailuresElsewhere())
+	return joined(text, checked.countFailuresElsewhere(), p.compareLaterPapers())
 }

@@ -74,6 +74,7 @@ type Line struct {
 	unchecked     bool   // see [judge.Claim.Unchecked]
 	cells         []cell // see [Line.Grids]
 	cause         string // see [Card.describeCause]
+	later         string // see [Card.describeLaterPapers]
 	doubt         string // the first [judge.Claim.Doubt] of the scored and headline values
 	parts         Card   // see [Line.Parts]
 	elsewhere     []otherDataCheck
@@ -172,7 +173,7 @@ func Of(definitions []*define.Definition, claims []judge.Claim) Card {
 	}
 	slices.SortFunc(card, func(a, b Line) int { return cmp.Or(comparePapers(a.Paper, b.Paper), compareItems(a, b)) })
 	for i, l := range card {
-		card[i].cause = card.describeCause(l)
+		card[i].cause, card[i].later = card.describeCause(l), card.describeLaterPapers(l.Paper)
 		card[i].Summary = card[i].summarize()
 	}
 	return card
@@ -184,11 +185,13 @@ func Scored(definitions []*define.Definition) []*define.Definition {
 }
 
 // Related returns the other definitions that the summaries of some experiments depend on: those that contribute to the
-// same figure or table, and those that test a cause.
+// same figure or table, those that test a cause, and those of [laterPapers].
 func Related(experiments, definitions []*define.Definition) []*define.Definition {
 	type figure struct{ paper, item string }
 	shared, tests := map[figure]bool{}, map[string]bool{}
+	var later []string
 	for _, d := range Scored(experiments) {
+		later = append(later, laterPapers[d.Source.Paper]...)
 		for _, line := range d.Scorecard {
 			shared[figure{d.Source.Paper, line.Item}] = true
 		}
@@ -206,7 +209,7 @@ func Related(experiments, definitions []*define.Definition) []*define.Definition
 	}
 	return slices.DeleteFunc(Scored(definitions), func(d *define.Definition) bool {
 		given := slices.ContainsFunc(experiments, func(e *define.Definition) bool { return e.Address() == d.Address() })
-		return given || !contributes[d.ID] && !tests[d.ID]
+		return given || !contributes[d.ID] && !tests[d.ID] && !slices.Contains(later, d.Source.Paper)
 	})
 }
 
