@@ -19,7 +19,7 @@ func (c Card) describeLaterPapers(paper string) string {
 		source := fmt.Sprintf("%s's %s (%s)", author, l.Item, l.Topic)
 		if ratios := l.AllRatios(); l.Bands.Within25 == l.Bands.Compared {
 			farthest := max(1-ratios[0], ratios[len(ratios)-1]-1)
-			whole = append(whole, fmt.Sprintf("all %d values of %s within %.0f %%", l.Bands.Compared, source, math.Ceil(100*farthest)))
+			whole = append(whole, fmt.Sprintf("all %d values of %s within %.0f%%", l.Bands.Compared, source, math.Ceil(100*farthest)))
 		} else {
 			partial = append(partial, l.Bands.Matched()+" in "+source)
 		}
@@ -32,7 +32,7 @@ func (c Card) describeLaterPapers(paper string) string {
 		text += " We match " + listed(whole) + "."
 	}
 	if partial != nil {
-		text += " Within 25 %, we match only " + listed(partial) + "."
+		text += " Within 25%, we match only " + listed(partial) + "."
 	}
 	return text
 }
@@ -49,7 +49,7 @@ func (p Paper) compareLaterPapers() string {
 func (p Paper) nameUntested() string {
 	for _, l := range p.Lines {
 		if l.Effect == NotRun && len(l.Quantities) > 0 && l.Quantities[0].Published != "" {
-			return "its own numbers are untested, including the headline value of " + l.Quantities[0].Published
+			return "its own numbers are untested, including the headline value of " + l.Quantities[0].PublishedText()
 		}
 	}
 	return "its own numbers are untested"
