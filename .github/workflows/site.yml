@@ -13,7 +13,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
-        with: {go-version-file: go.mod}
+        with: {go-version: '1.26', check-latest: true}
       - run: make assets repro site
       - uses: actions/upload-pages-artifact@v5
         with: {path: site}

@@ -11,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
-        with: {go-version-file: go.mod, cache-dependency-path: "**/go.sum"}
+        with: {go-version: '1.26', check-latest: true, cache-dependency-path: "**/go.sum"}
       # The script installs packages, and some tests need root. Root uses the caches that setup-go
       # restores, and hands them back to be saved. No test result is taken from them.
       - run: sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" GOFLAGS=-count=1 .ci/run ${{ matrix.target }}
