@@ -34,7 +34,7 @@ func TestTheSameAttackOnMemberlist(t *testing.T) {
 				require.NoError(t, m.join(g.address()))
 			}
 		}
-		victim, err := net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 9)})
+		victim, err := net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
 		require.NoError(t, err)
 		t.Cleanup(func() { _ = victim.Close() })
 		go func() {
