@@ -51,7 +51,7 @@ func program(t *testing.T, definition string) func(mood string, args ...string) 
 	require.NoError(t, err)
 	return func(mood string, args ...string) (string, error) {
 		cmd := exec.CommandContext(t.Context(), self, args...)
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), asProgram+"="+mood, "XDG_CACHE_HOME="+filepath.Join(dir, ".cache"))
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), asProgram+"="+mood, "XDG_CACHE_HOME="+filepath.Join(dir, ".cache"), "HOME="+filepath.Join(dir, ".home"))
 		said, err := cmd.CombinedOutput()
 		return string(said), err
 	}

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -118,10 +119,13 @@ func newWalk(t *testing.T) *walk {
 	require.NoError(t, err)
 	w := &walk{T: t, checkout: checkout, bin: t.TempDir(), dir: t.TempDir()}
 	w.env = append(os.Environ(), "REPRO_DATASETS=", "XDG_CACHE_HOME="+t.TempDir(), "PATH="+w.bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-	for _, name := range []string{"GOCACHE", "GOMODCACHE"} { // which must not move with the cache
+	for _, name := range []string{"GOCACHE", "GOMODCACHE", "GOENV"} { // which must not move with the cache
 		value, err := exec.Command("go", "env", name).Output()
 		require.NoError(t, err)
 		w.env = append(w.env, name+"="+strings.TrimSpace(string(value)))
+	}
+	if runtime.GOOS == "darwin" { // which ignores XDG_CACHE_HOME
+		w.env = append(w.env, "HOME="+t.TempDir())
 	}
 	return w
 }
@@ -145,7 +149,9 @@ func (w *walk) enter(folder string) {
 	if mod, err := os.ReadFile(filepath.Join(w.dir, "go.mod")); err == nil {
 		work := filepath.Join(w.TempDir(), "go.work")
 		version := regexp.MustCompile(`(?m)^go \S+`).Find(mod)
-		require.NoError(w, os.WriteFile(work, fmt.Appendf(nil, "%s\nuse %q\nuse %q\n", version, w.dir, w.checkout), 0o644))
+		dir, err := filepath.EvalSymlinks(w.dir) // Go compares paths as text, and macOS's temporary directory is behind a link.
+		require.NoError(w, err)
+		require.NoError(w, os.WriteFile(work, fmt.Appendf(nil, "%s\nuse %q\nuse %q\n", version, dir, w.checkout), 0o644))
 		w.env = append(w.env, "GOWORK="+work)
 	}
 }
