@@ -297,3 +297,8 @@ func TestACurvesMedianAndBandAreThoseOfTheTables(t *testing.T) {
 	require.NotEqual(t, o.Numbers[1].Measured, o.Numbers[2].Measured, "the two trials differ")
 	assert.Equal(t, []any{o.Numbers[0].Measured, o.Numbers[1].Measured, o.Numbers[2].Measured}, []any{curve.Y[11], curve.Low[11], curve.High[11]})
 }
+
+func TestCaptionOfAPooledCurveCountsItsConfigurations(t *testing.T) {
+	o := diceOutcome(t, "{name: total, kind: curve, y: total, facet: sides, show: [band]}", "{name: total, kind: curve, y: total, series: [variant]}")
+	assert.Contains(t, o.figure(t, "dice-wait-total").Caption, "40 trials of each of the 3 configurations at each point")
+}
