@@ -49,7 +49,7 @@ func (p Paper) compareLaterPapers() string {
 func (p Paper) nameUntested() string {
 	for _, l := range p.Lines {
 		if l.Effect == NotRun && len(l.Quantities) > 0 && l.Quantities[0].Published != "" {
-			return "its own numbers are untested, including the headline value of " + l.Quantities[0].PublishedText()
+			return "its own numbers are untested, including the headline value of " + TightenPercent(l.Quantities[0].PublishedText())
 		}
 	}
 	return "its own numbers are untested"
