@@ -7,7 +7,7 @@ method: |
   As in the paper, coordinates have eight dimensions and a height, each host samples 32 random others, and we run ten trials. The
   table and the claims cover the pairs in which neither host samples the other. Panel (c) of the figure needs data that we lack.
 
-  The paper doesn't give its slices, its time step, or its number of samples. We fixed these settings before we saw its figure, and
+  The paper doesn't give its slices, its time step, or its number of samples. We chose these settings before we saw its figure, and
   fitted nothing. A pilot then ran these same trials, so we knew the results when we added this definition. A model read the
   published values from the points of the figure's vector drawing, which shows one minus the fraction that we plot.
 worlds: [simulation]
@@ -18,7 +18,7 @@ sweep:
   data:
     - {name: planetlab, label: PlanetLab, style: planetlab490, set: {network.dataset: "planetlab490:1"}}
     - {name: seattle, label: Seattle, style: seattle99, set: {network.dataset: "seattle99:1"}}
-trials: {smoke: 1, standard: 10}
+trials: {smoke: 1, standard: 10, full: 10}
 recompute: all
 measure: [unseen_median_relative_error, unseen_honest_error_p90, relative_error_cdf]
 figures:

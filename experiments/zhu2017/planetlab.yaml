@@ -5,9 +5,10 @@ source: {paper: zhu2017, figure: "10"}
 question: Does our Vivaldi predict unmeasured RTTs as well as the Vivaldi in the paper that published this dataset?
 method: |
   Each host samples a random 30% or 70% of the others, 6,400 times in all, in one time slice that we drew at random. The two
-  directions of a pair are separate RTTs. The table and the claims cover the pairs in which neither host samples the other.
+  directions of a pair are separate RTTs. The table and the claims cover the pairs in which neither host samples the other,
+  which are fewer than the paper's 70% or 30%.
 
-  The paper doesn't give its slice, its time step, or its number of samples. We fixed these settings before we saw its figure, and
+  The paper doesn't give its slice, its time step, or its number of samples. We chose these settings before we saw its figure, and
   fitted nothing. A pilot then ran these same trials, so we knew the results when we added this definition. A model read the
   published values from the points of the figure's vector drawing.
 
@@ -27,7 +28,7 @@ sweep:
     - {name: 3d_height, label: 3D + height, style: vivaldi-3d-height, set: {system.dimensions: 3, system.height: true}}
     - {name: 2d, label: 2D (baseline), style: vivaldi-2d, set: {system.dimensions: 2, system.height: false}}
     - {name: constant, label: Constant (baseline), style: level-1, set: {system.initial_height: 67ms, system.cc: 0.000001, run.samples: 1}}
-trials: {smoke: 1, standard: 5}
+trials: {smoke: 1, standard: 5, full: 20}
 recompute: all
 profiles:
   smoke: {sweep: {known: [r30]}}
@@ -118,7 +119,7 @@ claims:
   - id: order
     statement: Seven dimensions, and three with a height, both have a lower median error than three dimensions
     location: figure 10(a)
-    published: 7D < 3D + height < 3D
+    published: 7D < 3D, and 3D + height < 3D
     known: digitised
     measured: >-
       mean(where(unseen_median_relative_error, {known: r30, space: 7d})) < mean(where(unseen_median_relative_error, {known: r30, space: 3d}))
@@ -153,4 +154,4 @@ scorecard:
         - {name: "p90, 30% known", claim: tail30, digits: 3}
         - {name: "p90, 70% known", claim: tail70, digits: 3}
     setup: same
-    note: Two dimensions would also come within 25% of the values for 3D, so look at the actual differences.
+    note: Two dimensions would also come within 25% of the medians for 3D, so the scorecard's tolerance is too wide to tell them apart.

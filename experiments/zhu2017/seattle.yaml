@@ -8,7 +8,7 @@ method: |
   The paper doesn't say which slices it used, or how it combined them. RTTs above 10 s count as missing. The published 90th
   percentiles lie beyond the figure's axis, so we can't compare them.
 
-  We fixed these settings before we saw the figure, and fitted nothing. A pilot then ran these same trials, so we knew the results
+  We chose these settings before we saw the figure, and fitted nothing. A pilot then ran these same trials, so we knew the results
   when we added this definition. We also added the baseline "constant" afterward. It predicts 210 ms, the median RTT of slice 1,
   for every pair.
 worlds: [simulation]
@@ -33,7 +33,7 @@ sweep:
     - {name: 7d, label: 7D, style: vivaldi-5d, set: {system.dimensions: 7, system.height: false}}
     - {name: 3d_height, label: 3D + height, style: vivaldi-3d-height, set: {system.dimensions: 3, system.height: true}}
     - {name: constant, label: Constant (baseline), style: level-1, set: {system.initial_height: 105ms, system.cc: 0.000001, run.samples: 1}}
-trials: {smoke: 1, standard: 3}
+trials: {smoke: 1, standard: 3, full: 10}
 recompute: 24 trials
 profiles:
   smoke: {sweep: {network.dataset: ["seattle99:7"]}}
@@ -129,4 +129,4 @@ scorecard:
         - {name: "Median, 30% known", claim: median30, digits: 3}
         - {name: "Median, 70% known", claim: median70, digits: 3}
     setup: changed
-    note: A match on Seattle is weak evidence, because one constant for every pair has a lower median error than any of these values.
+    note: RTTs above 10 s count as missing. A match on Seattle is weak evidence, because one constant for every pair has a lower median error than any of these values.

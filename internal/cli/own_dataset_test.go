@@ -46,7 +46,7 @@ func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
 		}
 		p, err := l.Plan(d)
 		if err != nil {
-			assert.Regexp(t, "the stream axis overrides it|has no time slices|slows a stub domain|near_within|nodes join|one of dataset, grid and transit_stub", err.Error(), d.ID)
+			assert.Regexp(t, "the (stream|data|known) axis overrides it|has no time slices|slows a stub domain|near_within|nodes join|one of dataset, grid and transit_stub", err.Error(), d.ID)
 			continue
 		}
 		fits[d.ID] = p.Fits()

@@ -171,6 +171,9 @@ func (s *session) printSummaries(w io.Writer, card scorecard.Card) {
 func (s *session) printTotal(w io.Writer, card scorecard.Card) {
 	s.printBlock(w, strings.TrimSpace(scorecard.MatchRule+" "+card.Legend()))
 	s.printParagraph(w, card.Lead())
+	for _, p := range card.Papers() {
+		s.printBlock(w, p.CompareLaterPapers())
+	}
 }
 
 // printDetails prints each summary with all the checks and values behind it.

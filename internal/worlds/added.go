@@ -51,12 +51,9 @@ func OfProgram[K any](name string, defaults K, p Program) added.Addition {
 		measures = append(measures, trial.Measure{Name: measure, Unit: p.Measures[measure], Doc: "As " + p.Version + " observes it."})
 	}
 	return added.World(name, defaults, wrong, func(root string) trial.World {
-		checkProgram := func() error { return nil }
-		if wrong == "" {
-			checkProgram = external.WatchCommand(root, p.Command...)
-		}
+		watch := sync.OnceValue(func() func() error { return external.WatchCommand(root, p.Command...) })
 		return &typed[K]{defaults: defaults, World: &external.World{
-			CheckProgram: checkProgram,
+			WatchProgram: watch,
 			Called:       name, Runs: p.Version, Observes: map[string][]trial.Measure{p.Protocol: measures}, Dir: root,
 			Program: func(context.Context) (string, error) { return p.Command[0], nil }, Arguments: p.Command[1:],
 			Digest:      sync.OnceValue(func() string { return external.DigestCommand(root, p.Command...) }),

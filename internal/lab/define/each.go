@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -47,8 +48,11 @@ func (d *Definition) eachLevel() error {
 			one.ID += "-" + idOfLevel(level.Name)
 			one.Published, one.LevelLabel = published, level.Label
 			one.Statement = strings.ReplaceAll(c.Statement, "{}", level.Label)
-			one.Measured = strings.ReplaceAll(c.Measured, "{}", level.Name)
-			one.Expect = strings.ReplaceAll(c.Expect, "{}", level.Name)
+			fill := strings.NewReplacer("{}", level.Name)
+			if !bareLevel.MatchString(level.Name) { // such as 500µs
+				fill = strings.NewReplacer(`"{}"`, strconv.Quote(level.Name), "{}", strconv.Quote(level.Name))
+			}
+			one.Measured, one.Expect = fill.Replace(c.Measured), fill.Replace(c.Expect)
 			claims = append(claims, one)
 		}
 	}
@@ -59,6 +63,7 @@ func (d *Definition) eachLevel() error {
 var (
 	// publishedPath is the only mapping whose keys are values of an axis, which can have any form.
 	publishedPath = regexp.MustCompile(`^claims(\.\d+)?\.published$`)
+	bareLevel     = regexp.MustCompile(`^[\w.:-]+%?$`)
 	idPart        = regexp.MustCompile(`[a-z0-9]+`)
 )
 

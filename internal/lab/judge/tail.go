@@ -21,7 +21,7 @@ func ofTail(q span) drift {
 
 // isRefutedByTail reports whether a statement fails even with the [sample.boundTail] in place of each quantile.
 func (e *Evaluation) isRefutedByTail(s statement, x *Expression, at int) bool {
-	if !e.hasThinTail || x.tail == eitherWay {
+	if !e.edge || x.tail == eitherWay {
 		return false
 	}
 	e.boundsTails = true

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -30,6 +31,8 @@ func TestSmallSampleRefutesOnlyTheNearSideOfATail(t *testing.T) {
 		got := judgedOn(t, rising(30, 30), define.ClaimSpec{Kind: c.kind, Measured: c.measured, Published: numbers(c.bound)})
 		assert.Equal(t, c.want, got.Verdict, "%v: %s", c, got.Reason)
 	}
+	fewLargeTrials := slices.Repeat([][]float64{slices.Repeat([]float64{3}, 47)}, 5)
+	assert.Equal(t, NotReproduced, judgeCondition(t, resultsOf([]float64{10}, [][][]float64{fewLargeTrials}), "quantile(v, 0.99) < 1").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(30, 30), "quantile(v, 0.99) < 0.5").Verdict)
 	assert.Equal(t, Undecided, judgeCondition(t, rising(30, 30), "quantile(v, 0.99) > 99").Verdict)
 }

@@ -129,7 +129,7 @@ func (c Card) Closeness() string {
 func (c Card) nameUncompared() string {
 	var without, sentences []string
 	for _, p := range c.Papers() {
-		switch later := p.compareLaterPapers(); {
+		switch later := p.CompareLaterPapers(); {
 		case p.Lines.Bands().Total() > 0:
 		case later == "":
 			without = append(without, p.Title)

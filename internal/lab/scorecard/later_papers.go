@@ -13,9 +13,12 @@ var laterPapers = map[string][]string{"vivaldi2004": {"zhu2017", "fu2019"}}
 
 // describeLaterPapers says how closely we match the values of a paper's [laterPapers], or returns "" if none has run.
 func (c Card) describeLaterPapers(paper string) string {
-	var whole, partial []string
+	var authors, whole, partial []string
 	for _, l := range c.Where(func(l Line) bool { return slices.Contains(laterPapers[paper], l.Paper) && l.Bands.Compared > 0 }) {
 		author, _, _ := strings.Cut(l.Title(), " ")
+		if !slices.Contains(authors, author+" et al.") {
+			authors = append(authors, author+" et al.")
+		}
 		source := fmt.Sprintf("%s's %s (%s)", author, l.Item, l.Topic)
 		if ratios := l.AllRatios(); l.Bands.Within25 == l.Bands.Compared {
 			farthest := max(1-ratios[0], ratios[len(ratios)-1]-1)
@@ -27,7 +30,7 @@ func (c Card) describeLaterPapers(paper string) string {
 	if whole == nil && partial == nil {
 		return ""
 	}
-	text := "Later papers report " + Title(paper) + "'s results on data that we have."
+	text := listed(authors) + " later published " + Title(paper) + "'s results on data that we have."
 	if whole != nil {
 		text += " We match " + listed(whole) + "."
 	}
@@ -37,8 +40,8 @@ func (c Card) describeLaterPapers(paper string) string {
 	return text
 }
 
-// compareLaterPapers is [Card.describeLaterPapers] for the card that the paper's lines came from.
-func (p Paper) compareLaterPapers() string {
+// CompareLaterPapers is [Card.describeLaterPapers] for the card that the paper's lines came from.
+func (p Paper) CompareLaterPapers() string {
 	if len(p.Lines) == 0 {
 		return ""
 	}

@@ -118,5 +118,5 @@ func (p Paper) BriefUncounted() string {
 	if slices.ContainsFunc(checked, Line.UsesOtherData) {
 		text = "We lack the " + p.Title + " paper's dataset, so " + p.nameUntested() + ". On the data that we used instead, " + findings + "."
 	}
-	return joined(text, checked.countFailuresElsewhere(), p.compareLaterPapers())
+	return joined(text, checked.countFailuresElsewhere(), p.CompareLaterPapers())
 }

@@ -63,7 +63,7 @@ func (c Card) Brief(width int, withMisses bool) string {
 
 // ListUncounted names the paper's results that aren't in the total, by outcome. It leaves out those without an experiment.
 func (p Paper) ListUncounted() string {
-	return joined(p.listUncountedByOutcome(), p.Lines.DescribeFailuresElsewhere(), p.compareLaterPapers())
+	return joined(p.listUncountedByOutcome(), p.Lines.DescribeFailuresElsewhere(), p.CompareLaterPapers())
 }
 
 func (p Paper) listUncountedByOutcome() string {

@@ -1,15 +1,11 @@
 package external
 
 import (
-	"cmp"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // namedFile is an existing file or directory that a command mentions.
@@ -22,27 +18,6 @@ type namedFile struct {
 // IsUntracked reports whether a command runs a program that none of its words names, as in `docker run image`.
 func IsUntracked(dir string, command ...string) bool {
 	return len(command) > 1 && !slices.ContainsFunc(findNamedFiles(dir, command), func(f namedFile) bool { return f.isProgram })
-}
-
-// WatchCommand returns a function that fails once a command's executable, or a script that it names, has changed.
-// Other files that it names may be its output.
-func WatchCommand(dir string, command ...string) func() error {
-	executable, _ := exec.LookPath(command[0]) // Starting the command reports that it's missing.
-	if filepath.Base(command[0]) != command[0] && !filepath.IsAbs(command[0]) {
-		executable = filepath.Join(dir, command[0])
-	}
-	checks := []func() error{process.WatchFile(executable)}
-	for _, f := range findNamedFiles(dir, command) {
-		if slices.Contains(slices.Concat(sourceKinds, shellKinds), filepath.Ext(f.path)) {
-			checks = append(checks, process.WatchFile(f.path))
-		}
-	}
-	return func() (err error) {
-		for _, check := range checks {
-			err = cmp.Or(err, check())
-		}
-		return err
-	}
 }
 
 var (

@@ -36,8 +36,8 @@ type World struct {
 	Undisturbed bool
 	// IsRealTime reports whether a trial runs on a real clock. It is nil if only the program knows.
 	IsRealTime func(trial.Spec) bool
-	// CheckProgram, unless nil, fails once the program has changed; see [WatchCommand].
-	CheckProgram func() error
+	// WatchProgram, unless nil, returns a check that fails if the program has changed since the first call; see [WatchCommand].
+	WatchProgram func() func() error
 	// Digest changes when the program does; see [DigestCommand].
 	Digest func() string
 	// IsUntracked, unless nil, reports whether Digest misses the program's code; see [IsUntracked].
@@ -89,9 +89,6 @@ func (w *World) Check(spec trial.Spec) error {
 // Run implements [trial.World].
 func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
 	a, err := w.ask(ctx, request{Run: &spec})
-	if w.CheckProgram != nil {
-		err = cmp.Or(w.CheckProgram(), err)
-	}
 	if err == nil && a.Observations == nil {
 		err = fmt.Errorf("world %s: the program's response to a run request contains no observations", w.Called)
 	}
@@ -103,7 +100,11 @@ func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, e
 
 // ask starts the program for one request. Whatever it leaves behind goes with its
 // process, and ending ctx ends it.
-func (w *World) ask(ctx context.Context, r request) (answer, error) {
+func (w *World) ask(ctx context.Context, r request) (a answer, err error) {
+	if w.WatchProgram != nil {
+		check := w.WatchProgram()
+		defer func() { err = cmp.Or(check(), err) }()
+	}
 	program, err := w.Program(ctx)
 	if err != nil {
 		return answer{}, fmt.Errorf("world %s: %w", w.Called, err)
@@ -122,7 +123,6 @@ func (w *World) ask(ctx context.Context, r request) (answer, error) {
 		}
 		return answer{}, fmt.Errorf("world %s: %s: %w%s", w.Called, filepath.Base(program), err, firstLines(problems.String()))
 	}
-	var a answer
 	if err := json.NewDecoder(&out).Decode(&a); err != nil {
 		return answer{}, fmt.Errorf("world %s: the response from %s is not one line of JSON: %w%s", w.Called, filepath.Base(program), err, firstLines(problems.String()))
 	}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -27,12 +28,16 @@ func TestFileWrittenDuringARunIsNamed(t *testing.T) {
 
 func TestOnlyAChangeOfTheProgramStopsItsTrials(t *testing.T) {
 	dir := t.TempDir()
-	write := func(name, text string) { require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755)) }
+	write := func(name, text string) {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755))
+	}
 	for _, program := range []string{"run", "main.py"} {
 		for _, name := range []string{"run", "main.py", "out.csv"} {
 			write(name, "")
 		}
-		check := WatchCommand(dir, "./run", "main.py", "out.csv")
+		require.NoError(t, os.Chmod(filepath.Join(dir, "out.csv"), 0o644))
+		check := WatchCommand(dir, "sh", "-c", "./run main.py out.csv")
+		require.NoError(t, os.Chtimes(filepath.Join(dir, program), time.Time{}, time.Unix(1, 0)))
 		write("out.csv", "output")
 		require.NoError(t, check())
 		write(program, "edited")

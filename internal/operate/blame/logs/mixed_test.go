@@ -79,3 +79,8 @@ func TestAFileIsNoCulprit(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"ada"}, r.Culprits)
 }
+
+func TestFileThatIsOnlyNamedLikeAHostStillCannotProbeTwiceAtOnce(t *testing.T) {
+	_, err := report(map[string]string{"merged-1.log": log(t, "09:14:02 suspect app-17,09:14:02 suspect db-02")})
+	assert.ErrorContains(t, err, "several members wrote this file")
+}

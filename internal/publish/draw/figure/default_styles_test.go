@@ -23,3 +23,17 @@ func TestLinesWithDefaultStylesDifferWithoutColor(t *testing.T) {
 		assert.Equal(t, StyleOf("lifeguard").Marker, looks[n-1].marker, "an explicit style stays")
 	}
 }
+
+func TestLinesOfTwoAxesDifferWithoutColor(t *testing.T) {
+	var f Figure
+	for _, key := range []string{"level-1", "level-3", "level-6"} {
+		for range 4 {
+			f.Series = append(f.Series, Series{Key: key, Role: Measured, Kind: Line, X: []float64{1, 2}, Y: []float64{1, 2}})
+		}
+	}
+	shapes := map[string]bool{}
+	for _, l := range f.looks() {
+		shapes[fmt.Sprint(l.marker, l.dash)] = true
+	}
+	assert.Len(t, shapes, len(f.Series))
+}
