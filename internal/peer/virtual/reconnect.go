@@ -26,15 +26,20 @@ func (g *group) reconnect(m *member, list *memberlist.Memberlist) {
 		g.mu.Lock()
 		lost := slices.Clone(m.lost)
 		g.mu.Unlock()
-		if len(lost) == 0 || !g.System.ReconnectAll && rand.IntN(list.NumMembers()) >= len(lost) {
-			continue
-		}
-		if !g.System.ReconnectAll {
-			lost = []string{lost[rand.IntN(len(lost))]}
-		}
-		for _, address := range lost {
-			list.Join([]string{address}) //nolint:errcheck // most are gone
-		}
+		Reconnect(list, lost, g.System.ReconnectAll)
+	}
+}
+
+// Reconnect joins all of the lost members' addresses, or as Serf does, at most one of them.
+func Reconnect(list *memberlist.Memberlist, lost []string, all bool) {
+	if len(lost) == 0 || !all && rand.IntN(list.NumMembers()) >= len(lost) {
+		return
+	}
+	if !all {
+		lost = []string{lost[rand.IntN(len(lost))]}
+	}
+	for _, address := range lost {
+		list.Join([]string{address}) //nolint:errcheck // most are gone
 	}
 }
 
