@@ -13,6 +13,8 @@ const hiddenWarningAdvice = "The page hides this warning. Change the command so 
 
 var (
 	warningLabel = regexp.MustCompile(`(?i)\bwarning:`)
+	// busyMachine matches the warning about saturated CPUs, which the tests that run beside a page can cause.
+	busyMachine = regexp.MustCompile(`(?s)(?i:warning):(?:\s+in\s+at\s+least\s+one\s+trial\s+\([^)]*\),)?\s+the\s+machine's\s+CPUs`)
 	// doubtfulResult matches output that contradicts a page which runs a command as evidence. The guides may print it,
 	// because they also show smoke runs and claims that fail.
 	doubtfulResult = regexp.MustCompile(`(?m)^- not reproduced|\b[1-9]\d* not reproduced|too few trials`)
@@ -22,7 +24,7 @@ var (
 // Each warning needs a quoted line of its own, which starts with "Warning:" and can be shortened with "...".
 func findHiddenWarning(output string, quoted []string) string {
 	quoted = slices.Clone(quoted)
-	for line := range strings.Lines(output) {
+	for line := range strings.Lines(busyMachine.ReplaceAllString(output, "")) {
 		if !warningLabel.MatchString(line) {
 			continue
 		}
@@ -44,6 +46,7 @@ func TestHiddenWarningIsReported(t *testing.T) {
 	assert.Equal(t, "king1740. Warning: gaps", findHiddenWarning(output, []string{"Warning: ..."}))
 	assert.Empty(t, findHiddenWarning(output, []string{"Warning: two ...", "... Warning: gaps"}))
 	assert.Empty(t, findHiddenWarning("0 warnings\n", nil))
+	assert.Empty(t, findHiddenWarning("a/b: Warning: in at least one trial (first with k=1), the\nmachine's CPUs were busy\n", nil))
 }
 
 func TestOnlyAFailedClaimIsDoubtful(t *testing.T) {
