@@ -73,6 +73,9 @@ tables:
       - >-
         The simulator probably undercounts failed probes. Its errors are larger against memberlist in real time than against
         swim/live.
+values: # Trials with a burst, in which over half of the healthy members report a false positive, without and with Lifeguard. Post hoc.
+  - {id: bursts-in-memberlist, value: 'count(by(where(false_positives_at_healthy, {world: [memberlist, real_time]}), "variant") > 12)', digits: 0}
+  - {id: bursts-on-loopback, value: 'count(by(where(false_positives_at_healthy, {world: loopback}), "variant") > 12)', digits: 0}
 claims:
   - id: fp
     statement: With 8 of 32 members slow, real processes without Lifeguard have as many false positives as the simulator
