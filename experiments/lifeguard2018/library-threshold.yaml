@@ -11,10 +11,9 @@ method: |
   We use the paper's nine values of C and its ten repetitions, but only its two longest blocks. The other four are shorter than
   the minimum suspicion timeout of 10.5 s, so they yield no detections. A trial ends 12 s after the longest block.
 
-  The checks, tolerances, and seeds were fixed before these trials, but after a pilot of one repetition with other seeds. In the
-  pilot, the median and 99th percentile of the first detection were 12.32 s and 16.16 s with SWIM, and 12.41 s and 17.37 s with
-  Lifeguard. The tolerances are 5% for medians, 10% for 99th percentiles, and the scorecard's 25% for 99.9th percentiles,
-  which rest on about three values each.
+  The checks, tolerances, and seeds were fixed before these trials, but after a pilot of one repetition with other seeds. The
+  tolerances are 5% for medians, 10% for 99th percentiles, and the scorecard's 25% for 99.9th percentiles, which rest on about
+  three values each.
 
   Measuring the sweep again with `--rerecord` takes about 40 CPU-minutes.
 worlds: [memberlist-2017]
