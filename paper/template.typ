@@ -55,6 +55,16 @@
   str(calc.round(value, digits: digits - 1 - int(calc.floor(calc.log(calc.abs(value))))))
 }
 
+// fixed is a number with so many decimals, including trailing zeros: 2.7 with two is "2.70".
+#let fixed(value, decimals) = {
+  let (whole, ..fraction) = str(calc.round(float(value), digits: decimals)).split(".")
+  let digits = fraction.sum(default: "")
+  whole + if decimals > 0 { "." + digits + "0" * (decimals - digits.len()) }
+}
+
+// interval is a confidence interval for a table's cell.
+#let interval(low, high) = text(fill: luma(90), size: 0.9em, "[" + low + ",\u{a0}" + high + "]")
+
 // v prints the measured value, pub the published one, with three digits unless told.
 #let v(id, digits: 3) = typeset(rounded(field(id, "measured"), digits))
 #let pub(id, digits: 3) = typeset(rounded(field(id, "published"), digits))
@@ -249,12 +259,8 @@
 // it is a heading followed by (label, claims), with a claim or none for each group.
 #let side-by-side(rows, groups, caption: none, placement: auto, library: ()) = {
   let cells(id, decimals) = if id not in values { (none, none, none) } else {
-    let fixed(name) = {
-      let (whole, ..fraction) = str(calc.round(float(field(id, name)), digits: decimals)).split(".")
-      let digits = fraction.sum(default: "")
-      whole + if decimals > 0 { "." + digits + "0" * (decimals - digits.len()) }
-    }
-    (fixed("published"), fixed("measured"), if entry(id).low != "" { text(fill: luma(90), size: 0.9em, "[" + fixed("low") + ",\u{a0}" + fixed("high") + "]") })
+    let number(name) = fixed(field(id, name), decimals)
+    (number("published"), number("measured"), if entry(id).low != "" { interval(number("low"), number("high")) })
   }
   let library-rows = if library == () { () } else {
     (

@@ -1,4 +1,5 @@
 #import "template.typ": *
+#import "headline.typ": headline
 
 #show: paper.with(
   title: "Choosing and running a failure detector",
@@ -186,11 +187,11 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
-- *Lifeguard.* Its large reduction in false positives replicates. We repeated its main experiment five times on unmodified 2017 memberlist (v0.1.0) with a simulated clock and α = 5, whereas we recommend today's library with α = 4. False positives fell to #v("lifeguard2018/authors.headline")% of SWIM's (95% CI: #ci("lifeguard2018/authors.headline", unit: "%")),
-  compared with #pub("lifeguard2018/authors.headline")% in the paper. Our absolute counts are about a third lower. After seeing that, we repeated the experiment with a processing time for each packet. SWIM's count came close to the paper's, but Lifeguard left #v("lifeguard2018/processing-time.headline")% of it, so rely on the large reduction rather than on its exact size.
-  We didn't reproduce the paper's counts under CPU starvation. With SWIM's settings, the library's healthy members report #nth("lifeguard2018/authors.times-at-healthy", 1, digits: 2) times the published false positives, mostly in rare bursts that reach most of the cluster. The size of that excess belongs to our harness. Lifeguard had no burst there, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
-- *Vivaldi.* On latencies between PlanetLab hosts, our median error is #v("vivaldi2004/authors.error-height", digits: 2)% when each host samples one neighbor per second, and that of the authors' simulator is #pub("vivaldi2004/authors.error-height", digits: 2)%.
-  A different sampling schedule, in which each host samples all of its neighbors in rounds, lowers our error to the #share("vivaldi2004/dimensions.planetlab-reference") that `paper.pdf` plots. Only about half of our comparisons with the authors' simulator clearly agree. We couldn't test the paper's #published-share("vivaldi2004/king.headline") because we don't have its dataset.
+- *Lifeguard.* #headline Its authors reported #rounded(str(100 - float(field("lifeguard2018/authors.headline", "published"))), 3)%.
+  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with α = 5, whereas we recommend today's library with α = 4. Our counts range from a third below theirs to twice theirs, so rely on the large reduction rather than on its exact size. We didn't reproduce their counts under CPU starvation.
+- *Bursts.* One false positive can spread to most of a cluster. With SWIM's settings, such bursts make our healthy members report #nth("lifeguard2018/authors.times-at-healthy", 1, digits: 2) times the published false positives, although that size may be an artifact of our setup. Lifeguard had no burst there, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
+- *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
+  On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the two published results that we miss.
 
 Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
 *Against real overloaded processes, our simulator's false positive counts ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.

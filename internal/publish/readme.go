@@ -106,14 +106,13 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	const key = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + howKnown + "\n\n"
 	const misses = "What is not reproduced, and why"
 	if len(card) > 0 {
-		lines, err := scorecardMarkdown(card)
 		published, own := splitByOrigin(claims)
 		everyClaim := "## Every claim\n\n<a id=\"what-is-inconclusive-and-why\"></a>A claim is an assertion about an experiment's results. " +
 			"The next section lists every failed claim about a published result. " +
 			fmt.Sprintf("The others test our own expectations, and %d of those %d failed. ", judge.Count(own)[judge.NotReproduced], len(own)) +
 			"To see every claim with its values and outcome, and why any failed or is inconclusive, run `repro claims`, or open All claims in the report.\n"
-		text := "# Full scorecard\n\n" + written + lines + everyClaim + explainClaims(misses, published, judge.NotReproduced)
-		return []byte(scorecard.TightenPercent(text)), err
+		text := "# Full scorecard\n\n" + written + scorecardMarkdown(card) + everyClaim + explainClaims(misses, published, judge.NotReproduced)
+		return []byte(scorecard.TightenPercent(text)), nil
 	}
 	counts, err := Counts(claims).Markdown()
 	if err != nil {

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -122,20 +123,11 @@ func backgroundValues(card scorecard.Card, lock *lockfile.Lock, claims []judge.C
 	return values
 }
 
-// sectionMarkdown renders one section of the scorecard as a table. If the section has no rows, it explains what isn't scored
-// instead.
-func sectionMarkdown(p scorecard.Paper) (string, error) {
-	if t := p.Table(); len(t.Rows) > 0 {
-		return t.Markdown()
-	}
-	return table.EscapeMarkdownProse(strings.Join(p.Omissions(), "\n\n")) + "\n", nil
-}
-
 const detailsHeading = "## How close the values are\n\n"
 
 // scorecardMarkdown renders the scorecard for paper/claims.md: each paper's summaries, and then how many of its values match
 // at each threshold.
-func scorecardMarkdown(card scorecard.Card) (string, error) {
+func scorecardMarkdown(card scorecard.Card) string {
 	var b strings.Builder
 	main, others := card.Split()
 	scope := ""
@@ -153,13 +145,10 @@ func scorecardMarkdown(card scorecard.Card) (string, error) {
 	if main.Bands().Compared > 0 {
 		b.WriteString(table.EscapeMarkdown(main.Closeness()) + "\n\n" + pictureText + "(scorecard.svg)\n\n")
 	}
-	b.WriteString(scorecard.Key + "\n\n")
+	b.WriteString(scorecard.Key + " To see every value, run `repro scorecard --verbose`.\n\n")
 	for _, p := range card.Sections() {
-		text, err := sectionMarkdown(p)
-		if err != nil {
-			return "", err
-		}
-		fmt.Fprintf(&b, "### %s\n\n%s\n", table.EscapeMarkdown(p.Heading()), text)
+		counts := cmp.Or(p.Closeness(), "No number has been compared.")
+		fmt.Fprintf(&b, "### %s\n\n%s\n\n", table.EscapeMarkdown(p.Heading()), table.EscapeMarkdown(counts))
 	}
-	return b.String(), nil
+	return b.String()
 }

@@ -45,7 +45,7 @@ func TestTheSummaryNamesFiguresByOneRule(t *testing.T) {
 	var outcomes []string
 	for _, l := range card {
 		outcomes = append(outcomes, l.Summary.Outcome+l.Summary.formatTags())
-		assert.NotRegexp(t, "(?i)reproduced", l.Text(100)+l.Finding(), "only JSON has the combined outcome")
+		assert.NotRegexp(t, "(?i)reproduced", l.Text(100), "only JSON has the combined outcome")
 	}
 	assert.Equal(t, []string{"Reproduced", "Partly reproduced (calibrated)", "Partly reproduced", "Not reproduced", "Reproduced qualitatively", "Not scored"}, outcomes)
 }

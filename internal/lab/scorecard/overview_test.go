@@ -51,9 +51,6 @@ func TestCountsIncludeAMissedHeadline(t *testing.T) {
 	assert.Contains(t, card[0].Explain(), "We match 2 of 3 values within 25% (calibrated). However, we miss the headline value (50% higher).")
 	assert.Contains(t, card[0].Summary.Explanation, "2 of 3 values")
 	assert.Equal(t, 2, card[0].Bands.Compared, "JSON counts only the scored values")
-	details, err := card.Papers()[0].Table().Markdown()
-	require.NoError(t, err)
-	assert.Regexp(t, `2 \| +2 \| +3 \| +3 \|`, details)
 }
 
 func TestFailuresOnOtherDataAreNamedAndChangeNoOutcome(t *testing.T) {

@@ -55,9 +55,6 @@ func (p Paper) Heading() string {
 }
 
 // Theirs is the head of the column with the numbers that ours are compared with.
-func (p Paper) Theirs() string { return Line{Against: p.Against}.Theirs() }
-
-// Theirs is the head of the column with the numbers that ours are compared with.
 func (l Line) Theirs() string {
 	if l.Against != "" {
 		return "theirs"
@@ -116,17 +113,6 @@ func (l Line) Marks() (marks []string) {
 		marks = append(marks, "not counted: "+number.Counted(l.Bands.Zeros, "number")+" published as 0")
 	}
 	return marks
-}
-
-// Finding is what the line shows, with its marks in brackets.
-func (l Line) Finding() string {
-	if marks := l.Marks(); marks != nil {
-		if marks[0] == l.EffectWords() {
-			marks[0] = cmp.Or(l.FindingHolds().Clause, marks[0])
-		}
-		return joined(l.Shows, "["+strings.Join(marks, ", ")+"]")
-	}
-	return l.Shows
 }
 
 // Title returns the display name of the line's paper.
@@ -193,36 +179,6 @@ func OutcomeOf(c judge.Claim) string {
 		test = fmt.Sprint(countValues(valuesOf(c))[c.Verdict], " ", test)
 	}
 	return fmt.Sprintf("%d of %d within 10 %%, %s", b.Within10, b.Compared, test)
-}
-
-// Table has a row for each quantity of the section's lines, for Markdown.
-func (p Paper) Table() table.Table {
-	t := table.New("scorecard", "result", "finding", "quantity", p.Theirs(), "ours", "within 10 %", "25 %", "2×", "of")
-	for i := 3; i < len(t.Columns); i++ {
-		t.Columns[i].Align = table.Right
-	}
-	for _, l := range p.Scored() {
-		item, finding := l.Item, l.Finding()
-		for i := range max(len(l.Quantities), 1) {
-			name, published, ours := "", "", ""
-			if i < len(l.Quantities) {
-				name, published, ours = l.Quantities[i].Label(), l.Quantities[i].PublishedText(), l.Quantities[i].OursText()
-			}
-			bands := l.partBeside(i).ShownBands().cells()
-			t.Add(item, finding, name, published, ours, bands[0], bands[1], bands[2], bands[3])
-			item, finding = "", ""
-		}
-	}
-	t.Notes = p.Omissions()
-	return t
-}
-
-// cells returns four table cells: the count in each band, and the total. They are blank if nothing was compared.
-func (b Bands) cells() []string {
-	if b.Compared == 0 {
-		return make([]string, 4)
-	}
-	return strings.Fields(fmt.Sprint(b.Within10, b.Within25, b.WithinFactor, b.Compared))
 }
 
 // Name returns the claim's statement, followed by any label, such as "members=8".

@@ -164,9 +164,17 @@ func (s dotSheet) drawDot(dot placedDot, l look) {
 		drawMarkers(s.c, l, []vg.Point{s.at(x, y)})
 	}
 	if s.IsList {
-		half := legendStyle.Width(dot.value).Points() / 2
-		s.write(legendStyle, draw.XCenter, max(s.left+half+2, min(x, s.left+s.width-half-2)), y-10, dot.value)
+		s.labelDot(dot)
 	}
+}
+
+// labelDot writes a dot's value above it, on a patch of the row's color that interrupts any tick or limit.
+func (s dotSheet) labelDot(dot placedDot) {
+	half := legendStyle.Width(dot.value).Points()/2 + 1
+	x, y := max(s.left+half+1, min(s.x(dot.at), s.left+s.width-half-1)), s.y(dot.depth)-10
+	shade := []color.Color{bandShades[0], color.White}[int(dot.depth)%2]
+	s.fill(shade, x-half, x+half, y-5, y+5)
+	s.write(legendStyle, draw.XCenter, x, y, dot.value)
 }
 
 // drawRange draws a published interval as a pale bar, with a stroke at the value. A ring would hide a short bar.

@@ -128,3 +128,14 @@ func TestRoundedValuesOfDotsKeepTheirZeros(t *testing.T) {
 		assert.Equal(t, want, threeDigits(v))
 	}
 }
+
+func TestALimitDoesNotCrossTheValuesOfAList(t *testing.T) {
+	panel := DotPanel{Axis: Axis{Label: "share"}, Limit: DotLimit{Value: 1.53, Rows: []int{0, 1}}}
+	panel.Series = []Series{{Name: "ours", X: []float64{0, 1}, Y: []float64{1.54, 1.62}}}
+	f := Figure{ID: "example/list", Dots: &Dots{Rows: []string{"striped", "white"}, Panels: []DotPanel{panel}, IsList: true}}
+	svg, err := f.SVG()
+	require.NoError(t, err)
+	afterLimit := string(svg[strings.LastIndex(string(svg), "dasharray"):])
+	assert.Regexp(t, `fill:#F1F3F6" />\s*<text[^>]*>1.54<`, afterLimit)
+	assert.Regexp(t, `fill:#FFFFFF" />\s*<text[^>]*>1.62<`, afterLimit)
+}

@@ -1,0 +1,8 @@
+// The main result, in the same words for the paper and the whitepaper.
+#import "template.typ": field
+
+#let headline = {
+  let runs = ("lifeguard2018/authors.removed", "lifeguard2018/library.removed", "lifeguard2018/processing-time.removed")
+  let sorted = runs.map(id => field(id, "measured")).sorted(key: float)
+  [Lifeguard prevents #sorted.first()% to #sorted.last()% of SWIM's false positives on a simulated clock.]
+}
