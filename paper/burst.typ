@@ -22,12 +22,12 @@
   place(dx: 2.1cm, dy: at(0, 0).last() - 2.5pt, rect(width: 2.2cm, height: 5pt, fill: white, stroke: 0.7pt))
   mark(1.95, -0.5, [suspects])
   mark(3.7, -0.75, [timeout ends])
-  label(1.8, 0, 5pt, [stalled: nobody \ hears the suspicion])
+  label(1.8, 0, 6pt, [stalled: nobody \ hears the suspicion])
   for (from, to, lane) in ((4.55, 8.15, 1), (5.0, 7.65, 2), (5.45, 7.15, 3)) { span(from, to, lane, 4pt + red.lighten(60%)) }
   for (x0, from, x1, to) in ((4.3, 0, 4.55, 1), (4.75, 1, 5.0, 2), (5.2, 2, 5.45, 3), (5.65, 3, 5.9, 4)) { arrow(at(x0, from), at(x1, to), red) }
   for (x0, from, x1, to) in ((6.9, 4, 7.15, 3), (7.4, 3, 7.65, 2), (7.9, 2, 8.15, 1)) { arrow(at(x0, from), at(x1, to), green, dash: (2pt, 1.5pt)) }
   label(2.35, 2, 8pt, [dead message spreads], colour: red)
-  label(4.7, 1, -11pt, [each filled bar: a false positive])
+  label(4.7, 1, -11pt, [filled bars: false positives])
   label(7.2, 3, 9pt, [refutation], colour: green)
   label(1.5, 4, 7pt, [time])
   arrow(at(2.1, 4.42), at(2.9, 4.42), black)

@@ -147,8 +147,8 @@ func scorecardMarkdown(card scorecard.Card) string {
 	}
 	b.WriteString(scorecard.Key + " To see every value, run `repro scorecard --verbose`.\n\n")
 	for _, p := range card.Sections() {
-		counts := cmp.Or(p.Closeness(), "No number has been compared.")
-		fmt.Fprintf(&b, "### %s\n\n%s\n\n", table.EscapeMarkdown(p.Heading()), table.EscapeMarkdown(counts))
+		text := joinSentences(cmp.Or(p.Closeness(), "We score none of its numbers."), strings.Join(p.Caveats(), " "))
+		fmt.Fprintf(&b, "### %s\n\n%s\n\n", table.EscapeMarkdown(p.Heading()), table.EscapeMarkdownProse(text))
 	}
 	return b.String()
 }

@@ -135,3 +135,12 @@ func TestGridMarksMissesThatTheScoreLeavesOut(t *testing.T) {
 	assert.Regexp(t, `6 +6\n.* 6 +9 ✗\n.* 0 +5 \(✗\)\n.* 0 +0\n`, line.Grids()[0].Text(100))
 	assert.Contains(t, line.GridLegend(), "2 values published as 0")
 }
+
+func TestCaveatsNameEachControlThatDidNotPass(t *testing.T) {
+	d := experiment(t, "wait", "  - {item: Table I, shows: Dice wait, effect: longer, setup: same}\n")
+	for control, want := range map[judge.Outcome][]string{
+		judge.Fails: nil, judge.Inconclusive: {"Table I: control inconclusive."}, judge.Survives: {"Table I: control failed."},
+	} {
+		assert.Equal(t, want, Of([]*define.Definition{d}, judged(d, yes, yes, control)).Papers()[0].Caveats())
+	}
+}

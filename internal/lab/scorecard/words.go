@@ -77,6 +77,26 @@ func (p Paper) Omissions() (notes []string) {
 	return notes
 }
 
+// Caveats returns what the summaries of the results leave out: each control that didn't pass, and why a result wasn't run.
+func (p Paper) Caveats() (notes []string) {
+	for _, l := range p.Scored() {
+		if doubt := l.describeDoubtfulControl(); doubt != "" {
+			notes = append(notes, l.Item+": "+doubt+".")
+		} else if l.Effect == NotRun && l.Note != "" {
+			notes = append(notes, l.Item+", "+l.Effect+": "+l.Note)
+		}
+	}
+	return notes
+}
+
+// describeDoubtfulControl returns words such as "control inconclusive", or "" if the control passed or none was due.
+func (l Line) describeDoubtfulControl() string {
+	if len(l.Checks) == 0 || l.Effect == NotRun || l.Control == string(judge.Fails) {
+		return ""
+	}
+	return "control " + judge.Outcome(l.Control).Words()
+}
+
 const reproduced = "reproduced qualitatively"
 
 // EffectWords is the outcome of the line's qualitative checks alone, as JSON words it.
@@ -94,8 +114,8 @@ func (l Line) Marks() (marks []string) {
 	if l.Effect != Holds && l.Effect != NotChecked {
 		marks = append(marks, l.EffectWords())
 	}
-	if len(l.Checks) > 0 && l.Effect != NotRun && l.Control != string(judge.Fails) {
-		marks = append(marks, "control "+judge.Outcome(l.Control).Words())
+	if doubt := l.describeDoubtfulControl(); doubt != "" {
+		marks = append(marks, doubt)
 	}
 	if l.Calibrated() {
 		marks = append(marks, "calibrated")
