@@ -1,5 +1,5 @@
 #import "template.typ": *
-#import "headline.typ": headline
+#import "headline.typ": headline, published-prevented
 
 #show: paper.with(
   title: "Choosing and running a failure detector",
@@ -25,8 +25,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 #let compared-row(label, at) = (label, ..(("sent", 1), ("first-verdict", 1), ("overloaded", 0), ("lossy", 0)).map(((id, decimals)) => {
   let value = float(field("detectors/compare." + id, "measured").split(", ").at(at - 1))
   let places = if 0 < value and value < 2 { 1 } else { decimals }
-  let text = str(calc.round(value, digits: places))
-  text + if places > 0 and "." not in text { ".0" }
+  fixed(value, places)
 }))
 #figure(kind: table, caption: with-source(
   [*Simulated* means of #v("detectors/compare.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive, over 100 s.
@@ -187,7 +186,7 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
-- *Lifeguard.* #headline Its authors reported #rounded(str(100 - float(field("lifeguard2018/authors.headline", "published"))), 3)%.
+- *Lifeguard.* #headline Its authors reported #published-prevented%.
   We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with α = 5, whereas we recommend today's library with α = 4. Our totals range from 0.66 to 2 times theirs, depending on details of the setup, some of which we chose after seeing results. So rely on the large reduction rather than on its exact size. We didn't reproduce their counts under CPU starvation.
 - *Bursts.* One false positive can spread to most of a cluster. With SWIM's settings, such bursts make our healthy members report #nth("lifeguard2018/authors.times-at-healthy", 1, digits: 2) times the published false positives, although that size may be an artifact of our setup. Lifeguard had no burst in the 2017 library, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.

@@ -82,11 +82,9 @@ func (p Paper) Caveats() (notes []string) {
 	for _, l := range p.Scored() {
 		if doubt := l.describeDoubtfulControl(); doubt != "" {
 			notes = append(notes, l.Item+": "+doubt+".")
-		} else if l.Effect == NotRun && l.Note != "" {
-			notes = append(notes, l.Item+", "+l.Effect+": "+l.Note)
 		}
 	}
-	return notes
+	return append(notes, Paper{Lines: p.Scored()}.Omissions()...)
 }
 
 // describeDoubtfulControl returns words such as "control inconclusive", or "" if the control passed or none was due.
