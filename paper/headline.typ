@@ -4,7 +4,8 @@
 #let headline = {
   let runs = ("lifeguard2018/authors.removed", "lifeguard2018/library.removed", "lifeguard2018/processing-time.removed")
   let sorted = runs.map(id => field(id, "measured")).sorted(key: float)
-  [Lifeguard prevents #sorted.first()% to #sorted.last()% of SWIM's false positives on a simulated clock.]
+  let real = ("lifeguard2018/processes.removed-4", "lifeguard2018/processes.removed-16").map(id => field(id, "measured"))
+  [On 128 real processes, Lifeguard prevents #real.first()% of SWIM's false positives with 4 slow members, and #real.last()% with 16. On a simulated clock, averaged over 1 to 32 slow members, it prevents #sorted.first()% to #sorted.last()%, depending on the setup.]
 }
 
 // The percentage of false positives that Lifeguard prevents in its paper's Table IV.

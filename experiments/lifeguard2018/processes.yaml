@@ -10,7 +10,8 @@ method: |
   once each for SWIM and Lifeguard.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
-  two. So 4 slow members are the authors' worst case per core, and 16 are four times that.
+  two. So 4 slow members are the authors' worst case per core, and 16 are four times that. Including the healthy members, each of
+  our cores runs 64 members, and each of theirs ran 8.
 
   Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. Its allowance for rare events
   may leave the checks with 4 slow members inconclusive. A trial has a burst if healthy members report over 50 false positives.
@@ -19,12 +20,14 @@ method: |
   combinations without reconnects, in which Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16.
 
   We then checked the harness, with 16 slow members and D = 16,384 ms. With I = 64 ms, the pilot's Lifeguard had 33 false positives,
-  whereas virtual time has at most a few. The main cause is real scheduling. The slow members resume together and share the cores,
-  so each reads only a part of its backlog in a gap, and its suspicions time out before it reaches their refutations. The pilot
-  also lacked reconnects, which bring a member up to date over TCP. Confined to one core of a faster machine, three trials had 16
-  to 29 false positives without reconnects, and three had 7 to 12 with them. We added reconnects after seeing this, because the
-  paper's Consul agents and lifeguard2018/authors have them, and changed nothing else. With I = 1,024 ms, the pilot's 17 is within
-  the range of virtual time without reconnects and with 1 ms per packet (0 to 18 in ten trials). None of these trials is included.
+  whereas lifeguard2018/authors has none, and lifeguard2018/processing-time has 0 to 20. We found two causes. One is real scheduling:
+  the slow members resume together and share the cores, so each reads only a part of its backlog in a gap, and its suspicions time
+  out before it reaches their refutations. The other is that the pilot lacked reconnects, which bring a member up to date over TCP.
+  Confined to one core of a faster machine, three trials had 16 to 29 false positives without reconnects, and three had 7 to 12
+  with them. We added reconnects after seeing this, because the paper's Consul agents and lifeguard2018/authors have them, and
+  changed nothing else. With I = 1,024 ms, the pilot's 17 is within the range of virtual time without reconnects and with 1 ms per
+  packet (0 to 18 in ten trials). None of these trials is included, and neither are the 15 of a first attempt at the recording,
+  which we lost before we had examined them.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring again with `--rerecord --workers 1` takes about seven and
   a half hours on an idle machine.
@@ -84,9 +87,15 @@ tables:
       - {label: "% of SWIM", value: '100 * mean(false_positives) / mean(baseline(false_positives, {config: swim}))', digits: 2, interval: true}
       - {label: By healthy members, value: mean(false_positives_at_healthy), digits: 2, interval: true}
       - {label: Trials with a burst, value: count(false_positives_at_healthy > 50), digits: 0}
-values: # A list has SWIM's value, and then Lifeguard's.
+values: # Lists are in the order of the sweep: SWIM and Lifeguard, or 4 and 16 slow members.
   - {id: removed-4, value: '100 - 100 * mean(where(false_positives, {members: 4, config: lifeguard})) / mean(where(false_positives, {members: 4, config: swim}))', digits: 1}
   - {id: removed-16, value: '100 - 100 * mean(where(false_positives, {members: 16, config: lifeguard})) / mean(where(false_positives, {members: 16, config: swim}))', digits: 1}
+  # We chose this comparison after seeing the results. It leaves out SWIM's reports by healthy members, of which Lifeguard has none.
+  - id: removed-at-slow
+    value: >-
+      100 - 100 * mean(by(where(false_positives, {config: lifeguard}), "members"))
+      / (mean(by(where(false_positives, {config: swim}), "members")) - mean(by(where(false_positives_at_healthy, {config: swim}), "members")))
+    digits: 0
   - {id: at-healthy-4, value: 'mean(by(where(false_positives_at_healthy, {members: 4}), "config"))', digits: 2}
   - {id: at-healthy-16, value: 'mean(by(where(false_positives_at_healthy, {members: 16}), "config"))', digits: 2}
   - {id: bursts-4, value: 'count(by(where(false_positives_at_healthy, {members: 4}), "config") > 50)', digits: 0}

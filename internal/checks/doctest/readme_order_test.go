@@ -32,7 +32,7 @@ go() {
 repro() {
 	case "$*" in
 	serve*) env repro "$@" --addr 127.0.0.1:0 >"$LOGS/serve" & serve_until_ready $! ;;
-	trace*--search*) command repro list --verbose | grep -F "$2" ;;
+	trace*--search* | run*--world*) command repro list --verbose | grep -F "$2" ;;
 	*) command repro "$@" ;;
 	esac
 }
@@ -55,7 +55,7 @@ var (
 	inlineCommand = regexp.MustCompile("\\b[Rr]un `((?:repro|go|make) [^`]+)`")
 	placeholder   = regexp.MustCompile(`\s[A-Z]+(\s|$)`)
 	failsComment  = regexp.MustCompile(`#.*\bfails\b`)
-	replacedSlow  = regexp.MustCompile(`^(make|go install|go run|repro serve|repro trace .*--search)\b`)
+	replacedSlow  = regexp.MustCompile(`^(make|go install|go run|repro serve|repro trace .*--search|repro run .*--world)\b`)
 )
 
 // parseReadmeSteps returns, in order, the lines of sh blocks, the lines of console blocks that start with "$ ", and

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -262,5 +263,16 @@ func (l lineLabel) draw(area draw.Canvas) {
 	x := vg.Length(l.box.Min.X) + vg.Length((1-l.side)*l.box.Dx())/2
 	for i, row := range l.rows {
 		area.FillText(style, area.Min.Add(vg.Point{X: x, Y: vg.Length(l.box.Max.Y-i*labelRow) - labelRow/2.0}), row)
+	}
+}
+
+// labelBackgrounds hides the gridlines that would run through labels.
+type labelBackgrounds []lineLabel
+
+// Plot implements [plot.Plotter].
+func (labels labelBackgrounds) Plot(area draw.Canvas, _ *plot.Plot) {
+	for _, l := range labels {
+		from := area.Min.Add(vg.Point{X: vg.Length(l.box.Min.X), Y: vg.Length(l.box.Min.Y)})
+		area.FillPolygon(color.White, corners(from.X, from.X+vg.Length(l.box.Dx()), from.Y, from.Y+vg.Length(l.box.Dy())))
 	}
 }

@@ -2,11 +2,14 @@ package figure
 
 import (
 	"image"
+	"image/color"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"gonum.org/v1/plot/vg/draw"
+	"gonum.org/v1/plot/vg/recorder"
 )
 
 func flatLine(name string, y float64) Series {
@@ -29,6 +32,31 @@ func TestLinesThatAreApartGetLabelsInsteadOfALegend(t *testing.T) {
 	svg, err := f.SVG()
 	require.NoError(t, err)
 	assert.Contains(t, string(svg), ">middle</text>")
+}
+
+func TestGridlinesAreHiddenBehindLabels(t *testing.T) {
+	p := layOut(Figure{Y: Axis{Min: new(0.0), Max: new(10.0)}, Series: []Series{flatLine("low", 2), flatLine("high", 8)}})
+	require.Len(t, p.labels, 2)
+	var canvas recorder.Canvas
+	p.drawPlot(draw.Canvas{Canvas: &canvas, Rectangle: p.measuringCanvas().Rectangle})
+
+	var ink color.Color
+	var hidden []image.Rectangle // by white fills since the last gridline
+	for _, action := range canvas.Actions {
+		switch a := action.(type) {
+		case *recorder.SetColor:
+			ink = a.Color
+		case *recorder.Stroke:
+			if ink == gridColor {
+				hidden = nil
+			}
+		case *recorder.Fill:
+			if origin := p.dataArea().Min; ink == color.White {
+				hidden = append(hidden, image.Rectangle{Min: wholePoint(a.Path[0].Pos.Sub(origin)), Max: wholePoint(a.Path[2].Pos.Sub(origin))})
+			}
+		}
+	}
+	assert.Equal(t, []image.Rectangle{p.labels[0].box, p.labels[1].box}, hidden)
 }
 
 func TestSeriesThatLabelsCannotTellApartGetALegend(t *testing.T) {
