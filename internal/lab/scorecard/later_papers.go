@@ -52,7 +52,7 @@ func (p Paper) CompareLaterPapers() string {
 func (p Paper) nameUntested() string {
 	for _, l := range p.Lines {
 		if l.Effect == NotRun && len(l.Quantities) > 0 && l.Quantities[0].Published != "" {
-			return "its own numbers are untested, including the headline value of " + TightenPercent(l.Quantities[0].PublishedText())
+			return fmt.Sprintf("its own numbers are untested, including %q (%s)", l.Quantities[0].Name, TightenPercent(l.Quantities[0].PublishedText()))
 		}
 	}
 	return "its own numbers are untested"
