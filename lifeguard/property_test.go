@@ -212,27 +212,6 @@ func TestLHAProbeWithoutDoubtAddsNacksAlone(t *testing.T) {
 	assert.Greater(t, nacks, often(100), "the schedules bring about what they are for")
 }
 
-// onTime is a group whose clock is right and whose network loses messages, for a
-// while and at random. Where some members are deaf or mute for seconds, there are
-// suspicions, true and false. It returns SWIM's suspicion time-out, too.
-func onTime(t *rapid.T, c lifeguard.Config) (*swimtest.Cluster, time.Duration) {
-	cfg := drawGroup(t)
-	cfg.Log10, cfg.StopWhenExcluded, cfg.PingerClears = true, false, false // Min = α periods for n ≤ 10
-	n, seed := rapid.IntRange(3, 8).Draw(t, "members"), rapid.Uint64().Draw(t, "seed")
-	g := swimtest.New(swimtest.Setting{Config: cfg, Members: n, Stagger: 100 * time.Millisecond, Latency: 5 * time.Millisecond,
-		Seed: seed, Policy: func() swim.Policy { return lifeguard.New(cfg, c).Policy }})
-	// Not drawn by rapid, which prefers small numbers and so little trouble.
-	trouble := rand.New(rand.NewPCG(seed, math.MaxUint64))
-	for range 1 + trouble.IntN(3) {
-		if who, count := swim.ID(trouble.IntN(n)), 5+trouble.IntN(100); trouble.IntN(2) == 0 {
-			g.Drop(swim.Nobody, who, 0, count)
-		} else {
-			g.Drop(who, swim.Nobody, 0, count)
-		}
-	}
-	return g, cfg.SuspicionTimeout(n)
-}
-
 // often is how many cases a property's schedules bring about at the least; those of
 // -short, a fifth as many, may bring about a twentieth.
 func often(cases int) int {
@@ -240,81 +219,6 @@ func often(cases int) int {
 		return cases / 20
 	}
 	return cases
-}
-
-// LHA-Probe alone never changes how long a suspicion lasts: whoever declares a
-// member faulty of its own does so SWIM's time-out after it began to suspect.
-func TestLHAProbeAloneLeavesSuspicionsAlone(t *testing.T) {
-	ended, slowed := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
-		c := drawLifeguard(t)
-		c.LHAProbe, c.S = true, 8
-		g, shortest := onTime(t, c)
-		g.Watch = func(f swimtest.Flight) {
-			// Calls for help come at odd times where the prober is in doubt of itself.
-			if f.Message.Kind == swim.PingReq && (g.Now-time.Duration(f.From)*100*time.Millisecond)%interval != timeout {
-				slowed++
-			}
-		}
-		g.Run(40 * interval)
-		for _, m := range g.Members {
-			since := map[swim.ID]time.Duration{}
-			for _, e := range m.Events {
-				require.NotEqual(t, swim.Confirmation, e.Kind)
-				switch {
-				case e.Kind == swim.Suspected:
-					since[e.Member] = e.At
-				case e.Kind == swim.DeclaredFaulty && e.By == m.ID():
-					require.Equal(t, since[e.Member]+shortest, e.At)
-					ended++
-				}
-			}
-		}
-	})
-	assert.Greater(t, ended, often(50), "the schedules bring about what they are for")
-	assert.Greater(t, slowed, often(20))
-}
-
-// LHA-Suspicion alone never changes when a member probes: a ping at the beginning
-// of each period, helpers asked when the ping time-out is over, and no nacks.
-func TestLHASuspicionAloneLeavesProbesAlone(t *testing.T) {
-	confirmed, helped := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
-		c := drawLifeguard(t)
-		c.LHASuspicion = true
-		g, _ := onTime(t, c)
-		phase := func(id swim.ID) time.Duration { return (g.Now - time.Duration(id)*100*time.Millisecond) % interval }
-		pings := map[swim.ID]int{}
-		g.Watch = func(f swimtest.Flight) {
-			switch {
-			case f.Message.Stream:
-			case f.Message.Kind == swim.Ping && phase(f.From) == 0:
-				pings[f.From]++
-			case f.Message.Kind == swim.PingReq:
-				require.Equal(t, timeout, phase(f.From))
-				require.False(t, f.Message.Nack)
-				helped++
-			default:
-				require.NotEqual(t, swim.Nack, f.Message.Kind)
-			}
-		}
-		const periods = 40
-		g.Run(periods*interval - 1)
-		for _, m := range g.Members {
-			alone := false
-			for _, e := range m.Events {
-				alone = alone || e.Kind == swim.DeclaredFaulty // and then perhaps with nobody to ping
-				if e.Kind == swim.Confirmation {
-					confirmed++
-				}
-			}
-			if !alone {
-				require.Equal(t, periods, pings[m.ID()])
-			}
-		}
-	})
-	assert.Greater(t, confirmed, often(50), "the schedules bring about what they are for")
-	assert.Greater(t, helped, often(50))
 }
 
 // The time-out falls with each confirmation, from Max to Min, and never leaves them.

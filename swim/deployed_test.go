@@ -75,6 +75,8 @@ func TestDeployedOrder(t *testing.T) {
 				after = swim.Entry{Incarnation: update.Incarnation, State: update.State}
 			}
 			assert.Equal(t, after, s.Lookup(1), "%v over %v %d", update, held.State, held.Incarnation)
+			// A node skips most stale updates before it asks the rule, so ask the rule too.
+			assert.Equal(t, want, swim.DeployedPrecedence.Overrides(update, held), "%v over %v %d", update, held.State, held.Incarnation)
 		}
 	}
 }

@@ -78,8 +78,21 @@ func (n *Node) answered(member ID, now time.Duration, out *Output) {
 }
 
 func (n *Node) takeBack(alive Update, now time.Duration, out *Output) {
-	n.Reap(alive.Member)
+	n.deleteTombstone(alive.Member)
 	n.learn(alive, now, Ack, out)
+}
+
+// deleteTombstone lets a dead member return at its old incarnation. Unlike one that is reaped, the member keeps its ID,
+// so the queued updates and relayed pings that name it are still valid.
+func (n *Node) deleteTombstone(id ID) {
+	n.table.Store(id, Entry{}, n.rng)
+	n.isBack(id)
+}
+
+// DeleteTombstone is for package live, which reaches it through internal/shell.
+func (forShells) DeleteTombstone(n *Node, id ID) {
+	n.deleteTombstone(id)
+	n.dropProbeOf(id) // It went to the member's former process.
 }
 
 func (n *Node) goneSince(id ID) *departed {

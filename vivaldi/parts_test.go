@@ -128,17 +128,18 @@ func TestGravityPullsByTheSquareOfTheDistanceOverRho(t *testing.T) {
 	assert.Error(t, MemberConfig{Config: Paper(Sphere(40 * ms)), Gravity: GravityConfig{256 * ms, ms}}.Validate())
 }
 
-// NSDI 2007, section 4.2, by hand: of samples 0, 1 and 4 s old, with a_max = 4,
-// the shares are 4/7, 3/7 and 0.
+// NSDI 2007, section 4.2, by hand: samples that are 4, 1 and 0 s old have the shares 0, 3/7 and 4/7 of a move. All three peers
+// are at 100 ms, and only the last spring is off, by 70 ms: it pushes by δ·4/7·70 = 10 ms, after
+// which the second pulls back by δ·3/7·10.
 func TestNeighbourDecayWeighsByFreshness(t *testing.T) {
-	m := newMember(t, MemberConfig{Config: Paper(Euclidean(1)), Decay: DecayConfig{Neighbours: 3}})
-	for id, when := range []int{0, 3, 4} {
-		m.neighbours.add(time.Duration(when)*time.Second, id, &neighbour{place: at(0, float64(id)), estimate: 1, rtt: 1})
-	}
-	oldest, fresher, count := m.neighbours.weigh(4 * time.Second)
-	assert.Equal(t, 4*time.Second, oldest)
-	assert.Equal(t, 7.0, fresher)
-	assert.Equal(t, 3, count)
+	m := newMember(t, MemberConfig{Config: constant(Euclidean(1), 0.25), Decay: DecayConfig{Neighbours: 3}})
+	peer := at(0, 100)
+	require.NoError(t, m.Update(0, 0, &peer, 1, 100*ms))
+	require.NoError(t, m.Update(3*time.Second, 1, &peer, 1, 100*ms))
+
+	require.NoError(t, m.Update(4*time.Second, 2, &peer, 1, 170*ms))
+
+	assertAt(t, at(0, -10+0.25*3/7*10), m.Coordinate())
 }
 
 // One bad sample among three fresh neighbours drags a member less with decay.

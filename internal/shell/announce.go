@@ -13,3 +13,9 @@ func Announce(n *swim.Node, now time.Duration, out *swim.Output) {
 		Announce(*swim.Node, time.Duration, *swim.Output)
 	}).Announce(n, now, out)
 }
+
+// DeleteTombstone makes a node forget that a member is dead or has left, so that it can return at its old incarnation.
+// Unlike Reap, it keeps the queued updates and relayed pings that name the member.
+func DeleteTombstone(n *swim.Node, id swim.ID) {
+	link.Swim.(interface{ DeleteTombstone(*swim.Node, swim.ID) }).DeleteTombstone(n, id)
+}
