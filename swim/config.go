@@ -11,7 +11,8 @@ type Selection uint8
 
 const (
 	// RoundRobin walks the list in a random order that is redrawn after each pass; joining members enter
-	// at a random place (§4.3). Two selections of a member are at most 2n−1 periods apart.
+	// at a random place (§4.3). Two selections of a member are at most 2n−1 periods apart,
+	// plus one for each member that joins or returns meanwhile.
 	RoundRobin Selection = iota
 	// RandomTarget picks uniformly at random every period (§3.1): detection has no worst case.
 	RandomTarget

@@ -58,6 +58,8 @@ type NewLayer func(*Env) (Layer, error)
 //   - Send doesn't see those verification pings, acks to unknown senders, or Serf and application
 //     packets.
 //   - A simulated member updates its Vivaldi coordinate from an ack even if Receive drops the ack.
+//     The ack to a layer's own ping must arrive within the ping timeout of the latest probe, or the
+//     configured one if that is longer.
 type Layer struct {
 	// Send is called for each outgoing packet, after the protocol has piggybacked updates on it.
 	Send func(p Packet, next func(Packet))
@@ -159,7 +161,8 @@ const (
 	// the ping timeout unless its KeepTimeout option is set, as in the lan and wan presets.
 	PingTimeout TimeoutKind = iota + 1
 	// ProtocolPeriod is the time from the start of one probe to the start of the next. A probe
-	// fails if no ack arrives in that time.
+	// fails if no ack arrives in that time. With [Memberlist.KeepPace], Lifeguard extends only the
+	// period of a probe without an ack, and your factor applies to both kinds of period.
 	ProtocolPeriod
 	// SuspicionTimeout is the time from suspecting a peer to declaring it dead. The Timeout hook is
 	// called for it when the suspicion starts, at each confirmation, and at each step of a

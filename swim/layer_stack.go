@@ -48,6 +48,9 @@ type stack struct {
 	marks     []mark
 	crashed   bool
 
+	pingTimeout time.Duration // of the latest probe, if a layer has set it
+	relays      []relay       // see keepRelay
+
 	inHook  bool     // a layer's code is running
 	inTimer bool     // that code is a function of Env.AfterFunc
 	actions []func() // what hooks have asked for, to be done when they return
@@ -229,24 +232,6 @@ func (s *stack) reaped(member ID) {
 // reapedSince says whether one of some members was reaped since s.reaps had that value.
 func (s *stack) reapedSince(reaps uint64, members ...ID) bool {
 	return s.reaps > reaps && slices.ContainsFunc(members, func(member ID) bool { return s.reapedAt[member] > reaps })
-}
-
-// timeout is what the layers make of a wait.
-func (s *stack) timeout(t TimeoutKind, peer ID, d time.Duration) time.Duration {
-	for _, e := range s.envs {
-		if hook := e.layer.Timeout; hook != nil {
-			e.run(func() { d = e.checkWait(hook, t.String(), hook(t, peer, d), d) })
-		}
-	}
-	return d
-}
-
-// timeProbeOf sets the end of the period that begins now, and returns its ping time-out.
-func (s *stack) timeProbeOf(target ID, period, timeout, now time.Duration) time.Duration {
-	if changed := s.timeout(ProtocolPeriod, target, period); changed != period {
-		s.node.nextPeriod = now + changed
-	}
-	return s.timeout(PingTimeout, target, timeout)
 }
 
 func (s *stack) setTimer(d time.Duration, f func()) (stop func()) {

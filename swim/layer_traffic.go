@@ -23,6 +23,9 @@ func (s *stack) sendFromProtocol(send Send) {
 	case !send.Message.Kind.isPacket():
 		s.leaving = append(s.leaving, send)
 	default:
+		if send.Message.Kind == Ping && s.host.Simulated {
+			s.keepRelay(send.Message.Seq)
+		}
 		s.send(s.envs, Packet{Peer: send.To, Message: send.Message}, "")
 	}
 }
@@ -233,8 +236,17 @@ func (s *stack) conclude(u Update) {
 	}
 }
 
-// announce gossips what the member says of itself, once that has passed the layers.
-func (s *stack) announce(u Update) { s.node.broadcast(u, true, s.host.Output) }
+// announce gossips what the member says of itself, once that has passed the layers. If they have delayed it, it must not
+// take the place of a later announcement or of the goodbye in the queue.
+func (s *stack) announce(u Update) {
+	n := s.node
+	if at := n.gossip.find(u.Member); at >= 0 && u.State == Alive {
+		if queued := n.gossip.queue[at].update; queued.Incarnation > u.Incarnation || queued.State == Left {
+			return
+		}
+	}
+	n.broadcast(u, true, s.host.Output)
+}
 
 // apply passes a change through some layers, from the last to the first, and then to take.
 func (s *stack) apply(envs []*Env, c Change, payloads string, take func(Update)) {

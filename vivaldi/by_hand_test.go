@@ -31,3 +31,32 @@ func TestRestoreEmptiesTheAdjustmentsWindow(t *testing.T) {
 
 	assert.InDelta(t, 0, m.Coordinate().Adjustment, 1e-12)
 }
+
+// Serf's coordinate/config.go has GravityRho = 150, and its gravity pulls by (distance/ρ)² seconds.
+func TestSerfsGravityPullsByTheSquareOfTheDistanceOver150Seconds(t *testing.T) {
+	c := Serf()
+	m := newMember(t, c)
+	own := m.Coordinate()
+	peer := own
+	own.Vec[0], peer.Vec[0] = 15, 14
+	require.NoError(t, m.Restore(own, 1))
+
+	require.NoError(t, m.Update(0, 1, &peer, 1, time.Second+2*c.HeightFloor)) // a spring at rest
+
+	assert.InDelta(t, 15-0.1*0.1, m.Coordinate().Vec[0], 1e-6)
+}
+
+// Every radius is either rejected, or lets two members at the same point move apart.
+func TestEveryValidSphereSeparatesCoincidentMembers(t *testing.T) {
+	for radius := time.Duration(1); radius < 30*time.Second; radius *= 10 {
+		config := MemberConfig{Config: Paper(Sphere(radius))}
+		if radius < time.Microsecond {
+			require.ErrorContains(t, config.Validate(), "expected a radius of at least 1µs")
+			continue
+		}
+		m := newMember(t, config)
+		start := m.Coordinate()
+		require.NoError(t, m.Update(0, 1, &start, 1, radius))
+		assert.NotEqual(t, start.Vec, m.Coordinate().Vec, radius)
+	}
+}

@@ -153,6 +153,8 @@ func (c Config) Validate() error {
 		return &ConfigError{"Space", c.Space, fmt.Sprintf("1 to %d dimensions", MaxDimensions)}
 	case c.Space.sphere && !(c.Space.radius > 0 && c.Space.radius*math.Pi <= seconds(c.MaxDistance)):
 		return &ConfigError{"Space", c.Space, fmt.Sprintf("a positive radius, with half the circumference at most MaxDistance (%v)", c.MaxDistance)}
+	case c.Space.sphere && c.Space.radius < coincident: // All its points would coincide, so no direction could be drawn.
+		return &ConfigError{"Space", c.Space, fmt.Sprintf("a radius of at least %v", duration(coincident))}
 	case c.TimeStep > Constant:
 		return &ConfigError{"TimeStep", c.TimeStep, "adaptive or constant"}
 	case c.TimeStep == Adaptive && !share(c.Cc):

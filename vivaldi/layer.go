@@ -38,8 +38,8 @@ type NewLayer func(*Env) (Layer, error)
 //   - Within SWIM, samples come from direct pings, so choosing targets or delaying replies would
 //     affect failure detection. A layer that sets ChooseTarget is rejected, and delaying a reply
 //     panics. Use the Policy or Send field of a swim.Layer instead.
-//   - A simulated SWIM member that restarts under the same name gets new layers, but keeps its
-//     coordinate.
+//   - A simulated SWIM member that restarts under the same name gets new layers, and starts at the
+//     origin.
 //   - In simulated SWIM, the coordinate_error metric includes the true coordinates of malicious
 //     members, and dedicated_error uses only as many samples as the members accepted.
 //   - A real member uses the [Serf] preset, which has eight dimensions. It also calls Reply for

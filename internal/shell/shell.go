@@ -3,6 +3,8 @@
 package shell
 
 import (
+	"time"
+
 	"github.com/swimlab/swimlab/internal/shell/link"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -34,6 +36,8 @@ type Stack interface {
 	// CheckRoomToRefute gives an error if the member's own update does not fit a datagram beside the room for payloads.
 	// Add checks that too. The shell calls it when that update grows.
 	CheckRoomToRefute() error
+	// PingTimeout is the ping timeout of the latest probe if a layer has set it, and otherwise 0.
+	PingTimeout() time.Duration
 	// SetConnState reports a TCP ping whose Attachment has a KeepOpen. The shell must report the end of each.
 	SetConnState(peer swim.ID, seq uint32, s swim.ConnState)
 }

@@ -14,3 +14,11 @@ func DelayFirstRound(n *swim.Node, started, now time.Duration) {
 		DelayFirstRound(n *swim.Node, started, now time.Duration)
 	}).DelayFirstRound(n, started, now)
 }
+
+// RelayOf returns the member and the probe for which a node has sent the ping with a sequence number, if the node sent
+// it as an indirect prober.
+func RelayOf(n *swim.Node, seq uint32) (origin swim.ID, originSeq uint32, isRelay bool) {
+	return link.Swim.(interface {
+		RelayOf(*swim.Node, uint32) (swim.ID, uint32, bool)
+	}).RelayOf(n, seq)
+}

@@ -31,7 +31,7 @@ type tracker struct {
 	rng     *rand.Rand
 	nodes   []*vivaldi.Member[uint32]
 	stacks  []shell.CoordinateStack // nil for a member that has had no coordinate layer
-	probes  []directProbe
+	probes  [][]directProbe         // by member, the pings that can still yield a sample
 	samples []int
 	// heard has, by member and peer, the coordinate on the peer's last ack. It is nil without layers.
 	heard   map[[2]uint32]vivaldi.Coordinate
@@ -41,11 +41,12 @@ type tracker struct {
 	errors   []float64 // reused, because a large cluster has gigabytes of pairs
 }
 
-// directProbe is a member's current probe.
+// directProbe is a ping that awaits its ack.
 type directProbe struct {
 	id       scenario.Probe
 	target   uint32
 	sent     time.Duration // by the member's own clock
+	timeout  time.Duration // a later ack is no sample
 	answered bool
 	place    vivaldi.Coordinate // what the target's ack carries
 	estimate float64
@@ -68,7 +69,7 @@ func (c *Cluster) newTracker(config vivaldi.MemberConfig) *tracker {
 		rng:     stream(c.scenario.Seed, coordinateStream),
 		nodes:   make([]*vivaldi.Member[uint32], len(c.members)),
 		stacks:  make([]shell.CoordinateStack, len(c.members)),
-		probes:  make([]directProbe, len(c.members)),
+		probes:  make([][]directProbe, len(c.members)),
 		samples: make([]int, len(c.members)),
 	}
 	for id := range s.nodes {
@@ -84,7 +85,7 @@ func (s *tracker) reset(id uint32) {
 	if s == nil {
 		return
 	}
-	s.nodes[id], s.stacks[id], s.probes[id] = newVivaldi(s.config, s.rng), nil, directProbe{}
+	s.nodes[id], s.stacks[id], s.probes[id] = newVivaldi(s.config, s.rng), nil, nil
 	maps.DeleteFunc(s.heard, func(pair [2]uint32, _ vivaldi.Coordinate) bool { return pair[0] == id })
 	if d := s.doubled; d != nil {
 		d.nodes[id] = newVivaldi(s.config, d.rng)
@@ -102,13 +103,28 @@ func newVivaldi(config vivaldi.MemberConfig, rng *rand.Rand) *vivaldi.Member[uin
 
 func (s *tracker) sent(now time.Duration, m *scenario.Message) {
 	if m.BeginsProbe {
-		s.probes[m.From] = directProbe{id: m.Probe, target: m.To, sent: s.cluster.members[m.From].time(now)}
+		s.awaitAck(now, m)
 		return
 	}
 	if p := s.probeAnsweredBy(m); p != nil && !p.answered {
 		p.answered = true
 		p.place, p.estimate = s.reply(m.From, m.To)
 	}
+}
+
+// awaitAck notes a ping. Without layers, a member waits only for its latest one. Layers may send several at a time,
+// and extend their timeout.
+func (s *tracker) awaitAck(now time.Duration, ping *scenario.Message) {
+	sender := &s.cluster.members[ping.From]
+	p := directProbe{id: ping.Probe, target: ping.To, sent: sender.time(now), timeout: s.cluster.systemOf(ping.From).PingTimeout}
+	open := s.probes[ping.From][:0]
+	if layers := sender.swim().layers; layers != nil {
+		p.timeout = max(p.timeout, layers.PingTimeout())
+		open = slices.DeleteFunc(s.probes[ping.From], func(old directProbe) bool {
+			return p.sent-old.sent > old.timeout || old.id == p.id && old.target == p.target
+		})
+	}
+	s.probes[ping.From] = append(open, p)
 }
 
 func (s *tracker) received(now time.Duration, m *scenario.Message) {
@@ -118,7 +134,7 @@ func (s *tracker) received(now time.Duration, m *scenario.Message) {
 	}
 	p.id = scenario.Probe{} // a second ack is no second sample
 	now = s.cluster.members[m.To].time(now)
-	if now-p.sent > s.cluster.systemOf(m.To).PingTimeout {
+	if now-p.sent > p.timeout {
 		return
 	}
 	believed, learnt, err := s.update(m.To, now, p)
@@ -134,17 +150,17 @@ func (s *tracker) received(now time.Duration, m *scenario.Message) {
 	}
 }
 
-// probeAnsweredBy is the receiver's current probe if a message answers it and the
-// target itself sends it.
+// probeAnsweredBy is the receiver's ping that a message answers, if the target itself sends it.
 func (s *tracker) probeAnsweredBy(m *scenario.Message) *directProbe {
 	if ack := m.Content.(*swim.Message); ack.Kind != swim.Ack || ack.Stream {
 		return nil
 	}
-	p := &s.probes[m.To]
-	if m.Probe != p.id || m.From != p.target {
-		return nil
+	for i := range s.probes[m.To] {
+		if p := &s.probes[m.To][i]; m.Probe == p.id && m.From == p.target {
+			return p
+		}
 	}
-	return p
+	return nil
 }
 
 // dedicated is a Vivaldi of its own beside the members', as the paper's evaluation

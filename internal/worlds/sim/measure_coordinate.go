@@ -26,7 +26,7 @@ func coordinateMeasures(c *Cluster) []measure.Measure {
 		terms    = " Compares the internal coordinates, which update_rule doesn't affect, with the true RTT at that time (see docs/events.md). No value while fewer than two members run. Requires system.coordinates."
 	)
 	list := []measure.Measure{{
-		Name: "coordinate_samples", Unit: "samples", Needs: measure.Nodes, Requires: withCoordinates, Doc: "Number of RTT samples that members have used to update their internal coordinates, divided by the number of members that ever started. Includes the warm-up and a member's earlier processes. A sample is the target's first UDP ack to a process's latest probe (or a layer's own ping), if the process reads it within ping_timeout by its own clock, and no guard or layer rejects it. Requires system.coordinates.",
+		Name: "coordinate_samples", Unit: "samples", Needs: measure.Nodes, Requires: withCoordinates, Doc: "Number of RTT samples that members have used to update their internal coordinates, divided by the number of members that ever started. Includes the warm-up and a member's earlier processes. A sample is the target's first UDP ack to a process's latest probe, if the process reads it within ping_timeout by its own clock, and no guard or layer rejects it. With SWIM layers, earlier probes and the layers' own pings count too, and a layer can extend the timeout. Requires system.coordinates.",
 		Of: func(*measure.Source) func() []float64 { return c.coordinateSamples },
 	}}
 	for _, kind := range []struct {

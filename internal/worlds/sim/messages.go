@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"github.com/swimlab/swimlab/internal/shell"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/swim"
 )
@@ -72,17 +73,39 @@ func (c *Cluster) send(from uint32, s *swim.Send, cause probeID) {
 
 // put puts a message on its way, or into the sender's outbox.
 func (c *Cluster) put(from uint32, s *swim.Send, cause probeID) {
-	if cause == noProbe {
-		switch s.Message.Kind {
-		case swim.Ping, swim.PingReq:
-			cause = probeID{from, s.Message.Seq}
-		case swim.Ack:
-			if c.layered { // a layer has delayed it
-				cause = probeID{uint32(s.To), s.Message.Seq}
-			}
-		}
+	switch m := &s.Message; {
+	case c.layered:
+		cause = c.probeAmongLayers(from, s, cause)
+	case cause == noProbe && (m.Kind == swim.Ping || m.Kind == swim.PingReq):
+		cause = probeID{from, m.Seq}
 	}
 	c.dispatch(c.hold(from, &s.Message, cause), uint32(s.To))
+}
+
+// probeAmongLayers returns the probe that a message belongs to. Without layers, that is the probe of the message that
+// the sender has just read, if any. But a layer can send a message later, or a ping of its own at any time.
+func (c *Cluster) probeAmongLayers(from uint32, s *swim.Send, cause probeID) probeID {
+	m := &s.Message
+	isNumberedPing := m.Kind == swim.Ping && m.Seq != 0 // The ping to a long-dead member has no number.
+	switch {
+	case cause != noProbe && !isNumberedPing:
+		return cause
+	case m.Kind == swim.Ping || m.Kind == swim.PingReq:
+		return c.probeOfPing(swim.ID(from), m.Seq)
+	case m.Kind == swim.Ack:
+		return c.probeOfPing(s.To, m.Seq)
+	}
+	return noProbe
+}
+
+// probeOfPing returns the probe for which a member has sent a ping: its own, or one that it helps with.
+func (c *Cluster) probeOfPing(sender swim.ID, seq uint32) probeID {
+	if node := c.node(sender); node != nil {
+		if origin, originSeq, isRelay := shell.RelayOf(node, seq); isRelay {
+			return probeID{uint32(origin), originSeq}
+		}
+	}
+	return probeID{uint32(sender), seq}
 }
 
 // post puts the message of a protocol other than SWIM on its way.
