@@ -61,5 +61,8 @@ func Attach(m *swim.Message, a *Attachment) { hidden.Attach(m, a) }
 // Package live sets it.
 var AddToLiveMember func(member, layer any) (remove func(), err error)
 
+// UnblockLiveMemberFor unblocks a *live.Member for a gap between two stalls, as a process.Gate does. Package live sets it.
+var UnblockLiveMemberFor func(member any, gap time.Duration)
+
 // PanicOfLiveMember is the latest panic of a *live.Member's layers, or nil. Package live sets it.
 var PanicOfLiveMember func(member any) error

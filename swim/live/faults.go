@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/shell"
 )
 
 // Faults are what experiments do to a member's traffic, without root
@@ -31,10 +33,27 @@ type faults struct {
 	Faults
 	active  bool // there is something to do for each datagram
 	blocked bool
+	gap     gap
 	delayed []parcel   // in the order of time
 	outbox  []parcel   // what it wanted to send while blocked
 	bytes   int        // of both
 	calling sync.Mutex // held while one of the user's functions runs, and never with the member's lock
+}
+
+// gap is the latest time between two stalls of an experiment's slow fault.
+type gap struct {
+	number        int // from 1
+	since, length time.Duration
+}
+
+func init() {
+	shell.UnblockLiveMemberFor = func(member any, length time.Duration) {
+		m := member.(*Member)
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.unblock()
+		m.faults.gap = gap{m.faults.gap.number + 1, m.now(), length}
+	}
 }
 
 // parcel is a datagram that waits.
@@ -69,6 +88,10 @@ func (f *faults) activate() {
 func (m *Member) Block() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.block()
+}
+
+func (m *Member) block() {
 	m.faults.blocked = true
 	m.faults.activate()
 	m.node.BlockSends()
@@ -78,6 +101,10 @@ func (m *Member) Block() {
 func (m *Member) Unblock() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.unblock()
+}
+
+func (m *Member) unblock() {
 	if !m.faults.blocked || m.isEnd {
 		return
 	}
@@ -101,7 +128,17 @@ func (m *Member) Unblock() {
 func (m *Member) waitWhileBlocked() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for m.faults.blocked && !m.isEnd {
+	m.passBlock()
+}
+
+// passBlock waits while the member is blocked. The caller must hold the lock. A member that is busy with its backlog ends
+// a gap here, on time, and a goroutine that waits goes on in the next gap, even if that is over before it runs.
+func (m *Member) passBlock() {
+	g := m.faults.gap
+	if g.number > 0 && !m.isEnd && m.now()-g.since >= g.length {
+		m.block()
+	}
+	for m.faults.blocked && m.faults.gap.number == g.number && !m.isEnd {
 		m.unblocked.Wait()
 	}
 }

@@ -135,9 +135,7 @@ func (m *Member) reply(l *link, env *wire.Envelope, body []byte) {
 // enterStream takes the lock for what a stream has brought, and returns the time.
 func (m *Member) enterStream() time.Duration {
 	m.mu.Lock()
-	for m.faults.blocked && !m.isEnd {
-		m.unblocked.Wait()
-	}
+	m.passBlock()
 	m.stats.streams.in++
 	return m.now()
 }

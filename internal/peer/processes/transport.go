@@ -3,7 +3,6 @@ package main
 import (
 	"log"
 	"net"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -14,21 +13,17 @@ import (
 // goroutine waits before it sends and after it has received, as in Lifeguard's experiments.
 type gatedTransport struct {
 	memberlist.Transport
+	*gate
 	leastDial  time.Duration // a dial may take so long, whatever the library allows it
 	read, sent atomic.Int64
 
 	packets chan *memberlist.Packet
 	streams chan net.Conn
-
-	mu     sync.Mutex
-	opened sync.Cond
-	shut   int // blocks nest
 }
 
 // listen binds a free port of 127.0.0.1.
 func listen(logger *log.Logger) (*gatedTransport, error) {
-	t := &gatedTransport{packets: make(chan *memberlist.Packet), streams: make(chan net.Conn)}
-	t.opened.L = &t.mu
+	t := &gatedTransport{gate: newGate(), packets: make(chan *memberlist.Packet), streams: make(chan net.Conn)}
 	var err error
 	for range 10 { // a port that is free for TCP may be taken for UDP
 		if t.Transport, err = memberlist.NewNetTransport(&memberlist.NetTransportConfig{BindAddrs: []string{"127.0.0.1"}, Logger: logger}); err == nil {
@@ -47,30 +42,10 @@ func listen(logger *log.Logger) (*gatedTransport, error) {
 	}()
 	go func() {
 		for c := range t.Transport.StreamCh() {
-			t.streams <- gatedConn{c, t}
+			t.streams <- gatedConn{c, t.gate}
 		}
 	}()
 	return t, nil
-}
-
-func (t *gatedTransport) block(begins bool) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if begins {
-		t.shut++
-		return
-	}
-	t.shut--
-	t.opened.Broadcast()
-}
-
-// pass waits until the gate is open.
-func (t *gatedTransport) pass() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for t.shut > 0 {
-		t.opened.Wait()
-	}
 }
 
 func (t *gatedTransport) PacketCh() <-chan *memberlist.Packet { return t.packets }
@@ -91,12 +66,12 @@ func (t *gatedTransport) DialTimeout(addr string, timeout time.Duration) (net.Co
 	if err != nil {
 		return nil, err
 	}
-	return gatedConn{c, t}, nil
+	return gatedConn{c, t.gate}, nil
 }
 
 type gatedConn struct {
 	net.Conn
-	gate *gatedTransport
+	gate *gate
 }
 
 func (c gatedConn) Write(b []byte) (int, error) {
