@@ -105,7 +105,7 @@ func (r *Evidence) Numbers() ([]Claim, error) {
 			c.noteOmitted(e)
 		}
 		if excusable(err) {
-			c.Verdict = NotRunVerdict
+			c.Verdict, c.Reason = NotRunVerdict, explainExcusable(err)
 		} else if err != nil {
 			return nil, d.Blame(fmt.Sprintf("values.%d.value", i), "%v", err)
 		}
