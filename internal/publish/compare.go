@@ -28,7 +28,11 @@ func (p publication) compareNumbers(o *figures.Outcome) (changes []FileProblem) 
 	if problem := before.CompareTrials(o.Evidence().Results); problem != "" {
 		changes = append(changes, FileProblem{id, problem})
 	}
-	changes = slices.Concat(changes, compareOutcomes(id, before.Claims, after.Claims), compareOutcomes(id, before.Values, after.Values))
+	lost := p.findLostValues(o)
+	values := slices.DeleteFunc(compareOutcomes(id, before.Values, after.Values), func(change FileProblem) bool {
+		return slices.ContainsFunc(lost, func(value FileProblem) bool { return value.Name == change.Name })
+	})
+	changes = slices.Concat(changes, compareOutcomes(id, before.Claims, after.Claims), values, lost)
 	for _, old := range before.Artifacts {
 		if why := p.missing[artifactOf(old.Path)]; why != "" && p.used[old.Path] && slices.Contains(p.orphans, old.Path) {
 			changes = append(changes, FileProblem{old.Path, "can't be drawn any more: " + why})

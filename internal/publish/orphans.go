@@ -2,10 +2,12 @@ package publish
 
 import (
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 const notGenerated = "is used by a document, but no definition generates it"
@@ -15,6 +17,7 @@ const orphanProblem = notGenerated + " any more, so its numbers may be stale; " 
 
 // recordOrphans finds the generated files that a document was using when their definition stopped generating them.
 // They stay in the lockfile for as long as they exist, because verify would otherwise take them for the author's own work.
+// It also finds the files of a former scorecard that can simply be removed.
 func (p *publication) recordOrphans(root string) {
 	recorded, generated := checksums(p.before), checksums(p.after)
 	maps.DeleteFunc(recorded, func(path, _ string) bool { return !p.used[path] })
@@ -24,7 +27,12 @@ func (p *publication) recordOrphans(root string) {
 		if generated[path] != "" || path == "README.md" || path == valuesTeX { // These two are regenerated on demand.
 			continue
 		}
-		if _, err := os.Stat(filepath.Join(root, filepath.FromSlash(path))); err == nil {
+		data, err := readKept(root, path)
+		switch isOfScorecard := path == scorecardFile || path == scorecardPicture; {
+		case err != nil:
+		case isOfScorecard && !p.used[path] && sha(data) == recorded[path]:
+			p.obsolete = append(p.obsolete, path)
+		default:
 			p.after.Files[path], p.orphans = recorded[path], append(p.orphans, path)
 		}
 	}
@@ -45,6 +53,19 @@ func (p publication) warnOfOrphans() (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// findLostValues returns the values that the lockfile has a number for, but that are now undefined, each with the reason.
+func (p publication) findLostValues(o *figures.Outcome) (lost []FileProblem) {
+	before, _ := p.before.Experiment(o.Plan.Definition.ID)
+	for _, c := range o.Numbers {
+		at := slices.IndexFunc(before.Values, func(old lockfile.Outcome) bool { return old.ID == c.Spec.ID })
+		if at >= 0 && c.Verdict == judge.NotRunVerdict && !lacksTrials(o, c) {
+			was := judge.ValueText(before.Values[at].Measured, c.Spec.Digits)
+			lost = append(lost, FileProblem{c.ID, "was " + was + ", and now has no value: " + c.Reason})
+		}
+	}
+	return lost
 }
 
 // HasOnlyOrphans reports whether the verification failed only because of files that nothing generates,
