@@ -68,7 +68,7 @@ upstream as a Git remote so that repro can find that commit.`,
 			if at := slices.IndexFunc(plans, func(p *run.Plan) bool { return p.Definition.Loose() }); at >= 0 {
 				return fmt.Errorf("%s is not in a workspace; create one with `repro init`, and move the file to its experiments/<paper>/ directory", plans[at].Definition.File())
 			}
-			if err := cmp.Or(refuseProgram(plans, "an archive"), checkLockedReferences(l, plans)); err != nil {
+			if err := cmp.Or(refuseProgram(plans, "an archive"), publish.CheckFileNames(definitionsOf(plans)...), checkLockedReferences(l, plans)); err != nil {
 				return err
 			}
 			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))

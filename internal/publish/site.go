@@ -164,6 +164,22 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 // PageID is the address of an experiment's page in the report, without .html, and the folder of its files.
 func PageID(d *define.Definition) string { return strings.ReplaceAll(d.Address(), "@", "-v") }
 
+// CheckFileNames returns an error if the path of a definition can't be used to name its page and figures.
+func CheckFileNames(definitions ...*define.Definition) error {
+	for _, d := range definitions {
+		if provenance.CheckID(PageID(d)) == nil {
+			continue
+		}
+		part := "file"
+		if provenance.CheckID(folderOf(d)) != nil {
+			part = "directory"
+		}
+		return fmt.Errorf(`%s: %q is not a valid experiment ID; rename the %s, using lowercase letters and digits with "-" or "_" between them`,
+			d.File(), d.ID, part)
+	}
+	return nil
+}
+
 // changes are what the user changed for this call, as it was asked for.
 func changes(l *lab.Lab) string {
 	var flags []string
