@@ -8,7 +8,6 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/figures"
@@ -73,10 +72,11 @@ func markPlotsUsed(used map[string]bool, l *lab.Lab, lock *lockfile.Lock, defini
 	}
 }
 
-// plotsOf returns the plots that the report's index shows for an experiment, by scorecard item.
-func plotsOf(l *lab.Lab, d *define.Definition, claims []judge.Claim) map[string]report.Plot {
+// plotsOf returns the plots that the report's index shows for an experiment, by scorecard item. The committed plots only
+// fit if the index shows outcomes of the standard profile.
+func plotsOf(l *lab.Lab, d *define.Definition, showsStandard bool) map[string]report.Plot {
 	var committed []lockfile.Artifact
-	if lock, err := l.LockOf(d); err == nil && l.Profile == define.Standard && judge.Count(claims)[judge.NotRunVerdict] < len(claims) {
+	if lock, err := l.LockOf(d); err == nil && showsStandard {
 		entry, _ := lock.Experiment(d.Address())
 		committed = entry.Artifacts
 	}

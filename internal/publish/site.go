@@ -91,11 +91,12 @@ type entry struct {
 	plan       *run.Plan
 	stamp      string // see [run.Runner.Stamp]; empty if it isn't known
 	aside      bool   // see [report.Page.Aside]
+	isStandard bool   // the index shows its results in the standard profile, whatever the run's profile is
 }
 
 func entriesOf(l *lab.Lab, plans []*run.Plan) (entries []entry) {
 	for _, p := range lab.Experiments(plans) {
-		entries = append(entries, entry{definition: p.Definition, plan: p, stamp: l.Stamp(p)})
+		entries = append(entries, entry{definition: p.Definition, plan: p, stamp: l.Stamp(p), isStandard: p.Overridden})
 	}
 	return entries
 }
@@ -119,7 +120,7 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 	for _, e := range entries {
 		definitions, plans = append(definitions, e.definition), append(plans, e.plan)
 	}
-	if s.Scorecard = ScorecardOf(l, definitions, asWritten); len(s.Scorecard) == 0 {
+	if s.Scorecard = ScorecardOf(l.Unchanged(), definitions, asWritten); len(s.Scorecard) == 0 {
 		s.Intro = append(s.Intro, byOrigin(claims, ""))
 	}
 	for _, e := range entries {
@@ -136,7 +137,9 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 				page.Claims = append(page.Claims, c)
 			}
 		}
-		page.Plots = plotsOf(l, d, page.Claims)
+		isOwnOutcome := func(c judge.Claim) bool { return c.Experiment == d.Address() && c.Verdict != judge.NotRunVerdict }
+		showsStandard := (e.isStandard || l.Profile == define.Standard) && slices.ContainsFunc(asWritten, isOwnOutcome)
+		page.Plots = plotsOf(l, d, showsStandard)
 		if len(d.Worlds) > 0 && d.Worlds[0] != "simulation" {
 			page.DataSource = nameWorlds(d.Worlds[:1])
 		}
