@@ -10,6 +10,9 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 )
 
+// computingCommands end with [session.warnOfOldBuild], even if they fail, because the old code may be the reason.
+var computingCommands = []string{"all", "run", "verify", "export", "trace", "reference"}
+
 // findEditSinceBuild names a file of the user's program, or a Go file of swimlab, that no longer is as this program
 // was built from it. It is empty if there is none.
 func (s *session) findEditSinceBuild() string {

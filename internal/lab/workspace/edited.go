@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"bytes"
+	"cmp"
 	"io/fs"
 	"os"
 	"path"
@@ -52,8 +53,30 @@ func (w Workspace) FindCopy() string {
 	return ""
 }
 
-// FindEditedCode returns a Go file whose contents differ between source and dir, or "" if there is none.
-func FindEditedCode(source fs.FS, dir string) string { return findEdited(source, dir, ".go") }
+// FindEditedCode returns a Go file whose contents differ between source and dir, or that dir adds to one of source's
+// packages. It returns "" if there is none.
+func FindEditedCode(source fs.FS, dir string) string {
+	return cmp.Or(findEdited(source, dir, ".go"), findAdded(source, dir))
+}
+
+func findAdded(source fs.FS, dir string) (added string) {
+	_ = fs.WalkDir(source, ".", func(folder string, entry fs.DirEntry, _ error) error { // Embedded files can always be read.
+		if entry == nil || !entry.IsDir() {
+			return nil
+		}
+		pattern := path.Join(folder, "[^._]*.go")
+		built, _ := fs.Glob(source, pattern) // The pattern is valid.
+		here, _ := fs.Glob(os.DirFS(dir), pattern)
+		for _, name := range here {
+			if built != nil && !slices.Contains(built, name) && !strings.HasSuffix(name, "_test.go") && !leftover.Is(name) {
+				added = name
+				return fs.SkipAll
+			}
+		}
+		return nil
+	})
+	return added
+}
 
 // findEdited returns the first non-test file ending in suffix that differs between source and dir. Files missing
 // from dir don't count, because a binary may run without its source.

@@ -64,3 +64,12 @@ func TestAProgramFindsTheFilesThatANewBuildWouldAdd(t *testing.T) {
 		assert.Equal(t, want, p.FindEdit(root), added)
 	}
 }
+
+func TestAFileAddedToOneOfSwimlabsPackagesIsAnEdit(t *testing.T) {
+	source := fstest.MapFS{"swim/probe.go": {Data: []byte("package swim")}, "docs/faults.md": {}}
+	for added, want := range map[string]string{"swim/b.go": "swim/b.go", "swim/b_test.go": "", "swim/.b.go": "", "docs/b.go": "", "mine/b.go": ""} {
+		root := t.TempDir()
+		require.NoError(t, writeFile(root, added, nil))
+		assert.Equal(t, want, FindEditedCode(source, root), added)
+	}
+}
