@@ -233,7 +233,7 @@ func World[K any](name string, defaults K, program Program) Addition {
 //     for a shell script, a source file in a common language.
 type Program struct {
 	Command  []string          // such as {"python3", "model.py"}
-	Version  string            // shown in recordings; changing it invalidates cached trials
+	Version  string            // shown in recordings; changing it invalidates them and cached trials
 	Protocol string            // the value of system.protocol
 	Measures map[string]string // the unit of each metric that the program reports, by name
 }

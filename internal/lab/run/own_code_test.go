@@ -11,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
@@ -45,6 +46,24 @@ func TestARecordingIsOfOneVersionOfAProgramsCode(t *testing.T) {
 		assert.Equal(t, 240, runAll(t, l, p).Cached)
 		remove()
 	}
+}
+
+func TestARecordingIsOfOneVersionOfACustomWorld(t *testing.T) {
+	addWorld := func(code string) (remove func()) {
+		world := added.World("table", struct{}{}, "", func(string) trial.World { return toy.NewTaped() })
+		remove, err := added.Register([]added.Addition{world}, code, nil)
+		require.NoError(t, err)
+		return remove
+	}
+	remove := addWorld("first")
+	root, w := recordedRepository(t)
+	_, p := sideLab(t, root, w, nil)
+	assert.Equal(t, 240, p.DeclaredOrigins().Recorded)
+	remove()
+
+	defer addWorld("second")()
+	_, _, err := trySideLab(t, root, w, nil)
+	assert.ErrorContains(t, err, "your program's code has changed since world=table sides=2 variant=fair was recorded")
 }
 
 func TestStoredResultsAreOfOneVersionOfAProgramsCode(t *testing.T) {
