@@ -20,12 +20,13 @@ func TestOnlyASuspensionDisturbsAMeasurement(t *testing.T) {
 	}{
 		{"a timer on a busy machine", 1500 * ms, 1500 * ms, false, nil},
 		{"a small correction of the clock", 100 * ms, -400 * ms, false, nil},
+		{"a terminal that closes under nohup", 100 * ms, 100 * ms, true, nil},
 		{"a short Ctrl-Z", 300 * ms, 300 * ms, true, ErrSuspended},
 		{"a paused container", 3 * time.Second, 3 * time.Second, false, ErrSuspended},
 		{"a laptop's sleep", 100 * ms, 10 * time.Minute, false, ErrSuspended},
 		{"a clock that was set back", 100 * ms, -time.Hour, false, ErrSuspended},
 	} {
-		assert.ErrorIs(t, checkInterval(c.monotonic, c.wall, c.wasResumed), c.want, c.what)
+		assert.ErrorIs(t, new(clockWatch).checkInterval(c.monotonic, c.wall, c.wasResumed), c.want, c.what)
 	}
 }
 
