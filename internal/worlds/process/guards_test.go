@@ -30,6 +30,28 @@ func TestOnlyASuspensionDisturbsAMeasurement(t *testing.T) {
 	}
 }
 
+func TestSIGCONTCountsOnlySoonAfterAGap(t *testing.T) {
+	for looksSinceGap, want := range map[int]error{0: ErrSuspended, 2: ErrSuspended, 10: nil} {
+		var watch clockWatch
+		require.NoError(t, watch.checkInterval(time.Second, time.Second, false))
+		for range looksSinceGap {
+			require.NoError(t, watch.checkInterval(lookEvery, lookEvery, false))
+		}
+		assert.ErrorIs(t, watch.checkInterval(lookEvery, lookEvery, true), want, looksSinceGap)
+	}
+}
+
+func TestAnEmulatorIsNotTakenForTheProgram(t *testing.T) {
+	dir := t.TempDir()
+	program, emulator, removed := filepath.Join(dir, "program"), filepath.Join(dir, "emulator"), filepath.Join(dir, "removed")
+	require.NoError(t, os.WriteFile(program, nil, 0o755))
+	require.NoError(t, os.WriteFile(emulator, nil, 0o755))
+	assert.True(t, startsProgram(program, program))
+	assert.False(t, startsProgram(emulator, program))
+	assert.True(t, startsProgram(program, removed), "a rebuild has already removed the program's file")
+	assert.False(t, startsProgram(removed, program), "there is no /proc")
+}
+
 func TestWatchFileFailsOnceTheProgramIsReplaced(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "program")
 	require.NoError(t, os.WriteFile(program, []byte("old"), 0o755))
