@@ -57,7 +57,7 @@ func findLayer(l scenario.Layer) any {
 
 func unknownLayer(l scenario.Layer) error {
 	err := unknown(l.Place, ALayer, l.Name).(*trial.KeyError)
-	err.Want += " (for a custom layer, use `go run .` in the workspace that contains its main.go)"
+	err.Want += SuggestProgram("layer")
 	return err
 }
 
