@@ -26,6 +26,11 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 	switch {
 	case s.format == "json" || len(scored) == 0 || s.config().Changed():
 		return s.printRun(w, lab.Experiments(e.plans), e.claims)
+	case e.all && s.isVerbose(): // The scorecard's overview has no tables or claims.
+		if err := s.printRun(w, lab.Experiments(e.plans), e.claims); err != nil {
+			return err
+		}
+		fallthrough
 	case e.all || e.longDocument || e.asked != nil: // The user named none of the others.
 		return s.printScored(w, l, definitions, lab.Experiments(e.plans), e)
 	}
