@@ -59,35 +59,41 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 	if err != nil {
 		return err
 	}
-	all, err := run.Each(chosen, func(d *define.Definition) (lab.Explanation, error) {
-		p, err := l.Lookup(d)
-		if err != nil {
-			return lab.Explanation{}, err
-		}
-		return l.Why(p, lock)
-	})
+	plans, err := run.Each(chosen, l.Lookup)
 	if err != nil {
 		return err
 	}
-	t, total := table.New("why", "experiment", "cached", "to run", "why"), 0
+	all, err := run.Each(plans, func(p *run.Plan) (lab.Explanation, error) { return l.Why(p, lock) })
+	if err != nil {
+		return err
+	}
+	total, err := l.CountPending(plans...)
+	if err != nil {
+		return err
+	}
+	t := table.New("why", "experiment", "cached", "to run", "why")
 	t.Columns[3].Prose = true
 	for i, d := range chosen {
 		if d.Control() != nil {
 			continue
 		}
 		var cells []lab.CellExplanation
+		var own []*run.Plan
 		for k, other := range chosen {
 			if k == i || other.ControlOf() == d {
-				cells = append(cells, all[k].Cells...)
+				cells, own = append(cells, all[k].Cells...), append(own, plans[k])
 			}
 		}
-		cached, pending := 0, 0
+		pending, err := l.CountPending(own...)
+		if err != nil {
+			return err
+		}
+		cached, counted := 0, map[run.Key]int{}
 		for _, c := range cells {
-			cached, pending = cached+c.Cached, pending+c.Pending
+			cached, counted[c.Key] = cached+max(c.Cached-counted[c.Key], 0), max(counted[c.Key], c.Cached)
 		}
 		first := slices.IndexFunc(cells, func(c lab.CellExplanation) bool { return c.Pending > 0 || c.Cached == 0 })
 		t.Add(d.Address(), cached, pending, cells[max(first, 0)].Reason)
-		total += pending
 	}
 	t.Caption = fmt.Sprintf("%s selects %s: up to %s would run, including controls. For each configuration's reason, run `repro why EXPERIMENT`.",
 		file, number.Counted(len(t.Rows), "experiment"), number.Counted(total, "trial"))

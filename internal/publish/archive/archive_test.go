@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 func packed(t *testing.T) string {
@@ -109,6 +111,21 @@ func TestTheGuideNumbersClaimsAndEscapesText(t *testing.T) {
 	script, err := g.Reproduce()
 	require.NoError(t, err)
 	assert.Contains(t, string(script), "./repro verify a/b a/c\n")
+}
+
+func TestTheEstimateCountsSharedTrialsOnce(t *testing.T) {
+	plan := func(trials int, keys ...run.Key) *run.Plan {
+		p := &run.Plan{}
+		for _, key := range keys {
+			p.Trials, p.Cells = trials, append(p.Cells, run.Cell{Key: key})
+		}
+		return p
+	}
+	counted := map[run.Key]int{}
+	assert.Equal(t, 20, countNewTrials(plan(10, "a", "b", "a"), counted))
+	assert.Equal(t, 2+12, countNewTrials(plan(12, "a", "c"), counted))
+	g := Guide{Experiments: []Experiment{{Processor: time.Minute}, {Processor: time.Minute, Shared: 20 * time.Second}}}
+	assert.Equal(t, 100*time.Second, g.Processor())
 }
 
 func TestScriptSucceedsIfNoExperimentCanRun(t *testing.T) {

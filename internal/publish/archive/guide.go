@@ -34,6 +34,7 @@ type Experiment struct {
 	Address, Question string
 	Trials            int
 	Processor         time.Duration // estimate for all trials, on one core
+	Shared            time.Duration // the part of Processor for trials that an earlier experiment has too
 	Claims            []Claim
 	// Lacks names the datasets that the archive leaves out, although some trials need them and have no stored results.
 	Lacks     []string
@@ -108,7 +109,7 @@ func (g Guide) Addresses() string {
 func (g Guide) Processor() time.Duration {
 	var sum time.Duration
 	for _, e := range g.Experiments {
-		sum += e.Processor
+		sum += e.Processor - e.Shared
 	}
 	return sum
 }

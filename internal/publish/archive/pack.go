@@ -22,6 +22,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/provenance"
+	"github.com/swimlab/swimlab/internal/worlds/process"
 )
 
 // Contents are experiments whose trials have run, and what a reviewer needs to run them again.
@@ -151,14 +152,18 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 	const sample = 16
 	var all []Experiment
-	number := 0
+	number, counted := 0, map[run.Key]int{}
 	for _, p := range of.Plans {
-		began := time.Now()
+		began, used := time.Now(), process.Used().CPU
 		if err := of.Repeat(p, sample); err != nil {
 			return nil, err
 		}
 		e := Experiment{Address: p.Definition.Address(), Question: provenance.OneLine(p.Definition.Question), Trials: len(p.Cells) * p.Trials}
-		e.Processor = time.Since(began) * time.Duration(min(of.Lab.Workers, sample)*e.Trials) / time.Duration(min(sample, max(e.Trials, 1)))
+		// Elapsed time includes waiting for a busy machine, so it's only for systems that don't report CPU time.
+		took := cmp.Or(process.Used().CPU-used, time.Since(began)*time.Duration(min(of.Lab.Workers, sample)))
+		perTrial := took / time.Duration(min(sample, max(e.Trials, 1)))
+		own := countNewTrials(p, map[run.Key]int{})
+		e.Processor, e.Shared = perTrial*time.Duration(own), perTrial*time.Duration(own-countNewTrials(p, counted))
 		for _, c := range claims {
 			if c.Experiment == e.Address {
 				number++
@@ -171,4 +176,14 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 		all = append(all, e)
 	}
 	return all, nil
+}
+
+// countNewTrials counts the plan's distinct trials that aren't in counted yet, and adds them. counted has the number of
+// trials of each configuration.
+func countNewTrials(p *run.Plan, counted map[run.Key]int) (n int) {
+	for _, c := range p.Cells {
+		n += max(p.Trials-counted[c.Key], 0)
+		counted[c.Key] = max(counted[c.Key], p.Trials)
+	}
+	return n
 }
