@@ -69,7 +69,7 @@ function ticker(t) {
     let text;
     if (f.op_kind[k] === kind.suspected && own) text = `${by} suspects ${about}`;
     if (f.op_kind[k] === kind.faulty && own) text = `${by} declares ${f.op_healthy[k] ? "healthy " : ""}${about} dead`;
-    if (f.op_kind[k] === kind.refuted) text = `${by} refutes a report from ${f.op_author[k]}`;
+    if (f.op_kind[k] === kind.refuted) text = `${by} refutes a report ${own ? "in a peer's list" : `from ${f.op_author[k]}`}`;
     if (f.op_kind[k] === kind.excluded) text = `${by} hears that it was declared dead`;
     if (text) lines.push({ at: f.op_at[k], text, kind: f.op_kind[k] === kind.faulty && f.op_healthy[k] ? "bad" : "" });
   }
