@@ -34,6 +34,8 @@ module_of() {
 grep '\.go$' "$scratch/new" | sed 's,^,./,; s,/[^/]*$,,' | sort -u |
   while read -r dir; do echo "$(module_of "$dir") $root/$dir"; done >"$scratch/packages" || true
 if [ -s "$scratch/packages" ]; then
+  # The pinned staticcheck can't read the packages that a much newer Go compiles.
+  [[ $(go env GOVERSION) == go1.26* ]] || export GOTOOLCHAIN=go1.26.8
   # "go tool" would ignore GOFLAGS, and compile the standard library once more.
   staticcheck=$scratch/staticcheck
   go -C $tools build -o "$staticcheck" honnef.co/go/tools/cmd/staticcheck
