@@ -12,6 +12,7 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/operate/visit"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/swim/live"
 	"github.com/swimlab/swimlab/swim/live/wire"
@@ -118,11 +119,13 @@ func TestAGroupWithALabelIsJoinedByIt(t *testing.T) {
 	assert.Contains(t, problems, "--label")
 }
 
-// It is killed and started again elsewhere, and stays for less long than the others refuse it.
+// It is killed and started again elsewhere, and the others never let its name move.
 func TestAMemberThatIsNeverListedEndsInFailure(t *testing.T) {
+	defer func(usual time.Duration) { visit.ListWithin = usual }(visit.ListWithin)
+	visit.ListWithin = time.Millisecond
 	start := func(name string) *live.Member {
 		cfg := live.LAN(name)
-		cfg.Bind = "127.0.0.1:0"
+		cfg.Bind, cfg.ReclaimAfter = "127.0.0.1:0", 0
 		m, err := live.Start(cfg)
 		require.NoError(t, err)
 		return m

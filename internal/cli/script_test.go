@@ -22,6 +22,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
+	"github.com/swimlab/swimlab/internal/operate/visit"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -29,6 +30,7 @@ import (
 // whose experiments throw dice, so that they take seconds.
 func TestMain(m *testing.M) {
 	os.Setenv(datasets.EnvOffline, "1")
+	visit.ListWithin = 2 * time.Minute // The wait ends as soon as the member is listed.
 	dice := func(string, *datasets.Store) []trial.World { return []trial.World{toy.World{}} }
 	code := run.Sources{Module: "example.org/dice", Trees: map[string]fs.FS{"throws": fstest.MapFS{"throw.go": {Data: []byte("package throws\n")}}}}
 	testscript.Main(m, map[string]func(){

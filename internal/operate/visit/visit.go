@@ -51,12 +51,12 @@ func CheckFamily(family string) error {
 // profiles are the values of --preset.
 var profiles = map[string]func(name string) live.Config{"": live.LAN, "lan": live.LAN, "wan": live.WAN, "nomad": live.WAN, "local": live.Local}
 
-const (
-	// JoinWithin is how long a group may take to answer.
-	JoinWithin = 15 * time.Second
-	// listWithin is how long it may take, as a rule, until a member shows that it lists the new one.
-	listWithin = 3 * time.Second
-)
+// JoinWithin is how long a group may take to answer.
+const JoinWithin = 15 * time.Second
+
+// ListWithin is how long it may take, as a rule, until a member shows that it lists the new one. Tests raise it, so that
+// a busy machine can't fail them.
+var ListWithin = 3 * time.Second
 
 // Check refuses what cannot be, before anything is sent, and completes the rest.
 func (j *Visit) Check(address string) error {
@@ -173,7 +173,7 @@ func serversOnly(m *live.Member) string {
 
 // awaitListing waits for a moment until somebody shows that it lists the member. It fails if the name is taken.
 func awaitListing(ctx context.Context, m *live.Member, events *live.Subscription, address string) error {
-	for soon := time.After(listWithin); ; {
+	for soon := time.After(ListWithin); ; {
 		select {
 		case e := <-events.C:
 			switch {
@@ -184,7 +184,7 @@ func awaitListing(ctx context.Context, m *live.Member, events *live.Subscription
 			}
 		case <-soon:
 			// The contact's second list tells whether it ignores this member, which would look like a firewall.
-			again, cancel := context.WithTimeout(ctx, listWithin)
+			again, cancel := context.WithTimeout(ctx, JoinWithin)
 			_, _ = m.Join(again, address)
 			cancel()
 			return nil
