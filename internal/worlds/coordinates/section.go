@@ -268,7 +268,8 @@ func (p *plan) checkMethod() error {
 		return nil
 	case "landmarks", "direct":
 	default:
-		return &trial.KeyError{Key: "system.method", Got: p.Method, Want: strings.Join(append([]string{"vivaldi, landmarks or direct"}, added.Names(added.AMethod)...), ", or ")}
+		known := strings.Join(append([]string{"vivaldi, landmarks or direct"}, added.Names(added.AMethod)...), ", or ")
+		return &trial.KeyError{Key: "system.method", Got: p.Method, Want: known + added.SuggestProgram("method")}
 	}
 	switch {
 	case p.Space != "euclidean":
