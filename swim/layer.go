@@ -58,8 +58,8 @@ type NewLayer func(*Env) (Layer, error)
 //   - Send doesn't see those verification pings, acks to unknown senders, or Serf and application
 //     packets.
 //   - A simulated member updates its Vivaldi coordinate from an ack even if Receive drops the ack.
-//     The ack to a layer's own ping must arrive within the ping timeout of the latest probe, or the
-//     configured one if that is longer.
+//     The ack to a layer's own ping must arrive within the configured ping timeout, or within a
+//     longer one that a layer has given to the latest probe.
 type Layer struct {
 	// Send is called for each outgoing packet, after the protocol has piggybacked updates on it.
 	Send func(p Packet, next func(Packet))

@@ -196,3 +196,35 @@ func TestDelayedAnnouncementReplacesNoLaterOne(t *testing.T) {
 		})
 	}
 }
+
+func TestReorderedAcksStayWithTheirProbes(t *testing.T) {
+	onMemberZero(t, "swaps", func(*swim.Env) swim.Layer {
+		var held func()
+		return swim.Layer{Send: func(p swim.Packet, next func(swim.Packet)) {
+			switch {
+			case p.Kind != swim.Ack || p.Stream:
+				next(p)
+			case held == nil:
+				held = func() { next(p) }
+			default:
+				next(p)
+				held()
+				held = nil
+			}
+		}}
+	})
+	c, err := NewWorld(nil).cluster(specOf(t, 1, eight, `system: {layers: [swaps]}`))
+	require.NoError(t, err)
+	probeOf, acks := map[probeID]scenario.Probe{}, 0
+	c.log.OnMessage(scenario.Written, func(_ time.Duration, m *scenario.Message) {
+		switch content := m.Content.(*swim.Message); content.Kind {
+		case swim.Ping, swim.PingReq:
+			probeOf[probeID{m.From, content.Seq}] = m.Probe
+		case swim.Ack:
+			acks++
+			assert.Equal(t, probeOf[probeID{m.To, content.Seq}], m.Probe)
+		}
+	})
+	require.NoError(t, c.run(context.Background()))
+	assert.Positive(t, acks)
+}

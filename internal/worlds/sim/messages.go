@@ -82,20 +82,21 @@ func (c *Cluster) put(from uint32, s *swim.Send, cause probeID) {
 	c.dispatch(c.hold(from, &s.Message, cause), uint32(s.To))
 }
 
-// probeAmongLayers returns the probe that a message belongs to. Without layers, that is the probe of the message that
-// the sender has just read, if any. But a layer can send a message later, or a ping of its own at any time.
+// probeAmongLayers returns the probe that a message belongs to. Without layers, that is cause, the probe of the message
+// that the sender has just read. But a layer can send a message at any later time, or a ping of its own.
 func (c *Cluster) probeAmongLayers(from uint32, s *swim.Send, cause probeID) probeID {
 	m := &s.Message
-	isNumberedPing := m.Kind == swim.Ping && m.Seq != 0 // The ping to a long-dead member has no number.
+	isUnnumbered := m.Seq == 0 // the ping to a long-dead member, and its ack
+	isPromptAck := m.Kind == swim.Ack && c.justRead == probeID{uint32(s.To), m.Seq}
 	switch {
-	case cause != noProbe && !isNumberedPing:
+	case cause != noProbe && (isUnnumbered || isPromptAck):
 		return cause
 	case m.Kind == swim.Ping || m.Kind == swim.PingReq:
 		return c.probeOfPing(swim.ID(from), m.Seq)
 	case m.Kind == swim.Ack:
 		return c.probeOfPing(s.To, m.Seq)
 	}
-	return noProbe
+	return cause
 }
 
 // probeOfPing returns the probe for which a member has sent a ping: its own, or one that it helps with.
