@@ -9,8 +9,8 @@ method: |
   ten protocol periods, which exceeds the suspicion timeout at α = 5, so a slow SWIM member declares its suspects dead.
 
   Results are sensitive to the gap: the simulator has about 300 false positives at 5 ms, and 95 at 64 ms. Real processes
-  therefore need an idle machine. We chose 35 ms after seeing results for other gaps. A busy machine can miss a 20 ms gap
-  entirely. We chose an idle machine after the check on failed probes had failed on a busy one.
+  therefore need an idle machine. We chose 35 ms after seeing results for other gaps. Members on a busy machine lose part
+  of each gap. We chose an idle machine after the check on failed probes had failed on a busy one.
 
   memberlist runs in both virtual and real time. In virtual time, it finishes each packet before reading the next. In real time,
   one goroutine reads packets while another handles them, starting with refutations.

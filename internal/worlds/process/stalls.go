@@ -24,9 +24,12 @@ type Gate interface {
 	Open(gap time.Duration)
 }
 
-// maxLateness is how late a process may wake up for a gap, and still get all of it. One that is later was stopped by
-// another fault, and returns to the schedule.
-const maxLateness = time.Second
+const (
+	// shortGap is the length up to which a process gets a whole gap even if it wakes up late. A longer gap ends on time.
+	shortGap = 16 * time.Millisecond
+	// maxLateness is how late a process may wake up and still get a gap. One that is later was stopped by another fault.
+	maxLateness = time.Second
+)
 
 // KeepStalls opens and shuts a gate by the process's own clock until ctx ends. If faults overlap, the gate is open only
 // while all of them are between stalls.
@@ -55,8 +58,9 @@ func KeepStalls(ctx context.Context, gate Gate, faults <-chan Stalls) {
 			case time.Duration(now-begins) > maxLateness:
 				awaitGap(now)
 			default:
-				gate.Open(time.Duration(ends - begins))
-				shuts = time.After(time.Duration(ends - begins))
+				gap := max(time.Duration(ends-now), min(time.Duration(ends-begins), shortGap))
+				gate.Open(gap)
+				shuts = time.After(gap)
 			}
 		}
 	}

@@ -78,13 +78,23 @@ func TestGateIsShutExactlyWhileSomeFaultStalls(t *testing.T) {
 	}
 }
 
-func TestLateProcessGetsEveryGapInFull(t *testing.T) {
+func TestLateProcessGetsEveryShortGapInFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := &watchedGate{lose: func() { time.Sleep(150 * time.Millisecond) }}
 		keep(t, gate) <- Stalls{Start: time.Now().UnixNano(), Blocked: 128 * time.Millisecond, Normal: time.Millisecond, For: 600 * time.Millisecond}
 		time.Sleep(time.Minute)
 		_, gaps := gate.state()
 		assert.Equal(t, append(slices.Repeat([]time.Duration{time.Millisecond}, 4), Endless), gaps)
+	})
+}
+
+func TestLateProcessEndsALongGapOnTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		gate := &watchedGate{lose: sync.OnceFunc(func() { time.Sleep(328 * time.Millisecond) })}
+		keep(t, gate) <- Stalls{Start: time.Now().UnixNano(), Blocked: 128 * time.Millisecond, Normal: time.Second, For: 2300 * time.Millisecond}
+		time.Sleep(time.Minute)
+		_, gaps := gate.state()
+		assert.Equal(t, []time.Duration{800 * time.Millisecond, time.Second, Endless}, gaps)
 	})
 }
 
