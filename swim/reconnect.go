@@ -89,10 +89,12 @@ func (n *Node) deleteTombstone(id ID) {
 	n.isBack(id)
 }
 
-// DeleteTombstone is for package live, which reaches it through internal/shell.
+// DeleteTombstone is for the simulator and package live, which reach it through internal/shell.
 func (forShells) DeleteTombstone(n *Node, id ID) {
-	n.deleteTombstone(id)
-	n.dropProbeOf(id) // It went to the member's former process.
+	if !n.Lookup(id).State.InGroup() {
+		n.deleteTombstone(id)
+		n.dropProbeOf(id) // It went to the member's former process.
+	}
 }
 
 func (n *Node) goneSince(id ID) *departed {
