@@ -47,14 +47,10 @@ func (e *Envelope) sealedSize(plain int) int {
 
 // appendOpened appends what a sealed text says, trying every key.
 func (e *Envelope) appendOpened(b []byte, what string, sealed, associated []byte) ([]byte, error) {
-	if len(sealed) < sealOverhead {
-		return b, &Error{Truncated, what, "encryption", plural(len(sealed), "byte"), "at least " + decimal(sealOverhead)}
+	if len(sealed) < sealOverhead || sealed[0] > plainVersion { // usually from a sender without a key
+		return b, &Error{NotDecrypted, what, "", plural(len(sealed), "byte") + " without an encryption header", "encryption"}
 	}
-	version := sealed[0]
-	if version > plainVersion {
-		return b, &Error{Unsupported, what, "encryption version", version, "0 or 1"}
-	}
-	start := len(b)
+	version, start := sealed[0], len(b)
 	nonce, text := sealed[1:1+nonceBytes], sealed[1+nonceBytes:]
 	keys := e.Keys.load()
 	for i := range keys {
