@@ -22,8 +22,9 @@ type Options struct {
 	// PaddedCipher encrypts as members did that speak memberlist's protocol
 	// version 1. Both ways are understood always.
 	PaddedCipher bool
-	// Compress compresses packets that become smaller by it, and every stream.
-	// What is compressed is understood always.
+	// Compress compresses packets that become smaller by it, and streams. A stream
+	// over 64 KiB is sent uncompressed if it would grow, or shrink to less than a 64th,
+	// which readers reject. What is compressed is understood always.
 	Compress bool
 	// MaxStream limits what a stream may bring and expand to; 0 is [MaxStream], and twice that is the most.
 	MaxStream int

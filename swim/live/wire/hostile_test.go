@@ -2,6 +2,7 @@ package wire_test
 
 import (
 	"bytes"
+	"compress/lzw"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -25,10 +26,17 @@ func compound(parts ...[]byte) []byte {
 	return append(b, bytes.Join(parts, nil)...)
 }
 
+// compressed compresses as memberlist does, however much the message shrinks.
 func compressed(t *testing.T, plain []byte) []byte {
-	b, err := envelope(t, wire.Options{Compress: true}).AppendRequest(nil, plain)
+	var packed bytes.Buffer
+	w := lzw.NewWriter(&packed, lzw.LSB, 8)
+	_, err := w.Write(plain)
 	require.NoError(t, err)
-	return b
+	require.NoError(t, w.Close())
+	return append([]byte{byte(wire.TypeCompress)}, theirEncoding(t, struct {
+		Algo uint8
+		Buf  []byte
+	}{Buf: packed.Bytes()})...)
 }
 
 func TestFaultyPacketsAreRefusedWithTheReason(t *testing.T) {

@@ -279,8 +279,8 @@ func (r *reader) set(fields []field, k int) {
 	case *float64:
 		*p = r.float()
 	case *int: // a number of things that follow on a stream
-		if n := r.uint(64); n > MaxStream {
-			r.fail(TooLarge, n, "at most "+decimal(MaxStream))
+		if n := r.uint(64); n > 2*MaxStream { // the largest Options.MaxStream
+			r.fail(TooLarge, n, "at most "+decimal(2*MaxStream))
 		} else {
 			*p = int(n)
 		}

@@ -58,10 +58,15 @@ func (e *Envelope) AppendAnswer(b, message []byte) ([]byte, error) {
 // Wraps says whether an answer takes memory beside the message's own.
 func (e *Envelope) Wraps() bool { return e.Compress || e.encrypts() }
 
-func (e *Envelope) appendStream(b, message []byte) (_ []byte, err error) {
+func (e *Envelope) appendStream(b, message []byte) ([]byte, error) {
 	if e.Compress {
-		if message, err = appendCompressed(nil, message); err != nil {
+		packed, err := appendCompressed(nil, message)
+		if err != nil {
 			return b, err
+		}
+		// A reader could reject a long message that compression has enlarged, or has shrunk by more than maxRatio.
+		if len(message) <= MaxExpandedPacket || len(packed) < len(message) && int64(len(message)) <= maxExpanded(packed[1:]) {
+			message = packed
 		}
 	}
 	if !e.encrypts() {
@@ -71,6 +76,9 @@ func (e *Envelope) appendStream(b, message []byte) (_ []byte, err error) {
 	b = binary.BigEndian.AppendUint32(b, uint32(e.sealedSize(len(message))))
 	return e.appendSealed(b, message, e.streamData(b[len(b)-frameHeader:]))
 }
+
+// maxExpanded returns how many bytes the body of a stream's compress message may expand to.
+func maxExpanded(body []byte) int64 { return max(MaxExpandedPacket, maxRatio*int64(len(body))) }
 
 const frameHeader = 5 // type and length
 
@@ -135,7 +143,7 @@ func (e *Envelope) readStream(s *source) (*Incoming, error) {
 		if err != nil {
 			return nil, err
 		}
-		limit := min(e.MaxStream, max(MaxExpandedPacket, maxRatio*len(body)))
+		limit := int(min(int64(e.MaxStream), maxExpanded(body)))
 		expanded, err := appendExpanded(nil, body, limit, func(bytes int) error { return s.lend(bytes, true) })
 		if err != nil {
 			return nil, err
