@@ -21,10 +21,10 @@
 //
 // # Messages
 //
-// A message is a type byte and a msgpack map. Every message has Append and Decode, which
+// A message is a type byte and a msgpack map. Those of datagrams have Append and Decode, which
 // allocate nothing: they append to the caller's buffer, and give slices of the packet.
 //
-// The output is the same bytes as memberlist's. The input may be all that memberlist's
+// A message is the same bytes as memberlist's. The input may be all that memberlist's
 // decoder accepts: keys in any order, unknown and missing keys, arrays for maps,
 // numbers in any width, newer msgpack's texts and bytes.
 //

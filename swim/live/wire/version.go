@@ -34,7 +34,7 @@ func ParseVersions(vsn []byte) Versions {
 }
 
 // Valid reports whether memberlist does not ignore an alive message with these
-// versions.
+// versions. It may accept one that has no versions at all.
 func (v Versions) Valid() bool { return v.PMin > 0 && v.PMin <= v.PMax }
 
 // UnderstandsCRC reports whether a packet to the member may have a checksum.
