@@ -27,11 +27,15 @@ func (p *plan) chooseAdded() (err error) {
 	p.Method = "vivaldi"
 	switch {
 	case p.Attack.Kind != "none":
-		return &trial.KeyError{Key: "system.attack", Err: errors.New("attacks only work on Vivaldi's coordinates; set system.method: vivaldi, or remove the attack")}
+		return errAttackOnOtherMethod()
 	case p.Frames > 0:
 		return &trial.KeyError{Key: "network.frames", Err: errors.New("custom methods don't support latencies that change over time; set system.method: vivaldi, or remove this key")}
 	}
 	return nil
+}
+
+func errAttackOnOtherMethod() error {
+	return &trial.KeyError{Key: "system.attack", Err: errors.New("attacks only work on Vivaldi's coordinates; set system.method: vivaldi, or remove the attack")}
 }
 
 // unreadByMethod returns an error for each key under system that has no effect because it belongs to another method.

@@ -50,7 +50,7 @@ func (s *simulation) trialForCustomMetrics() added.Trial {
 	return added.Trial{
 		Period: time.Second, Now: s.sampleTime, OnEmit: added.EmissionsOf(&s.emissions),
 		Site:      func(id swim.ID) string { return s.hosts.nodes[id].Region },
-		RoundTrip: func(a, b swim.ID) time.Duration { return s.hosts.at(int(a), int(b)) },
+		RoundTrip: func(a, b swim.ID) time.Duration { return s.hosts.measured().at(int(a), int(b)) },
 		Healthy:   func(id swim.ID) bool { return isThere(int(id)) && !s.liars.is[id] },
 		Running: func() (ids []swim.ID) {
 			for i := range s.hosts.n {

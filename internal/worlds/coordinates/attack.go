@@ -105,7 +105,7 @@ func newLiars(a Attack, config vivaldi.Config, n int, rng *rand.Rand) *liars {
 	order := rng.Perm(n)
 	l.victim = order[0]
 	if a.Kind != "none" {
-		l.count = int(math.Round(a.Share * float64(n)))
+		l.count = min(int(math.Round(a.Share*float64(n))), n-1) // The victim is honest.
 	}
 	l.claims = make([]float64, n)
 	agreed := l.farPlace()

@@ -34,7 +34,7 @@ func TestVivaldiSaysHowManyPairsItsErrorLeavesOut(t *testing.T) {
 
 	filled := observe(t, with(trial.ByShortestPath), star().open)
 	assert.InDelta(t, 0.9, filled.Unmeasured, 1e-12)
-	assert.Zero(t, filled.Unjudged)
+	assert.InDelta(t, 0.9, filled.Unjudged, 1e-12)
 	assert.Greater(t, one(t, filled, "median_relative_error"), 0.05, "the ways through its centre fit no plane")
 	assert.Equal(t, 21*time.Millisecond, started(t, with(trial.ByShortestPath), star().open).hosts.at(1, 2))
 

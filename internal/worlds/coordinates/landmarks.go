@@ -1,18 +1,17 @@
 package coordinates
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// landmarks chooses them among the nodes that have a round trip to at least half
-// of the others: at random, or one in the middle of each of as many clusters as
-// there are to be (k-medoids from starts as far apart as can be), after the
-// cluster medians of GNP.
-func (p *plan) chooseLandmarks(h *hosts, rng *rand.Rand) []int {
-	var fit []int
+// findLandmarkCandidates returns the nodes that have an RTT to at least half of the others.
+func (h *hosts) findLandmarkCandidates() (fit []int) {
 	for i := range h.n {
 		measured := 0
 		for j := range h.n {
@@ -24,9 +23,33 @@ func (p *plan) chooseLandmarks(h *hosts, rng *rand.Rand) []int {
 			fit = append(fit, i)
 		}
 	}
-	if p.LandmarkChoice == "random" || len(fit) <= p.Landmarks {
+	return fit
+}
+
+// checkLandmarks returns an error if the dataset is too sparse for the number of landmarks.
+func (p *plan) checkLandmarks(h *hosts) error {
+	if p.Method != "landmarks" {
+		return nil
+	}
+	count, advice := len(h.findLandmarkCandidates()), "set network.unmeasured to estimate the missing RTTs"
+	if count >= p.Landmarks {
+		return nil
+	}
+	most := 0
+	if count > p.Dimensions+1 {
+		most, advice = count, fmt.Sprintf("use at most %d, or %s", count, advice)
+	}
+	return &trial.KeyError{Key: "system.landmarks", Most: most, Err: fmt.Errorf("each of the %d landmarks needs an RTT to half of the other nodes, "+
+		"but only %d of the nodes in %s qualify; %s", p.Landmarks, count, p.Dataset, advice)}
+}
+
+// chooseLandmarks chooses among the candidates: at random, or one in the middle of each of as many clusters as
+// there are to be (k-medoids from starts as far apart as can be), after the cluster medians of GNP.
+func (p *plan) chooseLandmarks(h *hosts, rng *rand.Rand) []int {
+	fit := h.findLandmarkCandidates()
+	if p.LandmarkChoice == "random" || len(fit) == p.Landmarks {
 		shuffle(rng, fit)
-		chosen := fit[:min(p.Landmarks, len(fit))]
+		chosen := fit[:p.Landmarks]
 		slices.Sort(chosen)
 		return chosen
 	}

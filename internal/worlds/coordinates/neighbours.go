@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 // neighbour is a peer that a node samples, with the round trip it will measure:
@@ -33,7 +34,7 @@ func (p *plan) chooseNeighbours(h *hosts, rng *rand.Rand) (chosen, near [][]neig
 	chosen, near = make([][]neighbour, h.n), make([][]neighbour, h.n)
 	peers := make([]neighbour, 0, h.n)
 	for i := range h.n {
-		if h.now != nil || p.former == formerStream {
+		if h.now != nil && p.NeighbourChoice == atRandom || p.former == formerStream {
 			for _, j := range rng.Perm(h.n) {
 				if j != i && len(chosen[i]) < p.Neighbours && (h.now != nil || h.at(i, j) > 0) {
 					chosen[i] = append(chosen[i], neighbour{node: int32(j)})
@@ -41,7 +42,7 @@ func (p *plan) chooseNeighbours(h *hosts, rng *rand.Rand) (chosen, near [][]neig
 			}
 			continue
 		}
-		peers = h.peers(i, peers[:0])
+		peers = h.typicalPeers(i, peers[:0])
 		sure := 0
 		switch p.NeighbourChoice {
 		case nearHalf:
@@ -66,6 +67,26 @@ func (p *plan) chooseNeighbours(h *hosts, rng *rand.Rand) (chosen, near [][]neig
 	return chosen, near
 }
 
+// typicalPeers appends node i's peers to into. With frames, each has its median RTT over the frames that measured it.
+func (h *hosts) typicalPeers(i int, into []neighbour) []neighbour {
+	if h.now == nil {
+		return h.peers(i, into)
+	}
+	var rtts []time.Duration
+	for j := range h.n {
+		rtts = rtts[:0]
+		for _, slice := range h.slices {
+			if rtt, ok := slice.RTT(i, j); ok && i != j && rtt <= h.longest {
+				rtts = append(rtts, rtt)
+			}
+		}
+		if len(rtts) > 0 {
+			into = append(into, neighbour{int32(j), quantile.Median(rtts)})
+		}
+	}
+	return into
+}
+
 func sortByRTT(peers []neighbour) {
 	slices.SortFunc(peers, func(a, b neighbour) int {
 		return cmp.Or(cmp.Compare(a.rtt, b.rtt), cmp.Compare(a.node, b.node))
@@ -80,7 +101,7 @@ func (p *plan) checkNear(h *hosts) error {
 	}
 	for i := range h.n {
 		near, far := false, false
-		for _, peer := range h.peers(i, nil) {
+		for _, peer := range h.typicalPeers(i, nil) {
 			near = near || peer.rtt <= p.NearWithin
 			far = far || peer.rtt > p.NearWithin
 		}

@@ -65,8 +65,8 @@ type Frame struct {
 	Place func(i int) vivaldi.Coordinate
 	// Estimate is what a node believes of its error.
 	Estimate func(i int) float64
-	// RTT is the round trip that i would measure to j now, 0 where there is none,
-	// and Predicted what their places predict.
+	// RTT is the round trip that i would measure to j now, 0 where there is none
+	// or only an estimate, and Predicted what their places predict.
 	RTT, Predicted func(i, j int) time.Duration
 }
 
@@ -100,7 +100,7 @@ func Observe(ctx context.Context, spec trial.Spec, open trial.Open, observer Obs
 			return nil
 		}
 		e := s.embedding()
-		return observer.Look(Frame{At: at, Joined: s.joined, Place: e.Coordinate, Estimate: s.estimate, RTT: s.hosts.at, Predicted: e.Distance})
+		return observer.Look(Frame{At: at, Joined: s.joined, Place: e.Coordinate, Estimate: s.estimate, RTT: s.hosts.measured().at, Predicted: e.Distance})
 	}
 	if err := look(0); err != nil {
 		return err

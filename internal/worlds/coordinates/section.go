@@ -272,6 +272,11 @@ func (p *plan) checkMethod() error {
 		return &trial.KeyError{Key: "system.method", Got: p.Method, Want: known + added.SuggestProgram("method")}
 	}
 	switch {
+	case p.Attack.Kind != "none" && p.Attack.Share > 0:
+		return errAttackOnOtherMethod()
+	case p.Frames > 1 || p.Frames == 1 && p.Churn > 0:
+		return &trial.KeyError{Key: "network.frames", Err: fmt.Errorf("method %s fits a single matrix, so it can't follow frames or churn; "+
+			"remove this key and select a time slice, as in planetlab490:1, or set system.method: vivaldi", p.Method)}
 	case p.Space != "euclidean":
 		return &trial.KeyError{Key: "system.space", Got: p.Space, Want: "euclidean with method " + p.Method}
 	case p.Objective != "absolute" && p.Objective != "relative":

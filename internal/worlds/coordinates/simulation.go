@@ -1,6 +1,7 @@
 package coordinates
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,11 +40,13 @@ func (runs World) Check(spec trial.Spec) error {
 	if err != nil {
 		return err
 	}
-	if p.Frames > 0 {
+	if p.Frames > 0 && !isSynthetic(p.Dataset) {
 		if err := runs.checkFrames(p.Dataset, p.Frames); err != nil {
 			return err
 		}
-		p.Frames = 1
+	}
+	if p.NeighbourChoice != nearFar { // Only checkNear reads the later frames.
+		p.Frames = min(p.Frames, 1)
 	}
 	s, err := newSimulation(p, runs.Open)
 	if err == nil {
@@ -159,6 +162,9 @@ type simulation struct {
 func newSimulation(p *plan, open trial.Open) (*simulation, error) {
 	h, err := p.load(open)
 	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(p.checkNear(h), p.checkLandmarks(h)); err != nil {
 		return nil, err
 	}
 	s := &simulation{
@@ -318,9 +324,17 @@ func (s *simulation) begin() error {
 			s.remember()
 		}
 	}
-	if s.stream != nil && late {
+	if err := s.replaceNodes(); err != nil {
+		return err
+	}
+	if s.stream != nil && late { // after churn, so that a new node doesn't count as a move of the one that it replaces
 		s.stream.beginFrame(s)
 	}
+	return nil
+}
+
+// replaceNodes applies network.churn before a frame.
+func (s *simulation) replaceNodes() error {
 	if s.Churn == 0 || s.turn == 0 {
 		return nil
 	}
@@ -402,6 +416,9 @@ func (s *simulation) ask(i, j int, rtt time.Duration) {
 		there := peer.ApplicationCoordinate()
 		shown = node.ApplicationCoordinate()
 		predicted = vivaldi.Distance(&shown, &there)
+		if m := s.hosts.withoutEstimates; m != nil && m.at(i, j) == 0 { // The node learns from an estimate, but isn't graded on it.
+			predicted = vivaldi.Unknown
+		}
 	}
 	var err error
 	if s.stacks != nil {

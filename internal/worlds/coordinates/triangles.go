@@ -36,7 +36,7 @@ const (
 func (h *hosts) triangleRatios() trial.Series {
 	var counts [ratioSteps + 2]int
 	total := 0
-	rtt := h.matrix()
+	rtt := h.meanMatrix()
 	for i := range h.n {
 		from := rtt[i*h.n:]
 		for j, ij := range from[:i] {
@@ -51,6 +51,9 @@ func (h *hosts) triangleRatios() trial.Series {
 				}
 				longest := max(ij, ik, jk)
 				others := ij + ik + jk - longest
+				if h.topology.nodes != nil && longest > others { // A generated topology has no violations, except by rounding.
+					longest = others
+				}
 				// The first place of the grid that is not below the ratio.
 				at := (longest*ratioPerUnit + others - 1) / others
 				counts[min(max(at-ratioFirst, 0), ratioSteps+1)]++

@@ -15,6 +15,7 @@ import (
 type view struct {
 	*simulation
 	embedding
+	hosts     *hosts          // without estimated RTTs, unlike the simulation's
 	judged    []bool          // who is there and honest; nil for all
 	predicted []time.Duration // every pair's, row by row
 	sorted    []float64       // relative errors, once somebody wants them
@@ -24,7 +25,7 @@ type view struct {
 }
 
 func (s *simulation) view(e embedding) *view {
-	v := &view{simulation: s, embedding: e, judged: s.joined}
+	v := &view{simulation: s, embedding: e, hosts: s.hosts.measured(), judged: s.joined}
 	if s.honest != nil {
 		v.judged = slices.Clone(s.honest)
 		for i := range s.joined {
