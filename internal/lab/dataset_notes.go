@@ -24,7 +24,7 @@ func datasetWarnings(r *run.Results) (notes []string) {
 			if seen.Unjudged > 0 {
 				notes = append(notes, fmt.Sprintf("Warning: %s%% of the pairs of nodes were not measured in %v. "+
 					"Prediction errors cover only the measured pairs, so they may look too low. "+
-					"Set network.unmeasured to estimate the missing pairs or to reject such datasets.", number.Rounded(100*seen.Unjudged, 3), dataset))
+					"To reject such datasets, set network.unmeasured: refuse.", number.Rounded(100*seen.Unjudged, 3), dataset))
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates"
 )
 
 // Notes say what a reader must know of how the results of a plan came about.
@@ -50,8 +51,10 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 		notes = append(notes, fits)
 	}
 	for _, c := range p.Cells {
-		if warning := added.DetectorWarning(c.Spec); warning != "" && !slices.Contains(notes, warning) {
-			notes = append(notes, warning)
+		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec)) {
+			if warning != "" && !slices.Contains(notes, warning) {
+				notes = append(notes, warning)
+			}
 		}
 	}
 	if slices.ContainsFunc(p.Cells, instantaneous) {
