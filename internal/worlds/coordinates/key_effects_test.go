@@ -292,3 +292,10 @@ func TestGeneratedTopologyViolatesNoTriangleInequality(t *testing.T) {
 	ratios := observe(t, s, nil).Series["triangle_ratio_cdf"]
 	assert.InDelta(t, 1, ratios.Y[slices.Index(ratios.X, 1)], 0)
 }
+
+// A sweep accepts a key that any of its methods reads, so the others would seem immune to noise.
+func TestFittingMethodsWarnThatTheyIgnoreNoise(t *testing.T) {
+	s := withKeys(spec(nil), section{"network.noise": 0.2})
+	assert.Empty(t, Warnings(s))
+	assert.Contains(t, fmt.Sprint(Warnings(withKeys(s, section{"system.method": "direct"}))), "network.noise has no effect")
+}

@@ -33,6 +33,8 @@ func Warnings(spec trial.Spec) (warnings []string) {
 		"system.data_centres always averages the two directions. Remove one of the two keys")
 	warnIf(p.Churn > 0 && p.turns == p.frame, "network.churn",
 		"nodes are replaced between frames, and the trial has only one. Raise network.frames or run.passes")
+	warnIf(p.Method != "vivaldi" && p.Noise > 0, "network.noise",
+		"method "+p.Method+" reads exact RTTs. Set it only for system.method: vivaldi")
 	warnIf(p.Method != "vivaldi" && spec.Given("run.samples_per_frame") != nil, "run.samples_per_frame",
 		"method "+p.Method+" takes no samples. Remove the key")
 	if p.Frames > 1 && isSynthetic(p.Dataset) {
