@@ -66,14 +66,20 @@ func (s *sketch) yAxis() figure.Axis {
 
 // valueAxis returns the axis for the values of y. In a panel of one entry, it has that entry's label.
 func (s *sketch) valueAxis(spec define.AxisSpec, unit string) figure.Axis {
-	a := axis(spec, s.firstMeasure(), unit)
-	if s.spec.Panels != nil && len(s.spec.Y) == 1 && spec.Label == "" && !s.spec.IsList() {
-		line := s.spec.Y[0]
-		unit, _ = judge.UnitOf(line.Value, s.Plan.Units) // planning has reported any error
-		a.Label, a.Unit, a.Quantity = cmp.Or(line.Label, a.Label), cmp.Or(a.Unit, unit), s.quantityOf(line)
+	label, units := s.nameValues()
+	isPanel := s.spec.Panels != nil && len(s.spec.Y) == 1 && spec.Label == "" && !s.spec.IsList()
+	isLabeledByAuthor := spec.Label != "" || s.spec.Kind == "dots" && !s.spec.IsList() && !isPanel
+	if !isLabeledByAuthor || !slices.ContainsFunc(s.spec.Y, isExpression) { // The label of an expression may state its unit.
+		unit = units
+	}
+	a := axis(spec, "", unit)
+	if a.Label = cmp.Or(a.Label, label); isPanel {
+		a.Label, a.Quantity = cmp.Or(s.spec.Y[0].Label, label), s.quantityOf(s.spec.Y[0])
 	}
 	return a
 }
+
+func isExpression(line define.Line) bool { return !define.IsName(line.Value) }
 
 // quantityOf identifies what an entry of y measures, by its metrics and its unit.
 func (s *sketch) quantityOf(line define.Line) string {

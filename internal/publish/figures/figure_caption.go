@@ -31,7 +31,9 @@ func (s *sketch) caption() string {
 	case spec.Kind == "map":
 		runs = "Coordinates from the first trial"
 	case spec.Kind == "cdf" || spec.Kind == "histogram": // which draw every value
-		runs += " in each configuration"
+		if runs += " in each configuration"; s.cellsAPoint > 1 {
+			runs += fmt.Sprintf(", pooled over %d configurations", s.cellsAPoint)
+		}
 	case s.cellsAPoint > 1:
 		runs += fmt.Sprintf(" of each of the %d configurations at each point", s.cellsAPoint)
 	default:
@@ -67,6 +69,13 @@ func (s *sketch) caption() string {
 		labelled = []string{"Published values: " + sources[0] + "."}
 	}
 	return joinSentences(slices.Concat(parts, labelled, []string{s.note})...)
+}
+
+// addNote adds a sentence to the caption, unless it's already there.
+func (s *sketch) addNote(sentence string) {
+	if !strings.Contains(s.note, sentence) {
+		s.note = joinSentences(s.note, sentence)
+	}
 }
 
 // band describes the shaded band around a curve, such as "the middle 90% of the trials". It returns "" if there is no band.

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"math"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
@@ -18,6 +19,9 @@ func (s *sketch) pooled(l lineCells) ([]float64, error) {
 	x, err := judge.Compile(l.line.Value, s.Plan.Definition.Names())
 	if err != nil {
 		return nil, err
+	}
+	if !strings.Contains(l.line.Value, "where(") { // which takes only some
+		s.cellsAPoint = max(s.cellsAPoint, len(l.cells))
 	}
 	return s.Evaluate(l.cells, l.fixed).Values(x)
 }

@@ -39,7 +39,9 @@ func (s *sketch) drawDots() error {
 		}
 		s.series = append(s.series, panel.series...)
 		scale := panel.yAxis()
-		scale.Label = cmp.Or(line.Label, strings.ReplaceAll(line.Value, "_", " "))
+		if scale.Label = labelOf(line); !isExpression(line) {
+			scale.Label = cmp.Or(line.Label, panel.nameQuantity(line))
+		}
 		s.dots.Panels = append(s.dots.Panels, figure.DotPanel{Axis: scale, Series: panel.series})
 		s.interval, s.cellsAPoint, s.evaluations = panel.interval, panel.cellsAPoint, panel.evaluations
 	}

@@ -70,7 +70,7 @@ func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, x
 	}
 	if r.Draw == "points" {
 		for _, series := range s.series {
-			if series.Role == figure.Measured && series.Kind != figure.Points {
+			if series.Role == figure.Measured && series.Kind != figure.Points && len(series.X) > 0 {
 				return series.X, series.X
 			}
 		}
@@ -116,11 +116,7 @@ func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions
 	if err != nil {
 		return series, err
 	}
-	fixed := s.fixed
-	if r.For != "" {
-		fixed = with(fixed, r.For, level)
-	}
-	ys, err := s.Evaluate(s.cells, fixed).Curve(x, xs)
+	ys, err := s.evaluateReference(r, level, x, xs)
 	if err != nil || ys == nil {
 		return series, err
 	}
@@ -136,6 +132,28 @@ func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions
 		series.Kind = figure.Points
 	}
 	return series, nil
+}
+
+// evaluateReference returns a formula's values at xs. With `for`, its metrics have only the trials of one level, and it
+// has no values if the figure leaves that level out.
+func (s *sketch) evaluateReference(r define.ReferenceSpec, level define.Level, formula *judge.Expression, xs []float64) ([]float64, error) {
+	if r.For == "" {
+		return s.Evaluate(s.cells, s.fixed).Curve(formula, xs)
+	}
+	fixed := with(s.fixed, r.For, level)
+	if len(s.metricsOf(r.Y)) > 0 {
+		at, _ := s.Plan.Axes.Find(r.For)
+		own := s.Plan.Match(s.cells, map[string][]string{s.Plan.Axes[at].Name: {level.Name}})
+		if len(own) == 0 {
+			return nil, nil
+		}
+		if ys, err := s.Evaluate(own, fixed).Curve(formula, xs); err == nil {
+			return ys, nil
+		}
+		// The formula selects another level with where(). Any other error is returned below.
+		s.addNote(fmt.Sprintf("The formula %q reads the trials of other values of %s too.", r.Label, r.For))
+	}
+	return s.Evaluate(s.cells, fixed).Curve(formula, xs)
 }
 
 // drawPublished draws the literature's points, those for this facet.

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -60,23 +61,41 @@ func (s *sketch) drawXY() error {
 			}
 		}
 		if len(trials.X) > 0 {
-			s.series = append(s.series, trials)
+			s.series = append(s.series, s.explainTrials(trials))
 		}
-		s.series = append(s.series, inOrder(curve))
+		if isJoined := curve.Kind == figure.Line && s.spec.Kind == "xy"; isJoined || curve.Low != nil {
+			curve = inOrder(curve)
+		}
+		s.series = append(s.series, curve)
 	}
 	return nil
 }
 
-// inOrder has the points of a line with intervals from left to right, as a band needs them, in
-// whatever order the sweep lists its levels.
+// explainTrials says in the legend and the caption if the dots aren't all trials, or aren't the line's statistic.
+func (s *sketch) explainTrials(dots figure.Series) figure.Series {
+	if s.Plan.Trials > shownTrials {
+		dots.Remark = fmt.Sprintf("first %d", shownTrials)
+		s.addNote(fmt.Sprintf("Dots show only the first %d trials of each configuration.", shownTrials))
+	}
+	if s.spec.Statistic != "mean" {
+		dots.Remark = strings.TrimSuffix("means, "+dots.Remark, ", ")
+		s.addNote("Each dot is the mean of one trial.")
+	}
+	return dots
+}
+
+// inOrder has the points of a line from left to right, in whatever order the sweep lists its levels.
 func inOrder(curve figure.Series) figure.Series {
-	if curve.Low == nil || slices.IsSorted(curve.X) {
+	if slices.IsSorted(curve.X) {
 		return curve
 	}
 	xs := slices.Clone(curve.X)
 	order := make([]int, len(xs))
 	floats.ArgsortStable(xs, order)
 	for _, column := range []*[]float64{&curve.X, &curve.Y, &curve.Low, &curve.High} {
+		if *column == nil {
+			continue
+		}
 		sorted := make([]float64, len(order))
 		for i, from := range order {
 			sorted[i] = (*column)[from]

@@ -28,6 +28,7 @@ func Warnings(p *run.Plan) (warnings []string) {
 		x, y := s.warnOfUnits()
 		add(key+".x_axis", x...)
 		add(key+".y_axis", y...)
+		add(key+".show", warnOfShow(spec)...)
 		for k, reference := range spec.Reference {
 			if spec.HasPanelPerLine() && !slices.ContainsFunc(spec.Y, func(line define.Line) bool { return s.belongsTo(reference, line) }) {
 				add(fmt.Sprintf("%s.reference.%d", key, k), "this line is left out, because the panels show different metrics "+
@@ -46,6 +47,17 @@ func Warnings(p *run.Plan) (warnings []string) {
 		}
 	}
 	return append(warnings, r.warnOfInherited()...)
+}
+
+// warnOfShow names what a figure asks to show, but can't.
+func warnOfShow(spec define.FigureSpec) (warnings []string) {
+	if spec.Shows("band") && spec.Kind != "curve" {
+		warnings = append(warnings, "no band is drawn, because that requires `kind: curve`; remove band")
+	}
+	if spec.Shows("trials") && (spec.Kind != "xy" || slices.ContainsFunc(spec.Y, isExpression)) {
+		warnings = append(warnings, "single trials are drawn only for a plain metric in an xy figure; remove trials from show")
+	}
+	return warnings
 }
 
 // mistakesFractionsForPositions reports whether a published point's x is one of the axis's percentages, such as 0.3 for 30%.

@@ -85,7 +85,7 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 		charts.WithGridOpts(opts.Grid{Left: "64", Right: "40", Top: "44", Bottom: "96"}),
 		charts.WithTooltipOpts(opts.Tooltip{
 			Trigger:   "axis",
-			Formatter: script("swimlab.tooltip(%s, %s, %s, %s)", f.X.Title(), f.tickNames(), f.Y.zero.value, f.Y.zero.label),
+			Formatter: script("swimlab.tooltip(%s, %s, %s, %s, %s)", f.X.Title(), f.tickNames(), f.Y.zero.value, f.Y.zero.label, f.X.Ticks != nil),
 		}),
 		charts.WithDataZoomOpts(opts.DataZoom{Type: "slider", XAxisIndex: 0, FilterMode: "none"}),
 		charts.WithXAxisOpts(f.chartX(x)), charts.WithYAxisOpts(f.chartY(y)),
@@ -98,6 +98,9 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 		// ECharts rounds a log axis's fixed end to the decimals of the smallest value in the data. If that is a whole
 		// number, an end below 1 becomes 0, which has no logarithm. An invisible point at the end prevents this.
 		base.MultiSeries = append(base.MultiSeries, charts.SingleSeries{Type: types.ChartScatter, Symbol: "none", Data: [][]any{{f.firstX(), low}}})
+	}
+	if zero := f.X.zero.value; zero > 0 { // The same holds for a panel that shares the place for 0, but has no point there.
+		base.MultiSeries = append(base.MultiSeries, charts.SingleSeries{Type: types.ChartScatter, Symbol: "none", Data: [][]any{{zero, (y.min + y.max) / 2}}})
 	}
 	more := map[string]any{"toolbox": toolbox}
 	if values := f.sweptValues(); f.X.Scale == Log && values != nil {
@@ -174,7 +177,7 @@ func (f Figure) chartSeries(i int, l look) []charts.SingleSeries {
 		if s.Kind == Step {
 			part.Step = "end"
 		}
-		if s.Cumulative && len(s.X) > 0 { // a row of two, which the tooltip passes over
+		if s.Cumulative && len(s.X) > 0 && f.Y.Scale != Log { // a row of two, which the tooltip passes over
 			rows := s.chartRows()
 			part.Data = append([][]any{{s.X[0], 0}}, rows...)
 		}
@@ -286,6 +289,10 @@ func (f Figure) chartX(r span) opts.XAxis {
 		AxisLabel: &opts.AxisLabel{HideOverlap: opts.Bool(true)}, SplitLine: paleLine(),
 	}
 	axis.Min, axis.Max = f.X.chartRange(r)
+	if zero := f.X.zero; zero.value > 0 {
+		axis.Min, axis.AxisLabel.ShowMinLabel = 0.999*zero.value, opts.Bool(true) // ECharts rounds the end, and drops a tick beyond it.
+		axis.AxisLabel.Formatter = script("swimlab.fromZero(%s, %s, %s)", zero.value, zero.label, f.X.aboveZero(r))
+	}
 	if f.X.Ticks != nil {
 		axis.MinInterval, axis.MaxInterval = f.barSlot(), f.barSlot()
 		axis.AxisLabel.Formatter = script("swimlab.names(%s)", f.tickNames())
@@ -341,6 +348,9 @@ func (f Figure) tickNames() [][]any {
 	names := make([][]any, 0, len(f.X.Ticks))
 	for _, t := range f.X.Ticks {
 		names = append(names, []any{t.Value, t.Label})
+	}
+	if f.X.zero.value > 0 {
+		names = append(names, []any{f.X.zero.value, f.X.zero.label})
 	}
 	return names
 }

@@ -108,7 +108,7 @@ var swimlab = (function () {
     for (var i = 0; i < names.length; i++) {
       if (names[i][0] === value) return names[i][1];
     }
-    return names.length > 0 ? "" : text(value);
+    return "";
   }
 
   // dot shows a series' colour; hollow markers have it on their border.
@@ -126,13 +126,13 @@ var swimlab = (function () {
   }
 
   // tooltip lists each series' value at one x, with its interval.
-  function tooltip(label, names, place, name) {
+  function tooltip(label, names, place, name, hasCategories) {
     var show = place > 0 ? fromZero(place, name) : text;
     return function (points) {
       var lines = [];
       [].concat(points).forEach(function (p) {
         if (!Array.isArray(p.value) || p.value.length !== 4) return;
-        if (lines.length === 0) lines.push("<b>" + html(label) + " " + html(nameOf(p.value[0], names)) + "</b>");
+        if (lines.length === 0) lines.push("<b>" + html(label) + " " + html(nameOf(p.value[0], names) || (hasCategories ? "" : text(p.value[0]))) + "</b>");
         var line = dot(p) + html(p.seriesName) + ": <b>" + show(p.value[1]) + "</b>";
         if (typeof p.value[2] === "number") line += " [" + show(p.value[2]) + ", " + show(p.value[3]) + "]";
         lines.push(line);

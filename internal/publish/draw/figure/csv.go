@@ -17,7 +17,7 @@ import (
 )
 
 // CSV is the figure's data in long form, one line a point, every number in its
-// shortest exact text, also those that a log axis has no place for. Lines that begin with
+// shortest exact text. Lines that begin with
 // "# " say what the columns hold and where the data comes from; low and high are empty
 // where there is no interval. On an axis of categories, x is a position, and a last column names it.
 func (f Figure) CSV() ([]byte, error) {

@@ -93,7 +93,7 @@ func (t trace) path(ys []float64) []vg.Point {
 	}
 	var stairs []vg.Point
 	if t.Cumulative && len(points) > 0 && len(ys) == len(t.Y) && !t.hasInterval() {
-		stairs = append(stairs, vg.Point{X: points[0].X, Y: t.toY(0)})
+		stairs = append(stairs, vg.Point{X: points[0].X, Y: t.toY(math.SmallestNonzeroFloat64)}) // A log axis has no 0.
 	}
 	for i, p := range points {
 		if i > 0 {

@@ -17,7 +17,11 @@ type legendEntry struct {
 // legendLabel is the series's label in American spelling. CSV files keep the spelling of `known: digitised`,
 // because scripts select series by name.
 func (s Series) legendLabel() string {
-	return strings.Replace(s.Label(), "(digitised)", "(digitized)", 1)
+	label := strings.Replace(s.Label(), "(digitised)", "(digitized)", 1)
+	if s.Remark != "" {
+		label += " (" + s.Remark + ")"
+	}
+	return label
 }
 
 // layOutLegend lists each label once, from left to right and top to bottom. A

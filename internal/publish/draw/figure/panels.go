@@ -42,9 +42,9 @@ func (f Figure) panelFigures() []Figure {
 			}
 		} else if own.Map == nil {
 			var xs, ys []span
-			own.Y = f.shareZero(own.Y)
+			own.X, own.Y = f.shareZeroOfX(own.X), f.shareZero(own.Y)
 			for _, other := range f.Panels {
-				other.Y.zero = own.Y.zero
+				other.X.zero, other.Y.zero = own.X.zero, own.Y.zero
 				x, y := other.drawable().spans()
 				if other.X.Unit == own.X.Unit {
 					xs = append(xs, x)

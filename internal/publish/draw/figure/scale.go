@@ -54,7 +54,11 @@ func (f Figure) spans() (x, y span) {
 	}
 	// A value axis starts at zero when that costs little, so that heights can
 	// be compared; a place axis only when the data comes close to zero.
-	return f.X.fit(x, 0.15, !bars), f.Y.fit(y, 0.60, true)
+	x = f.X.fit(x, 0.15, !bars)
+	if f.X.zero.value > 0 { // What is drawn at 0 would otherwise cover the y axis.
+		x.min *= portable.Pow(x.min/x.max, 0.04)
+	}
+	return x, f.Y.fit(y, 0.60, true)
 }
 
 // barSlot is the room of one group of bars, in units of x.
@@ -256,11 +260,14 @@ func (f Figure) sweptValues() []float64 {
 // valueMarks marks values on a log axis. width is the share of the axis that a
 // label takes; a value whose label has no room beside the one before gets a
 // minor tick.
-func valueMarks(values []float64, r span, width func(label string) float64) []mark {
+func (a Axis) valueMarks(values []float64, r span, width func(label string) float64) []mark {
 	var marks []mark
 	end := math.Inf(-1)
 	for _, v := range values {
 		m := mark{v, tickText(number.Exact(v))}
+		if v == a.zero.value {
+			m = a.zero
+		}
 		half := width(m.label) / 2
 		place := math.Log(v/r.min) / math.Log(r.max/r.min)
 		if place-half < end {

@@ -109,7 +109,7 @@ func TestALogAxisNamesTheFewValuesThatWereMeasured(t *testing.T) {
 	}
 	assert.Equal(t, []string{"10", "100", "1000"}, labels(f.xMarks(span{6, 2000}, 268)))
 
-	marks := valueMarks([]float64{100, 101, 1000}, span{90, 1100}, func(string) float64 { return 0.1 })
+	marks := Axis{}.valueMarks([]float64{100, 101, 1000}, span{90, 1100}, func(string) float64 { return 0.1 })
 	assert.Equal(t, []string{"100", "1000"}, labels(marks), "what has no room beside its neighbour stays without a label")
 	assert.Len(t, marks, 3)
 }
@@ -133,11 +133,12 @@ func TestALogAxisShowsZerosAtAPlaceOfTheirOwn(t *testing.T) {
 	}}
 	drawn := f.drawable()
 	zero := drawn.Y.zero.value
-	assert.Equal(t, []float64{1, 2, 3}, drawn.Series[0].X)
-	assert.Equal(t, []float64{zero, 1, 10}, drawn.Series[0].Y)
-	assert.Equal(t, []float64{zero, zero, 9}, drawn.Series[0].Low)
+	assert.Equal(t, []float64{drawn.X.zero.value, 1, 2, 3}, drawn.Series[0].X)
+	assert.Equal(t, []float64{5, zero, 1, 10}, drawn.Series[0].Y)
+	assert.Equal(t, []float64{4, zero, zero, 9}, drawn.Series[0].Low)
 	assert.Equal(t, []float64{2}, drawn.Series[1].X, "a formula without a value there was not measured as zero")
-	_, y := drawn.spans()
+	x, y := drawn.spans()
+	assert.Equal(t, mark{drawn.Series[0].X[0], "0"}, drawn.xMarks(x, pageWidth)[0])
 	marks := drawn.Y.marks(y, 5)
 	assert.Equal(t, mark{y.min, "0"}, marks[0])
 	assert.InDelta(t, 0.01, marks[1].value, 1e-12, "and no tick between it and the rest")

@@ -1,0 +1,92 @@
+package figures
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+)
+
+// drawCrash returns a figure of two variants that share a label, and the warnings about it.
+func drawCrash(t *testing.T, run, spec string) (figure.Figure, string) {
+	t.Helper()
+	_, o := runQuestion(t, `title: A crash
+system: {protocol: swim, preset: paper}
+faults: [{at: {uniform: [5s, 15s]}, crash: {members: 1}}]
+run: {duration: 60s, stop_when: `+run+`}
+sweep:
+  members: [4, 6]
+  config: [{name: swim}, {name: strict, set: {system.protocol_period: 1s}}]
+  link: [{name: near, label: LAN}, {name: far, label: LAN, set: {network.latency: 5ms}}]
+trials: 3
+measure: [first_detection, removal, messages_sent, group_size]
+figures: [{name: f, `+spec+"}]")
+	return o.Figures[0].What, fmt.Sprint(Warnings(o.Plan))
+}
+
+func TestAxisNamesWhatItShows(t *testing.T) {
+	for spec, want := range map[string]string{
+		"y: [first_detection, removal]":                                      "first detection, removal (periods)",
+		"y: [first_detection, messages_sent]":                                "first detection, messages sent (periods, messages)",
+		`y: "fraction(first_detection < 2)"`:                                 "fraction(first detection < 2)",
+		`y: "fraction(first_detection < 2)", panels: config`:                 "fraction(first detection < 2)",
+		`y: [{label: p99, value: "quantile(removal, 0.99)"}]`:                "p99 (periods)",
+		`y: ["median(removal)", "quantile(where(removal, {link: far}), 1)"]`: "removal (periods)",
+		"y: removal, statistic: sd":                                          "sd removal (periods)",
+	} {
+		f, _ := drawCrash(t, "removed", "x: members, series: [], "+spec)
+		assert.Equal(t, want, f.Y.Title(), spec)
+	}
+}
+
+func TestLinesWithOneLabelAreToldApart(t *testing.T) {
+	f, _ := drawCrash(t, "removed", "x: members, series: [link], y: removal")
+	assert.Equal(t, []string{"LAN (near)", "LAN (far)"}, []string{f.Series[0].Name, f.Series[1].Name})
+}
+
+func TestTrialsAndBarsHaveTheirOwnColors(t *testing.T) {
+	f, _ := drawCrash(t, "removed", "x: members, series: [config], y: removal, show: [trials], statistic: max")
+	colors := findColors(t, f)
+	assert.NotEqual(t, colors["swim"], colors["strict"])
+	assert.Equal(t, colors["strict"], colors["strict, single trials (means)"])
+
+	f, _ = drawCrash(t, "removed", "x: link, y: removal")
+	var all []string
+	for _, color := range findColors(t, f) {
+		all = append(all, color)
+	}
+	slices.Sort(all)
+	assert.Len(t, slices.Compact(all), 4)
+}
+
+func TestCaptionSaysHowACurveEnds(t *testing.T) {
+	f, _ := drawCrash(t, "detected", "kind: curve, series: [], y: group_size")
+	assert.Contains(t, f.Caption, "where the first of its trials ended")
+	f, _ = drawCrash(t, "removed", "kind: curve, series: [], y: group_size")
+	assert.Contains(t, f.Caption, "keeps its last value")
+}
+
+func TestReferenceCanSelectAnotherValueOfItsAxis(t *testing.T) {
+	f, _ := drawCrash(t, "removed", `x: members, y: removal, reference: [{label: r, y: "mean(where(removal, {config: swim}))", for: config}]`)
+	formulas := seriesWithRole(f, figure.Analytic)
+	require.Len(t, formulas, 2)
+	assert.Equal(t, formulas[0].Y, formulas[1].Y)
+	assert.Contains(t, f.Caption, "other values of config")
+}
+
+func TestLogXAxisHasOnePlaceForZeroInEveryPanel(t *testing.T) {
+	f, _ := drawCrash(t, "removed", `kind: cdf, y: "0 * removal", series: [], panels: config, x_axis: {scale: log}, y_axis: {scale: log}`)
+	assert.Equal(t, 2, strings.Count(renderForPaper(t, f), ">0<"))
+}
+
+func TestWarnsOfWhatCannotBeShown(t *testing.T) {
+	_, warnings := drawCrash(t, "removed", "x: members, y: removal, band: [0.1, 0.9]")
+	assert.Contains(t, warnings, "no band is drawn")
+	_, warnings = drawCrash(t, "removed", "x: members, y: max(removal), show: [trials]")
+	assert.Contains(t, warnings, "single trials are drawn only")
+}
