@@ -62,6 +62,9 @@ func drawVivaldiHistory(rng *rand.Rand, seed int) history {
 		if kind == "isolation" {
 			h.metrics = append(h.metrics, victimMetrics...)
 		}
+		if strings.Contains(h.network, "churn") { // the rows don't show whether the victim was replaced
+			h.metrics = slices.DeleteFunc(h.metrics, func(name string) bool { return name == "victim_displacement_ms" })
+		}
 	} else if percentMissing == 0 && !strings.Contains(h.network, "frames") {
 		h.system += fmt.Sprintf(", services: %d, requests: 2", nodes-1)
 		h.metrics = append(h.metrics, serviceMetrics...)
