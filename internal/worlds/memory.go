@@ -13,8 +13,8 @@ import (
 )
 
 // bytesPerPair is what a member keeps of each other member, where each has a list of its own.
-// Gossip has 12 bytes in slices that grow, and copies of its counters in flight.
-var bytesPerPair = map[string]int64{"swim": 12, "heartbeat": 8, "gossip": 20}
+// Gossip has 20 bytes in slices that grow, and copies of its counters in flight.
+var bytesPerPair = map[string]int64{"swim": 12, "heartbeat": 8, "gossip": 36}
 
 // bytesPerMember is a low estimate of all else.
 const bytesPerMember = 400
