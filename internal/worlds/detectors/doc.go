@@ -3,6 +3,7 @@
 //
 //	heartbeat.go   a member tells all others, or a few monitors, that it lives
 //	monitors.go    who these few are: a ring, a tree, or random members
+//	monitored.go   how monitors take over, and tell the others what they find
 //	timeout.go     how long it may be silent: a fixed time, φ accrual, or Chen's estimate
 //	gossip.go      members gossip counters of their heartbeats
 //	rapid.go       members agree on whom to remove, all at once;

@@ -1,8 +1,6 @@
 package detectors
 
 import (
-	"math/rand/v2"
-	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
@@ -15,8 +13,8 @@ import (
 // every member sends a heartbeat to those that watch it, and they declare it faulty when it
 // has been silent for too long.
 //
-// Everybody watches everybody, unless monitors has a few members do it. They tell all others
-// of their verdicts, once.
+// Everybody watches everybody, unless monitors has a few members do it (see monitoredMember).
+// Without monitors, each member judges alone, and lists a removed member again at its next heartbeat.
 type Heartbeat struct {
 	Monitors Monitors `key:"monitors"`
 	// TimeoutMult is how many protocol periods without a heartbeat make a member faulty.
@@ -40,8 +38,8 @@ func (h *Heartbeat) Check() error {
 	switch {
 	case !(h.TimeoutMult > 1 && h.TimeoutMult <= 1000):
 		return &trial.KeyError{Key: "system.timeout_mult", Got: h.TimeoutMult, Want: "more than 1 protocol period and at most 1000, such as 4.5"}
-	case !(h.Phi >= 0 && h.Phi <= 16):
-		return &trial.KeyError{Key: "system.phi", Got: h.Phi, Want: "a threshold up to 16, such as 8"}
+	case h.Phi != 0 && !(h.Phi > lowestPhi && h.Phi <= 16):
+		return &trial.KeyError{Key: "system.phi", Got: h.Phi, Want: "a threshold above 0.3 and up to 16, such as 8, or 0 for a fixed timeout"}
 	case h.Margin < 0 || h.Margin > 0 && h.Phi > 0:
 		return &trial.KeyError{Key: "system.margin", Got: h.Margin, Want: "a positive duration, and only when system.phi isn't set"}
 	case h.Window < few || h.Window > 10_000:
@@ -53,28 +51,29 @@ func (h *Heartbeat) Check() error {
 }
 
 func (h *Heartbeat) newMember(self scenario.Self) scenario.Member {
-	id, random := uint32(self.ID), self.Rand
-	m := &heartbeatMember{period: self.Config.ProtocolPeriod, monitors: h.Monitors, random: random}
+	m := &heartbeatMember{period: self.Config.ProtocolPeriod}
 	m.timeout = timeout{fixed: time.Duration(h.TimeoutMult * float64(self.Config.ProtocolPeriod)), margin: h.Margin, period: self.Config.ProtocolPeriod, latest: h.Window}
 	if h.Phi > 0 {
 		m.timeout.z = standardDeviations(h.Phi)
 	}
-	state := m.timeout.fixed
-	if m.fewWatch() {
-		state = unwatched // until its first heartbeat comes
+	if h.Monitors != (Monitors{}) {
+		m.table = newTable(uint32(self.ID), self.Members, unwatched)
+		return &monitoredMember{heartbeatMember: m, monitors: h.Monitors, random: self.Rand, records: make([]record, len(m.due))}
 	}
-	m.table = newTable(id, self.Members, state)
+	m.table = newTable(uint32(self.ID), self.Members, m.timeout.fixed)
 	return m
 }
 
 // What members send each other.
 type (
-	heartbeat   int      // its number
-	alive       struct{} // the sender lives, and the receiver need not watch it
+	heartbeat struct {
+		number      int
+		incarnation uint32 // only to monitors
+		checksum    uint64 // of the sender's list, only to monitors
+	}
 	goodbye     struct{} // the sender leaves
 	listRequest struct{} // of a joining member
 	list        []uint32 // the members that the sender lists
-	verdict     uint32   // the sender declares this member faulty
 )
 
 // packetBytes is a message's type and its sender's number; a list has a number more for
@@ -84,28 +83,18 @@ const packetBytes, numberBytes = 5, 4
 // heartbeatMember implements [scenario.Member].
 type heartbeatMember struct {
 	table
-	period   time.Duration
-	timeout  timeout
-	monitors Monitors
-	random   *rand.Rand
+	period  time.Duration
+	timeout timeout
 
 	peers   []peer
 	sent    int           // heartbeats
 	next    time.Duration // when it sends the next
-	watched []uint32      // by these few
 	contact uint32        // whom it asks for a list while it is joining
 	joining bool
 	stopped bool
 }
 
-func (m *heartbeatMember) fewWatch() bool { return m.monitors != Monitors{} }
-
-func (m *heartbeatMember) Start(first time.Duration) {
-	m.next = first
-	if !m.fewWatch() {
-		m.overdue = m.timeout.fixed
-	}
-}
+func (m *heartbeatMember) Start(first time.Duration) { m.next, m.overdue = first, m.timeout.fixed }
 
 func (m *heartbeatMember) Join(now time.Duration, contact uint32, out *scenario.Output) {
 	m.contact, m.joining, m.next = contact, true, now
@@ -119,35 +108,37 @@ func (m *heartbeatMember) Leave(_ time.Duration, out *scenario.Output) {
 }
 
 func (m *heartbeatMember) Tick(now time.Duration, out *scenario.Output) {
-	for _, id := range m.expire(now, out) {
-		if m.fewWatch() {
-			m.sendAll(verdict(id), packetBytes+numberBytes, out)
-			out.Send(id, verdict(id), packetBytes+numberBytes) // which it may deny
-		}
-	}
-	if now < m.next {
+	m.expire(now, out)
+	if !m.beginPeriod(now) {
 		return
-	}
-	for m.next <= now { // heartbeats that a paused member missed are not made up for
-		m.next += m.period
-		m.sent++
 	}
 	if m.joining { // again, if the request or the list was lost
 		out.Send(m.contact, listRequest{}, packetBytes)
 	}
-	if !m.fewWatch() {
-		m.sendEvenToRemoved(heartbeat(m.sent), out)
-		return
+	m.sendEvenToRemoved(heartbeat{number: m.sent}, out)
+}
+
+// beginPeriod moves on to the next heartbeat's number if it is due, and reports whether it was.
+func (m *heartbeatMember) beginPeriod(now time.Duration) bool {
+	isDue := m.next <= now
+	for m.next <= now { // heartbeats that a paused member missed are not made up for
+		m.next += m.period
+		m.sent++
 	}
-	before := m.watched
-	m.watched = m.choose()
-	for _, id := range m.watched {
-		out.Send(id, heartbeat(m.sent), packetBytes)
-	}
-	for _, id := range before { // even if it was declared faulty: it may run, and would miss the heartbeats
-		if !slices.Contains(m.watched, id) {
-			out.Send(id, alive{}, packetBytes)
+	return isDue
+}
+
+// restartTimer takes in a heartbeat, unless the time-out finds it too old to count.
+func (m *heartbeatMember) restartTimer(now time.Duration, from uint32, number int, out *scenario.Output) {
+	due := now + m.timeout.fixed
+	if m.timeout.learns() {
+		for int(from) >= len(m.peers) {
+			m.peers = append(m.peers, peer{})
 		}
+		due = m.timeout.after(now, number, &m.peers[from])
+	}
+	if due > now {
+		m.hear(from, due, out)
 	}
 }
 
@@ -157,26 +148,11 @@ func (m *heartbeatMember) Handle(now time.Duration, from uint32, content any, ou
 	}
 	switch said := content.(type) {
 	case heartbeat:
-		due := now + m.timeout.fixed
-		if m.timeout.learns() {
-			for int(from) >= len(m.peers) {
-				m.peers = append(m.peers, peer{})
-			}
-			due = m.timeout.after(now, int(said), &m.peers[from])
-		}
-		m.hear(from, due, out)
-	case alive:
-		m.hear(from, unwatched, out)
+		m.restartTimer(now, from, said.number, out)
 	case goodbye:
 		m.meet(now, from, out)
 		m.due[from] = left
 		out.Conclude(swim.Departed, m.id, from)
-	case verdict:
-		if id := uint32(said); id == m.id {
-			m.sendEvenToRemoved(alive{}, out)
-		} else if m.lists(id) {
-			m.remove(id, out)
-		}
 	case listRequest:
 		m.meet(now, from, out)
 		var others list
@@ -192,19 +168,12 @@ func (m *heartbeatMember) Handle(now time.Duration, from uint32, content any, ou
 		for _, id := range said {
 			m.meet(now, id, out)
 		}
-		if m.fewWatch() { // the others hear of it in no other way
-			m.sendAll(alive{}, packetBytes, out)
-		}
 	}
 }
 
 // meet lists a member that it has heard of, not from.
 func (m *heartbeatMember) meet(now time.Duration, id uint32, out *scenario.Output) {
-	switch {
-	case m.lists(id):
-	case m.fewWatch():
-		m.hear(id, unwatched, out)
-	default:
+	if !m.lists(id) {
 		m.hear(id, now+m.timeout.fixed, out)
 	}
 }

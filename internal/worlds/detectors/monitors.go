@@ -1,6 +1,9 @@
 package detectors
 
-import "slices"
+import (
+	"math/rand/v2"
+	"slices"
+)
 
 // Monitors say who watches a member. One of:
 //
@@ -8,8 +11,9 @@ import "slices"
 //   - Tree: its parent and its children in a tree where each has at most so many;
 //   - Random: a few chosen at random once.
 //
-// Members find their monitors on their own lists. So a ring or a tree closes again when one
-// of them fails, as soon as the others know of it.
+// Members find their monitors on their own lists, and in a ring or a tree also those whom they
+// watch. So these close again when a member fails, as soon as the others know of it. Only a member
+// itself knows its random monitors, so nobody takes over if they all fail with it.
 type Monitors struct {
 	Next   int `key:"next"`
 	Tree   int `key:"tree"`
@@ -21,37 +25,38 @@ func (m Monitors) valid() bool {
 	return min(m.Next, m.Tree, m.Random) >= 0 && max(m.Next, m.Tree, m.Random) == m.Next+m.Tree+m.Random
 }
 
-// choose finds the members that watch this one. Random ones stay, with others in the place
-// of those that have gone.
-func (m *heartbeatMember) choose() (chosen []uint32) {
-	var all []uint32
-	place := 0 // of this member among all
-	for id := range max(uint32(len(m.due)), m.id+1) {
-		if id == m.id {
-			place = len(all)
-		}
-		if id == m.id || m.lists(id) {
-			all = append(all, id)
-		}
-	}
-	if m.monitors.Tree > 0 {
-		return neighbours(all, place, m.monitors.Tree)
+// choose finds those that watch the member at a place among all. Of its current monitors, random
+// ones stay, with others in the place of those that have gone.
+func (m Monitors) choose(all []uint32, place int, current []uint32, random *rand.Rand) (chosen []uint32) {
+	if m.Tree > 0 {
+		return neighbours(all, place, m.Tree)
 	}
 	others := slices.Concat(all[place+1:], all[:place])
-	if m.monitors.Next > 0 {
-		return others[:min(m.monitors.Next, len(others))]
+	if m.Next > 0 {
+		return others[:min(m.Next, len(others))]
 	}
-	for _, id := range m.watched {
-		if m.lists(id) {
+	for _, id := range current {
+		if slices.Contains(others, id) {
 			chosen = append(chosen, id)
 		}
 	}
-	for len(chosen) < min(m.monitors.Random, len(others)) {
-		if id := others[m.random.IntN(len(others))]; !slices.Contains(chosen, id) {
+	for len(chosen) < min(m.Random, len(others)) {
+		if id := others[random.IntN(len(others))]; !slices.Contains(chosen, id) {
 			chosen = append(chosen, id)
 		}
 	}
 	return chosen
+}
+
+// targets finds those whom a ring or a tree has the member at a place among all watch.
+func (m Monitors) targets(all []uint32, place int) (targets []uint32) {
+	if m.Tree > 0 {
+		return neighbours(all, place, m.Tree)
+	}
+	for back := 1; back <= min(m.Next, len(all)-1); back++ {
+		targets = append(targets, all[(place+len(all)-back)%len(all)])
+	}
+	return targets
 }
 
 // neighbours are the parent and the children of the member at a place in a tree. The first

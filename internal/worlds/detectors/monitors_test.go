@@ -1,6 +1,7 @@
 package detectors
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -23,12 +24,12 @@ func play(t *testing.T, seed uint64, system section, faults faults, measures ...
 // Members 4 to 7 stand in one rack, which loses power.
 var rack = faults{section{"at": "20s", "crash": section{"ids": []any{4, 5, 6, 7}}}}
 
-// Jon Currey's talk: fixed monitors may die with those whom they watch.
-func TestARackHidesItsDeadFromTheNextMonitorsAndNotFromOthers(t *testing.T) {
+// Jon Currey's talk: fixed monitors may die with those whom they watch. In a ring or a tree, others take over.
+func TestARackDelaysDetectionOnlyIfItHoldsAllOfAMembersMonitors(t *testing.T) {
 	for _, c := range []struct {
 		monitors section
 		sent     float64
-		hidden   bool
+		delayed  bool
 	}{
 		{section{"next": 2}, 2, true},
 		{section{"next": 4}, 4, false},
@@ -40,7 +41,8 @@ func TestARackHidesItsDeadFromTheNextMonitorsAndNotFromOthers(t *testing.T) {
 		assert.InDelta(t, c.sent, seen["sent_mean"][0], 0.01, "%v", c.monitors)
 		assert.Zero(t, seen["false_positives"][0])
 		seen = play(t, 1, section{"protocol": "heartbeat", "members": 20, "monitors": c.monitors}, rack, "undetected", "removal", "false_positives")
-		assert.Equal(t, c.hidden, seen["undetected"][0] > 0, "%v: %v", c.monitors, seen)
+		assert.Zero(t, seen["undetected"][0], "%v", c.monitors)
+		assert.Equal(t, c.delayed, slices.Max(seen["removal"]) > 5, "%v: %v", c.monitors, seen)
 		assert.Zero(t, seen["false_positives"][0])
 	}
 }

@@ -23,22 +23,26 @@ func (t timeout) learns() bool { return t.z > 0 || t.margin > 0 }
 
 // standardDeviations turns a threshold of φ into a time-out: φ is −log10 of the probability
 // that a heartbeat comes later than now, with normally distributed gaps (Hayashibara and
-// others 2004, §3).
+// others 2004, §3). The result is positive even for a threshold that only just exceeds lowestPhi.
 func standardDeviations(phi float64) float64 {
-	return portable.Round(-mathext.NormalQuantile(portable.Pow(10, -phi)), 1e6)
+	return max(portable.Round(-mathext.NormalQuantile(portable.Pow(10, -phi)), 1e6), 1e-6)
 }
+
+// lowestPhi is about log10(2). A lower threshold would time out before the mean gap has passed.
+const lowestPhi = 0.3
 
 // The adaptive time-outs go by the latest heartbeats. While there are few, the fixed one holds.
 const few = 20
 
 // peer is what the adaptive time-outs remember of one other member.
 type peer struct {
-	last time.Duration
+	last   time.Duration
+	number int // the highest, for Chen's estimate
 	window
 }
 
 // after is when a peer will have been silent for too long, if its heartbeat with a number
-// is the last one.
+// is the last one. A time that isn't after now means that the heartbeat is too old to count.
 func (t timeout) after(now time.Duration, number int, p *peer) time.Duration {
 	due := now + t.fixed
 	switch {
@@ -52,14 +56,19 @@ func (t timeout) after(now time.Duration, number int, p *peer) time.Duration {
 		}
 	case t.margin > 0:
 		// NFD-E: the expected arrival of the next one is the mean of past arrivals, each
-		// moved by its number of periods (Chen, Toueg, Aguilera 2002, §6.3).
+		// moved by its number of periods (Chen, Toueg, Aguilera 2002, §6.3). It ignores a
+		// heartbeat that was overtaken, and doesn't trust one whose successor is already overdue.
+		if number <= p.number {
+			return now
+		}
+		p.number = number
 		p.add(now-time.Duration(number)*t.period, t.latest)
 		if mean, _ := p.moments(); len(p.values) >= few {
 			due = time.Duration(mean)*time.Microsecond + time.Duration(number+1)*t.period + t.margin
 		}
 	}
 	p.last = now
-	return max(due, now+1)
+	return due
 }
 
 // window has the latest values, in whole microseconds, so that sums are exact.
