@@ -10,16 +10,21 @@ import (
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
-// ProbeRule states the condition behind [RTTLimit], for use in messages.
-const ProbeRule = "the probe interval must exceed the probe timeout plus two round trips"
-
-// RTTLimit returns the round-trip time at which indirect probes no longer finish within the probe interval.
-// An indirect probe starts only after the whole probe timeout, and then takes two round trips.
-func RTTLimit(interval, timeout time.Duration) time.Duration { return (interval - timeout) / 2 }
+// RTTLimit returns the round-trip time at which indirect probes stop working, and the rule that sets it, for use in messages.
+// An indirect probe starts only after the whole probe timeout, and then takes two round trips. With shortRelay, as in
+// memberlist, the indirect prober also gives up on its own round trip after the probe timeout.
+func RTTLimit(interval, timeout time.Duration, shortRelay bool) (limit time.Duration, rule string) {
+	limit = (interval - timeout) / 2
+	if shortRelay && timeout < limit {
+		return timeout, "an indirect prober waits only for the probe timeout"
+	}
+	return limit, "the probe interval must exceed the probe timeout plus two round trips"
+}
 
 // LatencyNote says on which networks the predictions hold. The formulas themselves ignore latency.
 func (g *Group) LatencyNote() string {
-	return fmt.Sprintf("RTTs must be below %v: %s.", RTTLimit(g.swim.ProtocolPeriod, g.swim.PingTimeout), ProbeRule)
+	limit, rule := RTTLimit(g.swim.ProtocolPeriod, g.swim.PingTimeout, g.swim.ShortRelay)
+	return fmt.Sprintf("RTTs must be below %v: %s.", limit, rule)
 }
 
 // IgnoredSettings lists the keys that differ from the preset but affect no prediction, along with the preset's

@@ -23,6 +23,8 @@ type Answer struct {
 	Deadline time.Duration `json:"deadline_ns"`
 	// RTT is the mean round-trip time that the network's latency, jitter and between_sites add up to.
 	RTT time.Duration `json:"-"`
+	// ShortRelay says whether indirect probers give up after the probe timeout.
+	ShortRelay bool `json:"-"`
 	// Settings are those tried, the fastest first.
 	Settings []Outcome `json:"settings"`
 	// Now is the one that the group has.
@@ -108,6 +110,9 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	counted := plans[len(plans)-1]
 	a := &Answer{Members: q.members(), Slow: q.Slow(), Deadline: q.Deadline, Now: all[0], Counted: counted.members, CountedSlow: counted.slow}
 	if a.RTT, err = q.meanRTT(); err != nil {
+		return nil, err
+	}
+	if a.ShortRelay, err = q.hasShortRelay(); err != nil {
 		return nil, err
 	}
 	quiet, of := func(o Outcome) False { return o.Quiet }, func(o Outcome) False { return o.Slow }

@@ -8,9 +8,16 @@ import (
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
-// RTTLimit returns the round-trip time at which indirect probes stop working with this setting.
-func (s Setting) RTTLimit() time.Duration {
-	return closedform.RTTLimit(s.ProbeInterval, s.ProbeTimeout)
+// RTTLimit returns the round-trip time at which indirect probes stop working with this setting, and the rule that sets it.
+func (s Setting) RTTLimit(shortRelay bool) (limit time.Duration, rule string) {
+	return closedform.RTTLimit(s.ProbeInterval, s.ProbeTimeout, shortRelay)
+}
+
+// hasShortRelay reports whether the group's indirect probers give up after the probe timeout.
+func (q *Question) hasShortRelay() (bool, error) {
+	var system scenario.System
+	err := system.Read(q.Spec.System)
+	return system.ShortRelay, err
 }
 
 // meanRTT returns the network's mean round-trip time, between sites if it has any. It leaves out datasets and rules.
@@ -29,9 +36,14 @@ func (q *Question) speedups(current Setting) ([]time.Duration, error) {
 	if err != nil {
 		return nil, err
 	}
+	shortRelay, err := q.hasShortRelay()
+	if err != nil {
+		return nil, err
+	}
+	limit, _ := current.RTTLimit(shortRelay)
 	factors := []time.Duration{1}
 	for _, factor := range []time.Duration{2, 4} {
-		if rtt < current.RTTLimit()/factor {
+		if rtt < limit/factor {
 			factors = append(factors, factor)
 		}
 	}

@@ -28,3 +28,14 @@ func TestCandidatesLeaveTimeForIndirectProbes(t *testing.T) {
 		assert.Equal(t, want, shortest, latency)
 	}
 }
+
+// With a long interval, memberlist's indirect probers run out of time before the interval does.
+func TestCandidatesRespectTheIndirectProbersTimeout(t *testing.T) {
+	for preset, want := range map[string][]time.Duration{"lan": {1, 2, 4}, "memberlist": {1, 2}} {
+		q := question(32, time.Second, 0)
+		q.Spec.System["preset"], q.Spec.Network["latency"] = preset, "70ms"
+		factors, err := q.speedups(Setting{4 * time.Second, 500 * time.Millisecond, 4})
+		require.NoError(t, err)
+		assert.Equal(t, want, factors, preset)
+	}
+}
