@@ -22,33 +22,34 @@ how to configure it, and how it behaves under overload. It draws on published ex
 
 A failure detector trades traffic and speed against _false positives_, in which a member declares a healthy member dead. We simulated the common designs under the same conditions (@tab:compare).
 
-#let compared-row(label, at) = (label, ..(("sent", 1), ("first-verdict", 1), ("overloaded", 0), ("lossy", 0)).map(((id, decimals)) => {
-  let value = float(field("detectors/compare." + id, "measured").split(", ").at(at - 1))
+#let compared-row(label, at) = (label, ..(("sent", 1), ("first-verdict", 1), ("stalls-2", 0), ("stalls-5", 0), ("stalls-8", 0), ("lossy", 0), ("left", 0)).map(((id, decimals)) => {
+  let value = float(field("detectors/steady." + id, "measured").split(", ").at(at - 1))
   let places = if 0 < value and value < 2 { 1 } else { decimals }
   fixed(value, places)
 }))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/compare.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive, over 100 s.
+  [*Simulated* means of #v("detectors/steady.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive.
+    After a quiet warm-up, three members keep stalling for 60 s, or 10% of packets are lost for 100 s.
     Other timeouts would give other numbers, and a zero doesn't mean never. The experiment calls the first row "memberlist with Lifeguard," and also has confidence intervals (CIs) and five more detectors.],
-  "detectors/compare",
+  "detectors/steady",
 ), {
   set text(size: 0.92em, hyphenate: false)
   set par(justify: false, first-line-indent: 0pt)
   ruled(
-    ([Detector], [Messages per member per second], [Seconds until a crash is first declared], [False positives, \ 3 members overloaded], [False positives, \ 10% packet loss]),
+    ([Detector], [Messages per member per second], [Seconds until a crash is first declared], [False positives, \ 2 s stalls], [5 s \ stalls], [8 s \ stalls], [Packet \ loss], [Members left after the loss]),
     (([SWIM with Lifeguard], 3), ([SWIM as published], 1), ([Rapid], 11), ([Gossiped heartbeats], 10), ([All-to-all heartbeats], 4), ([The same with φ accrual], 5)).map(row => compared-row(..row)),
-    columns: (auto, 1fr, 1fr, 1fr, 1fr),
-    align: (left + bottom,) + (right + bottom,) * 4,
+    columns: (auto, 1.2fr, 1.2fr, 1fr, auto, auto, auto, 1fr),
+    align: (left + bottom,) + (right + bottom,) * 7,
     inset: (x: 4pt, y: 3pt),
   )
 }) <tab:compare>
 
 - *SWIM with Lifeguard* suits most clusters. In SWIM @swim, each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
   This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe, so the first two rows differ by more than Lifeguard.
-- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list.
+- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. With short stalls, our model sometimes removed healthy members for good.
 - *Gossiped heartbeats* @vanrenesse are simple and accurate, if you can wait longer. Each message carries a counter for every member, so the messages grow with the cluster.
 - *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and an overloaded member marks everyone else dead in its own list.
-- *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash. Cassandra and Akka use less sensitive formulas.
+- *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
 
 = What to build on
 

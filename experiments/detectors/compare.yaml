@@ -95,6 +95,7 @@ claims:
       and mean(where(undetected, {situation: rack, detector: tree})) > 0
       and max(where(undetected, {situation: rack, detector: swim})) == 0
     kind: order
+    finding: Once the ring or tree is repaired, the next monitors take over and notice the remaining crashes.
   - id: overloaded-observers
     statement: Three overloaded members cause more false positives with heartbeats than with SWIM
     location: our question

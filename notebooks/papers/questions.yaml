@@ -9,10 +9,10 @@
 - id: why-random
   question: Why probe at random, and not a fixed neighbor?
   answer: >-
-    Every member eventually probes every other, so a crash is detected even if many members fail together. If each is watched by
-    its next three neighbors and a rack of four dies, one death is never noticed.
+    Every member eventually probes every other, so a crash is noticed quickly even if many members fail together. If each is watched by
+    its next three neighbors and a rack of four dies, one death goes unnoticed until the ring is repaired.
   papers: [swim2002, gupta2001, currey2019]
-  run: repro run detectors/compare --verbose
+  run: repro run detectors/steady --verbose
 - id: how-fast
   question: How long until a crash is noticed?
   answer: >-
