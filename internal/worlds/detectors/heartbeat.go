@@ -174,7 +174,7 @@ func (m *heartbeatMember) Handle(now time.Duration, from uint32, content any, ou
 // meet lists a member that it has heard of, not from.
 func (m *heartbeatMember) meet(now time.Duration, id uint32, out *scenario.Output) {
 	if !m.lists(id) {
-		m.hear(id, now+m.timeout.fixed, out)
+		m.hear(id, now+m.timeout.first(), out)
 	}
 }
 

@@ -16,7 +16,8 @@ import (
 // and members that disagree exchange their lists, which makes up for any lost announcement.
 //
 // A monitor watches from the first heartbeat, or from when the ring or tree makes it responsible,
-// until the member releases it. It doesn't check whether it is slow itself.
+// until the member releases it. It doesn't check whether it is slow itself, and the others believe
+// its verdicts even if they have removed it.
 type monitoredMember struct {
 	*heartbeatMember
 	monitors Monitors
@@ -125,7 +126,7 @@ func (m *monitoredMember) takeOver(now time.Duration, out *scenario.Output) {
 	}
 	for _, id := range m.monitors.targets(m.listed()) {
 		if m.due[id] == unwatched {
-			m.hear(id, now+m.timeout.fixed, out)
+			m.hear(id, now+m.timeout.first(), out)
 			m.awaited = append(m.awaited, id)
 		}
 	}

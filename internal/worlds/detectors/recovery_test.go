@@ -102,3 +102,22 @@ func TestALowPhiIsNeverTheFixedTimeout(t *testing.T) {
 		assert.True(t, timeout{z: standardDeviations(phi), fixed: time.Hour}.learns(), phi)
 	}
 }
+
+// The network's delay is almost steady, so no gap between two heartbeats exceeds these time-outs.
+func TestAShortTimeoutLeavesTimeForTheFirstHeartbeat(t *testing.T) {
+	for _, monitors := range append([]string{"{}"}, fewMonitors...) {
+		for _, timeout := range []float64{1.1, 1.5} {
+			for _, change := range []string{"crash: {members: 4}", "join: {members: 8, every: 700ms, via: random}", "restart: {members: 6, every: 2s, down: 1s}"} {
+				definition := fmt.Sprintf(`{system: {protocol: heartbeat, members: 16, monitors: %s, timeout_mult: %v},
+					network: {latency: {uniform: [50ms, 60ms]}}, faults: [{at: 5s, %s}], run: {duration: 30s}}`, monitors, timeout, change)
+				assert.Zero(t, meanOf(t, "false_positives", 3, definition), definition)
+			}
+		}
+	}
+}
+
+// Member 0 monitors member 3, except while member 4 is between them on the ring.
+func TestPhiDoesNotLearnFromTheTimeThatAnotherMonitorWatched(t *testing.T) {
+	assert.LessOrEqual(t, meanOf(t, "first_verdict_s", 3, `{system: {protocol: heartbeat, members: 4, monitors: {next: 1}, phi: 8},
+		faults: [{at: 30s, join: {members: 1}}, {at: 60s, leave: {ids: [4]}}, {at: 70s, crash: {ids: [3]}}], run: {duration: 120s}}`), 1.1)
+}

@@ -21,6 +21,10 @@ type timeout struct {
 // learns says whether the time-out is an adaptive one.
 func (t timeout) learns() bool { return t.z > 0 || t.margin > 0 }
 
+// first is how long to wait for a member that may not know yet that it is watched. It can take a
+// period to find out, another until its next heartbeat, and the time that the messages travel.
+func (t timeout) first() time.Duration { return max(t.fixed, 3*t.period) }
+
 // standardDeviations turns a threshold of φ into a time-out: φ is −log10 of the probability
 // that a heartbeat comes later than now, with normally distributed gaps (Hayashibara and
 // others 2004, §3). The result is positive even for a threshold that only just exceeds lowestPhi.
