@@ -16,6 +16,9 @@ import (
 // Gossip has 20 bytes in slices that grow, and copies of its counters in flight.
 var bytesPerPair = map[string]int64{"swim": 12, "heartbeat": 8, "gossip": 36}
 
+// monitorBytesPerPair is what heartbeats add with monitors: an incarnation, a heartbeat's number, and a copy of the list.
+const monitorBytesPerPair = 20
+
 // bytesPerMember is a low estimate of all else.
 const bytesPerMember = 400
 
@@ -47,7 +50,11 @@ func (w *Simulation) Memory(spec trial.Spec) int64 {
 			listed += int64(f.Join.Members)
 		}
 	}
-	return int64(s.Capacity())*(bytesPerMember+bytesPerPair[protocol]*listed) + coordinateBytes(s)
+	perPair := bytesPerPair[protocol]
+	if monitors, _ := spec.System["monitors"].(map[string]any); protocol == "heartbeat" && len(monitors) > 0 {
+		perPair += monitorBytesPerPair
+	}
+	return int64(s.Capacity())*(bytesPerMember+perPair*listed) + coordinateBytes(s)
 }
 
 // coordinateBytes estimates the memory of a cluster's coordinates, and of the metrics that evaluate them.
