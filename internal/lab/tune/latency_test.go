@@ -39,3 +39,9 @@ func TestCandidatesRespectTheIndirectProbersTimeout(t *testing.T) {
 		assert.Equal(t, want, factors, preset)
 	}
 }
+
+func TestAnswerSaysThatMemberlistsIndirectProbersGiveUp(t *testing.T) {
+	q := question(4, 12*time.Second, 0)
+	q.Spec.System["preset"] = "memberlist"
+	assert.True(t, ask(t, q).ShortRelay)
+}

@@ -121,3 +121,20 @@ func TestPhiDoesNotLearnFromTheTimeThatAnotherMonitorWatched(t *testing.T) {
 	assert.LessOrEqual(t, meanOf(t, "first_verdict_s", 3, `{system: {protocol: heartbeat, members: 4, monitors: {next: 1}, phi: 8},
 		faults: [{at: 30s, join: {members: 1}}, {at: 60s, leave: {ids: [4]}}, {at: 70s, crash: {ids: [3]}}], run: {duration: 120s}}`), 1.1)
 }
+
+// Some heartbeats arrive after the last release, and must not make a former monitor watch again.
+func TestAFormerMonitorIgnoresAnOvertakenHeartbeat(t *testing.T) {
+	assert.Zero(t, meanOf(t, "false_positives", 10, `{system: {protocol: heartbeat, members: 16, monitors: {next: 3}},
+		faults: [{at: 8s, rule: {reorder: 50%, reorder_delay: 15s, for: 2s}}, {at: 10s, join: {members: 3}}], run: {duration: 40s}}`))
+}
+
+func TestRandomMonitorsNoticeACrashRightAfterAJoin(t *testing.T) {
+	assert.Equal(t, 8.0, meanOf(t, "group_size_end", 3, `{system: {protocol: heartbeat, members: 8, monitors: {random: 3}},
+		faults: [{at: 10s, join: {members: 1}}, {at: 10500ms, crash: {ids: [8]}}], run: {duration: 30s}}`))
+}
+
+// The crashed members have been removed, but their counters aren't yet twice the time-out old.
+func TestGossipDoesNotPassOnTheRecentlyRemoved(t *testing.T) {
+	assert.Equal(t, 7.0, meanOf(t, "group_size_end", 3, `{system: {protocol: gossip, members: 8, timeout_mult: 40},
+		faults: [{at: 10s, crash: {members: 2}}, {at: 70s, join: {members: 1}}], run: {duration: 100s}}`))
+}
