@@ -230,7 +230,7 @@ func World[K any](name string, defaults K, program Program) Addition {
 //     sh -c "...", or as -m MODULE. Files ending in .log, redirected output, and directories in flags such as
 //     --out=DIR aren't tracked. Naming any other output file invalidates the cache on every run.
 //   - A file that a named script might import: one with the same extension in or below the script's directory or,
-//     for a shell script, a source file in a common language.
+//     for a shell script with an extension such as .sh, a source file in a common language.
 type Program struct {
 	Command  []string          // such as {"python3", "model.py"}
 	Version  string            // shown in recordings; changing it invalidates them and cached trials

@@ -47,6 +47,8 @@ func TestMain(m *testing.M) {
 		fmt.Println("Welcome!")
 	case "evades":
 		fmt.Println("{}")
+	case "blanks":
+		fmt.Println(`{"observations": {"samples": {"seen": [1, null]}}}`)
 	case "sleeps":
 		time.Sleep(time.Minute)
 	}
@@ -88,6 +90,7 @@ func TestAProgramThatMisbehavesIsSaidTo(t *testing.T) {
 	for how, message := range map[string]string{
 		"dies":   "exit status 2:\npanic: it hurts",
 		"talks":  "is not one line of JSON",
+		"blanks": "metric seen has a null among its values",
 		"evades": "the program's response to a run request contains no observations",
 	} {
 		_, err := world(how).Run(context.Background(), three)

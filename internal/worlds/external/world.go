@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -98,8 +100,8 @@ func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, e
 	return *a.Observations, nil
 }
 
-// ask starts the program for one request. Whatever it leaves behind goes with its
-// process, and ending ctx ends it.
+// ask starts the program for one request. Ending ctx kills the program, but not the
+// processes that it has started. ask waits for those that hold its output open.
 func (w *World) ask(ctx context.Context, r request) (a answer, err error) {
 	if w.WatchProgram != nil {
 		check := w.WatchProgram()
@@ -123,11 +125,17 @@ func (w *World) ask(ctx context.Context, r request) (a answer, err error) {
 		}
 		return answer{}, fmt.Errorf("world %s: %s: %w%s", w.Called, filepath.Base(program), err, firstLines(problems.String()))
 	}
-	if err := json.NewDecoder(&out).Decode(&a); err != nil {
+	if err := json.NewDecoder(bytes.NewReader(out.Bytes())).Decode(&a); err != nil {
 		return answer{}, fmt.Errorf("world %s: the response from %s is not one line of JSON: %w%s", w.Called, filepath.Base(program), err, firstLines(problems.String()))
 	}
 	if a.Error != nil {
 		return answer{}, a.Error.err()
+	}
+	for name, values := range gjson.GetBytes(out.Bytes(), "observations.samples").Map() {
+		if slices.ContainsFunc(values.Array(), func(v gjson.Result) bool { return v.Type == gjson.Null }) { // It was decoded as 0.
+			return answer{}, fmt.Errorf("world %s: metric %s has a null among its values; leave missing values out of the list "+
+				"(JavaScript writes NaN and Infinity as null)", w.Called, name)
+		}
 	}
 	return a, nil
 }
