@@ -23,7 +23,7 @@
 //
 // # Faults
 //
-// They are the simulator's, by the same keys, except per_message, per_send, per_core, backlog, clock and suspend:
+// They are the simulator's, by the same keys, except churn, clock, suspend, and the processing costs, such as per_message:
 //
 //	crash             SIGKILL
 //	restart, join     a new process, under a new name or, with same_name, the old one

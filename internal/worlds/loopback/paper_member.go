@@ -96,7 +96,7 @@ func (m *paperMember) obey(now time.Duration, c *Command) error {
 			return err
 		}
 		next.usePaths(uint32(m.ID), c.Paths)
-		for id, known := range m.network.Members { // If members join at once, an older list can arrive last.
+		for id, known := range m.network.Members { // A join can arrive before a list that lacks its sender.
 			next.Members[id] = cmp.Or(next.Members[id], known)
 		}
 		m.network = next
