@@ -21,6 +21,9 @@ type company struct {
 	contact  netip.AddrPort // the address that answered the latest Join; not valid once it was followed up
 	// unlistedContact is the latest address that has answered a Join and that no member advertises, such as a service's.
 	unlistedContact netip.AddrPort
+	// seeds are the addresses that were passed to Join, the latest last. The caller chose them, so a dead member at one
+	// of them is retried even if it never answered.
+	seeds []netip.AddrPort
 
 	// guests are the members that joined through this visitor since it last got an ack from a non-guest, so
 	// they may not know the rest of the cluster. If only guests remain, the visitor is stranded, and lost
@@ -154,6 +157,18 @@ func (m *Member) noteContact(at netip.AddrPort, now time.Duration) {
 	case m.cfg.Protocol.PushPullInterval > 0:
 		m.company.contact, m.company.followUp = at, now+m.followUpAfter()
 	}
+}
+
+// maxSeeds bounds the memory of a member whose discovery loop keeps finding new addresses.
+const maxSeeds = 1024
+
+// noteSeeds remembers addresses that were passed to Join. The caller must not hold the lock.
+func (m *Member) noteSeeds(addrs []netip.AddrPort) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	c := &m.company
+	c.seeds = append(slices.DeleteFunc(c.seeds, func(a netip.AddrPort) bool { return slices.Contains(addrs, a) }), addrs...)
+	c.seeds = slices.Delete(c.seeds, 0, max(len(c.seeds)-maxSeeds, 0))
 }
 
 // followUpJoins starts the extra push/pulls after a join, if they are due.

@@ -30,7 +30,7 @@ func (m *Member) exchangeWith(id swim.ID, updates []swim.Update) {
 	}
 	to, mustAck := p.addr(), false
 	if !m.node.Lookup(id).State.InGroup() {
-		if m.mayBeMadeUp(id) {
+		if m.mayBeMadeUp(id) && !slices.Contains(m.company.seeds, to) {
 			to = m.company.unlistedContact // Its own address is unverified, but it may be behind this seed address.
 		}
 		if !to.IsValid() || !m.seeks(id) {

@@ -135,6 +135,7 @@
 //   - A suspicion whose author is unknown, or has left in good order, is no confirmation here. It is passed on
 //     without a name, which memberlist counts as one.
 //   - Helpers send a nack after 80 % of the ping time-out, so that it arrives in time.
+//   - A helper that lists the target at another address than the asker does pings neither, and sends a nack at once.
 //   - The ack to a ping that carries a suspicion also carries the refutation.
 //   - Answers to queries go to members only, at their listed address, and through 5 relays at most.
 //     Serf writes to any address that a packet names.

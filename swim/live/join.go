@@ -318,6 +318,7 @@ func (r *joinRound) joinHost(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
+	r.m.noteSeeds(addrs)
 	errs := inParallel(addrs, func(to netip.AddrPort) error {
 		if to == r.m.advertise {
 			return errOwnAddress

@@ -166,6 +166,9 @@ func (m *Member) changeQuery(q *query, seen, passed swim.Packet) {
 	}
 	if passed.Kind != seen.Kind || passed.Target != seen.Target {
 		q.node = m.dir.name(passed.Target)
+		if p := m.dir.at(passed.Target); p != nil {
+			q.target = p.addr()
+		}
 	}
 	if p := m.dir.at(passed.Peer); p != nil && passed.Peer != seen.Peer {
 		q.asker, q.source = p.name(), p.addr()

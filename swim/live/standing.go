@@ -81,6 +81,9 @@ func (m *Member) listedBy(to netip.AddrPort, own *wire.Row, now time.Duration) {
 		p.told = false // it refused; once it has forgotten the old row, it has to be told again
 	default:
 		s.missing = 0
+		if s.listed { // isListed ends a dispute only if the member wasn't listed
+			s.disputed = 0
+		}
 		if own.State == wire.StateAlive {
 			m.isListed(id, now)
 		}
@@ -103,6 +106,9 @@ func (m *Member) askForPlace(now time.Duration) {
 	if s := &m.standing; s.retell > 0 && now >= s.retell {
 		s.retell = now + retellEvery
 		m.announceAgain(now)
+		if s.listed || m.node.GroupSize() == 1 { // isListed won't end this. The next list that disagrees starts it again.
+			s.retell = 0
+		}
 	}
 }
 
