@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+	"syscall"
 
 	"github.com/swimlab/swimlab/swim"
 	"github.com/swimlab/swimlab/swim/live/guard"
@@ -93,7 +95,11 @@ func (m *Member) Send(to string, message []byte) error {
 
 // SendStream sends a message to the named member's [Application] over TCP. It requires the [Plain]
 // family, and the message must be smaller than the recipient's Limits.StreamBytes. The protocol has
-// no acknowledgment, so a nil error means only that the message was written.
+// no acknowledgment, so a nil error means only that the message was written, and that no refusal came.
+//
+// A recipient can lack the memory for a message of more than 15 KiB (8 KiB with [Config].Compress). For
+// such a message, SendStream waits until the recipient's Receive has returned, and returns an error if the
+// recipient refuses the message. If the recipient stays silent until the timeout, it returns nil.
 //
 // At most Limits.Outbound messages to the same recipient are in flight at once. Further calls for
 // that recipient wait, without delaying messages to other members. SendStream gives up when ctx is
@@ -106,10 +112,40 @@ func (m *Member) SendStream(ctx context.Context, to string, message []byte) erro
 		return err
 	}
 	err = m.inTurn(ctx, addr, func(ctx context.Context) error {
-		return m.connect(ctx, addr, func(l *link) error { return m.say(ctx, l, (&wire.UserMessage{Data: message}).Append(nil)) })
+		return m.connect(ctx, addr, func(l *link) error {
+			err := m.say(ctx, l, (&wire.UserMessage{Data: message}).Append(nil))
+			if len(message) <= m.longestShortMessage() {
+				return err
+			}
+			return cmp.Or(m.awaitRefusal(l), err) // A refusal also explains a write that failed.
+		})
 	})
 	if err != nil {
 		return fmt.Errorf("live: to %s at %v: %w", to, addr, err)
+	}
+	return nil
+}
+
+// longestShortMessage is the size up to which a message fits the memory that each TCP connection has for itself.
+func (m *Member) longestShortMessage() int {
+	if m.cfg.Compress {
+		return share / 4 // Compression can make a message half as long again.
+	}
+	const envelope = 1 << 10  // covers the label and the headers
+	return share/2 - envelope // Decryption takes a second copy.
+}
+
+// awaitRefusal waits until the recipient of a message closes the connection, or time runs out. It returns an error if
+// the recipient didn't take the message.
+func (m *Member) awaitRefusal(l *link) error {
+	in, err := m.env.ReadAnswer(l)
+	switch {
+	case err == nil && in.Type == wire.TypeError:
+		return refused(in.Error.Text)
+	case err != nil && l.got > 0: // Only a refusal is ever sent back, but the recipient may have other keys.
+		return fmt.Errorf("refused for a reason that can't be read: %w", err)
+	case errors.Is(err, syscall.ECONNRESET):
+		return fmt.Errorf("closed before the whole message was read: %w", err)
 	}
 	return nil
 }

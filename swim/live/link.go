@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/swimlab/swimlab/swim/live/guard"
-	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
 // link is a stream. The memory that it takes is lent. Where others wait for it, streams whose peers are idle are ended, and if there
@@ -24,6 +23,7 @@ type link struct {
 	ended   bool         // others needed its memory
 	moved   atomic.Int64 // when its peer last took or sent as much as is expected in patience, by m.now
 	reading atomic.Bool  // the member waits for its peer's bytes
+	isRead  atomic.Bool  // its request has arrived in full
 }
 
 const (
@@ -95,7 +95,7 @@ func (l *link) Lend(bytes int, complete bool) error {
 		l.active() // it is not its peer who waits
 		switch {
 		case ended, !fits && m.now()-began >= patience:
-			return &wire.Error{Reason: wire.TooLarge, What: "stream", Got: bytes, Want: whileBusy}
+			return noRoomFor(bytes)
 		case fits:
 			return nil
 		case !m.pause(time.Millisecond):
@@ -161,9 +161,18 @@ func (l *link) release() {
 	l.held = 0
 }
 
+// end ends an inbound stream. One whose request is still being read is only interrupted, so that serve sends a refusal:
+// to the sender of a message, a close means that it has arrived.
 func (m *Member) end(l *link) {
 	l.ended = true
-	m.work.Go(func() { _ = l.Close() }) // without the lock: the stream may be of the user's transport
+	m.work.Go(func() { // without the lock: the stream may be of the user's transport
+		if l.isRead.Load() {
+			_ = l.Close()
+			return
+		}
+		_ = l.SetWriteDeadline(time.Now().Add(patience))
+		_ = l.SetReadDeadline(time.Now())
+	})
 	m.refuse(guard.TooMany)
 }
 

@@ -54,7 +54,13 @@ func (m *Member) refuseStream(l *link, err error) {
 	from := l.remote()
 	m.mu.Lock()
 	m.unreadFrom(from, err)
+	ended := l.ended
 	m.mu.Unlock()
+	l.release()
+	if ended {
+		err = noRoomFor(l.got)
+		_ = l.SetDeadline(time.Now().Add(patience))
+	}
 	drained := make(chan struct{})
 	m.work.Go(func() { // the asker reads only after it has written everything
 		defer close(drained)
@@ -67,7 +73,6 @@ func (m *Member) refuseStream(l *link, err error) {
 	err = fmt.Errorf("%w (Limits.StreamBytes of %s)", err, m.cfg.Name)
 	m.reportTooLarge(from, err)
 	m.reply(l, m.env, refusalOf(err))
-	l.release()
 	_ = l.SetReadDeadline(time.Now().Add(linger))
 	<-drained
 }
@@ -102,6 +107,11 @@ func (e refused) Is(target error) bool {
 // whileBusy is the text that identifies a wire.TooLarge error as temporary: other connections have used up
 // the shared TCP budget.
 const whileBusy = "less while others bring as much"
+
+// noRoomFor is the error for a connection that can't have so many bytes of the shared TCP budget.
+func noRoomFor(bytes int) error {
+	return &wire.Error{Reason: wire.TooLarge, What: "stream", Got: bytes, Want: whileBusy}
+}
 
 // isBusy reports whether a request failed because either end's shared TCP budget was used up. A retry may succeed.
 func isBusy(err error) bool { return err != nil && strings.Contains(err.Error(), whileBusy) }

@@ -92,6 +92,7 @@ func (m *Member) serve(l *link) {
 		}
 		return
 	}
+	l.isRead.Store(true)
 	var body []byte
 	switch {
 	case in.Type == wire.TypePushPull:
@@ -116,7 +117,10 @@ func (m *Member) serve(l *link) {
 func (m *Member) reply(l *link, env *wire.Envelope, body []byte) {
 	b, err := body, error(nil)
 	if env.Wraps() {
-		if err = l.Lend(len(body), true); err == nil {
+		if l.isRead.Load() { // Otherwise, this is a short refusal, which must go out even if there is no room.
+			err = l.Lend(len(body), true)
+		}
+		if err == nil {
 			b, err = env.AppendAnswer(nil, body)
 		}
 		l.dropList()
