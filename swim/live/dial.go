@@ -223,14 +223,17 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		}
 		return err
 	}
-	row := m.ownRow(theirs)
+	row, forSerf := m.ownRow(theirs), why
+	if why == joining && m.isRejoin(own.known, to, theirs) {
+		forSerf = lateJoin
+	}
 	m.mu.Lock()
 	now := m.now()
 	m.allowRequested(received)
 	err = m.merge(theirs, why.origin(), now)
 	m.fundRetries(netip.AddrPort{}, received, now)
 	if err == nil {
-		m.mergeSerf(theirs, why, now)
+		m.mergeSerf(theirs, forSerf, now)
 		m.listedBy(to, row, now)
 		m.noteState(to, theirs)
 		if why.origin().trust == vouched {

@@ -73,6 +73,8 @@ func (e *JoinError) Unwrap() []error {
 //
 // Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
 //
+// Serf's events from before the member joined a cluster aren't delivered. Joining its own cluster again loses none.
+//
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
 // ctx ends, until another member answers there.
@@ -304,7 +306,34 @@ func (m *Member) joiningList() list {
 	now := m.now()
 	m.node.PushPull(now, stranger, &m.out)
 	m.settle(now)
-	return m.takeList()
+	own := m.takeList()
+	if m.company.hasSynced {
+		own.known = make(map[string]bool, len(m.dir.byName))
+		for _, id := range m.dir.byName {
+			own.known[string(m.dir.name(id))] = true
+		}
+	}
+	return own
+}
+
+// isRejoin reports whether the list of the seed at an address is that of the member's own cluster: the member knew
+// the seed before this join, or most of the seed's cluster. One shared name isn't enough, because two members that
+// have restarted may meet each other before they find the rest.
+func (m *Member) isRejoin(known map[string]bool, seed netip.AddrPort, theirs *wire.PushPull) bool {
+	familiar, all := 0, 0
+	for row := range theirs.Rows() {
+		if string(row.Name) == m.cfg.Name || !row.State.Of().InGroup() {
+			continue
+		}
+		all++
+		if known[string(row.Name)] {
+			if unmap(row.Addr) == seed {
+				return true
+			}
+			familiar++
+		}
+	}
+	return 2*familiar > all
 }
 
 // joinHost joins whoever is at each of a host's addresses: seeds behind one name may not know each other yet.

@@ -34,7 +34,7 @@ type purpose uint8
 const (
 	routine   purpose = iota // a periodic sync, a reconnection, or any push/pull that a peer started
 	joining                  // Join waits for it: Serf's events up to now count as old
-	lateJoin                 // Join has returned, and events that were sent since then must not count as old
+	lateJoin                 // the member has joined this cluster before, and events since then must not count as old
 	listsOnly                // it leaves out Serf's events and the application's state
 )
 

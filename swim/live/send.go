@@ -215,6 +215,8 @@ type list struct {
 	header  wire.PushPullHeader
 	rows    []byte // they lie in message
 	message []byte // with Serf's state, if there is Serf; nil: there is no list
+	// known has, in a join, the peers that the member knew before it asked any seed.
+	known map[string]bool
 }
 
 // with is the message with an application's state.
@@ -258,5 +260,5 @@ func (m *Member) listWith(updates []swim.Update, join bool, user []byte) list {
 	head, end := header.Append(nil), len(b)
 	b = append(b, user...)
 	copy(b[room-len(head):], head)
-	return list{header, b[room:end], b[room-len(head):]}
+	return list{header: header, rows: b[room:end], message: b[room-len(head):]}
 }
