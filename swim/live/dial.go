@@ -244,8 +244,13 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		}
 	}
 	m.settle(m.now())
+	callsMerge := err == nil && app != nil && len(theirs.UserState) > 0 && !m.isEnd
+	if callsMerge { // Shutdown must wait for it, but a Join runs in the caller's goroutine.
+		m.work.Add(1)
+		defer m.work.Done()
+	}
 	m.mu.Unlock()
-	if err == nil && app != nil && len(theirs.UserState) > 0 {
+	if callsMerge {
 		app.Merge(theirs.UserState, own.header.Join)
 	}
 	return err
