@@ -51,7 +51,7 @@ func (c *Config) validate() error {
 	case c.TLS != nil && c.TLS.RootCAs == nil:
 		return fmt.Errorf("view: %s: TLS has no RootCAs, so unrelated certificates would be accepted; set RootCAs to the servers' certificate authority", name)
 	}
-	return nil
+	return c.Member.Validate() // before Start takes the port
 }
 
 // Server is a member of the group that keeps the view with the other servers.
@@ -118,7 +118,7 @@ func (s *Server) start(cfg *Config, t *shared) (err error) {
 		return err
 	}
 	s.rafts = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: &layer{t, s.Member, s.close}, MaxPool: 3, Timeout: 10 * time.Second, Logger: logger,
+		Stream: &layer{t, s.Member, s.close, cfg.Member.Label}, MaxPool: 3, Timeout: 10 * time.Second, Logger: logger,
 	})
 	c := raft.DefaultConfig()
 	c.LocalID, c.Logger = raft.ServerID(cfg.Member.Name), logger

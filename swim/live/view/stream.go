@@ -98,13 +98,14 @@ type layer struct {
 	*shared
 	member *live.Member
 	close  context.CancelFunc
+	label  string // the member's
 }
 
 // Accept implements [net.Listener].
 func (l *layer) Accept() (net.Conn, error) {
 	select {
 	case conn := <-l.streams:
-		return conn, nil
+		return &screened{Conn: conn, self: addressee{l.label, l.member.Name()}}, nil
 	case <-l.closed.Done():
 		return nil, net.ErrClosed
 	}
@@ -123,17 +124,21 @@ func (l *layer) Dial(name raft.ServerAddress, timeout time.Duration) (net.Conn, 
 		return nil, err
 	}
 	conn = l.track(conn)
-	_ = conn.SetWriteDeadline(time.Now().Add(timeout))
+	_ = conn.SetDeadline(time.Now().Add(timeout))
 	if _, err := conn.Write([]byte{raftStream}); err != nil {
 		_ = conn.Close()
 		return nil, err
 	}
-	_ = conn.SetWriteDeadline(time.Time{})
 	if l.tls != nil {
 		its := l.tls.Clone()
 		its.ServerName = string(name)
 		conn = tls.Client(conn, its)
 	}
+	if err := greet(conn, addressee{l.label, string(name)}); err != nil {
+		_ = conn.Close()
+		return nil, fmt.Errorf("view: can't reach server %s at %v: %w", name, p.Addr, err)
+	}
+	_ = conn.SetDeadline(time.Time{})
 	return conn, nil
 }
 

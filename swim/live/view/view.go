@@ -16,6 +16,9 @@
 //     server. A new leader may know less than the former one did. In its first minute it therefore writes
 //     only what is newer by the members' incarnations, and removes nobody.
 //
+// This also holds if a server's address passes to another, because a server takes Raft's messages only if they are meant for
+// its name and its member's Label. Servers of release 0.5.0 and earlier work with newer ones, but don't make that check.
+//
 // # What it may not
 //
 //   - That the list is up to date. It lags behind the leader's own by up to a protocol period, and that one may
