@@ -93,17 +93,23 @@ func (g *group) add(i int) {
 func (g *group) start(i int) {
 	g.Helper()
 	if old := g.cables[i]; old == nil {
-		g.cables[i] = &cable{Transport: g.net.Listen()}
+		g.startOn(i, g.net.Listen())
 	} else {
-		g.cables[i] = &cable{Transport: g.net.ListenAt(old.Addr())}
+		g.startOn(i, g.net.ListenAt(old.Addr()))
 	}
+	g.join(g.servers[i].Member)
+}
+
+// startOn starts a server that has yet to join.
+func (g *group) startOn(i int, transport live.Transport) {
+	g.Helper()
+	g.cables[i] = &cable{Transport: transport}
 	cfg := Config{Member: live.LAN(g.names[i]), Servers: g.names, Dir: filepath.Join(g.dir, g.names[i])}
 	cfg.Member.Transport = g.cables[i]
 	g.edit(&cfg)
 	s, err := Start(cfg)
 	require.NoError(g, err)
 	g.servers[i] = s
-	g.join(s.Member)
 }
 
 func (g *group) kill(i int) {
