@@ -37,7 +37,7 @@ func withLongList(t *testing.T, keys *wire.Keyring, test func(w *world, send fun
 			require.NoError(w, err)
 			return conn
 		}
-		conn := send(madeUpAlive(0, longListMembers, 400))
+		conn := send(madeUpAlive(0, longListMembers, 400, nowhere))
 		_, _ = conn.Read(make([]byte, 1))
 		require.NoError(w, conn.Close())
 		require.Greater(w, w.members[0].GroupSize(), longListMembers)

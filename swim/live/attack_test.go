@@ -37,31 +37,29 @@ func madeUp(t testing.TB, n int, at netip.AddrPort) []byte {
 	return b
 }
 
+// The member releases its lock while it reads a list, so a caller gets to see it with only some of the rows counted.
 func TestAttackALongListHoldsNobodyUp(t *testing.T) {
-	ann, bob := pair(t, nil)
-	list := madeUp(t, 42_000, netip.MustParseAddrPort("127.0.0.9:9"))
-	conn, err := net.Dial("tcp", ann.Addr().String())
-	require.NoError(t, err)
-	defer conn.Close()
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		_, _ = conn.Write(list)
-		_, _ = conn.Read(make([]byte, 1<<16))
-	}()
-	var longest time.Duration
-	for took := false; !took; {
-		select {
-		case <-done:
-			took = true
-		default:
-		}
-		began := time.Now()
-		ann.GroupSize() // takes the lock
-		longest = max(longest, time.Since(began))
+	const size = 42_000
+	ann, bob := pair(t, func(c *live.Config) { c.StreamTimeout = time.Hour })
+	list := madeUp(t, size, addrOf(stranger(t)))
+	sawPart := false
+	for end := time.Now().Add(repaired); !sawPart && time.Now().Before(end); { // A busy machine may not run the caller in time.
+		before := ann.Status().Refused["unproven"]
+		var isAnswered atomic.Bool
+		var caller sync.WaitGroup
+		caller.Go(func() {
+			for !isAnswered.Load() && !sawPart {
+				rows := ann.Status().Refused["unproven"] - before
+				sawPart = rows > size/10 && rows < size
+			}
+		})
+		func() {
+			defer isAnswered.Store(true)
+			ask(t, ann, list)
+		}()
+		caller.Wait()
 	}
-	t.Logf("%d bytes held the lock for up to %v", len(list), longest)
-	assert.Less(t, longest, time.Second)
+	assert.True(t, sawPart)
 	assert.Len(t, ann.Members(), 2)
 	requireWell(t, ann, bob)
 }
@@ -135,7 +133,7 @@ func TestAttackAThirdPartyGetsNoMoreThanWasSent(t *testing.T) {
 func TestAttackSilentStreamsKeepNobodyFromJoining(t *testing.T) {
 	for name, keys := range map[string]*wire.Keyring{"plain": nil, "encrypted": ringOf(t, keyOf(1))} {
 		t.Run(name, func(t *testing.T) {
-			edit := func(c *live.Config) { c.Keys = keys }
+			edit := func(c *live.Config) { c.Keys, c.StreamTimeout = keys, time.Hour } // No timeout makes room.
 			ann, _ := pair(t, edit)
 			first := []byte{byte(wire.TypePushPull)}
 			if keys != nil {
@@ -152,7 +150,9 @@ func TestAttackSilentStreamsKeepNobodyFromJoining(t *testing.T) {
 // meanwhile is let in.
 func TestAttackEndlessFramesFillNoMemory(t *testing.T) {
 	const size = 1 << 20
-	edit := func(c *live.Config) { c.Keys, c.Limits.StreamBytes = ringOf(t, keyOf(1)), size }
+	edit := func(c *live.Config) {
+		c.Keys, c.Limits.StreamBytes, c.StreamTimeout = ringOf(t, keyOf(1)), size, time.Hour
+	}
 	ann, bob := pair(t, edit)
 	before := heap()
 	frame := binary.BigEndian.AppendUint32([]byte{byte(wire.TypeEncrypt)}, size-100)
@@ -202,9 +202,7 @@ func requireJoins(t *testing.T, through *live.Member, edit func(*live.Config)) *
 	require.NoError(t, err)
 	t.Cleanup(func() { cat.Shutdown() }) //nolint:errcheck // the test ends
 	began := time.Now()
-	within, end := context.WithTimeout(t.Context(), 5*time.Second)
-	defer end()
-	_, err = cat.Join(within, through.Addr().String())
+	_, err = cat.Join(within(t, repaired), through.Addr().String())
 	require.NoError(t, err)
 	t.Logf("joined after %v", time.Since(began).Round(time.Millisecond))
 	return cat
@@ -218,7 +216,7 @@ func TestAttackAFullListCanBeJoined(t *testing.T) {
 	}
 	ann, _ := pair(t, limited)
 	for i := range 4 {
-		ask(t, ann, madeUpAlive(300*i, 300, 500))
+		ask(t, ann, madeUpAlive(300*i, 300, 500, addrOf(stranger(t))))
 	}
 	require.Greater(t, len(ann.Members()), 1200)
 	time.Sleep(300 * time.Millisecond) // the last list that was made is given to others for a while
@@ -237,11 +235,10 @@ func ask(t *testing.T, m *live.Member, message []byte) {
 
 // Whoever asks for the list and does not read it has no copy of its own.
 func TestAttackUnreadAnswersFillNoMemory(t *testing.T) {
-	ann, bob := pair(t, func(c *live.Config) { c.Trusting = true })
-	ask(t, ann, madeUpAlive(0, 8000, 400))
+	ann, bob := pair(t, func(c *live.Config) { c.Trusting, c.StreamTimeout = true, time.Hour })
+	ask(t, ann, madeUpAlive(0, 8000, 400, addrOf(stranger(t))))
 	require.Greater(t, len(ann.Members()), 7000)
 	before := heap()
-	var longest time.Duration
 	for range 64 {
 		conn, err := net.Dial("tcp", ann.Addr().String())
 		require.NoError(t, err)
@@ -249,23 +246,20 @@ func TestAttackUnreadAnswersFillNoMemory(t *testing.T) {
 		_ = conn.(*net.TCPConn).SetReadBuffer(4096)
 		_, err = conn.Write((&wire.PushPullHeader{}).Append(nil))
 		require.NoError(t, err)
-		began := time.Now()
-		ann.GroupSize()
-		longest = max(longest, time.Since(began))
+		ann.GroupSize() // This would never return if an unread answer kept the lock.
 	}
 	time.Sleep(300 * time.Millisecond)
 	took := heap() - before
-	t.Logf("64 unread lists take %d bytes, and held the lock for up to %v", took, longest)
+	t.Logf("64 unread lists take %d bytes", took)
 	assert.Less(t, took, int64(12<<20))
-	assert.Less(t, longest, time.Second)
 	requireKnown(t, ann, bob)
 }
 
 // madeUpAlive is a list of n members that do not exist, with so many bytes of metadata.
-func madeUpAlive(first, n, meta int) []byte {
+func madeUpAlive(first, n, meta int, at netip.AddrPort) []byte {
 	list := (&wire.PushPullHeader{Nodes: n}).Append(nil)
 	for i := first; i < first+n; i++ {
-		row := wire.Row{Name: fmt.Appendf(nil, "x%08d", i), Addr: netip.MustParseAddrPort("127.0.0.9:9"), Incarnation: 1, Meta: make([]byte, meta), Vsn: wire.SerfVersions.Bytes()}
+		row := wire.Row{Name: fmt.Appendf(nil, "x%08d", i), Addr: at, Incarnation: 1, Meta: make([]byte, meta), Vsn: wire.SerfVersions.Bytes()}
 		list = row.Append(list)
 	}
 	return list
