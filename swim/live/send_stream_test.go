@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/swim/live"
+	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
 // slowApplication takes its time over each message and state.
@@ -68,6 +69,60 @@ func TestSendStreamSucceedsOnlyForMessagesThatArrive(t *testing.T) {
 		})
 	}
 	assert.Positive(t, refused, "no burst overran the budget")
+}
+
+// A socket takes the whole message before the recipient has read it, so a successful write proves even less.
+func TestSendStreamOverSocketsSucceedsOnlyForMessagesThatArrive(t *testing.T) {
+	for _, keys := range []*wire.Keyring{nil, ringOf(t, keyOf(1))} {
+		app := &slowApplication{takes: 400 * time.Millisecond}
+		ann, _ := pair(t, func(c *live.Config) {
+			app.edit(c)
+			c.Keys, c.Limits.StreamBytes, c.Limits.Outbound, c.StreamTimeout = keys, smallLimit, 40, time.Hour
+		})
+		var sent atomic.Int32
+		var senders sync.WaitGroup
+		for i := range 24 {
+			senders.Go(func() {
+				if ann.SendStream(t.Context(), "bob", make([]byte, 16_000+10_000*i)) == nil {
+					sent.Add(1)
+				}
+			})
+		}
+		senders.Wait()
+		require.Eventually(t, func() bool { return app.received.Load() >= sent.Load() }, repaired, 10*time.Millisecond)
+	}
+}
+
+// The rest of a message is held up in the network, and another message needs its memory. The sender may have written all of
+// it by then, and would take a bare close for success.
+func TestAnEvictedMessageIsRefused(t *testing.T) {
+	for _, keys := range []*wire.Keyring{nil, ringOf(t, keyOf(1))} {
+		inWorld(t, 2, func(c *live.Config) {
+			new(slowApplication).edit(c)
+			c.Keys, c.Limits.StreamBytes = keys, smallLimit
+		}, func(w *world) {
+			env, err := wire.NewEnvelope(wire.Options{Keys: keys})
+			require.NoError(w, err)
+			message := make([]byte, 200_000)
+			request, err := env.AppendRequest(nil, (&wire.UserMessage{Data: message}).Append(nil))
+			require.NoError(w, err)
+			host := w.net.Listen()
+			defer host.Close()
+			conn, err := host.Dial(w.Context(), w.members[1].Addr())
+			require.NoError(w, err)
+			defer conn.Close()
+			_, err = conn.Write(request[:len(request)-1])
+			require.NoError(w, err)
+			time.Sleep(time.Second)
+
+			var other sync.WaitGroup
+			defer other.Wait()
+			other.Go(func() { assert.NoError(w, w.members[0].SendStream(w.Context(), "m1", message)) })
+			answer, err := env.ReadAnswer(conn)
+			require.NoError(w, err)
+			assert.Contains(w, string(answer.Error.Text), "while others bring as much")
+		})
+	}
 }
 
 func TestOnlyLongMessagesWaitForReceive(t *testing.T) {
