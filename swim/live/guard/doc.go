@@ -20,7 +20,7 @@
 // # Attacks that work only without encryption
 //
 //   - A list of 42,000 fake members (534 kB): none are added or probed. Lists are processed 1,000 entries at a time,
-//     so other work waits less than a second.
+//     and other work goes ahead in between.
 //   - Acking for 200 names on one port, and then going silent: three are added, and real crashes are detected in the
 //     usual time.
 //   - Growing the list until nobody can read it: outgoing lists are truncated at 3 MiB, half of what members accept.
@@ -33,6 +33,7 @@
 //     declared dead.
 //   - Pinging with a member's name but a different address: the sender gets an ack with no gossip, no larger than
 //     the ping.
+//   - Forging Serf queries: the member accepts 32 per second. Each waits at most a minute for one of eight handlers.
 //   - Forging Serf events: the member accepts 64 per second by gossip and 1,024 by sync, and keeps 768 kB.
 //
 // # Attacks that also work with encryption
