@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/netip"
 	"slices"
@@ -99,7 +100,8 @@ func (m *Member) Send(to string, message []byte) error {
 //
 // A recipient can lack the memory for a message of more than 15 KiB (8 KiB with [Config].Compress). For
 // such a message, SendStream waits until the recipient's Receive has returned, and returns an error if the
-// recipient refuses the message. If the recipient stays silent until the timeout, it returns nil.
+// recipient refuses the message, or if ctx is canceled first. If the recipient stays silent until the timeout or
+// ctx's deadline, it returns nil.
 //
 // At most Limits.Outbound messages to the same recipient are in flight at once. Further calls for
 // that recipient wait, without delaying messages to other members. SendStream gives up when ctx is
@@ -117,7 +119,7 @@ func (m *Member) SendStream(ctx context.Context, to string, message []byte) erro
 			if len(message) <= m.longestShortMessage() {
 				return err
 			}
-			return cmp.Or(m.awaitRefusal(l), err) // A refusal also explains a write that failed.
+			return cmp.Or(m.awaitRefusal(ctx, l), err) // A refusal also explains a write that failed.
 		})
 	})
 	if err != nil {
@@ -136,8 +138,8 @@ func (m *Member) longestShortMessage() int {
 }
 
 // awaitRefusal waits until the recipient of a message closes the connection, or time runs out. It returns an error if
-// the recipient didn't take the message.
-func (m *Member) awaitRefusal(l *link) error {
+// the recipient didn't take the message, or if the wait was cut short.
+func (m *Member) awaitRefusal(ctx context.Context, l *link) error {
 	in, err := m.env.ReadAnswer(l)
 	switch {
 	case err == nil && in.Type == wire.TypeError:
@@ -146,6 +148,11 @@ func (m *Member) awaitRefusal(l *link) error {
 		return fmt.Errorf("refused for a reason that can't be read: %w", err)
 	case errors.Is(err, syscall.ECONNRESET):
 		return fmt.Errorf("closed before the whole message was read: %w", err)
+	case errors.Is(err, io.EOF):
+	case m.closed.Err() != nil:
+		return net.ErrClosed
+	case errors.Is(ctx.Err(), context.Canceled):
+		return ctx.Err()
 	}
 	return nil
 }

@@ -1,8 +1,10 @@
 package live_test
 
 import (
+	"context"
 	"io"
 	"math/rand/v2"
+	"net"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -152,6 +154,21 @@ func TestOnlyLongMessagesWaitForReceive(t *testing.T) {
 		took, err := send(1 << 20)
 		assert.NoError(w, err, "silence isn't a refusal")
 		assert.Equal(w, live.LAN("").StreamTimeout, took)
+	})
+}
+
+// A refusal may still be on its way when the sender stops waiting.
+func TestACanceledSendStreamReportsNoSuccess(t *testing.T) {
+	inWorld(t, 2, (&slowApplication{takes: 5 * time.Second}).edit, func(w *world) {
+		m, message := w.members[0], make([]byte, 20_000)
+		assert.NoError(w, m.SendStream(within(w.T, time.Second), "m1", message), "silence until the caller's timeout")
+
+		ctx, cancel := context.WithCancel(w.Context())
+		time.AfterFunc(time.Second, cancel)
+		assert.ErrorIs(w, m.SendStream(ctx, "m1", message), context.Canceled)
+
+		time.AfterFunc(time.Second, func() { _ = m.Shutdown() })
+		assert.ErrorIs(w, m.SendStream(w.Context(), "m1", message), net.ErrClosed)
 	})
 }
 
