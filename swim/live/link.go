@@ -1,6 +1,7 @@
 package live
 
 import (
+	"errors"
 	"net"
 	"net/netip"
 	"sync/atomic"
@@ -161,19 +162,21 @@ func (l *link) release() {
 	l.held = 0
 }
 
-// end ends an inbound stream. One whose request is still being read is only interrupted, so that serve sends a refusal:
-// to the sender of a message, a close means that it has arrived.
+// end ends an inbound stream. One whose request is still being read is only interrupted, if it supports deadlines, so that
+// serve sends a refusal: to the sender of a message, a close means that it has arrived.
 func (m *Member) end(l *link) {
 	l.ended = true
 	m.work.Go(func() { // without the lock: the stream may be of the user's transport
-		if l.isRead.Load() {
+		if l.isRead.Load() || l.interrupt() != nil {
 			_ = l.Close()
-			return
 		}
-		_ = l.SetWriteDeadline(time.Now().Add(patience))
-		_ = l.SetReadDeadline(time.Now())
 	})
 	m.refuse(guard.TooMany)
+}
+
+// interrupt ends the reading of a request, and leaves a moment to write a refusal.
+func (l *link) interrupt() error {
+	return errors.Join(l.SetWriteDeadline(time.Now().Add(patience)), l.SetReadDeadline(time.Now()))
 }
 
 // isFull says whether there is no place for another stream, and sees to it that there will be.

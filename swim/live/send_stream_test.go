@@ -2,6 +2,7 @@ package live_test
 
 import (
 	"context"
+	"errors"
 	"io"
 	"math/rand/v2"
 	"net"
@@ -169,6 +170,34 @@ func TestACanceledSendStreamReportsNoSuccess(t *testing.T) {
 
 		time.AfterFunc(time.Second, func() { _ = m.Shutdown() })
 		assert.ErrorIs(w, m.SendStream(w.Context(), "m1", message), net.ErrClosed)
+	})
+}
+
+// tunnel is a transport whose inbound connections have no deadlines, like the channels of SSH.
+type tunnel struct{ live.Transport }
+
+func (t tunnel) Accept() (net.Conn, error) {
+	conn, err := t.Transport.Accept()
+	return tunneled{conn}, err
+}
+
+type tunneled struct{ net.Conn }
+
+func (tunneled) SetDeadline(time.Time) error      { return errors.ErrUnsupported }
+func (tunneled) SetReadDeadline(time.Time) error  { return errors.ErrUnsupported }
+func (tunneled) SetWriteDeadline(time.Time) error { return errors.ErrUnsupported }
+
+func TestSilentConnectionsWithoutDeadlinesAreEvicted(t *testing.T) {
+	inWorld(t, 1, func(c *live.Config) { c.Transport = tunnel{c.Transport} }, func(w *world) {
+		seed, host := w.members[0].Addr(), w.net.Listen()
+		defer host.Close()
+		for range 70 { // more than a member serves at a time
+			conn, err := host.Dial(w.Context(), seed)
+			require.NoError(w, err)
+			defer conn.Close()
+		}
+		_, err := w.start().JoinOnce(w.Context(), seed.String())
+		assert.NoError(w, err)
 	})
 }
 
