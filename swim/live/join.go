@@ -73,7 +73,8 @@ func (e *JoinError) Unwrap() []error {
 //
 // Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
 //
-// Serf's events from before the member joined a cluster aren't delivered. Joining its own cluster again loses none.
+// Join skips Serf's events from before the call, unless the member is joining its own cluster again. It assumes so if it
+// already knows the seed, or most of the other members in the seed's reply.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
@@ -308,9 +309,13 @@ func (m *Member) joiningList() list {
 	m.settle(now)
 	own := m.takeList()
 	if m.company.hasSynced {
-		own.known = make(map[string]bool, len(m.dir.byName))
+		own.known = make(map[string]netip.AddrPort, len(m.dir.byName))
 		for _, id := range m.dir.byName {
-			own.known[string(m.dir.name(id))] = true
+			var at netip.AddrPort
+			if m.node.Lookup(id).State.InGroup() {
+				at = m.dir.at(id).addr()
+			}
+			own.known[string(m.dir.name(id))] = at
 		}
 	}
 	return own
@@ -319,17 +324,19 @@ func (m *Member) joiningList() list {
 // isRejoin reports whether the list of the seed at an address is that of the member's own cluster: the member knew
 // the seed before this join, or most of the seed's cluster. One shared name isn't enough, because two members that
 // have restarted may meet each other before they find the rest.
-func (m *Member) isRejoin(known map[string]bool, seed netip.AddrPort, theirs *wire.PushPull) bool {
+func (m *Member) isRejoin(known map[string]netip.AddrPort, seed netip.AddrPort, theirs *wire.PushPull) bool {
 	familiar, all := 0, 0
 	for row := range theirs.Rows() {
 		if string(row.Name) == m.cfg.Name || !row.State.Of().InGroup() {
 			continue
 		}
 		all++
-		if known[string(row.Name)] {
-			if unmap(row.Addr) == seed {
-				return true
-			}
+		switch at, isKnown := known[string(row.Name)]; {
+		case !isKnown:
+		case unmap(row.Addr) == seed:
+			return true
+		case at.IsValid() && at != unmap(row.Addr): // The seed may list the peer from before a restart.
+		default:
 			familiar++
 		}
 	}

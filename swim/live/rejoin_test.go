@@ -1,6 +1,7 @@
 package live_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -38,25 +39,27 @@ func TestJoiningItsOwnClusterAgainLosesNoEvent(t *testing.T) {
 	}
 }
 
-// Two members restart, and meet each other before they find the cluster, which still lists them both.
+// Members restart, and meet each other before they find the cluster, which still lists them at their old addresses.
 func TestRestartedMembersThatMeetFirstGetNoOldEvents(t *testing.T) {
-	inWorld(t, 4, nil, func(w *world) {
-		require.NoError(w, w.members[0].UserEvent("old", nil, false))
-		time.Sleep(10 * time.Second)
-		for _, old := range w.members[2:4] {
-			require.NoError(w, old.Shutdown())
-			w.edit = func(c *live.Config) { c.Name = old.Name() }
-			w.start()
-		}
-		m := w.members[4]
-		events := m.Subscribe(100)
-		for _, seed := range []*live.Member{w.members[5], w.members[0]} {
-			_, err := m.Join(w.Context(), seed.Addr().String())
-			require.NoError(w, err)
-		}
-		time.Sleep(2 * time.Minute)
-		assert.Empty(w, userEvents(events))
-	})
+	for _, restarted := range []int{2, 3} {
+		inWorld(t, 4, nil, func(w *world) {
+			require.NoError(w, w.members[0].UserEvent("old", nil, false))
+			time.Sleep(10 * time.Second)
+			for _, old := range w.members[4-restarted : 4] {
+				require.NoError(w, old.Shutdown())
+				w.edit = func(c *live.Config) { c.Name = old.Name() }
+				w.start()
+			}
+			m := w.members[4]
+			events := m.Subscribe(100)
+			for _, seed := range slices.Concat(w.members[5:], w.members[:1]) {
+				_, err := m.Join(w.Context(), seed.Addr().String())
+				require.NoError(w, err)
+			}
+			time.Sleep(2 * time.Minute)
+			assert.Empty(w, userEvents(events), "%d of 4 restarted", restarted)
+		})
+	}
 }
 
 func TestValidateAcceptsOnlyIncarnationsThatPeersAccept(t *testing.T) {
