@@ -224,7 +224,7 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		return err
 	}
 	row, forSerf := m.ownRow(theirs), why
-	if why == joining && m.isRejoin(own.known, to, theirs) {
+	if why == joining && m.isRejoin(own, to, theirs) {
 		forSerf = lateJoin
 	}
 	m.mu.Lock()

@@ -74,7 +74,7 @@ func (e *JoinError) Unwrap() []error {
 // Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
 //
 // Join skips Serf's events from before the call, unless the member is joining its own cluster again. It assumes so if it
-// already knows the seed, or most of the other members in the seed's reply.
+// already knows the seed, or most of the seed's peers. After an earlier Join, one peer in common is enough.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
@@ -308,6 +308,7 @@ func (m *Member) joiningList() list {
 	m.node.PushPull(now, stranger, &m.out)
 	m.settle(now)
 	own := m.takeList()
+	own.again = m.company.hasJoined
 	if m.company.hasSynced {
 		own.known = make(map[string]netip.AddrPort, len(m.dir.byName))
 		for _, id := range m.dir.byName {
@@ -321,17 +322,17 @@ func (m *Member) joiningList() list {
 	return own
 }
 
-// isRejoin reports whether the list of the seed at an address is that of the member's own cluster: the member knew
-// the seed before this join, or most of the seed's cluster. One shared name isn't enough, because two members that
-// have restarted may meet each other before they find the rest.
-func (m *Member) isRejoin(known map[string]netip.AddrPort, seed netip.AddrPort, theirs *wire.PushPull) bool {
+// isRejoin reports whether the list of the seed at an address is that of the member's own cluster. After an earlier
+// Join, one peer in common is enough. The first Join needs the seed or most of its cluster, because a peer that has
+// restarted at the same time may have joined this member before either of them found the rest.
+func (m *Member) isRejoin(own *list, seed netip.AddrPort, theirs *wire.PushPull) bool {
 	familiar, all := 0, 0
 	for row := range theirs.Rows() {
 		if string(row.Name) == m.cfg.Name || !row.State.Of().InGroup() {
 			continue
 		}
 		all++
-		switch at, isKnown := known[string(row.Name)]; {
+		switch at, isKnown := own.known[string(row.Name)]; {
 		case !isKnown:
 		case unmap(row.Addr) == seed:
 			return true
@@ -340,7 +341,7 @@ func (m *Member) isRejoin(known map[string]netip.AddrPort, seed netip.AddrPort, 
 			familiar++
 		}
 	}
-	return 2*familiar > all
+	return own.again && familiar > 0 || 2*familiar > all
 }
 
 // joinHost joins whoever is at each of a host's addresses: seeds behind one name may not know each other yet.
@@ -408,6 +409,7 @@ func (m *Member) joined() {
 		return
 	}
 	now := m.now()
+	m.company.hasJoined = true
 	m.serf.Join()
 	m.tellEach(swim.Alive, now)
 	m.settle(now)

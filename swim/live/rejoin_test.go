@@ -39,6 +39,28 @@ func TestJoiningItsOwnClusterAgainLosesNoEvent(t *testing.T) {
 	}
 }
 
+func TestJoiningAgainThroughManyNewcomersLosesNoEvent(t *testing.T) {
+	inWorld(t, 2, nil, func(w *world) {
+		time.Sleep(10 * time.Second)
+		m := w.members[1]
+		events := m.Subscribe(100)
+		m.SetFaults(live.Faults{LossIn: 1})
+		require.NoError(w, w.members[0].UserEvent("deploy", nil, false))
+		time.Sleep(time.Second)
+		for range 3 {
+			_, err := w.start().Join(w.Context(), w.members[0].Addr().String())
+			require.NoError(w, err)
+		}
+		require.Empty(w, userEvents(events))
+		events = m.Subscribe(100)
+		_, err := m.Join(w.Context(), w.members[4].Addr().String())
+		require.NoError(w, err)
+		m.SetFaults(live.Faults{})
+		time.Sleep(2 * time.Minute)
+		assert.Equal(w, map[string]int{"deploy ": 1}, userEvents(events))
+	})
+}
+
 // Members restart, and meet each other before they find the cluster, which still lists them at their old addresses.
 func TestRestartedMembersThatMeetFirstGetNoOldEvents(t *testing.T) {
 	for _, restarted := range []int{2, 3} {
