@@ -71,7 +71,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		l, err := e.numbers(x)
 		return l.values, err
 	}
-	e.beyond = math.Inf(1)
+	e.beyond, e.sparse = math.Inf(1), nil
 	if _, err := evaluate(); err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 			why = "too few trials have a value"
 		}
 		if why == "" {
-			why = one.weigh(prediction{m.Value, seeds, c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
+			why = one.weigh(prediction{m.Value, e.countSeedsBehind(i, len(estimates)), c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
 		}
 		if len(estimates) > 1 {
 			one.Label = m.label

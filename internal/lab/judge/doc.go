@@ -8,7 +8,7 @@
 //	      │ Compile          expression.go functions.go statistic.go     the language of definitions
 //	      │                  interval.go grid.go                         how sure each number is
 //	      ▼
-//	Claim                    claim.go judge.go order.go
+//	Claim                    claim.go judge.go order.go condition.go
 //	                         agreement.go papers.go                      the one rule for published numbers (RFC-11)
 //	                         control.go                                  what a negative control shows
 //

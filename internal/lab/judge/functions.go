@@ -134,7 +134,7 @@ func (s measured) call(args []any) (any, error) {
 	switch x := args[0].(type) {
 	case *sample:
 		if fits {
-			return s.of(x, numbers)
+			return s.take(x, numbers, 0, 0)
 		}
 	case groups:
 		l := list{labels: x.labels}
@@ -142,13 +142,17 @@ func (s measured) call(args []any) (any, error) {
 			if !fits {
 				return nil, errMisfit
 			}
-			v, err := s.of(part, numbers)
+			v, err := s.take(part, numbers, i, len(x.parts))
 			if err != nil {
 				return nil, fmt.Errorf("at %s: %w", x.labels[i], err)
 			}
 			l.values = append(l.values, v)
 		}
 		return l, nil
+	case textAxis:
+		if fits && s.isCount && s.plain != nil {
+			return float64(x.values), nil
+		}
 	case float64:
 		if s.several {
 			return s.plain(append(numbers, x)), nil
@@ -159,6 +163,15 @@ func (s measured) call(args []any) (any, error) {
 		}
 	}
 	return nil, errMisfit
+}
+
+// take takes the statistic of a sample, whose place is as in [sparseSample].
+func (s measured) take(x *sample, args []float64, at, groups int) (float64, error) {
+	value, err := s.of(x, args)
+	if err == nil && !s.isCount {
+		x.noteSparse(at, groups)
+	}
+	return value, err
 }
 
 // ofSample makes a function of a measure and one more argument.

@@ -105,9 +105,12 @@ func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]floa
 	whole := &resampledGrid{}
 	evaluateIn(whole, nil)
 	var cells []int
-	fewest := math.MaxInt // combinations in the smallest sample, which sets the degrees of freedom
+	fewest := math.MaxInt // combinations in the smallest sample
+	valued := math.MaxInt // the same for those that have a value, which sets the degrees of freedom
 	for _, s := range whole.met {
 		cells, fewest = append(cells, s.cells...), min(fewest, len(e.results.combinationsOf(s.cells)))
+		withValues := slices.DeleteFunc(slices.Clone(s.cells), func(cell int) bool { return !s.isCounted && len(s.values(cell, 0)) == 0 })
+		valued = min(valued, len(e.results.combinationsOf(withValues)))
 	}
 	if e.edge || cells == nil || fewest < 2 {
 		return found
@@ -124,7 +127,7 @@ func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]floa
 	}
 	for i := range found {
 		if len(drawn[i]) >= len(all)/2 {
-			found[i] = student(values[i], drawn[i], fewest)
+			found[i] = student(values[i], drawn[i], max(valued, 2))
 		}
 	}
 

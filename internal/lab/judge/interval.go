@@ -130,12 +130,13 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 // nothing to resample, or all seeds agree.
 func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
 	seeds := e.results.Plan.Trials
-	e.cost, e.edge, e.signed = 0, false, false
+	e.cost, e.edge, e.signed, e.sparse, e.dropped = 0, false, false, nil, nil
 	first, err := evaluate()
 	found := make([]*Interval, len(first))
 	if err != nil || !e.results.HasIntervals() {
 		return found, err
 	}
+	evaluate = e.countDropped(len(first), evaluate)
 	if e.results.ResamplesGrid() {
 		return e.intervalsOverGrid(first, evaluate), nil
 	}
@@ -154,7 +155,7 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 		if len(values) < len(all)/2 { // few seeds have seen what it is about
 			continue
 		}
-		found[i] = student(first[i], values, seeds)
+		found[i] = student(first[i], values, e.countSeedsBehind(i, len(first)))
 	}
 	return found, nil
 }
@@ -226,7 +227,8 @@ func IntervalOf(bySeed [][]float64, statistic func([]float64) float64) *Interval
 		}
 	}
 	all := slices.Concat(bySeed...)
-	interval := student(statistic(all), found, len(bySeed))
+	withValues := slices.DeleteFunc(slices.Clone(bySeed), func(values []float64) bool { return len(values) == 0 })
+	interval := student(statistic(all), found, max(len(withValues), 2))
 	if interval != nil && slices.Min(all) >= 0 {
 		interval.Low = max(interval.Low, 0)
 	}

@@ -60,6 +60,8 @@ func describe(value any) string {
 		return "a list of numbers"
 	case *sample:
 		return fmt.Sprintf("all values of %s (take mean, median or another statistic)", v.measure)
+	case textAxis:
+		return fmt.Sprintf("the axis %s, whose values aren't all numbers (write a list of numbers instead, such as [1, 2])", v.name)
 	case groups:
 		return "values by group (take mean, median or another statistic)"
 	case bool:

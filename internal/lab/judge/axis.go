@@ -1,0 +1,41 @@
+package judge
+
+import (
+	"time"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+)
+
+// textAxis stands for an axis with values such as swim or auto, which an expression can only count.
+type textAxis struct {
+	name   string
+	values int
+}
+
+// listAxis returns what the name of the axis at an index evaluates to in some configurations: a list, or a [textAxis].
+func (r *Evidence) listAxis(at int, cells []int) any {
+	axis, parts := r.Plan.Axes[at], r.Plan.Split(cells, at)
+	var levels list
+	for _, part := range parts {
+		x, isNumber := numberOf(part.Level)
+		if !isNumber {
+			return textAxis{axis.Name, len(parts)}
+		}
+		levels.values = append(levels.values, x)
+		levels.labels = append(levels.labels, axis.Name+"="+part.Name)
+	}
+	return levels
+}
+
+// numberOf converts an axis's value to a number. A duration is in seconds, and true is 1.
+func numberOf(level define.Level) (x float64, isNumber bool) {
+	switch value := level.Value.(type) {
+	case bool:
+		return truth(value), true
+	case string:
+		if duration, err := time.ParseDuration(value); err == nil {
+			return duration.Seconds(), true
+		}
+	}
+	return level.Quantity()
+}
