@@ -55,16 +55,18 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 }
 
 // isPlainAxis reports whether an extension's list holds parameter values, which replace the inherited variants, rather
-// than names that select among them. preset: [paper, lan] holds values if no variant has either name, or if a variant sets
-// system.preset.
+// than names that select among them. preset: [paper, lan] holds values if no variant has either name. It also does if
+// one of them isn't a variant's name, and a variant sets system.preset.
 func isPlainAxis(axis string, own, inherited *yaml.Node) bool {
 	if slices.ContainsFunc(own.Content, func(item *yaml.Node) bool { return !isScalar(item) }) {
 		return false
 	}
-	namesOne := slices.ContainsFunc(own.Content, func(item *yaml.Node) bool { return bundleNamed(inherited.Content, item.Value) != nil })
-	return !namesOne || slices.ContainsFunc(inherited.Content, func(bundle *yaml.Node) bool {
+	isName := func(item *yaml.Node) bool { return bundleNamed(inherited.Content, item.Value) != nil }
+	isValue := func(item *yaml.Node) bool { return !isName(item) && !isNull(item) }
+	setsParameter := func(bundle *yaml.Node) bool {
 		return valueAt(bundle, "set", "system."+axis) != nil || valueAt(bundle, "set", axis) != nil
-	})
+	}
+	return !slices.ContainsFunc(own.Content, isName) || slices.ContainsFunc(own.Content, isValue) && slices.ContainsFunc(inherited.Content, setsParameter)
 }
 
 // fitProfiles keeps inherited profiles valid when an extension changes an
@@ -104,7 +106,7 @@ func (d *document) buildBundles() error {
 	return nil
 }
 
-// buildOn resolves the `extends` key of each variant in list, by merging the variant's `set` over that of its parent. The
+// buildOn resolves the `extends` key of each variant in list, by laying the variant's `set` over that of its parent. The
 // parent must be earlier in the list, or inherited.
 func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node) error {
 	for i, bundle := range list.Content {
@@ -124,8 +126,7 @@ func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node)
 		}
 		set = copyAt(set, name.Line)
 		if own := valueAt(bundle, "set"); own != nil {
-			removeBelowNulls(set, own)
-			set = merge(set, own)
+			set = overlaySet(set, own)
 			remove(bundle, "set")
 		}
 		if set.Kind != yaml.MappingNode || len(set.Content) > 0 {
@@ -135,16 +136,27 @@ func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node)
 	return nil
 }
 
-// removeBelowNulls removes the inherited paths inside a section that own sets to null. For example, system.lifeguard: null
-// removes system.lifeguard.buddy.
-func removeBelowNulls(inherited, own *yaml.Node) {
+// overlaySet returns one set that has the effect of inherited followed by own. It changes inherited.
+//
+// A set's paths apply in alphabetical order, so each of own's paths first removes the inherited ones that it replaces:
+// faults.0 removes faults.0 and faults.0.crash.members. A null undoes the inherited value of its path, if there is one.
+func overlaySet(inherited, own *yaml.Node) *yaml.Node {
+	if value := valueAt(own, LifeguardKey); value != nil && isNull(value) {
+		restoreShorthand(inherited)
+	}
 	for taken, value := range pairs(own) {
 		for path := range pairs(copyAt(inherited, 0)) {
-			if isNull(value) && strings.HasPrefix(path, taken+".") {
+			if strings.HasPrefix(path, taken+".") || path == taken && !hasNull(value) {
 				remove(inherited, path)
 			}
 		}
 	}
+	return merge(inherited, own)
+}
+
+// hasNull reports whether a value is null, or a section with a null somewhere. That only has a meaning in a [merge].
+func hasNull(n *yaml.Node) bool {
+	return isNull(n) || n.Kind == yaml.MappingNode && slices.ContainsFunc(n.Content, hasNull)
 }
 
 // isSetByVariant reports whether a node is a direct child of some variant's `set`.

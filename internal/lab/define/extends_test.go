@@ -133,12 +133,15 @@ func TestInheritedFiguresGoWithTheirMeasures(t *testing.T) {
 	}
 }
 
-func TestValuesOfAParameterReplaceTheVariantsThatSetIt(t *testing.T) {
+func TestNamesSelectVariantsThatSetTheParameterOfTheirAxis(t *testing.T) {
 	theirs := strings.Replace(original, "  sides: [2, 4]", "  sides: [2, 4]\n  preset: [{name: lan, set: {system.preset: lan, system.players: 9}}]", 1)
-	root := toy.Repository(t, map[string]string{"theirs/x.yaml": theirs, "mine/x.yaml": "extends: theirs/x\nsweep: {preset: [lan]}"})
-	d, err := Read(root, "experiments/mine/x.yaml")
-	require.NoError(t, err)
-	assert.Equal(t, map[string]any{"system.preset": "lan"}, d.Axes[1].Levels[0].Set)
+	variant, value := map[string]any{"system.preset": "lan", "system.players": 9}, map[string]any{"system.preset": "lan"}
+	for list, want := range map[string]map[string]any{"[lan]": variant, "[null, lan]": variant, "[lan, wan]": value} {
+		root := toy.Repository(t, map[string]string{"theirs/x.yaml": theirs, "mine/x.yaml": "extends: theirs/x\nsweep: {preset: " + list + "}"})
+		d, err := Read(root, "experiments/mine/x.yaml")
+		require.NoError(t, err)
+		assert.Equal(t, want, d.Axes[1].Levels[0].Set, list)
+	}
 }
 
 func TestMistakesInExtendingAreBlamed(t *testing.T) {

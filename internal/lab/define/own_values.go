@@ -20,7 +20,7 @@ func (d *document) preferOwnValues(own *yaml.Node) {
 			}
 		}
 		for key := range pairs(valueAt(d.root, "profiles", profile, "set")) {
-			if isWholeValue(valueAt(own, strings.Split(key, ".")...)) {
+			if replacesPath(own, strings.Split(key, ".")) {
 				overruled = append(overruled, []string{"profiles", profile, "set", key})
 			}
 		}
@@ -37,6 +37,11 @@ func (d *document) preferOwnValues(own *yaml.Node) {
 // over the given inherited profile.
 func (d *Definition) OverrulesInherited(profile Profile) bool {
 	return d.Base() != nil && (slices.Contains(d.doc.overruled, profile) || d.Base().OverrulesInherited(profile))
+}
+
+// replacesPath reports whether an extension has a whole value at a path or above it, as its faults are above faults.0.at.
+func replacesPath(own *yaml.Node, path []string) bool {
+	return len(path) > 0 && (isWholeValue(valueAt(own, path...)) || replacesPath(own, path[:len(path)-1]))
 }
 
 // isWholeValue reports whether a node replaces an inherited value, rather than merging with it.

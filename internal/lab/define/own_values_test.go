@@ -39,3 +39,18 @@ func TestOwnValuesTakePrecedenceOverInheritedProfiles(t *testing.T) {
 		assert.Equal(t, c.players, d.Profiles[string(c.profile)].Set["system.players"], c.text)
 	}
 }
+
+func TestOwnListTakesPrecedenceOverAnInheritedProfilesPathsIntoIt(t *testing.T) {
+	const change = "{set: {faults.0.at: 9s, system.layers.a.x: 1}}"
+	parent := strings.Replace(original, "{smoke: {sweep: {variant: [a]}}}", "{smoke: "+change+", standard: "+change+"}\nfaults: [{at: 1s}]", 1)
+	root := toy.Repository(t, map[string]string{"theirs/x.yaml": parent})
+	for text, want := range map[string]map[string]any{
+		"faults: [{at: 2s}]":    {"system.layers.a.x": 1},
+		"system: {layers: [b]}": {"faults.0.at": "9s"},
+	} {
+		d, err := ParseQuestion([]byte("extends: theirs/x\n"+text), root)
+		require.NoError(t, err, text)
+		assert.Equal(t, want, d.Profiles[string(Standard)].Set, text)
+		assert.Len(t, d.Profiles[string(Smoke)].Set, 2, text)
+	}
+}

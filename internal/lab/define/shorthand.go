@@ -58,3 +58,12 @@ func addSwitches(mapping *yaml.Node, prefix string, isOn *yaml.Node) {
 		}
 	}
 }
+
+// restoreShorthand gives a variant's set its system.lifeguard again if [document.expandShorthands] may have replaced it
+// with the switches, so that a null at that path has a value to undo.
+func restoreShorthand(set *yaml.Node) {
+	isLacking := func(name string) bool { return place(set, LifeguardKey+"."+name) < 0 }
+	if place(set, LifeguardKey) < 0 && !slices.ContainsFunc(LifeguardSwitches, isLacking) {
+		set.Content = append(set.Content, scalarAt(LifeguardKey, set.Line), valueAt(set, LifeguardKey+"."+LifeguardSwitches[0]))
+	}
+}

@@ -41,6 +41,7 @@ func listSteps(d *define.Definition, profile define.Profile, flags, swept define
 func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 	p.Configurations = []Configuration{{Spec: base}}
 	protocol := ""
+	var deferred []pathValue // of the profile
 	given := slices.DeleteFunc(slices.Clone(flags), p.isWANTimer)
 	for _, s := range listSteps(p.Definition, p.Profile, given, p.Axes) {
 		var err error
@@ -49,12 +50,14 @@ func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 			d := p.Definition
 			spec.System, spec.Network, spec.Faults, spec.Run = d.System, d.Network, d.Faults, d.Run
 		case inProfile:
-			err = p.applyProfile(spec, s.axes[0].Levels[0].Set)
+			deferred, err = p.applyProfile(spec, s.axes[0].Levels[0].Set)
 		case inFlag:
 			err = p.applyFlags(s.axes)
 		case inAxis:
 			protocol = protocolOf(spec.System)
-			err = p.multiply(*spec)
+			if err = p.multiply(*spec); err == nil {
+				err = p.completeLayers(deferred, given)
+			}
 		}
 		if err != nil {
 			return err
@@ -65,10 +68,35 @@ func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 	return p.checkShed(given)
 }
 
-func (p *Grid) applyProfile(spec *trial.Spec, set map[string]any) error {
+// applyProfile applies the profile's set. It returns the settings of layers that an axis places, which have to wait for it.
+func (p *Grid) applyProfile(spec *trial.Spec, set map[string]any) (deferred []pathValue, err error) {
 	for _, path := range inOrder(set) {
-		if err := setPath(spec, path, set[path]); err != nil {
-			return p.Definition.Blame("profiles."+string(p.Profile)+".set."+path, "%v", err)
+		if value := (pathValue{path, set[path]}); p.isPlacedByAxis(*spec, value) {
+			deferred = append(deferred, value)
+		} else if err := setInPlace(spec, path, set[path]); err != nil {
+			return nil, p.blameProfile(path, err)
+		}
+	}
+	return deferred, nil
+}
+
+func (p *Grid) blameProfile(path string, err error) error {
+	return p.Definition.Blame("profiles."+string(p.Profile)+".set."+path, "%v", err)
+}
+
+// completeLayers applies the profile's deferred settings to each configuration, and puts its layers in order.
+func (p *Grid) completeLayers(deferred []pathValue, flags define.Axes) error {
+	earlier := []map[string]any{{"system.layers": p.Definition.System["layers"]}, p.Definition.Profiles[string(p.Profile)].Set}
+	for i := range p.Configurations {
+		c := &p.Configurations[i]
+		later := p.listSets(*c, flags)
+		for _, set := range deferred {
+			if err := applyWhereLayerRuns(&c.Spec, set, later); err != nil {
+				return p.blameProfile(set.path, err)
+			}
+		}
+		if err := placeUnlistedLayer(&c.Spec, slices.Concat(earlier, later)); err != nil {
+			return err
 		}
 	}
 	return nil
