@@ -101,10 +101,11 @@ func TestTwoEqualDifferencesDecideNothing(t *testing.T) {
 	assert.Contains(t, judgeCondition(t, pairOf([]float64{1, 2}, []float64{2, 3}), spellOut("A < B")).Doubt(), "only 2 trials")
 }
 
-func TestResampledSweepCannotCompareExtremes(t *testing.T) {
+func TestResampledSweepCannotCompareWithoutAnInterval(t *testing.T) {
 	r := resultsOf([]float64{10, 20, 30, 40}, [][][]float64{{{1}}, {{3}}, {{2}}, {{4}}})
 	r.Plan.Definition.Resample = []string{"n"}
 	assert.Contains(t, judgeCondition(t, r, "max(where(v, {n: [10, 20]})) < max(where(v, {n: [30, 40]}))").Doubt(), "extreme values")
+	assert.Contains(t, judgeCondition(t, r, spellOut("A < B")).Doubt(), "single combinations")
 	assert.Equal(t, Reproduced, judgeCondition(t, r, "max(v) < 9").Verdict)
 }
 

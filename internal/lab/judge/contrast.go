@@ -63,8 +63,8 @@ func (e *Evaluation) doubtInterval(s statement, at int, compares contrast) strin
 	case s.value == 0: // Trials with the same seed are often identical.
 	case trials == 2: // Counts that vary can still have the same difference twice.
 		return "only 2 trials were compared and they tie, so " + e.adviseMoreTrials(trials)
-	case e.edge && e.results.ResamplesGrid():
-		return "resample gives a comparison of extreme values no confidence interval, so compare means, or " + e.adviseMoreTrials(trials)
+	case e.skippedGrid:
+		return "resample can't compare extreme values or single combinations, so " + e.adviseMoreTrials(trials)
 	}
 	return ""
 }

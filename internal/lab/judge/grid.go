@@ -112,7 +112,7 @@ func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]floa
 		withValues := slices.DeleteFunc(slices.Clone(s.cells), func(cell int) bool { return !s.isCounted && len(s.values(cell, 0)) == 0 })
 		valued = min(valued, len(e.results.combinationsOf(withValues)))
 	}
-	if e.edge || cells == nil || fewest < 2 {
+	if e.skippedGrid = e.edge || cells == nil || fewest < 2; e.skippedGrid {
 		return found
 	}
 
