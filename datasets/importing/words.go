@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -197,6 +198,9 @@ func parseHeading(name string) *heading {
 			}
 		case h.isUnit(name, i):
 			s, h.unit = unitWord, units[word]
+			if i > 0 && h.unit == time.Second { // "mS" and "milli_seconds" are split after their prefix
+				h.unit = cmp.Or(units[h.words[i-1]+"s"], h.unit)
+			}
 		case word == "total" && i == 0 && len(h.words) > 1: // "total_delay" is one delay, not a sum over rows
 			s = filler
 		case (word == "start" || word == "end") && slices.Contains(h.words, "time"):
