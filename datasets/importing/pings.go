@@ -2,6 +2,7 @@ package importing
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +15,7 @@ type pingReader struct {
 	line    int
 	host    string // that measures, where the text says so
 	run     *pingRun
+	fpings  map[string]*pingRun // fping's runs that have had no summary yet, by destination
 	hops    *mtrReport
 	prompts bool // shell prompts name several hosts
 	runs    map[[2]string]bool
@@ -75,18 +77,28 @@ var pingLines = []pingLine{
 
 	// fping
 	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/(\d+)/(\d+%)`+fpingTimes, func(r *pingReader, f []string) {
-		r.add(r.line, r.host, f[1], f[5], f[4], f[2], f[3])
+		run := r.fpingRun(f[1])
+		run.average, run.loss, run.sent, run.received = f[5], f[4], f[2], f[3]
+		r.finish(run)
 	}),
 	// fping prints this form if duplicates made it count more replies than probes. It then reports no loss.
 	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%return = (\d+)/\d+/\d+%`+fpingTimes, func(r *pingReader, f []string) {
-		r.add(r.line, r.host, f[1], f[3], "", f[2], f[2])
+		run := r.fpingRun(f[1])
+		run.average, run.sent, run.received = f[3], f[2], f[2]
+		r.finish(run)
 	}),
 	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
-		r.add(r.line, r.host, f[1], cmp.Or(f[2], "-"), "", "1", strconv.Itoa(min(len(f[2]), 1)))
+		run := r.fpingRun(f[1])
+		if r.fpings[f[1]] = run; f[2] == "" {
+			run.timeouts++
+		} else {
+			run.replies = append(run.replies, f[2])
+		}
 	}),
 	toolLine(" : ", `^(\S+)\s+:((?: +(?:[\d.]+|-))+)$`, func(r *pingReader, f []string) {
 		replies := strings.Fields(f[2])
-		run := &pingRun{line: r.line, name: f[1], timeouts: strings.Count(f[2], "-")}
+		run := r.fpingRun(f[1])
+		run.timeouts = strings.Count(f[2], "-")
 		run.replies = slices.DeleteFunc(replies, func(reply string) bool { return reply == "-" })
 		r.finish(run)
 	}),
@@ -166,7 +178,7 @@ func readPings(j *job, text string) ([]*table, error) {
 		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
 		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
 	}
-	r.printed, r.keyed = map[string]int{}, map[string]int{}
+	r.printed, r.keyed, r.fpings = map[string]int{}, map[string]int{}, map[string]*pingRun{}
 	unknownNumbers := 0
 	for line := range strings.Lines(text) {
 		r.line++
@@ -175,7 +187,7 @@ func readPings(j *job, text string) ([]*table, error) {
 		} else {
 			r.countLine(line)
 		}
-		if j.err != nil || len(r.unknown) > 100 && len(r.rows) == 0 && r.run == nil {
+		if j.err != nil || len(r.unknown) > 100 && len(r.rows)+len(r.fpings) == 0 && r.run == nil {
 			return nil, nil
 		}
 	}
@@ -293,8 +305,18 @@ func (r *pingReader) ownsSummary(line string) bool {
 	return r.run != nil && r.run.name != "" && !strings.Contains(line, "xmt/rcv")
 }
 
-// end adds the rows of the present run or report.
+// fpingRun removes and returns fping's open run to a destination, or else returns a new one.
+func (r *pingReader) fpingRun(name string) *pingRun {
+	run := cmp.Or(r.fpings[name], &pingRun{line: r.line, name: name})
+	delete(r.fpings, name)
+	return run
+}
+
+// end adds the rows of the present runs or report.
 func (r *pingReader) end() {
+	for _, name := range slices.Sorted(maps.Keys(r.fpings)) {
+		r.finish(r.fpingRun(name))
+	}
 	if r.run != nil && r.run.name != "" {
 		r.finish(r.run)
 	}

@@ -14,3 +14,20 @@ func TestAUnitKeepsItsPrefix(t *testing.T) {
 	}
 	check(t, examples)
 }
+
+func TestFpingsSummaryIsNotAnotherReply(t *testing.T) {
+	const (
+		replies = "q : [0], 64 bytes, 6.00 ms (6.00 avg, 0% loss)\nq : [1], 64 bytes, 7.00 ms (6.50 avg, 0% loss)\nq : [2], 64 bytes, 98.0 ms (37.0 avg, 0% loss)\n"
+		timeout = "q : [3], timed out (37.0 avg, 25% loss)\n"
+		summary = "\nq : xmt/rcv/%loss = 4/3/25%, min/avg/max = 6.00/37.0/98.0\n"
+		want    = pq + "; p-q 25% q-p 25%"
+	)
+	check(t, []example{
+		{"-c", replies + timeout + summary, fromP, want},
+		{"-c without lines for timeouts", replies + summary, fromP, want},
+		{"-C without lines for timeouts", replies + "\nq : 6.00 7.00 98.0 -\n", fromP, want},
+		{"duplicates", replies + "\nq : xmt/rcv/%return = 3/4/133%, min/avg/max = 6.00/37.0/98.0\n", fromP, pq},
+		{"no summary", replies + timeout, fromP, want},
+		{"a quiet run follows", replies + summary + "q : xmt/rcv/%loss = 4/3/25%, min/avg/max = 6.00/7.00/8.00\n", fromP, want},
+	})
+}
