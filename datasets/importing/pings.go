@@ -161,7 +161,9 @@ var pingLines = []pingLine{
 	}),
 	toolLine("=", `^[^=,]+[:：][^=,]+= ?(\d+)[,，][^=]+= ?(\d+)[,，][^=]+= ?\d+`, func(r *pingReader, f []string) {
 		run := r.summary()
-		run.sent, run.received = f[1], f[2]
+		sent, _ := strconv.Atoi(f[1])
+		received, _ := strconv.Atoi(f[2]) // Windows includes a router's "Destination host unreachable"
+		run.sent, run.received = f[1], strconv.Itoa(min(received, max(sent-run.timeouts, len(run.replies))))
 	}),
 }
 

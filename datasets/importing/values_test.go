@@ -31,3 +31,15 @@ func TestFpingsSummaryIsNotAnotherReply(t *testing.T) {
 		{"a quiet run follows", replies + summary + "q : xmt/rcv/%loss = 4/3/25%, min/avg/max = 6.00/7.00/8.00\n", fromP, want},
 	})
 }
+
+func TestWindowsCountsUnreachableAsLost(t *testing.T) {
+	run := func(failure, counts string) string {
+		return "Pinging q [192.0.2.2] with 32 bytes of data:\nReply from 192.0.2.2: bytes=32 time=7ms TTL=64\n" + failure +
+			"\n\nPing statistics for 192.0.2.2:\n    Packets: Sent = 2, " + counts + ",\n"
+	}
+	const want = pq + "; p-q 50% q-p 50%"
+	check(t, []example{
+		{"unreachable", run("Reply from 192.0.2.1: Destination host unreachable.", "Received = 2, Lost = 0 (0% loss)"), fromP, want},
+		{"timed out", run("Request timed out.", "Received = 1, Lost = 1 (50% loss)"), fromP, want},
+	})
+}
