@@ -59,6 +59,11 @@ func (t *table) findStatus(values []int) (all []status) {
 				}
 			}
 		}
+		for i := 0; len(cells) == few && len(s.failed) > 0 && i < len(t.rows); i++ { // the messages beyond the first few
+			if cell := t.cell(i, c); cell != "" && !s.failed[cell] && !containsFold(t.o.Nodes, cell) && marksFailure(h, cell, cells) {
+				s.failed[cell] = true
+			}
+		}
 		if len(s.failed) > 0 {
 			all, t.spent = append(all, s), append(slices.Clip(t.spent), c)
 			example := cells[slices.IndexFunc(cells, func(cell string) bool { return s.failed[cell] })]

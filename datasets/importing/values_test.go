@@ -1,6 +1,8 @@
 package importing
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -42,4 +44,13 @@ func TestWindowsCountsUnreachableAsLost(t *testing.T) {
 		{"unreachable", run("Reply from 192.0.2.1: Destination host unreachable.", "Received = 2, Lost = 0 (0% loss)"), fromP, want},
 		{"timed out", run("Request timed out.", "Received = 1, Lost = 1 (50% loss)"), fromP, want},
 	})
+}
+
+func TestEveryErrorMessageIsALostProbe(t *testing.T) {
+	var log strings.Builder
+	log.WriteString("source,target,rtt_ms,error\n")
+	for port := range 1000 {
+		fmt.Fprintf(&log, "p,q,7,\np,q,900,read udp 192.0.2.1:%d: i/o timeout\n", 40000+port)
+	}
+	check(t, []example{{"messages that differ in a port", log.String(), Options{}, pq + "; p-q 50% q-p 50%"}})
 }
