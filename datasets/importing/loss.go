@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/datasets"
 )
 
 // lossColumns locates a list's columns about packet loss. A missing column is -1.
@@ -20,7 +22,7 @@ type lossColumns struct {
 type lossSample struct {
 	pair
 	share  float64
-	sent   float64 // the number of probes; 0 if the row does not state it
+	sent   float64 // the number of probes; 0 or NaN if the row does not state it
 	oneWay bool    // the share is that of messages in one direction
 	probe  bool    // it is one failed probe; the pair's times are those that got an answer
 }
@@ -70,13 +72,13 @@ func (l *lossColumns) findUnanswered() {
 // findScale decides whether the loss column holds percentages, fractions, or counts. If that isn't stated, it ignores the column
 // in favor of sent and received counts, or else guesses from the values.
 func (l *lossColumns) findScale() {
-	h := l.header(l.loss)
+	h, unitColumn := l.header(l.loss), l.unitColumn()
 	largest, signed, answeredAtOne := 0.0, false, false
 	wholeBesideSent := l.sent >= 0 // pandas writes the count 1 as 1.0
 	for i := range l.rows {
 		digits, sign := strings.CutSuffix(l.cell(i, l.loss), "%")
 		n, _ := style{comma: true}.number(strings.TrimSpace(digits))
-		largest, signed = max(largest, n.value), signed || sign
+		largest, signed = max(largest, n.value), signed || sign || l.heading(l.cell(i, unitColumn)).has(percent)
 		wholeBesideSent = wholeBesideSent && (n.gap || n.value == math.Trunc(n.value))
 		if n.value == 1 && !answeredAtOne {
 			for c := range l.columns {
@@ -106,20 +108,22 @@ func (l *lossColumns) findScale() {
 
 // has reports whether row i has a loss, or both a sent and a received count.
 func (l *lossColumns) has(i int) bool {
-	return l.cell(i, l.loss) != "" || l.cell(i, l.sent) != "" && l.cell(i, l.received) != ""
+	return l.gives(i, l.loss) || l.gives(i, l.sent) && l.gives(i, l.received)
 }
+
+func (l *lossColumns) gives(i, c int) bool { return !datasets.IsGap(l.cell(i, c)) }
 
 // isLost reports whether all of row i's probes failed. Any time in that row is then a timeout, not an RTT.
 func (l *lossColumns) isLost(i int) bool {
 	if l.has(i) {
-		lost, _ := l.share(i)
+		lost, _, _ := l.share(i)
 		return lost == 1 && !l.links
 	}
 	return slices.ContainsFunc(l.status, func(s status) bool { return s.failed[l.cell(i, s.column)] })
 }
 
-// share returns the fraction of row i's probes that were lost (NaN for a missing value), and the column that it comes from.
-func (l *lossColumns) share(i int) (lost float64, column int) {
+// share returns the fraction of row i's probes that were lost and the number sent (each NaN if it's missing), and the fraction's column.
+func (l *lossColumns) share(i int) (lost, sent float64, column int) {
 	read := func(c int) float64 { // NaN for a missing value, and -1 for text
 		n, ok := style{comma: c == l.loss}.number(strings.TrimSpace(strings.TrimSuffix(l.cell(i, c), "%")))
 		switch {
@@ -132,7 +136,7 @@ func (l *lossColumns) share(i int) (lost float64, column int) {
 	}
 	column = l.loss
 	switch {
-	case l.cell(i, l.loss) == "":
+	case !l.gives(i, l.loss):
 		column = l.received
 		lost = max(1-read(l.received)/read(l.sent), 0) // duplicates count as received
 	case l.scale == "count" && l.sent >= 0:
@@ -151,13 +155,15 @@ func (l *lossColumns) share(i int) (lost float64, column int) {
 		received = sent - unanswered
 	case l.unanswered >= 0 && unanswered >= 0 && l.sent < 0:
 		sent = received + unanswered
+	case l.scale == "count" && l.sent < 0:
+		sent = received + read(l.loss)
 	}
 	if l.scale != "count" && sent > 0 && received >= 0 {
 		if counted := max(1-received/sent, 0); l.rtt || isRounded(lost, counted) {
 			lost = counted
 		}
 	}
-	return lost, column
+	return lost, sent, column
 }
 
 // isRounded reports whether a stated fraction can be the exact one, cut to a whole percent or to a tenth of one.
@@ -174,7 +180,7 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 	if !l.has(i) {
 		return nil
 	}
-	lost, column := l.share(i)
+	lost, sent, column := l.share(i)
 	if math.IsNaN(lost) || math.IsInf(lost, 0) {
 		return nil
 	}
@@ -186,8 +192,7 @@ func (g *gatherer) takeLoss(r *reading, l *lossColumns, i int, p pair) error {
 		l.useCells(i, l.received)
 	}
 	g.lossy = g.lossy || column == l.loss || lost > 0
-	sent, _ := style{}.number(l.cell(i, l.sent))
-	g.addLoss(r, lossSample{pair: p, share: lost, sent: sent.value})
+	g.addLoss(r, lossSample{pair: p, share: lost, sent: sent})
 	return nil
 }
 
@@ -232,7 +237,7 @@ func (g *gatherer) settleLosses(n int) []float32 {
 	}
 	for run := range runs(g.losses, n, func(s lossSample) pair { return s.pair }) {
 		cell, sum, probes := int(run[0].from)*n+int(run[0].to), 0.0, 0.0
-		uncounted := slices.ContainsFunc(run, func(s lossSample) bool { return s.sent <= 0 })
+		uncounted := slices.ContainsFunc(run, func(s lossSample) bool { return math.IsNaN(s.sent) || s.sent <= 0 })
 		for _, s := range run {
 			if uncounted {
 				s.sent = 1

@@ -163,7 +163,8 @@ func runs[T any](items []T, n int, pairOf func(T) pair) iter.Seq[[]T] {
 }
 
 // settle returns the n-by-n matrix of RTTs, combining each pair's samples with the --repeated statistic. If no pair was measured
-// in both directions, it copies each RTT and loss to the reverse direction, except in a directed graph.
+// in both directions, it copies each RTT and loss to the reverse direction, except in a directed graph or if that direction
+// lost all its probes.
 func (g *gatherer) settle(n int, loss []float32) []time.Duration {
 	rtt := make([]time.Duration, n*n)
 	repeated, measured, both := 0, 0, false
@@ -191,7 +192,7 @@ func (g *gatherer) settle(n int, loss []float32) []time.Duration {
 	}
 	for i := range n {
 		for j := range n {
-			if there, back := i*n+j, j*n+i; rtt[there] == 0 && rtt[back] > 0 {
+			if there, back := i*n+j, j*n+i; rtt[there] == 0 && rtt[back] > 0 && (loss == nil || loss[there] < 1) {
 				if rtt[there] = rtt[back]; loss != nil {
 					loss[there] = loss[back]
 				}

@@ -54,3 +54,14 @@ func TestEveryErrorMessageIsALostProbe(t *testing.T) {
 	}
 	check(t, []example{{"messages that differ in a port", log.String(), Options{}, pq + "; p-q 50% q-p 50%"}})
 }
+
+func TestLossUsesAllThatARowStates(t *testing.T) {
+	check(t, []example{
+		{"weights from received and lost", "source,target,rtt_ms,received,lost\np,q,7,1,1\np,q,7,98,0\n", Options{}, pq + "; p-q 1% q-p 1%"},
+		{"the same beside a rate", "source,target,rtt_ms,received,lost,loss_pct\np,q,7,1,1,50\np,q,7,98,0,0\n", Options{}, pq + "; p-q 1% q-p 1%"},
+		{"a status beside a missing rate", "source,target,rtt_ms,loss_pct,status\np,q,7,0,ok\np,q,900,NaN,timeout\n", Options{}, pq + "; p-q 50% q-p 50%"},
+		{"counts beside a missing rate", "source,target,rtt_ms,loss_pct,sent,received\np,q,7,0,5,5\np,q,,NaN,5,0\n", Options{}, pq + "; p-q 50% q-p 50%"},
+		{"a unit column", "source,target,metric,value,unit\np,q,rtt,7,ms\np,q,loss,1,%\n", Options{}, pq + "; p-q 1% q-p 1%"},
+		{"a direction that lost everything", "source,target,rtt_ms,loss_pct\np,q,7,0\nq,p,,100\n", Options{}, "p: - 7 / q: - -; q-p 100%"},
+	})
+}
