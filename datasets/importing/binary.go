@@ -30,7 +30,7 @@ func readWorkbook(j *job, in io.Reader) (tables []*table, err error) {
 			continue
 		}
 		t := j.newTable("the sheet " + short(sheet))
-		t.title = sheet
+		t.title, t.pointed = sheet, true
 		if err := t.readSheet(book, sheet); err != nil {
 			return nil, j.errorf(0, "the sheet %s is damaged (%.80v); export the file again", short(sheet), err)
 		}

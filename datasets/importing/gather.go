@@ -135,6 +135,9 @@ func (g *gatherer) begin(t *table, column int, cells iter.Seq[string]) (*reading
 	if r.style, ambiguous = styleOf(cells, g.o); ambiguous != "" {
 		return nil, t.errorf(0, "can't tell whether %s has a thousands separator or a decimal separator; use --decimal comma or --decimal point", short(ambiguous))
 	}
+	if g.o.Decimal != "" && (t.rtt || t.pointed) {
+		r.grouped = false // 1.234 is a decimal number there, however the user's tools display it
+	}
 	h, remarks := t.heading(""), t.remarks
 	if column >= 0 {
 		h = t.header(column)

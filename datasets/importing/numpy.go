@@ -41,6 +41,7 @@ func readNumPy(j *job, in io.Reader) ([]*table, error) {
 		return nil, j.err
 	}
 	t, cells, byColumn := j.newTable("a NumPy array"), make([]string, columns), numpyFortran.MatchString(header)
+	t.pointed = true
 	for i := 0; i < rows && j.err == nil; i++ {
 		for c := range cells {
 			at := i*columns + c

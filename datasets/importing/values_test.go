@@ -1,9 +1,13 @@
 package importing
 
 import (
+	"encoding/binary"
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
 )
 
 func TestAUnitKeepsItsPrefix(t *testing.T) {
@@ -63,5 +67,21 @@ func TestLossUsesAllThatARowStates(t *testing.T) {
 		{"counts beside a missing rate", "source,target,rtt_ms,loss_pct,sent,received\np,q,7,0,5,5\np,q,,NaN,5,0\n", Options{}, pq + "; p-q 50% q-p 50%"},
 		{"a unit column", "source,target,metric,value,unit\np,q,rtt,7,ms\np,q,loss,1,%\n", Options{}, pq + "; p-q 1% q-p 1%"},
 		{"a direction that lost everything", "source,target,rtt_ms,loss_pct\np,q,7,0\nq,p,,100\n", Options{}, "p: - 7 / q: - -; q-p 100%"},
+	})
+}
+
+func TestDecimalCommaLeavesStoredNumbersAlone(t *testing.T) {
+	book := excelize.NewFile()
+	require.NoError(t, book.SetSheetRow("Sheet1", "A1", &[]any{"source", "target", "rtt_ms"}))
+	require.NoError(t, book.SetSheetRow("Sheet1", "A2", &[]any{"p", "q", 7.125}))
+	require.NoError(t, book.SetSheetRow("Sheet1", "A3", &[]any{"q", "p", "6,5"}))
+	workbook, err := book.WriteToBuffer()
+	require.NoError(t, err)
+	array := numpyFile(t, 1, "{'descr': '<f8', 'fortran_order': False, 'shape': (2, 2)}", binary.LittleEndian, []float64{0, 7.125, 6.5, 0})
+	check(t, []example{
+		{"a workbook", workbook.String(), Options{Decimal: "comma"}, "p: - 7.125 / q: 6.5 -"},
+		{"NumPy", string(array), Options{Decimal: "comma", Unit: "ms"}, "0: - 7.125 / 1: 6.5 -"},
+		{"ping", "64 bytes from q: icmp_seq=1 ttl=64 time=7,125 ms\n", Options{Decimal: "comma", From: "p"}, "p: - 7.125 / q: 7.125 -"},
+		{"CSV", "source;target;rtt_us\np;q;7.000\n", Options{Decimal: "comma"}, pq},
 	})
 }
