@@ -26,6 +26,12 @@ func (g *gatherer) matrix() (*Import, error) {
 		}
 		return node
 	})
+	g.renumber("hosts that --not-node names", func(node int32) int32 { // a file's host has only now got its name
+		if containsFold(g.o.NotNodes, g.nodes[node]) {
+			return -1
+		}
+		return node
+	})
 	if len(g.samples) == 0 {
 		return nil, g.errorf(0, "no RTT between two different nodes found; expected at least one%s", g.lastDoubt)
 	}

@@ -85,3 +85,9 @@ func TestDecimalCommaLeavesStoredNumbersAlone(t *testing.T) {
 		{"CSV", "source;target;rtt_us\np;q;7.000\n", Options{Decimal: "comma"}, pq},
 	})
 }
+
+func TestNotNodeExcludesTheHostOfAFile(t *testing.T) {
+	got, err := Read([]File{{"p.txt", []byte("q : 7\nr : 9\n")}, {"r.txt", []byte("p : 9\nq : 5\n")}}, Options{NotNodes: []string{"r"}})
+	require.NoError(t, err)
+	require.Equal(t, pq, written(got.Matrix))
+}
