@@ -53,11 +53,11 @@ in ms". The flags below override these defaults:
 
   Node columns    Headers such as source and dst_region, or two columns that contain the same
                   names. To combine columns, write --from cloud+region.
-  Source host     If the file has none, it is taken from the path, as in 10.0.0.1.txt,
-                  london/ping.txt or ping-london.log.
+  Source host     If the file has none, it is taken from the path, as in 10.0.0.1.txt. If other
+                  files name the host, london/ping.txt and ping-london.log work too.
   Latency column  In order of preference: median, mean, rtt, minimum or maximum.
   Unit            In order of preference: the cell, a unit column, --unit, the header, a comment.
-  Quantity        One-way delays, including graph edges, are doubled.
+  Quantity        One-way delays, including GML and GraphML edges, are doubled.
   Layout          A matrix, if the rows and columns name the same nodes.
   Decimal comma   Inferred from values such as 20,5. The value 20,512 is ambiguous.
   Missing values  Empty cells, nan, null, -, *, -1 and 0.
