@@ -169,9 +169,19 @@ func (t *Incidents) event(e *scenario.Event) {
 		}
 	case scenario.Resumed:
 		delete(t.stalled, e.Subject)
+	case scenario.Started: // a new process inherits nothing, even under the same name
+		delete(t.stalled, e.Subject)
+		t.size[e.Subject] = 1
+	case scenario.Crashed, scenario.Stopped:
+		for about := range t.suspecting {
+			t.endSuspicion(e.Subject, about)
+		}
 	}
 	if e.Observer != scenario.Nobody {
 		t.conclusion(e)
+	}
+	if e.Kind == scenario.Cleared || e.Kind == scenario.Faulty || e.Kind == scenario.Left {
+		t.endSuspicion(e.Observer, e.Subject)
 	}
 }
 
@@ -187,9 +197,6 @@ func (t *Incidents) conclusion(e *scenario.Event) {
 			t.suspecting[e.Subject] = map[uint32]bool{}
 		}
 		t.suspecting[e.Subject][by] = true
-	}
-	if e.Kind != scenario.Suspected && e.Kind != scenario.Confirmation && e.Kind != scenario.ProbeFailed {
-		delete(t.suspecting[e.Subject], by)
 	}
 	if e.Kind == scenario.ProbeFailed {
 		p := t.latest[by]
@@ -221,7 +228,6 @@ func (t *Incidents) conclusion(e *scenario.Event) {
 		a.excluded = min(a.excluded, e.At)
 	case scenario.Cleared:
 		a.cleared.sign(by, e.At)
-		a.open = len(a.convinced.has) > 0 || t.isSuspected(e.Subject)
 	case scenario.Faulty:
 		if a.declared == nil && e.Source == by {
 			a.declared = &declaration{by: by, at: e.At, healthy: e.SubjectHealthy, running: e.SubjectRunning, deaf: never, out: a.suspicions[by]}
@@ -284,14 +290,18 @@ func (t *Incidents) condition(id uint32) string {
 	return stopped
 }
 
-// isSuspected says whether a running member suspects another.
-func (t *Incidents) isSuspected(id uint32) bool {
-	for by := range t.suspecting[id] {
-		if t.session.Log.Histories[by].Running() {
-			return true
-		}
+// endSuspicion ends one member's suspicion of another, if it has one. If nobody else suspects that member, the
+// incidents in which it wasn't declared dead are over.
+func (t *Incidents) endSuspicion(by, about uint32) {
+	if !t.suspecting[about][by] {
+		return
 	}
-	return false
+	if delete(t.suspecting[about], by); len(t.suspecting[about]) > 0 {
+		return
+	}
+	for a := t.last[about]; a != nil; a = a.before {
+		a.open = len(a.convinced.has) > 0
+	}
 }
 
 // mostTelling is the first false positive that concerns the members; if there is none,

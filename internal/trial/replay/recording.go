@@ -160,6 +160,9 @@ func (r *Recording) LastWord(by, about uint32) scenario.Event {
 func (r *Recording) LastToLearn(crashed uint32) (member uint32, at time.Duration) {
 	for _, id := range r.Running() {
 		word := r.LastWord(id, crashed)
+		if word.Kind == 0 && r.Histories[id].Started > r.Histories[crashed].Crashed {
+			continue // it has never listed the crashed member
+		}
 		if word.Kind != scenario.Faulty {
 			return id, never
 		}
