@@ -20,7 +20,7 @@ type Incidents struct {
 	session *scenario.Session
 	// probes holds the probes under way, and those that failed.
 	probes map[scenario.Probe]*probe
-	latest map[uint32]*probe    // the latest of each member
+	recent map[uint32][]*probe  // the last maxRecentProbes of each member
 	last   map[uint32]*incident // the latest about each member
 	// baseline is the log of the same trial with all of Lifeguard on; nil if it was not run.
 	baseline *scenario.Log
@@ -117,7 +117,7 @@ func (r *roll) sign(id uint32, at time.Duration) {
 // Follow returns the incidents of a trial that is yet to run.
 func Follow(s *scenario.Session) *Incidents {
 	t := &Incidents{
-		session: s, probes: map[scenario.Probe]*probe{}, latest: map[uint32]*probe{}, last: map[uint32]*incident{},
+		session: s, probes: map[scenario.Probe]*probe{}, recent: map[uint32][]*probe{}, last: map[uint32]*incident{},
 		faults: map[uint32][]scenario.Event{}, stalled: map[uint32]time.Duration{},
 		suspecting: map[uint32]map[uint32]bool{}, size: make([]int, len(s.Log.Histories)),
 	}
@@ -139,14 +139,21 @@ func Follow(s *scenario.Session) *Incidents {
 	return t
 }
 
+// maxRecentProbes leaves room for the pings that Witnesses, layers and reconnection send during a regular probe.
+const maxRecentProbes = 8
+
 // keep adds a message to its probe.
 func (t *Incidents) keep(r *scenario.MessageRecord) bool {
 	if r.BeginsProbe {
-		if before := t.latest[r.From]; before != nil && !before.failed {
-			delete(t.probes, before.id) // nobody will ask after it
+		recent := t.recent[r.From]
+		if len(recent) == maxRecentProbes {
+			if !recent[0].failed {
+				delete(t.probes, recent[0].id) // nobody will ask after it
+			}
+			recent = slices.Delete(recent, 0, 1)
 		}
 		p := &probe{id: r.Probe}
-		t.probes[r.Probe], t.latest[r.From] = p, p
+		t.probes[r.Probe], t.recent[r.From] = p, append(recent, p)
 	}
 	p := t.probes[r.Probe]
 	if p == nil {
@@ -199,9 +206,11 @@ func (t *Incidents) conclusion(e *scenario.Event) {
 		t.suspecting[e.Subject][by] = true
 	}
 	if e.Kind == scenario.ProbeFailed {
-		p := t.latest[by]
-		if p == nil { // the protocol waits for signs of life and asks for none
-			p = &probe{}
+		p := &probe{} // if the protocol waits for signs of life and asks for none
+		for _, sent := range t.recent[by] {
+			if sent.messages[0].To == e.Subject {
+				p = sent
+			}
 		}
 		p.failed = true
 		a := t.openIncident(e)

@@ -147,3 +147,19 @@ func TestATraceOfOneMemberShowsTheFaultsOfTheWholeNetwork(t *testing.T) {
 	trace := mustTrace(t, specOf(t, 1, lan, `faults: [{at: 10s, rule: {lose: 50%, for: 5s}}]`), trial.TraceOptions{Members: []int{2}})
 	assert.Contains(t, trace, "all  gets a network that loses")
 }
+
+func TestAFailedProbeIsToldWithItsOwnMessages(t *testing.T) {
+	told := 0
+	for seed := range uint64(3) {
+		incidents, _ := incidentsOf(t, specOf(t, seed, twoMinutes, `
+system: {preset: witness}
+faults: [{at: 5s, churn: {rate: 0.2, leaves: 50%, down: 2s}}, {at: 5s, rule: {lose: 30%}}]`))
+		for _, a := range incidents {
+			found := regexp.MustCompile(`the probe of (\d+) by (\d+) failed:\n.* s  (\d+) → (\d+)`).FindStringSubmatch(strings.Join(a.Account, "\n"))
+			require.NotNil(t, found, a.Headline)
+			assert.Equal(t, []string{found[2], found[1]}, found[3:], found[0])
+			told++
+		}
+	}
+	assert.Positive(t, told)
+}
