@@ -63,7 +63,7 @@ var load = append([]Measure{
 		Of: func(s *Source) func() []float64 { return s.sum(s.Sizes()) },
 	},
 	{
-		Name: "messages_per_probe", Unit: "messages", Doc: "Mean number of messages that one probe causes across the cluster, from the ping to the last relayed ack, without the nacks that a timeout triggers. A layer's own UDP pings count as probes, and as one probe if they share a number. Covers the probes that begin after the warm-up, and at least two protocol periods before run.duration. If a restarted member reuses a probe's number, messages count toward the latest probe with that number.", Needs: Probing,
+		Name: "messages_per_probe", Unit: "messages", Doc: "Mean number of messages that one probe causes across the cluster, from the ping to the last relayed ack, without the nacks that a timeout triggers. Other UDP pings (a layer's, Witnesses' last probe, or one to a long-dead member) count as probes, and as one probe if they share a number. Covers the probes that begin after the warm-up, and at least two protocol periods before run.duration. If a restarted member reuses a probe's number, messages count toward the latest probe with that number.", Needs: Probing,
 		Of: ofProbes(func(total, _, probes float64) float64 { return total / probes }),
 	},
 	{

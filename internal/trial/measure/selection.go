@@ -10,7 +10,7 @@ import (
 // §3.1 and §4.3).
 var selection = []Measure{
 	{
-		Name: "probe_gap_max", Unit: "periods", Doc: "Longest gap between two successive probes of the same target by one process, or 0 if there is none. It's counted in that process's probes (1 for two in a row), so it leaves out the time that Lifeguard or a stall adds between them. Includes the warm-up, and any time for which the target was off the list. Each of a layer's own UDP pings counts as a probe.", Needs: Probing,
+		Name: "probe_gap_max", Unit: "periods", Doc: "Longest gap between two successive probes of the same target by one process, or 0 if there is none. It's counted in that process's probes (1 for two in a row), so it leaves out the time that Lifeguard or a stall adds between them. Includes the warm-up, and any time for which the target was off the list. Each of the other UDP pings that messages_per_probe names counts as a probe.", Needs: Probing,
 		Of: func(s *Source) func() []float64 {
 			g := share(s, watchProbeGaps)
 			return func() []float64 { return one(g.most) }
@@ -24,7 +24,7 @@ var selection = []Measure{
 		},
 	},
 	{
-		Name: "chosen", Unit: "1", Doc: "Fraction of whole protocol periods after the warm-up in which at least one member began a probe of a given member. A member counts in a period if, at its end, the member is running or a running member still lists it. A layer's own UDP pings count as probes.", Needs: Probing,
+		Name: "chosen", Unit: "1", Doc: "Fraction of whole protocol periods after the warm-up in which at least one member began a probe of a given member. A member counts in a period if, at its end, the member is running or a running member still lists it. The other UDP pings that messages_per_probe names count as probes.", Needs: Probing,
 		Of: chosen,
 	},
 }
