@@ -59,3 +59,8 @@ func serfSetting(spec trial.Spec, key string) any {
 	}
 	return section[key]
 }
+
+func estimatesRTTs(spec trial.Spec) bool {
+	choice := spec.Network["unmeasured"]
+	return spec.System["protocol"] != "swim" && (choice == trial.ByShortestPath || choice == trial.ByCoordinates)
+}

@@ -1,7 +1,6 @@
 package run
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,16 +12,27 @@ import (
 // so that their words don't count as names.
 var nameForm = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|'[^']*'|\w+\(?`)
 
-// usesPercentagesAsList reports whether an expression names an axis of percentages where it has no single value.
-func usesPercentagesAsList(p *Plan) bool {
+// usesAsList reports whether an expression names an axis with some kind of value where it has no single value.
+func usesAsList(p *Plan, isOfKind func(define.Axis, define.Level) bool) bool {
 	return slices.ContainsFunc(p.Axes, func(axis define.Axis) bool {
-		isPercentage := func(level define.Level) bool {
-			_, isNumber := level.Number()
-			_, isQuantity := axis.QuantityOf(level)
-			return isQuantity && !isNumber
-		}
+		hasKind := slices.ContainsFunc(axis.Levels, func(level define.Level) bool { return isOfKind(axis, level) })
 		namesAxis := func(source string) bool { return slices.Contains(nameForm.FindAllString(source, -1), axis.Name) }
-		return slices.ContainsFunc(axis.Levels, isPercentage) && slices.ContainsFunc(listExpressionsAcross(p.Definition, axis.Name), namesAxis)
+		return hasKind && slices.ContainsFunc(listExpressionsAcross(p.Definition, axis.Name), namesAxis)
+	})
+}
+
+func usesPercentagesAsList(p *Plan) bool {
+	return usesAsList(p, func(axis define.Axis, level define.Level) bool {
+		_, isNumber := level.Number()
+		_, isQuantity := axis.QuantityOf(level)
+		return isQuantity && !isNumber
+	})
+}
+
+func usesTextsAsList(p *Plan) bool {
+	return usesAsList(p, func(_ define.Axis, level define.Level) bool {
+		_, isNumber := level.Quantity()
+		return !isNumber
 	})
 }
 
@@ -86,10 +96,11 @@ func hasBoundedSum(p *Plan) bool {
 }
 
 var (
-	atCall       = regexp.MustCompile(`\bat\s*\(`)
-	countCall    = regexp.MustCompile(`\bcount\s*\(`)
-	quantileCall = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(`)
-	medianCall   = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
+	atCall        = regexp.MustCompile(`\bat\s*\(`)
+	countCall     = regexp.MustCompile(`\bcount\s*\(`)
+	quantileCall  = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(`)
+	branchOrRatio = regexp.MustCompile(`\b(not|or|in|within)\b|[!?/|]`)
+	medianCall    = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
 )
 
 func callsAt(p *Plan) bool {
@@ -106,10 +117,4 @@ func claimsMatching(form *regexp.Regexp) func(*Plan) bool {
 	return func(p *Plan) bool {
 		return slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool { return form.MatchString(c.Measured + " " + c.Expect) })
 	}
-}
-
-func hasControlOfLayer(p *Plan) bool {
-	return slices.ContainsFunc(p.Definition.Controls, func(c define.ControlSpec) bool {
-		return slices.ContainsFunc(slices.Collect(maps.Keys(c.Set)), func(path string) bool { return strings.Contains(path, ".layers.") })
-	})
 }

@@ -64,7 +64,7 @@ func TestCorrectionsOfInventedNumbersAreNamed(t *testing.T) {
 	assert.Contains(t, name(value("median(a)")), "median's confidence interval")
 	assert.Contains(t, name(value("quantile(a, 0.5)")), "median's confidence interval")
 	assert.Contains(t, name(define.Definition{Claims: []define.ClaimSpec{{}}}), "tied trials")
-	assert.Empty(t, name(value("quantile(median_error, 0.95)")))
+	assert.NotContains(t, name(value("quantile(median_error, 0.95)")), "median's")
 	for _, c := range corrections {
 		assert.NotContains(t, c.describe(c.metrics), ",.")
 	}
