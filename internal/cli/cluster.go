@@ -26,12 +26,12 @@ func newClusterCommand() *cobra.Command {
 		Short: "Run a cluster of real processes on this machine",
 		Long: `Start a cluster on 127.0.0.1 with one process per member. The members run the protocol in real
 time over UDP and TCP. The command prints the first member's address, so that you can join the
-cluster with "repro join" or "serf agent -join".
+cluster with "repro join --preset local" or "serf agent -profile local -join".
 
 On a terminal, a live table lists the members, with unhealthy ones first. Otherwise, the command
 prints a status line every second and the table at the end. The table shows:
 
-  status           the member's state, according to most members
+  status           the member's state, according to most running members
   health           the local health score (Lifeguard), where 0 is healthy; a new member's
                    score is higher until its probes are acknowledged
   incarnation      a counter that the member increases to refute a suspicion about itself

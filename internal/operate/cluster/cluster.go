@@ -60,6 +60,7 @@ func Watch(ctx context.Context, out Screen, members int, family string, command 
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
 	for {
+		view.now = time.Now().UnixNano()
 		summary := view.summary()
 		if n := ended(c); n > 0 {
 			summary += fmt.Sprintf("; processes that have ended: %d of %d", n, members)
@@ -133,7 +134,11 @@ func memberName(i int) string { return fmt.Sprintf("member-%02d", i) }
 type clusterView struct {
 	mu   sync.Mutex
 	rows []clusterRow
+	now  int64 // when the view is shown, in the units of [loopback.Status.At]
 }
+
+// staleAfter is how old a member's last report must be to show that its process is paused or has ended.
+const staleAfter = 3 * time.Second
 
 type clusterRow struct {
 	addr   string
@@ -167,11 +172,11 @@ func (v *clusterView) hear(member int, r loopback.Report) {
 	}
 }
 
-// majority is what most members hold one for; of as many, the worst.
+// majority is what most running members hold one for; of as many, the worst.
 func (v *clusterView) majority(name string) string {
 	votes := map[string]int{}
 	for _, row := range v.rows {
-		if is := row.sees[name]; is != "" {
+		if is := row.sees[name]; is != "" && v.now-row.status.At <= int64(staleAfter) {
 			votes[is]++
 		}
 	}

@@ -55,3 +55,10 @@ func TestATableIsCutToItsTerminal(t *testing.T) {
 	assert.NotContains(t, narrow, "health")
 	assert.Contains(t, fitted(threeMembers(), "3 alive", Screen{Size: func() (int, int) { return 0, 0 }}), "memory (MB)", "elsewhere there is room")
 }
+
+func TestStoppedMembersDoNotOutvoteRunningOnes(t *testing.T) {
+	v := threeMembers()
+	v.now = 10e9
+	v.hear(0, loopback.Report{Status: &loopback.Status{At: v.now, Changed: map[string]string{memberName(1): "failed"}}})
+	assert.Contains(t, v.summary(), "1 alive, 2 failed;")
+}
