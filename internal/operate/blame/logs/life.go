@@ -48,7 +48,7 @@ func (r *Reader) styleOf(rec *envelope.Record) style {
 // noteLife takes a line that isn't about membership as evidence that its program was still running. It keeps only the
 // first and last such lines for each log source and format.
 func (r *Reader) noteLife(file string, rec *envelope.Record) {
-	if rec.Known == envelope.Untimed || rec.Known == envelope.Ambiguous {
+	if rec.Known == envelope.Untimed {
 		return
 	}
 	key := styled{r.sourceOf(file, rec), r.styleOf(rec)}
