@@ -14,7 +14,10 @@ import (
 func (n *narrator) noteJoinAttempt(e blame.Event, in *entry) {
 	const most = 1000
 	_, advertised := n.names.hosts[hostOf(in.name)]
-	if in.kind == blame.Known && in.line.sign == nil && isAddress(in.name) && !advertised && len(n.joinAttempts) < most {
+	isCopy := slices.ContainsFunc(n.joinAttempts[max(0, len(n.joinAttempts)-1):], func(last blame.Event) bool {
+		return last.At.Equal(e.At) && last.Observer == e.Observer && last.Subject == e.Subject
+	})
+	if in.kind == blame.Known && in.line.sign == nil && isAddress(in.name) && !advertised && !isCopy && len(n.joinAttempts) < most {
 		n.joinAttempts = append(n.joinAttempts, e)
 	}
 }
