@@ -379,6 +379,9 @@ func (n *narrator) claim(v view, e blame.Event, in *entry) {
 	if in.name == "" {
 		v.member.name, other = v.agent.name, in.address
 	}
+	if other == "" { // the line is truncated
+		return
+	}
 	if in.marks&conflicts != 0 {
 		n.add(e, blame.Claimed, v.member.name, other)
 	}
