@@ -40,8 +40,9 @@ Formats:
   - Lines can have a prefix from syslog, journalctl, Docker, Compose, Kubernetes, kubectl --prefix,
     stern, logcli, grep or tail.
   - Text can be UTF-8, UTF-16 or Windows-1252. Color codes and runs of NUL bytes are ignored.
-  - Lines can be in any order, and duplicates count once. Lines other than JSON are truncated at
-    64 KB. The default limits keep the heap under about 400 MB.
+  - Membership events can be in any order, and duplicates count once. Error messages should be in
+    order, and count again if files overlap. Lines other than JSON are truncated at 64 KB. The
+    default limits keep the heap under about 400 MB.
 
 How logs are interpreted:
   - A line's writer is the first of these that is available: the name logged at startup, a log
@@ -49,8 +50,8 @@ How logs are interpreted:
     and consul-web-4.log count as web-4, but a file name is used only if it resembles the member
     names in the logs. If a file combines the logs of several members, each line must include a
     host name.
-  - Any timestamped line proves that the member was running, unless syslog or Kubernetes
-    attributes it to another program. A log that ends is treated as a crash.
+  - Any timestamped line proves that the member was running, unless its timestamp format, syslog
+    or Kubernetes attributes it to another program. A log that ends is treated as a crash.
   - A restarted member counts as back once it joins. Loki, Mimir and Tempo don't log joins, so
     their restarts have no "state" in JSON. A force-leave, or a failed join that later succeeds,
     isn't a problem.
