@@ -109,8 +109,8 @@ func IsIn(dir string) bool {
 	return unmarked == nil || unlisted == nil
 }
 
-// harmlessFile matches hidden files, and those that the course's grader saves in the report directory.
-var harmlessFile = regexp.MustCompile(`^(\.|course-\d+-(promise-\d+|exam)\.)`)
+// harmlessFile matches hidden files, and what `repro notebooks` and the course's grader save in the report directory.
+var harmlessFile = regexp.MustCompile(`^(\.|notebooks$|course-\d+-(promise-\d+|exam)\.)`)
 
 // replaceable refuses a folder that holds files and no report.
 func replaceable(place string) error {

@@ -15,8 +15,8 @@
 // the assets folder or from the network, interactive charts take their place;
 // where it does not, the images stay and nothing else changes.
 //
-// A report is built beside its folder and then takes the folder's place, so
-// that a reader finds either the old report or the new one, whole.
+// A report is built in a hidden subdirectory, and its files are then moved into
+// place one by one. Files that repro didn't write are left alone.
 package report
 
 import (

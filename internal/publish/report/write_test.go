@@ -311,6 +311,15 @@ func TestReportSharesItsDirectoryWithCourseDiagrams(t *testing.T) {
 	assert.FileExists(t, diagram)
 }
 
+func TestReportSharesItsDirectoryWithNotebookPages(t *testing.T) {
+	dir := t.TempDir()
+	page := filepath.Join(dir, "notebooks", "mine.html")
+	require.NoError(t, os.Mkdir(filepath.Dir(page), 0o755))
+	require.NoError(t, os.WriteFile(page, []byte("<p>"), 0o644))
+	require.NoError(t, example().Write(dir, report.Options{}))
+	assert.FileExists(t, page)
+}
+
 func TestAnUnwritablePlaceGivesOneLine(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	require.NoError(t, os.WriteFile(file, nil, 0o644))
