@@ -28,6 +28,8 @@ type Cell struct {
 	ID       string         `json:"id"`
 	Metadata map[string]any `json:"metadata"`
 	Source   Text           `json:"source"`
+	// Attachments are the images that were pasted into a Markdown cell. They are only passed through.
+	Attachments map[string]any `json:"attachments"`
 	// Count is the execution count of a code cell, 0 before it ran.
 	Count   int      `json:"execution_count"`
 	Outputs []Output `json:"outputs"`
@@ -162,6 +164,9 @@ func marshal(v any) ([]byte, error) {
 // forbids them. A map's keys are written in Jupyter's order: by their letters.
 func (c Cell) MarshalJSON() ([]byte, error) {
 	f := map[string]any{"cell_type": c.Kind, "id": c.ID, "metadata": orEmpty(c.Metadata), "source": c.Source}
+	if c.Attachments != nil {
+		f["attachments"] = c.Attachments
+	}
 	if c.Kind == "code" {
 		f["outputs"], f["execution_count"] = append([]Output{}, c.Outputs...), nil
 		if c.Count > 0 {

@@ -13,6 +13,11 @@ import (
 const saved = `{
  "cells": [
   {
+   "attachments": {
+    "pasted.png": {
+     "image/png": "iVBORw0KGgo="
+    }
+   },
    "cell_type": "markdown",
    "id": "title",
    "metadata": {},
