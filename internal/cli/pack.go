@@ -41,10 +41,10 @@ The archive has every file that Git tracks. It also has all untracked files, exc
   - earlier archives, even if they are extracted
   - in a swimlab checkout, non-Go files outside experiments/ and paper/
 
-The archive gets its own cache, report/ and vendor/. If one of your files has a reserved name, such
-as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, unless the link
-is untracked and points to a hidden or ignored file in the workspace. If paper/ is a link or a
-separate clone, the same rules apply to its contents.
+The archive gets its own cache, report/, imported/ and vendor/. If one of your files has a reserved
+name, such as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, unless
+the link is untracked and points to a hidden or ignored file in the workspace. If paper/ is a link or
+a separate clone, it is packed even if Git ignores it, and the same rules apply to its contents.
 
 If you have modified swimlab, the guide lists the files, and swimlab.diff has your changes to the
 packed ones, provided that the originals are on this machine. The baseline is the copy that "repro

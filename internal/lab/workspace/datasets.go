@@ -15,7 +15,7 @@ const DatasetFolder = "imported"
 // so that a reviewer's own dataset of the same name doesn't change an archive's results.
 func (w Workspace) OpenDatasets() (*datasets.Store, error) {
 	store, err := datasets.Default()
-	if err != nil || !w.hasDatasets() {
+	if err != nil || !w.HasDatasets() {
 		return store, err
 	}
 	folders := []string{filepath.Join(w.Dir, DatasetFolder)}
@@ -31,7 +31,8 @@ func (w Workspace) OpenDatasets() (*datasets.Store, error) {
 	return datasets.NewStore(filepath.Join(cache, "swimlab", "datasets"), folders...), nil
 }
 
-func (w Workspace) hasDatasets() bool {
+// HasDatasets reports whether the workspace's [DatasetFolder] holds any dataset.
+func (w Workspace) HasDatasets() bool {
 	for _, file := range []string{"dataset.yaml", "rtts.gz", "raw"} {
 		if found, _ := fs.Glob(os.DirFS(w.Dir), DatasetFolder+"/*/"+file); len(found) > 0 { // the pattern is valid
 			return true

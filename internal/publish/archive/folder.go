@@ -25,7 +25,9 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 		return err
 	}
 	// paper/ may be a clone or a link that Git ignores here. A reviewer needs it all the same.
-	if !slices.ContainsFunc(files, func(file string) bool { return topOf(file) == "paper" }) {
+	_, noLink := os.Readlink(filepath.Join(dir, "paper"))
+	isLinkOrClone := noLink == nil || exists(dir, "paper/.git")
+	if isLinkOrClone && !slices.ContainsFunc(files, func(file string) bool { return topOf(file) == "paper" }) {
 		files = append(files, "paper")
 	}
 	swimlab := workspace.ReadFileList(os.DirFS(dir)) // nil unless dir is swimlab's source

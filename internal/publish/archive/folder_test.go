@@ -81,6 +81,25 @@ func TestAPaperThatIsACloneOrALinkIsPacked(t *testing.T) {
 	}
 }
 
+func TestIgnoredFilesInAnOrdinaryPaperDirectoryStayPrivate(t *testing.T) {
+	for _, ignored := range []string{"/paper/", "notes.txt"} {
+		for _, git := range []string{"", "git init -q"} {
+			files, _ := folderAfter(t, "add paper/notes.txt; echo "+ignored+" > .gitignore; "+git)
+			assert.Equal(t, []string{".gitignore"}, files, ignored, git)
+		}
+	}
+}
+
+func TestDatasetsInTheWorkspaceAreNotPackedAsOrdinaryFiles(t *testing.T) {
+	for _, git := range []string{"", "git init -q; git add ."} {
+		files, inventory := folderAfter(t, "add README.md imported/offices/dataset.yaml imported/offices/raw/matrix; "+git)
+		assert.Equal(t, []string{"README.md"}, files)
+		assert.Contains(t, inventory, "  imported/: datasets; ")
+	}
+	files, _ := folderAfter(t, "add imported/notes.txt")
+	assert.Equal(t, []string{"imported/notes.txt"}, files)
+}
+
 func TestLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {
 	files, inventory := folderAfter(t, `add ../library.bib ../data/private.csv paper/paper.tex
 		ln -s ../../library.bib paper/refs.bib; ln -s nowhere paper/broken; ln -s .. paper/up; ln -s ../data data; mkfifo pipe`)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
@@ -58,6 +59,8 @@ func whyGenerated(dir, top string, tracked bool) string {
 	switch {
 	case top == ".repro":
 		return "the cache; results of the packed experiments are included separately"
+	case top == workspace.DatasetFolder && workspace.Workspace{Dir: dir}.HasDatasets():
+		return "datasets; those that the packed experiments use are included separately, if they have a license"
 	case top == "vendor" && exists(dir, "go.mod"),
 		top == reportDir && report.IsIn(filepath.Join(dir, top)),
 		isReserved(top) && isUnpacked(dir):
