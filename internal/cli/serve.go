@@ -121,7 +121,7 @@ func entries(store *datasets.Store, sweeps []*run.Plan) (groups, embeddings []se
 	for _, p := range sweeps {
 		switch p.Definition.System["protocol"] {
 		case "swim":
-			groups = append(groups, entry(p, func(spec trial.Spec) error { return atHand(store, spec) }))
+			groups = append(groups, entry(p, func(spec trial.Spec) error { return cmp.Or(serve.CheckGroup(spec), atHand(store, spec)) }))
 			if !slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return c.Spec.System["coordinates"] != nil }) {
 				continue
 			}

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -139,7 +140,7 @@ func RecordEmbedding(ctx context.Context, o EmbeddingOptions, env Environment) (
 func CheckEmbedding(spec trial.Spec) error {
 	switch spec.System["protocol"] {
 	case coordinates.Protocol:
-		return coordinates.CheckObserved(spec)
+		return cmp.Or(checkSimulated(spec), coordinates.CheckObserved(spec))
 	case "swim":
 		return &trial.KeyError{Key: "system.protocol", Err: errors.New("this is a membership experiment (replay it on the Membership page)"), Want: coordinates.Protocol}
 	}

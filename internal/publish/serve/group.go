@@ -105,6 +105,22 @@ func (o GroupOptions) spec(seed uint64) trial.Spec {
 	return spec
 }
 
+// CheckGroup rejects a trial of another world or protocol, which a replay would silently simulate as SWIM. Its error is a
+// *[trial.KeyError].
+func CheckGroup(spec trial.Spec) error {
+	if protocol := spec.System["protocol"]; protocol != "swim" {
+		return &trial.KeyError{Key: "system.protocol", Got: protocol, Want: "swim, the only protocol that this page can replay"}
+	}
+	return checkSimulated(spec)
+}
+
+func checkSimulated(spec trial.Spec) error {
+	if spec.World != "simulation" {
+		return &trial.KeyError{Key: "world", Got: spec.World, Want: "simulation, the only world that can be replayed"}
+	}
+	return nil
+}
+
 // check reads a trial and says whether it is small enough for a page.
 func check(spec trial.Spec) (*scenario.Scenario, error) {
 	s, err := scenario.Decode(spec)
@@ -164,7 +180,7 @@ func (e Environment) resolveGroup(o GroupOptions) (trial.Spec, *scenario.Scenari
 		}
 	}
 	given, err := check(spec)
-	return spec, given, err
+	return spec, given, cmp.Or(CheckGroup(spec), err)
 }
 
 // Group runs a trial of a group and returns its replay for the page.
