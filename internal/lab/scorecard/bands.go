@@ -14,7 +14,7 @@ type Bands struct {
 	Within10     int `json:"within_10_percent"`
 	Within25     int `json:"within_25_percent"`
 	WithinFactor int `json:"within_factor_2"`
-	// Compared counts the values for which ours ÷ published is known.
+	// Compared counts the values for which ours ÷ published is known, and as misses those that our trials leave undefined.
 	Compared int `json:"compared"`
 	// Zeros counts the values published as 0, which have no ratio. OursAtZeros is our largest value for any of them.
 	Zeros       int     `json:"zeros"`
@@ -38,6 +38,8 @@ func bandsOf(values []Value) (b Bands) {
 			count(&b.Within10, within(ratio, 0.10))
 			count(&b.Within25, within(ratio, 0.25))
 			count(&b.WithinFactor, ratio > 0 && factor(ratio) <= 2)
+		case v.Published > 0 && v.undefined:
+			b.Compared++
 		case v.Published == 0 && v.isMeasured():
 			b.Zeros++
 			b.OursAtZeros = max(b.OursAtZeros, v.Measured)

@@ -123,3 +123,17 @@ func TestNumbersWithoutEvidenceGetNoGrade(t *testing.T) {
 		assert.Contains(t, line.Explain(), "set trials to 10 or more")
 	}
 }
+
+func TestValueThatWasNeverObservedIsAMiss(t *testing.T) {
+	const claim = "  - {id: extra, statement: Extra, location: p. 1, known: read, measured: mean(wait), kind: agrees, repetitions: 1, published: [2, 0]}\ncontrols:"
+	d := experimentWith(t, "wait", "  - {item: Table I, effect: longer, numbers: [six, extra], setup: same}\n", "controls:", claim)
+	claims := judged(d, yes, yes, judge.Fails, yes)
+	assert.Equal(t, 1, Of([]*define.Definition{d}, claims)[0].Bands.Compared, "a claim that hasn't run is no miss")
+
+	claims[4].Verdict = no
+	line := Of([]*define.Definition{d}, claims)[0]
+	assert.Equal(t, "Partly", line.NumbersMatch().Word)
+	assert.Equal(t, Bands{Within10: 1, Within25: 1, WithinFactor: 1, Compared: 2}, line.Bands)
+	assert.Equal(t, []Pair{{Published: "0", Ours: noValue}}, line.Grids()[0].Rows[2].Pairs, "no value isn't 0")
+	assert.NotContains(t, line.Details(), "both values are 0")
+}

@@ -104,6 +104,8 @@ type Value struct {
 	Statement string `json:"statement"`
 	Unit      string `json:"unit,omitempty"`
 	judge.Comparison
+
+	undefined bool // the trials ran, but gave no value, as when an event never happened
 }
 
 // Card is a scorecard, with its lines in display order.
@@ -312,9 +314,10 @@ func valuesOf(c judge.Claim) []Value {
 	if comparisons == nil {
 		comparisons = compare(c)
 	}
+	undefined := c.Comparisons == nil && c.Measured == nil && c.Verdict != judge.NotRunVerdict
 	values := make([]Value, len(comparisons))
 	for i, one := range comparisons {
-		values[i] = Value{c.ID, c.Statement, c.Spec.Unit, one}
+		values[i] = Value{c.ID, c.Statement, c.Spec.Unit, one, undefined}
 	}
 	return values
 }

@@ -258,7 +258,7 @@ func (v Value) quantityAndCase() (quantity, which string) {
 
 // bothZero says that nothing happened in the paper or in our trials, so there is no difference to test.
 func (v Value) bothZero() bool {
-	return v.Published == 0 && v.Measured == 0 && v.Verdict == judge.Undecided
+	return v.Published == 0 && v.Measured == 0 && v.Verdict == judge.Undecided && !v.undefined
 }
 
 // withVerb is "1 is" or "2 are".
