@@ -136,7 +136,7 @@ func Of(definitions []*define.Definition, claims []judge.Claim) Card {
 		judged[c.ID] = c
 	}
 	type key struct{ paper, item string }
-	parts := map[key][]part{}
+	parts, shows := map[key][]part{}, map[key]string{}
 	scored := Scored(definitions) // Sorted, so that a line's headline doesn't depend on which experiment was run.
 	slices.SortStableFunc(scored, func(a, b *define.Definition) int { return cmp.Compare(a.ID, b.ID) })
 	for _, d := range scored {
@@ -166,12 +166,14 @@ func Of(definitions []*define.Definition, claims []judge.Claim) Card {
 					p.elsewhere = append(p.elsewhere, otherDataCheck{provenance.OneLine(also.Data), c.Verdict})
 				}
 			}
-			parts[k] = append(parts[k], p)
+			parts[k], shows[k] = append(parts[k], p), cmp.Or(shows[k], provenance.OneLine(spec.Shows))
 		}
 	}
 	card := Card{}
 	for k, its := range parts {
-		card = append(card, lineOf(k.paper, k.item, nearest(its)))
+		line := lineOf(k.paper, k.item, nearest(its))
+		line.Shows = cmp.Or(line.Shows, shows[k]) // The definition that states the finding may not be among the nearest.
+		card = append(card, line)
 	}
 	slices.SortFunc(card, func(a, b Line) int { return cmp.Or(comparePapers(a.Paper, b.Paper), compareItems(a, b)) })
 	for i, l := range card {

@@ -89,3 +89,14 @@ func TestThePapersOwnDataReplaceOthers(t *testing.T) {
 	assert.Equal(t, "holds on other data", before.Effect+" on "+before.Setup)
 	assert.Equal(t, "does not hold on changed", after.Effect+" on "+after.Setup)
 }
+
+func TestEitherDatasetsDefinitionCanStateTheFinding(t *testing.T) {
+	const stated = "shows: It helps, "
+	for _, shows := range [][2]string{{stated, ""}, {"", stated}} {
+		other := experiment(t, "other", "  - {item: Height, "+shows[0]+"effect: longer, setup: other_data}\n")
+		own := experiment(t, "own", "  - {item: Height, "+shows[1]+"effect: longer, setup: changed}\n")
+		for _, ran := range []*define.Definition{other, own} {
+			assert.Equal(t, "It helps", Of([]*define.Definition{other, own}, judged(ran, yes, yes, judge.Fails))[0].Shows, ran.ID)
+		}
+	}
+}
