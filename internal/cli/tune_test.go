@@ -34,7 +34,7 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	require.NoError(t, (&session{format: "text"}).printAdvice(&out, a, subject{preset: "lan"}))
 	assert.Contains(t, out.String(), `probe_interval = "500ms"`)
 	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
-	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4")
+	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4. No setting that was tried")
 }
 
 func TestTuneNeverKeepsOrNamesAMultiplierOfTwo(t *testing.T) {
