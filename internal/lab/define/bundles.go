@@ -1,6 +1,7 @@
 package define
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -34,7 +35,7 @@ func (d *document) inheritBundles(base *yaml.Node) error {
 		if !areBundles(own) {
 			continue // readSweep reports the malformed list.
 		}
-		if err := d.buildOn(axis, own, inherited.Content); err != nil {
+		if err := d.buildOn(axis, own, base); err != nil {
 			return err
 		}
 		listed := own.Content
@@ -107,14 +108,15 @@ func (d *document) buildBundles() error {
 }
 
 // buildOn resolves the `extends` key of each variant in list, by laying the variant's `set` over that of its parent. The
-// parent must be earlier in the list, or inherited.
-func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node) error {
+// parent must be earlier in the list, or inherited from base.
+func (d *document) buildOn(axis string, list, base *yaml.Node) error {
+	protocol := cmp.Or(valueAt(d.root, "system", "protocol"), valueAt(base, "system", "protocol"), &yaml.Node{})
 	for i, bundle := range list.Content {
 		name := valueAt(bundle, "extends")
 		if name == nil {
 			continue
 		}
-		candidates := slices.Concat(list.Content[:i], inherited)
+		candidates := slices.Concat(list.Content[:i], itemsOf(valueAt(base, "sweep", axis)))
 		other := bundleNamed(candidates, name.Value)
 		if other == nil {
 			return d.noBundle(name, fmt.Sprintf("sweep.%s.%d.extends", axis, i), candidates)
@@ -126,7 +128,7 @@ func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node)
 		}
 		set = copyAt(set, name.Line)
 		if own := valueAt(bundle, "set"); own != nil {
-			set = overlaySet(set, own)
+			set = overlaySet(set, own, protocol.Value)
 			remove(bundle, "set")
 		}
 		if set.Kind != yaml.MappingNode || len(set.Content) > 0 {
@@ -140,18 +142,35 @@ func (d *document) buildOn(axis string, list *yaml.Node, inherited []*yaml.Node)
 //
 // A set's paths apply in alphabetical order, so each of own's paths first removes the inherited ones that it replaces:
 // faults.0 removes faults.0 and faults.0.crash.members. A null undoes the inherited value of its path, if there is one.
-func overlaySet(inherited, own *yaml.Node) *yaml.Node {
+// A section that has no meaning by itself only replaces the keys that it gives.
+func overlaySet(inherited, own *yaml.Node, protocol string) *yaml.Node {
 	if value := valueAt(own, LifeguardKey); value != nil && isNull(value) {
 		restoreShorthand(inherited)
 	}
 	for taken, value := range pairs(own) {
+		isPartial := value.Kind == yaml.MappingNode && (hasNull(value) || isPartOfFault(taken, value, protocol))
+		if isOn := value; taken == LifeguardKey && isBool(isOn) { // A variant may switch to SWIM from another protocol.
+			value, isPartial = &yaml.Node{Kind: yaml.MappingNode}, true
+			addSwitches(value, "", isOn)
+		}
 		for path := range pairs(copyAt(inherited, 0)) {
-			if strings.HasPrefix(path, taken+".") || path == taken && !hasNull(value) {
+			rest, isBelow := strings.CutPrefix(path, taken+".")
+			isReplaced := isBelow || path == taken && !isNull(value)
+			if isPartial {
+				isReplaced = isBelow && replacesPath(value, strings.Split(rest, "."))
+			}
+			if isReplaced {
 				remove(inherited, path)
 			}
 		}
 	}
 	return merge(inherited, own)
+}
+
+// isPartOfFault reports whether a section is only a fault's time, or lacks that time. Vivaldi's faults don't need one.
+func isPartOfFault(path string, section *yaml.Node, protocol string) bool {
+	isFault := strings.HasPrefix(path, "faults.") && strings.Count(path, ".") == 1
+	return isFault && len(section.Content) == 2 && (valueAt(section, "at") != nil || protocol != "vivaldi")
 }
 
 // hasNull reports whether a value is null, or a section with a null somewhere. That only has a meaning in a [merge].

@@ -185,3 +185,19 @@ func TestNullRemovesTheLastInheritedAxis(t *testing.T) {
 		assert.ErrorContains(t, err, "the section is empty; add a value, or remove an inherited section by setting it to null")
 	}
 }
+
+func TestVariantOfAnotherProtocolOverlaysItsParent(t *testing.T) {
+	for _, c := range []struct {
+		protocol, parent, own string
+		want                  map[string]any
+	}{
+		{"vivaldi", "faults.0: {at: 9s, join: 1}", "faults.0: {join: 2}", map[string]any{"faults.0": map[string]any{"join": 2}}},
+		{"heartbeat", "system.lifeguard.buddy: false, system.lifeguard.alpha: 3", "system.lifeguard: true",
+			map[string]any{"system.lifeguard": true, "system.lifeguard.alpha": 3}},
+	} {
+		variants := "[{name: a, set: {" + c.parent + "}}, {name: b, extends: a, set: {" + c.own + "}}]"
+		d, err := extending(t, "extends: theirs/x\nsystem: {protocol: "+c.protocol+"}\nsweep: {variant: "+variants+"}")
+		require.NoError(t, err)
+		assert.Equal(t, c.want, d.Axes[1].Levels[1].Set, c.protocol)
+	}
+}
