@@ -71,7 +71,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		l, err := e.numbers(x)
 		return l.values, err
 	}
-	e.beyond, e.sparse = math.Inf(1), nil
+	e.beyond = math.Inf(1)
 	if _, err := evaluate(); err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 			papers = e.asPapers(c.Spec.Repetitions, len(estimates), evaluate)
 		}
 	}
-	reasons := map[Verdict][]string{}
+	reasons, behind := map[Verdict][]string{}, e.countSeedsBehind(evaluate)
 	for i, m := range estimates {
 		published := c.Spec.Published.Numbers[min(i, len(c.Spec.Published.Numbers)-1)]
 		one, why := Comparison{Published: published, Measured: m.Value, Verdict: Undecided}, unknown
@@ -101,7 +101,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 			why = "too few trials have a value"
 		}
 		if why == "" {
-			why = one.weigh(prediction{m.Value, e.countSeedsBehind(i, len(estimates)), c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
+			why = one.weigh(prediction{m.Value, behind[i], c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
 		}
 		if len(estimates) > 1 {
 			one.Label = m.label

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 // This file turns a condition into statements that must all hold. A numeric comparison such as a < b becomes "b − a is
@@ -74,16 +76,19 @@ func (e *Evaluation) splitBinary(n *ast.BinaryNode, isNegated bool) ([]statement
 }
 
 // splitEither returns the statements of the best supported of several branches, of which one must hold. Each branch has its
-// own evaluation, because a part that fails for certain says nothing about the others. A branch without a value is skipped.
+// own evaluation, because a part that fails for certain says nothing about the others. A branch without a value is skipped,
+// but one whose trials are absent only if another holds.
 func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statement, error) {
 	var options [][]statement
-	var lack error
+	var lack, absent error
 	for _, branch := range branches {
 		alone := e.results.Evaluate(e.cells, nil)
 		alone.claim = e.claim
 		statements, err := alone.split(branch, isNegated)
 		if err != nil {
-			lack = err
+			if lack = err; errors.As(err, new(*run.NotRun)) {
+				absent = err
+			}
 			continue
 		}
 		if doubt := alone.findDoubt(&Claim{Spec: e.claim}, nil); doubt != "" {
@@ -93,10 +98,11 @@ func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statem
 		}
 		options = append(options, statements)
 	}
-	if options == nil {
-		return nil, lack
+	best := chooseBest(options)
+	if options == nil || absent != nil && weigh(best) != Reproduced {
+		return nil, cmp.Or(absent, lack)
 	}
-	return chooseBest(options), nil
+	return best, nil
 }
 
 // chooseBest returns the first option with the best outcome, or the statements of all options if they all fail.
@@ -123,7 +129,7 @@ func (e *Evaluation) compare(n *ast.BinaryNode, isNegated bool) ([]statement, er
 	estimates, err := e.estimates(difference)
 	if err != nil { // The sides are texts, or one is infinite.
 		statements, truthErr := e.stateTruth(written)
-		if truthErr == nil && statements[0].value == 1 && errors.Is(err, errNoNumber) {
+		if truthErr == nil && statements[0].value == 1 && errors.Is(err, errNoNumber) && !e.claim.Required {
 			statements[0].doubt = isInfinite
 		}
 		return statements, truthErr
@@ -139,7 +145,7 @@ func (e *Evaluation) compare(n *ast.BinaryNode, isNegated bool) ([]statement, er
 		if s.empty = e.isZero(n.Left, i) && e.isZero(n.Right, i); s.empty {
 			s.words += nothing
 		}
-		s.doubt = e.doubtInterval(s, i, difference.contrast)
+		s.doubt = cmp.Or(e.doubtInterval(s, i, difference.contrast), e.doubtDistance(s, difference))
 		if operator != "!=" && !needsOne {
 			e.acceptCounterexample(&s, difference, i)
 		}
@@ -164,7 +170,8 @@ func (e *Evaluation) stateTruth(node ast.Node) ([]statement, error) {
 
 // findOpenSwitch returns a doubt if other seeds could change a condition that an expression turns into a number, as
 // `a < b ? 1 : 0` and within() do. The resamples of such a number can agree although the condition is open.
-func (e *Evaluation) findOpenSwitch(source string) (doubt string) {
+// With hasAbs, abs() counts too, as a switch on its argument's sign.
+func (e *Evaluation) findOpenSwitch(source string, hasAbs bool) (doubt string) {
 	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
 	if err != nil {
 		return ""
@@ -177,6 +184,8 @@ func (e *Evaluation) findOpenSwitch(source string) (doubt string) {
 		case *ast.CallNode:
 			if args := n.Arguments; n.Callee.String() == "within" && len(args) == 3 {
 				condition = join(join(args[1], "<=", args[0]), "and", join(args[0], "<=", args[2]))
+			} else if hasAbs && n.Callee.String() == "abs" && len(args) == 1 {
+				condition = join(args[0], "!=", &ast.IntegerNode{})
 			}
 		}
 		if condition == nil || doubt != "" || !e.measures(condition.String()) {
@@ -189,6 +198,17 @@ func (e *Evaluation) findOpenSwitch(source string) (doubt string) {
 		return false
 	})
 	return doubt
+}
+
+// doubtDistance rejects a range of runs as evidence that a distance such as abs(max(a) - max(b)) is large. Each run has a
+// distance, even if the runs disagree about the larger side.
+func (e *Evaluation) doubtDistance(s statement, x *Expression) string {
+	holds, _ := s.judge()
+	excludesZero := finite(x.span.least) == nil && x.span.least < s.low || finite(x.span.most) == nil && x.span.most > s.high
+	if !e.edge || !holds || !excludesZero || e.claim.Required {
+		return ""
+	}
+	return e.findOpenSwitch(x.source, true)
 }
 
 func join(left ast.Node, operator string, right ast.Node) ast.Node {

@@ -57,6 +57,27 @@ func TestFailingBranchDoesNotVouchForAnother(t *testing.T) {
 	assert.Equal(t, Reproduced, judgeCondition(t, tied(10, []float64{1}, nil), spellOut("A < 2 or B < 2")).Verdict, "B is never needed")
 }
 
+func TestBranchWithoutItsTrialsLeavesAnOpenConditionNotRun(t *testing.T) {
+	r := pairOf([]float64{1, 2, 3}, []float64{2, 3, 4})
+	r.Absent[1] = "no dataset"
+	got := judgeCondition(t, r, spellOut("A > 1.9 or B > 0"))
+	assert.Equal(t, NotRunVerdict, got.Verdict)
+	assert.Equal(t, "no dataset", got.Reason)
+	assert.Equal(t, Reproduced, judgeCondition(t, r, spellOut("A < 99 or B > 0")).Verdict)
+}
+
+func TestRequiredConditionPassesByItsTrueBranch(t *testing.T) {
+	spec := define.ClaimSpec{Kind: "order", Required: true, Measured: spellOut("A > B or A < B")}
+	assert.Equal(t, Reproduced, judgedOn(t, pairOf([]float64{1, 2}, []float64{2, 3}), spec).Verdict)
+}
+
+func TestSmallDistanceNeedsNoSign(t *testing.T) {
+	r := pairOf(slices.Repeat([]float64{1, 3}, 6), slices.Repeat([]float64{2, 2.5}, 6))
+	const distance = "abs(max(where(v, {n: 10})) - max(where(v, {n: 20})))"
+	assert.Equal(t, Reproduced, judgeCondition(t, r, distance+" < 5").Verdict)
+	assert.Equal(t, Undecided, judgeCondition(t, r, distance+" > 0.1").Verdict)
+}
+
 func TestInfiniteRatioInAConditionIsInconclusive(t *testing.T) {
 	perfect := tied(10, []float64{1}, []float64{0})
 	for _, condition := range []string{"A / B >= 1000", "not (A / B < 1000)", "A < 0 or A / B > 2"} {
@@ -148,9 +169,13 @@ func TestEmptyTrialsDoNotNarrowAnInterval(t *testing.T) {
 	assert.GreaterOrEqual(t, IntervalOf(append(make([][]float64, 28), []float64{1}, []float64{2}), statistics["mean"].plain).High, textbook)
 	assert.Less(t, highOf(r, "count(where(v, {n: 10}))"), 9.0, "an empty trial counts 0")
 
-	both := highOf(r, `mean(by(v, "n"))`).([]float64)
-	assert.GreaterOrEqual(t, both[0], textbook)
-	assert.Less(t, both[1], 1.8, "the other configuration has 30 values")
+	for _, measured := range []string{`mean(by(v, "n"))`, "[A, B]"} {
+		both := highOf(r, measured).([]float64)
+		assert.GreaterOrEqual(t, both[0], textbook, measured)
+		assert.Less(t, both[1], 1.8, "%s: the other configuration has 30 values", measured)
+	}
+	rises := define.ClaimSpec{Kind: "order", Order: "rising", Measured: spellOut("[A - 99, B, 2]")}
+	assert.Equal(t, Reproduced, judgedOn(t, r, rises).Verdict, "the last step doesn't depend on A")
 
 	sweep := resultsOf([]float64{1, 2, 3, 4, 5, 6}, [][][]float64{{{1}}, {{2}}, {{}}, {{}}, {{}}, {{}}})
 	sweep.Plan.Definition.Resample = []string{"n"}

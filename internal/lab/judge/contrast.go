@@ -51,8 +51,11 @@ func isObserved(node ast.Node) bool {
 }
 
 // doubtInterval rejects the interval of a statement, or its lack of one. The statement is about the number at an index in
-// the last expression that got intervals.
+// the last expression that got intervals. A required claim is exempt, as in [Evaluation.findDoubt].
 func (e *Evaluation) doubtInterval(s statement, at int, compares contrast) string {
+	if e.claim.Required {
+		return ""
+	}
 	if doubt := e.doubtDropped(s, at); doubt != "" || s.sure != nil || compares == noContrast {
 		return doubt
 	}

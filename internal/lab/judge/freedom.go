@@ -1,14 +1,13 @@
 package judge
 
+import (
+	"maps"
+	"math"
+	"slices"
+)
+
 // This file finds the degrees of freedom of a confidence interval. Only the seeds that have a value count: a mean of two
 // detections is no surer for the 18 trials that had none.
-
-// sparseSample is a sample that an expression took a statistic of, and in which some seeds have no value.
-type sparseSample struct {
-	seeds int // that have a value
-	// The statistic is the number at this index in a list of so many, or groups is 0 if it stands alone.
-	at, groups int
-}
 
 // countSeeds returns how many seeds have a value. For count(), all of them do.
 func (s *sample) countSeeds() (seeds int) {
@@ -21,23 +20,33 @@ func (s *sample) countSeeds() (seeds int) {
 	return seeds
 }
 
-// noteSparse records the sample if it is a [sparseSample]. Resamples have nothing to add.
-func (s *sample) noteSparse(at, groups int) {
-	if e := s.eval; e.weights == nil && e.paper == nil && !e.results.MadeUp {
-		if seeds := s.countSeeds(); seeds < e.results.Plan.Trials {
-			e.sparse = append(e.sparse, sparseSample{seeds, at, groups})
+// traced returns a statistic of the sample, or NaN while [Evaluation.countSeedsBehind] looks for what depends on it.
+func (s *sample) traced(statistic float64) float64 {
+	if e := s.eval; e.seedCounts != nil {
+		seeds := s.countSeeds()
+		if e.seedCounts[seeds] = true; seeds <= e.hiddenUpTo {
+			return math.NaN()
 		}
 	}
+	return statistic
 }
 
-// countSeedsBehind returns the fewest seeds that a statistic had, for the number at an index among the n that were just
-// evaluated. It is at least 2, which Student's t needs.
-func (e *Evaluation) countSeedsBehind(at, n int) int {
-	seeds := e.results.Plan.Trials
-	for _, s := range e.sparse {
-		if isOfOtherGroup := s.groups == n && s.at != at; !isOfOtherGroup {
-			seeds = min(seeds, s.seeds)
+// countSeedsBehind returns, for each number that evaluate gives, the fewest seeds of any statistic that it depends on. That
+// is at least 2, which Student's t needs.
+func (e *Evaluation) countSeedsBehind(evaluate func() ([]float64, error)) []int {
+	before, trials := *e, e.results.Plan.Trials
+	defer func() { *e = before }() // The NaNs must leave no doubts behind.
+	e.seedCounts = map[int]bool{}
+	whole, _ := evaluate() // It has just succeeded.
+	behind := slices.Repeat([]int{max(trials, 2)}, len(whole))
+	delete(e.seedCounts, trials)
+	for _, e.hiddenUpTo = range slices.Sorted(maps.Keys(e.seedCounts)) {
+		values, _ := evaluate() // A NaN is an error, but leaves the other numbers.
+		for i := range whole {
+			if i >= len(values) || values[i] != whole[i] {
+				behind[i] = min(behind[i], max(e.hiddenUpTo, 2))
+			}
 		}
 	}
-	return max(seeds, 2)
+	return behind
 }

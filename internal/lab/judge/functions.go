@@ -134,7 +134,7 @@ func (s measured) call(args []any) (any, error) {
 	switch x := args[0].(type) {
 	case *sample:
 		if fits {
-			return s.take(x, numbers, 0, 0)
+			return s.take(x, numbers)
 		}
 	case groups:
 		l := list{labels: x.labels}
@@ -142,7 +142,7 @@ func (s measured) call(args []any) (any, error) {
 			if !fits {
 				return nil, errMisfit
 			}
-			v, err := s.take(part, numbers, i, len(x.parts))
+			v, err := s.take(part, numbers)
 			if err != nil {
 				return nil, fmt.Errorf("at %s: %w", x.labels[i], err)
 			}
@@ -165,11 +165,10 @@ func (s measured) call(args []any) (any, error) {
 	return nil, errMisfit
 }
 
-// take takes the statistic of a sample, whose place is as in [sparseSample].
-func (s measured) take(x *sample, args []float64, at, groups int) (float64, error) {
+func (s measured) take(x *sample, args []float64) (float64, error) {
 	value, err := s.of(x, args)
 	if err == nil && !s.isCount {
-		x.noteSparse(at, groups)
+		value = x.traced(value)
 	}
 	return value, err
 }

@@ -130,19 +130,19 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 // nothing to resample, or all seeds agree.
 func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
 	seeds := e.results.Plan.Trials
-	e.cost, e.edge, e.signed, e.sparse, e.dropped = 0, false, false, nil, nil
+	e.cost, e.edge, e.signed, e.dropped = 0, false, false, nil
 	first, err := evaluate()
 	found := make([]*Interval, len(first))
 	if err != nil || !e.results.HasIntervals() {
 		return found, err
 	}
-	evaluate = e.countDropped(len(first), evaluate)
+	counted := e.countDropped(len(first), evaluate)
 	if e.results.ResamplesGrid() {
-		return e.intervalsOverGrid(first, evaluate), nil
+		return e.intervalsOverGrid(first, counted), nil
 	}
 	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
 	if e.edge {
-		for i, values := range e.eachAlone(seeds, len(first), evaluate) {
+		for i, values := range e.eachAlone(seeds, len(first), counted) {
 			e.fewestRuns = min(cmp.Or(e.fewestRuns, seeds), max(len(values), 1))
 			if len(values) > 0 && slices.Min(values) < slices.Max(values) {
 				found[i] = &Interval{slices.Min(values), slices.Max(values), seeds}
@@ -150,12 +150,12 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 		}
 		return found, nil
 	}
-	all := resamplesOf(seeds, rounds)
-	for i, values := range e.under(all, len(first), evaluate) {
+	all, behind := resamplesOf(seeds, rounds), e.countSeedsBehind(evaluate)
+	for i, values := range e.under(all, len(first), counted) {
 		if len(values) < len(all)/2 { // few seeds have seen what it is about
 			continue
 		}
-		found[i] = student(first[i], values, e.countSeedsBehind(i, len(first)))
+		found[i] = student(first[i], values, behind[i])
 	}
 	return found, nil
 }
