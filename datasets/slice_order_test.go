@@ -17,6 +17,7 @@ func TestSlicesFollowTheNumbersThatEndTheirNames(t *testing.T) {
 		"2300_1 0300_2 0700_3",
 		"day1_1 day1_2 day2_1", // The numbers repeat.
 		"2026_01_31 2026_02_01 2026_02_02",
+		"20260131_02 20260131_03 20260201_01", // The numbers are hours.
 	} {
 		dir, names := t.TempDir(), strings.Fields(inOrder)
 		for i, name := range names {
