@@ -1,9 +1,6 @@
 package coordinates
 
-import (
-	"math"
-	"time"
-)
+import "time"
 
 // choices is what came of all requests: for each the true round trip to the
 // instance chosen, by each policy, and to the one that is nearest.
@@ -24,6 +21,9 @@ func (v *view) choices() *choices {
 	turn := 0
 	for i := range v.hosts.n {
 		peers := v.hosts.peers(i, nil)
+		if len(peers) == 0 { // It has only estimated RTTs.
+			continue
+		}
 		k := min(v.Services, len(peers))
 		for range v.Requests {
 			shuffle(rng, peers)
@@ -76,11 +76,11 @@ func (c *choices) right(chosen []time.Duration) float64 {
 	return float64(n) / float64(len(chosen))
 }
 
-// mean of values, in their order.
+// mean of values, in their order. It is NaN without any, which leaves a metric without a value.
 func mean(xs []float64) float64 {
 	sum := 0.0
 	for _, x := range xs {
 		sum += x
 	}
-	return sum / math.Max(1, float64(len(xs)))
+	return sum / float64(len(xs))
 }

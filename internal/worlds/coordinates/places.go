@@ -9,7 +9,7 @@ import (
 
 // places are the nodes that are there, on a map.
 func (v *view) places() []trial.Place {
-	all := v.allPlaces(v.hosts.targets())
+	all := v.allPlaces(v.simulation.hosts.targets())
 	if v.joined == nil {
 		return all
 	}

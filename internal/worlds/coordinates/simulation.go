@@ -45,7 +45,7 @@ func (runs World) Check(spec trial.Spec) error {
 			return err
 		}
 	}
-	if p.NeighbourChoice != nearFar { // Only checkNear reads the later frames.
+	if p.NeighbourChoice == atRandom { // The other choices read every frame.
 		p.Frames = min(p.Frames, 1)
 	}
 	s, err := newSimulation(p, runs.Open)

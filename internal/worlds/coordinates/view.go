@@ -15,7 +15,7 @@ import (
 type view struct {
 	*simulation
 	embedding
-	hosts     *hosts          // without estimated RTTs, unlike the simulation's
+	hosts     *hosts          // without estimated RTTs. Scaling needs every pair, so it uses the simulation's.
 	judged    []bool          // who is there and honest; nil for all
 	predicted []time.Duration // every pair's, row by row
 	sorted    []float64       // relative errors, once somebody wants them
