@@ -27,7 +27,7 @@ func (a *Axis) placeZero(low, high, least, gap float64) {
 		low = min(low, 1)
 		high = 10 * low
 	}
-	a.zero = mark{low * portable.Pow(low/high, gap), "0"}
+	a.zero, a.afterZero = mark{low * portable.Pow(low/high, gap), "0"}, low
 	if least < 0 {
 		a.zero.label = "≤ 0"
 	}
@@ -54,11 +54,13 @@ func (f *Figure) moveToZeroOfX() {
 		f.X.placeZero(low, high, least, gapBeforeX)
 	}
 	for i, s := range f.Series {
-		// A value that the axis's min hides must not come before 0.
-		s = s.keep(func(k int) bool { return s.X[k] <= 0 || s.X[k] > f.X.zero.value })
+		// A value that the axis's min hides must not come before 0, but a step still needs its height.
+		s = s.keep(func(k int) bool { return s.X[k] <= 0 || s.X[k] > f.X.zero.value || s.Kind == Step })
 		for k, x := range s.X {
 			if x <= 0 {
 				s.X[k] = f.X.zero.value
+			} else if s.Kind == Step {
+				s.X[k] = max(x, f.X.afterZero)
 			}
 		}
 		f.Series[i] = s
@@ -73,8 +75,7 @@ func (f Figure) shareZeroOfX(x Axis) Axis {
 			all.Series = slices.Concat(all.Series, panel.Series)
 		}
 	}
-	x.zero = all.drawable().X.zero
-	return x
+	return all.drawable().X
 }
 
 // drawXAxisBreak cuts a logarithmic x axis with range r just after its place for 0. The axis lies padding below the data.

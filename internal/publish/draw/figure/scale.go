@@ -54,7 +54,7 @@ func (f Figure) spans() (x, y span) {
 	}
 	// A value axis starts at zero when that costs little, so that heights can
 	// be compared; a place axis only when the data comes close to zero.
-	x = f.X.fit(x, 0.15, !bars)
+	x = f.X.fit(x, 0.15, !bars || f.X.Scale == Log)
 	if f.X.zero.value > 0 { // What is drawn at 0 would otherwise cover the y axis.
 		x.min *= portable.Pow(x.min/x.max, 0.04)
 	}
