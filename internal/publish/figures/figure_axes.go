@@ -24,7 +24,8 @@ func (s *sketch) xAxis() figure.Axis {
 		}
 		return a
 	case "cdf", "histogram":
-		return s.valueAxis(s.spec.XAxis, s.Plan.Units[s.firstMeasure()])
+		unit, _ := judge.UnitOf(s.spec.Y[0].Value, s.Plan.Units) // planning has reported any error
+		return s.valueAxis(s.spec.XAxis, unit)
 	}
 	return s.curveAxis()
 }
@@ -99,18 +100,6 @@ func axis(spec define.AxisSpec, name, unit string) figure.Axis {
 		Label: cmp.Or(spec.Label, strings.ReplaceAll(name, "_", " ")), Unit: cmp.Or(spec.Unit, unit),
 		Scale: cmp.Or(figure.Scale(spec.Scale), figure.Linear), Min: spec.Min, Max: spec.Max,
 	}
-}
-
-// firstMeasure is the measure that the first line is about.
-func (s *sketch) firstMeasure() string {
-	value := s.spec.Y[0].Value
-	if define.IsName(value) {
-		return value
-	}
-	if metrics := s.metricsOf(value); len(metrics) > 0 {
-		return metrics[0]
-	}
-	return value
 }
 
 // ticks name the levels of an x axis of categories.

@@ -79,6 +79,34 @@ func TestReferenceCanSelectAnotherValueOfItsAxis(t *testing.T) {
 	assert.Contains(t, f.Caption, "other values of config")
 }
 
+func TestReferenceIsLeftOutWhereItHasNoValue(t *testing.T) {
+	_, o := runQuestion(t, `title: A crash or none
+system: {protocol: swim, preset: paper}
+run: {duration: 40s}
+sweep:
+  members: [4, 6]
+  case: [{name: quiet}, {name: crash, set: {faults: [{at: 5s, crash: {members: 1}}]}}]
+trials: 2
+measure: [removal, messages_sent]
+figures:
+  - {name: unobserved, x: members, y: messages_sent, reference: [{label: r, y: "mean(removal)", for: case}]}
+  - {name: undefined, x: members, y: messages_sent, reference: [{label: r, y: "x / count(removal)", for: case}]}`)
+	require.Len(t, o.Figures, 2)
+	for _, f := range o.Figures {
+		if formulas := seriesWithRole(f.What, figure.Analytic); assert.Len(t, formulas, 1, f.Name) {
+			assert.Equal(t, "r, case crash", formulas[0].Name)
+		}
+		assert.Contains(t, f.What.Caption, `The formula "r" has no value for case quiet.`)
+	}
+}
+
+func TestLabeledDistributionHasTheUnitOfItsExpression(t *testing.T) {
+	for y, want := range map[string]string{"removal * 2": "Time", "where(removal, {link: far})": "Time (periods)"} {
+		f, _ := drawCrash(t, "removed", `kind: cdf, series: [], x_axis: {label: Time}, y: "`+y+`"`)
+		assert.Equal(t, want, f.X.Title(), y)
+	}
+}
+
 func TestLogXAxisHasOnePlaceForZeroInEveryPanel(t *testing.T) {
 	f, _ := drawCrash(t, "removed", `kind: cdf, y: "0 * removal", series: [], panels: config, x_axis: {scale: log}, y_axis: {scale: log}`)
 	assert.Equal(t, 2, strings.Count(renderForPaper(t, f), ">0<"))

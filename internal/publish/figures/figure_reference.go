@@ -2,6 +2,7 @@ package figures
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -121,7 +122,7 @@ func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions
 		return series, err
 	}
 	for i, y := range ys { // a closed form has no value outside its domain
-		if !math.IsNaN(y) && !math.IsInf(y, 0) {
+		if isFinite(y) {
 			series.X, series.Y = append(series.X, positions[i]), append(series.Y, y)
 		}
 	}
@@ -134,8 +135,10 @@ func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions
 	return series, nil
 }
 
+func isFinite(v float64) bool { return !math.IsNaN(v) && !math.IsInf(v, 0) }
+
 // evaluateReference returns a formula's values at xs. With `for`, its metrics have only the trials of one level, and it
-// has no values if the figure leaves that level out.
+// has no values if the figure leaves that level out, or if those trials give none.
 func (s *sketch) evaluateReference(r define.ReferenceSpec, level define.Level, formula *judge.Expression, xs []float64) ([]float64, error) {
 	if r.For == "" {
 		return s.Evaluate(s.cells, s.fixed).Curve(formula, xs)
@@ -147,8 +150,13 @@ func (s *sketch) evaluateReference(r define.ReferenceSpec, level define.Level, f
 		if len(own) == 0 {
 			return nil, nil
 		}
-		if ys, err := s.Evaluate(own, fixed).Curve(formula, xs); err == nil {
+		ys, err := s.Evaluate(own, fixed).Curve(formula, xs)
+		if slices.ContainsFunc(ys, isFinite) {
 			return ys, nil
+		}
+		if err == nil || errors.As(err, new(judge.NoValue)) {
+			s.addNote(fmt.Sprintf("The formula %q has no value for %s.", r.Label, s.levelName(r.For, level)))
+			return nil, nil
 		}
 		// The formula selects another level with where(). Any other error is returned below.
 		s.addNote(fmt.Sprintf("The formula %q reads the trials of other values of %s too.", r.Label, r.For))
