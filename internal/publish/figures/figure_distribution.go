@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"fmt"
 	"math"
 	"strings"
 
@@ -23,7 +24,11 @@ func (s *sketch) pooled(l lineCells) ([]float64, error) {
 	if !strings.Contains(l.line.Value, "where(") { // which takes only some
 		s.cellsAPoint = max(s.cellsAPoint, len(l.cells))
 	}
-	return s.Evaluate(l.cells, l.fixed).Values(x)
+	values, err := s.Evaluate(l.cells, l.fixed).Values(x)
+	if len(values) == 0 {
+		s.addNote(fmt.Sprintf("%q has no values.", l.label))
+	}
+	return values, err
 }
 
 // drawDistributions draws the share of values at or below each x.

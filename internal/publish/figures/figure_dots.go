@@ -43,7 +43,7 @@ func (s *sketch) drawDots() error {
 			scale.Label = cmp.Or(line.Label, panel.nameQuantity(line))
 		}
 		s.dots.Panels = append(s.dots.Panels, figure.DotPanel{Axis: scale, Series: panel.series})
-		s.interval, s.cellsAPoint, s.evaluations = panel.interval, panel.cellsAPoint, panel.evaluations
+		s.interval, s.cellsAPoint, s.evaluations, s.note = panel.interval, panel.cellsAPoint, panel.evaluations, panel.note
 	}
 	alignPublished(s.dots.Panels)
 	return nil

@@ -107,6 +107,18 @@ func TestLabeledDistributionHasTheUnitOfItsExpression(t *testing.T) {
 	}
 }
 
+func TestCaptionSaysThatPointsAreLeftOut(t *testing.T) {
+	const sentence = "Points without a value are left out."
+	for _, kind := range []string{"xy", "dots"} {
+		f, _ := drawCrash(t, "removed", "kind: "+kind+`, x: members, series: [], y: "mean(removal) / (members - 4)"`)
+		assert.Contains(t, f.Caption, sentence, kind)
+		f, _ = drawCrash(t, "removed", "kind: "+kind+", x: members, series: [], y: removal")
+		assert.NotContains(t, f.Caption, sentence, kind)
+	}
+	f, _ := drawCrash(t, "detected", "kind: cdf, series: [], y: [first_detection, removal]")
+	assert.Contains(t, f.Caption, `"removal" has no values.`)
+}
+
 func TestLogXAxisHasOnePlaceForZeroInEveryPanel(t *testing.T) {
 	f, _ := drawCrash(t, "removed", `kind: cdf, y: "0 * removal", series: [], panels: config, x_axis: {scale: log}, y_axis: {scale: log}`)
 	assert.Equal(t, 2, strings.Count(renderForPaper(t, f), ">0<"))

@@ -60,6 +60,9 @@ func (s *sketch) drawXY() error {
 				}
 			}
 		}
+		if isMarked := curve.Kind == figure.Bars && s.spec.Kind == "xy"; !isMarked && len(curve.X) < len(places[i]) { // see remarkOnMissing
+			s.addNote("Points without a value are left out.")
+		}
 		if len(trials.X) > 0 {
 			s.series = append(s.series, s.explainTrials(trials))
 		}
