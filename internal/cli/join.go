@@ -5,6 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -62,6 +65,13 @@ func (j *joining) join(cmd *cobra.Command, address string, do func(context.Conte
 	}
 	ctx, stop := withEnd(cmd.Context(), j.For)
 	defer stop()
+	// A closed pipe must not kill the process before it has left, or the cluster would see a crash. Ctrl-C also ends `| tee`.
+	closedPipe := make(chan os.Signal, 1)
+	signal.Notify(closedPipe, syscall.SIGPIPE)
+	defer signal.Stop(closedPipe)
+	if out, isChecked := cmd.OutOrStdout().(*checkedWriter); isChecked {
+		out.onFailure = stop
+	}
 	err = do(ctx, m, events)
 	return cmp.Or(err, asFailure(j.End(m)))
 }

@@ -18,14 +18,17 @@ import (
 // checkedWriter remembers the first error of a command's output, so that no command need check
 // each line that it prints.
 type checkedWriter struct {
-	w   io.Writer
-	err atomic.Pointer[error]
+	w         io.Writer
+	err       atomic.Pointer[error]
+	onFailure func() // ends a command that would otherwise run until Ctrl-C; may be nil
 }
 
 func (c *checkedWriter) Write(data []byte) (int, error) {
 	n, err := c.w.Write(data)
 	if err != nil {
-		c.err.CompareAndSwap(nil, &err)
+		if c.err.CompareAndSwap(nil, &err) && c.onFailure != nil {
+			c.onFailure()
+		}
 		return n, c.failed() // always the same one, by which the exit status is chosen
 	}
 	return n, nil

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -73,7 +74,7 @@ didn't acknowledge. If you give several filters, a member must match all of them
 				result, err = ask(ctx, out, m, q)
 				return err
 			})
-			if err != nil {
+			if err := cmp.Or(err, cmd.Context().Err()); err != nil { // After Ctrl-C, missing acks may still be on their way.
 				return err
 			}
 			return s.printAsked(cmd.OutOrStdout(), result, q.NoAcks)
@@ -167,6 +168,9 @@ func (s *session) printAsked(out io.Writer, a *asked, noAcks bool) error {
 		}
 		for _, x := range a.Answers {
 			t.Add(printable(x.From), "answer", table.Fixed(x.AfterMs, 1), printable(*x.Payload))
+		}
+		for _, name := range a.Missing {
+			t.Add(printable(name), "no ack", table.Cell{}, "")
 		}
 		return s.print(out, a, t)
 	}
