@@ -43,7 +43,7 @@ func agreesWithRecording(c run.Remeasured, metric, unit string) (agrees, compare
 	}
 	isWithin := func(limit float64) bool { return here/recorded >= 1/limit && here/recorded <= limit }
 	if !isCount(slices.Concat(c.Measured, c.Recorded), metric) {
-		return isWithin(otherRatioLimit), true
+		return here == recorded || isWithin(otherRatioLimit), true // Two zeros have no ratio.
 	}
 	trials, rootLimit := float64(len(c.Measured)), countRootLimit
 	if unit == "events" {

@@ -121,6 +121,7 @@ func TestSpotCheckAcceptsRepeatedMeasurementsAndMarksFalseOnes(t *testing.T) {
 		"the widest repetition of a count": {[]float64{9}, []float64{94}, true},
 		"messages, measured again":         {[]float64{136658}, []float64{144375}, true},
 		"no event on either side":          {[]float64{0}, []float64{0}, true},
+		"no time on either side":           {[]float64{0}, []float64{0, 1.5}, true},
 		"a time that is a little longer":   {[]float64{2.9}, []float64{1.6}, true},
 		"a burst that other seeds had":     {[]float64{150}, []float64{0, 0, 200}, true},
 		"a count that was erased":          {[]float64{380}, []float64{0}, false},
