@@ -23,8 +23,8 @@ func newNotebooksCommand(s *session) *cobra.Command {
 		Use:   "notebooks [FILE.ipynb ...]",
 		Short: "Run the notebooks and check their saved outputs",
 		Long: `Run Go notebooks without Jupyter, and compare each cell's output with the output saved in the
-file. Without arguments, run notebooks/*.ipynb. Cells follow the conventions of GoNB, the Go kernel
-for Jupyter (see notebooks/README.md).
+file. Without arguments, run the workspace's notebooks/*.ipynb or, outside a workspace, swimlab's.
+Cells follow the conventions of GoNB, the Go kernel for Jupyter (see notebooks/README.md).
 
 The exit status is nonzero if a notebook fails or its output has changed. Changed tables are
 printed, and images are written to a page in report/notebooks/. Use --write to save the new output.`,

@@ -40,7 +40,7 @@ experiment stored it, provided that both have a "recompute" key. These rules als
   - If swimlab's code has changed since the last full check, the sample has at least one trial
     for each value of each swept parameter or, if the experiment sweeps scenarios, each scenario.
 
-If you give no arguments, or give directories, the command selects every experiment that has a
+If you give no arguments, or only directories, the command selects every experiment that has a
 "recompute" key and incomplete stored results. If it is interrupted, run it again to resume.
 To split the work across machines, first run "repro run EXPERIMENT --no-reference --part 2/4"
 with a different part on each machine, and combine the parts with "repro merge".
