@@ -143,4 +143,7 @@ values: # lists in the order of the families
   - {id: fp-witness, value: 'mean(by(where(false_positives, {config: witness}), "family"))', digits: 1}
   - {id: at-healthy-lan, value: 'mean(by(where(false_positives_at_healthy, {config: lan}), "family"))', digits: 1}
   - {id: at-healthy-witness, value: 'mean(by(where(false_positives_at_healthy, {config: witness}), "family"))', digits: 1}
-  - {id: verdict, value: '100 * median(by(where(verdict_s, {config: witness}), "family")) / median(by(where(verdict_s, {config: lan}), "family"))', digits: 0}
+  # Both medians are 0 in the first scenario. The added nanosecond makes that 100%, instead of undefined.
+  - id: verdict
+    value: '100 * (median(by(where(verdict_s, {config: witness}), "family")) + 1e-9) / (median(by(where(verdict_s, {config: lan}), "family")) + 1e-9)'
+    digits: 0
