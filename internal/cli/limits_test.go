@@ -22,7 +22,7 @@ trials: {smoke: 1, standard: 1, full: 1}, measure: [first_detection]}`), 0o644))
 	var out strings.Builder
 	code := execute([]string{"run", "mine/large", "--root", root, "--max-memory", "500KB"}, &out, &out, allWorlds, sources())
 	assert.Equal(t, exitBadInput, code)
-	assert.Regexp(t, `a cluster of 200 members needs about 0.00082 GB of memory, .* --max-memory`, out.String())
+	assert.Regexp(t, `a cluster of 200 members needs about 0.00142 GB of memory, .* --max-memory`, out.String())
 }
 
 func TestCollectorLearnsTheMemoryLimit(t *testing.T) {

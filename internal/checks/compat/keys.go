@@ -136,6 +136,7 @@ func wanted(said, key string) []string {
 		_, problem, blamed := strings.Cut(" "+withoutZeros(strings.TrimSpace(line)), " "+withoutZeros(key+": "))
 		problem = strings.Replace(problem, "; want ", "; expected ", 1) // as earlier releases put it
 		_, want, _ := strings.Cut(problem, "; expected ")
+		want, _, _ = strings.Cut(want, " (for a custom ") // a hint that follows the list
 		if m := wordList.FindStringSubmatch(want); blamed && m != nil && strings.Contains(line, nonsense) {
 			return strings.Split(strings.ReplaceAll(m[1], " or ", ", "), ", ")
 		}

@@ -154,11 +154,11 @@ func TestDesignHealthScoreMatchesLifeguard(t *testing.T) {
 	}
 	endProbe := func(result swim.ProbeResult) float64 { return measureChange(func() { policy.ProbeEnded(result) }) }
 	assert.Equal(t, map[string]float64{
-		"My probe gets its first ack, by any route":                  endProbe(swim.ProbeResult{Acked: true, Helpers: 3}),
-		"My probe fails, and every indirect prober sent a nack":      endProbe(swim.ProbeResult{Helpers: 3, Nacks: 3}),
-		"My probe fails, for each indirect prober that sent no nack": endProbe(swim.ProbeResult{Helpers: 3, Nacks: 1}) / 2,
-		"My probe fails, and I asked no indirect probers":            endProbe(swim.ProbeResult{}),
-		"I refute an update about myself":                            measureChange(policy.Refuted),
+		"My probe gets its first ack, by any route":                   endProbe(swim.ProbeResult{Acked: true, Helpers: 3}),
+		"My probe fails, and I got as many nacks as I sent ping-reqs": endProbe(swim.ProbeResult{Helpers: 3, Nacks: 3}),
+		"My probe fails, for each nack fewer than that":               endProbe(swim.ProbeResult{Helpers: 3, Nacks: 1}) / 2,
+		"My probe fails, and I asked no indirect probers":             endProbe(swim.ProbeResult{}),
+		"I refute an update about myself":                             measureChange(policy.Refuted),
 	}, parseColumn(t, readDesignTable(t, "Event"), 1))
 }
 
