@@ -30,7 +30,7 @@ func readWorkbook(j *job, in io.Reader) (tables []*table, err error) {
 			continue
 		}
 		t := j.newTable("the sheet " + short(sheet))
-		t.title, t.pointed = sheet, true
+		t.title = sheet
 		if err := t.readSheet(book, sheet); err != nil {
 			return nil, j.errorf(0, "the sheet %s is damaged (%.80v); export the file again", short(sheet), err)
 		}
@@ -78,6 +78,9 @@ func (t *table) readSheet(book *excelize.File, sheet string) error {
 			return err
 		}
 		for c := range min(len(cells), len(texts)) {
+			if t.o.Decimal == "comma" && pointGroups.MatchString(cells[c]) && isNumberCell(book, sheet, c+1, number) {
+				cells[c] += "0" // Text such as 7.125 has a thousands separator, but a number is always stored with a decimal point.
+			}
 			cells[c] = sheetCell(cells[c], strings.TrimSpace(texts[c]))
 		}
 		if len(cells) > 0 {
@@ -88,6 +91,13 @@ func (t *table) readSheet(book *excelize.File, sheet string) error {
 		t.addCells(l.number, slices.Concat(l.cells, make([]string, widest-len(l.cells))))
 	}
 	return stored.Error()
+}
+
+// isNumberCell reports whether a cell holds a number, and not text. Its column and row start at 1.
+func isNumberCell(book *excelize.File, sheet string, column, row int) bool {
+	name, _ := excelize.CoordinatesToCellName(column, row) // If it's invalid, GetCellType fails.
+	kind, err := book.GetCellType(sheet, name)
+	return err == nil && (kind == excelize.CellTypeUnset || kind == excelize.CellTypeNumber)
 }
 
 // sheetCell combines a cell's stored value with its displayed text. For example, 8.26 shown as "8.3 ms" becomes "8.26 ms". Text

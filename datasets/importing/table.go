@@ -34,7 +34,7 @@ type table struct {
 	bothWays  bool              // each row holds for both directions
 	estimated bool              // the times were computed from network coordinates
 	scraped   bool              // it comes from Prometheus, whose host names may include ports
-	pointed   bool              // its numbers are stored with a decimal point in every language, as in a workbook
+	pointed   bool              // its numbers are stored with a decimal point in every language, as in a NumPy array
 	spaced    bool              // spaces separate its cells, so an empty cell leaves no trace
 	from, to  string            // the columns of the nodes
 	value     string            // the column of the times

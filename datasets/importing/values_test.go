@@ -77,9 +77,15 @@ func TestDecimalCommaLeavesStoredNumbersAlone(t *testing.T) {
 	require.NoError(t, book.SetSheetRow("Sheet1", "A3", &[]any{"q", "p", "6,5"}))
 	workbook, err := book.WriteToBuffer()
 	require.NoError(t, err)
+	require.NoError(t, book.SetSheetRow("Sheet1", "A1", &[]any{"source", "target", "rtt_us"}))
+	require.NoError(t, book.SetSheetRow("Sheet1", "A2", &[]any{"p", "q", "7.125"}))
+	require.NoError(t, book.SetSheetRow("Sheet1", "A3", &[]any{"q", "p", "6.500 us"}))
+	texts, err := book.WriteToBuffer()
+	require.NoError(t, err)
 	array := numpyFile(t, 1, "{'descr': '<f8', 'fortran_order': False, 'shape': (2, 2)}", binary.LittleEndian, []float64{0, 7.125, 6.5, 0})
 	check(t, []example{
 		{"a workbook", workbook.String(), Options{Decimal: "comma"}, "p: - 7.125 / q: 6.5 -"},
+		{"a workbook's text", texts.String(), Options{Decimal: "comma"}, "p: - 7.125 / q: 6.5 -"},
 		{"NumPy", string(array), Options{Decimal: "comma", Unit: "ms"}, "0: - 7.125 / 1: 6.5 -"},
 		{"ping", "64 bytes from q: icmp_seq=1 ttl=64 time=7,125 ms\n", Options{Decimal: "comma", From: "p"}, "p: - 7.125 / q: 7.125 -"},
 		{"CSV", "source;target;rtt_us\np;q;7.000\n", Options{Decimal: "comma"}, pq},
