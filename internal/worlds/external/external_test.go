@@ -99,6 +99,13 @@ func TestAProgramThatMisbehavesIsSaidTo(t *testing.T) {
 	}
 }
 
+func TestANullInAMetricThatIsNotMeasuredIsAccepted(t *testing.T) {
+	spec := three
+	spec.Measure = []string{"never"}
+	_, err := world("blanks").Run(t.Context(), spec)
+	assert.NoError(t, err)
+}
+
 func TestATrialEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
 	defer cancel()

@@ -132,7 +132,8 @@ func (w *World) ask(ctx context.Context, r request) (a answer, err error) {
 		return answer{}, a.Error.err()
 	}
 	for name, values := range gjson.GetBytes(out.Bytes(), "observations.samples").Map() {
-		if slices.ContainsFunc(values.Array(), func(v gjson.Result) bool { return v.Type == gjson.Null }) { // It was decoded as 0.
+		isMeasured := r.Run != nil && slices.Contains(r.Run.Measure, name)
+		if isMeasured && slices.ContainsFunc(values.Array(), func(v gjson.Result) bool { return v.Type == gjson.Null }) { // It was decoded as 0.
 			return answer{}, fmt.Errorf("world %s: metric %s has a null among its values; leave missing values out of the list "+
 				"(JavaScript writes NaN and Infinity as null)", w.Called, name)
 		}
