@@ -30,6 +30,10 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 	if isLinkOrClone && !slices.ContainsFunc(files, func(file string) bool { return topOf(file) == "paper" }) {
 		files = append(files, "paper")
 	}
+	const lock = "paper/repro.lock"
+	if name == "." && !isLinkOrClone && exists(dir, lock) && !slices.Contains(files, lock) {
+		w.left[lock] = "ignored by Git, so reviewers can't compare their results with yours; to pack paper/, stop ignoring it"
+	}
 	swimlab := workspace.ReadFileList(os.DirFS(dir)) // nil unless dir is swimlab's source
 	if !swimlab["cmd/repro/"] {
 		swimlab = nil

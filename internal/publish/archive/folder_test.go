@@ -90,6 +90,14 @@ func TestIgnoredFilesInAnOrdinaryPaperDirectoryStayPrivate(t *testing.T) {
 	}
 }
 
+func TestAnIgnoredLockfileIsNamed(t *testing.T) {
+	const paper = "add README.md paper/repro.lock; "
+	_, inventory := folderAfter(t, paper+"echo /paper/ > .gitignore")
+	assert.Contains(t, inventory, "  paper/repro.lock: ignored by Git")
+	_, inventory = folderAfter(t, paper)
+	assert.NotContains(t, inventory, "ignored by Git")
+}
+
 func TestDatasetsInTheWorkspaceAreNotPackedAsOrdinaryFiles(t *testing.T) {
 	for _, git := range []string{"", "git init -q; git add ."} {
 		files, inventory := folderAfter(t, "add README.md imported/offices/dataset.yaml imported/offices/raw/matrix; "+git)
