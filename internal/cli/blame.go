@@ -62,8 +62,9 @@ How logs are interpreted:
     counts, if it receives pings for the old name or the names differ only in a random suffix.
   - Timestamps without a zone are read as UTC, and those without a year can span New Year. A wrong
     zone is corrected by matching events between logs, but clocks that are minutes apart aren't.
-    Ambiguous dates such as 03/04/2026 are rejected if the logs span several days. The probe
-    interval and suspicion timeout are inferred from the timestamps.
+    Ambiguous dates such as 03/04/2026 are rejected if the lines about members span several days.
+    Otherwise, only that day is read. The probe interval and suspicion timeout are inferred from
+    the timestamps.
 
 See docs/troubleshoot-a-cluster.md for fixes and accuracy, and docs/log-messages.md for the
 meaning of each log line and the JSON output.`,

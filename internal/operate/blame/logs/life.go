@@ -17,6 +17,8 @@ type style struct {
 	program string
 	known   envelope.Known
 	inText  bool
+	// day is set if the date is ambiguous. Lines of other days can't be placed in time, so they aren't signs of life.
+	day int64
 }
 
 // anyLine stands for the lines that are not about members.
@@ -42,7 +44,11 @@ type styled struct {
 // styleOf returns a line's program name and timestamp format, which tell an agent's lines from those of other programs
 // in the same log.
 func (r *Reader) styleOf(rec *envelope.Record) style {
-	return style{r.keep(rec.Program), rec.Known, rec.InText}
+	s := style{program: r.keep(rec.Program), known: rec.Known, inText: rec.InText}
+	if rec.Known == envelope.Ambiguous {
+		s.day = rec.At.UnixMicro() / day
+	}
+	return s
 }
 
 // noteLife takes a line that isn't about membership as evidence that its program was still running. It keeps only the
