@@ -50,6 +50,8 @@ How logs are interpreted:
     and consul-web-4.log count as web-4, but a file name is used only if it resembles the member
     names in the logs. If a file combines the logs of several members, each line must include a
     host name.
+  - A member named web-4.dc1 whose log is web-4.log is taken for a server in a WAN pool. If the
+    ending is a domain, as in web-4.lan, include it in the file name.
   - Any timestamped line proves that the member was running, unless its timestamp format, syslog
     or Kubernetes attributes it to another program. A log that ends is treated as a crash.
   - A restarted member counts as back once it joins. Loki, Mimir and Tempo don't log joins, so

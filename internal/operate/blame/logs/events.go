@@ -250,10 +250,9 @@ func (n *narrator) take(a *agent, in *entry) {
 	subject := n.names.member(in.name)
 	e := blame.Event{At: time.UnixMicro(in.at).In(n.zone), Kind: in.kind, Observer: a.name, Subject: subject, Pool: in.pool(), Quote: in.quote}
 	if ending, ok := strings.CutPrefix(in.name, subject); ok && ending != "" {
-		// A server has its data centre or region behind its name in the WAN. Any other dotted ending is a host's domain.
-		if ending[0] == '.' && (n.names.withoutEnding[subject] || in.marks&byNomad != 0) {
+		if ending[0] == '.' { // a server has its data centre or region behind its name in the WAN
 			e.Pool = wan
-		} else if ending[0] != '.' && in.tally == nil && !n.meet(e, in) {
+		} else if in.tally == nil && !n.meet(e, in) {
 			n.add(e, blame.Known, a.name, "")
 			return
 		}

@@ -98,7 +98,6 @@ const (
 	conflicts // with a member that is listed as running
 	byServer
 	byClient
-	byNomad
 	bySelf // the writer found it out itself
 	early  // it goes before others of the same time
 )
@@ -299,8 +298,8 @@ func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
 	}
 }
 
-// marksOf extracts flags from a log line's text: whether it's about Consul's WAN pool, comes from a server, a client,
-// or Nomad, declares a member dead with or without confirmations, or reports a name conflict.
+// marksOf extracts flags from a log line's text: whether it's about Consul's WAN pool, comes from a server or a client,
+// declares a member dead with or without confirmations, or reports a name conflict.
 func marksOf(line *Line, text string) (m marks) {
 	mark := func(which marks, is bool) {
 		if is {
@@ -312,7 +311,6 @@ func marksOf(line *Line, text string) (m marks) {
 		mark(byServer, strings.Contains(text, "agent.server"))
 		mark(byClient, strings.Contains(text, "agent.client"))
 	}
-	mark(byNomad, strings.Contains(text, "nomad: ") || strings.Contains(text, "module=nomad"))
 	switch {
 	case line.kind == blame.Failed && line.own:
 		mark(unconfirmed, strings.Contains(text, "(0 peer confirmation"))

@@ -14,8 +14,6 @@ import (
 type roster struct {
 	members map[string]bool
 	aliases map[string]string
-	// withoutEnding holds the members that lines mention both with and without an ending, as "web-4.dc1" and "web-4".
-	withoutEnding map[string]bool
 	// short finds members by their [bare] name, and hosts by their IP address. An empty value means that the key is
 	// ambiguous.
 	short, hosts map[string]string
@@ -133,7 +131,6 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 		}
 	}
 	dotted := map[string]string{}
-	r.withoutEnding = map[string]bool{}
 	for name, parent := range parents {
 		if parent != "" && name[len(parent)] == '.' {
 			noteUnique(dotted, parent, name)
@@ -143,7 +140,7 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 		_, named := parents[parent]
 		known := parent != "" && (named || hints[parent] || tellers[parent] != nil) // by a line, a file, or a start
 		if known && !strangers[parent] && (name[len(parent)] == '-' || dotted[parent] == name) {
-			r.aliases[name], r.withoutEnding[parent] = parent, named
+			r.aliases[name] = parent
 		}
 	}
 	for name := range parents {
