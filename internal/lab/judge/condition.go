@@ -105,10 +105,16 @@ func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statem
 	return best, nil
 }
 
-// chooseBest returns the first option with the best outcome, or the statements of all options if they all fail.
+// chooseBest returns the first option with the best outcome, or the statements of all options if they all fail. Among
+// inconclusive options, it prefers one that holds in these trials.
 func chooseBest(options [][]statement) []statement {
-	for _, verdict := range []Verdict{Reproduced, Undecided} {
-		if at := slices.IndexFunc(options, func(all []statement) bool { return weigh(all) == verdict }); at >= 0 {
+	isUnmet := func(s statement) bool { holds, _ := s.judge(); return !holds }
+	for _, isBest := range []func([]statement) bool{
+		func(all []statement) bool { return weigh(all) == Reproduced },
+		func(all []statement) bool { return weigh(all) == Undecided && !slices.ContainsFunc(all, isUnmet) },
+		func(all []statement) bool { return weigh(all) == Undecided },
+	} {
+		if at := slices.IndexFunc(options, isBest); at >= 0 {
 			return options[at]
 		}
 	}

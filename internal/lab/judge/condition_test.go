@@ -50,6 +50,14 @@ func TestConditionHasOneOutcomeHoweverItIsWritten(t *testing.T) {
 	}
 }
 
+func TestOpenConditionIsExplainedByTheBranchThatHolds(t *testing.T) {
+	for _, condition := range []string{"A < 1.95 or A > 1.95", "A > 1.95 or A < 1.95", "not (A >= 1.95 and A <= 1.95)"} {
+		got := judged(t, define.ClaimSpec{Kind: "order", Published: define.Published{Text: "so"}, Measured: spellOut(condition)})
+		assert.Equal(t, Undecided, got.Verdict)
+		assert.Contains(t, got.Reason, "the condition is met", condition)
+	}
+}
+
 func TestFailingBranchDoesNotVouchForAnother(t *testing.T) {
 	for _, condition := range []string{"median(v) < 9 or mean(v) < -9", "max(v) < 1 or median(v) < 9"} {
 		assert.Contains(t, judgeCondition(t, rising(3, 3), condition).Doubt(), "the range of 3 runs", condition)
