@@ -23,7 +23,7 @@
 //
 //   - That the list is up to date. It lags behind the leader's own by up to a protocol period, and that one may
 //     miss a new member until the next push/pull. It stands still while there is no leader, and so for as long as a
-//     majority of the servers is away.
+//     majority of the servers is away. In a leader's first minute, it can also miss removals and restarts.
 //   - That the list is right. It is what the leader believes. If a slow leader declares a healthy member
 //     failed, every reader sees that until the member has refuted it. Raft replaces a leader that stands still for
 //     a second or two.
