@@ -68,7 +68,7 @@ var liveLines = Section{"swim/live", []*Line{
 	{Forms: []string{"swim: refused reason=too_many"},
 		sign: &sign{fault: blame.Overloaded, of: writers, blames: true, says: "WRITERS reported TIMES that messages from SUBJECTS arrived faster than it accepts them. " +
 			"Send fewer, speed up Application.Receive, or raise the rates in Config.Limits."},
-		Means: "Messages or connections arrived faster than the application or `Config.Limits` allows, so some were dropped.",
+		Means: "Messages or connections arrived faster than the application or `Config.Limits` allows, so some were dropped, or their connections closed early.",
 		Do:    "Send fewer, speed up `Application.Receive`, or raise the rates in `Config.Limits`."},
 	{Forms: []string{"swim: refused reason=malformed", "swim: refused reason=truncated", "swim: refused reason=unsupported", "swim: refused reason=not_valid", "swim: refused reason=oversized", "swim: refused reason=other_versions"}, sign: undecodable,
 		Means: "A message was corrupt, or used a different protocol or version.",
