@@ -67,8 +67,7 @@ func inHistory(t *testing.T, servers int, test func(*history)) {
 func (h *history) takeStep(rng *rand.Rand) {
 	for _, i := range rng.Perm(len(h.servers))[:1+rng.IntN(2)] {
 		if s := h.servers[i]; s != nil && rng.IntN(4) == 0 {
-			h.Logf("%s leaves", s.Name())
-			require.NoError(h, s.Leave(h.Context()))
+			h.leave(s)
 		}
 		h.stop(i)
 	}
@@ -90,6 +89,17 @@ func (h *history) pickAddress(i int, rng *rand.Rand) netip.AddrPort {
 		return own
 	}
 	return h.free[rng.IntN(len(h.free))]
+}
+
+// leave keeps watching the servers meanwhile, because a leader may still append entries just after its majority has gone.
+func (h *history) leave(s *Server) {
+	h.Logf("%s leaves", s.Name())
+	done := make(chan error, 1)
+	go func() { done <- s.Leave(h.Context()) }()
+	for len(done) == 0 {
+		h.pass(100 * time.Millisecond)
+	}
+	require.NoError(h, <-done)
 }
 
 func (h *history) stop(i int) {
