@@ -62,6 +62,7 @@ var claimsOfADifference = []define.ClaimSpec{
 	{Kind: "order", Measured: "mean(a) / mean(b) > 2"},
 	{Kind: "order", Measured: "max(a) / max(b) < 0.5"},
 	{Kind: "order", Measured: "abs(max(a) - max(b)) > 0"},
+	{Kind: "order", Measured: "(max(a) - max(b))**2 > 0"},
 	{Kind: "at_least", Measured: "abs(max(a) - max(b))", Published: numbers(0.001)},
 	{Kind: "order", Order: "rising", Measured: "[sum(a) / sum(b), 0.9]"},
 	{Kind: "at_most", Measured: "mean(a) / mean(b)", Published: numbers(0.5)},

@@ -176,7 +176,7 @@ func (e *Evaluation) stateTruth(node ast.Node) ([]statement, error) {
 
 // findOpenSwitch returns a doubt if other seeds could change a condition that an expression turns into a number, as
 // `a < b ? 1 : 0` and within() do. The resamples of such a number can agree although the condition is open.
-// With hasAbs, abs() counts too, as a switch on its argument's sign.
+// With hasAbs, abs() and a power count too, as a switch on their argument's sign.
 func (e *Evaluation) findOpenSwitch(source string, hasAbs bool) (doubt string) {
 	tree, err := parser.ParseWithConfig(quoteLevels(source), grammar)
 	if err != nil {
@@ -187,6 +187,10 @@ func (e *Evaluation) findOpenSwitch(source string, hasAbs bool) (doubt string) {
 		switch n := node.(type) {
 		case *ast.ConditionalNode:
 			condition = n.Cond
+		case *ast.BinaryNode:
+			if hasAbs && (n.Operator == "**" || n.Operator == "^") {
+				condition = join(n.Left, "!=", &ast.IntegerNode{})
+			}
 		case *ast.CallNode:
 			if args := n.Arguments; n.Callee.String() == "within" && len(args) == 3 {
 				condition = join(join(args[1], "<=", args[0]), "and", join(args[0], "<=", args[2]))

@@ -142,6 +142,8 @@ func (s span) combined(operator string, t span) span {
 			return anyNumber
 		}
 		return span{value, value}
+	case (operator == "**" || operator == "^") && t.isConstant() && math.Mod(t.least, 2) == 0:
+		return notNegative
 	case operator == "-":
 		return s.combined("+", t.times(span{-1, -1}))
 	case operator == "+":
