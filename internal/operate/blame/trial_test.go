@@ -142,3 +142,34 @@ func TestEachSuspicionIsInOneRow(t *testing.T) {
 		}
 	}
 }
+
+// Without packet loss, only probes of the stopped process can fail, however close to the restart they end.
+func TestARestartIsDatedByItsFirstFailedProbeAndCausesNoFalseSuspicion(t *testing.T) {
+	type keys = map[string]any
+	for _, down := range []string{"2s", "15s"} {
+		for seed := range uint64(40) {
+			s, err := worlds.NewSimulation(nil).Session(trial.Spec{
+				World: "simulation", Seed: seed + 1, System: keys{"protocol": "swim", "preset": "lan", "members": 6}, Run: keys{"duration": "60s"},
+				Faults: []any{keys{"at": "10s", "restart": keys{"ids": []any{2}, "down": down, "same_name": true}}},
+			})
+			require.NoError(t, err)
+			var failed []float64
+			s.Log.Listen(func(e *scenario.Event) {
+				if e.Kind == scenario.ProbeFailed {
+					failed = append(failed, e.At.Seconds())
+				}
+			})
+			followed := blame.Watch(s.Log)
+			_, err = s.Run(t.Context())
+			require.NoError(t, err)
+			if len(failed) == 0 {
+				continue
+			}
+			r := followed.Report()
+			assert.Contains(t, r.Verdict, fmt.Sprintf("first missed at %.3f s", failed[0]), "down for %s, seed %d", down, seed+1)
+			for _, row := range r.Rows {
+				assert.Zero(t, row.Wrong, "down for %s, seed %d", down, seed+1)
+			}
+		}
+	}
+}
