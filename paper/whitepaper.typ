@@ -46,8 +46,8 @@ A failure detector trades traffic and speed against _false positives_, in which 
 
 - *SWIM with Lifeguard* suits most clusters. In SWIM @swim, each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
   This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe, so the first two rows differ by more than Lifeguard.
-- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. With short stalls, our model sometimes removed healthy members for good.
-- *Gossiped heartbeats* @vanrenesse are simple and accurate, if you can wait longer. Each message carries a counter for every member, so the messages grow with the cluster.
+- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. With short stalls, our model sometimes removed healthy members for good. With long ones, it removed the stalling members instead.
+- *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
 - *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and an overloaded member marks everyone else dead in its own list.
 - *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
 
