@@ -18,7 +18,7 @@ func summary(card scorecard.Card) string {
 	}
 	text += OverviewTable(main) + joinSentences(scorecard.MatchRule, table.EscapeMarkdown(main.FootnoteLegend()), rest)
 	for _, p := range main.Papers() {
-		if findings := p.BriefUncounted(); findings != "" {
+		if findings := p.UncountedWithoutTallies(); findings != "" {
 			text += "\n\n" + table.EscapeMarkdown(findings)
 		}
 	}

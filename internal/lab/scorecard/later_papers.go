@@ -8,7 +8,7 @@ import (
 )
 
 // laterPapers lists, for a main paper whose data we lack, the papers that ran its protocol on data that we have.
-// Their values count in no total, but every summary of the main paper mentions them.
+// Their values count in no total, but the scorecard mentions them with the main paper.
 var laterPapers = map[string][]string{"vivaldi2004": {"zhu2017", "fu2019"}}
 
 // describeLaterPapers says how closely we match the values of a paper's [laterPapers], or returns "" if none has run.

@@ -101,12 +101,39 @@ func (c Card) ExplainFootnotes() string {
 // BriefUncounted is the short form of [Paper.ListUncounted]. It counts the findings of a paper that has no row in the overview.
 // Of any other paper, it only lists the results whose trend is in doubt.
 func (p Paper) BriefUncounted() string {
-	checked := p.Scored().Where(func(l Line) bool { return l.Effect != NotChecked && l.Effect != NotRun })
-	if len(p.Lines.Counted()) > 0 || len(checked) == 0 {
+	checked := p.checkedFindings()
+	if !p.hasOnlyFindings() {
 		failures := p.Lines.DescribeFailuresElsewhere()
 		p.Lines = checked.Where(func(l Line) bool { return l.Effect != Holds })
 		return joined(p.listUncountedByOutcome(), failures)
 	}
+	return joined(p.countFindings()+".", checked.countFailuresElsewhere(), p.CompareLaterPapers())
+}
+
+// UncountedWithoutTallies is [Paper.BriefUncounted] for the README, which leaves the further tests and the later papers
+// to the full scorecard.
+func (p Paper) UncountedWithoutTallies() string {
+	switch {
+	case !p.hasOnlyFindings():
+		return p.BriefUncounted()
+	case p.checkedFindings().countFailuresElsewhere() != "":
+		return p.countFindings() + ", but not in every further test."
+	}
+	return p.countFindings() + "."
+}
+
+func (p Paper) checkedFindings() Card {
+	return p.Scored().Where(func(l Line) bool { return l.Effect != NotChecked && l.Effect != NotRun })
+}
+
+// hasOnlyFindings reports whether we checked some of the paper's findings, but compared none of its numbers.
+func (p Paper) hasOnlyFindings() bool {
+	return len(p.Lines.Counted()) == 0 && len(p.checkedFindings()) > 0
+}
+
+// countFindings says why no numbers were compared, and how many findings hold. The text has no final period.
+func (p Paper) countFindings() string {
+	checked := p.checkedFindings()
 	holding := len(checked.Where(func(l Line) bool { return l.Effect == Holds }))
 	findings := fmt.Sprintf("%d of the %d conclusions that we tested %s", holding, len(checked), chooseByCount(holding, "holds", "hold"))
 	if len(checked) == 1 {
@@ -114,9 +141,8 @@ func (p Paper) BriefUncounted() string {
 	} else if holding == len(checked) {
 		findings = fmt.Sprintf("all %d conclusions that we tested hold", holding)
 	}
-	text := "We compared none of " + p.Title + "'s numbers" + chooseConjunction(false, holding > 0) + findings + "."
 	if slices.ContainsFunc(checked, Line.UsesOtherData) {
-		text = "We lack the " + p.Title + " paper's dataset, so " + p.nameUntested() + ". On the data that we used instead, " + findings + "."
+		return "We lack the " + p.Title + " paper's dataset, so " + p.nameUntested() + ". On the data that we used instead, " + findings
 	}
-	return joined(text, checked.countFailuresElsewhere(), p.CompareLaterPapers())
+	return "We compared none of " + p.Title + "'s numbers" + chooseConjunction(false, holding > 0) + findings
 }

@@ -65,6 +65,7 @@ func TestFailuresOnOtherDataAreNamedAndChangeNoOutcome(t *testing.T) {
 			assert.Contains(t, text, want)
 			assert.Equal(t, want != "", strings.Contains(text, "loaded dice"), text)
 		}
+		assert.Equal(t, want != "", strings.HasSuffix(paper.UncountedWithoutTallies(), ", but not in every further test."))
 		if paper.Lines = (Card{card[0], card[0]}); verdict == no {
 			assert.Contains(t, paper.BriefUncounted(), "all 2 conclusions that we tested hold. In further tests, 2 of them fail on loaded dice.")
 		}
