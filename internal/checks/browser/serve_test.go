@@ -55,7 +55,10 @@ var (
 	endChromium = func() {}
 )
 
-func newBrowser(t testing.TB) *browser {
+func newBrowser(t testing.TB) *browser { return newBrowserFor(t, livePages) }
+
+// newBrowserFor opens a tab on the pages that makePages returns.
+func newBrowserFor(t testing.TB, makePages func() (serve.Config, error)) *browser {
 	if testing.Short() {
 		t.Skip("opens pages in a browser; run without -short")
 	}
@@ -63,7 +66,7 @@ func newBrowser(t testing.TB) *browser {
 	if err != nil {
 		t.Skip("chromium is not installed or does not start here; the live pages stay unopened: ", err)
 	}
-	pages, err := livePages()
+	pages, err := makePages()
 	require.NoError(t, err)
 	pages.Report = t.TempDir()
 	server := httptest.NewServer(serve.Handler(pages))

@@ -148,6 +148,7 @@ type groupHead struct {
 	Lifeguard   bool              `json:"lifeguard"`
 	Suspicion   bool              `json:"suspicion"`
 	Sites       []site            `json:"sites,omitempty"`
+	Replaces    map[uint32]uint32 `json:"replaces,omitempty"` // see [recorder]
 	Places      []Place           `json:"places,omitempty"`
 	X           []float64         `json:"x,omitempty"`
 	Y           []float64         `json:"y,omitempty"`
@@ -203,7 +204,7 @@ func (e Environment) Group(ctx context.Context, o GroupOptions) ([]byte, error) 
 	h := groupHead{
 		Kind: "cluster", Options: o, Title: titleOf(o.Experiment, o.Cell), Founders: r.founders, Members: len(s.Log.Histories),
 		Period: s.Log.Period.Seconds(), End: s.Log.End.Seconds(), OneIn: r.oneIn,
-		Suspicion: given.System.Suspicion, Lifeguard: given.System.Lifeguard.On(),
+		Suspicion: given.System.Suspicion, Lifeguard: given.System.Lifeguard.On(), Replaces: r.replaces,
 		FaultEvents: append([]faultEvent{}, r.faultEvents...), Cases: incidents.List(), Blame: accusations.Report(),
 	}
 	for _, at := range given.Network.Sites {

@@ -17,6 +17,7 @@ type recorder struct {
 	log         *scenario.Log
 	founders    int
 	faultEvents []faultEvent
+	replaces    map[uint32]uint32 // the member whose host each one took over, under a new name
 	// conclusions are the members': what, who, about whom, who said so first, and
 	// whether the one that it is about was healthy.
 	conclusions struct {
@@ -53,7 +54,7 @@ const (
 // record joins the log of a trial that is yet to run, and stops it when there is more
 // than a page can be sent. Of the messages it keeps at most so many.
 func record(s *scenario.Session, messages int, stop func(why error)) *recorder {
-	r := &recorder{log: s.Log, limit: messages, oneIn: 1, stalled: map[uint32]bool{}}
+	r := &recorder{log: s.Log, limit: messages, oneIn: 1, stalled: map[uint32]bool{}, replaces: map[uint32]uint32{}}
 	for id, h := range s.Log.Histories {
 		if h.Running() {
 			r.founders++
@@ -89,15 +90,16 @@ func (r *recorder) event(e *scenario.Event) {
 	switch e.Kind {
 	case scenario.Started:
 		r.lives.add(e.At, e.Subject, running)
+		r.setStalled(e, false) // A stall ends with its process.
+		if e.Cause != nil && e.Cause.Replaces != scenario.Nobody && e.Cause.Replaces != e.Subject {
+			r.replaces[e.Subject] = e.Cause.Replaces
+		}
 	case scenario.Crashed:
 		r.lives.add(e.At, e.Subject, crashed)
 	case scenario.Stopped:
 		r.lives.add(e.At, e.Subject, stopped)
 	case scenario.Paused, scenario.Blocked, scenario.Resumed:
-		if now := e.Kind != scenario.Resumed; now != r.stalled[e.Subject] {
-			r.stalled[e.Subject] = now
-			r.stalls.add(e.At, e.Subject, flag(now))
-		}
+		r.setStalled(e, e.Kind != scenario.Resumed)
 	}
 	if e.Observer == scenario.Nobody {
 		return
@@ -105,6 +107,14 @@ func (r *recorder) event(e *scenario.Event) {
 	c := &r.conclusions
 	c.at, c.kind, c.healthy = append(c.at, float32(e.At.Seconds())), append(c.kind, uint8(e.Kind)), append(c.healthy, flag(e.SubjectHealthy))
 	c.by, c.about, c.source = append(c.by, handle(e.Observer)), append(c.about, handle(e.Subject)), append(c.source, handle(e.Source))
+}
+
+// setStalled records whether an event's subject is stalled from then on, unless that is no change.
+func (r *recorder) setStalled(e *scenario.Event, is bool) {
+	if is != r.stalled[e.Subject] {
+		r.stalled[e.Subject] = is
+		r.stalls.add(e.At, e.Subject, flag(is))
+	}
 }
 
 // keep records a message, unless too many are recorded already: then every second one

@@ -8,6 +8,19 @@ export const life = { absent: 0, running: 1, crashed: 2, stopped: 3 };
 
 const becomes = { [kind.suspected]: state.suspect, [kind.cleared]: state.alive, [kind.faulty]: state.faulty, [kind.joined]: state.alive, [kind.left]: state.left };
 
+/**
+ * Returns the site of a member, if the replay has sites. A member that replaces another runs on its host, and one that joins
+ * does so at the first site.
+ * @template {{members: number}} Site
+ * @param {{sites?: Site[], replaces?: Record<number, number>}} replay
+ * @param {number} member
+ */
+export function siteOf({ sites, replaces = {} }, member) {
+  while (member in replaces) member = replaces[member];
+  let last = 0;
+  return sites?.find((s) => member < (last += s.members)) ?? sites?.[0];
+}
+
 export class Group {
   constructor(replay) {
     this.replay = replay;
@@ -73,6 +86,8 @@ export class Group {
     const before = this.life[i];
     if (before === now) return;
     this.each(i, -1);
+    // A process that starts again knows nothing of what the one before it believed.
+    if (now === life.running && before !== life.absent) for (const a of [this.views, this.marks]) a.fill(0, i * this.n, (i + 1) * this.n);
     this.life[i] = now;
     this.each(i, 1);
     this.running += (now === life.running) - (before === life.running);

@@ -2,15 +2,14 @@
 // a narrow screen, one below the other, with what has become of its members in words.
 import { font } from "./paper.js";
 import { ink } from "./theme.js";
-import { life } from "./group.js";
+import { life, siteOf } from "./group.js";
 
 const narrow = 640, air = 14;
 
 export class Tiers {
-  constructor({ sites, members }) {
-    let next = 0;
-    this.list = sites.map((s) => ({ name: s.name, ids: Array.from({ length: s.members }, () => next++) }));
-    while (next < members) this.list[0].ids.push(next++); // those that join do so at the first site
+  constructor(replay) {
+    const ids = [...Array(replay.members).keys()];
+    this.list = replay.sites.map((s) => ({ name: s.name, ids: ids.filter((i) => siteOf(replay, i) === s) }));
     this.at = this.list.flatMap((s) => s.ids.map((i) => [i, s.name])).sort((a, b) => a[0] - b[0]).map(([, name]) => name);
   }
 

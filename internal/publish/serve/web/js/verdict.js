@@ -1,39 +1,61 @@
 // What happened, in sentences for somebody who knows nothing of gossip: who declared
 // whom failed, and why.
-import { kind, life } from "./group.js";
+import { kind, life, siteOf } from "./group.js";
 import { lowerBound } from "./ring.js";
 
 // What a fault of the schedule makes of a member, by the words that begin it: a label,
-// and what is said of the member. Those that end one are null.
+// what is said of the member, and the words that end it.
 const troubles = {
-  "becomes slow": ["overloaded", "overloaded"],
-  "is short of CPU time": ["overloaded", "short of CPU time"],
-  "is paused": ["paused", "paused"],
-  "is cut off by a partition": ["cut off", "cut off from the others by a partition"],
-  "is no longer heard by some": ["not heard by all", "no longer heard by some"],
-  "begins to lose messages it sends": ["loses messages", "losing messages that it sends"],
-  "begins to lose messages it is sent": ["loses messages", "losing messages sent to it"],
-  "begins to lose messages both ways": ["loses messages", "losing messages both ways"],
-  "is no longer slow": null, "has enough CPU time again": null, "goes on": null, "is no longer cut off": null, "is heard by all again": null, "loses none any more": null,
+  "becomes slow": ["overloaded", "overloaded", "is no longer slow"],
+  "is short of CPU time": ["overloaded", "short of CPU time", "has enough CPU time again"],
+  "is paused": ["paused", "paused", "goes on"],
+  "is cut off by a partition": ["cut off", "cut off from the others by a partition", "is no longer cut off"],
+  "is no longer heard by some": ["not heard by all", "no longer heard by some", "is heard by all again"],
+  "begins to lose messages it sends": ["loses messages", "losing messages that it sends", "loses none any more"],
+  "begins to lose messages it is sent": ["loses messages", "losing messages sent to it", "loses none any more"],
+  "begins to lose messages both ways": ["loses messages", "losing messages both ways", "loses none any more"],
 };
+const endings = new Set(Object.values(troubles).map((trouble) => trouble[2]));
 const late = ["overloaded", "paused"]; // such a member is itself the reason why probes fail
 
-// troublesAt is what is wrong with each member at an instant, by its number.
+/**
+ * Returns, for each member whose process has ended by an instant, when and how it last did, and whether it has started again.
+ * @type {(replay: any, t: number) => Map<number, {at: number, crashed: boolean, restarted: boolean}>}
+ */
+function findExits(replay, t) {
+  const exits = new Map();
+  for (let k = 0; k < replay.life_at.length && replay.life_at[k] <= Math.fround(t); k++) {
+    const id = replay.life_id[k], value = replay.life_value[k];
+    if (value !== life.running) exits.set(id, { at: replay.life_at[k], crashed: value === life.crashed, restarted: false });
+    else if (exits.has(id)) exits.get(id).restarted = true;
+  }
+  return exits;
+}
+
+// troublesAt is what is wrong with each running member at an instant, by its number. Of
+// faults that overlap, it is the latest.
 export function troublesAt(replay, t) {
-  const now = new Map();
+  const begun = new Map(), exits = findExits(replay, t), now = new Map();
   for (const d of replay.faultEvents) {
     if (d.at > t) break;
-    if (troubles[d.what]) now.set(d.id, troubles[d.what]); else if (troubles[d.what] === null) now.delete(d.id);
+    const own = begun.get(d.id) ?? [], ended = own.findLastIndex((b) => troubles[b.what][2] === d.what);
+    if (ended >= 0) own.splice(ended, 1); else if (troubles[d.what]) begun.set(d.id, [...own, d]);
+  }
+  for (const [id, own] of begun) {
+    // A fault in a process ends with it. One in the network applies to the next process too.
+    const exit = exits.get(id), outlives = (d) => !late.includes(troubles[d.what][0]) || Math.fround(d.at) > exit.at;
+    const d = own.findLast((d) => !exit || exit.restarted && outlives(d));
+    if (d) now.set(id, troubles[d.what]);
   }
   return now;
 }
 
 // lasting are the events of a schedule without those that end a fault as the trial ends:
 // such a fault lasts to the end.
-export const lasting = (replay) => replay.faultEvents.filter((d) => troubles[d.what] !== null || d.at < replay.end - 1e-3);
+export const lasting = (replay) => replay.faultEvents.filter((d) => !endings.has(d.what) || d.at < replay.end - 1e-3);
 
 // recover says whether members of a replay ever get over a fault.
-export const recover = (replay) => replay.faultEvents.some((d) => troubles[d.what] === null);
+export const recover = (replay) => replay.faultEvents.some((d) => endings.has(d.what));
 
 // labels are the troubles that members of a replay ever have.
 export const labels = (replay) => [...new Set(replay.faultEvents.map((d) => troubles[d.what]?.[0]).filter(Boolean))];
@@ -46,8 +68,7 @@ export function brief(c) {
 
 // who names a member, with its site if it has one.
 export function who(replay, i) {
-  let last = 0;
-  const site = replay.sites?.find((s) => i < (last += s.members)) ?? replay.sites?.[0];
+  const site = siteOf(replay, i);
   return `member ${i}${site ? ` (${site.name})` : ""}`;
 }
 
@@ -57,17 +78,18 @@ const begin = (text) => text[0].toUpperCase() + text.slice(1);
 export function sentence(replay, c) {
   const by = who(replay, c.accuser), of = who(replay, c.member);
   const at = c.declared ?? c.began, now = troublesAt(replay, at), cause = now.get(c.accuser), own = now.get(c.member);
-  const crashed = replay.faultEvents.some((d) => d.id === c.member && d.at <= at && d.what === "crashes");
+  const exit = findExits(replay, at).get(c.member);
   const accuser = cause ? `${begin(by)} is ${cause[1]}. It` : begin(by);
   // A slow member's probe can fail before its ping has even left, so there may have been no ack to miss.
   const missed = cause && late.includes(cause[0]) ? `could not finish its probe of ${of} in time` : `got no ack from ${of} in time`;
-  if (c.declared === undefined) return `${accuser} ${missed}. Nobody declared ${of} dead.`;
+  if (c.declared === undefined) return `${accuser} ${missed}. Nobody declared ${of} dead as a result.`;
   if (c.false_positive) {
     if (probed(replay, c)) return `${accuser} ${missed} and declares it dead, although it is healthy.`;
     return `${accuser} heard that ${of} is suspected, but read no refutation in time. It declares ${of} dead, although it is healthy.`;
   }
-  if (crashed) return `${begin(of)} has crashed. ${begin(by)} declares it dead, which is correct.`;
+  if (exit?.crashed && !exit.restarted) return `${begin(of)} has crashed. ${begin(by)} declares it dead, which is correct.`;
   if (own) return `${begin(of)} is ${own[1]}${late.includes(own[0]) ? " and answers too late" : ""}. ${begin(by)} declares it dead.`;
+  if (exit?.crashed) return `${begin(of)} crashed, but is running again. ${begin(by)} declares it dead.`;
   return `${begin(by)} declares ${of} dead.`;
 }
 
