@@ -113,6 +113,7 @@ function run(first) {
   ask("embedding", address.query(), (got) => {
     show(got, first);
     mark("ready");
+    if (!first) keep();
   }, () => {
     replay = null;
     scene.clear();

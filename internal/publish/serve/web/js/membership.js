@@ -179,15 +179,22 @@ function tell(k, jump) {
   cases();
   const pressed = $("cases").querySelector("[aria-pressed=true]"); // scrolled in its list alone: the page stays
   if (pressed) $("cases").scrollTop = pressed.offsetTop - $("cases").offsetTop - 40;
-  if (jump) { player.pause(); player.seek((c.declared ?? c.began) + 1e-4); } // times of changes are rounded to float32
-  toldAt = player.at;
+  if (jump) { player.pause(); player.seek(momentOf(c)); }
+  toldAt = jump ? player.at : -1;
   player.redraw();
   keep();
 }
 
+/**
+ * Returns the instant at which to show an accusation. It is slightly late, because the times of changes are rounded to float32.
+ * @type {(c: {began: number, declared?: number}) => number}
+ */
+const momentOf = (c) => (c.declared ?? c.began) + 1e-4;
+
 function keep() {
   if (!replay || document.documentElement.dataset.state !== "ready") return;
   address.set("t", player.playing ? null : String(Math.round(player.at * 1000) / 1000));
+  address.set("speed", $("speed").value === "2" ? null : $("speed").value);
   address.set("case", told < 0 ? null : String(told));
   address.set("observer", ring.observer < 0 ? null : String(ring.observer));
   address.set("messages", ring.messages === "all" ? null : ring.messages);
@@ -200,7 +207,18 @@ function run(first) {
   ask("cluster", address.query(), (got) => {
     mark("ready");
     show(got, first);
-  }, () => { replay = null; });
+    if (!first) keep();
+  }, clearTrial);
+}
+
+/**
+ * Removes what the page says about a trial, so that it isn't taken for the result of settings that were rejected.
+ * @type {() => void}
+ */
+function clearTrial() {
+  replay = timeline.replay = null;
+  for (const id of ["headline", "subline", "blame", "accusers", "cases", "member", "counts", "clock"]) $(id).replaceChildren();
+  timeline.clear();
 }
 
 function show(got, first) {
@@ -226,7 +244,8 @@ function show(got, first) {
   player.load(replay.end, wanted === "end" ? replay.end : Number(wanted) || 0);
   // Without a time in the address the page opens where something goes wrong.
   const k = replay.cases[asked] ? asked : wanted === null ? opening(replay) : -1;
-  if (k >= 0) tell(k, wanted === null);
+  // The address rounds the time to a millisecond, which can put it just before the accusation that it is meant to show.
+  if (k >= 0) tell(k, wanted === null || Math.abs(player.at - momentOf(replay.cases[k])) < 1e-3);
 }
 
 function observe(i) {
@@ -284,7 +303,8 @@ form.addEventListener("change", (e) => {
   }
   form.requestSubmit();
 });
-$("observer").addEventListener("change", () => { observe($("observer").value === "" ? -1 : +$("observer").value); keep(); });
+$("speed").addEventListener("change", keep);
+$("observer").addEventListener("change", () => { if (replay) observe($("observer").value === "" ? -1 : +$("observer").value); keep(); });
 $("messages").addEventListener("change", () => { ring.messages = $("messages").value; player.redraw(); keep(); });
 $("show-steps").addEventListener("click", () => showAccusation($("steps"), new URLSearchParams([...address.query(), ["case", told]])));
 $("which").addEventListener("change", () => replay && cases());

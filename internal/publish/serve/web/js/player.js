@@ -3,8 +3,8 @@
 const $ = (id) => document.getElementById(id);
 const steps = ["ArrowLeft", "ArrowRight", "Home", "End"];
 
-// elsewhere says that a key is for a control that it is typed into.
-export const elsewhere = (e) => Boolean(e.target.closest?.("input:not([type=range], [type=checkbox]), select, textarea"));
+// elsewhere says that a key is for a control that it is typed into, or for an open dialog.
+export const elsewhere = (e) => Boolean(e.target.closest?.("input:not([type=range], [type=checkbox]), select, textarea, dialog"));
 
 export class Player {
   // rate is how much of the replay passes in a second at speed 1; step is an
@@ -105,7 +105,7 @@ export class Player {
     const to = (at) => { if (e.repeat) this.seek(at); else this.jump(at); };
     switch (e.key) {
       case " ":
-        if (e.target.closest("button, summary, a")) return;
+        if (e.target.closest("button, summary, a, [type=checkbox]")) return;
         this.toggle();
         break;
       case "ArrowLeft": to(this.at - this.step * big); break;

@@ -28,10 +28,16 @@ export class Timeline {
 
   X(t) { return this.left + t / this.replay.end * this.width; }
 
+  /** @returns {ReturnType<typeof paper>} the blank sheet */
+  clear() {
+    const sheet = paper(this.canvas);
+    sheet.g.fillStyle = ink("panel");
+    sheet.g.fillRect(0, 0, sheet.w, sheet.h);
+    return sheet;
+  }
+
   draw(t) {
-    const { g, w, h } = paper(this.canvas), G = this.group;
-    g.fillStyle = ink("panel");
-    g.fillRect(0, 0, w, h);
+    const { g, w, h } = this.clear(), G = this.group;
     this.left = 46; this.width = w - 46 - 14;
     const upper = 26, lower = h - 34;
     this.markY = h - 26;

@@ -37,6 +37,7 @@ export class WorldMap {
     find(element, ".play").onclick = () => {
       this.isPlaying = !this.isPlaying;
       this.seek(this.frame < Number(this.scrub.max) ? this.frame : 0);
+      if (!this.isPlaying) this.keepChoice();
     };
     element.onchange = () => this.keepChoice();
     this.canvas.onclick = (event) => this.chooseNearest(event.offsetX, event.offsetY);
