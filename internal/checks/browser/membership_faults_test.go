@@ -40,7 +40,7 @@ faults: `+faults), 0o644))
 func TestRestartedMemberDoesNotInheritSuspicions(t *testing.T) {
 	b := newBrowser(t)
 	b.open("/membership?experiment=incidents/fast-restart&t=end")
-	assert.Contains(t, b.text("#counts"), "0 (one for each member that suspects another)")
+	assert.Regexp(t, `\D0 \(one for each member that suspects another\)`, b.text("#counts"))
 }
 
 func TestRestartedMemberIsNotCalledCrashed(t *testing.T) {
@@ -72,6 +72,26 @@ func TestFaultOutlastsAnotherThatOverlapsIt(t *testing.T) {
 	assert.Contains(t, b.text("#subline"), "1 cut off")
 	b.scrub("51")
 	assert.NotContains(t, b.text("#subline"), "cut off")
+}
+
+func TestNetworkFaultFollowsTheHostUntilItEnds(t *testing.T) {
+	for name, faults := range map[string]string{
+		"ends while the member is down": `[{at: 10s, partition: {ids: [3], for: 20s}}, {at: 25s, restart: {ids: [3], down: 10s, same_name: true}}]`,
+		"passes to a replacement":       `[{at: 10s, partition: {ids: [3], for: 20s}}, {at: 11s, restart: {ids: [3], down: 2s}}]`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := openFaults(t, faults, "20")
+			assert.Contains(t, b.text("#subline"), "1 cut off")
+			b.scrub("40")
+			assert.NotContains(t, b.text("#subline"), "cut off")
+		})
+	}
+}
+
+func TestEndOfAnEarlierPauseDoesNotEndALaterOne(t *testing.T) {
+	b := openFaults(t, `[{at: 10s, pause: {ids: [3], for: 20s}}, {at: 11s, restart: {ids: [3], down: 2s, same_name: true}},
+  {at: 20s, pause: {ids: [3], for: 30s}}]`, "35")
+	assert.Contains(t, b.text("#subline"), "1 paused")
 }
 
 func TestReplacementIsShownAtItsPredecessorsSite(t *testing.T) {

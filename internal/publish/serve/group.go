@@ -169,6 +169,8 @@ type faultEvent struct {
 	ID      uint32  `json:"id"`
 	What    string  `json:"what"`
 	Touched bool    `json:"touched,omitempty"` // from now on the member does not count as healthy
+	// Until is when the fault that begins here ends, if it does. The log has no end for a member that is down at that time.
+	Until float64 `json:"until,omitempty"`
 }
 
 // resolveGroup finds the trial that the options choose, and checks it.

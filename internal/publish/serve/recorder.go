@@ -85,7 +85,11 @@ func (r *recorder) event(e *scenario.Event) {
 		return // about the network as a whole
 	}
 	if e.Words != "" {
-		r.faultEvents = append(r.faultEvents, faultEvent{e.At.Seconds(), e.Subject, e.Words, r.log.Histories[e.Subject].Touched <= e.At})
+		event := faultEvent{At: e.At.Seconds(), ID: e.Subject, What: e.Words, Touched: r.log.Histories[e.Subject].Touched <= e.At}
+		if e.Kind == scenario.FaultBegan && e.Cause != nil && e.Cause.Fault.Lasts() > 0 {
+			event.Until = (e.At + e.Cause.Fault.Lasts()).Seconds()
+		}
+		r.faultEvents = append(r.faultEvents, event)
 	}
 	switch e.Kind {
 	case scenario.Started:

@@ -32,20 +32,27 @@ function findExits(replay, t) {
   return exits;
 }
 
+/**
+ * Returns a member and those that ever take over its host under new names.
+ * @type {(replay: {replaces?: Record<number, number>}, id: number) => number[]}
+ */
+function withSuccessors(replay, id) {
+  const next = Object.keys(replay.replaces ?? {}).map(Number).filter((other) => replay.replaces[other] === id);
+  return [id, ...next.flatMap((other) => withSuccessors(replay, other))];
+}
+
 // troublesAt is what is wrong with each running member at an instant, by its number. Of
 // faults that overlap, it is the latest.
 export function troublesAt(replay, t) {
-  const begun = new Map(), exits = findExits(replay, t), now = new Map();
-  for (const d of replay.faultEvents) {
-    if (d.at > t) break;
-    const own = begun.get(d.id) ?? [], ended = own.findLastIndex((b) => troubles[b.what][2] === d.what);
-    if (ended >= 0) own.splice(ended, 1); else if (troubles[d.what]) begun.set(d.id, [...own, d]);
-  }
-  for (const [id, own] of begun) {
-    // A fault in a process ends with it. One in the network applies to the next process too.
-    const exit = exits.get(id), outlives = (d) => !late.includes(troubles[d.what][0]) || Math.fround(d.at) > exit.at;
-    const d = own.findLast((d) => !exit || exit.restarted && outlives(d));
-    if (d) now.set(id, troubles[d.what]);
+  const exits = findExits(replay, t), now = new Map(), past = replay.faultEvents.filter((d) => d.at <= t);
+  const isRunning = (id) => exits.get(id)?.restarted ?? past.some((d) => d.id === id);
+  for (const d of past) {
+    const trouble = troubles[d.what], isOver = d.until <= t && d.until < replay.end - 1e-3; // see lasting
+    if (!trouble || isOver) continue;
+    // A fault in a process ends with it. One in the network applies to the next process on the host too.
+    const endedWithProcess = exits.get(d.id)?.at >= Math.fround(d.at);
+    const affected = !late.includes(trouble[0]) ? withSuccessors(replay, d.id) : endedWithProcess ? [] : [d.id];
+    for (const id of affected.filter(isRunning)) now.set(id, trouble);
   }
   return now;
 }
