@@ -78,7 +78,7 @@ func (n *Node) answered(member ID, now time.Duration, out *Output) {
 }
 
 func (n *Node) takeBack(alive Update, now time.Duration, out *Output) {
-	n.erase(alive.Member)
+	n.deleteTombstone(alive.Member)
 	n.learn(alive, now, Ack, out)
 }
 

@@ -13,6 +13,7 @@ import (
 )
 
 func TestFaultCorrectionsAreNamedOnlyWhereTheyApply(t *testing.T) {
+	withoutCorrectionsOfSWIMsRules(t)
 	explain := func(faults string) []string {
 		spec := trial.Spec{World: "simulation", System: map[string]any{"protocol": "swim", "preset": "lan"}, Run: map[string]any{"duration": "99s"}}
 		require.NoError(t, yaml.Unmarshal([]byte(`{sites: [{name: a, members: 8}, {name: b, members: 8}], duplicate: 1%}`), &spec.Network))
@@ -44,6 +45,7 @@ func TestFaultCorrectionsAreNamedOnlyWhereTheyApply(t *testing.T) {
 }
 
 func TestNewAddressCorrectionIsNamedOnlyForNewAddresses(t *testing.T) {
+	withoutCorrectionsOfSWIMsRules(t)
 	explain := func(version string, moves bool) string {
 		restart := map[string]any{"at": "9s", "restart": map[string]any{"members": 1, "down": "5s", "same_name": true, "new_address": moves}}
 		cell := Cell{Configuration: sweep.Configuration{Spec: swimSpec(map[string]any{"preset": "lan"}, restart)}}

@@ -39,6 +39,13 @@ func keepsPaceWithLayers(s *scenario.Scenario) bool {
 	return s.HasLayers() && anyMember(s, func(system *scenario.System) bool { return system.KeepPace })
 }
 
+// ofSWIM limits a test to the trials of the SWIM protocol.
+func ofSWIM(test func(*scenario.Scenario) bool) func(trial.Spec) bool {
+	return func(spec trial.Spec) bool {
+		return spec.System["protocol"] == "swim" && correction{affects: test}.affectsTrial(spec)
+	}
+}
+
 // setsForHeartbeats returns a test of whether a trial of the heartbeat protocol sets a key.
 func setsForHeartbeats(key string) func(trial.Spec) bool {
 	return func(spec trial.Spec) bool { return spec.System["protocol"] == "heartbeat" && spec.System[key] != nil }

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -46,4 +48,25 @@ func TestCorrectionsOfPlansAreNamedOnlyWithTheirShorthands(t *testing.T) {
 		assert.Contains(t, name(text), mistake)
 	}
 	assert.Empty(t, name(`sweep: {system.members: [4, 8]}`))
+}
+
+// withoutCorrectionsOfSWIMsRules hides two corrections that apply to nearly every trial with a fault, so that a test can
+// check that no other one does.
+func withoutCorrectionsOfSWIMsRules(t *testing.T) {
+	all := corrections
+	t.Cleanup(func() { corrections = all })
+	corrections = slices.DeleteFunc(slices.Clone(all), func(c correction) bool {
+		return strings.Contains(c.mistake, "let a welcome") || strings.Contains(c.mistake, "dropped queued updates")
+	})
+}
+
+func TestCorrectionsOfSWIMsRulesAreNamedForJoinsAndReconnects(t *testing.T) {
+	name := func(preset, fault string) string {
+		spec := swimSpec(map[string]any{"preset": preset}, map[string]any{"at": "9s", fault: map[string]any{"members": 1}})
+		p := &Plan{Grid: sweep.Grid{Definition: &define.Definition{}}, Cells: []Cell{{Configuration: sweep.Configuration{Spec: spec}}}}
+		return JoinCorrections(p.NameCorrections(release11e964b9.time))
+	}
+	assert.Contains(t, name("paper", "join"), "let a welcome")
+	assert.Contains(t, name("lan", "crash"), "long-dead")
+	assert.Empty(t, name("paper", "crash"))
 }

@@ -210,7 +210,7 @@ func (c *Cluster) takeAddress(reader uint32, claim nameClaim) {
 	held := c.moved[uint32(claim.update.Member)].held
 	held[reader] = max(held[reader], claim.address) // A reader that has forgotten the member never goes back to an older address.
 	if c.isOutranked(reader, claim.update) {
-		c.node(swim.ID(reader)).Reap(claim.update.Member)
+		shell.DeleteTombstone(c.node(swim.ID(reader)), claim.update.Member)
 	}
 }
 

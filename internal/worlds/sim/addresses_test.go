@@ -55,6 +55,15 @@ func TestFreeNameTakesANewAddressWhateverItsIncarnation(t *testing.T) {
 	assert.Positive(t, k.node(0).Queued(), "the news spreads")
 }
 
+func TestTakingANewAddressKeepsTheMembersNewsQueued(t *testing.T) {
+	k := newAddressStage(t, "leave")
+	k.moveToNewAddress(3)
+	news := swim.Update{Member: 2, Incarnation: 9, From: 3, State: swim.Alive}
+	k.handle(0, k.hold(1, &swim.Message{Kind: swim.Gossip, Updates: []swim.Update{news}}, noProbe))
+	require.True(t, k.isListedAfter(k.writeAlive(3, 0)))
+	assert.Equal(t, 2, k.node(0).Queued(), "that 2 and 3 are alive")
+}
+
 func TestNewsOfTheOldProcessDoesNotReviveAMember(t *testing.T) {
 	k := newAddressStage(t, "leave")
 	beforeTheMove := k.writeAlive(3, 0)
