@@ -3,7 +3,7 @@
 // version: 2
 // profile: standard
 // seeds: 1-6
-// key: 51139d15a05e6c21
+// key: b4e3bff3a26f967f
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto,),
   align: (left, left, right, right, right, right, right,),
@@ -15,8 +15,8 @@
   "Uplinks of 64 kbit/s", "Combined", "0", "4.5", "14.7", "0.3", "32",
   "Uplinks of 24 kbit/s", "Lifeguard", "0", "21.7", "14068.7", "319.2", "28",
   "Uplinks of 24 kbit/s", "Combined", "0", "118.2", "0.8", "0.0", "30",
-  "128 kbit/s between sites", "Lifeguard", "0", "13.7", "6814.5", "153.9", "29",
-  "128 kbit/s between sites", "Combined", "0", "34.2", "1411.5", "32.1", "27",
+  "128 kbit/s between sites", "Lifeguard", "0", "13.7", "6826.3", "154.2", "31",
+  "128 kbit/s between sites", "Combined", "0", "34.2", "1412.0", "32.1", "27",
   "1 of 48 congested", "Lifeguard", "0", "8.6", "0.0", "0.3", "24",
   "1 of 48 congested", "Combined", "0", "2.0", "0.0", "1.0", "24",
   "3 of 48 congested", "Lifeguard", "0", "8.8", "0.0", "0.0", "24",
