@@ -46,7 +46,7 @@ func TestMoreTrafficOrALargerKDoesNotWin(t *testing.T) {
 	outcomes, o := runStandardTrial(t, "extends: ideas/settings@1")
 	assert.Zero(t, o.Plan.Origins().Computed, "all scenarios and seeds are stored")
 	for _, name := range []string{"spend", "k3", "k5"} {
-		assert.Contains(t, []string{"unclear", "loses"}, outcomes[name], name)
+		assert.Contains(t, []string{"unclear", "loses", "vetoed"}, outcomes[name], name)
 	}
 }
 
