@@ -45,8 +45,9 @@ func registerForTest(t *testing.T, additions ...added.Addition) {
 func TestMoreTrafficOrALargerKDoesNotWin(t *testing.T) {
 	outcomes, o := runStandardTrial(t, "extends: ideas/settings@1")
 	assert.Zero(t, o.Plan.Origins().Computed, "all scenarios and seeds are stored")
-	for _, name := range []string{"spend", "k3", "k5"} {
-		assert.Contains(t, []string{"unclear", "loses", "vetoed"}, outcomes[name], name)
+	assert.Equal(t, "vetoed", outcomes["spend"], "it leaves too many crashes unremoved in scale_out")
+	for _, name := range []string{"k3", "k5"} {
+		assert.Contains(t, []string{"unclear", "loses"}, outcomes[name], name)
 	}
 }
 
