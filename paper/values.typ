@@ -664,6 +664,8 @@
   "lifeguard2018/processes.removed-4": (measured: "95.4", low: "86.1", high: "100.0", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "lifeguard2018/processes.removed-16": (measured: "96.6", low: "94.5", high: "98.0", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "lifeguard2018/processes.removed-at-slow": (measured: "94, 93", low: "85, 86", high: "103, 98", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
+  "lifeguard2018/processes.removed-at-long-gaps": (measured: "98.5, 96.8", low: "-307.0, 94.5", high: "100.0, 98.4", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
+  "lifeguard2018/processes.removed-at-short-gaps": (measured: "89.7, 96.2", low: "53.2, 81.0", high: "100.0, 100.0", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "lifeguard2018/processes.at-healthy-4": (measured: "2.50, 0.00", low: "0.00, 0.00", high: "26.88, 24.53", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "lifeguard2018/processes.at-healthy-16": (measured: "48.81, 0.00", low: "17.04, 0.00", high: "86.16, 24.53", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),
   "lifeguard2018/processes.bursts-4": (measured: "1, 0", low: "0, 0", high: "4, 3", bounds: "95 % interval", published: "", unit: "", known: "", verdict: "", statement: "", location: "", reason: ""),

@@ -5,9 +5,14 @@ source: {paper: lifeguard2018, figure: "2"}
 question: Does Lifeguard prevent as many false positives when the members are real processes, on a real clock?
 method: |
   Each of 128 members is a process of unmodified memberlist v0.1.0, with the library's own UDP and TCP sockets on one machine. The
-  settings are those of lifeguard2018/authors, including Serf's reconnects and no compression, but the latency and the socket
-  buffers are the machine's. With 4 and with 16 slow members, we run all 48 combinations of the paper's block lengths D and gaps I,
-  once each for SWIM and Lifeguard.
+  settings are those of lifeguard2018/authors, including Serf's reconnects and no compression, but the latency is the machine's.
+  memberlist asks for a UDP receive buffer of 2 MB, and gets it, because `net.core.rmem_max` is 4 MB. Linux then doubles it to 4 MB,
+  which is ten times the buffer in virtual time. With 4 and with 16 slow members, we run all 48 combinations of the paper's block
+  lengths D and gaps I, once each for SWIM and Lifeguard, in shuffled order.
+
+  A slow member ends each gap by its own clock, but messages that were already waiting pass when they get a core. In a trial with 16
+  slow members, D = 2,048 ms, and I = 1 ms, messages passed in all 816 gaps. The last one passed after a median of 1.3 ms (90th
+  percentile: 13 ms), and members began a gap a median of 2.7 ms after the first member.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
   two. So 4 slow members are the authors' worst case per core, and 16 are four times that. Including the healthy members, each of
@@ -16,18 +21,14 @@ method: |
   Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. Its allowance for rare events
   may leave the checks with 4 slow members inconclusive. A trial has a burst if healthy members report over 50 false positives.
 
-  We chose the claims and their tolerances before these trials, and discard no trial for its result. We had seen a pilot of seven
-  combinations without reconnects, in which Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16.
+  We chose the claims and their tolerances after a pilot of seven combinations, and discard no trial for its result. In the pilot,
+  Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
+  Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three trials on one
+  core had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the recording.
 
-  We then checked the harness, with 16 slow members and D = 16,384 ms. With I = 64 ms, the pilot's Lifeguard had 33 false positives,
-  whereas lifeguard2018/authors has none, and lifeguard2018/processing-time has 0 to 20. We found two causes. One is real scheduling:
-  the slow members resume together and share the cores, so each reads only a part of its backlog in a gap, and its suspicions time
-  out before it reaches their refutations. The other is that the pilot lacked reconnects, which bring a member up to date over TCP.
-  Confined to one core of a faster machine, three trials had 16 to 29 false positives without reconnects, and three had 7 to 12
-  with them. We added reconnects after seeing this, because the paper's Consul agents and lifeguard2018/authors have them, and
-  changed nothing else. With I = 1,024 ms, the pilot's 17 is within the range of virtual time without reconnects and with 1 ms per
-  packet (0 to 18 in ten trials). None of these trials is included, and neither are the 15 of a first attempt at the recording,
-  which we lost before we had examined them.
+  This recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
+  these trials, whatever their result, and don't pool the two. We also fixed the comparison in advance: the recordings differ if a
+  percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring again with `--rerecord --workers 1` takes about seven and
   a half hours on an idle machine.
@@ -96,6 +97,16 @@ values: # Lists are in the order of the sweep: SWIM and Lifeguard, or 4 and 16 s
       100 - 100 * mean(by(where(false_positives, {config: lifeguard}), "members"))
       / (mean(by(where(false_positives, {config: swim}), "members")) - mean(by(where(false_positives_at_healthy, {config: swim}), "members")))
     digits: 0
+  - id: removed-at-long-gaps
+    value: >-
+      100 - 100 * mean(by(where(false_positives, {config: lifeguard, normal: [16ms, 64ms, 256ms, 1024ms, 4096ms, 16384ms]}), "members"))
+      / mean(by(where(false_positives, {config: swim, normal: [16ms, 64ms, 256ms, 1024ms, 4096ms, 16384ms]}), "members"))
+    digits: 1
+  - id: removed-at-short-gaps
+    value: >-
+      100 - 100 * mean(by(where(false_positives, {config: lifeguard, normal: [1ms, 4ms]}), "members"))
+      / mean(by(where(false_positives, {config: swim, normal: [1ms, 4ms]}), "members"))
+    digits: 1
   - {id: at-healthy-4, value: 'mean(by(where(false_positives_at_healthy, {members: 4}), "config"))', digits: 2}
   - {id: at-healthy-16, value: 'mean(by(where(false_positives_at_healthy, {members: 16}), "config"))', digits: 2}
   - {id: bursts-4, value: 'count(by(where(false_positives_at_healthy, {members: 4}), "config") > 50)', digits: 0}
