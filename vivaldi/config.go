@@ -152,7 +152,7 @@ func (c Config) Validate() error {
 	case c.Space.dimensions < 1 || c.Space.dimensions > MaxDimensions:
 		return &ConfigError{"Space", c.Space, fmt.Sprintf("1 to %d dimensions", MaxDimensions)}
 	case c.Space.sphere && !(c.Space.radius > 0 && c.Space.radius*math.Pi <= seconds(c.MaxDistance)):
-		return &ConfigError{"Space", c.Space, fmt.Sprintf("a positive radius, with half the circumference at most MaxDistance (%v)", c.MaxDistance)}
+		return &ConfigError{"Space", c.Space, fmt.Sprintf("a positive radius, with half the circumference at most the maximum distance (%v)", c.MaxDistance)}
 	case c.Space.sphere && c.Space.radius < coincident: // All its points would coincide, so no direction could be drawn.
 		return &ConfigError{"Space", c.Space, fmt.Sprintf("a radius of at least %v", duration(coincident))}
 	case c.TimeStep > Constant:

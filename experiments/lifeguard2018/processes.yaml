@@ -10,9 +10,10 @@ method: |
   which is ten times the buffer in virtual time. With 4 and with 16 slow members, we run all 48 combinations of the paper's block
   lengths D and gaps I, once each for SWIM and Lifeguard, in shuffled order.
 
-  A slow member ends each gap by its own clock, but messages that were already waiting pass when they get a core. In a trial with 16
-  slow members, D = 2,048 ms, and I = 1 ms, messages passed in all 816 gaps. The last one passed after a median of 1.3 ms (90th
-  percentile: 13 ms), and members began a gap a median of 2.7 ms after the first member.
+  A slow member sends and receives nothing for D, and then runs for a gap of I, which it ends by its own clock. Messages that were
+  waiting when the gap began are let through as they get a core, even after the gap. In a trial with 16 slow members, D = 2,048 ms,
+  and I = 1 ms, each of the 816 gaps let messages through, the last of them a median of 1.3 ms after the gap began (90th percentile:
+  13 ms). The slow members began each gap a median of 2.7 ms after the earliest of them.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
   two. So 4 slow members are the authors' worst case per core, and 16 are four times that. Including the healthy members, each of

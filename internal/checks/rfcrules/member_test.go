@@ -94,7 +94,9 @@ func (m *member) start(at time.Duration) {
 }
 
 func (m *member) join(now time.Duration, seed swim.ID) []swim.Send {
-	m.joining, m.seed, m.periodEnds = true, seed, now+m.cfg.ProtocolPeriod
+	if m.joining, m.seed = true, seed; !m.probe.open {
+		m.periodEnds = now + m.cfg.ProtocolPeriod
+	}
 	return m.check(call{now: now, what: "Join"}, func(out *swim.Output) { m.node.Join(now, seed, out) }, m.aNewcomerAsksInEveryPeriod)
 }
 

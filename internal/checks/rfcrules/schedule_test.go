@@ -133,6 +133,8 @@ func (s *schedule) injectFault() {
 		s.members[id] = newMember(id, 0, &s.cfg, s.guard, s.rng.Uint64())
 		s.post(id, s.members[id].join(s.now, other))
 	case m == nil:
+	case m.joining && fault > 6 && other != id: // the application tries another seed
+		s.post(id, m.join(s.now, other))
 	case fault == 1:
 		s.members[id] = nil
 	case fault == 2:
