@@ -88,6 +88,18 @@ func TestNetworkFaultFollowsTheHostUntilItEnds(t *testing.T) {
 	}
 }
 
+func TestFaultOnASiteCoversMembersThatStartThereLater(t *testing.T) {
+	b := openFaults(t, `[{at: 5s, restart: {ids: [2], down: 10s, same_name: true}}, {at: 10s, partition: {site: paris, for: 30s}},
+  {at: 25s, join: {members: 1}}]`, "12")
+	assert.Contains(t, b.text("#subline"), "5 cut off")
+	b.scrub("20")
+	assert.Contains(t, b.text("#subline"), "6 cut off")
+	b.scrub("30")
+	assert.Contains(t, b.text("#subline"), "7 cut off")
+	b.scrub("41")
+	assert.NotContains(t, b.text("#subline"), "cut off")
+}
+
 func TestEndOfAnEarlierPauseDoesNotEndALaterOne(t *testing.T) {
 	b := openFaults(t, `[{at: 10s, pause: {ids: [3], for: 20s}}, {at: 11s, restart: {ids: [3], down: 2s, same_name: true}},
   {at: 20s, pause: {ids: [3], for: 30s}}]`, "35")

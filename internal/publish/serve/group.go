@@ -171,6 +171,8 @@ type faultEvent struct {
 	Touched bool    `json:"touched,omitempty"` // from now on the member does not count as healthy
 	// Until is when the fault that begins here ends, if it does. The log has no end for a member that is down at that time.
 	Until float64 `json:"until,omitempty"`
+	// Site is the site that the fault names, if any. The log has no event for a member that starts there later.
+	Site string `json:"site,omitempty"`
 }
 
 // resolveGroup finds the trial that the options choose, and checks it.

@@ -86,8 +86,13 @@ func (r *recorder) event(e *scenario.Event) {
 	}
 	if e.Words != "" {
 		event := faultEvent{At: e.At.Seconds(), ID: e.Subject, What: e.Words, Touched: r.log.Histories[e.Subject].Touched <= e.At}
-		if e.Kind == scenario.FaultBegan && e.Cause != nil && e.Cause.Fault.Lasts() > 0 {
-			event.Until = (e.At + e.Cause.Fault.Lasts()).Seconds()
+		if e.Kind == scenario.FaultBegan && e.Cause != nil {
+			if lasts := e.Cause.Fault.Lasts(); lasts > 0 {
+				event.Until = (e.At + lasts).Seconds()
+			}
+			if targets := e.Cause.Fault.Targets(); len(targets) > 0 {
+				event.Site = targets[0].Site
+			}
 		}
 		r.faultEvents = append(r.faultEvents, event)
 	}

@@ -33,26 +33,39 @@ function findExits(replay, t) {
 }
 
 /**
- * Returns a member and those that ever take over its host under new names.
- * @type {(replay: {replaces?: Record<number, number>}, id: number) => number[]}
+ * Returns the running members that a network fault reaches at an instant, by the site or the member that it names.
+ * A fault on a member also reaches the one that has taken over its host under a new name.
+ * @type {(replay: any, t: number) => Map<string | number, number[]>}
  */
-function withSuccessors(replay, id) {
-  const next = Object.keys(replay.replaces ?? {}).map(Number).filter((other) => replay.replaces[other] === id);
-  return [id, ...next.flatMap((other) => withSuccessors(replay, other))];
+function findReached(replay, t) {
+  const states = new Map(), reached = new Map();
+  for (let k = 0; k < replay.life_at.length && replay.life_at[k] <= Math.fround(t); k++) states.set(replay.life_id[k], replay.life_value[k]);
+  for (const [id, state] of states) {
+    if (state !== life.running) continue;
+    const site = siteOf(replay, id)?.name;
+    if (site) reached.set(site, [...reached.get(site) ?? [], id]);
+    for (let earlier = id; earlier !== undefined; earlier = replay.replaces?.[earlier]) reached.set(earlier, [id]);
+  }
+  return reached;
 }
+
+/**
+ * Says whether a fault ends before the trial does.
+ * @type {(replay: {end: number}, fault: {until?: number}) => boolean}
+ */
+const endsInTrial = (replay, fault) => (fault.until ?? Infinity) < replay.end - 1e-3;
 
 // troublesAt is what is wrong with each running member at an instant, by its number. Of
 // faults that overlap, it is the latest.
 export function troublesAt(replay, t) {
-  const exits = findExits(replay, t), now = new Map(), past = replay.faultEvents.filter((d) => d.at <= t);
-  const isRunning = (id) => exits.get(id)?.restarted ?? past.some((d) => d.id === id);
-  for (const d of past) {
-    const trouble = troubles[d.what], isOver = d.until <= t && d.until < replay.end - 1e-3; // see lasting
-    if (!trouble || isOver) continue;
+  const exits = findExits(replay, t), reached = findReached(replay, t), now = new Map();
+  for (const d of replay.faultEvents) {
+    const trouble = troubles[d.what], isOver = d.until <= t && endsInTrial(replay, d);
+    if (!trouble || d.at > t || isOver) continue;
     // A fault in a process ends with it. One in the network applies to the next process on the host too.
     const endedWithProcess = exits.get(d.id)?.at >= Math.fround(d.at);
-    const affected = !late.includes(trouble[0]) ? withSuccessors(replay, d.id) : endedWithProcess ? [] : [d.id];
-    for (const id of affected.filter(isRunning)) now.set(id, trouble);
+    if (!late.includes(trouble[0])) for (const id of reached.get(d.site ?? d.id) ?? []) now.set(id, trouble);
+    else if (!endedWithProcess) now.set(d.id, trouble);
   }
   return now;
 }
@@ -62,7 +75,7 @@ export function troublesAt(replay, t) {
 export const lasting = (replay) => replay.faultEvents.filter((d) => !endings.has(d.what) || d.at < replay.end - 1e-3);
 
 // recover says whether members of a replay ever get over a fault.
-export const recover = (replay) => replay.faultEvents.some((d) => endings.has(d.what));
+export const recover = (replay) => replay.faultEvents.some((d) => endings.has(d.what) || (d.what in troubles && endsInTrial(replay, d)));
 
 // labels are the troubles that members of a replay ever have.
 export const labels = (replay) => [...new Set(replay.faultEvents.map((d) => troubles[d.what]?.[0]).filter(Boolean))];
