@@ -24,12 +24,14 @@ method: |
 
   We chose the claims and their tolerances after a pilot of seven combinations, and discard no trial for its result. In the pilot,
   Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
-  Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three trials on one
-  core had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the recording.
+  Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three Lifeguard trials
+  on one core each had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the
+  recording, and we fixed the claims before any that are.
 
-  This recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
-  these trials, whatever their result, and don't pool the two. We also fixed the comparison in advance: the recordings differ if a
+  A new recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
+  its trials, whatever their result, and don't pool the two. We also fixed the comparison in advance: the recordings differ if a
   percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
+  The new recording isn't finished, so the results shown here still come from that of 0.5.0.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring again with `--rerecord --workers 1` takes about seven and
   a half hours on an idle machine.
