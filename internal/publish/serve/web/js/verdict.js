@@ -19,29 +19,28 @@ const endings = new Set(Object.values(troubles).map((trouble) => trouble[2]));
 const late = ["overloaded", "paused"]; // such a member is itself the reason why probes fail
 
 /**
- * Returns, for each member whose process has ended by an instant, when and how it last did, and whether it has started again.
- * @type {(replay: any, t: number) => Map<number, {at: number, crashed: boolean, restarted: boolean}>}
+ * Returns, for each member that has started by an instant, whether it's running, and when and how its process last ended.
+ * @type {(replay: any, t: number) => Map<number, {running: boolean, exit?: {at: number, crashed: boolean}}>}
  */
-function findExits(replay, t) {
-  const exits = new Map();
+function findProcesses(replay, t) {
+  const processes = new Map();
   for (let k = 0; k < replay.life_at.length && replay.life_at[k] <= Math.fround(t); k++) {
-    const id = replay.life_id[k], value = replay.life_value[k];
-    if (value !== life.running) exits.set(id, { at: replay.life_at[k], crashed: value === life.crashed, restarted: false });
-    else if (exits.has(id)) exits.get(id).restarted = true;
+    const id = replay.life_id[k], value = replay.life_value[k], running = value === life.running;
+    const exit = running ? processes.get(id)?.exit : { at: replay.life_at[k], crashed: value === life.crashed };
+    processes.set(id, { running, exit });
   }
-  return exits;
+  return processes;
 }
 
 /**
- * Returns the running members that a network fault reaches at an instant, by the site or the member that it names.
+ * Returns the running members that a network fault reaches, by the site or the member that it names.
  * A fault on a member also reaches the one that has taken over its host under a new name.
- * @type {(replay: any, t: number) => Map<string | number, number[]>}
+ * @type {(replay: any, processes: Map<number, {running: boolean}>) => Map<string | number, number[]>}
  */
-function findReached(replay, t) {
-  const states = new Map(), reached = new Map();
-  for (let k = 0; k < replay.life_at.length && replay.life_at[k] <= Math.fround(t); k++) states.set(replay.life_id[k], replay.life_value[k]);
-  for (const [id, state] of states) {
-    if (state !== life.running) continue;
+function findReached(replay, processes) {
+  const reached = new Map();
+  for (const [id, { running }] of processes) {
+    if (!running) continue;
     const site = siteOf(replay, id)?.name;
     if (site) reached.set(site, [...reached.get(site) ?? [], id]);
     for (let earlier = id; earlier !== undefined; earlier = replay.replaces?.[earlier]) reached.set(earlier, [id]);
@@ -50,20 +49,26 @@ function findReached(replay, t) {
 }
 
 /**
+ * Says whether a time is before the end of the trial, allowing for rounding.
+ * @type {(replay: {end: number}, t: number) => boolean}
+ */
+const isBeforeEnd = (replay, t) => t < replay.end - 1e-3;
+
+/**
  * Says whether a fault ends before the trial does.
  * @type {(replay: {end: number}, fault: {until?: number}) => boolean}
  */
-const endsInTrial = (replay, fault) => (fault.until ?? Infinity) < replay.end - 1e-3;
+const endsInTrial = (replay, fault) => isBeforeEnd(replay, fault.until ?? Infinity);
 
 // troublesAt is what is wrong with each running member at an instant, by its number. Of
 // faults that overlap, it is the latest.
 export function troublesAt(replay, t) {
-  const exits = findExits(replay, t), reached = findReached(replay, t), now = new Map();
+  const processes = findProcesses(replay, t), reached = findReached(replay, processes), now = new Map();
   for (const d of replay.faultEvents) {
     const trouble = troubles[d.what], isOver = d.until <= t && endsInTrial(replay, d);
     if (!trouble || d.at > t || isOver) continue;
     // A fault in a process ends with it. One in the network applies to the next process on the host too.
-    const endedWithProcess = exits.get(d.id)?.at >= Math.fround(d.at);
+    const endedWithProcess = processes.get(d.id)?.exit?.at >= Math.fround(d.at);
     if (!late.includes(trouble[0])) for (const id of reached.get(d.site ?? d.id) ?? []) now.set(id, trouble);
     else if (!endedWithProcess) now.set(d.id, trouble);
   }
@@ -72,7 +77,7 @@ export function troublesAt(replay, t) {
 
 // lasting are the events of a schedule without those that end a fault as the trial ends:
 // such a fault lasts to the end.
-export const lasting = (replay) => replay.faultEvents.filter((d) => !endings.has(d.what) || d.at < replay.end - 1e-3);
+export const lasting = (replay) => replay.faultEvents.filter((d) => !endings.has(d.what) || isBeforeEnd(replay, d.at));
 
 // recover says whether members of a replay ever get over a fault.
 export const recover = (replay) => replay.faultEvents.some((d) => endings.has(d.what) || (d.what in troubles && endsInTrial(replay, d)));
@@ -98,7 +103,7 @@ const begin = (text) => text[0].toUpperCase() + text.slice(1);
 export function sentence(replay, c) {
   const by = who(replay, c.accuser), of = who(replay, c.member);
   const at = c.declared ?? c.began, now = troublesAt(replay, at), cause = now.get(c.accuser), own = now.get(c.member);
-  const exit = findExits(replay, at).get(c.member);
+  const { running, exit } = findProcesses(replay, at).get(c.member) ?? {};
   const accuser = cause ? `${begin(by)} is ${cause[1]}. It` : begin(by);
   // A slow member's probe can fail before its ping has even left, so there may have been no ack to miss.
   const missed = cause && late.includes(cause[0]) ? `could not finish its probe of ${of} in time` : `got no ack from ${of} in time`;
@@ -107,7 +112,7 @@ export function sentence(replay, c) {
     if (probed(replay, c)) return `${accuser} ${missed} and declares it dead, although it is healthy.`;
     return `${accuser} heard that ${of} is suspected, but read no refutation in time. It declares ${of} dead, although it is healthy.`;
   }
-  if (exit?.crashed && !exit.restarted) return `${begin(of)} has crashed. ${begin(by)} declares it dead, which is correct.`;
+  if (exit?.crashed && !running) return `${begin(of)} has crashed. ${begin(by)} declares it dead, which is correct.`;
   if (own) return `${begin(of)} is ${own[1]}${late.includes(own[0]) ? " and answers too late" : ""}. ${begin(by)} declares it dead.`;
   if (exit?.crashed) return `${begin(of)} crashed, but is running again. ${begin(by)} declares it dead.`;
   return `${begin(by)} declares ${of} dead.`;
