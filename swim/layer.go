@@ -75,7 +75,8 @@ type Layer struct {
 	//   - Updates about this member that it would refute.
 	//   - This member's own decisions to suspect a peer or declare it dead.
 	//   - This member's announcements about itself, such as refutations, before they are gossiped.
-	//     The announcement that it is leaving can't be delayed, and makes any delayed ones obsolete.
+	//     The announcement that it is leaving can't be delayed, and it cancels the announcements that
+	//     you are delaying.
 	//
 	// Whether an update is new depends only on the membership list, and not on any updates that you
 	// are delaying. For example, while you delay a dead peer's return, Apply isn't called if that
