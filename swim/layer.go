@@ -59,7 +59,8 @@ type NewLayer func(*Env) (Layer, error)
 //     packets.
 //   - A simulated member updates its Vivaldi coordinate from an ack even if Receive drops the ack.
 //     The ack to a layer's own ping must arrive within the configured ping timeout, or within a
-//     longer one that a layer has given to the latest probe.
+//     longer one that a layer has given to the latest probe. Give each ping a new sequence number,
+//     because the RTT is measured from the latest ping with that number and target.
 type Layer struct {
 	// Send is called for each outgoing packet, after the protocol has piggybacked updates on it.
 	Send func(p Packet, next func(Packet))

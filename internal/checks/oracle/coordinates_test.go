@@ -1,6 +1,11 @@
 package oracle
 
-import "github.com/swimlab/swimlab/internal/worlds"
+import (
+	"maps"
+	"time"
+
+	"github.com/swimlab/swimlab/internal/worlds"
+)
 
 // coordinateMetrics are about the coordinates that a SWIM cluster learns from its probes.
 var coordinateMetrics = worlds.CrossCheckedCluster["coordinate"]
@@ -39,21 +44,58 @@ func (t *trace) measureCoordinateErrors(out *results, n *network) {
 	}
 }
 
-func (t *trace) measureCoordinateSamples(out *results, probes []*probe) {
+func (t *trace) measureCoordinateSamples(out *results) {
 	// The rows show neither members' clocks nor the samples that this preset's guards reject.
 	hidden := t.definition.GetString("system.coordinates.preset") == "recommended"
 	for _, fault := range sections(t.definition, "faults") {
 		pause, _ := fault["pause"].(map[string]any)
 		hidden = hidden || fault["clock"] != nil || pause["suspend"] == true
 	}
-	if hidden {
+	count, isCertain := t.countTimelyAcks()
+	if hidden || !isCertain {
 		out.skip("coordinate_samples")
 		return
 	}
-	timeout := t.definition.GetDuration("system.ping_timeout")
-	samples := filter(probes, func(p *probe) bool { return p.ack != nil && p.ack.at-p.ping.at <= timeout })
 	members := t.rows[0].Members + len(t.rows.where((*row).isJoin))
-	out.addRatio("coordinate_samples", float64(len(samples)), float64(members))
+	out.addRatio("coordinate_samples", float64(count), float64(members))
+}
+
+// countTimelyAcks counts the pings whose target's UDP ack the sender read within the timeout. A member without layers
+// waits only for its latest ping. The count is uncertain if an ack could answer several copies of a ping.
+func (t *trace) countTimelyAcks() (count int, isCertain bool) {
+	type ping struct{ prober, number, target int }
+	awaited := map[ping]time.Duration{} // when each was sent
+	isRepeated := map[ping]bool{}
+	forgetPingsOf := func(member int) {
+		maps.DeleteFunc(awaited, func(p ping, _ time.Duration) bool { return p.prober == member })
+	}
+	hasLayers := t.definition.IsSet("system.layers") || t.definition.GetString("system.preset") == "patient"
+	timeout := t.definition.GetDuration("system.ping_timeout")
+	for _, r := range t.rows {
+		switch {
+		case r.Event == "process_start":
+			forgetPingsOf(r.Member)
+		case r.Event == "message_send" && r.Message == "ping" && r.Sender == r.Prober:
+			if !hasLayers {
+				forgetPingsOf(r.Prober)
+			}
+			sent := ping{r.Prober, r.Probe, r.Receiver}
+			if _, isAwaited := awaited[sent]; isAwaited {
+				isRepeated[sent] = true
+			}
+			awaited[sent] = r.at
+		case r.Event == "message_receive" && r.Message == "ack" && r.Receiver == r.Prober:
+			answered := ping{r.Prober, r.Probe, r.Sender}
+			if isRepeated[answered] {
+				return 0, false
+			}
+			if sent, isAwaited := awaited[answered]; isAwaited && r.at-sent <= timeout {
+				count++
+			}
+			delete(awaited, answered)
+		}
+	}
+	return count, true
 }
 
 // checkNewCoordinates checks that every process has the initial coordinate until it reads its first ack.

@@ -6,7 +6,6 @@ var probeMetrics = worlds.CrossCheckedCluster["probe"]
 
 type probe struct {
 	ping     *row
-	ack      *row   // where the prober read the target's first UDP ack, if this was still its latest probe
 	previous *probe // of the same process
 	messages float64
 }
@@ -18,24 +17,17 @@ func (t *trace) probes() (all []*probe) {
 		if r.Event == "process_start" {
 			latest[r.Member] = nil
 		}
-		if r.Prober < 0 {
+		if r.Event != "message_send" || r.Prober < 0 {
 			continue
 		}
 		number, current := [2]int{r.Prober, r.Probe}, latest[r.Prober]
 		isCurrent := current != nil && current.ping.Probe == r.Probe
-		switch r.Event {
-		case "message_send":
-			if r.Message == "ping" && r.Sender == r.Prober && !isCurrent {
-				p := &probe{ping: r, previous: current}
-				all, byNumber[number], latest[r.Prober] = append(all, p), p, p
-			}
-			if p := byNumber[number]; p != nil {
-				p.messages++
-			}
-		case "message_receive":
-			if r.Message == "ack" && isCurrent && current.ack == nil && r.Receiver == r.Prober && r.Sender == current.ping.Receiver {
-				current.ack = r
-			}
+		if r.Message == "ping" && r.Sender == r.Prober && !isCurrent {
+			p := &probe{ping: r, previous: current}
+			all, byNumber[number], latest[r.Prober] = append(all, p), p, p
+		}
+		if p := byNumber[number]; p != nil {
+			p.messages++
 		}
 	}
 	return all

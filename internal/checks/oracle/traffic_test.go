@@ -38,12 +38,11 @@ func (t *trace) measureMessages(out *results) {
 	measureProbeGaps(out, probes)
 	if t.definition.IsSet("system.coordinates") {
 		t.measureCoordinateErrors(out, network)
-		t.measureCoordinateSamples(out, probes)
+		t.measureCoordinateSamples(out)
 		t.checkNewCoordinates(out)
 	}
 	if slices.Contains(t.definition.GetStringSlice("system.layers"), "rollcall") { // its pings look like probes
 		out.skip(probeMetrics...)
-		out.skip("coordinate_samples")
 	}
 }
 
