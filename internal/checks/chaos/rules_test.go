@@ -212,7 +212,7 @@ type group struct {
 	config   swim.Config
 	final    bool            // nothing overrides a Confirm
 	lists    [][]bool        // lists[i][j]: i has j on its list
-	known    [][]bool        // known[i][j]: i has had j on its list, or was to join through it, at the address that j has now
+	known    [][]bool        // known[i][j]: i has had j on its list, or was to join through it, at the address that j has now, and hasn't seen it leave since
 	moved    []time.Duration // when each was last started at another address; 0: never
 	suspects [][]bool        // suspects[i][j]: i suspects j
 	own      []uint32        // incarnations, as far as their owners have raised them
@@ -260,8 +260,10 @@ func watch(l *scenario.Log, s *scenario.Scenario, stop func()) *group {
 			g.suspects[by][of] = true
 		case scenario.Cleared:
 			g.suspects[by][of] = false
-		case scenario.Faulty, scenario.Left:
+		case scenario.Faulty:
 			g.lists[by][of], g.suspects[by][of] = false, false
+		case scenario.Left: // nobody reconnects to a member that has left, so it must come back through its own contact
+			g.lists[by][of], g.suspects[by][of], g.known[by][of] = false, false, false
 		case scenario.Refuted:
 			g.own[of] = max(g.own[of], e.Incarnation)
 		}
