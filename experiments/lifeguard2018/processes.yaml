@@ -11,16 +11,17 @@ method: |
   lengths D and gaps I, once each for SWIM and Lifeguard, in shuffled order.
 
   A slow member sends and receives nothing for D, and then runs for a gap of I, which it ends by its own clock. Messages that were
-  waiting when the gap began are let through as they get a core, even after the gap. In a trial with 16 slow members, D = 2,048 ms,
+  waiting when the gap began all pass, even if no core is free until after the gap. In a trial with 16 slow members, D = 2,048 ms,
   and I = 1 ms, each of the 816 gaps let messages through, the last of them a median of 1.3 ms after the gap began (90th percentile:
   13 ms). The slow members began each gap a median of 2.7 ms after the earliest of them.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
-  two. So 4 slow members are the authors' worst case per core, and 16 are four times that. Including the healthy members, each of
-  our cores runs 64 members, and each of theirs ran 8.
+  two. So with 4, we have two slow members per core, which is the most that they had, and with 16, we have eight. Including the
+  healthy members, each of our cores runs 64 members, and each of theirs ran 8.
 
-  Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. Its allowance for rare events
-  may leave the checks with 4 slow members inconclusive. A trial has a burst if healthy members report over 50 false positives.
+  Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. That rule widens them when
+  few trials have a false positive, which may leave the checks with 4 slow members inconclusive. A trial has a burst if healthy
+  members report over 50 false positives.
 
   We chose the claims and their tolerances after a pilot of seven combinations, and discard no trial for its result. In the pilot,
   Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
@@ -33,8 +34,8 @@ method: |
   percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
   The new recording isn't finished, so the results shown here still come from that of 0.5.0.
 
-  The control uses SWIM's settings, so it reuses SWIM's trials. Measuring again with `--rerecord --workers 1` takes about seven and
-  a half hours on an idle machine.
+  The control, which shows that the claims can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
+  `--rerecord --workers 1` takes about seven and a half hours on an idle machine.
 worlds: [memberlist-2017-processes]
 system:
   protocol: swim
