@@ -16,7 +16,7 @@ method: |
   13 ms). The slow members began each gap a median of 2.7 ms after the earliest of them.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
-  two. So with 4, we have two slow members per core, which is the most that they had, and with 16, we have eight. Including the
+  two. So 4 slow members are two per core, which is the most that they had, and 16 are eight per core. Including the
   healthy members, each of our cores runs 64 members, and each of theirs ran 8.
 
   Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. That rule widens them when
@@ -27,14 +27,14 @@ method: |
   Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
   Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three Lifeguard trials
   on one core each had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the
-  recording, and we fixed the claims before any that are.
+  recording, and we settled the claims before running any that are.
 
   A new recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
-  its trials, whatever their result, and don't pool the two. We also fixed the comparison in advance: the recordings differ if a
+  its trials, whatever their result, and don't pool the two. We also chose the comparison in advance: the recordings differ if a
   percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
   The new recording isn't finished, so the results shown here still come from that of 0.5.0.
 
-  The control, which shows that the claims can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
+  The control, which shows that the 10% check can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
   `--rerecord --workers 1` takes about seven and a half hours on an idle machine.
 worlds: [memberlist-2017-processes]
 system:
