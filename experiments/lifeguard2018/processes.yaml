@@ -27,7 +27,7 @@ method: |
   Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
   Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three Lifeguard trials
   on one core each had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the
-  recording, and we settled the claims before running any that are.
+  recording, and we chose the claims before running any recorded trial.
 
   A new recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
   its trials, whatever their result, and don't pool the two. We also chose the comparison in advance: the recordings differ if a
