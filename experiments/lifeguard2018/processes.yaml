@@ -34,7 +34,7 @@ method: |
   percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
   The new recording isn't finished, so the results shown here still come from that of 0.5.0.
 
-  The control, which shows that the 10% check can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
+  The control, which shows that the claim `prevents` can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
   `--rerecord --workers 1` takes about seven and a half hours on an idle machine.
 worlds: [memberlist-2017-processes]
 system:
