@@ -1,5 +1,5 @@
 #import "template.typ": *
-#import "headline.typ": headline, published-prevented
+#import "headline.typ": headline, lowest-bound, published-prevented
 
 #show: paper.with(
   title: "Choosing and running a failure detector",
@@ -188,7 +188,7 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* #headline Its authors' average is #published-prevented%.
-  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details of the setups after seeing results, and the 95% CIs on real processes reach down to #nth("lifeguard2018/processes.removed-4", 1, of: "low", digits: 2)%. So rely on the large reduction rather than on its exact size. We didn't reproduce their counts under CPU starvation.
+  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details of the setups after seeing results, and the 95% CIs on real processes reach down to #lowest-bound%. So rely on the large reduction rather than on its exact size. We didn't reproduce their counts under CPU starvation.
 - *Bursts.* One false positive can spread to most of a cluster. We ran 128 processes of the 2017 library on two cores. With SWIM's settings, such a burst hit #nth("lifeguard2018/processes.bursts-4", 1) of 48 trials with 4 slow members, and #nth("lifeguard2018/processes.bursts-16", 1) of 48 with 16. Lifeguard had none in those runs, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
   On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the published values that we miss.

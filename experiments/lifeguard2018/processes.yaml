@@ -29,13 +29,16 @@ method: |
   on one core each had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the
   recording, and we chose the claims before running any recorded trial.
 
-  A new recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement before
-  its trials, whatever their result, and don't pool the two. We also chose the comparison in advance: the recordings differ if a
-  percentage in `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval.
-  The new recording isn't finished, so the results shown here still come from that of 0.5.0.
+  We recorded the trials in several sittings. After the first 32, the machine was replaced by another with the same processor model and
+  kernel. At least 37 trials that we hadn't saved were lost with it, so we ran them again.
+
+  This recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement in advance,
+  whatever its result, and don't pool the two. We also chose in advance to say that the recordings differ if a percentage in
+  `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval. None does. The
+  appendix of our paper compares them.
 
   The control, which shows that the claim `prevents` can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
-  `--rerecord --workers 1` takes about seven and a half hours on an idle machine.
+  `--rerecord --workers 1` takes about seven hours on an idle machine.
 worlds: [memberlist-2017-processes]
 system:
   protocol: swim
@@ -95,7 +98,7 @@ tables:
 values: # Lists are in the order of the sweep: SWIM and Lifeguard, or 4 and 16 slow members.
   - {id: removed-4, value: '100 - 100 * mean(where(false_positives, {members: 4, config: lifeguard})) / mean(where(false_positives, {members: 4, config: swim}))', digits: 1}
   - {id: removed-16, value: '100 - 100 * mean(where(false_positives, {members: 16, config: lifeguard})) / mean(where(false_positives, {members: 16, config: swim}))', digits: 1}
-  # We chose this comparison after seeing the results. It leaves out SWIM's reports by healthy members, of which Lifeguard has none.
+  # We chose this comparison after seeing the results. It leaves out SWIM's reports by healthy members, but keeps Lifeguard's few.
   - id: removed-at-slow
     value: >-
       100 - 100 * mean(by(where(false_positives, {config: lifeguard}), "members"))
