@@ -30,6 +30,18 @@ func hasVariants(p *Plan) bool {
 	return slices.ContainsFunc(p.Axes, func(axis define.Axis) bool { return axis.Key == "" })
 }
 
+// isOrExtends selects the plans that may read the recording of the experiment with the given ID.
+func isOrExtends(id string) func(*Plan) bool {
+	return func(p *Plan) bool {
+		for d := p.Definition; d != nil; d = d.Base() {
+			if d.ID == id {
+				return true
+			}
+		}
+		return false
+	}
+}
+
 // anyMember reports whether the settings of some members meet a condition.
 func anyMember(s *scenario.Scenario, has func(*scenario.System) bool) bool {
 	return has(&s.System) || slices.ContainsFunc(s.System.Mixed, func(part scenario.Part) bool { return has(part.System) })
