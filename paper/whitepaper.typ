@@ -36,7 +36,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
   set text(size: 0.92em, hyphenate: false)
   set par(justify: false, first-line-indent: 0pt)
   ruled(
-    ([Detector], [Messages per member per second], [Seconds until a crash is first declared], [False positives, \ 2 s stalls], [5 s \ stalls], [8 s \ stalls], [Packet \ loss], [Members left after the loss]),
+    ([Detector], [Messages per member per second], [Seconds until a crash is first declared], [False positives, \ 2 s stalls], [5 s \ stalls], [8 s \ stalls], [Packet \ loss], [Members remaining after the loss]),
     (([SWIM with Lifeguard], 3), ([SWIM as published], 1), ([Rapid], 11), ([Gossiped heartbeats], 10), ([All-to-all heartbeats], 4), ([The same with φ accrual], 5)).map(row => compared-row(..row)),
     columns: (auto, 1.2fr, 1.2fr, 1fr, auto, auto, auto, 1fr),
     align: (left + bottom,) + (right + bottom,) * 7,

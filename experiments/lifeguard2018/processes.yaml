@@ -10,18 +10,19 @@ method: |
   which is ten times the buffer in virtual time. With 4 and with 16 slow members, we run all 48 combinations of the paper's block
   lengths D and gaps I, once each for SWIM and Lifeguard, in shuffled order.
 
-  A slow member sends and receives nothing for D, and then runs for a gap of I, which it ends by its own clock. Messages that were
-  waiting when the gap began all pass, even if no core is free until after the gap. In a trial with 16 slow members, D = 2,048 ms,
-  and I = 1 ms, each of the 816 gaps let messages through, the last of them a median of 1.3 ms after the gap began (90th percentile:
-  13 ms). The slow members began each gap a median of 2.7 ms after the earliest of them.
+  A slow member sends and receives nothing for D, and then runs for a gap of I, which it ends by its own clock. A message that it was
+  already sending or receiving passes in the next gap, even if no core is free until after that gap. Messages queued behind it may
+  have to wait for a later gap. In a trial with 16 slow members, D = 2,048 ms, and I = 1 ms, each of the 816 gaps let messages
+  through, the last of them a median of 1.3 ms after the gap began (90th percentile: 13 ms). The slow members began each gap a median
+  of 2.7 ms after the earliest of them.
 
   The two points are separate results, and neither is Table IV. The authors had 16 cores for up to 32 slow members, and we have
   two. So 4 slow members are two per core, which is the most that they had, and 16 are eight per core. Including the
   healthy members, each of our cores runs 64 members, and each of theirs ran 8.
 
   Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. That rule widens them when
-  few trials have a false positive, which may leave the checks with 4 slow members inconclusive. A trial has a burst if healthy
-  members report over 50 false positives.
+  few trials have a false positive, so the interval for the reports by healthy members can exceed that for all reports. A trial has a
+  burst if healthy members report over 50 false positives.
 
   We chose the claims and their tolerances after a pilot of seven combinations, and discard no trial for its result. In the pilot,
   Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's

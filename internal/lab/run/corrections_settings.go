@@ -30,15 +30,15 @@ func hasVariants(p *Plan) bool {
 	return slices.ContainsFunc(p.Axes, func(axis define.Axis) bool { return axis.Key == "" })
 }
 
-// isOrExtends selects the plans that may read the recording of the experiment with the given ID.
-func isOrExtends(id string) func(*Plan) bool {
+// mayUseResultsOf selects the plans of the experiment with the given ID, and of the definitions that extend or quote it.
+func mayUseResultsOf(id string) func(*Plan) bool {
 	return func(p *Plan) bool {
 		for d := p.Definition; d != nil; d = d.Base() {
 			if d.ID == id {
 				return true
 			}
 		}
-		return false
+		return slices.ContainsFunc(p.Definition.Quotations(), func(q define.Quotation) bool { return strings.HasPrefix(q.Claim, id+".") })
 	}
 }
 
