@@ -15,6 +15,16 @@ import (
 // intervalWords rewords the name of an interval for a figure. The original is a value in JSON output, so it can't change.
 var intervalWords = strings.NewReplacer("95 % interval", "95% CI", " runs", " trials")
 
+// countCellsAtPoint notes, for the caption, how many configurations an expression has at one point.
+// An expression with where() may use any number of them.
+func (s *sketch) countCellsAtPoint(expression string, cells int) {
+	if cells > 1 && strings.Contains(expression, "where(") {
+		s.isFiltered = true
+		return
+	}
+	s.cellsAPoint = max(s.cellsAPoint, cells)
+}
+
 // caption returns the definition's caption, followed by the number of trials, the meaning of any error bars or bands, and
 // the sources of recorded and published values.
 func (s *sketch) caption() string {
@@ -34,6 +44,8 @@ func (s *sketch) caption() string {
 		if runs += " in each configuration"; s.cellsAPoint > 1 {
 			runs += fmt.Sprintf(", pooled over %d configurations", s.cellsAPoint)
 		}
+	case s.isFiltered:
+		runs += " in each configuration"
 	case s.cellsAPoint > 1:
 		runs += fmt.Sprintf(" of each of the %d configurations at each point", s.cellsAPoint)
 	default:

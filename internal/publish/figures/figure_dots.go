@@ -44,6 +44,7 @@ func (s *sketch) drawDots() error {
 		}
 		s.dots.Panels = append(s.dots.Panels, figure.DotPanel{Axis: scale, Series: panel.series})
 		s.interval, s.cellsAPoint, s.evaluations, s.note = panel.interval, panel.cellsAPoint, panel.evaluations, panel.note
+		s.isFiltered = s.isFiltered || panel.isFiltered
 	}
 	alignPublished(s.dots.Panels)
 	return nil
@@ -152,9 +153,7 @@ func (s *sketch) measureOne(l lineCells) (figure.Series, error) {
 		return one, err
 	}
 	e := s.Evaluate(l.cells, l.fixed)
-	if !strings.Contains(l.line.Value, "where(") { // which takes only some
-		s.cellsAPoint = max(s.cellsAPoint, len(l.cells))
-	}
+	s.countCellsAtPoint(l.line.Value, len(l.cells))
 	if s.spec.Shows("interval") && s.HasIntervals() {
 		one.Low, one.High = []float64{}, []float64{}
 		s.interval = joinIntervalNames(s.interval, x.Bound([]*judge.Evaluation{e}))

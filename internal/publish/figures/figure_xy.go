@@ -29,9 +29,7 @@ func (s *sketch) drawXY() error {
 	for i, l := range lines {
 		for _, of := range s.Plan.Split(l.cells, at) {
 			places[i] = append(places[i], s.Evaluate(of.Cells, with(l.fixed, s.spec.X, of.Level)))
-			if !strings.Contains(l.line.Value, "where(") { // which takes only some
-				s.cellsAPoint = max(s.cellsAPoint, len(of.Cells))
-			}
+			s.countCellsAtPoint(l.line.Value, len(of.Cells))
 		}
 	}
 	for i, l := range lines {

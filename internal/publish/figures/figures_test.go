@@ -302,3 +302,11 @@ func TestCaptionOfAPooledCurveCountsItsConfigurations(t *testing.T) {
 	o := diceOutcome(t, "{name: total, kind: curve, y: total, facet: sides, show: [band]}", "{name: total, kind: curve, y: total, series: [variant]}")
 	assert.Contains(t, o.figure(t, "dice-wait-total").Caption, "40 trials of each of the 3 configurations at each point")
 }
+
+func TestCaptionOfAFilteredLineDoesNotClaimOneConfigurationPerPoint(t *testing.T) {
+	for _, kind := range []string{"xy", "dots"} {
+		o := diceOutcome(t, "{name: total, kind: curve, y: total, facet: sides, show: [band]}",
+			"{name: total, kind: "+kind+", x: variant, series: [], y: [{label: Small dice, value: 'mean(where(wait, {sides: [4, 6]}))'}]}")
+		assert.Contains(t, o.figure(t, "dice-wait-total").Caption, "40 trials in each configuration", kind)
+	}
+}

@@ -104,6 +104,7 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 		}
 		notes.add(title, panel.note)
 		s.interval, s.cellsAPoint = joinIntervalNames(s.interval, panel.interval), max(s.cellsAPoint, panel.cellsAPoint)
+		s.isFiltered = s.isFiltered || panel.isFiltered
 		s.evaluations = append(s.evaluations, panel.evaluations...)
 		for _, p := range panel.spec.Published {
 			if !slices.ContainsFunc(s.spec.Published, func(cited define.PublishedSpec) bool { return cited.Label == p.Label && cited.Source == p.Source }) {
