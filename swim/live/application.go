@@ -27,7 +27,7 @@ type Application interface {
 	// Receive is called with each message that arrives from another member's application, and may
 	// retain the slice. The same broadcast can arrive several times. Broadcasts aren't forwarded
 	// automatically, so to reach the whole cluster, call [Member.Broadcast] for each one that you
-	// haven't seen before.
+	// haven't seen before. Before you reply from inside Receive, read [Member.SendStream].
 	Receive(message []byte)
 	// State returns the application state to send in a push/pull exchange, or nil to send none.
 	// Peers use it to catch up on broadcasts that they missed. The argument join is true if either
@@ -103,9 +103,12 @@ func (m *Member) Send(to string, message []byte) error {
 // recipient refuses the message, or if ctx is canceled first. If the recipient stays silent until the timeout or
 // ctx's deadline, it returns nil.
 //
-// At most Limits.Outbound messages to the same recipient are in flight at once. Further calls for
-// that recipient wait, without delaying messages to other members. SendStream gives up when ctx is
+// At most Limits.Outbound long messages to the same recipient are in flight at once, and as many short
+// ones. Further calls of that kind wait, without delaying other messages. SendStream gives up when ctx is
 // done or [Config].StreamTimeout expires.
+//
+// Receive can send a short reply directly. Send a long reply from its own goroutine, or two members'
+// calls of Receive can wait for each other until the timeout.
 func (m *Member) SendStream(ctx context.Context, to string, message []byte) error {
 	m.mu.Lock()
 	addr, err := m.recipient(to)
@@ -113,10 +116,11 @@ func (m *Member) SendStream(ctx context.Context, to string, message []byte) erro
 	if err != nil {
 		return err
 	}
-	err = m.inTurn(ctx, addr, func(ctx context.Context) error {
+	isLong := len(message) > m.longestShortMessage()
+	err = m.inTurn(ctx, lane{addr, isLong}, func(ctx context.Context) error {
 		return m.connect(ctx, addr, func(l *link) error {
 			err := m.say(ctx, l, (&wire.UserMessage{Data: message}).Append(nil))
-			if len(message) <= m.longestShortMessage() {
+			if !isLong {
 				return err
 			}
 			return cmp.Or(m.awaitRefusal(ctx, l), err) // A refusal also explains a write that failed.
@@ -181,15 +185,21 @@ func (m *Member) recipient(name string) (netip.AddrPort, error) {
 	return m.dir.at(id).addr(), nil
 }
 
-// turns limits the application's concurrent TCP connections to one address.
+// lane keeps short messages from waiting behind long ones, whose Receive may be waiting to reply.
+type lane struct {
+	to     netip.AddrPort
+	isLong bool
+}
+
+// turns limits the application's concurrent TCP connections in one lane.
 type turns struct {
 	places  chan struct{}
 	callers int // callers that hold a slot or are waiting for one
 }
 
-// inTurn waits for a free connection slot for the address, and then calls f. The wait and the call share
+// inTurn waits for a free connection slot in the lane, and then calls f. The wait and the call share
 // one StreamTimeout.
-func (m *Member) inTurn(ctx context.Context, to netip.AddrPort, f func(context.Context) error) error {
+func (m *Member) inTurn(ctx context.Context, to lane, f func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, m.cfg.StreamTimeout)
 	defer cancel()
 	defer context.AfterFunc(m.closed, cancel)()
@@ -205,13 +215,13 @@ func (m *Member) inTurn(ctx context.Context, to netip.AddrPort, f func(context.C
 	return f(ctx)
 }
 
-// countCaller adds more (1 or -1) to the number of callers for an address, and returns the address's
+// countCaller adds more (1 or -1) to the number of callers in a lane, and returns the lane's
 // semaphore. The entry is deleted when its last caller is done.
-func (m *Member) countCaller(to netip.AddrPort, more int) chan struct{} {
+func (m *Member) countCaller(to lane, more int) chan struct{} {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.sending == nil {
-		m.sending = map[netip.AddrPort]turns{}
+		m.sending = map[lane]turns{}
 	}
 	t := m.sending[to]
 	if t.callers == 0 {
@@ -336,7 +346,7 @@ func (m *Member) answerWithRelayedState(own *list, theirs *wire.PushPull, l *lin
 	instances := m.stateSources(theirs)
 	for _, to := range instances {
 		var answer *wire.PushPull
-		err := m.inTurn(m.closed, to, func(ctx context.Context) (err error) {
+		err := m.inTurn(m.closed, lane{to: to}, func(ctx context.Context) (err error) {
 			ctx, cancel := context.WithTimeout(ctx, m.cfg.StreamTimeout/(maxRelayTries+1)) // the asker waits for one time-out
 			defer cancel()
 			answer, err = listIn(m.ask(ctx, to, request.with(theirs.UserState)))

@@ -16,8 +16,6 @@ import (
 // company tracks the syncs that are due after joins, and whether the member has lost its peers.
 type company struct {
 	hasDoubted bool // FirstDoubt was applied, and the member has not been left alone since
-	hasJoined  bool // a call of Join has succeeded
-	hasSynced  bool // it has merged a peer's state, and so isn't new to the cluster of the peers that it knows
 
 	followUp time.Duration  // when to sync with contact and guests; 0 if no sync is scheduled
 	contact  netip.AddrPort // the address that answered the latest Join; not valid once it was followed up

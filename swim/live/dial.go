@@ -224,7 +224,7 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		return err
 	}
 	row, forSerf := m.ownRow(theirs), why
-	if why == joining && m.isRejoin(own, to, theirs) {
+	if why == joining && own.before.isRejoin(to, theirs, m.cfg.Name) {
 		forSerf = lateJoin
 	}
 	m.mu.Lock()
@@ -241,6 +241,7 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		}
 		if why == joining {
 			m.noteContact(to, now)
+			m.arrival.noteAnswer(to, now)
 		}
 	}
 	m.settle(m.now())

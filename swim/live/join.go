@@ -73,8 +73,10 @@ func (e *JoinError) Unwrap() []error {
 //
 // Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
 //
-// Join skips Serf's events from before the call, unless the member is joining its own cluster again. It assumes so if it
-// already knows the seed, or most of the seed's peers. After an earlier Join, one peer in common is enough.
+// Join skips Serf's events from before the call, unless the member is joining its own cluster again, which it recognizes
+// by the peers that it already knows. For ten seconds after a member meets its first peer, not counting the time in Join,
+// those peers may be newcomers too, so every seed that answers for the first time counts as a new cluster. Such an early
+// Join can skip an event that is still on its way, and newcomers that take longer to find the cluster can get old events.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if
@@ -100,6 +102,7 @@ func (m *Member) join(ctx context.Context, addresses []string, retries bool) (in
 	if len(addresses) == 0 {
 		return 0, endedBy(ctx)
 	}
+	defer m.extendStartup(time.Now())
 	failed := make([]AddressError, len(addresses))
 	for i, a := range addresses {
 		failed[i].Address = a
@@ -308,40 +311,8 @@ func (m *Member) joiningList() list {
 	m.node.PushPull(now, stranger, &m.out)
 	m.settle(now)
 	own := m.takeList()
-	own.again = m.company.hasJoined
-	if m.company.hasSynced {
-		own.known = make(map[string]netip.AddrPort, len(m.dir.byName))
-		for _, id := range m.dir.byName {
-			var at netip.AddrPort
-			if m.node.Lookup(id).State.InGroup() {
-				at = m.dir.at(id).addr()
-			}
-			own.known[string(m.dir.name(id))] = at
-		}
-	}
+	own.before = m.recallPeers(now)
 	return own
-}
-
-// isRejoin reports whether the list of the seed at an address is that of the member's own cluster. After an earlier
-// Join, one peer in common is enough. The first Join needs the seed or most of its cluster, because a peer that has
-// restarted at the same time may have joined this member before either of them found the rest.
-func (m *Member) isRejoin(own *list, seed netip.AddrPort, theirs *wire.PushPull) bool {
-	familiar, all := 0, 0
-	for row := range theirs.Rows() {
-		if string(row.Name) == m.cfg.Name || !row.State.Of().InGroup() {
-			continue
-		}
-		all++
-		switch at, isKnown := own.known[string(row.Name)]; {
-		case !isKnown:
-		case unmap(row.Addr) == seed:
-			return true
-		case at.IsValid() && at != unmap(row.Addr): // The seed may list the peer from before a restart.
-		default:
-			familiar++
-		}
-	}
-	return own.again && familiar > 0 || 2*familiar > all
 }
 
 // joinHost joins whoever is at each of a host's addresses: seeds behind one name may not know each other yet.
@@ -409,7 +380,7 @@ func (m *Member) joined() {
 		return
 	}
 	now := m.now()
-	m.company.hasJoined = true
+	m.arrival.hasJoined = true
 	m.serf.Join()
 	m.tellEach(swim.Alive, now)
 	m.settle(now)

@@ -215,10 +215,8 @@ type list struct {
 	header  wire.PushPullHeader
 	rows    []byte // they lie in message
 	message []byte // with Serf's state, if there is Serf; nil: there is no list
-	// known has, in a join, the peers that the member knew before it asked any seed, with the addresses of those in the group.
-	known map[string]netip.AddrPort
-	// again says that an earlier call of Join has succeeded.
-	again bool
+	// before is, in a join, what the member knew before it asked any seed.
+	before acquaintances
 }
 
 // with is the message with an application's state.

@@ -158,6 +158,54 @@ func TestOnlyLongMessagesWaitForReceive(t *testing.T) {
 	})
 }
 
+// replier takes its time over each long message, and then replies from inside Receive.
+type replier struct {
+	slowApplication
+	reply              func()
+	replies, receiving atomic.Int32
+	overlapped         atomic.Bool // more than eight long messages were in Receive at once
+}
+
+func (r *replier) Receive(message []byte) {
+	if len(message) == 1 {
+		r.replies.Add(1)
+		return
+	}
+	if r.receiving.Add(1) > 8 {
+		r.overlapped.Store(true)
+	}
+	defer r.receiving.Add(-1)
+	r.slowApplication.Receive(message)
+	r.reply()
+}
+
+// Both members send a burst that exceeds the other's memory, so the senders must keep to the recipients' pace.
+func TestShortRepliesPassABurstOfLongMessages(t *testing.T) {
+	const burst = 40
+	apps := map[string]*replier{"m0": {}, "m1": {}}
+	inWorld(t, 2, func(c *live.Config) { c.Family, c.Tags, c.Application = live.Plain, nil, apps[c.Name] }, func(w *world) {
+		send := func(from int, size int) {
+			assert.NoError(w, w.members[from].SendStream(w.Context(), w.members[1-from].Name(), make([]byte, size)))
+		}
+		for i, m := range w.members {
+			apps[m.Name()].takes, apps[m.Name()].reply = 100*time.Millisecond, func() { send(i, 1) }
+		}
+		began := time.Now()
+		var senders sync.WaitGroup
+		for i := range 2 * burst {
+			senders.Go(func() { send(i%2, 300_000) })
+		}
+		senders.Wait()
+		assert.Less(w, time.Since(began), time.Second, "in virtual time")
+		time.Sleep(time.Second)
+		for name, app := range apps {
+			assert.EqualValues(w, burst, app.received.Load(), name)
+			assert.EqualValues(w, burst, app.replies.Load(), name)
+			assert.False(w, app.overlapped.Load(), name)
+		}
+	})
+}
+
 // A refusal may still be on its way when the sender stops waiting.
 func TestACanceledSendStreamReportsNoSuccess(t *testing.T) {
 	inWorld(t, 2, (&slowApplication{takes: 5 * time.Second}).edit, func(w *world) {

@@ -279,7 +279,7 @@ func (m *Member) merge(p *wire.PushPull, via origin, now time.Duration) error {
 // mergeSerf takes in Serf's part of a push/pull whose list was merged.
 func (m *Member) mergeSerf(p *wire.PushPull, why purpose, now time.Duration) {
 	if why != listsOnly {
-		m.company.hasSynced = true
+		m.arrival.noteSync(now)
 		m.serf.Merge(p.UserState, why == joining)
 		m.serf.Repair(p.UserState, now)
 	}
