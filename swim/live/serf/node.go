@@ -104,8 +104,8 @@ type Node struct {
 	history                          history
 	clockFile                        *clockFile // nil: the clocks end with the process
 	queries, events, repairs, relays guard.Rate
-	answeringUsers, answeringOwn     chan struct{} // places for the queries that are being answered
-	asking                           []*asking     // this member's questions, in the order of time
+	answeringUsers, answeringOwn     *handlers
+	asking                           []*asking // this member's questions, in the order of time
 
 	changing sync.Mutex // of the keys; never with the host's lock
 	counts   Counts
@@ -118,7 +118,7 @@ type Counts struct{ Queries, Responses, Relays, Asked, Answers uint64 }
 func NewNode(cfg Config, host Host) *Node {
 	return &Node{
 		cfg: cfg, host: host,
-		answeringUsers: make(chan struct{}, maxAnsweringUsers), answeringOwn: make(chan struct{}, maxAnsweringOwn),
+		answeringUsers: newHandlers(maxAnsweringUsers), answeringOwn: newHandlers(maxAnsweringOwn),
 		heardIntents: recent{size: 64}, heardQueries: recent{size: 1024},
 		queries: guard.PerSecond(cfg.Queries), events: guard.PerSecond(cfg.Events), relays: guard.PerSecond(cfg.Relays),
 		repairs: guard.PerSecond(repairsPerEvent * cfg.Events),

@@ -168,29 +168,20 @@ func (n *Node) listedAs(name string, now time.Duration) *Member {
 	}
 }
 
-// later has f find the answer to a query without the lock, once one of the places is free. Config.Queries and
+// later has f find the answer to a query without the lock, once one of the handlers is free. Config.Queries and
 // longest bound how many wait.
 // No answer is sent for a nil, for an error, or after the asker's time.
-func (n *Node) later(a asked, places chan struct{}, f func(context.Context) ([]byte, error)) {
+func (n *Node) later(a asked, h *handlers, f func(context.Context) ([]byte, error)) {
 	var payload []byte
 	var err error
 	file, times := n.clockFile, n.clocks()
 	n.host.Go(a.timeout, func(ctx context.Context) {
-		select {
-		case places <- struct{}{}:
-			defer func() { <-places }()
-		case <-ctx.Done():
-		}
-		if ctx.Err() != nil {
-			err = fmt.Errorf("earlier queries kept all %d handlers busy: %w", cap(places), ctx.Err())
-			return
-		}
-		if err = file.save(times); err != nil { // first, or a crash would let the query run again
-			return
-		}
-		if payload, err = f(ctx); err == nil {
-			err = ctx.Err()
-		}
+		err = h.run(ctx, func() (err error) {
+			if err = file.save(times); err == nil { // first, or a crash would let the query run again
+				payload, err = f(ctx)
+			}
+			return err
+		})
 	}, func(now time.Duration) {
 		switch {
 		case err != nil:

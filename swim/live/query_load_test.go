@@ -1,0 +1,103 @@
+package live_test
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/swim/live"
+	"github.com/swimlab/swimlab/swim/live/serf"
+)
+
+// load is a series of queries, of which the handler answers each after the time that it takes.
+type load struct {
+	count               int
+	gap, takes, timeout time.Duration
+}
+
+// askUnderLoads sends one load after the other to a member. It returns how many queries of each load were answered, and
+// the queries' numbers in the order in which their handlers began.
+func askUnderLoads(t *testing.T, loads ...load) (answered, order []int) {
+	t.Helper()
+	var mu sync.Mutex
+	running := 0
+	handle := func(ctx context.Context, q serf.UserQuery) ([]byte, error) {
+		takes, _ := time.ParseDuration(q.Name)
+		number, _ := strconv.Atoi(string(q.Payload))
+		mu.Lock()
+		order, running = append(order, number), running+1
+		assert.LessOrEqual(t, running, 8)
+		mu.Unlock()
+		select {
+		case <-time.After(takes):
+		case <-ctx.Done():
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		running--
+		return []byte("ok"), nil
+	}
+	inWorld(t, 1, func(c *live.Config) { c.Queries = handle }, func(w *world) {
+		asked, number := make([][]<-chan serf.Answer, len(loads)), 0
+		for i, l := range loads {
+			for range l.count {
+				number++
+				q := serf.Question{Name: l.takes.String(), Payload: []byte(strconv.Itoa(number)), NoAcks: true, Timeout: l.timeout}
+				answers, err := w.members[0].Ask(w.Context(), q)
+				require.NoError(w, err)
+				asked[i] = append(asked[i], answers)
+				time.Sleep(l.gap)
+			}
+		}
+		answered = make([]int, len(loads))
+		for i := range asked {
+			for _, answers := range asked[i] {
+				for range answers {
+					answered[i]++
+				}
+			}
+		}
+	})
+	return answered, order
+}
+
+func TestTooManyQueriesLoseOnlyTheExcess(t *testing.T) {
+	const s, ms = time.Second, time.Millisecond
+	overload := load{540, s / 9, s, 2400 * ms} // Eight handlers can answer 480 of these.
+	for name, c := range map[string]struct {
+		loads   []load
+		atLeast int // answers to the last load
+	}{
+		"slightly too many":                {[]load{overload, overload}, 470},
+		"twice as many":                    {[]load{{960, s / 16, s, 2400 * ms}}, 470},
+		"slow handlers":                    {[]load{{120, s, 10 * s, 15 * s}}, 90},
+		"handlers that slow down":          {[]load{{300, s / 20, s / 2, 2400 * ms}, overload}, 430},
+		"a steady load within capacity":    {[]load{{420, s / 7, s, 2400 * ms}}, 420},
+		"a burst that just fits":           {[]load{{16, ms, s, 2100 * ms}}, 16},
+		"a passing overload":               {[]load{{80, s / 10, s, 3200 * ms}}, 80},
+		"quick queries behind slow ones":   {[]load{{8, ms, 10 * s, 30 * s}, {20, ms, ms, 11 * s}}, 20},
+		"a burst after the overload ended": {[]load{overload, {1, 5 * s, ms, s}, {16, ms, s, 2100 * ms}}, 16},
+		"a burst beside a handler that hangs": {
+			[]load{{8, ms, s, 2 * s}, {1, ms, time.Hour, 2500 * ms}, {21, ms, s, 4100 * ms}}, 21,
+		},
+	} {
+		answered, order := askUnderLoads(t, c.loads...)
+		assert.GreaterOrEqual(t, answered[len(answered)-1], c.atLeast, name)
+		if len(c.loads) == 1 {
+			assert.True(t, slices.IsSorted(order), "%s: %v", name, order)
+		}
+	}
+}
+
+func TestAQueryThatFindsAFreeHandlerAlwaysRuns(t *testing.T) {
+	const s = time.Second
+	// The overload has just ended, so six handlers are still busy, and the recent calls took far longer than the last query has.
+	answered, _ := askUnderLoads(t, load{60, s, 10 * s, 15 * s}, load{1, 4 * s, time.Millisecond, time.Millisecond}, load{1, 0, time.Millisecond, s})
+	assert.Equal(t, 1, answered[2])
+}
