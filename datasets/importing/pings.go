@@ -37,6 +37,7 @@ type pingRun struct {
 	lastSeq, numbered int
 	headed            bool // its first line is there, so no probe was cut off
 	shortened         bool // a line of dots stands for the lines before the next
+	lossy             bool // fping's latest reply states some loss
 }
 
 // A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
@@ -87,13 +88,9 @@ var pingLines = []pingLine{
 		run.average, run.sent, run.received = f[3], f[2], f[2]
 		r.finish(run)
 	}),
-	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[\d+\], (?:.*?([\d.]+) ms \(|timed out)`, func(r *pingReader, f []string) {
-		run := r.fpingRun(f[1])
-		if r.fpings[f[1]] = run; f[2] == "" {
-			run.timeouts++
-		} else {
-			run.replies = append(run.replies, f[2])
-		}
+	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[(\d+)\], (?:.*?([\d.]+) ms \((.*, [1-9]\d*% loss)?|timed out)`, func(r *pingReader, f []string) {
+		r.taken = []string{f[1], f[3]}
+		r.fpingProbe(f[1], f[2] == "0", f[3], f[4] != "")
 	}),
 	toolLine(" : ", `^(\S+)\s+:((?: +(?:[\d.]+|-))+)$`, func(r *pingReader, f []string) {
 		replies := strings.Fields(f[2])
@@ -314,6 +311,21 @@ func (r *pingReader) fpingRun(name string) *pingRun {
 	return run
 }
 
+// fpingProbe adds a probe to fping's open run to a destination. rtt is empty for a timeout. A run's first probe ends an
+// earlier run that was killed before its summary, but its timeout may also be printed after later replies of its own run.
+func (r *pingReader) fpingProbe(name string, isFirst bool, rtt string, statesLoss bool) {
+	if open := r.fpings[name]; open != nil && isFirst && (open.headed || rtt != "") {
+		r.finish(r.fpingRun(name))
+	}
+	run := r.fpingRun(name)
+	run.headed, run.lossy = run.headed || isFirst, statesLoss
+	if r.fpings[name] = run; rtt == "" {
+		run.timeouts++
+	} else {
+		run.replies = append(run.replies, rtt)
+	}
+}
+
 // end adds the rows of the present runs or report.
 func (r *pingReader) end() {
 	for _, name := range slices.Sorted(maps.Keys(r.fpings)) {
@@ -329,6 +341,9 @@ func (r *pingReader) end() {
 }
 
 func (r *pingReader) finish(run *pingRun) {
+	if run.lossy && run.timeouts == 0 && run.sent == "" { // Before version 5, fping prints no line for a timeout.
+		r.warn("%s: fping reports lost probes that have no line, so they weren't counted; include fping's summary, which it prints on standard error", r.file)
+	}
 	if sent := max(len(run.replies)+run.timeouts, run.numbered); run.sent == "" && sent > 0 {
 		run.sent, run.received = strconv.Itoa(sent), strconv.Itoa(len(run.replies))
 	}
