@@ -37,7 +37,7 @@ func separateNamesakes(lines []lineCells, axes []string) {
 }
 
 // nameValues returns the default label and unit of the axis that shows the entries of y, such as
-// "first detection, removal" and "periods".
+// "first detection, removal" and "periods". Several units are listed only if each has a name.
 func (s *sketch) nameValues() (label, unit string) {
 	var names, units []string
 	for _, line := range s.spec.Y {
@@ -49,11 +49,14 @@ func (s *sketch) nameValues() (label, unit string) {
 			units = append(units, unit)
 		}
 	}
+	if len(units) > 1 && slices.Contains(units, "1") {
+		units = nil
+	}
 	return strings.Join(names, ", "), strings.Join(units, ", ")
 }
 
-// nameQuantity returns what an axis calls one entry of y. An expression goes by its metric's name only if it's a
-// statistic of that metric, and the reader finds the entry's own name elsewhere.
+// nameQuantity returns what an axis calls one entry of y. A statistic of one metric goes by that metric's name, and also by
+// its label unless the reader finds the label elsewhere, as in "removal: p99".
 func (s *sketch) nameQuantity(line define.Line) string {
 	if define.IsName(line.Value) {
 		name := strings.ReplaceAll(line.Value, "_", " ")
@@ -64,10 +67,18 @@ func (s *sketch) nameQuantity(line define.Line) string {
 	}
 	isInLegend := len(s.series) > 1 && slices.ContainsFunc(s.series, func(drawn figure.Series) bool { return drawn.Name == labelOf(line) })
 	isNamedElsewhere := isInLegend || len(s.spec.Y) > 1 || s.spec.HasPanelPerLine() || s.spec.IsList()
-	if metrics := s.metricsOf(line.Value); isNamedElsewhere && len(metrics) == 1 && isStatistic(line.Value) {
-		return strings.ReplaceAll(metrics[0], "_", " ")
+	metrics := s.metricsOf(line.Value)
+	if len(metrics) != 1 || !isStatistic(line.Value) {
+		return labelOf(line)
 	}
-	return labelOf(line)
+	switch metric := strings.ReplaceAll(metrics[0], "_", " "); {
+	case isNamedElsewhere:
+		return metric
+	case strings.Contains(strings.ToLower(labelOf(line)), metric):
+		return labelOf(line)
+	default:
+		return metric + ": " + labelOf(line)
+	}
 }
 
 // isStatistic reports whether an expression only selects and summarizes values, as quantile(where(x, {members: 8}), 0.9) does.

@@ -24,20 +24,25 @@ sweep:
   config: [{name: swim}, {name: strict, set: {system.protocol_period: 1s}}]
   link: [{name: near, label: LAN}, {name: far, label: LAN, set: {network.latency: 5ms}}]
 trials: 3
-measure: [first_detection, removal, messages_sent, group_size]
+measure: [first_detection, removal, messages_sent, group_size, undetected]
 figures: [{name: f, `+spec+"}]")
 	return o.Figures[0].What, fmt.Sprint(Warnings(o.Plan))
 }
 
 func TestAxisNamesWhatItShows(t *testing.T) {
 	for spec, want := range map[string]string{
-		"y: [first_detection, removal]":                                      "first detection, removal (periods)",
-		"y: [first_detection, messages_sent]":                                "first detection, messages sent (periods, messages)",
-		`y: "fraction(first_detection < 2)"`:                                 "fraction(first detection < 2)",
-		`y: "fraction(first_detection < 2)", panels: config`:                 "fraction(first detection < 2)",
-		`y: [{label: p99, value: "quantile(removal, 0.99)"}]`:                "p99 (periods)",
-		`y: ["median(removal)", "quantile(where(removal, {link: far}), 1)"]`: "removal (periods)",
-		"y: removal, statistic: sd":                                          "sd removal (periods)",
+		"y: [first_detection, removal]":                                          "first detection, removal (periods)",
+		"y: [first_detection, messages_sent]":                                    "first detection, messages sent (periods, messages)",
+		`y: "fraction(first_detection < 2)"`:                                     "fraction(first detection < 2)",
+		`y: "fraction(first_detection < 2)", panels: config`:                     "fraction(first detection < 2)",
+		`y: [{label: p99, value: "quantile(removal, 0.99)"}]`:                    "removal: p99 (periods)",
+		`y: [{label: ours, value: "mean(first_detection)"}]`:                     "first detection: ours (periods)",
+		`y: [{label: Mean removal time, value: "mean(removal)"}]`:                "Mean removal time (periods)",
+		`y: [first_detection, {label: twice, value: "2*mean(first_detection)"}]`: "first detection, twice",
+		"y: [undetected, messages_sent], y_axis: {label: Count}":                 "Count",
+		"y: [first_detection, removal], y_axis: {label: Time}":                   "Time (periods)",
+		`y: ["median(removal)", "quantile(where(removal, {link: far}), 1)"]`:     "removal (periods)",
+		"y: removal, statistic: sd":                                              "sd removal (periods)",
 	} {
 		f, _ := drawCrash(t, "removed", "x: members, series: [], "+spec)
 		assert.Equal(t, want, f.Y.Title(), spec)

@@ -36,8 +36,13 @@ func (a *Axis) placeZero(low, high, least, gap float64) {
 // moveToZeroOfX moves the points whose x isn't positive to the log axis's place for 0. A formula has no value there.
 func (f *Figure) moveToZeroOfX() {
 	low, high, least := math.Inf(1), math.Inf(-1), math.Inf(1)
+	// A min that hides positive values hides 0 too, because a line from there would skip them. A step needs its height.
+	isZoomed := f.X.Min != nil && f.X.zero.value == 0 && slices.ContainsFunc(f.Series, func(s Series) bool {
+		return s.Role != Analytic && slices.ContainsFunc(s.X, func(x float64) bool { return 0 < x && x < *f.X.Min })
+	})
 	for i, s := range f.Series {
-		f.Series[i] = s.keep(func(k int) bool { return s.Role != Analytic || s.X[k] > 0 })
+		showsZero := s.Role != Analytic && (!isZoomed || s.Kind == Step)
+		f.Series[i] = s.keep(func(k int) bool { return showsZero || s.X[k] > 0 })
 		for _, x := range f.Series[i].X {
 			if least = min(least, x); x > 0 {
 				low, high = min(low, x), max(high, x)

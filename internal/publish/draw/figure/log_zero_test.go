@@ -19,6 +19,22 @@ func TestCDFKeepsItsHeightAtTheMinOfALogAxis(t *testing.T) {
 	}
 }
 
+func TestLogAxisShowsZeroUnlessItsMinHidesPositiveValues(t *testing.T) {
+	loss := Series{Name: "a", X: []float64{0, 0.01, 0.03, 0.1}, Y: []float64{1, 2, 3, 4}}
+	for name, c := range map[string]struct {
+		min       *float64
+		showsZero bool
+	}{"no min": {nil, true}, "a margin": {new(0.005), true}, "the smallest value": {new(0.01), true}, "zoomed in": {new(0.03), false}} {
+		f := Figure{X: Axis{Scale: Log, Min: c.min}, Series: []Series{loss}}
+		panel := Figure{Panels: []Subfigure{{Figure: f}, {Figure: f}}}.panelFigures()[0]
+		for _, drawn := range []Figure{f.drawable(), panel.drawable()} {
+			assert.Equal(t, c.showsZero, drawn.X.zero.value > 0, name)
+			assert.Equal(t, c.showsZero, drawn.Series[0].Y[0] == 1, name)
+			assert.Subset(t, drawn.Series[0].Y, []float64{2, 3, 4}, "%s: the line skips no point", name)
+		}
+	}
+}
+
 func TestLogAxisHasRoomForTheOuterBars(t *testing.T) {
 	bars := Series{Name: "a", Kind: Bars, X: []float64{5, 15, 25}, Y: []float64{0.8, 0.1, 0.1}}
 	x, _ := Figure{X: Axis{Scale: Log}, Series: []Series{bars}}.drawable().spans()
