@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -112,8 +113,11 @@ func (d *document) buildBundles() error {
 func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 	protocol := cmp.Or(valueAt(d.root, "system", "protocol"), valueAt(base, "system", "protocol"), &yaml.Node{})
 	for i, bundle := range list.Content {
-		name := valueAt(bundle, "extends")
+		name, key := valueAt(bundle, "extends"), [2]string{axis, nameOf(bundle)}
 		if name == nil {
+			if base != nil && !slices.Contains(itemsOf(valueAt(base, "sweep", axis)), bundle) {
+				delete(d.mergedSets, key) // It replaces the inherited variant of that name.
+			}
 			continue
 		}
 		candidates := slices.Concat(list.Content[:i], itemsOf(valueAt(base, "sweep", axis)))
@@ -124,13 +128,19 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 		remove(bundle, "extends")
 		set := valueAt(other, "set")
 		if set == nil {
+			delete(d.mergedSets, key)
 			continue
 		}
+		merged := copyAt(cmp.Or(d.mergedSets[[2]string{axis, nameOf(other)}], set), name.Line)
 		set = copyAt(set, name.Line)
 		if own := valueAt(bundle, "set"); own != nil {
-			set = overlaySet(set, own, protocol.Value)
+			merged = overlaySet(merged, copyAt(own, name.Line), func(string, *yaml.Node) bool { return true })
+			set = overlaySet(set, own, func(path string, value *yaml.Node) bool {
+				return value.Kind == yaml.MappingNode && (hasNull(value) || isPartOfFault(path, value, protocol.Value))
+			})
 			remove(bundle, "set")
 		}
+		d.mergedSets[key] = merged
 		if set.Kind != yaml.MappingNode || len(set.Content) > 0 {
 			bundle.Content = append(bundle.Content, scalarAt("set", name.Line), set)
 		}
@@ -138,17 +148,27 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 	return nil
 }
 
+// MergedSet returns the set that a variant would have if its sections merged with its parent's, as they did up to 0.5.0.
+// It is nil if the variant extends no other, or if that makes no difference.
+func (d *Definition) MergedSet(axis Axis, variant Level) (set map[string]any) {
+	merged := d.doc.mergedSets[[2]string{axis.SweepKey(), variant.Name}]
+	if axis.Key != "" || merged == nil || merged.Decode(&set) != nil || reflect.DeepEqual(set, variant.Set) {
+		return nil
+	}
+	return set
+}
+
 // overlaySet returns one set that has the effect of inherited followed by own. It changes inherited.
 //
 // A set's paths apply in alphabetical order, so each of own's paths first removes the inherited ones that it replaces:
 // faults.0 removes faults.0 and faults.0.crash.members. A null undoes the inherited value of its path, if there is one.
-// A section that has no meaning by itself only replaces the keys that it gives.
-func overlaySet(inherited, own *yaml.Node, protocol string) *yaml.Node {
+// A value for which merges is true only replaces the keys that it gives.
+func overlaySet(inherited, own *yaml.Node, merges func(path string, value *yaml.Node) bool) *yaml.Node {
 	if value := valueAt(own, LifeguardKey); value != nil && isNull(value) {
 		restoreShorthand(inherited)
 	}
 	for taken, value := range pairs(own) {
-		isPartial := value.Kind == yaml.MappingNode && (hasNull(value) || isPartOfFault(taken, value, protocol))
+		isPartial := !isNull(value) && merges(taken, value)
 		if isOn := value; taken == LifeguardKey && isBool(isOn) { // A variant may switch to SWIM from another protocol.
 			value, isPartial = &yaml.Node{Kind: yaml.MappingNode}, true
 			addSwitches(value, "", isOn)

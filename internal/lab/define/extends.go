@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -60,6 +61,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	question := fmt.Sprintf("This experiment extends %s, and states no question of its own.", base.ID)
 	inherited.Content = append(inherited.Content, scalarAt("question", key.Line), scalarAt(question, key.Line))
 	forgetAxes(inherited, d.root)
+	maps.Copy(d.mergedSets, base.doc.mergedSets)
 	if err := d.inheritBundles(inherited); err != nil {
 		return base, err
 	}

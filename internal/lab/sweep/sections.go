@@ -1,0 +1,80 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
+)
+
+// A variant's section replaces that of the variant that it extends, but releases up to 0.5.0 merged the two. The same
+// text is often valid with either meaning, so this file compares them.
+
+// reconcileSections merges the sections of each variant that is valid only then. It keeps a warning for each variant that
+// is valid either way, but with other settings. axes are those that the grid was expanded from.
+func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
+	for at, axis := range axes {
+		for i, variant := range axis.Levels {
+			set := p.Definition.MergedSet(axis, variant)
+			lost := listLostValues(set, variant)
+			if lost == nil {
+				continue
+			}
+			merged, mergedAxes := *p, slices.Clone(axes)
+			mergedAxes[at].Levels = slices.Clone(axes[at].Levels)
+			mergedAxes[at].Levels[i].Set = set
+			if merged.buildCells(mergedAxes) != nil || l.placeCells(&merged) != nil {
+				continue
+			}
+			changed := p.listChanged(&merged, at, variant)
+			isMendedByMerging := func(cell int) bool { return l.isRejected(p, cell) && !l.isRejected(&merged, cell) }
+			switch {
+			case slices.ContainsFunc(changed, isMendedByMerging):
+				*p, axes = merged, mergedAxes
+			case p.Definition.Control() == nil && slices.ContainsFunc(changed, func(cell int) bool { return !l.isRejected(&merged, cell) }):
+				p.ReplacedSections = append(p.ReplacedSections, fmt.Sprintf("Warning: the variant %s replaces a section of the variant that it "+
+					"extends, so it drops %s, which releases up to 0.5.0 kept. To keep such values, set your keys by their paths instead of "+
+					"as a section. To drop them, write the variant without `extends`.", variant.Name, listSome(lost)))
+			}
+		}
+	}
+}
+
+// listLostValues quotes the values that only the merged set has.
+func listLostValues(merged map[string]any, variant define.Level) (lost []string) {
+	var kept []string
+	for path, value := range variant.Set {
+		for _, leaf := range leavesOf(path, value) {
+			kept = append(kept, leaf.path)
+		}
+	}
+	for _, path := range inOrder(merged) {
+		for _, leaf := range leavesOf(path, merged[path]) {
+			if !slices.Contains(kept, leaf.path) {
+				lost = append(lost, fmt.Sprintf("`%s: %s`", leaf.path, inYAML(leaf.value)))
+			}
+		}
+	}
+	return lost
+}
+
+// listChanged returns the configurations of a variant that have other settings in another expansion of the same axes.
+func (p *Grid) listChanged(other *Grid, at int, variant define.Level) []int {
+	f := &twinFinder{Grid: p, identities: map[*settings.List]string{}, faults: map[faultList]string{}}
+	return slices.DeleteFunc(Indexes(p.Configurations), func(cell int) bool {
+		both := []Configuration{p.Configurations[cell], other.Configurations[cell]}
+		return both[0].Levels[at].Name != variant.Name || len(f.findTwins(Indexes(both), func(i int) trial.Spec { return both[i].Spec })) > 0
+	})
+}
+
+// isRejected reports whether a configuration's world finds it invalid. A world can't be asked without the datasets.
+func (l *Request) isRejected(p *Grid, cell int) bool {
+	c := p.Configurations[cell]
+	if !l.HasDatasets(p.Definition, c) {
+		return false
+	}
+	_, err := Inquire(c.World, c.Spec)
+	return err != nil
+}
