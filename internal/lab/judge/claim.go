@@ -60,7 +60,8 @@ type Claim struct {
 	Tolerance string  `json:"tolerance"`
 	Verdict   Verdict `json:"verdict"`
 	Reason    string  `json:"reason"`
-	// Comparisons are those of a claim of kind agrees, one for each published number.
+	// Comparisons are those of a claim of kind agrees, one for each published number. A claim of any kind also has them
+	// if it lacks only some numbers of its list; see [Claim.ValuesAroundGaps].
 	Comparisons []Comparison `json:"comparisons,omitempty"`
 	Controls    []Control    `json:"controls,omitempty"`
 	// Locked says that the verdict is the published one, because the trials are not here.

@@ -167,6 +167,9 @@ func (s measured) call(args []any) (any, error) {
 
 func (s measured) take(x *sample, args []float64) (float64, error) {
 	value, err := s.of(x, args)
+	if x.eval.keepsGaps && errors.As(err, new(NoValue)) {
+		return math.NaN(), nil
+	}
 	if err == nil && !s.isCount {
 		value = x.traced(value)
 	}

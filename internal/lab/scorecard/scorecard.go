@@ -5,6 +5,7 @@ package scorecard
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -312,13 +313,17 @@ func checkOf(c judge.Claim) Check {
 
 // valuesOf lists a claim's published numbers.
 func valuesOf(c judge.Claim) []Value {
-	comparisons := c.Comparisons
-	if comparisons == nil {
-		comparisons = compare(c)
+	comparisons, aroundGaps := c.Comparisons, c.ValuesAroundGaps()
+	isPaired := c.Kind == define.Agrees || len(comparisons) == len(c.Spec.Published.Numbers) // as in [compare]
+	if comparisons == nil || !isPaired {
+		comparisons, aroundGaps = compare(c), nil
 	}
-	undefined := c.Comparisons == nil && c.Measured == nil && c.Verdict != judge.NotRunVerdict
 	values := make([]Value, len(comparisons))
 	for i, one := range comparisons {
+		undefined := c.Comparisons == nil && c.Measured == nil && c.Verdict != judge.NotRunVerdict
+		if aroundGaps != nil {
+			undefined, one.Verdict = math.IsNaN(aroundGaps[i]), judge.Undecided
+		}
 		values[i] = Value{c.ID, c.Statement, c.Spec.Unit, one, undefined}
 	}
 	return values

@@ -178,7 +178,7 @@ func OutcomeOf(c judge.Claim) string {
 		c.Unchecked = false
 		return OutcomeOf(c) + " (" + tagUnchecked + ")"
 	}
-	if len(c.Comparisons) == 0 {
+	if len(c.Comparisons) == 0 || c.ValuesAroundGaps() != nil {
 		return c.OutcomeWords()
 	}
 	test := samplingError(c.Verdict)
