@@ -29,8 +29,10 @@ type Record struct {
 	InText bool
 	// Relayed says that the time may be a collector's, and later than the agent's.
 	Relayed bool
-	Level   Level
-	Message string
+	// SyslogZone is the offset from UTC of syslog's timestamp, in quarters of an hour, if the message's own reveals it.
+	SyslogZone int8
+	Level      Level
+	Message    string
 	// Fields are the other keys of a structured line, each as " key=value". A value that is no plain word is a quoted
 	// Go string, unless it is an error.
 	Fields string

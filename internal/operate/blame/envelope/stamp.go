@@ -258,6 +258,12 @@ func (rec *Record) addStamp(inner Stamp) {
 		return
 	}
 	rec.Relayed = rec.Relayed || rec.Known != Untimed
+	if rec.Known == Yearless && inner.Known == Complete {
+		const step = 15 * time.Minute
+		if ahead := rec.At.AddDate(inner.At.Year()-NoYear, 0, 0).Sub(inner.At).Round(step); ahead.Abs() <= 14*time.Hour {
+			rec.SyslogZone = int8(ahead / step)
+		}
+	}
 	if inner.Known >= rec.Known {
 		rec.Stamp = inner
 	} else if rec.Known == Complete && inner.Known == Zoneless {

@@ -103,6 +103,25 @@ func checkDates(entries []entry) error {
 	return nil
 }
 
+// adoptZone corrects the lines that have only syslog's local time, such as Consul's banner. They get the zone of the
+// next line that also has the agent's own timestamp, or else of the last such line. If that has no zone either, both stay
+// in local time.
+func adoptZone(entries []entry) {
+	var zone int8
+	for _, e := range entries {
+		if e.known == envelope.Complete || e.known == envelope.Zoneless {
+			zone = e.syslogZone
+		}
+	}
+	for i := range slices.Backward(entries) {
+		if e := &entries[i]; e.known == envelope.Complete || e.known == envelope.Zoneless {
+			zone = e.syslogZone
+		} else if e.known == envelope.Yearless && zone != 0 {
+			e.at, e.known = e.at-int64(zone)*zoneStep, envelope.Complete
+		}
+	}
+}
+
 // orient reverses one log's entries if they are mostly newest first, and reports whether they are now roughly in
 // chronological order. A line without a timestamp, such as a banner, gets the time of the next line.
 func orient(entries []entry) (ordered bool) {

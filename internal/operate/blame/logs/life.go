@@ -58,7 +58,7 @@ func (r *Reader) noteLife(file string, rec *envelope.Record) {
 		return
 	}
 	key := styled{r.sourceOf(file, rec), r.styleOf(rec)}
-	e := entry{at: rec.At.UnixMicro(), order: r.lines, line: anyLine, known: rec.Known, number: int32(rec.Line)}
+	e := entry{at: rec.At.UnixMicro(), order: r.lines, line: anyLine, known: rec.Known, number: int32(rec.Line), syslogZone: rec.SyslogZone}
 	switch s := r.spans[key]; {
 	case s == nil && len(r.spans) < r.mostMembers():
 		r.spans[key] = &span{e, e, e, e}

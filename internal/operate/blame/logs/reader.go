@@ -85,6 +85,7 @@ type entry struct {
 	marks                marks
 	kind                 blame.Kind
 	known                envelope.Known
+	syslogZone           int8 // see [envelope.Record]
 }
 
 // marks are flags for the details of an entry.
@@ -245,7 +246,7 @@ var engineSelf = regexp.MustCompile(`([\w.-]+)\(([0-9a-f]{12})\): Node `)
 func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
 	r.matched++
 	if rec.Known != envelope.Untimed {
-		if s.zone == nil {
+		if s.zone == nil || s.zone == time.UTC && rec.SyslogZone != 0 {
 			s.zone = rec.At.Location()
 		}
 		if at := rec.At.UnixMicro(); at != s.now {
@@ -255,7 +256,7 @@ func (r *Reader) add(s *stream, rec *envelope.Record, m Match, text string) {
 	}
 	e := entry{
 		at: s.now, order: r.lines, from: s, line: m.Line, kind: m.Line.kind, known: rec.Known, number: int32(rec.Line),
-		name: r.keep(m.Name), marks: marksOf(m.Line, text),
+		name: r.keep(m.Name), marks: marksOf(m.Line, text), syslogZone: rec.SyslogZone,
 	}
 	if s.self != "" && r.keep(liveValue(text, "by=")) == s.self {
 		e.marks |= bySelf

@@ -21,6 +21,8 @@ type roster struct {
 	peers map[netip.Addr]bool
 	// shapes and patterns hold the [shapeOf] results for the members' names, each with the length of its longest number.
 	shapes, patterns map[string]int
+	// moved holds the members whose names, which differ in a random suffix, joined at several addresses.
+	moved map[string]bool
 }
 
 var (
@@ -151,7 +153,14 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 			r.shapes[shape], r.patterns[pattern] = max(r.shapes[shape], digits), max(r.patterns[pattern], digits)
 		}
 	}
+	addresses := map[string]string{}
+	r.moved = map[string]bool{}
 	for _, e := range entries {
+		if base := r.aliases[e.name]; base != "" && e.kind == blame.Returned && e.address != "" && suffixed.MatchString(e.name) {
+			if noteUnique(addresses, base, e.address); addresses[base] == "" {
+				r.moved[base] = true
+			}
+		}
 		if e.address != "" && (e.kind == blame.Returned || e.kind == blame.Failed || e.kind == blame.Retried) {
 			member, host := r.member(e.name), hostOf(e.address)
 			if ip, err := netip.ParseAddr(host); err == nil && ip.IsLoopback() { // which all on one machine share
