@@ -192,6 +192,7 @@ func (o *outcome) checkPooling(c int) error {
 	s := o.spreadOf(c, false)
 	if s == nil {
 		o.warnOfStatus(c)
+		o.warnOfOtherKind(c)
 		return nil
 	}
 	_, flag := o.refines(c)
@@ -225,6 +226,17 @@ func (o *outcome) checkPooling(c int) error {
 		o.warn("rows for the same pair were combined although they differ in %s (use --where %s=%s to select one value)", o.describe(c), o.flagName(c), shellWord(a))
 	}
 	return nil
+}
+
+// warnOfOtherKind warns if a column such as protocol has one value in this table, and had another in an earlier one.
+func (o *outcome) warnOfOtherKind(c int) {
+	h, cells, name := o.header(c), o.distinct(c, 2), strings.ToLower(o.name(c))
+	if !h.has(kind) || h.has(noun|side) || len(cells) != 1 {
+		return
+	}
+	if o.kinds[name] = cmp.Or(o.kinds[name], strings.Clone(cells[0])); !strings.EqualFold(o.kinds[name], cells[0]) {
+		o.warn("rows with %s %s and %s were combined; import their files separately if they measure different things", o.name(c), short(o.kinds[name]), short(cells[0]))
+	}
 }
 
 // warnOfStatus warns if c is a status column, and times were imported from rows with different statuses.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/swimlab/swimlab/datasets"
 )
 
 var (
@@ -33,10 +35,15 @@ func (t *table) findStatus(values []int) (all []status) {
 	const few = 200 // messages may differ in an address
 	for c := 0; c < t.widest() && !t.rtt; c++ {
 		h := t.header(c)
-		if slices.Contains(values, c) || h.namesTime() || t.profile(c).fractions+t.profile(c).timed > 0 {
+		if slices.Contains(values, c) || h.namesTime() || t.profile(c).timed > 0 {
 			continue
 		}
 		cells := t.distinct(c, few)
+		// 1.0 is a Boolean below ok or probe_success, but a quantity below error_pct, loss_up or timeout_s.
+		isPlain := len(h.words) == 1 || len(h.words) == 2 && (h.words[0] == "is" || h.words[1] == "success" || h.words[1] == "out" && h.words[0] == "timed")
+		if t.profile(c).fractions > 0 && (!isPlain || !onlyTruths(cells)) {
+			continue
+		}
 		s := status{c, map[string]bool{}}
 		var unlabeled map[string]bool
 		if len(h.words) == 0 {
@@ -93,12 +100,11 @@ func marksFailure(h *heading, cell string, cells []string) bool {
 	good := successWords[last] || successWords[h.words[0]] && len(h.words) == 1
 	bad := slices.ContainsFunc(h.words, func(w string) bool { return failureWords[w] })
 	says, isTruth := truth(cell)
-	onlyTruths := !slices.ContainsFunc(cells, func(cell string) bool { _, is := truth(cell); return !is })
 	switch {
-	case isTruth && !onlyTruths:
+	case isTruth && !onlyTruths(cells):
 		return false
 	case isTruth && isNumber(cell): // 1 may also be a count, or a setting
-		failsWithOne := bad && len(cells) == 2 && !h.has(lost|count|unitWord) // 0 and 1 below error, but not below error_count
+		failsWithOne := bad && len(slices.DeleteFunc(slices.Clone(cells), datasets.IsGap)) == 2 && !h.has(lost|count|unitWord) // 0 and 1 below error, but not below error_count
 		return good && !says || says && failsWithOne
 	case isTruth:
 		failsWithFalse := !bad && (good || isStatus(h)) // success or status, but not error_status
@@ -111,6 +117,11 @@ func marksFailure(h *heading, cell string, cells []string) bool {
 		return true
 	}
 	return (isStatus(h) || good || bad) && failureText.MatchString(cell)
+}
+
+// onlyTruths reports whether every cell is a Boolean or missing.
+func onlyTruths(cells []string) bool {
+	return !slices.ContainsFunc(cells, func(cell string) bool { _, is := truth(cell); return !is && !datasets.IsGap(cell) })
 }
 
 // isStatus recognises the header of a column that says how a probe ended.
@@ -126,9 +137,9 @@ func (t *table) isFlag(c int) bool {
 // truth parses a Boolean such as "true", "no", or "1". The second result is false if the cell isn't one.
 func truth(cell string) (says, is bool) {
 	switch strings.ToLower(cell) {
-	case "yes", "y":
+	case "yes", "y", "1.0":
 		return true, true
-	case "no", "n":
+	case "no", "n", "0.0":
 		return false, true
 	}
 	says, err := strconv.ParseBool(cell)

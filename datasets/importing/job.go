@@ -22,6 +22,7 @@ type job struct {
 	cells, steps int
 	headings     map[string]*heading
 	aliases      map[string]string     // host names by address, if a tool printed both
+	kinds        map[string]string     // the first value of each column such as protocol
 	cutNames     map[[2]string]float64 // the latest RTT from each source to each name that mtr truncated
 
 	account
@@ -41,7 +42,7 @@ func newJob(ctx context.Context, o Options) *job {
 	usual := DefaultLimits()
 	o.Limits.Cells = cmp.Or(o.Limits.Cells, usual.Cells)
 	return &job{ctx: ctx, o: o, account: account{unusedAt: map[string]int{}},
-		appliedFlags: map[string]bool{}, overruledFlags: map[string]error{},
+		appliedFlags: map[string]bool{}, overruledFlags: map[string]error{}, kinds: map[string]string{},
 		headings: map[string]*heading{}, aliases: map[string]string{}, cutNames: map[[2]string]float64{}, said: map[string]bool{}, limits: input.Limits{
 			Size:     input.Bytes(cmp.Or(o.Limits.Size, usual.Size)),
 			Unpacked: input.Bytes(cmp.Or(o.Limits.Unpacked, usual.Unpacked)),
