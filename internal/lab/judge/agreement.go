@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -77,13 +78,18 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 	}
 	seeds, unknown := e.results.Plan.Trials, ""
 	ours, papers := make([][]float64, len(estimates)), make([][]float64, len(estimates))
+	doubts := make([]string, len(estimates))
+	for i, m := range estimates { // Any other value could change the ratio to the published one.
+		exact := statement{value: m.Value, sure: m.Interval, bounds: bounds{low: m.Value, high: m.Value}}
+		doubts[i] = e.doubtInterval(exact, i, x.contrast)
+	}
 	switch {
 	case seeds < leastSeeds:
 		unknown = fmt.Sprintf("the rule needs more seeds, so set `trials` to at least %d", leastSeeds)
-	case e.findDoubt(c, nil) != "":
-		unknown = "its sampling error is unknown"
 	case e.beyond < leastBeyond:
 		unknown = "too few values lie beyond the quantile"
+	case e.findDoubt(c, nil) != "":
+		unknown = "its sampling error is unknown"
 	default:
 		ours = e.under(resamplesOf(seeds, mostResamples), len(estimates), evaluate)
 		if c.Spec.Repetitions > 0 {
@@ -100,6 +106,9 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		if why == "" && (len(ours[i]) < len(resamplesOf(seeds, mostResamples))/2 || c.Spec.Repetitions > 0 && len(papers[i]) < simulatedPapers/2) {
 			why = "too few trials have a value"
 		}
+		if why == "" && doubts[i] != "" {
+			why = "its sampling error is unknown"
+		}
 		if why == "" {
 			why = one.weigh(prediction{m.Value, behind[i], c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
 		}
@@ -110,6 +119,9 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		reasons[one.Verdict] = append(reasons[one.Verdict], one.reason(c.Spec, why))
 	}
 	c.concludeFrom(reasons)
+	if c.Verdict != NotReproduced { // One value that clearly differs decides the claim, as in [weigh].
+		e.doubt = cmp.Or(doubts...)
+	}
 	if c.Verdict == Reproduced && len(estimates) > 1 {
 		c.Reason = fmt.Sprintf("all %d values agree", len(estimates))
 	}

@@ -195,3 +195,20 @@ func BenchmarkAgreement(b *testing.B) {
 		require.NoError(b, err)
 	}
 }
+
+func TestAThinQuantileDecidesNoAgreement(t *testing.T) {
+	r := resultsOf([]float64{10}, [][][]float64{{{1}, {2}, {3}, {4}, {5}}})
+	thin := judgedOn(t, r, define.ClaimSpec{Kind: define.Agrees, Measured: "quantile(v, 0.99)", Published: numbers(50)})
+	assert.Contains(t, thin.Doubt(), "set trials to 10 or more")
+	assert.Equal(t, NotReproduced, judgedOn(t, r, define.ClaimSpec{Kind: define.Agrees, Measured: "mean(v)", Published: numbers(50)}).Verdict)
+}
+
+func TestARareDenominatorLeavesTheOtherValuesOfAListDecided(t *testing.T) {
+	values := make([][][]float64, 2)
+	for seed := range 20 {
+		values[0], values[1] = append(values[0], []float64{float64(seed / 19)}), append(values[1], []float64{float64(10 + seed%3)})
+	}
+	spec := define.ClaimSpec{Kind: define.Agrees, Measured: `mean(where(v, {n: 1})) / mean(by(v, "n"))`, Published: numbers(5, 5)}
+	c := judgedOn(t, resultsOf([]float64{0, 1}, values), spec)
+	assert.Equal(t, []Verdict{NotReproduced, Undecided, NotReproduced}, []Verdict{c.Verdict, c.Comparisons[0].Verdict, c.Comparisons[1].Verdict})
+}

@@ -39,3 +39,13 @@ func numberOf(level define.Level) (x float64, isNumber bool) {
 	}
 	return level.Quantity()
 }
+
+// readDuration converts the duration of a table's row or a figure's point to seconds.
+func readDuration(operand any) any {
+	if text, isText := operand.(string); isText {
+		if duration, err := time.ParseDuration(text); err == nil {
+			return duration.Seconds()
+		}
+	}
+	return operand
+}

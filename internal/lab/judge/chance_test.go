@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 )
@@ -103,5 +104,60 @@ func TestEveryFormOfClaimReproducesARealDifference(t *testing.T) {
 		}
 		got := judgedOn(t, r, spec)
 		assert.Equal(t, Reproduced, got.Verdict, "%s: %s", spec.Measured, got.Reason)
+	}
+}
+
+func TestChanceRefutesNoAgreement(t *testing.T) {
+	const experiments, mostPerModel = 30, 6
+	spec := define.ClaimSpec{Kind: define.Agrees, Measured: "100 * (mean(a) + 0.000001) / mean(b)", Published: numbers(100)}
+	for k, model := range chanceModels {
+		random, refuted := rand.New(rand.NewPCG(5, uint64(k))), 0
+		for range experiments {
+			// A ratio without a value fails as an event that never happened does, so only measured ratios count.
+			if c := judgedOn(t, model.drawTwins(random), spec); c.Verdict == NotReproduced && c.Measured != nil {
+				refuted++
+			}
+		}
+		assert.LessOrEqual(t, refuted, mostPerModel, model.name)
+	}
+}
+
+// drawSweep returns nine configurations of ten seeds, whose means rise by step from one to the next.
+func drawSweep(random *rand.Rand, step float64) *Evidence {
+	levels, values := make([]float64, 9), make([][][]float64, 9)
+	for i := range values {
+		levels[i] = float64(i)
+		for range 10 {
+			values[i] = append(values[i], []float64{10 + step*float64(i) + random.NormFloat64()})
+		}
+	}
+	return resultsOf(levels, values)
+}
+
+// The allowance for picking the best is approximate, so these limits are for a true rate of 10%.
+func TestChanceRarelyMakesTheBestBeatTheWorst(t *testing.T) {
+	const experiments, most, means = 30, 8, `mean(by(v, "n"))`
+	count := func(step float64, spec define.ClaimSpec, outcome Verdict) (n int) {
+		random := rand.New(rand.NewPCG(9, 1))
+		for range experiments {
+			if judgedOn(t, drawSweep(random, step), spec).Verdict == outcome {
+				n++
+			}
+		}
+		return n
+	}
+	differ := define.ClaimSpec{Kind: "order", Measured: "max(" + means + ") > min(" + means + ")"}
+	assert.LessOrEqual(t, count(0, differ, Reproduced), most)
+	assert.LessOrEqual(t, count(0, define.ClaimSpec{Kind: "at_most", Measured: "max(" + means + ")", Published: numbers(10)}, NotReproduced), most)
+	assert.GreaterOrEqual(t, count(0.3, differ, Reproduced), experiments-3, "a real trend")
+}
+
+func TestALimitAgainstDivisionByZeroPicksNothing(t *testing.T) {
+	for source, want := range map[string]bool{
+		"sum(v) / max(1, sum(v))": false, "min(mean(v), 100)": false, `max(mean(by(v, "n")))`: true, "max(mean(v), median(v), 1)": true,
+	} {
+		x, err := Compile(source, []string{"v", "n"})
+		require.NoError(t, err)
+		assert.Equal(t, want, x.selects, source)
 	}
 }

@@ -40,7 +40,9 @@ func (r *Evidence) compareAroundGaps(c *Claim, measured *Expression) {
 // ValuesAroundGaps returns the list of a claim that lacks only some of its numbers, with NaN for those. It returns nil
 // for any other claim.
 func (c Claim) ValuesAroundGaps() (values []float64) {
-	isGap := func(one Comparison) bool { return one.Verdict == NotReproduced && one.Measured == 0 && one.Ratio == nil }
+	isGap := func(one Comparison) bool {
+		return one.Verdict == NotReproduced && one.Measured == 0 && one.Ratio == nil
+	}
 	if c.Measured != nil || !slices.ContainsFunc(c.Comparisons, isGap) {
 		return nil
 	}

@@ -130,7 +130,7 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 // nothing to resample, or all seeds agree.
 func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
 	seeds := e.results.Plan.Trials
-	e.cost, e.edge, e.signed, e.dropped = 0, false, false, nil
+	e.cost, e.edge, e.signed, e.selected, e.dropped = 0, false, false, false, nil
 	first, err := evaluate()
 	found := make([]*Interval, len(first))
 	if err != nil || !e.results.HasIntervals() {
@@ -155,7 +155,9 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 		if len(values) < len(all)/2 { // few seeds have seen what it is about
 			continue
 		}
-		found[i] = student(first[i], values, behind[i])
+		if found[i] = student(first[i], values, behind[i]); e.selected && found[i] != nil {
+			found[i].allowForSelection(first[i], values)
+		}
 	}
 	return found, nil
 }

@@ -13,7 +13,7 @@ import (
 
 func TestQuotedPercentageStillEqualsItsLevel(t *testing.T) {
 	for text, want := range map[string]bool{"10%": true, "20%": false} {
-		got, err := operate("==", 0.1, text)
+		got, err := operate("==", 0.1, text, nil, true)
 		require.NoError(t, err)
 		assert.Equal(t, want, got)
 	}
@@ -53,4 +53,12 @@ func TestPercentagesAddUpWithoutSpaces(t *testing.T) {
 		assert.InDelta(t, want, evaluateAt(t, source, "5%"), 1e-12, source)
 	}
 	assert.Equal(t, true, evaluateAt(t, `loss == "5%-9%"`, "5%-9%"))
+}
+
+func TestADurationOfARowCountsInSecondsButQuotedTextDoesNot(t *testing.T) {
+	for source, want := range map[string]any{"4 * loss": 2.0, "loss < 1": true, `loss == "500ms"`: true, `loss != "2s"`: true, `loss in ["500ms"]`: true} {
+		assert.Equal(t, want, evaluateAt(t, source, "500ms", "2s"), source)
+	}
+	_, err := operate("<", 0.75, "3s", nil, true)
+	assert.Error(t, err, "the number may be in periods")
 }

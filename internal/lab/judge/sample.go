@@ -358,7 +358,7 @@ func (s *sample) abscissas(axis string) ([]float64, error) {
 	for i, c := range s.cells {
 		level := plan.Cells[c].Levels[at]
 		var numeric bool
-		if xs[i], numeric = level.Quantity(); !numeric {
+		if xs[i], numeric = numberOf(level); !numeric {
 			return nil, fmt.Errorf("axis %s has the value %s, which is not a number; use a numeric axis", axis, level.Name)
 		}
 		mean += xs[i] / float64(len(s.cells))

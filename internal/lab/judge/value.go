@@ -116,6 +116,9 @@ func operate(params ...any) (any, error) {
 		}
 	}
 	a, b = readPercentage(a), readPercentage(b)
+	if isQuoted := params[4].(bool); !isQuoted { // In x < "3s", x may be in periods or milliseconds.
+		a, b = readDuration(a), readDuration(b)
+	}
 	of, compares := operators[operator], strings.ContainsAny(operator, "<=>!")
 	if operator == "/" {
 		of = params[3].(*Evaluation).divide

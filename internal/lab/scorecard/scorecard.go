@@ -315,7 +315,7 @@ func checkOf(c judge.Claim) Check {
 func valuesOf(c judge.Claim) []Value {
 	comparisons, aroundGaps := c.Comparisons, c.ValuesAroundGaps()
 	isPaired := c.Kind == define.Agrees || len(comparisons) == len(c.Spec.Published.Numbers) // as in [compare]
-	if comparisons == nil || !isPaired {
+	if comparisons == nil || aroundGaps != nil && !isPaired {
 		comparisons, aroundGaps = compare(c), nil
 	}
 	values := make([]Value, len(comparisons))
