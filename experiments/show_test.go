@@ -79,3 +79,19 @@ sweep: {network.dataset: ["synthetic-internet:64", king1740], step: [constant_0.
 	assert.Contains(t, text, "Some configurations are skipped")
 	assert.Contains(t, text, "king1740 is missing or incomplete")
 }
+
+func TestRunWarnsOfAnAttackWithoutAttackers(t *testing.T) {
+	assert.Contains(t, runAndShow(t, `title: Attack
+system: {protocol: vivaldi, pattern: random, attack: {kind: disorder}}
+network: {dataset: "synthetic-internet:16"}
+run: {samples: 10}
+measure: [median_relative_error]`), "system.attack has no effect")
+}
+
+func TestRunWarnsOfASiteThatTheDatasetLacks(t *testing.T) {
+	assert.Contains(t, runAndShow(t, `title: Sites
+system: {protocol: swim}
+network: {dataset: "synthetic-internet:16", sites: [{name: pariss, members: 4}]}
+run: {duration: 10s}
+measure: [messages_sent]`), "has no node called pariss")
+}

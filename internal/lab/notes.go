@@ -12,7 +12,6 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/measure"
-	"github.com/swimlab/swimlab/internal/worlds/coordinates"
 )
 
 // Notes say what a reader must know of how the results of a plan came about.
@@ -49,13 +48,6 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 	}
 	if fits := p.Fits(); fits != "" {
 		notes = append(notes, fits)
-	}
-	for _, c := range p.Cells {
-		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec)) {
-			if warning != "" && !slices.Contains(notes, warning) {
-				notes = append(notes, warning)
-			}
-		}
 	}
 	if slices.ContainsFunc(p.Cells, instantaneous) {
 		notes = append(notes, "Messages are delivered instantly, because neither network.latency nor network.dataset is set.")
@@ -111,7 +103,7 @@ func estimated(r *run.Results) []string {
 	for _, text := range slices.Sorted(maps.Keys(most)) {
 		notes = append(notes, fmt.Sprintf("Up to %s%% %s", number.Rounded(100*most[text], 2), text))
 	}
-	return slices.Concat(notes, datasetWarnings(r), leftOut(r), WarnOfTrials(r))
+	return slices.Concat(notes, leftOut(r), WarnOfTrials(r))
 }
 
 // leftOut says of measures that leave out whom a fault has touched where that is most members, and which leave out crashes.

@@ -6,13 +6,28 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/added"
+	"github.com/swimlab/swimlab/internal/worlds/coordinates"
 )
 
 const trialWarningPrefix = "Warning: in at least one trial"
 
-// WarnOfTrials returns the warnings that only show once trials have run, such as a fault that wasn't injected.
+// WarnOfTrials returns the warnings that the trials may not measure what was meant, as when a fault wasn't injected.
+// Add any such warning here, so that run, export, and experiments.Run all print it.
 func WarnOfTrials(r *run.Results) []string {
-	return slices.Concat(trialWarnings(r), WarnOfUnheardNames(r), explainEmptyMetrics(r))
+	return slices.Concat(warnOfSettings(r.Plan), datasetWarnings(r), trialWarnings(r), WarnOfUnheardNames(r), explainEmptyMetrics(r))
+}
+
+// warnOfSettings returns the warnings about the settings of all configurations, each once.
+func warnOfSettings(p *run.Plan) (warnings []string) {
+	for _, c := range p.Cells {
+		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec)) {
+			if warning != "" && !slices.Contains(warnings, warning) {
+				warnings = append(warnings, warning)
+			}
+		}
+	}
+	return warnings
 }
 
 // trialWarnings returns the warnings of all trials, each once. In a sweep, it names the first configuration that has each.

@@ -174,3 +174,20 @@ func (p *Grid) findTunedLayer(a assignment) sweptLayer {
 }
 
 func (l sweptLayer) withoutKey() sweptLayer { return sweptLayer{list: l.list, name: l.name} }
+
+// warnOfKeptLayers returns a warning for each variant or --set whose null leaves a preset's layer running.
+func (p *Grid) warnOfKeptLayers() (warnings []string) {
+	for _, a := range p.listAssignments() {
+		if a.value != nil || !layerPlace.MatchString(a.path) {
+			continue
+		}
+		parts := belowLayers.FindStringSubmatch(a.path)
+		layer := sweptLayer{list: parts[1], name: parts[2]}
+		if slices.ContainsFunc(p.Configurations, func(c Configuration) bool { return a.appliesTo(c) && layer.runsIn(c.Spec) && a.holdsIn(c.Spec) }) {
+			warnings = append(warnings, fmt.Sprintf("%s sets %s to null, but the layer still runs, with the preset's settings. To turn it off, use false. "+
+				"To undo only a setting, set that key to null.",
+				p.nameAssignment(&a), a.path))
+		}
+	}
+	return warnings
+}

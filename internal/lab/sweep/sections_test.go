@@ -95,3 +95,20 @@ func TestASectionMergesIfItIsValidOnlyThen(t *testing.T) {
 	_, err := planInSimulator(t, swimCluster+family(pause, "faults.0: {at: 10s, pause: {for: soon}}"))
 	assert.ErrorContains(t, err, "soon", "a section that is invalid either way is still rejected")
 }
+
+func TestANullThatLeavesThePresetsLayerRunningIsWarnedOf(t *testing.T) {
+	const tuned = "{name: short, set: {system.layers.patience.for: 10s}}"
+	for _, c := range []struct {
+		system, variant string
+		warns           bool
+	}{
+		{"preset: patient", "set: {system.layers.patience: null}", true},
+		{"preset: patient", "set: {system.layers.patience: false}", false},
+		{"preset: patient", "extends: short, set: {system.layers.patience.for: null}", false},
+		{"preset: lan, layers: [patience]", "set: {system.layers.patience: null}", false},
+	} {
+		p, err := planInSimulator(t, strings.Replace(swimCluster, "preset: lan", c.system, 1)+"sweep: {v: ["+tuned+", {name: mine, "+c.variant+"}]}")
+		require.NoError(t, err, c.variant)
+		assert.Equal(t, c.warns, strings.Contains(strings.Join(p.Warnings(), "\n"), "the layer still runs"), "%s, %s", c.system, c.variant)
+	}
+}
