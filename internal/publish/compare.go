@@ -159,7 +159,11 @@ func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (c
 			continue
 		}
 		changes, writers = append(changes, found...), append(writers, p.before.Writer(id))
-		corrections = append(corrections, o.Plan.NameCorrections(p.before.Writer(id))...)
+		for _, correction := range o.Plan.NameCorrections(p.before.Writer(id)) {
+			if !slices.Contains(corrections, correction) {
+				corrections = append(corrections, correction)
+			}
+		}
 		if !l.HasSameInputs(p.before, o.Plan) {
 			edited = append(edited, id)
 		}
@@ -170,7 +174,6 @@ func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (c
 	if changes == nil {
 		return nil, ""
 	}
-	slices.Sort(corrections)
 	sentences := []string{"Another version of swimlab (" + cmp.Or(writers[0], "a clone") + ") computed the old numbers."}
 	if edited != nil {
 		sentences = append(sentences, "The parameters, claims, datasets or code of "+InShort(edited)+" have also changed since then.")
@@ -178,7 +181,7 @@ func (p publication) compareUpgraded(l *lab.Lab, outcomes []*figures.Outcome) (c
 	if corrections == nil {
 		sentences = append(sentences, `Unless you edited a formula, look for the cause under "Corrected results" in CHANGELOG.md.`)
 	}
-	return changes, strings.TrimSpace(strings.Join(sentences, " ") + " " + run.JoinCorrections(slices.Compact(corrections)))
+	return changes, strings.TrimSpace(strings.Join(sentences, " ") + " " + run.JoinCorrections(corrections))
 }
 
 // describeUpgrade returns the lines that end a run in which a new version of swimlab changed numbers in paper/.

@@ -62,18 +62,26 @@ func (c correction) affectsTrial(spec trial.Spec) bool {
 var pseudoVersionTime = regexp.MustCompile(`\b\d{14}\b`)
 
 // NameCorrections returns a sentence for each correction that may have changed the plan's results since the given
-// version of swimlab. If the version has no date, it considers all corrections.
-func (p *Plan) NameCorrections(version string) (sentences []string) {
+// version of swimlab. If the version has no date, it considers all corrections. The likeliest come first: those that change
+// its trials, and then those that match few definitions.
+func (p *Plan) NameCorrections(version string) []string {
+	var ofTrials, ofPlan, broad []string
 	for _, c := range corrections {
 		text := c.describe(p.Definition.Measure)
 		if text == "" || pseudoVersionTime.FindString(version) > c.last.time {
 			continue
 		}
-		if c.affectsPlan != nil && c.affectsPlan(p) || slices.ContainsFunc(p.Cells, func(cell Cell) bool { return c.affectsTrial(cell.Spec) }) {
-			sentences = append(sentences, text)
+		switch {
+		case slices.ContainsFunc(p.Cells, func(cell Cell) bool { return c.affectsTrial(cell.Spec) }):
+			ofTrials = append(ofTrials, text)
+		case c.affectsPlan == nil || !c.affectsPlan(p):
+		case c.isBroad:
+			broad = append(broad, text)
+		default:
+			ofPlan = append(ofPlan, text)
 		}
 	}
-	return sentences
+	return slices.Concat(ofTrials, ofPlan, broad)
 }
 
 // explainMismatch names the corrections that could explain why a trial no longer matches its stored line.
@@ -95,14 +103,14 @@ func explainMismatch(spec trial.Spec, applied int, storedLine []byte, seen trial
 	return JoinCorrections(sentences)
 }
 
-// JoinCorrections makes a paragraph of sentences about corrections. Unless it is empty, it ends with a space.
+// JoinCorrections lists sentences about corrections, one per line.
 func JoinCorrections(sentences []string) string {
 	if len(sentences) == 0 {
 		return ""
 	}
-	text := `A correction may explain this (see "Corrected results" in CHANGELOG.md). ` + strings.Join(sentences, " ") + " "
+	text := `A correction may explain this (see "Corrected results" in CHANGELOG.md):` + "\n- " + strings.Join(sentences, "\n- ")
 	if strings.Count(text, keyAdvice) < len(sentences) {
-		text += "If a correction that has no key changed a number, only the old release gives the old number. "
+		text += "\nIf a correction that has no key changed a number, only the old release gives the old number."
 	}
 	return text
 }

@@ -100,11 +100,16 @@ var (
 	countCall     = regexp.MustCompile(`\bcount\s*\(`)
 	quantileCall  = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(`)
 	branchOrRatio = regexp.MustCompile(`\b(not|or|in|within)\b|[!?/|]`)
+	extremeCall   = regexp.MustCompile(`\b(min|max)\s*\(`)
 	medianCall    = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
 )
 
 func callsAt(p *Plan) bool {
 	return slices.ContainsFunc(listExpressionsAcross(p.Definition, noAxis), atCall.MatchString)
+}
+
+func takesExtreme(p *Plan) bool {
+	return slices.ContainsFunc(listExpressionsAcross(p.Definition, noAxis), extremeCall.MatchString)
 }
 
 func takesMedian(p *Plan) bool {

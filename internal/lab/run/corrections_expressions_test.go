@@ -9,6 +9,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 func TestCorrectionOfPercentagesIsNamedWhereTheAxisIsAList(t *testing.T) {
@@ -68,4 +69,20 @@ func TestCorrectionsOfInventedNumbersAreNamed(t *testing.T) {
 	for _, c := range corrections {
 		assert.NotContains(t, c.describe(c.metrics), ",.")
 	}
+}
+
+func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
+	d := &define.Definition{Scorecard: []define.LineSpec{{}}, Claims: []define.ClaimSpec{{Kind: define.Agrees, Measured: `max(mean(by(v, "n")))`}}}
+	p := &Plan{Grid: sweep.Grid{Definition: d}}
+	lines := strings.Split(JoinCorrections(p.NameCorrections(releaseCe915750.time)), "\n- ")
+	require.Len(t, lines, 4)
+	for i, want := range []string{"largest or smallest", "`agrees`", "never observed"} {
+		assert.Contains(t, lines[i+1], want)
+	}
+	assert.Empty(t, p.NameCorrections("20270104000000"))
+
+	p.Cells = []Cell{{Configuration: sweep.Configuration{Spec: trial.Spec{World: "simulation", System: map[string]any{"protocol": "gossip"}}}}}
+	older := p.NameCorrections(release11e964b9.time)
+	assert.Contains(t, older[0], "gossiped the counters")
+	assert.Contains(t, older[1], "largest or smallest", "it precedes the older corrections that match every scorecard")
 }
