@@ -107,6 +107,9 @@ It also has these side effects:
     members.
   - If it loses contact with the cluster, a member that joins through it is isolated until contact
     returns. Don't use it as a join address.
+  - Gossip about user events that is sent to it goes no further. In a small cluster, part of a burst
+    of events can then wait for a push/pull sync, or be lost if the sender stops first.
+    --pass-events avoids nearly all such losses, but restarted agents may then get old events.
   - It counts toward the cluster size but never confirms a suspicion. With exactly three other
     members, this raises the suspicion timeout from 4 s to 11 s.
 
