@@ -31,7 +31,7 @@ func coast(t *testing.T) *datasets.Matrix {
 }
 
 func TestTheNearestAreListedByCoordinatesAndAsMeasured(t *testing.T) {
-	a, err := Embed(t.Context(), coast(t), Recommended)
+	a, err := Embed(t.Context(), coast(t), Ranking)
 	require.NoError(t, err)
 	predicted, measured := a.Nearest(0, 2)
 	assert.Equal(t, []string{"Brest", "Cadiz"}, []string{predicted[0].Node, predicted[1].Node})
