@@ -45,6 +45,9 @@ type Answer struct {
 // Outcome is what came of one setting.
 type Outcome struct {
 	Setting
+	// DisablesAdaptiveTimeout says whether the multiplier is too large for so few members.
+	DisablesAdaptiveTimeout bool `json:"-"`
+
 	Crashes int `json:"crashes"`
 	InTime  int `json:"crashes_in_time"`
 	// Typical and Late are the median, and what 95 % of the crashes stay below, in seconds;
@@ -129,13 +132,17 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 }
 
 // tryAll returns the outcome of each setting. The formulas that chose the settings ignore slow hosts, so none of them may
-// be in time. It then tries the fastest settings too, which either meet the target or show how far off it is.
+// be in time, or only those without the adaptive timeout. It then tries the fastest settings too, which either meet the
+// target or show how far off it is.
 func (q *Question) tryAll(ctx context.Context, l *run.Runner, progress run.Progress, plans []plan, settings []Setting) ([]Outcome, error) {
 	var all []Outcome
 	for _, s := range settings {
 		all = append(all, Outcome{Setting: s})
 	}
-	if err := q.try(ctx, l, progress, plans, all); err != nil || slices.ContainsFunc(all, Outcome.MeetsTarget) {
+	suffices := func(o Outcome) bool {
+		return o.MeetsTarget() && (!o.DisablesAdaptiveTimeout || o.Setting == settings[0])
+	}
+	if err := q.try(ctx, l, progress, plans, all); err != nil || slices.ContainsFunc(all, suffices) {
 		return all, err
 	}
 	fastest, err := q.fastest(settings[0])
@@ -155,6 +162,7 @@ func (q *Question) try(ctx context.Context, l *run.Runner, progress run.Progress
 	settings := make([]Setting, len(all))
 	for i, o := range all {
 		settings[i] = o.Setting
+		all[i].DisablesAdaptiveTimeout = q.disablesAdaptiveTimeout(o.Setting)
 	}
 	planned := make([]*run.Plan, len(plans))
 	for i, p := range plans {
@@ -230,8 +238,9 @@ const tolerable = 1
 
 // choose picks among the advisable settings that are in time and have tolerable false verdicts, or no more
 // than the setting that the group has now, which stands first. Where that is in time and tolerable,
-// nothing is to be gained. Otherwise it takes the fewest false verdicts with slow members, and of
-// equals the setting that gives suspects the most time.
+// nothing is to be gained. Otherwise it keeps the adaptive timeout if it can, unless that costs false verdicts that aren't
+// tolerable. It then takes the fewest false verdicts with slow members, and of equals the setting that gives suspects the
+// most time.
 func choose(all []Outcome, of func(Outcome) False) *Outcome {
 	now := all[0]
 	if now.MeetsTarget() && of(now).Hour < tolerable {
@@ -243,12 +252,23 @@ func choose(all []Outcome, of func(Outcome) False) *Outcome {
 	if len(safe) == 0 {
 		return nil
 	}
-	fewest := slices.MinFunc(safe, func(x, y Outcome) int { return cmp.Compare(x.Slow.seen, y.Slow.seen) }).Slow
+	fewest := fewestFalse(safe)
+	adaptive := slices.DeleteFunc(slices.Clone(safe), func(o Outcome) bool {
+		return o.DisablesAdaptiveTimeout || of(o).Hour >= tolerable && clearlyMore(o.Slow, fewest)
+	})
+	if len(adaptive) > 0 {
+		safe, fewest = adaptive, fewestFalse(adaptive)
+	}
 	safe = slices.DeleteFunc(safe, func(o Outcome) bool { return clearlyMore(o.Slow, fewest) })
 	best := slices.MaxFunc(safe, func(x, y Outcome) int {
 		return cmp.Or(cmp.Compare(x.patience(), y.patience()), cmp.Compare(x.ProbeInterval, y.ProbeInterval))
 	})
 	return &best
+}
+
+// fewestFalse returns the lowest count of false verdicts with slow members.
+func fewestFalse(all []Outcome) False {
+	return slices.MinFunc(all, func(x, y Outcome) int { return cmp.Compare(x.Slow.seen, y.Slow.seen) }).Slow
 }
 
 // patience is what a suspicion lasts, in proportion.

@@ -90,17 +90,18 @@ func (q *Question) candidates() ([]Setting, error) {
 		return nil, err
 	}
 	for _, part := range parts {
-		s := Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient}
-		for ; s.IsAdvisable(); s.SuspicionMult-- {
-			within, err := q.within(s)
+		s, err := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
+		if err != nil {
+			return nil, err
+		}
+		add(s)
+		if q.disablesAdaptiveTimeout(s) {
+			adaptive, err := q.lowerUntilInTime(Setting{s.ProbeInterval, s.ProbeTimeout, q.members()})
 			if err != nil {
 				return nil, err
 			}
-			if within+within/10 <= q.Deadline { // until half of the members have heard of it
-				break
-			}
+			add(adaptive)
 		}
-		add(s)
 		if kept := max(own.SuspicionMult, LeastPatient); s.SuspicionMult > kept { // Alertmanager's multiplier cannot be set
 			add(Setting{s.ProbeInterval, s.ProbeTimeout, kept})
 		}
@@ -109,6 +110,32 @@ func (q *Question) candidates() ([]Setting, error) {
 		}
 	}
 	return all, nil
+}
+
+// lowerUntilInTime lowers the multiplier until the formulas expect the setting to be in time, or it isn't advisable.
+func (q *Question) lowerUntilInTime(s Setting) (Setting, error) {
+	for ; s.IsAdvisable(); s.SuspicionMult-- {
+		within, err := q.within(s)
+		if err != nil || within+within/10 <= q.Deadline { // until half of the members have heard of it
+			return s, err
+		}
+	}
+	return s, nil
+}
+
+// disablesAdaptiveTimeout reports whether the multiplier asks for more confirmations than the group can give, so that
+// every suspicion gets the short timeout. It is false if no multiplier would help, as with two members or without Lifeguard.
+// The trials wouldn't show the harm, because they block no links.
+func (q *Question) disablesAdaptiveTimeout(s Setting) bool {
+	isAdaptive := func(mult int) bool {
+		var system scenario.System
+		if system.Read(q.with(Setting{s.ProbeInterval, s.ProbeTimeout, mult})) != nil {
+			return false // Planning the trials reports the error.
+		}
+		c := system.Config()
+		return lifeguard.New(c, system.Lifeguard.Config()).TimeoutAfter(system.Members, 0) > c.SuspicionTimeout(system.Members)
+	}
+	return s.SuspicionMult > q.members() && !isAdaptive(s.SuspicionMult) && isAdaptive(LeastPatient)
 }
 
 // fastest returns the settings among which the fastest advisable one is. That is usually the shortest interval with the

@@ -1,0 +1,38 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/lab/tune"
+)
+
+func TestTuneWarnsWheneverItNamesASettingWithoutTheAdaptiveTimeout(t *testing.T) {
+	of := func(mult, inTime int) tune.Outcome {
+		return tune.Outcome{
+			Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: mult}, DisablesAdaptiveTimeout: mult > 6, Crashes: 100, InTime: inTime,
+		}
+	}
+	now, on, off, lateOn, lateOff := of(4, 0), of(6, 100), of(7, 100), of(3, 0), of(7, 0)
+	for name, c := range map[string]struct {
+		answer tune.Answer
+		warns  bool
+	}{
+		"advised":                   {tune.Answer{Now: now, Advice: &off}, true},
+		"kept":                      {tune.Answer{Now: off, Advice: &off}, true},
+		"advised after a repair":    {tune.Answer{Now: now, Settings: []tune.Outcome{off}, Repaired: &off}, true},
+		"the fastest":               {tune.Answer{Now: now, Settings: []tune.Outcome{lateOff, lateOn}}, true},
+		"only tried":                {tune.Answer{Now: now, Settings: []tune.Outcome{off, on}, Advice: &on, Repaired: &off}, false},
+		"replaced":                  {tune.Answer{Now: lateOff, Advice: &on}, false},
+		"slower than the fastest":   {tune.Answer{Now: now, Settings: []tune.Outcome{lateOn, lateOff}}, false},
+		"not advised after repairs": {tune.Answer{Now: now, Settings: []tune.Outcome{off, on}, Repaired: &on}, false},
+	} {
+		c.answer.Members = 6
+		text := strings.Join(advice(&c.answer), " ")
+		assert.Equal(t, c.warns, strings.Contains(text, "With only 6 members, suspicion_mult 7 turns off memberlist's adaptive timeout."), name)
+		assert.Equal(t, c.warns, strings.Contains(text, "a suspicion_mult of at most 6,"), name)
+	}
+}
