@@ -100,6 +100,8 @@ type Config struct {
 	// MaxStep is the farthest that one sample moves a node, 0s for no bound. A
 	// peer within MaxDistance can still claim a place and a round trip that are
 	// seconds apart, and so fling a node across the whole group at once.
+	// With [DecayConfig], the bound applies to each neighbour's pull, so one sample
+	// can move a node farther.
 	MaxStep time.Duration
 	// PeerErrorFloor is the least relative error a peer is credited with, from 0
 	// up. A peer that claims 0 would otherwise get the whole weight of every
