@@ -136,7 +136,7 @@ If you build memberlist yourself, remove the `q.idGen = 0` reset from `deleteIte
 = Latency estimates
 
 Serf and Consul also use Vivaldi @vivaldi to estimate the latency between any two machines. The data travels with the probes, and adds #v("currey2019/free-coordinates.serf-coordinate-bytes") bytes per second per member.
-You can use the estimates to route requests to a nearby server (@fig:nearest). With 16 servers, the chosen server is on average #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther away than the nearest,
+You can use the estimates to route requests to a nearby server (@fig:nearest). With 16 servers in scattered cities, and the Vivaldi paper's settings rather than Serf's, the chosen server is on average #v("currey2019/nearest.regret-of-16-cities", digits: 2) ms farther away than the nearest,
 compared with #v("currey2019/nearest.regret-of-16-cities-random") ms for a random choice. Round-robin does no better than chance.
 
 Don't rely on any single estimate. The chosen server often isn't the nearest, and a malicious machine can distort the estimates of others.

@@ -39,15 +39,17 @@
 //	      └────▶ Refusals ◀────┘         │ └─▶ system coordinate, for replies
 //	                              neighbour decay
 //
-// [Paper] is the algorithm as published, [Serf] what HashiCorp runs, to 1e-12 s,
-// and [Recommended] what our own experiments say. [Rank], [Nearest] and
-// [RankGroups] answer who is near. A sample that cannot be true is refused and
-// counted, so that one broken peer cannot spoil the others. A new geometry belongs
-// in [Space]: it must say how far apart two points are and move one along the line
+// [Paper] is the algorithm as published. [Serf] is what HashiCorp runs, to 1e-12 s,
+// and suits trusted hosts in data centers. [Recommended] is only for scattered Internet
+// hosts, noisy paths, or peers that may lie. The package's README.md explains the choice.
+//
+// [Rank], [Nearest] and [RankGroups] answer who is near. A sample that cannot be true is
+// refused and counted, so that one broken peer cannot spoil the others. A new geometry
+// belongs in [Space]: it must say how far apart two points are and move one along the line
 // between them. A defence, an attack, another step or another choice of peers is a [Layer].
 //
-// In the package's example, two members find out how far apart they are. The examples of
-// [Member] and [Nearest] show the whole pipeline and a choice by coordinates.
+// In the package's example, hosts in three data centers choose the nearest replica. The
+// example of [Member] rejects a malicious peer, and that of [Node] runs the bare algorithm.
 //
 // The arithmetic never lets the compiler fuse a product with a sum, so that the
 // same samples give the same coordinates to the last bit on every architecture. On a

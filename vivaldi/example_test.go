@@ -9,8 +9,50 @@ import (
 	"github.com/swimlab/swimlab/vivaldi"
 )
 
-// Two members measure each other and soon know how far apart they are.
+// Trusted hosts in data centers use the Serf preset. A client in Dublin ranks three replicas by coordinates.
 func Example() {
+	hosts := []struct {
+		name string
+		site int
+	}{{"dublin-1", 0}, {"dublin-2", 0}, {"virginia-1", 1}, {"virginia-2", 1}, {"virginia-3", 1}, {"tokyo-1", 2}}
+	rttMS := [3][3]time.Duration{{1, 70, 200}, {70, 1, 150}, {200, 150, 1}} // between sites
+
+	members := make([]*vivaldi.Member[string], len(hosts))
+	for i := range members {
+		m, err := vivaldi.NewMember[string](vivaldi.Serf(), rand.New(rand.NewPCG(2019, uint64(i))))
+		if err != nil {
+			fmt.Println(err)
+			return
+		}
+		members[i] = m
+	}
+	for round := range 200 {
+		now := time.Duration(round) * time.Second
+		for i, m := range members {
+			j := (i + 1 + round%(len(hosts)-1)) % len(hosts) // the others in turn
+			// Each reply carries the sender's coordinate and error estimate.
+			place, rtt := members[j].Coordinate(), rttMS[hosts[i].site][hosts[j].site]*time.Millisecond
+			if err := m.Update(now, hosts[j].name, &place, members[j].ErrorEstimate(), rtt); err != nil {
+				fmt.Println(err)
+			}
+		}
+	}
+
+	var replicas []vivaldi.Located[string]
+	for _, i := range []int{5, 2, 1} {
+		replicas = append(replicas, vivaldi.Located[string]{ID: hosts[i].name, Coordinate: members[i].ApplicationCoordinate()})
+	}
+	for _, replica := range vivaldi.Rank(members[0].ApplicationCoordinate(), replicas) {
+		fmt.Println(replica.ID)
+	}
+	// Output:
+	// dublin-2
+	// virginia-1
+	// tokyo-1
+}
+
+// Two nodes run the algorithm as published, and soon know how far apart they are. To route requests, use a Member instead.
+func ExampleNode() {
 	config := vivaldi.Paper(vivaldi.Euclidean(2).WithHeight())
 	paris, err := vivaldi.NewNode(config, rand.New(rand.NewPCG(1, 1)))
 	if err != nil {
@@ -44,8 +86,8 @@ func Example() {
 	// vivaldi: round-trip time refused: -1ms; expected more than 0s and at most 10s
 }
 
-// Members of three cities with all that later papers put around the algorithm. One of
-// them hears from a liar when it knows its place: the sample is refused.
+// Scattered hosts whose peers may lie use the Recommended preset. Once London knows its
+// place, it rejects the sample of a malicious peer.
 func ExampleMember() {
 	cities := []string{"London", "Paris", "Tokyo"}
 	rtt := [][]time.Duration{ // from row to column

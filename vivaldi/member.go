@@ -7,8 +7,8 @@ import (
 
 // MemberConfig is the algorithm and what later papers and deployments put around
 // it. Every part is off in its zero value, and each works with or without the
-// others. Start from [Serf] or [Recommended], or from a bare
-// MemberConfig{Config: Paper(space)}.
+// others. Start from [Serf] in data centers, from [Recommended] for scattered or
+// untrusted hosts, or from a bare MemberConfig{Config: Paper(space)}.
 type MemberConfig struct {
 	Config
 	Filter     FilterConfig

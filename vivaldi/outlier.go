@@ -16,10 +16,12 @@ const MaxOutlierWindow = 10_000
 // (attacks2006), and local: nothing is asked of anybody. The zero value refuses
 // none.
 //
-// A member that is itself at a wrong place finds all its springs off. Its median
-// grows with what is refused, and after half a window it can move again. What
-// stays refused is a peer that disagrees with most others; an honest one whose
-// round trips the space cannot hold is such a peer, too.
+// If most of a member's springs are off, its median grows with what is refused, and
+// after half a window it can move again. A minority of peers that disagrees with the
+// rest stays refused, even if it is honest and the member is the one that is wrong.
+// A wrong place can fit most distant peers, so a member can refuse its own data
+// center indefinitely, while its error estimate stays low. Leave the filter off among
+// trusted hosts in data centers.
 type OutlierConfig struct {
 	// Multiple is how many times the median a spring may be off by; 0 refuses
 	// none.

@@ -2,10 +2,11 @@ package vivaldi
 
 import "time"
 
-// Serf is what HashiCorp's Serf and Consul run: eight dimensions and a height,
-// estimates that start at their cap of 1.5, heights that start on their floor of
-// 10 µs, a force scaled by the Euclidean norm, the median of a peer's last three
-// round trips, an adjustment over 20 samples, and next to no gravity.
+// Serf is what HashiCorp's Serf and Consul run, and the preset for trusted hosts in
+// data centers. It has eight dimensions and a height, estimates that start at their
+// cap of 1.5, heights that start on their floor of 10 µs, a force scaled by the
+// Euclidean norm, the median of a peer's last three round trips, an adjustment over
+// 20 samples, and next to no gravity.
 //
 // The same samples give the same coordinates as Serf's coordinate.Client, with these
 // exceptions: a round trip of 0 s is refused here, heights, adjustments and distances
@@ -27,7 +28,13 @@ func Serf() MemberConfig {
 	return c
 }
 
-// Recommended is what our own experiments say:
+// Recommended is for scattered Internet hosts, noisy paths, or peers that may lie,
+// and not for trusted hosts in data centers, which should use [Serf]. Its outlier
+// filter can reject a host's own data center indefinitely, so that a remote replica
+// looks nearer than a local one (currey2019/local-replica). The package's README.md
+// says how to choose.
+//
+// We chose its settings by their median error on scattered hosts:
 //
 //   - a plane with heights, which holds recorded round trips best for its size
 //     (vivaldi2004/dimensions)
