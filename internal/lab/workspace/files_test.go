@@ -3,6 +3,7 @@ package workspace
 import (
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 	"testing/fstest"
@@ -68,6 +69,24 @@ func TestAFailedInitCanBeTriedAgain(t *testing.T) {
 	assert.Empty(t, Workspace{Dir: dir}.FindCopy())
 	assert.NoError(t, Init(dir, source))
 	assert.Equal(t, filepath.Join(dir, SourceFolder), Workspace{Dir: dir}.FindCopy())
+}
+
+func TestGitIgnoresTheProgramButNoDirectoryOfItsName(t *testing.T) {
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("needs git")
+	}
+	source := fstest.MapFS{"go.mod": {Data: []byte("module " + Module + "\ngo 1.26\n")}, "go.sum": {}}
+	for name, want := range map[string]string{"paper": "", "experiments": "", "report": "", "mine": "mine\n"} {
+		dir := filepath.Join(t.TempDir(), name)
+		require.NoError(t, Init(dir, source))
+		for _, file := range []string{"mine", "paper/paper.pdf", "report/index.html"} {
+			require.NoError(t, writeFile(dir, file, nil))
+		}
+		require.NoError(t, exec.Command("git", "-C", dir, "init").Run())
+		ignored, err := exec.Command("git", "-C", dir, "ls-files", "--others", "--ignored", "--exclude-from=.gitignore").Output()
+		require.NoError(t, err)
+		assert.Equal(t, want+"paper/paper.pdf\nreport/index.html\n", string(ignored), name)
+	}
 }
 
 func TestInitKeepsLineEndsUnlessTheUserHasRules(t *testing.T) {
