@@ -3,8 +3,10 @@ package publish
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -33,6 +35,27 @@ func TestAFileThatAnyDocumentMentionsStays(t *testing.T) {
 		require.NoError(t, write(l, []*define.Definition{p.Definition}, outcomes))
 		_, err := os.Stat(filepath.Join(l.Root, figure))
 		assert.Equal(t, c.stays, err == nil, "%s: %s", c.document, c.text)
+	}
+}
+
+func TestDocumentsOfAnUnpackedArchiveDoNotCount(t *testing.T) {
+	const figure, script = "paper/figures/dice-wait.svg", "./repro verify dice/wait"
+	for _, c := range []struct {
+		dir, script string
+		counts      bool
+	}{
+		{"artifact", script, false},
+		{"paper/tried/artifact", script, false},
+		{"submission", "make", true}, // the author's own, with the same file names
+		{"paper/submission", "make", true},
+		{".", script, true}, // a reviewer's workspace
+	} {
+		files := fstest.MapFS{figure: {}, path.Join(c.dir, "ARTIFACT.md"): {}, path.Join(c.dir, "SHA256SUMS"): {}}
+		files[path.Join(c.dir, "reproduce.sh")] = &fstest.MapFile{Data: []byte(c.script)}
+		files[path.Join(c.dir, "main.tex")] = &fstest.MapFile{Data: []byte(`\includesvg{figures/dice-wait}`)}
+		used := map[string]bool{}
+		require.NoError(t, addMentioned(files, readSources(files, "paper"), used))
+		assert.Equal(t, c.counts, used[figure], c.dir)
 	}
 }
 

@@ -1,7 +1,6 @@
 package archive
 
 import (
-	"bytes"
 	"os"
 	"path"
 	"path/filepath"
@@ -9,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
@@ -30,10 +30,7 @@ func isReserved(top string) bool {
 }
 
 // isUnpacked says whether a folder is an archive that has been unpacked.
-func isUnpacked(dir string) bool {
-	script, _ := os.ReadFile(filepath.Join(dir, scriptFile))
-	return bytes.Contains(script, []byte("./repro verify")) && exists(dir, sumsFile) && exists(dir, guideFile)
-}
+func isUnpacked(dir string) bool { return publish.IsUnpackedArchive(os.DirFS(dir), ".") }
 
 // leaveOutUnpacked drops the files that belong to an earlier archive that was unpacked below dir, and records that archive
 // as left out.
