@@ -41,6 +41,8 @@ The archive has every file that Git tracks. It also has all untracked files, exc
   - earlier archives, even if they are extracted
   - in a swimlab checkout, non-Go files outside experiments/ and paper/
 
+If Git ignores a file that a reviewer's check needs, such as a generated figure, the output names it.
+
 The archive gets its own cache, report/, imported/ and vendor/. If one of your files has a reserved
 name, such as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, unless
 the link is untracked and points to a hidden or ignored file in the workspace. If paper/ is a link or

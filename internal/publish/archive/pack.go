@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -16,6 +17,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
@@ -55,6 +57,9 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
+	if err := w.noteIgnored(c); err != nil {
+		return err
+	}
 	guide.OmitsCopy = w.vendoredCopy != ""
 	if guide.Papers, err = w.addPapers(c); err != nil {
 		return err
@@ -82,6 +87,32 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 		return err
 	}
 	return errors.Join(w.Add(guideFile, text, 0o644), w.Add(scriptFile, script, 0o755), w.Close())
+}
+
+// noteIgnored tells the author of the files that a packed lockfile relies on, but that Git ignores. They may be private,
+// so they stay out.
+func (w *Writer) noteIgnored(c Contents) error {
+	lock, err := c.Lab.Lock()
+	if _, isPacked := w.had[lockfile.Path]; err != nil || !isPacked {
+		return err
+	}
+	needed := slices.Collect(maps.Keys(lock.Files))
+	for _, e := range lock.Experiments {
+		recordings, _ := fs.Glob(os.DirFS(c.Lab.Root), path.Join("experiments", path.Dir(e.ID), "recorded", path.Base(e.ID)+".*.jsonl"))
+		needed = append(append(needed, "experiments/"+e.ID+".yaml"), recordings...)
+		for _, a := range e.Artifacts {
+			needed = append(needed, a.Path)
+		}
+		if e.Reference != nil {
+			needed = slices.AppendSeq(needed, maps.Keys(e.Reference.Files))
+		}
+	}
+	for _, name := range needed {
+		if _, isPacked := w.had[name]; !isPacked && w.left[name] == "" && exists(c.Lab.Root, name) {
+			w.left[name] = "ignored by Git, but the lockfile relies on it, so a reviewer's check may fail; to pack it, stop ignoring it"
+		}
+	}
+	return nil
 }
 
 // addPapers packs the PDFs of the packed documents that use the experiments, and paper/paper.pdf. Git usually ignores
