@@ -45,6 +45,11 @@ func (l *Lab) findLockedVersion(id string) string {
 	return lock.Writer(id)
 }
 
+func (l *Lab) hasLockedDataset(name string) bool {
+	lock, err := l.Lock() // The commands that need the lockfile report an error.
+	return err == nil && slices.ContainsFunc(lock.Experiments, func(e lockfile.Experiment) bool { return e.Datasets[name] != "" })
+}
+
 func (l *Lab) sumLock() string {
 	return memo.FileSum(filepath.Join(l.Root, filepath.FromSlash(lockfile.Path)))
 }
