@@ -36,7 +36,6 @@ func (m *maker) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("Cache-Control", "no-store") // it depends on the code that runs
 	_, _ = w.Write(replay)
 }
 

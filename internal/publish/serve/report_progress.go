@@ -49,7 +49,6 @@ func (p *preparedReport) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case <-r.Context().Done():
 	case <-giveUp:
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		w.Header().Set("Cache-Control", "no-store")
 		w.Header().Set("Content-Security-Policy", reportPolicy) // for the inline script
 		_ = progressPage.Execute(w, map[string]any{"Header": web.Header("/", "Report"), "Progress": p.progress()})
 	case <-job.done:
