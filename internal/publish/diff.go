@@ -88,12 +88,17 @@ func Diff(l *lab.Lab, a, b *lockfile.Lock, definitions []*define.Definition) []C
 		}
 		compare := comparer(l, before, after, definitions)
 		side := func(o lockfile.Outcome) Side { return Side{o.Measured, o.Low, o.High, o.Verdict} }
+		unmatched := slices.Concat(before.Claims, before.Values)
 		for _, now := range slices.Concat(after.Claims, after.Values) {
-			for _, old := range slices.Concat(before.Claims, before.Values) {
-				if old.ID == now.ID {
-					changes = append(changes, compare(now.ID, side(old), side(now)))
-				}
+			if at := slices.IndexFunc(unmatched, func(old lockfile.Outcome) bool { return old.ID == now.ID }); at >= 0 {
+				changes = append(changes, compare(now.ID, side(unmatched[at]), side(now)))
+				unmatched = slices.Delete(unmatched, at, at+1)
+			} else {
+				changes = append(changes, Change{ID: after.ID + "." + now.ID, B: side(now), Note: "only in B"})
 			}
+		}
+		for _, old := range unmatched {
+			changes = append(changes, Change{ID: before.ID + "." + old.ID, A: side(old), Note: "only in A"})
 		}
 	}
 	for _, before := range a.Experiments {

@@ -56,6 +56,21 @@ func TestDiffShowsWhatMoved(t *testing.T) {
 	assert.Equal(t, []Change{{ID: "dice/wait", Note: "experiment is gone"}}, Diff(l, before, &lockfile.Lock{}, nil))
 }
 
+func TestDiffListsNumbersThatOnlyOneSideHas(t *testing.T) {
+	l, _ := diceLab(t, nil)
+	lockOf := func(claim, value string) *lockfile.Lock {
+		return &lockfile.Lock{Experiments: []lockfile.Experiment{{
+			ID: "a/b", Claims: []lockfile.Outcome{{ID: claim, Measured: true}}, Values: []lockfile.Outcome{{ID: value, Measured: true}},
+		}}}
+	}
+	has := Side{Measured: true}
+	assert.Equal(t, []Change{
+		{ID: "a/b.kept", A: has, B: has}, {ID: "a/b.new", B: has, Note: "only in B"}, {ID: "a/b.lost", A: has, Note: "only in A"},
+	}, Diff(l, lockOf("kept", "lost"), lockOf("kept", "new"), nil))
+	assert.Equal(t, []Change{{ID: "a/b.y", A: has, B: has}, {ID: "a/b.x", A: has, B: has}}, Diff(l, lockOf("x", "y"), lockOf("y", "x"), nil),
+		"a value that became a claim is the same number")
+}
+
 func TestMovedMeansBeyondBothIntervals(t *testing.T) {
 	side := func(measured, low, high any) Side { return Side{Measured: measured, Low: low, High: high} }
 	assert.False(t, moved(side(1.0, 0.5, 1.5), side(1.4, 1.3, 1.9)), "the intervals meet")
