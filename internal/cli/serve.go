@@ -66,7 +66,7 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
 
 // livePages are the pages with the datasets of store. Without a root they have no definitions.
 func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
-	pages := serve.Config{Report: s.report, Sources: s.carried, Cells: serve.Cells{}, Definitions: map[string]string{}}
+	pages := serve.Config{Report: s.report, Sources: s.carried, Cells: serve.Cells{}}
 	var sweeps []*run.Plan
 	if s.root != "" {
 		l, definitions, err := s.open()
@@ -82,7 +82,7 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 				return pages, err
 			}
 			sweeps = append(sweeps, p)
-			pages.Definitions[d.File()] = d.Text()
+			pages.Definitions = append(pages.Definitions, d.Lineage())
 			for _, c := range p.Cells {
 				pages.Cells[d.ID] = append(pages.Cells[d.ID], serve.NamedCell{Name: p.Name(c), Spec: c.Spec})
 			}

@@ -79,6 +79,9 @@ func (s Site) whole(place int, evaluate func(*run.Plan) (*figures.Outcome, error
 	}
 	notes, err := s.lab.Notes(s.plans[place])
 	page := fillPage(o, s.Pages[place], s.commit)
+	if d := o.Plan.Definition; page.Change != nil && !isServed(s.lab, d) {
+		page.Change.Elsewhere = d.Argument()
+	}
 	page.Warnings = append(page.Warnings, notes...)
 	page.Origin = joinSentences(page.Origin, DescribeUnchecked(s.lab, s.plans[place:place+1]))
 	page.Provenance = append(page.Provenance, describeCommits(s.lab, s.plans[place])...)

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -28,6 +29,9 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	d, err := lab.Find(definitions, query.Get("experiment"))
 	if err != nil {
 		return nil, err
+	}
+	if hasNoFiles := d.Root() == ""; hasNoFiles && len(d.Quotations()) > 0 {
+		return nil, fmt.Errorf("a static site lacks the claims that this experiment quotes; use `repro run %s --set KEY=VALUE`", d.ID)
 	}
 	c.Profile, c.Overrides = define.Standard, nil
 	for _, text := range []string{query.Get("set"), "trials=" + query.Get("trials")} {
@@ -150,6 +154,11 @@ func suggestChange(o *figures.Outcome) *report.Change {
 	}
 	add("run", spec.Run)
 	return change
+}
+
+// isServed reports whether `repro serve` and a static site have the definition, so that they can run it for a reader.
+func isServed(l *lab.Lab, d *define.Definition) bool {
+	return !d.Loose() && !d.Superseded() && l.RootOf(d) == l.Root
 }
 
 // sets says whether an axis sets a parameter, or a part of it.

@@ -27,26 +27,9 @@ func (d *document) inherit(s search) (*Definition, error) {
 	if value == nil {
 		return nil, nil
 	}
-	address := value.Value
-	if strings.HasPrefix(s.pinned, address+"@") {
-		address = s.pinned
-	}
-	root, file, version, err := locate(address, s.roots)
-	if err == nil && slices.Contains(s.chain, filepath.Join(root, file)) {
-		err = fmt.Errorf("extending %s creates a cycle; choose a definition that does not extend this one", value.Value)
-	}
-	if err != nil {
-		return nil, d.blame(&trial.KeyError{Key: "extends", Err: err})
-	}
-	s.roots = s.roots[slices.Index(s.roots, root):]
-	base, err := read(root, file, s)
+	base, err := d.readBase(value.Value, s)
 	if err != nil {
 		return nil, err
-	}
-	_, filed := placeOf(file)
-	base.old = filed > 0
-	if version > 0 && !base.HasVersion(version) {
-		return nil, d.blame(&trial.KeyError{Key: "extends", Err: base.noSuchVersion(version)})
 	}
 	inherited := copyAt(base.doc.root, key.Line)
 	for _, name := range notInherited {
@@ -79,6 +62,35 @@ func (d *document) inherit(s search) (*Definition, error) {
 	err = errors.Join(out.Encode(d.root), out.Close())
 	d.text = text.Bytes()
 	return base, err
+}
+
+// readBase reads the definition that the `extends` key names.
+func (d *document) readBase(extends string, s search) (*Definition, error) {
+	if len(s.bases) > 0 {
+		return s.bases.Parse()
+	}
+	address := extends
+	if strings.HasPrefix(s.pinned, address+"@") {
+		address = s.pinned
+	}
+	root, file, version, err := locate(address, s.roots)
+	if err == nil && slices.Contains(s.chain, filepath.Join(root, file)) {
+		err = fmt.Errorf("extending %s creates a cycle; choose a definition that does not extend this one", extends)
+	}
+	if err != nil {
+		return nil, d.blame(&trial.KeyError{Key: "extends", Err: err})
+	}
+	s.roots = s.roots[slices.Index(s.roots, root):]
+	base, err := read(root, file, s)
+	if err != nil {
+		return nil, err
+	}
+	_, filed := placeOf(file)
+	base.old = filed > 0
+	if version > 0 && !base.HasVersion(version) {
+		return nil, d.blame(&trial.KeyError{Key: "extends", Err: base.noSuchVersion(version)})
+	}
+	return base, nil
 }
 
 // copyAt copies a YAML tree, and gives every node the same line number, so that errors in inherited keys point to the

@@ -17,7 +17,8 @@ type origin struct {
 	base  *Definition
 	roots []string // where its base was looked for
 
-	written any // an extension's own YAML, before it inherits anything
+	ownText []byte // the file's text, before it inherits anything
+	written any    // the same decoded, for an extension
 }
 
 // search holds the state for resolving a chain of `extends` keys.
@@ -25,6 +26,7 @@ type search struct {
 	roots  []string // the directories whose experiments/ are searched, in order
 	chain  []string // the files read so far, to detect a cycle
 	pinned string   // an address such as swim2002/fig3a@1, to use where `extends` gives no version
+	bases  Lineage  // if it isn't empty, the definitions that are extended, in place of a search
 }
 
 // Root returns the directory that [Definition.File] is relative to. It is empty if the definition wasn't read from a file.
@@ -121,7 +123,7 @@ func parse(file string, text []byte, s search) (*Definition, error) {
 		d, err = definitionOf(doc, base)
 	}
 	if d != nil {
-		d.written = written
+		d.ownText, d.written = text, written
 	}
 	if err != nil && s.pinned == "" {
 		err = doc.suggestOlderBase(err, base, func(address string) bool {

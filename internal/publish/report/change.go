@@ -20,6 +20,8 @@ type Change struct {
 	// that nobody wants to wait for it there.
 	Seconds float64
 	TooLong bool
+	// Elsewhere is set if the site lacks the experiment's definition. It selects the experiment in `repro run`.
+	Elsewhere string
 }
 
 // parameter is a key in words: "faults.0.at" is "fault 1: when". The form's command shows the key itself.

@@ -19,6 +19,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/publish/serve/web"
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -41,10 +42,9 @@ type Config struct {
 	// are a *trial.KeyError are the asker's.
 	Replays map[string]func(ctx context.Context, query url.Values) ([]byte, error)
 
-	// Cells and Definitions are what [WriteSite] gives to the simulator in the browser, the
-	// definitions' texts by their files.
+	// Cells and Definitions are what [WriteSite] gives to the simulator in the browser.
 	Cells       Cells
-	Definitions map[string]string
+	Definitions []define.Lineage
 }
 
 // Handler is the whole site.

@@ -16,15 +16,15 @@ import (
 	"github.com/swimlab/swimlab/internal/worlds"
 )
 
-// makersOf is given the texts of definitions by their files.
+// makersOf is given the lineage of each definition.
 func makersOf(given io.Reader) (map[string]maker, error) {
-	var texts map[string]string
-	if err := json.NewDecoder(given).Decode(&texts); err != nil {
+	var lineages []define.Lineage
+	if err := json.NewDecoder(given).Decode(&lineages); err != nil {
 		return nil, err
 	}
 	var definitions []*define.Definition
-	for file, text := range texts {
-		d, err := define.Parse(file, []byte(text))
+	for _, lineage := range lineages {
+		d, err := lineage.Parse()
 		if err != nil {
 			return nil, err
 		}
