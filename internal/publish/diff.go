@@ -2,6 +2,7 @@ package publish
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -16,6 +17,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/text/limited"
 )
 
 // Change is one measured number in two locks.
@@ -57,9 +59,12 @@ func LockAt(root, name string) (*lockfile.Lock, error) {
 		if info.IsDir() {
 			path = filepath.Join(name, filepath.FromSlash(lockfile.Path))
 		}
-		text, err := os.ReadFile(path)
-		if err != nil {
+		const maxMegabytes = 64 // Parsing takes many times the file's size.
+		text, err := limited.ReadFile(path, maxMegabytes)
+		if errors.Is(err, os.ErrNotExist) {
 			return nil, fmt.Errorf("%s has no %s", name, lockfile.Path)
+		} else if err != nil {
+			return nil, err
 		}
 		return lockfile.Parse(path, text)
 	}

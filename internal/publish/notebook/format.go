@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/text/atomicfile"
+	"github.com/swimlab/swimlab/internal/text/limited"
 )
 
 // Notebook is a document in nbformat 4.5, the version that gives each cell an id.
@@ -57,7 +57,8 @@ var cellID = regexp.MustCompile(`^[a-zA-Z0-9_-]{1,64}$`)
 // Read reads and checks a notebook. Its error names the file, the cell and
 // what would have been right.
 func Read(path string) (*Notebook, error) {
-	data, err := os.ReadFile(path)
+	const maxMegabytes = 256
+	data, err := limited.ReadFile(path, maxMegabytes)
 	if err != nil {
 		return nil, err
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/atomicfile"
+	"github.com/swimlab/swimlab/internal/text/limited"
 )
 
 // ScriptName is the chart script's file name in an assets folder.
@@ -31,6 +32,8 @@ const (
 	scriptSHA256    = "bf4a223524e40b77c304bec67e1222cf551f14880cf42c69dc046558e11c07b1"
 	scriptIntegrity = "sha384-pPi0zxBAoDu6+JXW/C68UZLvBUUtU+7zonhif43rqj7pxsGyqyqzcian2Rj37Rss"
 )
+
+const maxScriptMegabytes = 16 // The script has about one.
 
 // InstallAssets copies the chart script from a file or an address into an assets folder.
 // Any other file than the script of the right version is refused.
@@ -53,7 +56,7 @@ func InstallAssets(ctx context.Context, from, dir string) error {
 
 func read(ctx context.Context, from string) ([]byte, error) {
 	if !strings.HasPrefix(from, "https://") {
-		return os.ReadFile(from)
+		return limited.ReadFile(from, maxScriptMegabytes)
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -69,7 +72,7 @@ func read(ctx context.Context, from string) ([]byte, error) {
 	if response.StatusCode != http.StatusOK {
 		return nil, errors.New(response.Status)
 	}
-	return io.ReadAll(response.Body)
+	return io.ReadAll(io.LimitReader(response.Body, maxScriptMegabytes<<20)) // What is cut here fails its checksum.
 }
 
 // checkScript says whether script is the chart script that charts are written
