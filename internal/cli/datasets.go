@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -93,7 +94,7 @@ func newDatasetsListCommand(s *session, open func() (*datasets.Store, error)) *c
 				if d.Slices > 0 {
 					slices = table.Number(float64(d.Slices))
 				}
-				t.Add(d.Name, kindInWords(d.Kind), d.Nodes, slices, here, d.Title)
+				t.Add(d.Name, kindInWords(d.Kind), d.Nodes, slices, here, printable(provenance.OneLine(d.Title)))
 			}
 			return s.print(cmd.OutOrStdout(), all, t)
 		},
@@ -227,6 +228,9 @@ between two nodes is their distance on the map plus each node's height (its acce
 						return err
 					}
 				}
+			}
+			if isMapped := len(args) == 1 && shown[0].Available; picture != "" && !isMapped {
+				writeNotes(cmd.ErrOrStderr(), []string{"warning: --map wrote no file; name exactly one dataset that is on this machine"})
 			}
 			t := statisticsTable(shown)
 			for _, d := range shown {

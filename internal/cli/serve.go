@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -195,6 +196,10 @@ FILE, which is dist/echarts.min.js from the echarts npm package. Its checksum is
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if _, _, err := s.open(); err != nil {
 				return err
+			}
+			offline := os.Getenv(datasets.EnvOffline)
+			if downloads := len(args) == 0 || strings.HasPrefix(args[0], "https://"); downloads && offline != "" && offline != "0" {
+				return failure{fmt.Errorf("%s forbids downloads; to install from a local copy, run `repro assets FILE`", datasets.EnvOffline)}
 			}
 			if len(args) == 0 {
 				if err := report.InstallAssets(cmd.Context(), report.ScriptURL, s.assets()); err != nil {
