@@ -58,3 +58,12 @@ func TestAWelcomeConfirmsNoSuspicion(t *testing.T) {
 
 	assert.NotContains(t, kinds(out), swim.Confirmation)
 }
+
+// The contact may have gone, so each repeated request also goes to another member.
+func TestAJoiningMemberAlsoAsksAMemberThatItHasHeardOf(t *testing.T) {
+	requests := sends(unwelcomed(t).tick(T), swim.Join)
+
+	require.Len(t, requests, 2)
+	assert.Equal(t, swim.ID(1), requests[0].To)
+	assert.Contains(t, []swim.ID{2, 3}, requests[1].To)
+}
