@@ -39,8 +39,10 @@ type NewLayer func(*Env) (Layer, error)
 // member in a payload, use [Env.Name].
 //
 // An ID can be reused after its [Reaped] event, so delete your state for the member when you
-// receive that event. Env.Name still works during the event. Delayed packets and changes that refer
-// to a reaped member are dropped.
+// receive that event. Env.Name still works during the event. A delayed packet is dropped if its
+// Peer or Target has been reaped, and a delayed change if its Member has. A delayed outgoing packet
+// loses the updates that name a reaped member, and a delayed change whose author has been reaped
+// takes effect with From set to [Nobody].
 //
 // # Differences between simulated and real members
 //
