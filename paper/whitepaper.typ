@@ -28,7 +28,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
   fixed(value, places)
 }))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/steady.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive.
+  [*Simulated* means of #v("detectors/steady.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, and SWIM with Lifeguard does so repeatedly with 8 s stalls.
     After a quiet warm-up, three members keep stalling for 60 s, or 10% of packets are lost for 100 s.
     Other timeouts would give other numbers, and a zero doesn't mean never. The experiment calls the first row "memberlist with Lifeguard," and also has confidence intervals (CIs) and five more detectors.],
   "detectors/steady",
@@ -45,10 +45,10 @@ A failure detector trades traffic and speed against _false positives_, in which 
 }) <tab:compare>
 
 - *SWIM with Lifeguard* suits most clusters. In SWIM @swim, each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
-  This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe, so the first two rows differ by more than Lifeguard.
-- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. With short stalls, our model sometimes removed healthy members for good. With long ones, it removed the stalling members instead.
+  This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe. Published SWIM fits only six updates in a message, too few for frequent stalls or loss. With 24, it has no false positives here (@sec:limits).
+- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls, and sometimes healthy ones too.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
-- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and an overloaded member marks everyone else dead in its own list.
+- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and a member that stalls for longer than the timeout, here 4.5 s, marks everyone else dead in its own list. With 9.5 s, this row has no false positives (@sec:limits).
 - *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
 
 = What to build on
@@ -181,7 +181,7 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 + *Leave gracefully before stopping a machine.* The cluster then has no crash to detect, and the machine can return at a new address.
 + *Test an overload.* Starve one test machine of CPU, and see how your product handles the false positives.
 
-= Strength of the evidence
+= Strength of the evidence <sec:limits>
 
 #block(sticky: true)[We implemented all three protocols and compared our results with the original work.]
 
@@ -196,6 +196,8 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
 *Against real overloaded processes, our simulator's counts of their false positives ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.
 On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
+
+To check what we say about other settings in @tab:compare, run `repro run detectors/steady` with `--set max_updates=24 --set detector=swim` or `--set timeout_mult=9.5 --set detector=heartbeat`. To count removals of stalling members too, use `--set measure=evictions`.
 
 The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
 To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.

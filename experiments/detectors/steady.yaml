@@ -12,7 +12,7 @@ method: |
   φ accrual learned on a network without loss, so its count under loss includes the mistakes that it makes while it adapts.
   Its paper's window of 1,000 heartbeats would adapt more slowly.
 
-  A pilot with four other seeds came first, and we chose the stall lengths and the claims after seeing it.
+  We chose the stall lengths and the claims after a pilot with four other seeds.
 worlds: [simulation]
 system: {protocol: swim, members: 32, protocol_period: 1s}
 network: {latency: {uniform: [200us, 800us]}}

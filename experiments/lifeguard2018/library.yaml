@@ -24,7 +24,7 @@ method: |
 
   The checks prevents, share, swim-count, protects-healthy, and costs-messages were fixed before these trials, but after a pilot
   of 24 combinations that isn't included. We added the other claims after seeing the results, with the simulator's tolerances.
-  The breakdowns by D and I are also post hoc. We stopped a first attempt after 65 trials, and discarded them unexamined.
+  The breakdowns by D and I are also post hoc.
 
   The control uses SWIM's settings, so it reuses SWIM's trials. Measuring the sweep again with `--rerecord` takes about 200
   CPU-minutes.

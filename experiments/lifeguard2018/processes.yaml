@@ -21,22 +21,13 @@ method: |
   healthy members, each of our cores runs 64 members, and each of theirs ran 8.
 
   Confidence intervals resample the combinations, by the rule that lifeguard2018/library describes. That rule widens them when
-  few trials have a false positive, so the interval for the reports by healthy members can exceed that for all reports. A trial has a
-  burst if healthy members report over 50 false positives.
+  few trials have a false positive. A trial has a burst if healthy members report over 50 false positives.
 
-  We chose the claims and their tolerances after a pilot of seven combinations, and discard no trial for its result. In the pilot,
-  Lifeguard left 3% of SWIM's false positives with 4 slow members, and 11% with 16. We then added the reconnects, because the paper's
-  Consul agents have them, knowing that they help Lifeguard. With 16 slow members, D = 16,384 ms, and I = 64 ms, three Lifeguard trials
-  on one core each had 16 to 29 false positives without reconnects, and three had 7 to 12 with them. Those trials aren't in the
-  recording, and we chose the claims before running any recorded trial.
-
-  We recorded the trials in several sittings. After the first 32, the machine was replaced by another with the same processor model and
-  kernel. At least 37 trials that we hadn't saved were lost with it, so we ran them again.
-
-  This recording replaces that of release 0.5.0, whose gaps of 1 and 4 ms lasted too long. We committed to the replacement in advance,
-  whatever its result, and don't pool the two. We also chose in advance to say that the recordings differ if a percentage in
-  `removed-4`, `removed-16`, or `removed-at-long-gaps` lies outside the other recording's confidence interval. None does. The
-  appendix of our paper compares them.
+  We chose the claims, their tolerances, and the reconnects after a pilot, but before any recorded trial, and discard no trial for its
+  result. The paper's Consul agents reconnect too, and we knew that this helps Lifeguard: with 16 slow members, D = 16,384 ms, and
+  I = 64 ms, three unrecorded trials on one core had 16 to 29 false positives each without reconnects, and three had 7 to 12 with them.
+  The trials come from two machines with the same processor model and kernel. The appendix of our paper describes the pilot and the
+  other trials that aren't included.
 
   The control, which shows that the claim `prevents` can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
   `--rerecord --workers 1` takes about seven hours on an idle machine.
@@ -89,6 +80,10 @@ figures:
 tables:
   - name: points
     title: False positives per trial, in the paper and on real processes
+    caption: >-
+      The cluster has 128 members, of which 4 or 16 are slow. Where few trials have a report by healthy members, that
+      interval allows for three unseen bursts as large as SWIM's largest. The other intervals use only the bursts that we saw, so a
+      part's upper limit can exceed the whole's.
     rows: [members, config]
     columns:
       - {label: Published, known: digitised, digits: 2, published: [[4, swim, 12.3], [4, lifeguard, 0.292], [16, swim, 71.7], [16, lifeguard, 1.2]]}
@@ -104,6 +99,12 @@ values: # Lists are in the order of the sweep: SWIM and Lifeguard, or 4 and 16 s
     value: >-
       100 - 100 * mean(by(where(false_positives, {config: lifeguard}), "members"))
       / (mean(by(where(false_positives, {config: swim}), "members")) - mean(by(where(false_positives_at_healthy, {config: swim}), "members")))
+    digits: 0
+  # This is post hoc too. It gives Lifeguard one burst like the smallest of SWIM's four, which is the 45th of 48 sorted counts.
+  - id: removed-4-with-burst
+    value: >-
+      100 - 100 * (sum(where(false_positives, {members: 4, config: lifeguard})) + quantile(where(false_positives_at_healthy, {members: 4, config: swim}), 44 / 47))
+      / sum(where(false_positives, {members: 4, config: swim}))
     digits: 0
   - id: removed-at-long-gaps
     value: >-

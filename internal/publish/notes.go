@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 // OriginNotes say how many trials were computed on this machine and how many were read, followed by the
@@ -122,7 +123,7 @@ func NotesWhere(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, keep func(*
 	for _, world := range slices.Sorted(maps.Keys(drawn)) {
 		note := fmt.Sprintf("drawn from recordings of world %s, not run: %s", world, InShort(drawn[world]))
 		if len(drawn[world]) == 1 {
-			note += fmt.Sprintf(". To measure a sample again, run `repro run %s --world %s --profile smoke`.", drawn[world][0], world)
+			note += fmt.Sprintf(". To measure a sample again, run `repro run %s %s`.", drawn[world][0], sweep.SpotCheckFlags(world))
 		}
 		notes = append(notes, note)
 	}

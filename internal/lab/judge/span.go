@@ -70,6 +70,9 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 	case "operate":
 		operator, right := args[0].(*ast.StringNode).Value, f.spanOf(args[2])
 		all := f.spanOf(args[1]).combined(operator, right)
+		if operator == "-" && isLargestAndSmallest(args[1], args[2]) {
+			return notNegative
+		}
 		if operator == "/" && !right.isConstant() {
 			ratio := f.spanOfRatio(args[1], args[2])
 			return span{max(all.least, ratio.least), min(all.most, ratio.most)}
@@ -101,6 +104,13 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		return notNegative
 	}
 	return anyNumber
+}
+
+// isLargestAndSmallest reports whether two expressions are max(x) and min(x) of the same x.
+func isLargestAndSmallest(first, second ast.Node) bool {
+	_, isCall := first.(*ast.CallNode)
+	values, isLargest := strings.CutPrefix(first.String(), callPrefix+"max(")
+	return isCall && isLargest && second.String() == callPrefix+"min("+values
 }
 
 // isStatistic reports whether an expression uses its metrics only through statistics, as mean(a) / mean(b) - 1 does.

@@ -180,3 +180,11 @@ func TestMedianIntervalStaysWithinTheMeasurements(t *testing.T) {
 	assert.Equal(t, intervalOf("mean(v)"), intervalOf(`median(mean(by(v, "n")))`))
 	assert.Equal(t, Reproduced, judgedOn(t, r, define.ClaimSpec{Kind: "at_most", Measured: "median(v)", Expect: "11"}).Verdict)
 }
+
+func TestTheIntervalOfARangeIsNotNegative(t *testing.T) {
+	low := func(measured string) any {
+		return judgedOn(t, drawSweep(rand.New(rand.NewPCG(1, 1)), 0), define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(5)}).Low
+	}
+	assert.Equal(t, 0.0, low(`max(mean(by(v, "n"))) - min(mean(by(v, "n")))`))
+	assert.Negative(t, low(`max(mean(by(v, "n"))) - min(median(by(v, "n")))`))
+}
