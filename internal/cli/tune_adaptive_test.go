@@ -36,3 +36,15 @@ func TestTuneWarnsWheneverItNamesASettingWithoutTheAdaptiveTimeout(t *testing.T)
 		assert.Equal(t, c.warns, strings.Contains(text, "a suspicion_mult of at most 6,"), name)
 	}
 }
+
+func TestTuneExplainsWhyALargerMultiplierCanBeFaster(t *testing.T) {
+	for mult, isOff := range map[int]bool{6: false, 7: true} {
+		now := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 4}, Crashes: 100, InTime: 100}
+		tried := now
+		tried.SuspicionMult, tried.DisablesAdaptiveTimeout = mult, isOff
+		answer := tune.Answer{Members: 6, Counted: 6, Now: now, Advice: &now, Settings: []tune.Outcome{now, tried}}
+		var out strings.Builder
+		assert.NoError(t, new(session).printAdvice(&out, &answer, subject{}))
+		assert.Equal(t, isOff, strings.Contains(out.String(), "A suspicion mult above 6,"), out.String())
+	}
+}

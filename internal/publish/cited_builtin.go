@@ -46,7 +46,7 @@ func warnOfCitedBuiltIn(l *lab.Lab, definitions []*define.Definition) (warnings 
 		for _, id := range builtIn {
 			if slices.Contains(cited, id) {
 				warnings = append(warnings, fmt.Sprintf("warning: %s cites %s, but a workspace writes only its own results to paper/. "+
-					"Add a definition with `extends: %[2]s`, copy the values that you need, and cite that.", s.file, id))
+					"Add a definition with `extends: %[2]s`, and cite that instead. For a number, also copy its entry in the `values` key.", s.file, id))
 			}
 		}
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
 // TestSampleLayerRuns pastes the manual's code into a new workspace and runs it, as a reader would.
@@ -43,5 +45,17 @@ func TestTheLibraryGuideNamesTheVersionsThatAreTested(t *testing.T) {
 func TestNoPageLinksToTheModulesPath(t *testing.T) {
 	for _, page := range append(pages(t), "CITATION.cff") {
 		assert.NotRegexp(t, `https?://(pkg\.go\.dev/)?github\.com/swimlab`, read(t, page), page)
+	}
+}
+
+func TestSuggestedSpotChecksKeepOutOfTheReport(t *testing.T) {
+	hint := "repro run lifeguard2018/processes " + sweep.SpotCheckFlags("memberlist-2017-processes")
+	assert.Contains(t, read(t, "README.md"), "\n"+hint+"\n")
+
+	spotCheck := regexp.MustCompile(`(?m)^ *repro run .*--world .*--profile smoke.*`)
+	for _, page := range pages(t) {
+		for _, command := range spotCheck.FindAllString(read(t, page), -1) {
+			assert.Contains(t, command, "--report ", page)
+		}
 	}
 }

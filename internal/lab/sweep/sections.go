@@ -35,7 +35,7 @@ func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 				*p, axes = merged, mergedAxes
 			case p.Definition.Control() == nil && slices.ContainsFunc(changed, func(cell int) bool { return !l.isRejected(&merged, cell) }):
 				p.ReplacedSections = append(p.ReplacedSections, fmt.Sprintf("Warning: the variant %s replaces a section of the variant that it "+
-					"extends, so it drops %s, which releases up to 0.5.0 kept. To keep such values, set your keys by their paths instead of "+
+					"extends, so it drops %s. To keep such values, as swimlab did up to 0.5.0, set your keys by their paths instead of "+
 					"as a section. To drop them, write the variant without `extends`.", variant.Name, listSome(lost)))
 			}
 		}
