@@ -142,7 +142,7 @@
 //   - Tag expressions in queries have a limited size.
 //   - Keys are neither told nor changed while plain packets are accepted or sent.
 //   - A logical time far ahead of the member's own is refused as a forgery.
-//   - Serf's events from before a member joined are ignored, and joining the same cluster again skips none (see [Member.Join]).
+//   - Serf's events from before a member joined are ignored, and an established member that joins again skips none (see [Member.Join]).
 //   - Join dials its addresses side by side, and waits at most two seconds after the first answer.
 //   - Two protocol periods after a join, a member exchanges lists with its contact once more, without events or state.
 //   - The answer to a push/pull lists the members that the request brought. Serf's and the application's state are

@@ -76,8 +76,8 @@ func (e *JoinError) Unwrap() []error {
 // Join skips Serf's events from before the call, unless the member is joining its own cluster again, which it recognizes
 // by the peers that it already knows. At startup, those peers may be newcomers too. So for ten seconds after meeting its
 // first peer, not counting the time in Join, a member skips the old events of every seed that hasn't answered it before.
-// Such an early Join can skip an event that is still on its way. A newcomer can still get old events if it finds the
-// cluster later than that, or through a peer's Join instead of its own.
+// That includes new events that are still on their way, so pass all seeds to one call. A newcomer can still get old events
+// if it finds the cluster later than that, or through a peer's Join instead of its own.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -25,10 +26,16 @@ type load struct {
 // the queries' numbers in the order in which their handlers began.
 func askUnderLoads(t *testing.T, loads ...load) (answered, order []int) {
 	t.Helper()
+	return askWithNames(t, func(int) string { return "" }, loads...)
+}
+
+// askWithNames is askUnderLoads, with a suffix for the name of each query.
+func askWithNames(t *testing.T, suffix func(number int) string, loads ...load) (answered, order []int) {
+	t.Helper()
 	var mu sync.Mutex
 	running := 0
 	handle := func(ctx context.Context, q serf.UserQuery) ([]byte, error) {
-		takes, _ := time.ParseDuration(q.Name)
+		takes, _ := time.ParseDuration(strings.Fields(q.Name)[0])
 		number, _ := strconv.Atoi(string(q.Payload))
 		mu.Lock()
 		order, running = append(order, number), running+1
@@ -48,7 +55,7 @@ func askUnderLoads(t *testing.T, loads ...load) (answered, order []int) {
 		for i, l := range loads {
 			for range l.count {
 				number++
-				q := serf.Question{Name: l.takes.String(), Payload: []byte(strconv.Itoa(number)), NoAcks: true, Timeout: l.timeout}
+				q := serf.Question{Name: l.takes.String() + " " + suffix(number), Payload: []byte(strconv.Itoa(number)), NoAcks: true, Timeout: l.timeout}
 				answers, err := w.members[0].Ask(w.Context(), q)
 				require.NoError(w, err)
 				asked[i] = append(asked[i], answers)
@@ -82,6 +89,7 @@ func TestTooManyQueriesLoseOnlyTheExcess(t *testing.T) {
 		"a burst that just fits":           {[]load{{16, ms, s, 2100 * ms}}, 16},
 		"a passing overload":               {[]load{{80, s / 10, s, 3200 * ms}}, 80},
 		"quick queries behind slow ones":   {[]load{{8, ms, 10 * s, 30 * s}, {20, ms, ms, 11 * s}}, 20},
+		"quick queries behind too many":    {[]load{{24, 20 * ms, s, 2400 * ms}, {20, 50 * ms, ms, 2400 * ms}}, 20},
 		"a burst after the overload ended": {[]load{overload, {1, 5 * s, ms, s}, {16, ms, s, 2100 * ms}}, 16},
 		"a burst beside a handler that hangs": {
 			[]load{{8, ms, s, 2 * s}, {1, ms, time.Hour, 2500 * ms}, {21, ms, s, 4100 * ms}}, 21,
@@ -100,4 +108,11 @@ func TestAQueryThatFindsAFreeHandlerAlwaysRuns(t *testing.T) {
 	// The overload has just ended, so six handlers are still busy, and the recent calls took far longer than the last query has.
 	answered, _ := askUnderLoads(t, load{60, s, 10 * s, 15 * s}, load{1, 4 * s, time.Millisecond, time.Millisecond}, load{1, 0, time.Millisecond, s})
 	assert.Equal(t, 1, answered[2])
+}
+
+func TestTooManyQueriesLoseOnlyTheExcessWhateverTheirNames(t *testing.T) {
+	for _, names := range []int{30, 1000} {
+		answered, _ := askWithNames(t, func(n int) string { return strconv.Itoa(n % names) }, load{540, time.Second / 9, time.Second, 2400 * time.Millisecond})
+		assert.GreaterOrEqual(t, answered[0], 437, "81%%, with %d names", names)
+	}
 }

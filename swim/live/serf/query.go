@@ -111,7 +111,7 @@ func (n *Node) ack(a *asked, flags uint32, now time.Duration) {
 // userQuery has the application answer a query, if it does.
 func (n *Node) userQuery(a asked, q UserQuery) {
 	if n.cfg.Answer != nil {
-		n.later(a, n.answeringUsers, func(ctx context.Context) ([]byte, error) { return n.cfg.Answer(ctx, q) })
+		n.later(a, n.answeringUsers, q.Name, func(ctx context.Context) ([]byte, error) { return n.cfg.Answer(ctx, q) })
 	}
 }
 
@@ -139,7 +139,7 @@ func (n *Node) internalQuery(a asked, name string, payload []byte, now time.Dura
 			n.respond(&a, 0, Encode(n.listedAs(string(payload), now)), now)
 		}
 	case "install-key", "use-key", "remove-key", "list-keys":
-		n.later(a, n.answeringOwn, func(context.Context) ([]byte, error) { return n.keyQuery(name, payload), nil })
+		n.later(a, n.answeringOwn, name, func(context.Context) ([]byte, error) { return n.keyQuery(name, payload), nil })
 	default:
 		n.cfg.Log.Debug("query", "name", internal+name, "error", "is not known")
 	}
@@ -171,12 +171,12 @@ func (n *Node) listedAs(name string, now time.Duration) *Member {
 // later has f find the answer to a query without the lock, once one of the handlers is free. Config.Queries and
 // longest bound how many wait.
 // No answer is sent for a nil, for an error, or after the asker's time.
-func (n *Node) later(a asked, h *handlers, f func(context.Context) ([]byte, error)) {
+func (n *Node) later(a asked, h *handlers, name string, f func(context.Context) ([]byte, error)) {
 	var payload []byte
 	var err error
 	file, times := n.clockFile, n.clocks()
 	n.host.Go(a.timeout, func(ctx context.Context) {
-		err = h.run(ctx, func() (err error) {
+		err = h.run(ctx, name, func() (err error) {
 			if err = file.save(times); err == nil { // first, or a crash would let the query run again
 				payload, err = f(ctx)
 			}
