@@ -78,17 +78,21 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 	}
 	seeds, unknown := e.results.Plan.Trials, ""
 	ours, papers := make([][]float64, len(estimates)), make([][]float64, len(estimates))
-	doubts := make([]string, len(estimates))
+	doubts, behind := make([]string, len(estimates)), e.countSeedsBehind(evaluate)
 	for i, m := range estimates { // Any other value could change the ratio to the published one.
 		exact := statement{value: m.Value, sure: m.Interval, bounds: bounds{low: m.Value, high: m.Value}}
-		doubts[i] = e.doubtInterval(exact, i, x.contrast)
+		alone := *e
+		if e.fewestRuns > 0 && len(estimates) > 1 { // One value with few runs casts no doubt on the others.
+			alone.fewestRuns = behind[i]
+		}
+		doubts[i] = cmp.Or(alone.findDoubt(c, nil), e.doubtInterval(exact, i, x.contrast))
 	}
 	switch {
 	case seeds < leastSeeds:
 		unknown = fmt.Sprintf("the rule needs more seeds, so set `trials` to at least %d", leastSeeds)
 	case e.beyond < leastBeyond:
 		unknown = "too few values lie beyond the quantile"
-	case e.findDoubt(c, nil) != "":
+	case !slices.Contains(doubts, ""):
 		unknown = "its sampling error is unknown"
 	default:
 		ours = e.under(resamplesOf(seeds, mostResamples), len(estimates), evaluate)
@@ -96,7 +100,7 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 			papers = e.asPapers(c.Spec.Repetitions, len(estimates), evaluate)
 		}
 	}
-	reasons, behind := map[Verdict][]string{}, e.countSeedsBehind(evaluate)
+	reasons := map[Verdict][]string{}
 	for i, m := range estimates {
 		published := c.Spec.Published.Numbers[min(i, len(c.Spec.Published.Numbers)-1)]
 		one, why := Comparison{Published: published, Measured: m.Value, Verdict: Undecided}, unknown
@@ -119,7 +123,8 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		reasons[one.Verdict] = append(reasons[one.Verdict], one.reason(c.Spec, why))
 	}
 	c.concludeFrom(reasons)
-	if c.Verdict != NotReproduced { // One value that clearly differs decides the claim, as in [weigh].
+	// One value that clearly differs decides the claim, as in [weigh].
+	if e.failsWithoutRange = c.Verdict == NotReproduced; !e.failsWithoutRange {
 		e.doubt = cmp.Or(doubts...)
 	}
 	if c.Verdict == Reproduced && len(estimates) > 1 {

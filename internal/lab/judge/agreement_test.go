@@ -212,3 +212,19 @@ func TestARareDenominatorLeavesTheOtherValuesOfAListDecided(t *testing.T) {
 	c := judgedOn(t, resultsOf([]float64{0, 1}, values), spec)
 	assert.Equal(t, []Verdict{NotReproduced, Undecided, NotReproduced}, []Verdict{c.Verdict, c.Comparisons[0].Verdict, c.Comparisons[1].Verdict})
 }
+
+func TestAValueWithFewRunsLeavesTheOtherValuesOfAListDecided(t *testing.T) {
+	values := [][][]float64{make([][]float64, 20), make([][]float64, 20)}
+	for seed := range 20 {
+		values[0][seed] = []float64{float64(10 + seed%5)}
+	}
+	copy(values[1], values[0][:5])
+	judged := func(published ...float64) Claim {
+		return judgedOn(t, resultsOf([]float64{0, 1}, values), define.ClaimSpec{Kind: define.Agrees, Measured: `median(by(v, "n"))`, Published: numbers(published...)})
+	}
+	differs, open := judged(50, 50), judged(12, 50)
+	assert.Equal(t, []Verdict{NotReproduced, NotReproduced, Undecided}, []Verdict{differs.Verdict, differs.Comparisons[0].Verdict, differs.Comparisons[1].Verdict})
+	assert.Empty(t, differs.Doubt())
+	assert.Equal(t, Undecided, open.Verdict)
+	assert.Contains(t, open.Doubt(), "the range of 5 runs")
+}
