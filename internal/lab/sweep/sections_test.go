@@ -14,7 +14,7 @@ import (
 
 const (
 	swimCluster = "system: {protocol: swim, preset: lan, members: 8}\nrun: {duration: 60s}\nmeasure: [messages_sent]\n"
-	coordinates = "system: {protocol: vivaldi}\nnetwork: {dataset: 'synthetic-internet:16'}\nrun: {samples: 10}\nmeasure: [median_relative_error]\n"
+	coordinates = "system: {protocol: vivaldi, neighbours: 8}\nnetwork: {dataset: 'synthetic-internet:16'}\nrun: {samples: 10}\nmeasure: [median_relative_error]\n"
 )
 
 // planInSimulator plans the last of some definitions, each of which extends the one before.
@@ -41,10 +41,11 @@ func TestAReplacedSectionIsWarnedOfIfMergingWouldDiffer(t *testing.T) {
 		{swimCluster, "system.lifeguard.lha_probe: false", "system.lifeguard: {s: 4}", "system.lifeguard.lha_probe: false"},
 		{swimCluster, "system.layers.patience.for: 20s", "system.layers: [rollcall, patience]", "system.layers.patience.for: 20s"},
 		{coordinates, "system.guards: {outlier: 5}", "system.guards: {max_step: 50ms}", "system.guards.outlier: 5"},
+		{coordinates, "system.attack: {kind: disorder, share: 0.1}", "system.attack: {share: 0.2}", "system.attack.kind: disorder"},
 		{swimCluster, "system.lifeguard: false", "system.lifeguard.buddy: true", ""},
-		{swimCluster, "system.lifeguard: true", "system.lifeguard: {s: 4}", ""},            // The preset has the same values.
-		{swimCluster, "system.lifeguard.s: 2", "system.lifeguard: {s: 4}", ""},             // The child's value wins.
-		{coordinates, "system.guards: {outlier: 5}", "system.guards: {outlier: null}", ""}, // It merges.
+		{swimCluster, "system.lifeguard: true", "system.lifeguard: {s: 4}", ""},                            // The preset has the same values.
+		{swimCluster, "system.lifeguard.s: 2", "system.lifeguard: {s: 4}", ""},                             // The child's value wins.
+		{coordinates, "system.guards: {outlier: 5, max_step: 50ms}", "system.guards: {outlier: null}", ""}, // It merges.
 		{swimCluster, "faults.0: {at: 5s, crash: {members: 1}}", "faults.0.crash: {ids: [1, 2]}", ""},
 		{swimCluster, "faults.0: {at: 5s, crash: {members: 1}}", "faults.0: {at: 5s, crash: {ids: [1, 2]}}", ""}, // Merging is invalid.
 	} {
@@ -83,7 +84,6 @@ func TestASectionMergesIfItIsValidOnlyThen(t *testing.T) {
 		{swimCluster + "faults: [{at: 10s, pause: {ids: [1], for: 1s}}]\n", "faults.0.pause: {members: 2, for: 5s}", "faults.0.pause: {for: 30s}", "faults.0.pause.for: 30s"},
 		{swimCluster, pause, "faults.0: {at: 10s, pause: {for: 30s}}", "faults.0.pause.for: 30s"},
 		{swimCluster, pause, "faults.0: {at: 20s}", "faults.0.at: 20s"},
-		{coordinates, "system.attack: {kind: disorder, share: 0.1}", "system.attack: {share: 0.2}", "system.attack.share: 0.2"},
 	} {
 		got, err := planInSimulator(t, c.setup+family(c.parent, c.section))
 		require.NoError(t, err, c.section)
