@@ -59,3 +59,26 @@ func TestRankingFitsOneLANAndScatteredHosts(t *testing.T) {
 		}
 	}
 }
+
+func TestOneSpikeDoesNotSpoilTheRanking(t *testing.T) {
+	const racks, inRack, between = 3, 300 * time.Microsecond, 1500 * time.Microsecond
+	for _, spike := range []time.Duration{between, 200 * time.Millisecond, time.Second} {
+		m, err := datasets.FromFunc(12, func(i, j int) time.Duration {
+			switch {
+			case i+j == 1:
+				return spike
+			case i%racks == j%racks:
+				return inRack
+			}
+			return between
+		})
+		require.NoError(t, err)
+		a, err := Embed(t.Context(), m, Ranking)
+		require.NoError(t, err)
+		assert.Less(t, a.Error(), 0.1, spike)
+		for host := range m.Len() {
+			predicted, _ := a.Nearest(host, 1)
+			assert.Equal(t, inRack, predicted[0].Measured, "host %d, with a spike of %v", host, spike)
+		}
+	}
+}

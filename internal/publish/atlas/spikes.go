@@ -1,0 +1,51 @@
+package atlas
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/swimlab/swimlab/datasets"
+)
+
+const (
+	// spikeRatio is how many times longer than a detour an RTT must be to count as a spike. Real routes are rarely that bad.
+	spikeRatio = 4
+	// detourNodes is how many of each end's nearest nodes are tried as a detour, which keeps large datasets fast.
+	detourNodes = 8
+)
+
+// withoutSpikes drops the RTTs that are far longer than a detour through a third node, as after a retransmission. One such
+// pair can pull every node out of place. Unlike Vivaldi's outlier filter, this never drops a node's shortest RTT.
+func withoutSpikes(m *datasets.Matrix) *datasets.Matrix {
+	both := m.Symmetric()
+	nearest := make([][]int, m.Len())
+	for i := range nearest {
+		nearest[i] = listNearest(both, i)
+	}
+	kept, _ := datasets.FromFunc(m.Len(), func(i, j int) time.Duration { // It can't fail, because m is a valid matrix.
+		direct, _ := m.RTT(i, j)
+		isShortcut := func(via int) bool {
+			first, hasFirst := both.RTT(i, via)
+			second, hasSecond := both.RTT(via, j)
+			return hasFirst && hasSecond && direct > spikeRatio*(first+second)
+		}
+		if slices.ContainsFunc(nearest[i], isShortcut) || slices.ContainsFunc(nearest[j], isShortcut) {
+			return 0
+		}
+		return direct
+	})
+	return kept
+}
+
+// listNearest returns up to [detourNodes] nodes with the shortest measured RTTs from a node.
+func listNearest(m *datasets.Matrix, from int) (nodes []int) {
+	rtts := make([]time.Duration, m.Len())
+	for to := range rtts {
+		if rtt, ok := m.RTT(from, to); ok {
+			rtts[to], nodes = rtt, append(nodes, to)
+		}
+	}
+	slices.SortStableFunc(nodes, func(a, b int) int { return cmp.Compare(rtts[a], rtts[b]) })
+	return slices.Clone(nodes[:min(detourNodes, len(nodes))])
+}
