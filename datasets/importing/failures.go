@@ -44,6 +44,9 @@ func (t *table) findStatus(values []int) (all []status) {
 		if t.profile(c).fractions > 0 && (!isPlain || !onlyTruths(cells)) {
 			continue
 		}
+		if isIrregular := t.profile(c).fractions > 0 || slices.ContainsFunc(cells, datasets.IsGap); isIrregular && t.mayCountFailures(c) {
+			continue
+		}
 		s := status{c, map[string]bool{}}
 		var unlabeled map[string]bool
 		if len(h.words) == 0 {
@@ -80,6 +83,16 @@ func (t *table) findStatus(values []int) (all []status) {
 	return all
 }
 
+// mayCountFailures reports whether 1 in a column such as "failed" may be a count, because another column counts the probes sent.
+func (t *table) mayCountFailures(c int) bool {
+	for other := range t.widest() {
+		if t.header(other).has(sent) && t.profile(other).numeric() && !t.profile(other).stamped() {
+			return t.profile(c).numeric() && slices.ContainsFunc(t.header(c).words, func(w string) bool { return failureWords[w] })
+		}
+	}
+	return false
+}
+
 // hasTimeBeside reports whether any row with the given cell in column c has a time in the value column.
 func (t *table) hasTimeBeside(c int, cell string, value int) bool {
 	for i := range t.rows {
@@ -104,7 +117,8 @@ func marksFailure(h *heading, cell string, cells []string) bool {
 	case isTruth && !onlyTruths(cells):
 		return false
 	case isTruth && isNumber(cell): // 1 may also be a count, or a setting
-		failsWithOne := bad && len(slices.DeleteFunc(slices.Clone(cells), datasets.IsGap)) == 2 && !h.has(lost|count|unitWord) // 0 and 1 below error, but not below error_count
+		hasZero := slices.ContainsFunc(cells, func(other string) bool { isTrue, is := truth(other); return is && !isTrue })
+		failsWithOne := bad && hasZero && !h.has(lost|count|unitWord) // 0 and 1 below error, but not below error_count
 		return good && !says || says && failsWithOne
 	case isTruth:
 		failsWithFalse := !bad && (good || isStatus(h)) // success or status, but not error_status
