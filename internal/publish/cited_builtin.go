@@ -16,8 +16,8 @@ import (
 var (
 	// citedValue captures the experiment in a macro's argument or a Typst string, as in \result{swim2002/fig3a.rounds}.
 	citedValue = regexp.MustCompile(`[{"]([\w-]+/[\w-]+)\.[\w.#-]*[}"]`)
-	// literalName is a name that a document prints instead of looking it up.
-	literalName = regexp.MustCompile(`\\(?:texttt|path|url|label|ref)\{[^}]*\}|\.yaml\b.`)
+	// literalName is a name that a document prints instead of looking it up, or the end of a file's name.
+	literalName = regexp.MustCompile(`\\(?:texttt|path|url|label|ref)\{[^}]*\}|\.(?:yaml|pdf|svg|png|jpe?g|eps|tex|typ|csv)["}]`)
 )
 
 // warnOfCitedBuiltIn has a line for each built-in experiment whose value, figure or table a workspace's document needs,

@@ -36,6 +36,7 @@ func TestOnlyANeededBuiltInResultGetsAWarning(t *testing.T) {
 		{"a.tex", `\result{dice/mine.trials} \includegraphics{figures/dice-mine-wait}`, ""}, // It hides the built-in one.
 		{"a.tex", `\result{dice/wait-more.trials} \includegraphics{figures/dice-wait-more-wait}`, ""},
 		{"a.tex", `\includegraphics{figures/dice-wait-copied}`, ""},
+		{"a.tex", `\includegraphics{dice/wait.pdf}`, ""},
 	} {
 		document := filepath.Join(root, "paper", c.file)
 		require.NoError(t, os.WriteFile(document, []byte(c.text), 0o644))
