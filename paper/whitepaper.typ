@@ -196,10 +196,9 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
 *Against real overloaded processes, our simulator's counts of their false positives ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.
 On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
-
-To check what we say about other settings in @tab:compare, run `repro run detectors/steady` with `--set max_updates=24 --set detector=swim` or `--set timeout_mult=9.5 --set detector=heartbeat`. To count removals of stalling members too, use `--set measure=evictions`.
-
 The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
+
+To vary @tab:compare, run `repro run detectors/steady --verbose` with #box[`--set max_updates=24`] or with #box[`--set detector=heartbeat`] #box[`--set timeout_mult=9.5`]. To count removals of stalling members too, add #box[`--set measure=evictions`].
 To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.
 
 #bibliography("refs.bib")

@@ -91,7 +91,7 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		if isStatistic(args[0]) && (len(args) == 1 || function == "quantile") {
 			return f.spanOf(args[0])
 		} else if function == "min" || function == "max" {
-			return f.signOf(args...)
+			return f.spanOfExtreme(function, args)
 		}
 		fallthrough
 	case "sum", "where", "baseline", "by", "at":
@@ -104,6 +104,19 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		return notNegative
 	}
 	return anyNumber
+}
+
+// spanOfExtreme returns the span of min or max, which ends at a constant among their arguments, as in min(mean(x), 17).
+func (f spanFinder) spanOfExtreme(function string, args []ast.Node) span {
+	all := f.signOf(args...)
+	for _, arg := range args {
+		if limit := f.spanOf(arg); limit.isConstant() && function == "min" {
+			all.most = min(all.most, limit.most)
+		} else if limit.isConstant() {
+			all.least = max(all.least, limit.least)
+		}
+	}
+	return all
 }
 
 // isLargestAndSmallest reports whether two expressions are max(x) and min(x) of the same x.

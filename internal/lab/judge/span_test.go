@@ -188,3 +188,16 @@ func TestTheIntervalOfARangeIsNotNegative(t *testing.T) {
 	assert.Equal(t, 0.0, low(`max(mean(by(v, "n"))) - min(mean(by(v, "n")))`))
 	assert.Negative(t, low(`max(mean(by(v, "n"))) - min(median(by(v, "n")))`))
 }
+
+func TestAnIntervalEndsAtTheLimitThatMinOrMaxSets(t *testing.T) {
+	r := resultsOf([]float64{1}, [][][]float64{{{17}, {17}, {17}, {16}, {17}, {17}}})
+	bounds := func(measured string) []any {
+		c := judgedOn(t, r, define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(20)})
+		return []any{c.Low, c.High}
+	}
+	free := bounds("mean(v)")
+	assert.Greater(t, free[1], 17.0)
+	assert.Equal(t, []any{free[0], 17.0}, bounds("min(mean(v), 17)"))
+	assert.Equal(t, free, bounds("min(mean(v), 30)"))
+	assert.Equal(t, 16.7, bounds("max(mean(v), 16.7)")[0])
+}
