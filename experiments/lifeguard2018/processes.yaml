@@ -26,8 +26,8 @@ method: |
   We chose the claims, their tolerances, and the reconnects after a pilot, but before any recorded trial, and discard no trial for its
   result. The paper's Consul agents reconnect too, and we knew that this helps Lifeguard: with 16 slow members, D = 16,384 ms, and
   I = 64 ms, three unrecorded trials on one core had 16 to 29 false positives each without reconnects, and three had 7 to 12 with them.
-  The trials come from two machines with the same processor model and kernel. The appendix of our paper describes the pilot and the
-  other trials that aren't included.
+  The trials come from two machines with the same processor model and kernel. The appendix of our paper describes the pilot, an
+  earlier complete recording, and the other trials that aren't included.
 
   The control, which shows that the claim `prevents` can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
   `--rerecord --workers 1` takes about seven hours on an idle machine.
