@@ -42,7 +42,7 @@ func TestOnlyANeededBuiltInResultGetsAWarning(t *testing.T) {
 		require.NoError(t, os.WriteFile(document, []byte(c.text), 0o644))
 		var cited []string
 		for _, warning := range warnOfCitedBuiltIn(l, definitions) {
-			cited = append(cited, regexp.MustCompile("`extends: (.*)`").FindStringSubmatch(warning)[1])
+			cited = append(cited, regexp.MustCompile("`extends: (.*?)`").FindStringSubmatch(warning)[1])
 		}
 		assert.Equal(t, c.want, strings.Join(cited, " "), c.text)
 		require.NoError(t, os.Remove(document))

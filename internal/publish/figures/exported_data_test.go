@@ -177,7 +177,8 @@ func (r request) checkLines(t *testing.T, f figure.Figure, results *run.Results,
 				assert.Contains(t, line.Name, e.name)
 				assert.True(t, strings.Contains(axis, e.name) || e.name == "Busiest" && strings.Contains(axis, "messages sent"), "the axis %q omits %s", axis, e.name)
 			} else {
-				assert.True(t, axis == e.name || len(f.Series) > 1 && line.Name == e.name, "the axis %q isn't %s", axis, e.name)
+				title := strings.Replace(e.name, "Busiest", "messages sent: Busiest", 1)
+				assert.True(t, axis == title || len(f.Series) > 1 && line.Name == e.name, "the axis %q isn't %s", axis, title)
 			}
 			assert.IsIncreasing(t, line.X)
 			if r.kind == "xy" {
