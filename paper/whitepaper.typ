@@ -30,7 +30,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 #figure(kind: table, caption: with-source(
   [*Simulated* means of #v("detectors/steady.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive. The stalling members don't count, and SWIM with Lifeguard removes them repeatedly with 8 s stalls.
     After a quiet warm-up, three members keep stalling for 60 s, or 10% of packets are lost for 100 s.
-    Other timeouts would give other numbers, and a zero doesn't mean never. The experiment calls the first row "memberlist with Lifeguard," and also has confidence intervals (CIs) and five more detectors.],
+    Other settings (@sec:limits) give other numbers, and a zero doesn't mean never. The experiment calls the first row "memberlist with Lifeguard," and also has confidence intervals (CIs) and five more detectors.],
   "detectors/steady",
 ), {
   set text(size: 0.92em, hyphenate: false)
@@ -45,10 +45,10 @@ A failure detector trades traffic and speed against _false positives_, in which 
 }) <tab:compare>
 
 - *SWIM with Lifeguard* suits most clusters. In SWIM @swim, each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
-  This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe. Published SWIM fits only six updates in a message, too few for frequent stalls or loss. With 24, as in the first row, it has no false positives here (@sec:limits).
+  This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe. Published SWIM fits only six updates in a message, too few for frequent stalls or loss. With 24, as in the first row, it has no false positives here.
 - *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls, and sometimes healthy ones too.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
-- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and a member that stalls for longer than the timeout, here 4.5 s, marks everyone else dead in its own list. With 9.5 s, this row has no false positives, but takes 8.9 s to declare a crash (@sec:limits).
+- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and a member that stalls for longer than the timeout, here 4.5 s, marks everyone else dead in its own list. A 9.5 s timeout prevents that, but declares a crash in 8.9 s.
 - *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
 
 = What to build on
@@ -198,7 +198,7 @@ Our advice on overload is based on published measurements and on runs of real co
 On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
 The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
 
-To vary @tab:compare, run `repro run detectors/steady --verbose` with #box[`--set max_updates=24`] or with #box[`--set detector=heartbeat`] #box[`--set timeout_mult=9.5`]. To count the running members that the average list removes, including stalling ones, add #box[`--set measure=evictions`].
+To vary @tab:compare, run `repro run detectors/steady --verbose` with #box[`--set max_updates=24`] or with #box[`--set detector=heartbeat`] #box[`--set timeout_mult=9.5`]. To count removed members, including stalling ones, add #box[`--set measure=evictions`].
 To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.
 
 #bibliography("refs.bib")
