@@ -84,7 +84,8 @@ func reconnects(c run.Cell) bool { return c.Spec.System["reconnect_interval"] !=
 
 // estimated says of each dataset whose gaps the network filled how many pairs of hosts that
 // concerns.
-func estimated(r *run.Results) []string {
+func estimated(evidence *judge.Evidence) []string {
+	r := evidence.Results
 	most := map[string]float64{}
 	for i, trials := range r.Trials {
 		network := r.Plan.Cells[i].Spec.Network
@@ -103,10 +104,10 @@ func estimated(r *run.Results) []string {
 	for _, text := range slices.Sorted(maps.Keys(most)) {
 		notes = append(notes, fmt.Sprintf("Up to %s%% %s", number.Rounded(100*most[text], 2), text))
 	}
-	return slices.Concat(notes, leftOut(r), WarnOfTrials(r))
+	return slices.Concat(notes, leftOut(r), warnOfUncountedEvents(r), evidence.ReviewCurves(), WarnOfTrials(r))
 }
 
-// leftOut says of measures that leave out whom a fault has touched where that is most members, and which leave out crashes.
+// leftOut says of measures that leave out whom a fault has touched where that is most members, and which leave out events.
 func leftOut(r *run.Results) (notes []string) {
 	advice := "To count all members, add flaps and off_lists to the definition's measure list."
 	if slices.Contains(r.Plan.Definition.Measure, "flaps") { // another list of measures would find no stored results
@@ -116,8 +117,8 @@ func leftOut(r *run.Results) (notes []string) {
 	}
 	var ofUntouched []string
 	for _, name := range r.Plan.Definition.Measure {
-		if note := judge.DescribeOmitted(r, name, r.Plan.All()); note != "" {
-			notes = append(notes, note)
+		if gaps := judge.EvidenceOf(r).DescribeGaps(name); gaps != nil {
+			notes = append(notes, gaps...)
 		} else if note := describeEmptyTrials(r, name); note != "" {
 			notes = append(notes, note)
 		}
@@ -137,6 +138,24 @@ func leftOut(r *run.Results) (notes []string) {
 			"A value of 0 therefore doesn't mean that the cluster was stable, and – means that every member was excluded. "+advice)
 	}
 	return notes
+}
+
+// warnOfUncountedEvents tells the author of a definition which metrics to add, so that the events that never came are counted.
+func warnOfUncountedEvents(r *run.Results) (warnings []string) {
+	if r.Plan.IsBuiltIn {
+		return nil
+	}
+	measured, needing := r.Plan.Definition.Measure, map[string][]string{}
+	for _, metric := range measured {
+		if companion := judge.FindUnmeasuredCompanion(metric, measured); companion != "" {
+			needing[companion] = append(needing[companion], metric)
+		}
+	}
+	for _, companion := range slices.Sorted(maps.Keys(needing)) {
+		warnings = append(warnings, fmt.Sprintf("Warning: statistics of %s may hide events that never came. To count those events, add %s to the definition's measure list.",
+			strings.Join(needing[companion], " and "), companion))
+	}
+	return warnings
 }
 
 // describeEmptyTrials counts the trials that a metric's statistics skip because they have no value. It says nothing

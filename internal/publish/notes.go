@@ -71,7 +71,7 @@ func AffectsAnswer(p *run.Plan, note string) bool {
 	})
 }
 
-var metricOfNote = regexp.MustCompile(`^(?:Statistics of )?(\w+) (?:leaves? out|excludes?) `)
+var metricOfNote = regexp.MustCompile(`^(?:Statistics of )?(\w+) (?:leaves? out|excludes?|are too low,) `)
 
 const noEvidence = "no evidence: "
 

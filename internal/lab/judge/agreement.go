@@ -113,7 +113,9 @@ func (c *Claim) judgeAgreement(e *Evaluation, x *Expression, estimates []Estimat
 		if why == "" && doubts[i] != "" {
 			why = "its sampling error is unknown"
 		}
-		if why == "" {
+		if math.IsInf(m.Value, 0) { // see [Evaluation.checkFinite]
+			why, one.Verdict = "", NotReproduced
+		} else if why == "" {
 			why = one.weigh(prediction{m.Value, behind[i], c.Spec.Repetitions, ours[i], papers[i]}, c.Spec.ReadingError.Width(published))
 		}
 		if len(estimates) > 1 {

@@ -1,9 +1,11 @@
 package judge
 
 import (
+	"regexp"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // textAxis stands for an axis with values such as swim or auto, which an expression can only count.
@@ -25,6 +27,17 @@ func (r *Evidence) listAxis(at int, cells []int) any {
 		levels.labels = append(levels.labels, axis.Name+"="+part.Name)
 	}
 	return levels
+}
+
+var logarithmForm = regexp.MustCompile(`^\s*(log|log2|log10)\(\s*(.*?)\s*\)\s*$`)
+
+// splitLogarithm reads the second argument of slope, such as "log2(members)". The logarithm is nil for a plain axis.
+func splitLogarithm(argument string) (axis string, logarithm func(float64) float64) {
+	parts := logarithmForm.FindStringSubmatch(argument)
+	if parts == nil {
+		return argument, nil
+	}
+	return parts[2], map[string]func(float64) float64{"log": portable.Log, "log2": log2, "log10": log10}[parts[1]]
 }
 
 // numberOf converts an axis's value to a number. A duration is in seconds, and true is 1.

@@ -79,8 +79,8 @@ type Claim struct {
 func (r *Evidence) Judge() ([]Claim, error) {
 	d := r.Plan.Definition
 	var claims []Claim
-	for i := range d.Claims {
-		c, err := r.judge(i)
+	for _, spec := range d.Claims {
+		c, err := r.judge(spec, false)
 		if err != nil {
 			return nil, err
 		}

@@ -83,8 +83,11 @@ func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statem
 	var lack, absent error
 	for _, branch := range branches {
 		alone := e.results.Evaluate(e.cells, nil)
-		alone.claim = e.claim
+		alone.claim, alone.isLate = e.claim, e.isLate
 		statements, err := alone.split(branch, isNegated)
+		for _, r := range alone.covered {
+			e.keep(r)
+		}
 		if err != nil {
 			if lack = err; errors.As(err, new(*run.NotRun)) {
 				absent = err
@@ -151,7 +154,11 @@ func (e *Evaluation) compare(n *ast.BinaryNode, isNegated bool) ([]statement, er
 		if s.empty = e.isZero(n.Left, i) && e.isZero(n.Right, i); s.empty {
 			s.words += nothing
 		}
-		s.doubt = cmp.Or(e.doubtInterval(s, i, difference.contrast), e.doubtDistance(s, difference))
+		e.weighInterval(&s, i, difference.contrast)
+		s.doubt = cmp.Or(s.doubt, e.doubtDistance(s, difference))
+		if equatesCounts(operator, n.Left, n.Right) && d.Value != 0 && !needsOne {
+			s.sure, s.doubt, e.hasCounterexample = nil, "", true
+		}
 		if operator != "!=" && !needsOne {
 			e.acceptCounterexample(&s, difference, i)
 		}

@@ -7,6 +7,8 @@
 //	      │                  evaluation.go sample.go (a measure's values, reduced once) value.go (numbers, lists)
 //	      │ Compile          expression.go functions.go statistic.go     the language of definitions
 //	      │                  interval.go grid.go                         how sure each number is
+//	      │                  reading.go waiting.go late.go omitted.go    events that never came
+//	      │                  binomial.go rare.go                         events that few trials, or none, had
 //	      ▼
 //	Claim                    claim.go judge.go order.go condition.go
 //	                         agreement.go papers.go                      the one rule for published numbers (RFC-11)

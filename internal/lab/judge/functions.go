@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/closedform"
@@ -40,19 +39,20 @@ func FunctionNames() []string { return slices.Sorted(maps.Keys(functions)) }
 
 func init() {
 	for usage, of := range map[string]func([]any) (any, error){
-		"where(x, {axis: value})":    ofSample(filtered("where", (*run.Plan).Match)),
-		"baseline(x, {axis: value})": ofSample(filtered("baseline", counterparts)),
-		`by(x, "axis")`:              ofSample(by),
-		`slope(x, "axis")`:           ofSample(slope),
-		`versus_rival(x, "tail")`:    versus(true),
-		`versus_default(x, "tail")`:  versus(false),
-		"at(curve, x)":               ofCurve("at", "x", valueAt),
-		"crossing(curve, y)":         ofCurve("crossing", "y", firstAt),
+		"where(x, {axis: value})":                         ofSample(filtered("where", (*run.Plan).Match)),
+		"baseline(x, {axis: value})":                      ofSample(filtered("baseline", counterparts)),
+		`by(x, "axis")`:                                   ofSample(by),
+		`slope(x, "axis")`:                                ofSample(takeSlope),
+		`versus_rival(x, "tail")`:                         versus(true),
+		`versus_default(x, "tail")`:                       versus(false),
+		"at(curve, x)":                                    ofCurve("at", "x", readAt),
+		"crossing(curve, y) or crossing(curve, y, after)": ofCurve("crossing", "y", readCrossing),
 	} {
 		name, _, _ := strings.Cut(usage, "(")
 		functions[name] = function{usage, of}
 	}
 	for name, s := range statistics {
+		s.name = name
 		functions[name] = function{name + "(" + strings.Join(append([]string{"x"}, s.args...), ", ") + ")", s.call}
 	}
 	numeric := func(name string, names []string, of func([]float64) float64) {
@@ -122,13 +122,9 @@ func (s measured) call(args []any) (any, error) {
 	if len(args) == 0 {
 		return nil, errMisfit
 	}
-	numbers := make([]float64, 0, len(args))
-	for _, a := range args[1:] {
-		n, ok := a.(float64)
-		if !ok {
-			return nil, errMisfit
-		}
-		numbers = append(numbers, n)
+	numbers, areNumbers := numbersOf(args[1:])
+	if !areNumbers {
+		return nil, errMisfit
 	}
 	fits := len(numbers) == len(s.args)
 	switch x := args[0].(type) {
@@ -165,8 +161,24 @@ func (s measured) call(args []any) (any, error) {
 	return nil, errMisfit
 }
 
+func numbersOf(args []any) (numbers []float64, ok bool) {
+	for _, a := range args {
+		n, isNumber := a.(float64)
+		if !isNumber {
+			return nil, false
+		}
+		numbers = append(numbers, n)
+	}
+	return numbers, true
+}
+
+// takeSlope is the function slope.
+func takeSlope(x *sample, axis string) (float64, error) {
+	return measured{name: "slope over " + axis, of: func(s *sample, _ []float64) (float64, error) { return slope(s, axis) }}.take(x, nil)
+}
+
 func (s measured) take(x *sample, args []float64) (float64, error) {
-	value, err := s.of(x, args)
+	value, err := x.eval.read(reading{x, s, args})
 	if x.eval.keepsGaps && errors.As(err, new(NoValue)) {
 		return math.NaN(), nil
 	}
@@ -225,69 +237,6 @@ func by(s *sample, axis string) (groups, error) {
 		}
 		return g, nil
 	})
-}
-
-// valueAt is a curve's value at x: that of its last point at or before x, and its
-// first value before them all.
-func valueAt(x float64, xs, ys []float64) []float64 {
-	if len(xs) == 0 {
-		return nil
-	}
-	i := sort.Search(len(xs), func(i int) bool { return xs[i] > x })
-	return []float64{ys[max(i-1, 0)]}
-}
-
-// firstAt is the x at which a curve first reaches y; a curve that never does gives no value.
-func firstAt(y float64, xs, ys []float64) []float64 {
-	for i := range ys {
-		switch {
-		case ys[i] == y:
-			return []float64{xs[i]}
-		case i > 0 && (ys[i-1] < y) != (ys[i] < y):
-			share := (y - ys[i-1]) / (ys[i] - ys[i-1])
-			return []float64{xs[i-1] + float64(share*(xs[i]-xs[i-1]))}
-		}
-	}
-	return nil
-}
-
-// ofCurve makes a function of curves and of a place, or for one measure of several.
-func ofCurve(name, argument string, value func(place float64, xs, ys []float64) []float64) func([]any) (any, error) {
-	take := func(s *sample, place float64) (*sample, error) {
-		if !s.isCurve() {
-			return nil, fmt.Errorf("%s requires a curve, but %s is not a curve", name, s.measure)
-		}
-		read := step{name: fmt.Sprint(name, place), curve: func(xs, ys []float64) []float64 { return value(place, xs, ys) }}
-		if argument == "x" {
-			read.x = place
-		}
-		return s.with(read), nil
-	}
-	return func(args []any) (any, error) {
-		if len(args) != 2 {
-			return nil, errMisfit
-		}
-		s, isSample := args[0].(*sample)
-		g, isGroups := args[0].(groups)
-		place, isNumber := args[1].(float64)
-		places, isList := args[1].(list)
-		switch {
-		case isSample && isNumber:
-			return take(s, place)
-		case isGroups && isNumber:
-			return g.each(func(s *sample) (*sample, error) { return take(s, place) })
-		case isSample && isList:
-			for _, place := range places.values {
-				part, err := take(s, place)
-				if err != nil {
-					return nil, err
-				}
-				g.parts, g.labels = append(g.parts, part), append(g.labels, fmt.Sprint(argument, "=", place))
-			}
-			return g, nil
-		}
-		return nil, errMisfit
-	}
 }
 
 // counterparts lists the cells with one of the wanted levels on every axis that

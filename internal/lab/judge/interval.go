@@ -127,18 +127,33 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 }
 
 // intervals returns one interval for each number that evaluate gives; nil where there is
-// nothing to resample, or all seeds agree.
+// nothing to resample, or all seeds agree on a number that isn't a proportion.
 func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
-	seeds := e.results.Plan.Trials
 	e.cost, e.edge, e.signed, e.selected, e.dropped = 0, false, false, false, nil
 	first, err := evaluate()
 	found := make([]*Interval, len(first))
-	if err != nil || !e.results.HasIntervals() {
+	if err != nil {
 		return found, err
 	}
+	e.noteNumbers(first, evaluate)
+	if e.results.HasIntervals() {
+		found = e.resample(first, evaluate)
+		e.last.applyBinomial(found)
+	}
+	for i, value := range first {
+		if math.IsInf(value, 0) { // see [Evaluation.checkFinite]
+			found[i], e.last.readings = nil, nil
+		}
+	}
+	return found, nil
+}
+
+// resample returns the bootstrap's intervals, or the range of the runs, for the numbers that evaluate first gave.
+func (e *Evaluation) resample(first []float64, evaluate func() ([]float64, error)) []*Interval {
+	seeds, found := e.results.Plan.Trials, make([]*Interval, len(first))
 	counted := e.countDropped(len(first), evaluate)
 	if e.results.ResamplesGrid() {
-		return e.intervalsOverGrid(first, counted), nil
+		return e.intervalsOverGrid(first, counted)
 	}
 	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
 	if e.edge {
@@ -148,7 +163,7 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 				found[i] = &Interval{slices.Min(values), slices.Max(values), seeds}
 			}
 		}
-		return found, nil
+		return found
 	}
 	all, behind := resamplesOf(seeds, rounds), e.countSeedsBehind(evaluate)
 	for i, values := range e.under(all, len(first), counted) {
@@ -159,7 +174,7 @@ func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval,
 			found[i].allowForSelection(first[i], values)
 		}
 	}
-	return found, nil
+	return found
 }
 
 // student is the interval of a value that was measured with so many seeds and gave

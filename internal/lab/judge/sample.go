@@ -47,12 +47,14 @@ func once[T any](s *sample, name string, build func() (T, error)) (T, error) {
 
 // step turns one trial's observation into other values.
 type step struct {
-	name    string
-	curve   func(x, y []float64) []float64 // a curve's first step
-	x       float64                        // where at() reads the curve
-	pointed func(v float64) float64        // applied to each value
-	truth   bool                           // gives only 0 and 1
-	negates bool                           // multiplies by a negative number
+	name     string
+	curve    func(x, y []float64) []float64                   // a curve's first step
+	x        float64                                          // where at() reads the curve, or crossing() starts to
+	crossing *crossing                                        // set if curve is that function
+	ofTrial  func(cell, seed int, values []float64) []float64 // changes what was observed; see [sample.withObserved]
+	pointed  func(v float64) float64                          // applied to each value
+	truth    bool                                             // gives only 0 and 1
+	negates  bool                                             // multiplies by a negative number
 }
 
 func newSample(e *Evaluation, measure string, cells []int) *sample {
@@ -83,6 +85,24 @@ func (s *sample) with(t step) *sample {
 			steps: append(slices.Clone(s.steps), t), key: s.key + "|" + t.name,
 		}, nil
 	})
+	return c
+}
+
+// withObserved returns the sample with a step that changes the observed values, before any arithmetic or condition.
+func (s *sample) withObserved(t step) *sample {
+	c, _ := once(s, "observed "+t.name, func() (*sample, error) {
+		at := 0
+		if len(s.steps) > 0 && s.steps[0].curve != nil {
+			at = 1
+		}
+		return s.withSteps(slices.Insert(slices.Clone(s.steps), at, t)), nil
+	})
+	return c
+}
+
+func (s *sample) withSteps(steps []step) *sample {
+	c := &sample{eval: s.eval, measure: s.measure, cells: s.cells, steps: steps}
+	c.setKey()
 	return c
 }
 
@@ -131,6 +151,10 @@ func (s *sample) values(cell, trial int) []float64 {
 		}
 		if i == 0 || s.steps[i-1].curve == nil {
 			values = slices.Clone(values)
+		}
+		if t.ofTrial != nil {
+			values = t.ofTrial(cell, trial, values)
+			continue
 		}
 		for j, v := range values {
 			values[j] = t.pointed(v)
@@ -349,6 +373,7 @@ func (s *sample) products(axis string) (products, error) {
 // cancel.
 func (s *sample) abscissas(axis string) ([]float64, error) {
 	plan := s.eval.results.Plan
+	axis, logarithm := splitLogarithm(axis)
 	at, err := plan.Axes.Find(axis)
 	if err != nil {
 		return nil, err
@@ -360,6 +385,12 @@ func (s *sample) abscissas(axis string) ([]float64, error) {
 		var numeric bool
 		if xs[i], numeric = numberOf(level); !numeric {
 			return nil, fmt.Errorf("axis %s has the value %s, which is not a number; use a numeric axis", axis, level.Name)
+		}
+		if logarithm != nil {
+			if xs[i] <= 0 {
+				return nil, fmt.Errorf("axis %s has the value %s, which has no logarithm; leave it out with where()", axis, level.Name)
+			}
+			xs[i] = logarithm(xs[i])
 		}
 		mean += xs[i] / float64(len(s.cells))
 	}

@@ -88,7 +88,9 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		exact := f.spanOf(args[0])
 		return span{math.Floor(exact.least), math.Ceil(exact.most)}
 	case "mean", "median", "quantile", "min", "max":
-		if isStatistic(args[0]) && (len(args) == 1 || function == "quantile") {
+		if isCondition(args[0]) && function == "mean" {
+			return aShare
+		} else if isStatistic(args[0]) && (len(args) == 1 || function == "quantile") {
 			return f.spanOf(args[0])
 		} else if function == "min" || function == "max" {
 			return f.spanOfExtreme(function, args)

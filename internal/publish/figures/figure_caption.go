@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 )
@@ -63,6 +64,9 @@ func (s *sketch) caption() string {
 	parts = append(parts, runs+".")
 	if note := r.DescribeOmitted(s.evaluations...); note != "" {
 		parts = append(parts, note)
+	}
+	if isDistribution := spec.Kind == "cdf" || spec.Kind == "histogram"; isDistribution && slices.ContainsFunc(s.evaluations, (*judge.Evaluation).LeavesOutEvents) {
+		parts = append(parts, "The distribution shows only the events that came.")
 	}
 	for _, recording := range r.Plan.Recordings() {
 		if slices.ContainsFunc(s.cells, func(i int) bool { return r.Plan.Cells[i].Spec.World == recording.World }) {

@@ -1,0 +1,85 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Every statistic in an expression is taken through [Evaluation.read]. That is the one place at which the rules for
+// missing events (late.go) and for rare events (binomial.go, rare.go) can ask what an expression would give with other data.
+
+// reading is one statistic of one sample, such as the 0.99 quantile of verdict_s.
+type reading struct {
+	sample    *sample
+	statistic measured
+	args      []float64
+}
+
+// id is the same for readings that give the same number.
+func (r reading) id() string { return fmt.Sprint(r.statistic.name, r.args, r.sample.key) }
+
+// value takes the statistic.
+func (r reading) value() (float64, error) { return r.statistic.of(r.sample, r.args) }
+
+// valueOf takes the same statistic of another sample.
+func (r reading) valueOf(s *sample) (float64, error) { return r.statistic.of(s, r.args) }
+
+// isPlainCount reports whether the reading is count(x) of a metric, and not of a condition.
+func (r reading) isPlainCount() bool { return r.statistic.name == "count" && !r.sample.isTruth() }
+
+// countsAllEvents reports whether the reading is the count(x) that a condition on x is compared with, as in
+// count(x < 2) / count(x). It then stands for the number of events, and not for the number that came.
+func (r reading) countsAllEvents() bool {
+	return r.isPlainCount() && slices.Contains(r.sample.eval.conditioned, r.sample.measure)
+}
+
+// read takes a statistic for an expression.
+func (e *Evaluation) read(r reading) (float64, error) {
+	if e.isLate && r.movesIfLate() {
+		r.sample = r.sample.withLateEvents()
+	}
+	if e.instead != nil {
+		return e.instead(r)
+	}
+	if e.weights == nil && e.paper == nil { // A resample reads nothing new.
+		e.cover(r)
+	}
+	return r.value()
+}
+
+// cover records a reading, so that a note can say what it leaves out.
+func (e *Evaluation) cover(r reading) {
+	if r.statistic.name == "trials" || r.statistic.isCount && !r.movesIfLate() && !r.sample.hasCaps() {
+		return // It's right whether or not events are missing.
+	}
+	e.keep(r)
+}
+
+func (e *Evaluation) keep(r reading) {
+	if e.covered == nil {
+		e.covered = map[string]reading{}
+	}
+	e.covered[r.id()] = r
+}
+
+// evaluateWith returns the numbers that evaluate gives if instead takes each statistic. A number without a value is NaN,
+// or is absent from the end of the list. The evaluation is left as it was.
+func (e *Evaluation) evaluateWith(evaluate func() ([]float64, error), instead func(reading) (float64, error)) []float64 {
+	before := *e
+	defer func() { *e = before }()
+	e.instead = instead
+	values, _ := evaluate() // A NaN is an error, but leaves the other numbers.
+	return values
+}
+
+// listReadings returns the different statistics that evaluate takes, in order.
+func (e *Evaluation) listReadings(evaluate func() ([]float64, error)) (all []reading) {
+	seen := map[string]bool{}
+	e.evaluateWith(evaluate, func(r reading) (float64, error) {
+		if id := r.id(); !seen[id] {
+			seen[id], all = true, append(all, r)
+		}
+		return r.value()
+	})
+	return all
+}
