@@ -86,12 +86,18 @@ func (e embedding) measureErrors(out *results) {
 	out.add("honest_error", e.final.pairError(e.honest))
 	out.add("honest_error_p95", percentile(95)(each(e.final.pairs(e.honest), relativeError)))
 	out.add("honest_error_ms", e.final.nodeError(e.honest, e.honest))
+	requiredXs := []float64{e.final.x}
+	if attack := e.events("change"); e.definition.IsSet("run.attack_after") && e.roles["newcomer"] == 0 && len(attack) > 0 {
+		if e.definition.GetInt("run.samples_per_frame") <= 1 { // or else the attack may start between two snapshots
+			requiredXs = append(requiredXs, e.since(attack[0].Time)[0].x)
+		}
+	}
 	for name, value := range map[string]func(*snapshot) float64{
 		"error_over_time":        func(s *snapshot) float64 { return s.pairError(e.all) },
 		"error_over_time_ms":     func(s *snapshot) float64 { return s.nodeError(e.all, e.all) },
 		"honest_error_over_time": func(s *snapshot) float64 { return s.pairError(e.honest) },
 	} {
-		out.addCurve(name, overTime(e.states, value), e.final.x)
+		out.addCurve(name, overTime(e.states, value), requiredXs...)
 		out.wholeXsOnly[name] = e.definition.GetInt("run.samples_per_frame") > 1
 	}
 	for _, victim := range e.final.rowsOf(e.roles["victim"]) {

@@ -122,7 +122,7 @@ func TestUntilTheAttackBeginsNothingIsDifferent(t *testing.T) {
 				before = append(before, s.Y[i])
 			}
 		}
-		require.Len(t, before, 10)
+		require.Len(t, before, 11)
 		return before
 	}
 	assert.Equal(t, curve("disorder"), curve("repulsion"))

@@ -102,6 +102,16 @@ func (s *simulation) startLayers(i int) error {
 	return s.addLayers(i, s.layers)
 }
 
+// isAttackDue reports whether the attack begins with the next turn. It doesn't depend on whether any node is
+// malicious, so that the curves of a baseline have the same points as those of an attack.
+func (s *simulation) isAttackDue() bool {
+	samplesEach := s.turn
+	if s.inRounds {
+		samplesEach *= s.Neighbours
+	}
+	return !s.attacked && samplesEach >= s.AttackAfter
+}
+
 // startAttack marks the attack as begun, and adds system.attack.layers to the malicious nodes that are running.
 func (s *simulation) startAttack() error {
 	s.attacked = true

@@ -277,8 +277,8 @@ func (s *simulation) step() error {
 	}
 	s.turn++
 	s.inTurn = 0
-	if s.stream != nil && s.turn%s.frame == 0 {
-		s.stream.endFrame(s)
+	if s.stream != nil {
+		s.stream.endTurn(s)
 	}
 	s.curves.look(s)
 	s.letAddedMeasuresLook()
@@ -298,11 +298,7 @@ func (s *simulation) now() float64 {
 // are replaced, an attack begins.
 func (s *simulation) begin() error {
 	s.happen()
-	each := s.turn
-	if s.inRounds {
-		each *= s.Neighbours
-	}
-	if !s.attacked && each >= s.AttackAfter {
+	if s.isAttackDue() {
 		if err := s.startAttack(); err != nil {
 			return err
 		}

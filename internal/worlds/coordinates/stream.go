@@ -50,6 +50,19 @@ func (t *stream) sampled(before, after vivaldi.Coordinate, predicted, rtt time.D
 	}
 }
 
+func (t *stream) endTurn(s *simulation) {
+	if s.turn%s.frame == 0 {
+		t.endFrame(s)
+	}
+	if s.isAttackDue() && len(t.recent) > 0 { // The errors stay in recent, so that the next point doesn't change.
+		t.addPoint(float64(s.turn) / float64(s.frame))
+	}
+}
+
+func (t *stream) addPoint(frames float64) {
+	t.curve.X, t.curve.Y = append(t.curve.X, frames), append(t.curve.Y, quantile.Median(t.recent))
+}
+
 func (t *stream) endFrame(s *simulation) {
 	for i, before := range t.last {
 		if after := s.members[i].ApplicationCoordinate(); before.Known() && after.Known() {
@@ -60,7 +73,7 @@ func (t *stream) endFrame(s *simulation) {
 	if done%max(total/100, 1) != 0 || len(t.recent) == 0 {
 		return
 	}
-	t.curve.X, t.curve.Y = append(t.curve.X, float64(done)), append(t.curve.Y, quantile.Median(t.recent))
+	t.addPoint(float64(done))
 	t.recent = t.recent[:0]
 }
 
