@@ -28,8 +28,9 @@ var CrossCheckedCluster = map[string][]string{
 	"per second": strings.Fields("sent_bytes_mean sent_bytes_p99 sent_bytes_max received_bytes_mean received_bytes_p99 received_bytes_max"),
 	"distance": strings.Fields(`
 		messages_between_sites messages_distance_ms messages_by_distance bytes_between_sites bytes_distance_ms bytes_by_distance`),
-	"total": strings.Fields("messages_sent bytes_sent busiest_messages busiest_bytes"),
-	"probe": strings.Fields("messages_per_probe messages_per_probe_max probe_gap_max probe_gap_share chosen"),
+	"over time": strings.Fields("messages_over_time bytes_over_time"),
+	"total":     strings.Fields("messages_sent bytes_sent busiest_messages busiest_bytes"),
+	"probe":     strings.Fields("messages_per_probe messages_per_probe_max probe_gap_max probe_gap_share chosen"),
 	"coordinate": strings.Fields(`
 		coordinate_error coordinate_error_ms coordinate_error_over_time coordinate_error_ms_over_time coordinate_samples`),
 }

@@ -12,7 +12,8 @@ var (
 	perSecondMetrics = worlds.CrossCheckedCluster["per second"]
 	distanceMetrics  = worlds.CrossCheckedCluster["distance"]
 	totalMetrics     = worlds.CrossCheckedCluster["total"]
-	trafficMetrics   = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics)
+	overTimeMetrics  = worlds.CrossCheckedCluster["over time"]
+	trafficMetrics   = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics, overTimeMetrics)
 )
 
 // measureMessages computes the metrics of a cluster that need its message rows.
@@ -29,6 +30,7 @@ func (t *trace) measureMessages(out *results) {
 		"bytes":    func(r *row) float64 { return r.Bytes },
 	} {
 		t.measureTotals(out, unit, size)
+		t.measureTrafficOverTime(out, unit, size)
 		network.measureDistances(out, unit, size, filter(departures, func(d departure) bool { return d.left.at >= t.warmup }))
 	}
 	t.measureLoad(out)
@@ -55,6 +57,35 @@ func (t *trace) measureTotals(out *results, unit string, size func(*row) float64
 	}
 	out.add(unit+"_sent", sum(bySender))
 	out.addRatio("busiest_"+unit, slices.Max(bySender), (t.end - t.warmup).Seconds())
+}
+
+func (t *trace) measureTrafficOverTime(out *results, unit string, size func(*row) float64) {
+	var xs, rates []float64
+	for from, to := t.warmup, t.warmup; from < t.end; from = to {
+		if to = from + time.Second; t.end-to < time.Second {
+			to = t.end
+		}
+		var sent, memberSeconds, rate float64
+		for i, r := range t.rows[1:] {
+			if r.Event == "message_send" && r.at >= from && (r.at < to || to == t.end) {
+				sent += size(r)
+			}
+			memberSeconds += float64(r.before.running.size()) * max(0, min(r.at, to)-max(t.rows[i].at, from)).Seconds()
+		}
+		if memberSeconds > 0 {
+			rate = sent / memberSeconds
+		}
+		xs, rates = append(xs, to.Seconds()), append(rates, rate)
+	}
+	rateAt := func(x float64) []float64 {
+		if i := slices.Index(xs, x); i >= 0 {
+			return rates[i : i+1]
+		}
+		return nil
+	}
+	if len(xs) > 0 {
+		out.addCurve(unit+"_over_time", rateAt, xs...)
+	}
 }
 
 func (n *network) measureDistances(out *results, unit string, size func(*row) float64, departures []departure) {

@@ -5,7 +5,7 @@
 //
 // A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
 // dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go, removals.go,
-// rules.go, selection.go, stalls.go. A measure that no definition asks for costs nothing.
+// rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
 package measure
 
 import (
@@ -118,7 +118,7 @@ func share[T any](s *Source, begin func(*Source) *T) *T {
 func (s *Source) periods(ns float64) float64 { return ns / float64(s.Period) }
 
 // every is all measures, by name.
-var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, ruleChecks, selection, stalls, wrongRemovals)),
+var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, ruleChecks, selection, stalls, traffic, wrongRemovals)),
 	func(a, b Measure) int { return strings.Compare(a.Name, b.Name) })
 
 // List describes the measures that a world with these abilities can make, and those that
