@@ -122,7 +122,7 @@ func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
 func TestRateOfZeroIsNoComparison(t *testing.T) {
 	for _, measured := range []string{"sum(v) / trials(v)", "sum(v) / count(v)", "count(v > 0) / count(v)", "sum(v) < 9 ? 0 : mean(v) / sum(v)"} {
 		spec := define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(0.1)}
-		assert.Equal(t, Reproduced, judgedOn(t, tied(10, []float64{0}, []float64{0}), spec).Verdict, measured)
+		assert.Equal(t, Reproduced, judgedOn(t, tied(40, []float64{0}, []float64{0}), spec).Verdict, measured)
 	}
 }
 

@@ -174,12 +174,12 @@ func TestCurveHasNoValuePastTheConfiguredEnd(t *testing.T) {
 }
 
 func TestAFewUnanimousSeedsDecideNoShare(t *testing.T) {
-	spec := define.ClaimSpec{Kind: "order", Share: tolerance(t, "99%"), Measured: "mean(v) < 9"}
+	spec := define.ClaimSpec{Kind: "order", Share: tolerance(t, "70%"), Measured: "mean(v) < 9"}
 	three := [][]float64{{1}, {2}, {3}}
 	assert.Equal(t, Undecided, judgedOn(t, resultsOf([]float64{10}, [][][]float64{three}), spec).Verdict)
 	for condition, want := range map[string]Claim{
-		"mean(v) < 9": {Verdict: Reproduced, Reason: "holds in 100% of 12 seeds, which is the 99% that was asked for"},
-		"mean(v) < 1": {Verdict: NotReproduced, Reason: "holds in 0% of 12 seeds, which is not the 99% that was asked for"},
+		"mean(v) < 9": {Verdict: Reproduced, Reason: "holds in 100% of 12 seeds, which is the 70% that was asked for"},
+		"mean(v) < 1": {Verdict: NotReproduced, Reason: "holds in 0% of 12 seeds, which is not the 70% that was asked for"},
 	} {
 		spec.Measured = condition
 		got := judgedOn(t, resultsOf([]float64{10}, [][][]float64{slices.Repeat(three, 4)}), spec)

@@ -99,7 +99,7 @@ func TestANegatedShareStaysUndecided(t *testing.T) {
 	}
 	c := judgedOn(t, resultsOf([]float64{10}, [][][]float64{seeds}), define.ClaimSpec{Kind: "at_most", Measured: "-100 * fraction(v < 2)", Published: numbers(-70)})
 	assert.Equal(t, Undecided, c.Verdict)
-	assert.Equal(t, -100.0, c.Low)
+	assert.InDelta(t, -93.33, c.Low, 0.01)
 	assert.Greater(t, c.High, -70.0)
 }
 

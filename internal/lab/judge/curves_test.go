@@ -1,0 +1,111 @@
+package judge
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// walked makes one configuration with a trial for each curve, whose points are at 10, 20, and so on.
+func walked(curves ...[]float64) *Evidence {
+	r := resultsOf([]float64{10}, [][][]float64{make([][]float64, len(curves))})
+	for seed, ys := range curves {
+		xs := make([]float64, len(ys))
+		for i := range xs {
+			xs[i] = float64(10 * (i + 1))
+		}
+		r.Trials[0][seed].Series = map[string]trial.Series{"walk": {X: xs, Y: ys}}
+	}
+	return r
+}
+
+// reviewedIn returns the notes on the curves of a definition that has this section.
+func reviewedIn(t *testing.T, r *Evidence, section string) string {
+	t.Helper()
+	d, err := define.Parse("x.yaml", []byte("title: t\nsystem: {protocol: swim}\ntrials: 1\nmeasure: [walk]\nsweep: {system.n: [1, 1.9]}\n"+section))
+	require.NoError(t, err)
+	r.Plan.Definition = d
+	return strings.Join(r.ReviewCurves(), " ")
+}
+
+func reviewed(t *testing.T, r *Evidence, source string) string {
+	t.Helper()
+	return reviewedIn(t, r, "values: [{id: v, value: '"+source+"'}]")
+}
+
+func TestCrossingAfterAFaultIsTheReturn(t *testing.T) {
+	for name, c := range map[string]struct {
+		ys   []float64
+		want float64
+	}{
+		"it rises and falls back":           {[]float64{9, 1, 1, 8, 2, 1}, 45},
+		"the point at the fault shows it":   {[]float64{9, 1, 8, 8, 2, 1}, 45},
+		"it dips and rises back":            {[]float64{1, 9, 9, 2, 8, 9}, 45},
+		"it leaves the level itself":        {[]float64{5, 5, 5, 4, 5, 5}, 50},
+		"it never leaves":                   {[]float64{9, 1, 1, 2, 1, 1}, 30},
+		"it only touches the level":         {[]float64{9, 1, 1, 5, 1, 1}, 30},
+		"the first of two returns is taken": {[]float64{9, 1, 8, 2, 8, 2}, 35},
+	} {
+		assert.InDelta(t, c.want, valueOf(t, walked(c.ys), "mean(crossing(walk, 5, 30))"), 1e-9, name)
+	}
+	assert.InDelta(t, 15, valueOf(t, walked([]float64{9, 1, 1, 8, 2, 1}), "mean(crossing(walk, 5))"), 1e-9)
+}
+
+func TestACurveThatNeverReturnsIsMissing(t *testing.T) {
+	r := walked([]float64{1, 1, 8, 2}, []float64{1, 1, 8, 8})
+	assert.Equal(t, "Statistics of crossing(walk, 5, 25) leave out 1 of 2 trials, whose curve never came back.", reviewed(t, r, "mean(crossing(walk, 5, 25))"))
+	assert.Empty(t, reviewed(t, r, "count(crossing(walk, 5, 25))"))
+}
+
+func TestACurveThatStartsBeyondTheLevelIsNotMissing(t *testing.T) {
+	falls, tooSlow, flat, early, noisy := []float64{9, 1}, []float64{9, 6}, []float64{9, 9}, []float64{3, 1}, []float64{3, 4}
+	const source = "max(crossing(walk, 5))"
+	assert.Contains(t, reviewed(t, walked(falls, tooSlow, flat, early, noisy), source), "leave out 2 of 3 trials")
+	assert.Empty(t, reviewed(t, walked(falls, early, noisy), source))
+	assert.Contains(t, reviewed(t, walked(tooSlow, flat), source), "leave out 2 of 2 trials")
+	assert.Empty(t, reviewed(t, walked(early), source))
+}
+
+func TestAtWarnsIfItsPointDoesNotStandForX(t *testing.T) {
+	r := walked([]float64{100, 10, 9})
+	for source, want := range map[string]string{
+		"mean(at(walk, 5))":        "use an x of at least 10",
+		"mean(at(walk, 19))":       "earlier point at 10, which gives 100, although interpolating would give 19",
+		"mean(at(walk, [20, 15]))": "at(walk, 15)",
+		"mean(at(walk, 10))":       "",
+		"mean(at(walk, 11))":       "",
+		"mean(at(walk, 29))":       "",
+		"mean(at(walk, 99))":       "",
+	} {
+		got := reviewed(t, r, source)
+		assert.Contains(t, got, want, source)
+		assert.Equal(t, want == "", got == "", "%s: %s", source, got)
+	}
+	assert.InDelta(t, 100, valueOf(t, r, "mean(at(walk, 19))"), 0, "it keeps its meaning")
+}
+
+func TestAtIsReviewedInEachRowOfATable(t *testing.T) {
+	r := resultsOf([]float64{1, 1.9}, [][][]float64{{nil}, {nil}})
+	assert.Contains(t, reviewedIn(t, r, "tables: [{name: t, columns: [{label: A, value: 'mean(at(walk, n))'}]}]"), "x.yaml:6: tables.0.columns.0.value: at(walk, 1.9)")
+	assert.Contains(t, reviewedIn(t, r, "figures: [{name: f, x: n, y: [{value: 'mean(at(walk, n))'}]}]"), "figures.0.y: at(walk, 1.9)")
+}
+
+func TestSlopeOverALogarithm(t *testing.T) {
+	r := resultsOf([]float64{2, 4, 16}, [][][]float64{{{3}}, {{6}}, {{12}}})
+	for axis, want := range map[string]float64{"log2(n)": 3, "log(n)": 4.32809, "log10( n )": 9.96578} {
+		assert.InDelta(t, want, valueOf(t, r, `slope(v, "`+axis+`")`), 1e-5, axis)
+	}
+	r = resultsOf([]float64{0, 4}, [][][]float64{{{3}}, {{6}}})
+	assert.InDelta(t, 0.75, valueOf(t, r, `slope(v, "n")`), 1e-9)
+	for axis, want := range map[string]string{"log2(n)": "has the value 0, which has no logarithm", "log2(m)": "there is no axis m"} {
+		x, err := Compile(`slope(v, "`+axis+`")`, r.Plan.Definition.Names())
+		require.NoError(t, err)
+		_, err = r.Evaluate(r.Plan.All(), nil).Run(x)
+		assert.ErrorContains(t, err, want)
+	}
+}

@@ -1,0 +1,173 @@
+package judge
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
+)
+
+type metrics = map[string][]float64
+
+// observed makes the simulator's results over the axis n, with the values 10, 20, and so on, from each configuration's trials.
+func observed(cells ...[]trial.Observations) *Evidence {
+	levels, values := make([]float64, len(cells)), make([][][]float64, len(cells))
+	for i := range cells {
+		levels[i], values[i] = float64(10*(i+1)), make([][]float64, len(cells[i]))
+	}
+	r := resultsOf(levels, values)
+	r.Trials, r.Plan.Definition.Measure = cells, nil
+	for i := range cells {
+		r.Plan.Cells[i].World, r.Plan.Cells[i].Spec.System = worlds.NewSimulation(nil), map[string]any{"protocol": "swim"}
+	}
+	for name := range cells[0][0].Samples {
+		r.Plan.Definition.Measure = append(r.Plan.Definition.Measure, name)
+	}
+	slices.Sort(r.Plan.Definition.Measure)
+	return r
+}
+
+func repeated(n int, samples metrics) []trial.Observations {
+	return slices.Repeat([]trial.Observations{{Samples: samples}}, n)
+}
+
+// waited makes trials whose times rise from 1 to 2, followed by some in which the crash was never detected.
+func waited(metric string, came, missing int) (trials []trial.Observations) {
+	for i := range came {
+		trials = append(trials, trial.Observations{Samples: metrics{metric: {1 + float64(i)/float64(came)}}})
+	}
+	never := trial.Observations{Samples: metrics{metric: {}}}
+	if metric != "agreement" && metric != "anomaly_detection" {
+		never.Omit(metric, 1)
+	}
+	return append(trials, slices.Repeat([]trial.Observations{never}, missing)...)
+}
+
+func bounded(kind, measured string, bound float64) define.ClaimSpec {
+	return define.ClaimSpec{Kind: kind, Measured: measured, Published: numbers(bound)}
+}
+
+func condition(measured string) define.ClaimSpec {
+	return define.ClaimSpec{Kind: "order", Measured: measured}
+}
+
+func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
+	for _, c := range []struct {
+		spec                  define.ClaimSpec
+		none, few, most       Verdict // with 0, 3, and 60 of 100 events missing
+		isRightDespiteMissing bool
+	}{
+		{bounded("at_most", "max(verdict_s)", 5), Reproduced, Undecided, Undecided, false},
+		{bounded("at_most", "max(verdict_s)", 1.5), NotReproduced, NotReproduced, NotReproduced, false},
+		{bounded("at_least", "max(verdict_s)", 0.5), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_least", "max(verdict_s)", 50), NotReproduced, Undecided, Undecided, false},
+		{bounded("at_least", "min(5 - verdict_s)", 0), Reproduced, Undecided, Undecided, false},
+		{bounded("at_most", "min(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_most", "median(verdict_s)", 5), Reproduced, Reproduced, Undecided, false},
+		{bounded("at_most", "quantile(verdict_s, 0.95)", 5), Reproduced, Undecided, Undecided, false},
+		{bounded("at_most", "mean(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_least", "fraction(verdict_s < 5)", 0.8), Reproduced, Reproduced, Undecided, false},
+		{bounded("at_least", "100 * fraction(verdict_s < 5)", 100), Reproduced, Undecided, Undecided, false},
+		{bounded("at_least", "mean(verdict_s < 5)", 1), Reproduced, Undecided, Undecided, false},
+		{bounded("exact", "count(verdict_s > 5)", 0), Reproduced, Undecided, Undecided, false},
+		{condition("count(verdict_s < 5) == count(verdict_s)"), Reproduced, Undecided, Undecided, false},
+		{condition("max(verdict_s) < 5 or mean(verdict_s) > 9"), Reproduced, Undecided, Undecided, false},
+		{define.ClaimSpec{Kind: "exact", Measured: "count(verdict_s < 5)", Expect: "count(verdict_s)"}, Reproduced, Undecided, Undecided, false},
+		{condition("count(verdict_s) == trials(verdict_s)"), Reproduced, NotReproduced, NotReproduced, true},
+		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, true},
+		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, true},
+	} {
+		for missing, want := range map[int]Verdict{0: c.none, 3: c.few, 60: c.most} {
+			got := judgedOn(t, observed(waited("verdict_s", 100-missing, missing)), c.spec)
+			assert.Equal(t, want, got.Verdict, "%s with %d missing: %s", c.spec.Measured, missing, got.Reason)
+			assert.Equal(t, missing > 0 && !c.isRightDespiteMissing, FindOmitted(got.Reason) != "", got.Reason)
+			if want == Undecided {
+				assert.Contains(t, got.Doubt(), "lengthen the trial", c.spec.Measured)
+			}
+		}
+	}
+}
+
+func TestARequiredClaimDoesNotPassOnMissingEvents(t *testing.T) {
+	spec := bounded("at_most", "max(verdict_s)", 5)
+	spec.Required = true
+	assert.Equal(t, Reproduced, judgedOn(t, observed(waited("verdict_s", 3, 0)), spec).Verdict)
+	assert.Equal(t, Undecided, judgedOn(t, observed(waited("verdict_s", 3, 1)), spec).Verdict)
+}
+
+func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
+	r := observed(waited("agreement", 30, 0), waited("agreement", 0, 30))
+	got := judgedOn(t, r, bounded("at_most", "max(agreement)", 30))
+	assert.Equal(t, Undecided, got.Verdict)
+	assert.Contains(t, got.Reason, "agreement leave out 30 of 60 runs")
+	assert.Contains(t, got.Reason, "at worst 30 of 30")
+
+	got = judgedOn(t, r, bounded("at_most", "max(where(agreement, {n: 10}))", 30))
+	assert.Equal(t, Reproduced, got.Verdict)
+	assert.Empty(t, FindOmitted(got.Reason))
+}
+
+func TestEachRunOfAPoolIsCounted(t *testing.T) {
+	r := observed(waited("agreement", 30, 0))
+	r.Plan.Cells[0].Spec.Run = map[string]any{"pool": 10}
+	assert.Contains(t, r.DescribeGaps("agreement")[0], "270 of 300 runs")
+}
+
+func TestWhatDoesNotApplyIsNotMissing(t *testing.T) {
+	withoutCrash := observed(waited("verdict_s", 30, 0), repeated(30, metrics{"verdict_s": {}}))
+	otherProtocol := observed(waited("agreement", 30, 0), repeated(30, metrics{}))
+	otherProtocol.Plan.Cells[1].Spec.Measure = []string{"flaps"}
+	shortStalls := observed(waited("anomaly_detection", 30, 30))
+	for _, r := range []*Evidence{withoutCrash, otherProtocol, shortStalls} {
+		got := judgedOn(t, r, bounded("at_most", "max("+r.Plan.Definition.Measure[0]+")", 5))
+		assert.Equal(t, Reproduced, got.Verdict, got.Reason)
+		assert.Empty(t, FindOmitted(got.Reason))
+	}
+}
+
+func TestACompanionCountsTheMissingEvents(t *testing.T) {
+	for _, c := range []struct {
+		metric, companion string
+		values, counts    []float64
+		note              string
+	}{
+		{"healthy_removal_s", "unremoved", []float64{2, 4}, []float64{0, 1}, "are too low, because 20 of 40 crashes"},
+		{"join_latency", "join_missed", []float64{1, 2, 3}, []float64{2}, "leave out 40 of 100 pairs"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "leave out 40 of 100 pairs"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 joins"},
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 updates"},
+	} {
+		spec := bounded("at_most", "max("+c.metric+")", 5)
+		got := judgedOn(t, observed(repeated(20, metrics{c.metric: c.values, c.companion: c.counts})), spec)
+		assert.Equal(t, Undecided, got.Verdict, got.Reason)
+		assert.Contains(t, got.Reason, c.note)
+
+		complete := observed(repeated(20, metrics{c.metric: c.values, c.companion: make([]float64, len(c.counts))}))
+		assert.Equal(t, Reproduced, judgedOn(t, complete, spec).Verdict, c.metric)
+		assert.Equal(t, Reproduced, judgedOn(t, observed(repeated(20, metrics{c.metric: c.values})), spec).Verdict, c.metric)
+		assert.Equal(t, c.companion, FindUnmeasuredCompanion(c.metric, []string{c.metric}))
+		assert.Empty(t, FindUnmeasuredCompanion(c.metric, []string{c.metric, c.companion}))
+	}
+}
+
+func TestACrashThatNobodyCouldWatchChangesNoOutcome(t *testing.T) {
+	trials := repeated(20, metrics{"healthy_removal_s": {2}, "unremoved": {0}})
+	trials[0].Omit("healthy_removal_s", 1)
+	got := judgedOn(t, observed(trials), bounded("at_most", "max(healthy_removal_s)", 5))
+	assert.Equal(t, Reproduced, got.Verdict)
+	assert.Contains(t, got.Reason, "1 of 21 crashes, which no healthy member could watch")
+}
+
+func TestMissingEventsChangeNoEstimate(t *testing.T) {
+	r := observed(waited("verdict_s", 20, 20))
+	r.Plan.Definition.Values = []define.ValueSpec{{ID: "v", Value: "max(verdict_s)"}}
+	values, err := r.Numbers()
+	require.NoError(t, err)
+	assert.InDelta(t, 1.95, values[0].Measured, 1e-9)
+	assert.Equal(t, "Statistics of verdict_s leave out 20 of 40 crashes, which had no value by the trial's end", values[0].Reason)
+}
