@@ -57,8 +57,8 @@ claims:
     unit: "% of the defaults"
 controls:
   - name: as-ten
-    change: members send each update as many times as in a cluster of ten
-    set: {system.retransmit_min_members: 10}
-    sweep: {world: [simulation], members: [6, 7, 8, 9], retransmit_mult: [4]}
-    trials: 400
-    fails: [declared-dead-simulation]
+    change: members send each update eight times, as in a cluster of ten
+    set: {system.retransmit_mult: 8}
+    sweep: {members: [6, 7, 8, 9], retransmit_mult: [4]}
+    trials: 200
+    fails: [declared-dead-simulation, declared-dead-memberlist]
