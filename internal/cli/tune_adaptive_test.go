@@ -48,3 +48,14 @@ func TestTuneExplainsWhyALargerMultiplierCanBeFaster(t *testing.T) {
 		assert.Equal(t, isOff, strings.Contains(out.String(), "A suspicion mult above 6,"), out.String())
 	}
 }
+
+func TestTuneAdvisesMoreRetransmissionsEvenIfItKeepsTheOtherSettings(t *testing.T) {
+	for _, misses := range []bool{true, false} {
+		now := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 4}, Crashes: 100, InTime: 100}
+		answer := tune.Answer{Members: 8, Counted: 8, Now: now, Advice: &now, Settings: []tune.Outcome{now}, MissesRefutations: misses}
+		var out strings.Builder
+		assert.NoError(t, new(session).printAdvice(&out, &answer, subject{}))
+		text := strings.Join(strings.Fields(out.String()), " ")
+		assert.Equal(t, misses, strings.Contains(text, "raise retransmit_mult (RetransmitMult in memberlist) to 6. With 8 members"), text)
+	}
+}

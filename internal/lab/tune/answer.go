@@ -25,6 +25,8 @@ type Answer struct {
 	RTT time.Duration `json:"-"`
 	// ShortRelay says whether indirect probers give up after the probe timeout.
 	ShortRelay bool `json:"-"`
+	// MissesRefutations says whether the group gossips so little that a refutation can miss a member.
+	MissesRefutations bool `json:"-"`
 	// Settings are those tried, the fastest first.
 	Settings []Outcome `json:"settings"`
 	// Now is the one that the group has.
@@ -116,6 +118,9 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 		return nil, err
 	}
 	if a.ShortRelay, err = q.hasShortRelay(); err != nil {
+		return nil, err
+	}
+	if a.MissesRefutations, err = q.missesRefutations(); err != nil {
 		return nil, err
 	}
 	quiet, of := func(o Outcome) False { return o.Quiet }, func(o Outcome) False { return o.Slow }

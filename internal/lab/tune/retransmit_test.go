@@ -1,0 +1,34 @@
+package tune
+
+import (
+	"maps"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestWhichClustersMissRefutations(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		members int
+		system  map[string]any
+		want    bool
+	}{
+		{"four members", 4, nil, false},
+		{"five members", 5, nil, true},
+		{"nine members", 9, nil, true},
+		{"ten members", 10, nil, false},
+		{"already raised", 8, map[string]any{"retransmit_mult": 6}, false},
+		{"raised too little", 8, map[string]any{"retransmit_mult": 5}, true},
+		{"gossips like a cluster of ten", 8, map[string]any{"retransmit_min_members": 10}, false},
+		{"ignores the multiplier", 8, map[string]any{"fixed_retransmit_limit": 4}, false},
+	} {
+		q := question(c.members, time.Minute, 0)
+		maps.Copy(q.Spec.System, c.system)
+		got, err := q.missesRefutations()
+		require.NoError(t, err, c.name)
+		assert.Equal(t, c.want, got, c.name)
+	}
+}
