@@ -8,7 +8,8 @@ method: |
   miss it, and then marks the member dead when its own timeout expires. We count the trials in which any peer does so, in the
   simulator and in unmodified memberlist.
 
-  We chose the pause, the cluster sizes, and the claims after seeing results on other seeds.
+  We chose the pause, the cluster sizes, and the claims after seeing results on other seeds. Our advice also covers five
+  members, which we added after seeing these trials.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: memberlist}
 network: {latency: {uniform: [200us, 800us]}}
