@@ -1,5 +1,5 @@
 #import "template.typ": *
-#import "headline.typ": headline, lowest-bound, published-prevented
+#import "headline.typ": headline, published-prevented
 
 #show: paper.with(
   title: "Choosing and running a failure detector",
@@ -14,7 +14,7 @@ how to configure it, and how it behaves under overload. It draws on published ex
 = Recommendations
 
 - *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, it declares a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
-- *Keep the default settings.* They include Lifeguard, which limits the damage that a slow machine can do. In particular, don't lower the suspicion multiplier to 2 (@sec:configure).
+- *Keep the default settings, but raise the retransmit multiplier to 6 if you have five to nine members.* The defaults include Lifeguard, which limits the damage that a slow machine can do. Don't lower the suspicion multiplier to 2 (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
 
@@ -22,33 +22,60 @@ how to configure it, and how it behaves under overload. It draws on published ex
 
 A failure detector trades traffic and speed against _false positives_, in which a member declares a healthy member dead. We simulated the common designs under the same conditions (@tab:compare).
 
-#let compared-row(label, at) = (label, ..(("sent", 1), ("first-verdict", 1), ("stalls-2", 0), ("stalls-5", 0), ("stalls-8", 0), ("lossy", 0), ("left", 0)).map(((id, decimals)) => {
-  let value = float(field("detectors/steady." + id, "measured").split(", ").at(at - 1))
-  let places = if 0 < value and value < 2 { 1 } else { decimals }
-  fixed(value, places)
-}))
+// The experiment's values are lists in the order of its detectors, and `at` counts from 1.
+#let compared(id, at) = float(field("detectors/designs." + id, "measured").split(", ").at(at - 1))
+#let compared-row(label, timeout, at) = {
+  let count(id) = {
+    let value = compared(id, at)
+    typeset(fixed(value, if 0 < value and value < 10 { 1 } else { 0 }))
+  }
+  (label, timeout, fixed(compared("sent", at), 1), fixed(compared("first-verdict", at), 1))
+  (none, ..("healthy-2", "healthy-5", "healthy-8", "lossy").map(count))
+  (none, ..("stalling-2", "stalling-5", "stalling-8").map(count))
+}
+#let compared-group(name) = table.cell(colspan: 13, align: left, emph(name))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/steady.trials") trials with 32 members and a period of 1 s. Each member that marks a healthy member dead counts as one false positive. The stalling members don't count, and SWIM with Lifeguard removes them repeatedly with 8 s stalls.
-    After a quiet warm-up, three members keep stalling for 60 s, or 10% of packets are lost for 100 s.
-    Other settings (@sec:limits) give other numbers, and a zero doesn't mean never. The experiment calls the first row "memberlist with Lifeguard," and also has confidence intervals (CIs) and five more detectors.],
-  "detectors/steady",
+  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s.
+    Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, and every detector does that once the stalls outlast its shortest timeout.
+    "Modern SWIM" has memberlist's LAN settings without its bugs.],
+  "detectors/designs",
 ), {
-  set text(size: 0.92em, hyphenate: false)
+  set text(size: 0.85em, hyphenate: false)
   set par(justify: false, first-line-indent: 0pt)
+  let tall(body) = table.cell(rowspan: 2, body)
+  let wide(columns, body) = table.cell(colspan: columns, align: center + bottom, stroke: (bottom: 0.3pt), body)
+  let stalls = (2, 5, 8).map(seconds => [#seconds s \ stall])
   ruled(
-    ([Detector], [Messages per member per second], [Seconds until a crash is first declared], [False positives, \ 2 s stalls], [5 s \ stalls], [8 s \ stalls], [Packet \ loss], [Members remaining after the loss]),
-    (([SWIM with Lifeguard], 3), ([SWIM as published], 1), ([Rapid], 11), ([Gossiped heartbeats], 10), ([All-to-all heartbeats], 4), ([The same with φ accrual], 5)).map(row => compared-row(..row)),
-    columns: (auto, 1.2fr, 1.2fr, 1fr, auto, auto, auto, 1fr),
-    align: (left + bottom,) + (right + bottom,) * 7,
-    inset: (x: 4pt, y: 3pt),
+    (
+      tall[Detector], tall[Timeout], tall[Messages \ per member \ per second], tall[Seconds \ to declare \ a crash], tall[],
+      wide(4)[False positives in healthy members' lists], tall[], wide(3)[In stalling members' lists],
+      ..stalls, [10% \ loss], ..stalls,
+    ),
+    (
+      compared-group[32 members],
+      compared-row([Modern SWIM with Lifeguard], [6 to 36 s], 1),
+      compared-row([The same without Lifeguard], [6 s], 2),
+      compared-row([SWIM of 2002, small messages], [12 s], 3),
+      compared-row([Rapid], [4 probes], 4),
+      compared-row([Gossiped heartbeats], [15 s], 5),
+      compared-row([All-to-all heartbeats], [8.5 s], 6),
+      compared-row([The same with φ accrual], [about 1 s], 7),
+      table.hline(stroke: 0.2pt),
+      compared-group[8 members],
+      compared-row([Modern SWIM with Lifeguard], [4 to 24 s], 8),
+      compared-row([The same without Lifeguard], [4 s], 9),
+    ),
+    columns: (1fr, auto, auto, auto, 4pt) + (2.5em,) * 3 + (3.1em, 6pt) + (2.3em,) * 3,
+    align: (left + bottom,) + (right + bottom,) * 12,
+    inset: (x: 2.5pt, y: 2.5pt),
   )
 }) <tab:compare>
 
-- *SWIM with Lifeguard* suits most clusters. In SWIM @swim, each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
-  This row has memberlist's LAN settings without its bugs. Besides Lifeguard @lifeguard, these settings add faster gossip and more ways to retry a probe. Published SWIM fits only six updates in a message, too few for frequent stalls or loss. With 24, as in the first row, it has no false positives here.
-- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls, and sometimes healthy ones too.
+- *SWIM* @swim *with Lifeguard* @lifeguard suits most clusters. Each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
+  The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for frequent short stalls or loss. With 24, it has no false positives here.
+- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
-- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines. Their load grows with the cluster, and a member that stalls for longer than the timeout, here 4.5 s, marks everyone else dead in its own list. A 9.5 s timeout prevents that, but declares a crash in 8.9 s.
+- *All-to-all heartbeats* are the easiest to write, and are enough for a few machines.
 - *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
 
 = What to build on
@@ -58,7 +85,7 @@ memberlist is a Go library that implements SWIM with Lifeguard. Serf packages th
 #advice(
   ([You need], [Build on], [Trade-off]),
   columns: (31%, 24%, 1fr),
-  ([Membership in a Go program], [memberlist], [Your code handles the events. Members can disagree for several seconds.]),
+  ([Membership in a Go program], [memberlist], [Your code handles the events, and must call `Join` again after a long partition.]),
   ([Membership in another language], [Serf], [Each machine runs an extra process.]),
   ([Service discovery and health checks], [Consul], [You operate its servers as you would a database.]),
   ([A consistent membership list], [etcd, ZooKeeper, or Consul's servers], [Updates stop without a majority.]),
@@ -77,16 +104,16 @@ With the LAN defaults, memberlist's formulas give these times:
   // With memberlist's LAN settings: a period of 1 s, a suspicion multiplier of 4, and push/pull every 30 s.
   let suspicion = 4 * calc.max(1, calc.log(n))
   let lists = 30 * calc.max(1, calc.ceil(calc.log(n, base: 2) - 5) + 1)
-  (str(n).replace(regex("(\\d)(\\d{3})$"), m => m.captures.join(",")), second(2 - 1 / n + suspicion), second(6 * suspicion), second(lists))
+  (str(n).replace(regex("(\\d)(\\d{3})$"), m => m.captures.join(",")), second(2 - 1 / n + suspicion), second(suspicion), second(lists))
 }
 #advice(
-  ([Members], [Mean time to declare a single crash], [Time to refute an unconfirmed suspicion], [Interval between full membership syncs]),
+  ([Members], [Mean time to declare a single crash], [Time that a paused member has to refute], [Interval between full membership syncs]),
   columns: (auto, 1fr, 1fr, 1fr),
   ..(30, 100, 1000, 10000).map(by-size),
 )
 
-*A mass crash takes much longer,* because few members are left to probe the dead and confirm each suspicion.
-When we crashed 38 of 48 members in memberlist v0.7.0, the 95th percentile of the time until all survivors had removed a crashed member was #nth("witness/larger-beta.tail-most-crash", 1) s.
+*If most members crash, detection can take minutes, mostly because of Lifeguard,* which waits for confirmations that few members are left to give.
+With 38 of 48 crashed in memberlist v0.7.0, the 95th percentile of the removal time was #nth("witness/larger-beta.tail-most-crash", 1) s.
 
 *Traffic is low.* An idle member sends two small messages per second at any cluster size. Periodic syncs carry the whole membership list, so their size does grow with the cluster.
 
@@ -99,12 +126,12 @@ With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 
 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
-In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
+In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% confidence interval, or CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
 on 32 real processes of our own implementation, 8 of them slow. @fig:attack shows the effect on one machine's list.
 
-#plot("currey2019-attack-list-swim-lifeguard", width: 66%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
+#plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. Its gain can be smaller with 16 members or fewer. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 == Find the overloaded machine
@@ -113,14 +140,15 @@ When many machines _flap_ between dead and alive, look for the machine that susp
 
 #block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("repro blame agents/*.log")))
 
-Check that machine for CPU throttling, noisy neighbors, and long garbage collection pauses. If you can't fix it, raise the suspicion multiplier and accept slower detection.
+Check that machine for CPU throttling, noisy neighbors, and long garbage collection pauses. If you can't fix it, see @sec:configure.
 
 #advice(
   ([Symptom], [Usual cause], [What to do]),
   columns: (27%, 1fr, 1fr),
   ([Many machines flap], [Overloaded machines suspect them.], [Run `repro blame`.]),
   ([One machine flaps], [It is overloaded or has a bad network path.], [Compare its load and packet loss with other machines'.]),
-  ([A new machine is missing from some lists], [Gossip didn't reach every member.], [Wait for a sync: 30 s in small clusters, or 90 s with 100 members.]),
+  ([A machine is marked dead after a brief pause], [With five to nine members, a peer can miss its refutation.], [Raise the retransmit multiplier to 6.]),
+  ([Some lists lack a new machine], [Gossip didn't reach every member.], [Wait for a sync: 30 s in small clusters, or 90 s with 100 members.]),
   ([Members disagree for minutes], [There is a partition, or a key or version mismatch.], [Check firewalls and encryption keys, and then rejoin.]),
   ([A restarted machine is rejected], [The cluster still has its old address.], [Leave gracefully before stopping a machine.]),
 )
@@ -141,7 +169,7 @@ compared with #v("currey2019/nearest.regret-of-16-cities-random") ms for a rando
 
 Don't rely on any single estimate. The chosen server often isn't the nearest, and a malicious machine can distort the estimates of others.
 
-#plot("currey2019-nearest-cities", width: 66%, placement: none, [Extra latency of the chosen server over the nearest, with servers placed among 242 cities. The 95% CIs are about as wide as the lines.]) <fig:nearest>
+#plot("currey2019-nearest-cities", width: 60%, placement: none, [Extra latency of the chosen server over the nearest, with servers placed among 242 cities. The 95% CIs are about as wide as the lines.]) <fig:nearest>
 
 = Configuration <sec:configure>
 
@@ -150,34 +178,33 @@ Use the LAN defaults within a site and the WAN defaults between distant sites. T
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
   columns: (1fr, auto, auto, auto, auto),
-  ([Slow machines that you can't fix], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
-  ([Detection is too slow], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
-  ([New members are missing from some lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
-  ([Heavy packet loss], [not available], [`IndirectChecks` and \ `RetransmitMult`], [3 \ 4], [8 \ 6]),
+  ([Five to nine members, heavy packet loss, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
+  ([Slow machines that you can't fix, in a cluster of at least six], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
+  ([Slow detection, if no machine stalls], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
 )
 
-If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms, and with 100 members, a stalled member has 4 s instead of 8 s to refute a confirmed suspicion. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
+If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
 
-*A shorter interval can be costly.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed a running member, whereas the 500 ms interval did so routinely (`witness/half-interval`).
+*A shorter probe interval gets more paused members declared dead.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed a running member, whereas the 500 ms interval did so routinely (`witness/half-interval`).
 
-*More indirect probes and retransmissions reduce false positives only under packet loss.* At 46% loss with TCP blocked, a case that we singled out after seeing the results, eight indirect probes and a retransmit multiplier of 6 prevented nearly all removals of healthy members.
-Across our scenarios, they added #v("witness/more-probes.extra-traffic")% to the traffic, and made no clear difference for stalls or partitions.
+*With five to nine members, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
+
+*Against heavy loss, raise the retransmit multiplier. More indirect probes alone don't help.* At 46% loss with TCP blocked, a multiplier of 6 cut the library's removals of healthy members from #nth("witness/heavy-loss.removals", 1) to #nth("witness/heavy-loss.removals", 2) per trial, for #v("witness/heavy-loss.extra-traffic")% more traffic. Eight indirect probes left #nth("witness/heavy-loss.removals", 3).
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
 With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #ci("witness/multiplier.twice", digits: 2)).
 Raising it to 6 lowered them from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 3) per trial.
 The median detection time was #nth("witness/multiplier.verdict", 1) s with a multiplier of 2, #nth("witness/multiplier.verdict", 2) s with 4, and #nth("witness/multiplier.verdict", 3) s with 6.
-The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, because the paper keeps the adaptive timeout at every multiplier.
 
-*The adaptive timeout is also off when the cluster has fewer members than the multiplier.* This applies to three members with the default of 4, and to five members if you raise it to 6.
+*Don't raise the suspicion multiplier above the number of members.* That also turns off the adaptive timeout, so a value of 6 causes more false positives among four or five members.
 
 = Before you go live
 
 + *Open the gossip port for both UDP and TCP,* in both directions between all machines. Blocked UDP is easy to miss, because probes fall back to TCP, but it slows the spread of updates.
 + *Reserve CPU* for the agent, or for the process that embeds the library.
 + *Alert on sustained problems.* An occasional false positive is normal. Investigate a member whose Lifeguard health score stays above 0, the healthy value, for ten minutes.
-+ *Allow time for lists to converge.* Gossip can fail to tell some member about a join, and a later sync repairs this. How often depends on the cluster size. In simulation, gossip missed a member in #v("joining/missed.at-8", digits: 2)% of joins into a cluster of eight, but only #v("joining/missed.at-9")% with nine, where memberlist doubles the number of times that it sends each update.
++ *Allow time for lists to converge.* Gossip can fail to tell some member about a join, and a later sync repairs this.
 + *Leave gracefully before stopping a machine.* The cluster then has no crash to detect, and the machine can return at a new address.
 + *Test an overload.* Starve one test machine of CPU, and see how your product handles the false positives.
 
@@ -185,10 +212,10 @@ The Lifeguard paper's results for a multiplier of 2 don't apply to memberlist, b
 
 #block(sticky: true)[We implemented all three protocols and compared our results with the original work.]
 
-- *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. First detection takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
+- *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. The first suspicion takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* #headline Its authors' average is #published-prevented%.
-  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details of the setups after seeing results, and the 95% CIs on real processes reach down to #lowest-bound%. So rely on the large reduction rather than on its exact size. We didn't reproduce their counts under CPU starvation.
+  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results, and may have missed a rare burst, so read this as roughly 90% or more. We didn't reproduce their counts under CPU starvation.
 - *Bursts.* One false positive can spread to most of a cluster. We ran 128 processes of the 2017 library on two cores. With SWIM's settings, such a burst hit #nth("lifeguard2018/processes.bursts-4", 1) of 48 trials with 4 slow members, and #nth("lifeguard2018/processes.bursts-16", 1) of 48 with 16. Lifeguard had none in those runs, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
   On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the published values that we miss.
@@ -198,7 +225,7 @@ Our advice on overload is based on published measurements and on runs of real co
 On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
 The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
 
-To vary @tab:compare, run `repro run detectors/steady --verbose` with #box[`--set max_updates=24`] or with #box[`--set detector=heartbeat`] #box[`--set timeout_mult=9.5`]. To count removed members, including stalling ones, add #box[`--set measure=evictions`].
+To vary @tab:compare, run `repro run detectors/designs --verbose` with a setting such as #box[`--set max_updates=24`].
 To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.
 
 #bibliography("refs.bib")
