@@ -177,7 +177,7 @@ controls:
 scorecard:
   - item: Figure 3(a)
     topic: detection time
-    shows: Detection time doesn't depend on cluster size
+    shows: Time to first suspect a crash doesn't depend on cluster size
     effect: [no-trend]
     numbers: [sample-mean, sooner-than-a-period]
     table:
