@@ -59,6 +59,9 @@ tables:
     columns:
       - {label: Failed probes, value: mean(probe_failures), digits: 1, interval: true}
       - {label: Sent per period, value: mean(sent_mean), unit: messages, digits: 2, interval: true}
+values: # the runs in which a leave reached all lists within the trial's 10 s
+  - {id: leave-spread-library, value: '100 * count(where(agreement, {situation: lost-leave, code: library})) / trials(where(agreement, {situation: lost-leave, code: library}))', unit: "%", digits: 0}
+  - {id: leave-spread-simulated, value: '100 * count(where(agreement, {situation: lost-leave, code: preset})) / (10 * trials(where(agreement, {situation: lost-leave, code: preset})))', unit: "%", digits: 0}
 claims:
   - id: helpers
     statement: With half of the cluster crashed and 30% loss, as many probes of running members fail in memberlist as in the simulator
@@ -126,6 +129,7 @@ claims:
     known: expected
     published: 1
     measured: 'mean(where(agreement, {situation: lost-leave, code: library})) / mean(where(agreement, {situation: lost-leave, code: preset}))'
+    finding: Most runs end before the lists agree, so this ratio compares only the fastest runs.
     kind: relative
     tolerance: 20%
     unit: times

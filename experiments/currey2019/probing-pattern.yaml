@@ -51,31 +51,34 @@ figures:
 tables:
   - name: probing-pattern-synthetic
     title: Median relative error by probing pattern, on the synthetic Internet
+    caption: &whole-rounds With fixed neighbors, the error is measured only after a host has sampled all of them, so 32 neighbors give no earlier value.
     rows: [pattern]
     where: {dataset: synthetic-internet}
     columns:
-      - {label: 10 samples, value: 'mean(at(error_over_time, 10))', digits: 3}
-      - {label: "30", value: 'mean(at(error_over_time, 30))', digits: 3}
+      - {label: 10 samples, value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 10))', digits: 3}
+      - {label: "30", value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 30))', digits: 3}
       - {label: "100", value: 'mean(at(error_over_time, 100))', digits: 3, interval: true}
       - {label: "300", value: 'mean(at(error_over_time, 300))', digits: 3}
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}
   - name: probing-pattern-planetlab
     title: Median relative error by probing pattern, on PlanetLab-490
+    caption: *whole-rounds
     rows: [pattern]
     where: {dataset: planetlab490}
     columns:
-      - {label: 10 samples, value: 'mean(at(error_over_time, 10))', digits: 3}
-      - {label: "30", value: 'mean(at(error_over_time, 30))', digits: 3}
+      - {label: 10 samples, value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 10))', digits: 3}
+      - {label: "30", value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 30))', digits: 3}
       - {label: "100", value: 'mean(at(error_over_time, 100))', digits: 3, interval: true}
       - {label: "300", value: 'mean(at(error_over_time, 300))', digits: 3}
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}
   - name: probing-pattern-wondernetwork
     title: Median relative error by probing pattern, on WonderNetwork-242
+    caption: *whole-rounds
     rows: [pattern]
     where: {dataset: wondernetwork242}
     columns:
-      - {label: 10 samples, value: 'mean(at(error_over_time, 10))', digits: 3}
-      - {label: "30", value: 'mean(at(error_over_time, 30))', digits: 3}
+      - {label: 10 samples, value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 10))', digits: 3}
+      - {label: "30", value: 'pattern == "fixed32" ? "–" : mean(at(error_over_time, 30))', digits: 3}
       - {label: "100", value: 'mean(at(error_over_time, 100))', digits: 3, interval: true}
       - {label: "300", value: 'mean(at(error_over_time, 300))', digits: 3}
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}

@@ -21,11 +21,13 @@ recompute: 5 trials
 tables:
   - name: curves
     title: False positives and the time until all healthy members have removed a crashed member
+    caption: The 95th percentile is only a lower bound if 5% of the crashes or more were never removed.
     rows: [family, config]
     columns:
       - {label: False positives, value: mean(false_positives), unit: per trial, digits: 2}
       - {label: "Removal, median", value: median(healthy_removal_s), unit: s, digits: 1}
       - {label: "Removal, 95th percentile", value: 'quantile(healthy_removal_s, 0.95)', unit: s, digits: 1}
+      - {label: Never removed, value: 100 * mean(unremoved), unit: "% of crashes", digits: 1}
 values: # lists in the order of the families
   - {id: fp-lan, value: 'mean(by(where(false_positives, {config: lan}), "family"))', digits: 2}
   - {id: tail-lan, value: 'quantile(by(where(healthy_removal_s, {config: lan}), "family"), 0.95)', digits: 1}
