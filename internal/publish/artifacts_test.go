@@ -55,7 +55,7 @@ func TestPublishingWritesThePapersInputs(t *testing.T) {
 		assert.NotEmpty(t, read(t, l, name), name)
 	}
 	typst := read(t, l, "paper/values.typ")
-	assert.Contains(t, typst, `"dice/wait.loaded_never_waits": (measured: "1", low: "", high: "", bounds: "", published: "1", unit: "", known: "analytic", verdict: "reproduced", statement: "A loaded die never waits", location: "section 1", reason: "measured 1 is exactly 1")`)
+	assert.Contains(t, typst, `"dice/wait.loaded_never_waits": (measured: "1", low: "", high: "", bounds: "", least: "", most: "", published: "1", unit: "", known: "analytic", verdict: "reproduced", statement: "A loaded die never waits", location: "section 1", reason: "measured 1 is exactly 1")`)
 	assert.Contains(t, typst, `"dice/wait.trials": (measured: "40"`)
 	assert.Contains(t, typst, `"all.reproduced": (measured: "3"`)
 	readme := read(t, l, "README.md")

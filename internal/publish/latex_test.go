@@ -79,3 +79,19 @@ func TestAResultIsANumberForOtherMacros(t *testing.T) {
 	require.Error(t, err)
 	assert.Contains(t, log, "No result a/b.mean_wait has the field high")
 }
+
+func TestLaTeXErrorSaysWhyAFieldIsMissing(t *testing.T) {
+	t.Parallel()
+	values := []Value{{ID: "a/b.same", Measured: "1"}, {ID: "a/b.tail", Measured: "3", Least: "1", Most: "4"}}
+	for body, want := range map[string]string{
+		`\result[high]{a/b.same}`: "because it has no interval",
+		`\result[most]{a/b.same}`: "because its bounds are not a range",
+		`\result[unit]{a/b.same}`: "has the field unit.",
+		`\result{a/b.un_known}`:   "because no such value was measured",
+	} {
+		log, err := pdflatex(t, []string{"graphicx"}, values, `\typeout{range \result[least]{a/b.tail}-\result[most]{a/b.tail}}`+body)
+		require.Error(t, err, body)
+		assert.Contains(t, log, "range 1-4")
+		assert.Contains(t, log, want)
+	}
+}
