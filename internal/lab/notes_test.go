@@ -174,15 +174,15 @@ func TestAVariantMayNotOverruleAnAxis(t *testing.T) {
 }
 
 func TestNotesCountTrialsWithoutAValue(t *testing.T) {
-	p, err := planned(t, simulating(t, strings.NewReplacer("preset: deployed", "preset: paper", "false_suspicions", "agreement").Replace(slowMembers)))
+	p, err := planned(t, simulating(t, strings.NewReplacer("preset: deployed", "preset: paper", "false_suspicions", "suspicion_time").Replace(slowMembers)))
 	require.NoError(t, err)
-	agreed := trial.Observations{Samples: map[string][]float64{"agreement": {0}}}
+	agreed := trial.Observations{Samples: map[string][]float64{"suspicion_time": {0}}}
 	r := &run.Results{Plan: p, Trials: [][]trial.Observations{{agreed, agreed}, {{}, {}}, nil, nil}}
 	assert.Empty(t, leftOut(r))
 	r.Trials[2] = []trial.Observations{{}, agreed, {}}
 	assert.Contains(t, strings.Join(leftOut(r), ""), "4 of 5 trials in 2 configurations")
 	r.Trials[1] = r.Trials[0]
-	assert.Contains(t, strings.Join(leftOut(r), ""), "agreement leave out 2 of 3 trials in "+p.Name(p.Cells[2]))
+	assert.Contains(t, strings.Join(leftOut(r), ""), "suspicion_time leave out 2 of 3 trials in "+p.Name(p.Cells[2]))
 	r.Trials[3] = []trial.Observations{{}, agreed}
 	assert.Contains(t, strings.Join(leftOut(r), ""), "3 of 5 trials in 2 configurations")
 }
@@ -217,5 +217,20 @@ func TestOldVersionSaysThatItsControlsAreSkipped(t *testing.T) {
 		notes, err := l.Notes(p)
 		require.NoError(t, err)
 		assert.Equal(t, isSkipped, strings.Contains(strings.Join(notes, ""), "its controls are skipped"), file)
+	}
+}
+
+func TestOnlyAUsersDefinitionIsToldToCountMissingEvents(t *testing.T) {
+	for measured, want := range map[string]string{
+		"healthy_removal_s": "add unremoved to", "join_latency, join_complete": "join_latency and join_complete may hide",
+		"healthy_removal_s, unremoved": "", "infection_median": "", "verdict_s": "",
+	} {
+		p, err := planned(t, simulating(t, strings.NewReplacer("preset: deployed", "preset: paper", "false_suspicions", measured).Replace(slowMembers)))
+		require.NoError(t, err)
+		warnings := warnOfUncountedEvents(&run.Results{Plan: p})
+		assert.Len(t, warnings, min(len(want), 1), measured)
+		assert.Contains(t, strings.Join(warnings, ""), want)
+		p.IsBuiltIn = true
+		assert.Empty(t, warnOfUncountedEvents(&run.Results{Plan: p}))
 	}
 }

@@ -14,7 +14,15 @@ import (
 
 // citationChecks find what misleads about a citation that does print something. Each returns a warning's text without
 // the place, or "". A document gets each distinct text once.
-var citationChecks = []func(citation, Value) string{checkRangeAsInterval}
+var citationChecks = []func(citation, Value) string{checkRangeAsInterval, checkOmittedEvents}
+
+func checkOmittedEvents(c citation, v Value) string {
+	omitted := judge.FindOmitted(v.Reason)
+	if omitted == "" || slices.Contains([]string{"unit", "published", "known", "statement", "location", "reason"}, c.field) {
+		return ""
+	}
+	return fmt.Sprintf("%s doesn't cover every event. %s. Say so in the paper, or lengthen the trials.", v.ID, omitted)
+}
 
 func checkRangeAsInterval(c citation, v Value) string {
 	if !v.hasRangeOfRuns() || c.field != "low" && c.field != "high" {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
@@ -15,7 +16,7 @@ import (
 // docs/interpreting-results.md quotes this coverage as a limit of the bootstrap. The truth is the mean of all trials.
 func TestTenTrialsMissTheBurstsOfACount(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it simulates a thousand trials")
+		t.Skip("it simulates three thousand trials")
 	}
 	const lossy = `
 world: simulation
@@ -26,22 +27,25 @@ measure: [false_positives, flaps]
 `
 	var spec trial.Spec
 	require.NoError(t, yaml.Unmarshal([]byte(lossy), &spec))
-	all, world := make([]trial.Observations, 1000), worlds.NewSimulation(nil)
+	all, world := make([]trial.Observations, 3000), worlds.NewSimulation(nil)
 	for i := range all {
 		var err error
-		spec.Seed = uint64(10001 + i)
+		spec.Seed, spec.Run["seed_offset"] = run.Seed(1+i%10), 10000+i-i%10
 		all[i], err = world.Run(t.Context(), spec)
 		require.NoError(t, err)
 	}
-	coverage := func(source string) (percent int) {
-		truth, _ := valueOf(t, observed(all), source).(float64)
-		for ten := range slices.Chunk(all, 10) {
-			if i := intervalOf(t, observed(ten), source); i != nil && i.Low <= truth && truth <= i.High {
-				percent++
+	coverage := func(source string) (percents [3]int) { // in three samples of a hundred runs
+		whole, _ := valueOf(t, observed(all), source).(float64)
+		for k, ten := range slices.Collect(slices.Chunk(all, 10)) {
+			if i := intervalOf(t, observed(ten), source); i != nil {
+				assert.False(t, source == "mean(false_positives)" && i.Low > whole, "a miss is too high")
+				percents[k%3] += int(truth(i.Low <= whole && whole <= i.High))
 			}
 		}
-		return percent
+		return percents
 	}
-	assert.Equal(t, 63, coverage("mean(false_positives)"))
-	assert.GreaterOrEqual(t, coverage("mean(flaps)"), 93)
+	assert.Equal(t, [3]int{63, 76, 72}, coverage("mean(false_positives)"))
+	for _, percent := range coverage("mean(flaps)") {
+		assert.GreaterOrEqual(t, percent, 93)
+	}
 }

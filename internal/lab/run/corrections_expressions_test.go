@@ -86,3 +86,14 @@ func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
 	assert.Contains(t, older[0], "gossiped the counters")
 	assert.Contains(t, older[1], "largest or smallest", "it precedes the older corrections that match every scorecard")
 }
+
+func TestCorrectionsOfMissingAndRareEventsAreNamed(t *testing.T) {
+	for source, want := range map[string][2]bool{
+		"max(agreement)": {true, false}, "mean(agreement)": {}, "max(flaps)": {}, "mean(a) < mean(b)": {},
+		"fraction(verdict_s < 5)": {true, true}, "mean(flaps > 0)": {false, true}, "count(agreement) / trials(agreement)": {false, true},
+	} {
+		plan := &Plan{Grid: sweep.Grid{Definition: &define.Definition{Claims: []define.ClaimSpec{{Measured: source}}}}}
+		named := JoinCorrections(plan.NameCorrections("v0.0.0-" + release5a224b67.time + "-5a224b67"))
+		assert.Equal(t, want, [2]bool{strings.Contains(named, "never came"), strings.Contains(named, "a fraction or a share")}, source)
+	}
+}
