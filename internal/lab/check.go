@@ -75,12 +75,13 @@ func (l *Lab) mistakes(d *define.Definition, found error) error {
 
 // checkFigure checks what a figure draws; key is where it stands.
 func (l *Lab) checkFigure(c *define.Checker, f define.FigureSpec, key string, try *judge.Rehearsal) {
-	f.Series = append(slices.Clone(f.Series), f.PanelAxis()) // Within a panel, an expression may use that axis's value.
+	f.Series = append(slices.Clone(f.Series), f.PanelAxis(), f.Along) // An expression may use the value that these axes have at its point.
 	if f.IsTradeOff() && f.X != "" {
 		c.Try(key+"x", try.Line(f, define.Line{Value: f.X}))
 	}
 	for k, line := range f.Y {
 		at := fmt.Sprintf("%sy.%d.", key, k)
+		c.Want(f.Kind != "cdf" && f.Kind != "histogram" || !l.curves()[line.Value], at+"value", "%s is already a curve; use `kind: curve`", line.Value)
 		c.Try(at+"value", try.Line(f, line))
 		l.checkStyle(c, at+"style", line.Style)
 	}

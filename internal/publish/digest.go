@@ -57,6 +57,9 @@ func figureNumbers(f figure.Figure) []float64 {
 	if f.TradeOff != nil {
 		for _, p := range f.TradeOff.Points {
 			numbers = append(numbers, p.X.Value, p.X.Low, p.X.High, p.Y.Value, p.Y.Low, p.Y.High)
+			if p.Curve != "" { // A curve is identified by its first point, because its name is only text.
+				numbers = append(numbers, float64(slices.IndexFunc(f.TradeOff.Points, func(first figure.TradeOffPoint) bool { return first.Curve == p.Curve })))
+			}
 		}
 	}
 	return numbers

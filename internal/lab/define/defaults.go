@@ -4,11 +4,14 @@ import (
 	"errors"
 	"path"
 	"reflect"
+	"regexp"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/keys"
 )
+
+var figureKind = regexp.MustCompile(`^figures\.\d+\.kind$`)
 
 // States reports whether a key is written in the definition or inherited, rather than left to its default.
 func (d *Definition) States(key string) bool {
@@ -55,6 +58,10 @@ func (d *Definition) explainDecodeError(err error) error {
 		if misplaced := ExplainMisplaced(first, "swim"); misplaced != nil {
 			return d.Wrap(misplaced)
 		}
+	}
+	if ok && figureKind.MatchString(first.Key) && errors.As(err, new(*keys.Unknown)) {
+		return d.Blame(first.Key, "%s; to draw any other kind, such as a heat map, see docs/run-experiments.md#export-trial-data",
+			strings.TrimPrefix(Explain(first, nil).Error(), first.Key+": "))
 	}
 	if !ok || first.Err != nil || first.Got != nil {
 		return d.Wrap(err)

@@ -133,6 +133,7 @@ type FigureSpec struct {
 	Published []PublishedSpec   `key:"published"`
 	Quoted    []QuotedSpec      `key:"quoted"`
 
+	Along      string          `key:"along"` // the axis whose values a trade-off's curves run through
 	Background *BackgroundSpec `key:"background"`
 	Events     []EventSpec     `key:"events"`
 }
@@ -164,6 +165,8 @@ type AxisSpec struct {
 	Scale string   `key:"scale" one:"linear log"` // "linear" by default
 	Min   *float64 `key:"min"`
 	Max   *float64 `key:"max"`
+
+	Continuous *bool `key:"continuous"` // see [FigureSpec.IsContinuous]
 }
 
 // ReferenceSpec draws a closed form: Y is an expression in x.

@@ -21,6 +21,7 @@ func (c *Checker) figures() {
 		c.Want(len(f.Band) == 2 && f.Band[0] >= 0 && f.Band[0] < f.Band[1] && f.Band[1] <= 1, at("band"),
 			"%s is not valid; expected two quantiles, the lower first, such as [0.05, 0.95]", asYAML{f.Band})
 		c.figureAxes(f, at)
+		c.checkContinuous(f, at)
 		c.Want(f.Bins >= 0 && f.Bins <= 1000, at("bins"), "%d is not valid; expected 1 to 1000", f.Bins)
 		c.Want(f.Kind != "map" || len(f.Y) == 1, at("y"), "a map figure cannot have %d entries; list exactly one metric, which must be a map", len(f.Y))
 		c.Want(f.Kind == "map" || f.Labels == nil, at("labels"), "not supported with `kind: %s`; remove labels, or use `kind: map`", f.Kind)
@@ -42,6 +43,7 @@ func (c *Checker) figures() {
 // checkTradeOff checks the keys that only a trade-off figure has, and those that it has no use for.
 func (c *Checker) checkTradeOff(f FigureSpec, at func(string) string) {
 	if !f.IsTradeOff() {
+		c.Want(f.Along == "", at("along"), "not supported with `kind: %s`; remove along, or use `kind: tradeoff`", f.Kind)
 		c.Want(f.Background == nil, at("background"), "not supported with `kind: %s`; remove background, or use `kind: tradeoff`", f.Kind)
 		c.Want(!slices.Contains(c.Measure, f.X) && !strings.Contains(f.X, "("), at("x"),
 			"%s is not an axis of the sweep; to plot one metric against another, use `kind: tradeoff`", f.X)
@@ -57,7 +59,8 @@ func (c *Checker) checkTradeOff(f FigureSpec, at func(string) string) {
 	if f.Background != nil {
 		c.filter(at("background.where"), f.Background.Where)
 		for _, axis := range slices.Sorted(maps.Keys(f.Background.Where)) {
-			c.Want(f.Series == nil || slices.Contains(f.Series, axis), at("background.where"), "%s doesn't tell the points apart; use an axis listed in series", axis)
+			tellsApart := f.Series == nil || slices.Contains(f.Series, axis) || axis == f.Along
+			c.Want(tellsApart, at("background.where"), "%s doesn't tell the points apart; use an axis listed in series", axis)
 		}
 	}
 }
@@ -110,8 +113,7 @@ func (c *Checker) bounds(key string, a AxisSpec) {
 	}
 }
 
-// figureAxes blames axes of the sweep that are not there or that a figure uses twice, and
-// a logarithmic scale for names.
+// figureAxes blames axes of the sweep that are not there or that a figure uses twice.
 func (c *Checker) figureAxes(f FigureSpec, at func(string) string) {
 	used := map[string]string{}
 	use := func(key, axis string) {
@@ -127,11 +129,8 @@ func (c *Checker) figureAxes(f FigureSpec, at func(string) string) {
 	for _, axis := range f.Series {
 		use("series", axis)
 	}
-	if i, err := c.Axes.Find(f.X); err == nil && f.Kind == "xy" && f.XAxis.Scale == "log" {
-		for _, level := range c.Axes[i].Levels {
-			_, is := level.Number()
-			c.Want(is, at("x_axis.scale"), "a log scale requires numbers, but %s has the value %s; use linear", f.X, level.Name)
-		}
+	if !slices.Contains(f.Series, f.Along) { // Either key gives the axis's values a point each.
+		use("along", f.Along)
 	}
 }
 

@@ -15,6 +15,9 @@ import (
 func (s *sketch) xAxis() figure.Axis {
 	switch s.spec.Kind {
 	case "xy":
+		if s.scale != nil {
+			return s.continuousAxis()
+		}
 		a := axis(s.spec.XAxis, s.spec.X, "")
 		a.Ticks = s.ticks()
 		for i, tick := range a.Ticks {
@@ -105,7 +108,7 @@ func axis(spec define.AxisSpec, name, unit string) figure.Axis {
 // ticks name the levels of an x axis of categories.
 func (s *sketch) ticks() []figure.Tick {
 	at, _ := s.Plan.Axes.Find(s.spec.X)
-	if sweep.IsNumeric(s.Plan.Axes[at]) {
+	if s.scale != nil || sweep.IsNumeric(s.Plan.Axes[at]) {
 		return nil
 	}
 	var ticks []figure.Tick

@@ -8,6 +8,8 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // fewPlaces can all have their names on a map of one's own dataset, whose names no definition knows.
@@ -29,6 +31,7 @@ func (s *sketch) drawMap() (figure.Figure, error) {
 		if !ok {
 			return figure.Figure{}, fmt.Errorf("%s is not a map; choose a metric that gives node positions", measure)
 		}
+		m.IsProjection = m.IsProjection || isProjected(s.Plan.Cells[l.cells[0]].Spec)
 		panel := figure.Panel{Title: l.label}
 		if len(lines) == 1 {
 			panel.Title = ""
@@ -50,8 +53,21 @@ func (s *sketch) drawMap() (figure.Figure, error) {
 		}
 		s.note = "No place on the map is called " + strings.Join(unknown, " or ") + "." // which only the trials could tell
 	}
+	if m.IsProjection {
+		s.addNote(figure.ProjectionNote)
+	}
 	m.Columns = s.columns()
 	return figure.Figure{Map: m}, nil
+}
+
+// isProjected reports whether a configuration's coordinates don't lie in a plane.
+func isProjected(spec trial.Spec) bool {
+	var resolver settings.Resolver
+	system := resolver.System(spec)
+	space, _ := system.Find("system.space")
+	setting, _ := system.Find("system.dimensions")
+	dimensions, _ := strconv.Atoi(fmt.Sprint(setting.Value))
+	return dimensions > 2 || fmt.Sprint(space.Value) == "sphere"
 }
 
 // columns is how many panels stand in a row: the levels of the last axis that is

@@ -56,7 +56,7 @@ func (s *sketch) nameValues() (label, unit string) {
 }
 
 // nameQuantity returns what an axis calls one entry of y. A statistic of one metric goes by that metric's name, and also by
-// its label unless the reader finds the label elsewhere, as in "removal: p99".
+// its label unless the reader finds the label elsewhere, as in "removal: p99". A label of several words then stands alone.
 func (s *sketch) nameQuantity(line define.Line) string {
 	if define.IsName(line.Value) {
 		name := strings.ReplaceAll(line.Value, "_", " ")
@@ -74,7 +74,7 @@ func (s *sketch) nameQuantity(line define.Line) string {
 	switch metric := strings.ReplaceAll(metrics[0], "_", " "); {
 	case isNamedElsewhere:
 		return metric
-	case strings.Contains(strings.ToLower(labelOf(line)), metric):
+	case len(strings.Fields(line.Label)) > 1 || strings.Contains(strings.ToLower(labelOf(line)), metric):
 		return labelOf(line)
 	default:
 		return metric + ": " + labelOf(line)

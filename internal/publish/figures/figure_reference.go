@@ -61,7 +61,7 @@ func (s *sketch) drawReferences() error {
 }
 
 // places returns where a closed form is drawn, and the value of x there. Those are the measured places for points, and
-// otherwise finely spaced. Percentages are evenly spaced categories, so x has a value only at each of them.
+// otherwise finely spaced. If percentages are evenly spaced categories, x has a value only at each of them.
 func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, xs []float64) {
 	if fractions := s.fractionsOfTicks(); fractions != nil && usesX(r) {
 		for i := range fractions {
@@ -69,10 +69,21 @@ func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, x
 		}
 		return positions, fractions
 	}
+	positions = s.choosePositions(r, low, high)
+	if s.scale == nil {
+		return positions, positions
+	}
+	for _, position := range positions {
+		xs = append(xs, s.scale.magnitudeAt(position))
+	}
+	return positions, xs
+}
+
+func (s *sketch) choosePositions(r define.ReferenceSpec, low, high float64) (xs []float64) {
 	if r.Draw == "points" {
 		for _, series := range s.series {
 			if series.Role == figure.Measured && series.Kind != figure.Points && len(series.X) > 0 {
-				return series.X, series.X
+				return series.X
 			}
 		}
 	}
@@ -84,7 +95,7 @@ func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, x
 		}
 		xs = append(xs, low+float64((high-low)*share))
 	}
-	return xs, xs
+	return xs
 }
 
 // expressionToken splits an expression. A filter, a quoted text, and a function's name with its parenthesis are single

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -28,12 +29,26 @@ func (s *sketch) timeAxes() (axes []trial.TimeAxis) {
 	return axes
 }
 
+// cdfVariables names the x of each built-in curve that is a cumulative distribution function.
+var cdfVariables = map[string]string{
+	"relative_error_cdf": "Relative error",
+	"triangle_ratio_cdf": "Longest RTT / sum of the other two",
+}
+
+// nameCDFVariable returns what the x of the sketch's curves is, or "" unless they are all the same CDF.
+func (s *sketch) nameCDFVariable() string {
+	if slices.ContainsFunc(s.spec.Y, func(line define.Line) bool { return line.Value != s.spec.Y[0].Value }) {
+		return ""
+	}
+	return cdfVariables[s.spec.Y[0].Value]
+}
+
 // curveAxis returns the x axis of a figure of curves. A time axis gets its true unit, unless the definition names
 // that unit in its own words.
 func (s *sketch) curveAxis() figure.Axis {
 	axes, spec := s.timeAxes(), s.spec.XAxis
 	if axes == nil {
-		return axis(spec, "", "")
+		return axis(spec, s.nameCDFVariable(), "")
 	}
 	var units []string
 	for _, a := range axes {

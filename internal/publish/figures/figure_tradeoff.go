@@ -3,17 +3,20 @@ package figures
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// drawTradeOff draws x against the sketch's only y, with a point for each combination of the series axes.
+// drawTradeOff draws x against the sketch's only y, with a point for each combination of the series axes, or with
+// `along`, a curve.
 func (s *sketch) drawTradeOff() (f figure.Figure, err error) {
-	f.TradeOff = &figure.TradeOff{}
+	f.TradeOff = &figure.TradeOff{Along: s.spec.Along}
 	var background map[string][]string
 	if b := s.spec.Background; b != nil {
 		f.TradeOff.Background, f.TradeOff.Frontier = b.Label, b.Frontier
@@ -24,6 +27,10 @@ func (s *sketch) drawTradeOff() (f figure.Figure, err error) {
 	points, x, y := s.lines(), define.Line{Value: s.spec.X}, s.spec.Y[0]
 	if len(points) == 1 { // a single line is named after its metric
 		points[0].label = s.nameOnlyPoint(points[0])
+	}
+	marks := make([]figure.TradeOffPoint, len(points))
+	if s.spec.Along != "" {
+		points, marks = s.splitAlong(points)
 	}
 	xs, xInterval, xErr := s.estimateAt(points, x)
 	ys, yInterval, yErr := s.estimateAt(points, y)
@@ -40,9 +47,10 @@ func (s *sketch) drawTradeOff() (f figure.Figure, err error) {
 			continue
 		}
 		s.cellsAPoint = max(s.cellsAPoint, len(p.cells))
-		f.TradeOff.Points = append(f.TradeOff.Points, figure.TradeOffPoint{
-			Label: p.label, Key: p.style, X: *xs[i], Y: *ys[i], InBackground: background != nil && len(s.Plan.Match(p.cells, background)) > 0,
-		})
+		mark := marks[i]
+		mark.Label, mark.Key, mark.X, mark.Y = p.label, p.style, *xs[i], *ys[i]
+		mark.InBackground = background != nil && len(s.Plan.Match(p.cells, background)) > 0
+		f.TradeOff.Points = append(f.TradeOff.Points, mark)
 	}
 	if f.TradeOff.Points == nil {
 		return f, s.explainEmpty("both " + x.Value + " and " + y.Value)
@@ -52,6 +60,37 @@ func (s *sketch) drawTradeOff() (f figure.Figure, err error) {
 	}
 	f.X, f.Y, f.Interval = s.metricAxis(s.spec.XAxis, x), s.metricAxis(s.spec.YAxis, y), s.interval
 	return f, nil
+}
+
+// splitAlong cuts each curve into its points, and returns for each point a mark that has its curve and its step.
+// Numbers, durations and percentages are put in rising order, and other values keep the sweep's.
+func (s *sketch) splitAlong(curves []lineCells) (points []lineCells, marks []figure.TradeOffPoint) {
+	along := s.spec.Along
+	at, _ := s.Plan.Axes.Find(along) // checked when the definition was read
+	_, unordered := s.shownAxis(along).Dimension()
+	for _, curve := range curves {
+		parts := s.Plan.Split(curve.cells, at)
+		if unordered == nil {
+			slices.SortStableFunc(parts, func(a, b sweep.Part) int {
+				first, _, _ := a.Level.Magnitude()
+				second, _, _ := b.Level.Magnitude()
+				return cmp.Compare(first, second)
+			})
+		}
+		for _, of := range parts {
+			step := figure.CurveStep{Name: of.Level.Name, Text: s.levelText(along, of.Level), FullText: s.levelText(along, of.Level)}
+			if _, hasFormat := s.spec.Levels[along]; !hasFormat && of.Level.Value != nil {
+				step.FullText = strings.ReplaceAll(along, "_", " ") + " " + step.Text
+			}
+			point := curve
+			point.cells, point.fixed, point.label = of.Cells, with(curve.fixed, along, of.Level), step.FullText
+			if len(curves) > 1 {
+				point.label = curve.label + ", " + step.FullText
+			}
+			points, marks = append(points, point), append(marks, figure.TradeOffPoint{Curve: curve.label, Step: step})
+		}
+	}
+	return points, marks
 }
 
 func (s *sketch) nameOnlyPoint(p lineCells) string {

@@ -16,7 +16,7 @@ import (
 	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
-// An axis's unit is only text, and converts nothing. A table rejects a wrong unit, but a figure may call periods seconds
+// The unit of an axis of metrics is only text, and converts nothing. A table rejects a wrong unit, but a figure may call periods seconds
 // if a period lasts one second. This file warns about all other mismatches between units of time.
 
 // protocolPeriod stands for the length of a period, which depends on the configuration.
@@ -94,13 +94,26 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 		unit, _ := judge.UnitOf(s.spec.X, s.Plan.Units)
 		x = s.compareUnits(s.metricAxis(s.spec.XAxis, define.Line{Value: s.spec.X}), s.spec.X, unit, true)
 	}
+	if s.spec.Kind == "xy" {
+		x = s.warnOfScale()
+	}
 	return x, y
 }
 
 // compareUnits returns a warning if an axis states a unit of time that differs in length from the unit of what it shows.
 // mayConvert is true if the figure accepts an expression there, which could convert the values.
 func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool) []string {
-	for _, stated := range listStatedUnits(a) {
+	if label := s.spec.Y[0].Label; label != "" && strings.HasSuffix(a.Label, ": "+label) { // The metric's name before it states no unit.
+		a.Label = label
+	}
+	if warnings := s.warnOfPercentInValues(a.Unit, a.Label, shown); warnings != nil {
+		return warnings
+	}
+	units := listStatedUnits(a)
+	if other, otherUnit := s.findLineInOtherUnit(shown, unit); len(units) == 0 && a.Unit == "" && s.comesBefore(other, shown) {
+		units = []string{otherUnit} // An axis without a unit hides the mismatch from the reader.
+	}
+	for _, stated := range units {
 		if text := s.checkFactor(shown, stated); text != "" {
 			return []string{text}
 		}
@@ -132,11 +145,20 @@ func (s *sketch) findLineInOtherUnit(shown, unit string) (value, otherUnit strin
 	for _, line := range s.spec.Y {
 		other, _ := judge.UnitOf(line.Value, s.Plan.Units)
 		isShared := len(s.spec.Y) > 1 && !s.spec.IsTradeOff() && line.Value != shown
-		if isShared && lengthOf(other) != 0 && !slices.Equal(s.listFactors(lengthOf(unit), lengthOf(other)), []float64{1}) {
+		if isShared && lengthOf(unit) != 0 && lengthOf(other) != 0 && !slices.Equal(s.listFactors(lengthOf(unit), lengthOf(other)), []float64{1}) {
 			return line.Value, other
 		}
 	}
 	return "", ""
+}
+
+// comesBefore reports whether one expression is an earlier entry of y than another.
+func (s *sketch) comesBefore(first, second string) bool {
+	values := make([]string, len(s.spec.Y))
+	for i, line := range s.spec.Y {
+		values[i] = line.Value
+	}
+	return slices.Contains(values, first) && slices.Index(values, first) < slices.Index(values, second)
 }
 
 // checkFactor returns a warning if an expression multiplies a time by a number that fails to convert it to the stated unit.

@@ -49,11 +49,11 @@ func (s *sketch) drawXY() error {
 		}
 		trials := figure.Series{Name: l.label + ", single trials", Key: l.style, Role: figure.Measured, Kind: figure.Points}
 		for k, of := range s.Plan.Split(l.cells, at) {
-			if err := addPoint(&curve, places[i][k], x, of.X); err != nil {
+			if err := addPoint(&curve, places[i][k], x, s.positionOf(of)); err != nil {
 				return err
 			}
 			if s.spec.Shows("trials") && define.IsName(l.line.Value) {
-				if err := addTrials(&trials, places[i][k], l.line.Value, of.X); err != nil {
+				if err := addTrials(&trials, places[i][k], l.line.Value, s.positionOf(of)); err != nil {
 					return err
 				}
 			}

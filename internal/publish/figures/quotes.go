@@ -59,8 +59,12 @@ func (s *sketch) drawQuoted() error {
 		line := figure.Series{Name: spec.Label, Key: spec.Style, Role: figure.Measured, Kind: figure.Line}
 		for _, level := range q.Axes[at].Levels {
 			x, numeric := level.Number()
+			if s.scale != nil {
+				x, numeric = s.scale.place(level)
+			}
 			if !numeric {
-				return fmt.Errorf("%s has the non-numeric value %s on axis %s; quote a claim with a numeric axis", spec.Claim, level.Name, s.spec.X)
+				return fmt.Errorf("%s has the non-numeric value %s on axis %s; quote a claim with a numeric axis, "+
+					"or for durations or percentages, set `continuous: true` under x_axis", spec.Claim, level.Name, s.spec.X)
 			}
 			line.X = append(line.X, x)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/sweep"
 )
 
-// Warnings says where a plan's figures and tables may mislead their reader. It needs no results.
+// Warnings says where a plan's figures, tables and values may mislead their reader. It needs no results.
 func Warnings(p *run.Plan) (warnings []string) {
 	r, d := &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: p}}}, p.Definition
 	add := func(key string, texts ...string) {
@@ -21,11 +21,14 @@ func Warnings(p *run.Plan) (warnings []string) {
 	for i, spec := range d.Figures {
 		where, err := p.Filter(spec.Where)
 		s := &sketch{drawer: r, spec: spec, fixed: map[string]define.Level{}, cells: p.Match(p.All(), where)}
-		if err != nil || len(s.cells) == 0 { // Drawing reports why there is no such figure.
+		if err != nil || len(s.cells) == 0 || s.chooseScale() != nil { // Drawing reports why there is no such figure.
 			continue
 		}
 		key := fmt.Sprintf("figures.%d", i)
 		x, y := s.warnOfUnits()
+		add(key+".x_axis", x...)
+		add(key+".y_axis", y...)
+		x, y = s.warnOfPercentOnOtherAxis()
 		add(key+".x_axis", x...)
 		add(key+".y_axis", y...)
 		add(key+".show", warnOfShow(spec)...)
@@ -36,16 +39,17 @@ func Warnings(p *run.Plan) (warnings []string) {
 			}
 			if spec.Kind == "xy" && usesX(reference) && s.ticks() != nil && s.fractionsOfTicks() == nil {
 				add(fmt.Sprintf("%s.reference.%d.y", key, k), fmt.Sprintf("the values of %s are categories, so x is their position (0, 1, 2, and so on) "+
-					"and not their value; sweep plain numbers, or write the formula without x", spec.X))
+					"and not their value; set `continuous: true` under x_axis, or write the formula without x", spec.X))
 			}
 		}
 		for k, series := range spec.Published {
 			if s.mistakesFractionsForPositions(series.Points) {
 				add(fmt.Sprintf("%s.published.%d.points", key, k), "on an axis of percentages, a point's x is a position (0, 1, 2, and so on) "+
-					"and not a fraction; use positions, or sweep plain numbers")
+					"and not a fraction; use positions, or set `continuous: true` under x_axis and give x in percent")
 			}
 		}
 	}
+	r.warnOfPercentInNumbers(add)
 	return append(warnings, r.warnOfInherited()...)
 }
 
@@ -63,7 +67,7 @@ func warnOfShow(spec define.FigureSpec) (warnings []string) {
 // mistakesFractionsForPositions reports whether a published point's x is one of the axis's percentages, such as 0.3 for 30%.
 // That is right only if the figure's author swept plain numbers.
 func (s *sketch) mistakesFractionsForPositions(points [][]float64) bool {
-	if s.spec.Kind != "xy" || sweep.IsNumeric(listPublishedAxis(s.Plan.Definition.AuthorOf("figures"), s.spec.X, nil)) {
+	if s.spec.Kind != "xy" || sweep.IsNumeric(s.authorsAxis()) {
 		return false
 	}
 	return slices.ContainsFunc(points, func(point []float64) bool {

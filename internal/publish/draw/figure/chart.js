@@ -217,7 +217,7 @@ var swimlab = (function () {
   /**
    * annotate draws the label, leader line and error bars of a point in a trade-off plot. size is the
    * largest font at which no labels overlap, as fractions of the plot's width and height.
-   * @param {{text: string, anchor: number[], align: number[], leader: boolean, size: number[], bars: ?number[][][], color: string}} note
+   * @param {{text: string, ink: string, anchor: number[], align: number[], leader: boolean, size: number[], bars: ?number[][][], color: string}} note
    */
   function annotate(note) {
     return function (params, api) {
@@ -228,7 +228,7 @@ var swimlab = (function () {
       if (note.leader) shapes.push(line([[api.value(0), api.value(1)], note.anchor], { stroke: "#444444", lineWidth: 0.6 }));
       var at = api.coord(note.anchor), area = params.coordSys;
       shapes.push({ type: "text", style: {
-        text: note.text, x: at[0], y: at[1], fill: "#222222", fontFamily: "Liberation Sans, Arial, Helvetica, sans-serif",
+        text: note.text, x: at[0], y: at[1], fill: note.ink, fontFamily: "Liberation Sans, Arial, Helvetica, sans-serif",
         fontSize: Math.min(13, note.size[0] * area.width, note.size[1] * area.height),
         align: ["left", "center", "right"][2 * note.align[0]], verticalAlign: ["bottom", "middle", "top"][2 * note.align[1]]
       } });

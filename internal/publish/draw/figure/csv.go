@@ -40,6 +40,10 @@ func (f Figure) CSV() ([]byte, error) {
 	} else if f.Panels != nil && f.Panels[0].Map != nil {
 		comment("x, y, height", f.Panels[0].Map.Unit)
 	}
+	isProjection := func(panel Subfigure) bool { return panel.Map != nil && panel.Map.IsProjection }
+	if isProjection(Subfigure{Figure: f}) || slices.ContainsFunc(f.Panels, isProjection) {
+		comment("note", ProjectionNote)
+	}
 	comment("low, high", f.bounds())
 	comment("watermark", f.Watermark)
 	out.WriteString(spreadsheet.Comments(f.Provenance.Comments("# ")))

@@ -25,6 +25,8 @@ type Map struct {
 	Columns int
 	// Unit is that of all lengths: "ms".
 	Unit string
+	// IsProjection says that the coordinates of some panel don't lie in a plane.
+	IsProjection bool
 	// window is the part that a page shows, if that is not the whole; see [Map.cropped].
 	window *[2]span
 }
@@ -45,8 +47,21 @@ type Place struct {
 	Labelled bool
 }
 
-// heightNote explains the bars of a map.
-const heightNote = "Vertical bars: heights. A predicted round trip is the distance of two places plus both heights."
+// ProjectionNote tells the reader of a map what [Map.IsProjection] means.
+const ProjectionNote = "Above two dimensions, or on a sphere, the map is a projection, so its distances don't give the predicted round trips."
+
+// footer explains a map's bars and distances.
+func (m Map) footer() string {
+	switch {
+	case m.IsProjection && m.hasHeights():
+		return "Vertical bars: heights. " + ProjectionNote
+	case m.IsProjection:
+		return ProjectionNote
+	case m.hasHeights():
+		return "Vertical bars: heights. A predicted round trip is the distance of two places plus both heights."
+	}
+	return ""
+}
 
 func (m Map) hasHeights() bool {
 	return slices.ContainsFunc(m.Panels, func(p Panel) bool {

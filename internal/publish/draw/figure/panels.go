@@ -150,7 +150,7 @@ func (f Figure) layOutPanels() *panelGrid {
 		p := &g.pages[i]
 		p.height += rows(legendRows, legendSize) - rows(len(p.legend), legendSize) // so that the plots line up
 		width, g.height = max(width, p.width), max(g.height, p.height)
-		if i > 0 && p.scene != nil && len(p.legend) <= len(g.pages[0].legend) { // Trade-off plots all have the same key.
+		if i > 0 && p.scene != nil && explainsAll(g.pages[0].legend, p.legend) { // Trade-off plots usually have the same key.
 			p.legend = nil
 		}
 	}
@@ -159,6 +159,15 @@ func (f Figure) layOutPanels() *panelGrid {
 	}
 	g.widths = slices.Repeat([]float64{width}, g.columns)
 	return g
+}
+
+// explainsAll reports whether a legend has each entry of another one.
+func explainsAll(legend, other [][]legendEntry) bool {
+	return !slices.ContainsFunc(slices.Concat(other...), func(wanted legendEntry) bool {
+		return !slices.ContainsFunc(slices.Concat(legend...), func(e legendEntry) bool {
+			return e.look.label == wanted.look.label && e.look.color == wanted.look.color && e.look.marker == wanted.look.marker
+		})
+	})
 }
 
 // left returns where a column begins.

@@ -22,6 +22,8 @@ type TradeOff struct {
 	Background string
 	// Frontier joins the background points that no other one beats on both axes. Lower is better.
 	Frontier bool
+	// Along names the CSV column of the points' steps. It is empty unless the points form curves.
+	Along string
 }
 
 // TradeOffPoint is one configuration.
@@ -31,6 +33,15 @@ type TradeOffPoint struct {
 	X, Y  Estimate
 	// InBackground draws the point in gray, without its label and error bars.
 	InBackground bool
+	// Curve names the line that joins the point to the others of that name, in the order of [TradeOff.Points].
+	Curve string
+	Step  CurveStep
+}
+
+// CurveStep is the value that tells a point from the others on its curve.
+type CurveStep struct {
+	Name           string // in the CSV file: "2s"
+	Text, FullText string // next to the point: "2 s", and once with its axis, as in "timeout 2 s"
 }
 
 // Estimate is a value with its interval. It has no interval unless Low is below High.
@@ -43,7 +54,7 @@ func (t *TradeOff) check() error {
 		return errors.New("has no points to draw")
 	}
 	for _, p := range t.Points {
-		err := provenance.CheckLines("label", p.Label, "background", t.Background)
+		err := provenance.CheckLines("label", p.Label, "background", t.Background, "curve", p.Curve, "step", p.Step.FullText)
 		for _, e := range []Estimate{p.X, p.Y} {
 			err = cmp.Or(err, finite(e.Value), finite(e.Low), finite(e.High))
 		}
@@ -63,9 +74,16 @@ func (t *TradeOff) rows() [][]string {
 		return []string{number.Exact(e.Low), number.Exact(e.High)}
 	}
 	rows := [][]string{{"series", "role", "x", "y", "low", "high", "x_low", "x_high", "background"}}
+	if t.Along != "" {
+		rows[0] = append(rows[0], t.Along)
+	}
 	for _, p := range t.Points {
-		point := []string{p.Label, string(Measured), number.Exact(p.X.Value), number.Exact(p.Y.Value)}
-		rows = append(rows, slices.Concat(point, bounds(p.Y), bounds(p.X), []string{fmt.Sprint(p.InBackground)}))
+		point := []string{cmp.Or(p.Curve, p.Label), string(Measured), number.Exact(p.X.Value), number.Exact(p.Y.Value)}
+		row := slices.Concat(point, bounds(p.Y), bounds(p.X), []string{fmt.Sprint(p.InBackground)})
+		if t.Along != "" {
+			row = append(row, p.Step.Name)
+		}
+		rows = append(rows, row)
 	}
 	return rows
 }
@@ -174,6 +192,7 @@ type tradeOffScene struct {
 	x, y          ruler
 	points        []scenePoint // the background first
 	frontier      []spot
+	curves        []sceneCurve
 	width, height float64 // of the smallest plot area in which the labels fit
 }
 
@@ -182,6 +201,7 @@ type scenePoint struct {
 	look  look
 	at    spot
 	bars  [][2]spot
+	text  string // of its label; empty if it has none
 	label labelPlace
 }
 
@@ -196,22 +216,22 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 	at := func(x, y float64) spot { return spot{s.x.place(x), s.y.place(y)} }
 	var worn wardrobe
 	var labeled []scenePoint
-	var looks []look // of the labeled points
+	var looks []look // of the labeled points, or of their curves
 	for _, p := range f.TradeOff.Points {
 		point := scenePoint{TradeOffPoint: p, look: backgroundLook, at: at(p.X.Value, p.Y.Value)}
 		if p.InBackground {
 			s.points = append(s.points, point)
 			continue
 		}
-		style := worn.dress(Series{Name: p.Label, Key: p.Key, Role: Measured}, false)
-		if len(labeled) >= len(palette) { // colors have to repeat
-			style = StyleOf(cmp.Or(p.Key, p.Label))
+		if sameCurve := slices.IndexFunc(looks, func(l look) bool { return p.Curve != "" && l.label == p.Curve }); sameCurve >= 0 {
+			point.look = looks[sameCurve]
+		} else {
+			point.look = p.chooseLook(&worn, looks)
+			looks = append(looks, point.look)
 		}
-		if style.Color == silver { // which would pass for the background
-			style.Color = ink
+		if p.Curve == "" {
+			point.text = p.Label
 		}
-		point.look = look{color: style.Color, marker: unusedMarker(style.Marker, looks), radius: 2.8, alpha: 1}
-		looks = append(looks, point.look)
 		if p.X.hasInterval() {
 			point.bars = append(point.bars, [2]spot{at(p.X.Low, p.Y.Value), at(p.X.High, p.Y.Value)})
 		}
@@ -224,8 +244,29 @@ func (f Figure) layOutTradeOff() *tradeOffScene {
 	for _, p := range f.TradeOff.frontier() {
 		s.frontier = append(s.frontier, at(p.X.Value, p.Y.Value))
 	}
-	s.placeLabels()
+	if s.joinCurves(); s.curves != nil {
+		s.placeCurveLabels()
+	} else {
+		s.placeLabels()
+	}
 	return s
+}
+
+// chooseLook returns a look for the point, or for its whole curve, that differs from the earlier ones.
+func (p TradeOffPoint) chooseLook(worn *wardrobe, earlier []look) look {
+	name := cmp.Or(p.Curve, p.Label)
+	style := worn.dress(Series{Name: name, Key: p.Key, Role: Measured}, false)
+	if len(earlier) >= len(palette) { // colors have to repeat
+		style = StyleOf(cmp.Or(p.Key, name))
+	}
+	if style.Color == silver { // which would pass for the background
+		style.Color = ink
+	}
+	l := look{color: style.Color, marker: unusedMarker(style.Marker, earlier), radius: 2.8, alpha: 1}
+	if p.Curve != "" {
+		l.label, l.width, l.dash = p.Curve, 1.3, style.Dash
+	}
+	return l
 }
 
 // fitTradeOff sizes the page so that the labels have their room inside the axes, and sets its legend.
@@ -233,12 +274,13 @@ func (p *page) fitTradeOff() {
 	s := p.fig.layOutTradeOff()
 	p.scene = s
 	p.width, p.plotHeight = s.width+axesWidth, s.height+axesHeight
+	p.legend = arrangeLegend(s.legendEntries(), p.width-pageMargin)
 	if !s.points[0].InBackground {
 		return
 	}
 	background := backgroundLook
 	background.label = p.fig.TradeOff.Background
-	p.legend = [][]legendEntry{{{background, Points, pageMargin}}}
+	p.legend = append(p.legend, []legendEntry{{background, Points, pageMargin}})
 	if len(s.frontier) > 1 {
 		p.legend = append(p.legend, []legendEntry{{frontierLook, Line, pageMargin}})
 	}
@@ -253,6 +295,13 @@ func (s *tradeOffScene) draw(c draw.Canvas) {
 	stroke := func(style draw.LineStyle, a, b spot) { c.StrokeLines(style, []vg.Point{to(a), to(b)}) }
 	for i := 1; i < len(s.frontier); i++ {
 		stroke(frontierLook.lineStyle(), s.frontier[i-1], s.frontier[i])
+	}
+	for _, curve := range s.curves {
+		var path []vg.Point
+		for _, at := range curve.spots {
+			path = append(path, to(at))
+		}
+		c.StrokeLines(curve.look.lineStyle(), path)
 	}
 	for _, p := range s.points {
 		for _, bar := range p.bars {
@@ -270,8 +319,13 @@ func (s *tradeOffScene) draw(c draw.Canvas) {
 			edge := p.look // In grayscale, a pale marker without it would pass for the background.
 			edge.color = ink
 			strokeMarkers(c, edge, []vg.Point{to(p.at)})
+		}
+		if p.text != "" {
+			if p.Curve != "" {
+				style.Color = readable(p.look.color)
+			}
 			style.XAlign, style.YAlign = draw.XAlignment(-p.label.align[0]), draw.YAlignment(-p.label.align[1])
-			c.FillText(style, to(p.label.anchor), p.Label)
+			c.FillText(style, to(p.label.anchor), p.text)
 		}
 	}
 }

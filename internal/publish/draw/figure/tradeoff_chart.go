@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
@@ -15,6 +16,16 @@ import (
 func (f Figure) fillTradeOffChart(base *charts.Line, _ []look) map[string]any {
 	s := f.layOutTradeOff()
 	legend := []map[string]string{}
+	for _, entry := range s.legendEntries() {
+		legend = append(legend, map[string]string{"name": entry.look.label})
+	}
+	for _, c := range s.curves { // The legend takes its sample from this series, and the points are drawn below.
+		base.MultiSeries = append(base.MultiSeries, charts.SingleSeries{
+			Name: c.look.label, Type: types.ChartLine, Color: hex(c.look.color), Data: c.spots,
+			Symbol: c.look.marker.chartSymbol(), ShowSymbol: opts.Bool(false),
+			LineStyle: &opts.LineStyle{Width: float32(pixelsPerPoint * c.look.width), Type: c.look.chartDash()},
+		})
+	}
 	if s.points[0].InBackground {
 		legend = append(legend, map[string]string{"name": f.TradeOff.Background})
 	}
@@ -27,7 +38,7 @@ func (f Figure) fillTradeOffChart(base *charts.Line, _ []look) map[string]any {
 	}
 	for _, p := range s.points {
 		marker := charts.SingleSeries{
-			Name: p.Label, Type: types.ChartScatter, Color: hex(p.look.color), ItemStyle: p.look.chartItem(),
+			Name: cmp.Or(p.Curve, p.Label), Type: types.ChartScatter, Color: hex(p.look.color), ItemStyle: p.look.chartItem(),
 			Symbol: p.look.marker.chartSymbol(), SymbolSize: 1.4 * symbolScale * p.look.radius,
 			Data: [][]any{{p.at[0], p.at[1], p.Label, p.X.describe(f.X), p.Y.describe(f.Y)}},
 		}
@@ -48,8 +59,12 @@ func (f Figure) fillTradeOffChart(base *charts.Line, _ []look) map[string]any {
 
 // chartAnnotation draws a point's label, leader line and error bars.
 func (s *tradeOffScene) chartAnnotation(p scenePoint) charts.SingleSeries {
-	return charts.SingleSeries{Type: types.ChartCustom, Data: []spot{p.at}, RenderItem: script("swimlab.annotate(%s)", map[string]any{
-		"text": p.Label, "anchor": p.label.anchor, "align": p.label.align, "leader": p.label.hasLeader,
+	ink := "#222222"
+	if p.Curve != "" {
+		ink = hex(readable(p.look.color))
+	}
+	return charts.SingleSeries{Name: p.Curve, Type: types.ChartCustom, Data: []spot{p.at}, RenderItem: script("swimlab.annotate(%s)", map[string]any{
+		"text": p.text, "ink": ink, "anchor": p.label.anchor, "align": p.label.align, "leader": p.label.hasLeader,
 		"size": spot{pointLabelSize / s.width, pointLabelSize / s.height}, "bars": p.bars, "color": hex(p.look.color),
 	})}
 }

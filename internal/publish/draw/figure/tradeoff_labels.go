@@ -108,9 +108,7 @@ func (s *tradeOffScene) tryLabels() (fits, isClean bool) {
 			labeled = append(labeled, &s.points[i])
 		}
 	}
-	for i := 1; i < len(s.frontier); i++ {
-		o.lines = append(o.lines, [2]spot(s.frontier[i-1:]))
-	}
+	o.lines = append(o.lines, segmentsOf(s.frontier)...)
 	crowding := func(p *scenePoint) int { return countFunc(o.markers, s.boxAround(p.at, 20).overlaps) }
 	slices.SortStableFunc(labeled, func(a, b *scenePoint) int { return crowding(b) - crowding(a) })
 	isClean = true
