@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // trueScale places the values of a sweep's axis on a continuous x axis. A position is in the unit that the axis prints,
@@ -135,6 +136,10 @@ func (s *sketch) continuousAxis() figure.Axis {
 	if a.Unit != "" || !isInLabel {
 		a.Unit = s.scale.unit
 	}
+	a.HasRoundTicks = s.scale.dimension == define.Duration && slices.ContainsFunc(s.shownAxis(s.spec.X).Levels, func(level define.Level) bool {
+		position, _ := s.scale.place(level)
+		return len(strings.Trim(number.Exact(position), "0.")) > 6 // too long for a label, as 10 s is in minutes
+	})
 	return a
 }
 

@@ -37,6 +37,7 @@ func TestAxisNamesWhatItShows(t *testing.T) {
 		`y: "fraction(first_detection < 2)", panels: config`:                     "fraction(first detection < 2)",
 		`y: [{label: p99, value: "quantile(removal, 0.99)"}]`:                    "removal: p99 (periods)",
 		`y: [{label: ours, value: "mean(first_detection)"}]`:                     "first detection: ours (periods)",
+		`y: [{label: Time until gone, value: "mean(removal)"}]`:                  "Time until gone (periods)",
 		`y: [{label: Mean removal time, value: "mean(removal)"}]`:                "Mean removal time (periods)",
 		`y: [first_detection, {label: twice, value: "2*mean(first_detection)"}]`: "first detection, twice",
 		"y: [undetected, messages_sent], y_axis: {label: Count}":                 "Count",

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -46,6 +47,9 @@ func TestTradeOffMistakesAreReportedBeforeRunning(t *testing.T) {
 		{"x: median(first_detection), ", "", "figures.0.x: missing; expected a metric"},
 		{"x: median(first_detection)", "x: loss", "loss is an axis of the sweep"},
 		{"x: median(first_detection)", "x: first_detektion", "did you mean first_detection?"},
+		{"series: config", "along: los", "figures.0.along: there is no axis los"},
+		{"series: config", "along: loss, facet: loss", "loss is already used as the figure's facet"},
+		{"kind: tradeoff, x: median(first_detection)", "x: loss, along: config", "remove along, or use `kind: tradeoff`"},
 		{"{config: slow}", "{config: slo}", "background.where: config has no value slo"},
 		{"{config: slow}", "{loss: 10%}", "use an axis listed in series"},
 	} {
@@ -55,4 +59,37 @@ func TestTradeOffMistakesAreReportedBeforeRunning(t *testing.T) {
 		}
 		assert.ErrorContains(t, err, c.message)
 	}
+}
+
+func TestTradeOffHasACurveForEachValueOfTheOtherAxes(t *testing.T) {
+	const text = `title: Speed and load
+system: {protocol: swim, preset: paper}
+faults: [{at: 5s, crash: {members: 1}}]
+run: {duration: 40s}
+sweep: {protocol_period: [2s, 500ms, 1s], members: [4, 6]}
+trials: 3
+measure: [first_detection_s, messages_sent]
+figures: [{name: f, kind: tradeoff, x: first_detection_s, y: mean(messages_sent) * protocol_period, MORE}]`
+	both := "members 4 500ms|members 4 1s|members 4 2s|members 6 500ms|members 6 1s|members 6 2s"
+	for more, want := range map[string]string{
+		"along: protocol_period":                                     both,
+		"along: protocol_period, series: [protocol_period, members]": both,
+		"along: protocol_period, series: []":                         "all trials 500ms|all trials 1s|all trials 2s",
+	} {
+		o := simulate(t, strings.Replace(text, "MORE", more, 1))
+		rows := readCSVs(t, o)["figure question-f"]
+		require.Equal(t, "protocol_period", rows[0][9])
+		var got []string
+		for _, row := range rows[1:] {
+			got = append(got, row[0]+" "+row[9])
+		}
+		assert.Equal(t, want, strings.Join(got, "|"), more)
+	}
+	values := func(more string) (all []string) {
+		for _, p := range simulate(t, strings.Replace(text, "MORE", more, 1)).Figures[0].What.TradeOff.Points {
+			all = append(all, fmt.Sprint(p.X, p.Y))
+		}
+		return all
+	}
+	assert.ElementsMatch(t, values("series: [protocol_period, members]"), values("along: protocol_period"))
 }

@@ -241,7 +241,7 @@ func logMarks(r span, want int) []mark {
 const fewValues = 9
 
 // sweptValues are the places at which a figure has measured values, in order;
-// nil when they are many or none, or too long to print.
+// nil when they are many or none, or the axis has round ticks instead.
 func (f Figure) sweptValues() []float64 {
 	var values []float64
 	for _, s := range f.Series {
@@ -251,8 +251,7 @@ func (f Figure) sweptValues() []float64 {
 	}
 	slices.Sort(values)
 	values = slices.Compact(values)
-	isUnwieldy := func(v float64) bool { return v != f.X.zero.value && len(strings.Trim(number.Exact(v), "0.")) >= 12 } // such as 10 s in minutes
-	if len(values) > fewValues || slices.ContainsFunc(values, isUnwieldy) {
+	if len(values) > fewValues || f.X.HasRoundTicks {
 		return nil
 	}
 	return values

@@ -23,9 +23,10 @@ func (s *tradeOffScene) joinCurves() {
 	}
 }
 
-// legendEntries names the curves. A single one needs no name, unless there are background points to tell it from.
+// legendEntries names the curves. A single one needs no name, unless there are background points to tell it from, or
+// its points' labels name it because other curves have no values.
 func (s *tradeOffScene) legendEntries() (entries []legendEntry) {
-	if len(s.curves) == 1 && !s.points[0].InBackground {
+	if first := s.points[0]; len(s.curves) == 1 && !first.InBackground && first.Label == first.Step.FullText {
 		return nil
 	}
 	for _, c := range s.curves {

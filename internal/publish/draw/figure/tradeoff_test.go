@@ -120,3 +120,32 @@ func TestTradeOffPanelsShowTheirKeyOnce(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(string(svg), ">tuned</text>"))
 	}
 }
+
+func TestTradeOffCurvesKeepTheirOrderAndFitAColumn(t *testing.T) {
+	f := newTradeOff(newPoint("gray", 3, 3, true))
+	f.TradeOff.Along = "phi"
+	for curve := range 5 {
+		for step := range 8 {
+			p, name := newPoint("", float64(10+curve-step), float64(1+step), false), fmt.Sprint(step)
+			p.Curve, p.Step = fmt.Sprint("window ", curve), CurveStep{name, name, "phi " + name}
+			f.TradeOff.Points = append(f.TradeOff.Points, p)
+		}
+	}
+	p := layOut(f)
+	assert.Equal(t, pageWidth, p.width)
+	require.Len(t, p.scene.curves, 5)
+	for i, curve := range p.scene.curves {
+		require.Len(t, curve.spots, 8)
+		assert.Greater(t, curve.spots[0][0], curve.spots[7][0], "a curve may run from right to left")
+		for _, other := range p.scene.curves[:i] {
+			assert.NotEqual(t, other.look.marker, curve.look.marker)
+		}
+	}
+	svg, err := f.SVG()
+	require.NoError(t, err)
+	assert.Equal(t, 1, strings.Count(string(svg), ">window 4</text>"))
+	assert.Equal(t, 1, strings.Count(string(svg), ">phi "))
+	chart, err := f.Chart()
+	require.NoError(t, err)
+	assert.Contains(t, chart.Option, `{"name":"window 4","type":"line"`)
+}
