@@ -85,9 +85,11 @@ func (s *sketch) chooseScale() error {
 // followAuthor returns the dimension of values that aren't durations. The figure's label, limits and published points are
 // written for its author's spelling of the values, so 0.05 from --set is 5 on an axis of percentages, and vice versa.
 func (s *sketch) followAuthor(own define.Dimension) define.Dimension {
-	theirs := s.authorsAxis()
+	theirs, spec := s.authorsAxis(), s.spec.XAxis
+	// Some keys take only plain fractions. A log scale alone doesn't convert them, because released figures have one.
+	asksForPercent := spec.Continuous != nil && statesPercent(spec.Unit, spec.Label) && findPlainFraction(theirs) != nil
 	switch {
-	case hasLevelOf(theirs, define.Percentage):
+	case asksForPercent || hasLevelOf(theirs, define.Percentage):
 		return define.Percentage
 	case hasLevelOf(theirs, define.Dimensionless):
 		return define.Dimensionless

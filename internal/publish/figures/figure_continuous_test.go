@@ -41,6 +41,10 @@ func TestContinuousAxisIsInTheUnitThatItPrints(t *testing.T) {
 		{losses, "x: loss, x_axis: {scale: log}", "", "loss (%)", []float64{0, 7, 20, 40}},
 		{losses, "x: loss, x_axis: {continuous: true, label: Loss (%)}", "", "Loss (%)", []float64{0, 7, 20, 40}},
 		{losses, "x: loss, x_axis: {continuous: true}", "loss=0.05,0.1", "loss (%)", []float64{5, 10}},
+		{"network.loss: [0.01, 0.3]", "x: loss, x_axis: {continuous: true, unit: '%'}", "", "loss (%)", []float64{1, 30}},
+		{"network.loss: [0.01, 0.3]", "x: loss, x_axis: {continuous: true}", "", "loss", []float64{0.01, 0.3}},
+		{"network.loss: [0.01, 0.3]", "x: loss, x_axis: {scale: log, unit: '%'}", "", "loss (%)", []float64{0.01, 0.3}},
+		{"ping_req_members: [1, 2]", "x: ping_req_members, x_axis: {continuous: true, unit: '%'}", "", "ping req members (%)", []float64{1, 2}},
 		{"network.loss: [0.01, 0.3]", "x: loss, x_axis: {scale: log}", "", "loss", []float64{0.01, 0.3}},
 		{"network.loss: [0.01, 0.3]", "x: loss, x_axis: {scale: log}", "loss=5%,10%", "loss", []float64{0.05, 0.1}},
 	} {

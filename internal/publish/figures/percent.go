@@ -87,7 +87,7 @@ func (s *sketch) warnOfPercentOnOtherAxis() (x, y []string) {
 		if level := findPlainFraction(s.shownAxis(s.spec.X)); isXInPercent && !isConverted && level != nil {
 			fraction, _ := level.Number()
 			x = []string{fmt.Sprintf("the unit is %%, but the values of %s are plain fractions, so %.12g%% is drawn as %s; "+
-				"write them as percentages in the sweep, such as %.12[2]g%%, and set `continuous: true` for a true scale", s.spec.X, 100*fraction, level.Name)}
+				"set `continuous: true` to draw them in percent, or remove the %%", s.spec.X, 100*fraction, level.Name)}
 		}
 	}
 	return x, y

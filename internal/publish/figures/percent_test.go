@@ -17,7 +17,8 @@ func TestPercentOnAPlainFractionGetsAWarning(t *testing.T) {
 	column := func(spec string) string { return "tables: [{name: t, columns: [{" + spec + "}]}]" }
 	for _, c := range []struct{ losses, section, want string }{
 		{fractions, plot("x: loss, y: flaps, x_axis: {unit: '%'}"), "figures.0.x_axis: the unit is %, but the values of loss are plain fractions, so 40% is drawn as 0.4"},
-		{fractions, plot("x: loss, y: flaps, x_axis: {label: Loss (%), scale: log}"), "such as 40%, and set `continuous: true`"},
+		{fractions, plot("x: loss, y: flaps, x_axis: {label: Loss (%), scale: log}"), "set `continuous: true`"},
+		{fractions, plot("x: loss, y: flaps, x_axis: {unit: '%', continuous: true}"), ""},
 		{fractions, plot("x: loss, y: flaps, x_axis: {label: Loss}"), ""},
 		{percentages, plot("x: loss, y: flaps, x_axis: {unit: '%'}"), ""},
 		{"0.05, 40%", plot("x: loss, y: flaps, x_axis: {unit: '%', continuous: true}"), ""},
