@@ -39,7 +39,7 @@ func Warnings(p *run.Plan) (warnings []string) {
 			}
 			if spec.Kind == "xy" && usesX(reference) && s.ticks() != nil && s.fractionsOfTicks() == nil {
 				add(fmt.Sprintf("%s.reference.%d.y", key, k), fmt.Sprintf("the values of %s are categories, so x is their position (0, 1, 2, and so on) "+
-					"and not their value; set `continuous: true` under x_axis, or write the formula without x", spec.X))
+					"and not their value; write the formula without x, or for durations, set `continuous: true` under x_axis", spec.X))
 			}
 		}
 		for k, series := range spec.Published {
