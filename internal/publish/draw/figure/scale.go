@@ -241,7 +241,7 @@ func logMarks(r span, want int) []mark {
 const fewValues = 9
 
 // sweptValues are the places at which a figure has measured values, in order;
-// nil when they are many or none.
+// nil when they are many or none, or the axis has round ticks instead.
 func (f Figure) sweptValues() []float64 {
 	var values []float64
 	for _, s := range f.Series {
@@ -251,7 +251,7 @@ func (f Figure) sweptValues() []float64 {
 	}
 	slices.Sort(values)
 	values = slices.Compact(values)
-	if len(values) > fewValues {
+	if len(values) > fewValues || f.X.HasRoundTicks {
 		return nil
 	}
 	return values
