@@ -75,11 +75,11 @@ func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
 	d := &define.Definition{Scorecard: []define.LineSpec{{}}, Claims: []define.ClaimSpec{{Kind: define.Agrees, Measured: `max(mean(by(v, "n")))`}}}
 	p := &Plan{Grid: sweep.Grid{Definition: d}}
 	lines := strings.Split(JoinCorrections(p.NameCorrections(releaseCe915750.time)), "\n- ")
-	require.Len(t, lines, 4)
-	for i, want := range []string{"largest or smallest", "`agrees`", "never observed"} {
+	require.Len(t, lines, 5)
+	for i, want := range []string{"largest or smallest", "`agrees`", "never observed", "without an event"} {
 		assert.Contains(t, lines[i+1], want)
 	}
-	assert.Empty(t, p.NameCorrections("20270104000000"))
+	assert.Empty(t, p.NameCorrections("20270104120000"))
 
 	p.Cells = []Cell{{Configuration: sweep.Configuration{Spec: trial.Spec{World: "simulation", System: map[string]any{"protocol": "gossip"}}}}}
 	older := p.NameCorrections(release11e964b9.time)
