@@ -38,7 +38,8 @@ Formats:
     a log service can be CSV or TSV with a column such as "message", or JSON with one object per
     record.
   - Lines can have a prefix from syslog, journalctl, Docker, Compose, Kubernetes, kubectl --prefix,
-    stern, logcli, grep or tail.
+    stern, logcli, grep or tail. Export a journal with -o short-iso, which includes the year and
+    the time zone. Other formats can show an outage that didn't happen if the host isn't on UTC.
   - Text can be UTF-8, UTF-16 or Windows-1252. Color codes and runs of NUL bytes are ignored.
   - Membership events can be in any order, and duplicates count once. Error messages should be in
     order, and count again if files overlap. Lines other than JSON are truncated at 64 KB. The
@@ -72,7 +73,7 @@ See docs/troubleshoot-a-cluster.md for fixes and accuracy, and docs/log-messages
 meaning of each log line and the JSON output.`,
 		Example: `  repro blame consul.log
   repro blame agents/*.log --member web-7
-  journalctl -u consul | repro blame - --name web-7`,
+  journalctl -u consul -o short-iso | repro blame - --name web-7`,
 		Args: wants(1, -1, "at least one agent log, or - for standard input"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reader.Name != "" && len(args) > 1 {

@@ -29,7 +29,7 @@ type Record struct {
 	InText bool
 	// Relayed says that the time may be a collector's, and later than the agent's.
 	Relayed bool
-	// SyslogZone is the offset from UTC of syslog's timestamp, in quarters of an hour, if the message's own reveals it.
+	// SyslogZone is how far syslog's local time is ahead of the message's own timestamp, in quarters of an hour.
 	SyslogZone int8
 	Level      Level
 	Message    string

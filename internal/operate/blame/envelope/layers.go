@@ -110,7 +110,7 @@ func (rec *Record) cutTime(text string) (string, bool) {
 	host, behind := cutWord(rest)
 	tag, message := cutWord(behind)
 	// "2026-12-25T13:04:05Z db-1 consul: " is a journal's, unlike "2026/12/25 13:04:05 closing stream: ".
-	bySyslog := s.Known == Yearless || first && s.Known == Complete && host == strings.ToLower(host)
+	bySyslog := s.Known == Yearless || s.Known == HostLocal || first && s.Known == Complete && host == strings.ToLower(host)
 	switch {
 	case (host == "stdout" || host == "stderr") && (tag == "F" || tag == "P"):
 		rec.Relayed = true

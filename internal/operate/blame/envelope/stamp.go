@@ -21,6 +21,7 @@ const (
 	Untimed   Known = iota
 	Ambiguous       // day and month could be swapped, as in 03/04/2026; read with the month first
 	Yearless        // the year is [NoYear], and there is no zone
+	HostLocal       // journalctl's "Tue 2026-05-12 11:00:01 CEST", whose abbreviation gives no offset
 	Zoneless
 	Complete
 )
@@ -96,6 +97,7 @@ func cutStamp(text string) (s Stamp, rest string) {
 		c.skip(",")
 		c.oneOf(" ")
 	}
+	byJournal := weekday && digits(c.rest) == 4
 	year, month, day, known := c.date()
 	if c.bad {
 		return Stamp{}, text
@@ -103,6 +105,9 @@ func cutStamp(text string) (s Stamp, rest string) {
 	s = c.clock(year, month, day, known)
 	if weekday && s.Known == Yearless && c.skip(" ") && digits(c.rest) == 4 { // as date(1) and C write it
 		s = Stamp{s.At.AddDate(c.number(4, 4)-NoYear, 0, 0), Zoneless}
+	}
+	if byJournal && s.Known == Zoneless {
+		s.Known = HostLocal
 	}
 	if c.bad {
 		return Stamp{}, text
@@ -217,11 +222,20 @@ func (c *cursor) zone() (offset int, ok bool) {
 	}
 	if len(c.rest) > 3 && c.rest[0] == ' ' {
 		word, _, _ := strings.Cut(c.rest[1:min(len(c.rest), 7)], " ")
-		if (len(word) == 3 || len(word) == 4) && word[len(word)-1] == 'T' && word == strings.ToUpper(word) {
+		if isZoneName(word) {
 			c.rest = c.rest[1+len(word):]
 		}
 	}
 	return offset, ok
+}
+
+// isZoneName recognizes the abbreviations of the time zone database, nearly all of which end in T.
+func isZoneName(word string) bool {
+	switch word {
+	case "MSK", "WIB", "WITA", "ChST":
+		return true
+	}
+	return (len(word) == 3 || len(word) == 4) && word[len(word)-1] == 'T' && word == strings.ToUpper(word)
 }
 
 // epoch reads seconds, milliseconds, microseconds or nanoseconds since 1970. Their number of
@@ -259,10 +273,9 @@ func (rec *Record) addStamp(inner Stamp) {
 	}
 	rec.Relayed = rec.Relayed || rec.Known != Untimed
 	if rec.Known == Yearless && inner.Known == Complete {
-		const step = 15 * time.Minute
-		if ahead := rec.At.AddDate(inner.At.Year()-NoYear, 0, 0).Sub(inner.At).Round(step); ahead.Abs() <= 14*time.Hour {
-			rec.SyslogZone = int8(ahead / step)
-		}
+		rec.noteSyslogZone(rec.At.AddDate(inner.At.Year()-NoYear, 0, 0).Sub(inner.At))
+	} else if rec.Known == HostLocal && inner.Known >= Zoneless {
+		rec.noteSyslogZone(rec.At.Sub(inner.At))
 	}
 	if inner.Known >= rec.Known {
 		rec.Stamp = inner
@@ -273,5 +286,13 @@ func (rec *Record) addStamp(inner Stamp) {
 		if late := ahead - zone; late > 2*time.Second && late < 5*time.Minute {
 			rec.At = rec.At.Add(-late)
 		}
+	}
+}
+
+// noteSyslogZone records how far syslog's local time is ahead of the message's own, if a time zone can explain that.
+func (rec *Record) noteSyslogZone(ahead time.Duration) {
+	const step = 15 * time.Minute
+	if ahead = ahead.Round(step); ahead.Abs() <= 14*time.Hour {
+		rec.SyslogZone = int8(ahead / step)
 	}
 }

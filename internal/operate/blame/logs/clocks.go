@@ -104,20 +104,21 @@ func checkDates(entries []entry) error {
 }
 
 // adoptZone corrects the lines that have only syslog's local time, such as Consul's banner. They get the zone of the
-// next line that also has the agent's own timestamp, or else of the last such line. If that has no zone either, both stay
-// in local time.
+// next line that also has the agent's own timestamp, or else of the last such line.
 func adoptZone(entries []entry) {
-	var zone int8
+	var model entry
 	for _, e := range entries {
-		if e.known == envelope.Complete || e.known == envelope.Zoneless {
-			zone = e.syslogZone
+		if e.known >= envelope.Zoneless {
+			model = e
 		}
 	}
 	for i := range slices.Backward(entries) {
-		if e := &entries[i]; e.known == envelope.Complete || e.known == envelope.Zoneless {
-			zone = e.syslogZone
-		} else if e.known == envelope.Yearless && zone != 0 {
-			e.at, e.known = e.at-int64(zone)*zoneStep, envelope.Complete
+		e := &entries[i]
+		switch isLocal := e.known == envelope.Yearless || e.known == envelope.HostLocal; {
+		case e.known >= envelope.Zoneless:
+			model = *e
+		case isLocal && model.syslogZone != 0:
+			e.at, e.known = e.at-int64(model.syslogZone)*zoneStep, model.known
 		}
 	}
 }
@@ -168,7 +169,7 @@ func orient(entries []entry) (ordered bool) {
 func endSummerTime(entries []entry) {
 	for i := 1; i < len(entries); i++ {
 		before, e := entries[i-1], entries[i]
-		if before.at-e.at < hour/2 || before.at-e.at > hour || e.known != envelope.Zoneless && e.known != envelope.Yearless {
+		if before.at-e.at < hour/2 || before.at-e.at > hour || e.known < envelope.Yearless || e.known == envelope.Complete {
 			continue
 		}
 		at := time.UnixMicro(e.at).UTC()

@@ -15,14 +15,19 @@ import (
 // journals writes an incident as journalctl prints Consul's logs on hosts in a time zone. Consul's banner has only the
 // journal's local time. Its other lines also have its own timestamp, in the given layout.
 func journals(all []said, zone *time.Location, layout string) map[string]string {
+	return journalsWithStamp(all, zone, time.Stamp, func(at time.Time) string { return at.Format(layout) })
+}
+
+// journalsWithStamp is journals, with a layout for the journal's own timestamp.
+func journalsWithStamp(all []said, zone *time.Location, layout string, agentStamp func(time.Time) string) map[string]string {
 	files := map[string]string{}
 	for _, s := range all {
 		at := s.at.AddDate(0, 5, 0).In(zone) // away from New Year, because a journal has no years
-		text := at.Format(layout) + " [INFO]  " + s.message
+		text := agentStamp(at) + " [INFO]  " + s.message
 		if strings.Contains(s.message, "Serf agent starting") {
 			text = "==> Starting Consul agent..."
 		}
-		files[s.by+".log"] += fmt.Sprintf("%s %s consul[700]: %s\n", at.Format(time.Stamp), s.by, text)
+		files[s.by+".log"] += fmt.Sprintf("%s %s consul[700]: %s\n", at.Format(layout), s.by, text)
 	}
 	return files
 }
@@ -48,6 +53,32 @@ func TestTheDiagnosisDoesNotDependOnTheJournalsTimeZone(t *testing.T) {
 		got, err := report(files)
 		require.NoError(t, err, name)
 		assert.NotContains(t, strings.Join(kinds(got), " "), "outage", "%s, beside Nomad: %s", name, got.Verdict)
+	}
+}
+
+// journalctl's short-full and with-unit formats abbreviate the time zone, which doesn't give its offset.
+func TestTheDiagnosisDoesNotDependOnAnAbbreviatedTimeZone(t *testing.T) {
+	const shortFull = "Mon 2006-01-02 15:04:05 MST"
+	agentStamps := map[string]func(time.Time) string{
+		"with a zone":         func(at time.Time) string { return at.Format(time.RFC3339) },
+		"local, without zone": func(at time.Time) string { return at.Format(time.DateTime) },
+		"UTC, without zone":   func(at time.Time) string { return at.UTC().Format(time.DateTime) },
+	}
+	for name, faults := range recorded {
+		all := recording(t, name)
+		for abbreviation, hours := range map[string]float64{"UTC": 0, "CEST": 2, "PDT": -7, "MSK": 3, "IST": 5.5, "-03": -3} {
+			for form, stamp := range agentStamps {
+				files := journalsWithStamp(all, time.FixedZone(abbreviation, int(hours*3600)), shortFull, stamp)
+				if hours < 0 { // with-unit
+					for file, text := range files {
+						files[file] = strings.ReplaceAll(text, " consul[", " consul.service[")
+					}
+				}
+				got, err := report(files)
+				require.NoError(t, err, name)
+				assert.Equal(t, faults, kinds(got), "%s in %s, %s: %s", name, abbreviation, form, got.Verdict)
+			}
+		}
 	}
 }
 

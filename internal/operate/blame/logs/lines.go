@@ -22,6 +22,8 @@ type Line struct {
 	loose      bool       // other programs have the same words, so the line must mention gossip, too
 	reconnects bool       // its writer tries failed members again
 	sign       *sign      // the fault that it shows by itself, if any
+
+	namesEngine bool // it gives the address of a Docker Swarm engine, whose name is made up
 }
 
 // Kinds of lines that are no events as they stand.
@@ -336,7 +338,7 @@ var Lines = []Section{
 		{Forms: []string{"Node NAME/ADDRESS, left gossip cluster", "Node NAME change state NodeActive --> NodeFailed"}, kind: blame.Failed,
 			Means: "NAME was declared dead or left the cluster, so containers can no longer reach its services.",
 			Do:    "To find out which member declared it dead, search all logs for `Marking NAME as failed`."},
-		{Forms: []string{"Node NAME/ADDRESS, joined gossip cluster", "Node join event for NAME/ADDRESS", "Node NAME change state NodeFailed --> NodeActive"}, kind: blame.Returned,
+		{Forms: []string{"Node NAME/ADDRESS, joined gossip cluster", "Node join event for NAME/ADDRESS", "Node NAME change state NodeFailed --> NodeActive"}, kind: blame.Returned, namesEngine: true,
 			Means: "NAME joined or rejoined the cluster.",
 			Do:    "If NAME was declared dead seconds earlier and didn't restart, that was a false positive."},
 	}},

@@ -28,7 +28,7 @@ type roster struct {
 var (
 	// Alertmanager gives itself a new name of this form at each start.
 	random = regexp.MustCompile(`^01[0-9A-HJKMNP-TV-Z]{24}$`)
-	// Docker's engines have names of this form.
+	// Docker's engines have names of this form, and so has an agent that is named after its container.
 	engine = regexp.MustCompile(`^[0-9a-f]{12}$`)
 	// suffixed is a host's or pod's name with what Docker, Loki and Mimir put behind it at each start.
 	suffixed = regexp.MustCompile(`^(.+)-[0-9a-f]{8,12}$`)
@@ -39,8 +39,9 @@ var (
 func isRandom(name string) bool { return len(name) == 26 && random.MatchString(name) }
 
 // hasMadeUpName recognises names that mean nothing to people: Alertmanager's, and "Node 3f9a1c2b7d4e/10.2.0.1, joined gossip cluster".
+// A container's ID counts as a real name, because commands such as force-leave take it.
 func (e entry) hasMadeUpName() bool {
-	return isRandom(e.name) || e.line.kind == blame.Returned && engine.MatchString(e.name)
+	return isRandom(e.name) || e.line.namesEngine && engine.MatchString(e.name)
 }
 
 // hostOf is an address without its port.
