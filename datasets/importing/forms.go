@@ -14,10 +14,11 @@ import (
 )
 
 // textForms are the readers of text formats, in the order in which they're tried. A reader returns nil, nil for any other format.
-var textForms = []func(j *job, text string) ([]*table, error){readJSON, readGraphML, readGML, readMetrics, readP2PSim, readPings, readMarkdown, readDelimited}
+var textForms = []func(j *job, text string) ([]*table, error){readJSON, readGraphML, readGML, readMetrics, readP2PSim, readPings, rejectWinMTR, readMarkdown, readDelimited}
 
 // otherForms lists unsupported formats by their first bytes, each with advice on converting it.
 var otherForms = []struct{ begins, what string }{
+	{"<html><head><title>winmtr", winMTRAdvice},
 	{"<!doctype html", "is a web page; save its table as CSV"},
 	{"<html", "is a web page; save its table as CSV"},
 	{"<table", "is a web page; save its table as CSV"},

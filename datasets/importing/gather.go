@@ -46,6 +46,8 @@ type gatherer struct {
 	losses  []lossSample
 	skipped []string // files
 
+	firstRefusal error // why the first file with other content was skipped
+
 	bare     []float64 // numbers of which nobody knows the unit
 	bareFile string
 

@@ -160,11 +160,13 @@ func (g *gatherer) knownHost(file, target string) string {
 	return ""
 }
 
+// nameMarks separate the parts of a file name.
+const nameMarks = "-_. "
+
 // bareName extracts a host from a file name. It returns "a" for "ping-a" and "aPing", and for "a_to_b" if the target is "b".
 func bareName(name, target string) string {
-	const marks = "-_. "
-	if rest, is := strings.CutSuffix(name, target); is && target != "" && strings.TrimRight(rest, marks) != rest {
-		name = strings.TrimRight(rest, marks)
+	if rest, is := strings.CutSuffix(name, target); is && target != "" && strings.TrimRight(rest, nameMarks) != rest {
+		name = strings.TrimRight(rest, nameMarks)
 	}
 	for {
 		words := wordsOf(name)
@@ -173,9 +175,9 @@ func bareName(name, target string) string {
 		}
 		switch first, last := words[0], words[len(words)-1]; {
 		case plainWords[first] && strings.EqualFold(name[:min(len(name), len(first))], first):
-			name = strings.TrimLeft(name[len(first):], marks)
+			name = strings.TrimLeft(name[len(first):], nameMarks)
 		case plainWords[last] && strings.EqualFold(name[max(len(name)-len(last), 0):], last):
-			name = strings.TrimRight(name[:len(name)-len(last)], marks)
+			name = strings.TrimRight(name[:len(name)-len(last)], nameMarks)
 		default:
 			return name
 		}

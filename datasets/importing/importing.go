@@ -171,7 +171,7 @@ func (g *gatherer) addFile(f input.File) error {
 	g.takeCensus(tables)
 	err = g.reportDoubts(err)
 	if _, is := errors.AsType[noTimes](err); is && f.Found {
-		g.skipped = append(g.skipped, f.Name)
+		g.skipped, g.firstRefusal = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err)
 		return nil
 	}
 	return cmp.Or(g.err, err)

@@ -32,8 +32,14 @@ func (g *gatherer) matrix() (*Import, error) {
 		}
 		return node
 	})
+	if len(g.nodes) == 0 && g.firstRefusal != nil {
+		return nil, g.firstRefusal
+	}
 	if len(g.samples) == 0 {
 		return nil, g.errorf(0, "no RTT between two different nodes found; expected at least one%s", g.lastDoubt)
+	}
+	if err := g.checkFilesOfPairs(); err != nil {
+		return nil, err
 	}
 	g.warnOfUnusedFlags()
 	g.warnOfIdleNames()

@@ -2,6 +2,8 @@ package importing
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +22,7 @@ type mtrReport struct {
 	source, destination      string
 	hop, average, loss, sent string // of the last hop
 	cut                      bool   // the hop's name fills its column, so it may be truncated
+	deadEnd                  string // set by row: why a report that didn't reach its destination is skipped
 }
 
 // row returns the report's source, destination, RTT, loss, and number of probes. The RTT is "-" if mtr didn't reach the destination.
@@ -31,10 +34,11 @@ func (m *mtrReport) row(j *job) []string {
 		name = m.hop
 	}
 	switch address = cmp.Or(address, name); {
-	case m.destination == "" && failed:
-		j.warn("skipped an mtr report that ends at %s without naming its destination; use mtr --json to have its probes counted as lost", name)
+	case m.destination == "" && (failed || name == "???"):
+		m.deadEnd = fmt.Sprintf("ends at %s without naming its destination; use mtr --json to have its probes counted as lost", name)
+		j.warn("skipped an mtr report that %s", m.deadEnd)
 		return []string{m.source, "", "-"}
-	case m.destination == "" && (name == "???" || m.average == ""):
+	case m.destination == "" && m.average == "":
 		return []string{m.source, "", "-"}
 	case m.destination == "":
 		m.checkCut(j)
@@ -108,4 +112,17 @@ func readMTR(j *job, all items) []*table {
 		}
 	}
 	return []*table{t}
+}
+
+const winMTRAdvice = "WinMTR output isn't supported; use the output of ping or mtr --report"
+
+var winMTRHeader = regexp.MustCompile(`WinMTR statistics|Host\s+-\s+%\s*\|\s*Sent`)
+
+// rejectWinMTR keeps WinMTR's report from being read as a Markdown table, in which its counts would become nodes.
+func rejectWinMTR(j *job, text string) ([]*table, error) {
+	if strings.Contains(text, "Avrg") && winMTRHeader.MatchString(text) {
+		j.warn("skipped %s: %s", j.file, winMTRAdvice) // for a file in a directory, whose error isn't shown
+		return nil, noTimes{j.errorf(0, winMTRAdvice)}
+	}
+	return nil, nil
 }

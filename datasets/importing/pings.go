@@ -22,6 +22,8 @@ type pingReader struct {
 	unknown []int          // lines
 	keyed   map[string]int // counts the numbers that are not read, such as ttl=57, by their keys
 	taken   []string       // the parts of the present line that were read
+
+	deadEnds []*mtrReport // the reports that reached no destination
 }
 
 // pingRun is one run of ping. Its summary counts only if it printed no replies.
@@ -88,7 +90,7 @@ var pingLines = []pingLine{
 		run.average, run.sent, run.received = f[3], f[2], f[2]
 		r.finish(run)
 	}),
-	toolLine(" : [", `^(?:\[[\d.]+\] )?(\S+)\s+: \[(\d+)\], (?:.*?([\d.]+) ms \((.*, [1-9]\d*% loss)?|timed out)`, func(r *pingReader, f []string) {
+	toolLine(" : [", `^(?:\[[^\]]+\] )?(\S+)\s+: \[(\d+)\], (?:.*?([\d.]+) ms \((.*, [1-9]\d*% loss)?|timed out)`, func(r *pingReader, f []string) {
 		r.taken = []string{f[1], f[3]}
 		r.fpingProbe(f[1], f[2] == "0", f[3], f[4] != "")
 	}),
@@ -192,6 +194,9 @@ func readPings(j *job, text string) ([]*table, error) {
 	}
 	if r.end(); len(r.rows) == 0 {
 		return nil, nil
+	}
+	if len(r.deadEnds) == len(r.rows) {
+		return nil, noTimes{j.errorf(r.deadEnds[0].line, "mtr didn't reach the host, and its report %s", r.deadEnds[0].deadEnd)}
 	}
 	r.bookLines(unknownNumbers)
 	for _, line := range r.unknown {
@@ -335,7 +340,9 @@ func (r *pingReader) end() {
 		r.finish(r.run)
 	}
 	if r.hops != nil && r.hops.hop != "" {
-		r.add(r.hops.line, r.hops.row(r.job)...)
+		if r.add(r.hops.line, r.hops.row(r.job)...); r.hops.deadEnd != "" {
+			r.deadEnds = append(r.deadEnds, r.hops)
+		}
 	}
 	r.run, r.hops = nil, nil
 }

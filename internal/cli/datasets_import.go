@@ -41,7 +41,8 @@ The format is detected automatically. The supported formats are:
   - the output of ping, fping, mtr, iperf3, "consul rtt" and "serf rtt"
 
 FILE can also be a compressed file, a directory, an archive, or - for standard input. Multiple
-files are combined. For ping output, use one file per source host, named after that host.
+files are combined. For ping output, use one file per source host, and name it as the other hosts
+ping that host, such as oslo.txt or 10.0.0.1.txt.
 
 The command prints how it interpreted the input, some sample pairs, and any values that it
 skipped. Check these against your file. The interpretation and any warnings are saved with the
@@ -65,7 +66,8 @@ in ms". The flags below override these defaults:
   Several tables  They are combined, except for tables of bandwidth or cost.
   Packet loss     A percentage, a fraction, counts next to a sent column, or gaps in ping's
                   icmp_seq numbers. Any two of the counts of sent, received and lost probes
-                  replace a rounded percentage.
+                  replace a rounded percentage. A column named failed is read as a status, so
+                  rename it to lost if it is a count.
   Failed probes   They count as loss, not latency, if status is timeout, success is false, or
                   loss is 100%. A column of words such as ok and LOSS needs no header.
 
