@@ -121,6 +121,10 @@ func TestASetIsAskedWhoIsNear(t *testing.T) {
 	require.NoError(t, err)
 	assert.Regexp(t, `1 │ eu-west-2 +│ +[\d.]+ │ +13\.92 │ eu-west-2 +│ +13\.92 │`, out)
 	assert.Contains(t, out, "Coordinates find 3 of the 3 nearest nodes.")
+	assert.NotContains(t, out, "left out")
+	out, err = run("nearest", "seattle99", "0")
+	require.NoError(t, err)
+	assert.Regexp(t, `The fit left out \d+ of the 9702 RTTs`, out)
 
 	out, err = run("show", "aws2025", "--map", filepath.Join(t.TempDir(), "aws.svg"))
 	require.NoError(t, err)

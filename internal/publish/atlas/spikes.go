@@ -35,7 +35,55 @@ func withoutSpikes(m *datasets.Matrix) *datasets.Matrix {
 		}
 		return direct
 	})
-	return kept
+	return restoreRoutes(m, kept)
+}
+
+// restoreRoutes gives a node all of its RTTs back if it lost over a third of them, and more than one pair's. So many are
+// real routes, which only look slow beside an anycast address such as 8.8.8.8, which is near to every node.
+func restoreRoutes(m, kept *datasets.Matrix) *datasets.Matrix {
+	before, after := countRTTs(m), countRTTs(kept)
+	lostMany := func(node int) bool {
+		lost := before[node] - after[node]
+		return lost > 2 && 3*lost > before[node]
+	}
+	restored, _ := datasets.FromFunc(m.Len(), func(i, j int) time.Duration { // It can't fail, because m is a valid matrix.
+		rtt, _ := kept.RTT(i, j)
+		if lostMany(i) || lostMany(j) {
+			rtt, _ = m.RTT(i, j)
+		}
+		return rtt
+	})
+	return restored
+}
+
+// countRTTs returns how many RTTs from or to each node were measured.
+func countRTTs(m *datasets.Matrix) []int {
+	counts := make([]int, m.Len())
+	for i := range m.Len() {
+		for j := range m.Len() {
+			if _, ok := m.RTT(i, j); ok {
+				counts[i]++
+				counts[j]++
+			}
+		}
+	}
+	return counts
+}
+
+// Spikes returns how many of the dataset's RTTs the coordinates ignore as spikes, and how many it has. Each direction counts.
+func (a *Atlas) Spikes() (ignored, all int) {
+	for i := range a.places {
+		for j := range a.places {
+			if _, ok := a.rtts.RTT(i, j); !ok {
+				continue
+			}
+			all++
+			if _, ok := a.learned.RTT(i, j); !ok {
+				ignored++
+			}
+		}
+	}
+	return ignored, all
 }
 
 // listNearest returns up to [detourNodes] nodes with the shortest measured RTTs from a node.
