@@ -232,6 +232,7 @@ func TestWithoutANetworkTheErrorSaysWhatToDo(t *testing.T) {
 
 // The packed sums are those of the values that the experiments' references were computed from.
 func TestTheFourSetsAreFetchedAtTheirFirstUse(t *testing.T) {
+	skipWithout(t, "aws2025/raw")
 	dir := originals(t)
 	newUser(t)
 	published := map[string]string{}

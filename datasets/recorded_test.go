@@ -22,6 +22,14 @@ func originals(t *testing.T) string {
 	return filepath.Join(dir, "datasets")
 }
 
+// skipWithout skips a test unless the folder of [originals] has a path that `repro datasets fetch` doesn't create.
+func skipWithout(t *testing.T, path string) {
+	t.Helper()
+	if _, err := os.Stat(filepath.Join(originals(t), path)); err != nil {
+		t.Skipf("SWIMLAB_SHARED has no datasets/%s", path)
+	}
+}
+
 // recordedSets is a store that has them.
 func recordedSets(t *testing.T) *Store {
 	t.Helper()
@@ -75,6 +83,7 @@ func TestRecordedSetsHaveTheirKnownStatistics(t *testing.T) {
 
 // Each value of the static matrices against an independent program's.
 func TestRecordedSetsEqualAnIndependentReading(t *testing.T) {
+	skipWithout(t, "aws2025/derived")
 	dir := originals(t)
 	s := recordedSets(t)
 	for _, name := range []string{"planetlab490", "seattle99", "wondernetwork242", "aws2025"} {

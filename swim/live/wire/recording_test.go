@@ -259,5 +259,9 @@ func TestCapturesOfRunningProgramsAreReadAndWrittenAnewIdentically(t *testing.T)
 	if shared == "" {
 		t.Skip("SWIMLAB_SHARED is not set: the captures are not here")
 	}
-	checkAll(t, filepath.Join(shared, "vectors", "golden.json"))
+	file := filepath.Join(shared, "vectors", "golden.json")
+	if _, err := os.Stat(file); err != nil {
+		t.Skip("SWIMLAB_SHARED has no vectors/golden.json")
+	}
+	checkAll(t, file)
 }
