@@ -25,6 +25,7 @@ type link struct {
 	moved   atomic.Int64 // when its peer last took or sent as much as is expected in patience, by m.now
 	reading atomic.Bool  // the member waits for its peer's bytes
 	isRead  atomic.Bool  // its request has arrived in full
+	inUse   atomic.Bool  // its message goes to the application's Receive
 }
 
 const (
@@ -164,8 +165,13 @@ func (l *link) release() {
 
 // end ends an inbound stream. One whose request is still being read is only interrupted, if it supports deadlines, so that
 // serve sends a refusal: to the sender of a message, a close means that it has arrived.
+//
+// A stream whose message is in Receive ends by itself. Closing it sooner would free nothing, and its sender would send more.
 func (m *Member) end(l *link) {
 	l.ended = true
+	if l.inUse.Load() {
+		return
+	}
 	m.work.Go(func() { // without the lock: the stream may be of the user's transport
 		if l.isRead.Load() || l.interrupt() != nil {
 			_ = l.Close()

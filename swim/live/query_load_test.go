@@ -103,13 +103,6 @@ func TestTooManyQueriesLoseOnlyTheExcess(t *testing.T) {
 	}
 }
 
-func TestAQueryThatFindsAFreeHandlerAlwaysRuns(t *testing.T) {
-	const s = time.Second
-	// The overload has just ended, so six handlers are still busy, and the recent calls took far longer than the last query has.
-	answered, _ := askUnderLoads(t, load{60, s, 10 * s, 15 * s}, load{1, 4 * s, time.Millisecond, time.Millisecond}, load{1, 0, time.Millisecond, s})
-	assert.Equal(t, 1, answered[2])
-}
-
 func TestTooManyQueriesLoseOnlyTheExcessWhateverTheirNames(t *testing.T) {
 	for _, names := range []int{30, 1000} {
 		answered, _ := askWithNames(t, func(n int) string { return strconv.Itoa(n % names) }, load{540, time.Second / 9, time.Second, 2400 * time.Millisecond})

@@ -14,16 +14,20 @@ import (
 // startup is how long after its first sync a member may know only other newcomers, which can't say which events are old.
 const startup = 10 * time.Second
 
+// longestStartup ends the startup of a member that is always in a Join, because it keeps retrying a stale seed.
+const longestStartup = time.Minute
+
 // arrival tracks how far a member has come in entering its cluster.
 type arrival struct {
 	hasJoined   bool                    // a call of Join has succeeded
 	established time.Duration           // when the startup ends; 0 before the first sync
+	firstSync   time.Duration           // when the startup began
 	answered    map[netip.AddrPort]bool // the seeds that have answered a Join during the startup
 }
 
 func (a *arrival) noteSync(now time.Duration) {
 	if a.established == 0 {
-		a.established, a.answered = now+startup, map[netip.AddrPort]bool{}
+		a.firstSync, a.established, a.answered = now, now+startup, map[netip.AddrPort]bool{}
 	}
 }
 
@@ -40,7 +44,7 @@ func (m *Member) extendStartup(joinBegan time.Time) {
 	defer m.mu.Unlock()
 	now, took := m.now(), time.Since(joinBegan)
 	if a := &m.arrival; a.established > 0 && now-took < a.established {
-		a.established = min(a.established+took, now+startup)
+		a.established = min(a.established+took, now+startup, a.firstSync+longestStartup)
 	}
 }
 

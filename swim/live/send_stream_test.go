@@ -206,6 +206,50 @@ func TestShortRepliesPassABurstOfLongMessages(t *testing.T) {
 	})
 }
 
+// serialApplication handles one message at a time, like an application with a lock.
+type serialApplication struct {
+	slowApplication
+	lock chan struct{}
+}
+
+func (a *serialApplication) Receive(message []byte) {
+	a.lock <- struct{}{}
+	defer func() { <-a.lock }()
+	a.slowApplication.Receive(message)
+}
+
+// The short messages fill all of the recipient's places. If it closed a long one's connection to make room, the sender would
+// take that for completion, and send more than the memory holds.
+func TestShortMessagesGetNoLongOneRefused(t *testing.T) {
+	const messages = 200
+	for _, workers := range []int{16, 32, messages} {
+		app := &serialApplication{slowApplication: slowApplication{takes: 20 * time.Millisecond}}
+		inWorld(t, 2, func(c *live.Config) { c.Family, c.Tags, c.Application = live.Plain, nil, app }, func(w *world) {
+			app.lock = make(chan struct{}, 1)
+			long, work := make([]byte, 500_000), make(chan []byte)
+			var senders sync.WaitGroup
+			for range workers {
+				senders.Go(func() {
+					for message := range work {
+						assert.NoError(w, w.members[0].SendStream(w.Context(), "m1", message), "%d workers", workers)
+					}
+				})
+			}
+			for i := range messages {
+				if i%5 == 0 {
+					work <- long
+				} else {
+					work <- long[:100]
+				}
+			}
+			close(work)
+			senders.Wait()
+			time.Sleep(10 * time.Second)
+			assert.EqualValues(w, messages, app.received.Load(), "%d workers", workers)
+		})
+	}
+}
+
 // A refusal may still be on its way when the sender stops waiting.
 func TestACanceledSendStreamReportsNoSuccess(t *testing.T) {
 	inWorld(t, 2, (&slowApplication{takes: 5 * time.Second}).edit, func(w *world) {

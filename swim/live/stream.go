@@ -100,6 +100,7 @@ func (m *Member) serve(l *link) {
 		in.PushPull = wire.PushPull{}
 		l.keepOnly(body)
 	case in.Type == wire.TypeUser && m.cfg.Application != nil:
+		l.inUse.Store(true)
 		m.enterStream()
 		m.mu.Unlock()
 		m.cfg.Application.Receive(in.User.Data)
