@@ -31,6 +31,8 @@ type Comparison struct {
 	// if our trials give no error, and is empty if the published value may be 0.
 	Ratio   []float64 `json:"ratio,omitempty" yaml:"ratio,flow,omitempty"`
 	Verdict Verdict   `json:"verdict" yaml:"verdict"`
+	// Missing says that we have no value, so Measured's 0 means nothing. Lockfiles omit it; see [MarkMissing].
+	Missing bool `json:"missing,omitempty" yaml:"-"`
 }
 
 // RatioText formats the ratio with its confidence interval, such as "1.13 [0.95, 1.31]".

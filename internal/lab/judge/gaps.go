@@ -20,14 +20,14 @@ func (r *Evidence) compareAroundGaps(c *Claim, measured *Expression) {
 		return
 	}
 	for i, v := range ours.values {
-		one := Comparison{Verdict: NotReproduced}
+		one := Comparison{Verdict: NotReproduced, Missing: isGap(v)}
 		if i < len(ours.labels) {
 			one.Label = ours.labels[i]
 		}
 		if len(published.values) > 0 {
 			one.Published = published.atOrLast(i)
 		}
-		if !isGap(v) {
+		if !one.Missing {
 			one.Measured, one.Verdict = v, Undecided
 			if one.Published > 0 {
 				one.Ratio = []float64{v / one.Published}
@@ -37,17 +37,22 @@ func (r *Evidence) compareAroundGaps(c *Claim, measured *Expression) {
 	}
 }
 
+// MarkMissing restores [Comparison.Missing] for a claim without a measured value that was read from a lockfile. Older
+// releases reject a lockfile with unknown keys, so there a gap is a failed comparison with 0 and no ratio.
+func MarkMissing(comparisons []Comparison) {
+	for i, one := range comparisons {
+		comparisons[i].Missing = one.Verdict == NotReproduced && one.Measured == 0 && one.Ratio == nil
+	}
+}
+
 // ValuesAroundGaps returns the list of a claim that lacks only some of its numbers, with NaN for those. It returns nil
 // for any other claim.
 func (c Claim) ValuesAroundGaps() (values []float64) {
-	isGap := func(one Comparison) bool {
-		return one.Verdict == NotReproduced && one.Measured == 0 && one.Ratio == nil
-	}
-	if c.Measured != nil || !slices.ContainsFunc(c.Comparisons, isGap) {
+	if !slices.ContainsFunc(c.Comparisons, func(one Comparison) bool { return one.Missing }) {
 		return nil
 	}
 	for _, one := range c.Comparisons {
-		if isGap(one) {
+		if one.Missing {
 			one.Measured = math.NaN()
 		}
 		values = append(values, one.Measured)

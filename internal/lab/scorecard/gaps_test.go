@@ -1,6 +1,8 @@
 package scorecard
 
 import (
+	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -47,6 +49,11 @@ func TestOnlyTheUnobservedValuesOfAListAreMisses(t *testing.T) {
 				for i, mean := range means {
 					q := quantityOf(define.QuantitySpec{Number: i + 1}, c, false, counterparts{})
 					assert.Equal(t, mean == 0, q.missed, means)
+					if c.Comparisons != nil {
+						text, err := json.Marshal(c.Comparisons[i])
+						require.NoError(t, err)
+						assert.Equal(t, mean == 0, strings.Contains(string(text), `"missing":true`), means)
+					}
 					assert.Equal(t, mean == 0, q.OursText() == "no value", means)
 				}
 				if matched < 3 {
