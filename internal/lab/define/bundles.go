@@ -117,6 +117,7 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 		if name == nil {
 			if base != nil && !slices.Contains(itemsOf(valueAt(base, "sweep", axis)), bundle) {
 				delete(d.mergedSets, key) // It replaces the inherited variant of that name.
+				delete(d.partialFaults, key)
 			}
 			continue
 		}
@@ -127,6 +128,7 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 		}
 		remove(bundle, "extends")
 		set := valueAt(other, "set")
+		d.partialFaults[key] = selectPartialFaults(set, valueAt(bundle, "set"), protocol.Value)
 		if set == nil {
 			delete(d.mergedSets, key)
 			continue
@@ -156,6 +158,31 @@ func (d *Definition) MergedSet(axis Axis, variant Level) (set map[string]any) {
 		return nil
 	}
 	return set
+}
+
+// PartialFaults returns the sections of a variant's own set that were merged with its parent's because they are only part
+// of a fault, such as `faults.0: {at: 20s}`.
+func (d *Definition) PartialFaults(axis Axis, variant Level) (sections map[string]any) {
+	partial := d.doc.partialFaults[[2]string{axis.SweepKey(), variant.Name}]
+	if axis.Key != "" || partial == nil || partial.Decode(&sections) != nil {
+		return nil
+	}
+	return sections
+}
+
+// selectPartialFaults copies the sections of own that complete a fault in inherited. One with a null is meant to merge.
+func selectPartialFaults(inherited, own *yaml.Node, protocol string) *yaml.Node {
+	partial := &yaml.Node{Kind: yaml.MappingNode}
+	for path, value := range pairs(own) {
+		isInherited := false
+		for other := range pairs(inherited) {
+			isInherited = isInherited || strings.HasPrefix(other+".", path+".")
+		}
+		if isInherited && value.Kind == yaml.MappingNode && !hasNull(value) && isPartOfFault(path, value, protocol) {
+			partial.Content = append(partial.Content, scalarAt(path, value.Line), copyAt(value, value.Line))
+		}
+	}
+	return partial
 }
 
 // overlaySet returns one set that has the effect of inherited followed by own. It changes inherited.

@@ -45,6 +45,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	inherited.Content = append(inherited.Content, scalarAt("question", key.Line), scalarAt(question, key.Line))
 	forgetAxes(inherited, d.root)
 	maps.Copy(d.mergedSets, base.doc.mergedSets)
+	maps.Copy(d.partialFaults, base.doc.partialFaults)
 	if err := d.inheritBundles(inherited); err != nil {
 		return base, err
 	}

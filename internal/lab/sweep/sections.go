@@ -2,7 +2,9 @@ package sweep
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -12,11 +14,12 @@ import (
 // A variant's section replaces that of the variant that it extends, but releases up to 0.5.0 merged the two. The same
 // text is often valid with either meaning, so this file compares them.
 
-// reconcileSections merges the sections of each variant that is valid only then. It keeps a warning for each variant that
-// is valid either way, but with other settings. axes are those that the grid was expanded from.
+// reconcileSections merges the sections of each variant that is valid only then. It keeps a warning for those, and for
+// each variant that is valid either way, but with other settings. axes are those that the grid was expanded from.
 func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 	for at, axis := range axes {
 		for i, variant := range axis.Levels {
+			p.warnOfMergedSections(variant, p.Definition.PartialFaults(axis, variant))
 			set := p.Definition.MergedSet(axis, variant)
 			lost := listLostValues(set, variant)
 			if lost == nil {
@@ -33,17 +36,47 @@ func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 			switch {
 			case slices.ContainsFunc(changed, isMendedByMerging):
 				*p, axes = merged, mergedAxes
+				p.warnOfMergedSections(variant, selectSections(variant.Set, lost))
 			case p.Definition.Control() == nil && slices.ContainsFunc(changed, func(cell int) bool { return !l.isRejected(&merged, cell) }):
-				p.ReplacedSections = append(p.ReplacedSections, fmt.Sprintf("Warning: the variant %s replaces a section of the variant that it "+
+				p.SectionWarnings = append(p.SectionWarnings, fmt.Sprintf("Warning: the variant %s replaces a section of the variant that it "+
 					"extends, so it drops %s. To keep such values, as swimlab did up to 0.5.0, set your keys by their paths instead of "+
-					"as a section. To drop them, write the variant without `extends`.", variant.Name, listSome(lost)))
+					"as a section. To drop them, write the variant without `extends`.", variant.Name, listSome(quoteValues(lost))))
 			}
 		}
 	}
 }
 
-// listLostValues quotes the values that only the merged set has.
-func listLostValues(merged map[string]any, variant define.Level) (lost []string) {
+// warnOfMergedSections gives the spelling with paths of a variant's sections that are invalid by themselves, if it has any.
+func (p *Grid) warnOfMergedSections(variant define.Level, sections map[string]any) {
+	var leaves []pathValue
+	for _, path := range inOrder(sections) {
+		leaves = append(leaves, leavesOf(path, sections[path])...)
+	}
+	if leaves != nil {
+		p.SectionWarnings = append(p.SectionWarnings, fmt.Sprintf("Warning: the section `%s` of the variant %s isn't valid by itself, "+
+			"so it's merged with that of the variant that it extends. Write %s instead, because paths mean the same to every reader, "+
+			"even one who lacks a dataset.", strings.Join(inOrder(sections), "`, `"), variant.Name, strings.Join(quoteValues(leaves), ", ")))
+	}
+}
+
+// selectSections returns the sections of a set to which some values belong.
+func selectSections(set map[string]any, values []pathValue) map[string]any {
+	sections := maps.Clone(set)
+	maps.DeleteFunc(sections, func(path string, _ any) bool {
+		return !slices.ContainsFunc(values, func(v pathValue) bool { return strings.HasPrefix(v.path, path+".") })
+	})
+	return sections
+}
+
+func quoteValues(values []pathValue) (quoted []string) {
+	for _, v := range values {
+		quoted = append(quoted, fmt.Sprintf("`%s: %s`", v.path, inYAML(v.value)))
+	}
+	return quoted
+}
+
+// listLostValues returns the values that only the merged set has.
+func listLostValues(merged map[string]any, variant define.Level) (lost []pathValue) {
 	var kept []string
 	for path, value := range variant.Set {
 		for _, leaf := range leavesOf(path, value) {
@@ -53,7 +86,7 @@ func listLostValues(merged map[string]any, variant define.Level) (lost []string)
 	for _, path := range inOrder(merged) {
 		for _, leaf := range leavesOf(path, merged[path]) {
 			if !slices.Contains(kept, leaf.path) {
-				lost = append(lost, fmt.Sprintf("`%s: %s`", leaf.path, inYAML(leaf.value)))
+				lost = append(lost, leaf)
 			}
 		}
 	}

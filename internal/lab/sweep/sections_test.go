@@ -51,7 +51,7 @@ func TestAReplacedSectionIsWarnedOfIfMergingWouldDiffer(t *testing.T) {
 	} {
 		p, err := planInSimulator(t, c.setup+family(c.parent, c.child))
 		require.NoError(t, err, c.child)
-		warnings := strings.Join(run.WarnOfReplacedSections([]*run.Plan{p}), "\n")
+		warnings := strings.Join(run.WarnOfSections([]*run.Plan{p}), "\n")
 		if c.dropped == "" {
 			assert.Empty(t, warnings, c.child)
 			continue
@@ -74,23 +74,27 @@ func TestTheWarningFollowsAVariantIntoOtherDefinitions(t *testing.T) {
 	} {
 		p, err := planInSimulator(t, base, "sweep: {v: "+sweep+"}")
 		require.NoError(t, err, sweep)
-		assert.Len(t, p.ReplacedSections, want, sweep)
+		assert.Len(t, p.SectionWarnings, want, sweep)
 	}
 }
 
-func TestASectionMergesIfItIsValidOnlyThen(t *testing.T) {
+func TestASectionMergesWithAWarningIfItIsValidOnlyThen(t *testing.T) {
 	const pause = "faults.0: {at: 10s, pause: {members: 2, for: 5s}}"
-	for _, c := range []struct{ setup, parent, section, path string }{
+	for _, c := range []struct{ setup, parent, section, paths string }{
 		{swimCluster + "faults: [{at: 10s, pause: {ids: [1], for: 1s}}]\n", "faults.0.pause: {members: 2, for: 5s}", "faults.0.pause: {for: 30s}", "faults.0.pause.for: 30s"},
-		{swimCluster, pause, "faults.0: {at: 10s, pause: {for: 30s}}", "faults.0.pause.for: 30s"},
+		{swimCluster, pause, "faults.0: {at: 10s, pause: {for: 30s}}", "faults.0.at: 10s, faults.0.pause.for: 30s"},
 		{swimCluster, pause, "faults.0: {at: 20s}", "faults.0.at: 20s"},
+		{swimCluster, pause, "faults.0: {pause: {for: 30s}}", "faults.0.pause.for: 30s"},
 	} {
 		got, err := planInSimulator(t, c.setup+family(c.parent, c.section))
 		require.NoError(t, err, c.section)
-		want, err := planInSimulator(t, c.setup+family(c.parent, c.path))
-		require.NoError(t, err, c.path)
+		want, err := planInSimulator(t, c.setup+family(c.parent, c.paths))
+		require.NoError(t, err, c.paths)
 		assert.Equal(t, want.Cells[1].Spec.Parameters(), got.Cells[1].Spec.Parameters(), c.section)
-		assert.Empty(t, got.ReplacedSections, c.section)
+		require.Len(t, got.SectionWarnings, 1, c.section)
+		assert.Contains(t, got.Warnings()[0], "the variant child isn't valid by itself")
+		assert.Contains(t, got.Warnings()[0], "Write `"+strings.ReplaceAll(c.paths, ", ", "`, `")+"` instead")
+		assert.Empty(t, want.SectionWarnings, c.paths)
 	}
 	_, err := planInSimulator(t, swimCluster+family(pause, "faults.0: {at: 10s, pause: {for: soon}}"))
 	assert.ErrorContains(t, err, "soon", "a section that is invalid either way is still rejected")
