@@ -37,8 +37,7 @@ func agreesWithRecording(c run.Remeasured, metric, unit string) (agrees, compare
 	if !isMeasured || !isRecorded {
 		return false, false
 	}
-	// The trials that are being checked must not count, or a false value would widen the range that is to expose it.
-	if others := listTrialMeans(c.Recorded[len(c.Measured):], metric); others != nil && slices.Min(others) <= here && here <= slices.Max(others) {
+	if others := listMeansOfOtherSeeds(c, metric); others != nil && slices.Min(others) <= here && here <= slices.Max(others) {
 		return true, true
 	}
 	isWithin := func(limit float64) bool { return here/recorded >= 1/limit && here/recorded <= limit }

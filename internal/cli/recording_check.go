@@ -66,7 +66,7 @@ type recordingCheck struct {
 // tabulateRemeasured has a row for each metric and configuration. It leaves out curves and maps, and metrics that have no
 // value on either side. The conclusion says whether the recordings agree.
 func tabulateRemeasured(checks ...recordingCheck) (t table.Table, conclusion string) {
-	t = table.New("recording", "metric", "configuration", "here", "recorded", "recorded range", "agrees")
+	t = table.New("recording", "metric", "configuration", "here", "recorded", "other seeds", "agrees")
 	t.Columns[1].Prose, t.Columns[2].Align, t.Columns[3].Align, t.Columns[4].Align = true, table.Right, table.Right, table.Right
 	hasRanges, compared, differing := false, 0, 0
 	addRows := func(check recordingCheck, metric string) {
@@ -86,7 +86,7 @@ func tabulateRemeasured(checks ...recordingCheck) (t table.Table, conclusion str
 			} else if isCompared {
 				answer, compared, differing = "✗ NO", compared+1, differing+1
 			}
-			spread := formatRange(c.Recorded, metric)
+			spread := formatRange(listMeansOfOtherSeeds(c, metric))
 			if here != noValue || c.Recorded != nil && recorded != noValue {
 				t.Add(metric, name, here, recorded, spread, answer)
 				hasRanges = hasRanges || spread != ""
@@ -102,7 +102,7 @@ func tabulateRemeasured(checks ...recordingCheck) (t table.Table, conclusion str
 			addRows(check, metric)
 		}
 	}
-	t.Caption = "Both columns are means over the same seeds. Real code gives different results on every run. " + agreementRule
+	t.Caption = "The columns \"here\" and \"recorded\" are means over the same seeds. Real code gives different results on every run. " + agreementRule
 	if !hasRanges {
 		t.Columns = slices.Delete(t.Columns, 4, 5)
 		for i := range t.Rows {
@@ -132,19 +132,19 @@ func formatMean(trials []trial.Observations, metric string) string {
 	return noValue
 }
 
-// listTrialMeans returns the metric's mean in each trial that has values.
-func listTrialMeans(trials []trial.Observations, metric string) (means []float64) {
-	for i := range trials {
-		if mean, found := findMean(trials[i:i+1], metric); found {
+// listMeansOfOtherSeeds returns the metric's mean in each recorded trial that has values, and wasn't measured again. The
+// trials that are being checked must not count, or a false value would widen the range that is to expose it.
+func listMeansOfOtherSeeds(c run.Remeasured, metric string) (means []float64) {
+	for i := len(c.Measured); i < len(c.Recorded); i++ {
+		if mean, found := findMean(c.Recorded[i:i+1], metric); found {
 			means = append(means, mean)
 		}
 	}
 	return means
 }
 
-// formatRange returns the lowest and the highest mean of a single trial, or "" unless several trials have values.
-func formatRange(trials []trial.Observations, metric string) string {
-	means := listTrialMeans(trials, metric)
+// formatRange returns the lowest and the highest of some means, or "" unless there are several.
+func formatRange(means []float64) string {
 	if len(means) < 2 {
 		return ""
 	}

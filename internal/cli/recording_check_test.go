@@ -98,11 +98,11 @@ func TestRecordedMeanUsesOnlyTheSeedsThatWereMeasuredAgain(t *testing.T) {
 		}
 		return all
 	}
-	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90)}}
+	cells := []run.Remeasured{{Name: "sides=6", Measured: trials(1, 2), Recorded: trials(10, 20, 90, 70)}}
 	compared, conclusion := tabulateRemeasured(recordingCheck{"dice/real", []string{"wait", "a_curve"}, nil, cells})
 	text, err := compared.Markdown()
 	require.NoError(t, err)
-	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 11 to 91 | ✗ NO |")
+	assert.Contains(t, text, "| wait | sides=6 | 2.5 | 16 | 71 to 91 | ✗ NO |", "the range is the rule's, without the seeds that are checked")
 	assert.NotContains(t, text, "curve")
 	assert.Contains(t, conclusion, "The recording doesn't agree")
 }
