@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// Four nodes, worked out by hand. Node 3 is a shortcut between 0 and 1, and the
+// Four nodes, worked out from the formulas. Node 3 is a shortcut between 0 and 1, and the
 // pair 2-3 is missing.
 func TestStatisticsOfFourNodes(t *testing.T) {
 	s := Summarize(rows(t,

@@ -107,7 +107,7 @@ func TestAnAdjustmentIsAddedToEveryPrediction(t *testing.T) {
 	assert.Equal(t, 50*ms, a.Distance(b), "nothing over zero would be left")
 }
 
-// NSDI 2007, section 7.2, by hand: 100 ms from the origin with ρ = 256 ms the pull
+// NSDI 2007, section 7.2, from the formula: 100 ms from the origin with ρ = 256 ms the pull
 // is (100/256)² = 0.1526 ms; in seconds with ρ = 150 s it is 0.444 µs.
 func TestGravityPullsByTheSquareOfTheDistanceOverRho(t *testing.T) {
 	for _, tc := range []struct {
@@ -128,7 +128,7 @@ func TestGravityPullsByTheSquareOfTheDistanceOverRho(t *testing.T) {
 	assert.Error(t, MemberConfig{Config: Paper(Sphere(40 * ms)), Gravity: GravityConfig{256 * ms, ms}}.Validate())
 }
 
-// NSDI 2007, section 4.2, by hand: samples that are 4, 1 and 0 s old have the shares 0, 3/7 and 4/7 of a move. All three peers
+// NSDI 2007, section 4.2, from the formula: samples that are 4, 1 and 0 s old have the shares 0, 3/7 and 4/7 of a move. All three peers
 // are at 100 ms, and only the last spring is off, by 70 ms: it pushes by δ·4/7·70 = 10 ms, after
 // which the second pulls back by δ·3/7·10.
 func TestNeighbourDecayWeighsByFreshness(t *testing.T) {

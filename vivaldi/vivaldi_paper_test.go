@@ -90,7 +90,7 @@ func TestFigure2_AConstantStepIgnoresErrorEstimates(t *testing.T) {
 	}
 }
 
-// One sample, step by step (figure 3), worked by hand: e_i = 0.3, e_j = 0.1,
+// One sample, step by step (figure 3), from the formula: e_i = 0.3, e_j = 0.1,
 // distance 50 ms, round trip 100 ms.
 //
 //	(1) w   = 0.3/(0.3+0.1)             = 0.75
@@ -193,7 +193,7 @@ func TestSection54_ADistanceIsTheCorePlusBothHeights(t *testing.T) {
 }
 
 // α·[x,h] = [αx, αh], so the unit vector is the whole difference, height
-// included, by its whole norm (section 5.4). By hand: difference [(30, 40), 12],
+// included, by its whole norm (section 5.4). From the formula: difference [(30, 40), 12],
 // norm 62, force 0.25·0.5·(93−62) = 3.875 ms, so 1/16 of the difference.
 func TestSection54_AStepIsSharedBetweenPlaneAndHeight(t *testing.T) {
 	node := nodeAt(t, Paper(Euclidean(2).WithHeight()), 5, 0.4, 30, 40)
@@ -394,7 +394,7 @@ func TestSection53_ADistanceOnASphereIsAlongTheGreatCircle(t *testing.T) {
 }
 
 // A sample rotates a node by δ·(θ − rtt/r), θ the angle predicted, towards its
-// peer if it is too far and away if it is too near (section 5.3). By hand: radius
+// peer if it is too far and away if it is too near (section 5.3). From the formula: radius
 // 50 ms, a right angle between the two, δ = 0.1.
 func TestSection53_ASampleRotatesANodeAlongTheGreatCircle(t *testing.T) {
 	const radius, delta = 50.0, 0.1

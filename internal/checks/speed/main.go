@@ -75,7 +75,8 @@ var sections = []section{
 		title: "Go library",
 		text: "Each library runs a 64-member cluster on the loopback interface, one after the other. Costs are per idle member. " +
 			"The default member also speaks Serf's protocol and keeps network coordinates, which memberlist and the `Plain` family don't. " +
-			"Most CPU time goes to waking up, which swimlab avoids when it has nothing to gossip.",
+			"Most CPU time goes to waking up, which swimlab avoids when it has nothing to gossip. " +
+			"The last column times a single crash, and varies by seconds from run to run.",
 		dir: "internal/peer", command: "go run ./sidebyside -members 64", read: readSideBySide,
 		columns: []column{{label: "CPU (µs per second)", unit: "CPU MS/S", factor: 1e3}, {label: "Memory (kB)", unit: "KB"},
 			{label: "Bytes sent per second", unit: "BYTES/S"}, {label: "Time to declare a crashed member dead (s)", unit: "CRASH: FIRST S"}},

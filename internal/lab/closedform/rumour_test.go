@@ -25,7 +25,7 @@ func TestRetransmitLimitStepsAt10And100(t *testing.T) {
 	}
 }
 
-// Worked out by hand, member by member.
+// Worked out from the formula, member by member.
 func TestUnreachedOfSmallGroups(t *testing.T) {
 	third := 1.0 / 3
 	for _, c := range []struct {

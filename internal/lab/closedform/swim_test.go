@@ -9,7 +9,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/closedform"
 )
 
-// The expected values were worked out from the paper's formulas by hand, with
+// The expected values were worked out from the paper's formulas, with
 // exact arithmetic, and rounded as shown.
 
 func TestDetectionTime(t *testing.T) {

@@ -26,7 +26,7 @@ func TestOverlappingRolloutAtNewAddressesConverges(t *testing.T) {
 	}
 }
 
-// addressStage is a cluster that has removed member 3, and whose messages a test delivers by hand.
+// addressStage is a cluster that has removed member 3, and whose messages a test delivers itself.
 type addressStage struct{ *chronicle }
 
 func newAddressStage(t *testing.T, stop string) addressStage {
