@@ -51,7 +51,7 @@ figures:
 tables:
   - name: probing-pattern-synthetic
     title: Median relative error by probing pattern, on the synthetic Internet
-    caption: &whole-rounds With fixed neighbors, the error is measured only after a host has sampled all of them, so 32 neighbors give no earlier value.
+    caption: With fixed neighbors, the error is measured only after a host has sampled all of them, so 32 neighbors give no earlier value.
     rows: [pattern]
     where: {dataset: synthetic-internet}
     columns:
@@ -62,7 +62,7 @@ tables:
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}
   - name: probing-pattern-planetlab
     title: Median relative error by probing pattern, on PlanetLab-490
-    caption: *whole-rounds
+    caption: With fixed neighbors, the error is measured only after a host has sampled all of them, so 32 neighbors give no earlier value.
     rows: [pattern]
     where: {dataset: planetlab490}
     columns:
@@ -73,7 +73,7 @@ tables:
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}
   - name: probing-pattern-wondernetwork
     title: Median relative error by probing pattern, on WonderNetwork-242
-    caption: *whole-rounds
+    caption: With fixed neighbors, the error is measured only after a host has sampled all of them, so 32 neighbors give no earlier value.
     rows: [pattern]
     where: {dataset: wondernetwork242}
     columns:
