@@ -36,7 +36,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 #let compared-group(name) = table.cell(colspan: 13, align: left, emph(name))
 #figure(kind: table, caption: with-source(
   [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s.
-    Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, and every detector does that once the stalls outlast its shortest timeout.
+    Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, although the first row does so #nth("detectors/designs.evictions-8", 1, digits: 2) times per trial with 8 s stalls.
     "Modern SWIM" has memberlist's LAN settings without its bugs.],
   "detectors/designs",
 ), {
@@ -72,7 +72,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 }) <tab:compare>
 
 - *SWIM* @swim *with Lifeguard* @lifeguard suits most clusters. Each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
-  The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for frequent short stalls or loss. With 24, it has no false positives here.
+  The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for frequent short stalls or loss, and never readmits a member. With 24 updates, it has no false positives here.
 - *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
 - *All-to-all heartbeats* are the easiest to write, and are enough for a few machines.
@@ -197,7 +197,7 @@ With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier fro
 Raising it to 6 lowered them from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 3) per trial.
 The median detection time was #nth("witness/multiplier.verdict", 1) s with a multiplier of 2, #nth("witness/multiplier.verdict", 2) s with 4, and #nth("witness/multiplier.verdict", 3) s with 6.
 
-*Don't raise the suspicion multiplier above the number of members.* That also turns off the adaptive timeout, so a value of 6 causes more false positives among four or five members.
+*Don't raise the suspicion multiplier above the number of members.* That also turns off the adaptive timeout, so a value of 6 causes more false positives among four or five members. With three, it's off even by default.
 
 = Before you go live
 

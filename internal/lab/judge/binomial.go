@@ -123,7 +123,7 @@ func (n *numbersWithIntervals) applyBinomial(found []*Interval) {
 				continue
 			}
 			n.limits[i] = limits
-			isBounded := r.isAverage() || p.isPerTrial
+			isBounded := r.isAverage() || p.isPerTrial || slices.ContainsFunc(n.readings, reading.countsAllEvents)
 			switch {
 			case sure == nil || finite(sure[i].least, sure[i].most) != nil:
 				if isRate && isBounded && found[i] != nil && !n.eval.edge {
@@ -152,7 +152,7 @@ func (n *numbersWithIntervals) spanOver(r reading, p proportion, low, high float
 			switch {
 			case other.sample.key == r.sample.key && other.statistic.name == r.statistic.name:
 				return r.valueAt(p, fraction), nil
-			case other.isDenominator():
+			case other.statistic.name == "trials", other.countsAllEvents() && !r.isAverage(): // A fraction has its denominator already.
 				return other.value()
 			}
 			return math.NaN(), nil

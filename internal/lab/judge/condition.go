@@ -85,8 +85,10 @@ func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statem
 		alone := e.results.Evaluate(e.cells, nil)
 		alone.claim, alone.isLate = e.claim, e.isLate
 		statements, err := alone.split(branch, isNegated)
-		for _, r := range alone.covered {
-			e.keep(r)
+		for id, r := range alone.covered {
+			if known, isKnown := e.covered[id]; !isKnown || known.isComplete {
+				e.covered[id] = r
+			}
 		}
 		if err != nil {
 			if lack = err; errors.As(err, new(*run.NotRun)) {

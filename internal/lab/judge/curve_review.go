@@ -40,7 +40,34 @@ func (r *Evidence) ReviewCurves() (notes []string) {
 			notes = append(notes, fmt.Sprint("Warning: ", r.Plan.Definition.Blame(u.key, "%s", warning)))
 		}
 	}
-	return append(r.describeSamples(crossings), notes...)
+	return slices.Concat(r.describeSamples(crossings), describeUnmoved(crossings), notes)
+}
+
+// describeUnmoved counts the curves that return at once in crossing(curve, y, after), because they never leave their side.
+// That looks like a quick recovery, but it also happens if y is on the wrong side of the curve's usual value.
+func describeUnmoved(crossings []*sample) (notes []string) {
+	isUnmoved := map[string]map[[2]int]bool{} // by the call, and then by configuration and seed
+	for _, s := range crossings {
+		c, call := s.crossing(), s.subject()
+		if isUnmoved[call] == nil && c.isReturn {
+			isUnmoved[call] = map[[2]int]bool{}
+		}
+		for _, cell := range s.cells {
+			for seed, seen := range s.eval.results.Trials[cell] {
+				if curve := seen.Series[s.measure]; c.isReturn && len(curve.X) > 0 {
+					isUnmoved[call][[2]int{cell, seed}] = slices.Equal(c.find(curve.X, curve.Y), []float64{c.after})
+				}
+			}
+		}
+	}
+	for _, call := range slices.Sorted(maps.Keys(isUnmoved)) {
+		unmoved := slices.DeleteFunc(slices.Collect(maps.Values(isUnmoved[call])), func(is bool) bool { return !is })
+		if len(unmoved) > 0 {
+			notes = append(notes, fmt.Sprintf("%s counts %d of %d trials as back at once, because their curve stayed on one side of that level. "+
+				"Check that the level lies between the curve's usual and its disturbed values.", call, len(unmoved), len(isUnmoved[call])))
+		}
+	}
+	return notes
 }
 
 // use is an expression in a definition.

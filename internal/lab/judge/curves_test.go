@@ -62,6 +62,12 @@ func TestACurveThatNeverReturnsIsMissing(t *testing.T) {
 	assert.Empty(t, reviewed(t, r, "count(crossing(walk, 5, 25))"))
 }
 
+func TestACurveThatNeverLeavesItsSideIsNamed(t *testing.T) {
+	r := walked([]float64{1, 1, 8, 2}, []float64{6, 6, 9, 6})
+	assert.Contains(t, reviewed(t, r, "mean(crossing(walk, 5, 25))"), "crossing(walk, 5, 25) counts 1 of 2 trials as back at once")
+	assert.Empty(t, reviewed(t, r, "mean(crossing(walk, 7, 25))"))
+}
+
 func TestACurveThatStartsBeyondTheLevelIsNotMissing(t *testing.T) {
 	falls, tooSlow, flat, early, noisy := []float64{9, 1}, []float64{9, 6}, []float64{9, 9}, []float64{3, 1}, []float64{3, 4}
 	const source = "max(crossing(walk, 5))"

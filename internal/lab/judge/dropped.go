@@ -56,7 +56,7 @@ func (e *Evaluation) doubtDropped(s statement, at int) string {
 	switch {
 	case couldBreak || couldHold:
 		return hasRareDivisor
-	case !e.edge && finite(s.value) == nil && 2*(d.above+d.below+d.undefined+d.lacking) > d.resamples:
+	case !e.edge && finite(e.last.values[at]) == nil && 2*(d.above+d.below+d.undefined+d.lacking) > d.resamples:
 		return "too few trials have a value for a confidence interval, so " + needsValues
 	}
 	return ""

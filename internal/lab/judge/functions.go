@@ -178,7 +178,7 @@ func takeSlope(x *sample, axis string) (float64, error) {
 }
 
 func (s measured) take(x *sample, args []float64) (float64, error) {
-	value, err := x.eval.read(reading{x, s, args})
+	value, err := x.eval.read(reading{sample: x, statistic: s, args: args})
 	if x.eval.keepsGaps && errors.As(err, new(NoValue)) {
 		return math.NaN(), nil
 	}

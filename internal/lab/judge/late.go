@@ -24,7 +24,7 @@ func (e *Evaluation) doubtMissing(c *Claim) string {
 // hasMissingRanks reports whether a statistic was taken that missing events could move.
 func (e *Evaluation) hasMissingRanks() bool {
 	for _, r := range e.covered {
-		if missing, _ := r.sample.countMissing(); missing > 0 && (r.isPlainCount() || r.movesIfLate()) {
+		if missing, _ := r.sample.countMissing(); missing > 0 && !r.isComplete && (r.isPlainCount() || r.movesIfLate()) {
 			return true
 		}
 	}

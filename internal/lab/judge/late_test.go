@@ -67,7 +67,7 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		{bounded("at_least", "max(verdict_s)", 0.5), Reproduced, Reproduced, Reproduced, false},
 		{bounded("at_least", "max(verdict_s)", 50), NotReproduced, Undecided, Undecided, false},
 		{bounded("at_least", "min(5 - verdict_s)", 0), Reproduced, Undecided, Undecided, false},
-		{bounded("at_most", "min(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_most", "min(verdict_s)", 5), Reproduced, Reproduced, Reproduced, true},
 		{bounded("at_most", "median(verdict_s)", 5), Reproduced, Reproduced, Undecided, false},
 		{bounded("at_most", "quantile(verdict_s, 0.95)", 5), Reproduced, Undecided, Undecided, false},
 		{bounded("at_most", "mean(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
@@ -110,6 +110,16 @@ func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
 	got = judgedOn(t, r, bounded("at_most", "max(where(agreement, {n: 10}))", 30))
 	assert.Equal(t, Reproduced, got.Verdict)
 	assert.Empty(t, FindOmitted(got.Reason))
+}
+
+func TestMissingEventsThatOnlyStrengthenAClaimLeaveItReproduced(t *testing.T) {
+	const fast, slow = "where(verdict_s, {n: 10})", "where(verdict_s, {n: 20})"
+	r := observed(waited("verdict_s", 12, 0), waited("verdict_s", 0, 12))
+	assert.Equal(t, Reproduced, judgedOn(t, r, condition("count("+slow+") < count("+fast+" < 20)")).Verdict)
+
+	r = observed(repeated(12, metrics{"healthy_removal_s": {3}, "unremoved": {0}}), repeated(12, metrics{"healthy_removal_s": {6}, "unremoved": {1}}))
+	spec := define.ClaimSpec{Kind: "at_most", Measured: "median(where(healthy_removal_s, {n: 10}))", Expect: "median(where(healthy_removal_s, {n: 20}))"}
+	assert.Equal(t, Reproduced, judgedOn(t, r, spec).Verdict)
 }
 
 func TestEachRunOfAPoolIsCounted(t *testing.T) {

@@ -82,7 +82,7 @@ func (r *Evidence) describeSamples(samples []*sample) (sentences []string) {
 func (e *Evaluation) listCovered() []*sample {
 	samples := slices.DeleteFunc(slices.Clone(e.reduced), func(s *sample) bool { return !s.isScenario })
 	for _, r := range e.covered {
-		if e.results.Need(r.sample.cells) == nil {
+		if !r.isComplete && e.results.Need(r.sample.cells) == nil {
 			samples = append(samples, r.sample)
 		}
 	}

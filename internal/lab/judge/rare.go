@@ -64,8 +64,12 @@ func (e *Evaluation) weighInterval(s *statement, at int, compares contrast) {
 }
 
 // refuteByEvent makes a statement fail regardless of its interval, if it allows only one end of what is possible, and the
-// trials missed that end. No further trial could take the event back.
+// trials missed that end. No further trial could take the event back. A relative tolerance says that the expected number
+// is an estimate, even if it's 0.
 func (e *Evaluation) refuteByEvent(s *statement, possible span) bool {
+	if e.claim.Kind == "relative" {
+		return false
+	}
 	if s.value > s.high && s.isOn(possible.least, s.high) || s.value < s.low && s.isOn(possible.most, s.low) {
 		s.sure, s.doubt, e.hasCounterexample = nil, "", true
 		return true
@@ -133,7 +137,8 @@ func (n *numbersWithIntervals) listRaised() [][]float64 {
 }
 
 // addUnseenEvents returns a way to take statistics as if the reading's sample had [unseenEvents] events. It returns nil
-// unless the reading counts events and saw none. If all values meet a condition, the event is a value that doesn't.
+// unless the reading counts events and saw none. If all values meet a condition, the event is a value that doesn't, and if
+// all of a waiting time's events came, it's one that didn't.
 func (r reading) addUnseenEvents(others []reading) func(reading) (float64, error) {
 	replaceWith := func(value float64) func(reading) (float64, error) {
 		id := r.id()
@@ -148,12 +153,11 @@ func (r reading) addUnseenEvents(others []reading) func(reading) (float64, error
 	case r.isDenominator() || r.sample.describesDataset():
 	case r.statistic.name == "count" && value == 0:
 		return replaceWith(unseenEvents)
-	case r.isPlainCount():
 	case r.isProportion():
 		if p := r.proportion(others); p.isUnanimous() && p.events > 0 {
 			return replaceWith(r.valueAt(p, math.Abs(p.hits-min(unseenEvents, p.events))/p.events))
 		}
-	default:
+	case !r.isPlainCount():
 		return r.sample.raiseZeros()
 	}
 	return nil
@@ -220,6 +224,42 @@ func isTally(node ast.Node) bool {
 		return len(args) == 1 && hasStatistic(args[0]) && isTally(args[0])
 	}
 	return false
+}
+
+// isTotal reports whether a compiled expression is one sum, count, or maximum, perhaps less or plus a constant.
+func isTotal(node ast.Node) bool {
+	call, isCall := node.(*ast.CallNode)
+	if !isCall {
+		return false
+	}
+	switch name, args := strings.TrimPrefix(call.Callee.String(), callPrefix), call.Arguments; name {
+	case "operate":
+		isShift := strings.Contains("+-", args[0].(*ast.StringNode).Value)
+		return isShift && (isTotal(args[1]) && !hasStatistic(args[2]) || isTotal(args[2]) && !hasStatistic(args[1]))
+	case "sum", "count", "max":
+		isScaled := func(n ast.Node) bool {
+			inner, isInnerCall := n.(*ast.CallNode)
+			return isInnerCall && inner.Callee.String() == "operate"
+		}
+		return len(args) == 1 && !hasStatistic(args[0]) && (isCondition(args[0]) || ast.Find(args[0], isScaled) == nil)
+	}
+	return false
+}
+
+// weighTotal settles a statement about an expression that [isTotal]. Events are whole, so a bound between 0 and 1 makes
+// it a claim of none, as in sum(x) < 1. A total that isn't 0 has seen events, and needs no allowance for unseen ones.
+func (e *Evaluation) weighTotal(s *statement, possible span) {
+	none, one := possible.least, possible.least+1
+	if math.IsInf(none, 0) {
+		none, one = possible.most, possible.most-1
+	}
+	isOfNone := s.allows(none) != s.allows(one)
+	if s.doubt == couldBeUnseen && (isOfNone || s.value != none) {
+		s.doubt = ""
+	}
+	if events := math.Abs(s.value - none); isOfNone && s.allows(none) && events == math.Floor(events) {
+		e.refuteByEvent(s, span{s.high, s.low}) // Its bounds allow nothing but 0.
+	}
 }
 
 // equatesCounts reports whether a comparison is count(a) == count(b), which one event refutes.

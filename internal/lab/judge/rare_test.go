@@ -96,6 +96,17 @@ func TestNoEventProvesARateOnlyWithEnoughTrials(t *testing.T) {
 	}
 }
 
+func TestAFewEventsThatAllCameProveNoRate(t *testing.T) {
+	r := observed(waited("verdict_s", 12, 0))
+	for _, measured := range []string{"count(verdict_s) / 12", `min(count(by(verdict_s, "n")) / trials(by(verdict_s, "n")))`} {
+		assert.Equal(t, Undecided, judgedOn(t, r, bounded("at_least", measured, 0.999)).Verdict, measured)
+		assert.Equal(t, Reproduced, judgedOn(t, r, bounded("at_least", measured, 1)).Verdict, measured)
+	}
+	assert.Equal(t, Reproduced, judgedOn(t, r, bounded("at_least", "count(verdict_s)", 11)).Verdict, "a total is no rate")
+	hundred := observed(withEvents("flaps", 0, 100))
+	assert.Equal(t, Undecided, judgedOn(t, hundred, bounded("at_most", "100 * sum(flaps) / 100", 0.5)).Verdict, "a rate is no total")
+}
+
 func TestOnlyCountsOfEventsGetThreeMore(t *testing.T) {
 	for metric, want := range map[string]Verdict{
 		"false_positives": Undecided, "undetected": Undecided, "unremoved": Undecided, "join_missed": Undecided, "health_score": Reproduced,
@@ -149,6 +160,9 @@ func TestOneEventRefutesAClaimOfNoneOrAll(t *testing.T) {
 		bounded("at_least", "count(flaps == 0) / trials(flaps)", 1),
 		bounded("exact", "count(flaps == 0)", 60),
 		condition("sum(flaps) == 0"),
+		condition("sum(flaps) < 1"),
+		condition("max(flaps) < 1"),
+		bounded("at_most", "count(flaps > 0)", 0.5),
 		condition("0 == max(flaps)"),
 		condition("not (sum(flaps) > 0)"),
 		condition("count(flaps == 0) == count(flaps)"),
@@ -163,6 +177,18 @@ func TestOneEventRefutesAClaimOfNoneOrAll(t *testing.T) {
 	}
 }
 
+func TestAnEventDoesNotRefuteAnEstimateOfZero(t *testing.T) {
+	for _, measured := range []string{"mean(flaps)", "sum(flaps)"} {
+		spec := define.ClaimSpec{Kind: "relative", Measured: measured, Published: numbers(0), Tolerance: tolerance(t, "20%")}
+		assert.Equal(t, Undecided, judgedOn(t, observed(withEvents("flaps", 1, 30)), spec).Verdict, measured)
+	}
+}
+
+func TestAFractionTimesAVaryingCountKeepsItsSpread(t *testing.T) {
+	r := observed(append(repeated(10, metrics{"join_latency": {1}}), repeated(10, metrics{"join_latency": {1, 1, 1}})...))
+	assert.Greater(t, intervalOf(t, r, "fraction(join_latency < 2) * count(join_latency) / trials(join_latency)").High, 2.4)
+}
+
 func TestAnEventDoesNotRefuteAMedianOfZero(t *testing.T) {
 	r := observed(withEvents("flaps", 16, 30))
 	for _, measured := range []string{"median(flaps)", "round(mean(flaps))"} {
@@ -172,7 +198,7 @@ func TestAnEventDoesNotRefuteAMedianOfZero(t *testing.T) {
 
 func TestAClaimThatNeedsAnEventStillFailsWithoutOne(t *testing.T) {
 	r := observed(slices.Clone(withEvents("flaps", 0, 30)))
-	for _, measured := range []string{"sum(flaps) > 0", "fraction(flaps > 0) > 0", "mean(flaps) > 5"} {
+	for _, measured := range []string{"sum(flaps) > 0", "sum(flaps) >= 1", "fraction(flaps > 0) > 0", "mean(flaps) > 5"} {
 		assert.Equal(t, NotReproduced, judgedOn(t, r, condition(measured)).Verdict, measured)
 	}
 }

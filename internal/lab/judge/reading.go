@@ -1,8 +1,8 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 )
 
 // Every statistic in an expression is taken through [Evaluation.read]. That is the one place at which the rules for
@@ -13,6 +13,8 @@ type reading struct {
 	sample    *sample
 	statistic measured
 	args      []float64
+	// isComplete keeps [reading.ignoresMissing] for a covered reading, because that depends on the running expression.
+	isComplete bool
 }
 
 // id is the same for readings that give the same number.
@@ -30,7 +32,27 @@ func (r reading) isPlainCount() bool { return r.statistic.name == "count" && !r.
 // countsAllEvents reports whether the reading is the count(x) that a condition on x is compared with, as in
 // count(x < 2) / count(x). It then stands for the number of events, and not for the number that came.
 func (r reading) countsAllEvents() bool {
-	return r.isPlainCount() && slices.Contains(r.sample.eval.conditioned, r.sample.measure)
+	return r.isPlainCount() && r.sample.eval.conditioned[r.sample.events()]
+}
+
+// events is the same for samples of the same events, whatever arithmetic or condition is applied to them.
+func (s *sample) events() string { return fmt.Sprint(s.subject(), s.cells) }
+
+// findConditioned returns the [sample.events] that an expression, or the one that it's compared with, has a condition on.
+func (e *Evaluation) findConditioned(x *Expression) map[string]bool {
+	if !x.hasCondition && (x.partner == nil || !x.partner.hasCondition) {
+		return nil
+	}
+	if e.conditionedIn[x] == nil {
+		events := map[string]bool{}
+		e.conditionedIn[x] = events // Listing the readings runs the expression, which asks again.
+		for _, side := range []*Expression{x, cmp.Or(x.partner, x)} {
+			for _, r := range e.listReadings(func() ([]float64, error) { _, err := e.Run(side); return nil, err }) {
+				events[r.sample.events()] = events[r.sample.events()] || r.sample.isTruth()
+			}
+		}
+	}
+	return e.conditionedIn[x]
 }
 
 // read takes a statistic for an expression.
@@ -49,17 +71,18 @@ func (e *Evaluation) read(r reading) (float64, error) {
 
 // cover records a reading, so that a note can say what it leaves out.
 func (e *Evaluation) cover(r reading) {
-	if r.statistic.name == "trials" || r.statistic.isCount && !r.movesIfLate() && !r.sample.hasCaps() {
-		return // It's right whether or not events are missing.
-	}
-	e.keep(r)
-}
-
-func (e *Evaluation) keep(r reading) {
-	if e.covered == nil {
-		e.covered = map[string]reading{}
+	r.isComplete = r.ignoresMissing()
+	if known, isKnown := e.covered[r.id()]; isKnown && !known.isComplete {
+		return
 	}
 	e.covered[r.id()] = r
+}
+
+// ignoresMissing reports whether the statistic is right even if events are missing, as a count of early events is.
+func (r reading) ignoresMissing() bool {
+	name := r.statistic.name
+	mayIgnore := name == "count" && !r.sample.hasCaps() || name == "min" || name == "max"
+	return name == "trials" || mayIgnore && !r.movesIfLate()
 }
 
 // evaluateWith returns the numbers that evaluate gives if instead takes each statistic. A number without a value is NaN,
@@ -74,12 +97,14 @@ func (e *Evaluation) evaluateWith(evaluate func() ([]float64, error), instead fu
 
 // listReadings returns the different statistics that evaluate takes, in order.
 func (e *Evaluation) listReadings(evaluate func() ([]float64, error)) (all []reading) {
-	seen := map[string]bool{}
+	seen, reduced := map[string]bool{}, e.reduced
 	e.evaluateWith(evaluate, func(r reading) (float64, error) {
 		if id := r.id(); !seen[id] {
 			seen[id], all = true, append(all, r)
 		}
+		defer func() { reduced = e.reduced }()
 		return r.value()
 	})
+	e.reduced = reduced // A sample is only added when it's first read, which may have been now.
 	return all
 }

@@ -104,13 +104,16 @@ var (
 	medianCall    = regexp.MustCompile(`(?s)\bmedian\s*\(|\bquantile\s*\(.*(\.50*|50%)\s*\)`)
 )
 
+// balanced matches text whose parentheses are closed, up to three levels deep.
+const balanced = `([^()]|\(([^()]|\(([^()]|\([^()]*\))*\))*\))*`
+
 var (
 	tallyCall   = regexp.MustCompile(`\b(mean|sum|count|fraction|max|slope)\s*\(`)
 	rankCall    = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(|[<=>]`)
 	waitingTime = regexp.MustCompile(`\b(first_detection|first_detection_s|first_verdict_s|verdict_s|removal|healthy_removal_s|agreement|` +
 		`join_latency|join_complete|infection_latency|infection_max|crossing)\b`)
 	// proportionCall also matches the mean of a condition, and a count of one, or one that is set against trials().
-	proportionCall = regexp.MustCompile(`(?s)\bfraction\s*\(|\b(mean|count|sum)\s*\(.*([<=>]\s*[-\d.%e]+\s*\)|\btrials\s*\()`)
+	proportionCall = regexp.MustCompile(`(?s)\bfraction\s*\(|\b(mean|count|sum)\s*\((` + balanced + `[<=>]|.*\btrials\s*\()`)
 )
 
 func claimsOnWaitingTime(p *Plan) bool {

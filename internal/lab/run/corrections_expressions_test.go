@@ -90,6 +90,7 @@ func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
 func TestCorrectionsOfMissingAndRareEventsAreNamed(t *testing.T) {
 	for source, want := range map[string][2]bool{
 		"max(agreement)": {true, false}, "mean(agreement)": {}, "max(flaps)": {}, "mean(a) < mean(b)": {},
+		"mean(20 > flaps)": {false, true}, "mean(where(flaps, {n: 8}) > 1/2)": {false, true},
 		"fraction(verdict_s < 5)": {true, true}, "mean(flaps > 0)": {false, true}, "count(agreement) / trials(agreement)": {false, true},
 	} {
 		plan := &Plan{Grid: sweep.Grid{Definition: &define.Definition{Claims: []define.ClaimSpec{{Measured: source}}}}}

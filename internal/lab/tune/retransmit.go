@@ -1,6 +1,9 @@
 package tune
 
-import "github.com/swimlab/swimlab/internal/trial/scenario"
+import (
+	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/lifeguard"
+)
 
 // SmallClusterRetransmitMult is the retransmit multiplier that is advised where a refutation can miss a member.
 const SmallClusterRetransmitMult = 6
@@ -21,6 +24,10 @@ func (q *Question) missesRefutations() (bool, error) {
 		return false, nil
 	}
 	current := system.Config()
+	longest := lifeguard.New(current, system.Lifeguard.Config()).TimeoutAfter(members, 0)
+	if current.PushPullInterval > 0 && longest > current.PushPullInterval { // A sync brings the refutation in time, as with the WAN's timers.
+		return false, nil
+	}
 	advised := current
 	advised.RetransmitMult, advised.RetransmitMinMembers = SmallClusterRetransmitMult, 0
 	return current.RetransmitLimit(members) < advised.RetransmitLimit(members), nil

@@ -20,6 +20,7 @@ func TestWhichClustersMissRefutations(t *testing.T) {
 		{"five members", 5, nil, true},
 		{"nine members", 9, nil, true},
 		{"ten members", 10, nil, false},
+		{"syncs before a suspicion expires", 8, map[string]any{"preset": "wan"}, false},
 		{"already raised", 8, map[string]any{"retransmit_mult": 6}, false},
 		{"raised too little", 8, map[string]any{"retransmit_mult": 5}, true},
 		{"gossips like a cluster of ten", 8, map[string]any{"retransmit_min_members": 10}, false},

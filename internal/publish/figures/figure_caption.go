@@ -65,7 +65,7 @@ func (s *sketch) caption() string {
 	if note := r.DescribeOmitted(s.evaluations...); note != "" {
 		parts = append(parts, note)
 	}
-	if isDistribution := spec.Kind == "cdf" || spec.Kind == "histogram"; isDistribution && slices.ContainsFunc(s.evaluations, (*judge.Evaluation).LeavesOutEvents) {
+	if isDistribution := spec.Kind == "cdf" || spec.Kind == "histogram"; isDistribution && s.leavesOutEvents() {
 		parts = append(parts, "The distribution shows only the events that came.")
 	}
 	for _, recording := range r.Plan.Recordings() {
@@ -85,6 +85,11 @@ func (s *sketch) caption() string {
 		labelled = []string{"Published values: " + sources[0] + "."}
 	}
 	return joinSentences(slices.Concat(parts, labelled, []string{s.note})...)
+}
+
+// leavesOutEvents reports whether the figure shows a waiting time whose event sometimes never came.
+func (s *sketch) leavesOutEvents() bool {
+	return slices.ContainsFunc(s.evaluations, (*judge.Evaluation).LeavesOutEvents)
 }
 
 // addNote adds a sentence to the caption, unless it's already there.

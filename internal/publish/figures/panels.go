@@ -112,6 +112,9 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 			}
 		}
 	}
+	if slices.ContainsFunc(whole.Panels, func(p figure.Subfigure) bool { return p.Figure.X.Title() != whole.X.Title() }) {
+		whole.X.Label, whole.X.Unit = "", "" // No title is right for all rows of the CSV file.
+	}
 	if axis := s.spec.PanelAxis(); axis != "" && s.spec.Series != nil {
 		// The panels show this axis's values as lines would, so the title needn't list a change to them.
 		s.spec.Series = append(slices.Clone(s.spec.Series), axis)
