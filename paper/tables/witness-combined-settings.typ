@@ -56,4 +56,5 @@
   "Without caution", "1", "0", "18.3", "30", "0.01", "17.2", "446", "14.1",
   "Combined", "1", "0", "21.4", "30", "0.02", "6.2", "343", "14.7",
   table.hline(),
+  table.cell(colspan: 9, align: left, "Statistics of healthy_removal_s are too low, because 347 of 151008 crashes were never removed and count as removed at the trial's end (at worst 17 of 48, in family=scale_out config=tuned7)."),
 )

@@ -21,4 +21,5 @@
   "Without caution", "1", "0", "2.7", "[2.6, 2.8]", "18.3", "103", "[102, 106]", "30", "[18, 39]", "17.2", "[16.5, 18.0]", "14.1",
   "Combined", "1", "0", "3.4", "[3.3, 3.7]", "21.4", "103", "[102, 106]", "30", "[18, 39]", "6.2", "[5.8, 6.7]", "14.7",
   table.hline(),
+  table.cell(colspan: 13, align: left, "Statistics of healthy_removal_s are too low, because 34 of 30888 crashes were never removed and count as removed at the trial's end (at worst 14 of 48, in family=scale_out config=refined4)."),
 )
