@@ -14,7 +14,7 @@ how to configure it, and how it behaves under overload. It draws on published ex
 = Recommendations
 
 - *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, it declares a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
-- *Keep the default settings, but raise the retransmit multiplier to 6 if you have five to nine members.* The defaults include Lifeguard, which limits the damage that a slow machine can do. Don't lower the suspicion multiplier to 2 (@sec:configure).
+- *Keep the default settings, but raise the retransmit multiplier to 6 if you have five to nine members on a LAN.* The defaults include Lifeguard, which limits the damage that a slow machine can do. Don't lower the suspicion multiplier to 2 (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
 

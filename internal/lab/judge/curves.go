@@ -12,6 +12,10 @@ import (
 
 // This file has the functions that turn each trial's curve into one value: at and crossing.
 
+// IsRate reports whether each point of a metric's curve is a rate over the time before it. Such a curve doesn't keep its
+// last value after a trial has stopped.
+func IsRate(metric string) bool { return metric == "messages_over_time" || metric == "bytes_over_time" }
+
 // readAt is the step of at(curve, x).
 func readAt(args []float64) (step, bool) {
 	x := args[0]

@@ -1,8 +1,10 @@
 package judge
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -99,6 +101,19 @@ func TestAtIsReviewedInEachRowOfATable(t *testing.T) {
 	r := resultsOf([]float64{1, 1.9}, [][][]float64{{nil}, {nil}})
 	assert.Contains(t, reviewedIn(t, r, "tables: [{name: t, columns: [{label: A, value: 'mean(at(walk, n))'}]}]"), "x.yaml:6: tables.0.columns.0.value: at(walk, 1.9)")
 	assert.Contains(t, reviewedIn(t, r, "figures: [{name: f, x: n, y: [{value: 'mean(at(walk, n))'}]}]"), "figures.0.y: at(walk, 1.9)")
+}
+
+func TestTrafficHasNoValueAfterItsTrialStopped(t *testing.T) {
+	for metric, want := range map[string]Verdict{"messages_over_time": Undecided, "group_size": Reproduced} {
+		curve := map[string]trial.Series{metric: {X: []float64{15, 16}, Y: []float64{4, 4}}}
+		r := observed(slices.Repeat([]trial.Observations{{Samples: metrics{metric: nil}, Series: curve, Virtual: 16 * time.Second}}, 10))
+		r.Plan.Curves = map[string]bool{metric: true}
+		r.Plan.Cells[0].Spec = trial.Spec{
+			World: "simulation", System: map[string]any{"protocol": "swim", "members": 8}, Run: map[string]any{"duration": "30s", "stop_when": "removed"},
+		}
+		assert.Equal(t, want, judgedOn(t, r, bounded("at_least", "mean(at("+metric+", 28))", 3)).Verdict, metric)
+		assert.Equal(t, Reproduced, judgedOn(t, r, bounded("at_least", "mean(at("+metric+", 16))", 3)).Verdict, metric)
+	}
 }
 
 func TestSlopeOverALogarithm(t *testing.T) {

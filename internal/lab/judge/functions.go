@@ -174,7 +174,8 @@ func numbersOf(args []any) (numbers []float64, ok bool) {
 
 // takeSlope is the function slope.
 func takeSlope(x *sample, axis string) (float64, error) {
-	return measured{name: "slope over " + axis, of: func(s *sample, _ []float64) (float64, error) { return slope(s, axis) }}.take(x, nil)
+	of := func(s *sample, _ []float64) (float64, error) { return slope(s, axis) }
+	return measured{name: "slope over " + axis, of: of, isSlope: true}.take(x, nil)
 }
 
 func (s measured) take(x *sample, args []float64) (float64, error) {

@@ -78,6 +78,8 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		{condition("count(verdict_s < 5) == count(verdict_s)"), Reproduced, Undecided, Undecided, false},
 		{condition("max(verdict_s) < 5 or mean(verdict_s) > 9"), Reproduced, Undecided, Undecided, false},
 		{define.ClaimSpec{Kind: "exact", Measured: "count(verdict_s < 5)", Expect: "count(verdict_s)"}, Reproduced, Undecided, Undecided, false},
+		{bounded("at_least", `sum(count(by(verdict_s, "n") < 5)) / count(verdict_s)`, 1), Reproduced, Undecided, Undecided, false},
+		{bounded("at_least", "count(verdict_s < 5) / count(verdict_s < 9)", 1), Reproduced, Reproduced, Reproduced, false},
 		{condition("count(verdict_s) == trials(verdict_s)"), Reproduced, NotReproduced, NotReproduced, true},
 		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, true},
 		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, true},

@@ -5,8 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-
-	"github.com/expr-lang/expr/ast"
 )
 
 // Seeing no event doesn't prove a rate. This file has the two rules that follow from that:
@@ -131,6 +129,13 @@ func (n *numbersWithIntervals) listRaised() [][]float64 {
 			if instead := r.addUnseenEvents(n.readings); instead != nil {
 				n.raised = append(n.raised, n.eval.evaluateWith(n.evaluate, instead))
 			}
+			if r.statistic.isSlope { // Events at the two ends of the axis tilt the line in opposite directions.
+				cells := slices.Clone(r.sample.cells)
+				slices.Reverse(cells)
+				if instead := r.sample.in(cells).raiseZeros(); instead != nil {
+					n.raised = append(n.raised, n.eval.evaluateWith(n.evaluate, instead))
+				}
+			}
 		}
 	}
 	return n.raised
@@ -206,67 +211,4 @@ func (s *sample) countsEvents(cell int) bool {
 	described, _ := s.describeIn(cell)
 	return described.Unit == "events" || strings.HasSuffix(s.measure, "_missed") ||
 		slices.Contains([]string{"undetected", "unremoved", "unremoved_anywhere", "group_incomplete", "rules_broken"}, s.measure)
-}
-
-// isTally reports whether a compiled expression only adds up and scales observations. If such an expression isn't at an end
-// of its [span], one of the trials had an event that keeps it from there. That isn't so for a median, or after rounding.
-func isTally(node ast.Node) bool {
-	call, isCall := node.(*ast.CallNode)
-	if !isCall || !hasStatistic(node) {
-		return !hasStatistic(node)
-	}
-	switch name, args := strings.TrimPrefix(call.Callee.String(), callPrefix), call.Arguments; name {
-	case "operate":
-		return slices.Contains([]string{"+", "-", "*", "/"}, args[0].(*ast.StringNode).Value) && isTally(args[1]) && isTally(args[2])
-	case "sum", "mean", "count", "fraction", "trials":
-		return len(args) == 1 && isTally(args[0])
-	case "min", "max": // of a list of tallies
-		return len(args) == 1 && hasStatistic(args[0]) && isTally(args[0])
-	}
-	return false
-}
-
-// isTotal reports whether a compiled expression is one sum, count, or maximum, perhaps less or plus a constant.
-func isTotal(node ast.Node) bool {
-	call, isCall := node.(*ast.CallNode)
-	if !isCall {
-		return false
-	}
-	switch name, args := strings.TrimPrefix(call.Callee.String(), callPrefix), call.Arguments; name {
-	case "operate":
-		isShift := strings.Contains("+-", args[0].(*ast.StringNode).Value)
-		return isShift && (isTotal(args[1]) && !hasStatistic(args[2]) || isTotal(args[2]) && !hasStatistic(args[1]))
-	case "sum", "count", "max":
-		isScaled := func(n ast.Node) bool {
-			inner, isInnerCall := n.(*ast.CallNode)
-			return isInnerCall && inner.Callee.String() == "operate"
-		}
-		return len(args) == 1 && !hasStatistic(args[0]) && (isCondition(args[0]) || ast.Find(args[0], isScaled) == nil)
-	}
-	return false
-}
-
-// weighTotal settles a statement about an expression that [isTotal]. Events are whole, so a bound between 0 and 1 makes
-// it a claim of none, as in sum(x) < 1. A total that isn't 0 has seen events, and needs no allowance for unseen ones.
-func (e *Evaluation) weighTotal(s *statement, possible span) {
-	none, one := possible.least, possible.least+1
-	if math.IsInf(none, 0) {
-		none, one = possible.most, possible.most-1
-	}
-	isOfNone := s.allows(none) != s.allows(one)
-	if s.doubt == couldBeUnseen && (isOfNone || s.value != none) {
-		s.doubt = ""
-	}
-	if events := math.Abs(s.value - none); isOfNone && s.allows(none) && events == math.Floor(events) {
-		e.refuteByEvent(s, span{s.high, s.low}) // Its bounds allow nothing but 0.
-	}
-}
-
-// equatesCounts reports whether a comparison is count(a) == count(b), which one event refutes.
-func equatesCounts(operator string, left, right ast.Node) bool {
-	isCount := func(node ast.Node) bool {
-		call, isCall := node.(*ast.CallNode)
-		return isCall && (call.Callee.String() == "count" || call.Callee.String() == "trials")
-	}
-	return operator == "==" && isCount(left) && isCount(right)
 }

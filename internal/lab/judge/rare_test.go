@@ -123,6 +123,14 @@ func TestOnlyCountsOfEventsGetThreeMore(t *testing.T) {
 	assert.Equal(t, Reproduced, judgedOn(t, observed(withEvents("flaps", 0, 30)), bounded("at_most", "max(flaps)", 1)).Verdict, "each has size 1")
 }
 
+func TestNoEventBoundsASlopeOnNeitherSide(t *testing.T) {
+	r := observed(withEvents("flaps", 0, 20), withEvents("flaps", 0, 20))
+	for kind, sign := range map[string]float64{"at_most": 1, "at_least": -1} {
+		assert.Equal(t, Undecided, judgedOn(t, r, bounded(kind, `slope(flaps, "n")`, sign*0.001)).Verdict, kind)
+		assert.Equal(t, Reproduced, judgedOn(t, r, bounded(kind, `slope(flaps, "n")`, sign*0.1)).Verdict, kind)
+	}
+}
+
 func TestNoneAgainstAFewShowsFewerButNotHowMany(t *testing.T) {
 	const ours, theirs = "mean(where(flaps, {n: 10}))", "mean(where(flaps, {n: 20}))"
 	r := observed(withEvents("flaps", 0, 30), withEvents("flaps", 12, 30))
@@ -162,6 +170,9 @@ func TestOneEventRefutesAClaimOfNoneOrAll(t *testing.T) {
 		condition("sum(flaps) == 0"),
 		condition("sum(flaps) < 1"),
 		condition("max(flaps) < 1"),
+		condition("sum(flaps) + count(flaps > 5) < 1"),
+		condition("trials(flaps) - count(flaps == 0) < 1"),
+		condition("count(flaps) - count(flaps == 0) < 1"),
 		bounded("at_most", "count(flaps > 0)", 0.5),
 		condition("0 == max(flaps)"),
 		condition("not (sum(flaps) > 0)"),

@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"fmt"
+	"slices"
 )
 
 // Every statistic in an expression is taken through [Evaluation.read]. That is the one place at which the rules for
@@ -32,23 +33,29 @@ func (r reading) isPlainCount() bool { return r.statistic.name == "count" && !r.
 // countsAllEvents reports whether the reading is the count(x) that a condition on x is compared with, as in
 // count(x < 2) / count(x). It then stands for the number of events, and not for the number that came.
 func (r reading) countsAllEvents() bool {
-	return r.isPlainCount() && r.sample.eval.conditioned[r.sample.events()]
+	s := r.sample
+	return r.isPlainCount() && slices.ContainsFunc(s.cells, func(cell int) bool { return s.eval.conditioned[eventSet{s.subject(), cell}] })
 }
 
-// events is the same for samples of the same events, whatever arithmetic or condition is applied to them.
-func (s *sample) events() string { return fmt.Sprint(s.subject(), s.cells) }
+// eventSet is the events of one [sample.subject] in one configuration, whatever arithmetic or condition is applied to them.
+type eventSet struct {
+	subject string
+	cell    int
+}
 
-// findConditioned returns the [sample.events] that an expression, or the one that it's compared with, has a condition on.
-func (e *Evaluation) findConditioned(x *Expression) map[string]bool {
+// findConditioned returns the events that an expression, or the one that it's compared with, has a condition on.
+func (e *Evaluation) findConditioned(x *Expression) map[eventSet]bool {
 	if !x.hasCondition && (x.partner == nil || !x.partner.hasCondition) {
 		return nil
 	}
 	if e.conditionedIn[x] == nil {
-		events := map[string]bool{}
-		e.conditionedIn[x] = events // Listing the readings runs the expression, which asks again.
+		found := map[eventSet]bool{}
+		e.conditionedIn[x] = found // Listing the readings runs the expression, which asks again.
 		for _, side := range []*Expression{x, cmp.Or(x.partner, x)} {
 			for _, r := range e.listReadings(func() ([]float64, error) { _, err := e.Run(side); return nil, err }) {
-				events[r.sample.events()] = events[r.sample.events()] || r.sample.isTruth()
+				for _, cell := range r.sample.cells {
+					found[eventSet{r.sample.subject(), cell}] = found[eventSet{r.sample.subject(), cell}] || r.sample.isTruth()
+				}
 			}
 		}
 	}
@@ -79,9 +86,10 @@ func (e *Evaluation) cover(r reading) {
 }
 
 // ignoresMissing reports whether the statistic is right even if events are missing, as a count of early events is.
+// A ratio of two such counts may be meant as a fraction of all events, so it isn't.
 func (r reading) ignoresMissing() bool {
 	name := r.statistic.name
-	mayIgnore := name == "count" && !r.sample.hasCaps() || name == "min" || name == "max"
+	mayIgnore := name == "count" && !r.sample.hasCaps() && r.sample.eval.contrast == noContrast || name == "min" || name == "max"
 	return name == "trials" || mayIgnore && !r.movesIfLate()
 }
 

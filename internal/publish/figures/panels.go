@@ -112,8 +112,13 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 			}
 		}
 	}
-	if slices.ContainsFunc(whole.Panels, func(p figure.Subfigure) bool { return p.Figure.X.Title() != whole.X.Title() }) {
-		whole.X.Label, whole.X.Unit = "", "" // No title is right for all rows of the CSV file.
+	for _, p := range whole.Panels { // The CSV file's title for x must be right for all of its rows.
+		if p.Figure.X.Label != whole.X.Label {
+			whole.X.Label = ""
+		}
+		if p.Figure.X.Unit != whole.X.Unit {
+			whole.X.Unit = ""
+		}
 	}
 	if axis := s.spec.PanelAxis(); axis != "" && s.spec.Series != nil {
 		// The panels show this axis's values as lines would, so the title needn't list a change to them.
