@@ -142,6 +142,8 @@ type narrator struct {
 	// overheard says that an agent has heard others accuse a member that it suspects.
 	overheard map[view]bool
 	former    map[view]bool
+	// containers holds the latest container under which an agent has listed a member.
+	containers map[view]*container
 	// otherKeys are pairs of a writer and a member that answered with another key.
 	otherKeys map[[2]string]bool
 	// awaited holds the failed joins that count as resolved once an agent adds a given member. An empty name matches any
@@ -171,7 +173,7 @@ func newNarrator(names *roster, zone *time.Location) *narrator {
 		names: names, zone: zone,
 		listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
 		lives: map[string]bool{}, current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{},
-		firstListed: map[string]int64{}, firstMissed: map[string]int64{},
+		firstListed: map[string]int64{}, firstMissed: map[string]int64{}, containers: map[view]*container{},
 		overheard: map[view]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		stalls:    stalls{marked: map[view]int64{}, stallsOf: map[string][]*stall{}},
 		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
@@ -258,6 +260,10 @@ func (n *narrator) take(a *agent, in *entry) {
 		}
 	}
 	v := view{a, member{e.Pool, subject}}
+	if len(n.names.recreated) > 0 && in.tally == nil && !n.followContainer(v, e, in) {
+		n.add(e, blame.Known, a.name, "")
+		return
+	}
 	if in.line.own {
 		e.Source = a.name
 	}

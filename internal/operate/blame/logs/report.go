@@ -22,7 +22,10 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	names.peers = r.peers
 	nameless := nameAfterFiles(writers, &about)
 	n := narrate(writers, names)
-	if about = names.member(clean(about)); about != "" && !slices.ContainsFunc(n.events, func(e blame.Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {
+	if about = names.member(clean(about)); !names.members[about] && isDockerID(names.hosts[about]) {
+		about = names.hosts[about] // People know a container's address better than its ID.
+	}
+	if about != "" && !slices.ContainsFunc(n.events, func(e blame.Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {
 		return blame.Report{}, r.errorf("the logs don't mention a member named %q; check the spelling", about)
 	}
 	seen := trouble{accused: map[string]bool{}, accusers: map[string]bool{}, retried: map[string]bool{}}

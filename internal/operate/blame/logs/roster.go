@@ -23,6 +23,8 @@ type roster struct {
 	shapes, patterns map[string]int
 	// moved holds the members whose names, which differ in a random suffix, joined at several addresses.
 	moved map[string]bool
+	// recreated holds the result of [findRecreated].
+	recreated map[string]*container
 }
 
 var (
@@ -38,10 +40,12 @@ var (
 
 func isRandom(name string) bool { return len(name) == 26 && random.MatchString(name) }
 
+func isDockerID(name string) bool { return len(name) == 12 && engine.MatchString(name) }
+
 // hasMadeUpName recognises names that mean nothing to people: Alertmanager's, and "Node 3f9a1c2b7d4e/10.2.0.1, joined gossip cluster".
-// A container's ID counts as a real name, because commands such as force-leave take it.
+// A container's ID counts as a real name, because commands such as force-leave take it. [findRecreated] has the exception.
 func (e entry) hasMadeUpName() bool {
-	return isRandom(e.name) || e.line.namesEngine && engine.MatchString(e.name)
+	return isRandom(e.name) || e.line.namesEngine && isDockerID(e.name)
 }
 
 // hostOf is an address without its port.
@@ -146,7 +150,11 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 			r.aliases[name] = parent
 		}
 	}
+	r.recreated = findRecreated(entries)
 	for name := range parents {
+		if c := r.recreated[r.member(name)]; c != nil {
+			r.aliases[name] = c.address
+		}
 		name = r.member(name)
 		r.members[name] = true
 		noteUnique(r.short, bare(name), name)
