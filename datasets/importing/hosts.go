@@ -43,6 +43,8 @@ func isDocumentation(file string) bool {
 type fileHost struct {
 	file string
 	node int32
+
+	hasSeveralDestinations bool // in this file alone
 }
 
 // host returns the node number for a source's name. For "", it returns a placeholder node for the host that produced the current
@@ -52,7 +54,7 @@ func (g *gatherer) host(name string) int32 {
 		return g.node(name)
 	}
 	if len(g.hosts) == 0 || g.hosts[len(g.hosts)-1].file != g.file {
-		g.hosts, g.nodes = append(g.hosts, fileHost{g.file, int32(len(g.nodes))}), append(g.nodes, g.file)
+		g.hosts, g.nodes = append(g.hosts, fileHost{file: g.file, node: int32(len(g.nodes))}), append(g.nodes, g.file)
 	}
 	return g.hosts[len(g.hosts)-1].node
 }
@@ -81,6 +83,7 @@ func (g *gatherer) nameHosts() {
 		if to, is := only[h.node]; is && to >= 0 {
 			target = g.nodes[to]
 		}
+		g.hosts[i].hasSeveralDestinations = only[h.node] < 0
 		if names[i] = g.knownHost(h.file, target); names[i] != "" {
 			continue
 		}

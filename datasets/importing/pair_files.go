@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -45,17 +46,18 @@ func (l links) isIsland(destination int32) bool {
 	return l.destinations[destination] == nil
 }
 
-// checkFilesOfPairs returns an error if the files' paths seem to name pairs. It only doubts sources that nobody measured.
+// checkFilesOfPairs returns an error if the files' paths seem to name pairs. It only doubts files with one destination,
+// whose source nobody measured.
 func (g *gatherer) checkFilesOfPairs() error {
 	if len(g.hosts) < 2 {
 		return nil
 	}
 	l := g.collectLinks()
 	doubted := slices.DeleteFunc(slices.Clone(g.hosts), func(h fileHost) bool {
-		return l.sources[g.same[h.node]] != nil || l.destinations[g.same[h.node]] == nil
+		return h.hasSeveralDestinations || l.sources[g.same[h.node]] != nil || l.destinations[g.same[h.node]] == nil
 	})
 	if !g.pathsNameBothEnds(doubted, l) && !g.filesFallApart(doubted, l) {
-		return nil
+		return g.checkNamesakes(doubted, l)
 	}
 	first := doubted[0]
 	example := g.nodes[slices.Min(slices.Collect(maps.Keys(l.destinations[g.same[first.node]])))]
@@ -64,7 +66,31 @@ func (g *gatherer) checkFilesOfPairs() error {
 		"or use --from HOST if one host measured everything", first.file, example+filepath.Ext(first.file), example)
 }
 
-// pathsNameBothEnds reports whether the files' names include their destinations, or their directories are other sources.
+// datedFolder matches the name of a directory that is a date, with or without a time.
+var datedFolder = regexp.MustCompile(`^20\d\d[-_.]?[01]\d[-_.]?[0-3]\d([-_T ][\d:._Z+-]+)?$`)
+
+// checkNamesakes returns an error if files in several directories became the only source of their destination. The paths
+// a/b.txt and c/b.txt may be two measurements from b, or those from a and c to b, unless a date or an address tells.
+func (g *gatherer) checkNamesakes(hosts []fileHost, l links) error {
+	firstFile := map[int32]string{}
+	for _, h := range hosts {
+		source, folder := g.same[h.node], filepath.Dir(h.file)
+		to := slices.Min(slices.Collect(maps.Keys(l.destinations[source])))
+		isRepeat := datedFolder.MatchString(filepath.Base(folder)) || isAddress(g.nodes[source]) && isAddress(g.nodes[to])
+		if isRepeat || !l.isIsland(to) || len(l.sources[to]) > 1 {
+			continue
+		}
+		if first, is := firstFile[source]; !is {
+			firstFile[source] = h.file
+		} else if filepath.Dir(first) != folder {
+			return fmt.Errorf("%s and %s: the paths don't tell whether one host or several measured %s; "+
+				"name each file after its source, or use --from HOST if one host measured everything", first, h.file, g.nodes[to])
+		}
+	}
+	return nil
+}
+
+// pathsNameBothEnds reports whether the files' names end in their destinations, or their directories are other sources.
 // With a single destination, as for the clients of a server, no harm is done.
 func (g *gatherer) pathsNameBothEnds(hosts []fileHost, l links) bool {
 	isSource, named := map[string]bool{}, map[int32]bool{}
@@ -75,7 +101,7 @@ func (g *gatherer) pathsNameBothEnds(hosts []fileHost, l links) bool {
 		name, folder := strings.ToLower(g.nodes[h.node]), strings.ToLower(filepath.Base(filepath.Dir(h.file)))
 		destinations := l.destinations[g.same[h.node]]
 		for to := range destinations {
-			if folder != name && isSource[folder] || len(destinations) == 1 && joinsName(name, g.nodes[to]) {
+			if folder != name && isSource[folder] || len(destinations) == 1 && endsInName(name, g.nodes[to]) {
 				named[to] = true
 			}
 		}
@@ -101,11 +127,11 @@ func (g *gatherer) filesFallApart(hosts []fileHost, l links) bool {
 	return 3*(onIslands-largest) >= len(g.hosts)
 }
 
-// joinsName reports whether a lowercase name consists of a host's name and something else, as rome-oslo does for oslo.
-func joinsName(name, host string) bool {
+// endsInName reports whether a lowercase name consists of something else and then a host's name, as rome-oslo does for oslo.
+func endsInName(name, host string) bool {
 	host = strings.ToLower(host)
 	for _, mark := range nameMarks {
-		if strings.HasPrefix(name, host+string(mark)) || strings.HasSuffix(name, string(mark)+host) {
+		if strings.HasSuffix(name, string(mark)+host) {
 			return true
 		}
 	}
