@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -118,6 +119,7 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 			if base != nil && !slices.Contains(itemsOf(valueAt(base, "sweep", axis)), bundle) {
 				delete(d.mergedSets, key) // It replaces the inherited variant of that name.
 				delete(d.partialFaults, key)
+				delete(d.writtenSections, key)
 			}
 			continue
 		}
@@ -129,6 +131,7 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 		remove(bundle, "extends")
 		set := valueAt(other, "set")
 		d.partialFaults[key] = selectPartialFaults(set, valueAt(bundle, "set"), protocol.Value)
+		d.writtenSections[key] = addWrittenSections(d.writtenSections[[2]string{axis, nameOf(other)}], bundle)
 		if set == nil {
 			delete(d.mergedSets, key)
 			continue
@@ -166,6 +169,29 @@ func (d *Definition) PartialFaults(axis Axis, variant Level) (sections map[strin
 	partial := d.doc.partialFaults[[2]string{axis.SweepKey(), variant.Name}]
 	if axis.Key != "" || partial == nil || partial.Decode(&sections) != nil {
 		return nil
+	}
+	return sections
+}
+
+// WrittenSection is a section in the set of a variant that extends another, as that variant wrote it.
+type WrittenSection struct {
+	Variant string
+	Value   map[string]any
+}
+
+// WrittenSections returns the sections that a variant wrote or inherited, by path. It omits those of variants that extend no other.
+func (d *Definition) WrittenSections(axis Axis, variant Level) map[string]WrittenSection {
+	return d.doc.writtenSections[[2]string{axis.SweepKey(), variant.Name}]
+}
+
+// addWrittenSections returns a copy of inherited with the sections of a variant's own set.
+func addWrittenSections(inherited map[string]WrittenSection, bundle *yaml.Node) map[string]WrittenSection {
+	sections := map[string]WrittenSection{}
+	maps.Copy(sections, inherited)
+	for path, value := range pairs(valueAt(bundle, "set")) {
+		if section := (WrittenSection{Variant: nameOf(bundle)}); value.Kind == yaml.MappingNode && value.Decode(&section.Value) == nil {
+			sections[path] = section
+		}
 	}
 	return sections
 }

@@ -46,6 +46,7 @@ func (d *document) inherit(s search) (*Definition, error) {
 	forgetAxes(inherited, d.root)
 	maps.Copy(d.mergedSets, base.doc.mergedSets)
 	maps.Copy(d.partialFaults, base.doc.partialFaults)
+	maps.Copy(d.writtenSections, base.doc.writtenSections)
 	if err := d.inheritBundles(inherited); err != nil {
 		return base, err
 	}

@@ -19,7 +19,7 @@ import (
 func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 	for at, axis := range axes {
 		for i, variant := range axis.Levels {
-			p.warnOfMergedSections(variant, p.Definition.PartialFaults(axis, variant))
+			p.warnOfMergedSections(variant.Name, p.Definition.PartialFaults(axis, variant))
 			set := p.Definition.MergedSet(axis, variant)
 			lost := listLostValues(set, variant)
 			if lost == nil {
@@ -36,7 +36,7 @@ func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 			switch {
 			case slices.ContainsFunc(changed, isMendedByMerging):
 				*p, axes = merged, mergedAxes
-				p.warnOfMergedSections(variant, selectSections(variant.Set, lost))
+				p.warnAuthors(axis, variant, lost)
 			case p.Definition.Control() == nil && slices.ContainsFunc(changed, func(cell int) bool { return !l.isRejected(&merged, cell) }):
 				p.SectionWarnings = append(p.SectionWarnings, fmt.Sprintf("Warning: the variant %s replaces a section of the variant that it "+
 					"extends, so it drops %s. To keep such values, as swimlab did up to 0.5.0, set your keys by their paths instead of "+
@@ -46,26 +46,39 @@ func (l *Request) reconcileSections(p *Grid, axes define.Axes) {
 	}
 }
 
-// warnOfMergedSections gives the spelling with paths of a variant's sections that are invalid by themselves, if it has any.
-func (p *Grid) warnOfMergedSections(variant define.Level, sections map[string]any) {
+// warnOfMergedSections gives the spelling with paths of the sections that were merged to make a variant valid, if there are
+// any. It doesn't say which of them is invalid, because all are merged, and must be rewritten to keep the results.
+func (p *Grid) warnOfMergedSections(variant string, sections map[string]any) {
 	var leaves []pathValue
 	for _, path := range inOrder(sections) {
 		leaves = append(leaves, leavesOf(path, sections[path])...)
 	}
-	if leaves != nil {
-		p.SectionWarnings = append(p.SectionWarnings, fmt.Sprintf("Warning: the section `%s` of the variant %s isn't valid by itself, "+
-			"so it's merged with that of the variant that it extends. Write %s instead, because paths mean the same to every reader, "+
-			"even one who lacks a dataset.", strings.Join(inOrder(sections), "`, `"), variant.Name, strings.Join(quoteValues(leaves), ", ")))
+	warning := fmt.Sprintf("Warning: the variant %s is valid only because its sections are merged with those of the variant that "+
+		"it extends. Write %s instead of `%s`, because paths mean the same to every reader, even one who lacks a dataset.",
+		variant, strings.Join(quoteValues(leaves), ", "), strings.Join(inOrder(sections), "`, `"))
+	if leaves != nil && !slices.Contains(p.SectionWarnings, warning) {
+		p.SectionWarnings = append(p.SectionWarnings, warning)
 	}
 }
 
-// selectSections returns the sections of a set to which some values belong.
-func selectSections(set map[string]any, values []pathValue) map[string]any {
-	sections := maps.Clone(set)
-	maps.DeleteFunc(sections, func(path string, _ any) bool {
-		return !slices.ContainsFunc(values, func(v pathValue) bool { return strings.HasPrefix(v.path, path+".") })
-	})
-	return sections
+// warnAuthors warns of the merged sections to which the lost values belong. If the variant wrote none of them, the warning
+// is about the variants that did.
+func (p *Grid) warnAuthors(axis define.Axis, variant define.Level, lost []pathValue) {
+	byAuthor := map[string]map[string]any{}
+	for path, section := range p.Definition.WrittenSections(axis, variant) {
+		if variant.Set[path] == nil || !slices.ContainsFunc(lost, func(v pathValue) bool { return strings.HasPrefix(v.path, path+".") }) {
+			continue
+		}
+		if byAuthor[section.Variant] == nil {
+			byAuthor[section.Variant] = map[string]any{}
+		}
+		byAuthor[section.Variant][path] = section.Value
+	}
+	for _, author := range slices.Sorted(maps.Keys(byAuthor)) {
+		if author == variant.Name || byAuthor[variant.Name] == nil {
+			p.warnOfMergedSections(author, byAuthor[author])
+		}
+	}
 }
 
 func quoteValues(values []pathValue) (quoted []string) {

@@ -92,12 +92,44 @@ func TestASectionMergesWithAWarningIfItIsValidOnlyThen(t *testing.T) {
 		require.NoError(t, err, c.paths)
 		assert.Equal(t, want.Cells[1].Spec.Parameters(), got.Cells[1].Spec.Parameters(), c.section)
 		require.Len(t, got.SectionWarnings, 1, c.section)
-		assert.Contains(t, got.Warnings()[0], "the variant child isn't valid by itself")
+		assert.Contains(t, got.Warnings()[0], "the variant child is valid only because")
 		assert.Contains(t, got.Warnings()[0], "Write `"+strings.ReplaceAll(c.paths, ", ", "`, `")+"` instead")
 		assert.Empty(t, want.SectionWarnings, c.paths)
 	}
 	_, err := planInSimulator(t, swimCluster+family(pause, "faults.0: {at: 10s, pause: {for: soon}}"))
 	assert.ErrorContains(t, err, "soon", "a section that is invalid either way is still rejected")
+}
+
+func TestTheWarningOfAMergeNamesTheVariantThatWroteTheSection(t *testing.T) {
+	const (
+		setup = swimCluster + "faults: [{at: 10s, pause: {ids: [1], for: 1s}}]\n"
+		pause = "faults.0.pause: {members: 2, for: 5s}"
+	)
+	base := setup + family(pause, "faults.0.pause: {for: 30s}")
+	for _, kept := range []string{"parent, child", "parent"} {
+		for _, set := range []string{"system.members: 9", "faults.0.pause.for: 20s"} {
+			p, err := planInSimulator(t, base, "sweep: {v: ["+kept+", {name: grandchild, extends: child, set: {"+set+"}}]}")
+			require.NoError(t, err, set)
+			require.Len(t, p.SectionWarnings, 1, set)
+			assert.Contains(t, p.SectionWarnings[0], "the variant child ", set)
+			assert.Contains(t, p.SectionWarnings[0], "Write `faults.0.pause.for: 30s` instead", set)
+		}
+	}
+}
+
+func TestObeyingTheWarningKeepsAValidSectionThatWasMergedToo(t *testing.T) {
+	const (
+		setup  = swimCluster + "faults: [{at: 10s, pause: {ids: [1], for: 1s}}]\n"
+		parent = "faults.0.pause: {members: 2, for: 5s}, system.lifeguard.lha_probe: false"
+	)
+	got, err := planInSimulator(t, setup+family(parent, "faults.0.pause: {for: 30s}, system.lifeguard: {buddy: true}"))
+	require.NoError(t, err)
+	require.Len(t, got.SectionWarnings, 1)
+	assert.Contains(t, got.SectionWarnings[0], "the variant child is valid only because its sections are merged")
+	assert.Contains(t, got.SectionWarnings[0], "Write `faults.0.pause.for: 30s`, `system.lifeguard.buddy: true` instead")
+	want, err := planInSimulator(t, setup+family(parent, "faults.0.pause.for: 30s, system.lifeguard.buddy: true"))
+	require.NoError(t, err)
+	assert.Equal(t, want.Cells[1].Spec.Parameters(), got.Cells[1].Spec.Parameters())
 }
 
 func TestANullThatLeavesThePresetsLayerRunningIsWarnedOf(t *testing.T) {
