@@ -60,8 +60,9 @@ func (d *Definition) explainDecodeError(err error) error {
 		}
 	}
 	if ok && figureKind.MatchString(first.Key) && errors.As(err, new(*keys.Unknown)) {
-		return d.Blame(first.Key, "%s; to draw any other kind, such as a heat map, see docs/run-experiments.md#export-trial-data",
-			strings.TrimPrefix(Explain(first, nil).Error(), first.Key+": "))
+		const otherKinds = " (to draw another kind, such as a heat map, see docs/run-experiments.md#export-trial-data)"
+		problem := strings.TrimPrefix(Explain(first, nil).Error(), first.Key+": ")
+		return d.Blame(first.Key, "%s", strings.Replace(problem, "; expected", otherKinds+"; expected", 1))
 	}
 	if !ok || first.Err != nil || first.Got != nil {
 		return d.Wrap(err)
