@@ -59,6 +59,13 @@ func (r reading) isAverage() bool {
 // isDenominator reports whether the reading is a number of trials or events that a count may be divided by.
 func (r reading) isDenominator() bool { return r.statistic.name == "trials" || r.countsAllEvents() }
 
+// isTotalOf reports whether the reading counts all of the very events of which another counts some. A fraction has no such
+// reading, because it has its denominator already.
+func (r reading) isTotalOf(part reading) bool {
+	isOfSameEvents := r.sample.subject() == part.sample.subject() && slices.Equal(r.sample.cells, part.sample.cells)
+	return r.countsAllEvents() && isOfSameEvents && !part.isAverage()
+}
+
 // proportion returns the proportion behind a reading that is one. others are all of the expression's readings. A count
 // that is set against trials() covers every trial, even one in which the metric has no value.
 func (r reading) proportion(others []reading) proportion {
@@ -152,7 +159,7 @@ func (n *numbersWithIntervals) spanOver(r reading, p proportion, low, high float
 			switch {
 			case other.sample.key == r.sample.key && other.statistic.name == r.statistic.name:
 				return r.valueAt(p, fraction), nil
-			case other.statistic.name == "trials", other.countsAllEvents() && !r.isAverage(): // A fraction has its denominator already.
+			case other.statistic.name == "trials", other.isTotalOf(r):
 				return other.value()
 			}
 			return math.NaN(), nil

@@ -58,6 +58,18 @@ func TestADifferenceOfFractionsStaysPaired(t *testing.T) {
 	assert.Nil(t, intervalOf(t, r, "fraction(where(flaps, {n: 10}) > 0) - fraction(where(flaps, {n: 20}) > 0)"))
 }
 
+func TestACountOfOtherConfigurationsIsNoFixedDenominator(t *testing.T) {
+	r := observed(waited("verdict_s", 8, 12), append(waited("verdict_s", 0, 12), waited("verdict_s", 8, 0)...))
+	const some = "where(verdict_s, {n: 20})"
+	for with, without := range map[string]string{
+		"count(" + some + " < 20) / count(verdict_s)": "count(" + some + ") / count(verdict_s)",
+		"count(verdict_s) - count(" + some + " < 20)": "count(verdict_s) - count(" + some + ")",
+		"count(verdict_s < 20) / count(" + some + ")": "count(verdict_s) / count(" + some + ")",
+	} {
+		assert.Equal(t, intervalOf(t, r, without), intervalOf(t, r, with), with)
+	}
+}
+
 func TestTheIntervalOfARareEventHoldsTheTruth(t *testing.T) {
 	const truth, experiments = 0.05, 300
 	random, holds := rand.New(rand.NewPCG(1, 2)), 0
