@@ -61,8 +61,9 @@ func (t *trace) measureTotals(out *results, unit string, size func(*row) float64
 
 func (t *trace) measureTrafficOverTime(out *results, unit string, size func(*row) float64) {
 	var xs, rates []float64
-	for from, to := t.warmup, t.warmup; from < t.end; from = to {
-		if to = from + time.Second; t.end-to < time.Second {
+	for from := t.warmup; from < t.end; {
+		to := from + time.Second
+		if t.end-to < time.Second {
 			to = t.end
 		}
 		var sent, memberSeconds, rate float64
@@ -75,7 +76,7 @@ func (t *trace) measureTrafficOverTime(out *results, unit string, size func(*row
 		if memberSeconds > 0 {
 			rate = sent / memberSeconds
 		}
-		xs, rates = append(xs, to.Seconds()), append(rates, rate)
+		xs, rates, from = append(xs, to.Seconds()), append(rates, rate), to
 	}
 	rateAt := func(x float64) []float64 {
 		if i := slices.Index(xs, x); i >= 0 {
