@@ -95,6 +95,11 @@ var otherMeanings = map[string]string{
 	"triangle-of-unlabeled-rows-with-list-word": "start end", // fractions below these words are timestamps
 }
 
+// namedByPaths are cases whose sources have their names only from paths. A word such as latency or results in a file's name
+// describes the content, so renaming a node to it makes another valid layout.
+var namedByPaths = wordSet(`clients-of-one-server-in-several-runs hosts-in-the-folder-of-one hosts-named-after-their-servers
+	one-pair-on-several-days pair-files-in-one-direction`)
+
 // Each node of each case is renamed to the words that the importer knows, and the matrix must stay the same. Where only names
 // can tell a node from a statistic, the import must name the word, and --node must give that matrix.
 // Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them. Beside a status without a header, and in the
@@ -119,7 +124,8 @@ func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 			mayBeStatus := strings.HasPrefix(c.name, "status-without-header") || c.got.Matrix.Len() <= 3
 			for k, word := range words {
 				isTried := (k+turn)%stride == 0 || mayBeStatus && (successCell.MatchString(word) || failureCell.MatchString(word))
-				if !isTried || slices.Contains(strings.Fields(otherMeanings[c.name]), word) || c.hasName(word) {
+				describesFile := namedByPaths[c.name] && bareName(word, "") != word
+				if !isTried || describesFile || slices.Contains(strings.Fields(otherMeanings[c.name]), word) || c.hasName(word) {
 					continue
 				}
 				got, err := c.readRenamed(t, node, word)
