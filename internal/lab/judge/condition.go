@@ -85,10 +85,8 @@ func (e *Evaluation) splitEither(isNegated bool, branches ...ast.Node) ([]statem
 		alone := e.results.Evaluate(e.cells, nil)
 		alone.claim, alone.isLate = e.claim, e.isLate
 		statements, err := alone.split(branch, isNegated)
-		for id, r := range alone.covered {
-			if known, isKnown := e.covered[id]; !isKnown || known.isComplete {
-				e.covered[id] = r
-			}
+		for _, r := range alone.covered {
+			e.keep(r)
 		}
 		if err != nil {
 			if lack = err; errors.As(err, new(*run.NotRun)) {
@@ -159,7 +157,7 @@ func (e *Evaluation) compare(n *ast.BinaryNode, isNegated bool) ([]statement, er
 		e.weighInterval(&s, i, difference.contrast)
 		s.doubt = cmp.Or(s.doubt, e.doubtDistance(s, difference))
 		if equatesCounts(operator, n.Left, n.Right) && d.Value != 0 && !needsOne {
-			s.sure, s.doubt, e.hasCounterexample = nil, "", true
+			e.refute(&s)
 		}
 		if operator != "!=" && !needsOne {
 			e.acceptCounterexample(&s, difference, i)

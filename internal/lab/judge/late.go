@@ -24,7 +24,10 @@ func (e *Evaluation) doubtMissing(c *Claim) string {
 // hasMissingRanks reports whether a statistic was taken that missing events could move.
 func (e *Evaluation) hasMissingRanks() bool {
 	for _, r := range e.covered {
-		if missing, _ := r.sample.countMissing(); missing > 0 && !r.isComplete && (r.isPlainCount() || r.movesIfLate()) {
+		if mayMove := !r.isComplete && (r.isPlainCount() || r.movesIfLate()); !mayMove {
+			continue
+		}
+		if missing, _ := r.sample.countMissing(); missing > 0 {
 			return true
 		}
 	}

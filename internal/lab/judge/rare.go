@@ -32,6 +32,13 @@ func (e *Evaluation) noteNumbers(values []float64, evaluate func() ([]float64, e
 	}
 }
 
+// limitsOf returns the least and the most that a statement's value can be, and how far it is from the number at an index.
+// The two differ in a claim with the key expect, which has the interval of a difference.
+func (n *numbersWithIntervals) limitsOf(s statement, at int) (limits span, shift float64) {
+	shift = s.value - n.values[at]
+	return span{n.limits[at].least + shift, n.limits[at].most + shift}, shift
+}
+
 // doubtsZeros reports whether the evaluation allows for events that the trials may have missed. A required claim tests
 // these very trials, and the keys resample and scatter have their own ways.
 func (e *Evaluation) doubtsZeros() bool {
@@ -42,8 +49,7 @@ func (e *Evaluation) doubtsZeros() bool {
 // got intervals.
 func (e *Evaluation) weighInterval(s *statement, at int, compares contrast) {
 	n := e.last
-	shift := s.value - n.values[at] // A claim with the key expect has the interval of a difference.
-	limits := span{n.limits[at].least + shift, n.limits[at].most + shift}
+	limits, shift := n.limitsOf(*s, at)
 	if e.refuteByEvent(s, limits) {
 		return
 	}
@@ -69,7 +75,7 @@ func (e *Evaluation) refuteByEvent(s *statement, possible span) bool {
 		return false
 	}
 	if s.value > s.high && s.isOn(possible.least, s.high) || s.value < s.low && s.isOn(possible.most, s.low) {
-		s.sure, s.doubt, e.hasCounterexample = nil, "", true
+		e.refute(s)
 		return true
 	}
 	return false

@@ -79,10 +79,15 @@ func (e *Evaluation) read(r reading) (float64, error) {
 // cover records a reading, so that a note can say what it leaves out.
 func (e *Evaluation) cover(r reading) {
 	r.isComplete = r.ignoresMissing()
-	if known, isKnown := e.covered[r.id()]; isKnown && !known.isComplete {
-		return
+	e.keep(r)
+}
+
+// keep adds a reading to those that are covered. One that may leave out events isn't replaced by one that doesn't.
+func (e *Evaluation) keep(r reading) {
+	id := r.id()
+	if known, isKnown := e.covered[id]; !isKnown || known.isComplete {
+		e.covered[id] = r
 	}
-	e.covered[r.id()] = r
 }
 
 // ignoresMissing reports whether the statistic is right even if events are missing, as a count of early events is.

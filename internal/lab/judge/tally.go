@@ -56,8 +56,8 @@ func (e *Evaluation) weighTotal(s *statement, possible span, at int) {
 	if s.doubt == couldBeUnseen && !slices.ContainsFunc(e.last.readings, isZero) {
 		s.doubt = ""
 	}
-	limits, shift := e.last.limits[at], s.value-e.last.values[at]
-	least, most := max(possible.least, limits.least+shift), min(possible.most, limits.most+shift)
+	limits, _ := e.last.limitsOf(*s, at)
+	least, most := max(possible.least, limits.least), min(possible.most, limits.most)
 	for _, end := range [][2]float64{{least, least + 1}, {most, most - 1}} {
 		none, one := end[0], end[1]
 		switch events := math.Abs(s.value - none); {
