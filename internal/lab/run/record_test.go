@@ -2,6 +2,7 @@ package run
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -231,6 +232,35 @@ func TestAnExperimentAndItsControlShareOneRecording(t *testing.T) {
 		for _, c := range p.Cells {
 			assert.Equal(t, c.IsRecorded(), c.Source == Recorded, p.Name(c))
 		}
+	}
+}
+
+func TestOnlyTheExperimentNeedsAWorldToRecord(t *testing.T) {
+	const control = "controls: [{name: alone, change: one player, set: {system.players: 1}, %s trials: 3, fails: longer}]\n"
+	for name, c := range map[string]struct {
+		definition, sweep string
+		measured          int
+		problem           string
+	}{
+		"a control in the repeatable world": {definition: toy.SideBySide, sweep: "sweep: {world: [toy]},", measured: 6 * 40},
+		"a control in the recorded world":   {definition: toy.SideBySide, sweep: "sweep: {world: [table]},", measured: 6*40 + 6*3},
+		"no recorded world at all":          {definition: toy.Definition, problem: "dice/wait: nothing to record"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": c.definition + fmt.Sprintf(control, c.sweep)}), toy.NewTaped()
+			l, p := sideLab(t, root, w, recording)
+			ofControl, err := l.Plan(p.Definition.ControlDefinitions()[0])
+			require.NoError(t, err)
+			err = l.Record(t.Context(), []*Plan{p, ofControl}, &toy.Progress{})
+			assert.EqualValues(t, c.measured, w.Trials.Load())
+			if c.problem != "" {
+				assert.ErrorContains(t, err, c.problem)
+				return
+			}
+			require.NoError(t, err)
+			_, p = sideLab(t, root, w, nil)
+			assert.Empty(t, p.Unrecorded())
+		})
 	}
 }
 
