@@ -63,7 +63,7 @@ func describeUnmoved(crossings []*sample) (notes []string) {
 	for _, call := range slices.Sorted(maps.Keys(isUnmoved)) {
 		unmoved := slices.DeleteFunc(slices.Collect(maps.Values(isUnmoved[call])), func(is bool) bool { return !is })
 		if len(unmoved) > 0 {
-			notes = append(notes, fmt.Sprintf("%s counts %d of %d trials as back at once, because their curve stayed on one side of that level. "+
+			notes = append(notes, fmt.Sprintf("%s counts %d of %d trials as recovering immediately, because their curve stayed on one side of that level. "+
 				"Check that the level lies between the curve's usual and its disturbed values.", call, len(unmoved), len(isUnmoved[call])))
 		}
 	}

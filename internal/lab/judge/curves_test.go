@@ -66,7 +66,7 @@ func TestACurveThatNeverReturnsIsMissing(t *testing.T) {
 
 func TestACurveThatNeverLeavesItsSideIsNamed(t *testing.T) {
 	r := walked([]float64{1, 1, 8, 2}, []float64{6, 6, 9, 6})
-	assert.Contains(t, reviewed(t, r, "mean(crossing(walk, 5, 25))"), "crossing(walk, 5, 25) counts 1 of 2 trials as back at once")
+	assert.Contains(t, reviewed(t, r, "mean(crossing(walk, 5, 25))"), "crossing(walk, 5, 25) counts 1 of 2 trials as recovering immediately")
 	assert.Empty(t, reviewed(t, r, "mean(crossing(walk, 7, 25))"))
 }
 

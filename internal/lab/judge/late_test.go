@@ -172,7 +172,7 @@ func TestACrashThatNobodyCouldWatchChangesNoOutcome(t *testing.T) {
 	trials[0].Omit("healthy_removal_s", 1)
 	got := judgedOn(t, observed(trials), bounded("at_most", "max(healthy_removal_s)", 5))
 	assert.Equal(t, Reproduced, got.Verdict)
-	assert.Contains(t, got.Reason, "1 of 21 crashes, which no healthy member could watch")
+	assert.Contains(t, got.Reason, "1 of 21 crashes, in which the member restarted before it was removed, or no healthy member was left")
 }
 
 func TestMissingEventsChangeNoEstimate(t *testing.T) {

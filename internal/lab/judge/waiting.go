@@ -43,11 +43,11 @@ func gapsOf(metric string) []gap {
 			count: func(seen trial.Observations, _ trial.Spec) (int, int) {
 				return int(portable.Sum(seen.Samples["unremoved"])), len(seen.Samples[metric])
 			},
-		}, omittedCrashes(metric, "which no healthy member could watch to the end", unobserved)}
+		}, omittedCrashes(metric, unwatched("healthy"), unobserved)}
 	case "unremoved":
-		return []gap{omittedCrashes(metric, "which no healthy member could watch to the end", unobserved)}
+		return []gap{omittedCrashes(metric, unwatched("healthy"), unobserved)}
 	case "unremoved_anywhere":
-		return []gap{omittedCrashes(metric, "which no running member could watch to the end", unobserved)}
+		return []gap{omittedCrashes(metric, unwatched("running"), unobserved)}
 	case "agreement":
 		return []gap{{words: "leave out %d of %d runs, in which the lists still differed at the end", effect: leftOut,
 			count: func(seen trial.Observations, spec trial.Spec) (int, int) {
@@ -67,6 +67,11 @@ func gapsOf(metric string) []gap {
 		return []gap{incompleteNews("infection_missed", "leave out the members that never heard %d of %d updates", unobserved)}
 	}
 	return []gap{omittedCrashes(metric, "which had no value by the trial's end", leftOut)}
+}
+
+// unwatched says why a crash has no time of removal, for a metric that reads the lists of one kind of member.
+func unwatched(kind string) string {
+	return "in which the member restarted before it was removed, or no " + kind + " member was left to remove it"
 }
 
 // isWaitingTime reports whether a sample's events are counted even if they never come.
