@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -57,6 +58,18 @@ func TestPanelsOfYShowOneEntryEach(t *testing.T) {
 	assert.Equal(t, []float64{2, 2, 2}, series(t, twice.Figure, "measured").Y)
 	assert.Equal(t, "Fermat", twice.Series[1].Name)
 	assert.Contains(t, f.Caption, "Pascal: read, letter 1. Fermat: read, letter 2.")
+}
+
+func TestCSVOfPanelsNamesOnlyAnXThatTheyShare(t *testing.T) {
+	for figure, want := range map[string][]string{
+		"kind: cdf, y: wait, panels: sides":      {"# x: wait (throws)"},
+		"x: sides, y: [wait, sixes], panels: y":  {"# x: sides"},
+		"kind: cdf, y: [wait, sixes], panels: y": nil,
+	} {
+		csv, err := diceOutcome(t, "figures:\n", "figures:\n  - {name: split, "+figure+"}\n").figure(t, "dice-wait-split").CSV()
+		require.NoError(t, err)
+		assert.Equal(t, want, regexp.MustCompile(`(?m)^# x:.*`).FindAllString(string(csv), -1), figure)
+	}
 }
 
 func TestMistakesInPanelsNameTheirKey(t *testing.T) {
