@@ -35,7 +35,8 @@ func TestTheSameBytesOnArm64(t *testing.T) {
 		out, err := build.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		run := exec.Command(program, "run", "swim2002/infection", "vivaldi2004/contact", "vivaldi2004/eigenvalues", "vivaldi2004/landmarks", "--profile", "smoke",
-			"--root", "../..", "--results", filepath.Join(dir, "made", "results"), "--report", filepath.Join(dir, "made", "report"))
+			"--results", filepath.Join(dir, "made", "results"), "--report", filepath.Join(dir, "made", "report"))
+		run.Dir = dir // In the checkout, the report would also show what earlier runs on this architecture left there.
 		if arch == "arm64" {
 			run.Path, run.Args = qemu, append([]string{qemu}, run.Args...)
 		}
