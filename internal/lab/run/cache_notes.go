@@ -63,7 +63,7 @@ func (l *Runner) WarnOfCachedOnly(published []*Plan) (warnings []string) {
 		if slices.ContainsFunc(p.Cells, func(c Cell) bool { return l.isCachedOnly(p, c) }) {
 			d := cmp.Or(p.Definition.ControlOf(), p.Definition)
 			warnings = append(warnings, fmt.Sprintf("warning: the numbers of %s in paper/ come from measured trials that exist only in the cache, "+
-				"so nobody else can check them. To measure them anew and keep them, run `repro run %s --rerecord`.", d.Address(), d.Argument()))
+				"so nobody else can check them. To measure them anew and keep them, run `repro %s`.", d.Address(), p.rerecordCommand()))
 		}
 	}
 	return slices.Compact(warnings)

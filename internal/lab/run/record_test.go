@@ -264,6 +264,39 @@ func TestOnlyTheExperimentNeedsAWorldToRecord(t *testing.T) {
 	}
 }
 
+func TestRecordingOneWorldDropsNoTrialOfAControl(t *testing.T) {
+	for control, isRejected := range map[string]bool{
+		"trials: 3":                        true,
+		"trials: 3, sweep: {world: [toy]}": false,
+		"trials: 3, where: {world: toy}":   false, // Its recorded trials are the experiment's own.
+		"trials: 41, where: {world: toy}":  true,
+	} {
+		definition := toy.SideBySide + "controls: [{name: alone, change: one player, set: {system.players: 1}, fails: longer, " + control + "}]\n"
+		root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), toy.NewTaped()
+		l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.World = true, w.Name() })
+		err := l.Record(t.Context(), []*Plan{p}, &toy.Progress{})
+		if isRejected {
+			assert.ErrorContains(t, err, "dice/wait~alone: --world would leave this control's trials out", control)
+			assert.NoFileExists(t, filepath.Join(root, tape))
+			continue
+		}
+		require.NoError(t, err, control)
+		l, p = sideLab(t, root, w, nil)
+		ofControl, err := l.Plan(p.Definition.ControlDefinitions()[0])
+		require.NoError(t, err, control)
+		assert.Empty(t, ofControl.Unrecorded(), control)
+	}
+}
+
+func TestAControlThatIsNotRecordedNamesItsExperiment(t *testing.T) {
+	root, w := recordedRepository(t)
+	const control = "controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
+	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(toy.SideBySide+control), 0o644))
+	l, p := sideLab(t, root, w, nil)
+	_, err := l.Plan(p.Definition.ControlDefinitions()[0])
+	assert.ErrorContains(t, err, "run `repro run dice/wait --rerecord` to replace")
+}
+
 func TestAnExtensionNeedNotFitTheRecordingOfItsBase(t *testing.T) {
 	root, w := recordedRepository(t)
 	l, _ := sideLab(t, root, w, nil)

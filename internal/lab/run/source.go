@@ -81,7 +81,7 @@ func (p *Plan) UnknownCode() (notes []string) {
 		switch {
 		case added.CodeOf(c.Spec) == "":
 		case c.Source == Recorded && c.recorded.code != added.CodeOf(c.Spec):
-			notes = append(notes, fmt.Sprintf(form, p.recordings[c.Spec.World].file, "run "+p.Definition.Argument()+" --rerecord"))
+			notes = append(notes, fmt.Sprintf(form, p.recordings[c.Spec.World].file, p.rerecordCommand()))
 		case c.Source == Referenced && !c.reference.namesCode:
 			notes = append(notes, fmt.Sprintf(form, c.reference.file.Path, "reference "+c.reference.file.Experiment))
 		}
