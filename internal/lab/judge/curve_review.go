@@ -31,7 +31,8 @@ func (r *Evidence) ReviewCurves() (notes []string) {
 			if value, _ := e.Run(x); value != nil { // Drawing and judging report any error.
 				e.coverValues(value)
 			}
-			crossings = append(crossings, slices.DeleteFunc(e.listCovered(), func(s *sample) bool { return s.crossing() == nil })...)
+			isUnread := func(s *sample) bool { return s.crossing() == nil || s.checkEnd() != nil }
+			crossings = append(crossings, slices.DeleteFunc(e.listCovered(), isUnread)...)
 			for _, id := range slices.Sorted(maps.Keys(e.covered)) {
 				warning = cmp.Or(warning, e.covered[id].warnOfStalePoint())
 			}
@@ -63,8 +64,8 @@ func describeUnmoved(crossings []*sample) (notes []string) {
 	for _, call := range slices.Sorted(maps.Keys(isUnmoved)) {
 		unmoved := slices.DeleteFunc(slices.Collect(maps.Values(isUnmoved[call])), func(is bool) bool { return !is })
 		if len(unmoved) > 0 {
-			notes = append(notes, fmt.Sprintf("%s counts %d of %d trials as recovering immediately, because their curve stayed on one side of that level. "+
-				"Check that the level lies between the curve's usual and its disturbed values.", call, len(unmoved), len(isUnmoved[call])))
+			notes = append(notes, fmt.Sprintf("%s counts %d of %d trials as recovering immediately, because their curve stayed on one side of that level "+
+				"from then on. Check that the level lies between the curve's usual and its disturbed values.", call, len(unmoved), len(isUnmoved[call])))
 		}
 	}
 	return notes

@@ -11,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 // walked makes one configuration with a trial for each curve, whose points are at 10, 20, and so on.
@@ -29,7 +30,7 @@ func walked(curves ...[]float64) *Evidence {
 // reviewedIn returns the notes on the curves of a definition that has this section.
 func reviewedIn(t *testing.T, r *Evidence, section string) string {
 	t.Helper()
-	d, err := define.Parse("x.yaml", []byte("title: t\nsystem: {protocol: swim}\ntrials: 1\nmeasure: [walk]\nsweep: {system.n: [1, 1.9]}\n"+section))
+	d, err := define.Parse("x.yaml", []byte("title: t\nsystem: {protocol: swim}\ntrials: 1\nmeasure: [walk, group_size]\nsweep: {system.n: [1, 1.9]}\n"+section))
 	require.NoError(t, err)
 	r.Plan.Definition = d
 	return strings.Join(r.ReviewCurves(), " ")
@@ -68,6 +69,15 @@ func TestACurveThatNeverLeavesItsSideIsNamed(t *testing.T) {
 	r := walked([]float64{1, 1, 8, 2}, []float64{6, 6, 9, 6})
 	assert.Contains(t, reviewed(t, r, "mean(crossing(walk, 5, 25))"), "crossing(walk, 5, 25) counts 1 of 2 trials as recovering immediately")
 	assert.Empty(t, reviewed(t, r, "mean(crossing(walk, 7, 25))"))
+}
+
+func TestNoCurveIsSaidToRecoverAfterTheTrialsEnd(t *testing.T) {
+	r := walked([]float64{6, 6, 6})
+	r.Trials[0][0].Series["group_size"] = r.Trials[0][0].Series["walk"]
+	r.Plan.Curves["group_size"], r.Plan.Cells[0].World = true, worlds.NewSimulation(nil)
+	r.Plan.Cells[0].Spec = trial.Spec{System: map[string]any{"protocol": "swim", "preset": "lan", "members": 6}, Run: map[string]any{"duration": "30s"}}
+	assert.Contains(t, reviewed(t, r, "mean(crossing(group_size, 5, 25))"), "recovering immediately")
+	assert.Empty(t, reviewed(t, r, "mean(crossing(group_size, 5, 40))"))
 }
 
 func TestACurveThatStartsBeyondTheLevelIsNotMissing(t *testing.T) {
