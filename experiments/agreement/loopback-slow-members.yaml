@@ -71,7 +71,7 @@ tables:
       - {label: Slow members detected, value: mean(anomaly_detected), digits: 2}
     notes:
       - >-
-        The simulator probably undercounts failed probes. Its errors are larger against memberlist in real time than against
+        The simulator probably undercounts failed probes. It undercounts FP− more against memberlist in real time than against
         swim/live.
 values: # Trials with a burst, in which over half of the healthy members report a false positive, without and with Lifeguard. Post hoc.
   - {id: bursts-in-memberlist, value: 'count(by(where(false_positives_at_healthy, {world: [memberlist, real_time]}), "variant") > 12)', digits: 0}
