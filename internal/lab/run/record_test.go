@@ -288,6 +288,19 @@ func TestRecordingOneWorldDropsNoTrialOfAControl(t *testing.T) {
 	}
 }
 
+func TestAWorldThatOnlyTheFlagReachesIsRecordedWithoutControls(t *testing.T) {
+	definition := strings.Replace(toy.Definition, "worlds: [toy]", "worlds: [toy, table]", 1) +
+		"controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
+	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), toy.NewTaped()
+	l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.World = true, w.Name() })
+	require.NoError(t, l.Record(t.Context(), []*Plan{p}, &toy.Progress{}))
+
+	longer := strings.Replace(definition, "standard: 40", "standard: 41", 1)
+	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(longer), 0o644))
+	_, _, err := trySideLab(t, root, w, func(c *Config) { c.World = w.Name() })
+	assert.ErrorContains(t, err, "run `repro run dice/wait --rerecord --world table` to replace")
+}
+
 func TestAControlThatIsNotRecordedNamesItsExperiment(t *testing.T) {
 	root, w := recordedRepository(t)
 	const control = "controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
