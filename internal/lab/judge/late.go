@@ -47,8 +47,8 @@ func (r reading) movesIfLate() bool {
 		return name != "count" && name != "sum" || s.valueOfLate() == 1 || s.hasCaps()
 	case name == "min" && s.valueOfLate() > 0, name == "max" && s.valueOfLate() < 0: // This is the earliest event.
 		noneCame, _ := once(s, "none came", func() (bool, error) {
-			_, came := s.countMissing()
-			return came == 0, nil
+			missing, all := s.countMissing()
+			return missing == all, nil
 		})
 		return noneCame
 	default:

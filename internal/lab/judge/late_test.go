@@ -2,7 +2,6 @@ package judge
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -174,40 +173,6 @@ func TestACrashThatNobodyCouldWatchChangesNoOutcome(t *testing.T) {
 	got := judgedOn(t, observed(trials), bounded("at_most", "max(healthy_removal_s)", 5))
 	assert.Equal(t, Reproduced, got.Verdict)
 	assert.Contains(t, got.Reason, "1 of 21 crashes, after which no healthy member was left")
-}
-
-func TestAnEarlyRestartUnderTheSameNameLeavesAnEventOut(t *testing.T) {
-	restarting := func(isSameName bool, cells ...[]trial.Observations) *Evidence {
-		r := observed(cells...)
-		for i := range cells {
-			r.Plan.Cells[i].Spec.Faults = []any{map[string]any{"restart": map[string]any{"down": "2s", "same_name": isSameName}}}
-		}
-		return r
-	}
-	for _, metric := range []string{"verdict_s", "first_detection", "healthy_removal_s"} {
-		timely, empty := waited(metric, 40, 0), repeated(40, metrics{metric: {}})
-		some, longest := slices.Concat(timely[:30], empty[:10]), bounded("at_most", "max("+metric+")", 5)
-		for name, c := range map[string]struct {
-			results *Evidence
-			claim   define.ClaimSpec
-			want    Verdict
-			isNoted bool
-		}{
-			"a maximum":                {restarting(true, some), longest, Undecided, true},
-			"a fraction":               {restarting(true, some), bounded("at_least", "fraction("+metric+" < 5)", 1), Undecided, true},
-			"a maximum that is broken": {restarting(true, some), bounded("at_most", "max("+metric+")", 1), NotReproduced, true},
-			"a median":                 {restarting(true, some), bounded("at_most", "median("+metric+")", 5), Reproduced, true},
-			"a mean":                   {restarting(true, some), bounded("at_most", "mean("+metric+")", 5), Reproduced, true},
-			"a minimum":                {restarting(true, some), bounded("at_least", "min("+metric+")", 0.5), Reproduced, false},
-			"a late restart":           {restarting(true, timely), longest, Reproduced, false},
-			"a new name":               {restarting(false, some), longest, Reproduced, false},
-			"restarts that none sees":  {restarting(true, timely, empty), longest, Reproduced, false},
-		} {
-			got := judgedOn(t, c.results, c.claim)
-			assert.Equal(t, c.want, got.Verdict, "%s of %s: %s", name, metric, got.Reason)
-			assert.Equal(t, c.isNoted, strings.Contains(got.Reason, "10 of 40 trials, in which the crashed member restarted too soon"), "%s of %s", name, metric)
-		}
-	}
 }
 
 func TestMissingEventsChangeNoEstimate(t *testing.T) {

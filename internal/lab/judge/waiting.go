@@ -22,8 +22,6 @@ type gap struct {
 	// companion is the metric that count reads, if the definition must measure it too.
 	companion string
 	effect    effect
-	// needsValues exempts a configuration in which no trial has a value, because the metric doesn't apply to it.
-	needsValues bool
 }
 
 // effect is what a gap does to a metric's values.
@@ -35,10 +33,7 @@ const (
 	capped                   // The event never came, and its value is the trial's end.
 )
 
-// timesOfCrashes are the waiting times that have a value for each crash whose event came.
-var timesOfCrashes = []string{"first_detection", "first_detection_s", "first_verdict_s", "verdict_s", "removal"}
-
-// gapsOf returns the gaps of a metric's values. The first is about the events that hadn't come by the trial's end, if any is.
+// gapsOf returns the gaps of a metric's values. Only the first can be about events that never came.
 func gapsOf(metric string) []gap {
 	switch metric {
 	case "healthy_removal_s":
@@ -48,7 +43,7 @@ func gapsOf(metric string) []gap {
 			count: func(seen trial.Observations, _ trial.Spec) (int, int) {
 				return int(portable.Sum(seen.Samples["unremoved"])), len(seen.Samples[metric])
 			},
-		}, omittedCrashes(metric, "after which no healthy member was left to remove the crashed one", unobserved), earlyRestarts(metric)}
+		}, omittedCrashes(metric, "after which no healthy member was left to remove the crashed one", unobserved)}
 	case "unremoved":
 		return []gap{omittedCrashes(metric, "after which no healthy member was left to remove the crashed one", unobserved)}
 	case "unremoved_anywhere":
@@ -71,17 +66,14 @@ func gapsOf(metric string) []gap {
 	case "infection_median": // It's already a median of the members that were reached.
 		return []gap{incompleteNews("infection_missed", "leave out the members that never heard %d of %d updates", unobserved)}
 	}
-	gaps := []gap{omittedCrashes(metric, "which had no value by the trial's end", leftOut)}
-	if slices.Contains(timesOfCrashes, metric) {
-		return append(gaps, earlyRestarts(metric))
-	}
-	return gaps
+	return []gap{omittedCrashes(metric, "which had no value by the trial's end", leftOut)}
 }
 
 // isWaitingTime reports whether a sample's events are counted even if they never come.
 func (s *sample) isWaitingTime() bool {
+	ofCrashes := []string{"first_detection", "first_detection_s", "first_verdict_s", "verdict_s", "removal"}
 	first := s.gaps()[0]
-	return s.crossing() != nil || s.measure == "agreement" || slices.Contains(timesOfCrashes, s.measure) ||
+	return s.crossing() != nil || s.measure == "agreement" || slices.Contains(ofCrashes, s.measure) ||
 		first.effect == leftOut && slices.Contains(s.eval.results.Plan.Definition.Measure, first.companion)
 }
 
@@ -92,27 +84,6 @@ func omittedCrashes(metric, why string, effect effect) gap {
 			return seen.Omitted[metric], seen.Omitted[metric] + len(seen.Samples[metric])
 		},
 	}
-}
-
-// earlyRestarts is the gap of the slowest crashes, whose member was back before their event came. A trial stores no count
-// of those, so they show only if the trial has no other crash.
-func earlyRestarts(metric string) gap {
-	return gap{
-		words:  "leave out %d of %d trials, in which the crashed member restarted too soon under the same name; restart it later to measure them",
-		effect: leftOut, needsValues: true,
-		count: func(seen trial.Observations, spec trial.Spec) (int, int) {
-			if !slices.ContainsFunc(spec.Faults, restartsUnderSameName) {
-				return 0, 0
-			}
-			return int(truth(len(seen.Samples[metric])+seen.Omitted[metric] == 0)), 1
-		},
-	}
-}
-
-func restartsUnderSameName(fault any) bool {
-	keys, _ := fault.(map[string]any)
-	restart, _ := keys["restart"].(map[string]any)
-	return restart["same_name"] == true
 }
 
 // unreachedMembers is the gap of a metric that has a value for each member that some news reaches.
@@ -159,48 +130,38 @@ func (s *sample) hasCaps() bool { return s.gaps()[0].effect == capped }
 // countIn returns the gap's numbers for one trial. Both are 0 if the metric doesn't apply to the configuration.
 func (g gap) countIn(r *Evidence, metric string, cell, seed int) (lacking, all int) {
 	if c := &r.Plan.Cells[cell]; c.Measures(metric) && !r.MadeUp {
-		lacking, all = g.count(r.Trials[cell][seed], c.Spec)
+		return g.count(r.Trials[cell][seed], c.Spec)
 	}
-	hasValue := func(seen trial.Observations) bool { return len(seen.Samples[metric]) > 0 }
-	if lacking > 0 && g.needsValues && !slices.ContainsFunc(r.Trials[cell], hasValue) {
-		return 0, 0
-	}
-	return lacking, all
+	return 0, 0
 }
 
-// countMissing returns how many of the sample's events never came, and how many did.
-func (s *sample) countMissing() (missing, came int) {
-	r := s.eval.results
-	for i, g := range s.gaps() {
-		for _, cell := range s.cells {
-			for seed := range r.Trials[cell] {
-				lacking, events := g.countIn(r, s.measure, cell, seed)
-				if g.effect == unobserved {
-					lacking = 0
-				}
-				if missing += lacking; i == 0 {
-					came += events - lacking
-				}
-			}
+// countMissing returns how many of the sample's events never came, and how many events it covers.
+func (s *sample) countMissing() (missing, all int) {
+	g, r := s.gaps()[0], s.eval.results
+	for _, cell := range s.cells {
+		for seed := range r.Trials[cell] {
+			lacking, events := g.countIn(r, s.measure, cell, seed)
+			missing, all = missing+lacking, all+events
 		}
 	}
-	return missing, came
+	if g.effect == unobserved {
+		return 0, all
+	}
+	return missing, all
 }
 
 // withLateEvents returns the sample with an infinite waiting time for each event that never came.
 func (s *sample) withLateEvents() *sample {
-	gaps, r := s.gaps(), s.eval.results
+	g, r := s.gaps()[0], s.eval.results
 	return s.withObserved(step{name: "late", ofTrial: func(cell, seed int, values []float64) []float64 {
-		for _, g := range gaps {
-			if g.effect == leftOut {
-				missing, _ := g.countIn(r, s.measure, cell, seed)
-				values = append(values, slices.Repeat([]float64{math.Inf(1)}, missing)...)
-			}
-			if g.effect == capped { // The companion has a 0 or a 1 for each value.
-				for i, isCapped := range r.Trials[cell][seed].Samples[g.companion] {
-					if isCapped > 0 && i < len(values) {
-						values[i] = math.Inf(1)
-					}
+		missing, _ := g.countIn(r, s.measure, cell, seed)
+		if g.effect == leftOut {
+			return append(values, slices.Repeat([]float64{math.Inf(1)}, missing)...)
+		}
+		if g.effect == capped { // The companion has a 0 or a 1 for each value.
+			for i, isCapped := range r.Trials[cell][seed].Samples[g.companion] {
+				if isCapped > 0 && i < len(values) {
+					values[i] = math.Inf(1)
 				}
 			}
 		}
