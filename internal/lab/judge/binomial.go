@@ -19,6 +19,8 @@ type proportion struct {
 	seeds        int // those that have an event
 	// isPerTrial says that the number of events is fixed by the design, because each trial has exactly one.
 	isPerTrial bool
+	// isUneven says that the seeds differ in their number of events, so other seeds could have more events in all.
+	isUneven bool
 }
 
 func (p proportion) isUnanimous() bool { return p.hits == 0 || p.hits == p.events }
@@ -92,6 +94,7 @@ func (r reading) proportion(others []reading) proportion {
 			}
 			events, p.isPerTrial = events+n, p.isPerTrial && n == 1
 		}
+		p.isUneven = p.isUneven || p.events != float64(seed*events)
 		p.events, p.seeds = p.events+float64(events), p.seeds+min(events, 1)
 	}
 	return p
@@ -125,12 +128,14 @@ func (n *numbersWithIntervals) applyBinomial(found []*Interval) {
 		if isRate && binomial != nil && n.eval.doubtsZeros() {
 			sure = n.spanOver(r, p, binomial.Low, binomial.High)
 		}
+		isBounded := r.isAverage() || p.isPerTrial || slices.ContainsFunc(n.readings, reading.countsAllEvents)
 		for i, limits := range n.spanOver(r, p, 0, 1) {
 			if !(limits.least < limits.most) { // It doesn't depend on the proportion, or also on something else.
 				continue
 			}
-			n.limits[i] = limits
-			isBounded := r.isAverage() || p.isPerTrial || slices.ContainsFunc(n.readings, reading.countsAllEvents)
+			if n.limits[i] = limits; p.isUneven && !isBounded { // Only "none" is then a limit.
+				n.limits[i] = limits.keepEnd(n.valuesAt(r, p, 0)[i])
+			}
 			switch {
 			case sure == nil || finite(sure[i].least, sure[i].most) != nil:
 				if isRate && isBounded && found[i] != nil && !n.eval.edge {
@@ -155,22 +160,24 @@ func (n *numbersWithIntervals) spanOver(r reading, p proportion, low, high float
 	}
 	for k := range steps + 1 {
 		fraction := (float64(low*float64(steps-k)) + float64(high*float64(k))) / steps
-		values := n.eval.evaluateWith(n.evaluate, func(other reading) (float64, error) {
-			switch {
-			case other.sample.key == r.sample.key && other.statistic.name == r.statistic.name:
-				return r.valueAt(p, fraction), nil
-			case other.statistic.name == "trials", other.isTotalOf(r):
-				return other.value()
-			}
-			return math.NaN(), nil
-		})
-		for i := range spans {
-			value := math.NaN()
-			if i < len(values) {
-				value = values[i]
-			}
+		for i, value := range n.valuesAt(r, p, fraction) {
 			spans[i] = spans[i].joined(span{value, value})
 		}
 	}
 	return spans
+}
+
+// valuesAt returns each number for one value of a proportion. It is NaN if it depends on another random statistic.
+func (n *numbersWithIntervals) valuesAt(r reading, p proportion, fraction float64) []float64 {
+	values := slices.Repeat([]float64{math.NaN()}, len(n.values))
+	copy(values, n.eval.evaluateWith(n.evaluate, func(other reading) (float64, error) {
+		switch {
+		case other.sample.key == r.sample.key && other.statistic.name == r.statistic.name:
+			return r.valueAt(p, fraction), nil
+		case other.statistic.name == "trials", other.isTotalOf(r):
+			return other.value()
+		}
+		return math.NaN(), nil
+	}))
+	return values
 }

@@ -200,6 +200,31 @@ func TestOneEventRefutesAClaimOfNoneOrAll(t *testing.T) {
 	}
 }
 
+func TestAVaryingNumberOfEventsIsNoLimitOfTheirCount(t *testing.T) {
+	varying := observed(slices.Concat(repeated(20, metrics{"verdict_s": {1}}), repeated(10, metrics{"verdict_s": {1, 2}}), repeated(10, metrics{"verdict_s": {}})))
+	fixed := observed(repeated(20, metrics{"verdict_s": {1, 2}}))
+	for _, c := range []struct {
+		results *Evidence
+		claim   define.ClaimSpec
+		want    Verdict
+	}{
+		{varying, bounded("at_most", "count(verdict_s)", 39), Undecided},
+		{varying, bounded("at_most", "count(verdict_s)", 40), Undecided},
+		{varying, bounded("at_least", "count(verdict_s < 5)", 40), Undecided},
+		{varying, bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 1), Undecided},
+		{varying, bounded("at_most", "100 - count(verdict_s < 5)", 60), Undecided},
+		{varying, bounded("at_most", "count(verdict_s > 5)", 0), Reproduced},
+		{varying, bounded("at_most", "count(verdict_s > 1)", 0), NotReproduced},
+		{varying, bounded("at_least", "fraction(verdict_s < 5)", 1), Reproduced},
+		{varying, condition("count(verdict_s < 5) == count(verdict_s)"), Reproduced},
+		{fixed, bounded("at_least", "count(verdict_s < 5)", 40), Reproduced},
+		{fixed, bounded("at_least", "count(verdict_s < 2)", 40), NotReproduced},
+	} {
+		got := judgedOn(t, c.results, c.claim)
+		assert.Equal(t, c.want, got.Verdict, "%s %s: %s", c.claim.Kind, c.claim.Measured, got.Reason)
+	}
+}
+
 func TestAnEventDoesNotRefuteAnEstimateOfZero(t *testing.T) {
 	for _, measured := range []string{"mean(flaps)", "sum(flaps)"} {
 		spec := define.ClaimSpec{Kind: "relative", Measured: measured, Published: numbers(0), Tolerance: tolerance(t, "20%")}

@@ -156,6 +156,17 @@ func (f spanFinder) signOf(nodes ...ast.Node) (all span) {
 // joined returns the smallest range that contains both s and t.
 func (s span) joined(t span) span { return span{min(s.least, t.least), max(s.most, t.most)} }
 
+// keepEnd returns the span with only the given end, and without a limit on the other side.
+func (s span) keepEnd(end float64) span {
+	switch end {
+	case s.least:
+		return span{end, anyNumber.most}
+	case s.most:
+		return span{anyNumber.least, end}
+	}
+	return anyNumber
+}
+
 func (s span) isConstant() bool { return s.least == s.most }
 
 // combined returns the span of "s operator t".
