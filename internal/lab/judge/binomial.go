@@ -129,12 +129,17 @@ func (n *numbersWithIntervals) applyBinomial(found []*Interval) {
 			sure = n.spanOver(r, p, binomial.Low, binomial.High)
 		}
 		isBounded := r.isAverage() || p.isPerTrial || slices.ContainsFunc(n.readings, reading.countsAllEvents)
+		var ofNone []float64 // If other seeds could have more events, only "none" is a limit.
+		if p.isUneven && !isBounded {
+			ofNone = n.valuesAt(r, p, 0)
+		}
 		for i, limits := range n.spanOver(r, p, 0, 1) {
 			if !(limits.least < limits.most) { // It doesn't depend on the proportion, or also on something else.
 				continue
 			}
-			if n.limits[i] = limits; p.isUneven && !isBounded { // Only "none" is then a limit.
-				n.limits[i] = limits.keepEnd(n.valuesAt(r, p, 0)[i])
+			n.limits[i] = limits
+			if ofNone != nil {
+				n.limits[i] = limits.keepEnd(ofNone[i])
 			}
 			switch {
 			case sure == nil || finite(sure[i].least, sure[i].most) != nil:
