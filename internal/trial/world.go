@@ -83,6 +83,7 @@ type Measure struct {
 	// DescribesDataset reports whether the metric only describes a trial's fixed RTTs, so that every seed gives the same
 	// values and one trial can decide a claim. It is nil for a metric of what a protocol does.
 	DescribesDataset func(Spec) bool
+	Traits           Traits
 }
 
 // DescribeMeasure returns a world's entry for a metric of a trial's protocol, or the zero value if it has none.

@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/trial/keys"
+	"github.com/swimlab/swimlab/internal/trial/measure"
 	"github.com/swimlab/swimlab/internal/worlds/coordinates"
 	"github.com/swimlab/swimlab/internal/worlds/external"
 )
@@ -47,8 +48,9 @@ func OfProgram[K any](name string, defaults K, p Program) added.Addition {
 		wrong = "its Program is incomplete; set Command, Version, Protocol and Measures"
 	}
 	var measures []trial.Measure
-	for _, measure := range slices.Sorted(maps.Keys(p.Measures)) {
-		measures = append(measures, trial.Measure{Name: measure, Unit: p.Measures[measure], Doc: "As " + p.Version + " observes it."})
+	for _, metric := range slices.Sorted(maps.Keys(p.Measures)) {
+		unit := p.Measures[metric]
+		measures = append(measures, trial.Measure{Name: metric, Unit: unit, Doc: "As " + p.Version + " observes it.", Traits: measure.TraitsOfCustom(metric, unit)})
 	}
 	return added.World(name, defaults, wrong, func(root string) trial.World {
 		watch := sync.OnceValue(func() func() error { return external.WatchCommand(root, p.Command...) })

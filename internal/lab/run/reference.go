@@ -238,6 +238,9 @@ func (l *Runner) compare(p *Plan, c Cell, number int, seen trial.Observations) e
 	if !bytes.Contains(lines[number-1], []byte(`"omitted":`)) {
 		seen.Omitted = nil // releases up to 2e2ed7c4 did not store this count, and their values still hold
 	}
+	if seen.Restarts != nil && !hasRestartCounts(lines[number-1]) {
+		seen.Restarts = nil // The same goes for releases up to 0.8.0 and these counts.
+	}
 	own, err := reference.Line(seen)
 	if err == nil && !bytes.Equal(own, lines[number-1]) {
 		return &StaleError{
@@ -248,6 +251,12 @@ func (l *Runner) compare(p *Plan, c Cell, number int, seen trial.Observations) e
 		}
 	}
 	return err
+}
+
+// hasRestartCounts decodes a stored trial, because a search for the field's name could find a user's metric.
+func hasRestartCounts(line []byte) bool {
+	var stored trial.Observations
+	return json.Unmarshal(line, &stored) == nil && stored.Restarts != nil
 }
 
 // checkReferences compares the plan's cached trials with their stored results, and returns a *StaleError if one differs.

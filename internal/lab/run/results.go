@@ -132,6 +132,7 @@ func (r *Results) digestCell(place int) []byte {
 		return h.Sum(nil)
 	}
 	for _, seen := range r.Trials[place] {
+		seen.Restarts = nil             // Lockfiles of 0.8.0 and earlier have digests of the same trials without these counts.
 		line, _ := reference.Line(seen) // a trial is kept only if its numbers are finite
 		h.Write(line)
 	}

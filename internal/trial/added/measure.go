@@ -46,7 +46,8 @@ func Measure[K any](name, unit, doc string, defaults K, own any, begin func(*K, 
 		keys, err := Keys(place, section, defaults)
 		return func(t Trial) func() []float64 { return begin(keys, t) }, err
 	}
-	return addition(AMeasure, name, defaults, own, measureEntry{measure.Measure{Name: name, Unit: unit, Doc: doc}, read})
+	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: measure.TraitsOfCustom(name, unit)}
+	return addition(AMeasure, name, defaults, own, measureEntry{described, read})
 }
 
 // Measures describes the registered measures. They cannot listen; those of [Wanted] can.

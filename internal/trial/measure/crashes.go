@@ -119,19 +119,25 @@ func (t *removalTracker) settle() {
 	t.changed = t.changed[:0]
 }
 
-// result returns when a crashed member was removed, or Never. Call it when the trial is over. The crash doesn't count
+// result returns when a crashed member was removed, or Never. Call it when the trial is over. The crash has no value
 // if no observer was left, or if the member returned first and so is rightly listed.
-func (t *removalTracker) result(c *crash) (at time.Duration, counts bool) {
+func (t *removalTracker) result(c *crash) (at time.Duration, end ending) {
 	t.settle()
-	r := t.of[c]
-	return r.at, !r.unobserved && (r.at != scenario.Never || !c.returned)
+	switch r := t.of[c]; {
+	case r.unobserved:
+		return r.at, unwatched
+	case c.returned:
+		return r.at, endingAt(r.at)
+	default:
+		return r.at, hasValue
+	}
 }
 
 // isUnfinished is like result, but returns 1 if an observer still lists the crashed member, and otherwise 0.
-func (t *removalTracker) isUnfinished(c *crash) (indicator float64, counts bool) {
-	at, counts := t.result(c)
+func (t *removalTracker) isUnfinished(c *crash) (indicator float64, end ending) {
+	at, end := t.result(c)
 	if at == scenario.Never {
-		return 1, counts
+		return 1, end
 	}
-	return 0, counts
+	return 0, end
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
@@ -22,6 +23,31 @@ func TestAMemberThatRestartsAtOnceIsRightlyListed(t *testing.T) {
 		schedule(5*s, scenario.Crashed, 1), schedule(6*s, scenario.Started, 1), event(40*s, 0, scenario.Faulty, 1),
 	}, "unremoved", "healthy_removal_s", "first_verdict_s")
 	assert.Equal(t, map[string][]float64{"unremoved": {}, "healthy_removal_s": {}, "first_verdict_s": {}}, seen.Samples)
+	assert.Empty(t, seen.Omitted)
+}
+
+func TestRestartsAreCountedByWhetherTheCrashHadAValue(t *testing.T) {
+	events := []scenario.Event{
+		schedule(5*s, scenario.Crashed, 1), event(6*s, 0, scenario.ProbeFailed, 1), event(8*s, 0, scenario.Faulty, 1),
+		event(9*s, 2, scenario.Faulty, 1), event(9*s, 3, scenario.Faulty, 1), schedule(12*s, scenario.Started, 1),
+		schedule(20*s, scenario.Crashed, 2), event(21*s, 0, scenario.ProbeFailed, 2), schedule(22*s, scenario.Started, 2),
+		schedule(30*s, scenario.Crashed, 3), // It never returns, so it's omitted instead.
+	}
+	seen := observeTrial(4, 4, events, "first_detection", "verdict_s", "removal", "unremoved_anywhere", "undetected")
+	assert.Equal(t, map[string]trial.Restarts{
+		"first_detection": {Measured: 2}, "verdict_s": {TooSoon: 1, Measured: 1},
+		"removal": {TooSoon: 1, Measured: 1}, "unremoved_anywhere": {TooSoon: 1, Measured: 1},
+	}, seen.Restarts)
+	assert.Equal(t, map[string]int{"first_detection": 1, "verdict_s": 1, "removal": 1}, seen.Omitted)
+	assert.Nil(t, observeTrial(4, 4, events[:5], "verdict_s").Restarts)
+}
+
+func TestARestartIsNotTooSoonIfNobodyWasLeftToWatch(t *testing.T) {
+	seen := observeTrial(3, 3, []scenario.Event{
+		schedule(2*s, scenario.FaultBegan, 1), schedule(2*s, scenario.FaultBegan, 2),
+		schedule(5*s, scenario.Crashed, 0), schedule(50*s, scenario.Started, 0),
+	}, "healthy_removal_s", "unremoved_anywhere")
+	assert.Equal(t, map[string]trial.Restarts{"unremoved_anywhere": {TooSoon: 1}}, seen.Restarts)
 	assert.Empty(t, seen.Omitted)
 }
 

@@ -15,6 +15,7 @@ import (
 var dissemination = []Measure{
 	{
 		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
+		Traits: trial.WaitingTime(trial.SumOf("infection_missed", "leave out %d of %d pairs of an update and a member, in which the update never arrived", trial.LeftOut)),
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) (values []float64) {
 			for _, latency := range all {
 				values = append(values, s.periods(float64(latency)))
@@ -24,6 +25,9 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_median", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Median of infection_latency across members. One value per update that reaches anyone.",
+		Traits: trial.Traits{Omissions: []trial.Omission{ // It's already a median of the members that were reached.
+			trial.WhereAboveZero("infection_missed", "leave out the members that never heard %d of %d updates", trial.Unobserved),
+		}},
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
 			if len(all) == 0 {
 				return nil
@@ -38,6 +42,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_max", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
+		Traits: trial.WaitingTime(trial.WhereAboveZero("infection_missed", "leave out %d of %d updates, which never reached every member", trial.LeftOut)),
 		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
 			if len(all) == 0 || missed > 0 {
 				return nil
@@ -47,6 +52,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_missed", Unit: "1", Needs: Lists, Requires: anUpdate, Doc: "Number of members that an update hasn't reached when the trial ends (see infection_latency). One value per update. A member that stops unreached is left out by the rule of join_missed, unless it marked a leaving member dead.",
+		Traits: trial.Traits{CountsEvents: true},
 		Of:     ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 { return one(float64(missed)) }),
 		Caveat: warnOfLateNews("an update", func(s *Source) *spreads { return share(s, watchUpdates).spreads }),
 	},

@@ -15,10 +15,12 @@ import (
 var joining = []Measure{
 	{
 		Name: "join_latency", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join.",
-		Of: ofArrivals(func(listed []float64, _ int) []float64 { return listed }),
+		Traits: trial.WaitingTime(trial.SumOf("join_missed", "leave out %d of %d pairs of members, in which the existing member never listed the new one", trial.LeftOut)),
+		Of:     ofArrivals(func(listed []float64, _ int) []float64 { return listed }),
 	},
 	{
 		Name: "join_complete", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
+		Traits: trial.WaitingTime(trial.WhereAboveZero("join_missed", "leave out %d of %d joins, which never reached every member", trial.LeftOut)),
 		Of: ofArrivals(func(listed []float64, missed int) []float64 {
 			if missed > 0 || len(listed) == 0 {
 				return nil
@@ -28,11 +30,13 @@ var joining = []Measure{
 	},
 	{
 		Name: "join_missed", Unit: "members", Needs: Lists, Requires: aJoin, Doc: "Number of existing members that haven't listed a new member when the trial ends. One value per new member, even if it joined too late for the news to spread, so let the trial run on after the last join. A member that stops without listing it is left out, unless the last running member stops at that moment, or it ran for more than 10 protocol periods after the join last reached anyone.",
+		Traits: trial.Traits{CountsEvents: true},
 		Of:     ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(missed)) }),
 		Caveat: warnOfLateJoins,
 	},
 	{
 		Name: "group_incomplete", Unit: "1", Needs: Lists, Requires: aJoin, Doc: "1 if join_missed is above 0 for any new member, and 0 otherwise. No value if no member joins.",
+		Traits: trial.Traits{CountsEvents: true},
 		Caveat: warnOfLateJoins,
 		Of: func(s *Source) func() []float64 {
 			missed := ofArrivals(func(_ []float64, missed int) []float64 { return one(float64(min(missed, 1))) })(s)

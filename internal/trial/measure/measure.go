@@ -6,6 +6,7 @@
 // A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
 // dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go, removals.go,
 // rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
+// If it's a waiting time, a count of events, or a rate, say so in its [Measure.Traits].
 package measure
 
 import (
@@ -29,13 +30,15 @@ type Measure struct {
 	Needs Ability
 	// Requires is what a definition must set up for it, such as a crash. A note names these if it has no value.
 	Requires []trial.Prerequisite
+	// Traits tell the rules for claims whether it's a waiting time, a count of events, or a rate.
+	Traits trial.Traits
 	// OfHealthy marks a count that involves healthy members. It has no value if there are none
 	// after the warm-up, and the report warns if faults have targeted most members.
 	OfHealthy bool
 	// Of begins to listen to a trial and returns what gives the values at its end.
 	Of func(*Source) func() []float64
 	// OfCrashes is the same for a measure with a value for each crash. It also counts the crashes that lack one.
-	OfCrashes func(*Source) func() (values []float64, omitted int)
+	OfCrashes func(*Source) func() Crashes
 	// Curve is the same for a measure that is a curve. A measure has one of the three.
 	Curve func(*Source) func() trial.Series
 	// TimeAxis must be set if the curve's x is a time. Figures use it to name the unit and to mark faults.
@@ -141,7 +144,22 @@ func List(has Ability, own ...Measure) []trial.Measure {
 }
 
 func (m *Measure) described() trial.Measure {
-	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis}
+	traits := m.Traits
+	traits.CountsEvents = traits.CountsEvents || m.Unit == unitOfCounts
+	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis, Traits: traits}
+}
+
+const unitOfCounts = "events"
+
+// TraitsOfCustom returns the traits of a user's metric, which can't declare any. It has those of the built-in metric with
+// the same name. It also counts events if that is its unit, or if its name ends in "_missed".
+func TraitsOfCustom(name, unit string) (traits trial.Traits) {
+	if builtIn := named(name, nil); builtIn != nil {
+		traits = builtIn.Traits
+	}
+	traits.CountsEvents = traits.CountsEvents || unit == unitOfCounts || strings.HasSuffix(name, "_missed")
+	traits.IsCustom = true
+	return traits
 }
 
 // named finds a measure; own come before the common ones.
@@ -196,9 +214,10 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 		if m.OfCrashes != nil {
 			crashes := m.OfCrashes(s)
 			write = append(write, func(o *trial.Observations) {
-				values, omitted := crashes()
-				o.Samples[name] = append([]float64{}, values...)
-				o.Omit(name, omitted)
+				all := crashes()
+				o.Samples[name] = append([]float64{}, all.values...)
+				o.Omit(name, all.omitted)
+				o.AddRestarts(name, all.restarts)
 			})
 			continue
 		}

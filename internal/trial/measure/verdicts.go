@@ -19,20 +19,17 @@ type verdict struct {
 }
 
 // ofVerdicts builds a metric of the seconds from each crash to the time that at selects. A crash that never reaches
-// that point has no value, and counts as omitted unless the member restarted under the same name.
-func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() ([]float64, int) {
-	return func(s *Source) func() ([]float64, int) {
+// that point has no value.
+func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() Crashes {
+	return func(s *Source) func() Crashes {
 		v := share(s, watchVerdicts)
-		return func() (seconds []float64, omitted int) {
+		return func() (all Crashes) {
 			v.settle()
 			for _, crash := range v.crashes {
-				if declared := at(crash); declared != scenario.Never {
-					seconds = append(seconds, (declared - crash.crashed).Seconds())
-				} else if !crash.returned {
-					omitted++
-				}
+				declared := at(crash)
+				all.add((declared - crash.crashed).Seconds(), endingAt(declared), crash.returned)
 			}
-			return seconds, omitted
+			return all
 		}
 	}
 }
