@@ -147,7 +147,7 @@ func warnOfUncountedEvents(r *run.Results) (warnings []string) {
 	}
 	measured, needing := r.Plan.Definition.Measure, map[string][]string{}
 	for _, metric := range measured {
-		if companion := judge.FindUnmeasuredCompanion(metric, measured); companion != "" {
+		if companion := r.Plan.FindUnmeasuredCompanion(metric); companion != "" {
 			needing[companion] = append(needing[companion], metric)
 		}
 	}

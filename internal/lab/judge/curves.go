@@ -12,10 +12,6 @@ import (
 
 // This file has the functions that turn each trial's curve into one value: at and crossing.
 
-// IsRate reports whether each point of a metric's curve is a rate over the time before it. Such a curve doesn't keep its
-// last value after a trial has stopped.
-func IsRate(metric string) bool { return metric == "messages_over_time" || metric == "bytes_over_time" }
-
 // readAt is the step of at(curve, x).
 func readAt(args []float64) (step, bool) {
 	x := args[0]
@@ -99,13 +95,13 @@ func firstAt(y float64, xs, ys []float64) []float64 {
 	return nil
 }
 
-// gapIn counts the trials whose curve of a metric never crosses, or never returns.
-func (c *crossing) gapIn(r *Evidence, metric string) gap {
+// omissionIn counts the trials whose curve never crosses, or never returns.
+func (c *crossing) omissionIn(r *Evidence) trial.Omission {
 	words := "leave out %d of %d trials, whose curve never reached that level"
 	if c.isReturn {
 		words = "leave out %d of %d trials, whose curve never came back"
 	}
-	return gap{words: words, effect: leftOut, count: func(seen trial.Observations, _ trial.Spec) (int, int) {
+	return trial.Omission{Words: words, Effect: trial.LeftOut, Count: func(metric string, seen trial.Observations, _ trial.Spec) (int, int) {
 		curve := seen.Series[metric]
 		switch {
 		case len(c.find(curve.X, curve.Y)) > 0:

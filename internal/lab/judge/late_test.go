@@ -153,6 +153,9 @@ func TestACompanionCountsTheMissingEvents(t *testing.T) {
 		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "leave out 40 of 100 pairs"},
 		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 joins"},
 		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 updates"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 1}, "leave out 20 of 40 joins"}, // The news misses exactly one member.
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 1}, "leave out 20 of 40 updates"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{1}, "leave out 20 of 80 pairs"},
 	} {
 		spec := bounded("at_most", "max("+c.metric+")", 5)
 		got := judgedOn(t, observed(repeated(20, metrics{c.metric: c.values, c.companion: c.counts})), spec)
@@ -161,9 +164,10 @@ func TestACompanionCountsTheMissingEvents(t *testing.T) {
 
 		complete := observed(repeated(20, metrics{c.metric: c.values, c.companion: make([]float64, len(c.counts))}))
 		assert.Equal(t, Reproduced, judgedOn(t, complete, spec).Verdict, c.metric)
-		assert.Equal(t, Reproduced, judgedOn(t, observed(repeated(20, metrics{c.metric: c.values})), spec).Verdict, c.metric)
-		assert.Equal(t, c.companion, FindUnmeasuredCompanion(c.metric, []string{c.metric}))
-		assert.Empty(t, FindUnmeasuredCompanion(c.metric, []string{c.metric, c.companion}))
+		assert.Empty(t, complete.Plan.FindUnmeasuredCompanion(c.metric))
+		alone := observed(repeated(20, metrics{c.metric: c.values}))
+		assert.Equal(t, Reproduced, judgedOn(t, alone, spec).Verdict, c.metric)
+		assert.Equal(t, c.companion, alone.Plan.FindUnmeasuredCompanion(c.metric))
 	}
 }
 

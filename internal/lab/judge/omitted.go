@@ -11,18 +11,14 @@ import (
 // omittedPrefix starts each sentence that counts what a statistic leaves out.
 const omittedPrefix = "Statistics of "
 
-// describeGaps returns a sentence for each of the sample's gaps that some event in the given configurations falls into.
+// describeGaps returns a sentence for each of the sample's omissions that applies to an event in the given configurations.
 // The sentence also names the worst configuration.
 func (s *sample) describeGaps(cells []int) (sentences []string) {
 	r := s.eval.results
-	for _, g := range s.gaps() {
+	for _, o := range s.omissions() {
 		var lacking, all, worst, worstLacking, worstAll int
 		for _, cell := range cells {
-			here, of := 0, 0
-			for seed := range r.Trials[cell] {
-				some, events := g.countIn(r, s.measure, cell, seed)
-				here, of = here+some, of+events
-			}
+			here, of := s.count(o, cell)
 			if here > 0 && (lacking == 0 || here*worstAll > worstLacking*of) {
 				worst, worstLacking, worstAll = cell, here, of
 			}
@@ -31,7 +27,7 @@ func (s *sample) describeGaps(cells []int) (sentences []string) {
 		if lacking == 0 {
 			continue
 		}
-		text := omittedPrefix + s.subject() + " " + fmt.Sprintf(g.words, lacking, all)
+		text := omittedPrefix + s.subject() + " " + fmt.Sprintf(o.Words, lacking, all)
 		if len(cells) > 1 {
 			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, r.Plan.Name(r.Plan.Cells[worst]))
 		}

@@ -182,7 +182,7 @@ func (s *sample) usable() error {
 
 // checkEnd returns an error if at() reads a curve over the trial's time past the end of one of the configurations.
 // A trial that stopped before its configured end keeps its last value until then, because the cluster had settled.
-// That isn't so if it stopped at the first detection of a crash, or if the curve [IsRate].
+// That isn't so if it stopped at the first detection of a crash, or if the curve is a rate.
 func (s *sample) checkEnd() error {
 	if len(s.steps) == 0 || s.steps[0].x <= 0 {
 		return nil
@@ -215,7 +215,7 @@ func (s *sample) checkEnd() error {
 			lack, advice = fmt.Sprintf("%s ends at %.6g %s and has no value at %v %[3]s", s.measure, end, axis.Unit, x), lengthenTrials
 		case spec.Run["stop_when"] == "detected" && !s.eval.results.MadeUp && slices.ContainsFunc(trials, stoppedSooner):
 			lack, advice = fmt.Sprintf("%s has no value at %v %s in a trial that stopped at an earlier detection", s.measure, x, axis.Unit), "; remove run.stop_when"
-		case IsRate(s.measure) && !s.eval.results.MadeUp && spec.Run["stop_when"] != nil && slices.ContainsFunc(trials, stoppedSooner):
+		case s.traits().IsRate && !s.eval.results.MadeUp && spec.Run["stop_when"] != nil && slices.ContainsFunc(trials, stoppedSooner):
 			lack, advice = fmt.Sprintf("%s has no value at %v %s in a trial that stopped earlier", s.measure, x, axis.Unit), "; remove run.stop_when"
 		default:
 			continue

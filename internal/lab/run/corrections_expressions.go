@@ -108,17 +108,23 @@ var (
 const balanced = `([^()]|\(([^()]|\(([^()]|\([^()]*\))*\))*\))*`
 
 var (
-	tallyCall   = regexp.MustCompile(`\b(mean|sum|count|fraction|max|slope)\s*\(`)
-	rankCall    = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(|[<=>]`)
-	waitingTime = regexp.MustCompile(`\b(first_detection|first_detection_s|first_verdict_s|verdict_s|removal|healthy_removal_s|agreement|` +
-		`join_latency|join_complete|infection_latency|infection_max|crossing)\b`)
+	tallyCall    = regexp.MustCompile(`\b(mean|sum|count|fraction|max|slope)\s*\(`)
+	crossingCall = regexp.MustCompile(`\bcrossing\s*\(`)
+	rankCall     = regexp.MustCompile(`\b(median|quantile|min|max)\s*\(|[<=>]`)
 	// proportionCall also matches the mean of a condition, and a count of one, or one that is set against trials().
 	proportionCall = regexp.MustCompile(`(?s)\bfraction\s*\(|\b(mean|count|sum)\s*\((` + balanced + `[<=>]|.*\btrials\s*\()`)
 )
 
 func claimsOnWaitingTime(p *Plan) bool {
 	return slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool {
-		return waitingTime.MatchString(c.Measured+" "+c.Expect) && rankCall.MatchString(c.Measured+" "+c.Expect)
+		source := c.Measured + " " + c.Expect
+		return rankCall.MatchString(source) && (crossingCall.MatchString(source) || namesWaitingTime(p, source))
+	})
+}
+
+func namesWaitingTime(p *Plan, source string) bool {
+	return slices.ContainsFunc(nameForm.FindAllString(source, -1), func(name string) bool {
+		return slices.Contains(p.Definition.Measure, name) && p.TraitsOf(name).IsWaitingTime
 	})
 }
 

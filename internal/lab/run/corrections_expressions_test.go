@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 func TestCorrectionOfPercentagesIsNamedWhereTheAxisIsAList(t *testing.T) {
@@ -87,13 +88,20 @@ func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
 	assert.Contains(t, older[1], "largest or smallest", "it precedes the older corrections that match every scorecard")
 }
 
+// planOfClaim has one simulated configuration with the given faults.
+func planOfClaim(claim define.ClaimSpec, faults ...any) *Plan {
+	d := &define.Definition{Measure: []string{"agreement", "flaps", "verdict_s"}, Claims: []define.ClaimSpec{claim}}
+	spec := trial.Spec{World: "simulation", System: map[string]any{"protocol": "swim", "preset": "lan", "members": 8}, Faults: faults}
+	return &Plan{Grid: sweep.Grid{Definition: d}, Cells: []Cell{{Configuration: sweep.Configuration{World: worlds.NewSimulation(nil), Spec: spec}}}}
+}
+
 func TestCorrectionsOfMissingAndRareEventsAreNamed(t *testing.T) {
 	for source, want := range map[string][2]bool{
 		"max(agreement)": {true, false}, "mean(agreement)": {}, "max(flaps)": {}, "mean(a) < mean(b)": {},
 		"mean(20 > flaps)": {false, true}, "mean(where(flaps, {n: 8}) > 1/2)": {false, true},
 		"fraction(verdict_s < 5)": {true, true}, "mean(flaps > 0)": {false, true}, "count(agreement) / trials(agreement)": {false, true},
 	} {
-		plan := &Plan{Grid: sweep.Grid{Definition: &define.Definition{Claims: []define.ClaimSpec{{Measured: source}}}}}
+		plan := planOfClaim(define.ClaimSpec{Measured: source})
 		named := JoinCorrections(plan.NameCorrections("v0.0.0-" + release5a224b67.time + "-5a224b67"))
 		assert.Equal(t, want, [2]bool{strings.Contains(named, "never came"), strings.Contains(named, "a fraction or a share")}, source)
 	}
