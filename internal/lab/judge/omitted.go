@@ -11,28 +11,29 @@ import (
 // omittedPrefix starts each sentence that counts what a statistic leaves out.
 const omittedPrefix = "Statistics of "
 
-// describeGaps returns a sentence for each of the sample's omissions that applies to an event in the given configurations.
-// The sentence also names the worst configuration.
+// describeGaps returns a sentence for each way in which the sample leaves out events of the given configurations.
 func (s *sample) describeGaps(cells []int) (sentences []string) {
-	r := s.eval.results
-	for _, o := range s.omissions() {
+	describe := func(words string, count func(cell int) (omitted, all int)) {
 		var lacking, all, worst, worstLacking, worstAll int
 		for _, cell := range cells {
-			here, of := s.count(o, cell)
+			here, of := count(cell)
 			if here > 0 && (lacking == 0 || here*worstAll > worstLacking*of) {
 				worst, worstLacking, worstAll = cell, here, of
 			}
 			lacking, all = lacking+here, all+of
 		}
-		if lacking == 0 {
-			continue
+		text := omittedPrefix + s.subject() + " " + fmt.Sprintf(words, lacking, all)
+		if plan := s.eval.results.Plan; len(cells) > 1 {
+			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, plan.Name(plan.Cells[worst]))
 		}
-		text := omittedPrefix + s.subject() + " " + fmt.Sprintf(o.Words, lacking, all)
-		if len(cells) > 1 {
-			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, r.Plan.Name(r.Plan.Cells[worst]))
+		if lacking > 0 {
+			sentences = append(sentences, text+".")
 		}
-		sentences = append(sentences, text+".")
 	}
+	for _, o := range s.omissions() {
+		describe(o.Words, func(cell int) (int, int) { return s.count(o, cell) })
+	}
+	describe(restartWords, func(cell int) (int, int) { found := s.findLost(cell); return found.lost, found.crashes })
 	return sentences
 }
 
@@ -45,12 +46,18 @@ func (s *sample) subject() string {
 }
 
 // DescribeGaps counts the events that a metric's statistics leave out in any configuration, such as the crashes that were
-// still undetected when the trial ended. It returns a sentence for each reason.
+// still undetected when the trial ended. It returns a note for each reason.
 func (r *Evidence) DescribeGaps(metric string) []string {
-	return newSample(&Evaluation{results: r}, metric, nil).describeGaps(r.Plan.All())
+	s := newSample(&Evaluation{results: r}, metric, r.Plan.All())
+	notes := s.describeGaps(s.cells)
+	if s.losesCrashes() {
+		notes[len(notes)-1] += " " + restartAdvice + "."
+	}
+	return notes
 }
 
 // DescribeOmitted is [Evidence.DescribeGaps] for the metrics and configurations that the evaluations read, as one text.
+// It has no advice, because papers print it.
 func (r *Evidence) DescribeOmitted(evaluations ...*Evaluation) string {
 	var samples []*sample
 	for _, e := range evaluations {
@@ -89,13 +96,16 @@ func (e *Evaluation) listCovered() []*sample {
 func (e *Evaluation) LeavesOutEvents() bool {
 	return slices.ContainsFunc(e.listCovered(), func(s *sample) bool {
 		missing, _ := s.countMissing()
-		return missing > 0 && !s.hasCaps()
+		return missing > 0 && !s.hasCaps() || s.losesCrashes()
 	})
 }
 
 // noteOmitted adds to a claim's reason that its statistics cover only some of the events, if they do.
 func (c *Claim) noteOmitted(e *Evaluation) {
 	note := e.results.DescribeOmitted(e)
+	if slices.ContainsFunc(e.listCovered(), (*sample).losesCrashes) && !strings.Contains(c.Doubt(), restartRemedy) {
+		note += " " + restartAdvice
+	}
 	if note != "" && c.Reason != "" {
 		c.Reason = strings.TrimSuffix(c.Reason, ".") + ". "
 	}

@@ -63,7 +63,7 @@ func (e *Evaluation) weighTotal(s *statement, possible span, at int) {
 		switch events := math.Abs(s.value - none); {
 		case s.allows(none) == s.allows(one) || finite(none) != nil:
 		case events == 0:
-			if s.sure = nil; s.doubt == couldBeUnseen {
+			if s.sure, s.trialsNeeded = nil, 0; s.doubt == couldBeUnseen {
 				s.doubt = ""
 			}
 		case s.allows(none) && events == math.Floor(events):

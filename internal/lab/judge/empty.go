@@ -1,0 +1,89 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// A sample can be empty for two reasons. If its event never came, that is evidence against a claim. If there was nothing to
+// measure, as with the time to detect a crash when members only leave, it isn't. This file tells the two apart.
+
+// doubtEmpty returns a doubt if a claim fails only because a metric had nothing to measure.
+func (e *Evaluation) doubtEmpty(c *Claim) string {
+	if c.Verdict != NotReproduced || e.skipsEmpty || !e.needsEvidence() {
+		return ""
+	}
+	readings := e.listCoveredReadings()
+	at := slices.IndexFunc(readings, reading.isOfNothing)
+	if at < 0 {
+		return ""
+	}
+	if !c.Spec.Share.Given { // Each seed has one result for the whole condition.
+		others, _, err := e.results.evaluateClaim(c.Spec, pass{isLate: e.isLate, skipsEmpty: true})
+		if err == nil && others.Verdict == NotReproduced {
+			c.Reason = others.Reason
+			return ""
+		}
+	}
+	return readings[at].sample.explainEmpty()
+}
+
+// isOfNothing reports whether the reading says something about values, although there was nothing to measure. The number
+// of values is still right.
+func (r reading) isOfNothing() bool {
+	isEmpty, _ := once(r.sample, "has nothing", func() (bool, error) { return r.sample.hasNothingToMeasure(), nil })
+	return isEmpty && r.statistic.name != "trials" && !r.isPlainCount()
+}
+
+func (s *sample) hasNothingToMeasure() bool {
+	hasValues := func(cell int) bool {
+		return slices.ContainsFunc(s.eval.results.Trials[cell], func(seen trial.Observations) bool {
+			return len(seen.Samples[s.measure])+len(seen.Series[s.measure].X) > 0
+		})
+	}
+	switch traits := s.traits(); {
+	case s.eval.results.Need(s.cells) != nil, slices.ContainsFunc(s.cells, hasValues):
+		return false
+	case s.isUnmeasured(), s.findUnmet() != "":
+		return true
+	case traits.IsCustom: // Nothing says why it's empty.
+		return false
+	case traits.CountsEvents: // It would be 0 if there had been something to count.
+		return true
+	case traits.Omissions != nil && (s.hasCompanion() || s.hasCaps()):
+		omitted, _ := s.count(traits.Omissions[0], s.cells...)
+		return omitted == 0
+	}
+	return false
+}
+
+// findUnmet returns a prerequisite of the metric if each of the sample's configurations lacks one, and otherwise "".
+func (s *sample) findUnmet() (text string) {
+	for _, cell := range s.cells {
+		metric, spec := s.describeIn(cell)
+		at := slices.IndexFunc(metric.Requires, func(p trial.Prerequisite) bool { return !p.IsMet(spec) })
+		if at < 0 {
+			return ""
+		}
+		text = metric.Requires[at].Text
+	}
+	return text
+}
+
+func (s *sample) explainEmpty() string {
+	lack := s.measure + " has nothing to measure"
+	if plan := s.eval.results.Plan; len(plan.Cells) > 1 {
+		lack += " in " + plan.Name(plan.Cells[s.cells[0]])
+	}
+	if needed := s.findUnmet(); needed != "" {
+		lack += " (it needs " + needed + ")"
+	}
+	switch timesCrashes := s.traits().IsWaitingTime && (s.omissions()[0].Companion == "" || s.hasCaps()); {
+	case s.losesCrashes():
+		return endedTooSoon
+	case timesCrashes:
+		return lack + ", so choose another metric from `repro measures`, such as infection_max for a graceful leave"
+	}
+	return lack + ", so choose another metric from `repro measures`"
+}

@@ -1,0 +1,48 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+// A restart under the same name ends the measurement of a crash, which drops the slowest values of a waiting time. The
+// trials count those crashes, and this file says when they are missing events.
+
+const (
+	restartWords  = "leave out %d of %d crashes, whose member restarted under the same name before they had a value"
+	restartRemedy = "raise restart.down, or measure flaps to count the members that were declared dead and came back"
+	restartAdvice = "To include them, " + restartRemedy
+	endedTooSoon  = "the outcome depends on crashes whose measurement a restart under the same name ended, so " + restartRemedy
+)
+
+// lostCrashes are the crashes of one configuration that lack a value because their member restarted too soon.
+type lostCrashes struct {
+	lost, crashes int
+	isTotal       bool // The configuration has no value at all.
+}
+
+// findLost returns none if no restart has a value but other crashes do. The restarts are then meant to be too quick for
+// detection, as in ideas/standard.
+func (s *sample) findLost(cell int) lostCrashes {
+	var restarts trial.Restarts
+	values, omitted := 0, 0
+	for _, seen := range s.eval.results.Trials[cell] {
+		restarts = restarts.Plus(seen.Restarts[s.measure])
+		values, omitted = values+len(seen.Samples[s.measure]), omitted+seen.Omitted[s.measure]
+	}
+	crashes := values + omitted + restarts.TooSoon
+	if areQuick := restarts.Measured == 0 && values > 0; areQuick || restarts.TooSoon == 0 || !s.traits().IsWaitingTime {
+		return lostCrashes{crashes: crashes}
+	}
+	return lostCrashes{restarts.TooSoon, crashes, values == 0}
+}
+
+func (s *sample) losesCrashes() bool {
+	return slices.ContainsFunc(s.cells, func(cell int) bool { return s.findLost(cell).lost > 0 })
+}
+
+// losesAllCrashes reports whether restarts left one of the sample's configurations without any value.
+func (s *sample) losesAllCrashes() bool {
+	return slices.ContainsFunc(s.cells, func(cell int) bool { return s.findLost(cell).isTotal })
+}
