@@ -9,6 +9,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
@@ -17,11 +18,10 @@ import (
 var citationChecks = []func(citation, Value) string{checkRangeAsInterval, checkOmittedEvents}
 
 func checkOmittedEvents(c citation, v Value) string {
-	omitted := judge.FindOmitted(v.Reason)
-	if omitted == "" || slices.Contains([]string{"unit", "published", "known", "statement", "location", "reason"}, c.field) {
+	if v.omitted == "" || slices.Contains([]string{"unit", "published", "known", "statement", "location", "reason"}, c.field) {
 		return ""
 	}
-	return fmt.Sprintf("%s doesn't cover every event. %s. Say so in the paper, or lengthen the trials.", v.ID, omitted)
+	return fmt.Sprintf("%s doesn't cover every event. %s. Say so in the paper, or give those events more time.", v.ID, v.omitted)
 }
 
 func checkRangeAsInterval(c citation, v Value) string {
@@ -47,6 +47,9 @@ func (u *Publisher) warnOfCitations(published []*run.Plan) (warnings []string, e
 	if err != nil {
 		return nil, fmt.Errorf("reading paper/values.json: %w", err)
 	}
+	if checker.lock, err = lockfile.Read(u.Lab.Root); err != nil {
+		return nil, err
+	}
 	experiments, isReported := listIDs(u.Lab, u.Definitions), map[[2]string]bool{}
 	for _, c := range citations {
 		isOfExperiment := slices.ContainsFunc(experiments, func(id string) bool { return strings.HasPrefix(c.id, id+".") })
@@ -68,6 +71,20 @@ type citationChecker struct {
 	*Publisher
 	published []*run.Plan
 	values    []Value
+	lock      *lockfile.Lock
+}
+
+// findOmitted returns the lockfile's count of the events that a claim or value leaves out.
+func (k citationChecker) findOmitted(id string) string {
+	for _, e := range k.lock.Experiments {
+		if name, isOwn := strings.CutPrefix(id, e.ID+"."); isOwn {
+			outcomes := slices.Concat(e.Claims, e.Values)
+			if at := slices.IndexFunc(outcomes, func(o lockfile.Outcome) bool { return o.ID == name }); at >= 0 {
+				return outcomes[at].Caveats().Omitted
+			}
+		}
+	}
+	return ""
 }
 
 // findPlan returns the published plan of a value's experiment, or nil.
@@ -107,6 +124,7 @@ func (k citationChecker) listProblems(c citation) (problems []string) {
 	if fields[at].text == "" {
 		return reject(k.explainEmptyField(v, c.field))
 	}
+	v.omitted = k.findOmitted(v.ID)
 	for _, check := range citationChecks {
 		problems = append(problems, check(c, v))
 	}

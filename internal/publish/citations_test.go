@@ -100,7 +100,7 @@ func TestRangeOfRunsKeepsItsOldFields(t *testing.T) {
 
 func TestCitingAValueThatLeavesOutEventsGetsAWarning(t *testing.T) {
 	const omitted = "Statistics of verdict_s leave out 9 of 30 crashes"
-	partial := Value{ID: "a/b.c", Reason: "measured 2 is at most 3. " + omitted}
+	partial := Value{ID: "a/b.c", omitted: omitted}
 	assert.Contains(t, checkOmittedEvents(citation{field: "measured"}, partial), "a/b.c doesn't cover every event. "+omitted+". ")
 	assert.Empty(t, checkOmittedEvents(citation{field: "unit"}, partial))
 	assert.Empty(t, checkOmittedEvents(citation{field: "measured"}, Value{ID: "a/b.c", Reason: "measured 2 is at most 3"}))

@@ -27,6 +27,8 @@ type Value struct {
 	Statement string `json:"statement,omitempty"`
 	Location  string `json:"location,omitempty"`
 	Reason    string `json:"reason,omitempty"`
+
+	omitted string // see [judge.Caveats]; set only while citations are checked
 }
 
 // valueOf a claim.

@@ -199,7 +199,7 @@ func BenchmarkAgreement(b *testing.B) {
 func TestAThinQuantileDecidesNoAgreement(t *testing.T) {
 	r := resultsOf([]float64{10}, [][][]float64{{{1}, {2}, {3}, {4}, {5}}})
 	thin := judgedOn(t, r, define.ClaimSpec{Kind: define.Agrees, Measured: "quantile(v, 0.99)", Published: numbers(50)})
-	assert.Contains(t, thin.Doubt(), "set trials to 10 or more")
+	assert.Contains(t, thin.Doubt, "set trials to 10 or more")
 	assert.Equal(t, NotReproduced, judgedOn(t, r, define.ClaimSpec{Kind: define.Agrees, Measured: "mean(v)", Published: numbers(50)}).Verdict)
 }
 
@@ -224,7 +224,7 @@ func TestAValueWithFewRunsLeavesTheOtherValuesOfAListDecided(t *testing.T) {
 	}
 	differs, open := judged(50, 50), judged(12, 50)
 	assert.Equal(t, []Verdict{NotReproduced, NotReproduced, Undecided}, []Verdict{differs.Verdict, differs.Comparisons[0].Verdict, differs.Comparisons[1].Verdict})
-	assert.Empty(t, differs.Doubt())
+	assert.Empty(t, differs.Doubt)
 	assert.Equal(t, Undecided, open.Verdict)
-	assert.Contains(t, open.Doubt(), "the range of 5 runs")
+	assert.Contains(t, open.Doubt, "the range of 5 runs")
 }

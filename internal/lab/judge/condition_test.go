@@ -60,7 +60,7 @@ func TestOpenConditionIsExplainedByTheBranchThatHolds(t *testing.T) {
 
 func TestFailingBranchDoesNotVouchForAnother(t *testing.T) {
 	for _, condition := range []string{"median(v) < 9 or mean(v) < -9", "max(v) < 1 or median(v) < 9"} {
-		assert.Contains(t, judgeCondition(t, rising(3, 3), condition).Doubt(), "the range of 3 runs", condition)
+		assert.Contains(t, judgeCondition(t, rising(3, 3), condition).Doubt, "the range of 3 runs", condition)
 	}
 	assert.Equal(t, Reproduced, judgeCondition(t, tied(10, []float64{1}, nil), spellOut("A < 2 or B < 2")).Verdict, "B is never needed")
 }
@@ -89,7 +89,7 @@ func TestSmallDistanceNeedsNoSign(t *testing.T) {
 func TestInfiniteRatioInAConditionIsInconclusive(t *testing.T) {
 	perfect := tied(10, []float64{1}, []float64{0})
 	for _, condition := range []string{"A / B >= 1000", "not (A / B < 1000)", "A < 0 or A / B > 2"} {
-		assert.Equal(t, isInfinite, judgeCondition(t, perfect, spellOut(condition)).Doubt(), condition)
+		assert.Equal(t, isInfinite, judgeCondition(t, perfect, spellOut(condition)).Doubt, condition)
 	}
 	assert.Equal(t, NotReproduced, judgeCondition(t, perfect, spellOut("A / B < 2")).Verdict)
 }
@@ -113,7 +113,7 @@ func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
 		spec := define.ClaimSpec{Kind: c.kind, Measured: spellOut("A / B"), Published: numbers(c.bound)}
 		got := judgedOn(t, pairOf(c.a, c.b), spec)
 		assert.Equal(t, c.want, got.Verdict, got.Reason)
-		assert.Equal(t, c.want == Undecided, got.Doubt() == hasRareDivisor, got.Reason)
+		assert.Equal(t, c.want == Undecided, got.Doubt == hasRareDivisor, got.Reason)
 		spec.Required = true
 		assert.Equal(t, c.required, judgedOn(t, pairOf(c.a, c.b), spec).Verdict, got.Reason)
 	}
@@ -127,14 +127,14 @@ func TestRateOfZeroIsNoComparison(t *testing.T) {
 }
 
 func TestTwoEqualDifferencesDecideNothing(t *testing.T) {
-	assert.Contains(t, judgeCondition(t, pairOf([]float64{1, 2}, []float64{2, 3}), spellOut("A < B")).Doubt(), "only 2 trials")
+	assert.Contains(t, judgeCondition(t, pairOf([]float64{1, 2}, []float64{2, 3}), spellOut("A < B")).Doubt, "only 2 trials")
 }
 
 func TestResampledSweepCannotCompareWithoutAnInterval(t *testing.T) {
 	r := resultsOf([]float64{10, 20, 30, 40}, [][][]float64{{{1}}, {{3}}, {{2}}, {{4}}})
 	r.Plan.Definition.Resample = []string{"n"}
-	assert.Contains(t, judgeCondition(t, r, "max(where(v, {n: [10, 20]})) < max(where(v, {n: [30, 40]}))").Doubt(), "extreme values")
-	assert.Contains(t, judgeCondition(t, r, spellOut("A < B")).Doubt(), "single combinations")
+	assert.Contains(t, judgeCondition(t, r, "max(where(v, {n: [10, 20]})) < max(where(v, {n: [30, 40]}))").Doubt, "extreme values")
+	assert.Contains(t, judgeCondition(t, r, spellOut("A < B")).Doubt, "single combinations")
 	assert.Equal(t, Reproduced, judgeCondition(t, r, "max(v) < 9").Verdict)
 }
 

@@ -50,26 +50,19 @@ func isObserved(node ast.Node) bool {
 	})
 }
 
-// doubtInterval rejects the interval of a statement, or its lack of one. The statement is about the number at an index in
-// the last expression that got intervals. A required claim is exempt, as in [Evaluation.findDoubt].
-func (e *Evaluation) doubtInterval(s statement, at int, compares contrast) string {
-	if e.claim.Required {
-		return ""
-	}
-	if doubt := e.doubtDropped(s, at); doubt != "" || s.sure != nil || compares == noContrast {
-		return doubt
-	}
-	switch random, trials := e.listRandom(), e.results.Plan.Trials; {
-	case len(random) == 0:
-	case compares == byRatio && e.hasDivided && trials > 1 && !slices.ContainsFunc(random, (*sample).hasEnoughEvents):
-		return hasRareDivisor // A denominator such as mean(b) + 1 drops no resample.
-	case s.value == 0: // Trials with the same seed are often identical.
+// doubtContrast rejects a comparison that may lack an interval only by chance.
+func (q *question) doubtContrast() ruling {
+	switch random, trials := q.listRandom(), q.results.Plan.Trials; {
+	case q.hasInterval() || q.compares == noContrast || len(random) == 0:
+	case q.compares == byRatio && q.hasDivided && trials > 1 && !slices.ContainsFunc(random, (*sample).hasEnoughEvents):
+		return doubt(hasRareDivisor) // A denominator such as mean(b) + 1 drops no resample.
+	case q.s.value == 0: // Trials with the same seed are often identical.
 	case trials == 2: // Counts that vary can still have the same difference twice.
-		return "only 2 trials were compared and they tie, so " + e.adviseMoreTrials(trials)
-	case e.skippedGrid:
-		return "resample can't compare extreme values or single combinations, so " + e.adviseMoreTrials(trials)
+		return doubt("only 2 trials were compared and they tie, so " + q.adviseMoreTrials(trials))
+	case q.skippedGrid:
+		return doubt("resample can't compare extreme values or single combinations, so " + q.adviseMoreTrials(trials))
 	}
-	return ""
+	return ruling{}
 }
 
 // hasEnoughEvents reports whether all seeds saw an event, or at least [leastEventfulSeeds] did.

@@ -71,8 +71,8 @@ func (c Control) Text() string {
 		text += ": the check passes with this change too, so it is no evidence"
 	case c.Changed.Verdict == NotReproduced:
 		text += ": the check fails with this change and without it"
-	case c.Changed.Doubt() != "":
-		text += ": " + c.Changed.Doubt()
+	case c.Changed.Doubt != "":
+		text += ": " + c.Changed.Doubt
 	default:
 		text += ": other seeds could turn the check under this change"
 	}

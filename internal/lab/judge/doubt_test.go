@@ -106,7 +106,7 @@ func TestFewerThanTenTiedTrialsDecideNothing(t *testing.T) {
 		few, enough := tied(9, []float64{1}, []float64{0}), tied(10, []float64{1}, []float64{0})
 		got := judgedOn(t, few, spec)
 		assert.Equal(t, Undecided, got.Verdict, spec.Measured)
-		assert.Equal(t, "only 9 trials measured v and they tie, so set trials to 10 or more", got.Doubt())
+		assert.Equal(t, "only 9 trials measured v and they tie, so set trials to 10 or more", got.Doubt)
 		assert.Equal(t, NotReproduced, judgedOn(t, enough, spec).Verdict, spec.Measured)
 		spec.Required = true
 		assert.Equal(t, NotReproduced, judgedOn(t, few, spec).Verdict, spec.Measured)
@@ -125,7 +125,7 @@ func TestUndefinedValuesDecideOnlyARequiredClaim(t *testing.T) {
 		r := tied(10, []float64{0}, nil)
 		got := judgedOn(t, r, spec)
 		assert.Equal(t, Undecided, got.Verdict, spec.Measured)
-		assert.NotEmpty(t, got.Doubt(), spec.Measured)
+		assert.NotEmpty(t, got.Doubt, spec.Measured)
 		spec.Required = true
 		assert.Equal(t, NotReproduced, judgedOn(t, r, spec).Verdict, spec.Measured)
 	}
@@ -189,7 +189,7 @@ func TestAFewUnanimousSeedsDecideNoShare(t *testing.T) {
 }
 
 func TestComparisonWithNaNDecidesNothing(t *testing.T) {
-	assert.Equal(t, isUndefined, judgeCondition(t, tied(10, []float64{0}, []float64{0}), "log(sum(v)) - log(sum(v)) < 1").Doubt())
+	assert.Equal(t, isUndefined, judgeCondition(t, tied(10, []float64{0}, []float64{0}), "log(sum(v)) - log(sum(v)) < 1").Doubt)
 }
 
 func TestLargestMedianStaysWithinTheMeasurements(t *testing.T) {
@@ -214,7 +214,7 @@ func TestInfiniteRatioFailsOnlyAClaimThatExcludesIt(t *testing.T) {
 	} {
 		got := judgedOn(t, perfect, c.spec)
 		assert.Equal(t, c.want, got.Verdict, c.spec)
-		assert.Equal(t, c.want == Undecided, got.Doubt() == isInfinite, got.Reason)
+		assert.Equal(t, c.want == Undecided, got.Doubt == isInfinite, got.Reason)
 		assert.Equal(t, NotReproduced, judgedOn(t, tied(10, []float64{1}, nil), c.spec).Verdict, "the event never happened")
 	}
 }
@@ -223,5 +223,5 @@ func TestReasonNamesALackingValueOnce(t *testing.T) {
 	got := judgedOn(t, tied(10, []float64{1}, nil), define.ClaimSpec{Kind: "trend", Trend: "rising", Measured: `slope(v, "n")`})
 	const doubt = "v was observed at only one value of n, and a slope needs two; include another value at which the metric is observed"
 	assert.Equal(t, "the claim can't be decided, because "+doubt, got.Reason)
-	assert.Equal(t, doubt, got.Doubt())
+	assert.Equal(t, doubt, got.Doubt)
 }

@@ -38,26 +38,22 @@ func (e *Evaluation) countDropped(n int, evaluate func() ([]float64, error)) fun
 	}
 }
 
-// doubtDropped returns a doubt if the resamples that were dropped for the number at an index could overturn a statement
-// about it. Call it right after the statement's interval was computed.
-func (e *Evaluation) doubtDropped(s statement, at int) string {
-	if at >= len(e.dropped) {
-		return ""
+// doubtDropped rejects a statement that the resamples which its interval leaves out could overturn.
+func (q *question) doubtDropped() ruling {
+	if q.at >= len(q.dropped) {
+		return ruling{}
 	}
-	d := e.dropped[at]
+	s, d := q.s, q.dropped[q.at]
 	reachesUp, reachesDown := d.above > 0, d.below > 0 // A range of runs covers every run that has a value.
-	if !e.edge {
+	if !q.edge {
 		tail := float64(d.resamples) * (1 - Confidence) / 2
 		reachesUp, reachesDown = float64(d.above+d.undefined) > tail, float64(d.below+d.undefined) > tail
 	}
-	holds, _ := s.judge()
-	couldBreak := holds && (reachesUp && !math.IsInf(s.high, 1) || reachesDown && !math.IsInf(s.low, -1))
+	couldBreak := s.allows(s.value) && (reachesUp && !math.IsInf(s.high, 1) || reachesDown && !math.IsInf(s.low, -1))
 	couldHold := reachesUp && s.value < s.low || reachesDown && s.value > s.high
-	switch {
-	case couldBreak || couldHold:
-		return hasRareDivisor
-	case !e.edge && finite(e.last.values[at]) == nil && 2*(d.above+d.below+d.undefined+d.lacking) > d.resamples:
-		return "too few trials have a value for a confidence interval, so " + needsValues
+	if couldBreak || couldHold {
+		return doubt(hasRareDivisor)
 	}
-	return ""
+	areMostDropped := !q.edge && finite(q.last.values[q.at]) == nil && 2*(d.above+d.below+d.undefined+d.lacking) > d.resamples
+	return doubt("too few trials have a value for a confidence interval, so " + needsValues).when(areMostDropped)
 }

@@ -9,24 +9,20 @@ import (
 // A sample can be empty for two reasons. If its event never came, that is evidence against a claim. If there was nothing to
 // measure, as with the time to detect a crash when members only leave, it isn't. This file tells the two apart.
 
-// doubtEmpty returns a doubt if a claim fails only because a metric had nothing to measure.
-func (e *Evaluation) doubtEmpty(c *Claim) string {
-	if c.Verdict != NotReproduced || e.skipsEmpty || !e.needsEvidence() {
-		return ""
-	}
-	readings := e.listCoveredReadings()
+// doubtEmpty rejects the failure of a claim that read a metric with nothing to measure, unless its other values refute it.
+func (q *question) doubtEmpty() ruling {
+	readings := q.listCoveredReadings()
 	at := slices.IndexFunc(readings, reading.isOfNothing)
-	if at < 0 {
-		return ""
+	if at < 0 || q.verdict != NotReproduced {
+		return ruling{}
 	}
-	if !c.Spec.Share.Given { // Each seed has one result for the whole condition.
-		others, _, err := e.results.evaluateClaim(c.Spec, pass{isLate: e.isLate, skipsEmpty: true})
+	if !q.claim.Share.Given { // Each seed has one result for the whole condition.
+		others, _, err := q.results.evaluateClaim(q.claim, pass{isLate: q.isLate, skipsEmpty: true})
 		if err == nil && others.Verdict == NotReproduced {
-			c.Reason = others.Reason
-			return ""
+			return ruling{reason: others.Reason}
 		}
 	}
-	return readings[at].sample.explainEmpty()
+	return doubt(readings[at].sample.explainEmpty())
 }
 
 // isOfNothing reports whether the reading says something about values, although there was nothing to measure. The number

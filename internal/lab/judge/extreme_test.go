@@ -59,7 +59,7 @@ func TestRangeOfFewRunsEstablishesNothingButAnExtremeRefutes(t *testing.T) {
 	assert.Equal(t, Undecided, judgeCondition(t, rising(3, 3), "max(v) < 9").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 5), "mean(v) > 99 and max(v) < 9").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(5, 1), "max(v) < 0.5").Verdict)
-	assert.Contains(t, judgeCondition(t, rising(20, 3), "max(v) < 9").Doubt(), "the range of 3 runs")
+	assert.Contains(t, judgeCondition(t, rising(20, 3), "max(v) < 9").Doubt, "the range of 3 runs")
 
 	assert.Equal(t, Undecided, judgeCondition(t, rising(10, 10), "quantile(v, 0.99) < 99").Verdict)
 	assert.Equal(t, NotReproduced, judgeCondition(t, rising(10, 10), "quantile(v, 0.01) > 99").Verdict)
@@ -84,9 +84,9 @@ func TestEveryTrialContributesToACount(t *testing.T) {
 		for events := range 3 {
 			assert.Equal(t, Reproduced, judgedOn(t, rising(100, events), rare).Verdict, "%s with %d events", measured, events)
 		}
-		assert.Contains(t, judgedOn(t, rising(3, 0), rare).Doubt(), "only 3 trials measured v and they tie")
+		assert.Contains(t, judgedOn(t, rising(3, 0), rare).Doubt, "only 3 trials measured v and they tie")
 	}
-	assert.Contains(t, judgeCondition(t, rising(100, 1), "count(v) < 9 and mean(v) < 9").Doubt(), "it rests on one trial")
+	assert.Contains(t, judgeCondition(t, rising(100, 1), "count(v) < 9 and mean(v) < 9").Doubt, "it rests on one trial")
 }
 
 func TestCurveHasNoValueAfterADetectionStoppedItsTrial(t *testing.T) {

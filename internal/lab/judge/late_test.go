@@ -87,9 +87,9 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		for missing, want := range map[int]Verdict{0: c.none, 3: c.few, 60: c.most} {
 			got := judgedOn(t, observed(waited("verdict_s", 100-missing, missing)), c.spec)
 			assert.Equal(t, want, got.Verdict, "%s with %d missing: %s", c.spec.Measured, missing, got.Reason)
-			assert.Equal(t, missing > 0 && !c.isRightDespiteMissing, FindOmitted(got.Reason) != "", got.Reason)
+			assert.Equal(t, missing > 0 && !c.isRightDespiteMissing, got.Omitted != "", got.Reason)
 			if want == Undecided {
-				assert.Contains(t, got.Doubt(), "lengthen the trial", c.spec.Measured)
+				assert.Contains(t, got.Doubt, "lengthen the trial", c.spec.Measured)
 			}
 		}
 	}
@@ -111,7 +111,7 @@ func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
 
 	got = judgedOn(t, r, bounded("at_most", "max(where(agreement, {n: 10}))", 30))
 	assert.Equal(t, Reproduced, got.Verdict)
-	assert.Empty(t, FindOmitted(got.Reason))
+	assert.Empty(t, got.Omitted)
 }
 
 func TestMissingEventsThatOnlyStrengthenAClaimLeaveItReproduced(t *testing.T) {
@@ -138,7 +138,7 @@ func TestWhatDoesNotApplyIsNotMissing(t *testing.T) {
 	for _, r := range []*Evidence{withoutCrash, otherProtocol, shortStalls} {
 		got := judgedOn(t, r, bounded("at_most", "max("+r.Plan.Definition.Measure[0]+")", 5))
 		assert.Equal(t, Reproduced, got.Verdict, got.Reason)
-		assert.Empty(t, FindOmitted(got.Reason))
+		assert.Empty(t, got.Omitted)
 	}
 }
 

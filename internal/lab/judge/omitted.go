@@ -8,9 +8,6 @@ import (
 	"strings"
 )
 
-// omittedPrefix starts each sentence that counts what a statistic leaves out.
-const omittedPrefix = "Statistics of "
-
 // describeGaps returns a sentence for each way in which the sample leaves out events of the given configurations.
 func (s *sample) describeGaps(cells []int) (sentences []string) {
 	describe := func(words string, count func(cell int) (omitted, all int)) {
@@ -22,7 +19,7 @@ func (s *sample) describeGaps(cells []int) (sentences []string) {
 			}
 			lacking, all = lacking+here, all+of
 		}
-		text := omittedPrefix + s.subject() + " " + fmt.Sprintf(words, lacking, all)
+		text := OmittedPrefix + s.subject() + " " + fmt.Sprintf(words, lacking, all)
 		if plan := s.eval.results.Plan; len(cells) > 1 {
 			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, plan.Name(plan.Cells[worst]))
 		}
@@ -103,20 +100,12 @@ func (e *Evaluation) LeavesOutEvents() bool {
 // noteOmitted adds to a claim's reason that its statistics cover only some of the events, if they do.
 func (c *Claim) noteOmitted(e *Evaluation) {
 	note := e.results.DescribeOmitted(e)
-	if slices.ContainsFunc(e.listCovered(), (*sample).losesCrashes) && !strings.Contains(c.Doubt(), restartRemedy) {
+	if slices.ContainsFunc(e.listCovered(), (*sample).losesCrashes) && !strings.Contains(c.Doubt, restartRemedy) {
 		note += " " + restartAdvice
 	}
 	if note != "" && c.Reason != "" {
 		c.Reason = strings.TrimSuffix(c.Reason, ".") + ". "
 	}
-	c.Reason += strings.TrimSuffix(note, ".")
-}
-
-// FindOmitted returns the part of a claim's or value's reason that counts what its statistics leave out, or "" if there
-// is none. The reason is all that the lockfile keeps of this.
-func FindOmitted(reason string) string {
-	if at := strings.Index(reason, omittedPrefix); at >= 0 {
-		return reason[at:]
-	}
-	return ""
+	c.Omitted = strings.TrimSuffix(note, ".")
+	c.Reason += c.Omitted
 }

@@ -125,7 +125,7 @@ func TestOnlyCountsOfEventsGetThreeMore(t *testing.T) {
 	} {
 		got := judgedOn(t, observed(withEvents(metric, 0, 30)), bounded("at_most", "mean("+metric+")", 0.01))
 		assert.Equal(t, want, got.Verdict, metric)
-		assert.Equal(t, want == Undecided, got.Doubt() == couldBeUnseen, got.Reason)
+		assert.Equal(t, want == Undecided, got.Doubt == couldBeUnseen, got.Reason)
 	}
 	for bound, want := range map[float64]Verdict{2: Undecided, 3: Reproduced} {
 		for _, measured := range []string{"sum(flaps)", "count(flaps > 0)"} {

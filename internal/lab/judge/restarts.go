@@ -16,6 +16,9 @@ const (
 	endedTooSoon  = "the outcome depends on crashes whose measurement a restart under the same name ended, so " + restartRemedy
 )
 
+// countsRestarts reports whether such crashes can change the claim's outcome. They get their note in any case.
+func (e *Evaluation) countsRestarts() bool { return !e.isExempt(required | controls) }
+
 // lostCrashes are the crashes of one configuration that lack a value because their member restarted too soon.
 type lostCrashes struct {
 	lost, crashes int

@@ -81,7 +81,7 @@ func TestAConfigurationThatRestartsLeftWithoutValuesDecidesNothing(t *testing.T)
 	} {
 		got := judgedOn(t, r, c.spec)
 		assert.Equal(t, c.want, got.Verdict, "%s: %s", c.spec.Measured, got.Reason)
-		assert.Equal(t, c.want == Undecided, got.Doubt() == endedTooSoon, got.Reason)
+		assert.Equal(t, c.want == Undecided, got.Doubt == endedTooSoon, got.Reason)
 	}
 	notes := r.DescribeGaps("verdict_s")
 	require.Len(t, notes, 1)

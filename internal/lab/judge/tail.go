@@ -19,18 +19,21 @@ func ofTail(q span) drift {
 	return eitherWay
 }
 
-// isRefutedByTail reports whether a statement fails even with the [sample.boundTail] in place of each quantile.
-func (e *Evaluation) isRefutedByTail(s statement, x *Expression, at int) bool {
-	if !e.edge || x.tail == eitherWay {
-		return false
+// refuteByTail applies if a statement fails even with the [sample.boundTail] in place of each quantile. An interval that
+// comes from the claim's own scatter still counts.
+func (q *question) refuteByTail() ruling {
+	if !q.isRefutable || !q.edge || q.x.tail == eitherWay {
+		return ruling{}
 	}
-	e.boundsTails = true
-	defer func() { e.boundsTails = false }()
-	bound, err := e.numbers(x)
+	q.boundsTails = true
+	defer func() { q.boundsTails = false }()
+	bound, err := q.numbers(q.x)
 	if err != nil { // Too few trials for any bound
-		return false
+		return ruling{}
 	}
-	return x.tail == upward && min(s.value, bound.values[at]) > s.high || x.tail == downward && max(s.value, bound.values[at]) < s.low
+	s, end := q.s, bound.values[q.at]
+	fails := q.x.tail == upward && min(s.value, end) > s.high || q.x.tail == downward && max(s.value, end) < s.low
+	return ruling{isCounterexample: true, dropsInterval: q.results.HasIntervals()}.when(fails)
 }
 
 // boundTail returns the end of a quantile's confidence interval that is nearer to the median, by the binomial test.

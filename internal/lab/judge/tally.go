@@ -8,7 +8,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 )
 
-// This file recognizes the forms of expression in which a claim can be one of none or all. rare.go has the rule for those.
+// A claim of none or all (see rare.go) can also be about a sum or a count. This file has the rules for those.
 
 // isTally reports whether a compiled expression only adds up and scales observations. If such an expression isn't at an end
 // of its [span], one of the trials had an event that keeps it from there. That isn't so for a median, or after rounding.
@@ -48,28 +48,47 @@ func isTotal(node ast.Node) bool {
 	return false
 }
 
-// weighTotal settles a statement about an expression that [isTotal], which is the number at an index in the last
-// expression that got intervals. Events are whole, so a bound less than one event away from none makes it a claim of none,
-// as in sum(x) < 1. And totals that aren't 0 have seen events, so they need no allowance for unseen ones.
-func (e *Evaluation) weighTotal(s *statement, possible span, at int) {
-	isZero := func(r reading) bool { value, _ := r.value(); return value == 0 }
-	if s.doubt == couldBeUnseen && !slices.ContainsFunc(e.last.readings, isZero) {
-		s.doubt = ""
+func (q *question) refuteTally() ruling {
+	return refuted.when(q.isRefutable && q.x.isTally && q.missesOnlyAllowedEnd(q.spanOf(q.x)))
+}
+
+func (q *question) refuteUnequalCounts() ruling {
+	return refuted.when(q.isRefutable && q.equatesCounts && q.s.value != 0)
+}
+
+// listEndsOfTotal returns the values that a total has without an event, if one event would change the statement's outcome.
+// Events are whole, so a bound less than one event away from none makes it a claim of none, as in sum(x) < 1.
+func (q *question) listEndsOfTotal() (ends []float64) {
+	if !q.isRefutable || !q.x.isTotal {
+		return nil
 	}
-	limits, _ := e.last.limitsOf(*s, at)
-	least, most := max(possible.least, limits.least), min(possible.most, limits.most)
+	possible := q.spanOf(q.x)
+	least, most := max(possible.least, q.limits.least), min(possible.most, q.limits.most)
 	for _, end := range [][2]float64{{least, least + 1}, {most, most - 1}} {
-		none, one := end[0], end[1]
-		switch events := math.Abs(s.value - none); {
-		case s.allows(none) == s.allows(one) || finite(none) != nil:
-		case events == 0:
-			if s.sure, s.trialsNeeded = nil, 0; s.doubt == couldBeUnseen {
-				s.doubt = ""
-			}
-		case s.allows(none) && events == math.Floor(events):
-			e.refuteByEvent(s, span{s.high, s.low}) // Its bounds allow nothing but none.
+		if none, one := end[0], end[1]; finite(none) == nil && q.s.allows(none) != q.s.allows(one) {
+			ends = append(ends, none)
 		}
 	}
+	return ends
+}
+
+func (q *question) refuteTotal() ruling {
+	isOutside := q.s.value > q.s.high || q.s.value < q.s.low
+	return refuted.when(isOutside && q.hasFirmBounds() && slices.ContainsFunc(q.listEndsOfTotal(), func(none float64) bool {
+		events := math.Abs(q.s.value - none)
+		return q.s.allows(none) && events == math.Floor(events)
+	}))
+}
+
+func (q *question) trustTotalOfNone() ruling {
+	return certain.when(slices.Contains(q.listEndsOfTotal(), q.s.value))
+}
+
+// isTotalWithoutUnseen reports whether the statement is about a total that needs no allowance for unseen events: either it's
+// a claim of none, or every part of the total has seen events.
+func (q *question) isTotalWithoutUnseen() bool {
+	isZero := func(r reading) bool { value, _ := r.value(); return value == 0 }
+	return q.isRefutable && q.x.isTotal && (slices.Contains(q.listEndsOfTotal(), q.s.value) || !slices.ContainsFunc(q.last.readings, isZero))
 }
 
 // equatesCounts reports whether a comparison is count(a) == count(b), which one event refutes.

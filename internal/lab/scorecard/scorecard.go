@@ -270,7 +270,7 @@ func lineOf(paper, item string, parts []part) Line {
 		line.Checks = append(line.Checks, checkOf(c))
 	}
 	for _, c := range numbers {
-		line.Values, line.doubt = append(line.Values, valuesOf(c)...), cmp.Or(line.doubt, c.Doubt())
+		line.Values, line.doubt = append(line.Values, valuesOf(c)...), cmp.Or(line.doubt, c.Doubt)
 	}
 	for _, q := range line.Quantities {
 		if q.Headline && line.IsScored() {
@@ -301,7 +301,7 @@ func lineOf(paper, item string, parts []part) Line {
 
 func checkOf(c judge.Claim) Check {
 	check := Check{Claim: c.ID, Statement: c.Statement, Measured: c.StoredMeasurement(), Verdict: c.Verdict, Controls: []string{}, condition: c.Condition()}
-	check.doubt = c.Doubt()
+	check.doubt = c.Doubt
 	if text, isText := c.Published.(string); isText && c.Kind == "order" {
 		check.order = text
 	}

@@ -1,0 +1,138 @@
+package judge
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+)
+
+// statement is one of the things that must hold for a claim to: a value within bounds.
+type statement struct {
+	is    string // "measured 3 is ", before the bounds' words
+	value float64
+	sure  *Interval // of the value
+	bounds
+	empty bool   // holds, but says nothing
+	doubt string // why the trials can't decide it, whatever its interval says
+	// trialsNeeded would narrow the interval enough if they all gave the same result too. It is 0 if that isn't known.
+	trialsNeeded int
+}
+
+// bounds are the numbers that fulfil a claim, from low to high.
+type bounds struct {
+	low, high float64
+	words     string // "at most 7"
+}
+
+// judge says whether a statement holds. It is undecided where the interval lies on both
+// sides of a bound, and where there was nothing to judge.
+func (s statement) judge() (holds bool, verdict Verdict) {
+	in := s.allows
+	holds, verdict = in(s.value), NotReproduced
+	if holds {
+		verdict = Reproduced
+	}
+	if i := s.sure; s.empty || i != nil && (holds && !(in(i.Low) && in(i.High)) || !holds && i.Low <= s.high && s.low <= i.High) {
+		verdict = Undecided
+	}
+	return holds, verdict
+}
+
+// weigh returns the verdict of the least certain statement, allowing for doubts.
+func weigh(statements []statement) Verdict {
+	worst := Reproduced
+	for _, s := range statements {
+		if _, verdict := s.judge(); s.doubt != "" || verdict == Undecided {
+			worst = Undecided
+		} else if verdict == NotReproduced {
+			return NotReproduced
+		}
+	}
+	return worst
+}
+
+// weighNumber applies the rules to a statement about a number of the last expression that got intervals.
+func (e *Evaluation) weighNumber(q question) statement {
+	q.Evaluation = e
+	q.s.empty = q.s.empty || e.skipsEmpty && slices.ContainsFunc([]float64{q.s.value, q.s.low, q.s.high}, math.IsNaN)
+	limits := e.last.limits[q.at]
+	q.limits = span{limits.least + q.shift(), limits.most + q.shift()}
+	return q.weighStatement(aNumber)
+}
+
+// weighStatement returns the statement as the rules leave it, and notes in the evaluation how surely it fails.
+func (q question) weighStatement(about topic) statement {
+	s, r := q.s, q.decide(about)
+	if s.doubt = r.doubt; r.dropsInterval {
+		s.sure = nil
+	}
+	if q.isAtLimit() {
+		s.trialsNeeded = s.countTrialsNeeded(q.results.Plan.Trials)
+	}
+	_, verdict := s.judge()
+	q.hasCounterexample = q.hasCounterexample || r.isCounterexample
+	q.failsWithoutRange = q.failsWithoutRange || q.isRefutable && verdict == NotReproduced && !q.edge
+	return s
+}
+
+// doubtParts passes on the doubt about a statement if the claim's outcome rests on that statement.
+func (q *question) doubtParts() ruling {
+	if at := slices.IndexFunc(q.parts, func(s statement) bool { return s.doubt != "" }); at >= 0 && q.isDecidedByIntervals() {
+		return doubt(q.parts[at].doubt).when(weigh(q.parts) == Undecided)
+	}
+	return doubt(q.doubtOfPart)
+}
+
+// isDecidedByIntervals is false if the claim is inconclusive even without any doubt.
+func (q *question) isDecidedByIntervals() bool {
+	isAny := func(wanted Verdict) bool {
+		return slices.ContainsFunc(q.parts, func(s statement) bool { _, verdict := s.judge(); return verdict == wanted })
+	}
+	return isAny(NotReproduced) || !isAny(Undecided)
+}
+
+// conclude gives the claim the verdict of its least certain statement, and for reasons
+// what is said there. If several hold, all says so.
+func (c *draft) conclude(statements []statement, all string) {
+	reasons, trialsNeeded := map[Verdict][]string{}, 0
+	for _, s := range statements {
+		trialsNeeded = max(trialsNeeded, s.trialsNeeded)
+		holds, verdict := s.judge()
+		if !holds {
+			s.is += "not "
+		}
+		reasons[verdict] = append(reasons[verdict], s.is+s.words)
+	}
+	c.concludeFrom(reasons)
+	if c.parts = statements; c.Verdict == Undecided && !strings.HasSuffix(c.Reason, nothing) {
+		if c.unlessDoubted = "; other seeds could say otherwise"; trialsNeeded > 0 {
+			c.unlessDoubted += fmt.Sprintf(", because each seed counts as one observation, so set trials to %d or more", trialsNeeded)
+		}
+	} else if c.Verdict == Reproduced && len(statements) > 1 {
+		c.Reason = all
+	}
+}
+
+// concludeFrom gives the claim the worst verdict that has reasons, and the first of those.
+func (c *Claim) concludeFrom(reasons map[Verdict][]string) {
+	for _, c.Verdict = range []Verdict{NotReproduced, Undecided, Reproduced} {
+		if reasons[c.Verdict] != nil {
+			break
+		}
+	}
+	told := reasons[c.Verdict]
+	if more := len(told) - 3; more > 0 {
+		told = append(told[:3], fmt.Sprintf("and %d more", more))
+	}
+	c.Reason = strings.Join(told, "; ")
+}
+
+// nothing explains a comparison of 0 with 0.
+const nothing = ", because both are 0: nothing happened that could be compared"
+
+// What is above zero, and what is below.
+var (
+	positive = bounds{math.SmallestNonzeroFloat64, math.Inf(1), "rising"}
+	negative = bounds{math.Inf(-1), -math.SmallestNonzeroFloat64, "falling"}
+)
