@@ -51,6 +51,9 @@ How logs are interpreted:
     and consul-web-4.log count as web-4, but a file name is used only if it resembles the member
     names in the logs. If a file combines the logs of several members, each line must include a
     host name.
+  - A Docker Swarm host gossips under a new random ID after each start. It's reported by host
+    name if its own log has a "New memberlist node" or "NetworkDB stats" line, and otherwise by
+    address or ID. Hosts that share a name are also reported by address.
   - A member named web-4.dc1 whose log is web-4.log is taken for a server in a WAN pool. If the
     ending is a domain, as in web-4.lan, include it in the file name.
   - Any timestamped line proves that the member was running, unless its timestamp format, syslog

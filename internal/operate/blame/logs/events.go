@@ -144,6 +144,10 @@ type narrator struct {
 	former    map[view]bool
 	// containers holds the latest container under which an agent has listed a member.
 	containers map[view]*container
+	// runs holds the latest ID under which an agent has mentioned a Docker Swarm host.
+	runs map[view]*engineRun
+	// missedOldIDs holds, by agent, when it suspected an ID that a restarted member no longer uses.
+	missedOldIDs map[string][]int64
 	// otherKeys are pairs of a writer and a member that answered with another key.
 	otherKeys map[[2]string]bool
 	// awaited holds the failed joins that count as resolved once an agent adds a given member. An empty name matches any
@@ -173,8 +177,9 @@ func newNarrator(names *roster, zone *time.Location) *narrator {
 		names: names, zone: zone,
 		listed: map[view]string{}, before: map[view]string{}, claimed: map[view]string{}, joined: map[view]int64{},
 		lives: map[string]bool{}, current: map[string]string{}, births: map[string]int64{}, ranBefore: map[string]bool{},
-		firstListed: map[string]int64{}, firstMissed: map[string]int64{}, containers: map[view]*container{},
-		overheard: map[view]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
+		firstListed: map[string]int64{}, firstMissed: map[string]int64{}, containers: map[view]*container{}, runs: map[view]*engineRun{},
+		missedOldIDs: map[string][]int64{},
+		overheard:    map[view]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		stalls:    stalls{marked: map[view]int64{}, stallsOf: map[string][]*stall{}},
 		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
 	}
@@ -251,7 +256,8 @@ func (n *narrator) add(e blame.Event, kind blame.Kind, subject, words string) {
 func (n *narrator) take(a *agent, in *entry) {
 	subject := n.names.member(in.name)
 	e := blame.Event{At: time.UnixMicro(in.at).In(n.zone), Kind: in.kind, Observer: a.name, Subject: subject, Pool: in.pool(), Quote: in.quote}
-	if ending, ok := strings.CutPrefix(in.name, subject); ok && ending != "" {
+	isEngine := n.names.runs[in.name] != nil
+	if ending, ok := strings.CutPrefix(in.name, subject); ok && ending != "" && !isEngine {
 		if ending[0] == '.' { // a server has its data centre or region behind its name in the WAN
 			e.Pool = wan
 		} else if in.tally == nil && !n.meet(e, in) {
@@ -260,6 +266,10 @@ func (n *narrator) take(a *agent, in *entry) {
 		}
 	}
 	v := view{a, member{e.Pool, subject}}
+	if isEngine && in.tally == nil && !n.followEngine(v, e, in) {
+		n.skipOldID(e, in)
+		return
+	}
 	if len(n.names.recreated) > 0 && in.tally == nil && !n.followContainer(v, e, in) {
 		n.add(e, blame.Known, a.name, "")
 		return

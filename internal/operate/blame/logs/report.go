@@ -22,7 +22,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	names.peers = r.peers
 	nameless := nameAfterFiles(writers, &about)
 	n := narrate(writers, names)
-	if about = names.member(clean(about)); !names.members[about] && isDockerID(names.hosts[about]) {
+	if about = names.hostCalled(names.member(clean(about))); !names.members[about] && isDockerID(names.hosts[about]) {
 		about = names.hosts[about] // People know a container's address better than its ID.
 	}
 	if about != "" && !slices.ContainsFunc(n.events, func(e blame.Event) bool { return e.Subject == about || e.Observer == about || e.Source == about }) {
@@ -41,6 +41,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	}
 	r.dropHeadings()
 	explainTimeouts(writers, names, n.events)
+	n.explainFailedPings(writers)
 	replacements, misdirected := n.findReplacements(r.all), r.misdirected(names)
 	for _, f := range replacements {
 		delete(misdirected, f.Members[0]) // its successor is expected to receive its pings

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"maps"
 	"net/netip"
 	"path"
 	"path/filepath"
@@ -25,6 +26,7 @@ type roster struct {
 	moved map[string]bool
 	// recreated holds the result of [findRecreated].
 	recreated map[string]*container
+	engines
 }
 
 var (
@@ -104,8 +106,12 @@ func noteUnique(index map[string]string, key, value string) {
 
 // rosterOf collects the members' names and aliases. It treats web-4.dc1 as an alias of web-4 if that name appears in
 // a line, path, or label, unless web-4 suspects it or web-4.dc2 also exists. given is the name from --name.
-func rosterOf(entries []entry, streams []*stream, given string) *roster {
+func rosterOf(entries []entry, streams []*stream, given string, swarm engines) *roster {
 	r := &roster{members: map[string]bool{}, aliases: map[string]string{}, short: map[string]string{}, hosts: map[string]string{}, shapes: map[string]int{}, patterns: map[string]int{}}
+	r.engines = swarm
+	for id, run := range swarm.runs {
+		r.aliases[id] = run.member
+	}
 	parents, hints, strangers := map[string]string{}, map[string]bool{given: true}, map[string]bool{}
 	own := map[*stream]map[string]bool{}
 	tellers := map[string]*stream{} // by base name, the stream that logs its start; nil if several do, as they may be different members
@@ -151,6 +157,7 @@ func rosterOf(entries []entry, streams []*stream, given string) *roster {
 		}
 	}
 	r.recreated = findRecreated(entries)
+	maps.DeleteFunc(r.recreated, func(id string, _ *container) bool { return swarm.runs[id] != nil })
 	for name := range parents {
 		if c := r.recreated[r.member(name)]; c != nil {
 			r.aliases[name] = c.address

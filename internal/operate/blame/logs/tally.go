@@ -61,6 +61,7 @@ type tally struct {
 	writer      *writer
 	over        bool // it counts failed attempts to join, and a later one has succeeded
 	isExplained bool // by an unroutable address, or by a peer that was down
+	isOfOldID   bool // it counts failed pings of an ID that a restarted member no longer uses
 }
 
 // tallies counts recognized lines, such as repeated errors, that aren't kept as individual events.
@@ -340,7 +341,7 @@ func (seen trouble) explains(t *tally, names *roster) bool {
 	// "Failed to join 10.0.0.9:7946" names no member, so it may be about any that was accused.
 	peerMissed := seen.accused[about] || !names.members[about] && len(seen.accused) > 0
 	writerTroubled := seen.accused[by] || seen.accusers[by] && t.line.sign.aside != ""
-	return about == by || peerMissed || writerTroubled
+	return about == by || peerMissed || writerTroubled || t.isOfOldID
 }
 
 // faults turns all occurrences of one kind of logged error into findings: one per agent, one per peer, or one in total,
