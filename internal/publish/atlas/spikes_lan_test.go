@@ -1,0 +1,78 @@
+package atlas
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/swimlab/swimlab/datasets"
+)
+
+// lanRTT returns the RTT between two hosts of a LAN with two racks.
+func lanRTT(i, j int) time.Duration {
+	return time.Duration(300+600*((i+j)%2)+10*(i+j)) * time.Microsecond
+}
+
+func between(random *rand.Rand, low, high time.Duration) time.Duration {
+	return low + time.Duration(random.Int64N(int64(high-low)+1))
+}
+
+func TestSpikesOfOneErraticHostStayIgnored(t *testing.T) {
+	const hosts = 10
+	for what, c := range map[string]struct {
+		low, high time.Duration
+		isSpike   func(from, to int) bool
+	}{
+		"to half of the hosts":     {20 * time.Millisecond, 100 * time.Millisecond, func(from, to int) bool { return from+to > 4 }},
+		"to most hosts":            {20 * time.Millisecond, 100 * time.Millisecond, func(from, to int) bool { return from+to > 2 }},
+		"after one retransmission": {200 * time.Millisecond, 204 * time.Millisecond, func(from, to int) bool { return from+to > 5 }},
+	} {
+		for seed := range uint64(4) {
+			random, spikes := rand.New(rand.NewPCG(seed, 0)), 0
+			m, err := datasets.FromFunc(hosts, func(i, j int) time.Duration {
+				if i != j && min(i, j) == 0 && c.isSpike(i, j) {
+					spikes++
+					return lanRTT(i, j) + between(random, c.low, c.high)
+				}
+				return lanRTT(i, j)
+			})
+			require.NoError(t, err)
+			assert.Equal(t, spikes, countRTTs(m)[0]-countRTTs(withoutSpikes(m))[0], "%s, seed %d", what, seed)
+		}
+	}
+}
+
+// Only the remote site has many RTTs that look like spikes, because each host of the LAN has just one route to it.
+func TestOneRemoteSiteBesideAnycastAddressesKeepsItsRoutes(t *testing.T) {
+	for _, c := range []struct {
+		hosts, anycast int
+		jitter         time.Duration
+		isMirrored     bool // the table repeats each RTT for the opposite direction
+	}{
+		{3, 1, 2 * time.Millisecond, false}, {3, 1, 2 * time.Millisecond, true},
+		{9, 1, 2 * time.Millisecond, false}, {9, 1, 10 * time.Millisecond, true},
+		{9, 3, 2 * time.Millisecond, true}, {9, 6, 2 * time.Millisecond, false},
+		{9, 1, 150 * time.Millisecond, false},
+	} {
+		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
+			random, remote := rand.New(rand.NewPCG(1, 0)), c.hosts
+			m, err := datasets.FromFunc(c.hosts+1+c.anycast, func(i, j int) time.Duration {
+				switch {
+				case min(i, j) > remote, i > remote && !c.isMirrored:
+					return 0
+				case max(i, j) > remote:
+					return 2 * time.Millisecond
+				case max(i, j) == remote:
+					return 80*time.Millisecond + between(random, 0, c.jitter)
+				}
+				return lanRTT(i, j)
+			})
+			require.NoError(t, err)
+			assert.Equal(t, countRTTs(m), countRTTs(withoutSpikes(m)))
+		})
+	}
+}
