@@ -18,6 +18,7 @@ type container struct {
 	// first is when it appears, alive is when it last wrote a line or came back, and gone is when it first failed or left.
 	first, alive, gone int64
 	hasLog             bool
+	next               *container // at its address
 }
 
 // findRecreated returns, by ID, the containers that followed each other at an address without overlapping.
@@ -51,6 +52,7 @@ func findRecreated(entries []entry) map[string]*container {
 		isOneMember := len(containers) > 1
 		for i, next := range containers[1:] {
 			isOneMember = isOneMember && containers[i].endsBefore(next)
+			containers[i].next = next
 		}
 		for _, c := range containers {
 			if isOneMember {

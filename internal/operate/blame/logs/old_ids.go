@@ -32,3 +32,21 @@ func (n *narrator) explainFailedPings(writers []*writer) {
 		}
 	}
 }
+
+// suspectsOldID reports whether a line in which a member seems to suspect itself is about the ID of its previous process.
+// A later ID must have appeared by then, and be the writer's, if its lines give one.
+func (w *writer) suspectsOldID(e entry, names *roster) bool {
+	old := names.recreated[bare(e.name)]
+	if old == nil {
+		return names.isReplaced(e.name, e.at)
+	}
+	isKnown := false
+	for _, name := range w.ownNames {
+		if own := names.recreated[bare(name)]; own != nil {
+			if isKnown = true; old.first < own.first && own.first <= e.at {
+				return true
+			}
+		}
+	}
+	return !isKnown && old.next != nil && old.next.first <= e.at
+}
