@@ -266,12 +266,8 @@ func (n *narrator) take(a *agent, in *entry) {
 		}
 	}
 	v := view{a, member{e.Pool, subject}}
-	if isEngine && in.tally == nil && !n.followEngine(v, e, in) {
+	if in.tally == nil && (isEngine && !n.followEngine(v, e, in) || len(n.names.recreated) > 0 && !n.followContainer(v, e, in)) {
 		n.skipOldID(e, in)
-		return
-	}
-	if len(n.names.recreated) > 0 && in.tally == nil && !n.followContainer(v, e, in) {
-		n.add(e, blame.Known, a.name, "")
 		return
 	}
 	if in.line.own {
