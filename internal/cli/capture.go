@@ -14,7 +14,7 @@ import (
 
 func newCaptureCommand() *cobra.Command {
 	var j joining
-	var out, licence string
+	var out, license string
 	cmd := &cobra.Command{
 		Use:   "capture HOST:PORT",
 		Short: "Record a cluster's round-trip times and events as a dataset",
@@ -53,7 +53,7 @@ the data so far. The command then prints a summary of which members suspected wh
 			if err != nil {
 				return err
 			}
-			r := visit.NewRecording(place, args[0], licence, j.Visit)
+			r := visit.NewRecording(place, args[0], license, j.Visit)
 			if err := r.CheckPlace(); err != nil {
 				return fmt.Errorf("--out: %w", err)
 			}
@@ -74,6 +74,6 @@ the data so far. The command then prints a summary of which members suspected wh
 	j.flags(cmd)
 	cmd.Flags().DurationVar(&j.For, "for", 10*time.Minute, "how long to record before leaving the cluster")
 	cmd.Flags().StringVar(&out, "out", "", "directory to write the dataset to (required)")
-	cmd.Flags().StringVar(&licence, "licence", "not stated", "license to record in the dataset's metadata")
+	addLicenseFlag(cmd.Flags(), &license, "not stated")
 	return cmd
 }

@@ -152,7 +152,7 @@ values instead, select those fields with --from and --to. See docs/use-datasets.
 	limits.AddFlags(flags)
 	flags.IntVar(&o.Limits.Cells, "max-cells", usual.Cells, "maximum total number of table cells to read")
 	flags.StringVar(&set.Title, "title", "", "one-line description of the dataset")
-	flags.StringVar(&set.Licence, "licence", "", "license to record in the dataset's metadata")
+	addLicenseFlag(flags, &set.Licence, "")
 	flags.BoolVar(&replace, "replace", false, "overwrite an existing dataset with the same name")
 	return cmd
 }
@@ -278,7 +278,7 @@ func recordReading(cmd *cobra.Command, files []string, read *importing.Import) *
 		}
 	}
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if !f.Changed || slices.Contains([]string{"title", "licence", "replace"}, f.Name) {
+		if !f.Changed || slices.Contains([]string{"title", "license", "replace"}, f.Name) {
 			return
 		}
 		values := []string{f.Value.String()}

@@ -32,7 +32,7 @@ func newPackCommand(s *session) *cobra.Command {
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
 a script that builds and checks everything offline. It also contains paper/paper.pdf and the PDFs
 of other packed documents that use the experiments, even if Git ignores them. It leaves out
-any dataset that has no stated license, which you can give with "repro datasets import --licence".
+any dataset that has no stated license, which you can give with "repro datasets import --license".
 
 The archive has every file that Git tracks. It also has all untracked files, except for:
   - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)

@@ -65,7 +65,7 @@ func whyLeftOut(set datasets.Dataset, isHere bool) string {
 	if !isHere {
 		reason = "it isn't on this machine"
 	}
-	return fmt.Sprintf("%s. To include it, run `repro datasets import %s FILE... --licence LICENSE --replace`, and pack again.", reason, set.Name)
+	return fmt.Sprintf("%s. To include it, run `repro datasets import %s FILE... --license LICENSE --replace`, and pack again.", reason, set.Name)
 }
 
 // listDatasets returns the datasets that a configuration needs, without the numbers of their slices.
