@@ -88,7 +88,7 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, warning := range slices.Concat(p.Warnings(), figures.Warnings(p), d.LeftOut(), lab.WarnOfTrials(results)) {
+	for _, warning := range slices.Concat(p.Warnings(), figures.Warnings(p), d.LeftOut(), lab.WarnOfTrials(results), l.WarnOfBlindSpots(results)) {
 		fmt.Fprintln(os.Stderr, warning)
 	}
 	return &Results{results, new(slices.Clone(additions))}, nil

@@ -73,7 +73,8 @@ Any missing trials are run first. The columns are:
 				if err := checkExportedProgram(cmd, results[i]); err != nil {
 					return err
 				}
-				writeNotes(cmd.ErrOrStderr(), slices.Concat(lab.WarnOfTrials(results[i]), p.ReplayNotes(), lab.DescribeLastRun(p.Definition, results[i].MemberCommand)))
+				writeNotes(cmd.ErrOrStderr(), slices.Concat(lab.WarnOfTrials(results[i]), l.WarnOfBlindSpots(results[i])))
+				writeNotes(cmd.ErrOrStderr(), slices.Concat(p.ReplayNotes(), lab.DescribeLastRun(p.Definition, results[i].MemberCommand)))
 				for _, why := range results[i].Absent {
 					if why != "" {
 						fmt.Fprintf(cmd.ErrOrStderr(), "skipped %s: %s\n", p.Definition.Address(), why)
