@@ -12,7 +12,8 @@ import (
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
-// mostStale is the fraction by which interpolating may change a statistic of at() before the run warns.
+// mostStale is the fraction by which another reading of a curve may change a statistic of at() or crossing() before the
+// run warns.
 const mostStale = 0.2
 
 var readsCurve = regexp.MustCompile(`\b(at|crossing)\s*\(`)
@@ -21,6 +22,7 @@ var readsCurve = regexp.MustCompile(`\b(at|crossing)\s*\(`)
 // on the metrics, so it evaluates each one at every row and point that it's used for.
 func (r *Evidence) ReviewCurves() (notes []string) {
 	var crossings []*sample
+	isNoted := map[string]bool{} // by topic
 	for _, u := range r.listUses() {
 		x, err := Compile(u.source, r.Plan.Definition.Names())
 		if err != nil || !readsCurve.MatchString(u.source) {
@@ -35,6 +37,12 @@ func (r *Evidence) ReviewCurves() (notes []string) {
 			crossings = append(crossings, slices.DeleteFunc(e.listCovered(), isUnread)...)
 			for _, id := range slices.Sorted(maps.Keys(e.covered)) {
 				warning = cmp.Or(warning, e.covered[id].warnOfStalePoint())
+			}
+			found := e.reviewCrossings(x, u.key)
+			for _, topic := range slices.Sorted(maps.Keys(found)) {
+				if !isNoted[topic] {
+					isNoted[topic], notes = true, append(notes, found[topic])
+				}
 			}
 		}
 		if warning != "" {
