@@ -18,7 +18,7 @@ measure: [flaps, probe_failures, stream_acks, agreement]
 tables:
   - name: lossy-links
     title: Lossy links, and a crash
-    caption: The trials cover ten minutes.
+    caption: The trials cover ten minutes. Only UDP packets are lost.
     columns:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Failed probes of running members, value: mean(probe_failures), digits: 1}

@@ -24,6 +24,7 @@ measure: [false_positives, false_positives_at_healthy, removal, messages_sent, b
 tables:
   - name: recommended
     title: False positives, detection and load per trial, by configuration
+    caption: Only UDP packets are lost, so TCP fallback pings always get through.
     rows: [trouble, preset]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2, interval: true}
