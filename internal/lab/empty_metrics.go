@@ -18,8 +18,8 @@ func explainEmptyMetrics(r *run.Results) (notes []string) {
 			if len(trials) > 0 && r.Plan.Cells[i].Measures(metric) && isEmpty {
 				measured = append(measured, r.Plan.Cells[i])
 				isEmpty = !slices.ContainsFunc(trials, func(seen trial.Observations) bool {
-					// Omitted crashes have their own note.
-					return len(seen.Samples[metric])+len(seen.Series[metric].X)+len(seen.Maps[metric])+seen.Omitted[metric] > 0
+					hasOwnNote := seen.Omitted[metric] > 0 || seen.Restarts[metric].TooSoon > 0 && r.Plan.TraitsOf(metric).IsWaitingTime
+					return hasOwnNote || len(seen.Samples[metric])+len(seen.Series[metric].X)+len(seen.Maps[metric]) > 0
 				})
 			}
 		}

@@ -19,7 +19,7 @@ var matrixSets = flag.Int("sets", 40, "how many sets of trials each combination 
 // mostWrong is the fraction of the sets in which a combination may refute its true claim, or reproduce its false one.
 const mostWrong = 0.1
 
-// knownLimits are the combinations that are wrong more often, by their names. docs/interpreting-results.md lists their kinds.
+// knownLimits are the combinations that are wrong more often, by their names. The manual lists their kinds.
 var knownLimits = []string{
 	// A trial that ends before the event can't show how late it would have come.
 	`^trial too short for any: (mean|median|max|fraction|count/trials|share)`,

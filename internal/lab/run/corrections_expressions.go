@@ -122,6 +122,29 @@ func claimsOnWaitingTime(p *Plan) bool {
 	})
 }
 
+func claimsOnRestartedCrashes(p *Plan) bool {
+	keepsName := func(fault any) bool {
+		keys, _ := fault.(map[string]any)
+		restart, _ := keys["restart"].(map[string]any)
+		return restart["same_name"] == true
+	}
+	return slices.ContainsFunc(p.Cells, func(c Cell) bool { return slices.ContainsFunc(c.Spec.Faults, keepsName) }) && claimsOnWaitingTime(p)
+}
+
+// claimsOfKind returns a test of whether a plan has a claim of one of these kinds.
+func claimsOfKind(kinds ...string) func(*Plan) bool {
+	return func(p *Plan) bool {
+		return slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool { return slices.Contains(kinds, c.Kind) })
+	}
+}
+
+// comparesValues reports whether a claim may set one statistic against another.
+func comparesValues(p *Plan) bool {
+	return claimsOfKind("order", "trend")(p) || slices.ContainsFunc(p.Definition.Claims, func(c define.ClaimSpec) bool {
+		return c.Expect != "" || strings.ContainsAny(nameForm.ReplaceAllString(c.Measured, ""), "-/") || strings.Contains(c.Measured, "slope")
+	})
+}
+
 func namesWaitingTime(p *Plan, source string) bool {
 	return slices.ContainsFunc(nameForm.FindAllString(source, -1), func(name string) bool {
 		return slices.Contains(p.Definition.Measure, name) && p.TraitsOf(name).IsWaitingTime

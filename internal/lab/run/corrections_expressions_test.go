@@ -76,11 +76,11 @@ func TestTheLikeliestCorrectionIsListedFirstOnItsOwnLine(t *testing.T) {
 	d := &define.Definition{Scorecard: []define.LineSpec{{}}, Claims: []define.ClaimSpec{{Kind: define.Agrees, Measured: `max(mean(by(v, "n")))`}}}
 	p := &Plan{Grid: sweep.Grid{Definition: d}}
 	lines := strings.Split(JoinCorrections(p.NameCorrections(releaseCe915750.time)), "\n- ")
-	require.Len(t, lines, 5)
-	for i, want := range []string{"largest or smallest", "`agrees`", "never observed", "without an event"} {
+	require.Len(t, lines, 7)
+	for i, want := range []string{"largest or smallest", "`agrees`", "a few trials", "never observed", "without an event", "nothing to measure"} {
 		assert.Contains(t, lines[i+1], want)
 	}
-	assert.Empty(t, p.NameCorrections("20270104120000"))
+	assert.Empty(t, p.NameCorrections("20270104170000"))
 
 	p.Cells = []Cell{{Configuration: sweep.Configuration{Spec: trial.Spec{World: "simulation", System: map[string]any{"protocol": "gossip"}}}}}
 	older := p.NameCorrections(release11e964b9.time)
@@ -105,4 +105,22 @@ func TestCorrectionsOfMissingAndRareEventsAreNamed(t *testing.T) {
 		named := JoinCorrections(plan.NameCorrections("v0.0.0-" + release5a224b67.time + "-5a224b67"))
 		assert.Equal(t, want, [2]bool{strings.Contains(named, "never came"), strings.Contains(named, "a fraction or a share")}, source)
 	}
+}
+
+func TestCorrectionsOfTiesAndRestartsAreNamed(t *testing.T) {
+	restart := func(sameName bool) any {
+		return map[string]any{"at": "9s", "restart": map[string]any{"members": 1, "down": "5s", "same_name": sameName}}
+	}
+	name := func(claim define.ClaimSpec, faults ...any) string {
+		return JoinCorrections(planOfClaim(claim, faults...).NameCorrections("v0.0.0-" + releaseBd7bd69c.time + "-bd7bd69c"))
+	}
+	bound := define.ClaimSpec{Kind: "at_most", Measured: "max(verdict_s)"}
+	assert.Contains(t, name(bound, restart(true)), "a restart under the same name")
+	assert.NotContains(t, name(bound, restart(false)), "restart")
+	assert.NotContains(t, name(define.ClaimSpec{Kind: "at_most", Measured: "max(flaps)"}, restart(true)), "restart")
+	assert.NotContains(t, name(bound), "tie")
+	assert.Contains(t, name(bound), "nothing to measure")
+	assert.Contains(t, name(define.ClaimSpec{Kind: "order", Measured: `mean(by(flaps, "n"))`}), "two values that tie")
+	assert.Contains(t, name(define.ClaimSpec{Kind: "relative", Measured: "mean(flaps)"}), "one or two events")
+	assert.Contains(t, name(define.ClaimSpec{Kind: define.Agrees, Measured: "mean(flaps)"}), "a few trials with another result")
 }
