@@ -52,3 +52,11 @@ func TestAPoolThatCannotBeIsRefusedByItsKey(t *testing.T) {
 	_, err := w.Run(t.Context(), curves)
 	assert.ErrorContains(t, err, "run.pool")
 }
+
+func TestAPooledTrialCountsTheRestartsOfAllItsRuns(t *testing.T) {
+	spec := pooledCrash(1, 3)
+	spec.Faults = []any{map[string]any{"at": "5s", "restart": map[string]any{"members": 2, "down": "1ms", "same_name": true}}}
+	seen, err := worlds.NewSimulation(nil).Run(t.Context(), spec)
+	require.NoError(t, err)
+	assert.Equal(t, trial.Restarts{TooSoon: 6}, seen.Restarts["first_detection"])
+}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -43,6 +44,35 @@ func TestTheSampleChangesNoResultOfAFileWithoutOmittedCrashes(t *testing.T) {
 	read, err := l.Load(p)
 	require.NoError(t, err)
 	assert.Equal(t, stored.Digest(p.All()), read.Digest(p.All()))
+}
+
+func TestCountsOfRestartsChangeNoDigestAndAreComparedOnlyIfStored(t *testing.T) {
+	counting := func(tooSoon int, isFresh bool) func(*Config) {
+		return func(c *Config) {
+			add := func(seen *trial.Observations) { seen.AddRestarts("wait", trial.Restarts{TooSoon: tooSoon}) }
+			c.Worlds, c.NoReference = []trial.World{changedWorld{change: add}}, isFresh
+		}
+	}
+	root, stored := withReference(t, "6 trials")
+	load := func(isFresh bool) (finder, *Results) {
+		l, p := planOn(t, root, "wait.yaml", counting(1, isFresh))
+		runAll(t, l, p)
+		r, err := l.Load(p)
+		require.NoError(t, err)
+		assert.Equal(t, stored.Digest(p.All()), r.Digest(p.All()))
+		return l, r
+	}
+	_, old := load(false)
+	assert.Equal(t, stored.Trials, old.Trials, "an old file's trials gain no count, even if they are rerun")
+
+	l, fresh := load(true)
+	_, err := l.WriteReference("4567abcd", fresh.Plan)
+	require.NoError(t, err)
+	_, regenerated := load(false)
+	assert.Equal(t, 1, regenerated.Trials[0][0].Restarts["wait"].TooSoon)
+
+	l, p := planOn(t, root, "wait.yaml", counting(2, false))
+	assert.ErrorAs(t, l.Run(t.Context(), []*Plan{p}, &toy.Progress{}), new(*StaleError))
 }
 
 func TestOnlyACleanTreeCallsAFileLongAndAFullCheckUndoesIt(t *testing.T) {
