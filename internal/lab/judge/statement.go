@@ -72,7 +72,7 @@ func (q question) weighStatement(about topic) statement {
 	}
 	_, verdict := s.judge()
 	q.hasCounterexample = q.hasCounterexample || r.isCounterexample
-	q.failsWithoutRange = q.failsWithoutRange || q.isRefutable && verdict == NotReproduced && !q.edge
+	q.failsWithoutRange = q.failsWithoutRange || q.isRefutable && verdict == NotReproduced && s.doubt == "" && !q.edge
 	return s
 }
 
@@ -95,8 +95,11 @@ func (q *question) isDecidedByIntervals() bool {
 // conclude gives the claim the verdict of its least certain statement, and for reasons
 // what is said there. If several hold, all says so.
 func (c *draft) conclude(statements []statement, all string) {
-	reasons, trialsNeeded := map[Verdict][]string{}, 0
+	reasons, trialsNeeded, isRefuted := map[Verdict][]string{}, 0, weigh(statements) == NotReproduced
 	for _, s := range statements {
+		if isRefuted && s.doubt != "" { // It isn't among the reasons.
+			continue
+		}
 		trialsNeeded = max(trialsNeeded, s.trialsNeeded)
 		holds, verdict := s.judge()
 		if !holds {

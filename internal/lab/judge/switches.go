@@ -57,7 +57,7 @@ func (e *Evaluation) findOpenSwitch(source string, hasAbs bool) (doubt string) {
 			return false
 		}
 		alone := e.results.Evaluate(e.cells, nil)
-		alone.skipsEmpty = e.skipsEmpty
+		alone.skipsEmpty, alone.claim.Side = e.skipsEmpty, e.claim.Side // A control stays exempt from the same rules.
 		statements, err := alone.split(condition, false)
 		if err == nil && weigh(statements) == Undecided {
 			doubt = "other seeds could change whether " + condition.String() + ", so raise trials"
