@@ -68,6 +68,9 @@ func (s *sample) findUnmet() (text string) {
 }
 
 func (s *sample) explainEmpty() string {
+	if s.losesCrashes() {
+		return endedTooSoon
+	}
 	lack := s.measure + " has nothing to measure"
 	if plan := s.eval.results.Plan; len(plan.Cells) > 1 {
 		lack += " in " + plan.Name(plan.Cells[s.cells[0]])
@@ -75,11 +78,9 @@ func (s *sample) explainEmpty() string {
 	if needed := s.findUnmet(); needed != "" {
 		lack += " (it needs " + needed + ")"
 	}
-	switch timesCrashes := s.traits().IsWaitingTime && (s.omissions()[0].Companion == "" || s.hasCaps()); {
-	case s.losesCrashes():
-		return endedTooSoon
-	case timesCrashes:
-		return lack + ", so choose another metric from `repro measures`, such as infection_max for a graceful leave"
+	advice := ", so choose another metric from `repro measures`"
+	if timesCrashes := s.traits().IsWaitingTime && (s.omissions()[0].Companion == "" || s.hasCaps()); timesCrashes {
+		advice += ", such as infection_max for a graceful leave"
 	}
-	return lack + ", so choose another metric from `repro measures`"
+	return lack + advice
 }

@@ -22,11 +22,11 @@ func (e *Evaluation) countsRestarts() bool { return !e.isExempt(required | contr
 // lostCrashes are the crashes of one configuration that lack a value because their member restarted too soon.
 type lostCrashes struct {
 	lost, crashes int
-	isTotal       bool // The configuration has no value at all.
+	hasNoValue    bool // in the whole configuration
 }
 
-// findLost returns none if no restart has a value but other crashes do. The restarts are then meant to be too quick for
-// detection, as in ideas/standard.
+// findLost counts a configuration's lost crashes. There are none if no restart has a value but other crashes do, because the
+// restarts are then meant to be too quick for detection, as in ideas/standard.
 func (s *sample) findLost(cell int) lostCrashes {
 	var restarts trial.Restarts
 	values, omitted := 0, 0
@@ -47,5 +47,5 @@ func (s *sample) losesCrashes() bool {
 
 // losesAllCrashes reports whether restarts left one of the sample's configurations without any value.
 func (s *sample) losesAllCrashes() bool {
-	return slices.ContainsFunc(s.cells, func(cell int) bool { return s.findLost(cell).isTotal })
+	return slices.ContainsFunc(s.cells, func(cell int) bool { return s.findLost(cell).hasNoValue })
 }

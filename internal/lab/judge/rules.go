@@ -1,20 +1,25 @@
 package judge
 
-// This file has every rule that can overrule a confidence interval, in the order in which they apply.
+// listRules returns the rules that can overrule a confidence interval, in the order in which they apply.
 //
 // A claim consists of statements, each of which says that one number is within bounds. Without any rule, a statement
-// holds if its whole interval is inside the bounds, fails if it's all outside, and is otherwise inconclusive.
+// holds if its whole interval is inside the bounds, fails if it's all outside, and is otherwise inconclusive. So is a
+// comparison of 0 with 0. The kind agrees has its own test instead, in agreement.go.
 //
-//  1. The rules about a number run for each statement. The first that refutes or doubts it wins.
-//  2. The claim gets the worst outcome of its statements.
-//  3. The rules about the trials and the claim run once. The first doubt wins, and makes the claim inconclusive,
-//     even if a statement was refuted. A rule that must yield to a counterexample checks for one itself.
+//  1. The rules about a number run for each statement. The first that returns [refuted] or a [doubt] wins. Any other
+//     ruling only drops the interval, so a later doubt still wins.
+//  2. The claim gets the worst outcome of its statements. A doubted statement is inconclusive.
+//  3. The rules about the trials and the claim run once. The first doubt wins, and makes the claim inconclusive even if a
+//     statement was refuted. To yield to a refutation, a rule checks [question.mayNeedTrials].
 //
-// To add a rule, write a method of [question] that returns a [ruling], and list it below. Then give it a population in
-// matrix_claims_test.go, a row in docs/interpreting-results.md, and an entry in run/corrections.go.
+// To add a rule, write a method of [question] that returns a [ruling], and list it below. A rule about a number finds its
+// statistics in q.last.readings, and any other in [Evaluation.listCoveredReadings]. Test it beside the nearest claims that
+// must keep their outcomes, and add it to docs/interpreting-results.md, CHANGELOG.md, and run/corrections.go.
+//
+// This isn't a variable, because some rules evaluate the claim again, which would be an initialization cycle.
 func listRules() []rule {
 	return []rule{
-		// What the trials have shown can't be undone by more trials, so these come before any doubt about a number.
+		// The values decide whatever their interval says, so these come before any doubt about a number.
 		{aNumber, nobody, (*question).refuteByLimit},
 		{aNumber, nobody, (*question).refuteUnequalCounts},
 		{aNumber, nobody, (*question).refuteTotal},
@@ -73,8 +78,9 @@ const (
 	required exemption = 1 << iota
 	// A control passes if its claim fails, and removing a mechanism often leaves only ties, or no value.
 	controls
-	latePass  // The first evaluation has already passed the rule; see [pass].
-	emptyPass // likewise
+	// A rule skips a second evaluation (see [pass]) if it started that evaluation, or if asking it once is enough.
+	latePass
+	emptyPass
 )
 
 func (e *Evaluation) isExempt(from exemption) bool {
@@ -82,7 +88,7 @@ func (e *Evaluation) isExempt(from exemption) bool {
 		from&latePass != 0 && e.isLate || from&emptyPass != 0 && e.skipsEmpty
 }
 
-// question is what the rules can look at. Rules don't change it.
+// question is what the rules can look at.
 type question struct {
 	*Evaluation
 
@@ -106,7 +112,7 @@ type question struct {
 // ruling is a rule's answer. The zero value says that the rule doesn't apply.
 type ruling struct {
 	doubt            string // why the trials can't decide, and what to set
-	isFinal          bool   // No later rule is asked.
+	isFinal          bool   // No later rule is asked, as after any doubt.
 	dropsInterval    bool   // The value decides alone, unless a later rule has a doubt.
 	isCounterexample bool   // The statement's failure needs no more trials; see [question.mayNeedTrials].
 	reason           string // replaces the claim's reason
@@ -117,7 +123,7 @@ var (
 	certain = ruling{dropsInterval: true}
 )
 
-func doubt(why string) ruling { return ruling{doubt: why, isFinal: why != ""} }
+func doubt(why string) ruling { return ruling{doubt: why} }
 
 // when returns the ruling if its rule applies.
 func (r ruling) when(applies bool) ruling {
@@ -135,7 +141,7 @@ func (q question) decide(about topic) (all ruling) {
 		}
 		r := rule.apply(&q)
 		all.dropsInterval, all.isCounterexample = all.dropsInterval || r.dropsInterval, all.isCounterexample || r.isCounterexample
-		if all.doubt, all.reason = r.doubt, all.reason+r.reason; r.isFinal {
+		if all.doubt, all.reason = r.doubt, all.reason+r.reason; r.isFinal || r.doubt != "" {
 			break
 		}
 	}

@@ -13,7 +13,7 @@ type statement struct {
 	value float64
 	sure  *Interval // of the value
 	bounds
-	empty bool   // holds, but says nothing
+	empty bool   // It compares 0 with 0, or lacks a number, so it says nothing.
 	doubt string // why the trials can't decide it, whatever its interval says
 	// trialsNeeded would narrow the interval enough if they all gave the same result too. It is 0 if that isn't known.
 	trialsNeeded int
@@ -39,7 +39,7 @@ func (s statement) judge() (holds bool, verdict Verdict) {
 	return holds, verdict
 }
 
-// weigh returns the verdict of the least certain statement, allowing for doubts.
+// weigh returns the worst verdict of the statements. One with a doubt is undecided.
 func weigh(statements []statement) Verdict {
 	worst := Reproduced
 	for _, s := range statements {
@@ -92,8 +92,8 @@ func (q *question) isDecidedByIntervals() bool {
 	return isAny(NotReproduced) || !isAny(Undecided)
 }
 
-// conclude gives the claim the verdict of its least certain statement, and for reasons
-// what is said there. If several hold, all says so.
+// conclude gives the claim the worst verdict that its statements' intervals give, and those statements as its reason.
+// The text all is the reason instead if there are several statements, and they all hold.
 func (c *draft) conclude(statements []statement, all string) {
 	reasons, trialsNeeded, isRefuted := map[Verdict][]string{}, 0, weigh(statements) == NotReproduced
 	for _, s := range statements {
@@ -117,7 +117,7 @@ func (c *draft) conclude(statements []statement, all string) {
 	}
 }
 
-// concludeFrom gives the claim the worst verdict that has reasons, and the first of those.
+// concludeFrom gives the claim the worst verdict that has reasons, and the first three of those.
 func (c *Claim) concludeFrom(reasons map[Verdict][]string) {
 	for _, c.Verdict = range []Verdict{NotReproduced, Undecided, Reproduced} {
 		if reasons[c.Verdict] != nil {

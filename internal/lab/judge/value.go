@@ -153,8 +153,8 @@ func operate(params ...any) (any, error) {
 		}
 	}
 	value, err := elementwise(operator, []any{a, b}, func(pair []float64) float64 {
-		if e := params[3].(*Evaluation); compares && slices.ContainsFunc(pair, math.IsNaN) && !e.skipsEmpty {
-			e.noteUndefined()
+		if compares && slices.ContainsFunc(pair, math.IsNaN) && !params[3].(*Evaluation).skipsEmpty {
+			params[3].(*Evaluation).noteUndefined()
 		}
 		return of(pair[0], pair[1])
 	})

@@ -37,7 +37,8 @@ type Measure struct {
 	OfHealthy bool
 	// Of begins to listen to a trial and returns what gives the values at its end.
 	Of func(*Source) func() []float64
-	// OfCrashes is the same for a measure with a value for each crash. It also counts the crashes that lack one.
+	// OfCrashes is the same for a measure with a value for each crash. Unlike Of, it also counts the crashes that lack
+	// one, which [trial.CrashesWithoutValue] and the rule for restarts need.
 	OfCrashes func(*Source) func() Crashes
 	// Curve is the same for a measure that is a curve. A measure has one of the three.
 	Curve func(*Source) func() trial.Series
