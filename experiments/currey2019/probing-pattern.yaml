@@ -82,6 +82,13 @@ tables:
       - {label: "100", value: 'mean(at(error_over_time, 100))', digits: 3, interval: true}
       - {label: "300", value: 'mean(at(error_over_time, 300))', digits: 3}
       - {label: "600", value: 'mean(at(error_over_time, 600))', digits: 3, interval: true}
+values: # random probes, the fixed circle, the ring, and the tree
+  - id: final-planetlab
+    value: >-
+      [mean(at(where(error_over_time, {dataset: planetlab490, pattern: random}), 600)),
+      mean(at(where(error_over_time, {dataset: planetlab490, pattern: sweep}), 600)),
+      mean(at(where(error_over_time, {dataset: planetlab490, pattern: ring}), 600)),
+      mean(at(where(error_over_time, {dataset: planetlab490, pattern: tree}), 600))]
 claims:
   - id: random-synthetic
     statement: After 100 samples, random probes give more accurate coordinates than a ring or a tree, on the synthetic Internet
