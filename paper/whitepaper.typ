@@ -35,7 +35,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 }
 #let compared-group(name) = table.cell(colspan: 13, align: left, emph(name))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s.
+  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s (only UDP, not TCP).
     Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, although the first row does so #nth("detectors/designs.evictions-8", 1, digits: 2) times per trial with 8 s stalls.
     "Modern SWIM" has memberlist's LAN settings without its bugs.],
   "detectors/designs",
@@ -131,7 +131,7 @@ on 32 real processes of our own implementation, 8 of them slow. @fig:attack show
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. Its gain can be smaller with 16 members or fewer. With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. In simulation, it helps little if a stall outlasts its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 == Find the overloaded machine
@@ -189,7 +189,10 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 
 *With five to nine members, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
 
-*Against heavy loss, raise the retransmit multiplier. More indirect probes alone don't help.* At 46% loss with TCP blocked, a multiplier of 6 cut the library's removals of healthy members from #nth("witness/heavy-loss.removals", 1) to #nth("witness/heavy-loss.removals", 2) per trial, for #v("witness/heavy-loss.extra-traffic")% more traffic. Eight indirect probes left #nth("witness/heavy-loss.removals", 3).
+#for claim in ("retransmit-loss10", "retransmit-loss20", "retransmit-loss30", "retransmit-loss46", "indirect-loss10", "indirect-loss20") {
+  assert.eq(field("witness/loss-rates." + claim, "verdict"), "reproduced", message: "the text says that " + claim + " holds")
+}
+*Against packet loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 10%, 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 1)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 10% and 20% (`witness/loss-rates`).
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.

@@ -29,6 +29,18 @@ tables:
       - {label: False removals, value: mean(false_removals), digits: 2, interval: true}
       - {label: Trials with any, value: 100 * fraction(false_removals > 0), unit: "%", digits: 0}
       - {label: Traffic, value: mean(bytes_sent) / 1000000, unit: MB, digits: 1}
+values: # lists in the order of the loss rates
+  - {id: removals-defaults, value: 'mean(by(where(false_removals, {config: defaults}), "family"))', digits: 2}
+  - {id: removals-retransmit, value: 'mean(by(where(false_removals, {config: retransmit}), "family"))', digits: 2}
+  - {id: removals-indirect, value: 'mean(by(where(false_removals, {config: indirect}), "family"))', digits: 2}
+  - {id: traffic-defaults, value: 'mean(by(where(bytes_sent, {config: defaults}), "family")) / 1000000', unit: MB, digits: 1}
+  - {id: traffic-retransmit, value: 'mean(by(where(bytes_sent, {config: retransmit}), "family")) / 1000000', unit: MB, digits: 1}
+  - {id: traffic-indirect, value: 'mean(by(where(bytes_sent, {config: indirect}), "family")) / 1000000', unit: MB, digits: 1}
+  - id: extra-traffic
+    value: >-
+      100 * mean(by(where(bytes_sent, {config: retransmit}), "family")) / mean(by(where(bytes_sent, {config: defaults}), "family")) - 100
+    unit: "%"
+    digits: 0
 claims:
   - id: retransmit
     each: family
