@@ -192,7 +192,7 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 #for claim in ("retransmit-loss10", "retransmit-loss20", "retransmit-loss30", "retransmit-loss46", "indirect-loss10", "indirect-loss20") {
   assert.eq(field("witness/loss-rates." + claim, "verdict"), "reproduced", message: "the text says that " + claim + " holds")
 }
-*Against packet loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 10%, 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 1)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 10% and 20% (`witness/loss-rates`).
+*Against heavy loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 10%, 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 1)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 10% and 20% (`witness/loss-rates`).
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
