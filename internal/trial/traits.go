@@ -16,6 +16,9 @@ type Traits struct {
 	IsRate bool
 	// Omissions are the ways in which the values can leave out events. Only the first can be about events that never came.
 	Omissions []Omission
+	// IsPerCrash marks a metric that has one value for each crash, and is counted in [Observations.Restarts]. No metric
+	// declares it, because it follows from how the metric is measured.
+	IsPerCrash bool
 	// IsCustom marks a user's metric, whose other traits come from its name and unit. It may leave out events that
 	// nothing counts.
 	IsCustom bool

@@ -43,7 +43,7 @@ func (s *sample) hasNothingToMeasure() bool {
 		return false
 	case s.isUnmeasured(), s.findUnmet() != "":
 		return true
-	case traits.IsCustom: // Nothing says why it's empty.
+	case traits.IsCustom, traits.IsPerCrash && s.hasUncountedRestarts(): // Nothing says why it's empty.
 		return false
 	case traits.CountsEvents: // It would be 0 if there had been something to count.
 		return true
@@ -68,7 +68,7 @@ func (s *sample) findUnmet() (text string) {
 }
 
 func (s *sample) explainEmpty() string {
-	if s.losesCrashes() {
+	if s.countRestarts(s.cells...).TooSoon > 0 {
 		return endedTooSoon
 	}
 	lack := s.measure + " has nothing to measure"
@@ -78,8 +78,8 @@ func (s *sample) explainEmpty() string {
 	if needed := s.findUnmet(); needed != "" {
 		lack += " (it needs " + needed + ")"
 	}
-	advice := ", so choose another metric from `repro measures`"
-	if timesCrashes := s.traits().IsWaitingTime && (s.omissions()[0].Companion == "" || s.hasCaps()); timesCrashes {
+	advice := ", so choose another metric for that case from `repro measures`"
+	if traits := s.traits(); traits.IsWaitingTime && traits.IsPerCrash {
 		advice += ", such as infection_max for a graceful leave"
 	}
 	return lack + advice

@@ -48,7 +48,7 @@ func TestAMetricWithNothingToMeasureRefutesNothing(t *testing.T) {
 		got := judgedOn(t, r, c.spec)
 		assert.Equal(t, c.want, got.Verdict, "%s: %s", c.spec.Measured, got.Reason)
 		if c.want == Undecided {
-			assert.Contains(t, got.Doubt, "removal has nothing to measure in n=10, so choose another metric")
+			assert.Contains(t, got.Doubt, "removal has nothing to measure in n=10, so choose another metric for that case")
 			c.spec.Required = true
 			assert.Equal(t, NotReproduced, judgedOn(t, r, c.spec).Verdict, "required: %s", c.spec.Measured)
 		} else {

@@ -11,7 +11,7 @@ import (
 
 const (
 	restartWords  = "leave out %d of %d crashes, whose member restarted under the same name before they had a value"
-	restartRemedy = "raise restart.down, or measure flaps to count the members that were declared dead and came back"
+	restartRemedy = "raise restart.down, or measure flaps, which counts a member that is declared dead after its restart"
 	restartAdvice = "To include them, " + restartRemedy
 	endedTooSoon  = "the outcome depends on crashes whose measurement a restart under the same name ended, so " + restartRemedy
 )
@@ -28,10 +28,8 @@ type lostCrashes struct {
 // findLost counts a configuration's lost crashes. There are none if no restart has a value but other crashes do, because the
 // restarts are then meant to be too quick for detection, as in ideas/standard.
 func (s *sample) findLost(cell int) lostCrashes {
-	var restarts trial.Restarts
-	values, omitted := 0, 0
+	restarts, values, omitted := s.countRestarts(cell), 0, 0
 	for _, seen := range s.eval.results.Trials[cell] {
-		restarts = restarts.Plus(seen.Restarts[s.measure])
 		values, omitted = values+len(seen.Samples[s.measure]), omitted+seen.Omitted[s.measure]
 	}
 	crashes := values + omitted + restarts.TooSoon
@@ -39,6 +37,23 @@ func (s *sample) findLost(cell int) lostCrashes {
 		return lostCrashes{crashes: crashes}
 	}
 	return lostCrashes{restarts.TooSoon, crashes, values == 0}
+}
+
+func (s *sample) countRestarts(cells ...int) (all trial.Restarts) {
+	for _, cell := range cells {
+		for _, seen := range s.eval.results.Trials[cell] {
+			all = all.Plus(seen.Restarts[s.measure])
+		}
+	}
+	return all
+}
+
+// hasUncountedRestarts reports whether a configuration has such restarts but no count of them, as in the stored results of
+// 0.8.0 and earlier releases. Their claims keep their outcomes.
+func (s *sample) hasUncountedRestarts() bool {
+	return slices.ContainsFunc(s.cells, func(cell int) bool {
+		return s.eval.results.Plan.Cells[cell].KillsUnderSameName() && s.countRestarts(cell) == trial.Restarts{}
+	})
 }
 
 func (s *sample) losesCrashes() bool {

@@ -96,3 +96,18 @@ func TestQuickRestartsDoNotExcuseACrashThatWasNeverDetected(t *testing.T) {
 	}
 	assert.Equal(t, NotReproduced, judgedOn(t, withFault("restart", trials), bounded("at_most", "max(verdict_s)", 20)).Verdict)
 }
+
+func TestAnEmptySampleIsExplainedByTheTrialsCountOfRestarts(t *testing.T) {
+	for _, metric := range []string{"verdict_s", "unremoved"} {
+		judged := func(leave bool, restarts trial.Restarts) Claim {
+			trials := repeated(20, metrics{metric: {}})
+			trials[0].AddRestarts(metric, restarts)
+			r := observed(trials)
+			r.Plan.Cells[0].Spec.Faults = []any{map[string]any{"restart": map[string]any{"same_name": true, "leave": leave}}}
+			return judgedOn(t, r, bounded("at_most", "max("+metric+")", 5))
+		}
+		assert.Equal(t, endedTooSoon, judged(false, trial.Restarts{TooSoon: 1}).Doubt, metric)
+		assert.Contains(t, judged(true, trial.Restarts{}).Doubt, "nothing to measure", metric)
+		assert.Equal(t, NotReproduced, judged(false, trial.Restarts{}).Verdict, "older stored results keep their outcomes")
+	}
+}

@@ -123,12 +123,7 @@ func claimsOnWaitingTime(p *Plan) bool {
 }
 
 func claimsOnRestartedCrashes(p *Plan) bool {
-	keepsName := func(fault any) bool {
-		keys, _ := fault.(map[string]any)
-		restart, _ := keys["restart"].(map[string]any)
-		return restart["same_name"] == true
-	}
-	return slices.ContainsFunc(p.Cells, func(c Cell) bool { return slices.ContainsFunc(c.Spec.Faults, keepsName) }) && claimsOnWaitingTime(p)
+	return slices.ContainsFunc(p.Cells, Cell.KillsUnderSameName) && claimsOnWaitingTime(p)
 }
 
 // claimsOfKind returns a test of whether a plan has a claim of one of these kinds.

@@ -31,17 +31,17 @@ func endingAt(event time.Duration) ending {
 	return hasValue
 }
 
-// add accounts for one crash. hasReturned says that its member restarted under the same name.
-func (c *Crashes) add(value float64, end ending, hasReturned bool) {
+// add accounts for one crash.
+func (c *Crashes) add(of *crash, value float64, end ending) {
 	switch {
 	case end == hasValue:
 		c.values = append(c.values, value)
-		if hasReturned {
+		if of.returned {
 			c.restarts.Measured++
 		}
-	case !hasReturned:
+	case !of.returned:
 		c.omitted++
-	case end == stillWaiting: // A longer downtime wouldn't give an unwatched crash a value.
+	case end == stillWaiting && !of.outlivedCluster: // Otherwise, a longer downtime wouldn't give it a value.
 		c.restarts.TooSoon++
 	}
 }

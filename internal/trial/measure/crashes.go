@@ -11,6 +11,8 @@ type crash struct {
 	at       time.Duration
 	detected time.Duration // Never until a probe of the member fails
 	returned bool          // it restarted under the same name
+	// outlivedCluster is set if no member at all was running at some time before it returned, so none knew of it any longer.
+	outlivedCluster bool
 }
 
 // crashList follows each crash until a probe detects it, which costs nothing in a large cluster.
@@ -28,6 +30,11 @@ func watchCrashes(s *Source) *crashList {
 			l.down[e.Subject], l.all = c, append(l.all, c)
 		case c == nil:
 		case e.Kind == scenario.Started:
+			if len(s.Running()) == 1 { // This member is the first to return.
+				for _, other := range l.down {
+					other.outlivedCluster = true
+				}
+			}
 			c.returned = true
 			delete(l.down, e.Subject)
 		case e.At >= c.at: // real processes report a little late

@@ -51,6 +51,19 @@ func TestARestartIsNotTooSoonIfNobodyWasLeftToWatch(t *testing.T) {
 	assert.Empty(t, seen.Omitted)
 }
 
+func TestARestartOfTheWholeClusterIsNotTooSoon(t *testing.T) {
+	stops := []scenario.Event{schedule(5*s, scenario.Crashed, 0), schedule(5*s, scenario.Crashed, 1)}
+	starts := []scenario.Event{schedule(60*s, scenario.Started, 0), schedule(60*s, scenario.Started, 1)}
+	names := []string{"first_detection", "first_verdict_s", "verdict_s", "removal"}
+	whole := observeTrial(2, 2, append(stops, starts...), names...)
+	assert.Empty(t, whole.Restarts)
+	assert.Empty(t, whole.Omitted)
+	withSurvivor := observeTrial(3, 3, append(stops, starts...), names...)
+	for _, name := range names {
+		assert.Equal(t, trial.Restarts{TooSoon: 2}, withSurvivor.Restarts[name], name)
+	}
+}
+
 func TestOnlyUnremovedAnywhereChecksARecoveredMembersList(t *testing.T) {
 	events := []scenario.Event{
 		schedule(2*s, scenario.FaultBegan, 2), schedule(4*s, scenario.FaultEnded, 2), schedule(10*s, scenario.Crashed, 0),

@@ -102,7 +102,7 @@ func ofCrashes[T any](watch func(*Source) *T, value func(*Source, *T, *crash) (f
 		return func() (all Crashes) {
 			for _, c := range crashes.all {
 				x, end := value(s, watched, c)
-				all.add(x, end, c.returned)
+				all.add(c, x, end)
 			}
 			return all
 		}

@@ -146,7 +146,7 @@ func List(has Ability, own ...Measure) []trial.Measure {
 
 func (m *Measure) described() trial.Measure {
 	traits := m.Traits
-	traits.CountsEvents = traits.CountsEvents || m.Unit == unitOfCounts
+	traits.CountsEvents, traits.IsPerCrash = traits.CountsEvents || m.Unit == unitOfCounts, m.OfCrashes != nil
 	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis, Traits: traits}
 }
 

@@ -22,12 +22,12 @@ type verdict struct {
 // that point has no value.
 func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() Crashes {
 	return func(s *Source) func() Crashes {
-		v := share(s, watchVerdicts)
+		crashes, v := share(s, watchCrashes), share(s, watchVerdicts)
 		return func() (all Crashes) {
 			v.settle()
-			for _, crash := range v.crashes {
+			for i, crash := range v.crashes { // Both lists have every crash, in order of time.
 				declared := at(crash)
-				all.add((declared - crash.crashed).Seconds(), endingAt(declared), crash.returned)
+				all.add(crashes.all[i], (declared - crash.crashed).Seconds(), endingAt(declared))
 			}
 			return all
 		}
