@@ -115,11 +115,8 @@
 // findings says how many of a paper's findings are reproduced qualitatively.
 #let findings(paper) = card.at(paper).findings
 
-// holding says how many of a paper's findings hold. It leaves out follow-ups and comparisons with other sources.
-#let holding(paper) = {
-  let checked = card.at(paper).lines.filter(l => l.checks != () and l.effect != "not run" and l.against == "" and l.repeats == "")
-  [Of #checked.len() findings, #checked.filter(l => l.effect == "holds").len() hold.]
-}
+// tested-findings lists the findings of a paper that we tested. It leaves out follow-ups and comparisons with other sources.
+#let tested-findings(paper) = card.at(paper).lines.filter(l => l.checks != () and l.effect != "not run" and l.against == "" and l.repeats == "")
 
 // band counts the published numbers of papers: "within_10_percent", "within_25_percent",
 // "within_factor_2", "compared" (all that have a ratio) or "zeros".
