@@ -9,7 +9,7 @@
 )
 
 A distributed system needs to know which of its machines, or _members_, are running. This guide explains which failure detector to build on, what it costs,
-how to configure it, and how it behaves under overload. It draws on published experiments and on our own. `paper.pdf` describes our replications, and swimlab's generated report covers the rest.
+how to configure it, and how it behaves under overload. `paper.pdf` describes our replications, and swimlab's generated report covers the rest.
 
 = Recommendations
 
@@ -132,7 +132,7 @@ on 32 real processes of our own implementation, 8 of them slow. @fig:attack show
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
 Lifeguard has limits. In simulation, it helps little if a stall outlasts its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
-A machine with almost no CPU also still marks others dead, although mostly just in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
+A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
 
 == Find the overloaded machine
 
