@@ -104,7 +104,7 @@ func TestHealthScoreLineIdentifiesASwarmHost(t *testing.T) {
 	s := newFourHosts()
 	s.say(3, 900, "NetworkDB stats db(%s) - healthscore:2 (connectivity issues)", s.hosts[3].id)
 	s.say(0, 1900, "NetworkDB stats - healthscore:1 (connectivity issues)") // as older versions log it
-	assert.Equal(t, "dead db", s.crash(3, 1000).end(matching("netID|New memberlist node")).diagnose(t, asJournal))
+	assert.Equal(t, "dead db", s.crash(3, 1000).end(matching(`db\(.*netID|New memberlist node`)).diagnose(t, asJournal))
 }
 
 func TestSwarmHostWithoutALogKeepsItsAddress(t *testing.T) {
@@ -116,6 +116,36 @@ func TestSwarmHostWithoutALogKeepsItsAddress(t *testing.T) {
 func TestSwarmLogsWithoutEitherLineNameNoHost(t *testing.T) {
 	s := newFourHosts().crash(3, 1000).end(matching("NetworkDB stats|New memberlist node"))
 	assert.Equal(t, "unreachable 10.4.0.4", s.diagnose(t, asJournal))
+}
+
+// An engine logs its ID every five minutes, so a shorter excerpt may have that line for only some of the hosts.
+func TestShortSwarmExcerptIsMatchedForAllHostsOrNone(t *testing.T) {
+	for name, form := range swarmForms {
+		excerpt := func(hostsWithID int) *swarm { // one bit per host
+			return newFourHosts().cutOff(3, 1000).end(func(l swarmLine) bool {
+				return l.at < 890 || l.at > 1100 || strings.HasPrefix(l.text, "NetworkDB") && hostsWithID>>l.host&1 == 0
+			})
+		}
+		assert.Equal(t, "cut db", excerpt(0b1111).diagnose(t, form), name)
+		assert.NotContains(t, excerpt(0b1111).notes(t, form)+excerpt(0).notes(t, form), "weren't matched", name)
+		for hostsWithID := 1; hostsWithID < 0b1111; hostsWithID++ {
+			s := excerpt(hostsWithID)
+			assert.Equal(t, excerpt(0).diagnose(t, form), s.diagnose(t, form), "%s, %04b", name, hostsWithID)
+			assert.Contains(t, s.notes(t, form), "Export at least five minutes", "%s, %04b", name, hostsWithID)
+		}
+	}
+}
+
+func TestNoteNamesTheSwarmLogWithoutAnID(t *testing.T) {
+	s := newFourHosts().cutOff(3, 1000).end(matching(`New memberlist node|NetworkDB stats db`))
+	assert.Contains(t, s.notes(t, asOneJournal), "no line gives the ID of db.")
+	assert.Contains(t, s.notes(t, asText), "no line gives the ID of the writer of s.log.")
+}
+
+func TestSwarmLogWithoutMembershipLinesNeedsNoID(t *testing.T) {
+	s := newFourHosts().crash(3, 1000).end(writtenBy(1))
+	s.say(1, 1500, "ignoring event")
+	assert.Equal(t, "dead db", s.diagnose(t, asJournal))
 }
 
 func TestSwarmLogFilteredForMemberlistShowsAQuickRestart(t *testing.T) {
