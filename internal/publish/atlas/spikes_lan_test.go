@@ -76,3 +76,21 @@ func TestOneRemoteSiteBesideAnycastAddressesKeepsItsRoutes(t *testing.T) {
 		})
 	}
 }
+
+// RTTs of 40 to 80 ms are real routes to cities that are up to 16 ms apart, but can't be to the hosts of one LAN.
+func TestUnequalRTTsAreRoutesOnlyIfTheirEndsAreFarApart(t *testing.T) {
+	const hosts, remote, anycast = 6, 6, 7
+	for step, wantIgnored := range map[time.Duration]int{3 * time.Millisecond: 0, 10 * time.Microsecond: 2 * hosts} {
+		m, err := datasets.FromFunc(anycast+1, func(i, j int) time.Duration {
+			switch max(i, j) {
+			case anycast:
+				return 2 * time.Millisecond
+			case remote:
+				return time.Duration(40+8*min(i, j)) * time.Millisecond
+			}
+			return time.Millisecond + step*time.Duration(max(i-j, j-i))
+		})
+		require.NoError(t, err)
+		assert.Equal(t, wantIgnored, countRTTs(m)[remote]-countRTTs(withoutSpikes(m))[remote], "hosts %v apart", step)
+	}
+}
