@@ -218,6 +218,15 @@ func TestSwarmHostAnswersToItsOtherNames(t *testing.T) {
 	}
 }
 
+func TestSwarmHostAnswersToTheNameThatItWasGiven(t *testing.T) {
+	s := newFourHosts().crash(3, 1000).end(notWrittenBy(0))
+	for _, form := range []swarmForm{asText, asJournal} {
+		for _, name := range []string{"ash", "ash.example.net", "leader"} {
+			assert.Equal(t, []string{"ash"}, s.report(t, form, logs.Reader{Name: name}, name).Rows[0].Accusers, name)
+		}
+	}
+}
+
 func TestReportDoesNotQuoteSwarmKeys(t *testing.T) {
 	s := newFourHosts().restart(3, 1000, 60).end(notWrittenBy(3), matching("^Node .*10.4.0.4"))
 	r := s.report(t, asText, logs.Reader{}, "")
