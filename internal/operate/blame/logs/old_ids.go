@@ -16,13 +16,13 @@ func (n *narrator) skipOldID(e blame.Event, in *entry) {
 	n.add(e, blame.Known, e.Observer, "")
 }
 
-// explainFailedPings keeps the pings of an old ID from counting as a firewall problem. Only the first and last of an
-// agent's failed pings have a time, and both must come just before it suspects such an ID.
+// explainFailedPings keeps the pings of an old ID from counting as a firewall problem or a wrong address. Only the first
+// and last of the pings that an agent logs have a time, and both must come within seconds of its suspecting such an ID.
 func (n *narrator) explainFailedPings(writers []*writer) {
 	isUnexplained := map[*tally]bool{}
 	for _, w := range writers {
 		for _, e := range w.entries {
-			if e.line.sign != fallbackFailed {
+			if e.line.sign != fallbackFailed && (e.line.sign != strayPing || n.names.recreated[bare(e.name)] == nil) {
 				continue
 			}
 			if !slices.ContainsFunc(n.missedOldIDs[w.name], func(at int64) bool { return abs(at-e.at) <= startup }) {
