@@ -142,6 +142,12 @@ func TestNoteNamesTheSwarmLogWithoutAnID(t *testing.T) {
 	assert.Contains(t, s.notes(t, asText), "no line gives the ID of the writer of s.log.")
 }
 
+func TestSwarmLogWithoutAnIDIsNotTakenForItsNamesakes(t *testing.T) {
+	s := newSwarm("ash", "birch", "ubuntu", "ubuntu").cutOff(3, 1000)
+	s.end(func(l swarmLine) bool { return l.host == 3 && strings.Contains(l.text, "ubuntu") })
+	assert.Contains(t, s.notes(t, asJournal), "no line gives the ID of the writer of s.log.")
+}
+
 func TestSwarmLogWithoutMembershipLinesNeedsNoID(t *testing.T) {
 	s := newFourHosts().crash(3, 1000).end(writtenBy(1))
 	s.say(1, 1500, "ignoring event")
