@@ -116,7 +116,7 @@ func TestNumbersWithoutEvidenceGetNoGrade(t *testing.T) {
 	d := experiment(t, "wait", "  - {item: Table I, effect: [longer, loaded_never_waits], numbers: six, setup: same}\n")
 	for finding, want := range map[judge.Verdict]string{yes: outcomeInconclusive, no: outcomeNot} {
 		claims := judged(d, finding, finding, judge.Fails, open)
-		claims[3].Reason = "measured 6; but that decides nothing, because it rests on one trial, so set trials to 10 or more"
+		claims[3].Doubt = "it rests on one trial, so set trials to 10 or more"
 		line := Of([]*define.Definition{d}, claims)[0]
 		assert.Empty(t, line.Reproduced)
 		assert.Equal(t, want, line.Summary.Outcome)
