@@ -24,17 +24,17 @@ type crashList struct {
 func watchCrashes(s *Source) *crashList {
 	l := &crashList{down: map[uint32]*crash{}}
 	s.listenOnly(scenario.Of(scenario.Crashed, scenario.Started, scenario.ProbeFailed), func(e *scenario.Event) {
+		if startsAlone := e.Kind == scenario.Started && len(l.down) > 0 && len(s.Running()) == 1; startsAlone {
+			for _, c := range l.down {
+				c.outlivedCluster = true
+			}
+		}
 		switch c := l.down[e.Subject]; {
 		case e.Kind == scenario.Crashed:
 			c = &crash{at: e.At, detected: scenario.Never}
 			l.down[e.Subject], l.all = c, append(l.all, c)
 		case c == nil:
 		case e.Kind == scenario.Started:
-			if len(s.Running()) == 1 { // This member is the first to return.
-				for _, other := range l.down {
-					other.outlivedCluster = true
-				}
-			}
 			c.returned = true
 			delete(l.down, e.Subject)
 		case e.At >= c.at: // real processes report a little late

@@ -1,6 +1,7 @@
 package measure_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -58,6 +59,8 @@ func TestARestartOfTheWholeClusterIsNotTooSoon(t *testing.T) {
 	whole := observeTrial(2, 2, append(stops, starts...), names...)
 	assert.Empty(t, whole.Restarts)
 	assert.Empty(t, whole.Omitted)
+	leaverFirst := slices.Concat(stops, []scenario.Event{schedule(5*s, scenario.Stopped, 2), schedule(9*s, scenario.Started, 2)}, starts)
+	assert.Empty(t, observeTrial(3, 3, leaverFirst, names...).Restarts, "the first member to start needn't have crashed")
 	withSurvivor := observeTrial(3, 3, append(stops, starts...), names...)
 	for _, name := range names {
 		assert.Equal(t, trial.Restarts{TooSoon: 2}, withSurvivor.Restarts[name], name)
