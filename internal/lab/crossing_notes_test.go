@@ -38,6 +38,13 @@ func TestCrossingBetweenDistantPointsIsWarnedAbout(t *testing.T) {
 		"since a crash":         {measuring("lan", oneCrashes, "group_size"), "mean(crossing(group_size, 23)) - 30", ""},
 		"only counted":          {measuring("wan", oneLeaves, "infected"), "count(crossing(infected, 24))", ""},
 		"no finer metric":       {measuring("lan", oneCrashes, "processes"), "mean(crossing(processes, 23.5)) - 29", "quote that range"},
+		"at the fault itself":   {measuring("lan", oneCrashes, "processes"), "mean(crossing(processes, 23)) - 30", ""},
+		"a fault follows": {
+			measuring("lan", oneLeaves+", {at: 60s, crash: {members: 1}}", "group_size"), "mean(crossing(group_size, 23)) - 30", "quote that range",
+		},
+		"a fault precedes": {
+			measuring("lan", oneLeaves+", {at: 5s, crash: {members: 1}}", "group_size"), "mean(crossing(group_size, 22)) - 30", "use agreement",
+		},
 		"a small difference": {
 			measuring("lan", oneCrashes, "group_size") + bySize,
 			"mean(crossing(where(group_size, {members: 24}), 23.5)) - mean(crossing(where(group_size, {members: 23}), 22.5))", "",
@@ -54,12 +61,13 @@ func TestCrossingBetweenDistantPointsIsWarnedAbout(t *testing.T) {
 			useDatasets(l, datasets.Computed())
 			note := noteAbout(t, l, "too far apart")
 			assertNote(t, note, c.want)
-			assert.Equal(t, c.want != "" && name != "no finer metric", strings.HasPrefix(note, "Warning: "))
+			assert.Equal(t, c.want != "" && c.want != "quote that range", strings.HasPrefix(note, "Warning: "))
 		})
 	}
 }
 
 func TestFirstOfSeveralReturnsIsWarnedAbout(t *testing.T) {
+	const trafficReturns = "mean(crossing(messages_over_time, 4, 30)) - 30"
 	traffic := measuring("lan", oneCrashes, "messages_over_time")
 	for name, c := range map[string]struct{ setup, expression, want string }{
 		"bursts of traffic":  {traffic, "mean(crossing(messages_over_time, 4, 30)) - 30", "at(messages_over_time, FROM..TO)"},
@@ -72,10 +80,20 @@ func TestFirstOfSeveralReturnsIsWarnedAbout(t *testing.T) {
 			measuring("lan", onePauses+", {at: {uniform: [90s, 95s]}, pause: {members: 1, for: 25s}}", "group_size"),
 			"mean(crossing(group_size, 23.5, 30)) - 30", "",
 		},
+		"a second fault without bounds": {
+			measuring("lan", onePauses+", {at: {normal: [90s, 1s]}, pause: {members: 1, for: 25s}}", "group_size"),
+			"mean(crossing(group_size, 23.5, 30)) - 30", "",
+		},
 		"a rolling restart": {
 			measuring("lan", "{at: 30500ms, restart: {members: 3, down: 15s, every: 30s, same_name: true}}", "group_size"),
-			"mean(crossing(group_size, 23.5, 30)) - 30", "with the last return",
+			"mean(crossing(group_size, 23.5, 30)) - 30", "",
 		},
+		"a staggered join": {measuring("lan", "{at: 30s, join: {members: 2, every: 60s}}", "messages_over_time"), trafficReturns, ""},
+		"after the last turn": {
+			measuring("lan", "{at: 10s, join: {members: 2, every: 1s}}, "+oneCrashes, "messages_over_time"), trafficReturns, "with the last return",
+		},
+		"a short pause":  {measuring("lan", "{at: 30s, pause: {members: 1, for: 5s}}", "messages_over_time"), trafficReturns, "with the last return"},
+		"a late restart": {measuring("lan", "{at: 30s, restart: {members: 1, down: 60s, leave: true}}", "messages_over_time"), trafficReturns, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assertNote(t, noteAbout(t, labWith(t, c.setup+asValue(c.expression)), "first return"), c.want)

@@ -36,7 +36,7 @@ func (e *Evaluation) warnOfCoarseCrossing(x *Expression, r reading, key string) 
 		advice = "for exact times, use infection_max, or a quantile of infection_latency"
 	case name == "joins_open":
 		advice = "for exact times, use join_complete"
-	case strings.HasPrefix(name, "group_size"):
+	case strings.HasPrefix(name, "group_size") && !r.sample.hasFaultAfterCrossing():
 		advice = "for an exact time, use agreement, which counts from the last fault"
 	case canRecordMorePoints(spec):
 		advice = "to record more points, set run.every to 1s"
@@ -48,6 +48,23 @@ func (e *Evaluation) warnOfCoarseCrossing(x *Expression, r reading, key string) 
 		r.sample.subject(), s.subject, s.value, s.others[0], s.others[1], advice))
 }
 
+// hasFaultAfterCrossing reports whether a fault starts or ends after the points around some trial's crossing.
+func (s *sample) hasFaultAfterCrossing() bool {
+	for _, cell := range s.cells {
+		changes := s.listChanges(cell)
+		for _, seen := range s.eval.results.Trials[cell] {
+			curve := seen.Series[s.measure]
+			for _, x := range s.crossing().find(curve.X, curve.Y) {
+				next := curve.X[min(findPointBefore(x, curve.X)+1, len(curve.X)-1)]
+				if len(changes) > 0 && changes[len(changes)-1].x > next {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
 // canRecordMorePoints reports whether Vivaldi's run.every, which defaults to 1% of the duration, is above its minimum.
 func canRecordMorePoints(spec trial.Spec) bool {
 	every := cmp.Or(readEarliest(spec.Run["every"]), readEarliest(spec.Run["duration"])/100)
@@ -56,21 +73,22 @@ func canRecordMorePoints(spec trial.Spec) bool {
 
 // findBounds returns the x of the points around the crossing. If they are close together compared with the time since
 // the last fault, it returns the crossing itself, so that a small difference of two accurate times doesn't warn.
+// The same goes for a crossing at the very instant of a fault.
 func (f foundCrossing) findBounds() (earlier, later float64) {
 	xs := f.curve.X
 	next, _ := slices.BinarySearch(xs, f.x)
 	earlier, later = xs[findPointBefore(f.x, xs)], xs[min(next, len(xs)-1)]
 	origin := f.after
 	for _, change := range f.changes {
-		if change <= later {
-			origin = max(origin, change)
+		if change.x <= later {
+			origin = max(origin, change.x)
 		}
 	}
 	widest := mostStale
 	if strings.Contains(f.metric, "error") || strings.Contains(f.metric, "displacement") {
 		widest = widestSmoothGap
 	}
-	if later-earlier <= widest*(f.x-origin) {
+	if f.x == origin || later-earlier <= widest*(f.x-origin) {
 		return f.x, f.x
 	}
 	return max(earlier, f.after), later

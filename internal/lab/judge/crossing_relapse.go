@@ -6,6 +6,10 @@ import (
 	"slices"
 )
 
+// settlingFactor is how long a curve must be back before a fault's end counts as a new disturbance, as a multiple of the
+// time that it took to return.
+const settlingFactor = 3
+
 var atLastReturn = rereading{"last", foundCrossing.findLastReturn}
 
 // warnOfRelapse warns if crossing(curve, y, after) looks like a time to recover, but the curves leave their side again.
@@ -25,14 +29,16 @@ func (e *Evaluation) warnOfRelapse(x *Expression, r reading, key string) string 
 
 // findLastReturn returns the x from which the curve stays on its usual side. It looks only as far as the next start or end of
 // a fault, which may disturb the curve on purpose. A swing that is still going on then, or at the last point, ends there.
+// An end that closely follows the first return is part of the same disturbance, as with a short pause.
 func (f foundCrossing) findLastReturn() float64 {
 	if !f.isReturn {
 		return f.x
 	}
 	xs, ys := f.curve.X, f.curve.Y
 	end := math.Inf(1)
-	if at := slices.IndexFunc(f.changes, func(x float64) bool { return x >= f.x }); at >= 0 {
-		end = f.changes[at]
+	settled := f.x + float64(settlingFactor*(f.x-f.after))
+	if at := slices.IndexFunc(f.changes, func(c faultChange) bool { return c.x >= settled || c.x >= f.x && !c.isEnd }); at >= 0 {
+		end = f.changes[at].x
 	}
 	side := f.sideOf(ys[findPointBefore(f.after, xs)])
 	for i := findPointBefore(end, xs); i >= 0 && xs[i] > f.x; i-- {

@@ -1,8 +1,10 @@
 package judge
 
 import (
+	"cmp"
 	"maps"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"time"
@@ -40,7 +42,13 @@ type foundCrossing struct {
 	metric  string
 	curve   trial.Series
 	x       float64
-	changes []float64 // where faults start or end, on the curve's axis
+	changes []faultChange
+}
+
+// faultChange is the start or the end of a fault, or of one member's turn in it.
+type faultChange struct {
+	x     float64 // on the curve's axis
+	isEnd bool
 }
 
 // rereading moves each trial's crossing to another x that its curve would justify.
@@ -54,7 +62,7 @@ func (m rereading) apply(s *sample) *sample {
 	if c == nil || m.move == nil {
 		return s
 	}
-	changes := map[int][]float64{}
+	changes := map[int][]faultChange{}
 	for _, cell := range s.cells {
 		changes[cell] = s.listChanges(cell)
 	}
@@ -68,25 +76,44 @@ func (m rereading) apply(s *sample) *sample {
 }
 
 // listChanges returns the earliest x at which each of a configuration's faults can start and end, in ascending order.
-func (s *sample) listChanges(cell int) (changes []float64) {
+func (s *sample) listChanges(cell int) (changes []faultChange) {
 	metric, spec := s.describeIn(cell)
 	if metric.TimeAxis == nil {
 		return nil
 	}
 	perSecond := metric.TimeAxis(spec).PerSecond
+	members, _ := spec.System["members"].(int)
 	for _, fault := range spec.Faults {
 		keys, _ := fault.(map[string]any)
+		start, lasts := readEarliest(keys["at"]), time.Duration(0)
 		for _, value := range keys {
 			section, _ := value.(map[string]any)
-			end := readEarliest(keys["at"]) + readEarliest(section["for"]) + readEarliest(section["down"]) // It's the start for the key at.
-			changes = append(changes, end.Seconds()*perSecond)
+			lasts += readEarliest(section["for"]) + readEarliest(section["down"])
+		}
+		turns, every := countTurns(keys, members)
+		for turn := range time.Duration(turns) {
+			at := start + turn*every
+			changes = append(changes, faultChange{at.Seconds() * perSecond, false}, faultChange{(at + lasts).Seconds() * perSecond, true})
 		}
 	}
-	slices.Sort(changes)
+	slices.SortFunc(changes, func(a, b faultChange) int { return cmp.Compare(a.x, b.x) })
 	return changes
 }
 
-// readEarliest returns the least value of a constant or uniform distribution, and 0 for anything else.
+// countTurns returns the number of steps in a rolling restart or a staggered join, and the time between them.
+func countTurns(fault map[string]any, members int) (turns int, every time.Duration) {
+	var f scenario.Fault
+	_ = trial.Decode("", fault, &f) // Only other kinds of faults can fail, such as Vivaldi's.
+	switch {
+	case f.Join != nil && f.Join.Every > 0:
+		return f.Join.Members, f.Join.Every
+	case f.Restart != nil && f.Restart.Every > 0:
+		return max(f.Restart.Named(), f.Restart.Count(members), 1), f.Restart.Every
+	}
+	return 1, 0
+}
+
+// readEarliest returns the least value of a distribution, or of 1,000 draws if it has no bounds. It returns 0 for anything else.
 func readEarliest(value any) time.Duration {
 	var d scenario.Distribution
 	if value == nil || d.UnmarshalKey(value) != nil {
@@ -95,7 +122,11 @@ func readEarliest(value any) time.Duration {
 	if least, _, isBounded := d.Span(); isBounded {
 		return least
 	}
-	return 0
+	least, rng := d.Mean(), rand.New(rand.NewPCG(0, 0))
+	for range 1000 {
+		least = min(least, d.Sample(rng))
+	}
+	return least
 }
 
 // shift is a number that depends on how curves are read, in words.
