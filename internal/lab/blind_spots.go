@@ -31,22 +31,30 @@ func (l *Lab) editWouldOrphan(p *run.Plan, needsEdit run.Cell) bool {
 		return true
 	}
 	skipsStoredResults := l.Profile != define.Standard || l.NoReference
+	if p.Overridden { // A user can't edit a built-in definition, only extend it.
+		skipsStoredResults = !p.IsBuiltIn
+	}
 	_, err := os.Stat(filepath.Join(l.RootOf(p.Definition), reference.PathOf(p.Definition.Home())))
-	return skipsStoredResults && !p.Overridden && err == nil
+	return skipsStoredResults && err == nil
 }
 
-// decodeSWIM returns a configuration's scenario, and how many runs make one of its trials. The scenario is nil for
-// any other protocol.
-func decodeSWIM(spec trial.Spec) (s *scenario.Scenario, runs int) {
-	if spec.System["protocol"] != "swim" {
-		return nil, 0
-	}
-	spec, runs, _ = trial.Unpool(spec) // Planning has reported any error.
+// decodeScenario returns a cluster's scenario, and how many runs make one of its trials. For protocols other than SWIM,
+// the system section has only the keys that all protocols share. Planning has already reported any real error.
+func decodeScenario(spec trial.Spec) (s *scenario.Scenario, runs int) {
+	spec, runs, _ = trial.Unpool(spec)
 	spec.System, spec.Decoded = maps.Clone(spec.System), nil
 	delete(spec.System, "peer") // Only real memberlist reads it.
 	s, err := scenario.Decode(spec)
-	if err != nil {
-		return nil, 0
+	if err != nil || spec.System["protocol"] != "swim" {
+		s, _ = scenario.DecodeGroup(spec, &anyProtocol{scenario.NewGroup()})
 	}
 	return s, runs
+}
+
+// anyProtocol reads a cluster's size and period, and skips the rest of its system section.
+type anyProtocol struct{ scenario.Group }
+
+func (a *anyProtocol) Read(section map[string]any) error {
+	maps.DeleteFunc(section, func(key string, _ any) bool { return key != "members" && key != "protocol_period" })
+	return trial.Decode("system", section, &a.Group)
 }

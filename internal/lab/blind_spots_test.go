@@ -67,6 +67,7 @@ func TestLossThatSparesTCPIsWarnedAbout(t *testing.T) {
 	const (
 		lan        = "preset: lan"
 		ofNetwork  = "Warning: network.loss drops only UDP packets"
+		oneLink    = "from: {ids: [0]}, to: {ids: [1]}, both_ways: true"
 		deafMember = "{at: 10s, loss: {ids: [3], rate: 100%}}"
 	)
 	for name, c := range map[string]struct{ system, network, more, want string }{
@@ -94,12 +95,39 @@ func TestLossThatSparesTCPIsWarnedAbout(t *testing.T) {
 		"one rule does both":     {lan, "", "faults: [{at: 10s, rule: {from: {members: 1}, lose: 90%, block: connections}}]", ""},
 		"its TCP is blocked":     {lan, "", "faults: [" + deafMember + ", {at: 10s, rule: {from: {ids: [3]}, both_ways: true, block: connections}}]", ""},
 		"other TCP is blocked":   {lan, "", "faults: [" + deafMember + ", {at: 10s, rule: {from: {ids: [4]}, block: connections}}]", "faults.0.loss drops"},
+		"TCP is blocked early":   {lan, "loss: 35%", "faults: [{at: 10s, rule: {block: connections}}]", ""},
+		"TCP is blocked late":    {lan, "loss: 35%", "faults: [{at: 85s, rule: {block: connections}}]", ofNetwork},
+		"both start late":        {lan, "", "faults: [{at: 70s, rule: {lose: 50%}}, {at: 70s, rule: {block: connections}}]", ""},
+		"one dead link":          {lan, "rules: [{" + oneLink + ", lose: 100%}]", "", ""},
+		"one link, no detour":    {lan + ", ping_req_members: 0", "rules: [{" + oneLink + ", lose: 100%}]", "", "network.rules.0.lose drops"},
+		"half of one's links":    {lan, "rules: [{from: {ids: [0]}, to: {ids: [1, 2, 3, 4, 5, 6]}, lose: 100%}]", "", "network.rules.0.lose drops"},
+		"one link blocks UDP":    {lan, "loss: 1%, rules: [{" + oneLink + ", block: datagrams}]", "", ""},
+		"one member blocks UDP":  {lan, "loss: 1%, rules: [{from: {ids: [0]}, block: datagrams}]", "", ofNetwork},
+		"no UDP, a light fault":  {lan, "rules: [{block: datagrams}]", "faults: [{at: 10s, loss: {members: 1, rate: 2%}}]", "faults.0.loss drops"},
 		"TCP is briefly blocked": {lan, "loss: 35%", "faults: [{at: 10s, rule: {block: connections, for: 2s}}]", ofNetwork},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assertNote(t, noteAbout(t, labWith(t, twelveMembers(c.system, c.network, c.more)), lossyTCPKey), c.want)
 		})
 	}
+}
+
+func TestLossCountsOnlyUntilATrialStops(t *testing.T) {
+	const crash = "faults: [{at: 5s, crash: {members: 1}}]"
+	for _, c := range []struct{ loss, run, want string }{
+		{"5%", "1h, stop_when: detected", ""},
+		{"35%", "1h, stop_when: detected", "Warning: "},
+		{"5%", "20m", "Warning: "},
+	} {
+		body := strings.Replace(twelveMembers("preset: lan", "loss: "+c.loss, crash), "90s", c.run, 1)
+		assertNote(t, noteAbout(t, labWith(t, body), lossyTCPKey), c.want)
+	}
+}
+
+func TestLossOfAFractionOfAGrownClusterIsWarnedAbout(t *testing.T) {
+	const faults = "faults: [{at: 1s, join: {members: 11, every: 1s}}, {at: 20s, loss: {fraction: 10%, rate: 100%}}]"
+	body := strings.Replace(twelveMembers("preset: lan", "", faults), "members: 12", "members: 4", 1)
+	assert.Contains(t, noteAbout(t, labWith(t, body), lossyTCPKey), "Warning: faults.1.loss drops")
 }
 
 func TestOnlyPresetsWithATCPFallbackWarnOfLoss(t *testing.T) {
@@ -131,7 +159,12 @@ func TestLossOfADatasetThatSparesTCPIsWarnedAbout(t *testing.T) {
 
 func TestLightLossMattersIfADatasetIsTooSlowForIndirectProbes(t *testing.T) {
 	for rtt, want := range map[time.Duration]string{20 * time.Millisecond: "", 400 * time.Millisecond: "Warning: network.loss drops"} {
-		matrix, err := datasets.FromFunc(12, func(_, _ int) time.Duration { return rtt })
+		matrix, err := datasets.FromFunc(12, func(i, j int) time.Duration {
+			if i+j == 1 { // One slow link doesn't delay the other indirect probes.
+				return 400 * time.Millisecond
+			}
+			return rtt
+		})
 		require.NoError(t, err)
 		store := datasets.NewStore(t.TempDir())
 		_, err = store.Add(datasets.Dataset{Name: "even", Title: "All RTTs are equal"}, matrix, false)
@@ -155,6 +188,11 @@ func TestUncountedTargetsAreWarnedAbout(t *testing.T) {
 		"pause: {members: 8, for: 40s}":                                "", // Another note covers a majority of targets.
 		"pause: {members: 1, for: 200ms}":                              "",
 		"slow: {members: 1, blocked: 100ms, normal: 1s, for: 40s}":     "",
+		"pause: {members: 0, for: 40s}":                                "",
+		"loss: {members: 1, rate: 0%}":                                 "",
+		"loss: {members: 1, rate: 1%}":                                 "",
+		"rule: {from: {members: 1}, delay: 5ms}":                       "",
+		"rule: {from: {members: 1}, delay: 300ms}":                     "faults.0.rule",
 		"clock: {members: 1, speed: 0.5}":                              "",
 		"rule: {delay: 50ms}":                                          "",
 		"rule: {from: {members: 1}, duplicate: 50%}":                   "",
@@ -185,6 +223,24 @@ func TestUncountedTargetsDependOnTheMetrics(t *testing.T) {
 	assert.Contains(t, noteAbout(t, labWith(t, heartbeats.Replace(paused)), "that fault's targets"), "faults.0.clock")
 }
 
+func TestUncountedTargetsDependOnTheProtocol(t *testing.T) {
+	for _, c := range []struct{ system, fault, want string }{
+		{"gossip", "pause: {members: 1, for: 10ms}", ""},
+		{"gossip", "pause: {members: 1, for: 1s}", "faults.0.pause"},
+		{"heartbeat, protocol_period: 100ms", "pause: {members: 1, for: 50ms}", "faults.0.pause"},
+		{"swim, preset: lan, suspicion: false", "loss: {members: 1, rate: 1%}", "faults.0.loss"},
+	} {
+		body := strings.Replace(twelveMembers("", "", "faults: [{at: 10s, "+c.fault+"}]"), "swim", c.system, 1)
+		assertNote(t, noteAbout(t, labWith(t, body), "that fault's targets"), c.want)
+	}
+}
+
+func TestEveryFaultWithUncountedTargetsIsNamed(t *testing.T) {
+	const faults = "faults: [{at: 5s, pause: {members: 1, for: 1s}}, {at: 10s, pause: {members: 1, for: 30s}}]"
+	note := noteAbout(t, labWith(t, twelveMembers("preset: lan", "", faults)), "those faults' targets")
+	assert.Contains(t, note, "with faults.0.pause and faults.1.pause,")
+}
+
 func TestEachKindOfFaultInASweepIsCheckedForUncountedTargets(t *testing.T) {
 	const cut = "faults: [{at: 10s, partition: {members: 1, for: 60s}}]\n"
 	for sweep, want := range map[string]string{
@@ -201,7 +257,9 @@ func TestBlindSpotsNeedNoActionOnceResultsAreStored(t *testing.T) {
 	for _, topic := range topics {
 		assert.Contains(t, noteAbout(t, l, topic), "Warning: ")
 	}
-	_, err := l.WriteReference("0123abcd", runPlan(t, l))
+	overridden, err := l.Load(runPlan(t, l)) // As with --set, none of its trials come from stored results.
+	require.NoError(t, err)
+	_, err = l.WriteReference("0123abcd", runPlan(t, l))
 	require.NoError(t, err)
 	for _, profile := range []define.Profile{define.Standard, define.Smoke} {
 		later := newLab(t, l.Root, func(c *run.Config) { c.Worlds, c.Sources, c.Profile = l.Worlds, l.Sources, profile })
@@ -211,6 +269,11 @@ func TestBlindSpotsNeedNoActionOnceResultsAreStored(t *testing.T) {
 			assert.NotContains(t, note, "Warning", profile)
 		}
 	}
+	overridden.Plan.Overridden = true
+	notes := l.WarnOfBlindSpots(overridden)
+	require.Len(t, notes, 2)
+	assert.Contains(t, notes[0], "add --set network.loss_harms_streams=true")
+	assert.NotContains(t, notes[1], "Warning")
 }
 
 func TestUnchangedBuiltInGetsNoWarningOfBlindSpots(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/closedform"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
@@ -20,38 +21,46 @@ type lossSource struct {
 	rate   float64 // on a lossy link
 	links  float64 // the fraction of an affected member's links that are lossy
 	probes float64 // the fraction of a run's probes that it affects
+	bypass float64 // the fraction of indirect probers whose path avoids the lossy links
 }
 
 // keyedRule is a rule of the network or of a fault, with the key that sets its loss.
 type keyedRule struct {
 	scenario.RuleFault
-	key string
+	key   string
+	start time.Duration
 }
 
 // countRescuedProbes returns how many probes of one run get no answer over UDP and would lose their TCP handshake too,
-// and the key whose loss causes most of them.
-func countRescuedProbes(s *scenario.Scenario, dataset datasetLinks) (key string, total float64) {
+// and the key whose loss causes most of them. The run ends after elapsed.
+func countRescuedProbes(s *scenario.Scenario, dataset datasetLinks, elapsed time.Duration) (key string, total float64) {
 	system, rules := findTCPProber(s), listRules(s)
+	arrives, indirect := 1-float64(s.Network.Loss), countIndirectProbers(s, system, dataset.meanRTT)
+	failsOverUDP := func(source lossSource) float64 {
+		q := arrives * (1 - float64(source.rate*source.links))
+		relayed := float64(source.bypass*portable.Pow(arrives, 4)) + float64((1-source.bypass)*portable.Pow(q, 4))
+		return float64(source.probes * closedform.FailedProbes(q, 0) * portable.Pow(1-relayed, indirect))
+	}
 	var sources []lossSource
-	if !blocksTCP(rules, scenario.RuleFault{}) {
+	if !blocksTCP(s, rules, keyedRule{}) {
 		sources = append([]lossSource{{key: "network.loss", links: 1, probes: 1}}, dataset.lossyNodes...)
 	}
+	blocked := 0.0 // the fraction of probes that need TCP because a rule blocks UDP
 	for _, r := range rules {
-		// A rule about large datagrams spares TCP whatever the key says.
-		if r.Lose > 0 && r.LargerThan == 0 && !blocksTCP(rules, r.RuleFault) {
-			sources = append(sources, lossSource{r.key, float64(r.Lose), cmp.Or(float64(r.Links), 1), findAffectedProbes(s, r.RuleFault)})
+		if r.LargerThan > 0 { // A rule about large datagrams spares TCP whatever the key says.
+			continue
+		}
+		if r.Block == scenario.Datagrams {
+			blocked += failsOverUDP(measureRule(s, r, 1, elapsed))
+		}
+		if r.Lose > 0 && !blocksTCP(s, rules, r) {
+			sources = append(sources, measureRule(s, r, float64(r.Lose), elapsed))
 		}
 	}
-	blocksUDP := slices.ContainsFunc(rules, func(r keyedRule) bool { return r.Block == scenario.Datagrams && r.LargerThan == 0 })
-	probes := float64(s.Capacity()) * float64(s.Run.Duration) / float64(system.ProtocolPeriod)
-	indirect := countIndirectProbers(s, system, dataset.longestRTT)
-	arrives, byKey := 1-float64(s.Network.Loss), map[string]float64{}
+	probes, byKey := float64(s.Capacity())*float64(elapsed)/float64(system.ProtocolPeriod), map[string]float64{}
 	for _, source := range sources {
-		failsOverUDP := closedform.FailedProbes(arrives*(1-float64(source.rate*source.links)), indirect)
-		if blocksUDP {
-			failsOverUDP = 1
-		}
-		rescued := float64(probes * source.probes * failsOverUDP * closedform.FailedProbes(arrives*(1-source.rate), 0))
+		needTCP := min(failsOverUDP(source)+blocked, source.probes)
+		rescued := float64(probes * needTCP * closedform.FailedProbes(arrives*(1-source.rate), 0))
 		total += rescued
 		if byKey[source.key] += rescued; byKey[source.key] > byKey[key] {
 			key = source.key
@@ -85,22 +94,24 @@ func countIndirectProbers(s *scenario.Scenario, system *scenario.System, dataset
 // listRules returns a scenario's rules, including those that its loss faults are shorthand for.
 func listRules(s *scenario.Scenario) (rules []keyedRule) {
 	for i, r := range s.Network.Rules {
-		rules = append(rules, keyedRule{r, fmt.Sprintf("network.rules.%d.lose", i)})
+		rules = append(rules, keyedRule{r, fmt.Sprintf("network.rules.%d.lose", i), 0})
 	}
 	for i, f := range s.Faults {
 		if f.Rule != nil {
-			rules = append(rules, keyedRule{*f.Rule, fmt.Sprintf("faults.%d.rule.lose", i)})
+			rules = append(rules, keyedRule{*f.Rule, fmt.Sprintf("faults.%d.rule.lose", i), f.At.Mean()})
 		} else if f.Loss != nil {
 			r := scenario.RuleFault{From: &f.Loss.Target, For: f.Loss.For, Effect: scenario.Effect{Lose: f.Loss.Rate}}
-			rules = append(rules, keyedRule{r, fmt.Sprintf("faults.%d.loss", i)})
+			rules = append(rules, keyedRule{r, fmt.Sprintf("faults.%d.loss", i), f.At.Mean()})
 		}
 	}
 	return rules
 }
 
 // blocksTCP reports whether a rule blocks TCP on a lossy rule's links for at least as long, which is a choice about TCP too.
-func blocksTCP(rules []keyedRule, lossy scenario.RuleFault) bool {
-	stopsTCP := func(r scenario.RuleFault) bool {
+// The block must start in the first half of the loss.
+func blocksTCP(s *scenario.Scenario, rules []keyedRule, lossy keyedRule) bool {
+	halfway := lossy.start + cmp.Or(lossy.For, s.Run.Duration-lossy.start)/2
+	stopsTCP := func(r keyedRule) bool {
 		return r.Block == scenario.Connections || r.Block == scenario.Everything
 	}
 	// Two rules that draw their members at random get different ones.
@@ -109,28 +120,31 @@ func blocksTCP(rules []keyedRule, lossy scenario.RuleFault) bool {
 	}
 	return stopsTCP(lossy) || slices.ContainsFunc(rules, func(r keyedRule) bool {
 		lastsAsLong := r.For == 0 || lossy.For > 0 && r.For >= lossy.For
-		return stopsTCP(r.RuleFault) && lastsAsLong && r.Links == 0 && covers(r.From, lossy.From) && covers(r.To, lossy.To)
+		return stopsTCP(r) && r.start <= halfway && lastsAsLong && r.Links == 0 && covers(r.From, lossy.From) && covers(r.To, lossy.To)
 	})
 }
 
-// findAffectedProbes returns the fraction of a run's probes that a rule's members send or receive while it lasts.
-func findAffectedProbes(s *scenario.Scenario, r scenario.RuleFault) float64 {
-	fraction := 1.0
+// measureRule describes a rule that loses a given fraction of the packets on its links.
+func measureRule(s *scenario.Scenario, r keyedRule, rate float64, elapsed time.Duration) lossSource {
+	members, pairs, involved := float64(s.System.Members), 2.0, 0.0 // A probe can cross a link in either direction.
 	for _, t := range []*scenario.Target{r.From, r.To} {
+		count := members
 		if t != nil {
-			fraction = min(fraction, 2*float64(max(t.Named(), t.Count(s.System.Members)))/float64(s.System.Members))
+			count = float64(max(t.Named(), t.Count(s.Capacity())))
 		}
+		pairs, involved = pairs*count/members, involved+count
 	}
-	if r.For > 0 && r.For < s.Run.Duration {
-		fraction *= float64(r.For) / float64(s.Run.Duration)
+	probes := min(pairs, 1)
+	if r.For > 0 && r.For < elapsed {
+		probes *= float64(r.For) / float64(elapsed)
 	}
-	return fraction
+	return lossSource{r.key, rate, cmp.Or(float64(r.Links), 1), probes, max(members-involved, 0) / max(members-2, 1)}
 }
 
 // datasetLinks describes the links between those nodes of a dataset that members may run on.
 type datasetLinks struct {
 	lossyNodes []lossSource // each with the mean loss of its links
-	longestRTT time.Duration
+	meanRTT    time.Duration
 }
 
 func (l *Lab) readDatasetLinks(n *scenario.Network) (d datasetLinks) {
@@ -143,15 +157,16 @@ func (l *Lab) readDatasetLinks(n *scenario.Network) (d datasetLinks) {
 		return d
 	}
 	hosts := n.PossibleHosts(matrix)
+	others := max(len(hosts)-1, 1)
 	for _, i := range hosts {
 		sum := 0.0
 		for _, j := range hosts {
 			out, _ := matrix.Loss(i, j)
 			in, _ := matrix.Loss(j, i)
 			rtt, _ := matrix.RTT(i, j)
-			sum, d.longestRTT = sum+(out+in)/2, max(d.longestRTT, rtt)
+			sum, d.meanRTT = sum+(out+in)/2, d.meanRTT+rtt/time.Duration(len(hosts)*others)
 		}
-		if rate := min(sum/float64(max(len(hosts)-1, 1)), 1); rate > 0 {
+		if rate := min(sum/float64(others), 1); rate > 0 {
 			d.lossyNodes = append(d.lossyNodes, lossSource{key: "network.dataset", rate: rate, links: 1, probes: 1 / float64(len(hosts))})
 		}
 	}

@@ -1,13 +1,18 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
+
+// refutableLoss is the packet loss below which a member refutes any suspicion in time.
+const refutableLoss = 0.05
 
 var (
 	// deathsOfHealthy are the metrics that count running members that were declared dead, except for the targets of faults.
@@ -33,7 +38,11 @@ func (l *Lab) warnOfUncountedTargets(r *run.Results) []string {
 	if fault == "" {
 		return nil
 	}
-	fact := fmt.Sprintf("%s is 0 in every trial with %s, but it leaves out that fault's targets, even if they were declared dead while running.", metric, fault)
+	whose := "that fault's"
+	if strings.Contains(fault, " and ") {
+		whose = "those faults'"
+	}
+	fact := fmt.Sprintf("%s is 0 in every trial with %s, but it leaves out %s targets, even if they were declared dead while running.", metric, fault, whose)
 	offersFlaps := trial.DescribeMeasure(first.World, first.Spec, "flaps").Name != ""
 	if !offersFlaps || l.editWouldOrphan(p, first) {
 		return []string{fact + " Only metrics such as flaps and evictions count those members."}
@@ -42,12 +51,12 @@ func (l *Lab) warnOfUncountedTargets(r *run.Results) []string {
 		" For a statement about all running members, add flaps and evictions to the definition's measure list, and use those."}
 }
 
-// findHarmlessFault returns the key of a disturbance with which a metric is 0 in every trial, and the first configuration
-// that has it. The key is "" if there is none.
+// findHarmlessFault returns the keys of the disturbances with which a metric is 0 in every trial, and the first configuration
+// that has them. The keys are "" if there are none.
 func findHarmlessFault(r *run.Results, metric string) (run.Cell, string) {
 	faults, highest := make([]string, len(r.Trials)), map[string]float64{}
 	for i, trials := range r.Trials {
-		fault := findDisturbance(r.Plan.Cells[i].Spec)
+		fault := findDisturbances(r.Plan.Cells[i].Spec)
 		for _, seen := range trials {
 			if seen.MostTouched { // That has its own note.
 				return run.Cell{}, ""
@@ -65,45 +74,43 @@ func findHarmlessFault(r *run.Results, metric string) (run.Cell, string) {
 	return run.Cell{}, ""
 }
 
-// findDisturbance returns the key of the first fault that can get its targets declared dead while they run, or "" if
-// there is none.
-func findDisturbance(spec trial.Spec) string {
-	swim, _ := decodeSWIM(spec)
-	for i, fault := range spec.Faults {
-		keys, _ := fault.(map[string]any)
-		for kind, value := range keys {
-			section, _ := value.(map[string]any)
-			if disturbsTargets(kind, section) && (swim == nil || canFailProbe(swim, swim.Faults[i])) {
-				return fmt.Sprintf("faults.%d.%s", i, kind)
+// findDisturbances returns the keys of the faults that can get their targets declared dead while they run, joined by "and".
+func findDisturbances(spec trial.Spec) string {
+	s, _ := decodeScenario(spec)
+	var found []string
+	for i, f := range s.Faults {
+		entry, _ := spec.Faults[i].(map[string]any)
+		for kind := range entry {
+			if kind != "at" && endangersTargets(s, f) {
+				found = append(found, fmt.Sprintf("faults.%d.%s", i, kind))
 			}
 		}
 	}
-	return ""
+	return strings.Join(found, " and ")
 }
 
-// disturbsTargets reports whether a fault impairs members that keep running, but no longer count as healthy.
-func disturbsTargets(kind string, section map[string]any) bool {
-	has := func(keys ...string) bool {
-		return slices.ContainsFunc(keys, func(key string) bool { return section[key] != nil })
-	}
-	switch kind {
-	case "pause", "slow", "cpu_exhaustion", "clock", "loss", "partition", "one_way":
-		return true
-	case "rule":
-		return has("from", "to") && has("block", "lose", "delay", "reorder")
-	case "behave":
-		return section["healthy"] != true
-	}
-	return false
-}
-
-// canFailProbe is false for the faults whose targets still answer each of SWIM's pings in time.
-func canFailProbe(s *scenario.Scenario, f scenario.Fault) bool {
+// endangersTargets reports whether a fault impairs running members, which then no longer count as healthy, badly enough
+// that they could be declared dead.
+func endangersTargets(s *scenario.Scenario, f scenario.Fault) bool {
+	isEmpty := func(t scenario.Target) bool { return t.Site == "" && t.Named()+t.Count(s.Capacity()) == 0 }
+	// Only SWIM has a ping timeout. Other protocols are assumed to tolerate 5% of their period.
+	timeout := cmp.Or(s.System.PingTimeout, s.System.ProtocolPeriod/20)
+	isHeavy := func(loss scenario.Fraction) bool { return loss >= refutableLoss || loss > 0 && !s.System.Suspicion }
 	switch {
+	case len(f.Targets()) == 0 || slices.ContainsFunc(f.Targets(), isEmpty):
+		return false
 	case f.Pause != nil:
-		return f.Pause.For >= s.System.PingTimeout
+		return f.Pause.For >= timeout
 	case f.Slow != nil:
-		return f.Slow.Blocked >= s.System.PingTimeout || f.Slow.PerMessage > 0 || f.Slow.Backlog > 0
+		return f.Slow.Blocked >= timeout || f.Slow.PerMessage > 0 || f.Slow.Backlog > 0
+	case f.Loss != nil:
+		return isHeavy(f.Loss.Rate)
+	case f.Rule != nil: // A delay applies to several messages per probe, and may have a long tail.
+		return f.Rule.Block != "" || isHeavy(f.Rule.Lose) || f.Rule.Delay.Mean() >= timeout/10 || f.Rule.Reorder > 0
+	case f.Clock != nil: // SWIM answers pings without a timer.
+		return s.System.Protocol != "swim"
+	case f.Behave != nil:
+		return f.Behave.Healthy == nil || !*f.Behave.Healthy
 	}
-	return f.Clock == nil
+	return f.CPU != nil || f.Partition != nil || f.OneWay != nil
 }
