@@ -131,7 +131,7 @@ func TestShortSwarmExcerptIsMatchedForAllHostsOrNone(t *testing.T) {
 		for hostsWithID := 1; hostsWithID < 0b1111; hostsWithID++ {
 			s := excerpt(hostsWithID)
 			assert.Equal(t, excerpt(0).diagnose(t, form), s.diagnose(t, form), "%s, %04b", name, hostsWithID)
-			assert.Contains(t, s.notes(t, form), "Export at least five minutes", "%s, %04b", name, hostsWithID)
+			assert.Contains(t, s.notes(t, form), "at least five minutes before the incident", "%s, %04b", name, hostsWithID)
 		}
 	}
 }
