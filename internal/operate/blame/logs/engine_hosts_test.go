@@ -142,6 +142,24 @@ func TestNoteNamesTheSwarmLogWithoutAnID(t *testing.T) {
 	assert.Contains(t, s.notes(t, asText), "no line gives the ID of the writer of s.log.")
 }
 
+// The excerpt begins after the last line in which db logs its first ID.
+func TestSwarmHostWithAnUnknownEarlierIDIsNotMatched(t *testing.T) {
+	excerpt := func(from float64, lost string) *swarm {
+		s := newFourHosts()
+		s.say(3, 970, "memberlist: Refuting a suspect message (from: %s)", s.hosts[0].id)
+		return s.restart(3, 1000, 60).end(matching(lost), func(l swarmLine) bool { return l.at < from })
+	}
+	for name, form := range swarmForms {
+		s := excerpt(960, "^Node ")
+		assert.Contains(t, s.notes(t, form), "no line gives the ID of db before its restart.", name)
+		assert.Equal(t, excerpt(960, "^Node |NetworkDB|New memberlist").diagnose(t, form), s.diagnose(t, form), name)
+
+		assert.NotContains(t, excerpt(900, "^Node ").notes(t, form), "weren't matched", "%s, with the first ID", name)
+		assert.NotContains(t, excerpt(980, "^Node ").notes(t, form), "weren't matched", "%s, without earlier gossip", name)
+		assert.Contains(t, excerpt(960, "^$").diagnose(t, form), "restart db", "%s, with addresses", name)
+	}
+}
+
 func TestSwarmLogWithoutAnIDIsNotTakenForItsNamesakes(t *testing.T) {
 	s := newSwarm("ash", "birch", "ubuntu", "ubuntu").cutOff(3, 1000)
 	s.end(func(l swarmLine) bool { return l.host == 3 && strings.Contains(l.text, "ubuntu") })
