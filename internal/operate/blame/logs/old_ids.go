@@ -25,12 +25,19 @@ func (n *narrator) explainFailedPings(writers []*writer) {
 			if e.line.sign != fallbackFailed && (e.line.sign != strayPing || n.names.recreated[bare(e.name)] == nil) {
 				continue
 			}
-			if !slices.ContainsFunc(n.missedOldIDs[w.name], func(at int64) bool { return abs(at-e.at) <= startup }) {
+			isLate := e.line.sign == strayPing && !n.names.recreated[bare(e.name)].wasJustReplaced(e.at)
+			if isLate || !slices.ContainsFunc(n.missedOldIDs[w.name], func(at int64) bool { return abs(at-e.at) <= startup }) {
 				isUnexplained[e.tally] = true
 			}
 			e.tally.isOfOldID = !isUnexplained[e.tally]
 		}
 	}
+}
+
+// wasJustReplaced reports whether a container has a successor that started at most two minutes before a given time. The
+// others declare an old ID dead by then, so later pings mean that something keeps it alive.
+func (c *container) wasJustReplaced(at int64) bool {
+	return c.next != nil && at-c.next.first <= 2*minute
 }
 
 // suspectsOldID reports whether a line in which a member seems to suspect itself is about the ID of its previous process.
