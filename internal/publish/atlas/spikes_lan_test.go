@@ -94,3 +94,23 @@ func TestUnequalRTTsAreRoutesOnlyIfTheirEndsAreFarApart(t *testing.T) {
 		assert.Equal(t, wantIgnored, countRTTs(m)[remote]-countRTTs(withoutSpikes(m))[remote], "hosts %v apart", step)
 	}
 }
+
+func TestNodeThatLosesMostOfItsRTTsIsNamed(t *testing.T) {
+	const hosts = 8
+	for slow, isNamed := range map[int]bool{0: false, 1: false, 3: false, 4: true, 6: true} {
+		m, err := datasets.FromFunc(hosts, func(i, j int) time.Duration {
+			if i != j && min(i, j) == 0 && i+j <= slow {
+				return time.Duration(20+10*(i+j)) * time.Millisecond
+			}
+			return lanRTT(i, j)
+		})
+		require.NoError(t, err)
+		a, err := Embed(t.Context(), m, Ranking)
+		require.NoError(t, err)
+		var want []string
+		if isNamed {
+			want = []string{m.Name(0)}
+		}
+		assert.Equal(t, want, a.MostlySpikes(), "slow to %d hosts", slow)
+	}
+}
