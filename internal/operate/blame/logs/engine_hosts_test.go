@@ -131,7 +131,7 @@ func TestShortSwarmExcerptIsMatchedForAllHostsOrNone(t *testing.T) {
 		for hostsWithID := 1; hostsWithID < 0b1111; hostsWithID++ {
 			s := excerpt(hostsWithID)
 			assert.Equal(t, excerpt(0).diagnose(t, form), s.diagnose(t, form), "%s, %04b", name, hostsWithID)
-			assert.Contains(t, s.notes(t, form), "Export at least five minutes", "%s, %04b", name, hostsWithID)
+			assert.Contains(t, s.notes(t, form), "at least five minutes before the incident", "%s, %04b", name, hostsWithID)
 		}
 	}
 }
@@ -140,6 +140,24 @@ func TestNoteNamesTheSwarmLogWithoutAnID(t *testing.T) {
 	s := newFourHosts().cutOff(3, 1000).end(matching(`New memberlist node|NetworkDB stats db`))
 	assert.Contains(t, s.notes(t, asOneJournal), "no line gives the ID of db.")
 	assert.Contains(t, s.notes(t, asText), "no line gives the ID of the writer of s.log.")
+}
+
+// The excerpt begins after the last line in which db logs its first ID.
+func TestSwarmHostWithAnUnknownEarlierIDIsNotMatched(t *testing.T) {
+	excerpt := func(from float64, lost string) *swarm {
+		s := newFourHosts()
+		s.say(3, 970, "memberlist: Refuting a suspect message (from: %s)", s.hosts[0].id)
+		return s.restart(3, 1000, 60).end(matching(lost), func(l swarmLine) bool { return l.at < from })
+	}
+	for name, form := range swarmForms {
+		s := excerpt(960, "^Node ")
+		assert.Contains(t, s.notes(t, form), "no line gives the ID of db before its restart.", name)
+		assert.Equal(t, excerpt(960, "^Node |NetworkDB|New memberlist").diagnose(t, form), s.diagnose(t, form), name)
+
+		assert.NotContains(t, excerpt(900, "^Node ").notes(t, form), "weren't matched", "%s, with the first ID", name)
+		assert.NotContains(t, excerpt(980, "^Node ").notes(t, form), "weren't matched", "%s, without earlier gossip", name)
+		assert.Contains(t, excerpt(960, "^$").diagnose(t, form), "restart db", "%s, with addresses", name)
+	}
 }
 
 func TestSwarmLogWithoutAnIDIsNotTakenForItsNamesakes(t *testing.T) {
