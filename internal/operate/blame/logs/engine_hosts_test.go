@@ -160,6 +160,16 @@ func TestSwarmHostWithAnUnknownEarlierIDIsNotMatched(t *testing.T) {
 	}
 }
 
+func TestDockersOtherLinesBeforeItsStartAreNoEarlierRun(t *testing.T) {
+	for name, form := range swarmForms {
+		s := newFourHosts().crash(3, 1000)
+		want := newFourHosts().crash(3, 1000).end().diagnose(t, form)
+		s.say(1, -60, "Loading containers: start.")
+		assert.Equal(t, want, s.end().diagnose(t, form), name)
+		assert.NotContains(t, s.notes(t, form), "weren't matched", name)
+	}
+}
+
 func TestSwarmLogWithoutAnIDIsNotTakenForItsNamesakes(t *testing.T) {
 	s := newSwarm("ash", "birch", "ubuntu", "ubuntu").cutOff(3, 1000)
 	s.end(func(l swarmLine) bool { return l.host == 3 && strings.Contains(l.text, "ubuntu") })
