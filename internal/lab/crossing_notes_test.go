@@ -88,6 +88,11 @@ func TestFirstOfSeveralReturnsIsWarnedAbout(t *testing.T) {
 			measuring("lan", "{at: 30500ms, restart: {members: 3, down: 15s, every: 30s, same_name: true}}", "group_size"),
 			"mean(crossing(group_size, 23.5, 30)) - 30", "",
 		},
+		"a rolling restart of a site": {
+			strings.NewReplacer(", members: 24", "", "latency: 1ms", "latency: 1ms, sites: [{name: a, members: 21}, {name: b, members: 3}]").
+				Replace(measuring("lan", "{at: 30500ms, restart: {site: b, down: 15s, every: 30s, same_name: true}}", "group_size")),
+			"mean(crossing(group_size, 23.5, 30)) - 30", "",
+		},
 		"a staggered join": {measuring("lan", "{at: 30s, join: {members: 2, every: 60s}}", "messages_over_time"), trafficReturns, ""},
 		"after the last turn": {
 			measuring("lan", "{at: 10s, join: {members: 2, every: 1s}}, "+oneCrashes, "messages_over_time"), trafficReturns, "with the last return",

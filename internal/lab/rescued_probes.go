@@ -108,7 +108,7 @@ func listRules(s *scenario.Scenario) (rules []keyedRule) {
 }
 
 // blocksTCP reports whether a rule blocks TCP on a lossy rule's links for at least as long, which is a choice about TCP too.
-// The block must start in the first half of the loss.
+// The block must be in effect halfway through the loss.
 func blocksTCP(s *scenario.Scenario, rules []keyedRule, lossy keyedRule) bool {
 	halfway := lossy.start + cmp.Or(lossy.For, s.Run.Duration-lossy.start)/2
 	stopsTCP := func(r keyedRule) bool {
@@ -120,7 +120,8 @@ func blocksTCP(s *scenario.Scenario, rules []keyedRule, lossy keyedRule) bool {
 	}
 	return stopsTCP(lossy) || slices.ContainsFunc(rules, func(r keyedRule) bool {
 		lastsAsLong := r.For == 0 || lossy.For > 0 && r.For >= lossy.For
-		return stopsTCP(r) && r.start <= halfway && lastsAsLong && r.Links == 0 && covers(r.From, lossy.From) && covers(r.To, lossy.To)
+		isOnHalfway := r.start <= halfway && (r.For == 0 || r.start+r.For > halfway)
+		return stopsTCP(r) && isOnHalfway && lastsAsLong && r.Links == 0 && covers(r.From, lossy.From) && covers(r.To, lossy.To)
 	})
 }
 

@@ -82,7 +82,6 @@ func (s *sample) listChanges(cell int) (changes []faultChange) {
 		return nil
 	}
 	perSecond := metric.TimeAxis(spec).PerSecond
-	members, _ := spec.System["members"].(int)
 	for _, fault := range spec.Faults {
 		keys, _ := fault.(map[string]any)
 		start, lasts := readEarliest(keys["at"]), time.Duration(0)
@@ -90,7 +89,7 @@ func (s *sample) listChanges(cell int) (changes []faultChange) {
 			section, _ := value.(map[string]any)
 			lasts += readEarliest(section["for"]) + readEarliest(section["down"])
 		}
-		turns, every := countTurns(keys, members)
+		turns, every := countTurns(keys, spec)
 		for turn := range time.Duration(turns) {
 			at := start + turn*every
 			changes = append(changes, faultChange{at.Seconds() * perSecond, false}, faultChange{(at + lasts).Seconds() * perSecond, true})
@@ -101,14 +100,21 @@ func (s *sample) listChanges(cell int) (changes []faultChange) {
 }
 
 // countTurns returns the number of steps in a rolling restart or a staggered join, and the time between them.
-func countTurns(fault map[string]any, members int) (turns int, every time.Duration) {
+func countTurns(fault map[string]any, spec trial.Spec) (turns int, every time.Duration) {
 	var f scenario.Fault
 	_ = trial.Decode("", fault, &f) // Only other kinds of faults can fail, such as Vivaldi's.
 	switch {
 	case f.Join != nil && f.Join.Every > 0:
 		return f.Join.Members, f.Join.Every
 	case f.Restart != nil && f.Restart.Every > 0:
-		return max(f.Restart.Named(), f.Restart.Count(members), 1), f.Restart.Every
+		var network scenario.Network
+		_ = trial.Decode("network", spec.Network, &network) // The trials ran, so it's valid.
+		members, _ := spec.System["members"].(int)
+		turns = max(f.Restart.Named(), f.Restart.Count(members))
+		if at := slices.IndexFunc(network.Sites, func(s scenario.Site) bool { return s.Name == f.Restart.Site }); at >= 0 && turns == 0 {
+			turns = network.Sites[at].Members
+		}
+		return max(turns, 1), f.Restart.Every
 	}
 	return 1, 0
 }
