@@ -98,6 +98,7 @@ func TestLossThatSparesTCPIsWarnedAbout(t *testing.T) {
 		"TCP is blocked early":   {lan, "loss: 35%", "faults: [{at: 10s, rule: {block: connections}}]", ""},
 		"TCP is blocked late":    {lan, "loss: 35%", "faults: [{at: 85s, rule: {block: connections}}]", ofNetwork},
 		"the block ends first":   {lan, "", "faults: [{at: 5s, rule: {block: connections, for: 30s}}, {at: 50s, rule: {lose: 50%, for: 30s}}]", "faults.1.rule.lose"},
+		"both outlast the run":   {lan, "", "faults: [{at: 1s, rule: {block: connections, for: 100s}}, {at: 60s, rule: {lose: 50%, for: 100s}}]", ""},
 		"both start late":        {lan, "", "faults: [{at: 70s, rule: {lose: 50%}}, {at: 70s, rule: {block: connections}}]", ""},
 		"one dead link":          {lan, "rules: [{" + oneLink + ", lose: 100%}]", "", ""},
 		"one link, no detour":    {lan + ", ping_req_members: 0", "rules: [{" + oneLink + ", lose: 100%}]", "", "network.rules.0.lose drops"},

@@ -110,7 +110,7 @@ func listRules(s *scenario.Scenario) (rules []keyedRule) {
 // blocksTCP reports whether a rule blocks TCP on a lossy rule's links for at least as long, which is a choice about TCP too.
 // The block must be in effect halfway through the loss.
 func blocksTCP(s *scenario.Scenario, rules []keyedRule, lossy keyedRule) bool {
-	halfway := lossy.start + cmp.Or(lossy.For, s.Run.Duration-lossy.start)/2
+	halfway := lossy.start + min(cmp.Or(lossy.For, s.Run.Duration), s.Run.Duration-lossy.start)/2
 	stopsTCP := func(r keyedRule) bool {
 		return r.Block == scenario.Connections || r.Block == scenario.Everything
 	}
