@@ -26,7 +26,7 @@ func (l *Lab) Notes(p *run.Plan) ([]string, error) {
 			"members don't reconnect to dead members. To reconnect as Serf and Consul do, use --set system.reconnect_interval=30s.")
 	}
 	for i, note := range ofSetup {
-		if fact, _, hasAdvice := strings.Cut(note, adviceStart); hasAdvice && p.IsBuiltIn && !p.Overridden {
+		if fact, _, hasAdvice := strings.Cut(note, adviceStart); hasAdvice && isUnchangedBuiltIn(p) {
 			ofSetup[i] = fact + "."
 		}
 	}

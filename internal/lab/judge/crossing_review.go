@@ -2,7 +2,6 @@ package judge
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -21,8 +20,7 @@ import (
 // left as it was.
 func (e *Evaluation) reviewCrossings(x *Expression, key string) map[string]string {
 	notes := map[string]string{}
-	for _, id := range slices.Backward(slices.Sorted(maps.Keys(e.covered))) { // The first reading's note replaces the others.
-		r := e.covered[id]
+	for _, r := range slices.Backward(e.listCoveredReadings()) { // The first reading's note replaces the others.
 		if r.sample.crossing() == nil || r.sample.usable() != nil {
 			continue
 		}
@@ -217,9 +215,4 @@ func describeShift(subject string, values []float64, show func(float64) string) 
 		s.others = append(s.others, show(v))
 	}
 	return s
-}
-
-// findPointBefore returns the index of the last point before x, or 0 if there is none.
-func findPointBefore(x float64, xs []float64) int {
-	return findPoint(math.Nextafter(x, math.Inf(-1)), xs)
 }

@@ -35,8 +35,8 @@ func (r *Evidence) ReviewCurves() (notes []string) {
 			}
 			isUnread := func(s *sample) bool { return s.crossing() == nil || s.checkEnd() != nil }
 			crossings = append(crossings, slices.DeleteFunc(e.listCovered(), isUnread)...)
-			for _, id := range slices.Sorted(maps.Keys(e.covered)) {
-				warning = cmp.Or(warning, e.covered[id].warnOfStalePoint())
+			for _, read := range e.listCoveredReadings() {
+				warning = cmp.Or(warning, read.warnOfStalePoint())
 			}
 			found := e.reviewCrossings(x, u.key)
 			for _, topic := range slices.Sorted(maps.Keys(found)) {

@@ -32,6 +32,11 @@ func findPoint(x float64, xs []float64) int {
 	return max(sort.Search(len(xs), func(i int) bool { return xs[i] > x })-1, 0)
 }
 
+// findPointBefore returns the index of the last point before x, or 0 if there is none.
+func findPointBefore(x float64, xs []float64) int {
+	return findPoint(math.Nextafter(x, math.Inf(-1)), xs)
+}
+
 // crossing is the arguments of crossing(curve, y) or crossing(curve, y, after).
 type crossing struct {
 	level, after float64
@@ -69,7 +74,7 @@ func (c *crossing) find(xs, ys []float64) []float64 {
 		return firstAt(c.level, xs, ys)
 	}
 	// A point exactly at after may already show the fault that starts then, so the side is that of the point before.
-	start := findPoint(math.Nextafter(c.after, math.Inf(-1)), xs)
+	start := findPointBefore(c.after, xs)
 	side := c.sideOf(ys[start])
 	away := slices.IndexFunc(ys[start:], func(y float64) bool { return c.sideOf(y) != side && y != c.level })
 	if away < 0 {
