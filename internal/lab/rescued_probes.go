@@ -119,7 +119,8 @@ func blocksTCP(s *scenario.Scenario, rules []keyedRule, lossy keyedRule) bool {
 		return t == nil || other != nil && t.Named() > 0 && t.Site == other.Site && slices.Equal(t.IDs, other.IDs)
 	}
 	return stopsTCP(lossy) || slices.ContainsFunc(rules, func(r keyedRule) bool {
-		lastsAsLong := r.For == 0 || lossy.For > 0 && r.For >= lossy.For
+		lastsToTheEnd := r.For == 0 || r.start+r.For >= s.Run.Duration
+		lastsAsLong := lastsToTheEnd || lossy.For > 0 && r.For >= lossy.For
 		isOnHalfway := r.start <= halfway && (r.For == 0 || r.start+r.For > halfway)
 		return stopsTCP(r) && isOnHalfway && lastsAsLong && r.Links == 0 && covers(r.From, lossy.From) && covers(r.To, lossy.To)
 	})
