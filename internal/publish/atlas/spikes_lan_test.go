@@ -46,6 +46,21 @@ func TestSpikesOfOneErraticHostStayIgnored(t *testing.T) {
 	}
 }
 
+// With one slow direction in at most one pair, the host looks like a remote site beside anycast addresses.
+func TestEqualSpikesInASmallLANStayIgnoredIfTheyGoOneWay(t *testing.T) {
+	const hosts = 6
+	for oneWay, wantIgnored := range map[int]int{0: 0, 1: 0, 2: 6} {
+		m, err := datasets.FromFunc(hosts, func(i, j int) time.Duration {
+			if i != j && (min(i, j) == 0 && i+j <= 2 || i == 0 && j <= 2+oneWay) {
+				return lanRTT(i, j) + 200*time.Millisecond
+			}
+			return lanRTT(i, j)
+		})
+		require.NoError(t, err)
+		assert.Equal(t, wantIgnored, countRTTs(m)[0]-countRTTs(withoutSpikes(m))[0], "%d pairs with one slow direction", oneWay)
+	}
+}
+
 // Only the remote site has many RTTs that look like spikes, because each host of the LAN has just one route to it.
 func TestOneRemoteSiteBesideAnycastAddressesKeepsItsRoutes(t *testing.T) {
 	for _, c := range []struct {
