@@ -184,6 +184,21 @@ func (t *timeline) addTimes(f *Fault, lives []*life, told map[string]bool, at fu
 	}
 }
 
+// dateWrongKeys gives a member's wrong key the time and state of the partition that it causes, so that the cause is listed
+// before its symptom. The errors about the key must begin within a minute of the partition.
+func (t *timeline) dateWrongKeys(faults []Fault, events []Event) {
+	for i, key := range faults {
+		cut := slices.IndexFunc(faults, func(f Fault) bool { return f.Kind == Cut && f.State == StillOut && slices.Equal(f.Members, key.Members) })
+		if key.Kind != WrongKey || key.Quote == nil || len(key.Members) != 1 || cut < 0 {
+			continue
+		}
+		since, _ := t.outSince(key.Members[0])
+		if slices.ContainsFunc(events, func(e Event) bool { return e.Quote == key.Quote && e.At.Sub(since).Abs() <= time.Minute }) {
+			faults[i].Since, faults[i].State = faults[cut].Since, StillOut
+		}
+	}
+}
+
 // addPastAbsences adds a sentence such as "It was out for 40s, from … to …, and is back." to a fault about slow or
 // restarted members, and sets its times and state.
 func (t *timeline) addPastAbsences(f *Fault, lives []*life, at func(time.Time) string) {

@@ -22,7 +22,7 @@ type engineRun struct {
 	// first is when the ID appears, and told is when the engine last logged it. listed is when it last joined in any log,
 	// and gone is when it first failed or left after that.
 	first, told, listed, gone int64
-	// started is the time of its startup line, if any.
+	// started is the time of its startup line, if any, or that from [engines.dateStartsByJoins].
 	started int64
 	// member is the name of its host in the report, and previous and next are the adjacent runs there.
 	member         string
