@@ -195,6 +195,7 @@ func (t *timeline) dateWrongKeys(faults []Fault, events []Event) {
 		since, _ := t.outSince(key.Members[0])
 		if slices.ContainsFunc(events, func(e Event) bool { return e.Quote == key.Quote && e.At.Sub(since).Abs() <= time.Minute }) {
 			faults[i].Since, faults[i].State = faults[cut].Since, StillOut
+			faults[i].Evidence += " The key would also explain why " + key.Members[0] + " is cut off, so fix it before you check the network."
 		}
 	}
 }
