@@ -92,6 +92,25 @@ func TestOneRemoteSiteBesideAnycastAddressesKeepsItsRoutes(t *testing.T) {
 	}
 }
 
+func TestRemoteSiteKeepsItsRoutesDespiteOneWaySpikes(t *testing.T) {
+	const remote, anycast = 12, 13
+	m, err := datasets.FromFunc(anycast+1, func(i, j int) time.Duration {
+		switch {
+		case i == anycast:
+			return 0
+		case j == anycast:
+			return 2 * time.Millisecond
+		case i == remote && j < 3:
+			return 120 * time.Millisecond
+		case max(i, j) == remote:
+			return 20 * time.Millisecond
+		}
+		return lanRTT(i, j)
+	})
+	require.NoError(t, err)
+	assert.Equal(t, countRTTs(m), countRTTs(withoutSpikes(m)))
+}
+
 // RTTs of 40 to 80 ms are real routes to cities that are up to 16 ms apart, but can't be to the hosts of one LAN.
 func TestUnequalRTTsAreRoutesOnlyIfTheirEndsAreFarApart(t *testing.T) {
 	const hosts, remote, anycast = 6, 6, 7
