@@ -1,8 +1,8 @@
 package main
 
 // fault is a change of one place in a protocol's source, where PLANTED stands for "this fault is
-// on". The faults and their parts were fixed before any of them ran, except the part height: its
-// first form, with a quarter of the rounds, turned no line.
+// on". The faults and their parts were fixed before any of them ran, except the parts height and timeout,
+// which turn no line with a quarter of the rounds or trials. A constant that is off by a tenth needs over 30 trials to differ.
 type fault struct {
 	name, file, sound, faulty string
 	part                      part
@@ -22,7 +22,7 @@ var (
 	load      = part{"swim2002/fig2", []string{"trials=20"}, true}
 	detection = part{"swim2002/fig3a", []string{"timing=elapsed", "trials=20"}, true}
 	spreading = part{"swim2002/fig3b", []string{"update=infection,suspicion", "trials=20"}, true}
-	timeout   = part{"swim2002/fig3c", []string{"trials=10"}, true}
+	timeout   = part{"swim2002/fig3c", []string{"trials=40"}, true}
 	interval  = part{"lifeguard2018/interval", []string{"members=16", "blocked=16384ms", "normal=256ms", "config=swim,lifeguard", "trials=10"}, false}
 	threshold = part{"lifeguard2018/threshold", []string{"members=16", "blocked=32768ms", "config=swim,lifeguard", "trials=10"}, false}
 	joining   = part{"vivaldi2004/newcomers", []string{"run.every=50s", "trials=4"}, true}
