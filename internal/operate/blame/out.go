@@ -185,7 +185,7 @@ func (t *timeline) addTimes(f *Fault, lives []*life, told map[string]bool, at fu
 }
 
 // dateWrongKeys gives a member's wrong key the time and state of the partition that it causes, so that the cause is listed
-// before its symptom. The errors about the key must begin within a minute of the partition.
+// before its symptom. The errors about the key must begin with the partition, since a wrong key fails probes within seconds.
 func (t *timeline) dateWrongKeys(faults []Fault, events []Event) {
 	for i, key := range faults {
 		cut := slices.IndexFunc(faults, func(f Fault) bool { return f.Kind == Cut && f.State == StillOut && slices.Equal(f.Members, key.Members) })
@@ -193,7 +193,10 @@ func (t *timeline) dateWrongKeys(faults []Fault, events []Event) {
 			continue
 		}
 		since, _ := t.outSince(key.Members[0])
-		if slices.ContainsFunc(events, func(e Event) bool { return e.Quote == key.Quote && e.At.Sub(since).Abs() <= time.Minute }) {
+		coincides := func(e Event) bool {
+			return e.Quote == key.Quote && since.Sub(e.At) <= 3*settling && e.At.Sub(since) <= time.Minute
+		}
+		if slices.ContainsFunc(events, coincides) {
 			faults[i].Since, faults[i].State = faults[cut].Since, StillOut
 			faults[i].Evidence += " The key would also explain why " + key.Members[0] + " is cut off, so fix it before you check the network."
 		}
