@@ -30,6 +30,8 @@ type Fault struct {
 	Concerns []string `json:"-"`
 
 	alike bool // summarized with similar faults; see [Shorten]
+	// causesCut is true if the fault explains a partition that hasn't ended, and so is at least as urgent.
+	causesCut bool
 }
 
 // State says whether members are out of the cluster or back in it at the last event.
@@ -89,7 +91,7 @@ func (k FaultKind) rank() int { return slices.Index(FaultKinds, k) }
 // urgency returns a sort key that puts unreadable logs first, then members that are still out, and then all other
 // faults.
 func (f Fault) urgency() int {
-	if f.Kind == Unread || f.State == StillOut && f.Kind != Remark {
+	if f.Kind == Unread || f.causesCut || f.State == StillOut && f.Kind != Remark {
 		return f.Kind.rank()
 	}
 	return len(FaultKinds) + f.Kind.rank()

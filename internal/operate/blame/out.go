@@ -184,25 +184,6 @@ func (t *timeline) addTimes(f *Fault, lives []*life, told map[string]bool, at fu
 	}
 }
 
-// dateWrongKeys gives a member's wrong key the time and state of the partition that it causes, so that the cause is listed
-// before its symptom. The errors about the key must begin with the partition, since a wrong key fails probes within seconds.
-func (t *timeline) dateWrongKeys(faults []Fault, events []Event) {
-	for i, key := range faults {
-		cut := slices.IndexFunc(faults, func(f Fault) bool { return f.Kind == Cut && f.State == StillOut && slices.Equal(f.Members, key.Members) })
-		if key.Kind != WrongKey || key.Quote == nil || len(key.Members) != 1 || cut < 0 {
-			continue
-		}
-		since, _ := t.outSince(key.Members[0])
-		coincides := func(e Event) bool {
-			return e.Quote == key.Quote && since.Sub(e.At) <= 3*settling && e.At.Sub(since) <= time.Minute
-		}
-		if slices.ContainsFunc(events, coincides) {
-			faults[i].Since, faults[i].State = faults[cut].Since, StillOut
-			faults[i].Evidence += " The key would also explain why " + key.Members[0] + " is cut off, so fix it before you check the network."
-		}
-	}
-}
-
 // addPastAbsences adds a sentence such as "It was out for 40s, from … to …, and is back." to a fault about slow or
 // restarted members, and sets its times and state.
 func (t *timeline) addPastAbsences(f *Fault, lives []*life, at func(time.Time) string) {

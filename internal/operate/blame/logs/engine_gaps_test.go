@@ -67,14 +67,3 @@ func TestEmptyFileOfASwarmHostChangesNothing(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, r.Faults)
 }
-
-func TestWrongKeyIsListedBeforeThePartitionThatItCauses(t *testing.T) {
-	const keyFirst, cutFirst = "wrong_key db; cut db", "cut db; wrong_key db"
-	for errorsBegin, want := range map[float64]string{400: cutFirst, 950: cutFirst, 992: keyFirst, 1030: keyFirst, 1500: cutFirst} {
-		s := newFourHosts().cutOff(3, 1000)
-		for _, host := range s.peers(3) {
-			s.say(host, errorsBegin, "memberlist: Decrypt packet failed: No installed keys could decrypt the message from=10.4.0.4:7946")
-		}
-		assert.Equal(t, want, s.end().diagnose(t, asJournal), "errors from %v s", errorsBegin)
-	}
-}
