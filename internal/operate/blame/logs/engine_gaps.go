@@ -26,19 +26,6 @@ func (g *engines) dateStartsByJoins(writers []*writer) {
 	}
 }
 
-// listRuns returns a host's runs, oldest first.
-func (g *engines) listRuns(host string) (runs []*engineRun) {
-	for _, run := range g.runs {
-		if run.member == host && run.previous == nil {
-			for ; run != nil; run = run.next {
-				runs = append(runs, run)
-			}
-			break
-		}
-	}
-	return runs
-}
-
 // isPrecededBy reports whether an entry is from before the run's start, and after the previous run last logged its ID.
 func (run *engineRun) isPrecededBy(e entry) bool {
 	if run.started == 0 || e.known == envelope.Untimed {
@@ -52,7 +39,7 @@ func (run *engineRun) isPrecededBy(e entry) bool {
 
 // hasUnknownRun reports whether a host logged gossip before its first matched run.
 func (g *engines) hasUnknownRun(w *writer) bool {
-	runs := g.listRuns(w.name)
+	runs := g.runsOf[w.name]
 	return len(runs) > 0 && slices.ContainsFunc(w.entries, func(e entry) bool { return e.line != anyLine && runs[0].isPrecededBy(e) })
 }
 
@@ -61,7 +48,7 @@ func (g *engines) hasUnknownRun(w *writer) bool {
 // files that are then empty.
 func (g *engines) dropLinesBetweenRuns(writers []*writer) []*writer {
 	return slices.DeleteFunc(writers, func(w *writer) bool {
-		runs := g.listRuns(w.name)
+		runs := g.runsOf[w.name]
 		w.entries = slices.DeleteFunc(w.entries, func(e entry) bool {
 			return e.line == anyLine && slices.ContainsFunc(runs, func(run *engineRun) bool { return run.isPrecededBy(e) })
 		})
