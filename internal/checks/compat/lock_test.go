@@ -21,7 +21,7 @@ func TestStoredLock(t *testing.T) {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("builds repro, and needs Linux to move the user's cache")
 	}
-	eachRelease(t, "stored.zip", func(t *testing.T, r release) {
+	eachRelease(t, func(t *testing.T, r release) {
 		dir := r.unzip(t, "stored.zip")
 		verify := func() (found publish.Verification, failed error) {
 			cmd := exec.CommandContext(t.Context(), today(t).Path, "verify", "--format", "json")

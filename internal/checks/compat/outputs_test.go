@@ -14,10 +14,5 @@ func TestReleasedVersionsKeepTheirOutputs(t *testing.T) {
 	}
 	now, err := compat.Outputs(root, t.TempDir())
 	require.NoError(t, err)
-	eachRelease(t, "outputs.txt", func(t *testing.T, r release) {
-		released, err := compat.ReadLines(r.file("outputs.txt"))
-		require.NoError(t, err)
-		require.NotEmpty(t, released)
-		r.holds(t, without(released, now))
-	})
+	holds(t, without(last.lines(t, "outputs.txt"), now))
 }

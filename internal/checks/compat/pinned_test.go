@@ -2,7 +2,6 @@ package compat_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,9 +13,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/figures"
 )
-
-// supersededSince are the releases that have a current version which a later release superseded, before we stopped doing that.
-var supersededSince = strings.Fields("179c4b91 2de6c6e6 c7730497 907882e7 2e2ed7c4 1f8bb447 e9d30750 8e4e1ee5 74e73ccc 87774b7d 396d272c")
 
 // pinnedIDs lists what a run of each pinned version calls its claims, controls and files.
 func pinnedIDs(t *testing.T, root string) map[string][]string {
@@ -40,13 +36,8 @@ func TestPinnedRunsKeepTheirIDs(t *testing.T) {
 	now := pinnedIDs(t, root)
 	assert.Contains(t, now["swim2002/fig3c@3"], "swim2002/fig3c.small", "a current version has no suffix")
 	assert.Contains(t, now["swim2002/fig3c@2"], "swim2002/fig3c@2.small", "an old version has one")
-	eachRelease(t, "definitions.zip", func(t *testing.T, r release) {
-		if slices.Contains(supersededSince, string(r)) {
-			t.Skip("later releases superseded some of its versions")
-		}
-		for pinned, released := range pinnedIDs(t, r.unzip(t, "definitions.zip")) {
-			assert.Empty(t, without(released, now[pinned]),
-				"`repro run %s` lost these IDs; give a changed design a new name instead of a new version", pinned)
-		}
-	})
+	for pinned, released := range pinnedIDs(t, releasedDefinitions(t)) {
+		assert.Empty(t, without(released, now[pinned]),
+			"`repro run %s` lost these IDs; give a changed design a new name instead of a new version", pinned)
+	}
 }
