@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/swimlab/swimlab/internal/text/shellword"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
@@ -166,7 +167,7 @@ func (o *outcome) checkTimeouts(c int) error {
 				count = "to count them as lost, add a header row that calls the column " + nameOutcome(slow) + "; otherwise, "
 			}
 			return o.errorf(0, "all rows with %s %s take %v or more, so they look like timeouts; %suse --where %s=%s to exclude them, or --repeated median if they are real RTTs",
-				o.describe(c), short(slow), time.Duration(shortest[slow]), count, o.flagName(c), shellWord(quick))
+				o.describe(c), short(slow), time.Duration(shortest[slow]), count, o.flagName(c), shellword.Quote(quick))
 		}
 	}
 	return nil
@@ -221,9 +222,9 @@ func (o *outcome) checkPooling(c int) error {
 	switch {
 	case unlike && o.o.Repeated == "":
 		return o.errorf(o.line(s.other), "%s has rows with %s %s and %s; use --where %s=%s to select one value, --from %s if the values are source nodes, or --repeated median to combine the rows",
-			short(o.destination.nameIn(o.table, s.first)), o.describe(c), short(a), short(b), o.flagName(c), shellWord(a), o.flagName(c))
+			short(o.destination.nameIn(o.table, s.first)), o.describe(c), short(a), short(b), o.flagName(c), shellword.Quote(a), o.flagName(c))
 	case unlike || !p.numeric() && !(p.address() && h.has(side)):
-		o.warn("rows for the same pair were combined although they differ in %s (use --where %s=%s to select one value)", o.describe(c), o.flagName(c), shellWord(a))
+		o.warn("rows for the same pair were combined although they differ in %s (use --where %s=%s to select one value)", o.describe(c), o.flagName(c), shellword.Quote(a))
 	}
 	return nil
 }
@@ -251,7 +252,7 @@ func (o *outcome) warnOfStatus(c int) {
 		}
 	}
 	if len(states) > 1 {
-		o.warn("times were included regardless of whether %s is %s (use --where %s=%s to select one value)", o.name(c), listed(states), o.flagName(c), shellWord(states[0]))
+		o.warn("times were included regardless of whether %s is %s (use --where %s=%s to select one value)", o.name(c), listed(states), o.flagName(c), shellword.Quote(states[0]))
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"net"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // ends describes where to find the source and destination of each row in a list.
@@ -447,14 +449,8 @@ func (e *ends) determines(a, b int) bool {
 }
 
 // flagName returns a column's name or number as the user would type it in a flag, quoted for a shell if necessary.
-func (t *table) flagName(c int) string { return shellWord(strings.TrimPrefix(t.name(c), "column ")) }
-
-// shellWord quotes a value that a message suggests for an option, if a shell would not take it as it is.
-func shellWord(value string) string {
-	if !strings.ContainsAny(value, " \t'\"\\$`&|;<>()*?[]{}#!~") {
-		return value
-	}
-	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+func (t *table) flagName(c int) string {
+	return shellword.Quote(strings.TrimPrefix(t.name(c), "column "))
 }
 
 // pairMarks can separate the two nodes in one cell. The arrows come first.

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // These checks question the columns that were picked for the times and the nodes without the user's help.
@@ -209,7 +211,7 @@ func findPairName(names []string) string {
 func (e *ends) adviseOnPairs(c int, name string) string {
 	if above := e.source.columns; e.form == "JSON" && above != nil && above[0] != c && e.name(above[0]) == "source" && len(e.set(above[0]).ids) > 1 {
 		row := slices.Index(slices.Collect(e.column(c)), name)
-		return fmt.Sprintf("use --where source=%s to read only those pairs", shellWord(e.cell(row, above[0])))
+		return fmt.Sprintf("use --where source=%s to read only those pairs", shellword.Quote(e.cell(row, above[0])))
 	}
 	return "give each pair separate source and destination fields"
 }

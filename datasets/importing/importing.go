@@ -153,7 +153,7 @@ func Load(names []string, stdin io.Reader) ([]File, error) {
 
 // addFile takes in one file. Of a folder or archive, it skips files that hold no round trips.
 func (g *gatherer) addFile(f input.File) error {
-	g.file = f.Name
+	g.file, g.encodingError = f.Name, nil
 	if f.Found && isDocumentation(f.Name) {
 		g.skipped = append(g.skipped, f.Name)
 		return nil
@@ -170,6 +170,9 @@ func (g *gatherer) addFile(f input.File) error {
 	}
 	g.takeCensus(tables)
 	err = g.reportDoubts(err)
+	if _, isOther := errors.AsType[noTimes](err); g.encodingError != nil && !(isOther && f.Found) {
+		return g.encodingError // Notes in another encoding are skipped like any others.
+	}
 	if _, is := errors.AsType[noTimes](err); is && f.Found {
 		g.skipped, g.firstRefusal = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err)
 		return nil

@@ -17,6 +17,8 @@ type job struct {
 	limits input.Limits
 	file   string // the name of the current file
 
+	encodingError error // set if the current file isn't valid text
+
 	// err is set if the import is canceled or exceeds a limit. It stops all loops, and takes priority over other errors.
 	err          error
 	cells, steps int

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // addList imports a table with one row per measurement, such as "source,target,rtt_ms". It works out which columns hold the nodes,
@@ -442,7 +444,7 @@ func (t *table) selectMetric(value int) (losses *table, err error) {
 		} else if _, err := t.find("value", t.o.Value); t.o.Value != "" && err != nil && losses == nil && t.header(value).rank() == rankVague {
 			return nil, t.errorf(0, "--value: no column or metric is called %s; expected one of %s", short(t.o.Value), listed(labels))
 		} else if len(labels) > 1 && rank(labels[0]) == rank(labels[1]) {
-			return nil, t.errorf(0, "both %s and %s could be RTTs; select one, for example with --where %s=%s", labels[0], labels[1], t.flagName(c), shellWord(labels[0]))
+			return nil, t.errorf(0, "both %s and %s could be RTTs; select one, for example with --where %s=%s", labels[0], labels[1], t.flagName(c), shellword.Quote(labels[0]))
 		}
 		rowsOf := func(label string) *table {
 			v := t.view(nil)

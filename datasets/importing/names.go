@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file handles ambiguous names: "mad" could be Madrid or the median absolute deviation. A file's structure decides
@@ -128,7 +130,7 @@ func (t *table) hasNumberedEnds() bool {
 // warnOfWordAsNode warns that a name such as "dns" was read as a node, unless a flag has settled it.
 func (j *job) warnOfWordAsNode(name string) {
 	if !containsFold(j.o.Nodes, name) && !containsFold(j.o.NotNodes, name) {
-		j.warn("%s was read as a node, but its name suggests that it isn't one (use --not-node %s to exclude it)", name, shellWord(name))
+		j.warn("%s was read as a node, but its name suggests that it isn't one (use --not-node %s to exclude it)", name, shellword.Quote(name))
 	}
 }
 
@@ -146,12 +148,12 @@ func (g *gatherer) findExcluded(p pair) string {
 func (g *gatherer) warnOfIdleNames() {
 	for _, name := range g.o.Nodes {
 		if !containsFold(g.nodes, name) {
-			g.warn("--node %s has no effect: no node has that name (use --path or --layout to describe the file's structure)", shellWord(name))
+			g.warn("--node %s has no effect: no node has that name (use --path or --layout to describe the file's structure)", shellword.Quote(name))
 		}
 	}
 	for _, name := range g.o.NotNodes {
 		if !containsFold(g.nodes, name) && !containsFold(g.settled, name) {
-			g.warn("--not-node %s has no effect: no node has that name", shellWord(name))
+			g.warn("--not-node %s has no effect: no node has that name", shellword.Quote(name))
 		}
 	}
 }
@@ -164,7 +166,7 @@ func (j *job) reportDoubts(err error) error {
 	if names == nil {
 		return err
 	}
-	advice := "--node " + shellWord(listed(names[:1]))
+	advice := "--node " + shellword.Quote(listed(names[:1]))
 	j.lastDoubt = fmt.Sprintf(" (%s may also be a node: %s)", listed(names), advice)
 	if err != nil {
 		return fmt.Errorf("%w%s", err, j.lastDoubt)

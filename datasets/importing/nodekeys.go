@@ -7,6 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/swimlab/swimlab/internal/text/shellword"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
@@ -215,7 +216,7 @@ func (w *walker) warnOfCounters(rows []member, nodes map[string]bool) {
 				continue
 			}
 			if integers[m.key]++; integers[m.key] == len(nodes) {
-				w.warn("%s was read as a node, although it has no row (use --not-node %s to exclude it)", short(m.key), shellWord(m.key))
+				w.warn("%s was read as a node, although it has no row (use --not-node %s to exclude it)", short(m.key), shellword.Quote(m.key))
 			}
 		}
 	}

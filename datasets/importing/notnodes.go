@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file detects columns that could be mistaken for nodes: timestamps, row numbers, labels, and counts. That's most
@@ -128,7 +130,7 @@ func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, er
 		return nil, []int{nodes}, nil
 	}
 	return nil, nil, e.errorf(0, "can't tell whether %s contains nodes or just labels for %s; use --from %s --to %s if both are nodes, --where %s=%s to select one label, or --repeated median to combine the rows",
-		e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(label), shellWord(e.distinct(label, 1)[0]))
+		e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(label), shellword.Quote(e.distinct(label, 1)[0]))
 }
 
 // isPlural recognises a header such as probes or hosts_up, whose integers may count nodes and not name them.

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file reports the flags that had no effect, and the dropped values that resemble the imported ones.
@@ -38,11 +40,11 @@ func (e *ends) noteSideFlags() {
 		c := s.end.columns[0]
 		e.overruledFlags[s.flag] = cmp.Or(e.overruledFlags[s.flag], e.errorf(0,
 			"--%s %s had no effect: it is not a column, and %s already names these nodes, such as %s; remove the flag, or use --where %s=%s to read one node",
-			s.flag, shellWord(s.value), e.name(c), short(names[0]), e.flagName(c), shellWord(names[0])))
+			s.flag, shellword.Quote(s.value), e.name(c), short(names[0]), e.flagName(c), shellword.Quote(names[0])))
 	}
 }
 
-// warnOfUnusedFlags reports the flags that had no effect. They aren't errors, because earlier releases accepted them.
+// warnOfUnusedFlags reports the flags that had no effect.
 func (g *gatherer) warnOfUnusedFlags() {
 	for _, f := range []struct {
 		name, needs string

@@ -5,7 +5,7 @@ source: {paper: witness}
 question: Where does the roll call do worse than Lifeguard, and does a hold time that scales with the cluster help?
 method: |
   These scenarios target the roll call's weaknesses. The fixed hold is 130 protocol periods, which we chose to exceed the 120 s
-  faults in ideas/standard@2. The scaled hold is 2n periods in a cluster of n members, which is SWIM's bound on the time to
+  faults of an earlier benchmark suite. The scaled hold is 2n periods in a cluster of n members, which is SWIM's bound on the time to
   probe everyone. We fixed it before running any trial, and tried no other factor. We chose the grace period of six protocol
   periods while designing the layer. Lifeguard has its default settings.
 worlds: [simulation]

@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,6 +17,8 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/course"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish/grade"
+	"github.com/swimlab/swimlab/internal/text/input"
+	"github.com/swimlab/swimlab/internal/text/shellword"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
@@ -159,11 +160,11 @@ func (s *session) runStages(cmd *cobra.Command, names []string) error {
 		return err
 	}
 	defer release()
-	status := &statusLine{out: cmd.ErrOrStderr(), terminal: isTerminal(cmd.ErrOrStderr())}
-	grader.ExamStatus = status.show
+	status := input.NewMeter(cmd.ErrOrStderr())
+	grader.ExamStatus = status.Show
 	reporter := grade.Reporter{
 		Grader: grader, Pictures: relativeToHere(s.courseReportDir()), Flags: replayFlags(cmd), Progress: cmd.ErrOrStderr(),
-		Quote: quoteArgument,
+		Quote: shellword.Quote,
 	}
 	if last := stages[len(stages)-1]; last.Number >= len(installed) && (course.IsDirectory(dir) || !slices.Contains(named, last)) {
 		defer fmt.Fprint(cmd.ErrOrStderr(), laterStagesNote(dir))
@@ -171,7 +172,7 @@ func (s *session) runStages(cmd *cobra.Command, names []string) error {
 	for i, stage := range stages {
 		maySkip := i < len(stages)-1 && !slices.Contains(named, stage)
 		report, err := reporter.Report(cmd.Context(), stage, maySkip)
-		status.erase()
+		status.Close()
 		if err != nil {
 			return failure{err}
 		}
@@ -200,18 +201,10 @@ func (s *session) runStages(cmd *cobra.Command, names []string) error {
 func replayFlags(cmd *cobra.Command) (flags string) {
 	for _, name := range []string{"root", scenario.MemberProgram} {
 		if flag := cmd.Flags().Lookup(name); flag.Changed {
-			flags += fmt.Sprintf(" --%s %s", name, quoteForShell(flag.Value.String(), runtime.GOOS))
+			flags += fmt.Sprintf(" --%s %s", name, shellword.Quote(flag.Value.String()))
 		}
 	}
 	return flags
-}
-
-// quoteForShell quotes a value for the usual shell of an operating system. cmd.exe has no single quotes.
-func quoteForShell(value, goos string) string {
-	if goos == "windows" {
-		return `"` + strings.ReplaceAll(value, `"`, `\"`) + `"`
-	}
-	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
 }
 
 // courseReportDir puts diagrams next to the course's repro.yaml by default, even when grading from a subdirectory.

@@ -193,7 +193,7 @@ func readImport(cmd *cobra.Command, files []string, o importing.Options) (*impor
 			return nil, ctx.Err()
 		case <-tick.C:
 			if len(states) > 0 {
-				meter.Show("%s", <-states)
+				meter.Show(<-states)
 			}
 		}
 	}

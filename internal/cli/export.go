@@ -22,7 +22,7 @@ import (
 func newExportCommand(s *session) *cobra.Command {
 	var format string
 	cmd := &cobra.Command{
-		Use:   "export EXPERIMENT...",
+		Use:   "export EXPERIMENT...|FILE...",
 		Short: "Export raw measurements for Python, R or a spreadsheet",
 		Long: `Print the measurements from every trial as CSV or JSON Lines, with one value per row.
 Any missing trials are run first. The columns are:
@@ -39,10 +39,16 @@ Any missing trials are run first. The columns are:
                         from stored results are not in that file
   loss, …               one column for each other parameter that you change with --set; it holds
                         the value that ran, and is empty if the configuration doesn't use it; a
-                        configuration that ignores several values appears only once`,
+                        configuration that ignores several values appears only once
+
+To print trials exactly as they were stored, give the path of a file of stored results
+(reference/NAME.jsonl.gz) or a recording (recorded/NAME.WORLD.jsonl). This runs nothing and needs no
+definition, so it also works if the file is stale. The column "configuration" then has the stored
+label in place of the parameters, "results" has the file's path, and there is no unit.`,
 		Example: `  repro export lifeguard2018/interval > trials.csv
   repro export swim2002/fig4 --set network.loss=5%,20% --set measure=false_positives > loss.csv
   repro export swim2002/... --profile smoke --format jsonl > trials.jsonl
+  repro export experiments/mypaper/reference/accused.jsonl.gz > stored.csv
   python3 -c 'import pandas; print(pandas.read_csv("trials.csv").groupby(["measure", "config"]).value.describe())'`,
 		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),
 		ValidArgsFunction: s.experimentNames,
@@ -51,6 +57,9 @@ Any missing trials are run first. The columns are:
 			s.readsRecordings = true // Only --world can select the recording of a world that isn't the first.
 			if format != "csv" && format != "jsonl" {
 				return fmt.Errorf("unknown format %q%s; expected csv or jsonl", format, define.DidYouMean(format, []string{"csv", "jsonl"}))
+			}
+			if slices.ContainsFunc(args, run.NamesStoredFile) {
+				return exportStored(cmd, args, format == "jsonl")
 			}
 			l, _, plans, err := s.planWithProgram(cmd, args, false)
 			if err != nil {
@@ -91,6 +100,29 @@ Any missing trials are run first. The columns are:
 	cmd.Flags().StringVar(&format, "format", "csv", "output format: csv or jsonl")
 	cmd.Flags().String(scenario.MemberProgram, "", "export the last run with this --member-program, instead of the program in repro.yaml")
 	return s.heeds(cmd, "profile workers set root results world no-reference")
+}
+
+// exportStored prints recordings and files of stored results.
+func exportStored(cmd *cobra.Command, paths []string, asJSON bool) (err error) {
+	for _, flag := range []string{"set", "world", "profile", "no-reference", scenario.MemberProgram} {
+		if cmd.Flags().Changed(flag) {
+			return fmt.Errorf("--%s can't change the trials in a file; remove the flag, or name an experiment instead", flag)
+		}
+	}
+	files := make([]run.StoredFile, len(paths))
+	for i, path := range paths {
+		if !run.NamesStoredFile(path) {
+			return fmt.Errorf("%s is not a file of stored results or a recording; export files and experiments separately", path)
+		}
+		if files[i], err = run.ReadStoredFile(path); err != nil {
+			return err
+		}
+	}
+	out := bufio.NewWriter(cmd.OutOrStdout())
+	if err := errors.Join(publish.ExportStored(out, files, asJSON), out.Flush()); err != nil {
+		return failure{err}
+	}
+	return nil
 }
 
 func newMergeCommand(s *session) *cobra.Command {

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -77,7 +78,7 @@ upstream as a Git remote so that repro can find that commit.`,
 			if _, err := watched(cmd, l, plans, l.Run); err != nil {
 				return err
 			}
-			if err := s.upToDate(l, definitions, plans, args); err != nil {
+			if err := s.upToDate(cmd.Context(), l, definitions, plans, args); err != nil {
 				return err
 			}
 			var out bytes.Buffer
@@ -131,7 +132,7 @@ func (s *session) builtFromRoot() error {
 }
 
 // upToDate refuses to pack a paper/ that reviewers would find to differ from its results.
-func (s *session) upToDate(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, args []string) error {
+func (s *session) upToDate(ctx context.Context, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, args []string) error {
 	lock, err := l.Lock()
 	if err != nil {
 		return err
@@ -140,7 +141,7 @@ func (s *session) upToDate(l *lab.Lab, definitions []*define.Definition, plans [
 	if len(published) == 0 {
 		return nil
 	}
-	found, err := verified(l, definitions, published)
+	found, err := verified(ctx, l, definitions, published)
 	if err == nil && found.HasOnlyOrphans() { // Another run wouldn't help.
 		return failure{fmt.Errorf("%s %s; correct the document or the definition, and then pack again", found.Different[0].Name, found.Different[0].Problem)}
 	}

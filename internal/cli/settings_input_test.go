@@ -28,8 +28,3 @@ func TestFreshProcessGetsTheSameNumberTypes(t *testing.T) {
 	require.NoError(t, yaml.Unmarshal(text, &got))
 	assert.Equal(t, sent, got)
 }
-
-func TestReplayCommandIsQuotedForTheShell(t *testing.T) {
-	assert.Equal(t, `"py \"a b.py\""`, quoteForShell(`py "a b.py"`, "windows"))
-	assert.Equal(t, `'it'\''s'`, quoteForShell("it's", "linux"))
-}

@@ -20,7 +20,7 @@ func digestArtifacts(l *lab.Lab, o *figures.Outcome) map[string]string {
 		digests["paper/figures/"+f.Name] = digestNumbers(figureNumbers(f.What))
 	}
 	for _, t := range o.Tables {
-		hasRatiosInText := d.Comparison != nil && t.Name == figures.ArtifactName(d, define.SummaryName, nil)
+		hasRatiosInText := d.Comparison.Scores() && t.Name == figures.ArtifactName(d, define.SummaryName, nil)
 		digests["paper/tables/"+t.Name] = digestNumbers(t.What.Numbers(hasRatiosInText))
 	}
 	for _, spec := range d.Pictures {

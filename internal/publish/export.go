@@ -38,15 +38,8 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 			}
 		}
 	}
-	table := csv.NewWriter(w)
-	numeric := map[string]bool{"version": true, "seed": true, "value": true} // the columns of the present row that hold numbers
-	write := func(row []string) error { return table.Write(spreadsheet.Row(row)) }
-	if asJSON {
-		write = func(row []string) error {
-			_, err := w.Write(jsonLine(columns, row, numeric))
-			return err
-		}
-	} else if err := write(columns); err != nil {
+	out, err := newRowWriter(w, columns, asJSON)
+	if err != nil {
 		return err
 	}
 	for _, r := range results {
@@ -67,7 +60,7 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 			clear(rest)
 			for at, values := range parameters {
 				row[at] = values[i].Name
-				_, numeric[columns[at]] = values[i].Number()
+				_, out.numeric[columns[at]] = values[i].Number()
 			}
 			configuration := strings.Join(row, "\n")
 			if written[configuration] { // It ignores an axis, and repeating its trials would inflate the sample.
@@ -78,10 +71,10 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 			for t, seen := range trials {
 				rest[0] = strconv.Itoa(t + 1)
 				for _, measure := range cell.Spec.Measure {
-					rest[2], numeric["at"] = p.Units[measure], len(seen.Maps[measure]) == 0
+					rest[2], out.numeric["at"] = p.Units[measure], len(seen.Maps[measure]) == 0
 					for _, v := range exported(measure, seen) {
 						rest[1], rest[3], rest[4] = v.measure, v.at, v.value
-						if err := write(row); err != nil {
+						if err := out.write(row); err != nil {
 							return err
 						}
 					}
@@ -89,8 +82,40 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 			}
 		}
 	}
-	table.Flush()
-	return table.Error()
+	return out.flush()
+}
+
+// rowWriter writes rows as CSV with a header, or as JSON Lines.
+type rowWriter struct {
+	io.Writer
+	columns []string
+	numeric map[string]bool // the columns of the present row that hold numbers
+	table   *csv.Writer     // nil for JSON
+}
+
+func newRowWriter(w io.Writer, columns []string, asJSON bool) (*rowWriter, error) {
+	out := &rowWriter{Writer: w, columns: columns, numeric: map[string]bool{"version": true, "seed": true, "value": true}}
+	if asJSON {
+		return out, nil
+	}
+	out.table = csv.NewWriter(w)
+	return out, out.write(columns)
+}
+
+func (w *rowWriter) write(row []string) error {
+	if w.table != nil {
+		return w.table.Write(spreadsheet.Row(row))
+	}
+	_, err := w.Write(jsonLine(w.columns, row, w.numeric))
+	return err
+}
+
+func (w *rowWriter) flush() error {
+	if w.table == nil {
+		return nil
+	}
+	w.table.Flush()
+	return w.table.Error()
 }
 
 // placeSetting returns the index of the column for a parameter of --set, and the columns including that one.

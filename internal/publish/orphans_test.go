@@ -126,5 +126,5 @@ func TestUsedFigurePastTheEndOfACurveGivesTheReason(t *testing.T) {
 	changes, cause := p.compareUpgraded(l, []*figures.Outcome{o})
 	require.Len(t, changes, 1)
 	assert.Contains(t, changes[0].Problem, why)
-	assert.Contains(t, cause, "`at()`")
+	assert.Contains(t, cause, "CHANGELOG.md")
 }

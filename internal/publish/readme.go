@@ -107,7 +107,7 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	const misses = "What is not reproduced, and why"
 	if len(card) > 0 {
 		published, own := splitByOrigin(claims)
-		everyClaim := "## Every claim\n\n<a id=\"what-is-inconclusive-and-why\"></a>A claim is an assertion about an experiment's results. " +
+		everyClaim := "## Every claim\n\nA claim is an assertion about an experiment's results. " +
 			"The next section lists every failed claim about a published result. " +
 			fmt.Sprintf("The others test our own expectations, and %d of those %d failed. ", judge.Count(own)[judge.NotReproduced], len(own)) +
 			"To see every claim with its values and outcome, and why any failed or is inconclusive, run `repro claims`, or open All claims in the report.\n"

@@ -177,7 +177,7 @@ func TestTableThatAnOldReleasePooledFails(t *testing.T) {
 	w.edit(lockfile.Path, `(dice-crowd-wait.typ\s+sha256: )\S+`, "${1}pooled")
 	v := w.verify("new")
 	assert.True(t, v.isDifferent("dice-crowd-wait.typ"))
-	assert.Contains(t, v.Cause, "pooled the values of a new axis")
+	assert.Contains(t, v.Cause, "CHANGELOG.md")
 }
 
 func TestChangeThatRoundingHidesIsShownInFull(t *testing.T) {

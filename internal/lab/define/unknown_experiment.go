@@ -8,6 +8,12 @@ import (
 	"strings"
 )
 
+// oldBenchmarks has the seed offset of each experiment that ideas/detectors replaces.
+var oldBenchmarks = map[string]string{"ideas/standard": "null", "ideas/settings": "null", "witness/rival": "20261228"}
+
+const oldBenchmarkMetrics = "false_removals, evictions, absence_s, false_positives, false_positives_at_healthy, flaps, verdict_s, " +
+	"healthy_removal_s, unremoved, bytes_sent"
+
 // ExplainUnknown is the error for an address that isn't among the known ones. If the address is a published name, the error
 // gives the experiments to choose from. Otherwise, it has a hint if there is a good one, and ends with advice.
 func ExplainUnknown(address string, known []string, results []PublishedResult, advice string) error {
@@ -18,6 +24,11 @@ func ExplainUnknown(address string, known []string, results []PublishedResult, a
 	id, _, _ := strings.Cut(name, "@")
 	if result, found := FindPublished(results, id); found && !slices.Contains(known, id) {
 		return result.ExplainChoice()
+	}
+	if offset, wasBenchmark := oldBenchmarks[id]; wasBenchmark && !slices.Contains(known, id) {
+		return fmt.Errorf("%s was removed; use ideas/detectors@1. To keep the stored results of a definition that extended it, "+
+			"also add `run: {seed_offset: %s}` and `measure: [%s]`, and list your scenarios under sweep.family "+
+			`(see "The old benchmark" in CHANGELOG.md)`, id, offset, oldBenchmarkMetrics)
 	}
 	known = slices.Clone(known)
 	for _, result := range results {

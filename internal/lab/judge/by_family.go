@@ -61,7 +61,7 @@ func (c *contest) compareByFamily() (all Standings, err error) {
 // the comparison's axis of variants or of scenarios.
 func (c *contest) listLevels(axis string) []define.Level {
 	axes := c.eval.results.Plan.Axes
-	at, _ := axes.Find(axis) // newContest has found it
+	at, _ := axes.Find(axis) // CompareIdeas has found it
 	return axes[at].Levels
 }
 
@@ -69,7 +69,7 @@ func (c *contest) listLevels(axis string) []define.Level {
 // scenarios that --set or an extending definition dropped, so that a variant can't win by leaving one out.
 func (c *contest) listCriteria() (criteria []define.Criterion) {
 	families := c.listLevels(c.Families)
-	for d := c.eval.results.Plan.Definition; d != nil && d.Comparison != nil; d = d.Base() {
+	for d := c.eval.results.Plan.Definition; d != nil && d.Comparison.Scores(); d = d.Base() {
 		if at, err := d.Axes.Find(c.Families); err == nil {
 			families = slices.Concat(families, d.Axes[at].Levels)
 		}

@@ -39,13 +39,11 @@ func FunctionNames() []string { return slices.Sorted(maps.Keys(functions)) }
 
 func init() {
 	for usage, of := range map[string]func([]any) (any, error){
-		"where(x, {axis: value})":                         ofSample(filtered("where", (*run.Plan).Match)),
-		"baseline(x, {axis: value})":                      ofSample(filtered("baseline", counterparts)),
-		`by(x, "axis")`:                                   ofSample(by),
-		`slope(x, "axis")`:                                ofSample(takeSlope),
-		`versus_rival(x, "tail")`:                         versus(true),
-		`versus_default(x, "tail")`:                       versus(false),
-		"at(curve, x)":                                    ofCurve("at", "x", readAt),
+		"where(x, {axis: value})":    ofSample(filtered("where", (*run.Plan).Match)),
+		"baseline(x, {axis: value})": ofSample(filtered("baseline", counterparts)),
+		`by(x, "axis")`:              ofSample(by),
+		`slope(x, "axis")`:           ofSample(takeSlope),
+		"at(curve, x)":               ofCurve("at", "x", readAt),
 		"crossing(curve, y) or crossing(curve, y, after)": ofCurve("crossing", "y", readCrossing),
 	} {
 		name, _, _ := strings.Cut(usage, "(")

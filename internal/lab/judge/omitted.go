@@ -80,7 +80,7 @@ func (r *Evidence) describeSamples(samples []*sample) (sentences []string) {
 
 // listCovered returns the samples whose statistics the evaluation took, in no order. Those of absent trials are left out.
 func (e *Evaluation) listCovered() []*sample {
-	samples := slices.DeleteFunc(slices.Clone(e.reduced), func(s *sample) bool { return !s.isScenario })
+	var samples []*sample
 	for _, r := range e.covered {
 		if !r.isComplete && e.results.Need(r.sample.cells) == nil {
 			samples = append(samples, r.sample)

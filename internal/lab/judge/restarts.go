@@ -26,7 +26,7 @@ type lostCrashes struct {
 }
 
 // findLost counts a configuration's lost crashes. There are none if no restart has a value but other crashes do, because the
-// restarts are then meant to be too quick for detection, as in ideas/standard.
+// restarts are then meant to be too quick for detection, as in ideas/detectors.
 func (s *sample) findLost(cell int) lostCrashes {
 	restarts, values, omitted := s.countRestarts(cell), 0, 0
 	for _, seen := range s.eval.results.Trials[cell] {

@@ -17,15 +17,13 @@ import (
 // for one of its reduced forms, which are computed once and kept with the
 // results.
 type sample struct {
-	eval    *Evaluation
-	measure string
-	cells   []int
-	steps   []step         // what is done to each trial's values, in order
-	key     string         // identifies measure, cells and steps among the results' forms
-	made    map[string]any // what was made of it, see once
-	// isScenario marks one of the many parts of a benchmark's score. Some always tie, as where no variant makes a mistake.
-	isScenario bool
-	isCounted  bool // see [sample.counted]
+	eval      *Evaluation
+	measure   string
+	cells     []int
+	steps     []step         // what is done to each trial's values, in order
+	key       string         // identifies measure, cells and steps among the results' forms
+	made      map[string]any // what was made of it, see once
+	isCounted bool           // see [sample.counted]
 }
 
 // once returns what build gives, built at the first call with this name. The

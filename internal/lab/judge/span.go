@@ -80,7 +80,7 @@ func (f spanFinder) spanOfCall(function string, args []ast.Node) span {
 		return all
 	case "fraction":
 		return aShare
-	case "count", "trials", "sd", "within", "versus_rival", "versus_default":
+	case "count", "trials", "sd", "within":
 		return notNegative
 	case "abs":
 		return notNegative

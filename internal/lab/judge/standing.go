@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
@@ -16,111 +18,57 @@ const leastJudgedSeeds = 5
 type Standings struct {
 	Default Standing
 	Ideas   []Standing
-	// Settings are the baseline's settings, fastest first. There are none unless all of them have results.
-	Settings []Setting
-	// Rows replaces Settings in a comparison that scores each scenario separately.
-	Rows []Row
-	// Scenarios counts the scenarios, including those that didn't run. It is set only if the comparison has a budget.
-	Scenarios int
-	// SuiteChanges lists this run's changes to a benchmark suite that has a budget. Any change turns "wins" into "wins
-	// in part".
-	SuiteChanges []string
+	Rows    []Row
 }
 
-// Setting is one point on the baseline's trade-off curve, as ratios to its default. Count is the first scored
-// metric, and Tuned is the lowest count that the baseline reaches within this Delay.
-type Setting struct{ Delay, Count, Tuned float64 }
-
-// Standing is one variant's result. Its maps are keyed by metric, and omit ratios that can't be computed.
+// Standing is one variant's result.
 type Standing struct {
 	define.Level
-	VersusDefault, VersusRival map[string]Estimate
-	Failures, Of               float64 // the veto metric's sum, and its number of values
-	// Outcome is "wins", "mixed", "loses", "unclear", "vetoed", "too slow", "too costly" or "not judged". Why explains the last.
-	// By family it can also be "ties", or "wins in part" if some criteria did not run.
+	// Outcome is "wins", "mixed", "loses", "ties", "unclear", "vetoed", "wins in part" if some criteria did not run, or
+	// "not judged". Why explains the last.
 	Outcome, Why string
 	// These hold the labels of the scenarios or criteria in which the variant is vetoed, beats the default, loses to it,
-	// beats every baseline setting, or didn't run. A comparison at equal delay sets only VetoedIn. With a budget,
-	// BetterIn and WorseIn name metrics instead.
+	// beats every baseline setting, or didn't run.
 	VetoedIn, BetterIn, WorseIn, BestIn, NotRun []string
-	Budgeted
+}
+
+// contest evaluates a definition's comparison section, which scores variants against a baseline (the "rival") in
+// several scenarios ("families"). Rival lists the baseline's settings, starting with its default.
+type contest struct {
+	*define.ComparisonSpec
+	eval     *Evaluation
+	variants []sweep.Part
 }
 
 // CompareIdeas scores each extension against the baseline, as the definition's comparison section specifies. It
 // returns a *run.NotRun if variants, metrics, or trials are missing.
-func (r *Evidence) CompareIdeas() (all Standings, err error) {
-	c, err := newContest(r.Evaluate(r.Plan.All(), nil), false)
-	if err != nil {
-		return all, err
+func (r *Evidence) CompareIdeas() (Standings, error) {
+	p := r.Plan
+	c := &contest{ComparisonSpec: p.Definition.Comparison, eval: r.Evaluate(p.All(), nil)}
+	at, err := p.Axes.Find(c.Variants)
+	if _, other := p.Axes.Find(c.Families); err != nil || other != nil {
+		return Standings{}, &run.NotRun{Reason: fmt.Sprintf("the comparison needs the axes %s and %s", c.Variants, c.Families)}
 	}
-	if c.IsByFamily() {
-		return c.compareByFamily()
-	}
-	all.SuiteChanges = listSuiteChanges(r.Plan)
-	if c.Budget != "" {
-		all.Scenarios = len(c.listCriteria())
-	}
-	isPartial := all.SuiteChanges != nil || len(c.listLevels(c.Families)) < all.Scenarios
-	for _, variant := range c.variants {
-		s := Standing{Level: variant.Level, VersusDefault: map[string]Estimate{}, VersusRival: map[string]Estimate{}}
-		s.Failures, s.Of = c.countFailures(s.Name)
-		if s.Name == c.Rival[0] {
-			all.Default = s
-		} else if !slices.Contains(c.Rival, s.Name) {
-			if err := c.judgeIdea(&s); err != nil {
-				return all, err
-			}
-			if s.Outcome == "wins" && isPartial {
-				s.Outcome = "wins in part"
-			}
-			all.Ideas = append(all.Ideas, s)
+	for _, axis := range p.Axes {
+		if axis.Name != c.Variants && axis.Name != c.Families && len(axis.Levels) > 1 {
+			return Standings{}, &run.NotRun{Reason: fmt.Sprintf("the comparison would mix the values of %s; make each value a variant of %s",
+				axis.Name, c.Variants)}
 		}
 	}
-	if c.Budget != "" {
-		all.Settings = c.listBudgetedSettings()
-		return all, nil
+	c.variants = p.Split(p.All(), at)
+	if !slices.ContainsFunc(c.variants, func(v sweep.Part) bool { return v.Name == c.Rival[0] }) {
+		return Standings{}, &run.NotRun{Reason: "the comparison needs the variant " + c.Rival[0]}
 	}
-	settings, _ := c.placeVariants(c.Counts[0], c.Rival...) // each idea's Why has the error
-	slices.SortStableFunc(settings, compareDelays)
-	for _, s := range settings {
-		tuned := tuneRival(settings, s.delay)
-		all.Settings = append(all.Settings, Setting{portable.Exp(s.delay), portable.Exp(s.count), portable.Exp(tuned)})
+	if !slices.Contains(p.Definition.Measure, c.Error) {
+		return Standings{}, &run.NotRun{Reason: "the comparison needs the measure " + c.Error}
 	}
-	return all, nil
+	if err := r.Need(p.All()); err != nil {
+		return Standings{}, err
+	}
+	return c.compareByFamily()
 }
 
-// judgeIdea scores one extension in a benchmark suite. It fills in s with the
-// extension's ratios to the default and tuned baselines, and its outcome,
-// such as "wins".
-func (c *contest) judgeIdea(s *Standing) error {
-	for _, measure := range slices.Concat(c.Scored(), c.AllCosts(), []string{c.Delay}) {
-		ratio, err := c.eval.estimateRatio(func() (float64, error) { return c.compareWithDefault(measure, s.Name) })
-		if err == nil {
-			s.VersusDefault[measure] = ratio
-		} else if !excusable(err) {
-			return err
-		}
-	}
-	if c.Budget != "" {
-		c.judgeWithinBudget(s)
-		return nil
-	}
-	var obstacle error
-	var better, worse bool
-	for _, count := range c.Counts {
-		ratio, err := c.eval.estimateRatio(func() (float64, error) { return c.compareWithRival(count, s.Name) })
-		if err != nil {
-			obstacle = err
-			continue
-		}
-		s.VersusRival[count] = ratio
-		low, high := ratio.Ends()
-		better, worse = better || high < 1, worse || low > 1
-	}
-	s.VetoedIn = c.findVetoingFamilies(s.Name)
-	c.decideOutcome(s, obstacle, better, worse)
-	return nil
-}
+const errVetoed = NoValue("it is vetoed")
 
 // decideOutcome sets a variant's overall result in a benchmark suite. better
 // and worse say whether it beat or lost to the baseline on any criterion.
@@ -129,10 +77,6 @@ func (c *contest) decideOutcome(s *Standing, obstacle error, better, worse bool)
 	switch {
 	case errors.Is(obstacle, errVetoed):
 		s.Outcome = "vetoed"
-	case errors.Is(obstacle, errTooSlow):
-		s.Outcome = "too slow"
-	case errors.Is(obstacle, errTooCostly):
-		s.Outcome = "too costly"
 	case obstacle != nil:
 		s.Outcome, s.Why = "not judged", obstacle.Error()
 	case c.eval.results.Plan.Trials < leastJudgedSeeds:
@@ -154,4 +98,21 @@ func (e Estimate) Ends() (low, high float64) {
 		return e.Value, e.Value
 	}
 	return e.Interval.Low, e.Interval.High
+}
+
+// estimateRatio returns a ratio and its confidence interval, given a function that computes its logarithm. It
+// resamples on the logarithmic scale, where errors are nearly symmetric.
+func (e *Evaluation) estimateRatio(logarithm func() (float64, error)) (Estimate, error) {
+	value, err := logarithm()
+	if err != nil {
+		return Estimate{}, err
+	}
+	found, err := e.intervals(func() ([]float64, error) {
+		value, err := logarithm()
+		return []float64{value}, err
+	})
+	if i := found[0]; i != nil {
+		i.Low, i.High = portable.Exp(i.Low), portable.Exp(i.High)
+	}
+	return Estimate{Value: portable.Exp(value), Interval: found[0]}, err
 }

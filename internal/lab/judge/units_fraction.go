@@ -55,7 +55,7 @@ func (f fractionFinder) isFraction(node ast.Node) bool {
 		}
 	case *ast.CallNode:
 		switch name := n.Callee.String(); {
-		case slices.Contains([]string{"fraction", "within", "versus_rival", "versus_default"}, name):
+		case slices.Contains([]string{"fraction", "within"}, name):
 			return true
 		case slices.Contains(scaleKeepers, name) && len(n.Arguments) > 0:
 			return f.isFraction(n.Arguments[0]) || name == "mean" && isComparison(n.Arguments[0])

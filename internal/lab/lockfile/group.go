@@ -132,12 +132,15 @@ func (e Experiment) HasRecordingsOf(p *run.Plan) bool {
 }
 
 // CompareTrials says how results differ from the trials that the entry records, or returns "" if they don't.
-// A key that restores an old model doesn't count as a difference. For format 1, only parameters and recordings are known.
+// A key that restores an old model, or was renamed, doesn't count as a difference. For format 1, only parameters and recordings are known.
 func (e Experiment) CompareTrials(r *run.Results) string {
 	if e.Trials != r.Plan.Trials {
 		return fmt.Sprintf("had %d trials per configuration, and now has %d", e.Trials, r.Plan.Trials)
 	}
-	forms := append(r.EarlierForms(), r)
+	forms := []*run.Results{r}
+	if !e.HasParametersOf(r.Plan) {
+		forms = r.EarlierForms()
+	}
 	at := slices.IndexFunc(forms, func(form *run.Results) bool { return e.HasParametersOf(form.Plan) })
 	if at < 0 {
 		return "has different parameters, metrics or datasets now"

@@ -30,6 +30,9 @@ func MeaningsOf(d *define.Definition) Meanings {
 	standard := *d
 	standard.Trials = map[string]int{profile: d.Trials[profile]}
 	standard.Profiles = map[string]define.ProfileChange{profile: d.Profiles[profile]}
+	if !d.Comparison.Scores() {
+		standard.Comparison = nil
+	}
 	text := appendMeaning(nil, reflect.ValueOf(standard))
 	for _, axis := range d.Axes { // in their order, which the map of the sweep has lost
 		text = fmt.Appendf(text, "%q", axis.Name)

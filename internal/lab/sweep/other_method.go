@@ -12,7 +12,7 @@ import (
 // fitComparisonToMethods removes the parts of a benchmark suite that a custom coordinate method can't run: scenarios with
 // malicious nodes, and metrics that the world rejects for that method. The suite's summary lists both.
 func (p *Grid) fitComparisonToMethods() {
-	if spec := p.Definition.Comparison; spec == nil || !spec.IsByFamily() {
+	if !p.Definition.Comparison.Scores() {
 		return
 	}
 	possible := slices.DeleteFunc(slices.Clone(p.Configurations), func(c Configuration) bool { return c.hasAddedMethod() && c.HasLiars() })

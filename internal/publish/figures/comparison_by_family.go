@@ -16,11 +16,6 @@ import (
 
 const bestSetting = "best setting"
 
-func (c comparison) fillTablesByFamily() (summary table.Table, details []Drawing[table.Table], err error) {
-	means := c.fillMeans()
-	return c.fillRatios(), []Drawing[table.Table]{c.wrapTable(means)}, means.Validate()
-}
-
 // showsBestSetting reports whether to also compare the candidates with the baseline's best setting in each row. It is false
 // if a setting didn't run, or if the baseline's settings are themselves the candidates.
 func (c comparison) showsBestSetting() bool {
@@ -45,7 +40,7 @@ func (c comparison) fillRatios() table.Table {
 	for _, row := range c.Rows {
 		cells := []table.Cell{table.Text(row.Label)}
 		for _, idea := range c.Ideas {
-			cells = append(cells, formatRatio(row.Ratios, idea.Name, true))
+			cells = append(cells, formatRatio(row.Ratios, idea.Name))
 		}
 		if c.showsBestSetting() {
 			cells = append(cells, table.Text(number.Fixed(row.Ratios[row.Best.Name].Value, 2)+" "+row.Best.Label))

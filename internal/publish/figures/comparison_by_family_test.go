@@ -162,7 +162,7 @@ func TestAMistakeInAComparisonNamesItsKey(t *testing.T) {
 		"{error: eror}":                "comparison.error",
 		"{tie: 3}":                     "comparison.tie",
 		"{fixed: [noise]}":             "comparison.fixed.0",
-		"{delay: unseen_honest_error}": "set either `error`",
+		"{delay: unseen_honest_error}": "comparison.delay",
 		"{also: [{label: a, measure: frame_movement_ms, family: calm}]}": "comparison.also.0.family",
 	} {
 		_, err := define.ParseQuestion([]byte("title: A test\nextends: ideas/coordinates@1\ncomparison: "+keys), "../../..")

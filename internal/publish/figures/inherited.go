@@ -27,7 +27,7 @@ func (r *drawer) leavesSetupOf(author *define.Definition) bool {
 // addsSetupToAxis reports whether an axis has a value that the author lists in no profile, other than a candidate. A
 // candidate is a variant that a benchmark suite compares, or one that only chooses layers.
 func (r *drawer) addsSetupToAxis(author *define.Definition, axis string) bool {
-	if author.Comparison != nil && author.Comparison.Variants == axis {
+	if author.Comparison.Scores() && author.Comparison.Variants == axis {
 		return false
 	}
 	at, _ := r.Plan.Axes.Find(axis)
@@ -59,7 +59,7 @@ func (r *drawer) warnOfInherited() []string {
 	d := r.Plan.Definition
 	var authors []*define.Definition
 	for _, section := range []string{"figures", "tables", "comparison", "claims", "values"} {
-		if d.States(section) {
+		if d.States(section) && (section != "comparison" || d.Comparison.Scores()) {
 			authors = append(authors, d.AuthorOf(section))
 		}
 	}

@@ -17,6 +17,9 @@ import (
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
+// lineWidth is where a report wraps its prose.
+const lineWidth = 85
+
 // Reporter grades stages, and draws what went wrong.
 type Reporter struct {
 	course.Grader
@@ -142,38 +145,30 @@ func (p Promise) writeDetails(out io.Writer) {
 			fmt.Fprintf(out, "      %-8s %s\n", label+":", strings.ReplaceAll(text, "\n", "\n               "))
 		}
 	}
-	write("Advice", wrapLines(p.Advice))
+	write("Advice", table.WrapWords(p.Advice, lineWidth))
 	if p.Seed > 0 {
-		write(fmt.Sprint("Seed ", p.Seed), wrapLines(p.Scenario))
+		write(fmt.Sprint("Seed ", p.Seed), table.WrapWords(p.Scenario, lineWidth))
 	} else {
-		write("History", wrapLines(p.Scenario))
+		write("History", table.WrapWords(p.Scenario, lineWidth))
 	}
-	write("Seen", wrapLines(p.Seen))
-	write("Cause", wrapLines(p.Cause))
+	write("Seen", table.WrapWords(p.Seen, lineWidth))
+	write("Cause", table.WrapWords(p.Cause, lineWidth))
 	write("Picture", p.Picture)
 	write("Replay", p.Replay)
-	write("Hint", wrapLines(p.Hint))
+	write("Hint", table.WrapWords(p.Hint, lineWidth))
 }
 
 // NextStep tells a learner where to go after passing a stage.
 func NextStep(passed *course.Stage) string {
 	later := course.Stages()[passed.Number:]
 	if len(later) == 0 {
-		return wrapLines(fmt.Sprintf("Passed. That was the last stage. Your member recovered from a fixed sample of failures in clusters of 2 to %d members. "+
+		return table.WrapWords(fmt.Sprintf("Passed. That was the last stage. Your member recovered from a fixed sample of failures in clusters of 2 to %d members. "+
 			"That doesn't prove it correct: the exam can miss rare races, moderately slow detection, and bugs that need a larger cluster.\n"+
-			"Read %s to see how your member compares with a production library.", search.MaxMembers, course.ClosingPage))
+			"Read %s to see how your member compares with a production library.", search.MaxMembers, course.ClosingPage), lineWidth)
 	}
 	next := fmt.Sprintf("Passed. Next, read %s and run `repro run %s`.", later[0].Lesson(), later[0].Address())
 	if later[0].Optional {
 		next += fmt.Sprintf(" That stage is optional, so you can also skip to %s.", later[1].Lesson())
 	}
 	return next
-}
-
-func wrapLines(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		lines[i] = table.WrapWords(line, 85)
-	}
-	return strings.Join(lines, "\n")
 }

@@ -61,18 +61,13 @@ func noteKey(name string) string {
 	return key
 }
 
-// FindWork returns the key of the work whose note has the given path, and whether the literature map shows that work. It
-// also finds works that are only in the bibliography, so that links to their notes in earlier releases keep working.
+// FindWork returns the key of the work whose note has the given path, and whether that note exists.
 func FindWork(repository fs.FS, name string) (key string, found bool) {
 	if key = noteKey(name); key == "" {
 		return "", false
 	}
-	if _, err := fs.Stat(repository, name); err == nil {
-		return key, true
-	}
-	works, _ := readBibliography(repository) // The map's own page reports a broken bibliography.
-	_, found = works[key]
-	return key, found
+	_, err := fs.Stat(repository, name)
+	return key, err == nil
 }
 
 // Bibliography is the page of unread works, in Markdown: topic by topic, by year. Each key is a heading, so that links can name it.

@@ -1,7 +1,6 @@
 package literature
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 )
@@ -12,9 +11,6 @@ type Section struct {
 	Text      string // Markdown
 }
 
-// releasedIDs maps heading anchors to the URL fragments that earlier releases used, so that old links keep working.
-var releasedIDs = map[string]string{"reading-path": "newcomers", "open-questions": "researchers"}
-
 // splitSections returns the sections of RESEARCH.md that come before its index. The literature map replaces the index.
 func splitSections(research string) []Section {
 	var sections []Section
@@ -24,7 +20,7 @@ func splitSections(research string) []Section {
 		if anchor == "index" {
 			break
 		}
-		sections = append(sections, Section{cmp.Or(releasedIDs[anchor], anchor), title, text})
+		sections = append(sections, Section{anchor, title, text})
 	}
 	return sections
 }

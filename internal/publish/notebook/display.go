@@ -73,8 +73,7 @@ func keepPixels(cell Cell, produced []Output) {
 		}
 		digest := fmt.Sprintf("%x", sha256.Sum256([]byte(now.Data[svg])))
 		if i < len(recorded) && recorded[i].Data[png] != "" {
-			// Notebooks from earlier releases have the SVG itself.
-			if was := recorded[i]; was.Metadata[svgDigestKey] == digest || was.Data[svg] == now.Data[svg] {
+			if was := recorded[i]; was.Metadata[svgDigestKey] == digest {
 				produced[i] = was
 				continue
 			}

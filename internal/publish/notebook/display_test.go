@@ -18,9 +18,6 @@ func TestPicturesAreStoredAsPNGAndComparedBySVG(t *testing.T) {
 	assert.Equal(t, map[string]Text{"image/png": "pixels"}, first[0].Data)
 	assert.Equal(t, first, store(first, both("<svg/>", "another processor's pixels")))
 	assert.NotEqual(t, first[0].flat(), store(first, both("<svg>new</svg>", "pixels"))[0].flat())
-
-	older := both("<svg/>", "pixels")
-	assert.Equal(t, older, store(older, both("<svg/>", "another processor's pixels")))
 }
 
 func TestPicturesGetAlternativeText(t *testing.T) {

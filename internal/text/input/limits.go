@@ -2,10 +2,8 @@ package input
 
 import (
 	"fmt"
-	"math"
-	"strconv"
-	"strings"
 
+	"github.com/docker/go-units"
 	"github.com/spf13/pflag"
 )
 
@@ -67,29 +65,15 @@ const (
 	TB
 )
 
-const unitLetters = "KMGT"
-
-func (b Bytes) String() string {
-	size, unit := float64(b), ""
-	for i := 0; i < len(unitLetters) && size >= 1024; i++ {
-		size, unit = size/1024, unitLetters[i:i+1]
-	}
-	return strconv.FormatFloat(math.Round(size*10)/10, 'f', -1, 64) + unit + "B"
-}
+func (b Bytes) String() string { return units.BytesSize(float64(b)) }
 
 // Set implements [pflag.Value].
 func (b *Bytes) Set(text string) error {
-	number, unit := strings.TrimSuffix(strings.TrimSuffix(strings.ToUpper(text), "B"), "I"), 1.0
-	if number != "" {
-		if i := strings.IndexByte(unitLetters, number[len(number)-1]); i >= 0 {
-			number, unit = number[:len(number)-1], float64(KB<<(10*i))
-		}
-	}
-	size, err := strconv.ParseFloat(strings.TrimSpace(number), 64)
-	if err != nil || !(size*unit >= 1 && size*unit < 1<<60) {
+	size, err := units.RAMInBytes(text)
+	if err != nil || size < 1 || size >= 1<<60 {
 		return fmt.Errorf("%q is not a valid size; use a value such as 500MB or 2GB", text)
 	}
-	*b = Bytes(size * unit)
+	*b = Bytes(size)
 	return nil
 }
 

@@ -26,24 +26,24 @@ func NewMeter(out io.Writer) *Meter {
 // Read fits [Source.Progress].
 func (m *Meter) Read(done, total int64) {
 	if total > 0 {
-		m.Show("read %s of %s", Bytes(done), Bytes(total))
+		m.Show(fmt.Sprintf("read %s of %s", Bytes(done), Bytes(total)))
 	} else {
-		m.Show("read %s", Bytes(done))
+		m.Show("read " + Bytes(done).String())
 	}
 }
 
 // Show prints a state if one is due.
-func (m *Meter) Show(format string, args ...any) {
+func (m *Meter) Show(state string) {
 	now := time.Now()
 	if now.Before(m.next) {
 		return
 	}
 	if m.terminal {
-		fmt.Fprintf(m.out, "\r"+format+"\x1b[K", args...)
+		fmt.Fprint(m.out, "\r"+state+"\x1b[K")
 		m.next, m.shown = now.Add(200*time.Millisecond), true
 		return
 	}
-	fmt.Fprintf(m.out, format+"\n", args...)
+	fmt.Fprintln(m.out, state)
 	m.next = now.Add(10 * time.Second)
 }
 

@@ -149,14 +149,17 @@ func pathParts(word string) (parts []string) {
 
 // WrapWords breaks s into lines of a width, between words, or between the parts of a path that is
 // longer. A longer word stays whole. It is a go-pretty WidthEnforcer.
-func WrapWords(s string, width int) string {
+func WrapWords(s string, width int) string { return wrap(s, width, pathParts) }
+
+// wrap fills lines with words, and with the parts into which split cuts a word that is longer than a line.
+func wrap(s string, width int, split func(word string) []string) string {
 	var lines []string
 	for paragraph := range strings.SplitSeq(s, "\n") {
 		line := ""
 		for _, word := range words(paragraph) {
 			parts, between := []string{word}, " "
 			if text.LongestLineLen(word) > width {
-				parts = pathParts(word)
+				parts = split(word)
 			}
 			for _, part := range parts {
 				switch {
@@ -178,18 +181,13 @@ func WrapWords(s string, width int) string {
 // Wrap breaks s into lines of a width: between words, within a long word after a
 // sign such as the slash of a path, or where nothing else is left, anywhere.
 func Wrap(s string, width int) string {
-	var out []string
-	for _, line := range strings.Split(s, "\n") {
-		var words []string
-		for _, word := range strings.Split(line, " ") {
-			words = append(words, strings.Join(pieces(word, width), "\n"))
-		}
-		// WrapSoft fills its lines up with blanks.
-		for _, wrapped := range strings.Split(text.WrapSoft(strings.Join(words, " "), width), "\n") {
-			out = append(out, strings.TrimRight(wrapped, " "))
+	lines := strings.Split(s, "\n")
+	for i, line := range lines {
+		if text.LongestLineLen(line) > width { // A line that fits keeps its spaces.
+			lines[i] = wrap(line, width, func(word string) []string { return pieces(word, width) })
 		}
 	}
-	return strings.Join(out, "\n")
+	return strings.Join(lines, "\n")
 }
 
 // pieces cuts a word that is longer than width. Escape sequences, which colour a

@@ -102,16 +102,7 @@ func (t Table) layOut(stacks bool, length int, wrapsCells bool) printLayout {
 
 // wrapLines breaks a text between words, and leaves a longer word whole.
 func wrapLines(text string, length int) []string {
-	lines := []string{""}
-	for _, word := range words(text) {
-		last := &lines[len(lines)-1]
-		if *last == "" || utf8.RuneCountInString(*last+" "+word) <= length {
-			*last = strings.TrimPrefix(*last+" "+word, " ")
-		} else {
-			lines = append(lines, word)
-		}
-	}
-	return lines
+	return strings.Split(wrap(strings.ReplaceAll(text, "\n", " "), length, func(word string) []string { return []string{word} }), "\n")
 }
 
 func (l printLayout) countLines() (total int) {

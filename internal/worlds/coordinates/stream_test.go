@@ -128,19 +128,6 @@ func TestEveryPatternRunsOnEveryNetwork(t *testing.T) {
 	}
 }
 
-func TestOldNamesSayWhatTheyAreNow(t *testing.T) {
-	for says, change := range map[string]func(*trial.Spec){
-		"system.outlier: this key was renamed; expected system.guards.outlier":                                                                                                                    func(s *trial.Spec) { s.System["outlier"] = 5 },
-		"system.decay_frames: this key was renamed; expected system.decay_age":                                                                                                                    func(s *trial.Spec) { s.System["decay_frames"] = 5 },
-		"measure.0: pair_median_relative_error was renamed; expected median_relative_error":                                                                                                       func(s *trial.Spec) { s.Measure = []string{"pair_median_relative_error"} },
-		"run.samples: this way of setting the trial's length doesn't match the network; use run.passes and run.samples_per_frame with network.frames, and rounds, samples or duration without it": func(s *trial.Spec) { s.Run = map[string]any{"samples": 4} },
-	} {
-		s := streamed(nil, "changes")
-		change(&s)
-		assert.EqualError(t, World{openLine}.Check(s), says)
-	}
-}
-
 func TestTooManyFramesBlameThatKey(t *testing.T) {
 	twoSlices := World{func(name string) (trial.RTTs, error) {
 		if name != "line:1" && name != "line:2" {
