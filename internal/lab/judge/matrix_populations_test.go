@@ -101,6 +101,7 @@ func (p truePopulation) sample(r *rand.Rand, trials int) (*Evidence, string) {
 	slices.Sort(texts)
 	e := observed(cells...)
 	for i := range e.Plan.Cells {
+		e.Plan.Cells[i].Spec.System["members"] = 16
 		e.Plan.Cells[i].Spec.Faults = []any{map[string]any{"crash": map[string]any{"members": 1}}}
 	}
 	return e, fmt.Sprint(texts)

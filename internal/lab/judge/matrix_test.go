@@ -73,8 +73,9 @@ func TestNoTieOrMissingValueDecidesAClaimWrongly(t *testing.T) {
 		t.Skip("evaluates tens of thousands of claims")
 	}
 	var bad []string
-	decided, all := 0, 0
-	for _, part := range listMatrix(t) {
+	decided, all, rightWithTen := 0, 0, 0
+	for _, part := range slices.Concat(listMatrix(t), listNearParts(t)) {
+		bad = append(bad, part.listMisses(t)...)
 		bySize := [][]outcomeCounts{part.countOutcomes(t, 10), part.countOutcomes(t, 30)}
 		for i, row := range part.rows {
 			name, counts := part.name+": "+row.name, []outcomeCounts{bySize[0][i], bySize[1][i]}
@@ -85,8 +86,10 @@ func TestNoTieOrMissingValueDecidesAClaimWrongly(t *testing.T) {
 				bad = append(bad, fmt.Sprintf("%s %+v", name, counts))
 			}
 			decided, all = decided+counts[1].falseRefuted, all+*matrixSets
+			rightWithTen += counts[0].trueReproduced + counts[0].falseRefuted
 		}
 	}
+	t.Log(len(bad), "combinations are wrong; ten trials decide", rightWithTen, "claims rightly")
 	for _, limit := range knownLimits {
 		before := len(bad)
 		bad = slices.DeleteFunc(bad, regexp.MustCompile(limit).MatchString)
