@@ -131,9 +131,18 @@ type Output = scenario.Output
 // settings under run.measures.NAME. `repro measures` shows unit and doc.
 //
 // listen is called before each trial to subscribe to events. It returns a function that is called when the
-// trial ends, and that returns the trial's values.
+// trial ends, and that returns the trial's values. For the time until an event, use [WaitingTime] instead.
 func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() []float64) Addition {
 	return Addition{added.Measure(name, unit, doc, defaults, listen, func(keys *K, t added.Trial) func() []float64 { return listen(keys, Trial(t)) })}
+}
+
+// WaitingTime is a [Measure] of the time until an event that may not come before the trial ends.
+//
+// The function that listen returns gives the times of the events that came, and for each other event how long it was
+// watched, in the same unit. Confidence intervals and claims then allow for any later time of those events.
+func WaitingTime[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() (times, watched []float64)) Addition {
+	begin := func(keys *K, t added.Trial) func() ([]float64, []float64) { return listen(keys, Trial(t)) }
+	return Addition{added.WaitingTime(name, unit, doc, defaults, listen, begin)}
 }
 
 // Trial lets a custom metric ([Measure]) observe a running trial. For a finished trial, see [TrialResult].

@@ -13,12 +13,12 @@ import (
 func explainEmptyMetrics(r *run.Results) (notes []string) {
 	for _, metric := range r.Plan.Definition.Measure {
 		var measured []run.Cell
-		isEmpty := true
+		isEmpty, traits := true, r.Plan.TraitsOf(metric)
 		for i, trials := range r.Trials {
 			if len(trials) > 0 && r.Plan.Cells[i].Measures(metric) && isEmpty {
 				measured = append(measured, r.Plan.Cells[i])
 				isEmpty = !slices.ContainsFunc(trials, func(seen trial.Observations) bool {
-					hasOwnNote := seen.Omitted[metric] > 0 || seen.Restarts[metric].TooSoon > 0 && r.Plan.TraitsOf(metric).IsWaitingTime
+					hasOwnNote := seen.Omitted[metric] > 0 || seen.WaitsOf(metric, traits, r.Plan.Cells[i].Spec).CountMissing() > 0
 					return hasOwnNote || len(seen.Samples[metric])+len(seen.Series[metric].X)+len(seen.Maps[metric]) > 0
 				})
 			}

@@ -49,8 +49,8 @@ func RunPool(ctx context.Context, spec Spec, run func(context.Context, Spec) (Ob
 		for name, crashes := range seen.Omitted {
 			all.Omit(name, crashes)
 		}
-		for name, restarts := range seen.Restarts {
-			all.AddRestarts(name, restarts)
+		for name, waits := range seen.Waits {
+			all.AddWaits(name, waits)
 		}
 		all.Unmet, all.MostTouched, all.Unmeasured = seen.Unmet, all.MostTouched || seen.MostTouched, max(all.Unmeasured, seen.Unmeasured)
 	}

@@ -1,93 +1,26 @@
 package trial
 
-import "github.com/swimlab/swimlab/internal/trial/portable"
-
-// Traits are what the rules that evaluate claims must know about a metric. An ordinary amount, such as a number of bytes,
-// has none of them.
+// Traits are what confidence intervals must know about a metric. An ordinary amount, such as a number of bytes, has none
+// of them.
 type Traits struct {
-	// IsWaitingTime marks the time until an event that ought to come, such as the detection of a crash. The first of its
-	// Omissions must count the events that never came. The time until a stall is detected doesn't qualify, because a
-	// short stall is meant to end undetected.
+	// IsWaitingTime marks the time until an event, such as the detection of a crash. No metric declares it, because it
+	// follows from a measurement that returns [Waits].
 	IsWaitingTime bool
+	// IsOptional marks a waiting time whose cause can end without the event, as a short stall ends undetected.
+	IsOptional bool
 	// CountsEvents marks a number of events, so a 0 may only mean that they are rare. The unit "events" implies it.
 	CountsEvents bool
+	// Spreads reports whether one mistake can be counted in every member's list. It is nil if that never happens.
+	Spreads func(Spec) bool
 	// IsRate marks a curve in which each point is a rate over the time before it. Such a curve doesn't keep its last
 	// value after a trial has stopped.
 	IsRate bool
-	// Omissions are the ways in which the values can leave out events. Only the first can be about events that never came.
-	Omissions []Omission
-	// IsPerCrash marks a metric that has one value for each crash, and is counted in [Observations.Restarts]. No metric
-	// declares it, because it follows from how the metric is measured.
-	IsPerCrash bool
-	// IsCustom marks a user's metric, whose other traits come from its name and unit. It may leave out events that
-	// nothing counts.
+	// IsCustom marks a user's metric that may leave out events without recording them.
 	IsCustom bool
-}
 
-// Omission is one way in which a metric's values don't tell the whole story.
-type Omission struct {
-	// Words completes "Statistics of x", and has a place for each of the two numbers that Count returns.
-	Words string
-	// Count returns how many of a trial's events are omitted, and how many events there are.
-	Count func(metric string, seen Observations, spec Spec) (omitted, all int)
-	// Companion is the metric that Count reads, if the definition must measure it too.
-	Companion string
-	Effect    Effect
-}
-
-// Effect is what an [Omission] does to a metric's values.
-type Effect int
-
-// The effects of an omission.
-const (
-	Unobserved Effect = iota // The event has no value of its own, although it may have come.
-	LeftOut                  // The event never came, and has no value.
-	Capped                   // The event never came, and its value is the trial's end.
-)
-
-// WaitingTime returns the traits of a waiting time whose missing events neverCame counts.
-func WaitingTime(neverCame Omission, others ...Omission) Traits {
-	return Traits{IsWaitingTime: true, Omissions: append([]Omission{neverCame}, others...)}
-}
-
-// CrashesWithoutValue is the usual omission of a metric that has one value for each crash.
-var CrashesWithoutValue = CountedByTrial("leave out %d of %d crashes, which had no value by the trial's end", LeftOut)
-
-// CountedByTrial is an omission that the trial stores in [Observations.Omitted].
-func CountedByTrial(words string, effect Effect) Omission {
-	return Omission{Words: words, Effect: effect, Count: func(metric string, seen Observations, _ Spec) (int, int) {
-		return seen.Omitted[metric], seen.Omitted[metric] + len(seen.Samples[metric])
-	}}
-}
-
-// RunsWithoutValue is the omission of a metric that has one value for each run, unless its event never came.
-func RunsWithoutValue(words string) Omission {
-	return Omission{Words: words, Effect: LeftOut, Count: func(metric string, seen Observations, spec Spec) (int, int) {
-		_, runs, _ := Unpool(spec) // The trials ran, so run.pool is valid.
-		return max(runs-len(seen.Samples[metric]), 0), runs
-	}}
-}
-
-// SumOf is an omission whose events are the sum of another metric's values. If the effect is [Capped], that metric must
-// have a 0 or a 1 for each value.
-func SumOf(companion, words string, effect Effect) Omission {
-	return Omission{Words: words, Companion: companion, Effect: effect, Count: func(metric string, seen Observations, _ Spec) (int, int) {
-		omitted, all := int(portable.Sum(seen.Samples[companion])), len(seen.Samples[metric])
-		if effect != Capped {
-			all += omitted
-		}
-		return omitted, all
-	}}
-}
-
-// WhereAboveZero is an omission that applies to each event for which another metric's value is above 0.
-func WhereAboveZero(companion, words string, effect Effect) Omission {
-	return Omission{Words: words, Companion: companion, Effect: effect, Count: func(_ string, seen Observations, _ Spec) (omitted, all int) {
-		for _, value := range seen.Samples[companion] {
-			if value > 0 {
-				omitted++
-			}
-		}
-		return omitted, len(seen.Samples[companion])
-	}}
+	// MissingNote completes "Statistics of x" for a waiting time. It has places for the number of missing events, and for
+	// that of all events.
+	MissingNote string
+	// UnobservedNote does the same for a metric whose [Observations.Omitted] counts crashes that nobody was left to observe.
+	UnobservedNote string
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // Row holds one metric in one scenario, for a comparison that scores each scenario ("family") separately. Its maps
@@ -147,16 +146,13 @@ func (c *contest) compareMeans(row Row, variant, rival string) (ratio Estimate, 
 	if row.samples[variant] == nil || row.Means[rival] == 0 {
 		return ratio, false
 	}
-	if row.Means[variant] == 0 { // 0 has no logarithm; an example is the movement of a node that stands still
-		return ratio, true
-	}
-	ratio, err := c.eval.estimateRatio(func() (float64, error) {
-		own, err := mean(row.samples[variant], nil)
-		usual, other := mean(row.samples[rival], nil)
-		logarithm := portable.Log(own / usual)
-		return logarithm, cmp.Or(err, other, finite(logarithm))
+	read := func(s *sample) (float64, error) { return measured{name: "mean", of: mean}.take(s, nil) }
+	found, err := c.eval.estimate(&Expression{span: notNegative, signedSpan: anyNumber, isQuotient: true}, func() ([]float64, error) {
+		own, err := read(row.samples[variant])
+		usual, other := read(row.samples[rival])
+		return []float64{own / usual}, cmp.Or(err, other)
 	})
-	return ratio, err == nil
+	return append(found, ratio)[0], err == nil
 }
 
 // judgeByFamily lists the rows in which a variant is better or worse than the default, and derives its outcome.

@@ -100,22 +100,20 @@ func firstAt(y float64, xs, ys []float64) []float64 {
 	return nil
 }
 
-// omissionIn counts the trials whose curve never crosses, or never returns.
-func (c *crossing) omissionIn(r *Evidence) trial.Omission {
-	words := "leave out %d of %d trials, whose curve never reached that level"
-	if c.isReturn {
-		words = "leave out %d of %d trials, whose curve never came back"
+// findWaits has the curve's last x if it never crosses, or never returns.
+func (c *crossing) findWaits(r *Evidence, metric string, curve trial.Series) trial.Waits {
+	if len(c.find(curve.X, curve.Y)) > 0 || len(curve.X) == 0 || !c.isReturn && c.startsBeyond(r, metric, curve.Y) {
+		return trial.Waits{}
 	}
-	return trial.Omission{Words: words, Effect: trial.LeftOut, Count: func(metric string, seen trial.Observations, _ trial.Spec) (int, int) {
-		curve := seen.Series[metric]
-		switch {
-		case len(c.find(curve.X, curve.Y)) > 0:
-			return 0, 1
-		case len(curve.X) == 0 || !c.isReturn && c.startsBeyond(r, metric, curve.Y):
-			return 0, 0
-		}
-		return 1, 1
-	}}
+	return trial.Waits{Missing: curve.X[len(curve.X)-1:]}
+}
+
+// describeMissing is the [trial.Traits.MissingNote] of a crossing.
+func (c *crossing) describeMissing() string {
+	if c.isReturn {
+		return "leave out %d of %d trials, whose curve never came back"
+	}
+	return "leave out %d of %d trials, whose curve never reached that level"
 }
 
 // startsBeyond reports whether a curve that never crosses is already past the level at its first point. The function

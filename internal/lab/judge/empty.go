@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -17,7 +18,7 @@ func (q *question) doubtEmpty() ruling {
 		return ruling{}
 	}
 	if !q.claim.Share.Given { // Each seed has one result for the whole condition.
-		others, _, err := q.results.evaluateClaim(q.claim, pass{isLate: q.isLate, skipsEmpty: true})
+		others, _, err := q.results.evaluateClaim(q.claim, true)
 		if err == nil && others.Verdict == NotReproduced {
 			return ruling{reason: others.Reason}
 		}
@@ -38,20 +39,15 @@ func (s *sample) hasNothingToMeasure() bool {
 			return len(seen.Samples[s.measure])+len(seen.Series[s.measure].X) > 0
 		})
 	}
-	switch traits := s.traits(); {
-	case s.eval.results.Need(s.cells) != nil, slices.ContainsFunc(s.cells, hasValues):
+	traits := s.traits()
+	switch {
+	case s.eval.results.Need(s.cells) != nil, slices.ContainsFunc(s.cells, hasValues), s.lacksEvents():
 		return false
 	case s.isUnmeasured(), s.findUnmet() != "":
 		return true
-	case traits.IsCustom, traits.IsPerCrash && s.hasUncountedRestarts(): // Nothing says why it's empty.
-		return false
-	case traits.CountsEvents: // It would be 0 if there had been something to count.
-		return true
-	case traits.Omissions != nil && (s.hasCompanion() || s.hasCaps()):
-		omitted, _ := s.count(traits.Omissions[0], s.cells...)
-		return omitted == 0
 	}
-	return false
+	// A count would be 0 if there had been something to count, and a waiting time would lack an event.
+	return !traits.IsCustom && (traits.CountsEvents || traits.IsWaitingTime && !traits.IsOptional)
 }
 
 // findUnmet returns a prerequisite of the metric if each of the sample's configurations lacks one, and otherwise "".
@@ -68,9 +64,6 @@ func (s *sample) findUnmet() (text string) {
 }
 
 func (s *sample) explainEmpty() string {
-	if s.countRestarts(s.cells...).TooSoon > 0 {
-		return endedTooSoon
-	}
 	lack := s.measure + " has nothing to measure"
 	if plan := s.eval.results.Plan; len(plan.Cells) > 1 {
 		lack += " in " + plan.Name(plan.Cells[s.cells[0]])
@@ -79,7 +72,7 @@ func (s *sample) explainEmpty() string {
 		lack += " (it needs " + needed + ")"
 	}
 	advice := ", so choose another metric for that case from `repro measures`"
-	if traits := s.traits(); traits.IsWaitingTime && traits.IsPerCrash {
+	if s.traits().IsWaitingTime && strings.Contains(s.traits().MissingNote, "crashes") {
 		advice += ", such as infection_max for a graceful leave"
 	}
 	return lack + advice

@@ -173,16 +173,13 @@ func numbersOf(args []any) (numbers []float64, ok bool) {
 // takeSlope is the function slope.
 func takeSlope(x *sample, axis string) (float64, error) {
 	of := func(s *sample, _ []float64) (float64, error) { return slope(s, axis) }
-	return measured{name: "slope over " + axis, of: of, isSlope: true}.take(x, nil)
+	return measured{name: "slope over " + axis, of: of, isSlope: true, axis: axis}.take(x, nil)
 }
 
 func (s measured) take(x *sample, args []float64) (float64, error) {
 	value, err := x.eval.read(reading{sample: x, statistic: s, args: args})
 	if x.eval.keepsGaps && errors.As(err, new(NoValue)) {
 		return math.NaN(), nil
-	}
-	if err == nil && !s.isCount {
-		value = x.traced(value)
 	}
 	return value, err
 }

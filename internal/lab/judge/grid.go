@@ -92,10 +92,10 @@ func (r *Evidence) combinationsOf(cells []int) []int {
 	return slices.Compact(found)
 }
 
-// intervalsOverGrid is [Evaluation.intervals] for a sweep with one trial per configuration. values are evaluate's
+// intervalsOverGrid is [Evaluation.resample] for a sweep with one trial per configuration. values are evaluate's
 // results without resampling. Only the combinations that the expression reads are resampled. The interval is nil for
 // an extreme value, such as a maximum, or if a sample covers only one combination.
-func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]float64, error)) []*Interval {
+func (e *Evaluation) intervalsOverGrid(x *Expression, values []float64, evaluate func() ([]float64, error)) []*Interval {
 	found := make([]*Interval, len(values))
 	evaluateIn := func(g *resampledGrid, results [][]float64) {
 		e.paper = &paper{repetitions: 1, grid: g}
@@ -126,9 +126,7 @@ func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]floa
 		evaluateIn(resample, drawn)
 	}
 	for i := range found {
-		if len(drawn[i]) >= len(all)/2 {
-			found[i] = student(values[i], drawn[i], max(valued, 2))
-		}
+		found[i] = e.last.summarize(x, i, drawn[i], max(valued, 2))
 	}
 
 	// Resampling knows only the events that were seen. Where these are rare, most of the true mean
@@ -143,22 +141,6 @@ func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]floa
 		found[i] = widenTo(found[i], values[i], raised[i])
 	}
 	return found
-}
-
-// widenTo returns interval widened to include others. A nil interval starts at value, and a result of zero width is
-// nil.
-func widenTo(interval *Interval, value float64, others []float64) *Interval {
-	wide := Interval{Low: value, High: value}
-	if interval != nil {
-		wide = *interval
-	}
-	for _, other := range others {
-		wide.Low, wide.High = min(wide.Low, other), max(wide.High, other)
-	}
-	if wide.Low == wide.High {
-		return nil
-	}
-	return &wide
 }
 
 // isRare reports whether a metric is nonzero too seldom for the bootstrap

@@ -26,6 +26,8 @@ const (
 	cautious  = 0.97
 	// leastTail is how many values must lie beyond a quantile for it to have an interval.
 	leastTail = 3
+	// With fewer than fewSeeds, configurations may only repeat each other, so each must have those values.
+	fewSeeds = 5
 )
 
 // Interval says how sure a number is that was measured in several runs.
@@ -35,6 +37,8 @@ type Interval struct {
 	// [Confidence] says, as for the largest value of all: Low and High are then the least
 	// and the largest result of that many single runs.
 	Runs int
+	// IsMissing says that it allows for events that never came. Either end of any interval may be infinite.
+	IsMissing bool
 }
 
 const intervalLabel = "95 % interval"
@@ -47,7 +51,36 @@ func (i Interval) Label() string {
 	return intervalLabel
 }
 
-// Text is "[1.5, 1.7]", or "(range of the 5 runs: 1.5 to 1.7)".
+// These are the kinds of interval.
+const (
+	OfConfidence = "confidence"
+	OfMissing    = "missing" // a confidence interval that also allows for events that never came
+	OfRuns       = "range"
+)
+
+// Kind is one of those.
+func (i Interval) Kind() string {
+	switch {
+	case i.Runs > 0:
+		return OfRuns
+	case i.IsMissing:
+		return OfMissing
+	}
+	return OfConfidence
+}
+
+// Sign is "≥ " or "≤ " for a value that events which never came could move without limit in one direction, and otherwise "".
+func (i Interval) Sign() string {
+	switch isHighOpen := math.IsInf(i.High, 1); {
+	case i.Kind() != OfMissing || isHighOpen == math.IsInf(i.Low, -1):
+		return ""
+	case isHighOpen:
+		return "≥ "
+	}
+	return "≤ "
+}
+
+// Text is "[1.5, 1.7]", "[1.5, ∞)", or "(range of the 5 runs: 1.5 to 1.7)".
 func (i Interval) Text(decimals *int) string {
 	return boundsText(i.Low, i.High, i.Label(), decimals)
 }
@@ -57,7 +90,7 @@ func boundsText(low, high float64, label string, decimals *int) string {
 	if label != "" && label != intervalLabel {
 		return "(" + label + ": " + from + " to " + to + ")"
 	}
-	return "[" + from + ", " + to + "]"
+	return number.Bracketed(from, to)
 }
 
 // draws say how often each seed counts in each of several evaluations.
@@ -126,57 +159,6 @@ func (e *Evaluation) under(all draws, n int, evaluate func() ([]float64, error))
 	return found
 }
 
-// intervals returns one interval for each number that evaluate gives; nil where there is
-// nothing to resample, or all seeds agree on a number that isn't a proportion.
-func (e *Evaluation) intervals(evaluate func() ([]float64, error)) ([]*Interval, error) {
-	e.cost, e.edge, e.signed, e.selected, e.dropped = 0, false, false, false, nil
-	first, err := evaluate()
-	found := make([]*Interval, len(first))
-	if err != nil {
-		return found, err
-	}
-	e.noteNumbers(first, evaluate)
-	if e.results.HasIntervals() {
-		found = e.resample(first, evaluate)
-		e.last.applyBinomial(found)
-	}
-	for i, value := range first {
-		if math.IsInf(value, 0) { // see [Evaluation.checkFinite]
-			found[i], e.last.readings = nil, nil
-		}
-	}
-	return found, nil
-}
-
-// resample returns the bootstrap's intervals, or the range of the runs, for the numbers that evaluate first gave.
-func (e *Evaluation) resample(first []float64, evaluate func() ([]float64, error)) []*Interval {
-	seeds, found := e.results.Plan.Trials, make([]*Interval, len(first))
-	counted := e.countDropped(len(first), evaluate)
-	if e.results.ResamplesGrid() {
-		return e.intervalsOverGrid(first, counted)
-	}
-	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
-	if e.edge {
-		for i, values := range e.eachAlone(seeds, len(first), counted) {
-			e.fewestRuns = min(cmp.Or(e.fewestRuns, seeds), max(len(values), 1))
-			if len(values) > 0 && slices.Min(values) < slices.Max(values) {
-				found[i] = &Interval{slices.Min(values), slices.Max(values), seeds}
-			}
-		}
-		return found
-	}
-	all, behind := resamplesOf(seeds, rounds), e.countSeedsBehind(evaluate)
-	for i, values := range e.under(all, len(first), counted) {
-		if len(values) < len(all)/2 { // few seeds have seen what it is about
-			continue
-		}
-		if found[i] = student(first[i], values, behind[i]); e.selected && found[i] != nil {
-			found[i].allowForSelection(first[i], values)
-		}
-	}
-	return found
-}
-
 // student is the interval of a value that was measured with so many seeds and gave
 // drawn when they were resampled: Student's t, with the resamples' standard deviation as
 // the standard error. If few seeds have seen a rare event, the resamples are skewed, and
@@ -198,14 +180,18 @@ func student(value float64, drawn []float64, seeds int) *Interval {
 	if len(drawn) == 0 || spread <= rounding*math.Abs(value) {
 		return nil
 	}
-	level := Confidence
-	if seeds < manySeeds {
-		level = cautious
-	}
-	t := studentsT(level, seeds)
+	t := criticalT(seeds)
 	lean := cubes / (squares * spread) * (1 + float64(2*t*t)) / 6
 	spread *= math.Sqrt(float64(seeds) / float64(seeds-1))
 	return &Interval{Low: value - float64((t-min(lean, 0))*spread), High: value + float64((t+max(lean, 0))*spread)}
+}
+
+// criticalT is how many standard errors the interval of so many seeds reaches.
+func criticalT(seeds int) float64 {
+	if seeds < manySeeds {
+		return studentsT(cautious, seeds)
+	}
+	return studentsT(Confidence, seeds)
 }
 
 // studentsT is how many standard errors a two-sided interval reaches. It is rounded, since its

@@ -72,12 +72,14 @@ func (p truePopulation) observe(values []float64) trial.Observations {
 	for _, v := range values {
 		switch {
 		case p.endsAfter > 0 && v > p.endsAfter:
-			seen.Omit(p.metric, 1)
+			seen.AddWaits(p.metric, trial.Waits{Missing: []float64{p.endsAfter}})
 		case p.restartAfter > 0 && v > p.restartAfter:
-			seen.AddRestarts(p.metric, trial.Restarts{TooSoon: 1})
+			seen.AddWaits(p.metric, trial.Waits{Missing: []float64{p.restartAfter}})
 		default:
 			seen.Samples[p.metric] = append(seen.Samples[p.metric], v)
-			seen.AddRestarts(p.metric, trial.Restarts{Measured: int(truth(p.restartAfter > 0))})
+			if room := max(p.endsAfter, p.restartAfter); room > 0 {
+				seen.AddWaits(p.metric, trial.Waits{Room: []int{int(room)}})
+			}
 		}
 	}
 	return seen

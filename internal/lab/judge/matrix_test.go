@@ -19,19 +19,13 @@ var matrixSets = flag.Int("sets", 40, "how many sets of trials each combination 
 // mostWrong is the fraction of the sets in which a combination may refute its true claim, or reproduce its false one.
 const mostWrong = 0.1
 
-// knownLimits are the combinations that are wrong more often, by their names. The manual lists their kinds.
+// rightInLastRelease is how many claims 0.9.0 decides rightly in 40 sets of ten trials.
+const rightInLastRelease = 13016
+
+// knownLimits are the combinations that are wrong more often, by their names. They are the manual's limits of sampling.
 var knownLimits = []string{
-	// A trial that ends before the event can't show how late it would have come.
-	`^trial too short for any: (mean|median|max|fraction|count/trials|share)`,
-	`^far too slow, long trial: (mean|median|max|fraction|count/trials|share)`,
-	`^slowest one has no value: `,
-	`^trial too short for half: (count/trials|share)`,
-	// The mean or median of the events that came is too low.
-	`^trial too short for half: \S+ agrees`,
-	// Nothing bounds the size of an unseen event, unless the metric is a count.
-	`^rare seconds: `,
 	// Equal means other than 0 could be true constants.
-	`^(rare, rising, same luck|ceiling, falling): mean\(x\) (a <= b|a != b|at_most expect)`,
+	`^ceiling, falling: mean\(x\) (a <= b|a != b|at_most expect)`,
 	// A claim of none or all, and its negation, describe only the trials that ran.
 	`^rare 5%: happens at all|^95%: max can exceed`,
 }
@@ -90,6 +84,8 @@ func TestNoTieOrMissingValueDecidesAClaimWrongly(t *testing.T) {
 		}
 	}
 	t.Log(len(bad), "combinations are wrong; ten trials decide", rightWithTen, "claims rightly")
+	assert.LessOrEqual(t, len(bad), 5)
+	assert.GreaterOrEqual(t, rightWithTen, rightInLastRelease**matrixSets/40, "power counts as much as coverage")
 	for _, limit := range knownLimits {
 		before := len(bad)
 		bad = slices.DeleteFunc(bad, regexp.MustCompile(limit).MatchString)

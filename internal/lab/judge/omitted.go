@@ -27,10 +27,19 @@ func (s *sample) describeGaps(cells []int) (sentences []string) {
 			sentences = append(sentences, text+".")
 		}
 	}
-	for _, o := range s.omissions() {
-		describe(o.Words, func(cell int) (int, int) { return s.count(o, cell) })
+	words := cmp.Or(s.traits().MissingNote, "leave out %d of %d events, which hadn't come by the trial's end")
+	if c := s.crossing(); c != nil {
+		words = c.describeMissing()
 	}
-	describe(restartWords, func(cell int) (int, int) { found := s.findLost(cell); return found.lost, found.crashes })
+	describe(words, func(cell int) (int, int) { w := s.watchesIn(cell); return w.missingCount, w.allCount })
+	if words := s.traits().UnobservedNote; words != "" {
+		describe(words, func(cell int) (omitted, all int) {
+			for _, seen := range s.eval.results.Trials[cell] {
+				omitted, all = omitted+seen.Omitted[s.measure], all+seen.Omitted[s.measure]+len(seen.Samples[s.measure])
+			}
+			return omitted, all
+		})
+	}
 	return sentences
 }
 
@@ -46,15 +55,10 @@ func (s *sample) subject() string {
 // still undetected when the trial ended. It returns a note for each reason.
 func (r *Evidence) DescribeGaps(metric string) []string {
 	s := newSample(&Evaluation{results: r}, metric, r.Plan.All())
-	notes := s.describeGaps(s.cells)
-	if s.losesCrashes() {
-		notes[len(notes)-1] += " " + restartAdvice + "."
-	}
-	return notes
+	return s.describeGaps(s.cells)
 }
 
 // DescribeOmitted is [Evidence.DescribeGaps] for the metrics and configurations that the evaluations read, as one text.
-// It has no advice, because papers print it.
 func (r *Evidence) DescribeOmitted(evaluations ...*Evaluation) string {
 	var samples []*sample
 	for _, e := range evaluations {
@@ -91,18 +95,12 @@ func (e *Evaluation) listCovered() []*sample {
 
 // LeavesOutEvents reports whether the evaluation read a waiting time that has no value for some event that never came.
 func (e *Evaluation) LeavesOutEvents() bool {
-	return slices.ContainsFunc(e.listCovered(), func(s *sample) bool {
-		missing, _ := s.countMissing()
-		return missing > 0 && !s.hasCaps() || s.losesCrashes()
-	})
+	return slices.ContainsFunc(e.listCovered(), (*sample).lacksEvents)
 }
 
 // noteOmitted adds to a claim's reason that its statistics cover only some of the events, if they do.
 func (c *Claim) noteOmitted(e *Evaluation) {
 	note := e.results.DescribeOmitted(e)
-	if slices.ContainsFunc(e.listCovered(), (*sample).losesCrashes) && !strings.Contains(c.Doubt, restartRemedy) {
-		note += " " + restartAdvice
-	}
 	if note != "" && c.Reason != "" {
 		c.Reason = strings.TrimSuffix(c.Reason, ".") + ". "
 	}

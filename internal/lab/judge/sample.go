@@ -89,10 +89,7 @@ func (s *sample) with(t step) *sample {
 // withObserved returns the sample with a step that changes the observed values, before any arithmetic or condition.
 func (s *sample) withObserved(t step) *sample {
 	c, _ := once(s, "observed "+t.name, func() (*sample, error) {
-		at := 0
-		if len(s.steps) > 0 && s.steps[0].curve != nil {
-			at = 1
-		}
+		at := int(truth(s.observed().curve != nil))
 		return s.withSteps(slices.Insert(slices.Clone(s.steps), at, t)), nil
 	})
 	return c
@@ -273,7 +270,9 @@ func (s *sample) moments() (moments, error) {
 		for _, c := range s.cells {
 			for t := range seeds {
 				for _, v := range s.values(c, t) {
-					if math.IsNaN(m.centre) {
+					if math.IsNaN(m.centre) && math.IsInf(v, 0) {
+						m.centre = 0
+					} else if math.IsNaN(m.centre) {
 						m.centre = v
 					}
 					d := v - m.centre

@@ -252,20 +252,17 @@ func hasStatistic(node ast.Node) bool {
 			return false
 		}
 		name := strings.TrimPrefix(call.Callee.String(), callPrefix)
-		return statistics[name].of != nil || name == "slope" || strings.HasPrefix(name, "versus_")
+		return statistics[name].of != nil || name == "slope"
 	})
 }
 
 // clipMedians keeps the intervals of an expression that [isMedian] within the measurements. If these form two clumps, the
 // resampled median jumps between them, and Student's interval reaches far beyond both.
-func (e *Evaluation) clipMedians(x *Expression, intervals []*Interval) {
+func (e *Evaluation) clipMedians(evaluate func() ([]float64, error), intervals []*Interval) {
 	ends := make([][]float64, len(intervals))
 	for _, q := range []float64{0, 1} {
 		e.medianAs = &q
-		collect(ends, func() ([]float64, error) {
-			l, err := e.numbers(x)
-			return l.values, err
-		})
+		collect(ends, evaluate)
 	}
 	e.medianAs = nil
 	for i, both := range ends {

@@ -8,7 +8,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
-	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 // leastJudgedSeeds is how many trials a comparison needs before its intervals decide an outcome.
@@ -90,29 +89,4 @@ func (c *contest) decideOutcome(s *Standing, obstacle error, better, worse bool)
 	default:
 		s.Outcome = "unclear"
 	}
-}
-
-// Ends returns the bounds of the confidence interval, or the value twice if there is no interval.
-func (e Estimate) Ends() (low, high float64) {
-	if e.Interval == nil {
-		return e.Value, e.Value
-	}
-	return e.Interval.Low, e.Interval.High
-}
-
-// estimateRatio returns a ratio and its confidence interval, given a function that computes its logarithm. It
-// resamples on the logarithmic scale, where errors are nearly symmetric.
-func (e *Evaluation) estimateRatio(logarithm func() (float64, error)) (Estimate, error) {
-	value, err := logarithm()
-	if err != nil {
-		return Estimate{}, err
-	}
-	found, err := e.intervals(func() ([]float64, error) {
-		value, err := logarithm()
-		return []float64{value}, err
-	})
-	if i := found[0]; i != nil {
-		i.Low, i.High = portable.Exp(i.Low), portable.Exp(i.High)
-	}
-	return Estimate{Value: portable.Exp(value), Interval: found[0]}, err
 }

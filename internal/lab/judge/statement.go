@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -15,8 +16,7 @@ type statement struct {
 	bounds
 	empty bool   // It compares 0 with 0, or lacks a number, so it says nothing.
 	doubt string // why the trials can't decide it, whatever its interval says
-	// trialsNeeded would narrow the interval enough if they all gave the same result too. It is 0 if that isn't known.
-	trialsNeeded int
+	caveat
 }
 
 // bounds are the numbers that fulfil a claim, from low to high.
@@ -52,23 +52,46 @@ func weigh(statements []statement) Verdict {
 	return worst
 }
 
-// weighNumber applies the rules to a statement about a number of the last expression that got intervals.
+// weighNumber gives a statement about a number of e.last its interval, and applies the rules.
 func (e *Evaluation) weighNumber(q question) statement {
 	q.Evaluation = e
 	q.s.empty = q.s.empty || e.skipsEmpty && slices.ContainsFunc([]float64{q.s.value, q.s.low, q.s.high}, math.IsNaN)
-	limits := e.last.limits[q.at]
-	q.limits = span{limits.least + q.shift(), limits.most + q.shift()}
-	return q.weighStatement(aNumber)
+	if q.scatter != nil {
+		q.scatter = q.scatter.shifted(-q.s.value)
+	}
+	if ends := e.last.extremes[q.at]; ends != nil {
+		return q.weighBetween(ends)
+	}
+	return q.weighValue()
 }
 
-// weighStatement returns the statement as the rules leave it, and notes in the evaluation how surely it fails.
-func (q question) weighStatement(about topic) statement {
+// weighValue is [Evaluation.weighNumber] for a number whose events all have times.
+func (q question) weighValue() statement {
+	q.s.sure = cmp.Or(q.scatter.shifted(q.s.value), q.last.sampled[q.at].shifted(q.offset))
+	limits := q.last.limits[q.at]
+	q.limits = span{limits.least + q.offset, limits.most + q.offset}
+	return q.weighStatement(aNumber, q.listAllowances())
+}
+
+func (i *Interval) shifted(by float64) *Interval {
+	if i == nil {
+		return nil
+	}
+	return &Interval{Low: i.Low + by, High: i.High + by, Runs: i.Runs}
+}
+
+// weighStatement returns the statement as the rules leave it, with the allowances unless an event refutes it. It notes in
+// the evaluation how surely the statement fails.
+func (q question) weighStatement(about topic, allowances []allowance) statement {
 	s, r := q.s, q.decide(about)
 	if s.doubt = r.doubt; r.dropsInterval {
 		s.sure = nil
 	}
-	if q.isAtLimit() {
-		s.trialsNeeded = s.countTrialsNeeded(q.results.Plan.Trials)
+	if !r.isFinal && r.doubt == "" {
+		s.caveat = q.explain(s, allowances)
+		for _, a := range allowances {
+			s.sure = widenTo(s.sure, s.value, []float64{a.valueOf(q.last, q.at) + q.offset})
+		}
 	}
 	_, verdict := s.judge()
 	q.hasCounterexample = q.hasCounterexample || r.isCounterexample
@@ -95,13 +118,15 @@ func (q *question) isDecidedByIntervals() bool {
 // conclude gives the claim the worst verdict that its statements' intervals give, and those statements as its reason.
 // The text all is the reason instead if there are several statements, and they all hold.
 func (c *draft) conclude(statements []statement, all string) {
-	reasons, trialsNeeded, isRefuted := map[Verdict][]string{}, 0, weigh(statements) == NotReproduced
+	reasons, why, isRefuted := map[Verdict][]string{}, caveat{}, weigh(statements) == NotReproduced
 	for _, s := range statements {
 		if isRefuted && s.doubt != "" { // It isn't among the reasons.
 			continue
 		}
-		trialsNeeded = max(trialsNeeded, s.trialsNeeded)
 		holds, verdict := s.judge()
+		if verdict == Undecided && !s.empty {
+			why = caveat{cmp.Or(why.cause, s.cause), cmp.Or(why.because, s.because), max(why.trialsNeeded, s.trialsNeeded)}
+		}
 		if !holds {
 			s.is += "not "
 		}
@@ -109,8 +134,8 @@ func (c *draft) conclude(statements []statement, all string) {
 	}
 	c.concludeFrom(reasons)
 	if c.parts = statements; c.Verdict == Undecided && !strings.HasSuffix(c.Reason, nothing) {
-		if c.unlessDoubted = "; other seeds could say otherwise"; trialsNeeded > 0 {
-			c.unlessDoubted += fmt.Sprintf(", because each seed counts as one observation, so set trials to %d or more", trialsNeeded)
+		if c.cause, c.unlessDoubted = why.cause, "; other seeds could say otherwise"+why.because; why.trialsNeeded > 0 {
+			c.unlessDoubted += ", so " + why.adviseTrials()
 		}
 	} else if c.Verdict == Reproduced && len(statements) > 1 {
 		c.Reason = all

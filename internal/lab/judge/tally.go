@@ -84,13 +84,6 @@ func (q *question) trustTotalOfNone() ruling {
 	return certain.when(slices.Contains(q.listEndsOfTotal(), q.s.value))
 }
 
-// isTotalWithoutUnseen reports whether the statement is about a total that needs no allowance for unseen events: either it's
-// a claim of none, or every part of the total has seen events.
-func (q *question) isTotalWithoutUnseen() bool {
-	isZero := func(r reading) bool { value, _ := r.value(); return value == 0 }
-	return q.isRefutable && q.x.isTotal && (slices.Contains(q.listEndsOfTotal(), q.s.value) || !slices.ContainsFunc(q.last.readings, isZero))
-}
-
 // equatesCounts reports whether a comparison is count(a) == count(b), which one event refutes.
 func equatesCounts(operator string, left, right ast.Node) bool {
 	isCount := func(node ast.Node) bool {

@@ -132,8 +132,8 @@ func (r *Results) digestCell(place int) []byte {
 		return h.Sum(nil)
 	}
 	for _, seen := range r.Trials[place] {
-		seen.Restarts = nil             // Lockfiles of 0.8.0 and earlier have digests of the same trials without these counts.
-		line, _ := reference.Line(seen) // a trial is kept only if its numbers are finite
+		seen.Waits, seen.Restarts = nil, nil // Older lockfiles have digests of the same trials without these.
+		line, _ := reference.Line(seen)      // a trial is kept only if its numbers are finite
 		h.Write(line)
 	}
 	return h.Sum(nil)

@@ -1,10 +1,6 @@
 package run
 
-import (
-	"slices"
-
-	"github.com/swimlab/swimlab/internal/trial"
-)
+import "github.com/swimlab/swimlab/internal/trial"
 
 // TraitsOf returns what a metric declares about its values, which is the same in every world. It returns no traits if
 // no configuration has the metric.
@@ -15,13 +11,4 @@ func (p *Plan) TraitsOf(metric string) trial.Traits {
 		}
 	}
 	return trial.Traits{}
-}
-
-// FindUnmeasuredCompanion returns the metric that the definition must add to its list, so that the events are counted
-// that another metric waits for in vain. It returns "" if there is nothing to add.
-func (p *Plan) FindUnmeasuredCompanion(metric string) string {
-	if traits := p.TraitsOf(metric); traits.IsWaitingTime && !slices.Contains(p.Definition.Measure, traits.Omissions[0].Companion) {
-		return traits.Omissions[0].Companion
-	}
-	return ""
 }

@@ -17,6 +17,9 @@ func Exact(v float64) string {
 	if v == 0 {
 		return "0" // negative zero too: the sign would be noise
 	}
+	if math.IsInf(v, 0) {
+		return strings.Replace(Fixed(v, 0), Infinity, "inf", 1)
+	}
 	if a := math.Abs(v); a >= 1e15 || a < 1e-6 {
 		return strconv.FormatFloat(v, 'e', -1, 64)
 	}
@@ -27,8 +30,8 @@ func Exact(v float64) string {
 // removed: Rounded(1.58197, 4) is "1.582", Rounded(2, 4) is "2". The integer
 // part is never shortened: Rounded(12345.6, 3) is "12346".
 func Rounded(v float64, digits int) string {
-	if v == 0 {
-		return "0"
+	if v == 0 || math.IsInf(v, 0) {
+		return Fixed(v, 0)
 	}
 	exp := int(math.Floor(math.Log10(math.Abs(v))))
 	if exp >= 15 || exp < -5 {
@@ -56,11 +59,31 @@ func Measured(v float64, decimals *int) string {
 
 // Fixed returns v with exactly decimals digits after the point.
 func Fixed(v float64, decimals int) string {
+	if math.IsInf(v, 1) {
+		return Infinity
+	} else if math.IsInf(v, -1) {
+		return "-" + Infinity
+	}
 	s := strconv.FormatFloat(v, 'f', decimals, 64)
 	if strings.Trim(s, "-0.") == "" {
 		return strings.TrimPrefix(s, "-")
 	}
 	return s
+}
+
+// Infinity is how people read an unbounded number. Files have "inf".
+const Infinity = "∞"
+
+// Bracketed writes an interval, given the texts of its ends: "[1.5, 1.7]", or "[1.5, ∞)".
+func Bracketed(low, high string) string {
+	left, right := "[", "]"
+	if strings.HasSuffix(low, Infinity) {
+		left = "("
+	}
+	if strings.HasSuffix(high, Infinity) {
+		right = ")"
+	}
+	return left + low + ", " + high + right
 }
 
 // Grouped puts a comma between each three digits of the integer part of a

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -33,7 +34,7 @@ type Trial struct {
 	Predict        func(a, b swim.ID) time.Duration
 }
 
-type listen = func(Trial) func() []float64
+type listen = func(Trial) func() measure.Waiting
 
 type measureEntry struct {
 	measure.Measure
@@ -42,12 +43,34 @@ type measureEntry struct {
 
 // Measure is a measure of groups, whose keys stand below run.measures.NAME.
 func Measure[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() []float64) Addition {
+	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: measure.TraitsOfCustom(name, unit)}
+	return addMeasure(described, defaults, own, func(keys *K, t Trial) func() measure.Waiting {
+		values := begin(keys, t)
+		return func() measure.Waiting { return measure.Waiting{Times: values()} }
+	})
+}
+
+// WaitingTime is a [Measure] that also returns how long it watched each event that didn't come.
+func WaitingTime[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() (times, watched []float64)) Addition {
+	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: trial.Traits{IsWaitingTime: true}}
+	return addMeasure(described, defaults, own, func(keys *K, t Trial) func() measure.Waiting {
+		result := begin(keys, t)
+		return func() (w measure.Waiting) {
+			w.Times, w.Missing = result()
+			if at := slices.IndexFunc(w.Missing, func(v float64) bool { return !(v >= 0) || math.IsInf(v, 0) }); at >= 0 {
+				panic(fmt.Sprintf("the metric %s watched an event for %v; expected a finite time of 0 or more", name, w.Missing[at]))
+			}
+			return w
+		}
+	})
+}
+
+func addMeasure[K any](described measure.Measure, defaults K, own any, begin func(*K, Trial) func() measure.Waiting) Addition {
 	read := func(place string, section any) (listen, error) {
 		keys, err := Keys(place, section, defaults)
-		return func(t Trial) func() []float64 { return begin(keys, t) }, err
+		return func(t Trial) func() measure.Waiting { return begin(keys, t) }, err
 	}
-	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: measure.TraitsOfCustom(name, unit)}
-	return addition(AMeasure, name, defaults, own, measureEntry{described, read})
+	return addition(AMeasure, described.Name, defaults, own, measureEntry{described, read})
 }
 
 // Measures describes the registered measures. They cannot listen; those of [Wanted] can.
@@ -65,7 +88,14 @@ func Measures() []measure.Measure {
 func Wanted(wanted []string, section map[string]any) (all []measure.Measure, err error) {
 	listeners, err := Listeners(wanted, section)
 	for _, l := range listeners {
-		l.Of = func(s *measure.Source) func() []float64 { return l.Listen(trialOf(s)) }
+		if l.Traits.IsCustom {
+			l.Of = func(s *measure.Source) func() []float64 {
+				result := l.listen(trialOf(s))
+				return func() []float64 { return result().Times }
+			}
+		} else {
+			l.Wait = func(s *measure.Source) func() measure.Waiting { return l.listen(trialOf(s)) }
+		}
 		all = append(all, l.Measure)
 	}
 	return all, err
@@ -74,7 +104,19 @@ func Wanted(wanted []string, section map[string]any) (all []measure.Measure, err
 // Listener is a registered measure whose keys have been read.
 type Listener struct {
 	measure.Measure
-	Listen listen
+	listen listen
+}
+
+// Listen subscribes to a trial's events, and returns what writes down the result when the trial is over.
+func (l Listener) Listen(t Trial) func(*trial.Observations) {
+	result := l.listen(t)
+	return func(o *trial.Observations) {
+		if l.Traits.IsCustom {
+			o.Samples[l.Name] = append([]float64{}, result().Times...)
+		} else {
+			result().Record(l.Name, o)
+		}
+	}
 }
 
 // Listeners returns the registered measures among wanted, with their keys from the section run.measures.

@@ -8,12 +8,15 @@ import (
 
 // crash is the time from the end of a member's process until its restart under the same name, if there is one.
 type crash struct {
+	index    int // in [crashList]
 	at       time.Duration
 	detected time.Duration // Never until a probe of the member fails
-	returned bool          // it restarted under the same name
+	restart  time.Duration // under the same name; Never if there is none
 	// outlivedCluster is set if no member at all was running at some time before it returned, so none knew of it any longer.
 	outlivedCluster bool
 }
+
+func (c *crash) hasReturned() bool { return c.restart != scenario.Never }
 
 // crashList follows each crash until a probe detects it, which costs nothing in a large cluster.
 type crashList struct {
@@ -31,11 +34,11 @@ func watchCrashes(s *Source) *crashList {
 		}
 		switch c := l.down[e.Subject]; {
 		case e.Kind == scenario.Crashed:
-			c = &crash{at: e.At, detected: scenario.Never}
+			c = &crash{index: len(l.all), at: e.At, detected: scenario.Never, restart: scenario.Never}
 			l.down[e.Subject], l.all = c, append(l.all, c)
 		case c == nil:
 		case e.Kind == scenario.Started:
-			c.returned = true
+			c.restart = e.At
 			delete(l.down, e.Subject)
 		case e.At >= c.at: // real processes report a little late
 			c.detected = min(c.detected, e.At)
@@ -133,18 +136,24 @@ func (t *removalTracker) result(c *crash) (at time.Duration, end ending) {
 	switch r := t.of[c]; {
 	case r.unobserved:
 		return r.at, unwatched
-	case c.returned:
+	case c.hasReturned():
 		return r.at, endingAt(r.at)
 	default:
 		return r.at, hasValue
 	}
 }
 
-// isUnfinished is like result, but returns 1 if an observer still lists the crashed member, and otherwise 0.
-func (t *removalTracker) isUnfinished(c *crash) (indicator float64, end ending) {
-	at, end := t.result(c)
-	if at == scenario.Never {
-		return 1, end
+// listUnfinished has a 1 for each crashed member that an observer still lists, and a 0 for each other one.
+func (t *removalTracker) listUnfinished(crashes *crashList) (indicators []float64, unobserved int) {
+	for _, c := range crashes.all {
+		switch at, end := t.result(c); {
+		case end == hasValue && at == scenario.Never:
+			indicators = append(indicators, 1)
+		case end == hasValue:
+			indicators = append(indicators, 0)
+		case !c.hasReturned():
+			unobserved++
+		}
 	}
-	return 0, end
+	return indicators, unobserved
 }

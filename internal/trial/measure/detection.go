@@ -12,62 +12,66 @@ import (
 var detection = []Measure{
 	{
 		Name: "first_detection", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement.",
-		Traits: trial.WaitingTime(trial.CrashesWithoutValue),
-		OfCrashes: ofCrashes(watchCrashes, func(s *Source, _ *crashList, c *crash) (float64, ending) {
-			return s.periods(float64(c.detected - c.at)), endingAt(c.detected)
-		}),
+		Traits: afterCrashes,
+		Wait:   waitAfterCrashes(inPeriods, watchCrashes, untilDetected),
 	},
 	{
 		Name: "first_detection_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "The same as first_detection, in seconds.",
-		Traits: trial.WaitingTime(trial.CrashesWithoutValue),
-		OfCrashes: ofCrashes(watchCrashes, func(s *Source, _ *crashList, c *crash) (float64, ending) {
-			return float64(c.detected-c.at) / 1e9, endingAt(c.detected)
-		}),
+		Traits: afterCrashes,
+		Wait:   waitAfterCrashes(func(_ *Source, d time.Duration) float64 { return float64(d) / 1e9 }, watchCrashes, untilDetected),
 	},
 	{
 		Name: "first_verdict_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a member next marks the crashed member dead, or verdict_s if that is shorter. It can be zero or near zero if the member was already suspected or marked dead. A restart under the same name ends the measurement.",
-		Traits:    trial.WaitingTime(trial.CrashesWithoutValue),
-		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.first }),
+		Traits: afterCrashes,
+		Wait:   waitForVerdicts(func(v *verdict) time.Duration { return v.first }),
 	},
 	{
 		Name: "verdict_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the crashed member is marked dead by at least half of the running members that either list it or have marked it dead. A restart under the same name ends the measurement.",
-		Traits:    trial.WaitingTime(trial.CrashesWithoutValue),
-		OfCrashes: ofVerdicts(func(v *verdict) time.Duration { return v.half }),
+		Traits: afterCrashes,
+		Wait:   waitForVerdicts(func(v *verdict) time.Duration { return v.half }),
 	},
 	{
 		Name: "removal", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, if no member is running just after the crash, or if the last running member stops while listing it.",
-		Traits: trial.WaitingTime(trial.CrashesWithoutValue),
-		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, ending) {
+		Traits: afterCrashes,
+		Wait: waitAfterCrashes(inPeriods, watchRunningRemovals, func(removals *runningRemovals, c *crash) (time.Duration, ending) {
 			last, end := removals.result(c)
 			if end == hasValue {
 				end = endingAt(max(last, c.detected))
 			}
-			return s.periods(float64(last - c.at)), end
+			return last, end
 		}),
 	},
 	{
 		Name: "healthy_removal_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, if no member is healthy just after the crash, or if the last healthy member stops or is targeted while listing it.",
-		Traits: trial.WaitingTime(
-			trial.SumOf("unremoved", "are too low, because %d of %d crashes were never removed and count as removed at the trial's end", trial.Capped),
-			withoutObservers("healthy")),
-		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, ending) {
+		Traits: trial.Traits{
+			MissingNote:    "are too low, because %d of %d crashes were never removed and count as removed at the trial's end, or have no value after a restart",
+			UnobservedNote: withoutObservers("healthy"),
+		},
+		Wait: waitAfterCrashes(inSeconds, watchHealthyRemovals, func(removals *healthyRemovals, c *crash) (time.Duration, ending) {
 			at, end := removals.result(c)
-			return (min(at, s.Now()) - c.at).Seconds(), end
+			if end == unwatched {
+				return at, unobserved
+			} else if end == hasValue && at == scenario.Never {
+				return at, capped
+			}
+			return at, end
 		}),
 	},
 	{
 		Name: "unremoved", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "For each crash that has a value of healthy_removal_s, 1 if the member is down and a healthy member still lists it when the trial ends, and 0 otherwise.",
-		Traits: trial.Traits{CountsEvents: true, Omissions: []trial.Omission{withoutObservers("healthy")}},
-		OfCrashes: ofCrashes(watchHealthyRemovals, func(s *Source, removals *healthyRemovals, c *crash) (float64, ending) {
-			return removals.isUnfinished(c)
-		}),
+		Traits: trial.Traits{CountsEvents: true, UnobservedNote: withoutObservers("healthy")},
+		OfCrashes: func(s *Source) func() ([]float64, int) {
+			crashes, removals := share(s, watchCrashes), share(s, watchHealthyRemovals)
+			return func() ([]float64, int) { return removals.listUnfinished(crashes) }
+		},
 	},
 	{
 		Name: "unremoved_anywhere", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Like unremoved, but checks the lists of all running members instead of only the healthy ones, so it includes members that have recovered from a fault or still suffer from one. No value if the member is still listed when it restarts, if no member is running just after the crash, or if the last running member stops while listing it.",
-		Traits: trial.Traits{CountsEvents: true, Omissions: []trial.Omission{withoutObservers("running")}},
-		OfCrashes: ofCrashes(watchRunningRemovals, func(s *Source, removals *runningRemovals, c *crash) (float64, ending) {
-			return removals.isUnfinished(c)
-		}),
+		Traits: trial.Traits{CountsEvents: true, UnobservedNote: withoutObservers("running")},
+		OfCrashes: func(s *Source) func() ([]float64, int) {
+			crashes, removals := share(s, watchCrashes), share(s, watchRunningRemovals)
+			return func() ([]float64, int) { return removals.listUnfinished(crashes) }
+		},
 	},
 	{
 		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection. No value if no member crashes.",
@@ -90,23 +94,15 @@ var detection = []Measure{
 	},
 }
 
-// withoutObservers is the omission of a metric that needs members of some kind to remove the crashed one.
-func withoutObservers(kind string) trial.Omission {
-	return trial.CountedByTrial("leave out %d of %d crashes, after which no "+kind+" member was left to remove the crashed one", trial.Unobserved)
+var afterCrashes = trial.Traits{MissingNote: "leave out %d of %d crashes, which had no value by the trial's end or the member's restart"}
+
+// withoutObservers is the note of a metric that needs members of some kind to remove the crashed one.
+func withoutObservers(kind string) string {
+	return "leave out %d of %d crashes, after which no " + kind + " member was left to remove the crashed one"
 }
 
-// ofCrashes is a measure that has one value for each crash, or none.
-func ofCrashes[T any](watch func(*Source) *T, value func(*Source, *T, *crash) (float64, ending)) func(*Source) func() Crashes {
-	return func(s *Source) func() Crashes {
-		crashes, watched := share(s, watchCrashes), share(s, watch)
-		return func() (all Crashes) {
-			for _, c := range crashes.all {
-				x, end := value(s, watched, c)
-				all.add(c, x, end)
-			}
-			return all
-		}
-	}
+func untilDetected(_ *crashList, c *crash) (time.Duration, ending) {
+	return c.detected, endingAt(c.detected)
 }
 
 // stopWhen calls stop once every crash of the schedule has happened and is detected, or

@@ -15,46 +15,24 @@ import (
 var dissemination = []Measure{
 	{
 		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
-		Traits: trial.WaitingTime(trial.SumOf("infection_missed", "leave out %d of %d pairs of an update and a member, in which the update never arrived", trial.LeftOut)),
-		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) (values []float64) {
-			for _, latency := range all {
-				values = append(values, s.periods(float64(latency)))
-			}
-			return values
-		}),
+		Traits: trial.Traits{MissingNote: "leave out %d of %d pairs of an update and a member, in which the update never arrived"},
+		Wait:   waitForNews(inPeriods, shareUpdates, untilEach),
 	},
 	{
 		Name: "infection_median", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Median of infection_latency across members. One value per update that reaches anyone.",
-		Traits: trial.Traits{Omissions: []trial.Omission{ // It's already a median of the members that were reached.
-			trial.WhereAboveZero("infection_missed", "leave out the members that never heard %d of %d updates", trial.Unobserved),
-		}},
-		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
-			if len(all) == 0 {
-				return nil
-			}
-			mid := len(all) / 2
-			median := float64(all[mid])
-			if len(all)%2 == 0 {
-				median = float64(all[mid-1]+all[mid]) / 2
-			}
-			return one(s.periods(median))
-		}),
+		Traits: trial.Traits{MissingNote: "are too low, because %d of %d updates never reached half of the members"},
+		Wait:   waitForMedianInfection,
 	},
 	{
 		Name: "infection_max", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
-		Traits: trial.WaitingTime(trial.WhereAboveZero("infection_missed", "leave out %d of %d updates, which never reached every member", trial.LeftOut)),
-		Of: ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 {
-			if len(all) == 0 || missed > 0 {
-				return nil
-			}
-			return one(s.periods(float64(all[len(all)-1])))
-		}),
+		Traits: trial.Traits{MissingNote: "leave out %d of %d updates, which never reached every member"},
+		Wait:   waitForNews(inPeriods, shareUpdates, untilAll),
 	},
 	{
 		Name: "infection_missed", Unit: "1", Needs: Lists, Requires: anUpdate, Doc: "Number of members that an update hasn't reached when the trial ends (see infection_latency). One value per update. A member that stops unreached is left out by the rule of join_missed, unless it marked a leaving member dead.",
 		Traits: trial.Traits{CountsEvents: true},
 		Of:     ofUpdates(func(s *Source, all []time.Duration, missed int) []float64 { return one(float64(missed)) }),
-		Caveat: warnOfLateNews("an update", func(s *Source) *spreads { return share(s, watchUpdates).spreads }),
+		Caveat: warnOfLateNews("an update", shareUpdates),
 	},
 	{
 		Name: "infected", Unit: "members", Needs: Lists, Requires: anUpdate, Doc: "Number of members that know an update, including the one with which it starts, by protocol periods since its start (see infection_latency), averaged over the trial's updates.",
@@ -62,12 +40,34 @@ var dissemination = []Measure{
 	},
 }
 
+func shareUpdates(s *Source) *spreads { return share(s, watchUpdates).spreads }
+
+// waitForMedianInfection is the median of the members that were reached. If those aren't the majority, the median of all
+// members is still missing.
+func waitForMedianInfection(s *Source) func() Waiting {
+	u := shareUpdates(s)
+	return func() (w Waiting) {
+		for _, p := range u.list() {
+			delays, watched := p.result(s)
+			if n := len(delays); n > 0 {
+				w.Times = append(w.Times, s.periods(float64(delays[(n-1)/2]+delays[n/2])/2))
+				if len(watched) >= n {
+					w.Missing, w.AreValues = append(w.Missing, w.Times[len(w.Times)-1]), true
+				}
+			} else if len(watched) > 0 {
+				w.Missing = append(w.Missing, inPeriods(s, watched[0]))
+			}
+		}
+		return w
+	}
+}
+
 // ofUpdates is a measure of each update, made of its latencies, in order, and the number of members that it missed.
 func ofUpdates(values func(s *Source, all []time.Duration, missed int) []float64) func(*Source) func() []float64 {
 	return func(s *Source) func() []float64 {
 		u := share(s, watchUpdates)
 		return func() []float64 {
-			return u.collect(s.Period, func(all []time.Duration, missed int) []float64 { return values(s, all, missed) })
+			return u.collect(s, func(all []time.Duration, missed int) []float64 { return values(s, all, missed) })
 		}
 	}
 }
@@ -85,7 +85,7 @@ func watchUpdates(s *Source) *updates {
 		leaves := subject.Leaving != scenario.Never
 		switch {
 		case e.Kind == scenario.Started:
-			delete(u.open, e.Subject)
+			u.end(e)
 		case update == nil && e.Kind == scenario.Leaving:
 			begin(e)
 		case update == nil && e.At >= subject.Crashed:

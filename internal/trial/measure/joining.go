@@ -15,18 +15,13 @@ import (
 var joining = []Measure{
 	{
 		Name: "join_latency", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join.",
-		Traits: trial.WaitingTime(trial.SumOf("join_missed", "leave out %d of %d pairs of members, in which the existing member never listed the new one", trial.LeftOut)),
-		Of:     ofArrivals(func(listed []float64, _ int) []float64 { return listed }),
+		Traits: trial.Traits{MissingNote: "leave out %d of %d pairs of members, in which the existing member never listed the new one"},
+		Wait:   waitForNews(inSeconds, shareArrivals, untilEach),
 	},
 	{
 		Name: "join_complete", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
-		Traits: trial.WaitingTime(trial.WhereAboveZero("join_missed", "leave out %d of %d joins, which never reached every member", trial.LeftOut)),
-		Of: ofArrivals(func(listed []float64, missed int) []float64 {
-			if missed > 0 || len(listed) == 0 {
-				return nil
-			}
-			return listed[len(listed)-1:]
-		}),
+		Traits: trial.Traits{MissingNote: "leave out %d of %d joins, which never reached every member"},
+		Wait:   waitForNews(inSeconds, shareArrivals, untilAll),
 	},
 	{
 		Name: "join_missed", Unit: "members", Needs: Lists, Requires: aJoin, Doc: "Number of existing members that haven't listed a new member when the trial ends. One value per new member, even if it joined too late for the news to spread, so let the trial run on after the last join. A member that stops without listing it is left out, unless the last running member stops at that moment, or it ran for more than 10 protocol periods after the join last reached anyone.",
@@ -54,7 +49,9 @@ var joining = []Measure{
 	},
 }
 
-var warnOfLateJoins = warnOfLateNews("a join", func(s *Source) *spreads { return share(s, watchArrivals).spreads })
+var warnOfLateJoins = warnOfLateNews("a join", shareArrivals)
+
+func shareArrivals(s *Source) *spreads { return share(s, watchArrivals).spreads }
 
 // arrivals follow every joining member, in the order of their coming.
 type arrivals struct{ *spreads }
@@ -66,7 +63,7 @@ func watchArrivals(s *Source) *arrivals {
 		case e.Kind == scenario.Joined:
 			a.reach(e.Subject, e.Observer, e.At)
 		case hasRun.has(e.Subject): // under its name: it does not join, it is back
-			delete(a.open, e.Subject)
+			a.end(e)
 		default:
 			hasRun.set(e.Subject, true)
 			a.begin(e, s.selectMembers(scenario.History.Running))
@@ -81,7 +78,7 @@ func ofArrivals(values func(listed []float64, missed int) []float64) func(*Sourc
 	return func(s *Source) func() []float64 {
 		all := share(s, watchArrivals)
 		return func() []float64 {
-			return all.collect(s.Period, func(delays []time.Duration, missed int) []float64 {
+			return all.collect(s, func(delays []time.Duration, missed int) []float64 {
 				listed := make([]float64, len(delays))
 				for i, delay := range delays {
 					listed[i] = delay.Seconds()

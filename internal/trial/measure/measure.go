@@ -6,7 +6,7 @@
 // A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
 // dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go, removals.go,
 // rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
-// If it's a waiting time, a count of events, or a rate, say so in its [Measure.Traits].
+// Measure a waiting time with [Measure.Wait]. If it's a count of events or a rate, say so in its [Measure.Traits].
 package measure
 
 import (
@@ -30,17 +30,18 @@ type Measure struct {
 	Needs Ability
 	// Requires is what a definition must set up for it, such as a crash. A note names these if it has no value.
 	Requires []trial.Prerequisite
-	// Traits tell the rules for claims whether it's a waiting time, a count of events, or a rate.
+	// Traits tell confidence intervals whether it's a count of events or a rate.
 	Traits trial.Traits
 	// OfHealthy marks a count that involves healthy members. It has no value if there are none
 	// after the warm-up, and the report warns if faults have targeted most members.
 	OfHealthy bool
 	// Of begins to listen to a trial and returns what gives the values at its end.
 	Of func(*Source) func() []float64
-	// OfCrashes is the same for a measure with a value for each crash. Unlike Of, it also counts the crashes that lack
-	// one, which [trial.CrashesWithoutValue] and the rule for restarts need.
-	OfCrashes func(*Source) func() Crashes
-	// Curve is the same for a measure that is a curve. A measure has one of the three.
+	// Wait is the same for the time until an event, which may not come.
+	Wait func(*Source) func() Waiting
+	// OfCrashes is the same for any other value of each crash. It also counts the crashes that nobody was left to observe.
+	OfCrashes func(*Source) func() (values []float64, unobserved int)
+	// Curve is the same for a measure that is a curve. A measure has one of the four.
 	Curve func(*Source) func() trial.Series
 	// TimeAxis must be set if the curve's x is a time. Figures use it to name the unit and to mark faults.
 	TimeAxis func(trial.Spec) trial.TimeAxis
@@ -146,7 +147,8 @@ func List(has Ability, own ...Measure) []trial.Measure {
 
 func (m *Measure) described() trial.Measure {
 	traits := m.Traits
-	traits.CountsEvents, traits.IsPerCrash = traits.CountsEvents || m.Unit == unitOfCounts, m.OfCrashes != nil
+	traits.CountsEvents = traits.CountsEvents || m.Unit == unitOfCounts
+	traits.IsWaitingTime = traits.IsWaitingTime || m.Wait != nil
 	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis, Traits: traits}
 }
 
@@ -156,7 +158,7 @@ const unitOfCounts = "events"
 // the same name. It also counts events if that is its unit, or if its name ends in "_missed".
 func TraitsOfCustom(name, unit string) (traits trial.Traits) {
 	if builtIn := named(name, nil); builtIn != nil {
-		traits = builtIn.Traits
+		traits = builtIn.described().Traits
 	}
 	traits.CountsEvents = traits.CountsEvents || unit == unitOfCounts || strings.HasSuffix(name, "_missed")
 	traits.IsCustom = true
@@ -177,7 +179,7 @@ func named(name string, own []Measure) *Measure {
 // tell what the common way listens for.
 func InOwnWay(name string, values func() []float64) Measure {
 	m := *named(name, nil)
-	m.OfCrashes, m.Of = nil, func(*Source) func() []float64 { return values }
+	m.Of = func(*Source) func() []float64 { return values }
 	return m
 }
 
@@ -212,13 +214,17 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 			write = append(write, func(o *trial.Observations) { o.Series[name] = curve() })
 			continue
 		}
+		if m.Wait != nil {
+			waiting := m.Wait(s)
+			write = append(write, func(o *trial.Observations) { waiting().Record(name, o) })
+			continue
+		}
 		if m.OfCrashes != nil {
 			crashes := m.OfCrashes(s)
 			write = append(write, func(o *trial.Observations) {
-				all := crashes()
-				o.Samples[name] = append([]float64{}, all.values...)
-				o.Omit(name, all.omitted)
-				o.AddRestarts(name, all.restarts)
+				values, unobserved := crashes()
+				o.Samples[name] = append([]float64{}, values...)
+				o.Omit(name, unobserved)
 			})
 			continue
 		}

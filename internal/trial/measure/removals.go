@@ -11,7 +11,7 @@ import (
 // improve them by choosing another name for it.
 var wrongRemovals = []Measure{
 	{
-		Name: "false_removals", Unit: "events", Needs: Lists, OfHealthy: true,
+		Name: "false_removals", Unit: "events", Traits: inEveryList, Needs: Lists, OfHealthy: true,
 		Doc: "Like false_positives, but also counts a healthy member that is marked as having left, and ignores what a member does after it is told to leave. A member that shuts itself down counts as removing every healthy member on its list.",
 		Of: func(s *Source) func() []float64 {
 			a := share(s, watchAbsences)

@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,6 +17,8 @@ const dropoutPeriods = 10
 type spread struct {
 	subject      uint32 // the member that the news is about
 	began        time.Duration
+	ended        time.Duration // when its measurement did; Never while it goes on
+	isOver       bool          // Its cause has ended, as a short stall does, so it need not reach anyone.
 	waiting      countedSet
 	delays       []time.Duration          // of the members that were reached, since began
 	dropouts     map[uint32]time.Duration // when members left the audience unreached, since began
@@ -38,26 +41,31 @@ func (p *spread) cutShort(now time.Duration) {
 	}
 }
 
-// result returns the delays in ascending order, and how many members missed the news.
-func (p *spread) result(period time.Duration) (delays []time.Duration, missed int) {
+// age returns how long the news was followed.
+func (p *spread) age(s *Source) time.Duration { return min(p.ended, s.endTime()) - p.began }
+
+// result returns the delays, and how long each member that missed the news was watched. Both are in ascending order.
+func (p *spread) result(s *Source) (delays, watched []time.Duration) {
 	slices.Sort(p.delays)
-	deadline := dropoutPeriods * period
+	deadline := dropoutPeriods * s.Period
 	if len(p.delays) > 0 {
 		deadline += p.delays[len(p.delays)-1]
 	}
-	missed = p.waiting.size
+	watched = slices.Repeat([]time.Duration{p.age(s)}, p.waiting.size)
 	for member, at := range p.dropouts {
 		if at > deadline || p.neverLeftOut[member] {
-			missed++
+			watched = append(watched, at)
 		}
 	}
-	return p.delays, missed
+	slices.Sort(watched)
+	return p.delays, watched
 }
 
 // spreads holds all the news of one kind.
 type spreads struct {
-	all  []*spread          // in the order in which they began
-	open map[uint32]*spread // by subject; deleting an entry freezes its result
+	all         []*spread          // in the order in which they began
+	open        map[uint32]*spread // by subject
+	isBySubject bool               // The values are in the order of the subjects instead.
 }
 
 // newSpreads drops a member from the audiences as soon as it no longer meets a condition.
@@ -84,7 +92,7 @@ func newSpreads(s *Source, stays func(scenario.History) bool) *spreads {
 func (l *spreads) begin(e *scenario.Event, audience bits) *spread {
 	audience.set(e.Subject, false)
 	p := &spread{
-		subject: e.Subject, began: e.At, waiting: newCountedSet(audience),
+		subject: e.Subject, began: e.At, ended: scenario.Never, waiting: newCountedSet(audience),
 		dropouts: map[uint32]time.Duration{}, neverLeftOut: map[uint32]bool{},
 	}
 	l.open[e.Subject], l.all = p, append(l.all, p)
@@ -98,18 +106,27 @@ func (l *spreads) reach(subject, member uint32, at time.Duration) {
 	}
 }
 
-// collect concatenates the values of each piece of news. See [spread.result] for the arguments of values.
-func (l *spreads) collect(period time.Duration, values func(delays []time.Duration, missed int) []float64) (all []float64) {
-	for _, p := range l.all {
-		all = append(all, values(p.result(period))...)
+// end freezes the result of the news about an event's subject, if there is any.
+func (l *spreads) end(e *scenario.Event) {
+	if p := l.open[e.Subject]; p != nil {
+		p.ended = e.At
+		delete(l.open, e.Subject)
 	}
-	return all
 }
 
-// secondsToReachAll has no value unless the news reached someone and missed no one.
-func secondsToReachAll(delays []time.Duration, missed int) []float64 {
-	if missed > 0 || len(delays) == 0 {
-		return nil
+// list returns the news in the order of a metric's values.
+func (l *spreads) list() []*spread {
+	if l.isBySubject {
+		slices.SortFunc(l.all, func(a, b *spread) int { return cmp.Compare(a.subject, b.subject) })
 	}
-	return one(delays[len(delays)-1].Seconds())
+	return l.all
+}
+
+// collect concatenates the values of each piece of news, given its delays and the number of members that it missed.
+func (l *spreads) collect(s *Source, values func(delays []time.Duration, missed int) []float64) (all []float64) {
+	for _, p := range l.list() {
+		delays, watched := p.result(s)
+		all = append(all, values(delays, len(watched))...)
+	}
+	return all
 }

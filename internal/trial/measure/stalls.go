@@ -1,9 +1,7 @@
 package measure
 
 import (
-	"cmp"
-	"slices"
-
+	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard/patience"
 )
@@ -11,21 +9,21 @@ import (
 // stalls measures how soon applications learn that a member has stalled, either because Patience marks it "stalled" or
 // because it's declared dead.
 var stalls = []Measure{{
-	Name: "stall_known_s", Unit: "s", Needs: Lists, Of: timeUntilStallsAreKnown,
+	Name: "stall_known_s", Unit: "s", Needs: Lists, Traits: afterStalls, Wait: waitForNews(inSeconds, watchKnownStalls, untilAll),
 	Doc: `Like anomaly_dissemination, but from when a member is first paused or blocked, until every healthy member has marked it "stalled" or dead.`,
 }}
 
-func timeUntilStallsAreKnown(s *Source) func() []float64 {
+var afterStalls = trial.Traits{IsOptional: true, MissingNote: "leave out %d of %d stalls, which were still going on without a value when their measurement ended"}
+
+func watchKnownStalls(s *Source) *spreads {
 	news := watchFirstStalls(s, scenario.Of(scenario.Paused, scenario.Blocked))
 	s.OnEmit(patience.Stalled, func(e scenario.Emission) {
 		if e.Value != 0 {
 			news.reach(e.About, e.By, e.At)
 		}
 	})
-	return func() []float64 {
-		slices.SortFunc(news.all, func(a, b *spread) int { return cmp.Compare(a.subject, b.subject) })
-		return news.collect(s.Period, secondsToReachAll)
-	}
+	news.isBySubject = true
+	return news
 }
 
 // watchFirstStalls follows each member's first stall of the given kinds until the healthy members mark it dead.
@@ -43,9 +41,11 @@ func watchFirstStalls(s *Source, kinds scenario.Kinds) *spreads {
 		case e.Kind == scenario.Faulty:
 			news.reach(id, e.Observer, e.At)
 		case e.Kind == scenario.FaultEnded:
-			recovered[id] = true
+			if recovered[id] = true; news.open[id] != nil {
+				news.open[id].isOver = true
+			}
 		case ends.Has(e.Kind), e.Kind == scenario.FaultBegan && recovered[id]:
-			delete(news.open, id)
+			news.end(e)
 		}
 	})
 	return news

@@ -18,25 +18,18 @@ type verdict struct {
 	listing, declaring int
 }
 
-// ofVerdicts builds a metric of the seconds from each crash to the time that at selects. A crash that never reaches
-// that point has no value.
-func ofVerdicts(at func(*verdict) time.Duration) func(*Source) func() Crashes {
-	return func(s *Source) func() Crashes {
-		crashes, v := share(s, watchCrashes), share(s, watchVerdicts)
-		return func() (all Crashes) {
-			v.settle()
-			for i, crash := range v.crashes { // Both lists have every crash, in order of time.
-				declared := at(crash)
-				all.add(crashes.all[i], (declared - crash.crashed).Seconds(), endingAt(declared))
-			}
-			return all
-		}
-	}
+// waitForVerdicts builds a metric of the seconds from each crash to the time that at selects.
+func waitForVerdicts(at func(*verdict) time.Duration) func(*Source) func() Waiting {
+	return waitAfterCrashes(inSeconds, watchVerdicts, func(v *verdicts, c *crash) (time.Duration, ending) {
+		v.settle()
+		declared := at(v.crashes[c.index])
+		return declared, endingAt(declared)
+	})
 }
 
 // verdicts tracks each crash until at least as many running members have declared the member dead as still list it.
 type verdicts struct {
-	crashes []*verdict
+	crashes []*verdict          // in the order of [crashList]
 	latest  map[uint32]*verdict // the latest crash of each member that is down
 	open    []*verdict          // crashes that half of the members may not have detected yet
 	changed []*verdict          // crashes whose counts have changed since the last call of settle

@@ -25,8 +25,7 @@ func (p *plan) addedMeasures(names []string) (own []measure, err error) {
 func (s *simulation) startAddedMeasures() {
 	for i, m := range s.measures {
 		if m.listen != nil {
-			values := m.listen(s.trialForCustomMetrics())
-			s.measures[i].values = func(*view) []float64 { return append([]float64{}, values()...) }
+			s.measures[i].record = m.listen(s.trialForCustomMetrics())
 		}
 	}
 	s.letAddedMeasuresLook()

@@ -36,14 +36,14 @@ func repeated(n int, samples metrics) []trial.Observations {
 	return slices.Repeat([]trial.Observations{{Samples: samples}}, n)
 }
 
-// waited makes trials whose times rise from 1 to 2, followed by some in which the crash was never detected.
+// waited makes trials whose times rise from 1 to 2, followed by some in which the crash was watched for 3 s in vain.
 func waited(metric string, came, missing int) (trials []trial.Observations) {
 	for i := range came {
 		trials = append(trials, trial.Observations{Samples: metrics{metric: {1 + float64(i)/float64(came)}}})
 	}
 	never := trial.Observations{Samples: metrics{metric: {}}}
 	if metric != "agreement" && metric != "anomaly_detection" {
-		never.Omit(metric, 1)
+		never.AddWaits(metric, trial.Waits{Missing: []float64{3}})
 	}
 	return append(trials, slices.Repeat([]trial.Observations{never}, missing)...)
 }
@@ -142,7 +142,7 @@ func TestWhatDoesNotApplyIsNotMissing(t *testing.T) {
 	}
 }
 
-func TestACompanionCountsTheMissingEvents(t *testing.T) {
+func TestOldTrialsCountTheirMissingEventsInASecondMetric(t *testing.T) {
 	for _, c := range []struct {
 		metric, companion string
 		values, counts    []float64
@@ -164,10 +164,8 @@ func TestACompanionCountsTheMissingEvents(t *testing.T) {
 
 		complete := observed(repeated(20, metrics{c.metric: c.values, c.companion: make([]float64, len(c.counts))}))
 		assert.Equal(t, Reproduced, judgedOn(t, complete, spec).Verdict, c.metric)
-		assert.Empty(t, complete.Plan.FindUnmeasuredCompanion(c.metric))
 		alone := observed(repeated(20, metrics{c.metric: c.values}))
 		assert.Equal(t, Reproduced, judgedOn(t, alone, spec).Verdict, c.metric)
-		assert.Equal(t, c.companion, alone.Plan.FindUnmeasuredCompanion(c.metric))
 	}
 }
 

@@ -1,0 +1,236 @@
+package judge
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/swimlab/swimlab/internal/text/number"
+)
+
+// A number that depends on missing events lies between two extremes. In one, each statistic has the times that make the
+// number lowest, and in the other those that make it highest. Each extreme has a confidence interval of its own, and the
+// number's interval takes its lower end from the first and its upper end from the second.
+
+const dependsOnMissing = "the outcome depends on events that never came, so lengthen the trial (run.duration, run.stop_when), " +
+	"end the faults earlier (churn.for), or raise restart.down, or else claim a median or a fraction by a deadline"
+
+// corner gives the side of each statistic, by its [reading.id]; see [reading.toward].
+type corner map[string]int
+
+// extremes belong to one number.
+type extremes struct {
+	least, most *Evaluation // as it was after it had estimated the numbers in that corner
+	// between has the values on the way, which can lie beyond both if the expression turns, as abs does.
+	between span
+}
+
+// unknown is the range of a statistic that depends on missing events.
+type unknown struct {
+	id string
+	span
+}
+
+// listUnknowns returns the statistics of evaluate that depend on missing events. Their ranges are finite.
+func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unknown) {
+	const far = 1e9
+	before := *e
+	defer func() { *e = before }()
+	e.corner = corner{}
+	for _, r := range e.listReadings(evaluate) {
+		if r.unfilled == nil {
+			continue
+		}
+		least, err := r.value()
+		if most, _ := r.toward(1).value(); err == nil {
+			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}})
+		}
+	}
+	return all
+}
+
+// probe evaluates the numbers for each of the values that list gives one unknown. The other unknowns are all at their least,
+// and then all at their most. visit gets the results of each such series.
+func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknown, list func(span) []float64, visit func(id string, series [][]float64)) {
+	defer func(before corner) { e.corner = before }(e.corner)
+	e.corner = corner{}
+	for _, othersAreMost := range []bool{false, true} {
+		for _, varied := range unknowns {
+			values := map[string]float64{}
+			for _, u := range unknowns {
+				if values[u.id] = u.least; othersAreMost {
+					values[u.id] = u.most
+				}
+			}
+			var series [][]float64
+			for _, values[varied.id] = range list(varied.span) {
+				series = append(series, e.evaluateWith(evaluate, func(r reading) (float64, error) {
+					if value, isUnknown := values[r.id()]; isUnknown {
+						return value, nil
+					}
+					return r.value()
+				}))
+			}
+			visit(varied.id, series)
+		}
+	}
+}
+
+// listProbes returns values from one end of a range to the other. They are densest near the start, which is the time that
+// was watched.
+func (s span) listProbes() []float64 {
+	const growth, steps = 1.1, 120
+	probes := []float64{s.least}
+	for step := 0.01 * max(math.Abs(s.least), 0.01); len(probes) < steps && s.least+step < s.most; step *= growth {
+		probes = append(probes, s.least+step)
+	}
+	return append(probes, s.most)
+}
+
+// findBetween returns the range of each of n numbers while each unknown goes through its range. It is empty without unknowns.
+func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []unknown, n int) []span {
+	all := slices.Repeat([]span{{math.Inf(1), math.Inf(-1)}}, n)
+	e.probe(evaluate, unknowns, span.listProbes, func(_ string, series [][]float64) {
+		for _, values := range series {
+			for i, v := range values[:min(len(values), n)] {
+				if !math.IsNaN(v) {
+					all[i] = all[i].joined(span{v, v})
+				}
+			}
+		}
+	})
+	return all
+}
+
+// findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown.
+func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) []corner {
+	corners := make([]corner, n)
+	ends := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
+		return []float64{s.least, max(s.most, s.least+0.001*(1+math.Abs(s.least)))}
+	}
+	e.probe(evaluate, unknowns, ends, func(id string, series [][]float64) {
+		for i := range min(n, len(series[0]), len(series[1])) {
+			if side := cmp.Compare(series[1][i], series[0][i]); side != 0 && corners[i][id] == 0 {
+				if corners[i] == nil {
+					corners[i] = corner{}
+				}
+				corners[i][id] = side
+			}
+		}
+	})
+	return corners
+}
+
+// mergeCorners lets the numbers whose corners don't conflict share one, so that a list needs only two more bootstraps.
+// It returns the index of each number's corner, or -1.
+func mergeCorners(corners []corner) (merged []corner, places []int) {
+	for _, own := range corners {
+		at := slices.IndexFunc(merged, func(other corner) bool {
+			return !slices.ContainsFunc(slices.Collect(maps.Keys(own)), func(id string) bool { return other[id] == -own[id] })
+		})
+		switch {
+		case own == nil:
+			at = -1
+		case at < 0:
+			at, merged = len(merged), append(merged, own)
+		default:
+			maps.Copy(merged[at], own)
+		}
+		places = append(places, at)
+	}
+	return merged, places
+}
+
+// findExtremes returns the extremes of each number that the evaluation has just estimated, or nil if it has none.
+func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, error)) []*extremes {
+	n := len(e.last.values)
+	found := make([]*extremes, n)
+	if !slices.ContainsFunc(e.last.readings, func(r reading) bool { return r.sample.lacksEvents() }) {
+		return found
+	}
+	unknowns := e.listUnknowns(evaluate)
+	merged, places := mergeCorners(e.findCorners(evaluate, unknowns, n))
+	var estimated []extremes
+	for _, highest := range merged {
+		lowest := corner{}
+		for _, u := range unknowns {
+			highest[u.id] = cmp.Or(highest[u.id], 1)
+			lowest[u.id] = -highest[u.id]
+		}
+		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
+	}
+	if !e.turns {
+		unknowns = nil
+	}
+	for i, between := range e.findBetween(evaluate, unknowns, n) {
+		if at := places[i]; at >= 0 {
+			found[i] = &extremes{estimated[at].least, estimated[at].most, between}
+		}
+	}
+	return found
+}
+
+// estimateIn returns what the evaluation would be after it had estimated the numbers in a corner. A number that is
+// undefined there, as ∞ − ∞ is, has no end on the corner's side.
+func (e *Evaluation) estimateIn(c corner, side int, x *Expression, evaluate func() ([]float64, error)) *Evaluation {
+	before := *e
+	defer func() { *e = before }()
+	e.corner, e.fewestRuns, e.reduced = c, 0, slices.Clone(e.reduced)
+	first, _ := e.evaluateFirst(evaluate)
+	values := slices.Repeat([]float64{math.Inf(side)}, len(before.last.values))
+	for i, v := range first[:min(len(first), len(values))] {
+		if !math.IsNaN(v) {
+			values[i] = v
+		}
+	}
+	e.edge = e.edge || before.edge
+	e.findIntervals(x, values, evaluate)
+	return new(*e)
+}
+
+// within calls do while the evaluation is as it was in an extreme, and returns what it has become.
+func (e *Evaluation) within(extreme *Evaluation, do func()) (after Evaluation) {
+	before := *e
+	defer func() { after, *e = *e, before }()
+	*e = *extreme
+	do()
+	return after
+}
+
+// weighBetween is [question.weighValue] for a number between two extremes. The lower one decides on the statement's lower
+// bound, and the higher one on its upper bound. Either refutes the statement if it lies beyond the opposite bound.
+func (q question) weighBetween(ends *extremes) statement {
+	weigh := func(extreme *Evaluation) (s statement, all span, after Evaluation) {
+		after = q.within(extreme, func() {
+			own := q
+			own.s.value = q.last.values[q.at] + q.offset
+			s = own.weighValue()
+		})
+		all.least, all.most = Estimate{Value: s.value, Interval: s.sure}.Ends()
+		return s, all, after
+	}
+	least, below, afterLeast := weigh(ends.least)
+	most, above, afterMost := weigh(ends.most)
+	s := q.s
+	s.value = min(max(s.value, least.value), most.value)
+	s.sure = &Interval{Low: min(below.least, ends.between.least+q.offset, s.value), High: max(above.most, ends.between.most+q.offset, s.value)}
+	decisive, after := most, afterMost
+	if s.sure.Low > s.high || s.sure.High >= s.low && !math.IsInf(s.low, -1) && (least.doubt != "" || math.IsInf(s.high, 1)) {
+		decisive, after = least, afterLeast
+	}
+	s.doubt, s.caveat = decisive.doubt, decisive.caveat
+	_, verdict := s.judge()
+	_, ofLeast := least.judge()
+	_, ofMost := most.judge()
+	if verdict == NotReproduced {
+		q.hasCounterexample, q.failsWithoutRange = q.hasCounterexample || after.hasCounterexample, q.failsWithoutRange || after.failsWithoutRange
+	} else if ofLeast != Undecided || ofMost != Undecided || math.IsInf(s.sure.High-s.sure.Low, 0) {
+		s.caveat = caveat{cause: dependsOnMissing}
+	}
+	if s.allows(s.value) != s.allows(q.s.value) {
+		s.words += ", because the events that never came make it " + map[bool]string{true: "at least ", false: "at most "}[s.value > q.s.value] +
+			number.Measured(s.value, q.claim.Digits)
+	}
+	return s
+}
