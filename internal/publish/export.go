@@ -6,10 +6,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/curves"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/spreadsheet"
@@ -68,7 +70,7 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 			}
 			written[configuration] = len(trials) > 0
 			rest[5] = string(cell.Key)
-			for t, seen := range trials {
+			for t, seen := range alignCurves(cell, trials) {
 				rest[0] = strconv.Itoa(t + 1)
 				for _, measure := range cell.Spec.Measure {
 					rest[2], out.numeric["at"] = p.Units[measure], len(seen.Maps[measure]) == 0
@@ -83,6 +85,39 @@ func Export(w io.Writer, results []*run.Results, asJSON bool) error {
 		}
 	}
 	return out.flush()
+}
+
+// alignCurves continues each curve that keeps its last value as far as the longest of its configuration. Otherwise, a mean
+// of the rows at a late x would cover only the slowest trials.
+func alignCurves(cell run.Cell, trials []trial.Observations) []trial.Observations {
+	trials = slices.Clone(trials)
+	for _, metric := range cell.Spec.Measure {
+		var longest []float64
+		for _, seen := range trials {
+			if xs := seen.Series[metric].X; len(xs) > len(longest) {
+				longest = xs
+			}
+		}
+		if longest == nil {
+			continue
+		}
+		reader := curves.NewReader(cell.World, cell.Spec, metric)
+		for i, seen := range trials {
+			curve := reader.Read(seen)
+			if curve.Label == "" || len(curve.X) == 0 || !slices.Equal(curve.X, longest[:len(curve.X)]) { // It must be over time.
+				continue
+			}
+			aligned := trial.Series{X: slices.Clone(curve.X), Y: slices.Clone(curve.Y)}
+			for _, x := range longest[len(curve.X):] {
+				if y, ok := curve.At(x); ok {
+					aligned.X, aligned.Y = append(aligned.X, x), append(aligned.Y, y)
+				}
+			}
+			trials[i].Series = maps.Clone(seen.Series)
+			trials[i].Series[metric] = aligned
+		}
+	}
+	return trials
 }
 
 // rowWriter writes rows as CSV with a header, or as JSON Lines.

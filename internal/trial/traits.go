@@ -14,6 +14,12 @@ type Traits struct {
 	// IsRate marks a curve in which each point is a rate over the time before it. Such a curve doesn't keep its last
 	// value after a trial has stopped.
 	IsRate bool
+	// IsSmooth marks a curve of errors, which changes gradually unless a fault starts or ends. It doesn't keep its last
+	// value either.
+	IsSmooth bool
+	// IsUnfinished reports whether any other curve may have changed after the trial stopped watching it. If it's nil or
+	// false, the curve keeps its last value.
+	IsUnfinished func(Series) bool
 	// Omissions are the ways in which the values can leave out events. Only the first can be about events that never came.
 	Omissions []Omission
 	// IsPerCrash marks a metric that has one value for each crash, and is counted in [Observations.Restarts]. No metric
@@ -23,6 +29,9 @@ type Traits struct {
 	// nothing counts.
 	IsCustom bool
 }
+
+// NeverFinishes is the [Traits.IsUnfinished] of a curve that never keeps its last value.
+func NeverFinishes(Series) bool { return true }
 
 // Omission is one way in which a metric's values don't tell the whole story.
 type Omission struct {

@@ -114,4 +114,15 @@ type TimeAxis struct {
 	PerSecond float64
 	// PerCount does the same for keys of the run section that are counts, such as attack_after.
 	PerCount map[string]float64
+	// StartsAtEvent marks an axis in seconds or protocol periods since each join or update.
+	StartsAtEvent bool
+	// Changes lists the faults of a Vivaldi trial in order. Those of a cluster follow from PerSecond and its definition.
+	Changes []Change
+}
+
+// A Change is the start or the end of a fault on a [TimeAxis]. A point at From or later may show it, and one at To does.
+type Change struct {
+	From, To float64
+	Until    float64 // the latest end of the fault that starts here, or To if nothing ends it
+	IsEnd    bool
 }

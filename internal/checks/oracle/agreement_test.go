@@ -42,13 +42,31 @@ func (t *trace) measureSizes(out *results) {
 		},
 	} {
 		out.curves[name] = func(seconds float64) (ys []float64) {
-			for _, c := range t.clustersAt(duration(seconds)) {
-				ys = append(ys, size(c))
+			at := duration(seconds)
+			if at > t.end { // The trial stopped early.
+				return []float64{size(t.withoutStarters(name, t.rows.last().after, t.end))}
+			}
+			for _, c := range t.clustersAt(at) {
+				ys = append(ys, size(t.withoutStarters(name, c, at)))
 			}
 			return ys
 		}
+		if t.end == t.definition.GetDuration("run.duration") {
+			out.points[name] = []float64{0, t.end.Seconds()}
+		}
 		out.add(name+"_end", size(t.rows.last().after))
 	}
+}
+
+// withoutStarters applies the rule of group_size, which leaves out a member at the instant of its start.
+func (t *trace) withoutStarters(metric string, c *cluster, at time.Duration) *cluster {
+	rest := *c
+	for _, start := range t.events("process_start") {
+		if metric == "group_size" && start.at == at && c.lists[start.Member].size() == 1 && start.Reason != "" {
+			rest.running &^= only(start.Member)
+		}
+	}
+	return &rest
 }
 
 func (t *trace) measureDistinctSizes(out *results) {

@@ -69,10 +69,11 @@ func (t *trace) measureJoins(out *results) {
 	}
 	out.curves["joins_open"] = func(seconds float64) []float64 {
 		open := 0.0
-		for _, s := range joins {
+		watched := filter(joins, func(s spread) bool { return s.began+duration(seconds) <= t.definition.GetDuration("run.duration") })
+		for _, s := range watched {
 			open += indicator(s.missed != 0 || s.complete() && s.longest() > duration(seconds))
 		}
-		return []float64{open / float64(len(joins))}
+		return []float64{open / float64(len(watched))}
 	}
 }
 
@@ -132,6 +133,7 @@ func (t *trace) measureUpdates(out *results) {
 	}
 	out.curves["infected"] = func(periods float64) []float64 {
 		informed := 0.0
+		updates := filter(updates, func(s spread) bool { return !s.isOpen || periods <= t.periods(t.end-s.began) })
 		for _, s := range updates {
 			informed++ // the member with which the update starts
 			for _, latency := range s.latencies {

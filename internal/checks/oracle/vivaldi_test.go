@@ -208,11 +208,12 @@ func (e embedding) measureNewcomers(out *results) {
 	old := e.all &^ newcomers
 	for name, value := range map[string]func(*snapshot) float64{
 		"new_error_over_time_ms":        func(s *snapshot) float64 { return s.nodeError(newcomers, e.all) },
-		"old_error_over_time_ms":        func(s *snapshot) float64 { return s.nodeError(old, old) },
 		"old_displacement_over_time_ms": func(s *snapshot) float64 { return median(e.moves(old, states[0], s)) },
 	} {
 		out.addCurve(name, overTime(states[1:], value), e.final.x)
 	}
+	oldError := func(s *snapshot) float64 { return s.nodeError(old, old) }
+	out.addCurve("old_error_over_time_ms", overTime(e.states, oldError), 1, e.final.x)
 }
 
 // measureServices expects every other node to offer the service, because the rows don't show a random selection.

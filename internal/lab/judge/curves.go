@@ -3,9 +3,9 @@ package judge
 import (
 	"fmt"
 	"math"
-	"slices"
-	"sort"
+	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/curves"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -15,26 +15,80 @@ import (
 // readAt is the step of at(curve, x).
 func readAt(args []float64) (step, bool) {
 	x := args[0]
-	return step{name: fmt.Sprint("at", x), x: x, curve: func(xs, ys []float64) []float64 { return valueAt(x, xs, ys) }}, len(args) == 1
+	read := func(c curves.Curve) []float64 { return valuesOf(c.At(x)) }
+	return step{name: fmt.Sprint("at", x), x: x, curve: read}, len(args) == 1
 }
 
-// valueAt is a curve's value at x: that of its last point at or before x, and its
-// first value before them all.
-func valueAt(x float64, xs, ys []float64) []float64 {
-	if len(xs) == 0 {
+func valuesOf(value float64, exists bool) []float64 {
+	if !exists {
 		return nil
 	}
-	return []float64{ys[findPoint(x, xs)]}
+	return []float64{value}
 }
 
-// findPoint returns the index of the last point at or before x, or 0 if there is none.
-func findPoint(x float64, xs []float64) int {
-	return max(sort.Search(len(xs), func(i int) bool { return xs[i] > x })-1, 0)
+// readerOf returns the reader of a metric's curves in one configuration.
+func (r *Evidence) readerOf(metric string, cell int) *curves.Reader {
+	type key struct {
+		metric string
+		cell   int
+	}
+	reader, _ := r.readers.Get(key{metric, cell}, func() (*curves.Reader, error) {
+		return curves.NewReader(r.Plan.Cells[cell].World, r.Plan.Cells[cell].Spec, metric), nil
+	})
+	return reader
 }
 
-// findPointBefore returns the index of the last point before x, or 0 if there is none.
-func findPointBefore(x float64, xs []float64) int {
-	return findPoint(math.Nextafter(x, math.Inf(-1)), xs)
+// CurveOf returns one trial's curve. A made-up curve never ends.
+func (r *Evidence) CurveOf(metric string, cell, seed int) curves.Curve {
+	if r.MadeUp {
+		return curves.NewReader(nil, trial.Spec{}, metric).Read(r.Trials[cell][seed])
+	}
+	return r.readerOf(metric, cell).Read(r.Trials[cell][seed])
+}
+
+// checkEnd returns an error if at() reads a curve where one of the trials has no value, because the others alone would be a
+// biased sample. It does the same if a time to recover starts after a curve's end.
+func (s *sample) checkEnd() error {
+	if len(s.steps) == 0 || s.steps[0].curve == nil || s.crossing() != nil && !s.crossing().isReturn {
+		return nil
+	}
+	for _, cell := range s.cells {
+		for seed := range s.eval.results.Trials[cell] {
+			lack, advice := s.explainGap(cell, seed)
+			if lack == "" {
+				continue
+			}
+			if s.eval.pastEnd = lack + advice; s.eval.results.MadeUp {
+				return nil // A rehearsal goes on to check the rest of the expression.
+			}
+			return undecidable{NoValue(lack), s.eval.pastEnd}
+		}
+	}
+	return nil
+}
+
+// explainGap says why a trial's curve has no value at the sample's x, and what to do. Both are empty if it has one.
+func (s *sample) explainGap(cell, seed int) (lack, advice string) {
+	r, x := s.eval.results, s.steps[0].x
+	c := r.readerOf(s.measure, cell).Read(r.Trials[cell][seed])
+	if r.MadeUp { // Only the configured end is known.
+		c = curves.Curve{Reader: c.Reader, End: c.PlannedEnd}
+	}
+	if _, ok := c.At(x); ok || !c.EndsBefore(x) && (len(c.X) == 0 || s.crossing() != nil) {
+		return "", ""
+	}
+	place := func(x float64) string { return strings.TrimSpace(fmt.Sprintf("%.6g %s", x, c.Unit)) }
+	switch {
+	case x > c.PlannedEnd:
+		return fmt.Sprintf("%s ends at %s and has no value at %s", s.measure, place(c.PlannedEnd), place(x)), lengthenTrials
+	case x < c.X[0]:
+		return fmt.Sprintf("%s starts at %s and has no value at %s", s.measure, place(c.X[0]), place(x)), "; use a later x"
+	case !c.EndsBefore(x):
+		return fmt.Sprintf("%s has no point between a fault or an attack and %s", s.measure, place(x)), "; use an x that `repro export` lists"
+	case r.Plan.Cells[cell].Spec.Run["stop_when"] != nil:
+		return fmt.Sprintf("%s has no value at %s in a trial that stopped earlier", s.measure, place(x)), "; remove run.stop_when"
+	}
+	return fmt.Sprintf("%s ends at %s and has no value at %s", s.measure, place(c.End), place(x)), "; use an earlier x, or longer trials"
 }
 
 // crossing is the arguments of crossing(curve, y) or crossing(curve, y, after).
@@ -69,47 +123,31 @@ func (c *crossing) describe(curve string) string {
 }
 
 // find returns the x of the crossing, or no value if there is none.
-func (c *crossing) find(xs, ys []float64) []float64 {
-	if !c.isReturn || len(xs) == 0 {
-		return firstAt(c.level, xs, ys)
+func (c *crossing) find(curve curves.Curve) []float64 {
+	found, exists := c.locate(curve)
+	return valuesOf(found.X, exists)
+}
+
+func (c *crossing) locate(curve curves.Curve) (curves.Crossing, bool) {
+	if c.isReturn {
+		return curve.FindRecovery(c.level, c.after)
 	}
-	// A point exactly at after may already show the fault that starts then, so the side is that of the point before.
-	start := findPointBefore(c.after, xs)
-	side := c.sideOf(ys[start])
-	away := slices.IndexFunc(ys[start:], func(y float64) bool { return c.sideOf(y) != side && y != c.level })
-	if away < 0 {
-		return []float64{c.after}
-	}
-	return firstAt(c.level, xs[start+away:], ys[start+away:])
+	return curve.FindFirst(c.level)
 }
 
 // sideOf is -1 below the level, 1 above it, and 0 on it.
 func (c *crossing) sideOf(y float64) int { return int(truth(y > c.level) - truth(y < c.level)) }
 
-// firstAt is the x at which a curve first reaches y; a curve that never does gives no value.
-func firstAt(y float64, xs, ys []float64) []float64 {
-	for i := range ys {
-		switch {
-		case ys[i] == y:
-			return []float64{xs[i]}
-		case i > 0 && (ys[i-1] < y) != (ys[i] < y):
-			share := (y - ys[i-1]) / (ys[i] - ys[i-1])
-			return []float64{xs[i-1] + float64(share*(xs[i]-xs[i-1]))}
-		}
-	}
-	return nil
-}
-
-// omissionIn counts the trials whose curve never crosses, or never returns.
-func (c *crossing) omissionIn(r *Evidence) trial.Omission {
+// omissionIn counts a configuration's trials whose curve never crosses, or never returns.
+func (c *crossing) omissionIn(r *Evidence, cell int) trial.Omission {
 	words := "leave out %d of %d trials, whose curve never reached that level"
 	if c.isReturn {
 		words = "leave out %d of %d trials, whose curve never came back"
 	}
 	return trial.Omission{Words: words, Effect: trial.LeftOut, Count: func(metric string, seen trial.Observations, _ trial.Spec) (int, int) {
-		curve := seen.Series[metric]
+		curve := r.readerOf(metric, cell).Read(seen)
 		switch {
-		case len(c.find(curve.X, curve.Y)) > 0:
+		case len(c.find(curve)) > 0:
 			return 0, 1
 		case len(curve.X) == 0 || !c.isReturn && c.startsBeyond(r, metric, curve.Y):
 			return 0, 0
@@ -124,9 +162,9 @@ func (c *crossing) omissionIn(r *Evidence) trial.Omission {
 func (c *crossing) startsBeyond(r *Evidence, metric string, ys []float64) bool {
 	sides, _ := r.crossedFrom.Get(fmt.Sprint(metric, c.level), func() (map[int]bool, error) {
 		sides := map[int]bool{}
-		for _, trials := range r.Trials {
-			for _, seen := range trials {
-				if curve := seen.Series[metric]; len(c.find(curve.X, curve.Y)) > 0 && curve.Y[0] != c.level {
+		for cell, trials := range r.Trials {
+			for seed := range trials {
+				if curve := r.CurveOf(metric, cell, seed); len(c.find(curve)) > 0 && curve.Y[0] != c.level {
 					sides[c.sideOf(curve.Y[0])] = true
 				}
 			}

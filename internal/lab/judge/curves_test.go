@@ -46,13 +46,13 @@ func TestCrossingAfterAFaultIsTheReturn(t *testing.T) {
 		ys   []float64
 		want float64
 	}{
-		"it rises and falls back":           {[]float64{9, 1, 1, 8, 2, 1}, 45},
-		"the point at the fault shows it":   {[]float64{9, 1, 8, 8, 2, 1}, 45},
-		"it dips and rises back":            {[]float64{1, 9, 9, 2, 8, 9}, 45},
-		"it leaves the level itself":        {[]float64{5, 5, 5, 4, 5, 5}, 50},
-		"it never leaves":                   {[]float64{9, 1, 1, 2, 1, 1}, 30},
-		"it only touches the level":         {[]float64{9, 1, 1, 5, 1, 1}, 30},
-		"the first of two returns is taken": {[]float64{9, 1, 8, 2, 8, 2}, 35},
+		"it rises and falls back":          {[]float64{9, 1, 1, 8, 2, 1}, 45},
+		"the point at the fault shows it":  {[]float64{9, 1, 8, 8, 2, 1}, 45},
+		"it dips and rises back":           {[]float64{1, 9, 9, 2, 8, 9}, 45},
+		"it leaves the level itself":       {[]float64{5, 5, 5, 4, 5, 5}, 50},
+		"it never leaves":                  {[]float64{9, 1, 1, 2, 1, 1}, 30},
+		"it only touches the level":        {[]float64{9, 1, 1, 5, 1, 1}, 30},
+		"the last of two returns is taken": {[]float64{9, 1, 8, 2, 8, 2}, 55},
 	} {
 		assert.InDelta(t, c.want, valueOf(t, walked(c.ys), "mean(crossing(walk, 5, 30))"), 1e-9, name)
 	}
@@ -89,28 +89,14 @@ func TestACurveThatStartsBeyondTheLevelIsNotMissing(t *testing.T) {
 	assert.Empty(t, reviewed(t, walked(early), source))
 }
 
-func TestAtWarnsIfItsPointDoesNotStandForX(t *testing.T) {
-	r := walked([]float64{100, 10, 9})
-	for source, want := range map[string]string{
-		"mean(at(walk, 5))":        "use an x of at least 10",
-		"mean(at(walk, 19))":       "earlier point at 10, which gives 100, although interpolating would give 19",
-		"mean(at(walk, [20, 15]))": "at(walk, 15)",
-		"mean(at(walk, 10))":       "",
-		"mean(at(walk, 11))":       "",
-		"mean(at(walk, 29))":       "",
-		"mean(at(walk, 99))":       "",
-	} {
-		got := reviewed(t, r, source)
-		assert.Contains(t, got, want, source)
-		assert.Equal(t, want == "", got == "", "%s: %s", source, got)
-	}
-	assert.InDelta(t, 100, valueOf(t, r, "mean(at(walk, 19))"), 0, "it keeps its meaning")
-}
-
-func TestAtIsReviewedInEachRowOfATable(t *testing.T) {
+func TestCrossingIsReviewedInEachRowOfATable(t *testing.T) {
 	r := resultsOf([]float64{1, 1.9}, [][][]float64{{nil}, {nil}})
-	assert.Contains(t, reviewedIn(t, r, "tables: [{name: t, columns: [{label: A, value: 'mean(at(walk, n))'}]}]"), "x.yaml:6: tables.0.columns.0.value: at(walk, 1.9)")
-	assert.Contains(t, reviewedIn(t, r, "figures: [{name: f, x: n, y: [{value: 'mean(at(walk, n))'}]}]"), "figures.0.y: at(walk, 1.9)")
+	for _, section := range []string{
+		"tables: [{name: t, rows: [n], columns: [{label: A, value: 'mean(crossing(walk, 1000, n))'}]}]",
+		"figures: [{name: f, x: n, y: [{value: 'mean(crossing(walk, 1000, n))'}]}]",
+	} {
+		assert.Contains(t, reviewedIn(t, r, section), "crossing(walk, 1000, 1.9) counts 1 of 1 trials")
+	}
 }
 
 func TestTrafficHasNoValueAfterItsTrialStopped(t *testing.T) {

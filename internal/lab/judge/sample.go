@@ -8,8 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/worlds/settings"
+	"github.com/swimlab/swimlab/internal/lab/curves"
 )
 
 // sample is the values of one measure in some cells of a sweep: what an
@@ -46,7 +45,7 @@ func once[T any](s *sample, name string, build func() (T, error)) (T, error) {
 // step turns one trial's observation into other values.
 type step struct {
 	name     string
-	curve    func(x, y []float64) []float64                   // a curve's first step
+	curve    func(curves.Curve) []float64                     // a curve's first step
 	x        float64                                          // where at() reads the curve, or crossing() starts to
 	crossing *crossing                                        // set if curve is that function
 	ofTrial  func(cell, seed int, values []float64) []float64 // changes what was observed; see [sample.withObserved]
@@ -143,8 +142,7 @@ func (s *sample) values(cell, trial int) []float64 {
 	values := seen.Samples[s.measure]
 	for i, t := range s.steps {
 		if t.curve != nil {
-			curve := seen.Series[s.measure]
-			values = t.curve(curve.X, curve.Y)
+			values = t.curve(s.eval.results.CurveOf(s.measure, cell, trial))
 			continue
 		}
 		if i == 0 || s.steps[i-1].curve == nil {
@@ -178,55 +176,7 @@ func (s *sample) usable() error {
 	return s.checkEnd()
 }
 
-// checkEnd returns an error if at() reads a curve over the trial's time past the end of one of the configurations.
-// A trial that stopped before its configured end keeps its last value until then, because the cluster had settled.
-// That isn't so if it stopped at the first detection of a crash, or if the curve is a rate.
-func (s *sample) checkEnd() error {
-	if len(s.steps) == 0 || s.steps[0].x <= 0 {
-		return nil
-	}
-	const rounding = 1e-9
-	x := s.steps[0].x
-	reaches := func(seen trial.Observations) bool {
-		xs := seen.Series[s.measure].X
-		return len(xs) > 0 && xs[len(xs)-1] >= x
-	}
-	for _, cell := range s.cells {
-		trials := s.eval.results.Trials[cell]
-		if !slices.ContainsFunc(trials, func(seen trial.Observations) bool { return !reaches(seen) }) {
-			continue
-		}
-		metric, spec := s.describeIn(cell)
-		if metric.TimeAxis == nil {
-			continue
-		}
-		axis := metric.TimeAxis(spec)
-		end := settings.FindEnd(spec, axis)
-		stoppedSooner := func(seen trial.Observations) bool {
-			return !reaches(seen) && x > seen.Virtual.Seconds()*axis.PerSecond*(1+rounding)
-		}
-		var lack, advice string
-		switch {
-		case end == 0:
-			continue
-		case x > end*(1+rounding) && !slices.ContainsFunc(trials, reaches):
-			lack, advice = fmt.Sprintf("%s ends at %.6g %s and has no value at %v %[3]s", s.measure, end, axis.Unit, x), lengthenTrials
-		case spec.Run["stop_when"] == "detected" && !s.eval.results.MadeUp && slices.ContainsFunc(trials, stoppedSooner):
-			lack, advice = fmt.Sprintf("%s has no value at %v %s in a trial that stopped at an earlier detection", s.measure, x, axis.Unit), "; remove run.stop_when"
-		case s.traits().IsRate && !s.eval.results.MadeUp && spec.Run["stop_when"] != nil && slices.ContainsFunc(trials, stoppedSooner):
-			lack, advice = fmt.Sprintf("%s has no value at %v %s in a trial that stopped earlier", s.measure, x, axis.Unit), "; remove run.stop_when"
-		default:
-			continue
-		}
-		if s.eval.pastEnd = lack + advice; s.eval.results.MadeUp {
-			return nil // A rehearsal goes on to check the rest of the expression.
-		}
-		return undecidable{NoValue(lack), s.eval.pastEnd}
-	}
-	return nil
-}
-
-// PastEnd says which curve the evaluation has read past its end, and what to set. It is empty if there is none.
+// PastEnd says which curve the evaluation has read where it has no value, and what to set. It is empty if there is none.
 func (e *Evaluation) PastEnd() string { return e.pastEnd }
 
 // isUnmeasured says that none of the sample's cells has a protocol which makes its measure.

@@ -3,24 +3,22 @@ package measure
 import (
 	"slices"
 	"time"
-
-	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // watchCaveats starts the [Measure.Caveat] of each wanted metric. What it returns gives their warnings at the end.
-func watchCaveats(s *Source, wanted []string, own []Measure) func(*trial.Observations) []string {
-	caveats := make([]func(trial.Series) string, len(wanted))
+func watchCaveats(s *Source, wanted []string, own []Measure) func() []string {
+	caveats := make([]func() string, len(wanted))
 	for i, name := range wanted {
 		if m := named(name, own); m.Caveat != nil {
 			caveats[i] = m.Caveat(s)
 		}
 	}
-	return func(o *trial.Observations) (warnings []string) {
+	return func() (warnings []string) {
 		for i, name := range wanted {
 			if caveats[i] == nil {
 				continue
 			}
-			if text := caveats[i](o.Series[name]); text != "" {
+			if text := caveats[i](); text != "" {
 				warnings = append(warnings, name+" "+text)
 			}
 		}
@@ -32,10 +30,10 @@ func watchCaveats(s *Source, wanted []string, own []Measure) func(*trial.Observa
 const youngPeriods, quietPeriods = 3, 1
 
 // warnOfLateNews is the caveat of a metric that counts the members that some news missed.
-func warnOfLateNews(news string, watch func(*Source) *spreads) func(*Source) func(trial.Series) string {
-	return func(s *Source) func(trial.Series) string {
+func warnOfLateNews(news string, watch func(*Source) *spreads) func(*Source) func() string {
+	return func(s *Source) func() string {
 		all := watch(s)
-		return func(trial.Series) string {
+		return func() string {
 			for _, p := range all.open {
 				if p.isSpreading(s.endTime(), s.Period) {
 					return "counts " + news + " that was still spreading when the trial ended. " +

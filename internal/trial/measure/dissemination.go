@@ -57,8 +57,9 @@ var dissemination = []Measure{
 		Caveat: warnOfLateNews("an update", func(s *Source) *spreads { return share(s, watchUpdates).spreads }),
 	},
 	{
-		Name: "infected", Unit: "members", Needs: Lists, Requires: anUpdate, Doc: "Number of members that know an update, including the one with which it starts, by protocol periods since its start (see infection_latency), averaged over the trial's updates.",
-		Curve: infected, TimeAxis: sinceEach("update", "protocol periods"),
+		Name: "infected", Unit: "members", Needs: Lists, Requires: anUpdate, Doc: "Number of members that know an update, including the one with which it starts, by protocol periods since its start (see infection_latency), averaged over the trial's updates. It has four points per period, for 12 periods or until the last arrival. A point leaves out an update that hadn't reached everyone when the trial ended, and was younger than x then.",
+		Traits: trial.Traits{IsUnfinished: func(curve trial.Series) bool { return curve.X[len(curve.X)-1] < infectionGrid }},
+		Curve:  infected, TimeAxis: sinceEach("update", "protocol periods"),
 	},
 }
 
@@ -103,25 +104,34 @@ func watchUpdates(s *Source) *updates {
 }
 
 // infectionGrid is where the infection curve is read: every quarter of a period
-// up to this many.
+// for at least this many.
 const infectionGrid, infectionStep = 12.0, 0.25
 
 func infected(s *Source) func() trial.Series {
 	u := share(s, watchUpdates)
 	return func() trial.Series {
 		curve := trial.Series{X: []float64{}, Y: []float64{}}
-		stories := float64(len(u.all))
-		var all []time.Duration
+		known, lastArrival := make([]int, len(u.all)), 0.0
 		for _, update := range u.all {
-			all = append(all, update.delays...)
-		}
-		slices.Sort(all)
-		heard := 0
-		for x := 0.0; stories > 0 && x <= infectionGrid; x += infectionStep {
-			for heard < len(all) && s.periods(float64(all[heard])) <= x {
-				heard++
+			if slices.Sort(update.delays); len(update.delays) > 0 {
+				lastArrival = max(lastArrival, s.periods(float64(update.delays[len(update.delays)-1])))
 			}
-			curve.X, curve.Y = append(curve.X, x), append(curve.Y, (stories+float64(heard))/stories) // each has one source
+		}
+		for x := 0.0; x <= infectionGrid || x < lastArrival+infectionStep; x += infectionStep {
+			updates, members := 0, 0
+			for i, update := range u.all {
+				for known[i] < len(update.delays) && s.periods(float64(update.delays[known[i]])) <= x {
+					known[i]++
+				}
+				isOpen := u.open[update.subject] == update && update.waiting.size > 0
+				if !isOpen || x <= s.periods(float64(max(s.endTime()-update.began, 0))) {
+					updates, members = updates+1, members+1+known[i] // Each has one source.
+				}
+			}
+			if updates == 0 {
+				break
+			}
+			curve.X, curve.Y = append(curve.X, x), append(curve.Y, float64(members)/float64(updates))
 		}
 		return curve
 	}

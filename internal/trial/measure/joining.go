@@ -49,8 +49,9 @@ var joining = []Measure{
 		},
 	},
 	{
-		Name: "joins_open", Unit: "1", Needs: Lists, Requires: aJoin, Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. The trial must run that long. Leaves out a new member that has no join_latency and a join_missed of 0, such as one that starts alone.",
-		Curve: joinsOpen, TimeAxis: sinceEach("join", "s"),
+		Name: "joins_open", Unit: "1", Needs: Lists, Requires: aJoin, Doc: "Fraction of new members that not all existing members list yet, by seconds since they started, up to 100 s. A point counts only the members that started at least x seconds before run.duration, and the curve ends if there are none, or if the trial stopped before it saw the outcome. Leaves out a new member that has no join_latency and a join_missed of 0, such as one that starts alone.",
+		Traits: trial.Traits{IsUnfinished: func(curve trial.Series) bool { return curve.Y[len(curve.Y)-1] > 0 }},
+		Curve:  joinsOpen, TimeAxis: sinceEach("join", "s"),
 	},
 }
 
@@ -96,28 +97,39 @@ func ofArrivals(values func(listed []float64, missed int) []float64) func(*Sourc
 const joinsOpenFrom, joinsOpenTo, joinsOpenPlaces = 0.1, 100.0, 20
 
 func joinsOpen(s *Source) func() trial.Series {
-	last := ofArrivals(func(listed []float64, missed int) []float64 { // when each was listed by the last
-		if missed > 0 {
-			return one(math.Inf(1))
-		}
-		return listed[max(len(listed)-1, 0):]
-	})(s)
+	joins := share(s, watchArrivals)
 	return func() trial.Series {
-		curve := trial.Series{X: []float64{}, Y: []float64{}}
-		all := last()
-		for k := 0; len(all) > 0; k++ {
-			x := math.Round(1e3*joinsOpenFrom*portable.Pow(10, float64(k)/joinsOpenPlaces)) / 1e3
-			if x > joinsOpenTo {
-				break
-			}
-			open := 0.0
-			for _, at := range all {
-				if at > x {
-					open++
-				}
-			}
-			curve.X, curve.Y = append(curve.X, x), append(curve.Y, open/float64(len(all)))
+		longest := joinsOpenTo
+		if s.schedule != nil && s.schedule.FirstJoinBy() < s.Duration { // Trials with a random time then share their points.
+			longest = min(longest, (s.Duration - s.schedule.FirstJoinBy()).Seconds())
 		}
-		return curve
+		curve := trial.Series{X: []float64{}, Y: []float64{}}
+		for k := 0; ; k++ {
+			x := math.Round(1e3*joinsOpenFrom*portable.Pow(10, float64(k)/joinsOpenPlaces)) / 1e3
+			fraction, isKnown := joins.findOpenFraction(s, x)
+			if x > longest || !isKnown {
+				return curve
+			}
+			curve.X, curve.Y = append(curve.X, x), append(curve.Y, fraction)
+		}
 	}
+}
+
+// findOpenFraction returns the fraction of joins that are incomplete so many seconds after their start. It leaves out all
+// joins that come too late to be watched for that long, because the complete ones alone would be a biased sample.
+func (a *arrivals) findOpenFraction(s *Source, seconds float64) (fraction float64, isKnown bool) {
+	open, all := 0.0, 0.0
+	for _, join := range a.all {
+		delays, missed := join.result(s.Period)
+		switch {
+		case missed == 0 && len(delays) == 0 || seconds > (s.Duration-join.began).Seconds():
+			continue
+		case missed > 0 && seconds > (s.endTime()-join.began).Seconds():
+			return 0, false
+		case missed > 0 || delays[len(delays)-1].Seconds() > seconds:
+			open++
+		}
+		all++
+	}
+	return open / all, all > 0
 }

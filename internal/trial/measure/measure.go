@@ -46,7 +46,7 @@ type Measure struct {
 	TimeAxis func(trial.Spec) trial.TimeAxis
 	// Caveat, if set, listens like Of. What it returns says why this trial's result may mislead, as the rest of a sentence
 	// that starts with the metric's name, or else is empty.
-	Caveat func(*Source) func(curve trial.Series) string
+	Caveat func(*Source) func() string
 }
 
 // Ability is what a world can tell.
@@ -250,7 +250,7 @@ func Observe(s *Source, wanted []string, own ...Measure) func(*trial.Observation
 		} else if s.schedule != nil {
 			o.Unmet, o.Warnings = s.schedule.Unmet(), s.schedule.Skipped()
 		}
-		o.Warnings = slices.Concat(o.Warnings, caveats(o))
+		o.Warnings = slices.Concat(o.Warnings, caveats())
 	}
 }
 

@@ -22,14 +22,18 @@ var queue = []Measure{
 	},
 	{
 		Name: "queue_length", Unit: "updates", Needs: Nodes, Doc: "Mean number of updates in a running member's gossip queue, by time in seconds, after the warm-up.",
-		TimeAxis: overSeconds,
+		TimeAxis: overSeconds, Traits: trial.Traits{IsUnfinished: trial.NeverFinishes},
 		Curve: func(s *Source) func() trial.Series {
 			var curve trial.Series
-			s.Every(time.Second, func() {
+			look := func() {
 				var now tally
 				s.eachQueue(now.add)
 				curve.X, curve.Y = append(curve.X, s.Now().Seconds()), append(curve.Y, now.mean)
-			})
+			}
+			s.Every(time.Second, look)
+			if (s.Duration-s.Warmup)%time.Second != 0 {
+				s.At(s.Duration, look)
+			}
 			return func() trial.Series { return curve }
 		},
 	},

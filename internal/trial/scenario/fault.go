@@ -47,6 +47,7 @@ type Fault struct {
 	Loss *LossFault `key:"loss"`
 
 	duration *randomDuration // nil unless the fault's duration has yet to be drawn
+	lengths  Distribution    // what its duration was drawn from, if anything
 }
 
 // Target says which members a fault is about: so many, or such a share, of

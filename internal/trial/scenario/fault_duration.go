@@ -57,6 +57,7 @@ func (s *Scenario) drawFaults() (err error) {
 		if s.Faults[i], err = newFault(fmt.Sprintf("faults.%d", i), f.duration.entryWith(drawn)); err != nil {
 			return err
 		}
+		s.Faults[i].lengths = f.duration.Distribution
 		if err := s.resolveSitesOfFault(i); err != nil {
 			return err
 		}

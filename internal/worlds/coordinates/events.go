@@ -101,6 +101,30 @@ func (s *simulation) happen() {
 	}
 }
 
+// lasts returns 0 for an event that has no end.
+func (e event) lasts() time.Duration {
+	if e.Slow == nil {
+		return 0
+	}
+	return e.Slow.For
+}
+
+// isNearFault reports whether the curves need a point now, because a fault is about to start or end, or just has.
+func (s *simulation) isNearFault() bool {
+	for _, e := range s.events {
+		for _, change := range []time.Duration{e.At, e.At + e.lasts()} {
+			since, offset := s.turn-int(change/time.Second), 0
+			for step := 1; offset < since && step < s.every; step = max(1, offset/4) {
+				offset += step
+			}
+			if change > 0 && offset == since {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // ends is when a slow link is as it was.
 func (e event) ends() time.Duration {
 	if e.Slow.For == 0 {

@@ -21,27 +21,10 @@ func coordinateMeasures(g *group) []measure.Measure {
 		Name: errorAtEnd, Unit: "1", Doc: fmt.Sprintf(doc, "at the end of the trial"),
 		Of: func(*measure.Source) func() []float64 { return g.coordinateError },
 	}, {
-		Name: errorOverTime, Unit: "1", Doc: fmt.Sprintf(doc, "by protocol period"), TimeAxis: inPeriods,
-		Curve: func(s *measure.Source) func() trial.Series {
-			curve := trial.Series{X: []float64{}, Y: []float64{}}
-			for n := 1; time.Duration(n)*s.Period <= s.Duration; n = max(n+1, n*5/4) {
-				s.At(time.Duration(n)*s.Period, func() {
-					for _, y := range g.coordinateError() {
-						curve.X, curve.Y = append(curve.X, float64(n)), append(curve.Y, y)
-					}
-				})
-			}
-			return func() trial.Series { return curve }
-		},
+		Name: errorOverTime, Unit: "1", Doc: fmt.Sprintf(doc, measure.ErrorCurveTerms),
+		TimeAxis: measure.OverPeriods, Traits: trial.Traits{IsSmooth: true},
+		Curve: func(s *measure.Source) func() trial.Series { return s.WatchErrors(g.coordinateError) },
 	}}
-}
-
-func inPeriods(spec trial.Spec) trial.TimeAxis {
-	axis := trial.TimeAxis{Label: "Time", Unit: "protocol periods"}
-	if s, err := scenario.Decode(spec); err == nil { // Planning has reported any error.
-		axis.Scale, axis.PerSecond = s.System.ProtocolPeriod.String()+" periods", 1/s.System.ProtocolPeriod.Seconds()
-	}
-	return axis
 }
 
 // checkCoordinateMeasures rejects these metrics if there are no coordinates, or no true RTTs to compare them with.

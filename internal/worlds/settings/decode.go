@@ -78,11 +78,20 @@ func readScenario(spec trial.Spec) *scenario.Scenario {
 	return s
 }
 
-// FindEnd returns where a trial is configured to end on the axis of one of its curves. It returns 0 if that is unknown,
-// or if the axis isn't the trial's own time.
+// FindEnd returns where a trial is configured to end on the axis of one of its curves. It returns 0 if that is unknown.
+// An axis that starts at an event counts from the first fault.
 func FindEnd(spec trial.Spec, axis trial.TimeAxis) float64 {
 	if isCluster(spec) {
-		return readScenario(spec).Run.Duration.Seconds() * axis.PerSecond
+		s := readScenario(spec)
+		changes := s.Changes()
+		if !axis.StartsAtEvent || len(changes) == 0 {
+			return s.Run.Duration.Seconds() * axis.PerSecond
+		}
+		unit := time.Second
+		if d, _ := decodeSystem(spec); axis.Unit != "s" { // Planning has reported any error.
+			unit = d.sections["system"].(scenario.Settings).Common().ProtocolPeriod
+		}
+		return float64(s.Run.Duration-changes[0].From) / float64(max(unit, 1))
 	}
 	d, _ := decodeSystem(spec) // After an error, there are no fields.
 	fields := d.fields()
@@ -96,6 +105,18 @@ func FindEnd(spec trial.Spec, axis trial.TimeAxis) float64 {
 		}
 	}
 	return 0
+}
+
+// ListChanges returns the starts and ends of a trial's faults on the axis of one of its curves, in order.
+func ListChanges(spec trial.Spec, axis trial.TimeAxis) (changes []trial.Change) {
+	if !isCluster(spec) || axis.PerSecond == 0 {
+		return axis.Changes
+	}
+	x := func(at time.Duration) float64 { return at.Seconds() * axis.PerSecond }
+	for _, c := range readScenario(spec).Changes() {
+		changes = append(changes, trial.Change{From: x(c.From), To: x(c.To), Until: x(c.Until), IsEnd: c.IsEnd})
+	}
+	return changes
 }
 
 // anySystem reads the keys that all membership protocols share, and skips the others. A member program has no others.

@@ -61,19 +61,13 @@ func coordinateMeasures(c *Cluster) []measure.Measure {
 					return look()
 				},
 			}, measure.Measure{
-				Name: m.name + "_over_time", Unit: m.unit, Needs: measure.Nodes | measure.Places, Requires: withCoordinates, Doc: m.doc + kind.of + ", by protocol period (from period 1, at points about 25% apart)." + terms,
-				TimeAxis: overPeriods, Caveat: warnOfMissedFaults,
-				Curve: func(*measure.Source) func() trial.Series {
-					curve := trial.Series{X: []float64{}, Y: []float64{}}
-					if c.tracker != nil {
-						now := look()
-						c.everyQuarterMore(func(periods int) {
-							for _, y := range now() {
-								curve.X, curve.Y = append(curve.X, float64(periods)), append(curve.Y, y)
-							}
-						})
+				Name: m.name + "_over_time", Unit: m.unit, Needs: measure.Nodes | measure.Places, Requires: withCoordinates, Doc: m.doc + kind.of + ", " + measure.ErrorCurveTerms + "." + terms,
+				TimeAxis: measure.OverPeriods, Traits: trial.Traits{IsSmooth: true},
+				Curve: func(s *measure.Source) func() trial.Series {
+					if c.tracker == nil {
+						return func() trial.Series { return trial.Series{X: []float64{}, Y: []float64{}} }
 					}
-					return func() trial.Series { return curve }
+					return s.WatchErrors(look())
 				},
 			})
 		}
@@ -130,17 +124,4 @@ func (c *Cluster) absoluteErrorMs(nodes []*vivaldi.Member[uint32]) float64 {
 		medians = append(medians, quantile.Median(own))
 	}
 	return quantile.Median(medians)
-}
-
-// everyQuarterMore calls f after 1, 2, 3 … protocol periods, and then each time a
-// quarter more have passed.
-func (c *Cluster) everyQuarterMore(f func(periods int)) {
-	periods := 1
-	var next func()
-	next = func() {
-		f(periods)
-		periods = max(periods+1, periods*5/4)
-		c.at(time.Duration(periods)*c.config.ProtocolPeriod, next)
-	}
-	c.at(c.config.ProtocolPeriod, next)
 }

@@ -1,0 +1,116 @@
+// Package curves reads a trial's curve between and beyond its points. Expressions, figures, and exports all use it, so
+// they agree on where a curve has a value.
+package curves
+
+import (
+	"math"
+	"sort"
+
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
+)
+
+// rounding is the error of converting a time to an axis's unit.
+const rounding = 1e-7
+
+// A Reader holds what a configuration says about one metric's curves.
+type Reader struct {
+	trial.TimeAxis
+	Traits trial.Traits
+	// PlannedEnd is the x at which the trials are configured to end. It's infinite if that is unknown.
+	PlannedEnd float64
+
+	metric           string
+	mayStop          bool // a trial can end before PlannedEnd
+	stopsAtDetection bool
+}
+
+// NewReader describes a metric in one configuration. Without a world, each curve keeps its last value forever.
+func NewReader(w trial.World, spec trial.Spec, metric string) *Reader {
+	r := &Reader{metric: metric, PlannedEnd: math.Inf(1)}
+	if w == nil {
+		return r
+	}
+	m := trial.DescribeMeasure(w, spec, metric)
+	if r.Traits = m.Traits; m.TimeAxis == nil {
+		return r
+	}
+	r.TimeAxis = m.TimeAxis(spec)
+	r.Changes = settings.ListChanges(spec, r.TimeAxis)
+	if end := settings.FindEnd(spec, r.TimeAxis); end > 0 {
+		r.PlannedEnd = end
+	}
+	r.mayStop = spec.Run["stop_when"] != nil || spec.Run["check"] != nil
+	r.stopsAtDetection = spec.Run["stop_when"] == "detected"
+	return r
+}
+
+// A Curve is one trial's points, with the rules for reading them.
+type Curve struct {
+	trial.Series
+	*Reader
+	// The trial watched the curve until Stop, and the curve has values until End.
+	Stop, End float64
+}
+
+// Read returns a trial's curve.
+func (r *Reader) Read(seen trial.Observations) Curve {
+	c := Curve{Series: seen.Series[r.metric], Reader: r, Stop: r.PlannedEnd, End: r.PlannedEnd}
+	if len(c.X) == 0 {
+		return c
+	}
+	last := c.X[len(c.X)-1]
+	isOnTrialsClock := r.PerSecond > 0 || r.PerCount != nil
+	c.End = max(r.PlannedEnd, last)
+	if c.Stop = c.End; r.mayStop || !isOnTrialsClock {
+		c.Stop = max(seen.Virtual.Seconds()*r.PerSecond, last) // Stored results lack Virtual.
+	}
+	isUnfinished := r.Traits.IsUnfinished != nil && r.Traits.IsUnfinished(c.Series)
+	if isUnfinished || r.Traits.IsRate || r.Traits.IsSmooth || r.stopsAtDetection && isOnTrialsClock {
+		c.End = c.Stop
+	}
+	return c
+}
+
+// At returns the curve's value at x, if it has one.
+func (c Curve) At(x float64) (y float64, ok bool) {
+	i := sort.Search(len(c.X), func(i int) bool { return c.X[i] > x }) - 1
+	if i < 0 || c.EndsBefore(x) {
+		return 0, false
+	}
+	hasNext := i+1 < len(c.X)
+	switch {
+	case x == c.X[i]:
+	case c.Traits.IsRate && hasNext:
+		return c.Y[i+1], true
+	case !c.Traits.IsSmooth:
+	case hasNext && !c.mayChange(c.X[i], c.X[i+1]):
+		return c.Y[i] + float64((x-c.X[i])/(c.X[i+1]-c.X[i])*(c.Y[i+1]-c.Y[i])), true
+	case x-c.X[i] >= 1 && c.surelyChanges(c.X[i], x): // The point is from before a fault, and the next comes too late.
+		return 0, false
+	}
+	return c.Y[i], true
+}
+
+// EndsBefore reports whether x lies past the curve's end.
+func (c Curve) EndsBefore(x float64) bool { return x > c.End+rounding }
+
+// mayChange reports whether a fault can start or end after a point at from, and by the time to.
+func (r *Reader) mayChange(from, to float64) bool {
+	for _, c := range r.Changes {
+		if from+rounding < c.To && c.From <= to+rounding {
+			return true
+		}
+	}
+	return false
+}
+
+// surelyChanges is like mayChange, but for every trial.
+func (r *Reader) surelyChanges(from, to float64) bool {
+	for _, c := range r.Changes {
+		if from+rounding < c.From && c.To <= to+rounding {
+			return true
+		}
+	}
+	return false
+}
