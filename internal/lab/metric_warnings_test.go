@@ -62,30 +62,6 @@ func TestLateUpdatesAreWarnedAbout(t *testing.T) {
 	assert.Empty(t, warningsOfRun(t, leave+"run: {duration: 10s}"))
 }
 
-func TestCurveThatMissesAFaultIsWarnedAbout(t *testing.T) {
-	const setup = "system: {protocol: swim, preset: lan, members: 4, coordinates: {preset: serf}}\nnetwork: {latency: 5ms}\n" +
-		"run: {duration: 400s}\nmeasure: [coordinate_error_over_time]\n"
-	for fault, isMissed := range map[string]bool{ // The points are at 41, 51, 63, 78, 97, 121, 151, 188, 235, 293, and 366 s.
-		"{at: 50s, rule: {delay: 40ms}}":            false,
-		"{at: 50s, rule: {delay: 40ms, for: 30s}}":  false,
-		"{at: 52s, rule: {delay: 40ms, for: 5s}}":   true,
-		"{at: 50s, rule: {delay: 40ms, for: 250s}}": true,
-		"{at: 300s, rule: {delay: 40ms}}":           true,
-		"{at: 390s, rule: {delay: 40ms}}":           true,
-		"{at: 300s, join: {members: 4}}":            true,
-		"{at: 300s, crash: {members: 1}}":           false,
-		"{at: 390s, join: {members: 4}}":            true,
-		"{at: 50s, rule: {delay: 40ms, for: 340s}}": true,
-		"{at: 50s, rule: {delay: 40ms, for: 350s}}": false,
-
-		"{at: 50s, rule: {delay: 40ms, for: 10s}}, {at: 55s, rule: {delay: 9ms}}": false,
-		"{at: 50s, rule: {delay: 40ms}}, {at: 55s, rule: {delay: 9ms, for: 5s}}":  true,
-	} {
-		warnings := warningsOfRun(t, setup+"faults: ["+fault+"]")
-		assert.Equal(t, isMissed, strings.Contains(warnings, "coordinate_error_over_time has no point soon after a fault"), fault)
-	}
-}
-
 func TestTrialWarningNamesTheFirstConfigurationThatHasIt(t *testing.T) {
 	const body = "system: {protocol: swim, members: 10, suspicion: false}\nrun: {duration: 120s}\nmeasure: [sent_mean]\n"
 	swept := warningsOfRun(t, body+"sweep: {network.loss: [0, 0.3, 0.35]}")

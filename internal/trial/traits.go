@@ -11,7 +11,7 @@ type Traits struct {
 	IsWaitingTime bool
 	// CountsEvents marks a number of events, so a 0 may only mean that they are rare. The unit "events" implies it.
 	CountsEvents bool
-	// IsRate marks a curve in which each point is a rate over the time before it. Such a curve doesn't keep its last
+	// IsRate marks a curve in which each point covers the time before it, as a rate does. Such a curve doesn't keep its last
 	// value after a trial has stopped.
 	IsRate bool
 	// IsSmooth marks a curve of errors, which changes gradually unless a fault starts or ends. It doesn't keep its last

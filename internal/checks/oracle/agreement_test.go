@@ -62,7 +62,7 @@ func (t *trace) measureSizes(out *results) {
 func (t *trace) withoutStarters(metric string, c *cluster, at time.Duration) *cluster {
 	rest := *c
 	for _, start := range t.events("process_start") {
-		if metric == "group_size" && start.at == at && c.lists[start.Member].size() == 1 && start.Reason != "" {
+		if metric == "group_size" && start.at == at && c.lists[start.Member].size() == 1 && start.Reason != "initial" {
 			rest.running &^= only(start.Member)
 		}
 	}

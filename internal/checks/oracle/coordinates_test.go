@@ -35,6 +35,7 @@ func (t *trace) measureCoordinateErrors(out *results, n *network) {
 		"coordinate_error_ms": func(s *snapshot) float64 { return s.nodeError(s.members, s.members) },
 	} {
 		out.addCurve(name+"_over_time", overTime(snapshots[1:], value), 1)
+		out.wholeXsOnly[name+"_over_time"] = true
 		if t.end < t.period || t.clusterAt(t.period).running.size() < 2 { // only period 1 is certain to have a point
 			out.skip(name + "_over_time")
 		}

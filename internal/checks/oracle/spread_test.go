@@ -9,6 +9,8 @@ import (
 type spread struct {
 	latencies       []time.Duration // in ascending order
 	missed, leftOut set
+	began           time.Duration
+	isOpen          bool // the trial ended while a member was still waiting for it
 }
 
 func (s spread) complete() bool         { return s.missed == 0 && len(s.latencies) > 0 }
@@ -19,12 +21,13 @@ func (s spread) longest() time.Duration { return slices.Max(s.latencies) }
 func (t *trace) follow(rows span, audience set, present role, reaches func(r *row, member int) bool) (s spread) {
 	start := rows[0].at
 	lastReached := start
+	s.began = start
 	var departures []*row
 	for m := range audience.all() {
 		r := rows.first(func(r *row) bool { return reaches(r, m) || !present(r.after).has(m) })
 		switch {
 		case r == nil:
-			s.missed |= only(m)
+			s.missed, s.isOpen = s.missed|only(m), rows.last() == t.rows.last()
 		case reaches(r, m):
 			s.latencies = append(s.latencies, r.at-start)
 			lastReached = max(lastReached, r.at)

@@ -81,12 +81,11 @@ func (c Curve) At(x float64) (y float64, ok bool) {
 	hasNext := i+1 < len(c.X)
 	switch {
 	case x == c.X[i]:
+	case c.Traits.IsSmooth && hasNext && !c.mayChange(c.X[i], c.X[i+1]):
+		return c.Y[i] + float64((x-c.X[i])/(c.X[i+1]-c.X[i])*(c.Y[i+1]-c.Y[i])), true
 	case c.Traits.IsRate && hasNext:
 		return c.Y[i+1], true
-	case !c.Traits.IsSmooth:
-	case hasNext && !c.mayChange(c.X[i], c.X[i+1]):
-		return c.Y[i] + float64((x-c.X[i])/(c.X[i+1]-c.X[i])*(c.Y[i+1]-c.Y[i])), true
-	case x-c.X[i] >= 1 && c.surelyChanges(c.X[i], x): // The point is from before a fault, and the next comes too late.
+	case c.Traits.IsSmooth && x-c.X[i] >= 1 && c.surelyChanges(c.X[i], x): // The point is from before a fault.
 		return 0, false
 	}
 	return c.Y[i], true

@@ -84,7 +84,7 @@ func (s *sample) explainGap(cell, seed int) (lack, advice string) {
 	case x < c.X[0]:
 		return fmt.Sprintf("%s starts at %s and has no value at %s", s.measure, place(c.X[0]), place(x)), "; use a later x"
 	case !c.EndsBefore(x):
-		return fmt.Sprintf("%s has no point between a fault or an attack and %s", s.measure, place(x)), "; use an x that `repro export` lists"
+		return fmt.Sprintf("%s has no point between a fault and %s", s.measure, place(x)), "; use an x that `repro export` lists"
 	case r.Plan.Cells[cell].Spec.Run["stop_when"] != nil:
 		return fmt.Sprintf("%s has no value at %s in a trial that stopped earlier", s.measure, place(x)), "; remove run.stop_when"
 	}

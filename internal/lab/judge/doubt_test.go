@@ -160,14 +160,16 @@ func TestCurveHasNoValuePastTheConfiguredEnd(t *testing.T) {
 		{"error_over_time_ms", trial.Spec{System: vivaldi, Network: hosts, Run: keys{"duration": "30s"}}, Undecided},
 		{"error_over_time_ms", trial.Spec{System: vivaldi, Network: hosts, Run: keys{"rounds": 6}}, Undecided},
 		{"error_over_time_ms", trial.Spec{System: vivaldi, Network: hosts, Run: keys{"samples": 30}}, Undecided},
-		{"infected", trial.Spec{System: swim, Run: keys{"duration": "30s"}}, Reproduced},
+		{"infected", trial.Spec{System: swim, Faults: []any{pause}, Run: keys{"duration": "70s"}}, Undecided},
+		{"relative_error_cdf", trial.Spec{System: vivaldi, Network: hosts, Run: keys{"samples": 30}}, Reproduced},
 	} {
 		r := resultsOf([]float64{10}, [][][]float64{make([][]float64, 10)})
 		r.Plan.Definition.Measure, r.Plan.Curves[c.metric] = []string{c.metric}, true
 		r.Plan.Cells[0].World, r.Plan.Cells[0].Spec = worlds.NewSimulation(nil), c.spec
 		for _, seen := range r.Trials[0] {
-			seen.Series[c.metric] = trial.Series{X: []float64{0, 2}, Y: []float64{1, 4}}
+			seen.Series[c.metric] = trial.Series{X: []float64{1, 12}, Y: []float64{1, 4}}
 		}
+		assert.Equal(t, Undecided, judgeCondition(t, r, "mean(at("+c.metric+", 0)) == 1").Verdict, "before the first point")
 		assert.Equal(t, Reproduced, judgeCondition(t, r, "mean(at("+c.metric+", 30)) == 4").Verdict, c)
 		assert.Equal(t, c.later, judgeCondition(t, r, "mean(at("+c.metric+", 31)) == 4").Verdict, c)
 	}

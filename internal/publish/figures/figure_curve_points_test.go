@@ -5,18 +5,21 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/swimlab/swimlab/internal/lab/curves"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
-func TestARateStandsForTheTimeBeforeItsPoint(t *testing.T) {
-	for isRate, want := range map[bool][]float64{false: {4, 4, 6, 6}, true: {4, 6, 6, 6}} {
-		c := seededCurve{x: []float64{12, 13}, y: []float64{4, 6}, isRate: isRate}
-		for i, x := range []float64{12, 12.5, 13, 13.5} {
-			y, _ := c.at(x)
-			assert.InDelta(t, want[i], y, 0, "at %v", x)
-		}
-	}
+func curveThrough(xs, ys []float64) seededCurve {
+	seen := trial.Observations{Series: map[string]trial.Series{"walk": {X: xs, Y: ys}}}
+	return seededCurve{Curve: curves.NewReader(nil, trial.Spec{}, "walk").Read(seen)}
+}
+
+func TestCurvesSinceAnEventKeepTheirPointsIfTheyDifferInLength(t *testing.T) {
+	short, long := curveThrough([]float64{1, 2}, nil), curveThrough([]float64{1, 2, 4}, nil)
+	short.StartsAtEvent, long.StartsAtEvent = true, true
+	assert.Equal(t, long.X, grid([]seededCurve{short, long}))
 }
 
 func TestPooledAttacksKeepThePointsThatTheyShare(t *testing.T) {
@@ -26,7 +29,7 @@ func TestPooledAttacksKeepThePointsThatTheyShare(t *testing.T) {
 			p.Cells[i].Spec.Run = map[string]any{"attack_after": start}
 		}
 		s := &sketch{drawer: &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: p}}}}
-		return s.findXsAroundAttacks(lineCells{cells: []int{0, 1}}, []seededCurve{{x: a}, {x: b}})
+		return s.findXsAroundAttacks(lineCells{cells: []int{0, 1}}, []seededCurve{curveThrough(a, nil), curveThrough(b, nil)})
 	}
 	assert.Equal(t, []float64{51, 61, 81}, sharedXs([2]int{55, 77}, []float64{51, 55, 61, 81}, []float64{51, 61, 77, 81}))
 	assert.Nil(t, sharedXs([2]int{55, 55}, []float64{51, 55, 61}, []float64{51, 55, 62}), "only the lengths differ")

@@ -163,17 +163,17 @@ func TestATableHasARowForEachCombination(t *testing.T) {
 }
 
 func TestCurvesOnDifferentGridsMeetOnACommonOne(t *testing.T) {
-	curves := []seededCurve{{x: []float64{0, 2}, y: []float64{1, 3}}, {x: []float64{1, 4}, y: []float64{5, 7}, seed: 1}}
+	curves := []seededCurve{curveThrough([]float64{0, 2}, []float64{1, 3}), curveThrough([]float64{1, 4}, []float64{5, 7})}
 	xs := grid(curves)
 	assert.Equal(t, 0.0, xs[0])
 	assert.Equal(t, 4.0, xs[len(xs)-1])
 	assert.Len(t, xs, curvePoints+1)
-	y, ok := curves[0].at(3.9)
+	y, ok := curves[0].At(3.9)
 	assert.True(t, ok)
 	assert.Equal(t, 3.0, y, "a curve keeps its last value")
-	_, ok = curves[1].at(0.5)
+	_, ok = curves[1].At(0.5)
 	assert.False(t, ok, "before its first point it has none")
-	assert.Equal(t, []float64{1, 2}, grid([]seededCurve{{x: []float64{1, 2}}, {x: []float64{1, 2}}}))
+	assert.Equal(t, []float64{1, 2}, grid([]seededCurve{curveThrough([]float64{1, 2}, nil), curveThrough([]float64{1, 2}, nil)}))
 }
 
 func TestAMapShowsThePlacesOfTheFirstTrial(t *testing.T) {

@@ -90,9 +90,9 @@ func TestNewcomersAreNotThereBeforeTheyJoin(t *testing.T) {
 
 	obs := observe(t, s, nothing)
 	displaced := obs.Series["old_displacement_over_time_ms"]
-	assert.Equal(t, []float64{35, 40, 45, 50, 55, 60}, displaced.X, "from when they join")
+	assert.Equal(t, []float64{31, 32, 33, 34, 35, 36, 37, 38, 40, 42, 45, 48, 50, 52, 55, 60}, displaced.X, "from when they join")
 	fresh := obs.Series["new_error_over_time_ms"]
-	assert.Less(t, fresh.Y[5], fresh.Y[0], "newcomers find their places")
+	assert.Less(t, fresh.Y[len(fresh.Y)-1], fresh.Y[0], "newcomers find their places")
 }
 
 func TestWithoutNewcomersASecondIsForEverybody(t *testing.T) {

@@ -108,7 +108,7 @@ func TestLoneMemberHasNoCoordinateError(t *testing.T) {
 faults: [{at: 3500ms, crash: {members: 5}}]
 measure: [coordinate_error, dedicated_error_ms, coordinate_error_over_time]`))
 	assert.Equal(t, map[string][]float64{"coordinate_error": {}, "dedicated_error_ms": {}}, o.Samples)
-	assert.Equal(t, []float64{1, 2, 3}, o.Series["coordinate_error_over_time"].X)
+	assert.Equal(t, []float64{1, 2, 3, 3.499}, o.Series["coordinate_error_over_time"].X)
 }
 
 func TestCoordinateSamplesIgnoreMembersThatNeverStart(t *testing.T) {

@@ -30,7 +30,7 @@ func TestAJoinIsFollowedToTheLastThatLists(t *testing.T) {
 		assert.Equal(t, x < latency[2], open.Y[i] == 1, "at %v s", x)
 	}
 	assert.Equal(t, 0.1, open.X[0])
-	assert.Equal(t, 100.0, open.X[len(open.X)-1])
+	assert.Equal(t, 3.162, open.X[len(open.X)-1], "the trial ends 3.5 s after the join")
 }
 
 // A member that is cut off from the others goes on, and so has missed the joining member;

@@ -1,0 +1,57 @@
+package curves
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestRecoveryIsTheLastReturnBeforeTheNextFault(t *testing.T) {
+	const pause = "{at: 10s, pause: {ids: [1], for: 15s}}"
+	for name, c := range map[string]struct {
+		faults   string
+		from, to float64
+	}{
+		"one fault":                 {pause, 24, 28},
+		"a second fault":            {pause + ", {at: 70s, pause: {ids: [2], for: 15s}}", 24, 28},
+		"a second at a random time": {pause + ", {at: {normal: [70s, 1s]}, pause: {ids: [2], for: 15s}}", 24, 28},
+		"a second that overlaps":    {pause + ", {at: 12s, pause: {ids: [2], for: 25s}}", 36, 40},
+		"a harmless first":          {"{at: 10s, pause: {ids: [1], for: 10ms}}, {at: 70s, pause: {ids: [2], for: 15s}}", 10, 10},
+		"a slightly later start":    {"{at: 10500ms, pause: {ids: [1], for: 15s}}", 24, 28},
+		"a rolling restart":         {"{at: 10s, restart: {members: 3, down: 15s, every: 30s, same_name: true}}", 24, 28},
+		"a crash and its restart":   {"{at: 10s, crash: {ids: [1]}}, {at: 40s, restart: {ids: [1]}}", 40, 42},
+		"a crash and a replacement": {"{at: 10s, crash: {ids: [1]}}, {at: 40s, join: {members: 1}}", 40, 42},
+	} {
+		t.Run(name, func(t *testing.T) {
+			curve, _ := simulate(t, 1, lan, c.faults, "duration: 130s", "group_size")
+			found, ok := curve.FindRecovery(15.5, 10)
+			require.True(t, ok)
+			assert.GreaterOrEqual(t, found.X, c.from)
+			assert.LessOrEqual(t, found.X, c.to)
+		})
+	}
+}
+
+func TestTrafficRecoversAfterItsLastBurst(t *testing.T) {
+	c, values := simulate(t, 1, lan, "{at: 20s, crash: {members: 1}}", "duration: 60s", "messages_over_time", "first_verdict_s")
+	found, ok := c.FindRecovery(3.5, 20)
+	require.True(t, ok)
+	assert.Greater(t, found.X-20, values["first_verdict_s"][0])
+}
+
+func TestAFaultsLateEndIsANewDisturbance(t *testing.T) {
+	c, _ := simulate(t, 1, lan, "{at: 20s, restart: {members: 1, down: 60s, leave: true}}", "duration: 120s", "messages_over_time")
+	found, ok := c.FindRecovery(3.5, 20)
+	require.True(t, ok)
+	assert.InDelta(t, 23, found.X, 2.5)
+}
+
+func TestACurveThatIsAwayAgainAtItsEndHasNotRecovered(t *testing.T) {
+	c := Curve{Reader: &Reader{}}
+	c.X, c.Y = []float64{1, 2, 3, 4}, []float64{0, 2, 0, 2}
+	_, ok := c.FindRecovery(1, 1.5)
+	assert.False(t, ok)
+	first, _ := c.FindFirst(1)
+	assert.Equal(t, Crossing{X: 1.5, Earliest: 1, Latest: 2}, first)
+}
