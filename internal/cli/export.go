@@ -41,6 +41,9 @@ Any missing trials are run first. The columns are:
                         the value that ran, and is empty if the configuration doesn't use it; a
                         configuration that ignores several values appears only once
 
+If a curve keeps its last value, as a count of members does after "stop_when: removed", its rows
+continue as far as those of the configuration's longest trial, so you can average them by "at".
+
 To print trials exactly as they were stored, give the path of a file of stored results
 (reference/NAME.jsonl.gz) or a recording (recorded/NAME.WORLD.jsonl). This runs nothing and needs no
 definition, so it also works if the file is stale. The column "configuration" then has the stored
