@@ -29,7 +29,7 @@ func checkRangeAsInterval(c citation, v Value) string {
 		return ""
 	}
 	return fmt.Sprintf("`low` and `high` of %s are the %s, not a confidence interval. "+
-		"Cite `least` and `most` instead, and call them a range. For a quantile, more trials give an interval.", v.ID, v.Bounds)
+		"Cite `interval`, or `least` and `most` and call them a range. For a quantile, more trials give an interval.", v.ID, v.Bounds)
 }
 
 // warnOfCitations checks the documents' citations against the values in paper/, which must be up to date. It skips the
@@ -157,7 +157,7 @@ func (k citationChecker) explainEmptyField(v Value, name string) string {
 	const citeValueAlone = ". Cite the value without bounds"
 	p := k.findPlan(v.ID)
 	switch {
-	case !slices.Contains([]string{"measured", "low", "high", "least", "most", "bounds"}, name):
+	case !slices.Contains([]string{"measured", "low", "high", "interval", "least", "most", "bounds"}, name):
 		return "the value has no " + name + ". Remove the citation"
 	case v.Measured == "":
 		return explainNoValue(v.Reason)

@@ -2,6 +2,7 @@ package publish
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -43,6 +44,12 @@ type Side struct {
 	Low      any           `json:"low"`
 	High     any           `json:"high"`
 	Verdict  judge.Verdict `json:"verdict,omitempty"`
+}
+
+// MarshalJSON writes null for an infinite number.
+func (s Side) MarshalJSON() ([]byte, error) {
+	type plain Side
+	return json.Marshal(plain{judge.ForJSON(s.Measured), judge.ForJSON(s.Low), judge.ForJSON(s.High), s.Verdict})
 }
 
 // Text is the number with its interval.
@@ -131,7 +138,7 @@ func comparer(l *lab.Lab, before, after lockfile.Experiment, definitions []*defi
 		c := Change{ID: after.ID + "." + id, A: a, B: b, Unit: specs[id].Unit, Moved: moved(a, b)}
 		x, isNumber := a.Measured.(float64)
 		y, _ := b.Measured.(float64)
-		if isNumber && x != 0 {
+		if isNumber && x != 0 && !math.IsInf(x, 0) && !math.IsInf(y, 0) {
 			ratio := y / x
 			c.Ratio = &ratio
 		}

@@ -64,7 +64,8 @@ func outcomes(o *figures.Outcome, fresh []judge.Claim, old []lockfile.Outcome, m
 		case c.Verdict != judge.NotRunVerdict || c.Kind != "": // a number for prose needs a value
 			all = append(all, lockfile.Outcome{
 				ID: c.Spec.ID, Meaning: meanings[c.Spec.ID], Verdict: c.Verdict, Published: c.Published, Measured: c.Measured,
-				Low: c.Low, High: c.High, Bounds: c.Bounds, Reason: c.Reason, Comparisons: c.Comparisons,
+				Low: c.Low, High: c.High, Bounds: c.Bounds, AllowsForMissing: c.BoundsKind == judge.OfMissing,
+				Reason: c.Reason, Comparisons: c.Comparisons,
 			})
 		}
 	}

@@ -13,20 +13,22 @@ import (
 // Value is a number for prose: a claim's, or one that a definition lists under
 // values. The texts are ready to print.
 type Value struct {
-	ID        string `json:"id"` // "swim2002/fig3a.mean"
-	Measured  string `json:"measured"`
-	Low       string `json:"low,omitempty"`
-	High      string `json:"high,omitempty"`
-	Bounds    string `json:"bounds,omitempty"` // what low and high are: "95 % interval"
-	Least     string `json:"least,omitempty"`  // Low, if the bounds are the range of the runs
-	Most      string `json:"most,omitempty"`   // High, likewise
-	Published string `json:"published,omitempty"`
-	Unit      string `json:"unit,omitempty"`
-	Known     string `json:"known,omitempty"`
-	Verdict   string `json:"verdict,omitempty"`
-	Statement string `json:"statement,omitempty"`
-	Location  string `json:"location,omitempty"`
-	Reason    string `json:"reason,omitempty"`
+	ID         string `json:"id"` // "swim2002/fig3a.mean"
+	Measured   string `json:"measured"`
+	Low        string `json:"low,omitempty"`
+	High       string `json:"high,omitempty"`
+	Bounds     string `json:"bounds,omitempty"`      // what low and high are: "95 % interval"
+	BoundsKind string `json:"bounds_kind,omitempty"` // "confidence", "missing", or "range"
+	Interval   string `json:"interval,omitempty"`    // both bounds: "[3.3, 27.1]", or "(range of the 20 runs: 13.1 to 22.7)"
+	Least      string `json:"least,omitempty"`       // Low, if the bounds are the range of the runs
+	Most       string `json:"most,omitempty"`        // High, likewise
+	Published  string `json:"published,omitempty"`
+	Unit       string `json:"unit,omitempty"`
+	Known      string `json:"known,omitempty"`
+	Verdict    string `json:"verdict,omitempty"`
+	Statement  string `json:"statement,omitempty"`
+	Location   string `json:"location,omitempty"`
+	Reason     string `json:"reason,omitempty"`
 
 	omitted string // see [judge.Caveats]; set only while citations are checked
 }
@@ -35,7 +37,8 @@ type Value struct {
 func valueOf(c judge.Claim) Value {
 	text := func(v any) string { return judge.ValueText(v, c.Spec.Digits) }
 	v := Value{
-		ID: c.ID, Measured: text(c.Measured), Low: text(c.Low), High: text(c.High), Bounds: c.Bounds, Published: text(c.Published),
+		ID: c.ID, Measured: text(c.Measured), Low: text(c.Low), High: text(c.High), Bounds: c.Bounds, BoundsKind: c.BoundsKind,
+		Interval: joinBounds(c), Published: text(c.Published),
 		Unit: c.Spec.Unit, Known: c.Source(), Verdict: string(c.Verdict),
 		Statement: c.Statement, Location: c.Location, Reason: c.Reason,
 	}
@@ -43,6 +46,16 @@ func valueOf(c judge.Claim) Value {
 		v.Least, v.Most = v.Low, v.High
 	}
 	return v
+}
+
+// joinBounds returns a claim's interval, or those of its list with commas between them.
+func joinBounds(c judge.Claim) string {
+	var texts []string
+	highs := numbersOf(c.High)
+	for i, low := range numbersOf(c.Low) {
+		texts = append(texts, judge.JoinBounds(judge.ValueText(low, c.Spec.Digits), judge.ValueText(highs[i], c.Spec.Digits), c.Bounds))
+	}
+	return strings.Join(texts, ", ")
 }
 
 // hasRangeOfRuns reports whether Low and High are the results of single runs instead of a confidence interval.
@@ -54,14 +67,15 @@ type field struct{ name, text string }
 
 func (v Value) listLaTeXFields() []field {
 	return []field{
-		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"least", v.Least}, {"most", v.Most}, {"unit", v.Unit},
+		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"interval", v.Interval}, {"least", v.Least}, {"most", v.Most}, {"unit", v.Unit},
 		{"published", v.Published}, {"verdict", strings.ReplaceAll(v.Verdict, "_", " ")},
 	}
 }
 
 func (v Value) listTypstFields() []field {
 	return []field{
-		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"bounds", v.Bounds}, {"least", v.Least}, {"most", v.Most},
+		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"interval", v.Interval}, {"bounds", v.Bounds},
+		{"least", v.Least}, {"most", v.Most},
 		{"published", v.Published}, {"unit", v.Unit}, {"known", v.Known}, {"verdict", v.Verdict},
 		{"statement", v.Statement}, {"location", v.Location}, {"reason", v.Reason},
 	}

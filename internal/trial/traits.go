@@ -12,9 +12,15 @@ type Traits struct {
 	CountsEvents bool
 	// Spreads reports whether one mistake can be counted in every member's list. It is nil if that never happens.
 	Spreads func(Spec) bool
-	// IsRate marks a curve in which each point is a rate over the time before it. Such a curve doesn't keep its last
+	// IsRate marks a curve in which each point covers the time before it, as a rate does. Such a curve doesn't keep its last
 	// value after a trial has stopped.
 	IsRate bool
+	// IsSmooth marks a curve of errors, which changes gradually unless a fault starts or ends. It doesn't keep its last
+	// value either.
+	IsSmooth bool
+	// IsUnfinished reports whether any other curve may have changed after the trial stopped watching it. If it's nil or
+	// false, the curve keeps its last value.
+	IsUnfinished func(Series) bool
 	// IsCustom marks a user's metric that may leave out events without recording them.
 	IsCustom bool
 
@@ -24,3 +30,6 @@ type Traits struct {
 	// UnobservedNote does the same for a metric whose [Observations.Omitted] counts crashes that nobody was left to observe.
 	UnobservedNote string
 }
+
+// NeverFinishes is the [Traits.IsUnfinished] of a curve that never keeps its last value.
+func NeverFinishes(Series) bool { return true }

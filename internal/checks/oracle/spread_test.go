@@ -9,6 +9,8 @@ import (
 type spread struct {
 	latencies       []time.Duration // in ascending order
 	missed, leftOut set
+	began           time.Duration
+	isOpen          bool // the trial ended while a member was still waiting for it
 }
 
 func (s spread) complete() bool         { return s.missed == 0 && len(s.latencies) > 0 }
@@ -19,12 +21,13 @@ func (s spread) longest() time.Duration { return slices.Max(s.latencies) }
 func (t *trace) follow(rows span, audience set, present role, reaches func(r *row, member int) bool) (s spread) {
 	start := rows[0].at
 	lastReached := start
+	s.began = start
 	var departures []*row
 	for m := range audience.all() {
 		r := rows.first(func(r *row) bool { return reaches(r, m) || !present(r.after).has(m) })
 		switch {
 		case r == nil:
-			s.missed |= only(m)
+			s.missed, s.isOpen = s.missed|only(m), rows.last() == t.rows.last()
 		case reaches(r, m):
 			s.latencies = append(s.latencies, r.at-start)
 			lastReached = max(lastReached, r.at)
@@ -69,10 +72,11 @@ func (t *trace) measureJoins(out *results) {
 	}
 	out.curves["joins_open"] = func(seconds float64) []float64 {
 		open := 0.0
-		for _, s := range joins {
+		watched := filter(joins, func(s spread) bool { return s.began+duration(seconds) <= t.definition.GetDuration("run.duration") })
+		for _, s := range watched {
 			open += indicator(s.missed != 0 || s.complete() && s.longest() > duration(seconds))
 		}
-		return []float64{open / float64(len(joins))}
+		return []float64{open / float64(len(watched))}
 	}
 }
 
@@ -132,6 +136,7 @@ func (t *trace) measureUpdates(out *results) {
 	}
 	out.curves["infected"] = func(periods float64) []float64 {
 		informed := 0.0
+		updates := filter(updates, func(s spread) bool { return !s.isOpen || periods <= t.periods(t.end-s.began) })
 		for _, s := range updates {
 			informed++ // the member with which the update starts
 			for _, latency := range s.latencies {

@@ -145,7 +145,7 @@ func (n *estimated) joinExtremes(at int) *Interval {
 	_, high := own(ends.most.last).Ends()
 	all := widenTo(nil, n.values[at], []float64{min(low, ends.between.least), max(high, ends.between.most)})
 	if n.possible.cut(all); all != nil {
-		if all.IsMissing = true; n.isRange {
+		if all.IsMissing = slices.ContainsFunc(n.readings, func(r reading) bool { return r.sample.lacksEvents() }); n.isRange {
 			all.Runs = n.eval.results.Plan.Trials
 		}
 	}

@@ -16,6 +16,17 @@ import (
 const dependsOnMissing = "the outcome depends on events that never came, so lengthen the trial (run.duration, run.stop_when), " +
 	"end the faults earlier (churn.for), or raise restart.down, or else claim a median or a fraction by a deadline"
 
+const dependsOnGap = "the outcome depends on what a curve did between two of its points, so read it at a point that " +
+	"`repro export` lists, or claim an exact time such as agreement or infection_max"
+
+// explainUnknown returns the doubt about an outcome that differs between the extremes of the samples that were read.
+func (e *Evaluation) explainUnknown() string {
+	if slices.ContainsFunc(e.reduced, (*sample).lacksEvents) {
+		return dependsOnMissing
+	}
+	return dependsOnGap
+}
+
 // corner gives the side of each statistic, by its [reading.id]; see [reading.toward].
 type corner map[string]int
 
@@ -146,7 +157,7 @@ func mergeCorners(corners []corner) (merged []corner, places []int) {
 func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, error)) []*extremes {
 	n := len(e.last.values)
 	found := make([]*extremes, n)
-	if !slices.ContainsFunc(e.last.readings, func(r reading) bool { return r.sample.lacksEvents() }) {
+	if !slices.ContainsFunc(e.last.readings, func(r reading) bool { return r.sample.hasUnknown() }) {
 		return found
 	}
 	unknowns := e.listUnknowns(evaluate)
@@ -226,7 +237,7 @@ func (q question) weighBetween(ends *extremes) statement {
 	if verdict == NotReproduced {
 		q.hasCounterexample, q.failsWithoutRange = q.hasCounterexample || after.hasCounterexample, q.failsWithoutRange || after.failsWithoutRange
 	} else if ofLeast != Undecided || ofMost != Undecided || math.IsInf(s.sure.High-s.sure.Low, 0) {
-		s.caveat = caveat{cause: dependsOnMissing}
+		s.caveat = caveat{cause: q.explainUnknown()}
 	}
 	if s.allows(s.value) != s.allows(q.s.value) {
 		s.words += ", because the events that never came make it " + map[bool]string{true: "at least ", false: "at most "}[s.value > q.s.value] +

@@ -59,11 +59,16 @@ const (
 )
 
 // Kind is one of those.
-func (i Interval) Kind() string {
+func (i Interval) Kind() string { return KindOf(i.Label(), i.IsMissing) }
+
+// KindOf returns the kind of an interval with this [Interval.Label], or "" if there is none.
+func KindOf(label string, isMissing bool) string {
 	switch {
-	case i.Runs > 0:
+	case label == "":
+		return ""
+	case label != intervalLabel:
 		return OfRuns
-	case i.IsMissing:
+	case isMissing:
 		return OfMissing
 	}
 	return OfConfidence
@@ -86,7 +91,11 @@ func (i Interval) Text(decimals *int) string {
 }
 
 func boundsText(low, high float64, label string, decimals *int) string {
-	from, to := number.Measured(low, decimals), number.Measured(high, decimals)
+	return JoinBounds(number.Measured(low, decimals), number.Measured(high, decimals), label)
+}
+
+// JoinBounds is [Interval.Text] for ends that are already formatted.
+func JoinBounds(from, to, label string) string {
 	if label != "" && label != intervalLabel {
 		return "(" + label + ": " + from + " to " + to + ")"
 	}

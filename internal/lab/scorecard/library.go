@@ -71,7 +71,7 @@ func (c counterparts) isUnsettled(claim string, at int) bool {
 	if c[claim].Verdict != judge.Undecided || at >= min(len(low), len(high)) {
 		return false
 	}
-	return high[at]-low[at] > 0.9*max(high[at], -low[at])
+	return high[at]-low[at] >= 0.9*max(high[at], -low[at])
 }
 
 // formatForGrid is the value of [counterparts.format], marked if it is unsettled.

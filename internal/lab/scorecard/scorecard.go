@@ -324,6 +324,9 @@ func valuesOf(c judge.Claim) []Value {
 		if aroundGaps != nil {
 			undefined, one.Verdict = math.IsNaN(aroundGaps[i]), judge.Undecided
 		}
+		if math.IsInf(one.Measured, 0) { // A ratio whose denominator is 0 matches no published number.
+			undefined, one.Measured, one.Ratio = true, 0, nil
+		}
 		values[i] = Value{c.ID, c.Statement, c.Spec.Unit, one, undefined}
 	}
 	return values

@@ -3,6 +3,7 @@ package figures
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -173,8 +174,8 @@ func (s *sketch) quoteSingleNumbers() (all []figure.Series, err error) {
 			return nil, err
 		}
 		value, isSingle := q.Measured.(float64)
-		if !isSingle {
-			return nil, fmt.Errorf("%s is not one number; expected a claim that measures one", spec.Claim)
+		if !isSingle || math.IsInf(value, 0) {
+			return nil, fmt.Errorf("%s is not one number; expected a claim that measures a finite one", spec.Claim)
 		}
 		one := figure.Series{Name: spec.Label, Y: []float64{value}}
 		low, hasLow := q.Low.(float64)

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"math"
 	"slices"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
@@ -39,6 +40,9 @@ func (r *drawer) figureOfAllData(spec define.FigureSpec, facet *define.Level) (D
 func removeLimits(axis *define.AxisSpec, values []float64) {
 	for _, v := range values {
 		hasOwnPlace := v <= 0 && axis.Scale == "log" // A logarithmic axis shows such a value as 0, below its min.
+		if math.IsInf(v, 0) {                        // An unbounded end runs to the edge.
+			continue
+		}
 		if axis.Min != nil && v < *axis.Min && !hasOwnPlace {
 			axis.Min = nil
 		}

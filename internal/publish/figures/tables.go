@@ -3,6 +3,7 @@ package figures
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -357,13 +358,13 @@ func (r *drawer) measuredCells(c define.ColumnSpec, x *judge.Expression, row tab
 	}
 	estimate, err := row.at.Estimate(x, withInterval)
 	value, interval := measuredCell(c, estimate.Value), table.Cell{}
-	if _, none := errors.AsType[judge.NoValue](err); none {
-		value = table.Text("–")
-	} else if err != nil {
+	if _, none := errors.AsType[judge.NoValue](err); !none && err != nil {
 		return nil, err
+	} else if none && !math.IsInf(estimate.Value, 0) {
+		value = table.Text("–")
 	}
 	if i := estimate.Interval; i != nil {
-		interval = table.Interval(measuredCell(c, i.Low), measuredCell(c, i.High))
+		value, interval = value.After(i.Sign()), table.Interval(measuredCell(c, i.Low), measuredCell(c, i.High))
 	}
 	if !withInterval {
 		return []table.Cell{value}, nil

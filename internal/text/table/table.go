@@ -106,7 +106,13 @@ func Text(s string) Cell { return Cell{shown: s} }
 
 // Interval shows "[1.5, 1.7]". A CSV has the two bounds in columns of their own.
 func Interval(low, high Cell) Cell {
-	return Cell{shown: "[" + low.shown + ", " + high.shown + "]", bounds: []Cell{low, high}}
+	return Cell{shown: number.Bracketed(low.shown, high.shown), bounds: []Cell{low, high}}
+}
+
+// After shows a text such as "≥ " before a number. A CSV has the number alone.
+func (c Cell) After(sign string) Cell {
+	c.shown = sign + c.shown
+	return c
 }
 
 // Number shows v with all its digits.

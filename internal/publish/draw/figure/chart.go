@@ -8,12 +8,15 @@ import (
 	"maps"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
 	"github.com/go-echarts/go-echarts/v2/opts"
 	"github.com/go-echarts/go-echarts/v2/types"
+
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // EChartsVersion is the version of Apache ECharts that charts are written for.
@@ -142,7 +145,8 @@ func (f Figure) chartSeries(i int, l look) []charts.SingleSeries {
 	part := charts.SingleSeries{Name: l.label, Color: hex(l.color), ItemStyle: l.chartItem(), Data: s.chartRows()}
 	interval := charts.SingleSeries{Name: l.label, Color: hex(l.color), ItemStyle: l.chartItem(), Type: types.ChartCustom}
 	if s.hasInterval() {
-		interval.Data = rowsOf(s.X, s.Low, s.High)
+		_, shown := f.spans()
+		interval.Data = rowsOf(s.X, shown.closeEnds(s.Low), shown.closeEnds(s.High))
 		interval.Encode = &opts.Encode{X: 0, Y: []int{1, 2}}
 	}
 	switch s.Kind {
@@ -266,10 +270,29 @@ func (s Series) chartRows() [][]any {
 	for i := range rows {
 		rows[i] = []any{s.X[i], s.Y[i], nil, nil}
 		if s.hasInterval() {
-			rows[i][2], rows[i][3] = s.Low[i], s.High[i]
+			rows[i][2], rows[i][3] = spellInfinity(s.Low[i]), spellInfinity(s.High[i])
 		}
 	}
 	return rows
+}
+
+// spellInfinity returns a text for an unbounded end, which JSON has no number for.
+func spellInfinity(v float64) any {
+	if math.IsInf(v, 0) {
+		return number.Fixed(v, 0)
+	}
+	return v
+}
+
+// closeEnds returns the ends of intervals with the edge of the plot for each unbounded one.
+func (s span) closeEnds(ends []float64) []float64 {
+	closed := slices.Clone(ends)
+	for i, v := range ends {
+		if math.IsInf(v, 0) {
+			closed[i] = s.nearest(v)
+		}
+	}
+	return closed
 }
 
 func rowsOf(columns ...[]float64) [][]any {

@@ -45,7 +45,7 @@ func (d data) Plot(c draw.Canvas, p *plot.Plot) {
 				c.StrokeLines(t.look.lineStyle(), c.ClipLinesXY(t.path(s.Y))...)
 			}
 		case d.layer == errorBarLayer && t.look.errorBar && s.Kind != Bars:
-			t.drawErrorBars(t.points(s.Y), t.look.color)
+			t.drawErrorBars(d.page.fig, t.points(s.Y), t.look.color)
 		case d.layer == hollowLayer && t.look.hollow:
 			fillMarkers(c, t.look, color.White, t.marked())
 		case d.layer == markerLayer && !t.look.hollow && !trials:
@@ -64,10 +64,21 @@ type trace struct {
 	toX, toY func(float64) vg.Length
 }
 
+// height is toY, with the edge of the plot for an unbounded end.
+func (t trace) height(y float64) vg.Length {
+	switch {
+	case math.IsInf(y, 1):
+		return t.c.Max.Y
+	case math.IsInf(y, -1):
+		return t.c.Min.Y
+	}
+	return t.toY(y)
+}
+
 func (t trace) points(ys []float64) []vg.Point {
 	points := make([]vg.Point, len(ys))
 	for i, y := range ys {
-		points[i] = vg.Point{X: t.toX(t.X[i]), Y: t.toY(y)}
+		points[i] = vg.Point{X: t.toX(t.X[i]), Y: t.height(y)}
 		if x := points[i].X; t.c.ContainsX(x) {
 			points[i].X = max(t.c.Min.X, min(t.c.Max.X, x+vg.Length(t.look.shift)))
 		}
@@ -162,7 +173,7 @@ func (t trace) drawBars(f Figure, index int) {
 		}
 	}
 	if t.look.errorBar {
-		t.drawErrorBars(tops, ink)
+		t.drawErrorBars(f, tops, ink)
 	}
 }
 

@@ -208,7 +208,7 @@ func (d Dots) place(panel DotPanel) placedPanel {
 				if s.High[k] > r.max {
 					dot.high = 1 + dotOverhang
 				}
-				dot.text += fmt.Sprintf(" [%s, %s]", number.Rounded(s.Low[k], 4), number.Rounded(s.High[k], 4))
+				dot.text += " " + number.Bracketed(number.Rounded(s.Low[k], 4), number.Rounded(s.High[k], 4))
 			}
 			placed.dots[i] = append(placed.dots[i], dot)
 		}

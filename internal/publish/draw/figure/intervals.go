@@ -2,7 +2,9 @@ package figure
 
 import (
 	"image/color"
+	"math"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -140,23 +142,32 @@ func drawBand(c draw.Canvas, l look, low, high []vg.Point) {
 	}
 }
 
-func (t trace) drawErrorBars(at []vg.Point, col color.Color) {
+// drawErrorBars gives the bars caps, unless they are ranges of trials. An unbounded end is an arrow at the edge of the plot.
+func (t trace) drawErrorBars(f Figure, at []vg.Point, col color.Color) {
+	const halfHead, headLength = 2.0, 4.5
+	isRange := t.Role == Measured && strings.HasPrefix(f.Interval, "range of") && !strings.Contains(f.Interval, "CI")
 	for i, p := range at {
-		low, high := t.toY(t.Low[i]), t.toY(t.High[i])
+		low, high := t.height(t.Low[i]), t.height(t.High[i])
 		if !t.c.ContainsX(p.X) || high < t.c.Min.Y || low > t.c.Max.Y || low == high {
 			continue
 		}
-		errorBar(t.c, col, p.X, low, high)
+		errorBar(t.c, col, p.X, low, high, !isRange && !math.IsInf(t.Low[i], 0), !isRange && !math.IsInf(t.High[i], 0))
+		for _, end := range []float64{t.Low[i], t.High[i]} {
+			if tip := t.height(end); math.IsInf(end, 0) {
+				base := tip - vg.Length(math.Copysign(headLength, end))
+				t.c.FillPolygon(col, []vg.Point{{X: p.X, Y: tip}, {X: p.X - halfHead, Y: base}, {X: p.X + halfHead, Y: base}})
+			}
+		}
 	}
 }
 
 // errorBar draws a vertical bar. An end that lies outside c is cut off and has no cap.
-func errorBar(c draw.Canvas, col color.Color, x, low, high vg.Length) {
+func errorBar(c draw.Canvas, col color.Color, x, low, high vg.Length, hasCap ...bool) {
 	style := draw.LineStyle{Color: col, Width: 0.8}
 	const halfCap = 1.8
 	c.StrokeLine2(style, x, max(low, c.Min.Y), x, min(high, c.Max.Y))
-	for _, end := range []vg.Length{low, high} {
-		if c.ContainsY(end) {
+	for i, end := range []vg.Length{low, high} {
+		if c.ContainsY(end) && (hasCap == nil || hasCap[i]) {
 			c.StrokeLine2(style, x-halfCap, end, x+halfCap, end)
 		}
 	}

@@ -12,7 +12,11 @@ import (
 
 type span struct{ min, max float64 }
 
+// include ignores an unbounded end of an interval, which runs to the edge of the plot.
 func (s *span) include(v float64) {
+	if math.IsInf(v, 0) {
+		return
+	}
 	s.min = math.Min(s.min, v)
 	s.max = math.Max(s.max, v)
 }

@@ -56,7 +56,7 @@ func (t *TradeOff) check() error {
 	for _, p := range t.Points {
 		err := provenance.CheckLines("label", p.Label, "background", t.Background, "curve", p.Curve, "step", p.Step.FullText)
 		for _, e := range []Estimate{p.X, p.Y} {
-			err = cmp.Or(err, finite(e.Value), finite(e.Low), finite(e.High))
+			err = cmp.Or(err, finite(e.Value), finite(max(e.Low, e.Value)), finite(min(e.High, e.Value)))
 		}
 		if err != nil {
 			return fmt.Errorf("point %q: %w", p.Label, err)
@@ -151,6 +151,8 @@ func (r ruler) place(v float64) float64 {
 		start = aboveZeroPlace
 	}
 	switch {
+	case math.IsInf(v, 1):
+		return 1
 	case r.Scale == Log && v <= 0 && r.hasZero:
 		return rulerMargin
 	case r.Scale == Log && v <= 0:

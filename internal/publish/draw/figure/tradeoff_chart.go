@@ -87,7 +87,7 @@ func (r ruler) chartAxis(titleGap int) map[string]any {
 func (e Estimate) describe(a Axis) string {
 	text := a.Title() + ": " + number.Measured(e.Value, nil)
 	if e.hasInterval() {
-		text += fmt.Sprintf(" [%s, %s]", number.Measured(e.Low, nil), number.Measured(e.High, nil))
+		text += " " + number.Bracketed(number.Measured(e.Low, nil), number.Measured(e.High, nil))
 	}
 	return text
 }
