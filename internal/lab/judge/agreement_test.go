@@ -153,10 +153,9 @@ func TestTheRuleForAgreement(t *testing.T) {
 }
 
 func TestNoneInManyTrialsDiffersFromAFew(t *testing.T) {
-	never := design{cells: 1, run: func(*rand.Rand, int, float64) []float64 { return []float64{0} }}
 	for seeds, verdict := range map[int]Verdict{50: Undecided, 200: NotReproduced} {
-		r := never.perform(rand.New(rand.NewPCG(1, 1)), seeds, 1, false)
-		r.Plan.Definition.Claims = []define.ClaimSpec{{Kind: define.Agrees, Published: numbers(0.24), Repetitions: 1, Measured: "mean(v)"}}
+		r := observed(withEvents("flaps", 0, seeds))
+		r.Plan.Definition.Claims = []define.ClaimSpec{{Kind: define.Agrees, Published: numbers(0.24), Repetitions: 1, Measured: "mean(flaps)"}}
 		claims, err := r.Judge()
 		require.NoError(t, err)
 		assert.Equal(t, verdict, claims[0].Verdict)

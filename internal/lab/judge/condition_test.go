@@ -86,12 +86,14 @@ func TestSmallDistanceNeedsNoSign(t *testing.T) {
 	assert.Equal(t, Undecided, judgeCondition(t, r, distance+" > 0.1").Verdict)
 }
 
-func TestInfiniteRatioInAConditionIsInconclusive(t *testing.T) {
+func TestInfiniteRatioInAConditionIsDecidedLikeItsInverse(t *testing.T) {
 	perfect := tied(10, []float64{1}, []float64{0})
-	for _, condition := range []string{"A / B >= 1000", "not (A / B < 1000)", "A < 0 or A / B > 2"} {
-		assert.Equal(t, isInfinite, judgeCondition(t, perfect, spellOut(condition)).Doubt, condition)
+	for condition, want := range map[string]Verdict{
+		"A / B >= 1000": Undecided, "not (A / B < 1000)": Undecided, "B / A <= 0.001": Undecided,
+		"A < 0 or A / B > 2": Reproduced, "B / A < 0.5": Reproduced, "A / B < 2": NotReproduced,
+	} {
+		assert.Equal(t, want, judgeCondition(t, perfect, spellOut(condition)).Verdict, condition)
 	}
-	assert.Equal(t, NotReproduced, judgeCondition(t, perfect, spellOut("A / B < 2")).Verdict)
 }
 
 func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
@@ -105,7 +107,8 @@ func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
 	}{
 		{none, once, "at_most", 0.01, Undecided, Reproduced},
 		{none, once, "at_least", 0.5, Undecided, NotReproduced},
-		{none, padded(10, 0, 1, 2, 1, 3, 1), "at_most", 0.01, Reproduced, Reproduced},
+		{none, padded(10, 0, 1, 2, 1, 3, 1), "at_most", 0.01, Undecided, Reproduced},
+		{none, always, "at_most", 0.5, Reproduced, Reproduced},
 		{always, padded(10, 0, 90000), "at_most", 0.5, Undecided, Reproduced},
 		{always, once, "at_least", 0, Reproduced, Reproduced},
 		{always, once, "at_most", -1, NotReproduced, NotReproduced},
@@ -113,7 +116,6 @@ func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
 		spec := define.ClaimSpec{Kind: c.kind, Measured: spellOut("A / B"), Published: numbers(c.bound)}
 		got := judgedOn(t, pairOf(c.a, c.b), spec)
 		assert.Equal(t, c.want, got.Verdict, got.Reason)
-		assert.Equal(t, c.want == Undecided, got.Doubt == hasRareDivisor, got.Reason)
 		spec.Required = true
 		assert.Equal(t, c.required, judgedOn(t, pairOf(c.a, c.b), spec).Verdict, got.Reason)
 	}
@@ -121,8 +123,8 @@ func TestRareDenominatorDecidesOnlyWhatItsZerosAgreeWith(t *testing.T) {
 
 func TestRateOfZeroIsNoComparison(t *testing.T) {
 	for _, measured := range []string{"sum(v) / trials(v)", "sum(v) / count(v)", "count(v > 0) / count(v)", "sum(v) < 9 ? 0 : mean(v) / sum(v)"} {
-		spec := define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(0.1)}
-		assert.Equal(t, Reproduced, judgedOn(t, tied(40, []float64{0}, []float64{0}), spec).Verdict, measured)
+		spec := bounded("at_most", strings.ReplaceAll(measured, "v", "flaps"), 0.1)
+		assert.Equal(t, Reproduced, judgedOn(t, observed(withEvents("flaps", 0, 40), withEvents("flaps", 0, 40)), spec).Verdict, measured)
 	}
 }
 

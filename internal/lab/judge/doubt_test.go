@@ -207,12 +207,12 @@ func TestInfiniteRatioFailsOnlyAClaimThatExcludesIt(t *testing.T) {
 		spec define.ClaimSpec
 		want Verdict
 	}{
-		{define.ClaimSpec{Kind: "at_least", Measured: ratio, Published: numbers(2)}, Undecided},
+		{define.ClaimSpec{Kind: "at_least", Measured: ratio, Published: numbers(2)}, Reproduced},
 		{define.ClaimSpec{Kind: "at_most", Measured: "2", Expect: ratio}, Undecided},
 		{define.ClaimSpec{Kind: "at_most", Measured: ratio, Published: numbers(2)}, NotReproduced},
-		{define.ClaimSpec{Kind: "at_least", Measured: "2", Expect: ratio}, NotReproduced},
+		{define.ClaimSpec{Kind: "at_least", Measured: "2", Expect: ratio}, Undecided},
 		{define.ClaimSpec{Kind: "at_least", Measured: `1 / mean(by(v, "n"))`, Published: numbers(2)}, NotReproduced}, // 1 and +Inf
-		{define.ClaimSpec{Kind: "at_least", Measured: ratio, Published: numbers(2), Required: true}, NotReproduced},
+		{define.ClaimSpec{Kind: "at_least", Measured: ratio, Published: numbers(2), Required: true}, Reproduced},
 	} {
 		got := judgedOn(t, perfect, c.spec)
 		assert.Equal(t, c.want, got.Verdict, c.spec)

@@ -69,12 +69,12 @@ func TestOnlyAnEventThatNeverCameMakesAnEmptySampleEvidence(t *testing.T) {
 		{"false_positives", "slow", nil, Undecided},
 		{"anomaly_detection", "crash", nil, Undecided},
 		{"anomaly_detection", "slow", nil, NotReproduced},
-		{"agreement", "crash", nil, NotReproduced},
+		{"agreement", "crash", nil, Undecided}, // An old trial doesn't say how long it watched.
 		{"join_latency", "restart", metrics{"join_missed": {}}, Undecided},
-		{"join_latency", "join", metrics{"join_missed": {3}}, NotReproduced},
-		{"join_latency", "join", nil, NotReproduced},
+		{"join_latency", "join", metrics{"join_missed": {3}}, Undecided}, // An old trial doesn't say how long it watched.
+		{"join_latency", "join", nil, Undecided},                         // An old trial doesn't say how long it watched.
 		{"infection_median", "restart", metrics{"infection_missed": {}}, Undecided},
-		{"infection_median", "crash", metrics{"infection_missed": {3}}, NotReproduced},
+		{"infection_median", "crash", metrics{"infection_missed": {3}}, Undecided}, // An old trial doesn't say how long it watched.
 	} {
 		samples := metrics{c.metric: {}}
 		for name, values := range c.others {

@@ -83,7 +83,7 @@ func TestVerdictsByKind(t *testing.T) {
 		{"no trend", define.ClaimSpec{Kind: "trend", Trend: "none", Tolerance: tolerance(t, 0.1), Published: define.Published{Text: "no correlation"}, Measured: `slope(v, "n")`}, NotReproduced, "is not flat within ± 0.1"},
 		{"the other trend", define.ClaimSpec{Kind: "trend", Trend: "falling", Published: define.Published{Text: "falls"}, Measured: `slope(v, "n")`}, NotReproduced, "is not falling"},
 		{"remembered", define.ClaimSpec{Kind: "relative", Known: "remembered", Published: numbers(12.4), Expect: "2", Tolerance: tolerance(t, "10%"), Measured: low}, Reproduced, "judged against our own expectation, because the published value is only remembered"},
-		{"no number", define.ClaimSpec{Kind: "exact", Published: numbers(2), Measured: "mean(v) / 0"}, NotReproduced, "the expression gives +Inf"},
+		{"no number", define.ClaimSpec{Kind: "exact", Published: numbers(2), Measured: "mean(v) / 0"}, NotReproduced, "measured ∞ is not exactly 2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := judged(t, c.spec)

@@ -36,14 +36,18 @@ func repeated(n int, samples metrics) []trial.Observations {
 	return slices.Repeat([]trial.Observations{{Samples: samples}}, n)
 }
 
-// waited makes trials whose times rise from 1 to 2, followed by some in which the crash was watched for 3 s in vain.
-func waited(metric string, came, missing int) (trials []trial.Observations) {
+// waited makes trials whose times rise from 1 to 2, followed by some in which the crash was watched for 30 s in vain.
+func waited(metric string, came, missing int) []trial.Observations {
+	return watchedFor(30, metric, came, missing)
+}
+
+func watchedFor(watch float64, metric string, came, missing int) (trials []trial.Observations) {
 	for i := range came {
 		trials = append(trials, trial.Observations{Samples: metrics{metric: {1 + float64(i)/float64(came)}}})
 	}
 	never := trial.Observations{Samples: metrics{metric: {}}}
-	if metric != "agreement" && metric != "anomaly_detection" {
-		never.AddWaits(metric, trial.Waits{Missing: []float64{3}})
+	if watch > 0 { // Otherwise, it is an old trial without counts.
+		never.AddWaits(metric, trial.Waits{Missing: []float64{watch}})
 	}
 	return append(trials, slices.Repeat([]trial.Observations{never}, missing)...)
 }
@@ -67,10 +71,10 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		{bounded("at_least", "max(verdict_s)", 0.5), Reproduced, Reproduced, Reproduced, false},
 		{bounded("at_least", "max(verdict_s)", 50), NotReproduced, Undecided, Undecided, false},
 		{bounded("at_least", "min(5 - verdict_s)", 0), Reproduced, Undecided, Undecided, false},
-		{bounded("at_most", "min(verdict_s)", 5), Reproduced, Reproduced, Reproduced, true},
+		{bounded("at_most", "min(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
 		{bounded("at_most", "median(verdict_s)", 5), Reproduced, Reproduced, Undecided, false},
 		{bounded("at_most", "quantile(verdict_s, 0.95)", 5), Reproduced, Undecided, Undecided, false},
-		{bounded("at_most", "mean(verdict_s)", 5), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_most", "mean(verdict_s)", 5), Reproduced, Undecided, Undecided, false},
 		{bounded("at_least", "fraction(verdict_s < 5)", 0.8), Reproduced, Reproduced, Undecided, false},
 		{bounded("at_least", "100 * fraction(verdict_s < 5)", 100), Reproduced, Undecided, Undecided, false},
 		{bounded("at_least", "mean(verdict_s < 5)", 1), Reproduced, Undecided, Undecided, false},
@@ -79,13 +83,14 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		{condition("max(verdict_s) < 5 or mean(verdict_s) > 9"), Reproduced, Undecided, Undecided, false},
 		{define.ClaimSpec{Kind: "exact", Measured: "count(verdict_s < 5)", Expect: "count(verdict_s)"}, Reproduced, Undecided, Undecided, false},
 		{bounded("at_least", `sum(count(by(verdict_s, "n") < 5)) / count(verdict_s)`, 1), Reproduced, Undecided, Undecided, false},
-		{bounded("at_least", "count(verdict_s < 5) / count(verdict_s < 9)", 1), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_least", "count(verdict_s < 2.5) / count(verdict_s < 3)", 1), Reproduced, Reproduced, Reproduced, false},
 		{condition("count(verdict_s) == trials(verdict_s)"), Reproduced, NotReproduced, NotReproduced, true},
-		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, true},
-		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, true},
+		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 0.8), Reproduced, Reproduced, Undecided, false},
+		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, false},
+		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, false},
 	} {
 		for missing, want := range map[int]Verdict{0: c.none, 3: c.few, 60: c.most} {
-			got := judgedOn(t, observed(waited("verdict_s", 100-missing, missing)), c.spec)
+			got := judgedOn(t, observed(watchedFor(3, "verdict_s", 100-missing, missing)), c.spec)
 			assert.Equal(t, want, got.Verdict, "%s with %d missing: %s", c.spec.Measured, missing, got.Reason)
 			assert.Equal(t, missing > 0 && !c.isRightDespiteMissing, got.Omitted != "", got.Reason)
 			if want == Undecided {
@@ -99,11 +104,11 @@ func TestARequiredClaimDoesNotPassOnMissingEvents(t *testing.T) {
 	spec := bounded("at_most", "max(verdict_s)", 5)
 	spec.Required = true
 	assert.Equal(t, Reproduced, judgedOn(t, observed(waited("verdict_s", 3, 0)), spec).Verdict)
-	assert.Equal(t, Undecided, judgedOn(t, observed(waited("verdict_s", 3, 1)), spec).Verdict)
+	assert.Equal(t, Undecided, judgedOn(t, observed(watchedFor(3, "verdict_s", 3, 1)), spec).Verdict)
 }
 
 func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
-	r := observed(waited("agreement", 30, 0), waited("agreement", 0, 30))
+	r := observed(waited("agreement", 30, 0), watchedFor(0, "agreement", 0, 30))
 	got := judgedOn(t, r, bounded("at_most", "max(agreement)", 30))
 	assert.Equal(t, Undecided, got.Verdict)
 	assert.Contains(t, got.Reason, "agreement leave out 30 of 60 runs")
@@ -134,7 +139,7 @@ func TestWhatDoesNotApplyIsNotMissing(t *testing.T) {
 	withoutCrash := observed(waited("verdict_s", 30, 0), repeated(30, metrics{"verdict_s": {}}))
 	otherProtocol := observed(waited("agreement", 30, 0), repeated(30, metrics{}))
 	otherProtocol.Plan.Cells[1].Spec.Measure = []string{"flaps"}
-	shortStalls := observed(waited("anomaly_detection", 30, 30))
+	shortStalls := observed(watchedFor(0, "anomaly_detection", 30, 30))
 	for _, r := range []*Evidence{withoutCrash, otherProtocol, shortStalls} {
 		got := judgedOn(t, r, bounded("at_most", "max("+r.Plan.Definition.Measure[0]+")", 5))
 		assert.Equal(t, Reproduced, got.Verdict, got.Reason)
@@ -183,5 +188,5 @@ func TestMissingEventsChangeNoEstimate(t *testing.T) {
 	values, err := r.Numbers()
 	require.NoError(t, err)
 	assert.InDelta(t, 1.95, values[0].Measured, 1e-9)
-	assert.Equal(t, "Statistics of verdict_s leave out 20 of 40 crashes, which had no value by the trial's end", values[0].Reason)
+	assert.Equal(t, "Statistics of verdict_s leave out 20 of 40 crashes, which had no value by the trial's end or the member's restart", values[0].Reason)
 }

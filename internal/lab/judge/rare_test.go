@@ -3,6 +3,7 @@ package judge
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -59,7 +60,7 @@ func TestADifferenceOfFractionsStaysPaired(t *testing.T) {
 }
 
 func TestACountOfOtherConfigurationsIsNoFixedDenominator(t *testing.T) {
-	r := observed(waited("verdict_s", 8, 12), append(waited("verdict_s", 0, 12), waited("verdict_s", 8, 0)...))
+	r := observed(watchedFor(0, "verdict_s", 8, 12), append(watchedFor(0, "verdict_s", 0, 12), waited("verdict_s", 8, 0)...))
 	const some = "where(verdict_s, {n: 20})"
 	for with, without := range map[string]string{
 		"count(" + some + " < 20) / count(verdict_s)": "count(" + some + ") / count(verdict_s)",
@@ -119,13 +120,13 @@ func TestAFewEventsThatAllCameProveNoRate(t *testing.T) {
 	assert.Equal(t, Undecided, judgedOn(t, hundred, bounded("at_most", "100 * sum(flaps) / 100", 0.5)).Verdict, "a rate is no total")
 }
 
-func TestOnlyCountsOfEventsGetThreeMore(t *testing.T) {
+func TestCountsOfEventsGetThreeMore(t *testing.T) {
 	for metric, want := range map[string]Verdict{
-		"false_positives": Undecided, "undetected": Undecided, "unremoved": Undecided, "join_missed": Undecided, "health_score": Reproduced,
+		"false_positives": Undecided, "undetected": Undecided, "unremoved": Undecided, "join_missed": Undecided,
 	} {
 		got := judgedOn(t, observed(withEvents(metric, 0, 30)), bounded("at_most", "mean("+metric+")", 0.01))
 		assert.Equal(t, want, got.Verdict, metric)
-		assert.Equal(t, want == Undecided, got.Doubt == couldBeUnseen, got.Reason)
+		assert.Equal(t, want == Undecided, strings.HasPrefix(got.Doubt, couldBeUnseen), got.Reason)
 	}
 	for bound, want := range map[float64]Verdict{2: Undecided, 3: Reproduced} {
 		for _, measured := range []string{"sum(flaps)", "count(flaps > 0)"} {
@@ -159,10 +160,10 @@ func TestNoneAgainstAFewShowsFewerButNotHowMany(t *testing.T) {
 	}
 }
 
-func TestADifferenceWithABoundOfZeroKeepsItsOutcome(t *testing.T) {
+func TestADifferenceOfTwoZerosShowsNothing(t *testing.T) {
 	spec := bounded("at_most", "mean(where(evictions, {n: 10})) - mean(where(evictions, {n: 20}))", 0)
 	none, slight := withEvents("evictions", 0, 20), repeated(20, metrics{"evictions": {0.05}})
-	assert.Equal(t, Reproduced, judgedOn(t, observed(none, none), spec).Verdict)
+	assert.Equal(t, Undecided, judgedOn(t, observed(none, none), spec).Verdict)
 	assert.Equal(t, Reproduced, judgedOn(t, observed(none, slight), spec).Verdict)
 	assert.Equal(t, Undecided, judgedOn(t, observed(withEvents("evictions", 1, 20), none), spec).Verdict)
 }

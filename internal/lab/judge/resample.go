@@ -61,6 +61,11 @@ func (e *Evaluation) resample(x *Expression, values []float64, evaluate func() (
 	if e.edge {
 		for i, runs := range e.eachAlone(seeds, len(values), counted) {
 			d := e.last.dropped[i]
+			if x.drift == downward { // A run without a value takes nothing from the earliest event.
+				d.above = 0
+			} else if x.drift == upward {
+				d.below = 0
+			}
 			runs = slices.Concat(runs, slices.Repeat([]float64{math.Inf(1)}, d.above), slices.Repeat([]float64{math.Inf(-1)}, d.below))
 			e.fewestRuns = min(cmp.Or(e.fewestRuns, seeds), max(len(runs), 1))
 			if len(runs) > 0 && slices.Min(runs) < slices.Max(runs) {
@@ -81,7 +86,7 @@ func (e *Evaluation) resample(x *Expression, values []float64, evaluate func() (
 // summarize returns the confidence interval of a number, given its finite resamples and how many seeds are behind it.
 func (n *estimated) summarize(x *Expression, at int, drawn []float64, seeds int) (found *Interval) {
 	value, d := n.values[at], n.dropped[at]
-	tail, isRatio := float64(d.resamples-d.lacking)*(1-Confidence)/2, x.isQuotient && n.possible != anyNumber
+	tail, isRatio := float64(d.resamples-d.lacking)*(1-Confidence)/2, x.isQuotient && n.possible != anyNumber && !n.possible.isConstant()
 	switch {
 	case d.areMostLacking():
 		return nil
@@ -100,6 +105,9 @@ func (n *estimated) summarize(x *Expression, at int, drawn []float64, seeds int)
 		found = studentOfRatio(value, drawn, &d, seeds, n.possible)
 	default:
 		found = student(value, drawn, seeds)
+	}
+	if n.eval.claim.Required { // It tests these very trials.
+		return found
 	}
 	return d.reach(found, value, tail)
 }

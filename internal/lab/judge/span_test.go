@@ -147,9 +147,9 @@ func TestRatioIsClippedOnlyWhereItIsImpossible(t *testing.T) {
 		}
 		return judgedOn(t, resultsOf([]float64{10, 20}, values), define.ClaimSpec{Kind: "at_most", Measured: measured, Published: numbers(0)}).Low.(float64)
 	}
-	assert.Equal(t, -100.0, lowOf(later, 1, 0.1, 0.2, 4))
+	assert.InDelta(t, -99.95, lowOf(later, 1, 0.1, 0.2, 4), 0.05)
 	assert.Less(t, lowOf(later, 1, -0.1, 0.2, 4), -100.0, "a metric that can be negative has no such bound")
-	assert.InDelta(t, lowOf("100 * (mean(where(v, {n: 20})) - mean(where(v, {n: 10})))", 1, 1.1, 1.2, 1.4), lowOf(later, 1, 1.1, 1.2, 1.4), 1e-9)
+	assert.InDelta(t, lowOf("100 * (mean(where(v, {n: 20})) - mean(where(v, {n: 10}))) / mean(where(v, {n: 10}))", 1, 1.1, 1.2, 1.4), lowOf(later, 1, 1.1, 1.2, 1.4), 1e-9)
 
 	negative := resultsOf([]float64{-10, 20}, [][][]float64{{{1}, {2}, {4}}, {{1}, {2}, {4}}})
 	c := judgedOn(t, negative, define.ClaimSpec{Kind: "at_most", Measured: "mean(v) + min(n) - 1", Published: numbers(0)})

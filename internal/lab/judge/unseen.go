@@ -154,13 +154,15 @@ type counts struct {
 	// burst is how often one mistake can be counted. small is the total of the values that are too low to hold such a
 	// burst, and large is that of the others.
 	burst, small, large float64
+	// clump is how many lists a mistake reaches in those low values, by their variance over their mean.
+	clump float64
 }
 
 func (s *sample) tallyIn(cells ...int) (all counts) {
 	for _, cell := range cells {
 		one, _ := s.eval.results.counts.Get(fmt.Sprint(s.measure, " ", cell), func() (counts, error) { return s.tallyOne(cell), nil })
 		all.values, all.burst, all.small, all.large = all.values+one.values, max(all.burst, one.burst), all.small+one.small, all.large+one.large
-		if math.Abs(one.largest) > math.Abs(all.largest) {
+		if all.clump = max(all.clump, one.clump); math.Abs(one.largest) > math.Abs(all.largest) {
 			all.largest = one.largest
 		}
 	}
@@ -173,17 +175,21 @@ func (s *sample) tallyOne(cell int) counts {
 		members, _ := strconv.ParseFloat(fmt.Sprint(spec.System["members"]), 64) // Without a number, nothing spreads.
 		c.burst = max(members-1, 1)
 	}
+	var n, squares float64
 	for _, seen := range s.eval.results.Trials[cell] {
 		for _, v := range seen.Samples[s.measure] {
 			if c.values++; math.Abs(v) > math.Abs(c.largest) {
 				c.largest = v
 			}
 			if v < c.burst/2 {
-				c.small += v
+				c.small, n, squares = c.small+v, n+1, squares+float64(v*v)
 			} else {
 				c.large += v
 			}
 		}
+	}
+	if n > 1 && c.small > 0 {
+		c.clump = (squares - c.small*c.small/n) / (n - 1) / (c.small / n)
 	}
 	return c
 }
@@ -208,7 +214,8 @@ func (s *sample) listPeers() (peers [][]int) {
 
 // findUnseenTotal returns how much the total of a count that spreads could lack, if there were so many times as many trials
 // like these. Its small events, and three more, may spread as far as those of its peers would with three more bursts.
-// That assumes that a mistake spreads no more often in a quiet configuration than in a noisy one.
+// That assumes that a mistake spreads no more often in a quiet configuration than in a noisy one. A refutation can stop
+// a mistake midway, which leaves a small value, so the total also lacks at least three of the peers' clumps.
 func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) float64 {
 	var small, large float64
 	for _, peers := range scenarios { // Peers share their seeds, and may be identical, so they don't add up.
@@ -220,5 +227,6 @@ func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) f
 	}
 	bursts := float64(unseenEvents * own.burst)
 	shared := (float64(times*own.small) + unseenEvents) * (float64(times*large) + bursts) / (float64(times*small) + unseenEvents)
-	return max(unseenEvents, min(shared, bursts*float64(len(s.cells))/float64(len(scenarios))))
+	clump := max(1, s.tallyIn(slices.Concat(scenarios...)...).clump)
+	return max(unseenEvents*clump, min(shared, bursts*float64(len(s.cells))/float64(len(scenarios))))
 }

@@ -117,7 +117,8 @@ func joinsOpen(s *Source) func() trial.Series {
 func (a *arrivals) findOpenFraction(s *Source, seconds float64) (fraction float64, isKnown bool) {
 	open, all := 0.0, 0.0
 	for _, join := range a.all {
-		delays, missed := join.result(s.Period)
+		delays, watched := join.result(s)
+		missed := len(watched)
 		switch {
 		case missed == 0 && len(delays) == 0 || seconds > (s.Duration-join.began).Seconds():
 			continue

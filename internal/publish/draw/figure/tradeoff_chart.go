@@ -2,7 +2,6 @@ package figure
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
 	"github.com/go-echarts/go-echarts/v2/opts"
