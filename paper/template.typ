@@ -62,8 +62,11 @@
   whole + if decimals > 0 { "." + digits + "0" * (decimals - digits.len()) }
 }
 
+// bracketed joins the ends of an interval, of which either may be unbounded.
+#let bracketed(low, high) = (if low.ends-with("∞") { "(" } else { "[" }) + low + ",\u{a0}" + high + (if high.ends-with("∞") { ")" } else { "]" })
+
 // interval is a confidence interval for a table's cell.
-#let interval(low, high) = text(fill: luma(90), size: 0.9em, "[" + low + ",\u{a0}" + high + "]")
+#let interval(low, high) = text(fill: luma(90), size: 0.9em, bracketed(low, high))
 
 // v prints the measured value, pub the published one, with three digits unless told.
 #let v(id, digits: 3) = typeset(rounded(field(id, "measured"), digits))
@@ -80,7 +83,9 @@
 // vi is v with its interval.
 #let vi(id, digits: 3) = {
   let bounds = ("low", "high").map(name => rounded(entry(id).at(name), digits))
-  v(id, digits: digits) + if "" not in bounds { "\u{a0}[" + typeset(bounds.join(",\u{a0}")) + "]" }
+  v(id, digits: digits) + if "" not in bounds {
+    "\u{a0}" + if entry(id).bounds.starts-with("range") { typeset(entry(id).interval) } else { bracketed(..bounds.map(typeset)) }
+  }
 }
 
 // claims lists (id, entry) of every claim whose id begins so.

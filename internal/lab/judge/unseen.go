@@ -215,7 +215,7 @@ func (s *sample) listPeers() (peers [][]int) {
 // findUnseenTotal returns how much the total of a count that spreads could lack, if there were so many times as many trials
 // like these. Its small events, and three more, may spread as far as those of its peers would with three more bursts.
 // That assumes that a mistake spreads no more often in a quiet configuration than in a noisy one. A refutation can stop
-// a mistake midway, which leaves a small value, so the total also lacks at least three of the peers' clumps.
+// a mistake midway, which leaves a small value, so the total may also lack three of the peers' clumps.
 func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) float64 {
 	var small, large float64
 	for _, peers := range scenarios { // Peers share their seeds, and may be identical, so they don't add up.
@@ -228,5 +228,5 @@ func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) f
 	bursts := float64(unseenEvents * own.burst)
 	shared := (float64(times*own.small) + unseenEvents) * (float64(times*large) + bursts) / (float64(times*small) + unseenEvents)
 	clump := max(1, s.tallyIn(slices.Concat(scenarios...)...).clump)
-	return max(unseenEvents*clump, min(shared, bursts*float64(len(s.cells))/float64(len(scenarios))))
+	return max(unseenEvents, min(shared+float64(unseenEvents*(clump-1)), bursts*float64(len(s.cells))/float64(len(scenarios))))
 }

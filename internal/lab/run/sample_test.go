@@ -46,33 +46,34 @@ func TestTheSampleChangesNoResultOfAFileWithoutOmittedCrashes(t *testing.T) {
 	assert.Equal(t, stored.Digest(p.All()), read.Digest(p.All()))
 }
 
-func TestCountsOfRestartsChangeNoDigestAndAreComparedOnlyIfStored(t *testing.T) {
-	counting := func(tooSoon int, isFresh bool) func(*Config) {
+func TestWatchesChangeNoDigestAndOutdateOnlyAFileThatLacksAMissingEvent(t *testing.T) {
+	watching := func(waits trial.Waits, isFresh bool) func(*Config) {
 		return func(c *Config) {
-			add := func(seen *trial.Observations) { seen.AddRestarts("wait", trial.Restarts{TooSoon: tooSoon}) }
+			add := func(seen *trial.Observations) { seen.AddWaits("wait", waits) }
 			c.Worlds, c.NoReference = []trial.World{changedWorld{change: add}}, isFresh
 		}
 	}
 	root, stored := withReference(t, "6 trials")
-	load := func(isFresh bool) (finder, *Results) {
-		l, p := planOn(t, root, "wait.yaml", counting(1, isFresh))
+	load := func(waits trial.Waits, isFresh bool) (finder, *Results) {
+		l, p := planOn(t, root, "wait.yaml", watching(waits, isFresh))
 		runAll(t, l, p)
 		r, err := l.Load(p)
 		require.NoError(t, err)
 		assert.Equal(t, stored.Digest(p.All()), r.Digest(p.All()))
 		return l, r
 	}
-	_, old := load(false)
-	assert.Equal(t, stored.Trials, old.Trials, "an old file's trials gain no count, even if they are rerun")
+	_, old := load(trial.Waits{Room: []int{9}}, false)
+	assert.Equal(t, stored.Trials, old.Trials, "an old file's trials gain no watch, even if they are rerun")
 
-	l, fresh := load(true)
+	missing := trial.Waits{Missing: []float64{3}}
+	l, p := planOn(t, root, "wait.yaml", watching(missing, false))
+	assert.ErrorContains(t, l.Run(t.Context(), []*Plan{p}, &toy.Progress{}), "wait has 1 missing event, but the stored trial counts 0")
+
+	l, fresh := load(missing, true)
 	_, err := l.WriteReference("4567abcd", fresh.Plan)
 	require.NoError(t, err)
-	_, regenerated := load(false)
-	assert.Equal(t, 1, regenerated.Trials[0][0].Restarts["wait"].TooSoon)
-
-	l, p := planOn(t, root, "wait.yaml", counting(2, false))
-	assert.ErrorAs(t, l.Run(t.Context(), []*Plan{p}, &toy.Progress{}), new(*StaleError))
+	_, regenerated := load(missing, false)
+	assert.Equal(t, missing, regenerated.Trials[0][0].Waits["wait"])
 }
 
 func TestOnlyACleanTreeCallsAFileLongAndAFullCheckUndoesIt(t *testing.T) {

@@ -202,8 +202,8 @@ func (t Table) Validate() error {
 		}
 		for k, cell := range row {
 			for _, c := range append(cell.bounds, cell) {
-				if math.IsNaN(c.value) || math.IsInf(c.value, 0) {
-					return fail("row %d, column %d (%q) is %v; expected a finite number", i, k, t.Columns[k].Name, c.value)
+				if math.IsNaN(c.value) {
+					return fail("row %d, column %d (%q) is %v; expected a number", i, k, t.Columns[k].Name, c.value)
 				}
 			}
 			if err := provenance.CheckLine(cell.shown); err != nil {

@@ -1,6 +1,7 @@
 package measure
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -56,5 +57,5 @@ func (s *Source) endTime() time.Duration {
 	if s.Now == nil {
 		return s.Duration
 	}
-	return min(s.Now(), s.Duration)
+	return min(s.Now(), cmp.Or(s.Duration, s.Now()))
 }

@@ -27,7 +27,7 @@ func TestAMemberThatRestartsAtOnceIsRightlyListed(t *testing.T) {
 	assert.Empty(t, seen.Omitted)
 }
 
-func TestRestartsAreCountedByWhetherTheCrashHadAValue(t *testing.T) {
+func TestARestartEndsTheWatchOfACrash(t *testing.T) {
 	events := []scenario.Event{
 		schedule(5*s, scenario.Crashed, 1), event(6*s, 0, scenario.ProbeFailed, 1), event(8*s, 0, scenario.Faulty, 1),
 		event(9*s, 2, scenario.Faulty, 1), event(9*s, 3, scenario.Faulty, 1), schedule(12*s, scenario.Started, 1),
@@ -35,12 +35,12 @@ func TestRestartsAreCountedByWhetherTheCrashHadAValue(t *testing.T) {
 		schedule(30*s, scenario.Crashed, 3), // It never returns, so it's omitted instead.
 	}
 	seen := observeTrial(4, 4, events, "first_detection", "verdict_s", "removal", "unremoved_anywhere", "undetected")
-	assert.Equal(t, map[string]trial.Restarts{
-		"first_detection": {Measured: 2}, "verdict_s": {TooSoon: 1, Measured: 1},
-		"removal": {TooSoon: 1, Measured: 1}, "unremoved_anywhere": {TooSoon: 1, Measured: 1},
-	}, seen.Restarts)
+	assert.Equal(t, map[string]trial.Waits{
+		"first_detection": {Missing: []float64{15}, Room: []int{3, 1}}, "verdict_s": {Missing: []float64{2, 30}, Room: []int{7}},
+		"removal": {Missing: []float64{1, 15}, Room: []int{3}},
+	}, seen.Waits)
 	assert.Equal(t, map[string]int{"first_detection": 1, "verdict_s": 1, "removal": 1}, seen.Omitted)
-	assert.Nil(t, observeTrial(4, 4, events[:5], "verdict_s").Restarts)
+	assert.Zero(t, observeTrial(4, 4, events[:5], "verdict_s").Waits["verdict_s"].CountMissing())
 }
 
 func TestARestartIsNotTooSoonIfNobodyWasLeftToWatch(t *testing.T) {
@@ -48,7 +48,7 @@ func TestARestartIsNotTooSoonIfNobodyWasLeftToWatch(t *testing.T) {
 		schedule(2*s, scenario.FaultBegan, 1), schedule(2*s, scenario.FaultBegan, 2),
 		schedule(5*s, scenario.Crashed, 0), schedule(50*s, scenario.Started, 0),
 	}, "healthy_removal_s", "unremoved_anywhere")
-	assert.Equal(t, map[string]trial.Restarts{"unremoved_anywhere": {TooSoon: 1}}, seen.Restarts)
+	assert.Equal(t, map[string]trial.Waits{"healthy_removal_s": {}}, seen.Waits)
 	assert.Empty(t, seen.Omitted)
 }
 
@@ -57,13 +57,14 @@ func TestARestartOfTheWholeClusterIsNotTooSoon(t *testing.T) {
 	starts := []scenario.Event{schedule(60*s, scenario.Started, 0), schedule(60*s, scenario.Started, 1)}
 	names := []string{"first_detection", "first_verdict_s", "verdict_s", "removal"}
 	whole := observeTrial(2, 2, append(stops, starts...), names...)
-	assert.Empty(t, whole.Restarts)
 	assert.Empty(t, whole.Omitted)
 	leaverFirst := slices.Concat(stops, []scenario.Event{schedule(5*s, scenario.Stopped, 2), schedule(9*s, scenario.Started, 2)}, starts)
-	assert.Empty(t, observeTrial(3, 3, leaverFirst, names...).Restarts, "the first member to start needn't have crashed")
+	afterLeaver := observeTrial(3, 3, leaverFirst, names...)
 	withSurvivor := observeTrial(3, 3, append(stops, starts...), names...)
 	for _, name := range names {
-		assert.Equal(t, trial.Restarts{TooSoon: 2}, withSurvivor.Restarts[name], name)
+		assert.Zero(t, whole.Waits[name].CountMissing(), name)
+		assert.Zero(t, afterLeaver.Waits[name].CountMissing(), "%s: the first member to start needn't have crashed", name)
+		assert.Equal(t, 2, withSurvivor.Waits[name].CountMissing(), name)
 	}
 }
 

@@ -1,28 +1,20 @@
 package measure
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/swimlab/swimlab/internal/trial"
 )
 
 func TestEachMetricDeclaresTraitsThatFitIt(t *testing.T) {
 	for _, m := range every {
 		traits := m.described().Traits
-		countsMissing := len(traits.Omissions) > 0 && traits.Omissions[0].Effect != trial.Unobserved
-		assert.Equal(t, traits.IsWaitingTime, countsMissing, "%s: only a waiting time has events that never came", m.Name)
-		assert.False(t, m.OfCrashes != nil && traits.Omissions == nil, "%s must say why a crash can lack a value", m.Name)
+		assert.Equal(t, m.Wait != nil, strings.Count(traits.MissingNote, "%d") == 2, "%s: a waiting time counts its missing events", m.Name)
+		assert.False(t, m.Traits.IsWaitingTime, "%s: that trait follows from Wait", m.Name)
+		assert.False(t, m.OfCrashes != nil && traits.UnobservedNote == "", "%s must say why a crash can lack a value", m.Name)
 		assert.False(t, strings.HasSuffix(m.Name, "_missed") && !traits.CountsEvents, "%s counts events", m.Name)
 		assert.Equal(t, m.Curve != nil && strings.HasSuffix(m.Unit, "/s"), traits.IsRate, m.Name)
-		for i, o := range traits.Omissions {
-			assert.Equal(t, 2, strings.Count(o.Words, "%d"), m.Name)
-			assert.True(t, i == 0 || o.Effect == trial.Unobserved, m.Name)
-			assert.True(t, o.Companion == "" || slices.Contains(Names(List(Everything)), o.Companion), m.Name)
-		}
 	}
 }
 

@@ -54,12 +54,13 @@ func waitAfterCrashes[T any](unit clock, watch func(*Source) *T, until func(*T, 
 		return func() (w Waiting) {
 			for _, c := range crashes.all {
 				at, end := until(watched, c)
-				room := unit(s, min(c.restart, s.Now())-c.at)
+				room := unit(s, min(c.restart, s.endTime())-c.at)
 				switch {
 				case end == hasValue:
 					w.Times, w.Room = append(w.Times, unit(s, at-c.at)), append(w.Room, int(room))
 				case end == capped:
-					w.Times, w.Missing, w.AreValues = append(w.Times, room), append(w.Missing, room), true
+					value := unit(s, s.Now()-c.at)
+					w.Times, w.Missing, w.AreValues = append(w.Times, value), append(w.Missing, value), true
 				case end == stillWaiting && !c.outlivedCluster: // Otherwise, a longer downtime wouldn't give it a value.
 					w.Missing = append(w.Missing, room)
 				case end == unwatched && !c.hasReturned():

@@ -134,7 +134,10 @@ var swimlab = (function () {
         if (!Array.isArray(p.value) || p.value.length !== 4) return;
         if (lines.length === 0) lines.push("<b>" + html(label) + " " + html(nameOf(p.value[0], names) || (hasCategories ? "" : text(p.value[0]))) + "</b>");
         var line = dot(p) + html(p.seriesName) + ": <b>" + show(p.value[1]) + "</b>";
-        if (typeof p.value[2] === "number") line += " [" + show(p.value[2]) + ", " + show(p.value[3]) + "]";
+        var low = p.value[2], high = p.value[3]; // An unbounded end is a text.
+        if (typeof low === "number" || low === "-∞") {
+          line += (low === "-∞" ? " (-∞" : " [" + show(low)) + ", " + (high === "∞" ? "∞)" : show(high) + "]");
+        }
         lines.push(line);
       });
       return lines.join("<br>");

@@ -59,7 +59,7 @@ func TestMarkerAndLineMoveWithTheErrorBar(t *testing.T) {
 	assert.Equal(t, want, line.marked())
 	assert.Equal(t, want, line.path(line.Y))
 
-	line.drawErrorBars(line.points(line.Y), ink)
+	line.drawErrorBars(Figure{}, line.points(line.Y), ink)
 	var middles []vg.Point
 	for _, action := range canvas.Actions {
 		if s, ok := action.(*recorder.Stroke); ok && s.Path[0].Pos.X == s.Path[1].Pos.X {
