@@ -118,7 +118,10 @@ func TestARatioAgreesWithItsInverse(t *testing.T) {
 	common := counted("flaps", 9, 30, 12, 2, 17, 40, 8, 11, 25, 6)
 	for events, rare := range map[int][]float64{0: nil, 1: {1}, 7: {1, 4, 1, 2, 9, 1, 3}} {
 		r := observed(common, counted("flaps", padded(10, 0, rare...)...))
-		ratio, inverse := intervalOf(t, r, a+" / "+b), intervalOf(t, r, b+" / "+a)
+		got, inverse := judgedOn(t, r, bounded("at_least", a+" / "+b, 1)), intervalOf(t, r, b+" / "+a)
+		var ratio Interval
+		ratio.Low, _ = got.Low.(float64)
+		ratio.High, _ = got.High.(float64)
 		assert.InDeltaSlice(t, []float64{inverse.Low, inverse.High}, []float64{1 / ratio.High, 1 / ratio.Low}, 1e-9, events)
 		assert.Equal(t, events < 2, math.IsInf(ratio.High, 1), events)
 		assert.Greater(t, ratio.Low, 1.0, events)
@@ -131,7 +134,7 @@ func TestACountThatSpreadsAllowsForBursts(t *testing.T) {
 	assert.InDelta(t, 9.3, intervalOf(t, withMembers(32, quiet), ours).High, 1e-9)
 
 	few := judgedOn(t, withMembers(32, counted(m, padded(10, 0, 1, 2, 1)...)), bounded("at_most", ours, 2))
-	assert.Contains(t, few.Reason, "may have missed a burst, so it needs about 59 trials")
+	assert.Contains(t, few.Reason, "may have missed a burst, so it needs about 70 trials")
 	enough := slices.Repeat(counted(m, padded(10, 0, 1, 2, 1)...), 6)
 	assert.Equal(t, Reproduced, judgedOn(t, withMembers(32, enough), bounded("at_most", ours, 2)).Verdict)
 

@@ -39,11 +39,12 @@ func (q *question) explain(s statement, allowances []allowance) (c caveat) {
 	} else if needed := s.countUnanimousTrials(trials); needed > 0 && q.isAtLimit() {
 		return caveat{because: fmt.Sprintf(", because each seed counts as one observation, so set trials to %d or more", needed)}
 	}
+	if slices.ContainsFunc(allowances, func(a allowance) bool { return a.kind == ofAnySize }) {
+		return caveat{cause: couldBeAny}
+	}
 	c.trialsNeeded = q.countTrialsNeeded(s, allowances)
 	for _, a := range allowances {
 		switch {
-		case a.kind == ofAnySize:
-			return caveat{cause: couldBeAny}
 		case a.kind == ofBursts && s.value != 0:
 			c.because = ", because these may have missed a burst"
 		case verdict != Undecided:

@@ -158,7 +158,8 @@ const unitOfCounts = "events"
 // the same name. It also counts events if that is its unit, or if its name ends in "_missed".
 func TraitsOfCustom(name, unit string) (traits trial.Traits) {
 	if builtIn := named(name, nil); builtIn != nil {
-		traits = builtIn.described().Traits
+		traits = builtIn.Traits
+		traits.IsWaitingTime = builtIn.Wait != nil
 	}
 	traits.CountsEvents = traits.CountsEvents || unit == unitOfCounts || strings.HasSuffix(name, "_missed")
 	traits.IsCustom = true

@@ -26,7 +26,7 @@ func TestValidateBlamesFigureSeriesAndIndex(t *testing.T) {
 		"climbing id":       {func(f *figure.Figure) { f.ID = "a..b" }, `figure: id "a..b" is not valid`},
 		"NaN":               {func(f *figure.Figure) { f.Series[0].Y[3] = nan }, `figure example/detection: series 0 ("mean, 95 % interval"): y[3] is NaN; expected a finite number`},
 		"infinite x":        {func(f *figure.Figure) { f.Series[3].X[1] = inf }, `series 3 ("SWIM 2002, figure 3(a)"): x[1] is +Inf; expected a finite number`},
-		"infinite interval": {func(f *figure.Figure) { f.Series[0].High[2] = inf }, `high[2] is +Inf`},
+		"infinite interval": {func(f *figure.Figure) { f.Series[0].Low[2] = inf }, `low[2] is +Inf`},
 		"lengths":           {func(f *figure.Figure) { f.Series[0].X = f.Series[0].X[1:] }, `8 x values but 9 y values; the counts must match`},
 		"interval lengths":  {func(f *figure.Figure) { f.Series[0].Low = f.Series[0].Low[1:] }, `9 y values but 8 low and 9 high; the counts must match`},
 		"half an interval":  {func(f *figure.Figure) { f.Series[0].High = nil }, `has only one of low and high; set both or neither`},

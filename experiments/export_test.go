@@ -1,0 +1,6 @@
+package experiments
+
+import "github.com/swimlab/swimlab/internal/lab/judge"
+
+// JudgeClaims evaluates the definition's claims, which the public API only shows.
+func (r *Results) JudgeClaims() ([]judge.Claim, error) { return judge.EvidenceOf(r.results).Judge() }
