@@ -62,7 +62,7 @@ func TestRunSaysWhatIsWrongWithACitation(t *testing.T) {
 		`\result[low]{dice/a.trials}`: "the value is an exact count",
 		`\result[low]{dice/a.waits}`:  "the value is a condition",
 		`\result[unit]{dice/a.mean}`:  "the value has no unit",
-		`\result[lo]{dice/a.mean}`:    "there is no such field. Use one of measured, low, high, least, most,",
+		`\result[lo]{dice/a.mean}`:    "there is no such field. Use one of measured, low, high, interval, least, most,",
 		`\result{dice/a.maen}`:        "there is no such value (did you mean dice/a.mean?)",
 		`\result{dice/b.mean}`:        "there is no such value",
 		`\result{dice/a.none}`:        "the trials gave it no value: ",

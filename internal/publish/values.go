@@ -74,10 +74,9 @@ func (v Value) listLaTeXFields() []field {
 
 func (v Value) listTypstFields() []field {
 	return []field{
-		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"interval", v.Interval}, {"bounds", v.Bounds},
-		{"least", v.Least}, {"most", v.Most},
+		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"bounds", v.Bounds}, {"least", v.Least}, {"most", v.Most},
 		{"published", v.Published}, {"unit", v.Unit}, {"known", v.Known}, {"verdict", v.Verdict},
-		{"statement", v.Statement}, {"location", v.Location}, {"reason", v.Reason},
+		{"statement", v.Statement}, {"location", v.Location}, {"reason", v.Reason}, {"interval", v.Interval},
 	}
 }
 

@@ -154,15 +154,15 @@ type counts struct {
 	// burst is how often one mistake can be counted. small is the total of the values that are too low to hold such a
 	// burst, and large is that of the others.
 	burst, small, large float64
-	// clump is how many lists a mistake reaches in those low values, by their variance over their mean.
-	clump float64
+	// clumped is the variance of small. Divided by small, it says how many lists a mistake reaches in those low values.
+	clumped float64
 }
 
 func (s *sample) tallyIn(cells ...int) (all counts) {
 	for _, cell := range cells {
 		one, _ := s.eval.results.counts.Get(fmt.Sprint(s.measure, " ", cell), func() (counts, error) { return s.tallyOne(cell), nil })
 		all.values, all.burst, all.small, all.large = all.values+one.values, max(all.burst, one.burst), all.small+one.small, all.large+one.large
-		if all.clump = max(all.clump, one.clump); math.Abs(one.largest) > math.Abs(all.largest) {
+		if all.clumped += one.clumped; math.Abs(one.largest) > math.Abs(all.largest) {
 			all.largest = one.largest
 		}
 	}
@@ -188,8 +188,8 @@ func (s *sample) tallyOne(cell int) counts {
 			}
 		}
 	}
-	if n > 1 && c.small > 0 {
-		c.clump = (squares - c.small*c.small/n) / (n - 1) / (c.small / n)
+	if n > 1 {
+		c.clumped = (float64(n*squares) - float64(c.small*c.small)) / (n - 1)
 	}
 	return c
 }
@@ -217,16 +217,17 @@ func (s *sample) listPeers() (peers [][]int) {
 // That assumes that a mistake spreads no more often in a quiet configuration than in a noisy one. A refutation can stop
 // a mistake midway, which leaves a small value, so the total may also lack three of the peers' clumps.
 func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) float64 {
-	var small, large float64
+	var small, large, clumped float64
 	for _, peers := range scenarios { // Peers share their seeds, and may be identical, so they don't add up.
 		var most counts
 		for _, cell := range peers {
-			most.small, most.large = max(most.small, s.tallyIn(cell).small), max(most.large, s.tallyIn(cell).large)
+			peer := s.tallyIn(cell)
+			most.small, most.large, most.clumped = max(most.small, peer.small), max(most.large, peer.large), max(most.clumped, peer.clumped)
 		}
-		small, large = small+most.small, large+most.large
+		small, large, clumped = small+most.small, large+most.large, clumped+most.clumped
 	}
 	bursts := float64(unseenEvents * own.burst)
 	shared := (float64(times*own.small) + unseenEvents) * (float64(times*large) + bursts) / (float64(times*small) + unseenEvents)
-	clump := max(1, s.tallyIn(slices.Concat(scenarios...)...).clump)
+	clump := max(1, clumped/max(small, 1))
 	return max(unseenEvents, min(shared+float64(unseenEvents*(clump-1)), bursts*float64(len(s.cells))/float64(len(scenarios))))
 }
