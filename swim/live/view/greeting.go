@@ -16,16 +16,15 @@ import (
 // another server, of this cluster or of another, that server would get the wrong log, and its votes and acks would count
 // twice. So each connection begins with a greeting that names the server that it is for.
 //
-// Servers of release 0.5.0 and earlier know no greeting. It therefore has the form of a Raft request that changes nothing,
-// with one more field, which they skip. There is no second format to fall back on, so a refusal can't cause a downgrade.
+// The greeting has the form of a Raft request that changes nothing, with one more field, which Raft skips.
 
 // addressee identifies a server among all clusters.
 type addressee struct{ Label, Name string }
 
-// greeting is a request for a pre-vote from nobody. Raft declines it, and signs the answer with the server's name.
+// greeting is a request for a pre-vote from nobody. Raft declines it, and that answer shows that the greeting was accepted.
 type greeting struct {
 	ProtocolVersion raft.ProtocolVersion
-	For             *addressee // nil in Raft's own requests
+	For             addressee
 }
 
 // preVoteRequest is the byte that precedes such a request in [raft.NetworkTransport].
@@ -35,7 +34,7 @@ const preVoteRequest = 4
 func greet(conn net.Conn, to addressee) error {
 	var format codec.MsgpackHandle
 	request := bytes.NewBuffer([]byte{preVoteRequest})
-	if err := codec.NewEncoder(request, &format).Encode(greeting{raft.ProtocolVersionMax, &to}); err != nil {
+	if err := codec.NewEncoder(request, &format).Encode(greeting{raft.ProtocolVersionMax, to}); err != nil {
 		return err
 	}
 	if _, err := request.WriteTo(conn); err != nil {
@@ -46,9 +45,6 @@ func greet(conn net.Conn, to addressee) error {
 	in := codec.NewDecoder(bufio.NewReader(conn), &format) // Nothing follows the answer, so the buffer keeps none of Raft's bytes.
 	if err := cmp.Or(in.Decode(&problem), in.Decode(&answer)); err != nil {
 		return fmt.Errorf("no answer to the greeting, as when another server has the address: %w", err)
-	}
-	if string(answer.ID) != to.Name {
-		return fmt.Errorf("%q answered instead", answer.ID)
 	}
 	return nil
 }
@@ -72,17 +68,20 @@ func (c *screened) Read(p []byte) (int, error) {
 	return c.passed.Read(p)
 }
 
-// checkGreeting reads the start of a connection. It accepts one without a greeting, which comes from an earlier release.
+// checkGreeting reads the start of a connection, which must be a greeting for this server.
 func checkGreeting(conn io.Reader, self addressee) error {
 	in := bufio.NewReader(conn)
-	if kind, err := in.ReadByte(); err != nil || kind != preVoteRequest {
+	kind, err := in.ReadByte()
+	if err != nil {
 		return err
 	}
 	var g greeting
-	if err := codec.NewDecoder(in, &codec.MsgpackHandle{}).Decode(&g); err != nil {
-		return err
+	if kind == preVoteRequest {
+		if err := codec.NewDecoder(in, &codec.MsgpackHandle{}).Decode(&g); err != nil {
+			return err
+		}
 	}
-	if g.For != nil && *g.For != self {
+	if g.For != self {
 		return fmt.Errorf("view: %s: rejected a connection for server %q with the label %q", self.Name, g.For.Name, g.For.Label)
 	}
 	return nil

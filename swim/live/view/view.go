@@ -17,7 +17,7 @@
 //     only what is newer by the members' incarnations, and removes nobody.
 //
 // This also holds if a server's address passes to another, because a server takes Raft's messages only if they are meant for
-// its name and its member's Label. Servers of release 0.5.0 and earlier work with newer ones, but don't make that check.
+// its name and its member's Label.
 //
 // # What it may not
 //
