@@ -2,11 +2,12 @@ package live
 
 import (
 	"fmt"
+	"math"
+	"net/netip"
 	"slices"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
-	"github.com/swimlab/swimlab/swim/live/guard"
 	"github.com/swimlab/swimlab/swim/live/serf"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
@@ -33,14 +34,16 @@ type queue struct {
 	byLeft       [][]*broadcast // by transmissions left, the next to go last
 	byKey        map[string]*broadcast
 	count, bytes int
+	own          []*broadcast // this member's events or queries, from the oldest that isn't finished
 }
 
 type broadcast struct {
-	key     string
-	message []byte
-	left    int
-	sent    bool
-	done    chan struct{} // closed when it is out; nil: nobody waits
+	key        string
+	message    []byte
+	left       int
+	sent       bool
+	isFinished bool
+	done       chan struct{} // closed when it is out; nil: nobody waits
 }
 
 // size is about the memory that a broadcast takes.
@@ -73,6 +76,8 @@ func (q *queue) remove(x *broadcast) {
 // finish ends a broadcast that is in byLeft no more.
 func (q *queue) finish(x *broadcast) {
 	delete(q.byKey, x.key)
+	x.isFinished = true
+	q.trimOwn()
 	if x.done != nil {
 		close(x.done)
 	}
@@ -91,15 +96,15 @@ func (q *queue) mostSent() *broadcast {
 	return nil
 }
 
-// fill adds what there is room for, of those that have at least fewest transmissions left and at most most.
-func (q *queue) fill(w *wire.PacketWriter, fewest, most int) {
+// fill offers add the broadcasts that have at least fewest transmissions left and at most most.
+func (q *queue) fill(add func(message []byte) bool, fewest, most int) {
 	const maxMisses = 8 // the datagram is nearly full, and the queue may be long
 	var room [64]*broadcast
 	taken, misses := room[:0], 0
 	for left := min(most, len(q.byLeft)-1); left >= fewest; left-- {
 		tier := q.byLeft[left]
 		for i := len(tier) - 1; i >= 0 && misses < maxMisses; i-- {
-			if !w.Add(tier[i].message) {
+			if !add(tier[i].message) {
 				misses++
 				continue
 			}
@@ -135,7 +140,7 @@ func (b *broadcasts) deadline() time.Duration {
 func (b *broadcasts) fill(w *wire.PacketWriter) {
 	for i := range b.queues {
 		if q := &b.queues[i]; q.count > 0 {
-			q.fill(w, 2, len(q.byLeft))
+			q.fill(w.Add, 2, len(q.byLeft))
 		}
 	}
 }
@@ -158,16 +163,6 @@ func (m *Member) largestMessage() int { return m.cfg.PacketBytes - m.env.Overhea
 // message, and would keep it in their queues for ever.
 func (m *Member) largestBroadcast() int { return m.largestMessage() - compoundBytes }
 
-// canPassOn says whether there is room for what another has said to wait, and it fits
-// a datagram: what does not would wait for ever.
-func (m *Member) canPassOn(data []byte) bool {
-	if m.queueOf(data).count >= m.cfg.Limits.Broadcasts || len(data) > m.largestMessage() {
-		m.refuse(guard.TooMany)
-		return false
-	}
-	return true
-}
-
 // broadcast has every member told of one of Serf's messages. What it returns is closed when the word is out;
 // nil: there is nobody to tell.
 func (m *Member) broadcast(data []byte, now time.Duration) chan struct{} {
@@ -179,10 +174,17 @@ func (m *Member) broadcast(data []byte, now time.Duration) chan struct{} {
 	return done
 }
 
-// queueOwn has every member told of a message of this program's. A full queue drops what it has sent most often.
-func (m *Member) queueOwn(key string, data []byte, now time.Duration) error {
+func (m *Member) checkFits(data []byte) error {
 	if most := m.largestBroadcast(); len(data) > most {
 		return fmt.Errorf("%d bytes don't fit in a UDP packet; send at most %d", len(data), most)
+	}
+	return nil
+}
+
+// queueOwn has every member told of an application's message. A full queue drops what it has sent most often.
+func (m *Member) queueOwn(key string, data []byte, now time.Duration) error {
+	if err := m.checkFits(data); err != nil {
+		return err
 	}
 	if m.node.GroupSize() == 1 {
 		return nil
@@ -205,12 +207,17 @@ func (m *Member) queue(q *queue, x *broadcast, now time.Duration) {
 	if m.gossip.isEmpty() {
 		m.gossip.next = now
 	}
+	x.left = m.transmissions()
+	q.add(x)
+}
+
+// transmissions is how often each broadcast is sent.
+func (m *Member) transmissions() int {
 	// The minimum for small clusters applies only to membership updates. A broadcast's last transmission already
 	// goes to the successor, so more of them would double an application's traffic for little gain.
 	protocol := m.cfg.Protocol
 	protocol.RetransmitMinMembers = 0
-	x.left = max(protocol.RetransmitLimit(m.node.GroupSize()), 1)
-	q.add(x)
+	return max(protocol.RetransmitLimit(m.node.GroupSize()), 1)
 }
 
 // spreadBroadcasts sends broadcasts by themselves when they are due.
@@ -222,11 +229,9 @@ func (m *Member) spreadBroadcasts(now time.Duration) {
 	b.next = now + max(m.cfg.Protocol.GossipInterval, time.Millisecond)
 	datagrams := max(m.cfg.Protocol.GossipNodes, 1)
 	for _, id := range m.some(datagrams) {
-		m.writer.Reset()
-		if b.fill(m.writer); m.writer.Parts() == 0 {
+		if !m.gossipTo(m.dir.at(id).addr(), 2, math.MaxInt, now) {
 			break
 		}
-		m.sealTo(m.dir.at(id).addr(), swim.Gossip, now)
 		datagrams--
 	}
 	to := m.successor()
@@ -235,12 +240,28 @@ func (m *Member) spreadBroadcasts(now time.Duration) {
 		return
 	}
 	for range max(datagrams, 1) {
-		m.writer.Reset()
-		for i := range b.queues {
-			b.queues[i].fill(m.writer, 1, 1)
-		}
-		m.sealTo(to.addr(), swim.Gossip, now)
+		m.gossipTo(to.addr(), 1, 1, now)
 	}
+}
+
+// gossipTo sends a member the broadcasts that have at least fewest transmissions left and at most most, and reports
+// whether there were any. Serf's events and queries may take several datagrams (see serfBursts), and all else takes one.
+func (m *Member) gossipTo(to netip.AddrPort, fewest, most int, now time.Duration) bool {
+	m.writer.Reset()
+	datagrams := 1
+	for i := range m.gossip.queues {
+		m.gossip.queues[i].fill(func(message []byte) bool {
+			if m.serf != nil && datagrams < serfBursts[i] && len(message) > m.writer.Room() {
+				m.sealTo(to, swim.Gossip, now)
+				m.writer.Reset()
+				datagrams++
+			}
+			return m.writer.Add(message)
+		}, fewest, most)
+	}
+	hasAny := m.writer.Parts() > 0
+	m.sealTo(to, swim.Gossip, now)
+	return hasAny
 }
 
 // drop ends all broadcasts: nobody is left to hear them.

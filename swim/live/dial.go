@@ -241,7 +241,7 @@ func (m *Member) exchange(ctx context.Context, to netip.AddrPort, own *list, why
 		}
 		if why == joining {
 			m.noteContact(to, now)
-			m.arrival.noteAnswer(to, now)
+			m.arrival.noteAnswer(to, theirs, now)
 		}
 	}
 	m.settle(m.now())

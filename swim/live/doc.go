@@ -139,8 +139,8 @@
 //   - The ack to a ping that carries a suspicion also carries the refutation.
 //   - Answers to queries go to members only, at their listed address, and through 5 relays at most.
 //     Serf writes to any address that a packet names.
-//   - At most eight queries are answered at once, and an overloaded member skips some ([Config].Queries). Serf hands every
-//     query to the application.
+//   - While events or queries are waiting, a round of gossip sends a member several datagrams, and a sender gets an error
+//     if gossip is too far behind. Serf sends one datagram, and loses the excess silently.
 //   - Tag expressions in queries have a limited size.
 //   - Keys are neither told nor changed while plain packets are accepted or sent.
 //   - A logical time far ahead of the member's own is refused as a forgery.

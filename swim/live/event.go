@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/netip"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/swimlab/swimlab/swim"
@@ -183,59 +182,6 @@ func (e Event) String() string {
 	return s
 }
 
-// Subscription delivers events.
-type Subscription struct {
-	// C delivers the events in order. It is closed when the member is shut down or
-	// the subscription is.
-	C <-chan Event
-
-	c       chan Event
-	m       *Member
-	dropped atomic.Uint64
-}
-
-// Dropped is how many events found no room in C: the member does not wait for its
-// subscribers. It also counts the [NameConflict] events that exceeded their overall limit.
-func (s *Subscription) Dropped() uint64 { return s.dropped.Load() }
-
-// countDropped counts an event that the subscriber doesn't get. The caller must hold the member's lock.
-func (s *Subscription) countDropped() {
-	s.dropped.Add(1)
-	s.m.stats.eventsDropped++
-}
-
-// Close ends the subscription.
-func (s *Subscription) Close() {
-	s.m.mu.Lock()
-	defer s.m.mu.Unlock()
-	for i, x := range s.m.subs {
-		if x == s {
-			s.m.subs = append(s.m.subs[:i:i], s.m.subs[i+1:]...)
-			close(s.c)
-			return
-		}
-	}
-}
-
-// Subscribe has the events from now on delivered, with room for so many that are
-// not yet received. Events that find no room are dropped; to keep a list of the members, use [Member.Follow].
-//
-// A member runs from the moment that [Start] returns, and others may already know its address. It can therefore list
-// peers before you subscribe, and their Joined events are not repeated. Follow misses nobody, because it begins with
-// the whole list.
-func (m *Member) Subscribe(room int) *Subscription {
-	c := make(chan Event, max(room, 1))
-	s := &Subscription{C: c, c: c, m: m}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.isEnd {
-		close(c)
-		return s
-	}
-	m.subs = append(m.subs, s)
-	return s
-}
-
 // publish logs an event and gives it to the subscribers.
 func (m *Member) publish(e Event, now time.Duration) {
 	e.At = now
@@ -245,11 +191,7 @@ func (m *Member) publish(e Event, now time.Duration) {
 	payload := e.Payload
 	for _, s := range m.subs {
 		e.Payload = copied(payload)
-		select {
-		case s.c <- e:
-		default:
-			s.countDropped()
-		}
+		s.offer(e)
 	}
 }
 
@@ -344,6 +286,9 @@ func (m *Member) happened(e swim.Event, now time.Duration) {
 		m.trackCompany(x.Kind, e.Member, now)
 	}
 	m.tell(x, e, now)
+	if x.Kind == Joined {
+		m.serf.Joined(e.Member, now)
+	}
 }
 
 // tell publishes what has happened and logs it. In a storm many things happen, and

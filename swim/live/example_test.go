@@ -67,8 +67,9 @@ func Example() {
 func ExampleMember_Follow() {
 	ctx := context.Background()
 	cfg := live.LAN("web-1")
+	cfg.Bind = "10.0.0.7:7946" // this host's address on a trusted network
 	cfg.Tags, cfg.Log = map[string]string{"role": "web"}, slog.Default()
-	m, err := live.Start(cfg) // listens on port 7946
+	m, err := live.Start(cfg)
 	if err != nil {
 		log.Fatal(err)
 	}

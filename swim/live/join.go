@@ -73,15 +73,11 @@ func (e *JoinError) Unwrap() []error {
 //
 // Without any address, Join returns 0 and no error, so check that your seed list isn't empty.
 //
-// Join skips Serf's events from before a seed answers, unless the member is joining its own cluster again, which it
-// recognizes by the peers that it already knows. At startup, those peers may be newcomers too. So for ten seconds after
-// meeting its first peer, a member skips the old events of every seed that hasn't answered it before. Time in Join doesn't
-// count, but this period lasts a minute at most. A newcomer can still get old events if it finds the cluster later than
-// that, or through a peer's Join instead of its own.
-//
-// The skipped events include new ones that gossip hasn't delivered yet. Passing all seeds to one call makes that rarer, but
-// a seed that first answers a retry or a later call has the same effect. If every event matters, send none until the
-// members' startup is over.
+// Join skips Serf's events and queries from before a seed answers, unless the member is joining its own cluster again, which
+// it recognizes by the peers that it already knows. At startup, those peers may be newcomers too. So for ten seconds after
+// meeting its first peer, a member also skips the old events of a seed that it can't yet place in its cluster. Time in Join
+// doesn't count, but this period lasts a minute at most. Only the first contact skips what gossip is still spreading, so a
+// later Join loses no recent event or query, unless the network loses all gossip about it.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared
 // seed list, Join returns 0 and no error. It then looks the host names among them up again in the background, even if

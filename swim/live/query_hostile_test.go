@@ -90,8 +90,8 @@ func TestOnlyAnswersAreRelayed(t *testing.T) {
 	})
 }
 
-// In the name of a member, a stranger can have it written to: so often in a second, and
-// no more.
+// In the name of a member, a stranger can have it written to: as often in a second as Limits allow, and
+// no more. flood_test.go has the bounds for the default limits.
 func TestAFloodOfQueriesAndRelaysIsBounded(t *testing.T) { // alone: it measures the process
 	const queries, relays, events, seconds = 10, 15, 20, 20
 	inWorld(t, 2, func(c *live.Config) {

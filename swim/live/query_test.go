@@ -236,14 +236,14 @@ func TestQueriesOfLongAgoAndOfNoTimeAreNotTaken(t *testing.T) {
 			acks, _ := a.asks(m, q, moment)
 			return len(acks)
 		}
-		assert.Equal(w, 1, at(1000))
-		assert.Equal(w, 1, at(900), "out of order")
-		assert.Equal(w, 0, at(400))
+		assert.Equal(w, 1, at(10_000))
+		assert.Equal(w, 1, at(6000), "out of order")
+		assert.Equal(w, 0, at(5000))
 		assert.Equal(w, uint64(1), m.Status().Refused["old"])
 		for _, forged := range []uint64{1<<64 - 1, 1 << 63} {
 			assert.Equal(w, 0, at(forged))
 		}
-		assert.Equal(w, 1, at(1001), "a forged time did not move the clock")
+		assert.Equal(w, 1, at(10_001), "a forged time did not move the clock")
 
 		// Time gets about with the lists, too.
 		late := w.start()
@@ -251,7 +251,7 @@ func TestQueriesOfLongAgoAndOfNoTimeAreNotTaken(t *testing.T) {
 		require.NoError(w, err)
 		a.joins()
 		q := a.query(9, "q")
-		q.LTime = 450
+		q.LTime = 9000
 		acks, _ := a.asks(late, q, moment)
 		assert.Empty(w, acks)
 	})
@@ -292,7 +292,7 @@ func TestAMemberSaysWhoANameIs(t *testing.T) {
 	})
 }
 
-func TestHandlersOfQueriesAreFewAndEnd(t *testing.T) {
+func TestHandlersOfQueriesRunAtOnceAndEnd(t *testing.T) {
 	var running, most atomic.Int32
 	inWorld(t, 2, func(c *live.Config) {
 		c.Queries = func(ctx context.Context, q serf.UserQuery) ([]byte, error) {
@@ -326,7 +326,7 @@ func TestHandlersOfQueriesAreFewAndEnd(t *testing.T) {
 		time.Sleep(moment)
 		a.answerOf(m, 1000, "list-keys", nil) // Serf's own do not wait for users' handlers
 		time.Sleep(10 * time.Second)
-		assert.Equal(w, int32(8), most.Load())
+		assert.Equal(w, int32(20), most.Load())
 		assert.Zero(w, running.Load(), "their time has run out")
 		for _, b := range a.take() {
 			var r serf.Response

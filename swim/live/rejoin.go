@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"time"
 
+	"github.com/swimlab/swimlab/swim/live/serf"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
@@ -31,9 +32,17 @@ func (a *arrival) noteSync(now time.Duration) {
 	}
 }
 
-func (a *arrival) noteAnswer(seed netip.AddrPort, now time.Duration) {
-	if now < a.established {
-		a.answered[seed] = true
+// noteAnswer records that a seed has answered. A seed that knows of events has shown which of its cluster's are old, so
+// the members that it lists count as having answered too.
+func (a *arrival) noteAnswer(seed netip.AddrPort, theirs *wire.PushPull, now time.Duration) {
+	if now >= a.established {
+		return
+	}
+	a.answered[seed] = true
+	if serf.KnowsOfEvents(theirs.UserState) {
+		for row := range theirs.Rows() {
+			a.answered[unmap(row.Addr)] = true
+		}
 	}
 }
 

@@ -17,9 +17,8 @@ import (
 // each once and this member's own among them; it is closed when the question's time is
 // over, ctx is done, or the member is shut down. There is room in it for all of them.
 //
-// Members hear of the question by gossip: most within a few rounds, some perhaps never. A
-// [Member] answers only members that it has heard of, so one that has just joined should
-// first wait for [Member.RetransmitTime].
+// Members hear of the question by gossip, and no push/pull repairs a lost datagram. Ask returns an error, and sends
+// nothing, if gossip is too far behind to spread the question in time, or too many handlers are running ([Config].Queries).
 func (m *Member) Ask(ctx context.Context, q serf.Question) (<-chan serf.Answer, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
@@ -41,6 +40,8 @@ func (m *Member) Ask(ctx context.Context, q serf.Question) (<-chan serf.Answer, 
 // UserEvent sends an event to all members, as "serf event" does; each gets it once, this one too ([UserMessage]).
 // Push/pulls repair what gossip loses of the last 512. With coalesce, Serf's agents may deliver only the last of
 // several events of one name. Name and payload must fit a datagram. A visitor's event goes out by gossip alone.
+//
+// UserEvent returns an error, and sends nothing, if gossip is too far behind, as after a burst of 512 events. Try again later.
 func (m *Member) UserEvent(name string, payload []byte, coalesce bool) error {
 	if m.serf == nil {
 		return fmt.Errorf("live: %s: the %v family has no user events; use Broadcast instead", m.cfg.Name, m.cfg.Family)
@@ -49,7 +50,7 @@ func (m *Member) UserEvent(name string, payload []byte, coalesce bool) error {
 	defer m.mu.Unlock()
 	now := m.now()
 	defer m.settle(now)
-	return m.serf.UserEvent(name, payload, coalesce, func(message []byte) error { return m.queueOwn("", message, now) })
+	return m.serf.UserEvent(name, payload, coalesce, m.queueEvent)
 }
 
 // RetransmitTime is how long this member goes on repeating an update in a group as large as now:
@@ -78,8 +79,8 @@ func newSerf(m *Member) *serf.Node {
 		Name: c.Name, Addr: m.advertise, PacketBytes: c.PacketBytes,
 		ProtocolPeriod: c.Protocol.ProtocolPeriod, GossipInterval: c.Protocol.GossipInterval,
 		Answer: c.Queries, Keys: c.Keys, KeyringFile: c.KeyringFile, Plain: c.AcceptPlain || c.SendPlain,
-		Queries: c.Limits.Queries, Events: c.Limits.Events, Relays: c.Limits.Relays, Rand: m.rng, Log: m.log,
-		EventBytes: c.Limits.StreamBytes / 8, WithholdEvents: c.Visitor && !c.VisitorPassesEvents,
+		QueueQuery: m.queueQuery, Queries: c.Limits.Queries, Events: c.Limits.Events, Relays: c.Limits.Relays, Rand: m.rng, Log: m.log,
+		EventBytes: c.Limits.StreamBytes / 4, WithholdEvents: c.Visitor && !c.VisitorPassesEvents,
 		ForcedOut: m.forcedOut, IntentChanged: m.changed,
 	}, serfHost{m})
 }
@@ -102,9 +103,16 @@ func (h serfHost) GroupSize() int                        { return h.m.node.Group
 func (h serfHost) Some(k int) []swim.ID                  { return h.m.some(k) }
 func (h serfHost) Ended() bool                           { return h.m.hasEnded() }
 func (h serfHost) Spread(message []byte) <-chan struct{} { return h.m.broadcast(message, h.m.now()) }
-func (h serfHost) HasRoom(message []byte) bool           { return h.m.canPassOn(message) }
 func (h serfHost) Refuse(r guard.Refusal)                { h.m.refuse(r) }
 func (h serfHost) Unread(err error)                      { h.m.unread(err) }
+
+func (h serfHost) HasRoom(message []byte) bool {
+	hasRoom := h.m.canPassOn(message)
+	if !hasRoom {
+		h.m.refuse(guard.TooMany)
+	}
+	return hasRoom
+}
 
 func (h serfHost) Peer(id swim.ID) serf.Peer {
 	p := h.m.dir.at(id)

@@ -13,8 +13,7 @@ import (
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// Queries come at the limit for three seconds, which is twice as fast as the handlers answer them.
-func TestQueriesWithinTheLimitAreAnswered(t *testing.T) {
+func TestRepeatedBurstsOfQueriesAreAnswered(t *testing.T) {
 	const size = 3
 	inWorld(t, size, func(c *live.Config) {
 		c.Queries = func(context.Context, serf.UserQuery) ([]byte, error) {
@@ -25,7 +24,7 @@ func TestQueriesWithinTheLimitAreAnswered(t *testing.T) {
 		var asked []<-chan serf.Answer
 		for range 3 {
 			time.Sleep(1100 * time.Millisecond)
-			for range live.LAN("").Limits.Queries {
+			for range 32 {
 				answers, err := w.members[0].Ask(w.Context(), serf.Question{Name: "load", NoAcks: true, Timeout: 10 * time.Second})
 				require.NoError(w, err)
 				asked = append(asked, answers)

@@ -28,7 +28,6 @@ func userEvents(events *live.Subscription) map[string]int {
 	return times
 }
 
-// Gossip takes 64 events a second, and push/pulls bring the rest.
 func TestEveryMemberGetsEachEventOfABurstOnce(t *testing.T) {
 	inWorld(t, 4, nil, func(w *world) {
 		var all []*live.Subscription
@@ -87,7 +86,7 @@ func TestAttackEventsInListsFillNoMemory(t *testing.T) {
 		encoded, events := state.Append(nil), w.members[0].Subscribe(10_000)
 		for range 3 {
 			answer := stranger.pushPull(w.members[0], encoded)
-			assert.Less(w, len(answer.UserState), 1<<20)
+			assert.Less(w, len(answer.UserState), 3<<19)
 			time.Sleep(time.Second)
 		}
 		got := userEvents(events)

@@ -22,7 +22,7 @@ import (
 // one above. Whatever lies in none of them is a program or a check, and stands on top.
 var floors = [][]string{
 	{"swim", "lifeguard", "vivaldi", "internal/shell"},
-	{"swim/live"},
+	{"swim/live", "internal/text/atomicfile"},
 	{"internal/text"},
 	{"internal/trial"},
 	{"datasets"},

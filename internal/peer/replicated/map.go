@@ -3,7 +3,7 @@
 //
 //	m := replicated.New("ada")
 //	cfg := live.LAN("ada")
-//	cfg.Family, cfg.Application = live.Plain, m
+//	cfg.Bind, cfg.Family, cfg.Application = "10.0.0.7:7946", live.Plain, m
 //	member, err := live.Start(cfg)
 //	...
 //	m.Connect(member.Broadcast)

@@ -5,6 +5,7 @@ package atomicfile
 import (
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,13 +15,40 @@ import (
 )
 
 // Write writes data to a temporary file beside name, and renames that. A file that exists keeps its permissions.
-func Write(name string, data []byte) error {
+func Write(name string, data []byte) error { return write(name, data, false) }
+
+// WritePrivate is like [Write], but only the file's owner may read it. If name is a symbolic link, it replaces the link's
+// target, so that no old secret stays there.
+func WritePrivate(name string, data []byte) error {
+	const maxLinks = 255
+	for range maxLinks {
+		target, notLink := os.Readlink(name)
+		if notLink != nil {
+			return write(name, data, true)
+		}
+		if !filepath.IsAbs(target) { // filepath.EvalSymlinks(name) would fail if the target doesn't exist yet.
+			dir, err := filepath.EvalSymlinks(filepath.Dir(name))
+			if err != nil {
+				return err
+			}
+			target = filepath.Join(dir, target)
+		}
+		name = target
+	}
+	return fmt.Errorf("%s: the symbolic links form a loop; point them at a file", name)
+}
+
+func write(name string, data []byte, isPrivate bool) error {
+	mode := fs.FileMode(0o666)
+	if isPrivate {
+		mode = 0o600
+	}
 	temporary := filepath.Join(filepath.Dir(name), ".new-"+rand.Text())
-	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
 		return err
 	}
-	if old, absent := os.Stat(name); absent == nil && old.Mode().IsRegular() {
+	if old, absent := os.Stat(name); !isPrivate && absent == nil && old.Mode().IsRegular() {
 		_ = f.Chmod(old.Mode().Perm()) // some file systems have no permissions
 	}
 	_, err = f.Write(data)

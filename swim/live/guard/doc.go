@@ -33,8 +33,11 @@
 //     declared dead.
 //   - Pinging with a member's name but a different address: the sender gets an ack with no gossip, no larger than
 //     the ping.
-//   - Forging Serf queries: the member accepts 32 per second. Each waits at most a minute for one of eight handlers.
-//   - Forging Serf events: the member accepts 64 per second by gossip and 1,024 by sync, and keeps 768 kB.
+//   - Forging Serf queries: at most 8,192 handlers run at once, and 1.5 MiB of queries wait to be forwarded. The member
+//     keeps 512 queries of askers that it doesn't list yet.
+//   - Forging Serf events: they reach the application, as in Serf. At most 6 MiB wait to be forwarded, 6 MiB wait for each
+//     slow subscriber, and 1.5 MiB are kept for syncs. The member remembers 32,768 events and as many queries, to
+//     recognize duplicates. It forwards them only to members, in at most 16 times as many packets as Serf.
 //
 // # Attacks that also work with encryption
 //

@@ -55,11 +55,9 @@ const maxQuery = 1024
 
 // asking is a question that is not over.
 type asking struct {
-	ltime uint64
-	id    uint32
-	at    time.Duration
-	c     chan Answer
-	has   map[answered]bool // relays bring what has come
+	at  time.Duration
+	c   chan Answer
+	has map[answered]bool // relays bring what has come
 }
 
 // answered is one's ack, or one's answer.
@@ -120,13 +118,12 @@ func (n *Node) Ask(ctx context.Context, q Question, now time.Duration) (<-chan A
 	if n.host.Ended() {
 		return nil, net.ErrClosed
 	}
-	a := &asking{ltime: max(n.queryClock, 1), id: n.cfg.Rand.Uint32(), at: now, has: map[answered]bool{}, c: make(chan Answer, 2*n.host.Known())}
 	timeout := q.Timeout
 	if timeout == 0 {
 		timeout = n.queryTime()
 	}
 	query := &Query{
-		LTime: a.ltime, ID: a.id, Addr: n.cfg.Addr.Addr().AsSlice(), Port: n.cfg.Addr.Port(), SourceNode: n.cfg.Name,
+		LTime: max(n.queryClock, 1), ID: n.cfg.Rand.Uint32(), Addr: n.cfg.Addr.Addr().AsSlice(), Port: n.cfg.Addr.Port(), SourceNode: n.cfg.Name,
 		Filters: q.filters(), RelayFactor: uint8(q.Relays), Timeout: timeout, Name: q.Name, Payload: q.Payload,
 	}
 	if !q.NoAcks {
@@ -136,24 +133,29 @@ func (n *Node) Ask(ctx context.Context, q Question, now time.Duration) (<-chan A
 	if most := min(maxQuery, n.cfg.PacketBytes); len(raw) > most {
 		return nil, fmt.Errorf("live: query %s takes %d bytes with its filters; expected at most %d", q.Name, len(raw), most)
 	}
-	n.heardQueries.add(query.key())
-	witness(&n.queryClock, a.ltime)
-	n.saveClocks()
-	n.asking = append(n.asking, a)
+	if n.answeringUsers >= maxAnsweringUsers/2 { // The others are likely to be as busy, and need room for what is on its way.
+		return nil, fmt.Errorf("live: query %s: %d handlers of earlier queries are still running; try again later", q.Name, n.answeringUsers)
+	}
+	// New queries are gossiped first, so a short timeout needs no shorter backlog than the default one.
+	if err := n.cfg.QueueQuery(raw, max(timeout, n.queryTime())); err != nil {
+		return nil, fmt.Errorf("live: query %s: %w", q.Name, err)
+	}
+	n.noteQuery(query)
+	a, id := &asking{at: now, has: map[answered]bool{}, c: make(chan Answer, 2*n.host.Known())}, query.id()
+	n.asking[id] = a
 	n.host.Go(timeout, func(over context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-over.Done():
 		}
 	}, func(time.Duration) {
-		n.asking = slices.DeleteFunc(n.asking, func(x *asking) bool { return x == a })
+		delete(n.asking, id)
 		close(a.c)
 	})
 
 	n.counts.Asked++
-	n.host.Spread(raw)
 	if n.passes(query.Filters) {
-		own := asked{ltime: a.ltime, id: a.id, asker: Self, name: n.cfg.Name, addr: n.cfg.Addr, timeout: min(timeout, longest)}
+		own := asked{ltime: query.LTime, id: query.ID, asker: Self, name: n.cfg.Name, addr: n.cfg.Addr, timeout: min(timeout, longest)}
 		n.ack(&own, query.Flags, now)
 		n.userQuery(own, UserQuery{Name: q.Name, Payload: slices.Clone(q.Payload), From: n.cfg.Name})
 	}
@@ -171,8 +173,8 @@ func (n *Node) queryTime() time.Duration {
 // answered takes in an answer to one of this member's questions. Answers of members not on
 // the list are dropped, and so is what exceeds the room there is.
 func (n *Node) answered(r *Response, now time.Duration) {
-	i := slices.IndexFunc(n.asking, func(a *asking) bool { return a.ltime == r.LTime && a.id == r.ID })
-	if i < 0 {
+	a := n.asking[messageID{r.LTime, uint64(r.ID)}]
+	if a == nil {
 		n.host.Refuse(guard.Unsolicited) // or too late
 		return
 	}
@@ -180,7 +182,7 @@ func (n *Node) answered(r *Response, now time.Duration) {
 		n.host.Refuse(guard.UnknownMember)
 		return
 	}
-	a, x := n.asking[i], answered{r.From, r.Flags&Ack != 0}
+	x := answered{r.From, r.Flags&Ack != 0}
 	if a.has[x] {
 		return
 	}

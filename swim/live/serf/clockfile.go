@@ -9,6 +9,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 )
 
 // A query's only timestamp is its logical time. If the whole cluster restarts, the logical clocks reset,
@@ -48,6 +50,8 @@ func (n *Node) KeepClocks(path string) error {
 	}
 	f.saved = f.atStart
 	n.clockFile, n.eventClock, n.queryClock = f, f.atStart.Events, f.atStart.Queries
+	n.seenEvents.rejectBefore(f.atStart.Events)
+	n.seenQueries.rejectBefore(f.atStart.Queries)
 	return nil
 }
 
@@ -62,7 +66,7 @@ func (n *Node) saveClocks() {
 	}
 	f.saving = true
 	times := n.clocks()
-	n.host.Go(longest, func(context.Context) {
+	n.host.Go(time.Minute, func(context.Context) {
 		if err := f.save(times); err != nil {
 			n.cfg.Log.Warn("clocks not saved", "error", err)
 		}
@@ -91,7 +95,7 @@ func (f *clockFile) save(c clocks) error {
 func (f *clockFile) write(c clocks) error {
 	b, err := json.Marshal(c)
 	if err == nil {
-		err = writeWhole(f.path, b)
+		err = atomicfile.WritePrivate(f.path, append(b, '\n'))
 	}
 	if err == nil {
 		f.saved = c

@@ -11,6 +11,7 @@
 //	Ask, UserEvent,  │  filter.go     who is asked          │ ───────────────────────────────▶
 //	Join, Leave      │  keys.go       the keyring           │
 //	────────────────▶│  clockfile.go  clocks on disk        │
+//	                 │  seen.go       old and new messages  │
 //	                 │  message.go    what is on the wire   │
 //	                 └──────────────────────────────────────┘
 //

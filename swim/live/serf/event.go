@@ -13,12 +13,10 @@ import (
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
-// history holds the recent user events, to detect duplicates. They are also sent in push/pulls, so that
-// peers recover the events that gossip lost.
+// history holds the recent user events. They are sent in push/pulls, so that peers recover the events that gossip lost.
 type history struct {
-	events []wire.SerfEvent // in the order of compareEvents
+	events []wire.SerfEvent
 	bytes  int
-	first  uint64 // earlier events are rejected, because their duplicates can no longer be detected
 }
 
 const (
@@ -29,35 +27,28 @@ const (
 	repairsPerEvent = 16
 )
 
-func compareEvents(a, b wire.SerfEvent) int {
-	if a.LTime != b.LTime {
-		return cmp.Compare(a.LTime, b.LTime)
-	}
-	return cmp.Or(bytes.Compare(a.Name, b.Name), bytes.Compare(a.Payload, b.Payload))
-}
-
 func sizeOf(e wire.SerfEvent) int { return eventOverhead + len(e.Name) + len(e.Payload) }
 
-func (h *history) has(e wire.SerfEvent) bool {
-	_, found := slices.BinarySearchFunc(h.events, e, compareEvents)
-	return found
-}
-
-// add stores a copy of an event. It then evicts the oldest events, until the history fits in most bytes and
-// no event is too far behind clock to be accepted.
+// add stores a copy of an event, and evicts earlier ones until the history fits in most bytes.
 func (h *history) add(e wire.SerfEvent, clock uint64, most int) {
 	e.Name, e.Payload = bytes.Clone(e.Name), bytes.Clone(e.Payload)
-	at, _ := slices.BinarySearchFunc(h.events, e, compareEvents)
-	h.events, h.bytes = slices.Insert(h.events, at, e), h.bytes+sizeOf(e)
-	old := 0
-	for _, x := range h.events {
-		if h.bytes <= most && x.LTime >= h.first && x.LTime+memory >= clock {
-			break
-		}
-		h.bytes, h.first = h.bytes-sizeOf(x), max(h.first, x.LTime+1)
-		old++
+	h.events, h.bytes = append(h.events, e), h.bytes+sizeOf(e)
+	h.evict(clock, most)
+}
+
+// evict removes events from the front while the history is larger than most bytes, or Serf's agents would reject them as old.
+func (h *history) evict(clock uint64, most int) {
+	for len(h.events) > 0 && (h.bytes > most || h.events[0].LTime+Window < clock) {
+		h.bytes -= sizeOf(h.events[0])
+		h.events[0], h.events = wire.SerfEvent{}, h.events[1:]
 	}
-	h.events = slices.Delete(h.events, 0, old)
+}
+
+// sorted returns the events that Serf's agents still accept, the oldest first.
+func (h *history) sorted(clock uint64) []wire.SerfEvent {
+	slices.SortFunc(h.events, func(a, b wire.SerfEvent) int { return cmp.Compare(a.LTime, b.LTime) })
+	h.evict(clock, h.bytes)
+	return h.events
 }
 
 // UserEvent broadcasts a named event to the cluster, including this member. If coalesce is true,
@@ -78,7 +69,7 @@ func (n *Node) UserEvent(name string, payload []byte, coalesce bool, queue func(
 	if err := queue(raw); err != nil {
 		return fmt.Errorf("live: event %s: %w", name, err)
 	}
-	n.deliver(e)
+	n.deliver(e, eventID(e.LTime, e.Name, e.Payload))
 	return nil
 }
 
@@ -86,18 +77,13 @@ func (n *Node) UserEvent(name string, payload []byte, coalesce bool, queue func(
 // the rate limit.
 func (n *Node) heardEvent(x *UserEvent, data []byte, now time.Duration) {
 	e := wire.SerfEvent{LTime: x.LTime, Name: []byte(x.Name), Payload: x.Payload}
-	why, timely := n.isTimelyEvent(e)
-	switch {
-	case !timely:
-		n.host.Refuse(why)
-	case n.history.has(e):
-	case !n.events.Take(now):
-		n.host.Refuse(guard.TooMany) // a push/pull brings it again
-	default:
-		n.deliver(e)
-		if !n.cfg.WithholdEvents {
-			n.passOn(data)
-		}
+	id := eventID(e.LTime, e.Name, e.Payload)
+	if !n.admitGossip(&n.seenEvents, id, n.eventClock, &n.events, now) {
+		return
+	}
+	n.deliver(e, id)
+	if !n.cfg.WithholdEvents {
+		n.passOn(data)
 	}
 }
 
@@ -110,28 +96,23 @@ func (n *Node) repairEvents(h *wire.SerfHistory, now time.Duration) {
 		if budget--; budget < 0 {
 			return
 		}
-		if _, timely := n.isTimelyEvent(e); !timely || sizeOf(e) > maxEvent || n.history.has(e) {
+		id := eventID(e.LTime, e.Name, e.Payload)
+		if _, timely := n.isTimely(n.eventClock, n.seenEvents.firstInSync, e.LTime); !timely || sizeOf(e) > maxEvent || n.seenEvents.has(id) {
 			continue
 		}
 		if !n.repairs.Take(now) {
 			n.host.Refuse(guard.TooMany)
 			return
 		}
-		n.deliver(e)
+		n.deliver(e, id)
 	}
-}
-
-// isTimelyEvent reports whether a user event's Lamport time is acceptable:
-// neither too old nor implausibly far ahead. If not, it also returns the
-// reason.
-func (n *Node) isTimelyEvent(e wire.SerfEvent) (guard.Refusal, bool) {
-	return n.isTimely(n.eventClock, max(n.firstEvent, n.history.first), e.LTime)
 }
 
 // deliver passes a new user event to the application. It also advances the
 // event clock, and remembers the event to detect duplicates.
-func (n *Node) deliver(e wire.SerfEvent) {
+func (n *Node) deliver(e wire.SerfEvent, id messageID) {
 	witness(&n.eventClock, e.LTime)
+	n.seenEvents.add(id, n.eventClock)
 	n.history.add(e, n.eventClock, cmp.Or(n.cfg.EventBytes, 1<<20))
 	n.saveClocks()
 	n.host.UserEvent(string(e.Name), bytes.Clone(e.Payload))

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 
+	"github.com/swimlab/swimlab/internal/text/atomicfile"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
 
@@ -115,7 +115,7 @@ func LoadKeyring(path string) (*wire.Keyring, error) {
 }
 
 // SaveKeyring writes a file of keys, which its owner alone may read. The file is whole
-// at any time.
+// at any time. If path is a symbolic link, the keys replace the link's target.
 func SaveKeyring(path string, ring *wire.Keyring) error {
 	var texts []string
 	for _, key := range ring.Keys() {
@@ -125,21 +125,5 @@ func SaveKeyring(path string, ring *wire.Keyring) error {
 	if err != nil {
 		return err
 	}
-	return writeWhole(path, b)
-}
-
-// writeWhole replaces a file by a line of text, so that it is whole at any time.
-func writeWhole(path string, b []byte) error {
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-*") // 0600
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(append(b, '\n'))
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
-	}
-	return nil
+	return atomicfile.WritePrivate(path, append(b, '\n'))
 }

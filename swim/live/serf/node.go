@@ -28,6 +28,8 @@ type Config struct {
 	Keys        *wire.Keyring
 	KeyringFile string
 	Plain       bool
+	// QueueQuery schedules one of this member's own queries for gossip. It fails if the query can't reach the others in that time.
+	QueueQuery func(message []byte, within time.Duration) error
 	// Queries, Events and Relays are how many are served in a second.
 	Queries, Events, Relays int
 	Rand                    *rand.Rand
@@ -96,16 +98,17 @@ type Node struct {
 
 	clock, eventClock, queryClock uint64   // Serf's logical times
 	hasMet                        bool     // it has had another's
-	firstEvent, firstQuery        uint64   // what is older is from before it was a member
 	intents                       []intent // by handle
 	leaving                       bool     // this member is
 
-	heardIntents, heardQueries       recent
+	heardIntents                     recent
+	seenEvents, seenQueries          seen
 	history                          history
 	clockFile                        *clockFile // nil: the clocks end with the process
 	queries, events, repairs, relays guard.Rate
-	answeringUsers, answeringOwn     *handlers
-	asking                           []*asking // this member's questions, in the order of time
+	answeringUsers, answeringOwn     int                   // how many handlers are running
+	early                            []earlyQuery          // in the order of arrival
+	asking                           map[messageID]*asking // this member's questions
 
 	changing sync.Mutex // of the keys; never with the host's lock
 	counts   Counts
@@ -118,8 +121,7 @@ type Counts struct{ Queries, Responses, Relays, Asked, Answers uint64 }
 func NewNode(cfg Config, host Host) *Node {
 	return &Node{
 		cfg: cfg, host: host,
-		answeringUsers: newHandlers(maxAnsweringUsers), answeringOwn: newHandlers(maxAnsweringOwn),
-		heardIntents: recent{size: 64}, heardQueries: recent{size: 1024},
+		heardIntents: recent{size: 64}, asking: map[messageID]*asking{},
 		queries: guard.PerSecond(cfg.Queries), events: guard.PerSecond(cfg.Events), relays: guard.PerSecond(cfg.Relays),
 		repairs: guard.PerSecond(repairsPerEvent * cfg.Events),
 	}
@@ -198,7 +200,7 @@ func (n *Node) State() []byte {
 	// The clocks always go out: from them an agent that joins through this member learns which events are old.
 	s := wire.SerfPushPull{LTime: n.clock, EventLTime: n.eventClock, QueryLTime: n.queryClock}
 	if !n.cfg.WithholdEvents {
-		s.Events = n.history.events
+		s.Events = n.history.sorted(n.eventClock)
 	}
 	return s.Append(nil)
 }
@@ -207,21 +209,30 @@ func (n *Node) State() []byte {
 // learns which events and queries are older than its membership: those it does not take in. It may
 // have done so in a former life, and somebody have recorded them.
 func (n *Node) Merge(state []byte, joining bool) {
-	var s wire.SerfPushPull
-	if n == nil || len(state) == 0 || Type(state[0]) != TypePushPull || s.Decode(state[1:]) != nil {
+	s, ok := decodeState(state)
+	if n == nil || !ok {
 		return
 	}
 	if joining || !n.hasMet {
+		// The limits only rise: a contact that has just started knows of no events, old as they are.
+		n.skipOld(&n.seenEvents, min(s.EventLTime, endOfTime))
+		n.skipOld(&n.seenQueries, min(s.QueryLTime, endOfTime))
 		n.hasMet = true
-		// These times only rise: a contact that has just started knows of no events, old as they are.
-		n.firstEvent, n.firstQuery = max(n.firstEvent, min(s.EventLTime, endOfTime)), max(n.firstQuery, min(s.QueryLTime, endOfTime))
-		if f := n.clockFile; f != nil {
-			n.firstEvent, n.firstQuery = max(n.firstEvent, f.atStart.Events), max(n.firstQuery, f.atStart.Queries)
-		}
 	}
 	witnessList(&n.clock, s.LTime)
 	witnessList(&n.eventClock, s.EventLTime)
 	witnessList(&n.queryClock, s.QueryLTime)
+}
+
+// KnowsOfEvents reports whether the sender of this push/pull state has ever heard of a user event.
+func KnowsOfEvents(state []byte) bool {
+	s, ok := decodeState(state)
+	return ok && s.EventLTime > 1
+}
+
+func decodeState(state []byte) (s wire.SerfPushPull, ok bool) {
+	ok = len(state) > 0 && Type(state[0]) == TypePushPull && s.Decode(state[1:]) == nil
+	return s, ok
 }
 
 // Repair takes from another's push/pull the events and the leaves that gossip did not bring. It follows [Node.Merge].
@@ -282,10 +293,11 @@ const (
 	// maxLeap is how far ahead of the clock a message's time may be: it takes 2³⁰ forged
 	// ones to get from the end of time to where there are no more numbers.
 	maxLeap = 1 << 32
-	// memory is how many events, or queries, Serf's clocks may be ahead of one that is
-	// still new: Serf's EventBuffer and QueryBuffer.
-	memory = 512
 )
+
+// Window is how far the clock of a Serf agent may be ahead of an event or query that it still accepts: Serf's EventBuffer
+// and QueryBuffer.
+const Window = 512
 
 // witness moves a clock on to a time heard of.
 func witness(clock *uint64, t uint64) {
@@ -302,35 +314,4 @@ func witnessList(clock *uint64, t uint64) {
 	if t > 0 && t <= endOfTime {
 		witness(clock, t-1)
 	}
-}
-
-// isTimely says whether a message of Serf's users may be taken in at its logical time, and if not, why.
-func (n *Node) isTimely(clock, first, ltime uint64) (guard.Refusal, bool) {
-	switch {
-	case !n.hasMet, ltime < first, clock > memory && ltime < clock-memory:
-		return guard.Old, false
-	case isForged(clock, ltime):
-		return guard.NotValid, false
-	}
-	return 0, true
-}
-
-// isNew says whether to accept a query: it is recent, not yet known, and within the rate allowed.
-// From then on it is known.
-func (n *Node) isNew(q *Query, now time.Duration) bool {
-	why, timely := n.isTimely(n.queryClock, n.firstQuery, q.LTime)
-	switch {
-	case !timely:
-		n.host.Refuse(why)
-		return false
-	case n.heardQueries.has(q.key()):
-		return false
-	case !n.queries.Take(now):
-		n.host.Refuse(guard.TooMany)
-		return false
-	}
-	n.heardQueries.add(q.key())
-	witness(&n.queryClock, q.LTime)
-	n.saveClocks()
-	return true
 }

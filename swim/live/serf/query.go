@@ -1,11 +1,12 @@
 package serf
 
 import (
+	"cmp"
 	"context"
-	"encoding/binary"
 	"fmt"
 	"net"
 	"net/netip"
+	"slices"
 	"strings"
 	"time"
 
@@ -35,6 +36,13 @@ type asked struct {
 	timeout time.Duration
 }
 
+// earlyQuery is a query that has overtaken the news of its asker's join.
+type earlyQuery struct {
+	from             netip.AddrPort
+	data             []byte // A decoded query can take far more memory.
+	arrived, timeout time.Duration
+}
+
 const (
 	// maxResponse is the largest answer that Serf's members send, with its header:
 	// Serf's QueryResponseSizeLimit.
@@ -44,9 +52,9 @@ const (
 	maxRelays = 5
 	// maxAnsweringUsers is how many queries of users are answered at a time, and longest
 	// for how long; maxAnsweringOwn of Serf's own are, whatever the users' take.
-	maxAnsweringUsers = 8
-	maxAnsweringOwn   = 2
-	longest           = time.Minute
+	maxAnsweringUsers = 8192
+	maxAnsweringOwn   = Window
+	longest           = time.Hour
 	// internal is what the names of Serf's own queries begin with.
 	internal = "_serf_"
 )
@@ -60,18 +68,59 @@ func (n *Node) queried(q *Query, data []byte, now time.Duration) {
 		n.host.Refuse(guard.Oversized)
 		return
 	}
-	if !n.isNew(q, now) {
+	if !n.admitGossip(&n.seenQueries, q.id(), n.queryClock, &n.queries, now) {
 		return
 	}
+	n.noteQuery(q)
 	n.counts.Queries++
 	if q.Flags&NoBroadcast == 0 {
 		n.passOn(data)
 	}
-	asker, ok := n.askerOf(addrPort(q.Addr, q.Port), q.SourceNode)
-	if !ok {
-		n.host.Refuse(guard.UnknownMember)
+	from := addrPort(q.Addr, q.Port)
+	if asker, ok := n.askerOf(from, q.SourceNode); ok {
+		n.answer(q, asker, now)
 		return
 	}
+	n.host.Refuse(guard.UnknownMember)
+	if len(n.early) == Window {
+		n.early = slices.Delete(n.early, 0, 1)
+	}
+	n.early = append(n.early, earlyQuery{from, slices.Clone(data), now, q.Timeout})
+}
+
+// noteQuery advances the query clock, and remembers the query to detect duplicates.
+func (n *Node) noteQuery(q *Query) {
+	witness(&n.queryClock, q.LTime)
+	n.seenQueries.add(q.id(), n.queryClock)
+	n.saveClocks()
+}
+
+// Joined answers the queries that a member asked before this one listed it, unless their time is over.
+func (n *Node) Joined(id swim.ID, now time.Duration) {
+	if n == nil || n.host.Ended() {
+		return
+	}
+	addr := n.host.Peer(id).Addr
+	n.early = slices.DeleteFunc(n.early, func(e earlyQuery) bool {
+		var q Query
+		waited := now - e.arrived
+		if waited >= e.timeout {
+			return true
+		}
+		if e.from != addr || !n.read(e.data, &q) {
+			return false
+		}
+		q.Timeout -= waited
+		asker, ok := n.askerOf(addr, q.SourceNode)
+		if ok {
+			n.answer(&q, asker, now)
+		}
+		return ok
+	})
+}
+
+// answer tells the application of a member's query, and acks and answers it if it is for this member.
+func (n *Node) answer(q *Query, asker swim.ID, now time.Duration) {
 	p := n.host.Peer(asker)
 	own := strings.HasPrefix(q.Name, internal)
 	if own { // some have keys in them
@@ -96,10 +145,7 @@ func (n *Node) queried(q *Query, data []byte, now time.Duration) {
 	}
 }
 
-// key is what a query is known by.
-func (q *Query) key() []byte {
-	return binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint64(nil, q.LTime), q.ID)
-}
+func (q *Query) id() messageID { return messageID{q.LTime, uint64(q.ID)} }
 
 // ack says that a query has arrived, if its flags ask for that.
 func (n *Node) ack(a *asked, flags uint32, now time.Duration) {
@@ -111,7 +157,7 @@ func (n *Node) ack(a *asked, flags uint32, now time.Duration) {
 // userQuery has the application answer a query, if it does.
 func (n *Node) userQuery(a asked, q UserQuery) {
 	if n.cfg.Answer != nil {
-		n.later(a, n.answeringUsers, q.Name, func(ctx context.Context) ([]byte, error) { return n.cfg.Answer(ctx, q) })
+		n.later(a, &n.answeringUsers, maxAnsweringUsers, func(ctx context.Context) ([]byte, error) { return n.cfg.Answer(ctx, q) })
 	}
 }
 
@@ -139,7 +185,7 @@ func (n *Node) internalQuery(a asked, name string, payload []byte, now time.Dura
 			n.respond(&a, 0, Encode(n.listedAs(string(payload), now)), now)
 		}
 	case "install-key", "use-key", "remove-key", "list-keys":
-		n.later(a, n.answeringOwn, name, func(context.Context) ([]byte, error) { return n.keyQuery(name, payload), nil })
+		n.later(a, &n.answeringOwn, maxAnsweringOwn, func(context.Context) ([]byte, error) { return n.keyQuery(name, payload), nil })
 	default:
 		n.cfg.Log.Debug("query", "name", internal+name, "error", "is not known")
 	}
@@ -168,21 +214,26 @@ func (n *Node) listedAs(name string, now time.Duration) *Member {
 	}
 }
 
-// later has f find the answer to a query without the lock, once one of the handlers is free. Config.Queries and
-// longest bound how many wait.
+// later has f find the answer to a query without the lock, unless the most handlers of its kind are running.
 // No answer is sent for a nil, for an error, or after the asker's time.
-func (n *Node) later(a asked, h *handlers, name string, f func(context.Context) ([]byte, error)) {
+func (n *Node) later(a asked, running *int, most int, f func(context.Context) ([]byte, error)) {
+	if *running >= most {
+		n.host.Refuse(guard.TooMany)
+		n.cfg.Log.Warn("query not answered", "error", fmt.Sprintf("%d handlers of earlier queries are still running", most))
+		return
+	}
+	*running++
 	var payload []byte
 	var err error
 	file, times := n.clockFile, n.clocks()
 	n.host.Go(a.timeout, func(ctx context.Context) {
-		err = h.run(ctx, name, func() (err error) {
-			if err = file.save(times); err == nil { // first, or a crash would let the query run again
-				payload, err = f(ctx)
-			}
-			return err
-		})
+		// The clocks are saved first, or a crash would let the query run again.
+		if err = cmp.Or(file.save(times), ctx.Err()); err == nil {
+			payload, err = f(ctx)
+		}
+		err = cmp.Or(err, ctx.Err())
 	}, func(now time.Duration) {
+		*running--
 		switch {
 		case err != nil:
 			n.cfg.Log.Warn("query not answered", "error", err)
