@@ -58,8 +58,9 @@ func (m *Member) queueQuery(data []byte, within time.Duration) error {
 // them, because datagrams aren't full and the others must forward them too.
 func (m *Member) timeToSpreadQueries() time.Duration {
 	q, protocol := &m.gossip.queues[queryQueue], &m.cfg.Protocol
-	targets := max(min(protocol.GossipNodes, m.node.GroupSize()-1), 1)
-	datagrams := q.bytes / m.cfg.PacketBytes * m.transmissions()
+	peers := m.node.GroupSize() - 1
+	targets := max(min(protocol.GossipNodes, peers), 1)
+	datagrams := q.bytes / m.cfg.PacketBytes * min(m.transmissions(), peers)
 	return time.Duration(2*datagrams/(targets*serfBursts[queryQueue])) * protocol.GossipInterval
 }
 

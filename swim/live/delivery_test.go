@@ -101,6 +101,8 @@ func TestEveryAcceptedQueryIsAnsweredByAll(t *testing.T) {
 		"a burst":               {load{members: 3, senders: 1, count: 50, accepted: 50}, 0, 10 * time.Second},
 		"several askers":        {load{members: 8, senders: 4, count: 1000, perSecond: 100, accepted: 1000}, 0, 0},
 		"too large a burst":     {load{members: 16, senders: 1, count: 600, accepted: 250}, 0, 0},
+		"a burst between two":   {load{members: 2, senders: 1, count: 600, accepted: 400}, 0, 0},
+		"a burst among four":    {load{members: 4, senders: 1, count: 600, accepted: 400}, 0, 0},
 		"too many large ones":   {load{members: 8, senders: 1, count: 300, bytes: 800, accepted: 50}, 0, 0},
 		"slow handlers":         {load{members: 3, senders: 3, count: 300, perSecond: 30, accepted: 300}, 20 * time.Second, 30 * time.Second},
 		"a very slow handler":   {load{members: 3, senders: 1, count: 1, accepted: 1}, 5 * time.Minute, 6 * time.Minute},

@@ -27,6 +27,7 @@ func TestDeliversAllThatItAcceptsAndNoLessThanSerf(t *testing.T) {
 		"queries/16 members and 4 askers":      {queries: true, members: 16, senders: 4, count: 1000, perSecond: 100},
 		"queries/bursts of 8 askers":           {queries: true, members: 8, senders: 8, count: 400, timeout: 10 * time.Second},
 		"queries/a burst beyond Serf's window": {queries: true, members: 4, senders: 1, count: 600, timeout: 30 * time.Second},
+		"queries/a burst between two members":  {queries: true, members: 2, senders: 1, count: 600},
 		"queries/large payloads":               {queries: true, members: 4, senders: 4, count: 500, perSecond: 25, bytes: 800},
 		"queries/slow handlers":                {queries: true, members: 4, senders: 2, count: 400, perSecond: 20, takes: 20 * time.Second, timeout: 30 * time.Second},
 		"queries/handlers that take minutes":   {queries: true, members: 4, senders: 1, count: 5, takes: 2 * time.Minute, timeout: 3 * time.Minute},

@@ -64,7 +64,7 @@ func (n *Node) skipOld(s *seen, clock uint64) {
 	switch {
 	case !n.hasMet:
 		s.rejectBefore(clock)
-	case clock > s.firstInSync:
+	case clock > s.firstInSync && !n.host.Ended():
 		s.firstInSync = clock
 		n.host.Go(gossipGrace, func(ctx context.Context) { <-ctx.Done() }, func(time.Duration) { s.rejectBefore(clock) })
 	}
