@@ -110,26 +110,27 @@ func (d shownDataset) describe(w io.Writer) {
 		here = "no: " + d.Reason
 	}
 	lines := [][2]string{
-		{"dataset", d.Name}, {"what", d.Title}, {"kind", kindInWords(d.Kind)}, {"nodes", fmt.Sprint(d.Nodes)}, {"slices", slices},
-		{"measured", d.Measured}, {"origin", d.Origin.Repository + d.Origin.Page}, {"commit", d.Origin.Commit},
-		{"files", d.Origin.Files}, {"citation", d.Citation}, {"licence", d.Licence}, {"sha256", d.SHA256}, {"names", d.someNames()},
+		{"dataset", d.Name}, {"what", provenance.OneLine(d.Title)}, {"kind", kindInWords(d.Kind)}, {"nodes", fmt.Sprint(d.Nodes)}, {"slices", slices},
+		{"measured", provenance.OneLine(d.Measured)}, {"origin", d.Origin.Repository + d.Origin.Page}, {"commit", d.Origin.Commit},
+		{"files", d.Origin.Files}, {"citation", provenance.OneLine(d.Citation)}, {"licence", provenance.OneLine(d.Licence)},
+		{"sha256", d.SHA256}, {"names", d.someNames()},
 	}
 	if r := d.Reading; r != nil {
-		lines = append(lines, [2]string{"imported", printable(r.Arguments())})
+		lines = append(lines, [2]string{"imported", r.Arguments()})
 		for _, note := range r.Notes {
-			lines = append(lines, [2]string{"read", printable(note)})
+			lines = append(lines, [2]string{"read", note})
 		}
-		lines = append(lines, [2]string{"numbers", printable(r.Numbers.String())})
+		lines = append(lines, [2]string{"numbers", r.Numbers.String()})
 		for _, warning := range r.Warnings {
-			lines = append(lines, [2]string{"WARNING", printable(warning)})
+			lines = append(lines, [2]string{"WARNING", warning})
 		}
 	}
 	for _, trap := range d.Traps {
-		lines = append(lines, [2]string{"trap", trap})
+		lines = append(lines, [2]string{"trap", provenance.OneLine(trap)})
 	}
 	for _, line := range append(lines, [2]string{"here", here}) {
 		if line[1] != "" {
-			fmt.Fprintf(w, "%-9s %s\n", line[0], line[1])
+			fmt.Fprintf(w, "%-9s %s\n", line[0], printable(line[1]))
 		}
 	}
 	fmt.Fprintln(w)
@@ -146,7 +147,7 @@ type shownDataset struct {
 // someNames lists the nodes' names, which a definition's sites may take, as far as a few lines hold them.
 func (d shownDataset) someNames() string {
 	const most = 70
-	names := printable(strings.Join(d.Names[:min(len(d.Names), most)], ", "))
+	names := strings.Join(d.Names[:min(len(d.Names), most)], ", ")
 	if len(d.Names) > most {
 		return fmt.Sprintf("%s and %d others (use --format json to list all)", names, len(d.Names)-most)
 	}

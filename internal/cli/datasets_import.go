@@ -47,7 +47,8 @@ ping that host, such as oslo.txt or 10.0.0.1.txt.
 The command prints how it interpreted the input, some sample pairs, and any values that it
 skipped. Check these against your file. The interpretation and any warnings are saved with the
 dataset. If the input is ambiguous, the error tells you which flag to add. An interrupted import
-writes nothing, and --replace preserves any files that you added to the dataset's directory.
+never leaves a partial dataset, and --replace leaves any files that you added to the dataset's
+directory in place. An import fails if a copy in REPRO_DATASETS would be read instead of it.
 
 The importer looks for whole words in column headers, and for comments such as "# one-way delays
 in ms". The flags below override these defaults:

@@ -38,7 +38,7 @@ func (j *joining) flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&j.Merge, "merge", false, "if a second cluster contacts this member, let the two clusters merge into one")
 	cmd.Flags().StringVar(&j.Key, "key", "", `gossip encryption key in base64, as printed by "serf keygen" (or set REPRO_KEY)`)
 	cmd.Flags().StringVar(&j.KeyringFile, "keyring-file", "",
-		"Serf or Consul keyring file, which is updated when the cluster rotates keys (or set REPRO_KEYRING_FILE)")
+		"Serf or Consul keyring file, which is only read (or set REPRO_KEYRING_FILE)")
 }
 
 const replaysEvents = "note: this member forwards user events; if all agents restart without snapshots, they run recent events again\n"

@@ -46,6 +46,9 @@ func (s *session) configuredProgram() (*program.Command, error) {
 		}
 		switch line := settings.Get(scenario.MemberProgram).(type) {
 		case string:
+			if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(line, "~/") { // Only the program is known to be a local path.
+				line = `"` + home + `"` + line[1:]
+			}
 			return &program.Command{Line: line, Dir: dir}, nil
 		case nil:
 		default:

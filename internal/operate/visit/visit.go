@@ -70,7 +70,7 @@ func (j *Visit) Check(address string) error {
 		return fmt.Errorf("--name is too long (%d bytes); use at most %d", len(j.Name), live.MaxName)
 	}
 	var err error
-	if j.ring, j.KeyringFile, err = j.keys(); err != nil {
+	if j.ring, err = j.keys(); err != nil {
 		return err
 	}
 	host, port, err := net.SplitHostPort(address)
@@ -109,7 +109,7 @@ func (j *Visit) start() (*live.Member, error) {
 	cfg := profiles[j.Preset](name)
 	cfg.Transport, cfg.Visitor, cfg.VisitorPassesEvents = transport, !j.FullMember, j.PassEvents
 	cfg.Family, _ = live.ParseFamily(j.Family) // checked
-	cfg.Keys, cfg.KeyringFile, cfg.Label, cfg.RefuseMerge = j.ring, j.KeyringFile, j.Label, !j.Merge
+	cfg.Keys, cfg.Label, cfg.RefuseMerge = j.ring, j.Label, !j.Merge
 	cfg.Limits.StreamBytes = live.MaxStreamBytes // an application's state may be as large as memberlist allows
 	j.started = time.Now()
 	return live.Start(cfg)
@@ -236,25 +236,24 @@ func Standing(m *live.Member) string {
 	return fmt.Sprintf("%s is a member at %v, of %d", table.Printable(m.Name()), m.Addr(), m.GroupSize())
 }
 
-// keys gives the group's keys, nil for none, and the file that they are kept in, if any. They
-// come from flags or, so that other users of the machine do not see them, from the
-// environment; they are never printed.
-func (j *Visit) keys() (*wire.Keyring, string, error) {
+// keys gives the group's keys, nil for none. They come from flags or, so that other users of the
+// machine do not see them, from the environment; they are never printed. A keyring file belongs
+// to an agent, so it is only read.
+func (j *Visit) keys() (*wire.Keyring, error) {
 	key, file := cmp.Or(j.Key, os.Getenv("REPRO_KEY")), cmp.Or(j.KeyringFile, os.Getenv("REPRO_KEYRING_FILE"))
 	switch {
 	case key != "" && file != "":
-		return nil, "", errors.New("--key and --keyring-file (or REPRO_KEY and REPRO_KEYRING_FILE) are both set; use only one of them")
+		return nil, errors.New("--key and --keyring-file (or REPRO_KEY and REPRO_KEYRING_FILE) are both set; use only one of them")
 	case key != "":
-		ring, err := parseKey(key)
-		return ring, "", err
+		return parseKey(key)
 	case file != "":
 		ring, err := serf.LoadKeyring(file)
 		if err != nil {
-			return nil, "", fmt.Errorf("--keyring-file: %w", err)
+			return nil, fmt.Errorf("--keyring-file: %w", err)
 		}
-		return ring, file, nil
+		return ring, nil
 	}
-	return nil, "", nil
+	return nil, nil
 }
 
 func parseKey(text string) (*wire.Keyring, error) {
