@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"io"
 	"io/fs"
 
@@ -19,7 +20,7 @@ func (c Checkout) session() *session {
 
 // LivePages are those of `repro serve`, with the datasets of store.
 func (c Checkout) LivePages(store *datasets.Store) (serve.Config, error) {
-	return c.session().livePages(store)
+	return c.session().livePages(context.Background(), store)
 }
 
 // Environment is what the live pages replay trials in.

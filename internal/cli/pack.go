@@ -30,23 +30,26 @@ func newPackCommand(s *session) *cobra.Command {
 		Short: "Package experiments as an archive for artifact evaluation",
 		Long: `Run any missing trials, and then package the experiments for a reviewer. The archive contains the
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
-a script that builds and checks everything offline. It also contains paper/paper.pdf and the PDFs
-of other packed documents that use the experiments, even if Git ignores them. It leaves out
-any dataset that has no stated license, which you can give with "repro datasets import --license".
+a script that builds and checks everything offline. It leaves out any dataset that has no stated
+license, which you can give with "repro datasets import --license".
 
-The archive has every file that Git tracks. It also has all untracked files, except for:
-  - files that match a .gitignore, even outside a Git repository (if Git fails, pack stops)
-  - hidden files other than .gitignore and .gitattributes, and editor backups such as paper.tex~
-  - bin/, site/, and zip files in the top-level directory
-  - earlier archives, even if they are extracted
-  - in a swimlab checkout, non-Go files outside experiments/ and paper/
+The archive has the files that Git tracks, whether committed or only staged. These need no
+"git add", unless they are ignored:
+  - experiment definitions and Go source
+  - the files of "repro init", even if you have edited them
+  - recordings, stored results, and the generated files in paper/
+  - the PDFs of packed documents. paper/paper.pdf and the PDFs of documents that use the
+    experiments are packed even if they are ignored.
 
-If Git ignores a file that a reviewer's check needs, such as a generated figure, the output names it.
+Ignored files are left out, and .gitignore applies even outside a Git repository. So are earlier
+archives, and untracked hidden files, editor backups, reports, sites, bin/ and top-level zip files.
+Any other file may be private, so pack names it and stops until you add or ignore it. It also stops
+if a reviewer's check needs an ignored file.
 
 The archive gets its own cache, report/, imported/ and vendor/. If one of your files has a reserved
-name, such as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, unless
-the link is untracked and points to a hidden or ignored file in the workspace. If paper/ is a link or
-a separate clone, it is packed even if Git ignores it, and the same rules apply to its contents.
+name, such as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, which
+must be packed too if it is in the workspace. If paper/ is a link or a separate clone, it is packed
+even if Git ignores it, and the same rules apply to its contents.
 
 If you have modified swimlab, the guide lists the files, and swimlab.diff has your changes to the
 packed ones, provided that the originals are on this machine. The baseline is the copy that "repro
@@ -71,6 +74,10 @@ upstream as a Git remote so that repro can find that commit.`,
 				return fmt.Errorf("%s is not in a workspace; create one with `repro init`, and move the file to its experiments/<paper>/ directory", plans[at].Definition.File())
 			}
 			if err := cmp.Or(refuseProgram(plans, "an archive"), publish.CheckFileNames(definitionsOf(plans)...), checkLockedReferences(l, plans)); err != nil {
+				return err
+			}
+			program, _ := s.packedProgram()
+			if err := archive.Check(cmd.Context(), l, definitions, plans, program); err != nil {
 				return err
 			}
 			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))

@@ -18,6 +18,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -35,6 +36,7 @@ animated replays of simulated trials, literature notes, and the report of your r
 
 The URL holds each page's state, so you can bookmark or share what you see.
 The server works offline, and accepts connections only from this machine.
+In a clone, it shows a new page or other file only after you "git add" it and restart the server.
 To host the site for other people, use "repro site". Press Ctrl-C to stop the server.`,
 		Example: `  repro serve
   repro serve --addr 127.0.0.1:0
@@ -50,7 +52,7 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
 			if err != nil {
 				return err
 			}
-			pages, err := s.livePages(store.WithoutFetching())
+			pages, err := s.livePages(cmd.Context(), store.WithoutFetching())
 			if err != nil {
 				return errors.Join(err, listener.Close())
 			}
@@ -66,8 +68,8 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
 }
 
 // livePages are the pages with the datasets of store. Without a root they have no definitions.
-func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
-	pages := serve.Config{Report: s.report, Sources: s.carried, Cells: serve.Cells{}}
+func (s *session) livePages(ctx context.Context, store *datasets.Store) (serve.Config, error) {
+	pages := serve.Config{Report: s.report, IsOfReport: report.Owns, Sources: s.carried, Cells: serve.Cells{}}
 	var sweeps []*run.Plan
 	if s.root != "" {
 		l, definitions, err := s.open()
@@ -88,9 +90,9 @@ func (s *session) livePages(store *datasets.Store) (serve.Config, error) {
 				pages.Cells[d.ID] = append(pages.Cells[d.ID], serve.NamedCell{Name: p.Name(c), Spec: c.Spec})
 			}
 		}
-		pages.Sources = os.DirFS(s.swimlab())
+		pages.Sources = public.OpenSource(ctx, s.swimlab())
 		pages.Literature = func() (template.HTML, error) {
-			return publish.Literature(s.swimlab(), "source", "report")
+			return publish.Literature(pages.Sources, "source", "report")
 		}
 		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
 			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {

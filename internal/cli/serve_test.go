@@ -21,7 +21,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
 	_, definitions, err := s.open()
 	require.NoError(t, err)
-	pages, err := s.livePages(recorded.Store(t))
+	pages, err := s.livePages(t.Context(), recorded.Store(t))
 	require.NoError(t, err)
 	list, err := pages.Catalogue()
 	require.NoError(t, err)
@@ -47,7 +47,7 @@ func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 
 func TestOnlySimulatedTrialsOfThePagesProtocolAreReplayed(t *testing.T) {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
-	pages, err := s.livePages(datasets.Computed())
+	pages, err := s.livePages(t.Context(), datasets.Computed())
 	require.NoError(t, err)
 	list, err := pages.Catalogue()
 	require.NoError(t, err)

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 )
@@ -19,6 +22,9 @@ func newSiteCommand(s *session) *cobra.Command {
 		Long: `Write the pages of "repro serve" to a directory. Copy the directory to any static web
 server, or open its index.html directly. The simulator runs in the visitor's browser.
 
+The site leaves out files that Git ignores. In a clone, a new page also needs "git add". If you
+repeat the command, it removes the pages that it no longer writes, and leaves your own files in DIR.
+
 This command needs Go to compile the simulator to WebAssembly, which takes a minute
 or two the first time. See docs/install-and-host.md for hosting instructions.`,
 		Example: "  repro site site\n  xdg-open site/index.html",
@@ -28,7 +34,10 @@ or two the first time. See docs/install-and-host.md for hosting instructions.`,
 			if err := cmp.Or(needsGo("site"), serve.Replaceable(args[0])); err != nil {
 				return err
 			}
-			pages, err := s.livePages(store)
+			if err := s.withholdIgnored(cmd); err != nil {
+				return err
+			}
+			pages, err := s.livePages(cmd.Context(), store)
 			if err != nil {
 				return err
 			}
@@ -43,4 +52,25 @@ or two the first time. See docs/install-and-host.md for hosting instructions.`,
 			return nil
 		},
 	}, "profile set root results report")
+}
+
+// withholdIgnored makes the session skip the definitions that Git ignores, and those that extend one, because a site
+// shows their text and results.
+func (s *session) withholdIgnored(cmd *cobra.Command) error {
+	_, definitions, err := s.open()
+	if err != nil {
+		return err
+	}
+	files := public.ListOrGuess(cmd.Context(), s.root)
+	for _, d := range definitions {
+		for _, base := range d.Lineage() {
+			if files.Lacks(base.File) && !slices.Contains(s.withheld, d.File()) {
+				s.withheld = append(s.withheld, d.File())
+			}
+		}
+	}
+	if s.withheld != nil {
+		writeNotes(cmd.ErrOrStderr(), []string{"not in the site, because Git ignores it or its base: " + publish.InShort(s.withheld)})
+	}
+	return nil
 }

@@ -3,6 +3,7 @@ package publish
 import (
 	"errors"
 	"html/template"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -10,10 +11,10 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/serve/web"
 )
 
-// Literature renders the literature map from the notes below root. source and report are the base URLs of its links to the
+// Literature renders the literature map from the notes among files. source and report are the base URLs of its links to the
 // repository's files and to the report.
-func Literature(root, source, report string) (template.HTML, error) {
-	library, err := literature.Read(root)
+func Literature(files fs.FS, source, report string) (template.HTML, error) {
+	library, err := literature.Read(files)
 	if err != nil {
 		return "", err
 	}
@@ -37,7 +38,7 @@ func LiteratureOfReport(root, report string) (string, error) {
 	if err != nil { // on another drive
 		source = "/" + root
 	}
-	papers, err := Literature(root, filepath.ToSlash(source), ".")
+	papers, err := Literature(os.DirFS(root), filepath.ToSlash(source), ".")
 	if err != nil {
 		return "", err
 	}

@@ -48,10 +48,7 @@ func (s Starter) Files(source fs.FS, home string) (files map[string][]byte, err 
 	if files[s.File], err = fs.ReadFile(source, Folder+"/starters/"+s.File); err != nil {
 		return nil, err
 	}
-	pages := []string{"README.md", "PROTOCOL.md", ClosingPage}
-	for _, stage := range Stages() {
-		pages = append(pages, stage.Lesson())
-	}
+	pages := listPages()
 	for _, page := range pages {
 		if files[page], err = fs.ReadFile(source, Folder+"/"+page); err != nil {
 			return nil, err
@@ -68,4 +65,20 @@ func (s Starter) Files(source fs.FS, home string) (files map[string][]byte, err 
 		})
 	}
 	return files, nil
+}
+
+func listPages() []string {
+	pages := []string{"README.md", "PROTOCOL.md", ClosingPage}
+	for _, stage := range Stages() {
+		pages = append(pages, stage.Lesson())
+	}
+	return pages
+}
+
+// ListFilesIn returns the paths of the pages and starters that a learner's folder can get, or nil if dir isn't one.
+func ListFilesIn(dir string) []string {
+	if !IsDirectory(dir) {
+		return nil
+	}
+	return append(listPages(), "member.py", "member.js", "member.go", "package.json")
 }

@@ -93,12 +93,19 @@ func write(dir string, files map[string][]byte, source fs.FS) error {
 	return writeOriginalSums(source, dir)
 }
 
+// initTemplates has the name of the template for each path that every new workspace has.
+var initTemplates = map[string]string{
+	Settings: "repro.yaml", ".gitignore": "gitignore", ".gitattributes": "gitattributes",
+	"Makefile": "Makefile", "README.md": "README.md", "paper/paper.tex": "paper.tex",
+}
+
+// ListInitFiles returns the paths that [Init] writes, other than the sample definition and Go source.
+func ListInitFiles() []string { return slices.Collect(maps.Keys(initTemplates)) }
+
 // skeleton returns the contents of a new workspace's files, by path.
 func skeleton(name string, source fs.FS) (files map[string][]byte, err error) {
-	from := map[string]string{
-		Settings: "repro.yaml", ".gitignore": "gitignore", "Makefile": "Makefile", "README.md": "README.md",
-		"experiments/" + name + "/accused.yaml": "accused.yaml", "paper/paper.tex": "paper.tex", ".gitattributes": "gitattributes",
-	}
+	from := maps.Clone(initTemplates)
+	from["experiments/"+name+"/accused.yaml"] = "accused.yaml"
 	files = map[string][]byte{}
 	if source != nil {
 		from["main.go"] = "main.go"

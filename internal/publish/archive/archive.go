@@ -37,7 +37,7 @@ type Writer struct {
 	named   map[string]string // files that [Writer.Inventory] names, with a note
 	left    map[string]string // why files were left out
 	renamed map[string]string // see [Writer.avoidReserved]
-	entered []fs.FileInfo     // the folders that are being packed, outermost first
+	results string            // the directory of cached trials
 
 	datasets map[string]string // the plans' datasets, each with the reason why it is left out, or ""
 	skipped  []string          // see [Guide.Skipped]
@@ -101,20 +101,13 @@ func (w *Writer) AddFile(name, file string) error {
 	return w.Add(name, data, info.Mode().Perm())
 }
 
-// AddTree writes the files of a folder of the disk below name, except the hidden ones that repro did not write.
-func (w *Writer) AddTree(name, dir string) error {
+// addTree writes the files of a folder of the disk below name. If isTaken isn't nil, it chooses them by their paths there.
+func (w *Writer) addTree(name, dir string, isTaken func(file string) bool) error {
 	return fs.WalkDir(os.DirFS(dir), ".", func(file string, found fs.DirEntry, err error) error {
-		e := entry{name: path.Join(name, file), file: filepath.Join(dir, file)}
-		switch {
-		case err != nil || file == ".":
+		if err != nil || found.IsDir() || isTaken != nil && !isTaken(file) {
 			return err
-		case isHidden(file) && topOf(file) != "vendor" && !strings.HasPrefix(found.Name(), ".swimlab-"):
-			w.leaveOut(e, "hidden")
-			return skip(found)
-		case found.IsDir():
-			return nil
 		}
-		return w.AddFile(e.name, e.file)
+		return w.AddFile(path.Join(name, file), filepath.Join(dir, file))
 	})
 }
 

@@ -2,6 +2,7 @@ package archive
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"path"
@@ -12,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish/public"
 )
 
 // notStated is the prefix of a dataset's license text if the license is unknown.
@@ -19,7 +21,7 @@ const notStated = "not stated"
 
 // AddDatasets packs the files of the plans' datasets, except for those without a stated license. It returns a description of
 // every dataset, packed or not, for ARTIFACT.md.
-func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string, error) {
+func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans []*run.Plan) ([]string, error) {
 	var used []string
 	for _, p := range plans {
 		for _, c := range p.Cells {
@@ -41,13 +43,30 @@ func (w *Writer) AddDatasets(store *datasets.Store, plans []*run.Plan) ([]string
 				line += fmt.Sprintf(" To recompute them, first run `repro datasets fetch %s`.", set.Name)
 			}
 		} else if dir != "" {
-			if err := w.AddTree(path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
+			if err := w.addDataset(ctx, path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
 				return nil, err
 			}
 		}
 		lines = append(lines, line)
 	}
 	return lines, nil
+}
+
+// datasetFiles are those that an import, a download or a capture writes into a dataset's directory, besides the tables in raw/.
+var datasetFiles = strings.Fields(`dataset.yaml nodes.csv loss rtts.gz SHA256SUMS
+	RECORDING.md members.json rtts.jsonl coordinates.jsonl events.jsonl`)
+
+// addDataset packs the dataset in dir under the path name. It takes a file that the user added only if Git tracks it.
+func (w *Writer) addDataset(ctx context.Context, name, dir string) error {
+	files := public.ListOrGuess(ctx, dir)
+	return w.addTree(name, dir, func(file string) bool {
+		isData := slices.Contains(datasetFiles, file) || path.Dir(file) == "raw" && !public.IsHidden(file)
+		if isData || files.Status(file) == public.Tracked {
+			return true
+		}
+		w.left[name+"/"+shortenHidden(file)] = notTracked
+		return false
+	})
 }
 
 // whyLeftOut returns why a reviewer won't get a dataset and what the author can do about it, or "" if they will.

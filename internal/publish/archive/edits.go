@@ -13,6 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish/public"
 )
 
 // Edits tell a reviewer how the archive's copy of swimlab differs from the one that its authors got.
@@ -53,13 +54,13 @@ func findEdits(ctx context.Context, root, dir string) (Edits, error) {
 func findOriginalCommit(ctx context.Context, dir string) (commit string, isSwimlabs bool) {
 	shared := func(branches ...string) string {
 		for _, branch := range branches {
-			if out, err := runGit(ctx, dir, "merge-base", "HEAD", branch); err == nil {
+			if out, err := public.RunGit(ctx, dir, "merge-base", "HEAD", branch); err == nil {
 				return strings.TrimSpace(string(out))
 			}
 		}
 		return ""
 	}
-	remotes, _ := runGit(ctx, dir, "remote", "--verbose") // An error is treated like having no remotes.
+	remotes, _ := public.RunGit(ctx, dir, "remote", "--verbose") // An error is treated like having no remotes.
 	for line := range strings.Lines(strings.ReplaceAll(string(remotes), ":", "/")) {
 		words := strings.Fields(line)
 		if len(words) > 1 && strings.HasSuffix(strings.TrimSuffix(words[1], ".git"), workspace.Module) {
@@ -78,22 +79,22 @@ func findEditsByGit(ctx context.Context, dir string) (Edits, error) {
 	if base == "" {
 		return Edits{Unknown: "This checkout of swimlab has no commit, so we cannot tell whether it was edited."}, nil
 	}
-	changed, err := runGit(ctx, dir, "diff", "--name-only", "--no-renames", "-z", base, "--", ".", ":!paper")
+	changed, err := public.RunGit(ctx, dir, "diff", "--name-only", "--no-renames", "-z", base, "--", ".", ":!paper")
 	if err != nil {
 		return Edits{}, err
 	}
-	untracked, err := listByGit(ctx, dir, "--others", "--exclude-standard", "*.go")
+	untracked, err := public.ListByGit(ctx, dir, "--others", "--exclude-standard", "*.go")
 	if err != nil {
 		return Edits{}, err
 	}
-	untracked = slices.DeleteFunc(untracked, func(name string) bool { return isHidden(name) || isUnpacked(filepath.Join(dir, topOf(name))) })
-	tracked, err := listByGit(ctx, dir, "--cached")
+	untracked = slices.DeleteFunc(untracked, func(name string) bool { return public.IsHidden(name) || isUnpacked(filepath.Join(dir, topOf(name))) })
+	tracked, err := public.ListByGit(ctx, dir, "--cached")
 	if err != nil {
 		return Edits{}, err
 	}
 	var edited []workspace.Edit
-	for _, name := range slices.Sorted(slices.Values(append(splitNames(changed), untracked...))) {
-		original, absent := runGit(ctx, dir, "cat-file", "blob", base+":"+name)
+	for _, name := range slices.Sorted(slices.Values(append(public.SplitNames(changed), untracked...))) {
+		original, absent := public.RunGit(ctx, dir, "cat-file", "blob", base+":"+name)
 		edited = append(edited, workspace.Edit{
 			Name: name, IsNew: absent != nil, Original: original, HasOriginal: absent == nil,
 			IsRemoved: !slices.Contains(tracked, name) && !slices.Contains(untracked, name),

@@ -32,40 +32,56 @@ func folderMadeBy(t *testing.T, script string) string {
 	return filepath.Join(dir, "w")
 }
 
-// folderAfter packs the folder that a shell script makes.
-func folderAfter(t *testing.T, script string) (files []string, inventory string) {
+// folderAfter packs the folder that a shell script makes. [Check] would reject the strays.
+func folderAfter(t *testing.T, script string) (files, strays []string, inventory string) {
 	t.Helper()
-	w := New(io.Discard, "a")
-	require.NoError(t, w.AddFolder(t.Context(), ".", folderMadeBy(t, script)))
-	return slices.Sorted(maps.Keys(w.had)), strings.Join(w.Inventory(), "\n") + "\n"
+	w, dir := New(io.Discard, "a"), folderMadeBy(t, script)
+	w.results = filepath.Join(dir, "my-results")
+	require.NoError(t, w.AddFolder(t.Context(), ".", dir))
+	c, err := chooseFiles(t.Context(), dir, w.results)
+	require.NoError(t, err)
+	return slices.Sorted(maps.Keys(w.had)), c.strays, strings.Join(w.Inventory(), "\n") + "\n"
 }
 
-func TestUntrackedHiddenFilesAreLeftOutAndNamed(t *testing.T) {
-	const mine = ": > .gitignore; add .env paper/.env .aws/credentials paper/paper.tex paper/paper.tex~ report/index.html; "
+func TestOnlyTrackedAndKnownFilesArePacked(t *testing.T) {
+	const mine = "add main.go paper/paper.tex paper/refs.bib paper/cover.tex paper/cover.pdf paper/reviews.pdf office.key; "
+	files, strays, _ := folderAfter(t, mine)
+	assert.Equal(t, []string{"main.go", "paper/paper.tex"}, files)
+	assert.Equal(t, []string{"office.key", "paper/cover.pdf", "paper/cover.tex", "paper/refs.bib", "paper/reviews.pdf"}, strays)
+	files, strays, _ = folderAfter(t, mine+"git init -q; git add paper/refs.bib paper/cover.tex")
+	assert.Equal(t, []string{"main.go", "paper/cover.pdf", "paper/cover.tex", "paper/paper.tex", "paper/refs.bib"}, files)
+	assert.Equal(t, []string{"office.key", "paper/reviews.pdf"}, strays)
+}
+
+func TestUntrackedHiddenFilesAndOutputAreLeftOutAndNamed(t *testing.T) {
+	const mine = `: > .gitignore; add .env paper/.env .aws/credentials paper/paper.tex paper/paper.tex~ report/index.html
+		add my-results/ab/ab.jsonl html/.swimlab-files html/index.html out/www/.swimlab-site out/www/CNAME; `
 	for name, script := range map[string]string{"without Git": mine, "with Git": mine + "git init -q"} {
-		files, inventory := folderAfter(t, script)
+		files, strays, inventory := folderAfter(t, script)
 		assert.Equal(t, []string{".gitignore", "paper/paper.tex"}, files, name)
-		assert.Contains(t, inventory, "Packed:\n  .gitignore\n  paper/paper.tex\nLeft out:\n", name)
-		assert.Contains(t, inventory, "  paper/.env: hidden, and not tracked by Git\n", name)
+		assert.Empty(t, strays, name)
+		assert.Contains(t, inventory, "Packed:\n  .gitignore\n  paper/paper.tex\nLeft out:\n  .aws/: hidden", name)
+		assert.Contains(t, inventory, "  paper/.env: hidden or a backup, and not tracked by Git\n", name)
 	}
-	files, inventory := folderAfter(t, mine+"add paper/.latexmkrc; git init -q; git add paper/.latexmkrc")
+	files, _, inventory := folderAfter(t, mine+"add paper/.latexmkrc; git init -q; git add paper/.latexmkrc")
 	assert.Contains(t, files, "paper/.latexmkrc")
 	assert.Contains(t, inventory, "  paper/ (1 other file)\n  paper/paper.tex\n")
 }
 
 func TestACheckoutGivesItsOwnFilesAndNewExperiments(t *testing.T) {
-	const checkout = `add cmd/repro/main.go README.md experiments/.keep/a
-		printf 'experiments/.keep/a\nREADME.md\ncmd/repro/\nsource.txt\n' > source.txt; `
-	const strays = "add notes.md datasets/customer-hosts.csv experiments/mine/new.yaml"
+	const list = "internal/carried/files.txt"
+	const checkout = `add cmd/repro/main.go README.md experiments/.keep/a ` + list + `
+		printf '%s\n' experiments/.keep/a README.md cmd/repro/ ` + list + ` > ` + list + `; `
+	const added = "add paper/paper.tex datasets/customer-hosts.csv experiments/mine/new.yaml swim/testdata/a.txt"
 	for _, git := range []string{"", "git init -q; git add .; "} {
-		files, inventory := folderAfter(t, checkout+git+strays)
-		assert.Equal(t, []string{"README.md", "cmd/repro/main.go", "experiments/.keep/a", "experiments/mine/new.yaml", "source.txt"}, files)
-		assert.Contains(t, inventory, "  datasets/customer-hosts.csv: not one of swimlab's files")
+		files, strays, _ := folderAfter(t, checkout+git+added)
+		assert.Equal(t, []string{"README.md", "cmd/repro/main.go", "experiments/.keep/a", "experiments/mine/new.yaml", list}, files)
+		assert.Equal(t, []string{"datasets/customer-hosts.csv", "paper/paper.tex"}, strays)
 	}
 }
 
 func TestAPaperThatIsACloneOrALinkIsPacked(t *testing.T) {
-	const paper = "add README.md paper/paper.tex paper/.env; "
+	const paper = "add README.md paper/paper.tex paper/.env paper/reviews.txt; "
 	const clone = paper + "git -C paper init -q; git -C paper add paper.tex; "
 	const link = paper + "mv paper ../elsewhere; ln -s ../elsewhere paper; "
 	for name, script := range map[string]string{
@@ -76,54 +92,56 @@ func TestAPaperThatIsACloneOrALinkIsPacked(t *testing.T) {
 		"a link":                 link,
 		"a link in a repository": link + "git init -q",
 	} {
-		files, _ := folderAfter(t, script)
+		files, strays, _ := folderAfter(t, script)
 		assert.Equal(t, []string{"README.md", "paper/paper.tex"}, files, name)
+		assert.Equal(t, []string{"paper/reviews.txt"}, strays, name)
 	}
 }
 
 func TestIgnoredFilesInAnOrdinaryPaperDirectoryStayPrivate(t *testing.T) {
-	for _, ignored := range []string{"/paper/", "notes.txt"} {
+	for _, ignored := range []string{"/paper/", "paper.tex"} {
 		for _, git := range []string{"", "git init -q"} {
-			files, _ := folderAfter(t, "add paper/notes.txt; echo "+ignored+" > .gitignore; "+git)
+			files, strays, _ := folderAfter(t, "add paper/paper.tex; echo "+ignored+" > .gitignore; "+git)
 			assert.Equal(t, []string{".gitignore"}, files, ignored, git)
+			assert.Empty(t, strays)
 		}
 	}
 }
 
 func TestAnIgnoredLockfileIsNamed(t *testing.T) {
 	const paper = "add README.md paper/repro.lock; "
-	_, inventory := folderAfter(t, paper+"echo /paper/ > .gitignore")
+	_, _, inventory := folderAfter(t, paper+"echo /paper/ > .gitignore")
 	assert.Contains(t, inventory, "  paper/repro.lock: ignored by Git")
-	_, inventory = folderAfter(t, paper)
+	_, _, inventory = folderAfter(t, paper)
 	assert.NotContains(t, inventory, "ignored by Git")
 }
 
 func TestDatasetsInTheWorkspaceAreNotPackedAsOrdinaryFiles(t *testing.T) {
 	for _, git := range []string{"", "git init -q; git add ."} {
-		files, inventory := folderAfter(t, "add README.md imported/offices/dataset.yaml imported/offices/raw/matrix; "+git)
+		files, strays, inventory := folderAfter(t, "add README.md imported/offices/dataset.yaml imported/offices/raw/matrix; "+git)
 		assert.Equal(t, []string{"README.md"}, files)
+		assert.Empty(t, strays)
 		assert.Contains(t, inventory, "  imported/: datasets; ")
 	}
-	files, _ := folderAfter(t, "add imported/notes.txt")
+	files, _, _ := folderAfter(t, "add imported/notes.txt; git init -q; git add .")
 	assert.Equal(t, []string{"imported/notes.txt"}, files)
 }
 
-func TestLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {
-	files, inventory := folderAfter(t, `add ../library.bib ../data/private.csv paper/paper.tex
-		ln -s ../../library.bib paper/refs.bib; ln -s nowhere paper/broken; ln -s .. paper/up; ln -s ../data data; mkfifo pipe`)
-	assert.Equal(t, []string{"paper/paper.tex", "paper/refs.bib"}, files)
-	for _, line := range []string{"paper/refs.bib (the contents of ../../library.bib)", "paper/broken: a link to nowhere", "paper/up: a link to one of its own parent directories", "data: an untracked link", "pipe: not a regular file"} {
-		assert.Contains(t, inventory, "  "+line)
-	}
+func TestADatasetIsPackedWithoutTheUsersUntrackedFiles(t *testing.T) {
+	w := New(io.Discard, "a")
+	dir := folderMadeBy(t, "add dataset.yaml raw/matrix raw/matrix~ events.jsonl LICENSE hosts.csv; git init -q; git add LICENSE")
+	require.NoError(t, w.addDataset(t.Context(), "d", dir))
+	assert.Equal(t, []string{"d/LICENSE", "d/dataset.yaml", "d/events.jsonl", "d/raw/matrix"}, slices.Sorted(maps.Keys(w.had)))
+	assert.Equal(t, notTracked, w.left["d/hosts.csv"])
 }
 
-func TestALinkDoesNotBringInWhatIsLeftOut(t *testing.T) {
-	const mine = `add a.txt customers.csv .env; echo customers.csv > .gitignore
-		ln -s a.txt b.txt; ln -s customers.csv data.csv; ln -s .env settings; `
-	for _, git := range []string{"", "git init -q"} {
-		files, inventory := folderAfter(t, mine+git)
-		assert.Equal(t, []string{".gitignore", "a.txt", "b.txt"}, files)
-		assert.Contains(t, inventory, "  data.csv: an untracked link to a file that is ignored or hidden")
+func TestTrackedLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {
+	files, strays, inventory := folderAfter(t, `add ../library.bib paper/paper.tex; mkfifo ../pipe
+		ln -s ../../library.bib paper/refs.bib; ln -s nowhere paper/broken; ln -s .. paper/up; ln -s ../pipe pipe; git init -q; git add .`)
+	assert.Equal(t, []string{"paper/paper.tex", "paper/refs.bib"}, files)
+	assert.Empty(t, strays)
+	for _, line := range []string{"paper/refs.bib (the contents of ../../library.bib)", "paper/broken: a link to nowhere", "paper/up: not a regular", "pipe: not a regular"} {
+		assert.Contains(t, inventory, "  "+line)
 	}
 }
 
@@ -136,38 +154,30 @@ func TestNothingIsPackedIfGitCannotSayWhatItIgnores(t *testing.T) {
 	assert.ErrorContains(t, New(io.Discard, "a").AddFolder(t.Context(), ".", dir), "cannot list the files that Git ignores")
 }
 
-func TestGitignoreHoldsWithoutGit(t *testing.T) {
-	const mine = `printf '# a.txt\n/paper/*.aux\r\n*.log\n!keep.log\nbuild/\n/mine\ndata/**/raw\n[!a].csv\n' > .gitignore
-		add a.txt a.csv b.csv mine x/mine x/build x/y/build/z paper/paper.tex paper/paper.aux paper/old/paper.aux paper/paper.log keep.log
-		add data/raw data/a/b/raw/c data/clean x/secret x/y/secret secret; echo secret > x/.gitignore; `
-	byGit, _ := folderAfter(t, mine+"git init -q")
-	files, _ := folderAfter(t, mine)
-	assert.Equal(t, byGit, files)
-	assert.Contains(t, files, "paper/paper.tex")
-	assert.NotContains(t, files, "paper/paper.aux")
-}
-
 func TestATrackedFileIsPackedOrNamed(t *testing.T) {
-	files, inventory := folderAfter(t, `add bin/plot.sh site/index.html data.zip report/thesis.tex SHA256SUMS reproduce.sh artifact.md
+	files, strays, inventory := folderAfter(t, `add bin/plot.sh site/index.html data.zip report/thesis.tex SHA256SUMS reproduce.sh artifact.md
 		add go.mod vendor/modules.txt .repro/note; git init -q; git add .; add bin/built`)
 	assert.Equal(t, []string{
 		"SHA256SUMS.own", "artifact.md.own", "bin/plot.sh", "data.zip", "go.mod",
 		"report.own/thesis.tex", "reproduce.sh.own", "site/index.html",
 	}, files)
+	assert.Empty(t, strays)
 	for _, line := range []string{"SHA256SUMS is packed as SHA256SUMS.own", "report is packed as", "vendor/: ", ".repro/: ", "bin/: "} {
 		assert.Contains(t, inventory, "  "+line)
 	}
 }
 
 func TestAnArchiveHoldsNoEarlierOne(t *testing.T) {
-	const ours = "add ARTIFACT.md SHA256SUMS repro mine.txt; echo ./repro verify > reproduce.sh; "
+	const ours = "add ARTIFACT.md repro mine.txt; echo '0  mine.txt' > SHA256SUMS; echo ./repro verify > reproduce.sh; "
 	for _, git := range []string{"", "git init -q"} {
-		files, inventory := folderAfter(t, "add a.txt; mkdir -p old/artifact; cp '"+packed(t)+"' old; (cd old/artifact; "+ours+"); "+git)
-		assert.Equal(t, []string{"a.txt"}, files)
+		files, strays, inventory := folderAfter(t, "add a.go; mkdir -p old/artifact; cp '"+packed(t)+"' old; (cd old/artifact; "+ours+"); "+git)
+		assert.Equal(t, []string{"a.go"}, files)
+		assert.Empty(t, strays)
 		assert.Contains(t, inventory, "Left out:\n  old/artifact/: an unpacked archive\n  old/mine.zip: an archive created by repro pack\n")
 	}
-	files, _ := folderAfter(t, ours)
+	files, strays, _ := folderAfter(t, ours+"add review.txt")
 	assert.Equal(t, []string{"mine.txt"}, files, "packing within an unpacked archive")
+	assert.Equal(t, []string{"review.txt"}, strays)
 }
 
 func TestFilesHaveADate(t *testing.T) {

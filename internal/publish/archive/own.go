@@ -32,30 +32,14 @@ func isReserved(top string) bool {
 // isUnpacked says whether a folder is an archive that has been unpacked.
 func isUnpacked(dir string) bool { return publish.IsUnpackedArchive(os.DirFS(dir), ".") }
 
-// leaveOutUnpacked drops the files that belong to an earlier archive that was unpacked below dir, and records that archive
-// as left out.
-func (w *Writer) leaveOutUnpacked(name, dir string, files []string) []string {
-	unpacked := map[string]bool{}
-	return slices.DeleteFunc(files, func(file string) bool {
-		for at := file; at != "."; at = path.Dir(at) {
-			if _, known := unpacked[at]; !known {
-				unpacked[at] = isUnpacked(filepath.Join(dir, at))
-			}
-			if unpacked[at] {
-				w.left[path.Join(name, at)+"/"] = "an unpacked archive"
-				return true
-			}
-		}
-		return false
-	})
-}
+const cachedResults = "the cache; results of the packed experiments are included separately"
 
 // whyGenerated returns the reason to leave out a top-level file or directory of dir as generated output, or "" if it should
 // be packed.
 func whyGenerated(dir, top string, tracked bool) string {
 	switch {
 	case top == ".repro":
-		return "the cache; results of the packed experiments are included separately"
+		return cachedResults
 	case top == workspace.DatasetFolder && workspace.Workspace{Dir: dir}.HasDatasets():
 		return "datasets; those that the packed experiments use are included separately, if they have a license"
 	case top == "vendor" && exists(dir, "go.mod"),

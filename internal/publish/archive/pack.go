@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -17,7 +16,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
@@ -41,8 +39,9 @@ type Contents struct {
 	Warnings func([]judge.Claim) ([]string, error)
 }
 
-// Pack writes the whole archive, and closes it.
+// Pack writes the whole archive, and closes it. It leaves out the files that [Check] would complain of.
 func (w *Writer) Pack(ctx context.Context, c Contents) error {
+	w.results = c.Lab.Results
 	claims, err := c.Lab.Judge(c.Plans)
 	if err != nil {
 		return err
@@ -57,9 +56,6 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
-	if err := w.noteIgnored(c); err != nil {
-		return err
-	}
 	guide.OmitsCopy = w.vendoredCopy != ""
 	if guide.Papers, err = w.addPapers(c); err != nil {
 		return err
@@ -67,7 +63,7 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if guide.Edits, err = w.addEdits(ctx, c); err != nil {
 		return err
 	}
-	if guide.Datasets, err = w.AddDatasets(c.Datasets, c.Plans); err != nil {
+	if guide.Datasets, err = w.AddDatasets(ctx, c.Datasets, c.Plans); err != nil {
 		return err
 	}
 	if err := w.planEvaluation(&guide, c); err != nil {
@@ -89,42 +85,21 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	return errors.Join(w.Add(guideFile, text, 0o644), w.Add(scriptFile, script, 0o755), w.Close())
 }
 
-// noteIgnored tells the author of the files that a packed lockfile relies on, but that Git ignores. They may be private,
-// so they stay out.
-func (w *Writer) noteIgnored(c Contents) error {
-	lock, err := c.Lab.Lock()
-	if _, isPacked := w.had[lockfile.Path]; err != nil || !isPacked {
-		return err
-	}
-	needed := slices.Collect(maps.Keys(lock.Files))
-	for _, e := range lock.Experiments {
-		recordings, _ := fs.Glob(os.DirFS(c.Lab.Root), path.Join("experiments", path.Dir(e.ID), "recorded", path.Base(e.ID)+".*.jsonl"))
-		needed = append(append(needed, "experiments/"+e.ID+".yaml"), recordings...)
-		for _, a := range e.Artifacts {
-			needed = append(needed, a.Path)
-		}
-		if e.Reference != nil {
-			needed = slices.AppendSeq(needed, maps.Keys(e.Reference.Files))
-		}
-	}
-	for _, name := range needed {
-		if _, isPacked := w.had[name]; !isPacked && w.left[name] == "" && exists(c.Lab.Root, name) {
-			w.left[name] = "ignored by Git, but the lockfile relies on it, so a reviewer's check may fail; to pack it, stop ignoring it"
-		}
-	}
-	return nil
-}
-
-// addPapers packs the PDFs of the packed documents that use the experiments, and paper/paper.pdf. Git usually ignores
+// addPapers packs the PDFs of the packed documents that use the experiments or are named paper. Git usually ignores
 // them, but reviewers need them for comparison. It returns their paths.
 func (w *Writer) addPapers(c Contents) (papers []string, err error) {
 	var definitions []*define.Definition
 	for _, p := range c.Plans {
 		definitions = append(definitions, p.Definition)
 	}
-	pdfs := []string{"paper/paper.pdf"}
+	const usual = "paper/paper.pdf"
+	var pdfs []string
+	if _, isPacked := w.had[usual]; isPacked {
+		pdfs = append(pdfs, usual)
+	}
 	for _, d := range publish.FindDocuments(c.Lab.Root) {
-		if _, isPacked := w.had[d.File]; isPacked && len(d.FindExperiments(definitions)) > 0 && !slices.Contains(pdfs, d.PDF()) {
+		_, isPacked := w.had[d.File]
+		if isPacked && (d.PDF() == usual || len(d.FindExperiments(definitions)) > 0) && !slices.Contains(pdfs, d.PDF()) {
 			pdfs = append(pdfs, d.PDF())
 		}
 	}
@@ -137,8 +112,11 @@ func (w *Writer) addPapers(c Contents) (papers []string, err error) {
 		delete(w.left, pdf)
 		w.named[pdf], papers = " (for reviewers to compare with)", append(papers, pdf)
 	}
-	if papers == nil {
+	if papers == nil && pdfs != nil {
 		w.left[pdfs[len(pdfs)-1]] = "it doesn't exist; to give reviewers a PDF to compare with, build it and pack again"
+	}
+	if _, isPacked := w.had[usual]; !isPacked && exists(c.Lab.Root, usual) {
+		w.left[usual] = "its source isn't packed; to give it to reviewers, run `git add -f " + usual + "`"
 	}
 	return papers, nil
 }
@@ -175,7 +153,7 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 			}
 		}
 	}
-	return w.AddTree("", scratch)
+	return w.addTree("", scratch, nil)
 }
 
 // described lists the experiments and their claims for ARTIFACT.md. It reruns a few trials of each, to check that the

@@ -11,7 +11,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"golang.org/x/mod/modfile"
+
 	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish/public"
 )
 
 // Program is a main package that an archive holds the source of.
@@ -37,7 +40,7 @@ func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, er
 	if _, err := runGo(ctx, p.Module, "mod", "vendor", "-o", filepath.Join(scratch, "vendor")); err != nil {
 		return "", err
 	}
-	if err := errors.Join(w.addVendored(p, scratch), w.AddFolder(ctx, p.Place, p.Module)); err != nil {
+	if err := errors.Join(w.addVendored(ctx, p, scratch), w.AddFolder(ctx, p.Place, p.Module)); err != nil {
 		return "", err
 	}
 	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.GoVersion}}")
@@ -45,11 +48,51 @@ func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, er
 
 // addVendored packs the vendor directory in scratch. If swimlab was vendored from the workspace's own copy, the writer
 // leaves the same files out of that copy from now on, and reproduce.sh restores them.
-func (w *Writer) addVendored(p Program, scratch string) error {
+func (w *Writer) addVendored(ctx context.Context, p Program, scratch string) error {
 	if (workspace.Workspace{Dir: p.Module}).FindCopy() == filepath.Join(p.Module, workspace.SourceFolder) {
 		w.vendoredCopy = path.Join(p.Place, "vendor", workspace.Module)
 	}
-	return w.AddTree(p.Place, scratch)
+	// Go vendors every file beside a package's source, which in a directory of the user's can be a private one.
+	replacements, err := p.listReplacements()
+	if err != nil {
+		return err
+	}
+	local := map[string]*public.Files{}
+	for module, dir := range replacements {
+		if local["vendor/"+module+"/"], err = public.List(ctx, dir); err != nil {
+			return err
+		}
+	}
+	return w.addTree(p.Place, scratch, func(file string) bool {
+		for prefix, files := range local {
+			if name, isOfModule := strings.CutPrefix(file, prefix); isOfModule && files.Lacks(name) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// listReplacements returns the directories that the program's go.mod takes modules from, by the modules' paths.
+func (p Program) listReplacements() (map[string]string, error) {
+	file := filepath.Join(p.Module, "go.mod")
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	mod, err := modfile.Parse(file, text, nil)
+	if err != nil {
+		return nil, err
+	}
+	dirs := map[string]string{}
+	for _, r := range mod.Replace {
+		if filepath.IsAbs(r.New.Path) {
+			dirs[r.Old.Path] = r.New.Path
+		} else if r.New.Version == "" {
+			dirs[r.Old.Path] = filepath.Join(p.Module, r.New.Path)
+		}
+	}
+	return dirs, nil
 }
 
 // isVendored reports whether a file of the workspace's copy of swimlab is already in the archive's vendor directory.

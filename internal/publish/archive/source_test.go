@@ -11,7 +11,8 @@ import (
 )
 
 func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
-	root := folderMadeBy(t, `add swimlab/internal/data.txt swimlab/internal/NOTES.md
+	root := folderMadeBy(t, `add swimlab/internal/data.txt swimlab/internal/NOTES.md swimlab/office.key
+		printf '0  internal/data.txt\n0  internal/NOTES.md\n' > swimlab/ORIGINAL.sha256
 		printf 'module github.com/swimlab/swimlab\ngo 1.21\n' > swimlab/go.mod
 		printf 'package swimlab\nimport _ "embed"\n//go:embed internal/data.txt\nvar Data string\n' > swimlab/source.go
 		printf 'module mine\ngo 1.21\nrequire github.com/swimlab/swimlab v0.0.0\nreplace github.com/swimlab/swimlab => ./swimlab\n' > go.mod
@@ -24,6 +25,7 @@ func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, w.had, "vendor/github.com/swimlab/swimlab/internal/data.txt")
 	assert.NotContains(t, w.had, "swimlab/internal/data.txt")
+	assert.NotContains(t, w.had, "vendor/github.com/swimlab/swimlab/office.key")
 
 	script, err := Guide{Smallest: "a/b", Experiments: []Experiment{{Address: "a/b"}}, Program: program, Swimlab: w.vendoredCopy + "/", OmitsCopy: true}.Reproduce()
 	require.NoError(t, err)

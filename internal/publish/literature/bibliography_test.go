@@ -12,7 +12,7 @@ import (
 )
 
 func TestGeneratedPagesAreCurrent(t *testing.T) {
-	l, err := Read(root)
+	l, err := Read(os.DirFS(root))
 	require.NoError(t, err)
 	for name, want := range map[string]string{bibliographyPage: l.Bibliography(), questionsPage: l.FormatQuestions()} {
 		file := filepath.Join(root, Dir, name)
@@ -26,7 +26,7 @@ func TestGeneratedPagesAreCurrent(t *testing.T) {
 }
 
 func TestAnUnreadWorkKeepsItsCardAndItsAddress(t *testing.T) {
-	l, err := Read(root)
+	l, err := Read(os.DirFS(root))
 	require.NoError(t, err)
 	page, err := l.Page(Links{Source: "SOURCE"})
 	require.NoError(t, err)
@@ -67,7 +67,7 @@ func TestAWrongEntryOfTheBibliographyIsRefused(t *testing.T) {
 }
 
 func TestTheSurveysLeadToEveryNote(t *testing.T) {
-	l, err := Read(root)
+	l, err := Read(os.DirFS(root))
 	require.NoError(t, err)
 	var surveys strings.Builder
 	for _, s := range l.Sections {
@@ -82,9 +82,9 @@ func TestTheSurveysLeadToEveryNote(t *testing.T) {
 
 func TestASurveyMayNotShareItsAddress(t *testing.T) {
 	for _, heading := range []string{"Serf", "Agreement", "Gossip"} { // A note, a question and a survey have these addresses.
-		l, err := Read(root)
+		l, err := Read(os.DirFS(root))
 		require.NoError(t, err)
 		l.Sections = append(l.Sections, splitSections("\n## "+heading+"\n")...)
-		assert.ErrorContains(t, l.check(root), "shares the address #"+strings.ToLower(heading))
+		assert.ErrorContains(t, l.check(os.DirFS(root)), "shares the address #"+strings.ToLower(heading))
 	}
 }

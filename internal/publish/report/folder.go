@@ -112,6 +112,13 @@ func IsIn(dir string) bool {
 // harmlessFile matches hidden files, and what `repro notebooks` and the course's grader save in the report directory.
 var harmlessFile = regexp.MustCompile(`^(\.|notebooks$|course-\d+-(promise-\d+|exam)\.)`)
 
+// Owns reports whether repro wrote a file in a report's directory, as opposed to a user who saved it there.
+func Owns(dir, name string) bool {
+	names, _ := ownFiles(dir)
+	isNotebook := path.Dir(name) == "notebooks" && path.Ext(name) == ".html"
+	return slices.Contains(names, name) || isNotebook || strings.HasPrefix(name, "course-") && harmlessFile.MatchString(name)
+}
+
 // replaceable refuses a folder that holds files and no report.
 func replaceable(place string) error {
 	entries, err := os.ReadDir(place)
@@ -308,11 +315,11 @@ func (f folder) abandon() error {
 
 // Copy makes the folder to a copy of the report in from, with the files of over in addition or in
 // place of the report's own. Files that a user saved into from stay behind, and those in to stay.
-// paper.pdf stays behind too, because in a report of release 396d272c it can be the user's draft.
+// The papers' PDFs stay behind too, because only the caller knows whether they are public.
 func Copy(from, to string, over map[string][]byte) error {
 	var files []file
 	names, _ := ownFiles(from)
-	for _, name := range slices.DeleteFunc(names, func(name string) bool { return name == "paper.pdf" }) {
+	for _, name := range slices.DeleteFunc(names, func(name string) bool { return name == "paper.pdf" || name == "whitepaper.pdf" }) {
 		content, err := fs.ReadFile(os.DirFS(from), name)
 		if err == nil {
 			files = append(files, file{name, content})

@@ -32,7 +32,9 @@ type Config struct {
 	PrepareReport func() (dir string)
 	// ReportProgress, which must be set along with PrepareReport, returns how far that has got, or nil if it isn't known.
 	ReportProgress func() *Progress
-	// Sources is the code and the documents that the pages speak of.
+	// IsOfReport, if set, limits what is served from a report's directory, in which users may also save their own files.
+	IsOfReport func(dir, name string) bool
+	// Sources is the code and the documents that the pages speak of. Anyone may read all of it.
 	Sources fs.FS
 	// Catalogue lists what there is to choose from; it is sent as JSON.
 	Catalogue func() (any, error)
@@ -63,9 +65,9 @@ func Handler(c Config) http.Handler {
 		})
 	}
 	if c.PrepareReport != nil {
-		mux.Handle("GET /report/", &preparedReport{prepare: c.PrepareReport, progress: c.ReportProgress})
+		mux.Handle("GET /report/", &preparedReport{prepare: c.PrepareReport, progress: c.ReportProgress, isShown: c.IsOfReport})
 	} else {
-		mux.Handle("GET /report/", report(c.Report))
+		mux.Handle("GET /report/", report(c.Report, c.IsOfReport))
 	}
 	mux.HandleFunc("GET /report/simulator.js", func(w http.ResponseWriter, _ *http.Request) { // of a site it is the simulator itself
 		w.Header().Set("Content-Type", "text/javascript")
@@ -134,7 +136,7 @@ var remoteScript = regexp.MustCompile(`<script defer src="https://[^>]*></script
 
 // report serves the report's folder. Its pages carry styles and chart options of
 // their own; that nothing is loaded from another host holds for them too.
-func report(dir string) http.Handler {
+func report(dir string, isShown func(dir, name string) bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		root, err := os.OpenRoot(dir)
 		if err == nil {
@@ -146,6 +148,10 @@ func report(dir string) http.Handler {
 			w.WriteHeader(http.StatusNotFound)
 			page, _ := web.Render("noreport.html")
 			_, _ = w.Write(bytes.ReplaceAll(page, []byte(`="../`), []byte(`="/`))) // The URL can have any depth.
+			return
+		}
+		if isShown != nil && !isShown(dir, cmp.Or(strings.TrimPrefix(r.URL.Path, "/report/"), "index.html")) {
+			http.NotFound(w, r)
 			return
 		}
 		w.Header().Set("Content-Security-Policy", reportPolicy)

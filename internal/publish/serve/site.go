@@ -20,26 +20,6 @@ import (
 //go:embed static/[a-z]*.js static/[a-z]*.html
 var static embed.FS
 
-// Replaceable refuses a folder that has pages which [WriteSite] would replace and did not write.
-func Replaceable(dir string) error {
-	if data, _ := os.ReadFile(filepath.Join(dir, "data.js")); bytes.HasPrefix(data, []byte("globalThis.swimlab")) {
-		return nil
-	}
-	pages, err := fs.Glob(web.Files, "*.html")
-	for _, pattern := range append([]string{web.CourseDir + "/*.md"}, web.PublishedDocuments...) {
-		pattern, _ = web.StaticName(pattern)
-		documents, _ := fs.Glob(os.DirFS(dir), pattern) // The pattern is valid.
-		pages = append(pages, documents...)
-	}
-	for _, name := range append(pages, "data.js", "style.css", "essay.css", "report") {
-		file := filepath.Join(dir, filepath.Base(name))
-		if _, absent := os.Stat(file); absent == nil {
-			return fmt.Errorf("%s exists, and repro site did not write it; choose an empty or new directory", file)
-		}
-	}
-	return err
-}
-
 // WriteSite writes the live pages and the report into a folder that any host for static
 // files can serve, and that works from a disk, too: the simulator runs in the browser. It
 // builds that with Go, in the repository at root. copyReport is report.Copy: importing it would
@@ -49,10 +29,14 @@ func Replaceable(dir string) error {
 //	course-*.html, docs-*.html, ...                 see [web.PublishedDocuments]
 //	data.js                                         the simulator, what there is to choose from
 //	report/                                         with a simulator.js that draws figures, too
-func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(from, to string, over map[string][]byte) error) error {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+//
+// It removes the files of an earlier site that it no longer writes, and leaves all others.
+func WriteSite(ctx context.Context, site, root string, c Config, copyReport func(from, to string, over map[string][]byte) error) error {
+	dir, err := os.MkdirTemp("", "repro-site-")
+	if err != nil {
 		return err
 	}
+	defer os.RemoveAll(dir)
 	list, err := c.Catalogue()
 	if err != nil {
 		return err
@@ -107,14 +91,19 @@ func WriteSite(ctx context.Context, dir, root string, c Config, copyReport func(
 	}
 	if _, err := os.Stat(filepath.Join(c.Report, "index.html")); err == nil {
 		over = reportOverrides(true)
-		if paper, err := fs.ReadFile(c.Sources, "paper/paper.pdf"); err == nil {
-			over["paper.pdf"] = paper
+		for _, name := range []string{"paper.pdf", "whitepaper.pdf"} {
+			if paper, err := fs.ReadFile(c.Sources, "paper/"+name); err == nil {
+				over[name] = paper
+			}
 		}
 		if over["simulator.js"], err = simulatorScript(ctx, root, "figures", c.Definitions, nil); err != nil {
 			return err
 		}
 	}
-	return copyReport(c.Report, filepath.Join(dir, "report"), over)
+	if err := installSite(dir, site, root); err != nil {
+		return err
+	}
+	return copyReport(c.Report, filepath.Join(site, "report"), over)
 }
 
 // simulatorScript is a script with all that static/lab.js needs, and with that itself for

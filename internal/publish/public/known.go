@@ -1,0 +1,81 @@
+package public
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/swimlab/swimlab/internal/lab/course"
+	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/workspace"
+	"github.com/swimlab/swimlab/internal/publish"
+)
+
+var (
+	// goSource are patterns for a file's name, in any directory.
+	goSource = []string{"*.go", "go.mod", "go.sum", "go.work", "go.work.sum"}
+	// ofExperiments are patterns for the paths of definitions, and of the results that repro saves for them.
+	ofExperiments = []string{
+		"experiments/*/*.yaml", "experiments/*/superseded/*.yaml",
+		"experiments/*/recorded/*.*.jsonl", "experiments/*/reference/*.jsonl.gz", lockfile.Path, run.CodeFile,
+	}
+)
+
+// newRecognizer returns a function that gives the status of a file in dir that Git neither tracks nor ignores.
+func newRecognizer(dir string) func(name string) Status {
+	ofSwimlab := workspace.ReadFileList(os.DirFS(dir))
+	delivered := readChecksummed(dir, workspace.OriginalSums)
+	if publish.IsUnpackedArchive(os.DirFS(dir), ".") {
+		delivered = readChecksummed(dir, "SHA256SUMS")
+	}
+	var ofInit []string
+	if ofSwimlab == nil { // In swimlab's source, a paper/paper.tex would be the user's own draft.
+		ofInit = slices.Concat(workspace.ListInitFiles(), course.ListFilesIn(dir))
+	}
+	generated := sync.OnceValue(func() []string { return publish.ListGenerated(dir) })
+	inCopy := sync.OnceValue(func() func(string) Status { return newRecognizer(filepath.Join(dir, workspace.SourceFolder)) })
+	hasCopy := exists(dir, path.Join(workspace.SourceFolder, "go.mod"))
+	return func(name string) Status {
+		within, isOfCopy := strings.CutPrefix(name, workspace.SourceFolder+"/")
+		switch {
+		case delivered[name], ofSwimlab[name]:
+			return Tracked
+		case isOfCopy && hasCopy:
+			return inCopy()(within)
+		case slices.Contains(ofInit, name):
+			return Known
+		case IsHidden(name):
+			return Hidden
+		case ofSwimlab.Has(name):
+			return Tracked
+		case matchesAny(goSource, path.Base(name)), matchesAny(ofExperiments, name), topOf(name) == "paper" && slices.Contains(generated(), name):
+			return Known
+		}
+		return Stray
+	}
+}
+
+// readChecksummed returns the names in a file of checksums, along with that file's own. It returns nil if there is none.
+func readChecksummed(dir, file string) map[string]bool {
+	text, err := run.ReadText(filepath.Join(dir, file))
+	if err != nil {
+		return nil
+	}
+	names := map[string]bool{file: true}
+	for line := range strings.Lines(string(text)) {
+		_, name, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
+		names[name] = true
+	}
+	return names
+}
+
+func matchesAny(patterns []string, name string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		matches, _ := path.Match(pattern, name) // The patterns are valid.
+		return matches
+	})
+}
