@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/swim/live"
 	"github.com/swimlab/swimlab/swim/live/serf"
 	"github.com/swimlab/swimlab/swim/live/wire"
 )
@@ -23,27 +24,32 @@ func TestVisitorFollowsAKeyChangeWithoutWritingTheKeyring(t *testing.T) {
 	m, err := v.start()
 	require.NoError(t, err)
 
-	agent, err := net.DialUDP("udp", nil, net.UDPAddrFromAddrPort(m.Addr()))
+	cfg := live.LAN("agent")
+	cfg.Bind = "127.0.0.1:0"
+	cfg.Keys, err = serf.LoadKeyring(file)
 	require.NoError(t, err)
-	defer agent.Close()
-	from := agent.LocalAddr().(*net.UDPAddr).AddrPort()
-	envelope, err := wire.NewEnvelope(wire.Options{Keys: v.ring})
+	agent, err := live.Start(cfg)
 	require.NoError(t, err)
-	send := func(message []byte) {
-		w, err := envelope.NewPacketWriter(1400)
-		require.NoError(t, err)
-		require.True(t, w.Add(message))
-		packet, err := w.Seal(false)
-		require.NoError(t, err)
-		_, err = agent.Write(packet)
-		require.NoError(t, err)
-	}
-	send((&wire.Alive{Incarnation: 1, Node: []byte("agent"), Addr: from, Vsn: wire.SerfVersions.Bytes()}).Append(nil))
-	require.Eventually(t, func() bool { return len(m.Members()) == 2 }, time.Minute, time.Millisecond)
-	send(append([]byte{byte(wire.TypeUser)}, serf.Encode(&serf.Query{
-		LTime: 1, ID: 1, Addr: from.Addr().AsSlice(), Port: from.Port(), SourceNode: "agent", Timeout: time.Minute,
+	defer func() { require.NoError(t, agent.Shutdown()) }()
+	_, err = m.Join(t.Context(), agent.Addr().String())
+	require.NoError(t, err)
+
+	// The library can't ask Serf's own queries, so this sends the packet of `serf keys -install` in the agent's name.
+	envelope, err := wire.NewEnvelope(wire.Options{Keys: cfg.Keys})
+	require.NoError(t, err)
+	w, err := envelope.NewPacketWriter(1400)
+	require.NoError(t, err)
+	require.True(t, w.Add(append([]byte{byte(wire.TypeUser)}, serf.Encode(&serf.Query{
+		LTime: 10, ID: 1, Addr: agent.Addr().Addr().AsSlice(), Port: agent.Addr().Port(), SourceNode: "agent", Timeout: time.Minute,
 		Name: "_serf_install-key", Payload: serf.Encode(&serf.KeyRequest{Key: []byte("sixteen byte key")}),
-	})...))
+	})...)))
+	packet, err := w.Seal(false)
+	require.NoError(t, err)
+	conn, err := net.Dial("udp", m.Addr().String())
+	require.NoError(t, err)
+	defer conn.Close()
+	_, err = conn.Write(packet)
+	require.NoError(t, err)
 	require.Eventually(t, func() bool { return len(v.ring.Keys()) == 2 }, time.Minute, time.Millisecond)
 	require.NoError(t, m.Shutdown())
 
