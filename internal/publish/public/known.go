@@ -1,6 +1,7 @@
 package public
 
 import (
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -67,8 +68,9 @@ func readChecksummed(dir, file string) map[string]bool {
 	}
 	names := map[string]bool{file: true}
 	for line := range strings.Lines(string(text)) {
-		_, name, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
-		names[name] = true
+		if _, name, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "  "); fs.ValidPath(name) {
+			names[name] = true
+		}
 	}
 	return names
 }

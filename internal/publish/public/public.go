@@ -57,6 +57,12 @@ func list(ctx context.Context, dir string, useGit bool) (*Files, error) {
 	if err := w.walk(ctx, "."); err != nil {
 		return nil, err
 	}
+	// A workspace's patterns, such as *.csv, aren't meant for the files that repro init copied from swimlab.
+	for name := range readChecksummed(dir, workspace.OriginalSums) {
+		if exists(dir, name) {
+			f.status[name] = Tracked
+		}
+	}
 	for _, name := range w.links {
 		if target := f.ResolveLink(name); target != "" && f.Has(name) && !f.Has(target) {
 			f.status[name] = Stray

@@ -78,6 +78,13 @@ func TestCourseFilesArePublicOnlyInACourseDirectory(t *testing.T) {
 	assert.Equal(t, []string{"notes.md"}, strays)
 }
 
+func TestWorkspacesPatternsDoNotBreakItsCopyOfSwimlab(t *testing.T) {
+	dir := makeDirectory(t, `add swimlab/a.go swimlab/cities.csv swimlab/hosts.csv; echo '0  cities.csv' > swimlab/ORIGINAL.sha256
+		echo '*.csv' > .gitignore; git init -q`)
+	public, _ := sortFiles(t, filepath.Join(dir, "swimlab"))
+	assert.Equal(t, []string{"ORIGINAL.sha256", "a.go", "cities.csv"}, public)
+}
+
 func TestLinkDoesNotPublishAPrivateFile(t *testing.T) {
 	public, strays := sortFiles(t, makeDirectory(t, `add a.txt customers.csv ../library.bib ../data/private.csv; echo customers.csv > .gitignore
 		ln -s a.txt b.txt; ln -s customers.csv data.csv; ln -s ../library.bib refs.bib; git init -q; git add .
