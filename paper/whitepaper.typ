@@ -35,7 +35,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 }
 #let compared-group(name) = table.cell(colspan: 13, align: left, emph(name))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s (only UDP, not TCP).
+  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s.
     Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, although the first row does so #nth("detectors/designs.evictions-8", 1, digits: 2) times per trial with 8 s stalls.
     "Modern SWIM" has memberlist's LAN settings without its bugs.],
   "detectors/designs",

@@ -8,6 +8,9 @@ method: |
 
   We fitted no parameters, and set the tolerances before running memberlist. Each simulated trial pools 10 runs. We chose that
   number, the number of trials, which members crash, and how to count flaps after seeing results.
+
+  Packet loss drops only UDP packets, as in the recording. A definition that extends this one inherits that, unless it sets
+  network.loss_harms_streams to true.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -15,7 +18,7 @@ system:
   members: 50
   wire: {codec: memberlist, name_bytes: 8}
   lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
-network: {latency: {uniform: [200us, 800us]}}
+network: {latency: {uniform: [200us, 800us]}, loss_harms_streams: false}
 faults: [{at: 10s, crash: {ids: [5, 15, 25, 35, 45]}}]
 run: {duration: 90s}
 sweep:

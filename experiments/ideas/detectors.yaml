@@ -526,7 +526,6 @@ comparison:
     refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8,
     challenger7, challenger8, challenger9, challenger10, challenger11, challenger12,
     challenger13, challenger14]
-  simulation_only: [network.loss_harms_streams]
 tables:
   - name: summary
     title: Summary of the scenarios (lower is better)

@@ -3,7 +3,7 @@ title: One-way packet loss on some links
 source: {paper: hashicorp-memberlist, section: "state.go, probeNode"}
 question: Do lossy links make healthy members flap, or hide a crash?
 method: |
-  Of the 992 one-way links between 32 members, 20% drop some of their UDP packets. One member crashes after ten minutes.
+  Of the 992 one-way links between 32 members, 20% drop some of their packets. One member crashes after ten minutes.
 worlds: [simulation, memberlist, loopback]
 system: {protocol: swim, preset: deployed, members: 32, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network:
@@ -18,7 +18,7 @@ measure: [flaps, probe_failures, stream_acks, agreement]
 tables:
   - name: lossy-links
     title: Lossy links, and a crash
-    caption: The trials cover ten minutes. Only UDP packets are lost.
+    caption: The trials cover ten minutes.
     columns:
       - {label: Flaps, value: mean(flaps), digits: 1}
       - {label: Failed probes of running members, value: mean(probe_failures), digits: 1}

@@ -3,7 +3,7 @@ title: Two distant sites
 source: {paper: hashicorp-memberlist, section: "config.go, DefaultWANConfig"}
 question: Do LAN or WAN settings work better for two data centers with a 300 ms round-trip time?
 method: |
-  Ten members at each site lose 2% of their UDP packets for an hour. Then one crashes.
+  Ten members at each site lose 2% of their packets for an hour. Then one crashes.
 worlds: [simulation]
 system: {protocol: swim, preset: lan}
 network:

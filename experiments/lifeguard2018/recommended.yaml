@@ -6,7 +6,7 @@ question: Is swimlab's recommended configuration better than memberlist's defaul
 method: |
   We run 64 members with Lifeguard, using either memberlist's defaults (the deployed preset) or swim.Recommended and
   lifeguard.Recommended. In the first scenario, 16 members alternate between 16 s blocks and 64 ms gaps for a minute, as in the
-  paper's Interval experiment. In the second, 25% of UDP packets are lost and one member crashes.
+  paper's Interval experiment. In the second, 25% of packets are lost and one member crashes.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, members: 64, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}, lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}}
 network: {latency: {uniform: [100us, 500us]}}
@@ -24,7 +24,6 @@ measure: [false_positives, false_positives_at_healthy, removal, messages_sent, b
 tables:
   - name: recommended
     title: False positives, detection and load per trial, by configuration
-    caption: Only UDP packets are lost, so TCP fallback pings always get through.
     rows: [trouble, preset]
     columns:
       - {label: FP, value: mean(false_positives), digits: 2, interval: true}

@@ -8,6 +8,9 @@ method: |
   in the 11 scenarios of that screening, in one where the simulator showed harm (members that send late), and in two with 104
   members. The unmodified library runs in virtual time, and reconnects to dead members every 30 s, as Serf does. TCP is blocked
   during packet loss, because loss doesn't affect it in this world. We committed the claims before running it.
+
+  Packet loss drops only UDP packets, as in the recording. A definition that extends this one inherits that, unless it sets
+  network.loss_harms_streams to true.
 worlds: [memberlist]
 system:
   protocol: swim
@@ -16,7 +19,7 @@ system:
   reconnect_interval: 30s
   lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
   wire: {codec: memberlist, name_bytes: 8, meta_bytes: 150}
-network: {latency: {uniform: [100us, 500us]}}
+network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: false}
 faults: [{at: {uniform: [25s, 50s]}, crash: {members: 2}}]
 run: {duration: 130s, seed_offset: 7900}
 sweep:

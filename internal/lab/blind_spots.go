@@ -16,7 +16,7 @@ import (
 // WarnOfBlindSpots returns the warnings about what a default or a metric leaves out, although the author probably means to
 // include it. They need nothing new from the trials, so they also work on stored results and recordings.
 func (l *Lab) WarnOfBlindSpots(r *run.Results) []string {
-	return slices.Concat(l.warnOfLosslessTCP(r), l.warnOfUncountedTargets(r))
+	return l.warnOfUncountedTargets(r)
 }
 
 func isUnchangedBuiltIn(p *run.Plan) bool { return p.IsBuiltIn && !p.Overridden }

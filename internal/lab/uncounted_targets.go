@@ -17,9 +17,10 @@ const refutableLoss = 0.05
 var (
 	// deathsOfHealthy are the metrics that count running members that were declared dead, except for the targets of faults.
 	deathsOfHealthy = []string{"false_positives", "false_positives_at_healthy", "false_removals", "flaps_of_healthy"}
-	// deathsOfTargets are the metrics that show whether a fault's running targets were declared dead.
+	// deathsOfTargets are the metrics that show whether a fault's running targets were declared dead. flaps doesn't
+	// unless it counts one, because it leaves out those that never return.
 	deathsOfTargets = []string{
-		"flaps", "evictions", "off_lists", "absence_s", "verdicts_on_impaired", "wrong_verdicts", "standing", "standing_end",
+		"evictions", "off_lists", "absence_s", "verdicts_on_impaired", "wrong_verdicts", "standing", "standing_end",
 		"anomaly_detected", "anomaly_detection", "anomaly_dissemination",
 	}
 )
@@ -43,12 +44,12 @@ func (l *Lab) warnOfUncountedTargets(r *run.Results) []string {
 		whose = "those faults'"
 	}
 	fact := fmt.Sprintf("%s is 0 in every trial with %s, but it leaves out %s targets, even if they were declared dead while running.", metric, fault, whose)
-	offersFlaps := trial.DescribeMeasure(first.World, first.Spec, "flaps").Name != ""
-	if !offersFlaps || l.editWouldOrphan(p, first) {
-		return []string{fact + " Only metrics such as flaps and evictions count those members."}
+	offersEvictions := trial.DescribeMeasure(first.World, first.Spec, "evictions").Name != ""
+	if !offersEvictions || l.editWouldOrphan(p, first) {
+		return []string{fact + " Only metrics such as evictions count those members."}
 	}
 	return []string{"Warning: " + fact +
-		" For a statement about all running members, add flaps and evictions to the definition's measure list, and use those."}
+		" For a statement about all running members, add evictions to the definition's measure list, and use that."}
 }
 
 // findHarmlessFault returns the keys of the disturbances with which a metric is 0 in every trial, and the first configuration
@@ -56,13 +57,13 @@ func (l *Lab) warnOfUncountedTargets(r *run.Results) []string {
 func findHarmlessFault(r *run.Results, metric string) (run.Cell, string) {
 	faults, highest := make([]string, len(r.Trials)), map[string]float64{}
 	for i, trials := range r.Trials {
+		if leavesOutMost(r, i) { // That has its own note.
+			return run.Cell{}, ""
+		}
 		fault := findDisturbances(r.Plan.Cells[i].Spec)
 		for _, seen := range trials {
-			if seen.MostTouched { // That has its own note.
-				return run.Cell{}, ""
-			}
 			if values := seen.Samples[metric]; len(values) > 0 {
-				faults[i], highest[fault] = fault, max(highest[fault], slices.Max(values))
+				faults[i], highest[fault] = fault, max(highest[fault], slices.Max(slices.Concat(values, seen.Samples["flaps"])))
 			}
 		}
 	}
@@ -72,6 +73,27 @@ func findHarmlessFault(r *run.Results, metric string) (run.Cell, string) {
 		}
 	}
 	return run.Cell{}, ""
+}
+
+// leavesOutMost reports whether the metrics of healthy members left out most members that ran, in a configuration's trials.
+// A trial's own flag also counts the targets that crashed or left, which nobody can declare dead by mistake.
+func leavesOutMost(r *run.Results, cell int) bool {
+	if !slices.ContainsFunc(r.Trials[cell], func(seen trial.Observations) bool { return seen.MostTouched }) {
+		return false
+	}
+	s, _ := decodeScenario(r.Plan.Cells[cell].Spec)
+	running, staying := 0, s.System.Members
+	for _, f := range s.Faults {
+		for _, t := range f.Targets() {
+			count := cmp.Or(t.Named()+t.Count(s.System.Members), s.System.Members) // A site's size varies.
+			if f.Crash != nil || f.Leave != nil {
+				staying -= count
+			} else if f.Churn == nil && (f.Restart == nil || f.Restart.SameName) {
+				running += count
+			}
+		}
+	}
+	return running > 0 && 2*running > staying
 }
 
 // findDisturbances returns the keys of the faults that can get their targets declared dead while they run, joined by "and".

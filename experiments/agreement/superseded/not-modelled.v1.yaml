@@ -10,6 +10,9 @@ method: |
 
   We fixed the scenarios, metrics, and 20% tolerance before running memberlist. We chose those two settings and the number of
   trials after a pilot recording, but before the final one. Each simulated trial pools 10 runs.
+
+  Packet loss drops only UDP packets, as in the recording. A definition that extends this one inherits that, unless it sets
+  network.loss_harms_streams to true.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -17,7 +20,7 @@ system:
   suspicion_mult: 4
   wire: {codec: memberlist, name_bytes: 8}
   lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
-network: {latency: {uniform: [100us, 500us]}}
+network: {latency: {uniform: [100us, 500us]}, loss_harms_streams: false}
 faults: [{at: {uniform: [10s, 11s]}, crash: {members: 1}}]
 run: {warmup: 9s, duration: 45s}
 sweep:

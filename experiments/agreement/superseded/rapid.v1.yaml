@@ -6,6 +6,9 @@ method: |
   The situations of detectors/forming, ten-crash and settling, small enough for the library itself: 49 processes join a first one; five
   of 50 crash; two receive nothing for 20 s of every 40; two lose 80 % of what they receive. No parameter was fitted, and the tolerances
   were set before memberlist ran. The recording is the third: the first two had other members crash, or counted flaps in another way.
+
+  Packet loss drops only UDP packets, as in the recording. A definition that extends this one inherits that, unless it sets
+  network.loss_harms_streams to true.
 worlds: [simulation, memberlist]
 system:
   protocol: swim
@@ -13,7 +16,7 @@ system:
   members: 50
   wire: {codec: memberlist, name_bytes: 8}
   lifeguard: {lha_probe: true, lha_suspicion: true, buddy: true}
-network: {latency: {uniform: [200us, 800us]}}
+network: {latency: {uniform: [200us, 800us]}, loss_harms_streams: false}
 faults: [{at: 10s, crash: {ids: [5, 15, 25, 35, 45]}}]
 run: {duration: 90s}
 sweep:

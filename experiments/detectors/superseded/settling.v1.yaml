@@ -10,9 +10,12 @@ method: |
 
   memberlist uses its LAN defaults with Lifeguard. Rapid uses its paper's settings: ten observers probe each member once per
   second, and raise an alert when four of ten probes are lost.
+
+  Packet loss drops only UDP packets, as in this version's results. A definition that extends this one inherits that, unless it sets
+  network.loss_harms_streams to true.
 worlds: [simulation]
 system: {protocol: swim, members: 1000, protocol_period: 1s}
-network: {latency: {uniform: [200us, 800us]}}
+network: {latency: {uniform: [200us, 800us]}, loss_harms_streams: false}
 faults:
   - {at: 10s, rule: {to: {ids: [50, 150, 250, 350, 450, 550, 650, 750, 850, 950]}, block: everything, for: 20s}}
   - {at: 50s, rule: {to: {ids: [50, 150, 250, 350, 450, 550, 650, 750, 850, 950]}, block: everything, for: 20s}}

@@ -22,7 +22,7 @@ func TestStoredLock(t *testing.T) {
 		t.Skip("builds repro, and needs Linux to move the user's cache")
 	}
 	eachRelease(t, func(t *testing.T, r release) {
-		dir := r.unzip(t, "stored.zip")
+		dir := r.upgraded(t)
 		verify := func() (found publish.Verification, failed error) {
 			cmd := exec.CommandContext(t.Context(), today(t).Path, "verify", "--format", "json")
 			cmd.Dir, cmd.Env = dir, append(os.Environ(), "XDG_CACHE_HOME="+filepath.Join(dir, "cache"), "REPRO_DATASETS=captures")

@@ -1,6 +1,9 @@
 package oracle
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 func (t *trace) measureMistakes(out *results) {
 	count := func(member role, does func(*row) bool, subject role) float64 {
@@ -75,6 +78,10 @@ func (t *trace) measureFailedProbes(out *results) {
 }
 
 func (t *trace) flaps(subjects role) (flaps float64) {
+	precedence, preset := t.definition.GetString("system.precedence"), cmp.Or(t.definition.GetString("system.preset"), "paper")
+	if t.definition.GetString("system.protocol") == "swim" && cmp.Or(precedence, preset) == "paper" {
+		return 0
+	}
 	for m := range t.rows.last().after.everDead.all() {
 		var death *row // the declaration from which the member hasn't come back yet
 		for _, r := range t.rows {

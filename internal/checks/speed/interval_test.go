@@ -5,6 +5,7 @@ package main
 import (
 	"maps"
 	"path/filepath"
+	"runtime/debug"
 	"syscall"
 	"testing"
 	"time"
@@ -25,6 +26,7 @@ import (
 func BenchmarkInterval(b *testing.B) {
 	root, err := filepath.Abs("../../..")
 	require.NoError(b, err)
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // as in memberlist's program, and in repro
 	ours, theirs := worlds.NewSimulation(nil), worlds.Memberlist2017.In(root)
 	cells := spreadOfInterval(b, root, ours)
 	require.NoError(b, theirs.Check(forMemberlist(cells[0], theirs))) // which builds its program

@@ -27,17 +27,6 @@ func (g *Group) LatencyNote() string {
 	return fmt.Sprintf("RTTs must be below %v: %s.", limit, rule)
 }
 
-// LossNotes says so if the predictions assume that packet loss spares TCP.
-func (g *Group) LossNotes() []string {
-	if g.loss == 0 || !g.swim.StreamFallback {
-		return nil
-	}
-	return []string{
-		"Only UDP packets are lost, so the TCP fallback ping rescues every probe.",
-		"To see how many probes would fail without it, add --set stream_fallback=false.",
-	}
-}
-
 // IgnoredSettings lists the keys that differ from the preset but affect no prediction, along with the preset's
 // extensions, which no formula models. It resets one key at a time and compares the predictions, so it needs no
 // list of the keys that the formulas use.

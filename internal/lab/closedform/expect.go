@@ -130,11 +130,12 @@ func (g *Group) Expect() []Expectation {
 		}
 		add("between a member's push/pulls", c.PushPullEvery(g.members).Seconds(), "s", formula, "agreement/load")
 	}
+	failed, formula := n*FailedProbes(1-g.loss, float64(helpers))*3600/period, "n·(1−q²)(1−q⁴)^k·3600 s/T'"
 	if c.StreamFallback {
 		add("pings repeated over a stream, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
-	} else {
-		add("failed probes of healthy members, by loss", n*FailedProbes(1-g.loss, float64(helpers))*3600/period, "an hour", "n·(1−q²)(1−q⁴)^k·3600 s/T'", "swim2002/false-detection")
+		failed, formula = failed*(1-g.rescuedByTCP()), "n·(1−q²)(1−q⁴)^k(1−r)·3600 s/T'"
 	}
+	add("failed probes of healthy members, by loss", failed, "an hour", formula, "swim2002/false-detection")
 	if g.lifeguard.LHAProbe {
 		doubtful := lifeguard.New(g.swim, g.lifeguard)
 		doubtful.AdjustHealth(g.lifeguard.S)
@@ -142,6 +143,11 @@ func (g *Group) Expect() []Expectation {
 		add("period of a member that doubts itself most", longest.Seconds(), "s", "(S+1)·T'", "lifeguard2018/interval")
 	}
 	return all
+}
+
+// rescuedByTCP is the probability that a TCP ping is answered before its probe ends, despite packet loss.
+func (g *Group) rescuedByTCP() float64 {
+	return scenario.ExchangesWithin(g.loss, g.swim.ProtocolPeriod-g.swim.PingTimeout)
 }
 
 // failedProbe is when the j-th member's probe of a crashed one fails, on average and counted
@@ -203,6 +209,7 @@ func (g *Group) Symbols() []string {
 	add(c.GossipInterval > 0, "g = %v, the gossip fanout", c.GossipNodes)
 	add(c.GossipInterval > 0, "G = %v s, the gossip interval", c.GossipInterval.Seconds())
 	add(c.PushPullInterval > 0, "P = %v s, the push/pull interval in clusters of up to 32 members", c.PushPullInterval.Seconds())
+	add(c.StreamFallback, "r = %s, the fraction of TCP pings that are answered in time", number.Rounded(g.rescuedByTCP(), 4))
 	add(g.lifeguard.LHAProbe, "S = %v, the maximum local health score", g.lifeguard.S)
 	return symbols
 }

@@ -2,13 +2,10 @@ package run
 
 import (
 	"context"
-	"maps"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
 
 // This file finds the keys that undo a correction, by running the trials with them.
@@ -16,36 +13,21 @@ import (
 // CorrectionAdvice says where to look for the cause if no key restores a number.
 const CorrectionAdvice = `If you have upgraded swimlab, look for the cause under "Corrected results" in CHANGELOG.md.`
 
-// undo returns a simulated trial with the old model, and whether that can change it.
-func (c correction) undo(spec trial.Spec) (trial.Spec, bool) {
-	if spec.World != "simulation" || spec.System["protocol"] != "swim" || spec.System[c.key] != nil {
-		return spec, false
-	}
-	if s, err := scenario.Decode(spec); err != nil || !c.affects(s) {
-		return spec, false
-	}
-	spec.System, spec.Decoded = maps.Clone(spec.System), nil
-	spec.System[c.key] = false
-	return spec, true
-}
-
-// adviseUndoing undoes corrections, from the newest to the oldest, until the trials give the old results. It returns the
-// lines to add to the definition, as in "`system.await_fallback: false`", or "" if none do.
-func adviseUndoing(since []correction, specs []trial.Spec, givesOld func([]trial.Spec) bool) string {
-	var lines []string
-	specs = slices.Clone(specs)
-	for _, c := range slices.Backward(since) {
-		isAffected := false
-		for i := range specs {
-			if old, differs := c.undo(specs[i]); differs {
-				specs[i], isAffected = old, true
+// adviseUndoing undoes corrections, from the newest to the oldest, until the configurations give the old results. It returns
+// the lines to add to the definition, as in "`system.await_fallback: false`", or "" if none do.
+func adviseUndoing(since []correction, cells []Cell, givesOld func([]Cell) bool) string {
+	var keys []string
+	cells = slices.Clone(cells)
+	for i, fix := range slices.Backward(since) {
+		for k, c := range cells {
+			if c.repeatable() && fix.appliesTo(c) {
+				cells[k].Spec, cells[k].decoded = withKey(c.Spec, fix.key, false), &trial.Decoded{}
+				keys = slices.Compact(append(keys, fix.key))
 			}
 		}
-		if !isAffected {
-			continue
-		}
-		if lines = append(lines, "`system."+c.key+": false`"); givesOld(specs) {
-			return strings.Join(lines, " and ")
+		endsRelease := i == 0 || since[i-1].until != fix.until
+		if endsRelease && keys != nil && givesOld(cells) {
+			return describeUndoing(keys)
 		}
 	}
 	return ""
@@ -57,12 +39,8 @@ var pseudoVersionTime = regexp.MustCompile(`\b\d{14}\b`)
 // computed, or "" if there are none. isOld says whether results are those.
 func (l *Runner) AdviseRestoring(ctx context.Context, now *Results, version string, isOld func(*Results) bool) string {
 	since := slices.DeleteFunc(slices.Clone(corrections), func(c correction) bool { return pseudoVersionTime.FindString(version) > c.until })
-	var specs []trial.Spec
-	for _, c := range now.Plan.Cells {
-		specs = append(specs, c.Spec)
-	}
-	lines := adviseUndoing(since, specs, func(specs []trial.Spec) bool {
-		old, err := l.rerunWith(ctx, now, specs)
+	lines := adviseUndoing(since, now.Plan.Cells, func(cells []Cell) bool {
+		old, err := l.rerunWith(ctx, now, cells)
 		return err == nil && isOld(old)
 	})
 	if lines == "" {
@@ -72,14 +50,14 @@ func (l *Runner) AdviseRestoring(ctx context.Context, now *Results, version stri
 }
 
 // rerunWith returns results in which each repeatable configuration has other parameters.
-func (l *Runner) rerunWith(ctx context.Context, now *Results, specs []trial.Spec) (*Results, error) {
+func (l *Runner) rerunWith(ctx context.Context, now *Results, cells []Cell) (*Results, error) {
 	p := *now.Plan
-	p.Cells = slices.Clone(p.Cells)
+	p.Cells = slices.Clone(cells)
 	for i, c := range p.Cells {
 		if !c.repeatable() {
 			continue
 		}
-		c.Spec, c.decoded, c.reference, c.Source = specs[i], &trial.Decoded{}, nil, Computed
+		c.reference, c.outdated, c.Source = nil, nil, Computed
 		if err := l.findSource(&p, &c); err != nil {
 			return nil, err
 		}
@@ -97,8 +75,8 @@ func (l *Runner) rerunWith(ctx context.Context, now *Results, specs []trial.Spec
 // explainMismatch says what to do about a trial that differs from its stored result.
 func (c Cell) explainMismatch(ctx context.Context, number int) string {
 	since := slices.DeleteFunc(slices.Clone(corrections), func(fix correction) bool { return fix.after < c.reference.file.Corrections })
-	lines := adviseUndoing(since, []trial.Spec{c.trial(number)}, func(specs []trial.Spec) bool {
-		seen, err := runTrial(ctx, c.World, specs[0])
+	lines := adviseUndoing(since, []Cell{c}, func(old []Cell) bool {
+		seen, err := runTrial(ctx, c.World, old[0].trial(number))
 		matches, _ := c.matchesStored(number, seen)
 		return err == nil && matches
 	})
@@ -106,4 +84,21 @@ func (c Cell) explainMismatch(ctx context.Context, number int) string {
 		return CorrectionAdvice
 	}
 	return "With " + lines + " in the definition, this trial gives the stored result again."
+}
+
+// checkModels refuses to ignore a definition's stored results because a default has changed since they were written.
+func checkModels(plans []*Plan) error {
+	for _, p := range plans {
+		for _, c := range p.Cells {
+			if c.outdated == nil || c.reference != nil {
+				continue
+			}
+			_, settings := c.withOldModel()
+			return &StaleError{
+				Experiment: p.Definition.Address(), Cell: p.Name(c), File: c.outdated, runArgs: p.asked(),
+				correction: "To keep the stored results, add " + settings + " to the definition.",
+			}
+		}
+	}
+	return nil
 }

@@ -30,7 +30,7 @@ const (
 // stored results or a recording, or unavailable, and sets its [Source]. Call
 // [Runner.findDatasets] first.
 func (l *Runner) findSource(p *Plan, c *Cell) (err error) {
-	if c.canonical, err = c.Spec.Canonical(); err != nil {
+	if c.canonical, err = c.canonicalize(); err != nil {
 		return p.Definition.Wrap(err)
 	}
 	_, unrepeatable := c.World.(trial.Recorded)

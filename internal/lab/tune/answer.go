@@ -27,8 +27,6 @@ type Answer struct {
 	ShortRelay bool `json:"-"`
 	// MissesRefutations says whether the group gossips so little that a refutation can miss a member.
 	MissesRefutations bool `json:"-"`
-	// SparesTCP says whether packet loss spares the TCP fallback ping, although the user didn't choose that.
-	SparesTCP bool `json:"-"`
 	// Settings are those tried, the fastest first.
 	Settings []Outcome `json:"settings"`
 	// Now is the one that the group has.
@@ -123,9 +121,6 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 		return nil, err
 	}
 	if a.MissesRefutations, err = q.missesRefutations(); err != nil {
-		return nil, err
-	}
-	if a.SparesTCP, err = q.sparesTCP(); err != nil {
 		return nil, err
 	}
 	quiet, of := func(o Outcome) False { return o.Quiet }, func(o Outcome) False { return o.Slow }

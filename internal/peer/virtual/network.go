@@ -304,11 +304,14 @@ func (e *endpoint) DialTimeout(addr string, timeout time.Duration) (net.Conn, er
 		there = e // nobody is as far away as oneself
 	}
 	roundTrip := e.net.latency(e, there) + e.net.latency(there, e)
-	if timeout < roundTrip || !known || there.isGone() || !e.net.connects(e, there) {
+	e.net.mu.Lock()
+	resent := e.net.links.HandshakeDelay(uint32(e.id), uint32(there.id), timeout)
+	e.net.mu.Unlock()
+	if timeout-roundTrip < resent || !known || there.isGone() || !e.net.connects(e, there) {
 		time.Sleep(max(timeout, 0))
 		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: os.ErrDeadlineExceeded}
 	}
-	time.Sleep(roundTrip)
+	time.Sleep(roundTrip + resent)
 	here, beyond := &stream{opener: e, local: e, remote: there}, &stream{opener: e, local: there, remote: e}
 	here.other, beyond.other = beyond, here
 	there.change(func() { there.accepts = append(there.accepts, beyond) })

@@ -122,7 +122,6 @@ var Limits = scenario.Limits{
 		"system.lifeguard.beta":           whole,
 		"network":                         scenario.Any,
 		"network.hosts":                   scenario.Unread,
-		"network.loss_harms_streams":      scenario.Unread,
 		"network.bandwidth":               scenario.Unread,
 		"network.bandwidth_between_sites": scenario.Unread,
 		"run.measures":                    scenario.Unread,

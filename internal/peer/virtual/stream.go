@@ -24,6 +24,9 @@ type stream struct {
 	writeDeadline time.Time
 }
 
+// longestRetransmission is later than any of memberlist's deadlines.
+const longestRetransmission = 15 * time.Minute
+
 // Write implements [net.Conn].
 func (s *stream) Write(b []byte) (int, error) {
 	s.local.count(len(b))
@@ -37,7 +40,10 @@ func (s *stream) Write(b []byte) (int, error) {
 		return 0, os.ErrDeadlineExceeded
 	}
 	sent := append([]byte(nil), b...)
-	s.later(func() { s.other.arrived = append(s.other.arrived, sent...) })
+	s.local.net.mu.Lock()
+	resent := s.local.net.links.DataDelay(uint32(s.local.id), uint32(s.remote.id), len(b), longestRetransmission)
+	s.local.net.mu.Unlock()
+	s.later(min(resent, longestRetransmission), func() { s.other.arrived = append(s.other.arrived, sent...) })
 	return len(b), nil
 }
 
@@ -45,7 +51,7 @@ func isPast(deadline time.Time) bool { return !deadline.IsZero() && !time.Now().
 
 // later has something happen at the other end once it has travelled there. Two timers of one
 // instant may fire in either order; what they bring may not.
-func (s *stream) later(f func()) {
+func (s *stream) later(resent time.Duration, f func()) {
 	accepter := s.remote
 	if s.local != s.opener {
 		accepter = s.local
@@ -53,7 +59,7 @@ func (s *stream) later(f func()) {
 	if !s.local.net.connects(s.opener, accepter) {
 		return
 	}
-	there, at := s.other, time.Now().Add(s.local.net.latency(s.local, s.remote))
+	there, at := s.other, time.Now().Add(resent+s.local.net.latency(s.local, s.remote))
 	s.remote.change(func() {
 		if at.Before(there.last) {
 			at = there.last
@@ -98,7 +104,7 @@ func (s *stream) Read(b []byte) (int, error) {
 // Close implements [net.Conn].
 func (s *stream) Close() error {
 	s.local.change(func() { s.closed = true })
-	s.later(func() { s.other.ended = true })
+	s.later(0, func() { s.other.ended = true })
 	return nil
 }
 

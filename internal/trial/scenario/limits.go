@@ -64,7 +64,7 @@ func (l *Limits) Check(s *Scenario) error {
 		for _, section := range []struct {
 			key         string
 			is, without any
-		}{{"system", s.System, without}, {"network", s.Network, Network{}}, {"run", s.Run, Run{}}} {
+		}{{"system", s.System, without}, {"network", s.Network, Network{LossHarmsStreams: s.Network.LossHarmsStreams}}, {"run", s.Run, Run{}}} {
 			if err := l.check(section.key, section.key, reflect.ValueOf(section.is), reflect.ValueOf(section.without), false); err != nil {
 				return err
 			}

@@ -65,6 +65,11 @@ func (l *Links) Datagram(from, to uint32, bytes int) (takes, again time.Duration
 	return takes, again, ""
 }
 
+// MayLose reports whether the network can lose a segment now.
+func (l *Links) MayLose() bool {
+	return l.Loss > 0 || l.Leaks != nil || slices.ContainsFunc(l.InForce, func(r *Rule) bool { return r.Lose > 0 })
+}
+
 // LosesSegment draws whether a segment of a stream is lost. Rules about large datagrams spare it.
 func (l *Links) LosesSegment(from, to uint32) bool {
 	arrives := 1 - float64(l.Loss)

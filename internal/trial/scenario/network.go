@@ -25,7 +25,7 @@ type Network struct {
 	// and each receiver of a multicast by itself.
 	Loss Fraction `key:"loss"`
 	// LossHarmsStreams has every loss, a rule's and a dataset's too, hit the segments of streams, which
-	// are then sent again. Without it a stream works at full speed unless it is blocked.
+	// are then sent again. It is true by default. Without it a stream works at full speed unless it is blocked.
 	LossHarmsStreams bool `key:"loss_harms_streams"`
 	// Hosts is what a TCP ping meets.
 	Hosts Hosts `key:"hosts"`

@@ -31,7 +31,7 @@ type RuleFault struct {
 
 // Effect is what becomes of the messages that a rule is about.
 type Effect struct {
-	// Lose is the share of datagrams lost. Streams lose nothing, unless [Network.LossHarmsStreams].
+	// Lose is the share of datagrams lost. Streams lose as many segments; see [Network.LossHarmsStreams].
 	Lose Fraction `key:"lose"`
 	// Block lets nothing through of [Datagrams], of [Connections], which are the streams that
 	// From opens to To, or of [Everything]: then no stream works between the two, whoever opens it.

@@ -10,6 +10,7 @@ import (
 
 // readNetwork decodes the `network` section.
 func (s *Scenario) readNetwork(section map[string]any) error {
+	s.Network.LossHarmsStreams = true
 	if err := trial.Decode("network", section, &s.Network); err != nil {
 		return err
 	}

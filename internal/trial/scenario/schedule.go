@@ -61,6 +61,7 @@ type Schedule struct {
 	idleChurn     []string      // the keys of the churn faults that have begun, but have yet to take a member
 	churnUntil    time.Duration // when the last replacement of those that have begun is due
 	acting        sync.Mutex    // see actAt
+	joins         *joins        // nil if no member needs another contact
 }
 
 // NewSchedule returns the schedule of a scenario, with the log of its group. The other
@@ -68,6 +69,8 @@ type Schedule struct {
 func NewSchedule(s *Scenario, environment Environment, rng *rand.Rand, lock sync.Locker) *Schedule {
 	l := NewLog(s.System.Members, s.Capacity())
 	l.Period, l.Warmup = s.System.ProtocolPeriod, s.Run.Warmup
+	takesBack := func(part Part) bool { return part.System.Precedence != "paper" }
+	l.RemovalIsFinal = s.System.Precedence == "paper" && !slices.ContainsFunc(s.System.Mixed, takesBack)
 	return &Schedule{Scenario: s, Environment: environment, Log: l, Rng: rng, Lock: lock, table: newHostTable(s)}
 }
 
@@ -78,6 +81,7 @@ func (s *Schedule) At(t time.Duration, f func()) { s.Environment.At(t, func() { 
 func (s *Schedule) Begin() (first time.Duration) {
 	first = Never
 	s.LayNetwork()
+	s.locked(s.watchJoins)
 	s.toCome = make([]int, len(s.Faults))
 	joiner := uint32(s.System.Members) // the next free number
 	for i := range s.Faults {

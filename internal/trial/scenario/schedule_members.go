@@ -28,6 +28,7 @@ type SilentLeaver interface{ LeavesSilently() bool }
 func (s *Schedule) stopMember(step faultStep, id uint32, gracefully bool) {
 	cause := step.cause()
 	s.locked(func() { s.table.recordStop(id, cause) })
+	s.loseContact(id)
 	if !gracefully {
 		s.logFault(cause, id, Crashed, "crashes")
 		s.Environment.Crash(id)

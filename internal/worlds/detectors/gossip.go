@@ -81,6 +81,8 @@ func (m *gossipMember) Join(now time.Duration, contact uint32, out *scenario.Out
 	m.tell(now, contact, out)
 }
 
+func (m *gossipMember) Redirect(contact uint32) { m.contact = contact }
+
 func (m *gossipMember) Tick(now time.Duration, out *scenario.Output) {
 	if now < m.next {
 		return

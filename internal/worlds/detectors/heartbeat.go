@@ -107,6 +107,8 @@ func (m *heartbeatMember) Leave(_ time.Duration, out *scenario.Output) {
 	out.Conclude(swim.Stopped, m.id, m.id)
 }
 
+func (m *heartbeatMember) Redirect(contact uint32) { m.contact = contact }
+
 func (m *heartbeatMember) Tick(now time.Duration, out *scenario.Output) {
 	m.expire(now, out)
 	if !m.beginPeriod(now) {

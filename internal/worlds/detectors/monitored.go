@@ -71,6 +71,8 @@ func (m *monitoredMember) Join(now time.Duration, contact uint32, out *scenario.
 	m.Tick(now, out)
 }
 
+func (m *monitoredMember) Redirect(contact uint32) { m.contact = contact }
+
 func (m *monitoredMember) Tick(now time.Duration, out *scenario.Output) {
 	for _, id := range m.expire(now, out) {
 		faulty := verdict{id, m.record(id).incarnation}

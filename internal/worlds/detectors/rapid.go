@@ -106,6 +106,8 @@ func (m *rapidMember) Join(now time.Duration, contact uint32, out *scenario.Outp
 	m.Tick(now, out)
 }
 
+func (m *rapidMember) Redirect(contact uint32) { m.contact = contact }
+
 func (m *rapidMember) Tick(now time.Duration, out *scenario.Output) {
 	if now < m.next {
 		return

@@ -87,7 +87,9 @@ func (m *paperMember) obey(now time.Duration, c *Command) error {
 		go m.readDatagrams()
 	case c.Join != "":
 		m.node.Join(now, swim.ID(slices.Index(m.network.Members, c.Join)), &m.out)
-		go m.readDatagrams()
+		if !c.Again {
+			go m.readDatagrams()
+		}
 	case c.Leave:
 		m.node.Leave(now, &m.out)
 	case c.Network != nil:

@@ -25,7 +25,7 @@ type pushPuller interface {
 // connect has a member open a stream to another for its list, which it asks the
 // protocol for when the stream stands.
 func (c *Cluster) connect(from, to uint32) {
-	resent := c.handshakeDelay(from, to)
+	resent := c.links.HandshakeDelay(from, to, c.scenario.System.StreamTimeout)
 	if resent == never {
 		return
 	}

@@ -84,7 +84,7 @@ func (c *Cluster) streamDelay(slot, to uint32) (delay time.Duration, lost string
 	if c.isAwaited(slot, swim.Ack, to) && lost == "" {
 		delay = c.links.Travel(s.from, to) // it needs no handshake
 	}
-	if c.links.LossHarmsStreams && lost == "" {
+	if lost == "" {
 		var resent time.Duration
 		resent, lost = c.lossDelay(slot, to)
 		delay += resent

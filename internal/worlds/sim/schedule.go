@@ -34,6 +34,7 @@ func (c environment) Join(id, contact uint32) {
 	}
 	if contact != scenario.Nobody {
 		m.node.Join(m.time(c.now), contact, &c.out)
+		c.followUpRestart(id, contact)
 	} else if first, is := m.node.(loneStarter); is {
 		first.StartAlone(m.time(c.now), &c.out)
 	} else {
@@ -41,6 +42,21 @@ func (c environment) Join(id, contact uint32) {
 	}
 	c.flush(id, noProbe)
 }
+
+// Redirect implements [scenario.Redirector]. A member program gets its contact only when it starts.
+func (c environment) Redirect(id, contact uint32) {
+	m, redirects := c.members[id].node.(redirected)
+	if !redirects {
+		return
+	}
+	if moved := c.moveOf(contact); moved != nil {
+		moved.held[id] = moved.address
+	}
+	m.Redirect(contact)
+}
+
+// redirected is a member that can send its next request to join to another contact.
+type redirected interface{ Redirect(contact uint32) }
 
 // loneStarter is a member that needs more than Start to begin a new cluster after all others have stopped.
 type loneStarter interface {

@@ -114,6 +114,9 @@ func (m *swimMember) Join(now time.Duration, contact uint32, out *scenario.Outpu
 	m.Node.Join(now, swim.ID(contact), &out.Output)
 }
 
+// Redirect implements [redirected].
+func (m *swimMember) Redirect(contact uint32) { shell.SetContact(&m.Node, swim.ID(contact)) }
+
 // StartAlone implements [loneStarter].
 func (m *swimMember) StartAlone(now time.Duration, out *scenario.Output) {
 	m.announce(now, out)

@@ -56,11 +56,8 @@ func (c *Cluster) dial(k *conn) (delay time.Duration, lost string) {
 		return 0, lost
 	}
 	there, back, again := c.links.Travel(k.from, k.to), c.links.Travel(k.to, k.from), c.links.Travel(k.from, k.to)
-	var resent time.Duration
-	if c.links.LossHarmsStreams {
-		resent = c.retransmitDelay(segmentTimeout, func() bool { return c.links.LosesSegment(k.from, k.to) })
-	}
-	opening := c.handshakeDelay(k.from, k.to)
+	resent := c.links.DataDelay(k.from, k.to, 0, c.scenario.System.StreamTimeout)
+	opening := c.links.HandshakeDelay(k.from, k.to, c.scenario.System.StreamTimeout)
 	if opening == never {
 		return 0, lostOnStream
 	}

@@ -73,13 +73,12 @@ func (w *World) Run(ctx context.Context, spec trial.Spec) (trial.Observations, e
 		return trial.Observations{}, err
 	}
 	observe := measure.Observe(c.measured, c.scenario.Measure, append(own, coordinateMeasures(c)...)...)
-	warn := c.watchForWarnings(spec)
 	if err := c.run(ctx); err != nil {
 		return trial.Observations{}, err
 	}
 	o := trial.Observations{Virtual: c.now, Events: c.events, Unmeasured: c.unmeasured(), Unplaced: c.unplaced()}
 	observe(&o)
-	o.Warnings = append(o.Warnings, warn()...)
+	o.Warnings = append(o.Warnings, c.warnOfCollapse(spec)...)
 	return o, nil
 }
 
