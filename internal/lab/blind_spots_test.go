@@ -130,41 +130,33 @@ func TestEachKindOfFaultInASweepIsCheckedForUncountedTargets(t *testing.T) {
 }
 
 func TestBlindSpotsNeedNoActionOnceResultsAreStored(t *testing.T) {
-	l := labWith(t, twelveMembers("preset: lan", "loss: 35%", "faults: [{at: 10s, pause: {members: 1, for: 40s}}]\nrecompute: 1 repetition"))
-	topics := []string{lossyTCPKey, "flaps and evictions"}
-	for _, topic := range topics {
-		assert.Contains(t, noteAbout(t, l, topic), "Warning: ")
-	}
+	l := labWith(t, twelveMembers("preset: lan", "loss: 1%", "faults: [{at: 10s, pause: {members: 1, for: 40s}}]\nrecompute: 1 repetition"))
+	assert.Contains(t, noteAbout(t, l, "evictions"), "Warning: ")
 	overridden, err := l.Load(runPlan(t, l)) // As with --set, none of its trials come from stored results.
 	require.NoError(t, err)
 	_, err = l.WriteReference("0123abcd", runPlan(t, l))
 	require.NoError(t, err)
 	for _, profile := range []define.Profile{define.Standard, define.Smoke} {
 		later := newLab(t, l.Root, func(c *run.Config) { c.Worlds, c.Sources, c.Profile = l.Worlds, l.Sources, profile })
-		for _, topic := range topics {
-			note := noteAbout(t, later, topic)
-			assert.NotEmpty(t, note, profile)
-			assert.NotContains(t, note, "Warning", profile)
-		}
+		note := noteAbout(t, later, "evictions")
+		assert.NotEmpty(t, note, profile)
+		assert.NotContains(t, note, "Warning", profile)
 	}
 	overridden.Plan.Overridden = true
 	notes := l.WarnOfBlindSpots(overridden)
-	require.Len(t, notes, 2)
-	assert.Contains(t, notes[0], "add --set network.loss_harms_streams=true")
-	assert.NotContains(t, notes[1], "Warning")
+	require.Len(t, notes, 1)
+	assert.NotContains(t, notes[0], "Warning")
 }
 
 func TestUnchangedBuiltInGetsNoWarningOfBlindSpots(t *testing.T) {
-	l := labWith(t, twelveMembers("preset: lan", "loss: 35%", "faults: [{at: 10s, pause: {members: 1, for: 40s}}]"))
+	l := labWith(t, twelveMembers("preset: lan", "loss: 1%", "faults: [{at: 10s, pause: {members: 1, for: 40s}}]"))
 	p := runPlan(t, l)
 	results, err := l.Load(p)
 	require.NoError(t, err)
 	p.IsBuiltIn = true
-	notes := l.WarnOfBlindSpots(results)
-	require.Len(t, notes, 1)
-	assert.Contains(t, notes[0], "In this experiment, network.loss drops only UDP packets")
+	assert.Empty(t, l.WarnOfBlindSpots(results))
 	p.Overridden = true
-	assert.Equal(t, 2, strings.Count(strings.Join(l.WarnOfBlindSpots(results), " "), "Warning: "))
+	assert.Equal(t, 1, strings.Count(strings.Join(l.WarnOfBlindSpots(results), " "), "Warning: "))
 }
 
 func TestNoFlapsDoNotSilenceTheWarningOfUncountedTargets(t *testing.T) {

@@ -107,6 +107,7 @@ func (m *message) record(r *row, isReceiverStalled bool) {
 // A forecast is what the network and the rules do to one message.
 type forecast struct {
 	isBlocked       bool
+	mayTimeOut      bool    // a TCP message whose segments or handshake can be lost
 	survive, single float64 // the chances that it isn't lost, and that it isn't duplicated
 	delay           time.Duration
 	reorderings     []effects
@@ -120,7 +121,9 @@ func (a *audit) forecast(m *message, rules []*placedRule) forecast {
 		if slices.Contains(replies, m.Message) {
 			opener, acceptor = acceptor, opener
 		}
+		f.mayTimeOut = a.network.effects.lose > 0
 		for _, r := range rules {
+			f.mayTimeOut = f.mayTimeOut || r.lose > 0 && r.largerThan == 0 && (r.covers(m.from, m.to) || r.covers(m.to, m.from))
 			blocksOpener := r.covers(opener, acceptor) && (r.block == "everything" || r.block == "connections")
 			f.isBlocked = f.isBlocked || blocksOpener || r.block == "everything" && r.covers(acceptor, opener)
 			if r.covers(m.from, m.to) {
@@ -239,14 +242,14 @@ func (c courier) checkReading(m *message) (problem string) {
 // compare describes how a message's fate contradicts a forecast, or returns "".
 func (c courier) compare(m *message, f forecast) (problem string) {
 	switch {
-	case m.isLost && !f.isBlocked && f.survive == 1:
+	case m.isLost && !f.isBlocked && !f.mayTimeOut && f.survive == 1:
 		return "is lost, although no rule drops it"
 	case m.isLost:
 		return ""
 	case f.isBlocked || f.survive == 0:
 		return "isn't lost, although a rule drops it"
-	case c.usesTCP(m) && len(m.arrivals) == 0 && m.leaves > c.end-3*longestDelay:
-		return "" // opening a connection takes several trips
+	case c.usesTCP(m) && len(m.arrivals) == 0 && (m.leaves > c.end-3*longestDelay || f.mayTimeOut && m.leaves > c.end-20*time.Second):
+		return "" // opening a connection takes several trips, and each may be retransmitted for 10 s
 	case len(m.arrivals) == 0 || len(m.arrivals) > 2 || len(m.arrivals) == 2 && f.single == 1:
 		return fmt.Sprintf("arrives %d times", len(m.arrivals))
 	}

@@ -46,6 +46,14 @@ func TestJoinerTriesAnotherContactIfItsOwnStops(t *testing.T) {
 	assert.Positive(t, slices.Min(over(t, 2, "join_missed", setup+cutOff, "system: {protocol: swim, preset: lan, members: 8}")), "nobody can answer")
 }
 
+func TestMembersThatJoinedAStrandedOneFindTheClusterToo(t *testing.T) {
+	assert.Len(t, over(t, 10, "agreement", `
+system: {protocol: swim, preset: lan, members: 4}
+network: {latency: 300us}
+faults: [{at: 5s, pause: {ids: [0], for: 10s}}, {at: 6s, join: {members: 1}}, {at: 7s, crash: {ids: [0]}}, {at: 8s, join: {members: 3, via: random}}]
+run: {duration: 200s}`), 10)
+}
+
 func TestFirstRestartMustRefuteAndSettlesQuickly(t *testing.T) {
 	const restarts = `
 system: {protocol: swim, preset: lan, members: 16}
@@ -80,5 +88,5 @@ func TestNobodyFlapsIfRemovalIsFinal(t *testing.T) {
 	const lossy = "system: {protocol: swim, members: 16}\nnetwork: {latency: 500us, loss: 30%}\nrun: {duration: 300s}"
 	assert.Positive(t, mean(over(t, 3, "false_positives", lossy)))
 	assert.Zero(t, mean(over(t, 3, "flaps", lossy)))
-	assert.Positive(t, mean(over(t, 3, "flaps", lossy, "system: {precedence: deployed}")))
+	assert.Positive(t, mean(over(t, 3, "flaps", lossy, "system: {precedence: deployed, stop_when_excluded: false}")))
 }

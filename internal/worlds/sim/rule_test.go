@@ -30,10 +30,10 @@ func linksOf(t *testing.T, sections ...string) (k *chronicle, read, lost map[boo
 const deployed = `system: {preset: deployed, protocol_period: 1s}`
 
 // A firewall that passes TCP only: nobody is declared faulty, because pings are repeated over a
-// stream. The loss of all datagrams is the same.
+// stream. The loss of all packets is the same if it spares TCP.
 func TestAFirewallThatPassesStreamsOnlyExcludesNobody(t *testing.T) {
 	for _, fault := range []string{`rule: {from: {ids: [1]}, both_ways: true, block: datagrams}`, `loss: {ids: [1], rate: 100%}`} {
-		k, read, lost := linksOf(t, deployed, `run: {duration: 120s}`, `faults: [{at: 1s, `+fault+`}]`)
+		k, read, lost := linksOf(t, deployed, `network: {loss_harms_streams: false}`, `run: {duration: 120s}`, `faults: [{at: 1s, `+fault+`}]`)
 		assert.Zero(t, read[false][[2]uint32{1, 2}]+read[false][[2]uint32{2, 1}], fault)
 		assert.Positive(t, read[false][[2]uint32{2, 3}])
 		assert.Positive(t, read[true][[2]uint32{1, 2}]+read[true][[2]uint32{2, 1}])
