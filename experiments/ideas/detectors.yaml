@@ -515,7 +515,7 @@ sweep:
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
 profiles:
-  smoke: {sweep: {family: [one_way, swapping]}}
+  smoke: {sweep: {family: [one_way, swapping, relapse, three_of_five, congested_rack]}}
 measure: [unremoved_anywhere, unremoved, healthy_removal_s, false_removals, false_positives_at_healthy, evictions, absence_s, bytes_sent]
 # Nothing is scored. With --world, the tuned settings and the scenarios that the world can't run are skipped.
 comparison:

@@ -171,8 +171,11 @@ func TestASlowSubscriberGetsEveryUserEventInOrder(t *testing.T) {
 			require.NoError(w, m.UserEvent("e", fmt.Append(nil, i), false))
 		}
 		closed.Close()
+		got := uint64(0)
 		for range closed.C { // Close ends the wait for room, and so does Shutdown for the abandoned subscription.
+			got++
 		}
+		require.EqualValues(w, 1000, got+closed.Dropped())
 		require.Zero(w, slow.Dropped()+abandoned.Dropped())
 		for i := range 1000 {
 			require.Equal(w, fmt.Sprint(i), string((<-slow.C).Payload))
@@ -242,4 +245,18 @@ func TestANewcomerThatJoinsTwiceGetsNoOldEvent(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		assert.Equal(w, map[string]int{"new ": 1}, userEvents(events))
 	})
+}
+
+func TestAFirstJoinSkipsWhatGossipIsStillSpreading(t *testing.T) {
+	for range 10 {
+		inWorld(t, 2, nil, func(w *world) {
+			require.NoError(w, w.members[0].UserEvent("old", nil, false))
+			m, other := w.start(), w.start()
+			events := m.Subscribe(1000)
+			_, err := m.Join(w.Context(), other.Addr().String(), w.members[0].Addr().String())
+			require.NoError(w, err)
+			time.Sleep(time.Minute)
+			assert.Empty(w, userEvents(events))
+		})
+	}
 }

@@ -76,7 +76,7 @@ func (e *JoinError) Unwrap() []error {
 // Join skips Serf's events and queries from before a seed answers, unless the member is joining its own cluster again, which
 // it recognizes by the peers that it already knows. At startup, those peers may be newcomers too. So for ten seconds after
 // meeting its first peer, a member also skips the old events of a seed that it can't yet place in its cluster. Time in Join
-// doesn't count, but this period lasts a minute at most. Only the first contact skips what gossip is still spreading, so a
+// doesn't count, but this period lasts a minute at most. Only the first call skips what gossip is still spreading, so a
 // later Join loses no recent event or query, unless the network loses all gossip about it.
 //
 // A member that has left cannot join again. If every address is the member's own, as for the first member of a shared

@@ -100,12 +100,11 @@ func (s *Subscription) drain() {
 	for s.backlog.Len() > 0 {
 		first := s.backlog.Front()
 		s.m.mu.Unlock()
-		select {
-		case s.c <- first.Value.(Event):
-		case <-s.closed:
-		case <-s.m.closed.Done():
-		}
+		isDelivered := s.deliver(first.Value.(Event))
 		s.m.mu.Lock()
+		if !isDelivered {
+			s.countDropped()
+		}
 		s.backlogBytes -= s.backlog.Remove(first).(Event).size()
 	}
 	select {
@@ -113,4 +112,22 @@ func (s *Subscription) drain() {
 		close(s.c)
 	default:
 	}
+}
+
+// deliver waits for room in C, unless the subscription or the member has ended.
+func (s *Subscription) deliver(e Event) bool {
+	select {
+	case <-s.closed:
+		return false
+	case <-s.m.closed.Done():
+		return false
+	default:
+	}
+	select {
+	case s.c <- e:
+		return true
+	case <-s.closed:
+	case <-s.m.closed.Done():
+	}
+	return false
 }

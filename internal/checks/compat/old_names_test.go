@@ -24,7 +24,9 @@ func openWorkspace(t *testing.T, r release, archive string) workspace {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("builds repro, and needs Linux to move the user's cache")
 	}
-	return workspace{t, r.unzip(t, archive)}
+	dir := r.unzip(t, archive)
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, "captures"), 0o750))
+	return workspace{t, dir}
 }
 
 // try returns the output of a command line, followed by its messages if it fails.
@@ -76,7 +78,7 @@ func (w workspace) exportValues(what string) (values []string) {
 // Release 4fbc3c6c wrote the stored results, recording and lockfile of old-keys.zip.
 func TestRenamedKeysFindStoredData(t *testing.T) {
 	w := openWorkspace(t, "testdata", "old-keys.zip")
-	assert.Contains(t, w.fail("run p/stored"), "(did you mean log10?)")
+	assert.Regexp(t, `stored.yaml:\d+: system.common_log: unknown key \(did you mean log10\?\)`, w.fail("run p/stored"))
 	stored := w.exportValues("experiments/p/reference/stored.jsonl.gz")
 
 	for _, name := range []string{"stored", "real"} {
@@ -95,8 +97,8 @@ func TestRenamedKeysFindStoredData(t *testing.T) {
 func TestOldCommandsAndFlagsAreErrorsWithASuggestion(t *testing.T) {
 	w := openWorkspace(t, "testdata", "old-keys.zip")
 	for line, meant := range map[string]string{
-		"record 127.0.0.1:1": "capture", "datasets verify": "show", "run p/real --record": "rerecord",
-		"expect --no-lifeguard": "preset", "measures coordinates": "vivaldi",
+		"record 127.0.0.1:1 --out data": "capture", "datasets verify": "show", "run p/real --record": "rerecord",
+		"expect --no-lifeguard": "preset", "expect --alpha 4": "set", "measures coordinates": "vivaldi",
 	} {
 		assert.Regexp(t, `unknown .* \(did you mean (--)?`+meant+`\?\)`, w.fail(line))
 	}

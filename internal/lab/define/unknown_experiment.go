@@ -21,11 +21,15 @@ func ExplainUnknown(address string, known []string, results []PublishedResult, a
 	if _, below, found := strings.Cut(name, "experiments/"); found {
 		name = below
 	}
-	id, _, _ := strings.Cut(name, "@")
+	id, version, _ := strings.Cut(name, "@")
 	if result, found := FindPublished(results, id); found && !slices.Contains(known, id) {
 		return result.ExplainChoice()
 	}
 	if offset, wasBenchmark := oldBenchmarks[id]; wasBenchmark && !slices.Contains(known, id) {
+		if id == "ideas/standard" && (version == "1" || version == "2") || id == "witness/rival" && version == "1" {
+			return fmt.Errorf(`%s was removed; use ideas/detectors@1, which has other scenarios, or keep your stored results by copying `+
+				`the old definition (see "The old benchmark" in CHANGELOG.md)`, name)
+		}
 		return fmt.Errorf("%s was removed; use ideas/detectors@1. To keep the stored results of a definition that extended it, "+
 			"also add `run: {seed_offset: %s}` and `measure: [%s]`, and list your scenarios under sweep.family "+
 			`(see "The old benchmark" in CHANGELOG.md)`, id, offset, oldBenchmarkMetrics)

@@ -42,8 +42,8 @@ func ReadStoredFile(path string) (StoredFile, error) {
 	if err != nil {
 		return StoredFile{}, err
 	}
-	if r.Experiment == "" {
-		return StoredFile{}, fmt.Errorf("%s is empty; restore the recording from Git", path)
+	if r.cells == nil {
+		return StoredFile{}, fmt.Errorf("%s has no lines with trials; restore the recording from Git", path)
 	}
 	file := StoredFile{Path: path, Experiment: r.Experiment, Version: r.Version}
 	for _, cell := range r.cells {

@@ -2,6 +2,7 @@ package input
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/docker/go-units"
 	"github.com/spf13/pflag"
@@ -69,7 +70,7 @@ func (b Bytes) String() string { return units.BytesSize(float64(b)) }
 
 // Set implements [pflag.Value].
 func (b *Bytes) Set(text string) error {
-	size, err := units.RAMInBytes(text)
+	size, err := units.RAMInBytes(strings.TrimRight(text, "iI"))
 	if err != nil || size < 1 || size >= 1<<60 {
 		return fmt.Errorf("%q is not a valid size; use a value such as 500MB or 2GB", text)
 	}

@@ -20,9 +20,12 @@ type intent struct {
 // an older leave intent, such as one that the member sent before it restarted.
 func (n *Node) Join() {
 	if n != nil {
-		n.host.Spread(Encode(&Join{LTime: n.tick(), Node: n.cfg.Name}))
+		n.hasJoined = true
+		n.spreadJoin()
 	}
 }
+
+func (n *Node) spreadJoin() { n.host.Spread(Encode(&Join{LTime: n.tick(), Node: n.cfg.Name})) }
 
 // Leave gossips a leave intent, Serf's announcement that this member is about to leave. Without it,
 // Serf agents report the departure as a failure. The returned channel is closed once the intent has
@@ -131,7 +134,7 @@ func (n *Node) intended(node string, at uint64, leave *Leave, data []byte, now t
 		}
 	case id == Self:
 		if !n.leaving { // The intent is from before a restart, so refute it.
-			n.Join()
+			n.spreadJoin()
 		}
 	case state == swim.Faulty:
 		x.pruned = x.pruned || leave.Prune
@@ -188,7 +191,7 @@ func (n *Node) repairLeaves(h *wire.SerfHistory) {
 			n.intentOf(id).time = status.LTime + 1
 			n.forceOut(id)
 		} else if n.host.HasRoom(Encode(&Join{Node: n.cfg.Name})) {
-			n.Join()
+			n.spreadJoin()
 		}
 	}
 }

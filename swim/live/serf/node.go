@@ -98,6 +98,7 @@ type Node struct {
 
 	clock, eventClock, queryClock uint64   // Serf's logical times
 	hasMet                        bool     // it has had another's
+	hasJoined                     bool     // a Join of its own has returned
 	intents                       []intent // by handle
 	leaving                       bool     // this member is
 

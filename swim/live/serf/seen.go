@@ -58,11 +58,11 @@ func (s *seen) rejectBefore(ltime uint64) {
 	s.firstInSync, s.firstInGossip = max(s.firstInSync, ltime), max(s.firstInGossip, ltime)
 }
 
-// skipOld rejects the messages from before a seed's clock. If this isn't the member's first contact, some of them may
+// skipOld rejects the messages from before a seed's clock. After the member's first Join, some of them may
 // have been sent since then. Gossip carries only recent messages, so it may go on delivering those for a while.
 func (n *Node) skipOld(s *seen, clock uint64) {
 	switch {
-	case !n.hasMet:
+	case !n.hasMet || !n.hasJoined:
 		s.rejectBefore(clock)
 	case clock > s.firstInSync && !n.host.Ended():
 		s.firstInSync = clock
