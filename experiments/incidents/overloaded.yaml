@@ -15,7 +15,7 @@ sweep:
   faults.0.slow.members: [1, 8]
   lifeguard:
     - {name: on}
-    - {name: off, set: {system.lifeguard: {lha_probe: false}}}
+    - {name: off, set: {system.lifeguard.lha_probe: false, system.lifeguard.lha_suspicion: null, system.lifeguard.buddy: null}}
 trials: {smoke: 1, standard: 20, full: 200}
 measure: [flaps, false_positives]
 tables:

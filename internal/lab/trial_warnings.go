@@ -21,7 +21,7 @@ func WarnOfTrials(r *run.Results) []string {
 // warnOfSettings returns the warnings about the settings of all configurations, each once.
 func warnOfSettings(p *run.Plan) (warnings []string) {
 	for _, c := range p.Cells {
-		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec), warnOfMovingMinimum(c.Spec)) {
+		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec)) {
 			if warning != "" && !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}

@@ -123,7 +123,8 @@ func NotesWhere(l *lab.Lab, plans []*run.Plan, claims []judge.Claim, keep func(*
 	for _, world := range slices.Sorted(maps.Keys(drawn)) {
 		note := fmt.Sprintf("drawn from recordings of world %s, not run: %s", world, InShort(drawn[world]))
 		if len(drawn[world]) == 1 {
-			note += fmt.Sprintf(". To measure a sample again, run `repro run %s %s`.", drawn[world][0], sweep.SpotCheckFlags(world))
+			arguments := slices.Concat(drawn[world], listSetFlags(l), []string{sweep.SpotCheckFlags(world)})
+			note += fmt.Sprintf(". To measure a sample again, run `repro run %s`.", strings.Join(arguments, " "))
 		}
 		notes = append(notes, note)
 	}

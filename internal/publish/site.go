@@ -186,12 +186,16 @@ func CheckFileNames(definitions ...*define.Definition) error {
 	return nil
 }
 
-// changes are what the user changed for this call, as it was asked for.
-func changes(l *lab.Lab) string {
-	var flags []string
+func listSetFlags(l *lab.Lab) (flags []string) {
 	for _, o := range l.Overrides {
 		flags = append(flags, "--set "+o.Key+"="+o.Value)
 	}
+	return flags
+}
+
+// changes are what the user changed for this call, as it was asked for.
+func changes(l *lab.Lab) string {
+	flags := listSetFlags(l)
 	if command := l.MemberProgram.Override; command != "" {
 		flags = append(flags, fmt.Sprintf("--member-program %q", command))
 	}

@@ -14,7 +14,7 @@ import (
 // Unread are keys that a trial gives and that nothing reads, because of what another key says:
 // a dead parameter looks like a measured one. Another trial of the same sweep may read them.
 // So [World.Check] returns Unread only for a trial that can run, and whoever knows the whole
-// sweep judges.
+// sweep judges. If an error has a Got, the other trial must read that very value.
 type Unread []*KeyError
 
 func (u Unread) Error() string { return u[0].Error() }

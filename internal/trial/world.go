@@ -40,6 +40,12 @@ type Recorded interface {
 	Alone() bool
 }
 
+// KeyChecker is a [Recorded] world that can reject unsupported keys without building or starting a program. Its
+// Check may reject more.
+type KeyChecker interface {
+	CheckKeys(Spec) error
+}
+
 // Tracer is a World that can also write down what happened in a trial, for
 // people to read.
 type Tracer interface {

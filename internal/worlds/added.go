@@ -78,6 +78,11 @@ func (w *typed[K]) Check(spec trial.Spec) error {
 	return w.World.Check(spec)
 }
 
+func (w *typed[K]) CheckKeys(spec trial.Spec) error {
+	_, err := w.complete(spec)
+	return err
+}
+
 func (w *typed[K]) Run(ctx context.Context, spec trial.Spec) (trial.Observations, error) {
 	spec, err := w.complete(spec)
 	if err != nil {

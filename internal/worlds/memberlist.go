@@ -50,6 +50,7 @@ func (l Library) In(root string) trial.World {
 		Observes:   map[string][]trial.Measure{"swim": MemberlistMeasures()},
 		Digest:     digest,
 		Program:    l.program(root, "./memberlist", l.World, digest),
+		Supports:   checkWithin(l.Limits),
 		IsRealTime: func(spec trial.Spec) bool { return spec.Given("system.peer.real_time") == true },
 	}
 }
@@ -73,6 +74,7 @@ func (l Library) ProcessesIn(root string) trial.World {
 		Observes:   map[string][]trial.Measure{"swim": ProcessMeasures()},
 		Digest:     digest,
 		Program:    l.program(root, "./processes", l.ProcessWorld(), digest),
+		Supports:   checkWithin(l.ProcessLimits),
 		IsRealTime: always,
 	}
 }

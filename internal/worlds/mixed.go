@@ -28,6 +28,7 @@ func mixedIn(root string) trial.World {
 		Observes:   map[string][]trial.Measure{"swim": MixedMeasures()},
 		Members:    "github.com/swimlab/swimlab/swim/live",
 		Digest:     digest,
+		Supports:   checkWithin(MixedLimits),
 		IsRealTime: always,
 		Program:    Memberlist.program(root, "./mixed", MixedWorld, digest),
 	}

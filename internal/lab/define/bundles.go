@@ -1,11 +1,8 @@
 package define
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"maps"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -112,15 +109,9 @@ func (d *document) buildBundles() error {
 // buildOn resolves the `extends` key of each variant in list, by laying the variant's `set` over that of its parent. The
 // parent must be earlier in the list, or inherited from base.
 func (d *document) buildOn(axis string, list, base *yaml.Node) error {
-	protocol := cmp.Or(valueAt(d.root, "system", "protocol"), valueAt(base, "system", "protocol"), &yaml.Node{})
 	for i, bundle := range list.Content {
-		name, key := valueAt(bundle, "extends"), [2]string{axis, nameOf(bundle)}
+		name := valueAt(bundle, "extends")
 		if name == nil {
-			if base != nil && !slices.Contains(itemsOf(valueAt(base, "sweep", axis)), bundle) {
-				delete(d.mergedSets, key) // It replaces the inherited variant of that name.
-				delete(d.partialFaults, key)
-				delete(d.writtenSections, key)
-			}
 			continue
 		}
 		candidates := slices.Concat(list.Content[:i], itemsOf(valueAt(base, "sweep", axis)))
@@ -130,22 +121,17 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 		}
 		remove(bundle, "extends")
 		set := valueAt(other, "set")
-		d.partialFaults[key] = selectPartialFaults(set, valueAt(bundle, "set"), protocol.Value)
-		d.writtenSections[key] = addWrittenSections(d.writtenSections[[2]string{axis, nameOf(other)}], bundle)
 		if set == nil {
-			delete(d.mergedSets, key)
 			continue
 		}
-		merged := copyAt(cmp.Or(d.mergedSets[[2]string{axis, nameOf(other)}], set), name.Line)
 		set = copyAt(set, name.Line)
 		if own := valueAt(bundle, "set"); own != nil {
-			merged = overlaySet(merged, copyAt(own, name.Line), func(string, *yaml.Node) bool { return true })
-			set = overlaySet(set, own, func(path string, value *yaml.Node) bool {
-				return value.Kind == yaml.MappingNode && (hasNull(value) || isPartOfFault(path, value, protocol.Value))
-			})
+			if err := d.checkSections(fmt.Sprintf("sweep.%s.%d.set", axis, i), set, own); err != nil {
+				return err
+			}
+			set = overlaySet(set, own)
 			remove(bundle, "set")
 		}
-		d.mergedSets[key] = merged
 		if set.Kind != yaml.MappingNode || len(set.Content) > 0 {
 			bundle.Content = append(bundle.Content, scalarAt("set", name.Line), set)
 		}
@@ -153,75 +139,17 @@ func (d *document) buildOn(axis string, list, base *yaml.Node) error {
 	return nil
 }
 
-// MergedSet returns the set that a variant would have if its sections merged with its parent's, as they did up to 0.5.0.
-// It is nil if the variant extends no other, or if that makes no difference.
-func (d *Definition) MergedSet(axis Axis, variant Level) (set map[string]any) {
-	merged := d.doc.mergedSets[[2]string{axis.SweepKey(), variant.Name}]
-	if axis.Key != "" || merged == nil || merged.Decode(&set) != nil || reflect.DeepEqual(set, variant.Set) {
-		return nil
-	}
-	return set
-}
-
-// PartialFaults returns the sections of a variant's own set that were merged with its parent's because they are only part
-// of a fault, such as `faults.0: {at: 20s}`.
-func (d *Definition) PartialFaults(axis Axis, variant Level) (sections map[string]any) {
-	partial := d.doc.partialFaults[[2]string{axis.SweepKey(), variant.Name}]
-	if axis.Key != "" || partial == nil || partial.Decode(&sections) != nil {
-		return nil
-	}
-	return sections
-}
-
-// WrittenSection is a section in the set of a variant that extends another, as that variant wrote it.
-type WrittenSection struct {
-	Variant string
-	Value   map[string]any
-}
-
-// WrittenSections returns the sections that a variant wrote or inherited, by path. It omits those of variants that extend no other.
-func (d *Definition) WrittenSections(axis Axis, variant Level) map[string]WrittenSection {
-	return d.doc.writtenSections[[2]string{axis.SweepKey(), variant.Name}]
-}
-
-// addWrittenSections returns a copy of inherited with the sections of a variant's own set.
-func addWrittenSections(inherited map[string]WrittenSection, bundle *yaml.Node) map[string]WrittenSection {
-	sections := map[string]WrittenSection{}
-	maps.Copy(sections, inherited)
-	for path, value := range pairs(valueAt(bundle, "set")) {
-		if section := (WrittenSection{Variant: nameOf(bundle)}); value.Kind == yaml.MappingNode && value.Decode(&section.Value) == nil {
-			sections[path] = section
-		}
-	}
-	return sections
-}
-
-// selectPartialFaults copies the sections of own that complete a fault in inherited. One with a null is meant to merge.
-func selectPartialFaults(inherited, own *yaml.Node, protocol string) *yaml.Node {
-	partial := &yaml.Node{Kind: yaml.MappingNode}
-	for path, value := range pairs(own) {
-		isInherited := false
-		for other := range pairs(inherited) {
-			isInherited = isInherited || strings.HasPrefix(other+".", path+".")
-		}
-		if isInherited && value.Kind == yaml.MappingNode && !hasNull(value) && isPartOfFault(path, value, protocol) {
-			partial.Content = append(partial.Content, scalarAt(path, value.Line), copyAt(value, value.Line))
-		}
-	}
-	return partial
-}
-
 // overlaySet returns one set that has the effect of inherited followed by own. It changes inherited.
 //
 // A set's paths apply in alphabetical order, so each of own's paths first removes the inherited ones that it replaces:
 // faults.0 removes faults.0 and faults.0.crash.members. A null undoes the inherited value of its path, if there is one.
-// A value for which merges is true only replaces the keys that it gives.
-func overlaySet(inherited, own *yaml.Node, merges func(path string, value *yaml.Node) bool) *yaml.Node {
+// A section with a null only replaces the keys that it gives.
+func overlaySet(inherited, own *yaml.Node) *yaml.Node {
 	if value := valueAt(own, LifeguardKey); value != nil && isNull(value) {
 		restoreShorthand(inherited)
 	}
 	for taken, value := range pairs(own) {
-		isPartial := !isNull(value) && merges(taken, value)
+		isPartial := !isNull(value) && hasNull(value)
 		if isOn := value; taken == LifeguardKey && isBool(isOn) { // A variant may switch to SWIM from another protocol.
 			value, isPartial = &yaml.Node{Kind: yaml.MappingNode}, true
 			addSwitches(value, "", isOn)
@@ -238,12 +166,6 @@ func overlaySet(inherited, own *yaml.Node, merges func(path string, value *yaml.
 		}
 	}
 	return merge(inherited, own)
-}
-
-// isPartOfFault reports whether a section is only a fault's time, or lacks that time. Vivaldi's faults don't need one.
-func isPartOfFault(path string, section *yaml.Node, protocol string) bool {
-	isFault := strings.HasPrefix(path, "faults.") && strings.Count(path, ".") == 1
-	return isFault && len(section.Content) == 2 && (valueAt(section, "at") != nil || protocol != "vivaldi")
 }
 
 // hasNull reports whether a value is null, or a section with a null somewhere. That only has a meaning in a [merge].

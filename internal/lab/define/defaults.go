@@ -38,8 +38,8 @@ func addDefaults(values map[string]any, file string) {
 	setDefault(values["trials"], string(Smoke), 1)
 }
 
-// dropDefaultCountOnly removes system.wire.count_only if it is false. That value only silences the warning about
-// codecs, so writing it must not invalidate cached trials, stored results, or the lockfile.
+// dropDefaultCountOnly removes system.wire.count_only if it is false. That value only confirms that a codec may
+// fill messages, so writing it must not invalidate cached trials, stored results, or the lockfile.
 func dropDefaultCountOnly(values map[string]any) {
 	system, _ := values["system"].(map[string]any)
 	if wire, _ := system["wire"].(map[string]any); wire["count_only"] == false {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,9 +43,6 @@ func (d *document) inherit(s search) (*Definition, error) {
 	question := fmt.Sprintf("This experiment extends %s, and states no question of its own.", base.ID)
 	inherited.Content = append(inherited.Content, scalarAt("question", key.Line), scalarAt(question, key.Line))
 	forgetAxes(inherited, d.root)
-	maps.Copy(d.mergedSets, base.doc.mergedSets)
-	maps.Copy(d.partialFaults, base.doc.partialFaults)
-	maps.Copy(d.writtenSections, base.doc.writtenSections)
 	if err := d.inheritBundles(inherited); err != nil {
 		return base, err
 	}

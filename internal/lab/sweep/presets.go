@@ -62,9 +62,9 @@ func adviseUndoingPreset(group []conflict) string {
 		system, _ = replace("system", system, strings.Split(a.path, ".")[1:], a.value) // can't fail, because the paths don't overlap
 	}
 	if group[0].winner.place == inFlag {
-		return "To keep those labels true, also pass " + strings.Join(flags, " and ") + "."
+		return "To keep those labels true, also pass " + strings.Join(flags, " and ") + ". "
 	}
-	return fmt.Sprintf("To keep those labels true, also write `system: %s`.", inYAML(system))
+	return fmt.Sprintf("To keep those labels true, also write `system: %s`. ", inYAML(system))
 }
 
 // undoesPreset reports whether inherited variants override a value that only takes back what a new preset changed.

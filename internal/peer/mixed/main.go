@@ -14,9 +14,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
-	"strings"
 
 	"github.com/swimlab/swimlab/internal/peer/virtual"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -42,27 +40,12 @@ func main() {
 	}
 }
 
-// limits leave the settings that memberlist has, and the faults that the operating system makes.
-func limits() scenario.Limits {
-	keys := maps.Clone(virtual.Limits.Keys)
-	maps.DeleteFunc(keys, func(key string, _ scenario.Limit) bool {
-		return !strings.HasPrefix(key, "system.") || strings.HasPrefix(key, "system.reconnect") || key == "system.wire.payload_bytes"
-	})
-	for _, key := range []string{"system.preset", "system.mixed", "system.witnesses", "system.layers", "faults.crash", "faults.restart", "faults.pause", "faults.cpu_exhaustion", "run"} {
-		keys[key] = scenario.Any
-	}
-	for _, key := range []string{"faults.restart.same_incarnation", "faults.restart.leave", "system.reclaim_after"} {
-		keys[key] = scenario.Unread
-	}
-	return scenario.Limits{World: worlds.MixedWorld, Measures: worlds.MixedMeasures(), Keys: keys}
-}
-
 func check(spec trial.Spec) error {
 	s, err := scenario.Decode(spec)
 	if err != nil {
 		return err
 	}
-	own := limits()
+	own := worlds.MixedLimits()
 	if err := own.Check(s); err != nil {
 		return err
 	}

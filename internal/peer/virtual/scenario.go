@@ -12,7 +12,6 @@ import (
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
-	"github.com/swimlab/swimlab/internal/worlds"
 )
 
 // plan is a trial as memberlist can run it.
@@ -67,7 +66,8 @@ func newScenario(spec trial.Spec) (*plan, error) {
 }
 
 func (s *plan) check() error {
-	if err := Limits.Check(s.Scenario); err != nil {
+	limits := Library.Limits()
+	if err := limits.Check(s.Scenario); err != nil {
 		return err
 	}
 	switch {
@@ -86,74 +86,6 @@ func (s *plan) check() error {
 	}
 	return nil
 }
-
-// Limits are those of the library's configuration. What it does not leave open is as in
-// the preset.
-var Limits = scenario.Limits{
-	World: Library.World, Members: 4096, Measures: worlds.MemberlistMeasures(),
-	Keys: map[string]scenario.Limit{
-		"system.preset":                   scenario.Only(Library.IsModeledBy, Library.Preset+", the preset that models memberlist "+Library.Version),
-		"system.protocol":                 scenario.Any,
-		"system.members":                  scenario.Any,
-		"system.protocol_period":          scenario.Any,
-		"system.phases":                   scenario.Any,
-		"system.ping_timeout":             scenario.Any,
-		"system.ping_req_members":         scenario.Any,
-		"system.suspicion_mult":           whole,
-		"system.retransmit_mult":          whole,
-		"system.gossip_interval":          scenario.Any,
-		"system.gossip_nodes":             scenario.Any,
-		"system.gossip_to_the_dead":       scenario.Any,
-		"system.reconnect_interval":       scenario.Any,
-		"system.reclaim_after":            scenario.Only(func(d time.Duration) bool { return d == 0 || Library != worlds.Memberlist2017 }, "0s, because this version of memberlist has no DeadNodeReclaimTime"),
-		"system.reconnect_all":            scenario.Any,
-		"system.push_pull_interval":       scenario.Any,
-		"system.stream_fallback":          scenario.Any,
-		"system.stream_timeout":           scenario.Any,
-		"system.wire.codec":               scenario.Any,
-		"system.wire.name_bytes":          scenario.Only(func(n int) bool { return n == 0 || n >= 5 }, "5 or more, so that each member gets a unique name"),
-		"system.wire.meta_bytes":          scenario.Only(func(n int) bool { return n <= memberlist.MetaMaxSize }, fmt.Sprintf("at most %d", memberlist.MetaMaxSize)),
-		"system.wire.payload_bytes":       scenario.Any,
-		"system.wire.packet_bytes":        scenario.Any,
-		"system.lifeguard.lha_probe":      scenario.Always(true, "memberlist can't turn it off, but s: 0 keeps the local health score at 0"),
-		"system.lifeguard.lha_suspicion":  scenario.Always(true, "memberlist can't turn it off, but beta: 1 keeps the suspicion timeout fixed"),
-		"system.lifeguard.buddy":          scenario.Always(true, "memberlist always notifies a suspect when it pings it"),
-		"system.lifeguard.s":              scenario.Any,
-		"system.lifeguard.beta":           whole,
-		"network":                         scenario.Any,
-		"network.hosts":                   scenario.Unread,
-		"network.loss_harms_streams":      scenario.Unread,
-		"network.bandwidth":               scenario.Unread,
-		"network.bandwidth_between_sites": scenario.Unread,
-		"run.measures":                    scenario.Unread,
-		"network.dataset":                 scenario.Unread,
-		"faults.crash":                    scenario.Any,
-		"faults.restart":                  scenario.Any,
-		"faults.restart.same_incarnation": scenario.Unread,
-		"faults.churn":                    scenario.Any,
-		"faults.leave":                    scenario.Any,
-		"faults.join":                     scenario.Any,
-		"faults.pause":                    scenario.Any,
-		"faults.pause.suspend":            scenario.Unread,
-		"faults.slow":                     scenario.Any,
-		"faults.slow.backlog":             scenario.Unread,
-		"faults.slow.per_core":            scenario.Unread,
-		"faults.slow.per_update":          scenario.Unread,
-		"faults.slow.send_first":          scenario.Unread,
-		"faults.slow.streams_apart":       scenario.Unread,
-		"faults.slow.dial_wait":           scenario.Unread,
-		"faults.slow.per_send":            scenario.Unread,
-		"faults.slow.per_message":         scenario.Unread, // system.peer.read_time holds for all members
-		"faults.rule":                     scenario.Any,
-		"faults.partition":                scenario.Any,
-		"faults.one_way":                  scenario.Any,
-		"faults.loss":                     scenario.Any,
-		"run.check":                       scenario.Unread,
-		"run":                             scenario.Any,
-	},
-}
-
-var whole = scenario.Only(func(x float64) bool { return x == float64(int(x)) }, "a whole number, as in memberlist's configuration")
 
 // Config is the configuration of one memberlist. Whatever the definition does not
 // say is as in memberlist's LAN profile, except compression: the sizes that the

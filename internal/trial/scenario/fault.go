@@ -99,7 +99,7 @@ type ClockFault struct {
 	Target `key:",squash"`
 	Speed  float64       `key:"speed"`
 	Jump   time.Duration `key:"jump"`
-	For    time.Duration `key:"for"`
+	For    time.Duration `key:"for" when:"speed"`
 }
 
 // SlowFault blocks messages for Blocked, lets them through for Normal, and so on

@@ -38,6 +38,8 @@ type World struct {
 	Undisturbed bool
 	// IsRealTime reports whether a trial runs on a real clock. It is nil if only the program knows.
 	IsRealTime func(trial.Spec) bool
+	// Supports, unless nil, rejects the trials that the program is known to reject.
+	Supports func(trial.Spec) error
 	// WatchProgram, unless nil, returns a check that fails if the program has changed since the first call; see [WatchCommand].
 	WatchProgram func() func() error
 	// Digest changes when the program does; see [DigestCommand].
@@ -86,6 +88,14 @@ func (w *World) DatasetNames(trial.Spec) []string { return nil }
 func (w *World) Check(spec trial.Spec) error {
 	_, err := w.ask(context.Background(), request{Check: &spec})
 	return err
+}
+
+// CheckKeys implements [trial.KeyChecker].
+func (w *World) CheckKeys(spec trial.Spec) error {
+	if w.Supports == nil {
+		return nil
+	}
+	return w.Supports(spec)
 }
 
 // Run implements [trial.World].
