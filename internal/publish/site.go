@@ -24,6 +24,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // Site is a report whose pages have only what its overview shows.
@@ -188,7 +189,7 @@ func CheckFileNames(definitions ...*define.Definition) error {
 
 func listSetFlags(l *lab.Lab) (flags []string) {
 	for _, o := range l.Overrides {
-		flags = append(flags, "--set "+o.Key+"="+o.Value)
+		flags = append(flags, "--set "+shellword.Quote(o.Key+"="+o.Value))
 	}
 	return flags
 }

@@ -15,8 +15,7 @@ import (
 // A section in a variant's set replaces the inherited one, but its author may expect the two to merge. This file finds
 // the settings for which that makes a difference, so that the author has to choose.
 
-// wholeValue matches the paths whose value is complete, as a list is, even though it is written as a section.
-var wholeValue = regexp.MustCompile(`^faults\.\d+$|\.layers$`)
+var faultPath = regexp.MustCompile(`^faults\.\d+$`)
 
 // faultAlternatives are the keys of which a fault has only one, so that giving one of them replaces the others.
 var faultAlternatives = [][]string{{"members", "fraction", "ids", "site"}, {"rate", "lifetime"}}
@@ -38,7 +37,11 @@ func ListDropped(set map[string]any, path string, inherited any) []string {
 func listOmitted(path string, inherited, own any) (omitted []string) {
 	old, wasSection := inherited.(map[string]any)
 	fresh, isSection := own.(map[string]any)
-	if !wasSection || !isSection || IsDistribution(old) || IsDistribution(fresh) || wholeValue.MatchString(path) {
+	if !wasSection || !isSection || IsDistribution(old) || IsDistribution(fresh) {
+		return nil
+	}
+	isWholeFault := faultPath.MatchString(path) && (len(fresh) > 1 || old["at"] == nil) // Vivaldi's faults need no time.
+	if isWholeFault || strings.HasSuffix(path, ".layers") {                             // A single layer stands for a list of one.
 		return nil
 	}
 	isGiven := func(key string) bool { return fresh[key] != nil }

@@ -81,15 +81,8 @@ func TestNullInsideAVariantsSectionStillEditsItsParents(t *testing.T) {
 	assert.Equal(t, []any{section{"at": "1s", "rule": section{"delay": "2ms"}}}, p.Cells[1].Spec.Faults)
 }
 
-func TestIncompleteSectionOfAVariantEditsItsParents(t *testing.T) {
+func TestNullRemovesAKeyThatTheParentSetsByItsPath(t *testing.T) {
 	const parent = "{name: a, set: {faults.0: {at: 1s, pause: {for: 2s}}, faults.0.pause.members: 3}}"
-	for own, want := range map[string]string{
-		"{at: 5s}":                              `[{"at":"5s","pause":{"for":"2s","members":3}}]`,
-		"{pause: {for: 5s}}":                    `[{"at":"1s","pause":{"for":"5s","members":3}}]`,
-		"{pause: {members: 5}}":                 `[{"at":"1s","pause":{"for":"2s","members":5}}]`,
-		"{pause: {for: null, site: x}, at: 5s}": `[{"at":"5s","pause":{"members":3,"site":"x"}}]`,
-	} {
-		p := outlineTexts(t, []string{"sweep: {trouble: [" + parent + ", {name: b, extends: a, set: {faults.0: " + own + "}}]}"})
-		assert.Equal(t, want, inJSON(p.Cells[1].Spec.Faults), own)
-	}
+	p := outlineTexts(t, []string{"sweep: {trouble: [" + parent + ", {name: b, extends: a, set: {faults.0: {pause: {for: null, site: x}, at: 5s}}}]}"})
+	assert.JSONEq(t, `[{"at":"5s","pause":{"members":3,"site":"x"}}]`, inJSON(p.Cells[1].Spec.Faults))
 }

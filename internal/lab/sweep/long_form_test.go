@@ -198,6 +198,9 @@ func checkExtendedVariant(t *testing.T, g setupGenerator) {
 		written = section{undone: nil}
 		own = nil
 	}
+	if silence := "system.layers.patience.silence"; own["system.layers.patience"] != nil && parent[silence] != nil && own[silence] == nil {
+		written[silence] = nil // A section must say what it drops.
+	}
 	d["sweep"] = section{"preset": []any{section{"name": "parent", "set": parent}, section{"name": "child", "extends": "parent", "set": written}}}
 	chain := []section{d, {"sweep": section{"preset": []any{"child"}}}}[:1+g.IntN(2)]
 	p := outlineLast(t, chain)

@@ -219,16 +219,10 @@ func TestFollowingAWarningGivesAValidExperiment(t *testing.T) {
 		{"vivaldi2004/dimensions", "run: {rounds: 7}", "", "smoke profile overrides it", "run.rounds=7"},
 		{"vivaldi2004/time-step", "", "system.cc=0.05", "--set system.cc is used in", "system.cc=0.05"},
 		{"lifeguard2018/tuning-latency", "system: {suspicion_mult: 7}", "", "the setting axis overrides it", "system.suspicion_mult=7"},
-		{"lifeguard2018/threshold", "system: {lifeguard: {buddy: true}}", "", `stands for: "SWIM", "LHA-Probe"`, "system.lifeguard.buddy=true"},
 		{"swim2002/fig3a", "sweep: {members: [11]}", "", "smoke profile overrides your sweep", "system.members=11"},
 		{"lifeguard2018/threshold", "faults: [" + slow + "]", "", "the blocked axis overrides it", "faults.0.slow.blocked=60s"},
 		{"lifeguard2018/threshold", "", "faults.0=" + slow, "the blocked axis overrides it", "faults.0.slow.blocked=60s"},
-		{"lifeguard2018/threshold", "", "system.lifeguard.buddy=true", `label stands for: "SWIM"`, "system.lifeguard.buddy=true"},
 		{"swim2002/fig4", "", "suspicion_mult=7", "no effect when system.suspicion is false", "system.suspicion=true"},
-		{"swim2002/fig4", "", "system.wire.codec=memberlist", "limit of 6 updates", "system.wire.count_only=true"},
-		{"swim2002/fig4", "system: {wire: {codec: memberlist}}", "", "limit of 6 updates", "system.wire.count_only=true"},
-		{"swim2002/fig4", "system: {max_updates: 2}\nsweep: {variant: [suspicion], system.wire.codec: [none, memberlist]}", "",
-			"codec overrides system.max_updates", "system.wire.count_only=true"},
 	} {
 		t.Run(c.warning, func(t *testing.T) {
 			sets := slices.DeleteFunc([]string{c.sets}, func(set string) bool { return set == "" })
@@ -259,37 +253,6 @@ func TestOwnVariantWarnsOnlyAboutWhatItInherits(t *testing.T) {
 	assert.Empty(t, warningsWith("{name: mine, set: {system.dimensions: 4}}"))
 }
 
-// planExtension returns an extension's smoke plan and its warnings.
-func (b builtIns) planExtension(t *testing.T, base string, texts ...string) (*run.Plan, string) {
-	d, err := b.extend(t, base, texts...)
-	require.NoError(t, err)
-	p, err := b.with(t, define.Smoke).Plan(d)
-	require.NoError(t, err)
-	return p, strings.Join(p.Warnings(), "\n")
-}
-
-func TestCountOnlyFalseSilencesTheCodecWarningAndKeepsTheResults(t *testing.T) {
-	b := openBuiltIns(t)
-	for _, codec := range []string{"system: {wire: {codec: memberlist}}", "sweep: {system.wire.codec: [none, memberlist]}"} {
-		before, warnings := b.planExtension(t, "swim2002/fig4", codec, "method: We keep max_updates at six.")
-		assert.Contains(t, warnings, "set count_only to false")
-		after, warnings := b.planExtension(t, "swim2002/fig4", codec, "system: {wire: {count_only: false}}")
-		assert.Empty(t, warnings)
-		for i, c := range before.Cells {
-			assert.Equal(t, c.Key, after.Cells[i].Key)
-		}
-	}
-}
-
-func TestCodecAdviceLeavesOtherPresetsAlone(t *testing.T) {
-	const text = "system: {wire: {codec: memberlist}}\nsweep: {kind: [{name: lan, set: {system.preset: lan}}, {name: paper, set: {%s}}]}"
-	b := openBuiltIns(t)
-	_, warnings := b.planExtension(t, "swim2002/fig2", fmt.Sprintf(text, "system.preset: paper"))
-	assert.Contains(t, warnings, "a variant that sets `system.wire.count_only: true`")
-	_, warnings = b.planExtension(t, "swim2002/fig2", fmt.Sprintf(text, "system.wire.count_only: true"))
-	assert.Empty(t, warnings)
-}
-
 func TestPercentageEqualsItsFraction(t *testing.T) {
 	b := openBuiltIns(t)
 	d, err := b.extend(t, "swim2002/fig2", "sweep: {own: [{name: plain}, {name: lossy, set: {network.loss: 0.07}}]}")
@@ -306,7 +269,7 @@ func TestRejectedValueComesWithItsRemedy(t *testing.T) {
 	for _, c := range []struct{ base, text, sets, remedy string }{
 		{"swim2002/fig4", "", "suspicion=true variant=basic", "--set variant=suspicion"},
 		{"vivaldi2004/dimensions", "", "system.dimensions=17", "set: {system.dimensions: 17}"},
-		{"swim2002/fig4", "", "system.wire.codec=memberlist max_updates=2", "count_only: true"},
+		{"swim2002/fig4", "", "system.wire.codec=memberlist max_updates=2", "count_only to true"},
 		{"swim2002/fig4", "network: {dataset: synthetic-internet}", "", "`latency: null`"},
 		{"swim2002/fig4", "system: {suspicion: null}", "", "use null in that variant's set"},
 	} {

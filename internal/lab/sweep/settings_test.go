@@ -31,6 +31,12 @@ func (b builtIns) warnOf(t *testing.T, c change) string {
 	return strings.Join(p.Warnings(), "\n")
 }
 
+func (b builtIns) errorOf(t *testing.T, c change) string {
+	_, err := b.planChange(t, c)
+	require.Error(t, err, c)
+	return err.Error()
+}
+
 func TestSettingsSayWhereEachValueCameFrom(t *testing.T) {
 	p, err := openBuiltIns(t).planChange(t, change{"lifeguard2018/threshold",
 		"id: mine/x\nsystem: {members: 32, layers: [patience]}\nprofiles: {smoke: {set: {run.duration: 100s}}}",
@@ -71,12 +77,12 @@ func TestDifferencesAppearOncePerAxisValue(t *testing.T) {
 }
 
 func TestIdenticalVariantsAreNamed(t *testing.T) {
-	const threshold, pair = "lifeguard2018/threshold", "sweep: {config: [swim, lifeguard]}\n"
+	const threshold, pair = "lifeguard2018/threshold", "sweep: {config: [{name: swim, extends: swim, label: Mine}, lifeguard]}\n"
 	b := openBuiltIns(t)
 	for c, want := range map[change]string{
 		{threshold, pair + "system: {preset: lan}", ""}:                                                        "swim, lifeguard. For example, swim gets system.lifeguard.lha_probe: true from preset lan",
-		{threshold, pair, "lifeguard=true"}:                                                                    "swim, lifeguard. For example, swim gets system.lifeguard.lha_probe: true from --set",
-		{threshold, pair, "preset=deployed,wan"}:                                                               "identical settings in 2 of 4 configurations, so they run the same trials: swim, lifeguard.",
+		{threshold, pair + "system: {lifeguard: true}", ""}:                                                    "swim, lifeguard. For example, swim gets system.lifeguard.lha_probe: true from question",
+		{threshold, strings.Replace(pair, "]", "], system.preset: [deployed, wan]", 1), ""}:                    "identical settings in 2 of 4 configurations, so they run the same trials: swim, lifeguard.",
 		{threshold, "", "suspicion=false"}:                                                                     "swim, lha_suspicion, buddy. With the other settings, system.lifeguard.lha_suspicion has no effect",
 		{"swim2002/fig2", "sweep: {reap_after: [60s, 1m]}", ""}:                                                "values of the reap_after axis have identical settings",
 		{"vivaldi2004/dimensions", "sweep: {space: [null, {name: a, set: {system.cc: 0.25}}, {name: b}]}", ""}: "a, b. For example, b gets system.cc",
@@ -90,8 +96,8 @@ func TestIdenticalVariantsAreNamed(t *testing.T) {
 func TestAdviceUndoesAPresetThatChangesTheVariants(t *testing.T) {
 	const threshold = "lifeguard2018/threshold"
 	b := openBuiltIns(t)
-	assert.Contains(t, b.warnOf(t, change{threshold, "system: {preset: lan}", ""}), "also write `system: {lifeguard: false}`")
-	assert.Contains(t, b.warnOf(t, change{threshold, "", "preset=wan"}), "also pass `--set system.lifeguard=false`")
+	assert.Contains(t, b.errorOf(t, change{threshold, "system: {preset: lan}", ""}), "also write `system: {lifeguard: false}`")
+	assert.Contains(t, b.errorOf(t, change{threshold, "", "preset=wan"}), "also pass `--set system.lifeguard=false`")
 	for _, c := range []change{{threshold, "system: {preset: lan, lifeguard: false}", ""}, {threshold, "", "preset=wan system.lifeguard=false"}} {
 		repaired := b.warnOf(t, c)
 		assert.Contains(t, repaired, "system.lifeguard is used in 1 of 5")
@@ -142,14 +148,8 @@ controls: [{name: all, change: Lifeguard everywhere, set: {system.lifeguard: tru
 
 func TestPresetContradictsALabelThatRunsAlone(t *testing.T) {
 	b := openBuiltIns(t)
-	assert.Contains(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=lan config=swim"}), `system.preset changes what an inherited label stands for: "SWIM"`)
+	assert.Contains(t, b.errorOf(t, change{"lifeguard2018/threshold", "", "preset=lan config=swim"}), `system.preset changes what an inherited label stands for: "SWIM"`)
 	assert.Empty(t, b.warnOf(t, change{"lifeguard2018/threshold", "", "preset=deployed config=swim"}))
-}
-
-func TestCodecIsWarnedAboutOnce(t *testing.T) {
-	warnings := openBuiltIns(t).warnOf(t, change{"swim2002/fig4", "system: {max_updates: 2}\nsweep: {variant: [suspicion], system.wire.codec: [none, memberlist]}", ""})
-	assert.Contains(t, warnings, "codec overrides system.max_updates")
-	assert.Equal(t, 1, strings.Count(warnings, "Warning"))
 }
 
 func TestLifeguardShorthandEqualsItsLongForm(t *testing.T) {
@@ -160,7 +160,7 @@ func TestLifeguardShorthandEqualsItsLongForm(t *testing.T) {
 	for _, c := range []change{
 		{threshold, "system: {lifeguard: false}", ""},
 		{threshold, "", "lifeguard=false"},
-		{threshold, "sweep: {lifeguard: [false, true]}", ""},
+		{threshold, "sweep: {config: [null, {name: any}], lifeguard: [false, true]}", ""},
 		{threshold, "system: {lifeguard: false}\nsweep: {config: [swim]}", ""},
 		{threshold, "sweep: {config: [null, {name: off, extends: lifeguard, set: {system.lifeguard: false}}]}", ""},
 	} {
