@@ -80,12 +80,14 @@ sweep: {network.dataset: ["synthetic-internet:64", king1740], step: [constant_0.
 	assert.Contains(t, text, "king1740 is missing or incomplete")
 }
 
-func TestRunWarnsOfAnAttackWithoutAttackers(t *testing.T) {
-	assert.Contains(t, runAndShow(t, `title: Attack
+func TestRunRejectsAnAttackWithoutAttackers(t *testing.T) {
+	_, err := experiments.Run(`title: Attack
+trials: 1
 system: {protocol: vivaldi, pattern: random, attack: {kind: disorder}}
 network: {dataset: "synthetic-internet:16"}
 run: {samples: 10}
-measure: [median_relative_error]`), "system.attack has no effect")
+measure: [median_relative_error]`)
+	assert.ErrorContains(t, err, "no node is malicious")
 }
 
 func TestRunWarnsOfASiteThatTheDatasetLacks(t *testing.T) {

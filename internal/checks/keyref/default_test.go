@@ -28,7 +28,7 @@ const (
 // defaultCases has a definition for each default that descriptions.txt states as a value, and for a few that mirror.go
 // reads. KEY marks the key's place, and other is a value that changes the outcome.
 var defaultCases = map[string]struct{ definition, other string }{
-	"system.wire.codec":        {"run: {duration: 60s}\nmeasure: [removal]\nsystem: {protocol: swim, preset: paper, members: 40, wire: {contents: '', KEY}}\nfaults: [{at: 1s, crash: {members: 20}}]", "memberlist"},
+	"system.wire.codec":        {"run: {duration: 60s}\nmeasure: [removal]\nsystem: {protocol: swim, preset: paper, members: 40, wire: {count_only: false, KEY}}\nfaults: [{at: 1s, crash: {members: 20}}]", "memberlist"},
 	"system.wire.packet_bytes": {cluster + "system: {protocol: swim, preset: lan, members: 16, wire: {codec: memberlist, name_bytes: 60, KEY}}\nfaults: [{at: 1s, crash: {members: 8}}]", "600"},
 	"network.rtt_within_site":  {"measure: [coordinate_error]\nrun: {duration: 20s}\nsystem: {protocol: swim, members: 6, coordinates: {preset: serf}}\nnetwork: {dataset: 'synthetic-internet:2', KEY}", "2ms"},
 	"network.hosts.crash":      {hosts + "faults: [{at: 1s, crash: {members: 1}}]", "process"},

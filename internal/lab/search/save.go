@@ -13,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/rules"
 )
@@ -44,7 +45,7 @@ func (f *Finding) Definition() []byte {
 // FormatTrial returns the part of an experiment definition that describes a single simulated trial.
 func FormatTrial(spec trial.Spec) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "worlds: [simulation]\nsystem: %s\nnetwork: %s\n", flow(spec.System), flow(spec.Network))
+	fmt.Fprintf(&b, "worlds: [simulation]\nsystem: %s\nnetwork: %s\n", flow(sweep.WithCountOnly(spec).System), flow(spec.Network))
 	if len(spec.Faults) > 0 {
 		b.WriteString("faults:\n")
 	}
