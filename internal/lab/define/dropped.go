@@ -40,8 +40,8 @@ func listOmitted(path string, inherited, own any) (omitted []string) {
 	if !wasSection || !isSection || IsDistribution(old) || IsDistribution(fresh) {
 		return nil
 	}
-	isWholeFault := faultPath.MatchString(path) && (len(fresh) > 1 || old["at"] == nil) // Vivaldi's faults need no time.
-	if isWholeFault || strings.HasSuffix(path, ".layers") {                             // A single layer stands for a list of one.
+	isWholeFault := faultPath.MatchString(path) && (len(fresh) > 1 || fresh["at"] == nil)
+	if isWholeFault || strings.HasSuffix(path, ".layers") { // A single layer stands for a list of one.
 		return nil
 	}
 	isGiven := func(key string) bool { return fresh[key] != nil }

@@ -94,7 +94,6 @@ func TestASectionMayNotDropALayersSettingOrPartOfAFault(t *testing.T) {
 	for text, dropped := range map[string]string{
 		withSystem(swimCluster, "layers: [{patience: {silence: 9s}}]") + variantOf("system.layers.patience: {for: 20s}"): "system.layers.patience.silence",
 		swimCluster + family(pause, "faults.0: {at: 20s}"):                                                               "faults.0.pause",
-		swimCluster + family(pause, "faults.0: {pause: {members: 2, for: 9s}}"):                                          "faults.0.at",
 		swimCluster + family(pause, "faults.0.pause: {for: 9s}"):                                                         "faults.0.pause.members",
 	} {
 		_, err := planInSimulator(t, text)

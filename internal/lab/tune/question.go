@@ -22,6 +22,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/closedform"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/lifeguard"
@@ -246,7 +247,7 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 		duration += longest + longest/4
 		measures = []string{"verdict_s"}
 	}
-	system := maps.Clone(q.Spec.System)
+	system := maps.Clone(sweep.WithCountOnly(q.Spec).System)
 	system["members"] = p.members
 	var faults []any
 	if p.slow > 0 {

@@ -39,6 +39,15 @@ func outcome(t *testing.T, q *Question, p plan, s Setting) Outcome {
 	return all[0]
 }
 
+func TestAQuestionAboutThePaperPresetStatesCountOnly(t *testing.T) {
+	q := question(8, 20*time.Second, 0)
+	q.Spec.System["preset"], q.Spec.System["wire"] = "paper", map[string]any{"codec": "memberlist"}
+	d, err := q.definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
+	require.NoError(t, err)
+	_, err = runner(t).Plan(d)
+	assert.NoError(t, err)
+}
+
 type quiet struct{}
 
 func (quiet) Begin(string, int, int) {}
