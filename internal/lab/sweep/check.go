@@ -27,13 +27,16 @@ func (p *Grid) Check() error {
 func (p *Grid) checkSweptValues() error {
 	all := p.listAssignments()
 	for i, swept := range all {
-		if !swept.isColumn() || swept.axis == noAxis {
+		if swept.axis == noAxis {
 			continue
 		}
 		rivals, leaves := findRivals(all, i), leavesOf(swept.path, swept.value)
+		if rivals == nil {
+			continue
+		}
 		for _, c := range p.Configurations {
 			at := slices.IndexFunc(rivals, func(a *assignment) bool { return a.appliesTo(c) })
-			if at < 0 || !swept.appliesTo(c) || rivals[at].makesBaseline() {
+			if at < 0 || !swept.appliesTo(c) || rivals[at].makesBaseline() || !swept.isColumn() && !rivals[at].erasesVariant(swept) {
 				continue
 			}
 			if !slices.ContainsFunc(leaves, func(leaf pathValue) bool { return leaf.holdsIn(c.Spec) }) {
@@ -51,6 +54,14 @@ func (a assignment) makesBaseline() bool {
 	return (a.value == nil || isList && len(list) == 0) && !strings.HasPrefix(a.path, "faults.")
 }
 
+// erasesVariant reports whether an assignment replaces whole faults, within which is all that the same author's variant
+// sets. Such a variant's label, like "5%", stands for nothing else.
+func (a assignment) erasesVariant(variant assignment) bool {
+	isOutside := func(path string) bool { return !strings.HasPrefix(path, a.path+".") }
+	replacesFaults := isAtOrBelow(a.path, "faults") && strings.Count(a.path, ".") <= 1
+	return replacesFaults && a.author == variant.author && !slices.ContainsFunc(inOrder(variant.level.Set), isOutside)
+}
+
 func (p *Grid) blameSweptValue(c Configuration, swept, winner *assignment) error {
 	problem := fmt.Sprintf("the configuration %s would never run %s: %s, because %s sets %s",
 		Name(p.Axes, c.Levels), swept.path, inYAML(swept.value), p.nameAssignment(winner), winner.path)
@@ -65,7 +76,7 @@ func (p *Grid) blameSweptValue(c Configuration, swept, winner *assignment) error
 	if p.isInherited(swept) {
 		remove += fmt.Sprintf(" with `sweep: {%s: null}`", axis.SweepKey())
 	}
-	return p.Definition.Blame(p.locate(winner), "%s; %s, and write a variant for each value that should run", problem, remove)
+	return p.Definition.Blame(p.locate(winner), "%s; %s, and give the %s axis a variant for each combination that should run", problem, remove, p.Axes[winner.axis].Name)
 }
 
 // checkSections rejects a variant's section that drops settings of the definition, the profile or an earlier axis. It

@@ -36,9 +36,11 @@ func TestASweptValueMustRunWhereItIsTheLabel(t *testing.T) {
 		{crossed("faults: [{at: 9s, crash: {fraction: 50%}}]"), "", never},
 		{crossed("faults.0.crash: {members: 1}"), "", never},
 		{crossed("faults.0.crash: null, faults.0.leave.fraction: 30%"), "", never},
+		{crash + strings.Replace(variantOf("faults.0: {at: 9s, leave: {fraction: 30%}}"), "{", "{size: [{name: few, set: {faults.0.crash.fraction: 20%}}], ", 1), "", never},
 		{switched("system.lifeguard: false"), "", "would never run system.lifeguard: true"},
 		{lossy, "network.loss=1%,2%", "select other values of the v axis"},
 
+		{crash + strings.Replace(variantOf("faults.0.crash.fraction: 30%"), "{", "{size: [{name: few, set: {faults.0.crash.fraction: 20%}}], ", 1), "", ""},
 		{crossed("faults: null"), "", ""},
 		{crossed("faults.0.at: 20s"), "", ""},
 		{crossed("faults.1: {at: 20s, leave: {members: 1}}"), "", ""},
