@@ -24,6 +24,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // Site is a report whose pages have only what its overview shows.
@@ -186,12 +187,16 @@ func CheckFileNames(definitions ...*define.Definition) error {
 	return nil
 }
 
+func listSetFlags(l *lab.Lab) (flags []string) {
+	for _, o := range l.Overrides {
+		flags = append(flags, "--set "+shellword.Quote(o.Key+"="+o.Value))
+	}
+	return flags
+}
+
 // changes are what the user changed for this call, as it was asked for.
 func changes(l *lab.Lab) string {
-	var flags []string
-	for _, o := range l.Overrides {
-		flags = append(flags, "--set "+o.Key+"="+o.Value)
-	}
+	flags := listSetFlags(l)
 	if command := l.MemberProgram.Override; command != "" {
 		flags = append(flags, fmt.Sprintf("--member-program %q", command))
 	}
