@@ -21,6 +21,7 @@ func checkSpreads(ctx context.Context, t *testing.T, o Options) RuleResult {
 func TestBadLuckIsRareButStillFailsASelectedRule(t *testing.T) {
 	o := swimOptions(section{"preset": "lan"}, 200)
 	o.Seed, o.Workers = 4, 1
+	o.Faults = []string{"pause", "leave"} // two restarts can break the rule with most seeds
 	spreads := checkSpreads(t.Context(), t, o)
 	require.Positive(t, spreads.RareIn)
 	require.False(t, spreads.IsBroken())
