@@ -197,7 +197,7 @@ Our search was brief, and we have measured none of these systems. The experiment
 
 *We chose the scenarios.* The published run redraws the faults, but keeps the kinds of scenario that we used to design the detector. We added the congested link after it exposed a weakness, and other scenarios may expose more.
 In a later, unpublished test on ten new scenarios, most crashes came in groups. The detector still made fewer mistakes than Lifeguard, but missed that test's goals for speed and evictions.
-Our randomized bug search (`repro trace` with `--search 1000`) found no violation of its default or optional rules, which is not a proof.
+Our randomized bug search (`repro trace` with `--search 1000`) found no violation of its default rules, which is not a proof. Like Lifeguard alone, the detector breaks one optional rule: news of a restart can take more than seven periods to spread.
 
 *The scenarios favor Patience.* Most simulated stalls, and all of the real ones, fit within its one-minute limit. The kernel keeps accepting connections in most of them, and there are no proxies. We have evaluated Patience only for Linux.
 
