@@ -515,7 +515,7 @@ sweep:
 trials: {smoke: 1, standard: 12, full: 120}
 recompute: 2 trials
 profiles:
-  smoke: {sweep: {family: [one_way, swapping]}}
+  smoke: {sweep: {family: [one_way, swapping, relapse, three_of_five, congested_rack]}}
 measure: [unremoved_anywhere, unremoved, healthy_removal_s, false_removals, false_positives_at_healthy, evictions, absence_s, bytes_sent]
 # Nothing is scored. With --world, the tuned settings and the scenarios that the world can't run are skipped.
 comparison:
@@ -526,7 +526,6 @@ comparison:
     refined1, refined2, refined3, refined4, refined5, refined6, refined7, refined8,
     challenger7, challenger8, challenger9, challenger10, challenger11, challenger12,
     challenger13, challenger14]
-  simulation_only: [network.loss_harms_streams]
 tables:
   - name: summary
     title: Summary of the scenarios (lower is better)
