@@ -110,7 +110,8 @@ func (l *Lab) HasSameInputs(lock *lockfile.Lock, p *run.Plan) bool {
 	err := l.compareOwnCode(lock)
 	entry, _ := lock.Experiment(p.Definition.ID)
 	meanings := lockfile.MeaningsOf(p.Definition)
+	hasForm := func(r *run.Results) bool { return entry.HasParametersOf(r.Plan) && entry.HasRecordingsOf(r.Plan) }
 	return err == nil && entry.Changed == "" && entry.Version == p.Definition.Version && entry.Trials == p.Trials &&
-		entry.HasParametersOf(p) && entry.HasRecordingsOf(p) && len(entry.Claims) == len(meanings) &&
+		slices.ContainsFunc((&run.Results{Plan: p}).EarlierForms(), hasForm) && len(entry.Claims) == len(meanings) &&
 		!slices.ContainsFunc(entry.Claims, func(o lockfile.Outcome) bool { return o.IsOutdated(meanings) })
 }

@@ -130,5 +130,7 @@ type TimeAxis struct {
 type Change struct {
 	From, To float64
 	Until    float64 // the latest end of the fault that starts here, or To if nothing ends it
-	IsEnd    bool
+	// ActsUntil is like Until, but beyond the trial if nothing ends the fault, and 0 for a crash.
+	ActsUntil float64
+	IsEnd     bool
 }

@@ -8,7 +8,7 @@ import (
 
 // In the stored results, the recording and the lockfile of 0.9.0, packet loss spared TCP.
 func TestUDPOnlyTrialsNeedTheirKey(t *testing.T) {
-	const line = "`network.loss_harms_streams: false`"
+	const line = "`loss_harms_streams: false` under `network`"
 	w := openWorkspace(t, "testdata/releases/4fbc3c6c", "stored.zip")
 	assert.Contains(t, w.fail("export gate/lossy-real"), line)
 	assert.Contains(t, w.fail("export gate/lossy"), line)

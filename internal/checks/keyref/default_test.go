@@ -28,14 +28,15 @@ const (
 // defaultCases has a definition for each default that descriptions.txt states as a value, and for a few that mirror.go
 // reads. KEY marks the key's place, and other is a value that changes the outcome.
 var defaultCases = map[string]struct{ definition, other string }{
-	"system.wire.codec":        {"run: {duration: 60s}\nmeasure: [removal]\nsystem: {protocol: swim, preset: paper, members: 40, wire: {count_only: false, KEY}}\nfaults: [{at: 1s, crash: {members: 20}}]", "memberlist"},
-	"system.wire.packet_bytes": {cluster + "system: {protocol: swim, preset: lan, members: 16, wire: {codec: memberlist, name_bytes: 60, KEY}}\nfaults: [{at: 1s, crash: {members: 8}}]", "600"},
-	"network.rtt_within_site":  {"measure: [coordinate_error]\nrun: {duration: 20s}\nsystem: {protocol: swim, members: 6, coordinates: {preset: serf}}\nnetwork: {dataset: 'synthetic-internet:2', KEY}", "2ms"},
-	"network.hosts.crash":      {hosts + "faults: [{at: 1s, crash: {members: 1}}]", "process"},
-	"network.hosts.stall":      {hosts + "faults: [{at: 1s, pause: {members: 1, for: 20s}}]", "machine"},
-	"network.hosts.firewall":   {hosts + "faults: [{at: 1s, partition: {members: 1}}]", "reject"},
-	"faults[].join.via":        {lan + "faults: [{at: 1s, join: {members: 5, KEY}}, {at: 2s, crash: {ids: [0]}}]", "random"},
-	"faults[].loss.direction":  {lan + "faults: [{at: 1s, loss: {members: 1, rate: 50%, KEY}}]", "in"},
+	"system.wire.codec":          {"run: {duration: 60s}\nmeasure: [removal]\nsystem: {protocol: swim, preset: paper, members: 40, wire: {count_only: false, KEY}}\nfaults: [{at: 1s, crash: {members: 20}}]", "memberlist"},
+	"system.wire.packet_bytes":   {cluster + "system: {protocol: swim, preset: lan, members: 16, wire: {codec: memberlist, name_bytes: 60, KEY}}\nfaults: [{at: 1s, crash: {members: 8}}]", "600"},
+	"network.rtt_within_site":    {"measure: [coordinate_error]\nrun: {duration: 20s}\nsystem: {protocol: swim, members: 6, coordinates: {preset: serf}}\nnetwork: {dataset: 'synthetic-internet:2', KEY}", "2ms"},
+	"network.loss_harms_streams": {"run: {duration: 60s}\nmeasure: [false_suspicions]\nsystem: {protocol: swim, preset: lan, members: 8}\nnetwork: {latency: 1ms, loss: 50%, KEY}", "false"},
+	"network.hosts.crash":        {hosts + "faults: [{at: 1s, crash: {members: 1}}]", "process"},
+	"network.hosts.stall":        {hosts + "faults: [{at: 1s, pause: {members: 1, for: 20s}}]", "machine"},
+	"network.hosts.firewall":     {hosts + "faults: [{at: 1s, partition: {members: 1}}]", "reject"},
+	"faults[].join.via":          {lan + "faults: [{at: 1s, join: {members: 5, KEY}}, {at: 2s, crash: {ids: [0]}}]", "random"},
+	"faults[].loss.direction":    {lan + "faults: [{at: 1s, loss: {members: 1, rate: 50%, KEY}}]", "in"},
 
 	"network.asymmetric (vivaldi)":         {nodes + "system: {protocol: vivaldi}\nnetwork: {dataset: 'synthetic-internet:40', KEY}\nrun: {rounds: 2}", "directed"},
 	"network.transit_stub.hosts (vivaldi)": {nodes + "system: {protocol: vivaldi}\nnetwork: {transit_stub: {stubs: 2, KEY}}\nrun: {rounds: 2}", "7"},

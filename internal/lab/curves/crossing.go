@@ -39,9 +39,10 @@ func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	}
 	// A point exactly at after may already show the fault that starts then, so the side is that of the point before.
 	start := max(sort.SearchFloat64s(c.X, after)-1, 0)
-	side := cmp.Compare(c.Y[start], level)
+	side := cmp.Compare(c.Y[max(sort.SearchFloat64s(c.X, c.findOnset(after))-1, 0)], level)
+	isBack := func(i int) bool { return c.Y[i] == level || cmp.Compare(c.Y[i], level) == side }
 	changes, separate := c.Changes, c.findSeparateFault(after)
-	last, isAway, hasReturned := Crossing{after, after, after}, false, false
+	last, isAway, hasReturned := Crossing{after, after, after}, !isBack(start), false
 	isNextFault := func(change trial.Change) bool {
 		switch {
 		case !hasReturned:
@@ -52,18 +53,31 @@ func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 		return true
 	}
 	for i := start + 1; i < len(c.X); i++ {
-		isBack := c.Y[i] == level || cmp.Compare(c.Y[i], level) == side
-		if isAway && isBack {
+		if isAway && isBack(i) {
 			last, isAway, hasReturned = c.crossBefore(i, level), false, true
+			last.X = max(last.X, after)
 		}
 		for ; len(changes) > 0 && changes[0].From <= c.X[i]+rounding; changes = changes[1:] {
 			if changes[0].From > after+rounding && isNextFault(changes[0]) {
 				return c.recovered(last, isAway, i-1)
 			}
 		}
-		isAway = !isBack
+		isAway = !isBack(i)
 	}
 	return c.recovered(last, isAway, len(c.X)-1)
+}
+
+// findOnset returns the start of the fault that ends at the time after, if no other change comes between, and otherwise after.
+// For a curve of errors, a fault's end is a disturbance of its own.
+func (r *Reader) findOnset(after float64) float64 {
+	last := sort.Search(len(r.Changes), func(i int) bool { return r.Changes[i].From > after+rounding }) - 1
+	if last < 1 || !r.CanJump() {
+		return after
+	}
+	if start, end := r.Changes[last-1], r.Changes[last]; end.IsEnd && !start.IsEnd && end.To+rounding >= after {
+		return start.From
+	}
+	return after
 }
 
 // recovered returns the result of [Curve.FindRecovery], given the last point that it looked at.

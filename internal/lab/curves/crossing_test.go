@@ -33,6 +33,17 @@ func TestRecoveryIsTheLastReturnBeforeTheNextFault(t *testing.T) {
 	}
 }
 
+func TestACountRecoversFromAFaultsEndToWhereItWasBeforeTheFault(t *testing.T) {
+	const pause = "{at: 10s, pause: {ids: [1], for: 15s}}"
+	for _, faults := range []string{pause, pause + ", {at: 70s, pause: {ids: [2], for: 15s}}"} {
+		curve, _ := simulate(t, 1, lan, faults, "duration: 130s", "group_size")
+		fromStart, _ := curve.FindRecovery(15.5, 10)
+		fromEnd, ok := curve.FindRecovery(15.5, 25)
+		require.True(t, ok)
+		assert.InDelta(t, max(fromStart.X, 25), fromEnd.X, 0, faults)
+	}
+}
+
 func TestTrafficRecoversAfterItsLastBurst(t *testing.T) {
 	c, values := simulate(t, 1, lan, "{at: 20s, crash: {members: 1}}", "duration: 60s", "messages_over_time", "first_verdict_s")
 	found, ok := c.FindRecovery(3.5, 20)

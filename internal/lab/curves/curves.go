@@ -4,6 +4,7 @@ package curves
 
 import (
 	"math"
+	"slices"
 	"sort"
 
 	"github.com/swimlab/swimlab/internal/trial"
@@ -20,9 +21,9 @@ type Reader struct {
 	// PlannedEnd is the x at which the trials are configured to end. It's infinite if that is unknown.
 	PlannedEnd float64
 
-	metric           string
-	mayStop          bool // a trial can end before PlannedEnd
-	stopsAtDetection bool
+	metric   string
+	mayStop  bool // a trial can end before PlannedEnd
+	stopWhen any
 }
 
 // NewReader describes a metric in one configuration. Without a world, each curve keeps its last value forever.
@@ -40,8 +41,8 @@ func NewReader(w trial.World, spec trial.Spec, metric string) *Reader {
 	if end := settings.FindEnd(spec, r.TimeAxis); end > 0 {
 		r.PlannedEnd = end
 	}
-	r.mayStop = spec.Run["stop_when"] != nil || spec.Run["check"] != nil
-	r.stopsAtDetection = spec.Run["stop_when"] == "detected"
+	r.stopWhen = spec.Run["stop_when"]
+	r.mayStop = r.stopWhen != nil || spec.Run["check"] != nil
 	return r
 }
 
@@ -66,8 +67,13 @@ func (r *Reader) Read(seen trial.Observations) Curve {
 		c.Stop = max(seen.Virtual.Seconds()*r.PerSecond, last) // Stored results lack Virtual.
 	}
 	isUnfinished := r.Traits.IsUnfinished != nil && r.Traits.IsUnfinished(c.Series)
-	if isUnfinished || r.Traits.IsRate || r.Traits.IsSmooth || r.stopsAtDetection && isOnTrialsClock {
+	if isUnfinished || r.Traits.IsRate || r.Traits.IsSmooth || r.stopWhen == "detected" && isOnTrialsClock {
 		c.End = c.Stop
+	}
+	for _, change := range r.Changes { // A count that has settled stays only until another fault could move it.
+		if r.stopWhen == "removed" && isOnTrialsClock && change.ActsUntil > c.Stop {
+			c.End = min(c.End, max(c.Stop, change.From-2*rounding))
+		}
 	}
 	return c
 }
@@ -95,10 +101,18 @@ func (c Curve) At(x float64) (y float64, ok bool) {
 // does.
 func (r *Reader) CanJump() bool { return r.Unit != "" && !r.Traits.IsSmooth }
 
-// Neighbors returns the values of the points on both sides of x, which are the same if x has a point of its own.
+// Neighbors returns the values of the points on both sides of x, if the curve can jump between them. A curve of errors can
+// if a fault with a random time may lie there. Otherwise, both are the value at x.
 func (c Curve) Neighbors(x float64) (before, after float64) {
 	before, _ = c.At(x)
-	if i := sort.SearchFloat64s(c.X, x-rounding); i > 0 && i < len(c.X) && !c.Traits.IsRate {
+	i := sort.SearchFloat64s(c.X, x-rounding)
+	if i == 0 || i == len(c.X) || c.Traits.IsRate {
+		return before, before
+	}
+	isRandomHere := func(change trial.Change) bool {
+		return change.From < c.X[i] && c.X[i-1] < change.To && change.From < change.To
+	}
+	if c.CanJump() || slices.ContainsFunc(c.Changes, isRandomHere) {
 		return before, c.Y[i]
 	}
 	return before, before

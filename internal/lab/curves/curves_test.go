@@ -50,11 +50,12 @@ func valueAt(t *testing.T, c Curve, x float64) float64 {
 
 func TestAtGivesTheValueOfItsOwnTimeOrNone(t *testing.T) {
 	const (
-		none    = -1
-		crash   = "{at: 10300ms, crash: {ids: [1]}}"
-		join    = "{at: 10s, join: {members: 4}}"
-		leave   = "{at: 10s, leave: {members: 1}}"
-		removed = "duration: 60s, stop_when: removed"
+		none     = -1
+		crash    = "{at: 10300ms, crash: {ids: [1]}}"
+		join     = "{at: 10s, join: {members: 4}}"
+		leave    = "{at: 10s, leave: {members: 1}}"
+		lateJoin = "{at: 40s, join: {members: 4}}"
+		removed  = "duration: 60s, stop_when: removed"
 	)
 	for name, c := range map[string]struct {
 		setup, faults, run, metric string
@@ -63,6 +64,12 @@ func TestAtGivesTheValueOfItsOwnTimeOrNone(t *testing.T) {
 		"a count after the removal":         {lan, crash, removed, "group_size", 50, 15},
 		"a count at the configured end":     {lan, crash, removed, "group_size", 60, 15},
 		"a count after the configured end":  {lan, crash, removed, "group_size", 61, none},
+		"a count before a later fault":      {lan, crash + ", " + lateJoin, removed, "group_size", 39, 15},
+		"a count after a later fault":       {lan, crash + ", " + lateJoin, removed, "group_size", 50, none},
+		"a count under churn":               {lan, crash + ", {at: 1s, churn: {rate: 0.001, down: 5s}}", removed, "group_size", 50, none},
+		"a count under a lasting fault":     {lan, crash + ", {at: 1s, rule: {delay: 1ms}}", removed, "group_size", 50, none},
+		"a count after an earlier fault":    {lan, crash + ", {at: 1s, pause: {ids: [2], for: 1s}}", removed, "group_size", 50, 15},
+		"a count after a random crash":      {lan, "{at: {uniform: [1s, 59s]}, crash: {ids: [1]}}", "duration: 99s, stop_when: removed", "group_size", 90, 15},
 		"a count after the detection":       {lan, crash, "duration: 60s, stop_when: detected", "group_size", 50, none},
 		"a count before the trial":          {lan, crash, removed, "group_size", -1, none},
 		"a count in a last part of seconds": {lan, crash, "duration: 10500ms", "processes", 10.5, 15},
@@ -138,6 +145,14 @@ func TestErrorsAreInterpolatedButNotAcrossAFault(t *testing.T) {
 
 	c, _ := simulate(t, 1, coordinates, "{at: 330s, rule: {delay: 300ms}}", "duration: 400s", errorCurve)
 	assert.Less(t, valueAt(t, c, 329.9995), valueAt(t, c, 330)/2)
+}
+
+func TestAnErrorLiesBetweenItsNeighborsOnlyWhereAFaultIsRandom(t *testing.T) {
+	c, _ := simulate(t, 1, coordinates, "{at: {uniform: [100s, 400s]}, rule: {delay: 300ms}}", "duration: 450s", errorCurve)
+	before, after := c.Neighbors(101)
+	assert.Equal(t, []float64{valueAt(t, c, 100), valueAt(t, c, 103)}, []float64{before, after})
+	before, after = c.Neighbors(9)
+	assert.Equal(t, []float64{valueAt(t, c, 9), valueAt(t, c, 9)}, []float64{before, after})
 }
 
 func TestVivaldiSeesAJoinAndWhatCameBefore(t *testing.T) {

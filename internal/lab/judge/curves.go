@@ -109,6 +109,9 @@ func readCrossing(args []float64) (step, bool) {
 	}
 	between := func(curve curves.Curve) span {
 		found, _ := c.locate(curve)
+		if !curve.CanJump() {
+			return span{found.X, found.X}
+		}
 		return span{min(max(found.Earliest, c.after), found.X), found.Latest}
 	}
 	return step{name: fmt.Sprint("crossing", args), x: c.after, curve: c.find, between: between, crossing: c}, len(args) <= 2

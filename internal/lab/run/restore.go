@@ -14,7 +14,7 @@ import (
 const CorrectionAdvice = `If you have upgraded swimlab, look for the cause under "Corrected results" in CHANGELOG.md.`
 
 // adviseUndoing undoes corrections, from the newest to the oldest, until the configurations give the old results. It returns
-// the lines to add to the definition, as in "`system.await_fallback: false`", or "" if none do.
+// the lines to add to the definition, as in "`await_fallback: false` under `system`", or "" if none do.
 func adviseUndoing(since []correction, cells []Cell, givesOld func([]Cell) bool) string {
 	var keys []string
 	cells = slices.Clone(cells)
@@ -27,7 +27,7 @@ func adviseUndoing(since []correction, cells []Cell, givesOld func([]Cell) bool)
 		}
 		endsRelease := i == 0 || since[i-1].until != fix.until
 		if endsRelease && keys != nil && givesOld(cells) {
-			return describeUndoing(keys)
+			return describeUndoing(keys, cells)
 		}
 	}
 	return ""
@@ -93,7 +93,7 @@ func checkModels(plans []*Plan) error {
 			if c.outdated == nil || c.reference != nil {
 				continue
 			}
-			_, settings := c.withOldModel()
+			_, settings := c.withOldModel(p.Cells)
 			return &StaleError{
 				Experiment: p.Definition.Address(), Cell: p.Name(c), File: c.outdated, runArgs: p.asked(),
 				correction: "To keep the stored results, add " + settings + " to the definition.",

@@ -30,7 +30,7 @@ func (p *Grid) checkFilters() error {
 			continue
 		}
 		return p.Blame(c, &trial.KeyError{Key: path + ".filter_window", Err: fmt.Errorf("a window above 1 needs a percentile; "+
-			"set %s.filter_percentile to 50 for a moving median, or to 0 for a moving minimum", path)})
+			"set %s.filter_percentile to 50 for a moving median, or to 0 for a moving minimum, in the configurations that have this preset", path)})
 	}
 	return nil
 }

@@ -13,7 +13,9 @@ type Change struct {
 	From, To time.Duration
 	// Until is the latest end of the fault that starts here. It equals To if nothing ends that fault.
 	Until time.Duration
-	IsEnd bool
+	// ActsUntil is like Until, but [Never] if nothing ends the fault, and 0 for a crash, whose effect stop_when awaits.
+	ActsUntil time.Duration
+	IsEnd     bool
 }
 
 // Changes returns what the definition says about the times of its faults, in order. It's the same for every seed.
@@ -32,7 +34,7 @@ func (s *Scenario) Changes() (changes []Change) {
 		}
 		onlyRestores := f.Restart != nil && f.Restart.Down == 0 && stopsMembers
 		for range turns {
-			changes = append(changes, Change{From: from, To: to, Until: to + longest, IsEnd: onlyRestores})
+			changes = append(changes, Change{From: from, To: to, Until: to + longest, ActsUntil: f.findLastAct(to, longest), IsEnd: onlyRestores})
 			if longest > 0 {
 				changes = append(changes, Change{From: from + shortest, To: to + longest, IsEnd: true})
 			}
@@ -41,6 +43,17 @@ func (s *Scenario) Changes() (changes []Change) {
 	}
 	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.From, b.From) })
 	return changes
+}
+
+// findLastAct returns [Change.ActsUntil] for a fault's latest start and greatest length.
+func (f *Fault) findLastAct(start, length time.Duration) time.Duration {
+	switch {
+	case f.Crash != nil:
+		return 0
+	case length == 0 && f.Leave == nil && f.Join == nil && f.Restart == nil && f.Churn == nil:
+		return Never
+	}
+	return start + length
 }
 
 // findLength returns the bounds of the time from a fault's start to its end, or zeros if it has no end.

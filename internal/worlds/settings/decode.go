@@ -114,7 +114,7 @@ func ListChanges(spec trial.Spec, axis trial.TimeAxis) (changes []trial.Change) 
 	}
 	x := func(at time.Duration) float64 { return at.Seconds() * axis.PerSecond }
 	for _, c := range readScenario(spec).Changes() {
-		changes = append(changes, trial.Change{From: x(c.From), To: x(c.To), Until: x(c.Until), IsEnd: c.IsEnd})
+		changes = append(changes, trial.Change{From: x(c.From), To: x(c.To), Until: x(c.Until), ActsUntil: x(c.ActsUntil), IsEnd: c.IsEnd})
 	}
 	return changes
 }
