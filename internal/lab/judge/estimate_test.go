@@ -144,6 +144,11 @@ func TestACountThatSpreadsAllowsForBursts(t *testing.T) {
 	elsewhere.Plan.Cells[1].Spec.Network = map[string]any{"loss": 0.1}
 	assert.Equal(t, Undecided, judgedOn(t, elsewhere, fiveTimes).Verdict, "another network says nothing about these")
 
+	inSites := withMembers(32, quiet)
+	delete(inSites.Plan.Cells[0].Spec.System, "members")
+	inSites.Plan.Cells[0].Spec.Network = map[string]any{"sites": []any{map[string]any{"name": "a", "members": 20}, map[string]any{"name": "b", "members": 12}}}
+	assert.InDelta(t, 9.3, intervalOf(t, inSites, ours).High, 1e-9, "the sites give the cluster's size")
+
 	alone := withMembers(32, quiet)
 	alone.Plan.Cells[0].Spec.System["protocol"] = "heartbeat"
 	assert.InDelta(t, 0.3, intervalOf(t, alone, ours).High, 1e-9)

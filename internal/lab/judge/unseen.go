@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
+
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // Resampling can't show an event that no trial had. An interval therefore also covers the value that its number would have
@@ -172,8 +173,7 @@ func (s *sample) tallyIn(cells ...int) (all counts) {
 func (s *sample) tallyOne(cell int) counts {
 	c, spec := counts{burst: 1}, s.eval.results.Plan.Cells[cell].Spec
 	if spreads := s.traits().Spreads; spreads != nil && spreads(spec) {
-		members, _ := strconv.ParseFloat(fmt.Sprint(spec.System["members"]), 64) // Without a number, nothing spreads.
-		c.burst = max(members-1, 1)
+		c.burst = float64(max(settings.CountMembers(spec)-1, 1))
 	}
 	var n, squares float64
 	for _, seen := range s.eval.results.Trials[cell] {

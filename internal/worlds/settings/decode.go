@@ -78,6 +78,14 @@ func readScenario(spec trial.Spec) *scenario.Scenario {
 	return s
 }
 
+// CountMembers returns a cluster's size at the start, which its sites may determine. It is 0 if there is no cluster.
+func CountMembers(spec trial.Spec) int {
+	if members, isGiven := spec.System["members"].(int); isGiven {
+		return members
+	}
+	return readScenario(spec).System.Members
+}
+
 // FindEnd returns where a trial is configured to end on the axis of one of its curves. It returns 0 if that is unknown.
 // An axis that starts at an event counts from the first fault.
 func FindEnd(spec trial.Spec, axis trial.TimeAxis) float64 {
