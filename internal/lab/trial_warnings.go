@@ -22,8 +22,8 @@ func WarnOfTrials(r *run.Results) []string {
 func warnOfSettings(p *run.Plan) (warnings []string) {
 	for _, c := range p.Cells {
 		for _, warning := range append(coordinates.Warnings(c.Spec), added.DetectorWarning(c.Spec)) {
-			if warning != "" && !slices.Contains(warnings, warning) {
-				warnings = append(warnings, warning)
+			if warning != "" && !slices.Contains(warnings, "Warning: "+warning) {
+				warnings = append(warnings, "Warning: "+warning)
 			}
 		}
 	}

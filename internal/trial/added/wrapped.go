@@ -23,9 +23,9 @@ func DetectorWarning(spec trial.Spec) string {
 	switch {
 	case process == nil:
 	case holdsNode(reflect.ValueOf(process), 4):
-		return fmt.Sprintf("Warning: the detector %s wraps a swim.Node. Slow members and TCP are simulated differently for custom detectors, so its results differ from the swim protocol's even without your change. Write your extension as a layer (experiments.Layer).", protocol)
+		return fmt.Sprintf("the detector %s wraps a swim.Node. Slow members and TCP are simulated differently for custom detectors, so its results differ from the swim protocol's even without your change. Write your extension as a layer (experiments.Layer).", protocol)
 	case !blocks && slices.ContainsFunc(s.Faults, func(f scenario.Fault) bool { return f.Slow != nil }):
-		return fmt.Sprintf("Warning: during a slow fault, the detector %s keeps running while its messages are delayed, whereas SWIM blocks when it sends. For a fair comparison, implement experiments.Blocker.", protocol)
+		return fmt.Sprintf("during a slow fault, the detector %s keeps running while its messages are delayed, whereas SWIM blocks when it sends. For a fair comparison, implement experiments.Blocker.", protocol)
 	}
 	return ""
 }

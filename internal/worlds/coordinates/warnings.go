@@ -37,10 +37,10 @@ func Warnings(spec trial.Spec) (warnings []string) {
 		return nil
 	}
 	if p.Method != "vivaldi" && p.Noise > 0 {
-		warnings = append(warnings, "Warning: network.noise has no effect, because method "+p.Method+" reads exact RTTs. Set it only for system.method: vivaldi.")
+		warnings = append(warnings, "network.noise has no effect, because method "+p.Method+" reads exact RTTs. Set it only for system.method: vivaldi.")
 	}
 	if p.Frames > 1 && isSynthetic(p.Dataset) {
-		warnings = append(warnings, fmt.Sprintf("Warning: %s has no time slices, so all frames have the same RTTs. "+
+		warnings = append(warnings, fmt.Sprintf("%s has no time slices, so all frames have the same RTTs. "+
 			"For RTTs that change, use a dataset such as seattle99.", p.Dataset))
 	}
 	return warnings
