@@ -38,7 +38,7 @@ func TestChoicePrefersTheAdaptiveTimeout(t *testing.T) {
 			Crashes: 100, InTime: inTime, Slow: False{Hour: evictions, seen: evictions},
 		}
 	}
-	choice := func(all ...Outcome) int { return choose(all, func(o Outcome) False { return o.Slow }).SuspicionMult }
+	choice := func(all ...Outcome) int { return choose(all, true).SuspicionMult }
 	assert.Equal(t, 6, choice(of(4, 9, 0), of(7, 99, 0), of(6, 99, 0), of(5, 99, 0)), "the most patient one that keeps it")
 	assert.Equal(t, 7, choice(of(4, 9, 0), of(7, 99, 0), of(6, 9, 0)), "no other is in time")
 	assert.Equal(t, 7, choice(of(4, 9, 0), of(7, 99, 0), of(6, 99, 5)), "the other evicts more than the current one")

@@ -31,8 +31,7 @@ type Answer struct {
 	Settings []Outcome `json:"settings"`
 	// Now is the one that the group has.
 	Now Outcome `json:"now"`
-	// Advice is the one to have: in time, and with less than one false verdict an hour or no more than
-	// now. It is nil if there is none.
+	// Advice is the one to have: in time, and safe by [Outcome.canReplace]. It is nil if there is none.
 	Advice *Outcome `json:"advice"`
 	// Repaired is the same for the group without its slow members.
 	Repaired *Outcome `json:"advice_without_slow_members"`
@@ -56,9 +55,11 @@ type Outcome struct {
 	// infinite, and null in JSON, if too many were not declared by the end.
 	Typical Seconds `json:"verdict_s_median"`
 	Late    Seconds `json:"verdict_s_95"`
-	// Quiet are the false verdicts in the group without slow members, and Slow those with them.
-	Quiet False `json:"false_verdicts_without_slow_members"`
-	Slow  False `json:"false_verdicts"`
+	// Quiet are the false verdicts in the group without slow members, Slow those with them, and Lossless those
+	// with them on a fast network that loses nothing.
+	Quiet    False `json:"false_verdicts_without_slow_members"`
+	Slow     False `json:"false_verdicts"`
+	Lossless False `json:"false_verdicts_without_loss"`
 	// Bytes is what a member sends in a second, uncompressed, without slow members.
 	Bytes float64 `json:"bytes_a_second"`
 }
@@ -103,7 +104,11 @@ func (o Outcome) MeetsTarget() bool { return o.InTimeEnough() && o.IsAdvisable()
 
 // Ask answers the question with trials on all the runner's workers.
 func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress) (*Answer, error) {
-	settings, err := q.candidates()
+	own, err := q.read()
+	if err != nil {
+		return nil, err
+	}
+	settings, err := q.candidates(own)
 	if err != nil {
 		return nil, err
 	}
@@ -114,21 +119,9 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	}
 	counted := plans[len(plans)-1]
 	a := &Answer{Members: q.members(), Slow: q.Slow(), Deadline: q.Deadline, Now: all[0], Counted: counted.members, CountedSlow: counted.slow}
-	if a.RTT, err = q.meanRTT(); err != nil {
-		return nil, err
-	}
-	if a.ShortRelay, err = q.hasShortRelay(); err != nil {
-		return nil, err
-	}
-	if a.MissesRefutations, err = q.missesRefutations(); err != nil {
-		return nil, err
-	}
-	quiet, of := func(o Outcome) False { return o.Quiet }, func(o Outcome) False { return o.Slow }
-	if a.Slow == 0 {
-		of = quiet
-	}
-	a.Repaired, a.Advice = choose(all, quiet), choose(all, of)
-	a.Kept = choose(slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool { return o.SuspicionMult != a.Now.SuspicionMult }), of)
+	a.RTT, a.ShortRelay, a.MissesRefutations = q.meanRTT(), q.system.ShortRelay, q.missesRefutations()
+	a.Repaired, a.Advice = choose(all, false), choose(all, true)
+	a.Kept = choose(slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool { return o.SuspicionMult != own.SuspicionMult }), true)
 	slices.SortStableFunc(all, func(x, y Outcome) int {
 		return cmp.Or(cmp.Compare(x.Late, y.Late), cmp.Compare(x.Typical, y.Typical))
 	})
@@ -150,11 +143,7 @@ func (q *Question) tryAll(ctx context.Context, l *run.Runner, progress run.Progr
 	if err := q.try(ctx, l, progress, plans, all); err != nil || slices.ContainsFunc(all, suffices) {
 		return all, err
 	}
-	fastest, err := q.fastest(settings[0])
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range fastest {
+	for _, s := range q.fastest(settings[0]) {
 		if !slices.Contains(settings, s) {
 			all = append(all, Outcome{Setting: s})
 		}
@@ -201,7 +190,10 @@ func (q *Question) try(ctx context.Context, l *run.Runner, progress run.Progress
 			case p.crashes > 0:
 				o.time(samples("verdict_s"), p.crashes*p.trials, q.Deadline)
 			case p.slow > 0:
-				o.Slow = q.count(p, samples, float64(q.Slow())/float64(p.slow))
+				// The lossless plan is the last one with slow members, and the only one if the given network is lossless too.
+				if o.Lossless = q.count(p, samples, float64(q.Slow())/float64(p.slow)); p.name == "slow-hosts" {
+					o.Slow = o.Lossless
+				}
 			default:
 				o.Quiet = q.count(p, samples, float64(q.members())/float64(p.members))
 				o.Bytes = portable.Sum(samples("bytes_sent")) / (float64(p.members*p.trials) * p.window.Seconds())
@@ -227,7 +219,9 @@ func (o *Outcome) time(verdicts []float64, crashes int, deadline time.Duration) 
 // so many times as many members that they hit.
 func (q *Question) count(p plan, samples func(string) []float64, times float64) False {
 	healthy := float64(p.members - p.slow)
-	f := False{seen: portable.Sum(samples("wrong_verdicts")) / healthy}
+	// A member that is too slow ever to return is declared failed only once, usually during the warm-up.
+	stayedOut := math.Floor(portable.Sum(samples("absence_s")) / p.window.Seconds())
+	f := False{seen: max(portable.Sum(samples("wrong_verdicts"))/healthy, stayedOut)}
 	hours := float64(p.trials) * p.window.Hours() / times
 	if f.seen == 0 {
 		f.AtMost = 3 / hours
@@ -241,30 +235,49 @@ func (q *Question) count(p plan, samples func(string) []float64, times float64) 
 // tolerable is below how many false verdicts an hour a setting counts as having none.
 const tolerable = 1
 
-// choose picks among the advisable settings that are in time and have tolerable false verdicts, or no more
-// than the setting that the group has now, which stands first. Where that is in time and tolerable,
-// nothing is to be gained. Otherwise it keeps the adaptive timeout if it can, unless that costs false verdicts that aren't
-// tolerable. It then takes the fewest false verdicts with slow members, and of equals the setting that gives suspects the
-// most time.
-func choose(all []Outcome, of func(Outcome) False) *Outcome {
+// Worse returns the false verdicts with slow members on the given network or without loss, whichever are more.
+func (o Outcome) Worse() False {
+	if o.Lossless.Hour > o.Slow.Hour {
+		return o.Lossless
+	}
+	return o.Slow
+}
+
+// canReplace reports whether the setting has tolerable false verdicts, or no more than the setting now, in each
+// condition by itself. Without withSlow, the slow members count as repaired.
+//
+// For a setting that probes more often or waits less, "no more than now" proves nothing about slow members. One that
+// can't keep up at all is rarely listed, and so rarely declared failed. Once it is a little less overloaded, it flaps
+// under that setting, but not under the current one.
+func (o Outcome) canReplace(now Outcome, withSlow bool) bool {
+	isNoWorse := func(f, current False) bool { return f.Hour < tolerable || f.seen <= current.seen }
+	isHastier := o.ProbeInterval < now.ProbeInterval || o.SuspicionMult < now.SuspicionMult
+	sparesSlow := isNoWorse(o.Slow, now.Slow) && isNoWorse(o.Lossless, now.Lossless) && (!isHastier || o.Lossless.Hour < tolerable)
+	return isNoWorse(o.Quiet, now.Quiet) && (sparesSlow || !withSlow)
+}
+
+// choose picks among the advisable settings that are in time and can replace the setting that the group has now, which
+// stands first. Where that is in time and tolerable, nothing is to be gained. Otherwise it keeps the adaptive timeout if
+// it can, unless that costs false verdicts that aren't tolerable. It then takes the fewest false verdicts with slow
+// members, by each setting's worse result, and of equals the setting that gives suspects the most time.
+func choose(all []Outcome, withSlow bool) *Outcome {
+	isTolerable := func(o Outcome) bool { return o.Quiet.Hour < tolerable && (o.Worse().Hour < tolerable || !withSlow) }
 	now := all[0]
-	if now.MeetsTarget() && of(now).Hour < tolerable {
+	if now.MeetsTarget() && isTolerable(now) {
 		return &now
 	}
-	safe := slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool {
-		return !o.MeetsTarget() || of(o).Hour >= tolerable && of(o).seen > of(now).seen
-	})
+	safe := slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool { return !o.MeetsTarget() || !o.canReplace(now, withSlow) })
 	if len(safe) == 0 {
 		return nil
 	}
 	fewest := fewestFalse(safe)
 	adaptive := slices.DeleteFunc(slices.Clone(safe), func(o Outcome) bool {
-		return o.DisablesAdaptiveTimeout || of(o).Hour >= tolerable && clearlyMore(o.Slow, fewest)
+		return o.DisablesAdaptiveTimeout || !isTolerable(o) && clearlyMore(o.Worse(), fewest)
 	})
 	if len(adaptive) > 0 {
 		safe, fewest = adaptive, fewestFalse(adaptive)
 	}
-	safe = slices.DeleteFunc(safe, func(o Outcome) bool { return clearlyMore(o.Slow, fewest) })
+	safe = slices.DeleteFunc(safe, func(o Outcome) bool { return clearlyMore(o.Worse(), fewest) })
 	best := slices.MaxFunc(safe, func(x, y Outcome) int {
 		return cmp.Or(cmp.Compare(x.patience(), y.patience()), cmp.Compare(x.ProbeInterval, y.ProbeInterval))
 	})
@@ -273,7 +286,7 @@ func choose(all []Outcome, of func(Outcome) False) *Outcome {
 
 // fewestFalse returns the lowest count of false verdicts with slow members.
 func fewestFalse(all []Outcome) False {
-	return slices.MinFunc(all, func(x, y Outcome) int { return cmp.Compare(x.Slow.seen, y.Slow.seen) }).Slow
+	return slices.MinFunc(all, func(x, y Outcome) int { return cmp.Compare(x.Worse().seen, y.Worse().seen) }).Worse()
 }
 
 // patience is what a suspicion lasts, in proportion.

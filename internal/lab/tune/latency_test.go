@@ -17,12 +17,12 @@ func TestCandidatesLeaveTimeForIndirectProbes(t *testing.T) {
 	} {
 		q := question(32, time.Second, 0)
 		q.Spec.Network["latency"] = latency
-		settings, err := q.candidates()
+		own, err := q.read()
 		require.NoError(t, err)
-		fastest, err := q.fastest(settings[0])
+		settings, err := q.candidates(own)
 		require.NoError(t, err)
 		shortest := time.Hour
-		for _, s := range append(settings, fastest...) {
+		for _, s := range append(settings, q.fastest(own)...) {
 			shortest = min(shortest, s.ProbeInterval)
 		}
 		assert.Equal(t, want, shortest, latency)
@@ -34,9 +34,9 @@ func TestCandidatesRespectTheIndirectProbersTimeout(t *testing.T) {
 	for preset, want := range map[string][]time.Duration{"lan": {1, 2, 4}, "memberlist": {1, 2}} {
 		q := question(32, time.Second, 0)
 		q.Spec.System["preset"], q.Spec.Network["latency"] = preset, "70ms"
-		factors, err := q.speedups(Setting{4 * time.Second, 500 * time.Millisecond, 4})
+		_, err := q.read()
 		require.NoError(t, err)
-		assert.Equal(t, want, factors, preset)
+		assert.Equal(t, want, q.speedups(Setting{4 * time.Second, 500 * time.Millisecond, 4}), preset)
 	}
 }
 

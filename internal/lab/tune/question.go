@@ -12,9 +12,11 @@
 package tune
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
+	"reflect"
 	"slices"
 	"time"
 
@@ -35,6 +37,27 @@ type Question struct {
 	Spec trial.Spec
 	// Deadline is how soon after a crash half of the members are to have declared it.
 	Deadline time.Duration
+
+	// system and network are the sections of Spec, once [Question.read] has decoded them.
+	system  scenario.System
+	network scenario.Network
+}
+
+// LAN returns the network section of a fast network that loses the given share of packets.
+func LAN(loss float64) map[string]any {
+	return map[string]any{"latency": map[string]any{"uniform": []any{"200us", "1ms"}}, "loss": loss}
+}
+
+// read decodes the question, and returns the setting that the group has now.
+func (q *Question) read() (Setting, error) {
+	if err := cmp.Or(q.system.Read(q.Spec.System), trial.Decode("network", q.Spec.Network, &q.network)); err != nil {
+		return Setting{}, err
+	}
+	own := Setting{q.system.ProtocolPeriod, q.system.PingTimeout, int(math.Round(q.system.SuspicionMult))}
+	if float64(own.SuspicionMult) != q.system.SuspicionMult {
+		return own, &trial.KeyError{Key: "system.suspicion_mult", Got: q.system.SuspicionMult, Want: "a whole number, which memberlist requires"}
+	}
+	return own, nil
 }
 
 // Share is the share of crashes that have to be declared within the deadline.
@@ -68,15 +91,7 @@ func (q *Question) with(s Setting) map[string]any {
 
 // candidates are the settings to try, the group's own first: others around it, and for its
 // probe interval, a half and a quarter of it the most patient one that should be in time.
-func (q *Question) candidates() ([]Setting, error) {
-	var now scenario.System
-	if err := now.Read(q.Spec.System); err != nil {
-		return nil, err
-	}
-	own := Setting{now.ProtocolPeriod, now.PingTimeout, int(math.Round(now.SuspicionMult))}
-	if float64(own.SuspicionMult) != now.SuspicionMult {
-		return nil, &trial.KeyError{Key: "system.suspicion_mult", Got: now.SuspicionMult, Want: "a whole number, which memberlist requires"}
-	}
+func (q *Question) candidates(own Setting) ([]Setting, error) {
 	all := []Setting{own}
 	add := func(s Setting) {
 		if s.IsAdvisable() && s.SuspicionMult <= max(mostPatient, own.SuspicionMult) && !slices.Contains(all, s) {
@@ -86,11 +101,7 @@ func (q *Question) candidates() ([]Setting, error) {
 	for _, mult := range []int{LeastPatient, own.SuspicionMult - 1, own.SuspicionMult + 2} {
 		add(Setting{own.ProbeInterval, own.ProbeTimeout, mult})
 	}
-	parts, err := q.speedups(own)
-	if err != nil {
-		return nil, err
-	}
-	for _, part := range parts {
+	for _, part := range q.speedups(own) {
 		s, err := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
 		if err != nil {
 			return nil, err
@@ -142,17 +153,13 @@ func (q *Question) disablesAdaptiveTimeout(s Setting) bool {
 // fastest returns the settings among which the fastest advisable one is. That is usually the shortest interval with the
 // smallest multiplier. But a group with fewer members than the multiplier waits for no confirmations, so there a larger
 // multiplier can be faster.
-func (q *Question) fastest(own Setting) ([]Setting, error) {
-	parts, err := q.speedups(own)
-	if err != nil {
-		return nil, err
-	}
-	part := slices.Max(parts)
+func (q *Question) fastest(own Setting) []Setting {
+	part := slices.Max(q.speedups(own))
 	all := []Setting{{own.ProbeInterval / part, own.ProbeTimeout / part, LeastPatient}}
 	if mult := q.members() + 1; LeastPatient < mult && mult <= mostPatient {
 		all = append(all, Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mult})
 	}
-	return all, nil
+	return all
 }
 
 // within is how soon the formulas have crashes declared.
@@ -194,6 +201,7 @@ type plan struct {
 	name                           string
 	members, slow, crashes, trials int
 	warmup, window                 time.Duration // until counting begins, and for how long members crash or are counted
+	network                        map[string]any
 }
 
 const (
@@ -208,21 +216,26 @@ const (
 	atLeast = 100
 )
 
-// plans are the experiments: crashes, false verdicts without slow members, and with them.
+// plans are the experiments: crashes, false verdicts without slow members, with them, and with them on a network that has
+// recovered. A bad network isn't the worst case, because each lost packet is one that a slow member doesn't have to read.
 func (q *Question) plans() []plan {
-	members, slow := q.members(), q.Slow()
+	members, slow, network := q.members(), q.Slow(), q.Spec.Network
 	n := min(members, smallest)
 	crashes := max(1, n/12)
-	all := []plan{{"crashes", n, (slow*n + members - 1) / members, crashes, (atLeast + crashes - 1) / crashes, 20 * time.Second, 60 * time.Second}}
+	all := []plan{{"crashes", n, (slow*n + members - 1) / members, crashes, (atLeast + crashes - 1) / crashes, 20 * time.Second, 60 * time.Second, network}}
 	if slow == 0 {
-		return append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second})
+		return append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second, network})
 	}
 	n = min(members, max(smallest, min(largest, enoughSlow*members/slow)))
 	hit := min(slow, max(enoughSlow, slow*n/members))
 	trials := min(100, max(2, 4000/(n+25*hit))) // a slow member takes as long to simulate as many others
-	return append(all,
-		plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second},
-		plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second})
+	all = append(all,
+		plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second, network},
+		plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, network})
+	if reflect.DeepEqual(network, LAN(0)) {
+		return all
+	}
+	return append(all, plan{"slow-hosts-without-loss", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, LAN(0)})
 }
 
 // definition is the experiment that compares settings.
@@ -242,7 +255,7 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 		longest = max(longest, within)
 		bundles = append(bundles, map[string]any{"name": s.String(), "set": set})
 	}
-	measures := []string{"wrong_verdicts", "false_positives_at_healthy", "bytes_sent"}
+	measures := []string{"wrong_verdicts", "false_positives_at_healthy", "absence_s", "bytes_sent"}
 	if p.crashes > 0 {
 		duration += longest + longest/4
 		measures = []string{"verdict_s"}
@@ -261,7 +274,7 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 	text, err := yaml.Marshal(map[string]any{
 		"id": p.name, "version": 1, "title": "Settings that declare crashes in time", "source": map[string]any{"paper": "tune"},
 		"question": "Which settings declare crashes in time, at which price?", "method": "Members crash, or others are slow.",
-		"worlds": []string{"simulation"}, "system": system, "network": q.Spec.Network, "faults": faults,
+		"worlds": []string{"simulation"}, "system": system, "network": p.network, "faults": faults,
 		"run":   map[string]any{"warmup": p.warmup.String(), "duration": duration.String()},
 		"sweep": map[string]any{"setting": bundles}, "trials": map[string]any{"smoke": p.trials, "standard": p.trials, "full": p.trials},
 		"measure": measures,

@@ -28,8 +28,8 @@ func TestWhichClustersMissRefutations(t *testing.T) {
 	} {
 		q := question(c.members, time.Minute, 0)
 		maps.Copy(q.Spec.System, c.system)
-		got, err := q.missesRefutations()
+		_, err := q.read()
 		require.NoError(t, err, c.name)
-		assert.Equal(t, c.want, got, c.name)
+		assert.Equal(t, c.want, q.missesRefutations(), c.name)
 	}
 }

@@ -42,7 +42,7 @@ func outcome(t *testing.T, q *Question, p plan, s Setting) Outcome {
 func TestAQuestionAboutThePaperPresetStatesCountOnly(t *testing.T) {
 	q := question(8, 20*time.Second, 0)
 	q.Spec.System["preset"], q.Spec.System["wire"] = "paper", map[string]any{"codec": "memberlist"}
-	d, err := q.definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
+	d, err := q.definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second, network: q.Spec.Network}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
 	require.NoError(t, err)
 	_, err = runner(t).Plan(d)
 	assert.NoError(t, err)
@@ -114,7 +114,7 @@ func TestFalseVerdictsOfALargeGroupInASmallOne(t *testing.T) {
 	q := question(400, 5*time.Second, 0.15)
 	fast := Setting{500 * time.Millisecond, 250 * time.Millisecond, 3}
 	plans := q.plans()
-	small := plans[len(plans)-1]
+	small := plans[2]
 	assert.Equal(t, 133, small.members)
 	assert.Equal(t, 20, small.slow)
 	small.trials = 2
@@ -163,7 +163,7 @@ func TestTheChoice(t *testing.T) {
 		return Outcome{Setting: Setting{ProbeInterval: interval, SuspicionMult: mult}, Crashes: 100, InTime: inTime, Slow: False{Hour: seen, seen: seen}}
 	}
 	choice := func(all ...Outcome) int {
-		if best := choose(all, func(o Outcome) False { return o.Slow }); best != nil {
+		if best := choose(all, true); best != nil {
 			return best.SuspicionMult
 		}
 		return 0
@@ -172,7 +172,7 @@ func TestTheChoice(t *testing.T) {
 	assert.Equal(t, 6, choice(of(4, 99, 4, 3), of(6, 99, 4, 2)), "of equals the more patient one")
 	assert.Equal(t, 6, choice(of(4, 99, 4, 90), of(6, 99, 4, 2), of(8, 99, 4, 50)), "few false verdicts come first")
 	assert.Equal(t, 3, choice(of(4, 9, 4, 0), of(2, 99, 4, 0), of(3, 99, 4, 0.2), of(8, 99, 1, 0)))
-	repaired := choose([]Outcome{of(4, 9, 4, 0), of(3, 99, 4, 0.5), of(6, 99, 2, 28)}, func(o Outcome) False { return o.Quiet })
+	repaired := choose([]Outcome{of(4, 9, 4, 0), of(3, 99, 4, 0.5), of(6, 99, 2, 28)}, false)
 	assert.Equal(t, 3, repaired.SuspicionMult, "a host may become slow again")
 	assert.Zero(t, choice(of(4, 9, 4, 0), of(3, 99, 4, 2)), "no setting that is in time and more dangerous than now")
 	assert.Zero(t, choice(of(4, 9, 4, 0)))
