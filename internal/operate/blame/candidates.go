@@ -32,7 +32,7 @@ func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *ti
 			return true // With cluster-wide packet loss, a few members stand out by chance.
 		case s.looksPartitioned(timers):
 			return true
-		case logMissing && len(s.raised) == 0:
+		case (logMissing || !g.allTell && !g.refutes[c.name]) && len(s.raised) == 0:
 			// One short burst of suspicions against it could be a restart.
 			return s.last.Sub(s.first) <= timers.together()
 		case logMissing && s.corroborated == 0 && s.lastRaised.Sub(s.firstRaised) <= settling:
@@ -44,7 +44,7 @@ func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *ti
 			return !mostPeersLookHealthy(c, stats, isCandidate)
 		}
 	})
-	if len(candidates) > 0 && !g.candidatesStandOut(candidates, stats) {
+	if len(candidates) > 0 && !g.candidatesStandOut(candidates, stats, len(t.by) > 0) {
 		return nil
 	}
 	return candidates
@@ -170,7 +170,7 @@ func mostPeersLookHealthy(c suspect, stats map[string]*suspicionStats, isCandida
 // candidatesStandOut reports whether pairs of members that include a candidate average at least blameRatio times as
 // many false suspicions as the other pairs. If the logs cover no other pair, there is nothing to compare with, so
 // each candidate's own log must show a symptom instead.
-func (g *graph) candidatesStandOut(candidates []suspect, stats map[string]*suspicionStats) bool {
+func (g *graph) candidatesStandOut(candidates []suspect, stats map[string]*suspicionStats, showsProbes bool) bool {
 	isCandidate := nameSet(candidates)
 	otherPairs := g.countVisiblePairs(isCandidate)
 	if otherPairs == 0 {
@@ -187,7 +187,7 @@ func (g *graph) candidatesStandOut(candidates []suspect, stats map[string]*suspi
 	for p, row := range g.pairs {
 		if isCandidate[p.by] || isCandidate[p.of] {
 			candidateSuspicions += row.Wrong
-		} else if p.by != somebody {
+		} else if p.by != somebody || !showsProbes { // Logs at level WARN show only refutations, which prove no accuser.
 			otherSuspicions += row.Wrong
 		}
 	}

@@ -79,6 +79,12 @@ const (
 	RejoinTried
 )
 
+// refutesPeer reports whether a member refutes what a peer's gossip said. If the line names the member itself, it learned
+// of the suspicion in a push/pull, as it also does when it joins after a restart.
+func (e Event) refutesPeer() bool {
+	return (e.Kind == Refuted || e.Kind == RefutedDeath) && e.Source != e.Subject
+}
+
 func (e Event) isOwnStart() bool {
 	return e.Kind == Started && e.Observer == e.Subject && !strings.HasPrefix(e.Words, TurnedUp)
 }

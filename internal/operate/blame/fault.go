@@ -28,6 +28,9 @@ type Fault struct {
 	Lead bool `json:"-"`
 	// Concerns are members that the problem keeps out of the cluster, but that aren't known to cause it.
 	Concerns []string `json:"-"`
+	// Misroutes are members whose pings arrive at the wrong member, or can't be read there. Their failed probes don't
+	// show that they are slow, or that UDP is blocked.
+	Misroutes []string `json:"-"`
 
 	alike bool // summarized with similar faults; see [Shorten]
 	// causesCut is true if the fault explains a partition that hasn't ended, and so is at least as urgent.

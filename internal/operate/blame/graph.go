@@ -26,15 +26,18 @@ type graph struct {
 	// do if somebody heard others' accusations.
 	members, tells map[string]bool
 	allTell        bool
+	// refutes holds the members whose own logs show that they ran while a peer suspected them.
+	refutes map[string]bool
 }
 
 func graphOf(events []Event, all []*accusation) *graph {
-	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}}
+	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}, refutes: map[string]bool{}}
 	for _, e := range events {
 		g.members[e.Observer], g.tells[e.Observer] = true, true
 		if e.Kind != Claimed {
 			g.members[e.Subject] = true
 		}
+		g.refutes[e.Observer] = g.refutes[e.Observer] || e.refutesPeer()
 		g.allTell = g.allTell || e.Kind == Accused && e.Source != e.Observer
 	}
 	for _, a := range all {

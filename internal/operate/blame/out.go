@@ -113,8 +113,10 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 				f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It has dropped out and come back before, so it may have recovered since.", ep.of, f.Since, at(t.end))
 				doubtful = append(doubtful, f)
 			}
-		case !t.hasLog(ep.of) && ep.listed:
-			unseen = append(unseen, ep)
+		case !t.hasLog(ep.of) || logEnds && t.mayBeCutOff(ep):
+			if ep.listed {
+				unseen = append(unseen, ep)
+			}
 		case staysFailed && t.ranAfter(ep.of, ep.declared):
 			f.Kind, f.Evidence = Unreachable, fmt.Sprintf("%s has been unreachable from %s to the end of the logs at %s, although its own log continues until %s. Check whether it has stopped gossiping, and whether other members can reach it.",
 				ep.of, f.Since, at(t.end), at(t.lastLine[ep.of]))
@@ -125,6 +127,19 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 		}
 	}
 	return slices.Concat(Shorten(dead), Shorten(running), t.unseen(unseen, at), Shorten(doubtful))
+}
+
+// mayBeCutOff reports whether the end of a member's own log proves no crash. That's so if it has lost a member that lost
+// it. An empty log may just begin too late, so it counts only if several members miss it, and no other empty log's member.
+func (t *timeline) mayBeCutOff(ep *episode) bool {
+	isEmpty := func(name string) bool { return t.hasLog(name) && t.lastLine[name].Equal(t.begin) }
+	if isEmpty(ep.of) && len(t.members) > fewest && !ep.missedBeyond(ep.misses[0].by) {
+		return true
+	}
+	return slices.ContainsFunc(t.episodes, func(other *episode) bool {
+		isMutual := other.missedBy(ep.of) && ep.missedBy(other.of)
+		return other.of != ep.of && other.lasts() && (isMutual || isEmpty(ep.of) && isEmpty(other.of))
+	})
 }
 
 // outlastsPauses reports whether ep is unlikely to be just another pause: the member has recovered at most once
@@ -152,8 +167,8 @@ func (t *timeline) outSince(name string) (since time.Time, out bool) {
 // start, and isn't unreachable when the logs end.
 func (t *timeline) areBack(members []string) bool {
 	return !slices.ContainsFunc(members, func(name string) bool {
-		ep := t.at(name, t.end)
-		return ep != nil && ep.end == 0 || t.rejoined[name].Sub(t.inContact[name]) > settling
+		ep, all := t.at(name, t.end), t.of[name]
+		return ep != nil && ep.end == 0 || len(all) > 0 && all[len(all)-1].disputed || t.rejoined[name].Sub(t.inContact[name]) > settling
 	})
 }
 
@@ -262,7 +277,7 @@ func (t *timeline) restless(ep *episode) bool {
 	return len(wrongly) >= fewest
 }
 
-// unseen reports unreachable members whose own logs are missing. If several vanished together, or only one member
+// unseen reports unreachable members whose own logs are missing, or too short. If several vanished together, or only one member
 // noticed, the result is Unclear, because the problem may be with the members whose logs we have.
 func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 	var alone, unclear []Fault
@@ -276,20 +291,23 @@ func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 			names = append(names, one.of)
 		}
 		slices.Sort(names)
-		f := Fault{Kind: Unclear, Since: at(ep.from()), State: StillOut, Concerns: names}
+		f, add := Fault{Kind: Unclear, Since: at(ep.from()), State: StillOut, Concerns: names}, "Add"
+		if t.hasLog(ep.of) {
+			add = "Add more of"
+		}
 		switch {
 		case n > 1:
-			f.Evidence = fmt.Sprintf("%s have been unreachable from %s until at least %s. Either they were stopped, or there is a network partition. Add one of their logs to find out which.", List(names), f.Since, at(t.end))
+			f.Evidence = fmt.Sprintf("%s have been unreachable from %s until at least %s. Either they were stopped, or there is a network partition. %s one of their logs to find out which.", List(names), f.Since, at(t.end), add)
 			unclear = append(unclear, f)
 		case t.restless(ep):
 			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Several other members were falsely suspected, so this may be a false positive too.", ep.of, f.Since, at(t.end))
 			unclear = append(unclear, f)
 		case !ep.missedBeyond(ep.misses[0].by):
-			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Only %s is known to have suspected it, so either it is down, or one of the two is cut off. Add its own log to find out which.", ep.of, f.Since, at(t.end), ep.misses[0].by)
+			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Only %s is known to have suspected it, so either it is down, or one of the two is cut off. %s its own log to find out which.", ep.of, f.Since, at(t.end), ep.misses[0].by, add)
 			unclear = append(unclear, f)
 		default:
 			f.Kind, f.Members = Unreachable, names
-			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It is down or cut off. Add its own log to find out which.", ep.of, f.Since, at(t.end))
+			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It is down or cut off. %s its own log to find out which.", ep.of, f.Since, at(t.end), add)
 			alone = append(alone, f)
 		}
 		out = out[n:]

@@ -12,8 +12,8 @@ func linkWrongKeys(faults []Fault, cuts []*cut, events []Event) {
 			continue
 		}
 		quoted := slices.IndexFunc(events, func(e Event) bool { return e.Quote == key.Quote })
-		if quoted >= 0 && slices.ContainsFunc(cuts, func(c *cut) bool { return isCutByKey(c, key, events[quoted]) }) {
-			faults[i].causesCut = true
+		if at := slices.IndexFunc(cuts, func(c *cut) bool { return quoted >= 0 && isCutByKey(c, key, events[quoted]) }); at >= 0 {
+			faults[i].causesCut, faults[i].Misroutes = true, cuts[at].members()
 			faults[i].Evidence += " The key may also explain the partition, so fix it before you check the network."
 		}
 	}
@@ -22,7 +22,7 @@ func linkWrongKeys(faults []Fault, cuts []*cut, events []Event) {
 // isCutByKey reports whether a lasting partition began with a log's first error about a key, and separates members that
 // the errors are about. A wrong key makes probes fail within seconds.
 func isCutByKey(c *cut, key Fault, first Event) bool {
-	if c.state != StillOut || c.from.Sub(first.At) > 3*settling || first.At.Sub(c.from) > time.Minute {
+	if c.until != never || c.from.Sub(first.At) > 3*settling || first.At.Sub(c.from) > time.Minute {
 		return false
 	}
 	if len(key.Members) > 0 {

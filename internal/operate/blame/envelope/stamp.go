@@ -272,8 +272,10 @@ func (rec *Record) addStamp(inner Stamp) {
 		return
 	}
 	rec.Relayed = rec.Relayed || rec.Known != Untimed
-	if rec.Known == Yearless && inner.Known == Complete {
-		rec.noteSyslogZone(rec.At.AddDate(inner.At.Year()-NoYear, 0, 0).Sub(inner.At))
+	if rec.Known == Yearless && inner.Known >= Zoneless {
+		for years := -1; years <= 1; years++ { // At New Year, the two can be in different years.
+			rec.noteSyslogZone(rec.At.AddDate(inner.At.Year()+years-NoYear, 0, 0).Sub(inner.At))
+		}
 	} else if rec.Known == HostLocal && inner.Known >= Zoneless {
 		rec.noteSyslogZone(rec.At.Sub(inner.At))
 	}

@@ -16,6 +16,8 @@ type addresses struct {
 	holders map[view]string
 	// shared has, for each address, the pairs of members that an agent listed there at one time, the earlier one first.
 	shared map[string]map[[2]string]bool
+	// sharing holds the members that [narrator.sharedAddresses] has reported.
+	sharing map[string]bool
 }
 
 // note records that an agent lists a member at address, or no longer does if running is false.
@@ -98,21 +100,38 @@ func (n *narrator) addressFaults(accused, misdirected, unconnectable map[string]
 // a new member may reuse the address of one that hasn't been declared dead yet.
 func (n *narrator) sharedAddresses(misdirected map[string]bool) (faults []blame.Fault) {
 	for _, address := range slices.Sorted(maps.Keys(n.shared)) {
-		members := map[string]bool{}
+		members, isProven := map[string]bool{}, false
 		ip, _ := netip.ParseAddr(hostOf(address))
 		for p := range n.shared[address] {
 			renamed := parentOf(p[0]) != "" && parentOf(p[0]) == parentOf(p[1]) && !strings.Contains(p[0], ".")
 			if !renamed && (misdirected[p[1]] || n.neverAnswered(p[1]) && !ip.IsLoopback()) {
-				members[p[0]], members[p[1]] = true, true
+				members[p[0]], members[p[1]], isProven = true, true, isProven || n.ranBeside(p[1], p[0])
 			}
 		}
-		if len(members) > 0 && !ip.IsUnspecified() {
-			faults = append(faults, blame.Fault{Kind: blame.WrongAddress, Members: slices.Sorted(maps.Keys(members)), Evidence: fmt.Sprintf(
-				"%s advertise the same address, %s, so pings reach the wrong member. Give each a unique advertise address. If one has just reused the address of a member that is gone, this resolves itself within minutes.",
-				listOf(members, ""), address)})
+		if len(members) == 0 || ip.IsUnspecified() {
+			continue
 		}
+		maps.Copy(n.sharing, members)
+		names := slices.Sorted(maps.Keys(members))
+		f := blame.Fault{Kind: blame.WrongAddress, Members: names, Misroutes: names, Evidence: fmt.Sprintf(
+			"%s advertise the same address, %s, so pings reach the wrong member. Give each a unique advertise address.", blame.List(names), address)}
+		if !isProven {
+			f.Kind, f.Evidence = blame.Unclear, fmt.Sprintf("%s are listed at the same address, %s. Either one has replaced the other, as when a container is "+
+				"recreated, or both run and each needs a unique advertise address. To find out which, add their own logs, or any log that begins earlier.", blame.List(names), address)
+		}
+		faults = append(faults, f)
 	}
 	return blame.Shorten(faults)
+}
+
+// ranBeside reports whether a member showed a sign of life after another, holder, had appeared at its address. Being in
+// the list that holder receives when it starts is no such sign, unless nobody else could have sent that list.
+func (n *narrator) ranBeside(member, holder string) bool {
+	arrival := slices.IndexFunc(n.events, func(e blame.Event) bool { return e.Subject == holder })
+	return len(n.names.members) == 2 || n.cameBack(member) || arrival >= 0 && slices.ContainsFunc(n.events[arrival:], func(e blame.Event) bool {
+		isListed := e.Kind == blame.Returned && e.Subject == member && e.At.Sub(n.events[arrival].At).Microseconds() > startup
+		return isListed || e.Source == member || e.Observer == member && e.At.Sub(n.events[arrival].At) > gossipLag
+	})
 }
 
 // cameBack reports whether a member rejoined after it was first suspected or declared dead.

@@ -181,7 +181,7 @@ func newNarrator(names *roster, zone *time.Location) *narrator {
 		missedOldIDs: map[string][]int64{},
 		overheard:    map[view]bool{}, former: map[view]bool{}, otherKeys: map[[2]string]bool{}, awaited: map[view][]*tally{},
 		stalls:    stalls{marked: map[view]int64{}, stallsOf: map[string][]*stall{}},
-		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}},
+		addresses: addresses{holders: map[view]string{}, shared: map[string]map[[2]string]bool{}, sharing: map[string]bool{}},
 	}
 }
 

@@ -372,10 +372,10 @@ var (
 		says:  "TCP to SUBJECTS is broken: WRITERS failed TIMES to exchange membership lists with it (REASON). Open TCP on its gossip port, and check any proxies in between.",
 		aside: "WRITERS logged a failed push/pull, TIMES (REASON)."}
 	fallbackFailed = &sign{fault: blame.Unreachable, of: everybody, names: true, secondary: true, least: 3,
-		says:  "Direct pings from WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON), but no member is suspected yet. Check the firewall rules for both.",
+		says:  "Direct pings from WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON), but the logs show no suspicion. Check the firewall rules for both.",
 		aside: "Direct pings from WRITERS to SUBJECTS failed TIMES, over UDP and then over TCP (REASON)."}
 	fallbackFailedWithoutUDP = &sign{fault: blame.Unreachable, of: everybody, names: true, secondary: true, least: 3,
-		says:  "Direct pings from WRITERS to SUBJECTS failed TIMES (REASON), but no member is suspected yet. Check the firewall rules for TCP.",
+		says:  "Direct pings from WRITERS to SUBJECTS failed TIMES (REASON), but the logs show no suspicion. Check the firewall rules for TCP.",
 		aside: "Direct pings from WRITERS to SUBJECTS failed TIMES (REASON)."}
 	joinedLater = &sign{fault: blame.Remark, of: everybody, says: "WRITERS could not join SUBJECTS, TIMES (REASON), and joined later."}
 	brokenOff   = &sign{fault: blame.Unreachable, of: subjects, names: true, secondary: true, least: 3,

@@ -35,6 +35,8 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 		if e.Kind == blame.Accused || e.Kind == blame.Failed {
 			seen.missedBy[[2]string{e.Subject, e.Source}] = true
 			seen.accused[e.Subject], seen.accusers[e.Source] = true, true
+		} else if e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath { // which is all that logs at level WARN show of a suspicion
+			seen.accused[e.Subject] = true
 		} else if e.Kind == blame.Retried {
 			seen.retried[e.Subject] = true
 		}
@@ -48,7 +50,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	}
 	known := slices.Concat(r.coverage.faults(n.events), keyFaults(r.all, n), r.tallies.faults(names, seen), n.addressFaults(seen.accused, misdirected, r.unconnectable(names)), n.stallFaults())
 	known = append(known, n.findOtherAddresses(known)...)
-	known = append(known, replacements...)
+	known = append(known, slices.DeleteFunc(replacements, func(f blame.Fault) bool { return n.sharing[f.Members[0]] })...)
 	known = append(known, n.findHostsWithOneAddress(r.joinTargets, known)...)
 	report := blame.Judge(n.events, about, known...)
 	dropFiles(&report, nameless)

@@ -77,6 +77,8 @@ const (
 	mostTallies = 20_000
 	// mostSeen is how many lines are remembered, to count them once where pieces of a log overlap.
 	mostSeen = 500_000
+	// fewestStrayPings is how many pings must arrive at the wrong member to explain why probes fail.
+	fewestStrayPings = 3
 )
 
 var seed = maphash.MakeSeed()
@@ -368,6 +370,9 @@ func (g *sign) faults(all []*tally, names *roster, seen trouble) []blame.Fault {
 			} else if member := t.member(names); g.names && member != "" {
 				members[member] = true
 			}
+		}
+		if g == strayPing && s.times >= fewestStrayPings && !s.first.isOfOldID {
+			f.Misroutes, f.Lead = append(slices.Collect(maps.Keys(members)), s.first.writer.name), true
 		}
 		switch f.Members = slices.Sorted(maps.Keys(members)); {
 		case g.fault == blame.CannotSend && seen.isOneLostPeer(s, names):
