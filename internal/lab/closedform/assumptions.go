@@ -44,7 +44,7 @@ func (g *Group) IgnoredSettings() ([]string, error) {
 			continue
 		}
 		setting.Value.Set(original.Value)
-		if slices.Equal(newGroup(system, g.loss).Expect(), predictions) {
+		if slices.Equal(GroupOf(system, g.loss).Expect(), predictions) {
 			ignored = append(ignored, setting.Key)
 		}
 	}

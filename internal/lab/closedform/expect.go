@@ -64,10 +64,11 @@ func NewGroup(system map[string]any, loss float64) (*Group, error) {
 	if !(loss >= 0 && loss < 1) {
 		return nil, &trial.KeyError{Key: "network.loss", Got: loss, Want: "a fraction that is at least 0 and less than 1"}
 	}
-	return newGroup(s, loss), nil
+	return GroupOf(s, loss), nil
 }
 
-func newGroup(s scenario.System, loss float64) *Group {
+// GroupOf is like [NewGroup] for a decoded section and a loss that are known to be valid.
+func GroupOf(s scenario.System, loss float64) *Group {
 	g := &Group{system: s, members: s.Members, swim: s.Config(), lifeguard: s.Lifeguard.Config(), loss: loss}
 	g.policy = lifeguard.New(g.swim, g.lifeguard)
 	return g

@@ -26,7 +26,7 @@ func TestWhichMultipliersDisableTheAdaptiveTimeout(t *testing.T) {
 		for key, value := range c.system {
 			q.Spec.System[key] = value
 		}
-		assert.Equal(t, c.want, q.disablesAdaptiveTimeout(Setting{time.Second, time.Second / 2, c.mult}), c.name)
+		assert.Equal(t, c.want, decoded(t, q).disablesAdaptiveTimeout(Setting{time.Second, time.Second / 2, c.mult}), c.name)
 	}
 }
 

@@ -108,12 +108,8 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	if err != nil {
 		return nil, err
 	}
-	settings, err := q.candidates(own)
-	if err != nil {
-		return nil, err
-	}
 	plans := q.plans()
-	all, err := q.tryAll(ctx, l, progress, plans, settings)
+	all, err := q.tryAll(ctx, l, progress, plans, q.candidates(own))
 	if err != nil {
 		return nil, err
 	}

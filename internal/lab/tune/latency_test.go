@@ -19,10 +19,8 @@ func TestCandidatesLeaveTimeForIndirectProbes(t *testing.T) {
 		q.Spec.Network["latency"] = latency
 		own, err := q.read()
 		require.NoError(t, err)
-		settings, err := q.candidates(own)
-		require.NoError(t, err)
 		shortest := time.Hour
-		for _, s := range append(settings, q.fastest(own)...) {
+		for _, s := range append(q.candidates(own), q.fastest(own)...) {
 			shortest = min(shortest, s.ProbeInterval)
 		}
 		assert.Equal(t, want, shortest, latency)

@@ -50,7 +50,8 @@ func LAN(loss float64) map[string]any {
 
 // read decodes the question, and returns the setting that the group has now.
 func (q *Question) read() (Setting, error) {
-	if err := cmp.Or(q.system.Read(q.Spec.System), trial.Decode("network", q.Spec.Network, &q.network)); err != nil {
+	_, err := closedform.NewGroup(q.Spec.System, 0)
+	if err := cmp.Or(err, q.system.Read(q.Spec.System), trial.Decode("network", q.Spec.Network, &q.network)); err != nil {
 		return Setting{}, err
 	}
 	own := Setting{q.system.ProtocolPeriod, q.system.PingTimeout, int(math.Round(q.system.SuspicionMult))}
@@ -82,16 +83,16 @@ const mostPatient = 8
 // IsAdvisable reports whether the setting may be advised. Only the one that a group has now can fail this test.
 func (s Setting) IsAdvisable() bool { return s.SuspicionMult >= LeastPatient }
 
-// with is the group's system section with a setting.
-func (q *Question) with(s Setting) map[string]any {
-	system := maps.Clone(q.Spec.System)
-	system["protocol_period"], system["ping_timeout"], system["suspicion_mult"] = s.ProbeInterval.String(), s.ProbeTimeout.String(), s.SuspicionMult
+// with is the group's system with a setting.
+func (q *Question) with(s Setting) scenario.System {
+	system := q.system
+	system.ProtocolPeriod, system.PingTimeout, system.SuspicionMult = s.ProbeInterval, s.ProbeTimeout, float64(s.SuspicionMult)
 	return system
 }
 
 // candidates are the settings to try, the group's own first: others around it, and for its
 // probe interval, a half and a quarter of it the most patient one that should be in time.
-func (q *Question) candidates(own Setting) ([]Setting, error) {
+func (q *Question) candidates(own Setting) []Setting {
 	all := []Setting{own}
 	add := func(s Setting) {
 		if s.IsAdvisable() && s.SuspicionMult <= max(mostPatient, own.SuspicionMult) && !slices.Contains(all, s) {
@@ -102,17 +103,10 @@ func (q *Question) candidates(own Setting) ([]Setting, error) {
 		add(Setting{own.ProbeInterval, own.ProbeTimeout, mult})
 	}
 	for _, part := range q.speedups(own) {
-		s, err := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
-		if err != nil {
-			return nil, err
-		}
+		s := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
 		add(s)
 		if q.disablesAdaptiveTimeout(s) {
-			adaptive, err := q.lowerUntilInTime(Setting{s.ProbeInterval, s.ProbeTimeout, q.members()})
-			if err != nil {
-				return nil, err
-			}
-			add(adaptive)
+			add(q.lowerUntilInTime(Setting{s.ProbeInterval, s.ProbeTimeout, q.members()}))
 		}
 		if kept := max(own.SuspicionMult, LeastPatient); s.SuspicionMult > kept { // Alertmanager's multiplier cannot be set
 			add(Setting{s.ProbeInterval, s.ProbeTimeout, kept})
@@ -121,18 +115,17 @@ func (q *Question) candidates(own Setting) ([]Setting, error) {
 			break // trials of shorter intervals take long, and those cost more and gain nothing
 		}
 	}
-	return all, nil
+	return all
 }
 
 // lowerUntilInTime lowers the multiplier until the formulas expect the setting to be in time, or it isn't advisable.
-func (q *Question) lowerUntilInTime(s Setting) (Setting, error) {
+func (q *Question) lowerUntilInTime(s Setting) Setting {
 	for ; s.IsAdvisable(); s.SuspicionMult-- {
-		within, err := q.within(s)
-		if err != nil || within+within/10 <= q.Deadline { // until half of the members have heard of it
-			return s, err
+		if within := q.within(s); within+within/10 <= q.Deadline { // until half of the members have heard of it
+			break
 		}
 	}
-	return s, nil
+	return s
 }
 
 // disablesAdaptiveTimeout reports whether the multiplier asks for more confirmations than the group can give, so that
@@ -140,10 +133,7 @@ func (q *Question) lowerUntilInTime(s Setting) (Setting, error) {
 // The trials wouldn't show the harm, because they block no links.
 func (q *Question) disablesAdaptiveTimeout(s Setting) bool {
 	isAdaptive := func(mult int) bool {
-		var system scenario.System
-		if system.Read(q.with(Setting{s.ProbeInterval, s.ProbeTimeout, mult})) != nil {
-			return false // Planning the trials reports the error.
-		}
+		system := q.with(Setting{s.ProbeInterval, s.ProbeTimeout, mult})
 		c := system.Config()
 		return lifeguard.New(c, system.Lifeguard.Config()).TimeoutAfter(system.Members, 0) > c.SuspicionTimeout(system.Members)
 	}
@@ -163,24 +153,17 @@ func (q *Question) fastest(own Setting) []Setting {
 }
 
 // within is how soon the formulas have crashes declared.
-func (q *Question) within(s Setting) (time.Duration, error) {
-	g, err := closedform.NewGroup(q.with(s), 0)
-	if err != nil {
-		return 0, err
-	}
-	return g.VerdictWithin(Share), nil
+func (q *Question) within(s Setting) time.Duration {
+	return closedform.GroupOf(q.with(s), 0).VerdictWithin(Share)
 }
 
 // in are the keys of a setting for a group of another size that has the time-outs, the
 // transmissions and the push/pulls of the whole one.
-func (q *Question) in(s Setting, members int) (map[string]any, error) {
-	var whole scenario.System
-	if err := whole.Read(q.with(s)); err != nil {
-		return nil, err
-	}
+func (q *Question) in(s Setting, members int) map[string]any {
+	whole := q.with(s)
 	set := map[string]any{"system.protocol_period": s.ProbeInterval.String(), "system.ping_timeout": s.ProbeTimeout.String(), "system.suspicion_mult": s.SuspicionMult}
 	if members == whole.Members {
-		return set, nil
+		return set
 	}
 	c := whole.Config()
 	set["system.suspicion_mult"] = float64(s.SuspicionMult) * float64(c.SuspicionTimeout(whole.Members)) / float64(c.SuspicionTimeout(members))
@@ -192,7 +175,7 @@ func (q *Question) in(s Setting, members int) (map[string]any, error) {
 	if confirmations := lifeguard.New(c, whole.Lifeguard.Config()).Confirmations; confirmations != nil {
 		set["system.lifeguard.k_from_alpha"], set["system.lifeguard.k"] = false, confirmations(whole.Members)
 	}
-	return set, nil
+	return set
 }
 
 // plan is an experiment: so many trials of a group with slow members, in each of which some others
@@ -244,16 +227,8 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 	longest := q.Deadline
 	var bundles []any
 	for _, s := range settings {
-		within, err := q.within(s)
-		if err != nil {
-			return nil, err
-		}
-		set, err := q.in(s, p.members)
-		if err != nil {
-			return nil, err
-		}
-		longest = max(longest, within)
-		bundles = append(bundles, map[string]any{"name": s.String(), "set": set})
+		longest = max(longest, q.within(s))
+		bundles = append(bundles, map[string]any{"name": s.String(), "set": q.in(s, p.members)})
 	}
 	measures := []string{"wrong_verdicts", "false_positives_at_healthy", "absence_s", "bytes_sent"}
 	if p.crashes > 0 {

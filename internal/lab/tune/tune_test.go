@@ -1,6 +1,7 @@
 package tune
 
 import (
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -32,17 +33,25 @@ func question(members int, deadline time.Duration, slow float64) *Question {
 	return q
 }
 
+// decoded returns the question as Ask has it before the first trial.
+func decoded(t *testing.T, q *Question) *Question {
+	t.Helper()
+	_, err := q.read()
+	require.NoError(t, err)
+	return q
+}
+
 // outcome is what comes of one setting in one experiment.
 func outcome(t *testing.T, q *Question, p plan, s Setting) Outcome {
 	all := []Outcome{{Setting: s}}
-	require.NoError(t, q.try(t.Context(), runner(t), quiet{}, []plan{p}, all))
+	require.NoError(t, decoded(t, q).try(t.Context(), runner(t), quiet{}, []plan{p}, all))
 	return all[0]
 }
 
 func TestAQuestionAboutThePaperPresetStatesCountOnly(t *testing.T) {
 	q := question(8, 20*time.Second, 0)
 	q.Spec.System["preset"], q.Spec.System["wire"] = "paper", map[string]any{"codec": "memberlist"}
-	d, err := q.definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second, network: q.Spec.Network}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
+	d, err := decoded(t, q).definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second, network: q.Spec.Network}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
 	require.NoError(t, err)
 	_, err = runner(t).Plan(d)
 	assert.NoError(t, err)
@@ -73,10 +82,9 @@ func TestASmallGroupHasTheTimeOutsOfALargeOne(t *testing.T) {
 		q := question(3000, 8*time.Second, 0)
 		q.Spec.System["preset"] = preset
 		s := Setting{500 * time.Millisecond, 250 * time.Millisecond, 5}
-		var whole, small scenario.System
-		require.NoError(t, whole.Read(q.with(s)))
-		set, err := q.in(s, 512)
-		require.NoError(t, err)
+		var small scenario.System
+		whole := decoded(t, q).with(s)
+		set := q.in(s, 512)
 		section, of := map[string]any{"protocol": "swim", "preset": preset, "members": 512}, map[string]any{}
 		for key, value := range set {
 			if name, is := strings.CutPrefix(key, "system.lifeguard."); is {
@@ -102,9 +110,7 @@ func TestCrashesOfALargeGroupInASmallOne(t *testing.T) {
 	q := question(3000, 8*time.Second, 0.02)
 	usual := Setting{time.Second, 500 * time.Millisecond, 4}
 	is := outcome(t, q, q.plans()[0], usual)
-	late, err := q.within(usual)
-	require.NoError(t, err)
-	assert.InDelta(t, late.Seconds(), float64(is.Late), 2)
+	assert.InDelta(t, q.within(usual).Seconds(), float64(is.Late), 2)
 	assert.InDelta(t, 15.9, float64(is.Typical), 1, "as repro expect --members 3000 says")
 	assert.Zero(t, is.InTime)
 }
@@ -138,9 +144,11 @@ func TestAdviceHoldsForOtherCrashes(t *testing.T) {
 	assert.Less(t, a.Now.Sure(), 0.1)
 	assert.GreaterOrEqual(t, a.Advice.Sure(), 0.85)
 	declared := 0
+	system, advised := maps.Clone(q.Spec.System), a.Advice.Setting
+	system["protocol_period"], system["ping_timeout"], system["suspicion_mult"] = advised.ProbeInterval.String(), advised.ProbeTimeout.String(), advised.SuspicionMult
 	for seed := range uint64(50) {
 		seen, err := worlds.NewSimulation(nil).Run(t.Context(), trial.Spec{
-			Seed: 1e6 + seed, System: q.with(a.Advice.Setting), Network: q.Spec.Network,
+			Seed: 1e6 + seed, System: system, Network: q.Spec.Network,
 			Faults: []any{map[string]any{"at": map[string]any{"uniform": []any{"20s", "25s"}}, "crash": map[string]any{"members": 1}}},
 			Run:    map[string]any{"duration": "40s"}, Measure: []string{"verdict_s"},
 		})

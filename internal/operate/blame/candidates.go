@@ -27,15 +27,16 @@ func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *ti
 	candidates = slices.DeleteFunc(candidates, func(c suspect) bool {
 		s := stats[c.name]
 		logMissing := !g.seesSuspicionsBy(c.name)
+		onlyRelays := logMissing && s.corroborated == 0 || g.tells[c.name] && !g.allTell && len(s.raised) > 0 && len(s.raisedAt) == 0
 		switch {
 		case manyCandidates && c.wrong < 2*fewest:
 			return true // With cluster-wide packet loss, a few members stand out by chance.
 		case s.looksPartitioned(timers):
 			return true
 		case (logMissing || !g.allTell && !g.refutes[c.name]) && len(s.raised) == 0:
-			// One short burst of suspicions against it could be a restart.
-			return s.last.Sub(s.first) <= timers.together()
-		case logMissing && s.corroborated == 0 && s.lastRaised.Sub(s.firstRaised) <= settling:
+			// One absence, or one short burst of suspicions against it, could be a restart.
+			return len(t.of[c.name]) == 1 || s.last.Sub(s.first) <= timers.together()
+		case onlyRelays && s.lastRaised.Sub(s.firstRaised) <= settling:
 			// When a partition heals, the first member to reconnect relays all of its side's suspicions under its own name.
 			return true
 		case c.wrong < 3*fewest && g.needsMoreLogs(c.name, s):

@@ -38,11 +38,13 @@ var candidateCases = []candidateCase{
 
 	{"one burst against a member without a log", "bcd", "1s bcd>a", "a", ""},
 	{"repeated suspicions of a member without a log", "bcd", "bcd>a", "a", "a"},
-	{"one burst against a member with a log", "abcd", "1s bcd>a", "a", "a"},
+	{"one burst against a member whose log shows nothing", "abcd", "1s bcd>a", "a", ""},
+	{"one burst against a member that refutes it", "abcd", "1s bcd>a a<b", "a", "a"},
 	{"one burst in observed gossip", "b*", "1s bcd>a", "a", "a"},
 
 	{"burst relayed after a partition", "bcd", "1s bcd<a", "a", ""},
-	{"burst from a member with a log", "abcd", "1s bcd<a", "a", "a"},
+	{"burst that the member's own log doesn't show", "abcd", "1s bcd<a", "a", ""},
+	{"burst that the member's own log shows", "abcd", "1s bcd<a a>b", "a", "a"},
 	{"burst from a member that others suspect", "bcd", "1s bcd<a b>a", "a", "a"},
 	{"suspicions spread over time", "bcd", "bcd<a", "a", "a"},
 
@@ -58,6 +60,7 @@ var candidateCases = []candidateCase{
 	{"others suspect the same peers", "abcdefgh", "a>bcd e>bc", "a", ""},
 	{"others suspect one of the peers", "abcdefgh", "a>bcd e>b", "a", "a"},
 	{"unknown members suspect the same peers", "abcdefgh", "a>bcd bcd<?", "a", "a"},
+	{"only refutations, some of them from unknown members", "abcdefgh", "bcd<a efg<?", "a", ""},
 	{"others confirm the suspicions", "abcdefgh", "a=bcd", "a", ""},
 	{"candidates suspect only each other", "abcdefgh", "a>bbb b>aaa", "ab", ""},
 	{"other pairs have many suspicions", "abcdefgh", "a>bcd e>fgh", "a", ""},
@@ -90,6 +93,9 @@ func TestConfirmCandidates(t *testing.T) {
 					g.tells[name] = true
 				}
 			}
+			for _, a := range all {
+				g.refutes[a.of] = g.refutes[a.of] || a.observer == a.of
+			}
 			g.allTell = strings.Contains(c.logs, "*")
 			var candidates []suspect
 			for name := range strings.SplitSeq(c.candidates, "") {
@@ -116,7 +122,7 @@ func TestConfirmCandidates(t *testing.T) {
 //	a<b  a refutes a suspicion from b, or from an unknown member if b is "?"
 //	1s   the time before each later suspicion, which is initially one minute
 func parseSuspicions(t *testing.T, text string) (all []*accusation, _ *timeline) {
-	line := &timeline{of: map[string][]*episode{}, timers: map[string]timers{"": {period: time.Second}}}
+	line := &timeline{of: map[string][]*episode{}, by: map[string][]attempt{}, timers: map[string]timers{"": {period: time.Second}}}
 	now, step := time.Unix(0, 0), time.Minute
 	for word := range strings.FieldsSeq(text) {
 		at := strings.IndexAny(word, ">+*^=!<")
@@ -140,7 +146,9 @@ func parseSuspicions(t *testing.T, text string) (all []*accusation, _ *timeline)
 				case '+':
 					line.of[peer] = append(line.of[peer], &episode{misses: []miss{{at: now}}, end: Refuted, until: now})
 				}
-				all = append(all, a)
+				if all = append(all, a); a.by == writer {
+					line.by[writer] = append(line.by[writer], attempt{})
+				}
 			}
 		}
 	}

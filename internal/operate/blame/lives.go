@@ -27,9 +27,7 @@ type life struct {
 	born      time.Time          // its start, if nothing shows that it had run before
 	starts    map[string][]Event // by observer
 	downtimes []*downtime
-	// missed holds the latest failed probes of this member, from at most two probers.
-	missed []Event
-	denied bool // it refuted an accusation that no start explains
+	wasMissed bool // a probe of it has failed
 }
 
 // downtime lasts from when a member is first listed as failed or left until it is seen again.
@@ -39,9 +37,6 @@ type downtime struct {
 	// if it restarted without joining.
 	contact time.Time
 	left    bool
-	// agreed is true if at least two members noticed the failure. declared is true if a log shows whose suspicion timed
-	// out.
-	agreed, declared bool
 }
 
 // open returns the member's ongoing downtime, or nil if it isn't currently dead or gone.
@@ -89,10 +84,7 @@ func (l *life) take(e Event) {
 	o := l.open()
 	switch e.Kind {
 	case Accused:
-		if n := len(l.missed); n > 0 && l.missed[n-1].Source == e.Source {
-			l.missed = l.missed[:n-1]
-		}
-		l.missed = append(l.missed[max(0, len(l.missed)-1):], e)
+		l.wasMissed = true
 	case Failed, Left:
 		if n := len(l.downtimes); o == nil && n > 0 && e.At.Sub(l.downtimes[n-1].until) <= settling/2 && !e.Confirmed {
 			return // an observer that lags
@@ -101,8 +93,7 @@ func (l *life) take(e Event) {
 			o = &downtime{from: e.At}
 			l.downtimes = append(l.downtimes, o)
 		}
-		o.left, o.agreed = o.left || e.Kind == Left, o.agreed || e.Confirmed
-		o.declared = o.declared || e.Source == e.Observer
+		o.left = o.left || e.Kind == Left
 	case Started:
 		if strings.HasPrefix(e.Words, TurnedUp) {
 			return
@@ -111,7 +102,7 @@ func (l *life) take(e Event) {
 			l.starts = map[string][]Event{}
 		}
 		// No line before this "Serf agent starting" shows that it had run. Others may log "messageJoinType" for the same start.
-		unseen := e.Words == "" && len(l.starts)+len(l.missed)+len(l.downtimes) == 0 && e.At.Sub(l.seen) <= startup
+		unseen := e.Words == "" && !l.wasMissed && len(l.starts)+len(l.downtimes) == 0 && e.At.Sub(l.seen) <= startup
 		if unseen && (l.born.IsZero() || e.Observer != l.name) {
 			l.born = e.At
 			return
@@ -125,16 +116,6 @@ func (l *life) take(e Event) {
 		if o != nil {
 			o.until = e.At
 		}
-		if own := l.starts[l.name]; e.Kind == Refuted || e.Kind == RefutedDeath {
-			l.denied = l.denied || e.At.Sub(l.born) > afterStart && (len(own) == 0 || e.At.Sub(own[len(own)-1].At) > afterStart)
-		}
-		return
-	}
-	if o = l.open(); o != nil {
-		recent := slices.DeleteFunc(slices.Clone(l.missed), func(m Event) bool { return o.from.Sub(m.At) > inFlight/2 })
-		// Whoever logs "Suspect NAME" and "EventMemberFailed: NAME", but no "Marking NAME", has the verdict from another.
-		seconded := len(recent) == 1 && e.Observer == recent[0].Source && !o.declared
-		o.agreed = o.agreed || len(recent) > 1 || seconded
 	}
 }
 
@@ -169,10 +150,9 @@ func longestRun(events []Event, gap time.Duration) (longest []Event) {
 }
 
 // restartsIn reports crash loops and restarts. Except for crash loops, it skips members that are in explained or are
-// still dead. If no member is slow (calm), a single downtime can count toward a rolling restart.
-func restartsIn(lives []*life, explained map[string]bool, calm bool, at func(time.Time) string) (faults []Fault) {
-	var restarted, away []Event
-	calm = calm && !slices.ContainsFunc(lives, func(l *life) bool { return l.denied })
+// still dead.
+func restartsIn(lives []*life, explained map[string]bool, at func(time.Time) string) (faults []Fault) {
+	var restarted []Event
 	for _, l := range lives {
 		restarts := l.restarts()
 		switch o, loop := l.open(), longestRun(restarts, loopGap); {
@@ -187,18 +167,11 @@ func restartsIn(lives []*life, explained map[string]bool, calm bool, at func(tim
 		case explained[l.name], o != nil && !o.left:
 		case len(restarts) > 0:
 			last := restarts[len(restarts)-1]
-			restarted = append(restarted, Event{At: last.At, Subject: l.name, Words: last.Words, Confirmed: true})
-		case o == nil && len(l.downtimes) == 1 && calm:
-			o = l.downtimes[0]
-			away = append(away, Event{At: o.from, Subject: l.name, Confirmed: o.agreed})
+			restarted = append(restarted, Event{At: last.At, Subject: l.name, Words: last.Words})
 		}
 	}
-	return append(Shorten(faults), rollouts(byTime(restarted), byTime(away), at)...)
-}
-
-func byTime(events []Event) []Event {
-	slices.SortStableFunc(events, func(a, b Event) int { return a.At.Compare(b.At) })
-	return events
+	slices.SortStableFunc(restarted, func(a, b Event) int { return a.At.Compare(b.At) })
+	return append(Shorten(faults), rollouts(restarted, at)...)
 }
 
 // subjects returns the sorted names of the members that the events are about.
@@ -210,30 +183,8 @@ func subjects(events []Event) (names []string) {
 	return names
 }
 
-// rollouts reports restarts, either individually or as one rolling restart. away holds members that were down once
-// with no logged start. They count as restarted if several went down in turn, and more than one member noticed most
-// of them.
-func rollouts(restarted, away []Event, at func(time.Time) string) []Fault {
-	agreed, inTurn := 0, 0
-	all := longestRun(byTime(slices.Concat(restarted, away)), rolloutGap)
-	for i, e := range all {
-		if e.Confirmed {
-			agreed++
-		}
-		if i > 0 && e.At.Sub(all[i-1].At) > 2*settling {
-			inTurn++
-		}
-	}
-	if len(all) >= fewest && len(all) > len(restarted) && 2*agreed > len(all) && 4*inTurn >= 3*(len(all)-1) {
-		text := fmt.Sprintf("Probably a rolling restart: from %s on, %s away once each, one after another, and more than one member noticed.", at(all[0].At), were(subjects(away)))
-		if len(away) == 1 {
-			text = fmt.Sprintf("Probably a rolling restart, from %s on: %s was away once.", at(all[0].At), away[0].Subject)
-		}
-		if len(restarted) > 0 {
-			text += fmt.Sprintf(" %s started again.", were(subjects(restarted)))
-		}
-		return []Fault{{Kind: RollingRestart, Members: subjects(slices.Concat(restarted, away)), Evidence: text}}
-	}
+// rollouts reports restarts, either individually or as one rolling restart.
+func rollouts(restarted []Event, at func(time.Time) string) []Fault {
 	if len(longestRun(restarted, rolloutGap)) >= fewest {
 		names := subjects(restarted)
 		return []Fault{{Kind: RollingRestart, Members: names, Evidence: fmt.Sprintf("A rolling restart: %s were restarted between %s and %s (%s).",

@@ -97,26 +97,6 @@ func behindFirewall(pairs map[pair]int) []string {
 	return slices.Sorted(maps.Keys(silent))
 }
 
-// retries tells of members that were back when they were tried over TCP, unless a fault has told why.
-func retries(events []Event, told map[string]bool) (lines []string) {
-	tried, times := map[pair]time.Time{}, map[pair]int{}
-	for _, e := range events {
-		p := pair{e.Observer, e.Subject}
-		at, is := tried[p]
-		switch {
-		case e.Kind == Retried && !told[e.Subject]:
-			tried[p] = e.At
-		case is && e.Kind == Returned && e.At.Sub(at) <= 2*time.Second:
-			times[p]++
-			delete(tried, p)
-		}
-	}
-	for _, p := range slices.SortedFunc(maps.Keys(times), func(a, b pair) int { return cmp.Or(cmp.Compare(a.of, b.of), cmp.Compare(a.by, b.by)) }) {
-		lines = append(lines, fmt.Sprintf("%s was back as soon as %s tried it over TCP, %s: it had been cut off or restarted, or UDP is blocked between them.", p.of, p.by, number.Counted(times[p], "time")))
-	}
-	return lines
-}
-
 // sides names who is at the ends of some pairs, and counts what happened between them: one member
 // and others, or all.
 func sides(pairs map[pair]int) (text string, times int) {

@@ -22,7 +22,7 @@ func (t *timeline) addAbsences(faults []Fault, events []Event, lives []*life, cu
 	outages, explained := t.findOutages(events, gone, at)
 	outages = append(outages, t.findHealedSplits(events, membersOf(outages), at)...)
 	maps.Copy(explained, membersOf(slices.Concat(causes, splits)))
-	restarts := restartsIn(lives, explained, len(culprits) == 0, at)
+	restarts := restartsIn(lives, explained, at)
 	causes = append(causes, slices.DeleteFunc(slices.Clone(restarts), func(f Fault) bool { return f.Kind != CrashLoop })...)
 	told := concerned(causes)
 	// A wrong encryption key or label explains a failure to join, even if the logs don't show who is misconfigured.
@@ -123,6 +123,9 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 			running = append(running, f)
 		case logEnds && (agreed || len(t.members) <= fewest || staysFailed || t.wasRemoved(ep.of)):
 			f.Kind, f.Evidence = Dead, fmt.Sprintf("%s is down: it has not responded or logged anything from %s to the end of the logs at %s. Check that its host and agent are running.", ep.of, f.Since, at(t.end))
+			if !ep.listed && len(t.rejoined) == 0 {
+				f.State, f.Evidence = "", f.Evidence+" These logs record no starts or joins, so if they are filtered, it may be back."
+			}
 			dead = append(dead, f)
 		}
 	}

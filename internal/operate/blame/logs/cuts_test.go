@@ -51,24 +51,20 @@ func mimir(events string) (text string) {
 const alone = "11:00:00 start db-4,12:00:05 suspect db-1,12:00:25 suspect db-2,12:00:31 pull db-2,12:01:00 suspect db-3,12:01:11 pull db-2,12:01:40 suspect db-1," +
 	"12:01:51 pull db-2,12:02:05 mark db-1,12:02:20 suspect db-2,12:02:25 mark db-2,12:03:00 suspect db-3,12:03:00 mark db-3,12:10:00 other"
 
-func TestPlainMemberlistStaysOutAfterACut(t *testing.T) {
+func TestPlainMemberlistDoesNotShowWhetherACutLasts(t *testing.T) {
 	files := map[string]string{
 		"db-1.log": mimir("12:00:06 suspect db-4,12:00:26 confirm db-4"), "db-2.log": mimir("12:00:12 suspect db-4,12:09:00 other"),
 		"db-3.log": mimir("12:00:18 suspect db-4"), "db-4.log": mimir(alone),
 	}
 	r := read(t, files, "")
 	require.Equal(t, []string{"cut db-4"}, kinds(r))
-	assert.Contains(t, r.Verdict, "is still unreachable as of 12:10:00")
+	assert.Empty(t, r.Faults[0].State)
+	assert.Contains(t, r.Verdict, "The logs don't show whether the two sides reconnected")
 	assert.Contains(t, r.Verdict, "restart db-4. In Loki, Mimir and Tempo, set rejoin_interval.")
 	assert.NotContains(t, strings.Join(r.Notes, " "), "Open TCP", "its healthy peers are not accused")
 	for _, row := range r.Rows {
 		assert.Equal(t, []int{3, 0}, []int{row.Declared, row.Refuted})
 	}
-
-	files["db-4.log"] += mimir("12:11:00 rejoin")
-	r = read(t, files, "")
-	assert.Empty(t, r.Faults[0].State)
-	assert.Contains(t, r.Verdict, "The logs don't show whether the two sides reconnected")
 }
 
 func TestALongSuspicionIsOneAccusation(t *testing.T) {

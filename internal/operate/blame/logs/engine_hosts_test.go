@@ -43,6 +43,14 @@ func (s *swarm) notes(t *testing.T, form swarmForm) string {
 	return strings.Join(s.report(t, form, logs.Reader{}, "").Notes, "\n")
 }
 
+// rejection returns the error for a swarm's logs.
+func (s *swarm) rejection(t *testing.T, form swarmForm) error {
+	t.Helper()
+	_, texts := s.files(form)
+	_, err := report(texts)
+	return err
+}
+
 func writtenBy(host int) func(swarmLine) bool {
 	return func(l swarmLine) bool { return l.host == host }
 }
@@ -113,13 +121,14 @@ func TestSwarmHostWithoutALogKeepsItsAddress(t *testing.T) {
 	assert.Equal(t, "restart db", newFourHosts().restartAtOnce(3, 1000).end(notWrittenBy(3)).diagnose(t, asText))
 }
 
-func TestSwarmLogsWithoutEitherLineNameNoHost(t *testing.T) {
-	s := newFourHosts().crash(3, 1000).end(matching("NetworkDB stats|New memberlist node"))
-	assert.Equal(t, "unreachable 10.4.0.4", s.diagnose(t, asJournal))
+func TestSwarmLogsWithoutEitherLineAreReadOnlyAlone(t *testing.T) {
+	isID := matching("NetworkDB stats|New memberlist node")
+	require.ErrorContains(t, newFourHosts().crash(3, 1000).end(isID).rejection(t, asJournal), "no line gives the gossip ID of ash, birch, cedar and db,")
+	assert.Equal(t, "unreachable 10.4.0.4", newFourHosts().crash(3, 1000).end(isID, notWrittenBy(0)).diagnose(t, asJournal))
 }
 
 // An engine logs its ID every five minutes, so a shorter excerpt may have that line for only some of the hosts.
-func TestShortSwarmExcerptIsMatchedForAllHostsOrNone(t *testing.T) {
+func TestShortSwarmExcerptNeedsEveryHostsID(t *testing.T) {
 	for name, form := range swarmForms {
 		excerpt := func(hostsWithID int) *swarm { // one bit per host
 			return newFourHosts().cutOff(3, 1000).end(func(l swarmLine) bool {
@@ -127,23 +136,25 @@ func TestShortSwarmExcerptIsMatchedForAllHostsOrNone(t *testing.T) {
 			})
 		}
 		assert.Equal(t, "cut db", excerpt(0b1111).diagnose(t, form), name)
-		assert.NotContains(t, excerpt(0b1111).notes(t, form)+excerpt(0).notes(t, form), "weren't matched", name)
+		if strings.Contains(name, "addresses") { // which the join lines tie to the IDs
+			assert.Equal(t, "cut dbfed8765432", excerpt(0).diagnose(t, form), name)
+		} else {
+			require.ErrorContains(t, excerpt(0).rejection(t, form), "no line gives the gossip ID", name)
+		}
 		for hostsWithID := 1; hostsWithID < 0b1111; hostsWithID++ {
-			s := excerpt(hostsWithID)
-			assert.Equal(t, excerpt(0).diagnose(t, form), s.diagnose(t, form), "%s, %04b", name, hostsWithID)
-			assert.Contains(t, s.notes(t, form), "at least five minutes before the incident", "%s, %04b", name, hostsWithID)
+			assert.ErrorContains(t, excerpt(hostsWithID).rejection(t, form), "at least five minutes before the incident", "%s, %04b", name, hostsWithID)
 		}
 	}
 }
 
-func TestNoteNamesTheSwarmLogWithoutAnID(t *testing.T) {
+func TestErrorNamesTheSwarmLogWithoutAnID(t *testing.T) {
 	s := newFourHosts().cutOff(3, 1000).end(matching(`New memberlist node|NetworkDB stats db`))
-	assert.Contains(t, s.notes(t, asOneJournal), "no line gives the ID of db.")
-	assert.Contains(t, s.notes(t, asText), "no line gives the ID of the writer of s.log.")
+	assert.ErrorContains(t, s.rejection(t, asOneJournal), "no line gives the gossip ID of db,")
+	assert.ErrorContains(t, s.rejection(t, asText), "no line gives the gossip ID of the writer of s.log,")
 }
 
 // The excerpt begins after the last line in which db logs its first ID.
-func TestSwarmHostWithAnUnknownEarlierIDIsNotMatched(t *testing.T) {
+func TestSwarmHostWithAnUnknownEarlierIDIsRejected(t *testing.T) {
 	excerpt := func(from float64, lost string) *swarm {
 		s := newFourHosts()
 		s.say(3, 970, "memberlist: Refuting a suspect message (from: %s)", s.hosts[0].id)
@@ -151,11 +162,9 @@ func TestSwarmHostWithAnUnknownEarlierIDIsNotMatched(t *testing.T) {
 	}
 	for name, form := range swarmForms {
 		s := excerpt(960, "^Node ")
-		assert.Contains(t, s.notes(t, form), "no line gives the ID of db before its restart.", name)
-		assert.Equal(t, excerpt(960, "^Node |NetworkDB|New memberlist").diagnose(t, form), s.diagnose(t, form), name)
-
-		assert.NotContains(t, excerpt(900, "^Node ").notes(t, form), "weren't matched", "%s, with the first ID", name)
-		assert.NotContains(t, excerpt(980, "^Node ").notes(t, form), "weren't matched", "%s, without earlier gossip", name)
+		assert.ErrorContains(t, s.rejection(t, form), "no line gives the gossip ID of db before its restart,", name)
+		assert.NoError(t, excerpt(900, "^Node ").rejection(t, form), "%s, with the first ID", name)
+		assert.NoError(t, excerpt(980, "^Node ").rejection(t, form), "%s, without earlier gossip", name)
 		assert.Contains(t, excerpt(960, "^$").diagnose(t, form), "restart db", "%s, with addresses", name)
 	}
 }
@@ -166,14 +175,13 @@ func TestDockersOtherLinesBeforeItsStartAreNoEarlierRun(t *testing.T) {
 		want := newFourHosts().crash(3, 1000).end().diagnose(t, form)
 		s.say(1, -60, "Loading containers: start.")
 		assert.Equal(t, want, s.end().diagnose(t, form), name)
-		assert.NotContains(t, s.notes(t, form), "weren't matched", name)
 	}
 }
 
 func TestSwarmLogWithoutAnIDIsNotTakenForItsNamesakes(t *testing.T) {
 	s := newSwarm("ash", "birch", "ubuntu", "ubuntu").cutOff(3, 1000)
 	s.end(func(l swarmLine) bool { return l.host == 3 && strings.Contains(l.text, "ubuntu") })
-	assert.Contains(t, s.notes(t, asJournal), "no line gives the ID of the writer of s.log.")
+	assert.ErrorContains(t, s.rejection(t, asJournal), "no line gives the gossip ID of the writer of s.log,")
 }
 
 func TestSwarmLogWithoutMembershipLinesNeedsNoID(t *testing.T) {
@@ -218,8 +226,7 @@ func TestSwarmHostsWithOneNameAreNotMerged(t *testing.T) {
 		s := newSwarm("ash", "birch", "ubuntu", "ubuntu").crash(3, 1000).end(isLost)
 		assert.Equal(t, "dead 10.4.0.4", s.diagnose(t, asJournal), what)
 		assert.Contains(t, s.notes(t, asJournal), "More than one Docker host seems to have the name ubuntu", what)
-		assert.Equal(t, "unreachable 10.4.0.4", s.diagnose(t, asOneJournal), what)
-		assert.Contains(t, s.notes(t, asOneJournal), "Several Docker hosts seem to have written all.log", what)
+		assert.ErrorContains(t, s.rejection(t, asOneJournal), "several Docker hosts seem to have written all.log", what)
 	}
 	s := newSwarm("ash", "birch", "web.east", "web.west").crash(3, 1000).end()
 	assert.Equal(t, "dead web.west", s.diagnose(t, asJournal))

@@ -19,6 +19,9 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	if err != nil {
 		return blame.Report{}, err
 	}
+	if err := checkJoins(writers); err != nil {
+		return blame.Report{}, err
+	}
 	names.peers = r.peers
 	nameless := nameAfterFiles(writers, &about)
 	n := narrate(writers, names)
@@ -84,6 +87,28 @@ func (r *Reader) checkUsable() error {
 		return r.errorf("found %s about members, but no timestamps; export the log with its timestamps", number.Counted(r.understood, "line"))
 	}
 	return nil
+}
+
+// checkJoins returns an error if the logs were evidently filtered for failures, as with "grep -i fail": none has a join,
+// although an agent removes a member from its list twice. Every member that came back would seem to be still out.
+func checkJoins(writers []*writer) (err error) {
+	for _, w := range writers {
+		failed := map[member]entry{}
+		for _, e := range w.entries {
+			if e.kind == blame.Returned {
+				return nil
+			}
+			if e.kind != blame.Failed || e.line.own {
+				continue
+			}
+			who := member{e.pool(), e.name}
+			if was, is := failed[who]; is && err == nil && was.line == e.line && e.at-was.at > 3*second {
+				err = fmt.Errorf("%s: line %d marks %s dead again, but no line shows a join, so the log seems to be filtered; pass unfiltered logs", shown(e.from.file), e.number, e.name)
+			}
+			failed[who] = e
+		}
+	}
+	return err
 }
 
 // nameAfterFiles gives each agent whose member name is unknown the placeholder "the writer of FILE", and returns the

@@ -48,7 +48,7 @@ func TestARestartIsNobodysFault(t *testing.T) {
 		"away for seconds": {"12:00:05 suspect bert,12:00:09 confirm bert,12:00:09 fail bert,12:00:20 join bert", "bert was away for 15s (first missed at 12:00:05). If that wasn't a restart, check", ""},
 		"several, one after the other": {
 			"12:00:05 suspect bert,12:00:09 fail bert,12:00:20 join bert,12:05:05 suspect cleo,12:05:09 fail cleo,12:05:20 join cleo,12:10:05 suspect dora,12:10:09 fail dora,12:10:20 join dora",
-			"Probably a rolling restart: from 12:00:09 on, 3 members were away once each", "",
+			"bert, cleo and dora were away for a while (first missed at 12:00:05). If that wasn't a restart, check", "",
 		},
 		"still away": {"12:00:05 suspect bert,12:00:09 confirm bert,12:00:09 fail bert", "bert has been unreachable from 12:00:05 until at least 12:00:09", ""},
 	} {
