@@ -113,7 +113,10 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	if err != nil {
 		return nil, err
 	}
-	counted := plans[len(plans)-1]
+	counted := plans[1]
+	if q.Slow() > 0 {
+		counted = plans[2]
+	}
 	a := &Answer{Members: q.members(), Slow: q.Slow(), Deadline: q.Deadline, Now: all[0], Counted: counted.members, CountedSlow: counted.slow}
 	a.RTT, a.ShortRelay, a.MissesRefutations = q.meanRTT(), q.system.ShortRelay, q.missesRefutations()
 	a.Repaired, a.Advice = choose(all, false), choose(all, true)
@@ -199,16 +202,18 @@ func (q *Question) try(ctx context.Context, l *run.Runner, progress run.Progress
 	return nil
 }
 
-// time writes down after how many seconds crashes were declared.
+// time writes down after how many seconds crashes were declared, unless an earlier experiment had a worse result.
 func (o *Outcome) time(verdicts []float64, crashes int, deadline time.Duration) {
-	o.Crashes = crashes
 	for len(verdicts) < crashes {
 		verdicts = append(verdicts, math.Inf(1))
 	}
 	slices.Sort(verdicts)
-	o.InTime, _ = slices.BinarySearch(verdicts, math.Nextafter(deadline.Seconds(), math.Inf(1)))
 	by := func(share float64) Seconds { return Seconds(verdicts[int(math.Ceil(share*float64(crashes)))-1]) }
-	o.Typical, o.Late = by(0.5), by(Share)
+	if by(Share) < o.Late {
+		return
+	}
+	o.InTime, _ = slices.BinarySearch(verdicts, math.Nextafter(deadline.Seconds(), math.Inf(1)))
+	o.Crashes, o.Typical, o.Late = crashes, by(0.5), by(Share)
 }
 
 // count makes false verdicts of what trials counted at their healthy members. The whole group has

@@ -199,26 +199,31 @@ const (
 	atLeast = 100
 )
 
-// plans are the experiments: crashes, false verdicts without slow members, with them, and with them on a network that has
-// recovered. A bad network isn't the worst case, because each lost packet is one that a slow member doesn't have to read.
+// plans are the experiments: crashes, false verdicts without slow members, and with them. Those that can be worse on a
+// network that has recovered are repeated there. Each lost packet is one that a slow member doesn't have to read, and
+// loss can get a member suspected before it crashes.
 func (q *Question) plans() []plan {
 	members, slow, network := q.members(), q.Slow(), q.Spec.Network
 	n := min(members, smallest)
 	crashes := max(1, n/12)
 	all := []plan{{"crashes", n, (slow*n + members - 1) / members, crashes, (atLeast + crashes - 1) / crashes, 20 * time.Second, 60 * time.Second, network}}
 	if slow == 0 {
-		return append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second, network})
+		all = append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second, network})
+	} else {
+		n = min(members, max(smallest, min(largest, enoughSlow*members/slow)))
+		hit := min(slow, max(enoughSlow, slow*n/members))
+		trials := min(100, max(2, 4000/(n+25*hit))) // a slow member takes as long to simulate as many others
+		all = append(all,
+			plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second, network},
+			plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, network})
 	}
-	n = min(members, max(smallest, min(largest, enoughSlow*members/slow)))
-	hit := min(slow, max(enoughSlow, slow*n/members))
-	trials := min(100, max(2, 4000/(n+25*hit))) // a slow member takes as long to simulate as many others
-	all = append(all,
-		plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second, network},
-		plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, network})
-	if reflect.DeepEqual(network, LAN(0)) {
-		return all
+	for _, p := range all {
+		if p.crashes+p.slow > 0 && !reflect.DeepEqual(network, LAN(0)) {
+			p.name, p.network = p.name+"-without-loss", LAN(0)
+			all = append(all, p)
+		}
 	}
-	return append(all, plan{"slow-hosts-without-loss", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, LAN(0)})
+	return all
 }
 
 // definition is the experiment that compares settings.

@@ -1,6 +1,7 @@
 package tune
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -43,8 +44,8 @@ func TestAdviceStaysSafeWhenConditionsImprove(t *testing.T) {
 		"a host that stays out": {"faults.0.cpu_exhaustion.stall.exponential", "1h"},
 	} {
 		a := ask(t, oneSlowHost(t, 8, 7*time.Second, keys...))
-		require.NotNil(t, a.Repaired, "%s: a faster setting meets the target", name)
-		if a.Advice == nil {
+		require.True(t, slices.ContainsFunc(a.Settings, Outcome.MeetsTarget), "%s: a faster setting meets the target", name)
+		if a.Advice == nil { // Keeping the current setting is safe.
 			continue
 		}
 		for _, cost := range []string{"14ms", "10ms"} {
@@ -55,6 +56,15 @@ func TestAdviceStaysSafeWhenConditionsImprove(t *testing.T) {
 			assert.False(t, clearlyMore(advised, now), "%s: at %s a message, %v evicts %.0f an hour, not %.0f", name, cost, a.Advice.Setting, advised.Hour, now.Hour)
 		}
 	}
+}
+
+func TestCrashesAreTimedByTheWorseNetwork(t *testing.T) {
+	q, s := decoded(t, oneSlowHost(t, 30, 8500*time.Millisecond, "network.loss", "20%")), Setting{time.Second, 500 * time.Millisecond, 3}
+	plans := slices.DeleteFunc(q.plans(), func(p plan) bool { return p.crashes == 0 })
+	require.True(t, outcome(t, q, plans[0], s).MeetsTarget(), "with loss")
+	both := []Outcome{{Setting: s}}
+	require.NoError(t, q.try(t.Context(), runner(t), quiet{}, plans, both))
+	assert.False(t, both[0].MeetsTarget(), "without loss, 95%% take %v s", both[0].Late)
 }
 
 func TestEachConditionIsComparedByItself(t *testing.T) {
