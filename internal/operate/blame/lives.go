@@ -185,7 +185,8 @@ func subjects(events []Event) (names []string) {
 
 // rollouts reports restarts, either individually or as one rolling restart.
 func rollouts(restarted []Event, at func(time.Time) string) []Fault {
-	if len(longestRun(restarted, rolloutGap)) >= fewest {
+	// Starts within seconds of each other may just as well end an outage.
+	if run := longestRun(restarted, rolloutGap); len(run) >= fewest && run[len(run)-1].At.Sub(run[0].At) > 2*settling {
 		names := subjects(restarted)
 		return []Fault{{Kind: RollingRestart, Members: names, Evidence: fmt.Sprintf("A rolling restart: %s were restarted between %s and %s (%s).",
 			number.Counted(len(names), "member"), at(restarted[0].At), at(restarted[len(restarted)-1].At), List(names))}}

@@ -54,10 +54,8 @@ func TestOnlyStartsOrJoinsShowThatACrashLasts(t *testing.T) {
 }
 
 func TestLogsThatLostTheirJoinsAreRejected(t *testing.T) {
-	for _, name := range []string{"slow", "crash-loop"} {
-		_, err := report(grep(forms[0].files(recording(t, name)), "(?i)fail"))
-		require.ErrorContains(t, err, "seems to be filtered; pass unfiltered logs", name)
-	}
+	_, err := report(grep(forms[0].files(recording(t, "crash-beside-slow")), "(?i)fail"))
+	require.ErrorContains(t, err, "seems to be filtered; pass unfiltered logs")
 	assert.Equal(t, recorded["cut-one"], kinds(read(t, grep(forms[0].files(recording(t, "cut-one")), "(?i)fail"), "")))
 }
 
