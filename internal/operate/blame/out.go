@@ -146,7 +146,7 @@ func (t *timeline) mayBeCutOff(ep *episode) bool {
 }
 
 // outlastsPauses reports whether ep is unlikely to be just another pause: the member has recovered at most once
-// before, or has been listed as dead for 30 probe intervals, and over twice as long as any earlier pause.
+// before, or has been listed as dead for half a minute, and over twice as long as any earlier pause.
 func (t *timeline) outlastsPauses(ep *episode) bool {
 	pauses, longest := 0, time.Duration(0)
 	for _, before := range t.of[ep.of] {
@@ -154,7 +154,7 @@ func (t *timeline) outlastsPauses(ep *episode) bool {
 			pauses, longest = pauses+1, max(longest, before.until.Sub(before.from()))
 		}
 	}
-	return pauses <= 1 || t.end.Sub(ep.declared) > max(2*longest, t.timers[ep.pool].together())
+	return pauses <= 1 || t.end.Sub(ep.declared) > max(2*longest, absence/2)
 }
 
 // outSince reports whether a member is out of the cluster at the last event, and since when.
