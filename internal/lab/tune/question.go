@@ -12,9 +12,11 @@
 package tune
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
+	"reflect"
 	"slices"
 	"time"
 
@@ -35,6 +37,28 @@ type Question struct {
 	Spec trial.Spec
 	// Deadline is how soon after a crash half of the members are to have declared it.
 	Deadline time.Duration
+
+	// system and network are the sections of Spec, once [Question.read] has decoded them.
+	system  scenario.System
+	network scenario.Network
+}
+
+// LAN returns the network section of a fast network that loses the given share of packets.
+func LAN(loss float64) map[string]any {
+	return map[string]any{"latency": map[string]any{"uniform": []any{"200us", "1ms"}}, "loss": loss}
+}
+
+// read decodes the question, and returns the setting that the group has now.
+func (q *Question) read() (Setting, error) {
+	_, err := closedform.NewGroup(q.Spec.System, 0)
+	if err := cmp.Or(err, q.system.Read(q.Spec.System), trial.Decode("network", q.Spec.Network, &q.network)); err != nil {
+		return Setting{}, err
+	}
+	own := Setting{q.system.ProtocolPeriod, q.system.PingTimeout, int(math.Round(q.system.SuspicionMult))}
+	if float64(own.SuspicionMult) != q.system.SuspicionMult {
+		return own, &trial.KeyError{Key: "system.suspicion_mult", Got: q.system.SuspicionMult, Want: "a whole number, which memberlist requires"}
+	}
+	return own, nil
 }
 
 // Share is the share of crashes that have to be declared within the deadline.
@@ -59,24 +83,16 @@ const mostPatient = 8
 // IsAdvisable reports whether the setting may be advised. Only the one that a group has now can fail this test.
 func (s Setting) IsAdvisable() bool { return s.SuspicionMult >= LeastPatient }
 
-// with is the group's system section with a setting.
-func (q *Question) with(s Setting) map[string]any {
-	system := maps.Clone(q.Spec.System)
-	system["protocol_period"], system["ping_timeout"], system["suspicion_mult"] = s.ProbeInterval.String(), s.ProbeTimeout.String(), s.SuspicionMult
+// with is the group's system with a setting.
+func (q *Question) with(s Setting) scenario.System {
+	system := q.system
+	system.ProtocolPeriod, system.PingTimeout, system.SuspicionMult = s.ProbeInterval, s.ProbeTimeout, float64(s.SuspicionMult)
 	return system
 }
 
 // candidates are the settings to try, the group's own first: others around it, and for its
 // probe interval, a half and a quarter of it the most patient one that should be in time.
-func (q *Question) candidates() ([]Setting, error) {
-	var now scenario.System
-	if err := now.Read(q.Spec.System); err != nil {
-		return nil, err
-	}
-	own := Setting{now.ProtocolPeriod, now.PingTimeout, int(math.Round(now.SuspicionMult))}
-	if float64(own.SuspicionMult) != now.SuspicionMult {
-		return nil, &trial.KeyError{Key: "system.suspicion_mult", Got: now.SuspicionMult, Want: "a whole number, which memberlist requires"}
-	}
+func (q *Question) candidates(own Setting) []Setting {
 	all := []Setting{own}
 	add := func(s Setting) {
 		if s.IsAdvisable() && s.SuspicionMult <= max(mostPatient, own.SuspicionMult) && !slices.Contains(all, s) {
@@ -86,22 +102,11 @@ func (q *Question) candidates() ([]Setting, error) {
 	for _, mult := range []int{LeastPatient, own.SuspicionMult - 1, own.SuspicionMult + 2} {
 		add(Setting{own.ProbeInterval, own.ProbeTimeout, mult})
 	}
-	parts, err := q.speedups(own)
-	if err != nil {
-		return nil, err
-	}
-	for _, part := range parts {
-		s, err := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
-		if err != nil {
-			return nil, err
-		}
+	for _, part := range q.speedups(own) {
+		s := q.lowerUntilInTime(Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mostPatient})
 		add(s)
 		if q.disablesAdaptiveTimeout(s) {
-			adaptive, err := q.lowerUntilInTime(Setting{s.ProbeInterval, s.ProbeTimeout, q.members()})
-			if err != nil {
-				return nil, err
-			}
-			add(adaptive)
+			add(q.lowerUntilInTime(Setting{s.ProbeInterval, s.ProbeTimeout, q.members()}))
 		}
 		if kept := max(own.SuspicionMult, LeastPatient); s.SuspicionMult > kept { // Alertmanager's multiplier cannot be set
 			add(Setting{s.ProbeInterval, s.ProbeTimeout, kept})
@@ -110,18 +115,17 @@ func (q *Question) candidates() ([]Setting, error) {
 			break // trials of shorter intervals take long, and those cost more and gain nothing
 		}
 	}
-	return all, nil
+	return all
 }
 
 // lowerUntilInTime lowers the multiplier until the formulas expect the setting to be in time, or it isn't advisable.
-func (q *Question) lowerUntilInTime(s Setting) (Setting, error) {
+func (q *Question) lowerUntilInTime(s Setting) Setting {
 	for ; s.IsAdvisable(); s.SuspicionMult-- {
-		within, err := q.within(s)
-		if err != nil || within+within/10 <= q.Deadline { // until half of the members have heard of it
-			return s, err
+		if within := q.within(s); within+within/10 <= q.Deadline { // until half of the members have heard of it
+			break
 		}
 	}
-	return s, nil
+	return s
 }
 
 // disablesAdaptiveTimeout reports whether the multiplier asks for more confirmations than the group can give, so that
@@ -129,10 +133,7 @@ func (q *Question) lowerUntilInTime(s Setting) (Setting, error) {
 // The trials wouldn't show the harm, because they block no links.
 func (q *Question) disablesAdaptiveTimeout(s Setting) bool {
 	isAdaptive := func(mult int) bool {
-		var system scenario.System
-		if system.Read(q.with(Setting{s.ProbeInterval, s.ProbeTimeout, mult})) != nil {
-			return false // Planning the trials reports the error.
-		}
+		system := q.with(Setting{s.ProbeInterval, s.ProbeTimeout, mult})
 		c := system.Config()
 		return lifeguard.New(c, system.Lifeguard.Config()).TimeoutAfter(system.Members, 0) > c.SuspicionTimeout(system.Members)
 	}
@@ -142,38 +143,27 @@ func (q *Question) disablesAdaptiveTimeout(s Setting) bool {
 // fastest returns the settings among which the fastest advisable one is. That is usually the shortest interval with the
 // smallest multiplier. But a group with fewer members than the multiplier waits for no confirmations, so there a larger
 // multiplier can be faster.
-func (q *Question) fastest(own Setting) ([]Setting, error) {
-	parts, err := q.speedups(own)
-	if err != nil {
-		return nil, err
-	}
-	part := slices.Max(parts)
+func (q *Question) fastest(own Setting) []Setting {
+	part := slices.Max(q.speedups(own))
 	all := []Setting{{own.ProbeInterval / part, own.ProbeTimeout / part, LeastPatient}}
 	if mult := q.members() + 1; LeastPatient < mult && mult <= mostPatient {
 		all = append(all, Setting{own.ProbeInterval / part, own.ProbeTimeout / part, mult})
 	}
-	return all, nil
+	return all
 }
 
 // within is how soon the formulas have crashes declared.
-func (q *Question) within(s Setting) (time.Duration, error) {
-	g, err := closedform.NewGroup(q.with(s), 0)
-	if err != nil {
-		return 0, err
-	}
-	return g.VerdictWithin(Share), nil
+func (q *Question) within(s Setting) time.Duration {
+	return closedform.GroupOf(q.with(s), 0).VerdictWithin(Share)
 }
 
 // in are the keys of a setting for a group of another size that has the time-outs, the
 // transmissions and the push/pulls of the whole one.
-func (q *Question) in(s Setting, members int) (map[string]any, error) {
-	var whole scenario.System
-	if err := whole.Read(q.with(s)); err != nil {
-		return nil, err
-	}
+func (q *Question) in(s Setting, members int) map[string]any {
+	whole := q.with(s)
 	set := map[string]any{"system.protocol_period": s.ProbeInterval.String(), "system.ping_timeout": s.ProbeTimeout.String(), "system.suspicion_mult": s.SuspicionMult}
 	if members == whole.Members {
-		return set, nil
+		return set
 	}
 	c := whole.Config()
 	set["system.suspicion_mult"] = float64(s.SuspicionMult) * float64(c.SuspicionTimeout(whole.Members)) / float64(c.SuspicionTimeout(members))
@@ -185,7 +175,7 @@ func (q *Question) in(s Setting, members int) (map[string]any, error) {
 	if confirmations := lifeguard.New(c, whole.Lifeguard.Config()).Confirmations; confirmations != nil {
 		set["system.lifeguard.k_from_alpha"], set["system.lifeguard.k"] = false, confirmations(whole.Members)
 	}
-	return set, nil
+	return set
 }
 
 // plan is an experiment: so many trials of a group with slow members, in each of which some others
@@ -194,6 +184,7 @@ type plan struct {
 	name                           string
 	members, slow, crashes, trials int
 	warmup, window                 time.Duration // until counting begins, and for how long members crash or are counted
+	network                        map[string]any
 }
 
 const (
@@ -208,21 +199,31 @@ const (
 	atLeast = 100
 )
 
-// plans are the experiments: crashes, false verdicts without slow members, and with them.
+// plans are the experiments: crashes, false verdicts without slow members, and with them. Those that can be worse on a
+// network that has recovered are repeated there. Each lost packet is one that a slow member doesn't have to read, and
+// loss can get a member suspected before it crashes.
 func (q *Question) plans() []plan {
-	members, slow := q.members(), q.Slow()
+	members, slow, network := q.members(), q.Slow(), q.Spec.Network
 	n := min(members, smallest)
 	crashes := max(1, n/12)
-	all := []plan{{"crashes", n, (slow*n + members - 1) / members, crashes, (atLeast + crashes - 1) / crashes, 20 * time.Second, 60 * time.Second}}
+	all := []plan{{"crashes", n, (slow*n + members - 1) / members, crashes, (atLeast + crashes - 1) / crashes, 20 * time.Second, 60 * time.Second, network}}
 	if slow == 0 {
-		return append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second})
+		all = append(all, plan{"no-slow-hosts", n, 0, 0, 20, 30 * time.Second, 60 * time.Second, network})
+	} else {
+		n = min(members, max(smallest, min(largest, enoughSlow*members/slow)))
+		hit := min(slow, max(enoughSlow, slow*n/members))
+		trials := min(100, max(2, 4000/(n+25*hit))) // a slow member takes as long to simulate as many others
+		all = append(all,
+			plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second, network},
+			plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second, network})
 	}
-	n = min(members, max(smallest, min(largest, enoughSlow*members/slow)))
-	hit := min(slow, max(enoughSlow, slow*n/members))
-	trials := min(100, max(2, 4000/(n+25*hit))) // a slow member takes as long to simulate as many others
-	return append(all,
-		plan{"no-slow-hosts", n, 0, 0, trials, 30 * time.Second, 60 * time.Second},
-		plan{"slow-hosts", n, hit, 0, trials, 30 * time.Second, 60 * time.Second})
+	for _, p := range all {
+		if p.crashes+p.slow > 0 && !reflect.DeepEqual(network, LAN(0)) {
+			p.name, p.network = p.name+"-without-loss", LAN(0)
+			all = append(all, p)
+		}
+	}
+	return all
 }
 
 // definition is the experiment that compares settings.
@@ -231,18 +232,10 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 	longest := q.Deadline
 	var bundles []any
 	for _, s := range settings {
-		within, err := q.within(s)
-		if err != nil {
-			return nil, err
-		}
-		set, err := q.in(s, p.members)
-		if err != nil {
-			return nil, err
-		}
-		longest = max(longest, within)
-		bundles = append(bundles, map[string]any{"name": s.String(), "set": set})
+		longest = max(longest, q.within(s))
+		bundles = append(bundles, map[string]any{"name": s.String(), "set": q.in(s, p.members)})
 	}
-	measures := []string{"wrong_verdicts", "false_positives_at_healthy", "bytes_sent"}
+	measures := []string{"wrong_verdicts", "false_positives_at_healthy", "absence_s", "bytes_sent"}
 	if p.crashes > 0 {
 		duration += longest + longest/4
 		measures = []string{"verdict_s"}
@@ -261,7 +254,7 @@ func (q *Question) definition(p plan, settings []Setting) (*define.Definition, e
 	text, err := yaml.Marshal(map[string]any{
 		"id": p.name, "version": 1, "title": "Settings that declare crashes in time", "source": map[string]any{"paper": "tune"},
 		"question": "Which settings declare crashes in time, at which price?", "method": "Members crash, or others are slow.",
-		"worlds": []string{"simulation"}, "system": system, "network": q.Spec.Network, "faults": faults,
+		"worlds": []string{"simulation"}, "system": system, "network": p.network, "faults": faults,
 		"run":   map[string]any{"warmup": p.warmup.String(), "duration": duration.String()},
 		"sweep": map[string]any{"setting": bundles}, "trials": map[string]any{"smoke": p.trials, "standard": p.trials, "full": p.trials},
 		"measure": measures,

@@ -22,7 +22,7 @@ func (t *timeline) addAbsences(faults []Fault, events []Event, lives []*life, cu
 	outages, explained := t.findOutages(events, gone, at)
 	outages = append(outages, t.findHealedSplits(events, membersOf(outages), at)...)
 	maps.Copy(explained, membersOf(slices.Concat(causes, splits)))
-	restarts := restartsIn(lives, explained, len(culprits) == 0, at)
+	restarts := restartsIn(lives, explained, at)
 	causes = append(causes, slices.DeleteFunc(slices.Clone(restarts), func(f Fault) bool { return f.Kind != CrashLoop })...)
 	told := concerned(causes)
 	// A wrong encryption key or label explains a failure to join, even if the logs don't show who is misconfigured.
@@ -113,22 +113,40 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 				f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It has dropped out and come back before, so it may have recovered since.", ep.of, f.Since, at(t.end))
 				doubtful = append(doubtful, f)
 			}
-		case !t.hasLog(ep.of) && ep.listed:
-			unseen = append(unseen, ep)
+		case !t.hasLog(ep.of) || logEnds && t.mayBeCutOff(ep):
+			if ep.listed {
+				unseen = append(unseen, ep)
+			}
 		case staysFailed && t.ranAfter(ep.of, ep.declared):
 			f.Kind, f.Evidence = Unreachable, fmt.Sprintf("%s has been unreachable from %s to the end of the logs at %s, although its own log continues until %s. Check whether it has stopped gossiping, and whether other members can reach it.",
 				ep.of, f.Since, at(t.end), at(t.lastLine[ep.of]))
 			running = append(running, f)
 		case logEnds && (agreed || len(t.members) <= fewest || staysFailed || t.wasRemoved(ep.of)):
 			f.Kind, f.Evidence = Dead, fmt.Sprintf("%s is down: it has not responded or logged anything from %s to the end of the logs at %s. Check that its host and agent are running.", ep.of, f.Since, at(t.end))
+			if !ep.listed && len(t.rejoined) == 0 {
+				f.State, f.Evidence = "", f.Evidence+" These logs record no starts or joins, so if they are filtered, it may be back."
+			}
 			dead = append(dead, f)
 		}
 	}
 	return slices.Concat(Shorten(dead), Shorten(running), t.unseen(unseen, at), Shorten(doubtful))
 }
 
+// mayBeCutOff reports whether the end of a member's own log proves no crash. That's so if it has lost a member that lost
+// it. An empty log may just begin too late, so it counts only if several members miss it, and no other empty log's member.
+func (t *timeline) mayBeCutOff(ep *episode) bool {
+	isEmpty := func(name string) bool { return t.hasLog(name) && t.lastLine[name].Equal(t.begin) }
+	if isEmpty(ep.of) && len(t.members) > fewest && !ep.missedBeyond(ep.misses[0].by) {
+		return true
+	}
+	return slices.ContainsFunc(t.episodes, func(other *episode) bool {
+		isMutual := other.missedBy(ep.of) && ep.missedBy(other.of)
+		return other.of != ep.of && other.lasts() && (isMutual || isEmpty(ep.of) && isEmpty(other.of))
+	})
+}
+
 // outlastsPauses reports whether ep is unlikely to be just another pause: the member has recovered at most once
-// before, or ep has lasted over twice as long as any earlier pause.
+// before, or has been listed as dead for half a minute, and over twice as long as any earlier pause.
 func (t *timeline) outlastsPauses(ep *episode) bool {
 	pauses, longest := 0, time.Duration(0)
 	for _, before := range t.of[ep.of] {
@@ -136,7 +154,7 @@ func (t *timeline) outlastsPauses(ep *episode) bool {
 			pauses, longest = pauses+1, max(longest, before.until.Sub(before.from()))
 		}
 	}
-	return pauses <= 1 || t.end.Sub(ep.from()) > 2*longest
+	return pauses <= 1 || t.end.Sub(ep.declared) > max(2*longest, absence/2)
 }
 
 // outSince reports whether a member is out of the cluster at the last event, and since when.
@@ -152,8 +170,8 @@ func (t *timeline) outSince(name string) (since time.Time, out bool) {
 // start, and isn't unreachable when the logs end.
 func (t *timeline) areBack(members []string) bool {
 	return !slices.ContainsFunc(members, func(name string) bool {
-		ep := t.at(name, t.end)
-		return ep != nil && ep.end == 0 || t.rejoined[name].Sub(t.inContact[name]) > settling
+		ep, all := t.at(name, t.end), t.of[name]
+		return ep != nil && ep.end == 0 || len(all) > 0 && all[len(all)-1].disputed || t.rejoined[name].Sub(t.inContact[name]) > settling
 	})
 }
 
@@ -262,7 +280,7 @@ func (t *timeline) restless(ep *episode) bool {
 	return len(wrongly) >= fewest
 }
 
-// unseen reports unreachable members whose own logs are missing. If several vanished together, or only one member
+// unseen reports unreachable members whose own logs are missing, or too short. If several vanished together, or only one member
 // noticed, the result is Unclear, because the problem may be with the members whose logs we have.
 func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 	var alone, unclear []Fault
@@ -276,20 +294,23 @@ func (t *timeline) unseen(out []*episode, at func(time.Time) string) []Fault {
 			names = append(names, one.of)
 		}
 		slices.Sort(names)
-		f := Fault{Kind: Unclear, Since: at(ep.from()), State: StillOut, Concerns: names}
+		f, add := Fault{Kind: Unclear, Since: at(ep.from()), State: StillOut, Concerns: names}, "Add"
+		if t.hasLog(ep.of) {
+			add = "Add more of"
+		}
 		switch {
 		case n > 1:
-			f.Evidence = fmt.Sprintf("%s have been unreachable from %s until at least %s. Either they were stopped, or there is a network partition. Add one of their logs to find out which.", List(names), f.Since, at(t.end))
+			f.Evidence = fmt.Sprintf("%s have been unreachable from %s until at least %s. Either they were stopped, or there is a network partition. %s one of their logs to find out which.", List(names), f.Since, at(t.end), add)
 			unclear = append(unclear, f)
 		case t.restless(ep):
 			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Several other members were falsely suspected, so this may be a false positive too.", ep.of, f.Since, at(t.end))
 			unclear = append(unclear, f)
 		case !ep.missedBeyond(ep.misses[0].by):
-			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Only %s is known to have suspected it, so either it is down, or one of the two is cut off. Add its own log to find out which.", ep.of, f.Since, at(t.end), ep.misses[0].by)
+			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. Only %s is known to have suspected it, so either it is down, or one of the two is cut off. %s its own log to find out which.", ep.of, f.Since, at(t.end), ep.misses[0].by, add)
 			unclear = append(unclear, f)
 		default:
 			f.Kind, f.Members = Unreachable, names
-			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It is down or cut off. Add its own log to find out which.", ep.of, f.Since, at(t.end))
+			f.Evidence = fmt.Sprintf("%s has been unreachable from %s until at least %s. It is down or cut off. %s its own log to find out which.", ep.of, f.Since, at(t.end), add)
 			alone = append(alone, f)
 		}
 		out = out[n:]
