@@ -33,7 +33,7 @@ func coast(t *testing.T) *datasets.Matrix {
 func TestTheNearestAreListedByCoordinatesAndAsMeasured(t *testing.T) {
 	a, err := Embed(t.Context(), coast(t), Ranking)
 	require.NoError(t, err)
-	predicted, measured := a.Nearest(0, 2)
+	predicted, measured := a.Rank(0)
 	assert.Equal(t, []string{"Brest", "Cadiz"}, []string{predicted[0].Node, predicted[1].Node})
 	assert.Equal(t, []string{"Brest", "Cadiz"}, []string{measured[0].Node, measured[1].Node})
 	assert.Equal(t, 10*time.Millisecond, measured[0].Measured)

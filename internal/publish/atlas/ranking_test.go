@@ -41,7 +41,7 @@ func TestRankingPutsOwnDataCenterFirst(t *testing.T) {
 		a, err := Embed(t.Context(), m, Ranking)
 		require.NoError(t, err)
 		for host := range m.Len() {
-			predicted, measured := a.Nearest(host, m.Len())
+			predicted, measured := a.Rank(host)
 			if !slices.EqualFunc(predicted, measured, func(p, m Near) bool { return isLocal(p) == isLocal(m) }) {
 				t.Errorf("regions of %v: host %d ranks another region ahead of its own", sizes, host)
 			}
@@ -60,25 +60,36 @@ func TestRankingFitsOneLANAndScatteredHosts(t *testing.T) {
 	}
 }
 
-func TestOneSpikeDoesNotSpoilTheRanking(t *testing.T) {
-	const racks, inRack, between = 3, 300 * time.Microsecond, 1500 * time.Microsecond
-	for _, spike := range []time.Duration{between, 200 * time.Millisecond, time.Second} {
-		m, err := datasets.FromFunc(12, func(i, j int) time.Duration {
-			switch {
-			case i+j == 1:
-				return spike
-			case i%racks == j%racks:
-				return inRack
+// Coordinates can't fit these RTTs, which must not affect the measured ranking.
+func TestMeasuredRankingHoldsWhereCoordinatesFail(t *testing.T) {
+	const us, ms = time.Microsecond, time.Millisecond
+	for name, c := range map[string]struct {
+		rtt  func(low, high int) time.Duration
+		want []time.Duration // from node 0
+	}{
+		"a remote site beside anycast addresses": {func(low, high int) time.Duration {
+			if low == 0 && high > 3 {
+				return 150 * ms
 			}
-			return between
-		})
+			return ms + time.Duration(high)*us
+		}, []time.Duration{1001 * us, 1002 * us, 1003 * us, 150 * ms}},
+		"two erratic hosts in another rack": {func(low, high int) time.Duration {
+			switch {
+			case high >= 10:
+				return time.Duration(1+(low*37+high*11)%90) * ms
+			case low/4 == high/4:
+				return 150 * us
+			}
+			return 600 * us
+		}, []time.Duration{150 * us, 150 * us, 150 * us, 600 * us}},
+	} {
+		m, err := datasets.FromFunc(12, func(i, j int) time.Duration { return c.rtt(min(i, j), max(i, j)) })
 		require.NoError(t, err)
 		a, err := Embed(t.Context(), m, Ranking)
 		require.NoError(t, err)
-		assert.Less(t, a.Error(), 0.1, spike)
-		for host := range m.Len() {
-			predicted, _ := a.Nearest(host, 1)
-			assert.Equal(t, inRack, predicted[0].Measured, "host %d, with a spike of %v", host, spike)
+		_, measured := a.Rank(0)
+		for i, want := range c.want {
+			assert.Equal(t, want, measured[i].Measured, name)
 		}
 	}
 }
