@@ -58,7 +58,11 @@ func parseFlags(t *testing.T, words []string) (o Options) {
 	}
 	for name, values := range map[string]*[]string{"where": &o.Where, "node": &o.Nodes, "not-node": &o.NotNodes} {
 		flags.Func(name, "", func(value string) error {
-			*values = append(*values, value)
+			if name == "where" {
+				*values = append(*values, value)
+			} else {
+				*values = append(*values, strings.Split(value, ",")...)
+			}
 			return nil
 		})
 	}

@@ -182,7 +182,7 @@ func nameOutcome(timedOut string) string {
 }
 
 // checkPooling returns an error if the unused column c seems to separate different kinds of measurement of one pair, such as TCP
-// and ICMP, whose joint median would be meaningless. With --repeated, or with weaker evidence, it at most warns.
+// and ICMP, whose joint median would be meaningless. --repeated combines them anyway.
 func (o *outcome) checkPooling(c int) error {
 	const few = 32
 	h, p := o.header(c), o.profile(c)
@@ -192,8 +192,8 @@ func (o *outcome) checkPooling(c int) error {
 	}
 	s := o.spreadOf(c, false)
 	if s == nil {
-		o.warnOfStatus(c)
-		o.warnOfOtherKind(c)
+		o.askAboutStatus(c)
+		o.askAboutKind(c)
 		return nil
 	}
 	_, flag := o.refines(c)
@@ -215,8 +215,9 @@ func (o *outcome) checkPooling(c int) error {
 	case ownLog && !p.address() && !h.has(foreign|side):
 		unlike = true // they may be the sources
 	default:
-		matters := s.explains() && !p.address() || s.crossed && isSetting // qos: "ams,fra,gold,8" and "ams,fra,tin,9"
-		unlike = s.recurs && matters || s.far > 0.2
+		matters := s.explains() && !(p.address() && h.has(side)) || s.crossed && isSetting // qos: "ams,fra,gold,8" and "ams,fra,tin,9"
+		isLabel := s.differs && !p.address() && !slices.Contains(h.words, "id")
+		unlike = s.recurs && (matters || isLabel) || s.far > 0.2
 	}
 	a, b := o.cell(s.first, c), o.cell(s.other, c)
 	switch {
@@ -224,35 +225,36 @@ func (o *outcome) checkPooling(c int) error {
 		return o.errorf(o.line(s.other), "%s has rows with %s %s and %s; use --where %s=%s to select one value, --from %s if the values are source nodes, or --repeated median to combine the rows",
 			short(o.destination.nameIn(o.table, s.first)), o.describe(c), short(a), short(b), o.flagName(c), shellword.Quote(a), o.flagName(c))
 	case unlike || !p.numeric() && !(p.address() && h.has(side)):
-		o.warn("rows for the same pair were combined although they differ in %s (use --where %s=%s to select one value)", o.describe(c), o.flagName(c), shellword.Quote(a))
+		o.note("rows for the same pair were combined although they differ in %s", o.describe(c))
 	}
 	return nil
 }
 
-// warnOfOtherKind warns if a column such as protocol has one value in this table, and had another in an earlier one.
-func (o *outcome) warnOfOtherKind(c int) {
+// askAboutKind asks if a column such as protocol has one value in this table, and had another in an earlier one.
+func (o *outcome) askAboutKind(c int) {
 	h, cells, name := o.header(c), o.distinct(c, 2), strings.ToLower(o.name(c))
-	if !h.has(kind) || h.has(noun|side) || len(cells) != 1 {
+	if !h.has(kind) || h.has(noun|side) || len(cells) != 1 || o.o.Repeated != "" {
 		return
 	}
 	if o.kinds[name] = cmp.Or(o.kinds[name], strings.Clone(cells[0])); !strings.EqualFold(o.kinds[name], cells[0]) {
-		o.warn("rows with %s %s and %s were combined; import their files separately if they measure different things", o.name(c), short(o.kinds[name]), short(cells[0]))
+		o.ask("the files have rows with %s %s and %s; import them separately if they measure different things, or use --repeated median to combine them", o.name(c), short(o.kinds[name]), short(cells[0]))
 	}
 }
 
-// warnOfStatus warns if c is a status column, and times were imported from rows with different statuses.
-func (o *outcome) warnOfStatus(c int) {
-	if !isStatus(o.header(c)) || o.header(c).has(noun) {
+// askAboutStatus asks if c is a status column, and the rows with times have different statuses that may not all mean success.
+func (o *outcome) askAboutStatus(c int) {
+	if !isStatus(o.header(c)) || o.header(c).has(noun|side) || o.o.Repeated != "" {
 		return
 	}
 	var states []string
 	for i, t := range o.times {
-		if cell := o.cell(i, c); t > 0 && cell != "" && len(states) < 12 && !slices.Contains(states, cell) {
+		if cell := o.cell(i, c); t > 0 && cell != "" && len(states) < 12 && !containsFold(states, cell) {
 			states = append(states, cell)
 		}
 	}
-	if len(states) > 1 {
-		o.warn("times were included regardless of whether %s is %s (use --where %s=%s to select one value)", o.name(c), listed(states), o.flagName(c), shellword.Quote(states[0]))
+	if len(states) > 1 && slices.ContainsFunc(states, func(state string) bool { return !successCell.MatchString(state) }) {
+		o.ask("can't tell which values of %s mean an answer (%s); use --where %s=%s to select one, or --repeated median if all rows have RTTs",
+			o.name(c), listed(states), o.flagName(c), shellword.Quote(states[max(slices.IndexFunc(states, successCell.MatchString), 0)]))
 	}
 }
 

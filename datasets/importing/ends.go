@@ -167,7 +167,7 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 		return nil, err
 	}
 	if guessed && sources != nil {
-		t.warnIfSourceIsWord(sources[0], destinations[0])
+		t.askIfSourceIsWord(sources[0], destinations[0])
 	}
 	e.source, e.destination = e.bestMatch(sources, destinations)
 	if from != nil {

@@ -25,7 +25,7 @@ func (t *table) checkTimeEvidence(values, ids []int) error {
 		return nil
 	}
 	var choices []string
-	withUnit := -1
+	withUnit := false
 	for other := range t.widest() {
 		p, header := t.profile(other), t.header(other)
 		mayBeTime := t.rank(other) < unranked || header.senses&^filler == 0 && p.fractions > 0
@@ -33,17 +33,11 @@ func (t *table) checkTimeEvidence(values, ids []int) error {
 			continue
 		}
 		choices = append(choices, "--value "+t.flagName(other))
-		if (header.has(unitWord) || p.timed > 0) && header.statistic <= plainly && !t.isMonotonic(other) {
-			withUnit = other
-		}
+		withUnit = withUnit || (header.has(unitWord) || p.timed > 0) && header.statistic <= plainly && !t.isMonotonic(other)
 	}
-	switch {
-	case numbered || choices != nil && t.isCounter(c) || withUnit >= 0 && namesProbe && (!h.pure() || t.isMonotonic(c)):
+	if numbered || choices != nil && t.isCounter(c) || withUnit {
 		return t.errorf(0, "the column %s may count probes instead of timing them; choose the column of times with %s",
 			short(t.name(c)), strings.Join(append(choices, "--value "+t.flagName(c)), " or "))
-	case withUnit >= 0:
-		t.warn("the times were read from %s, although only %s states a unit (--value %s reads that column)",
-			t.name(c), t.name(withUnit), t.flagName(withUnit))
 	}
 	return nil
 }
@@ -83,19 +77,26 @@ func (e *ends) checkNodeEvidence() error {
 		case e.isFreeText(c, names):
 			return e.errorf(0, "the column %s has text such as %s, which may not name nodes; use --%s HOST to name the host, "+
 				"or --%[3]s %s if these are nodes", short(e.name(c)), short(names[0]), s.flag, e.flagName(c))
+		case e.widest() == 2 && len(e.set(c).ids) == len(e.rows): // one time for each name
 		case (from == nil || to == nil) && len(h.words) > 0 && !strings.ContainsAny(names[0], ".:"):
-			e.warn("the values of %s, such as %s, were read as nodes (--%s %s confirms that, and --%[3]s HOST names a single host instead)",
+			e.ask("can't tell whether the values of %s, such as %s, are nodes; use --%s %s if they are, or --from HOST --to HOST if all rows measure one pair",
 				e.name(c), short(names[0]), s.flag, e.flagName(c))
 		}
 	}
-	e.warnOfUnusedNodes()
+	e.askAboutUnusedNodes()
 	return nil
 }
 
-// warnOfUnusedNodes reports two columns that look more like a pair of nodes than the chosen ones, which share no name.
+// askAboutUnusedNodes asks if there are two columns that look more like a pair of nodes than the chosen ones, which share no name.
 // In "probe,site_a,site_b", the sites have names in common, or headers that differ only in a final letter or digit.
-func (e *ends) warnOfUnusedNodes() {
-	if e.o.From != "" && e.o.To != "" {
+func (e *ends) askAboutUnusedNodes() {
+	var confirming []string
+	for _, s := range e.sideFlags() {
+		if s.end.columns != nil && s.value == "" {
+			confirming = append(confirming, "--"+s.flag+" "+e.flagName(s.end.columns[0]))
+		}
+	}
+	if confirming == nil {
 		return
 	}
 	used := slices.Concat(e.source.columns, e.destination.columns)
@@ -124,8 +125,8 @@ func (e *ends) warnOfUnusedNodes() {
 				if e.header(a).has(destination) || e.header(b).has(source) {
 					a, b = b, a
 				}
-				e.warn("the pairs were read %s, although %s and %s look like the two nodes (--from %s --to %s reads those columns)",
-					e, e.name(a), e.name(b), e.flagName(a), e.flagName(b))
+				e.ask("can't tell which columns have the nodes; use --from %s --to %s, or %s to read the pairs %s",
+					e.flagName(a), e.flagName(b), strings.Join(confirming, " "), e)
 				return
 			}
 		}
@@ -145,7 +146,7 @@ func (e *ends) dropDoubtfulNodes(candidates []int) (kept []int) {
 		case e.header(c).has(noun) || !e.profile(c).textual() || slices.ContainsFunc(candidates, crosses):
 			kept = append(kept, c)
 		case e.isFreeText(c, e.distinct(c, 200)):
-			e.warn("the text in %s was ignored (--where %s=TEXT selects rows by it)", e.name(c), e.flagName(c))
+			e.note("the text in %s was ignored (--where %s=TEXT selects rows by it)", e.name(c), e.flagName(c))
 			e.spent = append(slices.Clip(e.spent), c)
 		case !fromHost || !toHost:
 			kept = append(kept, c)

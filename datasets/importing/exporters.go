@@ -37,8 +37,10 @@ func (m *metrics) findEnds(t *table) {
 		}
 	case instance < 0:
 	case !isBlackbox:
-		if nameless && target < 0 && t.o.From == "" {
-			m.warn("the query result has no metric name, so check the direction: instance is the target for blackbox_exporter, but the source for other exporters (set it with --from and --to)")
+		namesSource := !labelled("host") && slices.ContainsFunc(t.columns, func(name string) bool { return t.heading(name).senses&side == source })
+		if nameless && target < 0 && !namesSource && !t.o.namesAnEnd() {
+			m.ask("the query result has no metric name, so instance could be either end; use --to instance if it is the target, " +
+				"as for blackbox_exporter, or --from instance --to TARGET with the target's label or name")
 		}
 	case target < 0:
 		// blackbox_exporter's README has Prometheus put the target into instance.
@@ -46,8 +48,20 @@ func (m *metrics) findEnds(t *table) {
 	case slices.Equal(slices.Collect(t.column(instance)), slices.Collect(t.column(target))):
 		t.spent = append(t.spent, instance)
 	}
-	if m.names["probe_duration_seconds"] && !m.names["probe_success"] {
-		m.warn("probe_duration_seconds includes failed probes; add probe_success to the query to count those as loss")
+}
+
+// checkFailedProbes handles blackbox_exporter's durations without probe_success, among which a failed probe looks like a reply.
+func (m *metrics) checkFailedProbes(t *table) {
+	c := slices.Index(t.columns, "probe_duration_seconds")
+	if c < 0 || m.names["probe_success"] || m.names["probe_icmp_duration_seconds_rtt"] {
+		return
+	}
+	m.warn("probe_duration_seconds includes failed probes; add probe_success to the query to count those as loss")
+	for i := 0; i < len(t.rows) && m.o.Value == ""; i++ {
+		if seconds, ok := t.timeAt(i, c); ok && seconds >= 1 {
+			m.ask("a probe_duration_seconds of %g could be a timeout; add probe_success to the query, or use --value probe_duration_seconds if every probe succeeded", seconds)
+			return
+		}
 	}
 }
 

@@ -1,10 +1,13 @@
 package importing
 
 import (
+	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/swimlab/swimlab/datasets"
 )
@@ -31,20 +34,18 @@ type status struct {
 }
 
 // findStatus finds the columns that mark failed probes, and adds them to t.spent so that they aren't mistaken for nodes.
-func (t *table) findStatus(values []int) (all []status) {
+// It skips the column that counts failures, which is -1 if there is none.
+func (t *table) findStatus(values []int, counted int) (all []status) {
 	const few = 200 // messages may differ in an address
 	for c := 0; c < t.widest() && !t.rtt; c++ {
 		h := t.header(c)
-		if slices.Contains(values, c) || h.namesTime() || t.profile(c).timed > 0 {
+		if slices.Contains(values, c) || c == counted || h.namesTime() || t.profile(c).timed > 0 {
 			continue
 		}
 		cells := t.distinct(c, few)
 		// 1.0 is a Boolean below ok or probe_success, but a quantity below error_pct, loss_up or timeout_s.
 		isPlain := len(h.words) == 1 || len(h.words) == 2 && (h.words[0] == "is" || h.words[1] == "success" || h.words[1] == "out" && h.words[0] == "timed")
 		if t.profile(c).fractions > 0 && (!isPlain || !onlyTruths(cells)) {
-			continue
-		}
-		if isIrregular := t.profile(c).fractions > 0 || slices.ContainsFunc(cells, datasets.IsGap); isIrregular && t.mayCountFailures(c) {
 			continue
 		}
 		s := status{c, map[string]bool{}}
@@ -83,14 +84,52 @@ func (t *table) findStatus(values []int) (all []status) {
 	return all
 }
 
-// mayCountFailures reports whether 1 in a column such as "failed" may be a count, because another column counts the probes sent.
-func (t *table) mayCountFailures(c int) bool {
-	for other := range t.widest() {
-		if t.header(other).has(sent) && t.profile(other).numeric() && !t.profile(other).stamped() {
-			return t.profile(c).numeric() && slices.ContainsFunc(t.header(c).words, func(w string) bool { return failureWords[w] })
+// failureCount matches the words of a header under which a number can be a count of failed probes.
+var failureCount = regexp.MustCompile(`^(?:(?:n|num|number|of|total|probes?|pings?|packets?) )*(?:fail(?:s|ed|ures)?|failure count|timeouts|timeout count)(?: (?:count|probes|pings|packets))?$`)
+
+// findFailures looks for a column such as "failed" that counts lost probes, and uses it as the loss if there is no other. If it
+// holds only 0 and 1, it may instead mark the rows that failed entirely, which have no time or that of a timeout.
+func (l *lossColumns) findFailures(value int) {
+	hasTotal := l.sent >= 0 || l.received >= 0
+	for c := range l.columns {
+		h, cells := l.header(c), l.distinct(c, 5)
+		if !l.profile(c).numeric() || c == value || h.has(lost|loss) {
+			continue
+		}
+		isCount := failureCount.MatchString(strings.Join(h.words, " "))
+		isStatus := onlyTruths(cells) && slices.ContainsFunc(cells, func(cell string) bool { says, _ := truth(cell); return says && marksFailure(h, cell, cells) })
+		if !isStatus && !(isCount && hasTotal) {
+			continue
+		}
+		switch timed, onlyTimeouts := l.timesOfOnes(c, value); {
+		case isStatus && !timed, !hasTotal && !isCount, onlyTimeouts && !(isCount && hasTotal):
+			continue
+		case l.loss >= 0 || l.sent >= 0 && l.received >= 0: // Other columns state the loss.
+		case l.scale != "" && l.scale != "none", isCount && hasTotal:
+			l.loss, l.scale = c, cmp.Or(l.scale, "count")
+		default:
+			l.ask("rows with 1 under %s have a time; use --loss count if that is a number of lost probes, or --loss share if it marks a failed measurement", l.name(c))
+		}
+		l.failures = c
+		return
+	}
+}
+
+// timesOfOnes reports whether any row with 1 in column c has a time, and whether all such times look like timeouts: at least a
+// second, and twice as long as the other rows.
+func (t *table) timesOfOnes(c, value int) (timed, onlyTimeouts bool) {
+	shortest, longestOther := math.Inf(1), 0.0
+	unit := cmp.Or(units[strings.ToLower(t.o.Unit)], t.header(max(value, 0)).unit, time.Millisecond)
+	for i := range t.rows {
+		n, _ := style{missing: t.o.Missing}.number(t.cell(i, value))
+		rtt := n.value * float64(cmp.Or(n.unit, unit))
+		if isOne, _ := truth(t.cell(i, c)); isOne && !n.gap && rtt > 0 {
+			timed, shortest = true, min(shortest, rtt)
+		} else if !n.gap {
+			longestOther = max(longestOther, rtt)
 		}
 	}
-	return false
+	return timed, shortest >= max(float64(time.Second), 2*longestOther)
 }
 
 // hasTimeBeside reports whether any row with the given cell in column c has a time in the value column.

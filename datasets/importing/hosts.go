@@ -94,8 +94,9 @@ func (g *gatherer) nameHosts() {
 		if len(g.hosts) > 1 && folder != "." && (bareName(name, target) == "" || strings.EqualFold(stem(h.file), target)) {
 			name = folder
 		}
-		if before, is := folders[name]; is && filepath.Dir(before) != filepath.Dir(h.file) {
-			g.warn("%s and %s have the same file name, so both were assigned to the host %s; if they come from different hosts, name each file after its host", before, h.file, name)
+		if before, is := folders[name]; is && filepath.Dir(before) != filepath.Dir(h.file) && !datedFolder.MatchString(folder) && g.o.Repeated == "" {
+			g.file = h.file
+			g.ask("%s has the same file name; name each file after its host, or use --repeated median if %s measured both", before, name)
 		}
 		names[i], folders[name] = cmp.Or(name, stem(h.file)), h.file
 	}

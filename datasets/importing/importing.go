@@ -10,8 +10,8 @@
 //
 // A reader recognises its form positively and only finds cells. Meaning comes from whole words
 // in headers, from remarks that state it plainly, and from the cells. Where two meanings
-// remain, the error names both and the option that chooses. A guess can still be wrong, so each
-// number of a file is used or listed as left out (account.go).
+// remain, the error names both and the option that chooses. Each number of a file is used
+// or listed as left out (account.go).
 //
 // Trials read what [datasets.Store.Add] wrote, never these files, so a new form changes no result.
 package importing
@@ -153,11 +153,12 @@ func Load(names []string, stdin io.Reader) ([]File, error) {
 
 // addFile takes in one file. Of a folder or archive, it skips files that hold no round trips.
 func (g *gatherer) addFile(f input.File) error {
-	g.file, g.encodingError = f.Name, nil
+	g.file, g.encodingError, g.unsearched = f.Name, nil, ""
 	if f.Found && isDocumentation(f.Name) {
 		g.skipped = append(g.skipped, f.Name)
 		return nil
 	}
+	question := g.question
 	tables, err := g.recognise(f)
 	if err == nil && g.o.Path != "" && g.documents == nil {
 		err = noTimes{g.errorf(0, "--path only applies to JSON files; remove the flag")}
@@ -169,12 +170,12 @@ func (g *gatherer) addFile(f input.File) error {
 		g.warnOfSkippedValues(tables)
 	}
 	g.takeCensus(tables)
-	err = g.reportDoubts(err)
+	err = g.explainLatePings(g.reportDoubts(err))
 	if _, isOther := errors.AsType[noTimes](err); g.encodingError != nil && !(isOther && f.Found) {
 		return g.encodingError // Notes in another encoding are skipped like any others.
 	}
 	if _, is := errors.AsType[noTimes](err); is && f.Found {
-		g.skipped, g.firstRefusal = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err)
+		g.skipped, g.firstRefusal, g.question = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err), question
 		return nil
 	}
 	return cmp.Or(g.err, err)

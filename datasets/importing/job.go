@@ -17,7 +17,9 @@ type job struct {
 	limits input.Limits
 	file   string // the name of the current file
 
-	encodingError error // set if the current file isn't valid text
+	encodingError error  // set if the current file isn't valid text
+	unsearched    string // the current file's text, if the search for ping's output gave up before its end
+	question      error  // the first ambiguity that the user must settle (see ask)
 
 	// err is set if the import is canceled or exceeds a limit. It stops all loops, and takes priority over other errors.
 	err          error
@@ -29,6 +31,7 @@ type job struct {
 
 	account
 	doubted   []string // names in the current file that were skipped, but could be nodes (see names.go)
+	unsure    []string // names in the current file that --node or --not-node must settle
 	settled   []string // names that would be doubted without --not-node
 	lastDoubt string   // the most recent hint about doubted names, for appending to an error
 
@@ -92,7 +95,13 @@ func (j *job) errorf(line int, format string, args ...any) error {
 // note adds a message about how the input was read to the import's summary, once.
 func (j *job) note(format string, args ...any) { j.say(&j.notes, format, args) }
 
-// warn adds a warning to the import's summary, once.
+// ask fails the import, because the input has several readings. The message must name the flag for each. Reading goes on,
+// because an error says more, and because a table that turns out to hold no RTTs raises no question.
+func (j *job) ask(format string, args ...any) {
+	j.question = cmp.Or(j.question, j.errorf(0, format, args...))
+}
+
+// warn adds a warning to the import's summary, once. It is for what no flag could read differently. Otherwise, use ask.
 func (j *job) warn(format string, args ...any) { j.say(&j.warnings, format, args) }
 
 // say appends a message to the notes or the warnings, unless it's a duplicate.

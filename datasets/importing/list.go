@@ -32,8 +32,8 @@ func (g *gatherer) addList(t *table) error {
 		return err
 	}
 	unitColumn := t.unitColumn()
-	losses := t.lossColumns()
-	losses.status = t.findStatus(values)
+	losses := t.lossColumns(values[0])
+	losses.status = t.findStatus(values, losses.failures)
 	t.keep(isOtherMatter, func(i int) bool {
 		unit := t.cell(i, unitColumn)
 		return (unit == "" || units[strings.ToLower(unit)] != 0) && !(t.cell(i, 1) == "" && !t.header(1).has(addressNoun) && isName(t.cell(i, 0)) && t.heading(t.cell(i, 0)).namesMargin())
@@ -55,7 +55,7 @@ func (g *gatherer) addList(t *table) error {
 		return err
 	}
 	e.noteSideFlags()
-	e.warnOfSimilarColumns(values)
+	e.checkSimilarColumns(values)
 	g.appliedFlags["where"] = true
 	g.appliedFlags["loss"] = g.appliedFlags["loss"] || losses.loss >= 0 || lossRows != nil
 	if ends := slices.Concat(e.source.columns, e.destination.columns); !t.sparse && !t.list && !g.o.namesAnEnd() {
@@ -100,7 +100,7 @@ func (g *gatherer) takeRow(r *reading, e *ends, i, c int, unit time.Duration, fi
 		g.leave(hasNoTime, r.line(i))
 		return nil
 	case !named && r.sparse:
-		g.warn("%s: records that have a time but not both nodes were left out (--from and --to choose the fields of the nodes)", g.file)
+		g.warn("%s: records that have a time but not both nodes were left out; the pairs were read %s", g.file, e)
 		g.leave("without both nodes", r.line(i))
 		return nil
 	case !named:
@@ -306,7 +306,7 @@ func (t *table) valueColumns(ids []int) ([]int, error) {
 	return nil, t.errorf(0, "can't tell which column contains the RTTs; use --value with one of %s", listed(t.names(unknown)))
 }
 
-// checkUnreadTimes warns if a column's name suggests RTTs, but its cells, such as "8-12", aren't numbers, so another column would
+// checkUnreadTimes asks if a column's name suggests RTTs, but its cells, such as "8-12", aren't numbers, so another column would
 // be used. It returns an error instead if those cells contain digits and no candidate is named like a time.
 func (t *table) checkUnreadTimes(best, candidates, taken []int) error {
 	for c := range t.columns {
@@ -322,7 +322,7 @@ func (t *table) checkUnreadTimes(best, candidates, taken []int) error {
 			return t.errorf(0, "the column %s contains %s, which is not a time; use values such as 20.5 or 20.5 ms, or select another column with --value",
 				t.name(c), short(cells[at]))
 		default:
-			t.warn("%s doesn't contain plain times, so %s was used instead (use --value to select another column)", t.name(c), t.name(candidates[0]))
+			t.ask("%s doesn't contain plain times; write them like 20.5 or 20.5 ms, or use --value %s if that column has the RTTs", t.name(c), t.flagName(candidates[0]))
 		}
 	}
 	return nil

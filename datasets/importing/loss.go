@@ -14,6 +14,7 @@ type lossColumns struct {
 	*table
 	loss, sent, received int
 	unanswered           int    // the number of lost probes, if the loss column is a rate
+	failures             int    // a column such as "failed" that counts probes, and is no status
 	scale                string // the unit of the loss column: percent, share (0 to 1), or count
 	status               []status
 }
@@ -27,8 +28,8 @@ type lossSample struct {
 	probe  bool    // it is one failed probe; the pair's times are those that got an answer
 }
 
-// lossColumns finds the columns of lost, sent, and received probes, and the unit of the loss.
-func (t *table) lossColumns() *lossColumns {
+// lossColumns finds the columns of lost, sent, and received probes, and the unit of the loss. value is the column of times.
+func (t *table) lossColumns(value int) *lossColumns {
 	find := func(wanted, unwanted sense) int {
 		found := -1
 		for c := range t.columns {
@@ -40,19 +41,20 @@ func (t *table) lossColumns() *lossColumns {
 		}
 		return found
 	}
-	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), -1, t.o.Loss, nil}
+	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), -1, -1, t.o.Loss, nil}
+	if l.loss >= 0 && l.scale != "count" && (l.sent < 0) != (l.received < 0) {
+		l.findUnanswered()
+	}
+	l.findFailures(value)
 	switch {
 	case l.scale == "none":
 		l.loss, l.sent = -1, -1
 	case l.loss >= 0 && l.scale == "":
-		l.findScale()
+		l.findScale(value)
 	}
 	if l.loss >= 0 && l.scale == "count" && l.sent < 0 && l.received < 0 {
-		t.warn("packet loss was not imported, because %s counts lost probes and no column says how many were sent (if it is a rate, use --loss percent or --loss share)", t.name(l.loss))
+		t.warn("packet loss was not imported, because %s counts lost probes and no column says how many were sent", t.name(l.loss))
 		l.loss = -1
-	}
-	if l.loss >= 0 && l.scale != "count" && (l.sent < 0) != (l.received < 0) {
-		l.findUnanswered()
 	}
 	return l
 }
@@ -70,38 +72,45 @@ func (l *lossColumns) findUnanswered() {
 }
 
 // findScale decides whether the loss column holds percentages, fractions, or counts. If that isn't stated, it ignores the column
-// in favor of sent and received counts, or else guesses from the values.
-func (l *lossColumns) findScale() {
+// in favor of counts in other columns. It asks if the values fit several units.
+func (l *lossColumns) findScale(value int) {
 	h, unitColumn := l.header(l.loss), l.unitColumn()
-	largest, signed, answeredAtOne := 0.0, false, false
-	wholeBesideSent := l.sent >= 0 // pandas writes the count 1 as 1.0
+	largest, signed, whole := 0.0, false, true
+	exceedsSent, allOf100 := false, true
 	for i := range l.rows {
 		digits, sign := strings.CutSuffix(l.cell(i, l.loss), "%")
 		n, _ := style{comma: true}.number(strings.TrimSpace(digits))
 		largest, signed = max(largest, n.value), signed || sign || l.heading(l.cell(i, unitColumn)).has(percent)
-		wholeBesideSent = wholeBesideSent && (n.gap || n.value == math.Trunc(n.value))
-		if n.value == 1 && !answeredAtOne {
-			for c := range l.columns {
-				answeredAtOne = answeredAtOne || l.header(c).namesTime() && !isNothing(l.cell(i, c))
-			}
+		whole = whole && (n.gap || n.value == math.Trunc(n.value)) // pandas writes the count 1 as 1.0
+		if sent, known := l.timeAt(i, l.sent); n.value > 0 {
+			exceedsSent, allOf100 = exceedsSent || known && n.value > sent, allOf100 && sent == 100
 		}
 	}
-	switch {
+	hasTotal, isCount := l.sent >= 0 || l.received >= 0, h.has(count) || slices.Contains(h.words, "packets")
+	timedAtOne, _ := l.timesOfOnes(l.loss, value) // A pair that lost everything has no time.
+	switch name := l.name(l.loss); {
 	case h.has(percent) || signed:
 		l.scale = "percent"
-	case h.has(share) && largest <= 1 || l.links && largest <= 1:
+	case largest == 0, largest <= 1 && (h.has(share) || l.links):
 		l.scale = "share"
-	case l.sent >= 0 && l.received >= 0 && largest > 0:
+	case l.sent >= 0 && l.received >= 0:
 		l.loss = -1
-	case (h.has(lost|count) || slices.Contains(h.words, "packets")) && (l.profile(l.loss).integers() || wholeBesideSent) && largest > 0:
+	case whole && (isCount || h.has(lost) && hasTotal):
 		l.scale = "count"
-	case largest > 1 || answeredAtOne: // a pair that lost everything has no time
-		if l.scale = "percent"; l.sent >= 0 && l.profile(l.loss).integers() {
-			l.warn("%s was read as a percentage; use --loss count if it is a number of probes", l.name(l.loss))
-		}
+	case l.unanswered >= 0:
+		l.loss, l.unanswered, l.scale = l.unanswered, -1, "count"
+	case largest < 1:
+		l.scale = "share"
+		l.ask("%g under %s could mean %.4g%% or %[1]g%%; use --loss share or --loss percent", largest, name, 100*largest)
+	case largest == 1 && !timedAtOne:
+		l.scale = "share"
+	case whole && h.has(lost):
+		l.scale = "count"
+		l.ask("no column says how many probes were sent; use --loss count to import only the RTTs if %s counts probes, "+
+			"--loss percent if it is a percentage, or --loss share if 1 marks a failed probe", name)
 	default:
-		if l.scale = "share"; largest > 0 && largest < 1 {
-			l.warn("%s was read as a fraction, so %g means %.4g%%; use --loss percent if it means %g%%", l.name(l.loss), largest, 100*largest, largest)
+		if l.scale = "percent"; whole && hasTotal && !exceedsSent && !allOf100 {
+			l.ask("%s could be a percentage or a number of probes; use --loss percent or --loss count", name)
 		}
 	}
 }
@@ -215,7 +224,7 @@ func (g *gatherer) addLoss(r *reading, s lossSample) {
 
 // takeLossRows records the losses in the rows that selectMetric split off from a long-format table.
 func (g *gatherer) takeLossRows(r *reading, e *ends, t *table) error {
-	l := t.lossColumns()
+	l := t.lossColumns(-1)
 	var err error
 	for i := 0; i < len(t.rows) && err == nil; i++ {
 		if p, named := g.pairOf(e, t, i); named {

@@ -36,9 +36,9 @@ func (g *gatherer) matrix() (*Import, error) {
 		return nil, g.firstRefusal
 	}
 	if len(g.samples) == 0 {
-		return nil, g.errorf(0, "no RTT between two different nodes found; expected at least one%s", g.lastDoubt)
+		return nil, cmp.Or(g.question, g.errorf(0, "no RTT between two different nodes found; expected at least one%s", g.lastDoubt))
 	}
-	if err := g.checkFilesOfPairs(); err != nil {
+	if err := cmp.Or(g.checkFilesOfPairs(), g.question); err != nil {
 		return nil, err
 	}
 	g.warnOfUnusedFlags()

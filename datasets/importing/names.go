@@ -10,7 +10,7 @@ import (
 
 // This file handles ambiguous names: "mad" could be Madrid or the median absolute deviation. A file's structure decides
 // where it can, so a name that labels both a row and a column is a node. If the importer skips a name only because of its
-// meaning, it records a doubt. Doubts become warnings, which the user settles with --node or --not-node.
+// meaning, it records a doubt. The user must settle a likely host name with --node or --not-node, and other doubts become notes.
 // A name that labels both but holds summary statistics, such as "mean", isn't a node.
 
 // meaningless replaces the heading of a name that is known to be a node, so that its words aren't interpreted.
@@ -33,7 +33,7 @@ func (j *job) doubtName(name string) {
 	}
 }
 
-// doubtAmong records, for a later warning, the keys or column names that could be either a statistic or a node, such as "mad" in
+// doubtAmong records the keys or column names that could be either a statistic or a node, such as "mad" in
 // "ams,fra,mad". If minNodes is positive, at least that many of the names, and at least a third of them, must look like nodes.
 func (j *job) doubtAmong(names []string, minNodes int) {
 	var ambiguous []string
@@ -74,7 +74,7 @@ func isOneWord(name string, h *heading) bool {
 	return len(h.words) == 1 || compounds[strings.ToLower(name)] != nil
 }
 
-// doubtColumns records, for a later warning, column names that were taken for measurements but could be nodes, such as "mad"
+// doubtColumns records column names that were taken for measurements but could be nodes, such as "mad"
 // (Madrid). It applies to a table that is read as a list, but could have one column per node.
 func (t *table) doubtColumns() {
 	if t.isDeclaredList() || len(t.columns) < 2 || t.hasLaterNameColumn() || t.hasNumberedEnds() {
@@ -127,11 +127,23 @@ func (t *table) hasNumberedEnds() bool {
 	return t.header(2).has(side) && len(t.columns) > 3 && !beginsWithNode
 }
 
-// warnOfWordAsNode warns that a name such as "dns" was read as a node, unless a flag has settled it.
-func (j *job) warnOfWordAsNode(name string) {
-	if !containsFold(j.o.Nodes, name) && !containsFold(j.o.NotNodes, name) {
-		j.warn("%s was read as a node, but its name suggests that it isn't one (use --not-node %s to exclude it)", name, shellword.Quote(name))
+// askIfNode makes the user say whether a name such as "dns" is a node, unless a flag has settled it.
+func (j *job) askIfNode(name string) {
+	if containsFold(j.o.NotNodes, name) {
+		j.doubtName(name)
+	} else if !containsFold(j.o.Nodes, name) && len(j.unsure) < maxNodes && !slices.Contains(j.unsure, name) {
+		j.unsure = append(j.unsure, strings.Clone(name))
 	}
+}
+
+// hostWords are the words in the vocabulary that people also use for hosts and places.
+var hostWords = wordSet("mad lon lat med dev dns sd gb mb us ms ns")
+
+// isLikelyHost reports whether a skipped name is as likely a node as not. That's true of "mad" and "ms-east", but not of "mean",
+// "icmp_rtt" or "nightlyResults".
+func (j *job) isLikelyHost(name string) bool {
+	h := j.heading(name)
+	return hostWords[strings.ToLower(name)] || !h.pure() && h.senses != 0 && !h.has(latency|filler) && strings.ContainsAny(name, "-.")
 }
 
 // findExcluded returns the name of the pair's source or destination if --not-node excludes it, and "" otherwise.
@@ -158,22 +170,27 @@ func (g *gatherer) warnOfIdleNames() {
 	}
 }
 
-// reportDoubts tells the user which skipped names in the current file could be nodes, and then forgets them. It appends the hint
-// to err, or issues a warning if err is nil.
+// reportDoubts tells the user which names in the current file could be nodes, and then forgets them. It appends a hint to err. If
+// err is nil, it asks about the likely hosts, and adds a note about the other names.
 func (j *job) reportDoubts(err error) error {
-	names := j.doubted
-	j.doubted = nil
-	if names == nil {
-		return err
+	defer func() { j.doubted, j.unsure = nil, nil }()
+	if j.doubted != nil {
+		j.lastDoubt = fmt.Sprintf(" (%s may also be a node: --node %s)", listed(j.doubted), shellword.Quote(listed(j.doubted[:1])))
+		if err != nil {
+			return fmt.Errorf("%w%s", err, j.lastDoubt)
+		}
 	}
-	advice := "--node " + shellword.Quote(listed(names[:1]))
-	j.lastDoubt = fmt.Sprintf(" (%s may also be a node: %s)", listed(names), advice)
-	if err != nil {
-		return fmt.Errorf("%w%s", err, j.lastDoubt)
+	for _, name := range j.doubted {
+		if j.isLikelyHost(name) {
+			j.askIfNode(name)
+		}
 	}
-	// Each warning lists at most 12 names, because listed would cut off the rest.
-	for some := range slices.Chunk(names, 12) {
-		j.warn("skipped names that don't look like nodes: %s (use %s to include them)", listed(some), advice)
+	if j.unsure != nil {
+		names := shellword.Quote(strings.Join(j.unsure, ","))
+		j.ask("can't tell from the name whether %s is a node; use --node %s for nodes, and --not-node %[2]s otherwise", listed(j.unsure), names)
 	}
-	return nil
+	for some := range slices.Chunk(j.doubted, 12) { // listed would cut off the rest
+		j.note("not read as nodes: %s (--node takes them)", listed(some))
+	}
+	return err
 }

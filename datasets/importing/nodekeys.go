@@ -7,7 +7,6 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/swimlab/swimlab/internal/text/shellword"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
@@ -61,8 +60,8 @@ func (w *walker) isMapWithSummary(v gjson.Result, all []member) bool {
 	return w.o.Value == "" && (slices.ContainsFunc(all, w.isNode) || alone && 2*unknown > len(all))
 }
 
-// doubtKeys records the keys that were read as statistics but could be nodes, such as "best" in {"fra": 8, "best": 25}, for a later
-// warning. It ignores objects that contain names or nested values.
+// doubtKeys records the keys that were read as statistics but could be nodes, such as "best" in {"fra": 8, "best": 25}.
+// It ignores objects that contain names or nested values.
 func (w *walker) doubtKeys(all []member) {
 	var keys []string
 	for _, m := range all {
@@ -75,7 +74,7 @@ func (w *walker) doubtKeys(all []member) {
 }
 
 // doubtDestinations is for an object of times in a record that names only a source. If any of its keys is an unknown word, they
-// could all be destinations, so it records the known words, such as "best", for a later warning.
+// could all be destinations, so it records the known words, such as "best".
 func (w *walker) doubtDestinations(all []member) {
 	isWord := func(m member) bool { return w.meaning(m).isPlain() || w.isMeasurement(m) }
 	if words := slices.DeleteFunc(slices.Clone(all), func(m member) bool { return !isWord(m) }); len(words) < len(all) {
@@ -95,7 +94,7 @@ func (w *walker) noteShallowRecord(all []member) {
 	}
 }
 
-// doubtKey records, for a later warning, that a key with numbers below it wasn't read as a node but could be one. If all lists
+// doubtKey records that a key with numbers below it wasn't read as a node but could be one. If all lists
 // its siblings, one of them must look like a node and be nested equally deep.
 func (w *walker) doubtKey(m member, all []member) {
 	if !holdsTimes(m.value) || !strings.ContainsAny(m.value.Raw, "0123456789") {
@@ -201,22 +200,22 @@ func (w *walker) findCrossingKeys(all []member) bool {
 		})
 	}
 	if len(nodes) == len(rows) && len(rows) > 2 && level == deepest {
-		w.warnOfCounters(all, nodes)
+		w.askAboutCounters(all, nodes)
 	}
 	return true
 }
 
-// warnOfCounters warns about a key that was read as a node but may be a counter: it has an integer in every row, and no row of its own.
-func (w *walker) warnOfCounters(rows []member, nodes map[string]bool) {
+// askAboutCounters asks about a key that may be a node or a counter: it has an integer in every row, and no row of its own.
+func (w *walker) askAboutCounters(rows []member, nodes map[string]bool) {
 	integers := map[string]int{}
 	for _, row := range rows {
 		for _, m := range members(row.value) {
 			isInteger := m.value.Type == gjson.Number && !strings.Contains(m.value.Raw, ".")
-			if !isInteger || w.isNode(m) || w.heading(m.key).senses != 0 || containsFold(w.o.NotNodes, m.key) {
+			if !isInteger || w.isNode(m) || w.heading(m.key).senses != 0 {
 				continue
 			}
 			if integers[m.key]++; integers[m.key] == len(nodes) {
-				w.warn("%s was read as a node, although it has no row (use --not-node %s to exclude it)", short(m.key), shellword.Quote(m.key))
+				w.askIfNode(m.key)
 			}
 		}
 	}

@@ -102,9 +102,9 @@ func (e *ends) mayBeLabel(c int) bool {
 
 var conditionWords = wordSet("condition conditions connection uplink interface category tag setting setup vpn")
 
-// dropLabel checks two guessed node columns. If they share no names, one may just hold labels, such as "wifi". Weak evidence
-// gives a warning. Strong evidence (a header such as "condition", or a position after the times) gives an error, unless --where,
-// --from, or --repeated confirms the label. The other column is then returned as the destination.
+// dropLabel checks two guessed node columns. If they share no names, one may just hold labels, such as "wifi". The user must
+// then name the columns. With strong evidence (a header such as "condition", or a position after the times), --where, --from, or
+// --repeated is enough to confirm the label. The other column is then returned as the destination.
 func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, err error) {
 	from, to := sources[0], destinations[0]
 	label, nodes := to, from
@@ -122,8 +122,8 @@ func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, er
 	case !e.mayBeLabel(label) || e.crosses(from, to) || onlySource:
 		return sources, destinations, nil
 	case !called && !trailing:
-		e.warn("%s was read as a column of nodes, although it shares no name with %s (if it is a label, use --from HOST --to %s)",
-			e.name(label), e.name(nodes), e.flagName(nodes))
+		e.ask("%s shares no name with %s; use --from %s --to %s if both are nodes, or --from HOST --to %s if %[1]s is a label",
+			e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(nodes))
 		return sources, destinations, nil
 	case selected || e.o.From != "" || e.o.Repeated != "":
 		e.note("%s is taken for a label (--from %s --to %s takes it for nodes)", e.name(label), e.flagName(from), e.flagName(to))
@@ -164,8 +164,12 @@ func (e *ends) countsNodes(c int) bool {
 			}
 		}
 	}
-	if named == 1 && e.o.From == "" {
-		e.warn("%s was read as a column of nodes, but may be a count (use --from HOST to name the source host)", name)
+	flag, given := "from", e.o.From
+	if e.header(c).has(destination) {
+		flag, given = "to", e.o.To
 	}
-	return named > 0 && e.o.From != "" && !e.header(c).has(destination)
+	if named == 1 && given == "" {
+		e.ask("can't tell whether %s identifies nodes or counts them; use --%s %s for nodes, or else --%[2]s HOST with a host or another column", name, flag, e.flagName(c))
+	}
+	return named > 0 && given != ""
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // walker flattens nested JSON into a table. It reads each object either as a record, whose keys are column names
@@ -190,7 +192,7 @@ func (w *walker) walkMap(all []member, at place) {
 		case h.senses == 0 && len(m.key) > 7 && isStamp(m.key):
 		default:
 			if isNumber(cellOf(m.value)) && h.isPlain() && (h.has(count|stamp|sent|received) || isPlural(h)) {
-				w.warnOfWordAsNode(m.key)
+				w.askIfNode(m.key)
 			}
 			inner.keys = append(slices.Clip(at.keys), m.key)
 		}
@@ -324,8 +326,12 @@ func (w *walker) walkPeers(all []member, at place) bool {
 	}
 	w.list = true
 	for _, m := range peerMaps {
-		if (owner == "" && !w.nodeKeys.hasWithin(m.value) || slices.ContainsFunc(all, w.isMeasurement)) && w.o.Value == "" {
-			w.warn("the keys under %s were read as nodes, and their values as times (use --path if that is wrong)", m.key)
+		rival := slices.IndexFunc(all, func(m member) bool {
+			return m.value.Type == gjson.Number && (w.meaning(m).senses == 0 || w.meaning(m).namesTime())
+		})
+		if owner == "" && !w.nodeKeys.hasWithin(m.value) && rival >= 0 && w.o.Value == "" {
+			w.ask("can't tell whether the keys under %s are nodes; use --value %s if they are, or --value %s if that field has the RTT",
+				m.key, shellword.Quote(m.key), shellword.Quote(at.prefix+all[rival].key))
 		}
 		inner := place{keys: at.keys, fields: fields, value: m.key}
 		if w.heading(m.key).namesNode() && w.o.Value == "" {

@@ -17,8 +17,9 @@ type pingReader struct {
 	run     *pingRun
 	fpings  map[string]*pingRun // fping's runs that have had no summary yet, by destination
 	hops    *mtrReport
-	prompts bool // shell prompts name several hosts
-	runs    map[[2]string]bool
+	prompts bool   // shell prompts name several hosts
+	text    string // the present line
+	headings
 	unknown []int          // lines
 	keyed   map[string]int // counts the numbers that are not read, such as ttl=57, by their keys
 	taken   []string       // the parts of the present line that were read
@@ -39,7 +40,10 @@ type pingRun struct {
 	lastSeq, numbered int
 	headed            bool // its first line is there, so no probe was cut off
 	shortened         bool // a line of dots stands for the lines before the next
-	lossy             bool // fping's latest reply states some loss
+	unaddressed       bool // its name is from a line without an address, so a script may have printed it
+	section           int  // see headings
+
+	fpingProbes
 }
 
 // A pingLine is a line that a tool prints. Most have a part that never changes, which is quick to look for.
@@ -58,6 +62,8 @@ const (
 	ipAddress = `(\d+\.\d+\.\d+\.\d+|(?:` + ipv6 + `)(?:%\w+)?)`
 	// fpingTimes is the end of fping's summary, with the average. With -o, the length of the outage comes before it.
 	fpingTimes = `(?:.*, min/avg/max = [\d.]+/([\d.]+)/|[^/]*$)`
+	// afterTarget is what may follow the destination in a first line. A script's "Pinging host db1" has another word there.
+	afterTarget = `[\s:.…]*$|\s*\(|:?\s+\d+(?:\(\d+\))? (?:data|bytes|times)|,? (?:with|from|at|on|via|for|using|now)\b`
 	// ipv6 needs "::" or at least six groups, so that it doesn't match a time of day.
 	ipv6 = `(?:[\da-fA-F:]*::|(?:[\da-fA-F]+:){5})[\da-fA-F:.]*[\da-fA-F]|(?:[\da-fA-F]{1,4}:){2,}:|[\da-fA-F]{4}::`
 )
@@ -80,23 +86,23 @@ var pingLines = []pingLine{
 
 	// fping
 	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%loss = (\d+)/(\d+)/(\d+%)`+fpingTimes, func(r *pingReader, f []string) {
-		run := r.fpingRun(f[1])
+		run := r.summarizeFping(f[1], f[2])
 		run.average, run.loss, run.sent, run.received = f[5], f[4], f[2], f[3]
 		r.finish(run)
 	}),
 	// fping prints this form if duplicates made it count more replies than probes. It then reports no loss.
 	toolLine("xmt/rcv", `^(\S+)\s+: xmt/rcv/%return = (\d+)/\d+/\d+%`+fpingTimes, func(r *pingReader, f []string) {
-		run := r.fpingRun(f[1])
+		run := r.summarizeFping(f[1], f[2])
 		run.average, run.sent, run.received = f[3], f[2], f[2]
 		r.finish(run)
 	}),
 	toolLine(" : [", `^(?:\[[^\]]+\] )?(\S+)\s+: \[(\d+)\], (?:.*?([\d.]+) ms \((.*, [1-9]\d*% loss)?|timed out)`, func(r *pingReader, f []string) {
 		r.taken = []string{f[1], f[3]}
-		r.fpingProbe(f[1], f[2] == "0", f[3], f[4] != "")
+		r.fpingProbe(f[1], f[2], f[3], f[4] != "")
 	}),
 	toolLine(" : ", `^(\S+)\s+:((?: +(?:[\d.]+|-))+)$`, func(r *pingReader, f []string) {
 		replies := strings.Fields(f[2])
-		run := r.fpingRun(f[1])
+		run := r.summarizeFping(f[1], strconv.Itoa(len(replies)))
 		run.timeouts = strings.Count(f[2], "-")
 		run.replies = slices.DeleteFunc(replies, func(reply string) bool { return reply == "-" })
 		r.finish(run)
@@ -123,10 +129,13 @@ var pingLines = []pingLine{
 
 	// The first line of ping: macOS over IPv6, Unix, Cisco, Windows.
 	toolLine("PING6", `^PING6\(.*--> (\S+)`, func(r *pingReader, f []string) { r.begin(f[1], f[1]) }),
-	toolLine("PING ", `^H?PING ([^\s(]+?):?(?:$|\s|\()(?:.*?`+ipAddress+`\))?`, func(r *pingReader, f []string) { r.begin(f[1], f[2]) }),
+	toolLine("PING ", `^H?PING ([^\s(]+?)(?:`+afterTarget+`)(?:.*?`+ipAddress+`\))?`, func(r *pingReader, f []string) { r.begin(f[1], f[2]) }),
 	toolLine("ICMP Echos", `ICMP Echos to ([^\s,]+)`, func(r *pingReader, f []string) { r.begin(f[1], "") }),
 	toolLine("32", `(?:([\w.-]+) \[`+ipAddress+`\]|`+ipAddress+`)[^=]*\s\d+ [^=]*:$`, func(r *pingReader, f []string) { r.begin(cmp.Or(f[1], f[3]), cmp.Or(f[2], f[3])) }),
-	toolLine("Pinging ", `^Pinging (\S+)(?: \[(\S+)\])?`, func(r *pingReader, f []string) { r.begin(f[1], f[2]) }),
+	toolLine("Pinging ", `^Pinging (\S+?)(?: \[(\S+)\].*|`+afterTarget+`)`, func(r *pingReader, f []string) {
+		r.pending = append(r.pending, r.text)
+		r.begin(f[1], f[2])
+	}),
 
 	// Replies in other languages, and their absence.
 	toolLine("", ipAddress+`.*?[^\d\s=] ?([=<])`+decimal+` ?(?:ms|мс|¬á)(?:$|\s)`, func(r *pingReader, f []string) { r.reply(f[1], f[1], f[2], f[3]) }),
@@ -174,7 +183,8 @@ var (
 )
 
 func readPings(j *job, text string) ([]*table, error) {
-	r := &pingReader{table: j.newProbeTable("output of ping", "ms", "source", "destination", "rtt", "loss", "sent", "received"), runs: map[[2]string]bool{}}
+	r := &pingReader{table: j.newProbeTable("output of ping", "ms", "source", "destination", "rtt", "loss", "sent", "received")}
+	r.headings = headings{seen: map[string]bool{}, sections: map[[2]string]int{}}
 	if strings.Contains(text, "ping") || strings.Contains(text, "mtr") {
 		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
 		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
@@ -185,10 +195,12 @@ func readPings(j *job, text string) ([]*table, error) {
 		r.line++
 		if line = strings.TrimSpace(line); line != "" && !r.readLine(line) {
 			r.unknown, unknownNumbers = append(r.unknown, r.line), unknownNumbers+countNumbers(line)
+			r.pending = append(r.pending, line)
 		} else {
 			r.countLine(line)
 		}
 		if j.err != nil || len(r.unknown) > 100 && len(r.rows)+len(r.fpings) == 0 && r.run == nil {
+			j.unsearched = text
 			return nil, nil
 		}
 	}
@@ -218,9 +230,10 @@ func (r *pingReader) readLine(line string) bool {
 			if known.sure == "min/" && !r.ownsSummary(line) {
 				return false
 			}
-			r.taken = found[1:]
+			r.taken, r.text = found[1:], line
 			known.read(r, found)
 			r.countSequence(line)
+			r.pending = nil
 			return true
 		}
 	}
@@ -234,26 +247,38 @@ func (r *pingReader) readLine(line string) bool {
 		r.run.shortened = true
 		return true
 	}
+	if strings.HasSuffix(line, ":") {
+		r.pending = append(r.pending, line)
+	}
 	return pingAside.MatchString(line)
 }
 
 func (r *pingReader) begin(name, address string) {
 	r.end()
-	r.run = &pingRun{line: r.line, name: name, address: address}
+	r.run = r.newRun(name, address)
 	if address != "" && address != name {
 		r.aliases[address] = name
 	}
-	if key := [2]string{r.host, name}; !r.runs[key] {
-		r.runs[key] = true
-	} else if len(r.unknown) > 0 {
-		r.warn("%s has several ping runs to the same destination, which were all assigned to one source; if they come from different hosts, use one file per host", r.file)
-	}
 }
 
-// reply adds to the present run, unless that is over or has another address: then its first line was not understood.
+var firstReply = regexp.MustCompile(`seq=[01] `)
+
+// reply adds to the present run, unless that is over, has another address, or starts again below a heading: then the first line
+// of the next run was not understood.
 func (r *pingReader) reply(name, address, relation, rtt string) {
-	if name != "" && (r.run == nil || r.run.over || isAddress(address) && isAddress(r.run.address) && address != r.run.address && !strings.Contains(address, ":")) {
+	switch run := r.run; {
+	case name == "":
+	case run == nil || run.over:
 		r.begin(name, address)
+	case isAddress(address) && isAddress(run.address) && !sameAddress(address, run.address):
+		if run.unaddressed { // It was a title, as in "Pinging servers".
+			run.name = run.address
+		}
+		r.begin(name, address)
+	case run.replies != nil && r.pending != nil && firstReply.MatchString(r.text):
+		r.begin(run.name, run.address)
+	case run.address == "" && !isAddress(run.name):
+		run.address, run.unaddressed = address, true
 	}
 	if r.run != nil {
 		r.run.replies = append(r.run.replies, strings.TrimPrefix(relation, "=")+strings.Replace(rtt, ",", ".", 1))
@@ -309,32 +334,10 @@ func (r *pingReader) ownsSummary(line string) bool {
 	return r.run != nil && r.run.name != "" && !strings.Contains(line, "xmt/rcv")
 }
 
-// fpingRun removes and returns fping's open run to a destination, or else returns a new one.
-func (r *pingReader) fpingRun(name string) *pingRun {
-	run := cmp.Or(r.fpings[name], &pingRun{line: r.line, name: name})
-	delete(r.fpings, name)
-	return run
-}
-
-// fpingProbe adds a probe to fping's open run to a destination. rtt is empty for a timeout. A run's first probe ends an
-// earlier run that was killed before its summary, but its timeout may also be printed after later replies of its own run.
-func (r *pingReader) fpingProbe(name string, isFirst bool, rtt string, statesLoss bool) {
-	if open := r.fpings[name]; open != nil && isFirst && (open.headed || rtt != "") {
-		r.finish(r.fpingRun(name))
-	}
-	run := r.fpingRun(name)
-	run.headed, run.lossy = run.headed || isFirst, statesLoss
-	if r.fpings[name] = run; rtt == "" {
-		run.timeouts++
-	} else {
-		run.replies = append(run.replies, rtt)
-	}
-}
-
 // end adds the rows of the present runs or report.
 func (r *pingReader) end() {
 	for _, name := range slices.Sorted(maps.Keys(r.fpings)) {
-		r.finish(r.fpingRun(name))
+		r.finish(r.summarizeFping(name, ""))
 	}
 	if r.run != nil && r.run.name != "" {
 		r.finish(r.run)
@@ -353,6 +356,9 @@ func (r *pingReader) finish(run *pingRun) {
 	}
 	if sent := max(len(run.replies)+run.timeouts, run.numbered); run.sent == "" && sent > 0 {
 		run.sent, run.received = strconv.Itoa(sent), strconv.Itoa(len(run.replies))
+	}
+	if run.sent+run.average != "" {
+		r.checkSource(run)
 	}
 	if len(run.replies) == 0 {
 		run.replies = []string{strings.Replace(run.average, ",", ".", 1)}

@@ -82,6 +82,7 @@ func (m *metrics) table() []*table {
 		}
 	}
 	m.findEnds(t.table)
+	m.checkFailedProbes(t.table)
 	return []*table{t.table}
 }
 

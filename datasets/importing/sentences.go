@@ -56,10 +56,10 @@ func (t *table) readSentence(columns []int) (sources, destinations, others []int
 	return nil, nil, others
 }
 
-// warnIfSourceIsWord warns if the guessed source is a common word of log messages, or a fixed word that another follows.
+// askIfSourceIsWord asks if the guessed source is a common word of log messages, or a fixed word that another follows.
 // Nothing shows which of the two is the host: compare "Checked paris db1" with "paris checked db1".
-// Before "to" or an arrow, it warns only if the source is capitalized and the destination isn't, as in "Probe to db1".
-func (t *table) warnIfSourceIsWord(source, destination int) {
+// Before "to" or an arrow, it asks only if the source is capitalized and the destination isn't, as in "Probe to db1".
+func (t *table) askIfSourceIsWord(source, destination int) {
 	if t.o.From != "" {
 		return
 	}
@@ -70,8 +70,8 @@ func (t *table) warnIfSourceIsWord(source, destination int) {
 		isDoubtful = t.isCapitalized(source) && !t.isCapitalized(destination)
 	}
 	if isSentenceWord(word) || source+1 < destination && isPlainWord && isDoubtful {
-		t.warn("%q in %s was read as the source host (if it is only a word of the message, use --from HOST --to %s)",
-			t.distinct(source, 1)[0], t.name(source), t.flagName(destination))
+		t.ask("can't tell whether %s in %s is the source host; use --from %s --to %s if it is, or --from HOST --to %[4]s if it is only a word of the message",
+			short(t.distinct(source, 1)[0]), t.name(source), t.flagName(source), t.flagName(destination))
 	}
 }
 

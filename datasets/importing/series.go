@@ -105,8 +105,9 @@ func (g *gatherer) addSeries(t *table) error {
 	}
 	words := t.listColumns()
 	for c := start; c < len(t.columns); c++ {
-		if slices.Contains(words, c) || t.header(c).pure() && t.header(c).namesNumbers() {
-			g.warnOfWordAsNode(t.columns[c])
+		isHost := t.header(c).namesNode() && !t.profile(c).integers() // "server" above times, which can't be IDs
+		if slices.Contains(words, c) && !isHost || t.header(c).pure() && t.header(c).namesNumbers() {
+			g.askIfNode(t.columns[c])
 		}
 	}
 	between := pairSeparator(slices.Values(names))

@@ -16,6 +16,7 @@ type spread struct {
 	crossed      bool    // every pair has each value about as often, as with a setting that was swept
 	counts       bool    // it numbers the rows of each pair: 1, 2, 3
 	rises        bool    // it numbers the rows, and the times grow with that number
+	differs      bool    // in some pair, one value is slower than another by 5 % or more
 	ranks        bool    // the same value is the slowest in nearly all pairs, by 5 % or more
 	apart, far   float64 // the fractions of rows whose value's median time is over 20% and 50% off their pair's
 }
@@ -67,6 +68,7 @@ func (o *outcome) spreadOf(c int, withSelf bool) *spread {
 		}
 		if most > 1.05*least {
 			slowestIn[slowest]++
+			s.differs = true
 		}
 		counts, rises := numbering(byValue)
 		if s.counts = s.counts && counts; rises {

@@ -81,8 +81,7 @@ func (t *table) checkAmbiguousSquare(s *square) error {
 		return nil
 	}
 	example := short(t.cell(len(t.rows)-1, t.widest()-1))
-	// Only a short list is likely to have as many rows as columns by chance.
-	if len(t.rows) < 6 && (t.hasRowNames() || t.mayListNumberedNodes()) {
+	if t.hasRowNames() || t.mayListNumberedNodes() {
 		return t.errorf(0, "can't tell whether this is a list of pairs or a matrix with times such as %s on its diagonal; "+
 			"use --layout pairs or --layout square", example)
 	}

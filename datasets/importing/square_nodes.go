@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file decides which of a matrix's rows and columns are nodes, and which of them are the same node.
@@ -43,7 +45,7 @@ func (t *table) skipColumns(s *square, labelColumn int, summaries map[string]boo
 	return skipped
 }
 
-// findSummaries returns the names of rows and columns such as "mean" and "total", and records them for a warning.
+// findSummaries returns the names of rows and columns such as "mean" and "total", and records them as doubts.
 func (t *table) findSummaries(s *square) map[string]bool {
 	summaries := map[string]bool{}
 	for _, name := range slices.Concat(s.from, s.to) {
@@ -88,7 +90,9 @@ func (t *table) matchColumnsToRows(s *square) {
 	case t.o.Layout != "" || t.nodeDiagonalIsEmpty(s) || s.namesOverlap() && t.diagonalFits(s.start):
 		t.matchByPosition(s)
 	case len(nodeIndexes(s.from)) > 2 && t.diagonalFits(s.start):
-		t.warn("%s: the row and column names differ, so they were read as different nodes; use --layout square if they are the same nodes", t.file)
+		if name := s.to[s.diagonal()[0].column]; !containsFold(t.o.Nodes, name) {
+			t.ask("the row and column names differ; use --layout square if they are the same nodes in the same order, or --node %s if the columns are other nodes", shellword.Quote(name))
+		}
 	}
 }
 

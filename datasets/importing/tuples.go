@@ -2,29 +2,42 @@ package importing
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
-// checkTuples checks an array of arrays, whose numbers would all be read as RTTs. It sets w.err if the inner arrays seem to start
-// with a timestamp, as in [[0, 8.1], [10, 8.3], [20, 8.2]]. Otherwise, they may be batches of samples, so it only warns.
+// checkTuples sets w.err for an array of arrays such as [[1, 8.1], [2, 8.3]]. The inner arrays could be batches of RTTs, or each
+// hold one RTT beside a timestamp or sample number.
 func (w *walker) checkTuples(list gjson.Result, at place) {
-	const enough = 5
-	var firsts []float64
-	for tuple := range elements(list) {
-		if len(firsts) == enough || !tuple.IsArray() || len(scalars(tuple)) < 2 {
-			break
-		}
-		firsts = append(firsts, tuple.Get("0").Num)
-	}
-	if len(firsts) == 0 || len(at.keys)+len(at.fields) == 0 {
+	first := firstOf(elements(list))
+	width := len(scalars(first))
+	if width < 2 || len(at.keys)+len(at.fields) == 0 {
 		return
 	}
-	const advice = "--path to select the RTT, as in '{from}.{to}.*.1'"
-	countsFromZero := len(firsts) > 2 && firsts[0] == 0 && firsts[1] > 0 && slices.IsSorted(firsts)
-	if isEpoch(firsts[0]) || countsFromZero {
-		w.err = w.errorf(0, "lists such as %s seem to start with a timestamp; use %s", short(list.Get("0").Raw), advice)
-	} else {
-		w.warn("all numbers in nested lists were read as times (use %s)", advice)
+	var path string
+	for document := range w.documents {
+		path += pathTo(document, list.Index, at.keys[max(len(at.keys)-2, 0):])
 	}
+	w.err = w.errorf(0, "can't tell which numbers in lists such as %s are RTTs; use --path %s for the second (0 is the first), or --path %s for all",
+		short(first.Raw), shellword.Quote(path+"*.1"), shellword.Quote(path+"*.*"))
+}
+
+// pathTo returns the steps of --path from v to the value at an offset, each followed by a dot. nodes are the keys on the way that
+// name the source, if any, and the destination.
+func pathTo(v gjson.Result, offset int, nodes []string) string {
+	all := children(v)
+	at := slices.IndexFunc(all, func(m member) bool { return m.value.Index <= offset && offset < m.value.Index+len(m.value.Raw) })
+	if at < 0 {
+		return ""
+	}
+	step := strings.ReplaceAll(all[at].key, ".", `\.`)
+	if v.IsArray() {
+		step = "*"
+	} else if len(nodes) > 0 && nodes[0] == all[at].key {
+		step, nodes = []string{"{to}", "{from}"}[len(nodes)-1], nodes[1:]
+	}
+	return step + "." + pathTo(all[at].value, offset, nodes)
 }

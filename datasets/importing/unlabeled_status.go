@@ -45,9 +45,10 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 		return failed
 	case slices.ContainsFunc(timed, successCell.MatchString) && t.mostlySaysSuccess(c):
 		success, unknown := timed[slices.IndexFunc(timed, successCell.MatchString)], timed[slices.IndexFunc(timed, isUnknown)]
-		t.warn("%s was read as a status in which both %s and %s mean an answer; replace a word for failure with timeout, or use --node %s if that is a node",
-			t.name(c), success, short(unknown), success)
-		t.lastDoubt = " (" + success + " may also be a node: --node " + success + ")" // An error would hide the warning.
+		if t.o.Repeated == "" {
+			t.ask("can't tell whether %s in %s means an answer, as %s does; use --repeated median if so, --where %s=%[3]s to leave out its rows, "+
+				"or --node %[3]s if these are nodes", short(unknown), t.name(c), success, t.flagName(c))
+		}
 		return failed
 	case len(timed) != 1 || len(failed) == 0:
 		return nil
@@ -66,16 +67,14 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 		return nil
 	case hasAlias && !saysFailure && !isTruth:
 		return nil
-	case saysFailure || isTruth || names >= 2 && !isAddress(answered):
-		if !saysFailure && !isTruth {
-			t.warn("%s was read as a status, because only %s ever has a time; if that is a node, use --node %s", t.name(c), short(answered), answered)
-		}
-		t.doubtTimedFailures(c, value, failed)
-		return failed
-	case !t.o.namesAnEnd() && !isAddress(answered):
-		t.warn("%s was read as nodes, although only %s ever has a time; if it holds statuses, add a header row that calls it status", t.name(c), short(answered))
+	case saysFailure || isTruth:
+	case isAddress(answered) || names < 2 && t.o.namesAnEnd() && !containsFold(t.o.NotNodes, answered):
+		return nil
+	default:
+		t.askIfNode(answered)
 	}
-	return nil
+	t.doubtTimedFailures(c, value, failed)
+	return failed
 }
 
 // findOtherNames returns the columns other than c that begin with a name or an address.

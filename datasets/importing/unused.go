@@ -69,10 +69,10 @@ func (g *gatherer) warnOfUnusedFlags() {
 	}
 }
 
-// warnOfSimilarColumns names the unused columns that may hold times too: their headers don't explain them, and
+// checkSimilarColumns asks about the unused columns that may hold times too: their headers don't explain them, and
 // their numbers are written like the imported ones and are about as large. If the header of the imported column
 // is itself unclear, as budget_ms is, then the size of the numbers doesn't matter.
-func (e *ends) warnOfSimilarColumns(values []int) {
+func (e *ends) checkSimilarColumns(values []int) {
 	if e.o.Value != "" || e.value != "" || e.rtt || e.estimated {
 		return
 	}
@@ -93,14 +93,22 @@ func (e *ends) warnOfSimilarColumns(values []int) {
 			alternatives = append(alternatives, c)
 		}
 	}
-	if alternatives != nil {
-		e.warn("the times were read from %s, but may be in %s instead (choose with --value %s or --value %s)",
-			e.name(values[0]), listed(e.names(alternatives)), e.flagName(values[0]), e.flagName(alternatives[0]))
+	// Without a column of sources, the similar columns may be destinations, and the imported one their summary.
+	mayBeNodes := similar != nil && e.source.columns == nil && e.between == "" && !e.sparse && e.o.Layout == "" && (len(similar) > 1 || !chosen.has(latency))
+	if unclear || mayBeNodes {
+		alternatives = append(alternatives, similar...)
 	}
-	if similar != nil {
-		e.warn("the values of %s were left out, although they look like the times in %s (--value %s confirms the choice)",
-			listed(e.names(similar)), e.name(values[0]), e.flagName(values[0]))
+	if alternatives == nil {
+		return
 	}
+	advice := "--value " + e.flagName(values[0])
+	for _, c := range alternatives[:min(len(alternatives), 5)] {
+		advice += " or --value " + e.flagName(c)
+	}
+	if mayBeNodes && !e.o.namesAnEnd() && e.hasRowNames() && !e.holdsInstants(0) {
+		advice += ", or --layout square if the columns are nodes"
+	}
+	e.ask("can't tell which column contains the RTTs; use %s", advice)
 }
 
 var timeWithUnit = regexp.MustCompile(`\d ?ms\b|min/avg/max`)
@@ -163,7 +171,7 @@ func (g *gatherer) warnOfSkippedValues(tables []*table) {
 		visit(document, "", "")
 	}
 	if at := slices.IndexFunc(order, func(key string) bool { return usedKeys[key] }); at >= 0 && g.doubted == nil {
-		g.warn("values such as %s were left out, although other values with that key were read as times (--path says where the times are)",
+		g.warn("values such as %s were left out, although other values with that key were read as times",
 			printable(skipped[order[at]]))
 	}
 }

@@ -1,0 +1,56 @@
+package importing
+
+import (
+	"regexp"
+	"strings"
+)
+
+// headings tracks the text that a script prints between runs of ping. A new heading may introduce another source, so it starts a
+// new section of the file.
+type headings struct {
+	pending  []string          // the lines since the tool's latest one
+	seen     map[string]bool   // all headings, without their destinations, dates, and run numbers
+	sections map[[2]string]int // the section in which each source and destination first had a run
+}
+
+// datesAndCounts matches what may change from run to run on one host.
+var datesAndCounts = regexp.MustCompile(`(?i)\b(?:mon|tue|wed|thu|fri|sat|sun|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|[ap]m)\b,?(?: +\d+\b)?|` +
+	`\d+(?:[-/]\d+){2}T?|\d+(?::\d\d)+[\d.]*|\b\d{10,}\b|\b(?:run|round|iteration|attempt|test|trial) #?\d+|^\d+(?:\.\d+)? .*`)
+
+// newRun returns a run that begins on the present line, below the pending headings.
+func (r *pingReader) newRun(name, address string) *pingRun {
+	for _, line := range r.pending {
+		line = datesAndCounts.ReplaceAllString(strings.ReplaceAll(line, name, ""), "")
+		if words := wordsOf(line); words != nil {
+			r.seen[strings.Join(words, " ")] = true
+		}
+	}
+	return &pingRun{line: r.line, name: name, address: address, section: len(r.seen)}
+}
+
+// checkSource asks if a run repeats the destination of an earlier section, because another host may have measured it.
+func (r *pingReader) checkSource(run *pingRun) {
+	key := [2]string{r.host, run.name}
+	if first, seen := r.sections[key]; !seen {
+		r.sections[key] = run.section
+	} else if first != run.section && r.o.From == "" && r.o.Repeated == "" {
+		r.ask("on line %d, a second run to %s follows other text, which may name another source; "+
+			"use one file per source host, or --repeated median if one host made all runs", run.line, short(run.name))
+	}
+}
+
+var startOfPings = regexp.MustCompile(`^\s*(?:PING6?[ (]|Pinging \S+ .*:|\d+ bytes from |\S+ +: (?:xmt/rcv|\[\d+\], )|HOST: .*Loss%)`)
+
+// explainLatePings replaces the error of a file that was taken for another format because ping's output begins too late in it.
+func (j *job) explainLatePings(err error) error {
+	if err == nil || j.err != nil {
+		return err
+	}
+	number := 0
+	for line := range strings.Lines(j.unsearched) {
+		if number++; startOfPings.MatchString(line) {
+			return j.errorf(number, "the output of ping follows %d lines of other text; remove those lines", number-1)
+		}
+	}
+	return err
+}
