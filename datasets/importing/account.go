@@ -2,8 +2,6 @@ package importing
 
 import (
 	"cmp"
-	"iter"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -67,34 +65,28 @@ func (b bitset) hasWithin(v gjson.Result) bool {
 // aroundNumbers are the characters that separate a number from the surrounding text.
 const aroundNumbers = " \t\n;/|()[]{}\"±~≈>*"
 
-// numbersIn yields each number in a text, along with its key if it's written like "ttl=64". It skips the digits in names,
-// addresses, and dates.
-func numbersIn(text string) iter.Seq2[string, string] {
-	return func(yield func(key, number string) bool) {
-		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(aroundNumbers, r) }) {
-			key := ""
-			if at := strings.IndexAny(word, "=<"); at >= 0 {
-				key, word = word[:at], word[at+1:]
+// countNumericWords counts the numbers among the words of a text, including those in "ttl=64" and "8-12".
+func countNumericWords(text string) (count int) {
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(aroundNumbers, r) }) {
+		parts := []string{strings.TrimRight(word[strings.IndexAny(word, "=<")+1:], ",:%")}
+		if isName(parts[0]) {
+			if least, most, _ := strings.Cut(parts[0], "-"); isNumber(least) && isNumber(most) {
+				parts = []string{least, most}
+			} else {
+				parts = strings.Split(parts[0], ",")
 			}
-			parts := []string{strings.TrimRight(word, ",:%")}
-			if isName(parts[0]) {
-				if least, most, _ := strings.Cut(parts[0], "-"); isNumber(least) && isNumber(most) {
-					parts = []string{least, most}
-				} else {
-					parts = strings.Split(parts[0], ",")
-				}
-			}
-			for _, part := range parts {
-				if isNumber(strings.TrimPrefix(part, "-")) && !yield(key, part) {
-					return
-				}
+		}
+		for _, part := range parts {
+			if isNumber(strings.TrimPrefix(part, "-")) {
+				count++
 			}
 		}
 	}
+	return count
 }
 
 // countNumbers counts the numbers in a cell or in free text, such as a comment. Digits in names, addresses, and dates don't count.
-func countNumbers(text string) (count int) {
+func countNumbers(text string) int {
 	digits, points := 0, 0
 	for _, c := range []byte(text) {
 		if c >= '0' && c <= '9' {
@@ -117,10 +109,7 @@ func countNumbers(text string) (count int) {
 	case isStamp(text):
 		return 0
 	}
-	for range numbersIn(text) {
-		count++
-	}
-	return count
+	return countNumericWords(text)
 }
 
 // book adds count to the totals that tell the user how many of the input's numbers were imported. They count as used if under is
@@ -178,45 +167,8 @@ func (t *table) markCell(i, c int, under string) {
 		if at < len(t.offsets) && t.offsets[at] > 0 && t.markedValues.insert(int(t.offsets[at])) {
 			t.book(under, countNumbers(cell))
 		}
-	case t.printed != nil:
-		if digits := digitsOf(cell); t.printed[digits] > 0 && countNumbers(cell) > 0 {
-			t.printed[digits]--
-			t.book(under, 1)
-		}
 	default:
 		t.book(under, countNumbers(cell))
-	}
-}
-
-// digitsOf normalizes a printed number for comparison. For example, "8,5ms" becomes "8.5".
-func digitsOf(number string) string {
-	return strings.Replace(strings.TrimFunc(number, func(r rune) bool { return r < '0' || r > '9' }), ",", ".", 1)
-}
-
-// countLine counts the numbers in a line from a tool such as ping, so that unused ones can be reported. Those that may be imported
-// are counted by value, and the others, such as "ttl=64", by key.
-func (r *pingReader) countLine(line string) {
-	for key, number := range numbersIn(line) {
-		digits := digitsOf(number)
-		isTaken := slices.ContainsFunc(r.taken, func(part string) bool { return digitsOf(part) == digits })
-		if key == "" || isTaken && !r.heading(key).has(foreign|stamp) {
-			r.printed[digits]++
-		} else {
-			r.keyed[key]++
-		}
-	}
-}
-
-// bookLines adds the counts from countLine to the account, once the file is known to be a tool's output. unknown is the count of
-// numbers in lines that weren't understood.
-func (r *pingReader) bookLines(unknown int) {
-	r.keyed[inUnknownLines] = unknown
-	for _, key := range slices.Sorted(maps.Keys(r.keyed)) {
-		r.numbers.Found += r.keyed[key]
-		r.book(key, r.keyed[key])
-	}
-	for _, count := range r.printed {
-		r.numbers.Found += count
 	}
 }
 
@@ -227,15 +179,8 @@ func (j *job) takeCensus(tables []*table) {
 		for document := range j.documents {
 			j.countValue(document, "values without a key", false)
 		}
-	}
-	for _, t := range tables {
-		switch {
-		case j.documents != nil:
-		case t.printed != nil:
-			for _, count := range t.printed {
-				j.book("the tool's headings, hops and summaries", count)
-			}
-		default:
+	} else {
+		for _, t := range tables {
 			t.countCells()
 		}
 	}

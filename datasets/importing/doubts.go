@@ -164,21 +164,13 @@ func (o *outcome) checkTimeouts(c int) error {
 		if s := o.spreadOf(c, false); s == nil || !s.counts || len(values) <= 3 { // a sequence number with one slow round doesn't mark timeouts
 			count := ""
 			if _, isTruth := truth(slow); isTruth && len(o.columns) == 0 && !isNumber(slow) {
-				count = "to count them as lost, add a header row that calls the column " + nameOutcome(slow) + "; otherwise, "
+				count = "to count them as lost, add a header row that calls the column lost or success, whichever true means; otherwise, "
 			}
 			return o.errorf(0, "all rows with %s %s take %v or more, so they look like timeouts; %suse --where %s=%s to exclude them, or --repeated median if they are real RTTs",
 				o.describe(c), short(slow), time.Duration(shortest[slow]), count, o.flagName(c), shellword.Quote(quick))
 		}
 	}
 	return nil
-}
-
-// nameOutcome returns a header for a column of true and false, given its value for a timeout.
-func nameOutcome(timedOut string) string {
-	if isTrue, _ := truth(timedOut); isTrue {
-		return "lost"
-	}
-	return "success"
 }
 
 // checkPooling returns an error if the unused column c seems to separate different kinds of measurement of one pair, such as TCP

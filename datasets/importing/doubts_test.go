@@ -31,6 +31,8 @@ func TestAReadingThatItsOutcomeContradictsIsAQuestion(t *testing.T) {
 		{"src,dst,stufe,ms\n" + fmt.Sprintf(twice, "1", "2"), "use --where stufe=1", where("stufe=1"), star},
 		{"src,dst,code,ms\np,q,200,7\np,r,200,9\nq,r,504,3000\nq,s,200,\nr,p,504,3001\n", `all rows with code "504" take 3s or more, so they look like timeouts; use --where code=200`, where("code=200"), star},
 		{"sonde,target,ms\n71,q,7\n94,q,90\n71,r,9\n94,r,70\n", "--from sonde if the values are source nodes", Options{From: "sonde"}, "71: - - 7 9 / 94: - - 90 70 / q: 7 90 - - / r: 9 70 - -"},
+		{"src,dst,shift,ms\np,q,early,6.5\np,q,late,7.5\np,r,early,10\np,r,late,8\n", "or --repeated median to combine the rows", Options{Repeated: "median"}, star},
+		{"src,dst,status,ms\np,q,OK,7\np,r,KO,900\n", "which values of status mean an answer (OK, KO); use --where status=OK", where("status=OK"), pq},
 		{"src,dst,status,ms\np,q,1,7\np,q,0,500\n", "use --where status=1", where("status=1"), pq},
 		{"src,dst,size,ms\np,q,64,7\np,q,9000,9\n", "use --where size=64", where("size=64"), pq},
 		{"src,dst,ipv6,ms\np,q,0,7\np,q,1,8\np,r,0,9\np,r,1,10\n", "use --where ipv6=0", where("ipv6=0"), star},
@@ -60,7 +62,6 @@ func TestRepetitionsNeedNoFlag(t *testing.T) {
 		{"with identifiers", "id,src,dst,ms\na1f,p,q,6\nb07,p,q,8\nc9e,p,r,8\nd42,p,r,10\n", Options{}, star},
 		{"a name with several addresses", "src,target,target_ip,ms\np,q,192.0.2.1,6\np,q,192.0.2.2,8\np,r,192.0.2.9,9\n", Options{}, star},
 		{"labels without effect", "src,dst,shift,ms\np,q,early,6.9\np,q,late,7.1\np,r,early,9\np,r,late,9\n", Options{}, star},
-		{"labels beside noise", "src,dst,shift,ms\np,q,early,6.5\np,q,late,7.5\np,r,early,10\np,r,late,8\n", Options{}, star},
 		{"a diagonal with a mark", "src,dst,ms\np,p,9999\np,q,7\nq,p,7\nq,q,9999\n", Options{}, pq},
 		{"the number of hops", "src,dst,hop_count,ms\np,q,1,7\np,r,2,9\nq,r,3,5\n", Options{}, pqr},
 		{"as many samples as targets", `{"p":{"q":[6,7,8],"r":[9,9,9],"s":[5,5,6]}}`, inMS, "p: - 7 9 5 / q: 7 - - - / r: 9 - - - / s: 5 - - -"},
@@ -89,7 +90,6 @@ func TestFailedProbesAreLossAndNeverATime(t *testing.T) {
 	} {
 		check(t, []example{{column, fmt.Sprintf("src,dst,%s,ms\np,q,%s,7\np,q,%s,900\np,q,%[3]s,900\np,q,%[3]s,\n", column, cells[0], cells[1]), Options{}, lossy}})
 	}
-	assert.Contains(t, warningsOf(t, "src,dst,status,ms\np,q,OK,7\np,r,KO,900\n"), "times were included regardless of whether status is OK, KO")
 	check(t, []example{
 		{"in place of the time", "src,dst,ms\np,q,7\np,q,timeout\np,q,lost\np,q,Request timed out.\np,q,\n", Options{}, lossy},
 		{"in a series", "time,q\n2030-05-01,7\n2030-05-02,timeout\n", Options{From: "p", Unit: "ms"}, pq + "; p-q 50% q-p 50%"},
@@ -115,7 +115,7 @@ func TestAHeaderMayBeLongerThanItsRows(t *testing.T) {
 	assert.ErrorContains(t, err, "this row has 3 columns, but the first has 4")
 }
 
-func TestPlausibleUnusedColumnsCauseAWarning(t *testing.T) {
+func TestPlausibleUnusedColumnsNeedAFlag(t *testing.T) {
 	for text, flags := range map[string]string{
 		"probe,dc_a,dc_b,ms\nudp,p,q,7\nquic,p,r,9\nudp,q,r,5\n":           "--from dc_a --to dc_b",
 		"probe,dc_a,dc_b,ms\nudp,p,q,7\nquic,p,r,9\nudp,p,s,5\n":           "--from dc_a --to dc_b",
@@ -124,10 +124,9 @@ func TestPlausibleUnusedColumnsCauseAWarning(t *testing.T) {
 		"src,dst,sla_ms,actual\np,q,300,7\np,r,400,9\nq,r,300,5\n":         "--value actual",
 		"src,dst,rtt_limit_ms,measured\np,q,300,7\np,r,400,9\nq,r,300,5\n": "--value measured",
 	} {
-		assert.Contains(t, warningsOf(t, text), flags, text)
+		assert.Contains(t, errorOf(t, text), flags, text)
 		got, err := read(text, parseFlags(t, strings.Fields(flags+" --unit ms")))
 		if assert.NoError(t, err, text) {
-			assert.NotContains(t, strings.Join(got.Warnings, "\n"), flags, text)
 			assert.Contains(t, written(got.Matrix), "p: - 7 9", text)
 		}
 	}

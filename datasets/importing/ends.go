@@ -155,13 +155,13 @@ func (t *table) findEnds(ids, values []int) (*ends, error) {
 	if err := cmp.Or(errFrom, errTo); err != nil {
 		return nil, err
 	}
-	if sources == nil && destinations == nil {
+	if sources == nil && destinations == nil && t.o.From != "" && t.o.To != "" {
 		neutral = e.dropDoubtfulNodes(neutral)
 	}
 	guessed := sources == nil && destinations == nil && t.o.To == ""
 	sources, destinations, err := e.complete(sources, destinations, neutral)
 	if guessed && sources != nil {
-		sources, destinations, err = e.dropLabel(sources, destinations, values[0])
+		sources, destinations, err = e.dropLabel(sources, destinations)
 	}
 	if err != nil {
 		return nil, err

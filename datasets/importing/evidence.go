@@ -72,14 +72,13 @@ func (e *ends) checkNodeEvidence() error {
 			return e.errorf(0, "%s looks like a pair of nodes, but would become one node; %s, or use --%s %s if it is one node",
 				short(name), e.adviseOnPairs(c, name), s.flag, e.flagName(c))
 		}
-		switch h := e.header(c); {
-		case h.has(side|noun) || !e.profile(c).textual() || e.name(c) == e.from || e.name(c) == e.to:
-		case e.isFreeText(c, names):
-			return e.errorf(0, "the column %s has text such as %s, which may not name nodes; use --%s HOST to name the host, "+
-				"or --%[3]s %s if these are nodes", short(e.name(c)), short(names[0]), s.flag, e.flagName(c))
-		case e.widest() == 2 && len(e.set(c).ids) == len(e.rows): // one time for each name
-		case (from == nil || to == nil) && len(h.words) > 0 && !strings.ContainsAny(names[0], ".:"):
-			e.ask("can't tell whether the values of %s, such as %s, are nodes; use --%s %s if they are, or --from HOST --to HOST if all rows measure one pair",
+		h := e.header(c)
+		if h.has(side|noun) || !e.profile(c).textual() || e.name(c) == e.from || e.name(c) == e.to {
+			continue
+		}
+		namesRows := c == 0 && len(e.set(c).ids) == len(e.rows) // Each row begins with a name of its own.
+		if isFreeText(names) || (from == nil || to == nil) && len(h.words) > 0 && !namesRows && !strings.ContainsAny(names[0], ".:") {
+			e.ask("can't tell whether the values of %s, such as %s, are nodes; use --%s %s if they are, or else --from and --to with hosts or other columns",
 				e.name(c), short(names[0]), s.flag, e.flagName(c))
 		}
 	}
@@ -133,38 +132,21 @@ func (e *ends) askAboutUnusedNodes() {
 	}
 }
 
-// dropDoubtfulNodes removes the candidates for the nodes that a host named with --from or --to outweighs:
-// free text, and if both hosts are named, any column that neither its header nor its cells mark as nodes.
+// dropDoubtfulNodes applies if --from and --to both name hosts. It removes the candidates for the nodes that neither their header
+// nor their cells mark as nodes.
 func (e *ends) dropDoubtfulNodes(candidates []int) (kept []int) {
-	fromHost, toHost := e.o.From != "" && e.chosen(e.o.From) == nil, e.o.To != "" && e.chosen(e.o.To) == nil
-	if !toHost && (!fromHost || len(candidates) < 2) {
-		return candidates
-	}
 	for _, c := range candidates {
 		crosses := func(other int) bool { return e.crosses(c, other) }
-		switch {
-		case e.header(c).has(noun) || !e.profile(c).textual() || slices.ContainsFunc(candidates, crosses):
-			kept = append(kept, c)
-		case e.isFreeText(c, e.distinct(c, 200)):
-			e.note("the text in %s was ignored (--where %s=TEXT selects rows by it)", e.name(c), e.flagName(c))
-			e.spent = append(slices.Clip(e.spent), c)
-		case !fromHost || !toHost:
+		if e.header(c).has(noun) || !e.profile(c).textual() || slices.ContainsFunc(candidates, crosses) {
 			kept = append(kept, c)
 		}
 	}
 	return kept
 }
 
-// isFreeText reports whether a column holds phrases rather than names. "Rio de Janeiro" is a name, because it ends
-// in a capitalized word. In a log of numbered or dated probes, two words are enough, and so is the probe's number.
-func (e *ends) isFreeText(c int, cells []string) bool {
-	leastWords, numbered := 3, false
-	for other := range e.widest() {
-		numbersProbes := e.isCounter(other) && (e.header(other).has(stamp|latency|count) || e.header(other).senses == 0 && len(e.header(other).words) > 0)
-		if numbered = numbered || numbersProbes && e.endsWithColumn(c, other); numbersProbes || e.holdsInstants(other) {
-			leastWords = 2
-		}
-	}
+// isFreeText reports whether a column's cells are phrases rather than names. "Rio de Janeiro" is a name, because it ends
+// in a capitalized word.
+func isFreeText(cells []string) bool {
 	phrases := 0
 	for _, cell := range cells {
 		words := strings.Fields(cell)
@@ -172,22 +154,11 @@ func (e *ends) isFreeText(c int, cells []string) bool {
 		words = slices.DeleteFunc(words, func(w string) bool {
 			return strings.ContainsFunc(w, func(r rune) bool { return unicode.IsDigit(r) || r == '(' })
 		})
-		if count >= leastWords && len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsUpper) {
+		if count > 1 && len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsUpper) {
 			phrases++
 		}
 	}
-	return numbered || 2*phrases >= len(cells)
-}
-
-// endsWithColumn reports whether each cell of a column is a text followed by the number in another column, as in "3,payload-3".
-func (e *ends) endsWithColumn(c, counter int) bool {
-	for i := range e.rows {
-		stem, found := strings.CutSuffix(e.cell(i, c), e.cell(i, counter))
-		if !found || strings.Contains(stem, ".") || e.heading(stem).namesNode() {
-			return false
-		}
-	}
-	return len(e.rows) > 2
+	return 2*phrases >= len(cells)
 }
 
 // findPairName returns one of several names that join the same few nodes, such as a:b, a:c and b:c, or "".

@@ -56,14 +56,9 @@ func (t *table) findStatus(values []int, counted int) (all []status) {
 		if unlabeled != nil && len(unlabeled) == 0 {
 			t.spent = append(slices.Clip(t.spent), c)
 			t.note("%s was read as a status, because it says %s; use --node %s if that is a node", t.name(c), short(cells[0]), cells[0])
-			if len(cells) == 1 && len(t.findOtherNames(c)) < 2 { // The word could be the only destination.
-				t.doubtName(cells[0])
-			}
 		}
 		for _, cell := range cells {
-			if unlabeled[cell] {
-				s.failed[cell] = true
-			} else if marksFailure(h, cell, cells) && !containsFold(t.o.Nodes, cell) {
+			if unlabeled[cell] || marksFailure(h, cell, cells) && !containsFold(t.o.Nodes, cell) {
 				s.failed[cell] = true
 				if h.senses == 0 && t.hasTimeBeside(c, cell, values[0]) {
 					t.doubtName(cell)

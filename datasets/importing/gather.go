@@ -14,6 +14,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
@@ -96,13 +97,7 @@ func newGatherer(ctx context.Context, o Options) (*gatherer, error) {
 	return g, nil
 }
 
-func mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(len(values))
-}
+func mean(values []float64) float64 { return portable.Sum(values) / float64(len(values)) }
 
 // node is the number of a name. Hosts' names have no case, and accents have one form.
 func (g *gatherer) node(name string) int32 {
@@ -267,39 +262,13 @@ func (g *gatherer) take(r *reading, row, column int, p pair, unit time.Duration)
 	return true, nil
 }
 
-// likely says in which units a median would be a usual one, of the Internet and of a local network.
-func likely(median float64) string {
-	var hints []string
-	for _, network := range []struct {
-		where       string
-		least, most time.Duration
-	}{
-		{"within a data center", shortestUsual, 5*time.Millisecond - 1},
-		{"between Internet hosts", 5 * time.Millisecond, 500 * time.Millisecond},
-	} {
-		for _, unit := range []time.Duration{time.Millisecond, time.Microsecond, time.Nanosecond, time.Second} {
-			if rtt := median * float64(unit); rtt >= float64(network.least) && rtt <= float64(network.most) {
-				hints = append(hints, unitName(unit)+" "+network.where)
-			}
-		}
-	}
-	if hints == nil {
-		return ""
-	}
-	return " (usual: " + strings.Join(hints, ", or ") + ")"
-}
-
-// shortestUsual is the least median round trip that draws no doubt about its unit.
-const shortestUsual = 10 * time.Microsecond
-
 // checkUnits asks for the unit of numbers that have none.
 func (g *gatherer) checkUnits() error {
 	switch {
 	case len(g.bare) > 0 && g.stated:
 		return fmt.Errorf("%s: some times have a unit and others, such as %.6g, have none; set their unit with --unit ns, us, ms or s", g.bareFile, g.bare[0])
 	case len(g.bare) > 0:
-		middle := quantile.Median(g.bare)
-		return fmt.Errorf("%s: no unit is stated, and the median is %.6g; use --unit ns, us, ms or s%s", g.bareFile, middle, likely(middle))
+		return fmt.Errorf("%s: no unit is stated, and the median is %.6g; use --unit ns, us, ms or s", g.bareFile, quantile.Median(g.bare))
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package importing
 import (
 	"cmp"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -59,6 +60,9 @@ func (g *gatherer) host(name string) int32 {
 	return g.hosts[len(g.hosts)-1].node
 }
 
+// datedFolder matches the name of a directory that is a date, with or without a time.
+var datedFolder = regexp.MustCompile(`^20\d\d[-_.]?[01]\d[-_.]?[0-3]\d([-_T ][\d:._Z+-]+)?$`)
+
 // nameHosts names each [fileHost] after its file's path. It prefers a name that is already a node, so that ping-ams.txt matches
 // the destination "ams" in other files. Otherwise, it uses the file's name, or its directory's if the file name is generic.
 func (g *gatherer) nameHosts() {
@@ -94,9 +98,11 @@ func (g *gatherer) nameHosts() {
 		if len(g.hosts) > 1 && folder != "." && (bareName(name, target) == "" || strings.EqualFold(stem(h.file), target)) {
 			name = folder
 		}
-		if before, is := folders[name]; is && filepath.Dir(before) != filepath.Dir(h.file) && !datedFolder.MatchString(folder) && g.o.Repeated == "" {
+		// a/b.txt and c/b.txt may be two measurements from b, or those from a and c to b, unless a date or an address tells.
+		isRepeat := g.o.Repeated != "" || datedFolder.MatchString(folder) || isAddress(name) && (target == "" || isAddress(target))
+		if before, is := folders[name]; is && filepath.Dir(before) != filepath.Dir(h.file) && !isRepeat {
 			g.file = h.file
-			g.ask("%s has the same file name; name each file after its host, or use --repeated median if %s measured both", before, name)
+			g.ask("%s has the same file name; name each file after its source, use --repeated median if %s measured both, or --from HOST if one host measured everything", before, name)
 		}
 		names[i], folders[name] = cmp.Or(name, stem(h.file)), h.file
 	}

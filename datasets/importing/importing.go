@@ -23,7 +23,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"github.com/swimlab/swimlab/datasets"
@@ -129,31 +128,9 @@ func ReadFiles(ctx context.Context, names []string, stdin io.Reader, o Options) 
 	return g.matrix()
 }
 
-// Load reads files by their names; "-" is what stdin gives.
-func Load(names []string, stdin io.Reader) ([]File, error) {
-	var files []File
-	for _, name := range names {
-		in := stdin
-		if name != "-" {
-			f, err := os.Open(name)
-			if err != nil {
-				return nil, err
-			}
-			defer f.Close()
-			in = f
-		}
-		data, err := io.ReadAll(io.LimitReader(in, DefaultLimits().Size+1)) // Read refuses what is cut here
-		if err != nil {
-			return nil, err
-		}
-		files = append(files, File{name, data})
-	}
-	return files, nil
-}
-
 // addFile takes in one file. Of a folder or archive, it skips files that hold no round trips.
 func (g *gatherer) addFile(f input.File) error {
-	g.file, g.encodingError, g.unsearched = f.Name, nil, ""
+	g.file, g.encodingError = f.Name, nil
 	if f.Found && isDocumentation(f.Name) {
 		g.skipped = append(g.skipped, f.Name)
 		return nil
@@ -167,10 +144,10 @@ func (g *gatherer) addFile(f input.File) error {
 		err = g.addTables(tables)
 	}
 	if err == nil {
-		g.warnOfSkippedValues(tables)
+		g.askAboutSkippedValues(tables)
 	}
 	g.takeCensus(tables)
-	err = g.explainLatePings(g.reportDoubts(err))
+	err = g.reportDoubts(err)
 	if _, isOther := errors.AsType[noTimes](err); g.encodingError != nil && !(isOther && f.Found) {
 		return g.encodingError // Notes in another encoding are skipped like any others.
 	}

@@ -123,7 +123,6 @@ func TestAnImportSaysHowItUnderstoodAFile(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{
 		"a list of pairs: from source to destination, p50_ms",
-		"it also has p99_ms (--value takes another)",
 		"1 of 2 pairs were measured several times; each has the median (--repeated takes another)",
 		"times are taken there and back (--quantity one_way if they are one way)",
 	}, got.Notes)
@@ -171,7 +170,7 @@ func TestWhatCannotBeReadGetsOneLineThatSaysHowToGoOn(t *testing.T) {
 		want string
 	}{
 		{"", ms, "f.txt: is empty"},
-		{"0 82\n80 0\n", Options{}, "f.txt: no unit is stated, and the median is 81; use --unit ns, us, ms or s (usual: us within a data center, or ms between Internet hosts)"},
+		{"0 82\n80 0\n", Options{}, "f.txt: no unit is stated, and the median is 81; use --unit ns, us, ms or s"},
 		{"from,to,time\na,b,20 ms\nb,a,21\n", Options{}, "some times have a unit and others, such as 21, have none; set their unit with --unit ns, us, ms or s"},
 		{"a,b,c\n", ms, "f.txt: found a header but no data"},
 		{"0 82\n80 0\n", Options{Unit: "min"}, `--unit "min" is not valid; expected ns, us, ms or s`},

@@ -17,17 +17,16 @@ type job struct {
 	limits input.Limits
 	file   string // the name of the current file
 
-	encodingError error  // set if the current file isn't valid text
-	unsearched    string // the current file's text, if the search for ping's output gave up before its end
-	question      error  // the first ambiguity that the user must settle (see ask)
+	encodingError error // set if the current file isn't valid text
+	question      error // the first ambiguity that the user must settle (see ask)
 
 	// err is set if the import is canceled or exceeds a limit. It stops all loops, and takes priority over other errors.
 	err          error
 	cells, steps int
 	headings     map[string]*heading
-	aliases      map[string]string     // host names by address, if a tool printed both
-	kinds        map[string]string     // the first value of each column such as protocol
-	cutNames     map[[2]string]float64 // the latest RTT from each source to each name that mtr truncated
+	aliases      map[string]string  // host names by address, if a tool printed both
+	kinds        map[string]string  // the first value of each column such as protocol
+	cutNames     map[[2]string]bool // each source with each name that mtr truncated
 
 	account
 	doubted   []string // names in the current file that were skipped, but could be nodes (see names.go)
@@ -48,7 +47,7 @@ func newJob(ctx context.Context, o Options) *job {
 	o.Limits.Cells = cmp.Or(o.Limits.Cells, usual.Cells)
 	return &job{ctx: ctx, o: o, account: account{unusedAt: map[string]int{}},
 		appliedFlags: map[string]bool{}, overruledFlags: map[string]error{}, kinds: map[string]string{},
-		headings: map[string]*heading{}, aliases: map[string]string{}, cutNames: map[[2]string]float64{}, said: map[string]bool{}, limits: input.Limits{
+		headings: map[string]*heading{}, aliases: map[string]string{}, cutNames: map[[2]string]bool{}, said: map[string]bool{}, limits: input.Limits{
 			Size:     input.Bytes(cmp.Or(o.Limits.Size, usual.Size)),
 			Unpacked: input.Bytes(cmp.Or(o.Limits.Unpacked, usual.Unpacked)),
 			Nesting:  cmp.Or(o.Limits.Nesting, usual.Nesting),

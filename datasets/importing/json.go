@@ -219,8 +219,8 @@ func (w *walker) readValue(v gjson.Result) ([]*table, error) {
 	isOther := func(m member) bool {
 		return m.key != key && !slices.Contains([]string{"null", "[]", "{}"}, m.value.Raw)
 	}
-	if all[data].value.IsObject() && !slices.ContainsFunc(all, isOther) && !w.isLabelOfPairs(all[data]) {
-		w.loneKey = key
+	if all[data].value.IsObject() && !slices.ContainsFunc(all, isOther) { // A lone key may be the source.
+		w.doubtName(key)
 	}
 	for i, m := range all {
 		if i != data {
@@ -294,9 +294,6 @@ func (w *walker) readNested(all items) ([]*table, error) {
 		for _, key := range slices.Sorted(maps.Keys(w.shallowKeys)) {
 			w.doubtName(key)
 		}
-	}
-	if w.loneKey != "" && len(w.levels.keys) == 1 {
-		w.doubtName(w.loneKey)
 	}
 	return tables, nil
 }

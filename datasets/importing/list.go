@@ -84,9 +84,6 @@ func (g *gatherer) addList(t *table) error {
 		}
 	}
 	g.note("%s: %s, %s", cmp.Or(t.form, "a list of pairs"), e, listed(t.names(values)))
-	if others := t.otherTimes(values); others != nil {
-		g.note("it also has %s (--value takes another)", listed(others))
-	}
 	return nil
 }
 
@@ -282,9 +279,7 @@ func (t *table) valueColumns(ids []int) ([]int, error) {
 			best = append(best, c)
 		}
 	}
-	if err := t.checkUnreadTimes(best, slices.Concat(best, unknown), taken); err != nil {
-		return nil, err
-	}
+	t.askAboutUnreadTimes(best, slices.Concat(best, unknown), taken)
 	switch {
 	case best == nil && unknown == nil && other == nil:
 		return nil, noTimes{t.errorf(0, "no column of times found; expected values such as 20.5 or 20.5 ms")}
@@ -306,26 +301,20 @@ func (t *table) valueColumns(ids []int) ([]int, error) {
 	return nil, t.errorf(0, "can't tell which column contains the RTTs; use --value with one of %s", listed(t.names(unknown)))
 }
 
-// checkUnreadTimes asks if a column's name suggests RTTs, but its cells, such as "8-12", aren't numbers, so another column would
-// be used. It returns an error instead if those cells contain digits and no candidate is named like a time.
-func (t *table) checkUnreadTimes(best, candidates, taken []int) error {
+// askAboutUnreadTimes asks if a column's name suggests RTTs, but its cells, such as "8-12", aren't numbers, so another column
+// would be used.
+func (t *table) askAboutUnreadTimes(best, candidates, taken []int) {
 	for c := range t.columns {
 		h, p := t.header(c), t.profile(c)
 		if !h.namesTime() || p.numeric() || p.address() || t.holdsInstants(c) || slices.Contains(taken, c) || c == t.unitColumn() {
 			continue
 		}
-		cells := t.distinct(c, 20)
-		at := slices.IndexFunc(cells, func(cell string) bool { return isName(cell) && strings.ContainsAny(cell, "0123456789") })
-		switch {
-		case len(candidates) == 0 || t.list || c == 0 || best != nil && (at < 0 || t.rank(best[0]) <= h.rank()):
-		case best == nil && at >= 0 && h.has(latency|unitWord|statistic) && h.pure():
-			return t.errorf(0, "the column %s contains %s, which is not a time; use values such as 20.5 or 20.5 ms, or select another column with --value",
-				t.name(c), short(cells[at]))
-		default:
-			t.ask("%s doesn't contain plain times; write them like 20.5 or 20.5 ms, or use --value %s if that column has the RTTs", t.name(c), t.flagName(candidates[0]))
+		hasDigits := slices.ContainsFunc(t.distinct(c, 20), func(cell string) bool { return isName(cell) && strings.ContainsAny(cell, "0123456789") })
+		if len(candidates) == 0 || t.list || c == 0 || best != nil && (!hasDigits || t.rank(best[0]) <= h.rank()) {
+			continue
 		}
+		t.ask("the column %s has no plain times; write them like 20.5 or 20.5 ms, or use --value %s if that column has the RTTs", t.name(c), t.flagName(candidates[0]))
 	}
-	return nil
 }
 
 // beginsWithIndex reports whether the first column has no name, as in ",source,target,rtt", or counts the rows.
@@ -376,16 +365,6 @@ func (t *table) areRepetitions(columns []int) bool {
 		}
 	}
 	return true
-}
-
-// otherTimes returns the names of the unused columns that could also hold RTTs.
-func (t *table) otherTimes(values []int) (names []string) {
-	for c := range t.columns {
-		if !slices.Contains(values, c) && t.rank(c) < unranked {
-			names = append(names, t.name(c))
-		}
-	}
-	return names
 }
 
 // metricColumn returns the column that says what each row measures, or -1 if there is none. Such a table is in long format, and

@@ -35,6 +35,9 @@ func (g *gatherer) matrix() (*Import, error) {
 	if len(g.nodes) == 0 && g.firstRefusal != nil {
 		return nil, g.firstRefusal
 	}
+	if g.question != nil {
+		g.question = fmt.Errorf("%w%s", g.question, g.lastDoubt)
+	}
 	if len(g.samples) == 0 {
 		return nil, cmp.Or(g.question, g.errorf(0, "no RTT between two different nodes found; expected at least one%s", g.lastDoubt))
 	}
@@ -273,6 +276,9 @@ func (g *gatherer) connect(n int, rtt []time.Duration, loss []float32) {
 		g.note("%d of %d ordered pairs have no link of their own; they take the shortest path over others", found, n*(n-1))
 	}
 }
+
+// shortestUsual is the least median round trip that draws no doubt about its unit.
+const shortestUsual = 10 * time.Microsecond
 
 // judge adds the notes and warnings about the import as a whole, such as a median RTT that suggests the wrong unit.
 func (g *gatherer) judge(rtt []time.Duration) {

@@ -121,7 +121,7 @@ func TestRemarksCountOnlyWhereTheyStateSomethingPlainly(t *testing.T) {
 }
 
 func TestLossIsReadInItsOwnScale(t *testing.T) {
-	for columns, cells := range map[string]string{"sent,lost": "50,1", "lost,received": "1,49", "tx,rx": "200,196", "loss_pct": "2", "loss_ratio": "0.02", "loss": "2%", "packet loss": "0.02"} {
+	for columns, cells := range map[string]string{"sent,lost": "50,1", "lost,received": "1,49", "tx,rx": "200,196", "loss_pct": "2", "loss_ratio": "0.02", "loss": "2%"} {
 		check(t, []example{{columns, "src,dst,ms," + columns + "\np,q,7," + cells + "\n", Options{}, pq + "; p-q 2% q-p 2%"}})
 	}
 	check(t, []example{

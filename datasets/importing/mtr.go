@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -52,19 +51,17 @@ func (m *mtrReport) row(j *job) []string {
 	return reached
 }
 
-// checkCut warns if mtr truncated the last hop's name. It sets j.err if the same source's previous RTT to that name differs by
-// over 25%, which suggests two different hosts.
+// checkCut warns if mtr truncated the last hop's name, and asks if that would merge the report with another from the same source.
 func (m *mtrReport) checkCut(j *job) {
 	if !m.cut {
 		return
 	}
 	j.warn("mtr truncated the name %s, so it could match several hosts; use mtr --report-wide to get full names", short(m.hop))
-	key := [2]string{m.source, m.hop}
-	rtt, _ := strconv.ParseFloat(m.average, 64)
-	if before, seen := j.cutNames[key]; seen && max(rtt, before) > 1.25*min(rtt, before) && j.o.Repeated == "" && j.err == nil {
-		j.err = j.errorf(m.line, "mtr truncated the name %q, and its times (%g and %g ms) suggest different hosts; rerun mtr with --report-wide, or use --repeated median if it is one host", m.hop, before, rtt)
+	key := [2]string{cmp.Or(m.source, j.file), m.hop}
+	if j.cutNames[key] && j.o.Repeated == "" {
+		j.ask("mtr truncated the name %q in several reports; rerun mtr with --report-wide, or use --repeated median if it is one host", m.hop)
 	}
-	j.cutNames[key] = rtt
+	j.cutNames[key] = true
 }
 
 // readHop parses one hop of mtr's text output, and replaces the previous hop. rest is the part of the line after the hop's name.

@@ -137,7 +137,7 @@ func (j *job) askIfNode(name string) {
 }
 
 // hostWords are the words in the vocabulary that people also use for hosts and places.
-var hostWords = wordSet("mad lon lat med dev dns sd gb mb us ms ns")
+var hostWords = wordSet("mad lon lat med dev dns sd gb us ns")
 
 // isLikelyHost reports whether a skipped name is as likely a node as not. That's true of "mad" and "ms-east", but not of "mean",
 // "icmp_rtt" or "nightlyResults".
@@ -187,6 +187,7 @@ func (j *job) reportDoubts(err error) error {
 	}
 	if j.unsure != nil {
 		names := shellword.Quote(strings.Join(j.unsure, ","))
+		j.question, j.lastDoubt = nil, "" // Other questions may only follow from a wrong choice of nodes.
 		j.ask("can't tell from the name whether %s is a node; use --node %s for nodes, and --not-node %[2]s otherwise", listed(j.unsure), names)
 	}
 	for some := range slices.Chunk(j.doubted, 12) { // listed would cut off the rest

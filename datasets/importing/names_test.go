@@ -101,7 +101,7 @@ var namedByPaths = wordSet(`clients-of-one-server-in-several-runs hosts-in-the-f
 	one-pair-on-several-days pair-files-in-one-direction`)
 
 // Each node of each case is renamed to the words that the importer knows, and the matrix must stay the same. Where only names
-// can tell a node from a statistic, the import must name the word, and --node must give that matrix.
+// can tell a node from a statistic, the import must name the word or ask for the columns, and --node must give that matrix.
 // Each node gets every 100th word, and with SWIMLAB_PLATFORMS=1 all of them. Beside a status without a header, and in the
 // smallest matrices, it also gets every word for success or failure.
 func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
@@ -135,12 +135,12 @@ func TestRenamingANodeKeepsTheMatrix(t *testing.T) {
 				}
 				told := fmt.Sprint(err)
 				if err == nil {
-					told = strings.Join(got.Warnings, "\n")
+					told = strings.Join(got.Notes, "\n")
 				}
 				stated, _ := c.readRenamed(t, node, word, "--node", word)
 				exempt++
 				assert.False(t, toldByShape[c.name], "%s: %s as %s changes the matrix", c.name, old, word)
-				assert.Regexp(t, "[ (]"+word+`\b.*--node`, told, "%s: %s as %s is not named", c.name, old, word)
+				assert.Regexp(t, `\b`+word+`\b.*--node|can't tell.* --from `, told, "%s: %s as %s is not named", c.name, old, word)
 				assert.True(t, maps.Equal(want, timesOf(stated, word)), "%s: %s as %s is not mended by --node", c.name, old, word)
 			}
 		}
@@ -167,7 +167,5 @@ func TestEachNumberIsUsedOrLeftOut(t *testing.T) {
 }
 
 func TestWordsThatMayBeTheOnlyDestinationsAreNamed(t *testing.T) {
-	got, err := read(`{"source": "nyc", "rtt_ms": {"min": 30, "mad": 95, "fra": 90, "lon": 70}}`, Options{})
-	require.NoError(t, err)
-	assert.Regexp(t, "min, mad, lon .use --node", got.Warnings)
+	assert.Contains(t, errorOf(t, `{"source": "nyc", "rtt_ms": {"min": 30, "mad": 95, "fra": 90, "lon": 70}}`), "use --node mad,lon for nodes")
 }

@@ -378,13 +378,3 @@ func (w *walker) findPeerMaps(prefix string, all []member, timed bool) (found []
 func (w *walker) isMeasurement(m member) bool {
 	return isScalar(m.value) && w.meaning(m).namesMeasurement()
 }
-
-// isLabelOfPairs reports whether a key can't be a source, because the keys below it name both nodes: {"rtt": {"ams->fra": 8}}.
-// Separators other than arrows also occur within names, so they only count below a key with a unit, such as rtt_ms.
-func (w *walker) isLabelOfPairs(m member) bool {
-	mark := pairSeparator(func(yield func(string) bool) {
-		m.value.ForEach(func(key, _ gjson.Result) bool { return yield(key.Str) })
-	})
-	h := w.heading(m.key)
-	return slices.Contains(pairMarks[:arrows], mark) || mark != "" && h.has(unitWord) && len(h.words) > 1
-}

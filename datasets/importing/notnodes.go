@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file detects columns that could be mistaken for nodes: timestamps, row numbers, labels, and counts. That's most
@@ -100,12 +98,9 @@ func (e *ends) mayBeLabel(c int) bool {
 	return len(h.words) > 0 && !h.has(noun) && len(cells) <= few && !slices.ContainsFunc(cells, hostLike)
 }
 
-var conditionWords = wordSet("condition conditions connection uplink interface category tag setting setup vpn")
-
-// dropLabel checks two guessed node columns. If they share no names, one may just hold labels, such as "wifi". The user must
-// then name the columns. With strong evidence (a header such as "condition", or a position after the times), --where, --from, or
-// --repeated is enough to confirm the label. The other column is then returned as the destination.
-func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, err error) {
+// dropLabel checks two guessed node columns. If they share no names, one may just hold labels, such as "wifi". That's an error,
+// unless --where or --from confirms the label. The other column is then returned as the destination.
+func (e *ends) dropLabel(sources, destinations []int) (_, _ []int, err error) {
 	from, to := sources[0], destinations[0]
 	label, nodes := to, from
 	if e.mayBeLabel(from) && (!e.mayBeLabel(to) || len(e.set(from).ids) < len(e.set(to).ids)) {
@@ -116,21 +111,15 @@ func (e *ends) dropLabel(sources, destinations []int, value int) (_, _ []int, er
 		return slices.Equal(e.chosen(name), []int{label})
 	})
 	onlySource := label == from && len(e.set(label).ids) == 1 && !selected
-	called := slices.ContainsFunc(e.header(label).words, func(w string) bool { return conditionWords[w] })
-	trailing := nodes < value && value < label && !e.mayBeLabel(nodes)
 	switch {
 	case !e.mayBeLabel(label) || e.crosses(from, to) || onlySource:
 		return sources, destinations, nil
-	case !called && !trailing:
-		e.ask("%s shares no name with %s; use --from %s --to %s if both are nodes, or --from HOST --to %s if %[1]s is a label",
-			e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(nodes))
-		return sources, destinations, nil
-	case selected || e.o.From != "" || e.o.Repeated != "":
+	case selected || e.o.From != "":
 		e.note("%s is taken for a label (--from %s --to %s takes it for nodes)", e.name(label), e.flagName(from), e.flagName(to))
 		return nil, []int{nodes}, nil
 	}
-	return nil, nil, e.errorf(0, "can't tell whether %s contains nodes or just labels for %s; use --from %s --to %s if both are nodes, --where %s=%s to select one label, or --repeated median to combine the rows",
-		e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(label), shellword.Quote(e.distinct(label, 1)[0]))
+	return nil, nil, e.errorf(0, "can't tell whether %s contains nodes or just labels for %s; use --from %s --to %s if both are nodes, or --from HOST --to %s if they are labels",
+		e.name(label), e.name(nodes), e.flagName(from), e.flagName(to), e.flagName(nodes))
 }
 
 // isPlural recognises a header such as probes or hosts_up, whose integers may count nodes and not name them.

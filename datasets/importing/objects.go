@@ -21,7 +21,6 @@ type walker struct {
 	summaryKeys           bitset          // the offsets of summary rows, such as "mean"
 	pairValues            bitset          // the offsets of values below a source key and a destination key
 	pairFields            bitset          // the offsets of the fields inside those values
-	loneKey               string          // the only key above the data, which may also be their source
 	shallowKeys           map[string]bool // the keys of measurements in records that lie below one key only
 	oneDocument           bool            // the file is one JSON value, not JSON Lines
 }

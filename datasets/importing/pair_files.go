@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -57,37 +56,13 @@ func (g *gatherer) checkFilesOfPairs() error {
 		return h.hasSeveralDestinations || l.sources[g.same[h.node]] != nil || l.destinations[g.same[h.node]] == nil
 	})
 	if !g.pathsNameBothEnds(doubted, l) && !g.filesFallApart(doubted, l) {
-		return g.checkNamesakes(doubted, l)
+		return nil
 	}
 	first := doubted[0]
 	example := g.nodes[slices.Min(slices.Collect(maps.Keys(l.destinations[g.same[first.node]])))]
 	return fmt.Errorf("%s: each file seems to hold one pair of hosts, but the paths don't tell the source; "+
 		"combine each source's files into one, and name it as the other hosts address that source (%q for the output from %s), "+
 		"or use --from HOST if one host measured everything", first.file, example+filepath.Ext(first.file), example)
-}
-
-// datedFolder matches the name of a directory that is a date, with or without a time.
-var datedFolder = regexp.MustCompile(`^20\d\d[-_.]?[01]\d[-_.]?[0-3]\d([-_T ][\d:._Z+-]+)?$`)
-
-// checkNamesakes returns an error if files in several directories became the only source of their destination. The paths
-// a/b.txt and c/b.txt may be two measurements from b, or those from a and c to b, unless a date or an address tells.
-func (g *gatherer) checkNamesakes(hosts []fileHost, l links) error {
-	firstFile := map[int32]string{}
-	for _, h := range hosts {
-		source, folder := g.same[h.node], filepath.Dir(h.file)
-		to := slices.Min(slices.Collect(maps.Keys(l.destinations[source])))
-		isRepeat := datedFolder.MatchString(filepath.Base(folder)) || isAddress(g.nodes[source]) && isAddress(g.nodes[to])
-		if isRepeat || !l.isIsland(to) || len(l.sources[to]) > 1 {
-			continue
-		}
-		if first, is := firstFile[source]; !is {
-			firstFile[source] = h.file
-		} else if filepath.Dir(first) != folder {
-			return fmt.Errorf("%s and %s: the paths don't tell whether one host or several measured %s; "+
-				"name each file after its source, or use --from HOST if one host measured everything", first, h.file, g.nodes[to])
-		}
-	}
-	return nil
 }
 
 // pathsNameBothEnds reports whether the files' names end in their destinations, or their directories are other sources.

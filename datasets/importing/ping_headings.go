@@ -39,18 +39,14 @@ func (r *pingReader) checkSource(run *pingRun) {
 	}
 }
 
-var startOfPings = regexp.MustCompile(`^\s*(?:PING6?[ (]|Pinging \S+ .*:|\d+ bytes from |\S+ +: (?:xmt/rcv|\[\d+\], )|HOST: .*Loss%)`)
-
-// explainLatePings replaces the error of a file that was taken for another format because ping's output begins too late in it.
-func (j *job) explainLatePings(err error) error {
-	if err == nil || j.err != nil {
-		return err
-	}
-	number := 0
-	for line := range strings.Lines(j.unsearched) {
-		if number++; startOfPings.MatchString(line) {
-			return j.errorf(number, "the output of ping follows %d lines of other text; remove those lines", number-1)
+// rejectLatePings returns an error if the output of ping or fping begins too far into a text for readPings to find it.
+// Other readers would take the file for a broken table.
+func (r *pingReader) rejectLatePings(text string) error {
+	for _, start := range []string{"\nPING ", "\nPinging ", "\n64 bytes from ", " : [0], ", " : xmt/rcv/"} {
+		if before, _, found := strings.Cut(text, start); found {
+			lines := strings.Count(before+start, "\n")
+			return r.errorf(lines+1, "the output of ping follows %d lines of other text; remove those lines", lines)
 		}
 	}
-	return err
+	return nil
 }

@@ -20,9 +20,6 @@ type pingReader struct {
 	prompts bool   // shell prompts name several hosts
 	text    string // the present line
 	headings
-	unknown []int          // lines
-	keyed   map[string]int // counts the numbers that are not read, such as ttl=57, by their keys
-	taken   []string       // the parts of the present line that were read
 
 	deadEnds []*mtrReport // the reports that reached no destination
 }
@@ -97,7 +94,6 @@ var pingLines = []pingLine{
 		r.finish(run)
 	}),
 	toolLine(" : [", `^(?:\[[^\]]+\] )?(\S+)\s+: \[(\d+)\], (?:.*?([\d.]+) ms \((.*, [1-9]\d*% loss)?|timed out)`, func(r *pingReader, f []string) {
-		r.taken = []string{f[1], f[3]}
 		r.fpingProbe(f[1], f[2], f[3], f[4] != "")
 	}),
 	toolLine(" : ", `^(\S+)\s+:((?: +(?:[\d.]+|-))+)$`, func(r *pingReader, f []string) {
@@ -189,19 +185,15 @@ func readPings(j *job, text string) ([]*table, error) {
 		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
 		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
 	}
-	r.printed, r.keyed, r.fpings = map[string]int{}, map[string]int{}, map[string]*pingRun{}
-	unknownNumbers := 0
+	r.fpings = map[string]*pingRun{}
+	var unknown []int // line numbers
 	for line := range strings.Lines(text) {
 		r.line++
 		if line = strings.TrimSpace(line); line != "" && !r.readLine(line) {
-			r.unknown, unknownNumbers = append(r.unknown, r.line), unknownNumbers+countNumbers(line)
-			r.pending = append(r.pending, line)
-		} else {
-			r.countLine(line)
+			unknown, r.pending = append(unknown, r.line), append(r.pending, line)
 		}
-		if j.err != nil || len(r.unknown) > 100 && len(r.rows)+len(r.fpings) == 0 && r.run == nil {
-			j.unsearched = text
-			return nil, nil
+		if j.err != nil || len(unknown) > 100 && len(r.rows)+len(r.fpings) == 0 && r.run == nil {
+			return nil, r.rejectLatePings(text)
 		}
 	}
 	if r.end(); len(r.rows) == 0 {
@@ -210,11 +202,7 @@ func readPings(j *job, text string) ([]*table, error) {
 	if len(r.deadEnds) == len(r.rows) {
 		return nil, noTimes{j.errorf(r.deadEnds[0].line, "mtr didn't reach the host, and its report %s", r.deadEnds[0].deadEnd)}
 	}
-	r.bookLines(unknownNumbers)
-	for _, line := range r.unknown {
-		j.leave(isUnknown, line)
-	}
-	r.warnOfUnreadTimes(text)
+	r.reportUnknownLines(text, unknown)
 	return []*table{r.table}, nil
 }
 
@@ -230,7 +218,7 @@ func (r *pingReader) readLine(line string) bool {
 			if known.sure == "min/" && !r.ownsSummary(line) {
 				return false
 			}
-			r.taken, r.text = found[1:], line
+			r.text = line
 			known.read(r, found)
 			r.countSequence(line)
 			r.pending = nil

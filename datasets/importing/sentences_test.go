@@ -22,15 +22,15 @@ func TestFixedWordsOfALogLineAreNotNodes(t *testing.T) {
 	}
 }
 
-func TestUnknownWordAsSourceGetsAWarning(t *testing.T) {
+func TestUnknownWordAsSourceNeedsAFlag(t *testing.T) {
 	logOf := func(words string) string {
 		return fmt.Sprintf("2026/03/02 10:00:01 %s q 7ms\n2026/03/02 10:00:02 %[1]s r 9ms\n", words)
 	}
 	for _, words := range []string{"Probe p ->", "Checked link p", "Pong came from"} {
-		assert.Contains(t, warningsOf(t, logOf(words)), "use --from HOST --to 6", words)
+		assert.Contains(t, errorOf(t, logOf(words)), "--from HOST --to 6", words)
 		check(t, []example{{words, logOf(words), Options{From: "p", To: "6"}, star}})
 	}
-	assert.Contains(t, warningsOf(t, logOf("Probe to")), "use --from HOST --to 5")
+	assert.Contains(t, errorOf(t, logOf("Probe to")), "--from HOST --to 5")
 	for _, words := range []string{"web1 pinged", "paris to", "paris"} {
 		assert.Empty(t, warningsOf(t, logOf(words)), words)
 	}
@@ -41,7 +41,7 @@ func TestLogOfOneHostNamesOnlyItsDestinations(t *testing.T) {
 		line := "2026-03-02T10:00:0%dZ " + sentence + "\n"
 		check(t, []example{{sentence, fmt.Sprintf(line+line, 1, "q", 7, 2, "r", 9), Options{From: "p"}, star}})
 	}
-	assert.Contains(t, warningsOf(t, "2026-03-02T10:00:01Z INFO q 7ms\n2026-03-02T10:00:02Z INFO r 9ms\n"), "use --from HOST")
+	assert.Contains(t, errorOf(t, "2026-03-02T10:00:01Z INFO q 7ms\n2026-03-02T10:00:02Z INFO r 9ms\n"), "--from HOST")
 }
 
 func TestTimeOfDayIsNotAnIPv6Address(t *testing.T) {

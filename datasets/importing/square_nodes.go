@@ -14,7 +14,7 @@ import (
 // skipNonNodes blanks the names of the rows and columns that aren't nodes: summaries, an index, and text.
 func (t *table) skipNonNodes(s *square, labelColumn int) {
 	summaries := t.findSummaries(s)
-	skipped := t.skipColumns(s, labelColumn, summaries)
+	t.skipColumns(s, labelColumn, summaries)
 	for i, name := range s.from {
 		if name != "" && !summaries[name] {
 			continue
@@ -22,27 +22,22 @@ func (t *table) skipNonNodes(s *square, labelColumn int) {
 		s.from[i] = ""
 		t.leave(isOtherMatter, t.line(i))
 		t.markRow(i, cmp.Or(name, "rows without a name"))
-		if name != "" && !slices.Contains(skipped, name) {
-			skipped = append(skipped, name)
-		}
-	}
-	if skipped != nil {
-		t.note("left out %s, which is no node", listed(skipped))
 	}
 }
 
-// skipColumns blanks the label column and the other columns that aren't nodes, and returns the names of the latter.
-func (t *table) skipColumns(s *square, labelColumn int, summaries map[string]bool) (skipped []string) {
+// skipColumns blanks the label column and the other columns that aren't nodes.
+func (t *table) skipColumns(s *square, labelColumn int, summaries map[string]bool) {
 	s.to[labelColumn] = ""
 	for _, c := range nodeIndexes(s.to) {
 		name := s.to[c]
 		isIndex := c < labelColumn && !t.sparse && !slices.Contains(s.from, name) // "nr" in "nr,from,ams,fra"
 		if isIndex || t.profile(c).textual() || summaries[name] {
 			s.to[c] = ""
-			skipped = append(skipped, name)
+			if !summaries[name] {
+				t.note("left out %s, which is no node", listed([]string{name}))
+			}
 		}
 	}
-	return skipped
 }
 
 // findSummaries returns the names of rows and columns such as "mean" and "total", and records them as doubts.

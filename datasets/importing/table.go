@@ -51,10 +51,9 @@ type store struct {
 	ends []uint32
 
 	// These fields track which numbers were used (see account.go).
-	marked, rowStarts bitset         // indexes of the cells that are already counted, and of those that start a row
-	margin            int            // the empty columns that were cut off at the left
-	offsets           []uint32       // each cell's byte offset in a JSON file, or 0 if it isn't a JSON value
-	printed           map[string]int // the unmarked occurrences of each number in a tool's output
+	marked, rowStarts bitset   // indexes of the cells that are already counted, and of those that start a row
+	margin            int      // the empty columns that were cut off at the left
+	offsets           []uint32 // each cell's byte offset in a JSON file, or 0 if it isn't a JSON value
 }
 
 // row is a run of cells in the store.

@@ -17,6 +17,13 @@ func warningsOf(t *testing.T, text string) string {
 	return strings.Join(got.Warnings, "\n")
 }
 
+func errorOf(t *testing.T, text string) string {
+	t.Helper()
+	_, err := read(text, Options{})
+	require.Error(t, err, text)
+	return err.Error()
+}
+
 func TestMTRReachesOnlyItsDestination(t *testing.T) {
 	report := func(destination, last string, ms float64) string {
 		return fmt.Sprintf(`{"report":{"mtr":{"src":"p","dst":%q},"hubs":[{"host":"10.9.9.1","Loss%%":0,"Avg":0.2},{"host":%q,"Loss%%":0,"Avg":%g}]}}`+"\n", destination, last, ms)
@@ -38,9 +45,9 @@ func TestMTRCutsLongNames(t *testing.T) {
 		return fmt.Sprintf("%-*s Loss%%   Snt   Avg\n%-*.*s  0.0%%    10 %5.1f\n", width, "HOST: p", width, width, "  1.|-- "+name, ms)
 	}
 	const east, west = "database-replica-primary-east", "database-replica-primary-west"
-	_, err := read(report(33, east, 7)+report(33, west, 90), Options{})
-	assert.ErrorContains(t, err, `mtr truncated the name "database-replica-primary-", and its times (7 and 90 ms) suggest different hosts; rerun mtr with --report-wide`)
-	assert.Contains(t, warningsOf(t, report(33, east, 7)+report(33, east, 7.2)), "mtr truncated the name")
+	assert.Contains(t, errorOf(t, report(33, east, 7)+report(33, west, 7.2)), `mtr truncated the name "database-replica-primary-" in several reports`)
+	assert.Contains(t, warningsOf(t, report(33, east, 7)), "mtr truncated the name")
+	check(t, []example{{"one host", report(33, east, 6) + report(33, east, 8), Options{Repeated: "median"}, "database-replica-primary-: - 7 / p: 7 -"}})
 	assert.Empty(t, warningsOf(t, report(40, east, 7)+report(40, west, 90)))
 }
 

@@ -1,7 +1,6 @@
 package importing
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 )
@@ -41,7 +40,6 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 		}
 		return failed
 	case len(timed) == 0 && saysFailure: // The status of an answered probe is empty.
-		t.doubtTimedFailures(c, value, failed)
 		return failed
 	case slices.ContainsFunc(timed, successCell.MatchString) && t.mostlySaysSuccess(c):
 		success, unknown := timed[slices.IndexFunc(timed, successCell.MatchString)], timed[slices.IndexFunc(timed, isUnknown)]
@@ -53,12 +51,12 @@ func (t *table) findUnlabeledFailures(c int, cells []string, value int) map[stri
 	case len(timed) != 1 || len(failed) == 0:
 		return nil
 	}
-	return t.confirmStatus(c, value, timed[0], failed, saysFailure)
+	return t.confirmStatus(c, timed[0], failed, saysFailure)
 }
 
 // confirmStatus decides about a column in which only one value ever has a time. That value is an unknown word for
 // success, or else the only host that answered. It returns failed for a column of statuses, and otherwise nil.
-func (t *table) confirmStatus(c, value int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
+func (t *table) confirmStatus(c int, answered string, failed map[string]bool, saysFailure bool) map[string]bool {
 	others := t.findOtherNames(c)
 	names, hasAlias := len(others), slices.ContainsFunc(others, func(other int) bool { return t.namesSameHosts(c, other) })
 	_, isTruth := truth(answered)
@@ -73,7 +71,6 @@ func (t *table) confirmStatus(c, value int, answered string, failed map[string]b
 	default:
 		t.askIfNode(answered)
 	}
-	t.doubtTimedFailures(c, value, failed)
 	return failed
 }
 
@@ -86,15 +83,6 @@ func (t *table) findOtherNames(c int) (columns []int) {
 		}
 	}
 	return columns
-}
-
-// doubtTimedFailures questions each word for failure in column c that stands beside a time, because it could be a host's name.
-func (t *table) doubtTimedFailures(c, value int, failed map[string]bool) {
-	for _, cell := range slices.Sorted(maps.Keys(failed)) {
-		if t.hasTimeBeside(c, cell, value) {
-			t.doubtName(cell)
-		}
-	}
 }
 
 // mostlySaysSuccess reports whether more than half of the rows have a word such as ok in column c.

@@ -113,14 +113,15 @@ func (e *ends) checkSimilarColumns(values []int) {
 
 var timeWithUnit = regexp.MustCompile(`\d ?ms\b|min/avg/max`)
 
-// warnOfUnreadTimes reports the first line of a tool's output that has a time and wasn't understood.
-func (r *pingReader) warnOfUnreadTimes(text string) {
-	number := 0
-	for line := range strings.Lines(text) {
-		number++
-		if _, unknown := slices.BinarySearch(r.unknown, number); unknown && timeWithUnit.MatchString(line) {
-			r.warn("%s: lines such as %s have a time, but were left out because their format is unknown", r.place(number), short(strings.TrimSpace(line)))
-			return
+// reportUnknownLines counts the lines of a tool's output that weren't understood, and warns of the first one that has a time.
+func (r *pingReader) reportUnknownLines(text string, unknown []int) {
+	lines, warned := strings.Split(text, "\n"), false
+	for _, number := range unknown {
+		line := strings.TrimSpace(lines[number-1])
+		r.leave(isUnknown, number)
+		if r.countText(inUnknownLines, line); !warned && timeWithUnit.MatchString(line) {
+			r.warn("%s: lines such as %s have a time, but were left out because their format is unknown", r.place(number), short(line))
+			warned = true
 		}
 	}
 }
@@ -137,8 +138,9 @@ func (t *table) typicalNumber(c int) float64 {
 	return numbers[len(numbers)/2]
 }
 
-// warnOfSkippedValues reports JSON numbers that no table took in, although their key also holds imported times.
-func (g *gatherer) warnOfSkippedValues(tables []*table) {
+// askAboutSkippedValues asks about JSON numbers that no table took in, although their key also holds imported times.
+// A time in an object that names no node, such as "overall": {"rtt": 8}, can only be a summary.
+func (g *gatherer) askAboutSkippedValues(tables []*table) {
 	if g.documents == nil || g.o.Path != "" || slices.ContainsFunc(tables, func(t *table) bool { return t.rtt || t.estimated }) {
 		return
 	}
@@ -153,25 +155,30 @@ func (g *gatherer) warnOfSkippedValues(tables []*table) {
 	visit = func(v gjson.Result, parent, key string) {
 		switch {
 		case !isScalar(v):
+			namesNode := slices.ContainsFunc(members(v), func(m member) bool { return isScalar(m.value) && g.heading(m.key).namesNode() })
 			v.ForEach(func(inner, value gjson.Result) bool {
+				h := g.heading(inner.Str)
+				isSummary := isScalar(value) && h.namesTime() && !namesNode && !g.timeValues.has(value.Index)
 				if v.IsArray() {
 					visit(value, parent, key)
-				} else if !g.heading(inner.Str).has(foreign|loss|lost|count|stamp) && !containsFold(g.o.NotNodes, inner.Str) {
+				} else if containsFold(g.o.NotNodes, inner.Str) {
+					g.doubtName(inner.Str)
+				} else if !h.has(foreign|loss|lost|count|stamp) && !isSummary {
 					visit(value, key, inner.Str)
 				}
 				return g.ctx.Err() == nil
 			})
 		case g.timeValues.has(v.Index):
 			usedKeys[key] = true
-		case !tabulated.has(v.Index) && !g.markedValues.has(v.Index) && skipped[key] == "" && key != "" && isNumber(cellOf(v)):
-			skipped[key], order = strings.TrimPrefix(parent+"."+key, "."), append(order, key)
+		case !tabulated.has(v.Index) && !g.markedValues.has(v.Index) && skipped[key] == "" && key != "" && parent != "" && isNumber(cellOf(v)):
+			skipped[key], order = parent, append(order, key)
 		}
 	}
 	for document := range g.documents {
 		visit(document, "", "")
 	}
-	if at := slices.IndexFunc(order, func(key string) bool { return usedKeys[key] }); at >= 0 && g.doubted == nil {
-		g.warn("values such as %s were left out, although other values with that key were read as times",
-			printable(skipped[order[at]]))
+	if at := slices.IndexFunc(order, func(key string) bool { return usedKeys[key] }); at >= 0 && !slices.Contains(g.doubted, skipped[order[at]]) && !slices.Contains(g.doubted, order[at]) {
+		g.ask("%s under %s was not read, although that key has times elsewhere; use --path to say where the times are, or --not-node %s to leave it out",
+			short(order[at]), short(skipped[order[at]]), shellword.Quote(skipped[order[at]]))
 	}
 }
