@@ -55,7 +55,8 @@ func (t *table) findStatus(values []int, counted int) (all []status) {
 		}
 		if unlabeled != nil && len(unlabeled) == 0 {
 			t.spent = append(slices.Clip(t.spent), c)
-			t.note("%s was read as a status, because it says %s; use --node %s if that is a node", t.name(c), short(cells[0]), cells[0])
+			t.note("%s was read as a status, because it says %s", t.name(c), short(cells[0]))
+			t.doubtName(cells[0])
 		}
 		for _, cell := range cells {
 			if unlabeled[cell] || marksFailure(h, cell, cells) && !containsFold(t.o.Nodes, cell) {

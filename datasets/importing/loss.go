@@ -54,7 +54,7 @@ func (t *table) lossColumns(value int) *lossColumns {
 	}
 	if l.loss >= 0 && l.scale == "count" && l.sent < 0 && l.received < 0 {
 		t.warn("packet loss was not imported, because %s counts lost probes and no column says how many were sent", t.name(l.loss))
-		l.loss = -1
+		l.loss, t.appliedFlags["loss"] = -1, true
 	}
 	return l
 }

@@ -105,7 +105,9 @@ func (w *walker) doubtKey(m member, all []member) {
 		return (!w.meaning(other).isPlain() || w.meaning(other).namesNode() && !w.isWrapper(other.key)) &&
 			depthOf(other.value) == depth && other.key != m.key
 	}
-	if all == nil || slices.ContainsFunc(all, isAlike) {
+	if hasAlike := slices.ContainsFunc(all, isAlike); hasAlike && w.isWrapper(m.key) { // "data" beside "web"
+		w.askIfNode(m.key)
+	} else if hasAlike || all == nil {
 		w.doubtName(m.key)
 	}
 }

@@ -8,9 +8,9 @@ import (
 // headings tracks the text that a script prints between runs of ping. A new heading may introduce another source, so it starts a
 // new section of the file.
 type headings struct {
-	pending  []string          // the lines since the tool's latest one
-	seen     map[string]bool   // all headings, without their destinations, dates, and run numbers
-	sections map[[2]string]int // the section in which each source and destination first had a run
+	pending   []string               // the lines since the tool's latest one
+	seen      map[string]bool        // all headings, without their destinations, dates, and run numbers
+	firstRuns map[[2]string]*pingRun // by source and destination
 }
 
 // datesAndCounts matches what may change from run to run on one host.
@@ -28,13 +28,16 @@ func (r *pingReader) newRun(name, address string) *pingRun {
 	return &pingRun{line: r.line, name: name, address: address, section: len(r.seen)}
 }
 
-// checkSource asks if a run repeats the destination of an earlier section, because another host may have measured it.
-func (r *pingReader) checkSource(run *pingRun) {
+// checkRepetition asks if a run repeats the destination of an earlier one, but may be of another pair of hosts.
+func (r *pingReader) checkRepetition(run *pingRun) {
 	key := [2]string{r.host, run.name}
-	if first, seen := r.sections[key]; !seen {
-		r.sections[key] = run.section
-	} else if first != run.section && r.o.From == "" && r.o.Repeated == "" {
-		r.ask("on line %d, a second run to %s follows other text, which may name another source; "+
+	switch first := r.firstRuns[key]; {
+	case first == nil || r.o.Repeated != "":
+		r.firstRuns[key] = run
+	case first.unaddressed && run.unaddressed && first.address != run.address:
+		r.ask("the heading on line %d gives the name %s to a second address; remove the headings, or use --repeated median if it is one host", run.line, short(run.name))
+	case first.section != run.section && r.o.From == "":
+		r.ask("on line %d, a second run of ping to %s follows other text, which may name another source; "+
 			"use one file per source host, or --repeated median if one host made all runs", run.line, short(run.name))
 	}
 }

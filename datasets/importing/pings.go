@@ -180,7 +180,7 @@ var (
 
 func readPings(j *job, text string) ([]*table, error) {
 	r := &pingReader{table: j.newProbeTable("output of ping", "ms", "source", "destination", "rtt", "loss", "sent", "received")}
-	r.headings = headings{seen: map[string]bool{}, sections: map[[2]string]int{}}
+	r.headings = headings{seen: map[string]bool{}, firstRuns: map[[2]string]*pingRun{}}
 	if strings.Contains(text, "ping") || strings.Contains(text, "mtr") {
 		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
 		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
@@ -346,7 +346,7 @@ func (r *pingReader) finish(run *pingRun) {
 		run.sent, run.received = strconv.Itoa(sent), strconv.Itoa(len(run.replies))
 	}
 	if run.sent+run.average != "" {
-		r.checkSource(run)
+		r.checkRepetition(run)
 	}
 	if len(run.replies) == 0 {
 		run.replies = []string{strings.Replace(run.average, ",", ".", 1)}
