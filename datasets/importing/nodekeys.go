@@ -68,7 +68,9 @@ func (w *walker) doubtKeys(all []member) {
 		if !isScalar(m.value) || !holdsTimes(m.value) {
 			return
 		}
-		keys = append(keys, m.key)
+		if !w.isNode(m) {
+			keys = append(keys, m.key)
+		}
 	}
 	w.doubtAmong(keys, 1)
 }
@@ -105,10 +107,10 @@ func (w *walker) doubtKey(m member, all []member) {
 		return (!w.meaning(other).isPlain() || w.meaning(other).namesNode() && !w.isWrapper(other.key)) &&
 			depthOf(other.value) == depth && other.key != m.key
 	}
-	if hasAlike := slices.ContainsFunc(all, isAlike); hasAlike && w.isWrapper(m.key) { // "data" beside "web"
-		w.askIfNode(m.key)
-	} else if hasAlike || all == nil {
-		w.doubtName(m.key)
+	if all == nil || slices.ContainsFunc(all, isAlike) {
+		if w.doubtName(m.key); all != nil && w.isWrapper(m.key) { // "data" beside "web"
+			w.askIfNode(m.key)
+		}
 	}
 }
 

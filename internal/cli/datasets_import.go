@@ -67,8 +67,8 @@ in ms". The flags below override these defaults:
   Several tables  They are combined, except for tables of bandwidth or cost.
   Packet loss     A percentage, a fraction, counts next to a sent column, or gaps in ping's
                   icmp_seq numbers. Any two of the counts of sent, received and lost probes
-                  replace a rounded percentage. A column named failed is read as a status, so
-                  rename it to lost if it is a count.
+                  replace a rounded percentage. A column named failed is a count if it is next
+                  to sent or received. If the values fit several units, you must pass --loss.
   Failed probes   They count as loss, not latency, if status is timeout, success is false, or
                   loss is 100%. A column of words such as ok and LOSS needs no header.
 
