@@ -244,7 +244,7 @@ func (o *outcome) askAboutStatus(c int) {
 			states = append(states, cell)
 		}
 	}
-	if len(states) > 1 && slices.ContainsFunc(states, func(state string) bool { return !successCell.MatchString(state) }) {
+	if len(states) > 1 && slices.ContainsFunc(states, func(state string) bool { return !successCell.MatchString(strings.TrimSuffix(state, ".")) }) {
 		o.ask("can't tell which values of %s mean an answer (%s); use --where %s=%s to select one, or --repeated median if all rows have RTTs",
 			o.name(c), listed(states), o.flagName(c), shellword.Quote(states[max(slices.IndexFunc(states, successCell.MatchString), 0)]))
 	}

@@ -57,6 +57,7 @@ func TestLossWithOneReadingNeedsNoFlag(t *testing.T) {
 		{"too large for a count", withColumns("sent,loss", "7,10,0", "9,10,20"), Options{}, lossToR("20%")},
 		{"of 100 probes", withColumns("sent,loss", "7,100,0", "9,100,2"), Options{}, lossToR("2%")},
 		{"beside both counts", withColumns("sent,received,loss", "7,10,10,0", "9,10,8,0.2"), Options{}, lossToR("20%")},
+		{"two spellings of success", withColumns("status", "7,ok.", "9,OK"), Options{}, star},
 		{"no loss", withColumns("loss", "7,0", "9,0"), Options{}, star},
 	})
 }
