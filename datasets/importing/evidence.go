@@ -25,7 +25,7 @@ func (t *table) checkTimeEvidence(values, ids []int) error {
 		return nil
 	}
 	var choices []string
-	withUnit := -1
+	withUnit := false
 	for other := range t.widest() {
 		p, header := t.profile(other), t.header(other)
 		mayBeTime := t.rank(other) < unranked || header.senses&^filler == 0 && p.fractions > 0
@@ -33,17 +33,11 @@ func (t *table) checkTimeEvidence(values, ids []int) error {
 			continue
 		}
 		choices = append(choices, "--value "+t.flagName(other))
-		if (header.has(unitWord) || p.timed > 0) && header.statistic <= plainly && !t.isMonotonic(other) {
-			withUnit = other
-		}
+		withUnit = withUnit || (header.has(unitWord) || p.timed > 0) && header.statistic <= plainly && !t.isMonotonic(other)
 	}
-	switch {
-	case numbered || choices != nil && t.isCounter(c) || withUnit >= 0 && namesProbe && (!h.pure() || t.isMonotonic(c)):
+	if numbered || choices != nil && t.isCounter(c) || withUnit {
 		return t.errorf(0, "the column %s may count probes instead of timing them; choose the column of times with %s",
 			short(t.name(c)), strings.Join(append(choices, "--value "+t.flagName(c)), " or "))
-	case withUnit >= 0:
-		t.warn("the times were read from %s, although only %s states a unit (--value %s reads that column)",
-			t.name(c), t.name(withUnit), t.flagName(withUnit))
 	}
 	return nil
 }
@@ -78,24 +72,30 @@ func (e *ends) checkNodeEvidence() error {
 			return e.errorf(0, "%s looks like a pair of nodes, but would become one node; %s, or use --%s %s if it is one node",
 				short(name), e.adviseOnPairs(c, name), s.flag, e.flagName(c))
 		}
-		switch h := e.header(c); {
-		case h.has(side|noun) || !e.profile(c).textual() || e.name(c) == e.from || e.name(c) == e.to:
-		case e.isFreeText(c, names):
-			return e.errorf(0, "the column %s has text such as %s, which may not name nodes; use --%s HOST to name the host, "+
-				"or --%[3]s %s if these are nodes", short(e.name(c)), short(names[0]), s.flag, e.flagName(c))
-		case (from == nil || to == nil) && len(h.words) > 0 && !strings.ContainsAny(names[0], ".:"):
-			e.warn("the values of %s, such as %s, were read as nodes (--%s %s confirms that, and --%[3]s HOST names a single host instead)",
+		h := e.header(c)
+		if h.has(side|noun) || !e.profile(c).textual() || e.name(c) == e.from || e.name(c) == e.to {
+			continue
+		}
+		namesRows := c == 0 && len(e.set(c).ids) == len(e.rows) // Each row begins with a name of its own.
+		if isFreeText(names) || (from == nil || to == nil) && len(h.words) > 0 && !namesRows && !strings.ContainsAny(names[0], ".:") {
+			e.ask("can't tell whether the values of %s, such as %s, are nodes; use --%s %s if they are, or else --from and --to with hosts or other columns",
 				e.name(c), short(names[0]), s.flag, e.flagName(c))
 		}
 	}
-	e.warnOfUnusedNodes()
+	e.askAboutUnusedNodes()
 	return nil
 }
 
-// warnOfUnusedNodes reports two columns that look more like a pair of nodes than the chosen ones, which share no name.
+// askAboutUnusedNodes asks if there are two columns that look more like a pair of nodes than the chosen ones, which share no name.
 // In "probe,site_a,site_b", the sites have names in common, or headers that differ only in a final letter or digit.
-func (e *ends) warnOfUnusedNodes() {
-	if e.o.From != "" && e.o.To != "" {
+func (e *ends) askAboutUnusedNodes() {
+	var confirming []string
+	for _, s := range e.sideFlags() {
+		if s.end.columns != nil && s.value == "" {
+			confirming = append(confirming, "--"+s.flag+" "+e.flagName(s.end.columns[0]))
+		}
+	}
+	if confirming == nil {
 		return
 	}
 	used := slices.Concat(e.source.columns, e.destination.columns)
@@ -124,46 +124,29 @@ func (e *ends) warnOfUnusedNodes() {
 				if e.header(a).has(destination) || e.header(b).has(source) {
 					a, b = b, a
 				}
-				e.warn("the pairs were read %s, although %s and %s look like the two nodes (--from %s --to %s reads those columns)",
-					e, e.name(a), e.name(b), e.flagName(a), e.flagName(b))
+				e.ask("can't tell which columns have the nodes; use --from %s --to %s, or %s to read the pairs %s",
+					e.flagName(a), e.flagName(b), strings.Join(confirming, " "), e)
 				return
 			}
 		}
 	}
 }
 
-// dropDoubtfulNodes removes the candidates for the nodes that a host named with --from or --to outweighs:
-// free text, and if both hosts are named, any column that neither its header nor its cells mark as nodes.
+// dropDoubtfulNodes applies if --from and --to both name hosts. It removes the candidates for the nodes that neither their header
+// nor their cells mark as nodes.
 func (e *ends) dropDoubtfulNodes(candidates []int) (kept []int) {
-	fromHost, toHost := e.o.From != "" && e.chosen(e.o.From) == nil, e.o.To != "" && e.chosen(e.o.To) == nil
-	if !toHost && (!fromHost || len(candidates) < 2) {
-		return candidates
-	}
 	for _, c := range candidates {
 		crosses := func(other int) bool { return e.crosses(c, other) }
-		switch {
-		case e.header(c).has(noun) || !e.profile(c).textual() || slices.ContainsFunc(candidates, crosses):
-			kept = append(kept, c)
-		case e.isFreeText(c, e.distinct(c, 200)):
-			e.warn("the text in %s was ignored (--where %s=TEXT selects rows by it)", e.name(c), e.flagName(c))
-			e.spent = append(slices.Clip(e.spent), c)
-		case !fromHost || !toHost:
+		if e.header(c).has(noun) || !e.profile(c).textual() || slices.ContainsFunc(candidates, crosses) {
 			kept = append(kept, c)
 		}
 	}
 	return kept
 }
 
-// isFreeText reports whether a column holds phrases rather than names. "Rio de Janeiro" is a name, because it ends
-// in a capitalized word. In a log of numbered or dated probes, two words are enough, and so is the probe's number.
-func (e *ends) isFreeText(c int, cells []string) bool {
-	leastWords, numbered := 3, false
-	for other := range e.widest() {
-		numbersProbes := e.isCounter(other) && (e.header(other).has(stamp|latency|count) || e.header(other).senses == 0 && len(e.header(other).words) > 0)
-		if numbered = numbered || numbersProbes && e.endsWithColumn(c, other); numbersProbes || e.holdsInstants(other) {
-			leastWords = 2
-		}
-	}
+// isFreeText reports whether a column's cells are phrases rather than names. "Rio de Janeiro" is a name, because it ends
+// in a capitalized word.
+func isFreeText(cells []string) bool {
 	phrases := 0
 	for _, cell := range cells {
 		words := strings.Fields(cell)
@@ -171,22 +154,11 @@ func (e *ends) isFreeText(c int, cells []string) bool {
 		words = slices.DeleteFunc(words, func(w string) bool {
 			return strings.ContainsFunc(w, func(r rune) bool { return unicode.IsDigit(r) || r == '(' })
 		})
-		if count >= leastWords && len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsUpper) {
+		if count > 1 && len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsUpper) {
 			phrases++
 		}
 	}
-	return numbered || 2*phrases >= len(cells)
-}
-
-// endsWithColumn reports whether each cell of a column is a text followed by the number in another column, as in "3,payload-3".
-func (e *ends) endsWithColumn(c, counter int) bool {
-	for i := range e.rows {
-		stem, found := strings.CutSuffix(e.cell(i, c), e.cell(i, counter))
-		if !found || strings.Contains(stem, ".") || e.heading(stem).namesNode() {
-			return false
-		}
-	}
-	return len(e.rows) > 2
+	return 2*phrases >= len(cells)
 }
 
 // findPairName returns one of several names that join the same few nodes, such as a:b, a:c and b:c, or "".

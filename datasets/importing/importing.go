@@ -10,8 +10,8 @@
 //
 // A reader recognises its form positively and only finds cells. Meaning comes from whole words
 // in headers, from remarks that state it plainly, and from the cells. Where two meanings
-// remain, the error names both and the option that chooses. A guess can still be wrong, so each
-// number of a file is used or listed as left out (account.go).
+// remain, the error names both and the option that chooses. Each number of a file is used
+// or listed as left out (account.go).
 //
 // Trials read what [datasets.Store.Add] wrote, never these files, so a new form changes no result.
 package importing
@@ -23,7 +23,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"github.com/swimlab/swimlab/datasets"
@@ -129,28 +128,6 @@ func ReadFiles(ctx context.Context, names []string, stdin io.Reader, o Options) 
 	return g.matrix()
 }
 
-// Load reads files by their names; "-" is what stdin gives.
-func Load(names []string, stdin io.Reader) ([]File, error) {
-	var files []File
-	for _, name := range names {
-		in := stdin
-		if name != "-" {
-			f, err := os.Open(name)
-			if err != nil {
-				return nil, err
-			}
-			defer f.Close()
-			in = f
-		}
-		data, err := io.ReadAll(io.LimitReader(in, DefaultLimits().Size+1)) // Read refuses what is cut here
-		if err != nil {
-			return nil, err
-		}
-		files = append(files, File{name, data})
-	}
-	return files, nil
-}
-
 // addFile takes in one file. Of a folder or archive, it skips files that hold no round trips.
 func (g *gatherer) addFile(f input.File) error {
 	g.file, g.encodingError = f.Name, nil
@@ -158,6 +135,7 @@ func (g *gatherer) addFile(f input.File) error {
 		g.skipped = append(g.skipped, f.Name)
 		return nil
 	}
+	question := g.question
 	tables, err := g.recognise(f)
 	if err == nil && g.o.Path != "" && g.documents == nil {
 		err = noTimes{g.errorf(0, "--path only applies to JSON files; remove the flag")}
@@ -166,7 +144,7 @@ func (g *gatherer) addFile(f input.File) error {
 		err = g.addTables(tables)
 	}
 	if err == nil {
-		g.warnOfSkippedValues(tables)
+		g.askAboutSkippedValues(tables)
 	}
 	g.takeCensus(tables)
 	err = g.reportDoubts(err)
@@ -174,7 +152,7 @@ func (g *gatherer) addFile(f input.File) error {
 		return g.encodingError // Notes in another encoding are skipped like any others.
 	}
 	if _, is := errors.AsType[noTimes](err); is && f.Found {
-		g.skipped, g.firstRefusal = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err)
+		g.skipped, g.firstRefusal, g.question = append(g.skipped, f.Name), cmp.Or(g.firstRefusal, err), question
 		return nil
 	}
 	return cmp.Or(g.err, err)

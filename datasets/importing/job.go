@@ -18,17 +18,19 @@ type job struct {
 	file   string // the name of the current file
 
 	encodingError error // set if the current file isn't valid text
+	question      error // the first ambiguity that the user must settle (see ask)
 
 	// err is set if the import is canceled or exceeds a limit. It stops all loops, and takes priority over other errors.
 	err          error
 	cells, steps int
 	headings     map[string]*heading
-	aliases      map[string]string     // host names by address, if a tool printed both
-	kinds        map[string]string     // the first value of each column such as protocol
-	cutNames     map[[2]string]float64 // the latest RTT from each source to each name that mtr truncated
+	aliases      map[string]string  // host names by address, if a tool printed both
+	kinds        map[string]string  // the first value of each column such as protocol
+	cutNames     map[[2]string]bool // each source with each name that mtr truncated
 
 	account
 	doubted   []string // names in the current file that were skipped, but could be nodes (see names.go)
+	unsure    []string // names in the current file that --node or --not-node must settle
 	settled   []string // names that would be doubted without --not-node
 	lastDoubt string   // the most recent hint about doubted names, for appending to an error
 
@@ -45,7 +47,7 @@ func newJob(ctx context.Context, o Options) *job {
 	o.Limits.Cells = cmp.Or(o.Limits.Cells, usual.Cells)
 	return &job{ctx: ctx, o: o, account: account{unusedAt: map[string]int{}},
 		appliedFlags: map[string]bool{}, overruledFlags: map[string]error{}, kinds: map[string]string{},
-		headings: map[string]*heading{}, aliases: map[string]string{}, cutNames: map[[2]string]float64{}, said: map[string]bool{}, limits: input.Limits{
+		headings: map[string]*heading{}, aliases: map[string]string{}, cutNames: map[[2]string]bool{}, said: map[string]bool{}, limits: input.Limits{
 			Size:     input.Bytes(cmp.Or(o.Limits.Size, usual.Size)),
 			Unpacked: input.Bytes(cmp.Or(o.Limits.Unpacked, usual.Unpacked)),
 			Nesting:  cmp.Or(o.Limits.Nesting, usual.Nesting),
@@ -92,7 +94,13 @@ func (j *job) errorf(line int, format string, args ...any) error {
 // note adds a message about how the input was read to the import's summary, once.
 func (j *job) note(format string, args ...any) { j.say(&j.notes, format, args) }
 
-// warn adds a warning to the import's summary, once.
+// ask fails the import, because the input has several readings. The message must name the flag for each. Reading goes on,
+// because an error says more, and because a table that turns out to hold no RTTs raises no question.
+func (j *job) ask(format string, args ...any) {
+	j.question = cmp.Or(j.question, j.errorf(0, format, args...))
+}
+
+// warn adds a warning to the import's summary, once. It is for what no flag could read differently. Otherwise, use ask.
 func (j *job) warn(format string, args ...any) { j.say(&j.warnings, format, args) }
 
 // say appends a message to the notes or the warnings, unless it's a duplicate.

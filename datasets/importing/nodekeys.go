@@ -7,7 +7,6 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/swimlab/swimlab/internal/text/shellword"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
@@ -61,21 +60,23 @@ func (w *walker) isMapWithSummary(v gjson.Result, all []member) bool {
 	return w.o.Value == "" && (slices.ContainsFunc(all, w.isNode) || alone && 2*unknown > len(all))
 }
 
-// doubtKeys records the keys that were read as statistics but could be nodes, such as "best" in {"fra": 8, "best": 25}, for a later
-// warning. It ignores objects that contain names or nested values.
+// doubtKeys records the keys that were read as statistics but could be nodes, such as "best" in {"fra": 8, "best": 25}.
+// It ignores objects that contain names or nested values.
 func (w *walker) doubtKeys(all []member) {
 	var keys []string
 	for _, m := range all {
 		if !isScalar(m.value) || !holdsTimes(m.value) {
 			return
 		}
-		keys = append(keys, m.key)
+		if !w.isNode(m) {
+			keys = append(keys, m.key)
+		}
 	}
 	w.doubtAmong(keys, 1)
 }
 
 // doubtDestinations is for an object of times in a record that names only a source. If any of its keys is an unknown word, they
-// could all be destinations, so it records the known words, such as "best", for a later warning.
+// could all be destinations, so it records the known words, such as "best".
 func (w *walker) doubtDestinations(all []member) {
 	isWord := func(m member) bool { return w.meaning(m).isPlain() || w.isMeasurement(m) }
 	if words := slices.DeleteFunc(slices.Clone(all), func(m member) bool { return !isWord(m) }); len(words) < len(all) {
@@ -95,7 +96,7 @@ func (w *walker) noteShallowRecord(all []member) {
 	}
 }
 
-// doubtKey records, for a later warning, that a key with numbers below it wasn't read as a node but could be one. If all lists
+// doubtKey records that a key with numbers below it wasn't read as a node but could be one. If all lists
 // its siblings, one of them must look like a node and be nested equally deep.
 func (w *walker) doubtKey(m member, all []member) {
 	if !holdsTimes(m.value) || !strings.ContainsAny(m.value.Raw, "0123456789") {
@@ -107,7 +108,9 @@ func (w *walker) doubtKey(m member, all []member) {
 			depthOf(other.value) == depth && other.key != m.key
 	}
 	if all == nil || slices.ContainsFunc(all, isAlike) {
-		w.doubtName(m.key)
+		if w.doubtName(m.key); all != nil && w.isWrapper(m.key) { // "data" beside "web"
+			w.askIfNode(m.key)
+		}
 	}
 }
 
@@ -201,22 +204,22 @@ func (w *walker) findCrossingKeys(all []member) bool {
 		})
 	}
 	if len(nodes) == len(rows) && len(rows) > 2 && level == deepest {
-		w.warnOfCounters(all, nodes)
+		w.askAboutCounters(all, nodes)
 	}
 	return true
 }
 
-// warnOfCounters warns about a key that was read as a node but may be a counter: it has an integer in every row, and no row of its own.
-func (w *walker) warnOfCounters(rows []member, nodes map[string]bool) {
+// askAboutCounters asks about a key that may be a node or a counter: it has an integer in every row, and no row of its own.
+func (w *walker) askAboutCounters(rows []member, nodes map[string]bool) {
 	integers := map[string]int{}
 	for _, row := range rows {
 		for _, m := range members(row.value) {
 			isInteger := m.value.Type == gjson.Number && !strings.Contains(m.value.Raw, ".")
-			if !isInteger || w.isNode(m) || w.heading(m.key).senses != 0 || containsFold(w.o.NotNodes, m.key) {
+			if !isInteger || w.isNode(m) || w.heading(m.key).senses != 0 {
 				continue
 			}
 			if integers[m.key]++; integers[m.key] == len(nodes) {
-				w.warn("%s was read as a node, although it has no row (use --not-node %s to exclude it)", short(m.key), shellword.Quote(m.key))
+				w.askIfNode(m.key)
 			}
 		}
 	}
@@ -378,14 +381,4 @@ func (w *walker) findPeerMaps(prefix string, all []member, timed bool) (found []
 // "loss": 0. A key that is known to be a node's name doesn't count.
 func (w *walker) isMeasurement(m member) bool {
 	return isScalar(m.value) && w.meaning(m).namesMeasurement()
-}
-
-// isLabelOfPairs reports whether a key can't be a source, because the keys below it name both nodes: {"rtt": {"ams->fra": 8}}.
-// Separators other than arrows also occur within names, so they only count below a key with a unit, such as rtt_ms.
-func (w *walker) isLabelOfPairs(m member) bool {
-	mark := pairSeparator(func(yield func(string) bool) {
-		m.value.ForEach(func(key, _ gjson.Result) bool { return yield(key.Str) })
-	})
-	h := w.heading(m.key)
-	return slices.Contains(pairMarks[:arrows], mark) || mark != "" && h.has(unitWord) && len(h.words) > 1
 }

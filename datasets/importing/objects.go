@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // walker flattens nested JSON into a table. It reads each object either as a record, whose keys are column names
@@ -19,7 +21,6 @@ type walker struct {
 	summaryKeys           bitset          // the offsets of summary rows, such as "mean"
 	pairValues            bitset          // the offsets of values below a source key and a destination key
 	pairFields            bitset          // the offsets of the fields inside those values
-	loneKey               string          // the only key above the data, which may also be their source
 	shallowKeys           map[string]bool // the keys of measurements in records that lie below one key only
 	oneDocument           bool            // the file is one JSON value, not JSON Lines
 }
@@ -153,6 +154,17 @@ func (w *walker) walk(v gjson.Result, at place) {
 	}
 }
 
+// checkTuples sets w.err for an array of arrays such as [[1, 8.1], [2, 8.3]]. The inner arrays could be batches of RTTs, or each
+// hold one RTT beside a timestamp or sample number.
+func (w *walker) checkTuples(list gjson.Result, at place) {
+	first := firstOf(elements(list))
+	if len(scalars(first)) < 2 || len(at.keys)+len(at.fields) == 0 {
+		return
+	}
+	w.err = w.errorf(0, "can't tell which numbers in lists such as %s are RTTs; use --path, ending in *.1 for the second (0 is the first) "+
+		"or in *.* for all, as in '{from}.{to}.*.1'", short(first.Raw))
+}
+
 // walkMap adds rows for a JSON object whose keys are mostly node names, such as {"fra": 8, "sin": 160}. Metadata and summaries get
 // no rows, and keys such as "results" or "rtt" are entered without becoming nodes.
 func (w *walker) walkMap(all []member, at place) {
@@ -190,7 +202,7 @@ func (w *walker) walkMap(all []member, at place) {
 		case h.senses == 0 && len(m.key) > 7 && isStamp(m.key):
 		default:
 			if isNumber(cellOf(m.value)) && h.isPlain() && (h.has(count|stamp|sent|received) || isPlural(h)) {
-				w.warnOfWordAsNode(m.key)
+				w.askIfNode(m.key)
 			}
 			inner.keys = append(slices.Clip(at.keys), m.key)
 		}
@@ -324,8 +336,12 @@ func (w *walker) walkPeers(all []member, at place) bool {
 	}
 	w.list = true
 	for _, m := range peerMaps {
-		if (owner == "" && !w.nodeKeys.hasWithin(m.value) || slices.ContainsFunc(all, w.isMeasurement)) && w.o.Value == "" {
-			w.warn("the keys under %s were read as nodes, and their values as times (use --path if that is wrong)", m.key)
+		rival := slices.IndexFunc(all, func(m member) bool {
+			return m.value.Type == gjson.Number && (w.meaning(m).senses == 0 || w.meaning(m).namesTime())
+		})
+		if owner == "" && !w.nodeKeys.hasWithin(m.value) && rival >= 0 && w.o.Value == "" {
+			w.ask("can't tell whether the keys under %s are nodes; use --value %s if they are, or --value %s if that field has the RTT",
+				m.key, shellword.Quote(m.key), shellword.Quote(at.prefix+all[rival].key))
 		}
 		inner := place{keys: at.keys, fields: fields, value: m.key}
 		if w.heading(m.key).namesNode() && w.o.Value == "" {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // This file decides which of a matrix's rows and columns are nodes, and which of them are the same node.
@@ -12,7 +14,7 @@ import (
 // skipNonNodes blanks the names of the rows and columns that aren't nodes: summaries, an index, and text.
 func (t *table) skipNonNodes(s *square, labelColumn int) {
 	summaries := t.findSummaries(s)
-	skipped := t.skipColumns(s, labelColumn, summaries)
+	t.skipColumns(s, labelColumn, summaries)
 	for i, name := range s.from {
 		if name != "" && !summaries[name] {
 			continue
@@ -20,30 +22,25 @@ func (t *table) skipNonNodes(s *square, labelColumn int) {
 		s.from[i] = ""
 		t.leave(isOtherMatter, t.line(i))
 		t.markRow(i, cmp.Or(name, "rows without a name"))
-		if name != "" && !slices.Contains(skipped, name) {
-			skipped = append(skipped, name)
-		}
-	}
-	if skipped != nil {
-		t.note("left out %s, which is no node", listed(skipped))
 	}
 }
 
-// skipColumns blanks the label column and the other columns that aren't nodes, and returns the names of the latter.
-func (t *table) skipColumns(s *square, labelColumn int, summaries map[string]bool) (skipped []string) {
+// skipColumns blanks the label column and the other columns that aren't nodes.
+func (t *table) skipColumns(s *square, labelColumn int, summaries map[string]bool) {
 	s.to[labelColumn] = ""
 	for _, c := range nodeIndexes(s.to) {
 		name := s.to[c]
 		isIndex := c < labelColumn && !t.sparse && !slices.Contains(s.from, name) // "nr" in "nr,from,ams,fra"
 		if isIndex || t.profile(c).textual() || summaries[name] {
 			s.to[c] = ""
-			skipped = append(skipped, name)
+			if !summaries[name] {
+				t.note("left out %s, which is no node", listed([]string{name}))
+			}
 		}
 	}
-	return skipped
 }
 
-// findSummaries returns the names of rows and columns such as "mean" and "total", and records them for a warning.
+// findSummaries returns the names of rows and columns such as "mean" and "total", and records them as doubts.
 func (t *table) findSummaries(s *square) map[string]bool {
 	summaries := map[string]bool{}
 	for _, name := range slices.Concat(s.from, s.to) {
@@ -88,7 +85,9 @@ func (t *table) matchColumnsToRows(s *square) {
 	case t.o.Layout != "" || t.nodeDiagonalIsEmpty(s) || s.namesOverlap() && t.diagonalFits(s.start):
 		t.matchByPosition(s)
 	case len(nodeIndexes(s.from)) > 2 && t.diagonalFits(s.start):
-		t.warn("%s: the row and column names differ, so they were read as different nodes; use --layout square if they are the same nodes", t.file)
+		if name := s.to[s.diagonal()[0].column]; !containsFold(t.o.Nodes, name) {
+			t.ask("the row and column names differ; use --layout square if they are the same nodes in the same order, or --node %s if the columns are other nodes", shellword.Quote(name))
+		}
 	}
 }
 
