@@ -13,9 +13,17 @@ import (
 // time that it took to return.
 const settlingFactor = 3
 
+// lastingFactor is how long a curve must be back before its next departure may be mere noise, as a multiple of the time
+// that it has been away.
+const lastingFactor = 10
+
 // A Crossing is where a curve meets a level. X is interpolated between the points at Earliest and Latest. One that
-// wasn't found has only Earliest, which is how far the curve was watched.
-type Crossing struct{ X, Earliest, Latest float64 }
+// wasn't found has only Earliest, which is the least that it can be.
+type Crossing struct {
+	X, Earliest, Latest float64
+	// Lasting is an earlier return after which the curve was calm for so long that X may be noise, or 0.
+	Lasting float64
+}
 
 // FindFirst returns where the curve first reaches a level, if it ever does.
 func (c Curve) FindFirst(level float64) (Crossing, bool) {
@@ -32,7 +40,8 @@ func (c Curve) FindFirst(level float64) (Crossing, bool) {
 
 // FindRecovery returns the curve's last return to the side of a level that it was on before the time after. It looks as
 // far as the next fault, and has no result if the curve is away there or at its end. A curve that stays on its side
-// recovers at once. A fault that starts before the first return is part of the same disturbance.
+// recovers at once. A fault that starts before the first return is part of the same disturbance. There is no result either
+// if the trial ended before the disturbance did, because the curve may still leave.
 func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	if len(c.X) == 0 {
 		return Crossing{}, false
@@ -42,7 +51,8 @@ func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	side := cmp.Compare(c.Y[max(sort.SearchFloat64s(c.X, c.findOnset(after))-1, 0)], level)
 	isBack := func(i int) bool { return c.Y[i] == level || cmp.Compare(c.Y[i], level) == side }
 	changes, separate := c.Changes, c.findSeparateFault(after)
-	last, isAway, hasReturned := Crossing{after, after, after}, !isBack(start), false
+	last, isAway, hasReturned := Crossing{X: after, Earliest: after, Latest: after}, !isBack(start), false
+	away, lasting := 0.0, 0.0
 	isNextFault := func(change trial.Change) bool {
 		switch {
 		case !hasReturned:
@@ -55,16 +65,42 @@ func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	for i := start + 1; i < len(c.X); i++ {
 		if isAway && isBack(i) {
 			last, isAway, hasReturned = c.crossBefore(i, level), false, true
-			last.X = max(last.X, after)
+			last.X, last.Lasting = max(last.X, after), lasting
 		}
 		for ; len(changes) > 0 && changes[0].From <= c.X[i]+rounding; changes = changes[1:] {
 			if changes[0].From > after+rounding && isNextFault(changes[0]) {
 				return c.recovered(last, isAway, i-1)
 			}
 		}
-		isAway = !isBack(i)
+		if away > 0 && !isAway && lasting == 0 && c.X[i]-last.X > lastingFactor*away {
+			lasting = last.X
+		}
+		if isAway = !isBack(i); isAway {
+			away, last.Lasting = away+c.X[i]-c.X[i-1], lasting
+		}
+	}
+	settled := math.Inf(1)
+	if hasReturned {
+		settled = last.X + float64(settlingFactor*(last.X-after))
+	}
+	if !isAway && c.endsDuringFault(after, separate, settled) {
+		return Crossing{Earliest: cmp.Or(last.Lasting, max(last.Earliest, after))}, false
 	}
 	return c.recovered(last, isAway, len(c.X)-1)
+}
+
+// endsDuringFault reports whether the curve ends before a fault that starts between two times does. If none starts that
+// late, the earlier ones count. A fault that goes on until the curve has settled doesn't count, and one without an end lasts
+// as long as the trial was configured to.
+func (c Curve) endsDuringFault(from, to, settled float64) bool {
+	starts := slices.DeleteFunc(slices.Clone(c.Changes), func(change trial.Change) bool { return change.IsEnd || change.From >= to })
+	first := max(slices.IndexFunc(starts, func(start trial.Change) bool { return start.To+rounding >= from }), 0)
+	return slices.ContainsFunc(starts[first:], func(start trial.Change) bool {
+		if start.Until == start.To {
+			return math.IsInf(settled, 1) && c.stopWhen != nil && c.EndsBefore(c.PlannedEnd)
+		}
+		return c.EndsBefore(start.Until) && start.Until < settled
+	})
 }
 
 // findOnset returns the start of the fault that ends at the time after, if no other change comes between, and otherwise after.
@@ -83,7 +119,7 @@ func (r *Reader) findOnset(after float64) float64 {
 // recovered returns the result of [Curve.FindRecovery], given the last point that it looked at.
 func (c Curve) recovered(last Crossing, isAway bool, i int) (Crossing, bool) {
 	if isAway {
-		return Crossing{Earliest: c.X[i]}, false
+		return Crossing{Earliest: cmp.Or(last.Lasting, c.X[i])}, false
 	}
 	return last, true
 }

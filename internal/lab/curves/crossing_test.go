@@ -66,3 +66,41 @@ func TestACurveThatIsAwayAgainAtItsEndHasNotRecovered(t *testing.T) {
 	first, _ := c.FindFirst(1)
 	assert.Equal(t, Crossing{X: 1.5, Earliest: 1, Latest: 2}, first)
 }
+
+func TestATrialThatEndsDuringItsFaultHasNoTimeToRecover(t *testing.T) {
+	const pause = "{at: 20s, pause: {ids: [1], for: 30s}}"
+	for name, c := range map[string]struct {
+		faults, run string
+		isKnown     bool
+	}{
+		"before the dip":                {pause, "duration: 23s", false},
+		"before a restart":              {"{at: 20s, restart: {members: 1, down: 30s}}", "duration: 23s", false},
+		"stopped before the dip":        {"{at: 20s, crash: {ids: [1]}}", "duration: 60s, stop_when: detected", false},
+		"a harmless fault that ended":   {"{at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 23s", true},
+		"one that ends with the trial":  {"{at: 20s, slow: {ids: [1], blocked: 1ms, normal: 1s, for: 40s}}", "duration: 60s", true},
+		"one that never ends":           {"{at: 20s, loss: {members: 1, rate: 1%}}", "duration: 60s", true},
+		"an earlier one that goes on":   {"{at: 1s, slow: {ids: [2], blocked: 1ms, normal: 1s, for: 1h}}, {at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 60s", true},
+		"a separate one that continues": {"{at: 20s, pause: {ids: [1], for: 10ms}}, {at: 58s, pause: {ids: [2], for: 30s}}", "duration: 60s", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			curve, _ := simulate(t, 1, lan, c.faults, c.run, "group_size")
+			found, ok := curve.FindRecovery(15.5, 20)
+			assert.Equal(t, c.isKnown, ok)
+			assert.InDelta(t, 20, found.Earliest, 0)
+		})
+	}
+}
+
+func TestADepartureAfterALongCalmMayBeNoise(t *testing.T) {
+	for blip, lasting := range map[int]float64{10: 0, 50: 3.5} {
+		c := Curve{Reader: &Reader{}}
+		for x := range 60 {
+			c.X, c.Y = append(c.X, float64(x)), append(c.Y, 0)
+		}
+		c.Y[2], c.Y[3], c.Y[blip] = 2, 2, 2
+		found, ok := c.FindRecovery(1, 1.5)
+		require.True(t, ok)
+		assert.InDelta(t, float64(blip)+0.5, found.X, 0)
+		assert.InDelta(t, lasting, found.Lasting, 0)
+	}
+}

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -110,9 +111,9 @@ func readCrossing(args []float64) (step, bool) {
 	between := func(curve curves.Curve) span {
 		found, _ := c.locate(curve)
 		if !curve.CanJump() {
-			return span{found.X, found.X}
+			return span{cmp.Or(found.Lasting, found.X), found.X}
 		}
-		return span{min(max(found.Earliest, c.after), found.X), found.Latest}
+		return span{cmp.Or(found.Lasting, min(max(found.Earliest, c.after), found.X)), found.Latest}
 	}
 	return step{name: fmt.Sprint("crossing", args), x: c.after, curve: c.find, between: between, crossing: c}, len(args) <= 2
 }
@@ -161,7 +162,7 @@ func (c *crossing) findWaits(r *Evidence, metric string, curve curves.Curve) tri
 // describeMissing is the [trial.Traits.MissingNote] of a crossing.
 func (c *crossing) describeMissing() string {
 	if c.isReturn {
-		return "leave out %d of %d trials, whose curve never came back"
+		return "leave out %d of %d trials, whose curve never came back, or ended during the fault"
 	}
 	return "leave out %d of %d trials, whose curve never reached that level"
 }

@@ -61,7 +61,7 @@ func TestCrossingAfterAFaultIsTheReturn(t *testing.T) {
 
 func TestACurveThatNeverReturnsIsMissing(t *testing.T) {
 	r := walked([]float64{1, 1, 8, 2}, []float64{1, 1, 8, 8})
-	assert.Equal(t, "Statistics of crossing(walk, 5, 25) leave out 1 of 2 trials, whose curve never came back.", reviewed(t, r, "mean(crossing(walk, 5, 25))"))
+	assert.Equal(t, "Statistics of crossing(walk, 5, 25) leave out 1 of 2 trials, whose curve never came back, or ended during the fault.", reviewed(t, r, "mean(crossing(walk, 5, 25))"))
 	assert.Empty(t, reviewed(t, r, "count(crossing(walk, 5, 25))"))
 }
 

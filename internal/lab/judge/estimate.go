@@ -29,6 +29,7 @@ type estimated struct {
 	readings []reading
 	possible span // of all values
 	isRange  bool // The sampled intervals are ranges of runs.
+	isRatio  bool // They are on the logarithmic scale.
 
 	// These have an entry for each value.
 	sampled  []*Interval // the error that the trials themselves show
@@ -99,6 +100,7 @@ func (e *Evaluation) findIntervals(x *Expression, values []float64, evaluate fun
 		return
 	}
 	n.isRange = e.edge && !e.results.ResamplesGrid()
+	n.isRatio = x.isQuotient && n.possible != anyNumber && !n.possible.isConstant()
 	n.sampled = e.resample(x, values, evaluate)
 	n.applyBinomial(n.sampled)
 	if x.isMedian {
@@ -111,10 +113,14 @@ func (e *Evaluation) findIntervals(x *Expression, values []float64, evaluate fun
 }
 
 // findPrinted returns a number's interval with all allowances. A range of runs gets none, and a number without any error of
-// its own has no interval if they leave every value possible.
+// its own has no interval if they leave every value possible. A range that excludes its number isn't printed, because single
+// runs then measure something else, as with max(x) / mean(x).
 func (n *estimated) findPrinted(at int) *Interval {
-	if n.isRange {
-		return n.sampled[at]
+	if runs, value := n.sampled[at], n.values[at]; n.isRange {
+		if runs != nil && (value < runs.Low && !isSame(value, runs.Low) || value > runs.High && !isSame(value, runs.High)) {
+			return nil
+		}
+		return runs
 	}
 	wide := n.widen(at, n.allowances)
 	if n.sampled[at] == nil && wide != nil && (span{wide.Low, wide.High}) == n.possible && math.IsInf(wide.High-wide.Low, 0) {
@@ -147,6 +153,9 @@ func (n *estimated) joinExtremes(at int) *Interval {
 	if n.possible.cut(all); all != nil {
 		if all.IsMissing = slices.ContainsFunc(n.readings, func(r reading) bool { return r.sample.lacksEvents() }); n.isRange {
 			all.Runs = n.eval.results.Plan.Trials
+			for _, runs := range []*Interval{ends.least.last.sampled[at], ends.most.last.sampled[at]} {
+				all.Runs = min(all.Runs, cmp.Or(runs, all).Runs)
+			}
 		}
 	}
 	return all

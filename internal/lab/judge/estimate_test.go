@@ -37,6 +37,13 @@ func withMembers(members int, cells ...[]trial.Observations) *Evidence {
 	return r
 }
 
+func withRestarts(r *Evidence) *Evidence {
+	for i := range r.Plan.Cells {
+		r.Plan.Cells[i].Spec.Faults = []any{map[string]any{"restart": map[string]any{"members": 1}}}
+	}
+	return r
+}
+
 // The events that come take from 1 to 2 s.
 func TestAClaimOnAWaitingTimeLiesBetweenItsExtremes(t *testing.T) {
 	const w, a, b = "verdict_s", "where(verdict_s, {n: 10})", "where(verdict_s, {n: 20})"
@@ -45,7 +52,7 @@ func TestAClaimOnAWaitingTimeLiesBetweenItsExtremes(t *testing.T) {
 		return define.ClaimSpec{Kind: "order", Measured: source, Share: tolerance(t, "60%")}
 	}
 	short, long := observed(watchedFor(0.5, w, 0, 20)), observed(waited(w, 0, 20))
-	half, quick := observed(watchedFor(3, w, 10, 10)), observed(alsoMissing(came(), 0.1, 0.1))
+	half, quick := observed(watchedFor(3, w, 10, 10)), withRestarts(observed(alsoMissing(came(), 0.1, 0.1)))
 	for i, c := range []struct {
 		results *Evidence
 		spec    define.ClaimSpec
@@ -101,7 +108,7 @@ func TestOldCountsOfRestartsStillCount(t *testing.T) {
 		for i := range trials {
 			trials[i].Restarts = map[string]trial.Restarts{"verdict_s": restarts}
 		}
-		assert.Equal(t, want, judgedOn(t, observed(trials), bounded("at_most", "max(verdict_s)", 5)).Verdict, restarts)
+		assert.Equal(t, want, judgedOn(t, withRestarts(observed(trials)), bounded("at_most", "max(verdict_s)", 5)).Verdict, restarts)
 	}
 }
 

@@ -13,18 +13,40 @@ import (
 // number lowest, and in the other those that make it highest. Each extreme has a confidence interval of its own, and the
 // number's interval takes its lower end from the first and its upper end from the second.
 
-const dependsOnMissing = "the outcome depends on events that never came, so lengthen the trial (run.duration, run.stop_when), " +
-	"end the faults earlier (churn.for), or raise restart.down, or else claim a median or a fraction by a deadline"
-
 const dependsOnGap = "the outcome depends on what a curve did between two of its points, so read it at a point that " +
 	"`repro export` lists, or claim an exact time such as agreement or infection_max"
 
-// explainUnknown returns the doubt about an outcome that differs between the extremes of the samples that were read.
+const dependsOnReturn = "the outcome depends on when a curve returned between two of its points, or on a late departure that may " +
+	"be noise, so choose a level beyond the curve's noise, or claim an exact time such as agreement"
+
+// explainUnknown returns the doubt about an outcome that differs between the extremes of the samples that were read. Its
+// remedies are those that the configurations with missing events have.
 func (e *Evaluation) explainUnknown() string {
-	if slices.ContainsFunc(e.reduced, (*sample).lacksEvents) {
-		return dependsOnMissing
+	var lacking []int
+	isUntimed := false
+	for _, s := range slices.DeleteFunc(slices.Clone(e.reduced), (*sample).isCurve) {
+		lacking = append(lacking, slices.DeleteFunc(slices.Clone(s.cells), func(cell int) bool { return s.watchesIn(cell).missingCount == 0 })...)
+		isUntimed = isUntimed || s.hasWatches(func(w *watches) bool { return w.hasUntimed })
 	}
-	return dependsOnGap
+	if len(lacking) == 0 && slices.ContainsFunc(e.reduced, func(s *sample) bool { return s.crossing() != nil && s.crossing().isReturn }) {
+		return dependsOnReturn
+	} else if len(lacking) == 0 {
+		return dependsOnGap
+	}
+	text, r, readings := "the outcome depends on events that never came, so lengthen the trial (run.duration)", e.results, e.listCoveredReadings()
+	isFraction := slices.ContainsFunc(readings, func(r reading) bool { return r.sample.isTruth() })
+	offer := func(remedy string, helps bool) {
+		if helps {
+			text += ", or " + remedy
+		}
+	}
+	offer("take trials from 0.9.0 or earlier again (`repro reference`, or --rerecord)", isUntimed)
+	offer("remove run.stop_when", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Spec.Run["stop_when"] != nil }))
+	offer("change churn.for or churn.down", slices.ContainsFunc(lacking, func(cell int) bool { return r.hasFault(cell, "churn") }))
+	offer("restart later (its at, or restart.down)", slices.ContainsFunc(lacking, func(cell int) bool { return r.hasFault(cell, "restart") }))
+	offer("claim a median", !isFraction && !slices.ContainsFunc(readings, func(r reading) bool { return r.statistic.name == "median" }))
+	offer("claim a fraction by a deadline", !isFraction)
+	return text
 }
 
 // corner gives the side of each statistic, by its [reading.id]; see [reading.toward].

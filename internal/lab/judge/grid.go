@@ -95,7 +95,7 @@ func (r *Evidence) combinationsOf(cells []int) []int {
 // intervalsOverGrid is [Evaluation.resample] for a sweep with one trial per configuration. values are evaluate's
 // results without resampling. Only the combinations that the expression reads are resampled. The interval is nil for
 // an extreme value, such as a maximum, or if a sample covers only one combination.
-func (e *Evaluation) intervalsOverGrid(x *Expression, values []float64, evaluate func() ([]float64, error)) []*Interval {
+func (e *Evaluation) intervalsOverGrid(values []float64, evaluate func() ([]float64, error)) []*Interval {
 	found := make([]*Interval, len(values))
 	evaluateIn := func(g *resampledGrid, results [][]float64) {
 		e.paper = &paper{repetitions: 1, grid: g}
@@ -126,7 +126,7 @@ func (e *Evaluation) intervalsOverGrid(x *Expression, values []float64, evaluate
 		evaluateIn(resample, drawn)
 	}
 	for i := range found {
-		found[i] = e.last.summarize(x, i, drawn[i], max(valued, 2))
+		found[i] = e.last.summarize(i, drawn[i], max(valued, 2))
 	}
 
 	// Resampling knows only the events that were seen. Where these are rare, most of the true mean

@@ -77,7 +77,7 @@ func KindOf(label string, isMissing bool) string {
 // Sign is "≥ " or "≤ " for a value that events which never came could move without limit in one direction, and otherwise "".
 func (i Interval) Sign() string {
 	switch isHighOpen := math.IsInf(i.High, 1); {
-	case i.Kind() != OfMissing || isHighOpen == math.IsInf(i.Low, -1):
+	case !i.IsMissing || isHighOpen == math.IsInf(i.Low, -1):
 		return ""
 	case isHighOpen:
 		return "≥ "

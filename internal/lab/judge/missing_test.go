@@ -83,11 +83,11 @@ func TestMissingEventsDecideOnlyClaimsThatTheyCouldChange(t *testing.T) {
 		{condition("max(verdict_s) < 5 or mean(verdict_s) > 9"), Reproduced, Undecided, Undecided, false},
 		{define.ClaimSpec{Kind: "exact", Measured: "count(verdict_s < 5)", Expect: "count(verdict_s)"}, Reproduced, Undecided, Undecided, false},
 		{bounded("at_least", `sum(count(by(verdict_s, "n") < 5)) / count(verdict_s)`, 1), Reproduced, Undecided, Undecided, false},
-		{bounded("at_least", "count(verdict_s < 2.5) / count(verdict_s < 3)", 1), Reproduced, Reproduced, Reproduced, false},
+		{bounded("at_least", "count(verdict_s < 2.5) / count(verdict_s < 3)", 1), Reproduced, Reproduced, Reproduced, true},
 		{condition("count(verdict_s) == trials(verdict_s)"), Reproduced, NotReproduced, NotReproduced, true},
 		{bounded("at_least", "count(verdict_s < 5) / trials(verdict_s)", 0.8), Reproduced, Reproduced, Undecided, false},
-		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, false},
-		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, false},
+		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 0.8), Reproduced, Reproduced, NotReproduced, true},
+		{bounded("at_least", "count(verdict_s < 3) / trials(verdict_s)", 1), Reproduced, NotReproduced, NotReproduced, true},
 	} {
 		for missing, want := range map[int]Verdict{0: c.none, 3: c.few, 60: c.most} {
 			got := judgedOn(t, observed(watchedFor(3, "verdict_s", 100-missing, missing)), c.spec)

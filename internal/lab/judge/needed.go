@@ -19,7 +19,8 @@ type caveat struct {
 
 const (
 	couldBeUnseen = "the outcome would differ with up to three more events, which so few trials can miss, so "
-	couldBeAny    = "every value is 0, so nothing bounds the size of an event that the trials missed; claim that there is none, or count the events"
+	couldBeAny    = "every value of a mean is 0, so nothing bounds the size of an event that the trials missed; claim that there is none, or count the events"
+	isOnlyARange  = ", and more trials don't narrow a range, so claim a quantile with three values beyond it (300 values for a 99th percentile)"
 )
 
 func (c caveat) adviseTrials() string {
@@ -42,11 +43,16 @@ func (q *question) explain(s statement, allowances []allowance) (c caveat) {
 	if slices.ContainsFunc(allowances, func(a allowance) bool { return a.kind == ofAnySize }) {
 		return caveat{cause: couldBeAny}
 	}
+	if q.last.isRange && len(allowances) == 0 {
+		return caveat{because: isOnlyARange}
+	}
 	c.trialsNeeded = q.countTrialsNeeded(s, allowances)
 	for _, a := range allowances {
 		switch {
 		case a.kind == ofBursts && s.value != 0:
-			c.because = ", because these may have missed a burst"
+			if verdict != Undecided || c.trialsNeeded > q.countTrialsNeeded(s, nil) {
+				c.because = ", because these may have missed a burst"
+			}
 		case verdict != Undecided:
 			c.cause = couldBeUnseen + c.adviseTrials()
 		}
@@ -55,35 +61,36 @@ func (q *question) explain(s statement, allowances []allowance) (c caveat) {
 }
 
 // countTrialsNeeded returns about how many trials would decide a statement if its value stayed the same, or 0 if no practical
-// number would. A sampled interval narrows with the square root of that number.
+// number would. A sampled interval narrows with the square root of that number, on its own scale.
 func (q *question) countTrialsNeeded(s statement, allowances []allowance) int {
 	const growth, mostTrials = 1.2, 1e6
 	trials := float64(q.results.Plan.Trials)
 	low, high := Estimate{Value: s.value, Interval: s.sure}.Ends()
+	scale, unscale := func(v float64) float64 { return v }, func(v float64) float64 { return v }
+	if q.last.isRatio {
+		scale, unscale = q.last.possible.toLog, q.last.possible.fromLog
+	}
+	// An end that is infinitely far away comes from a side of a ratio that three trials saw at most. That needs about a dozen.
+	isOpen := func(end float64) bool { return end != s.value && math.IsInf(scale(end)-scale(s.value), 0) }
+	least := trials
+	if isOpen(low) && s.isOverturnedBy(low) || isOpen(high) && s.isOverturnedBy(high) {
+		least *= 4
+	}
 	for needed := math.Ceil(trials * growth); needed < mostTrials && !q.last.isRange && !s.isOnBound(s.value); needed = math.Ceil(needed * growth) {
 		narrow := func(end float64) float64 {
-			if math.IsInf(end-s.value, 0) || end == s.value { // Enough trials have both sides of a ratio above 0.
+			if isOpen(end) || end == s.value {
 				return s.value
 			}
-			return s.value + (end-s.value)/math.Sqrt(needed/trials)
+			return unscale(scale(s.value) + (scale(end)-scale(s.value))/math.Sqrt(needed/trials))
 		}
 		if !s.isOverturnedBy(narrow(low)) && !s.isOverturnedBy(narrow(high)) && !slices.ContainsFunc(allowances, func(a allowance) bool {
 			a.values = q.evaluateWith(q.last.evaluate, a.instead(needed/trials))
 			return s.isOverturnedBy(a.valueOf(q.last, q.at) + q.offset)
 		}) {
-			return roundUp(max(needed, trials*leastGrowth(s, low, high)))
+			return roundUp(max(needed, least))
 		}
 	}
 	return 0
-}
-
-// leastGrowth is 4 if a statement's interval has no end on a side that matters. Its denominator was then seen in three
-// trials at most, and needs about a dozen.
-func leastGrowth(s statement, low, high float64) float64 {
-	if math.IsInf(low, 0) && s.isOverturnedBy(low) || math.IsInf(high, 0) && s.isOverturnedBy(high) {
-		return 4
-	}
-	return 1
 }
 
 // roundUp keeps two significant digits.

@@ -55,7 +55,7 @@ func (d dropped) reach(interval *Interval, value, tail float64) *Interval {
 func (e *Evaluation) resample(x *Expression, values []float64, evaluate func() ([]float64, error)) []*Interval {
 	seeds, found, counted := e.results.Plan.Trials, make([]*Interval, len(values)), e.last.countDropped()
 	if e.results.ResamplesGrid() {
-		return e.intervalsOverGrid(x, values, counted)
+		return e.intervalsOverGrid(values, counted)
 	}
 	rounds := min(max(resampleBudget/max(e.cost, 1), leastResamples), mostResamples)
 	if e.edge {
@@ -68,15 +68,15 @@ func (e *Evaluation) resample(x *Expression, values []float64, evaluate func() (
 			}
 			runs = slices.Concat(runs, slices.Repeat([]float64{math.Inf(1)}, d.above), slices.Repeat([]float64{math.Inf(-1)}, d.below))
 			e.fewestRuns = min(cmp.Or(e.fewestRuns, seeds), max(len(runs), 1))
-			if len(runs) > 0 && slices.Min(runs) < slices.Max(runs) {
-				found[i] = &Interval{Low: slices.Min(runs), High: slices.Max(runs), Runs: seeds}
+			if len(runs) > 0 && slices.Min(runs) < slices.Max(runs) && !isSame(slices.Min(runs), slices.Max(runs)) {
+				found[i] = &Interval{Low: slices.Min(runs), High: slices.Max(runs), Runs: len(runs)}
 			}
 		}
 		return found
 	}
 	behind := e.countSeedsBehind(evaluate)
 	for i, drawn := range e.under(resamplesOf(seeds, rounds), len(values), counted) {
-		if found[i] = e.last.summarize(x, i, drawn, behind[i]); e.selected && found[i] != nil && finite(values[i]) == nil && len(drawn) > 0 {
+		if found[i] = e.last.summarize(i, drawn, behind[i]); e.selected && found[i] != nil && finite(values[i]) == nil && len(drawn) > 0 {
 			found[i].allowForSelection(values[i], drawn)
 		}
 	}
@@ -84,13 +84,13 @@ func (e *Evaluation) resample(x *Expression, values []float64, evaluate func() (
 }
 
 // summarize returns the confidence interval of a number, given its finite resamples and how many seeds are behind it.
-func (n *estimated) summarize(x *Expression, at int, drawn []float64, seeds int) (found *Interval) {
+func (n *estimated) summarize(at int, drawn []float64, seeds int) (found *Interval) {
 	value, d := n.values[at], n.dropped[at]
-	tail, isRatio := float64(d.resamples-d.lacking)*(1-Confidence)/2, x.isQuotient && n.possible != anyNumber && !n.possible.isConstant()
+	tail := float64(d.resamples-d.lacking) * (1 - Confidence) / 2
 	switch {
 	case d.areMostLacking():
 		return nil
-	case math.IsInf(value, 0) || isRatio && math.IsInf(n.possible.toLog(value), 0): // It has no scale, so take the percentile.
+	case math.IsInf(value, 0) || n.isRatio && math.IsInf(n.possible.toLog(value), 0): // It has no scale, so take the percentile.
 		slices.Sort(drawn)
 		skipped := int(tail) - d.above - d.undefined
 		if value >= n.possible.most || math.IsInf(value, 1) {
@@ -101,7 +101,7 @@ func (n *estimated) summarize(x *Expression, at int, drawn []float64, seeds int)
 		if skipped < len(drawn) && skipped >= 0 {
 			found = widenTo(nil, value, drawn[skipped:skipped+1])
 		}
-	case isRatio:
+	case n.isRatio:
 		found = studentOfRatio(value, drawn, &d, seeds, n.possible)
 	default:
 		found = student(value, drawn, seeds)

@@ -30,7 +30,7 @@ func (c *draft) judgeShare(e *Evaluation, x *Expression) error {
 	if !slices.Equal(surely, possibly) {
 		_, most := e.estimateShare(possibly).Ends()
 		share.Interval, st.sure = widenTo(least.Interval, least.Value, []float64{most}), widenTo(st.sure, st.value, []float64{most})
-		share.Interval.IsMissing, st.caveat = e.explainUnknown() == dependsOnMissing, caveat{cause: e.explainUnknown()}
+		share.Interval.IsMissing, st.caveat = slices.ContainsFunc(e.reduced, (*sample).lacksEvents), caveat{cause: e.explainUnknown()}
 	}
 	share.Interval = widenTo(share.Interval, share.Value, []float64{share.Value})
 	c.show([]Estimate{share})

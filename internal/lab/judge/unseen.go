@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -23,8 +24,8 @@ type allowanceKind int
 
 const (
 	ofCount   allowanceKind = iota // events of size 1, for a count that saw none
-	ofAmount                       // events as large as any that a peer had, for another mean of 0
-	ofAnySize                      // the same if no peer had one
+	ofAmount                       // events as large as any that a peer or else a compared configuration had, for another mean of 0
+	ofAnySize                      // the same if none of those had one
 	ofBursts                       // mistakes that reach every list
 )
 
@@ -73,14 +74,42 @@ func (r reading) allowForUnseen(others []reading) []allowance {
 		if p := r.proportion(others); p.isUnanimous() && p.events > 0 {
 			return replace(func(events float64) float64 { return r.valueAt(p, math.Abs(p.hits-min(events, p.events))/p.events) })
 		}
+	case r.statistic.name == "sd" && (value > 0 || r.sample.tallyIn(r.sample.cells...).burst > 1):
+		return []allowance{r.addOutliers(value)}
 	case !r.isPlainCount() && r.unfilled == nil:
-		return r.addEvents()
+		return r.addEvents(others)
 	}
 	return nil
 }
 
-// addEvents returns the allowances that raise the values of a metric.
-func (r reading) addEvents() (all []allowance) {
+// addOutliers returns the allowance of a standard deviation, which depends mostly on the rarest values.
+func (r reading) addOutliers(deviation float64) allowance {
+	s, a := r.sample, allowance{kind: ofAmount}
+	all, _ := s.sorted() // The deviation has read the same values.
+	own, burst := s.tallyIn(s.cells...), 0.0
+	if own.burst > 1 && !s.isTruth() {
+		a.kind, burst = ofBursts, s.applyArithmetic(own.burst)-s.applyArithmetic(0)
+	}
+	a.instead = func(times float64) func(reading) (float64, error) {
+		bursts := s.findUnseenTotal(own, s.listPeers(), times) / own.burst
+		withBursts := math.Sqrt(float64(deviation*deviation) + float64(bursts*burst*burst)/(times*float64(all.Len())))
+		return r.replaceWith(max(withBursts, WidenDeviation(deviation, all.value, times)))
+	}
+	return a
+}
+
+// WidenDeviation returns a standard deviation with [unseenEvents] more values, each as far from the mean as the given ones
+// are apart, if there were so many times as many of those.
+func WidenDeviation(deviation float64, values []float64, times float64) float64 {
+	if len(values) == 0 {
+		return deviation
+	}
+	apart := slices.Max(values) - slices.Min(values)
+	return math.Sqrt(float64(deviation*deviation) + float64(unseenEvents*apart*apart)/(times*float64(len(values))))
+}
+
+// addEvents returns the allowances that raise the values of a metric. others are all of the expression's readings.
+func (r reading) addEvents(others []reading) (all []allowance) {
 	s := r.sample
 	cells := slices.DeleteFunc(slices.Clone(s.cells), func(cell int) bool { return s.tallyIn(cell).values == 0 })
 	if len(cells) == 0 {
@@ -98,7 +127,13 @@ func (r reading) addEvents() (all []allowance) {
 	case !isLinear || s.eval.isExempt(controls): // A control must show that a claim holds without its mechanism.
 		return nil
 	default:
-		if kind, size = ofAmount, s.tallyIn(slices.Concat(peers...)...).largest; size == 0 {
+		var compared []int
+		for _, other := range others {
+			if other.sample.measure == s.measure {
+				compared = append(compared, other.sample.cells...)
+			}
+		}
+		if kind, size = ofAmount, cmp.Or(s.tallyIn(slices.Concat(peers...)...).largest, s.tallyIn(compared...).largest); size == 0 {
 			kind, size = ofAnySize, anySize
 		}
 	}

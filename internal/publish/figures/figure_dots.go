@@ -159,7 +159,7 @@ func (s *sketch) measureOne(l lineCells) (figure.Series, error) {
 		one.Low, one.High = []float64{}, []float64{}
 		s.interval = joinIntervalNames(s.interval, x.Bound([]*judge.Evaluation{e}))
 	}
-	err = addPoint(&one, e, x, 0)
+	err = s.addPoint(&one, e, x, 0)
 	return one, err
 }
 

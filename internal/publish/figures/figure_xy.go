@@ -45,11 +45,14 @@ func (s *sketch) drawXY() error {
 		}
 		if s.spec.Shows("interval") && s.HasIntervals() {
 			curve.Low, curve.High = []float64{}, []float64{}
-			s.interval = joinIntervalNames(s.interval, x.Bound(slices.Concat(places...)))
+			name := x.Bound(slices.Concat(places...))
+			if s.interval = joinIntervalNames(s.interval, name); judge.KindOf(name, false) == judge.OfRuns { // A paper's copy has no caption.
+				curve.Remark = "with the " + intervalWords.Replace(name)
+			}
 		}
 		trials := figure.Series{Name: l.label + ", single trials", Key: l.style, Role: figure.Measured, Kind: figure.Points}
 		for k, of := range s.Plan.Split(l.cells, at) {
-			if err := addPoint(&curve, places[i][k], x, s.positionOf(of)); err != nil {
+			if err := s.addPoint(&curve, places[i][k], x, s.positionOf(of)); err != nil {
 				return err
 			}
 			if s.spec.Shows("trials") && define.IsName(l.line.Value) {
@@ -106,13 +109,16 @@ func inOrder(curve figure.Series) figure.Series {
 	return curve
 }
 
-// addPoint adds the value at x; a point without a value is left out.
-func addPoint(curve *figure.Series, e *judge.Evaluation, value *judge.Expression, x float64) error {
+// addPoint adds the value at x; a point without a value is left out. An infinite one needs a bound to stand at.
+func (s *sketch) addPoint(curve *figure.Series, e *judge.Evaluation, value *judge.Expression, x float64) error {
 	estimate, err := e.Estimate(value, curve.Low != nil)
+	low, high := estimate.Ends()
 	if _, none := errors.AsType[judge.NoValue](err); none {
-		return nil
-	}
-	if err != nil {
+		if !math.IsInf(estimate.Value, 0) || !isFinite(low) && !isFinite(high) || s.spec.Kind != "xy" {
+			return nil
+		}
+		s.addNote("An infinite value is drawn at the other end of its interval.")
+	} else if err != nil {
 		return err
 	}
 	curve.X, curve.Y = append(curve.X, x), append(curve.Y, estimate.Value)

@@ -356,7 +356,7 @@ func (r *drawer) measuredCells(c define.ColumnSpec, x *judge.Expression, row tab
 			return []table.Cell{table.Text(text)}, nil
 		}
 	}
-	estimate, err := row.at.Estimate(x, withInterval)
+	estimate, err := row.at.Estimate(x, withInterval || row.at.LeavesOutEvents()) // The value's sign comes from its interval.
 	value, interval := measuredCell(c, estimate.Value), table.Cell{}
 	if _, none := errors.AsType[judge.NoValue](err); !none && err != nil {
 		return nil, err

@@ -25,9 +25,10 @@ func (s Series) legendLabel() string {
 }
 
 // layOutLegend lists each label once, from left to right and top to bottom. A
-// figure with a single series needs no legend: its title says what it shows.
+// figure with a single series needs no legend: its title says what it shows. It still gets one for a remark.
 func (p *page) layOutLegend() {
-	if len(p.fig.Series) < 2 || p.fig.Dots != nil && p.fig.Dots.IsList {
+	hasRemark := slices.ContainsFunc(p.fig.Series, func(s Series) bool { return s.Remark != "" })
+	if len(p.fig.Series) < 2 && !hasRemark || p.fig.Dots != nil && p.fig.Dots.IsList {
 		return
 	}
 	var entries, key []legendEntry
