@@ -52,3 +52,10 @@ tables: [{name: t, columns: [{label: Mean, value: mean(verdict_s)}, {label: Max,
 	assert.Regexp(t, `17500ms[ |]+≥ [\d.]+[ |]+≥ `, string(text))
 	assert.Regexp(t, `60s[ |]+[\d.]+[ |]+[\d.]+ `, string(text))
 }
+
+func TestAnAxisNamesItsUnitOnce(t *testing.T) {
+	for metric, want := range map[string]string{"first_detection_s": "first detection", "messages_sent": "messages sent"} {
+		f, _ := drawDetection(t, "x: pace, y: "+metric)
+		assert.Equal(t, want, f.Y.Label)
+	}
+}

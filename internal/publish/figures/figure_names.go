@@ -8,6 +8,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // labelOf returns an entry's label, or else its metric or expression in words.
@@ -59,7 +60,7 @@ func (s *sketch) nameValues() (label, unit string) {
 // its label unless the reader finds the label elsewhere, as in "removal: p99". A label of several words then stands alone.
 func (s *sketch) nameQuantity(line define.Line) string {
 	if define.IsName(line.Value) {
-		name := strings.ReplaceAll(line.Value, "_", " ")
+		name := spoken(trial.Measure{Name: line.Value, Unit: s.Plan.Units[line.Value]})
 		if isDistribution := s.spec.Kind == "cdf" || s.spec.Kind == "histogram"; !isDistribution && s.spec.Statistic != "mean" {
 			name = strings.TrimSpace(s.spec.Statistic + " " + name)
 		}
