@@ -170,5 +170,5 @@ func (k citationChecker) explainEmptyField(v Value, name string) string {
 	case p.Trials == 1:
 		return "the experiment has only one trial. Raise `trials`, or cite the value without bounds"
 	}
-	return "all trials gave the same value, or too few gave any" + citeValueAlone
+	return "the trials give it neither a confidence interval nor a range, as when all have the same value" + citeValueAlone
 }
