@@ -1,5 +1,5 @@
 #import "template.typ": *
-#import "headline.typ": headline, published-prevented
+#import "headline.typ": headline, lowest-bound, published-prevented
 
 #show: paper.with(
   title: "Choosing and running a failure detector",
@@ -189,10 +189,10 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 
 *With five to nine members, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
 
-#for claim in ("retransmit-loss10", "retransmit-loss20", "retransmit-loss30", "retransmit-loss46", "indirect-loss10", "indirect-loss20") {
+#for claim in ("retransmit-loss20", "retransmit-loss30", "retransmit-loss46", "indirect-loss20") {
   assert.eq(field("witness/loss-rates." + claim, "verdict"), "reproduced", message: "the text says that " + claim + " holds")
 }
-*Against heavy loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 10%, 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 1)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 10% and 20% (`witness/loss-rates`).
+*Against heavy loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 2)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 20%. At 10%, removals were too rare to tell (`witness/loss-rates`).
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
@@ -218,7 +218,7 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
 - *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. The first suspicion takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* #headline Its authors' average is #published-prevented%.
-  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results, and may have missed a rare burst, so read this as roughly 90% or more. We didn't reproduce their counts under CPU starvation.
+  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results. Allowing for rare bursts, the confidence intervals reach down to #lowest-bound%. We didn't reproduce their counts under CPU starvation.
 - *Bursts.* One false positive can spread to most of a cluster. We ran 128 processes of the 2017 library on two cores. With SWIM's settings, such a burst hit #nth("lifeguard2018/processes.bursts-4", 1) of 48 trials with 4 slow members, and #nth("lifeguard2018/processes.bursts-16", 1) of 48 with 16. Lifeguard had none in those runs, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
   On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the published values that we miss.

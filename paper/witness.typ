@@ -129,7 +129,7 @@ We compared unmodified memberlist v0.7.0, our own Lifeguard, and the combined de
 #process-table[Twelve real processes, two of which are killed (#v("witness/combined-processes.trials") trials per row, with 95% CIs). Counts are means per trial.] <tab:processes>
 
 The gains for single crashes and stalls carry over (@tab:processes). The combined detector's median removal time is #percent-with-ci("witness/combined-processes.sooner-crashes") of memberlist's with crashes alone.
-With stopped and starved members it is #percent-with-ci("witness/combined-processes.sooner-stopped") and #percent-with-ci("witness/combined-processes.sooner-starved"), and those CIs include our goal of 50%, so these two claims are inconclusive.
+With stopped and starved members it is #percent-with-ci("witness/combined-processes.sooner-stopped") and #percent-with-ci("witness/combined-processes.sooner-starved"), so it just meets our goal of 50% with starved members, and the other claim is inconclusive.
 No stopped process was evicted, but starved ones still were, #real("evictions", "2 of 12 starved", "Combined") times per trial. Every detector removed every killed process.
 Our Lifeguard behaves like memberlist here, so the differences come from the layers. These scenarios have almost no false removals, so they do not test that gain.
 

@@ -104,7 +104,7 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 		}
 		switch {
 		case c.Verdict != judge.Reproduced || c.Comparisons != nil: // the reason has the numbers
-			lines = append(lines, c.Explanation())
+			lines = append(lines, c.Reason)
 		case c.Condition() != "":
 			lines = append(lines, measured)
 		case c.Allowed() != "":

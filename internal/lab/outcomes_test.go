@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
@@ -50,7 +49,6 @@ func checkSentences(t *testing.T, body string, sentences ...sentence) ([]judge.C
 		assert.Equal(t, s.want, claims[i].Verdict, "%s: %s", s.keys, claims[i].Reason)
 		assert.Contains(t, claims[i].Reason, s.reason)
 		assert.Equal(t, claims[i].Caveats, remembered[i].Caveats, "from the cache")
-		assert.Equal(t, claims[i].Caveats, lockfile.Outcome{Reason: claims[i].Reason}.Caveats(), "from the lockfile")
 	}
 	notes, err := l.Notes(p)
 	require.NoError(t, err)

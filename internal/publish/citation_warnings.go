@@ -80,7 +80,7 @@ func (k citationChecker) findOmitted(id string) string {
 		if name, isOwn := strings.CutPrefix(id, e.ID+"."); isOwn {
 			outcomes := slices.Concat(e.Claims, e.Values)
 			if at := slices.IndexFunc(outcomes, func(o lockfile.Outcome) bool { return o.ID == name }); at >= 0 {
-				return outcomes[at].Caveats().Omitted
+				return outcomes[at].Omitted
 			}
 		}
 	}

@@ -57,7 +57,7 @@ func TestRunSaysWhatIsWrongWithACitation(t *testing.T) {
 	for text, want := range map[string]string{
 		`\result[low]{dice/a.worst} to \result[high]{dice/a.worst}`: "`low` and `high` of dice/a.worst are the range of the 4 runs",
 
-		`\result[low]{dice/a.same}`:   `LaTeX will reject \result[low]{dice/a.same}, because all trials gave the same value`,
+		`\result[low]{dice/a.same}`:   `LaTeX will reject \result[low]{dice/a.same}, because the trials give it neither a confidence interval nor a range`,
 		`\result[least]{dice/a.mean}`: "the value's bounds are a confidence interval",
 		`\result[low]{dice/a.trials}`: "the value is an exact count",
 		`\result[low]{dice/a.waits}`:  "the value is a condition",
@@ -77,7 +77,7 @@ func TestRunSaysWhatIsWrongWithACitation(t *testing.T) {
 
 	notes := notesOn("dice/a", "a.typ", `#import "values.typ": values; #values.at("dice/a.same").high #values.at("dice/a.worst").bounds`)
 	require.Len(t, notes, 1)
-	assert.Contains(t, notes[0], `values.at("dice/a.same").high has nothing to print, because all trials gave the same value`)
+	assert.Contains(t, notes[0], `values.at("dice/a.same").high has nothing to print, because the trials give it neither a confidence interval nor a range`)
 
 	notes = notesOn("dice/once", "a.tex", `\result[low]{dice/once.mean}`)
 	require.Len(t, notes, 1)

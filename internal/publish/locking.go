@@ -40,7 +40,7 @@ func update(l *lockfile.Lock, o *figures.Outcome, artifacts []lockfile.Artifact)
 		old.Artifacts = nil
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)
-	entry.Claims, entry.Values = outcomes(o, o.Claims, old.Claims, lockfile.MeaningsOf(d)), outcomes(o, o.Numbers, old.Values, nil)
+	entry.Claims, entry.Values = outcomes(o.Claims, old.Claims, lockfile.MeaningsOf(d)), outcomes(o.Numbers, old.Values, nil)
 	l.Experiments = slices.DeleteFunc(l.Experiments, func(e lockfile.Experiment) bool { return e.ID == d.ID })
 	l.Experiments = append(l.Experiments, entry)
 	slices.SortFunc(l.Experiments, func(a, b lockfile.Experiment) int { return strings.Compare(a.ID, b.ID) })
@@ -48,24 +48,23 @@ func update(l *lockfile.Lock, o *figures.Outcome, artifacts []lockfile.Artifact)
 
 // lacksTrials reports whether a claim or value wasn't evaluated only because this machine lacks its trials. Any other
 // reason, such as a division by zero or a configuration that the sweep no longer has, holds on every machine.
-func lacksTrials(o *figures.Outcome, c judge.Claim) bool {
-	isReason := func(absent string) bool { return absent != "" && strings.HasPrefix(c.Reason, absent) }
-	return c.Verdict == judge.NotRunVerdict && slices.ContainsFunc(o.Evidence().Absent, isReason)
+func lacksTrials(c judge.Claim) bool {
+	return c.Verdict == judge.NotRunVerdict && c.WhyNotRun == run.LacksTrials
 }
 
 // outcomes are the fresh ones, except that those whose trials this machine lacks keep their record.
-func outcomes(o *figures.Outcome, fresh []judge.Claim, old []lockfile.Outcome, meanings lockfile.Meanings) []lockfile.Outcome {
+func outcomes(fresh []judge.Claim, old []lockfile.Outcome, meanings lockfile.Meanings) []lockfile.Outcome {
 	var all []lockfile.Outcome
 	for _, c := range fresh {
 		at := slices.IndexFunc(old, func(k lockfile.Outcome) bool { return k.ID == c.Spec.ID })
 		switch {
-		case at >= 0 && lacksTrials(o, c):
+		case at >= 0 && lacksTrials(c):
 			all = append(all, old[at])
 		case c.Verdict != judge.NotRunVerdict || c.Kind != "": // a number for prose needs a value
 			all = append(all, lockfile.Outcome{
 				ID: c.Spec.ID, Meaning: meanings[c.Spec.ID], Verdict: c.Verdict, Published: c.Published, Measured: c.Measured,
 				Low: c.Low, High: c.High, Bounds: c.Bounds, AllowsForMissing: c.BoundsKind == judge.OfMissing,
-				Reason: c.Reason, Comparisons: c.Comparisons,
+				Reason: c.Reason, Doubt: c.Doubt, Omitted: c.Omitted, Comparisons: c.Comparisons,
 			})
 		}
 	}

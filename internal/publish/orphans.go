@@ -60,7 +60,7 @@ func (p publication) findLostValues(o *figures.Outcome) (lost []FileProblem) {
 	before, _ := p.before.Experiment(o.Plan.Definition.ID)
 	for _, c := range o.Numbers {
 		at := slices.IndexFunc(before.Values, func(old lockfile.Outcome) bool { return old.ID == c.Spec.ID })
-		if at >= 0 && c.Verdict == judge.NotRunVerdict && !lacksTrials(o, c) {
+		if at >= 0 && c.Verdict == judge.NotRunVerdict && !lacksTrials(c) {
 			was := judge.ValueText(before.Values[at].Measured, c.Spec.Digits)
 			lost = append(lost, FileProblem{c.ID, "was " + was + ", and now has no value: " + c.Reason})
 		}

@@ -131,7 +131,7 @@ func explainClaims(heading string, claims []judge.Claim, verdict judge.Verdict) 
 	b.WriteString("\n## " + heading + "\n")
 	for _, c := range claims {
 		if c.Verdict == verdict {
-			b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Explanation())) + "\n")
+			b.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+upperFirst(c.Reason)) + "\n")
 		}
 	}
 	return b.String()

@@ -60,7 +60,7 @@ func joinBounds(c judge.Claim) string {
 
 // hasRangeOfRuns reports whether Low and High are the results of single runs instead of a confidence interval.
 // See [judge.Interval.Label].
-func (v Value) hasRangeOfRuns() bool { return strings.HasPrefix(v.Bounds, "range of") }
+func (v Value) hasRangeOfRuns() bool { return v.BoundsKind == judge.OfRuns }
 
 // A field is one of the texts that a paper can print of a value. The text is empty if the field doesn't apply.
 type field struct{ name, text string }

@@ -53,7 +53,7 @@ func (w paperWorkspace) edit(file, pattern, replacement string) (undo func()) {
 
 func (w paperWorkspace) downgradeToFormat2() {
 	w.edit(lockfile.Path, `(?m)^ +numbers: .*\n|^files:(?s:.*)`, "")
-	w.edit(lockfile.Path, "format: 3", "format: 2")
+	w.edit(lockfile.Path, "format: 4", "format: 2")
 }
 
 func (w paperWorkspace) run(version string) (*lab.Lab, []*define.Definition, []*run.Plan) {

@@ -3,7 +3,7 @@
 // version: 1
 // profile: standard
 // seeds: 1-12
-// key: 0eb06bf66d2d2d7a
+// key: 003c9fb4f3064883
 #table(
   columns: (auto, auto, auto, auto, auto, auto, auto, auto,),
   align: (left, left, right, right, right, right, right, right,),
@@ -125,15 +125,15 @@
   "a partition that one member bridges", "Roll call alone", "0", "10.2", "65.2", "1.6", "33", "10.4",
   "a partition that one member bridges", "Without caution", "0", "6.6", "12.8", "0.3", "6", "8.3",
   "a partition that one member bridges", "Combined", "0", "9.3", "25.4", "0.6", "12", "9.5",
-  "12 of 48 lose large packets", "Lifeguard", "0", "8.9", "0.0", "0.1", "39", "8.2",
-  "12 of 48 lose large packets", "Witnesses", "0", "9.2", "0.0", "0.0", "37", "8.3",
-  "12 of 48 lose large packets", "Patience alone", "0", "9.1", "0.0", "0.1", "39", "8.2",
-  "12 of 48 lose large packets", "Roll call alone", "0", "2.6", "0.0", "0.0", "33", "7.8",
-  "12 of 48 lose large packets", "Without caution", "0", "2.6", "0.0", "0.0", "32", "7.8",
-  "12 of 48 lose large packets", "Combined", "0", "2.5", "0.0", "0.0", "31", "7.8",
+  "12 of 48 lose large packets", "Lifeguard", "0", "8.9", "0.0", "0.1", "40", "7.6",
+  "12 of 48 lose large packets", "Witnesses", "0", "9.1", "0.0", "0.0", "39", "7.6",
+  "12 of 48 lose large packets", "Patience alone", "0", "9.2", "0.0", "0.0", "41", "7.6",
+  "12 of 48 lose large packets", "Roll call alone", "0", "2.5", "0.0", "0.0", "33", "6.6",
+  "12 of 48 lose large packets", "Without caution", "0", "2.4", "0.0", "0.0", "34", "6.6",
+  "12 of 48 lose large packets", "Combined", "0", "2.5", "0.0", "0.0", "34", "6.6",
   "48 join 24 during loss", "Lifeguard", "0", "21.6", "22.0", "25.1", "1086", "48.9",
   "48 join 24 during loss", "Witnesses", "0", "19.1", "9.2", "21.9", "1337", "48.0",
-  "48 join 24 during loss", "Patience alone", "1", "36.8", "4.8", "4.5", "1227", "44.9",
+  "48 join 24 during loss", "Patience alone", "1", "36.4", "4.8", "4.3", "1208", "45.1",
   "48 join 24 during loss", "Roll call alone", "0", "20.6", "1.1", "21.4", "2078", "30.5",
   "48 join 24 during loss", "Without caution", "0", "19.5", "0.3", "28.2", "1367", "30.0",
   "48 join 24 during loss", "Combined", "0", "37.2", "0.7", "7.9", "1650", "29.1",
@@ -210,4 +210,5 @@
   "12 of 48 behind a congested link", "Without caution", "0", "2.9", "0.0", "215.8", "315", "35.1",
   "12 of 48 behind a congested link", "Combined", "0", "3.4", "0.0", "0.2", "0", "30.9",
   table.hline(),
+  table.cell(colspan: 8, align: left, "Statistics of healthy_removal_s are too low, because 1296 of 21888 crashes were never removed and count as removed at the trial's end, or have no value after a restart (at worst 216 of 264, in family=mtu config=lifeguard)."),
 )

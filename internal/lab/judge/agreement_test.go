@@ -129,16 +129,16 @@ func TestTheRuleForAgreement(t *testing.T) {
 		verdict Verdict
 		reason  string
 	}{
-		{"what one run may give", define.ClaimSpec{Published: numbers(2.2), Repetitions: 1, Measured: low}, Reproduced, "measured 2 against 2.2, ratio 0.91 [0.79, 1.03]: agrees"},
-		{"and a hundred may not", define.ClaimSpec{Published: numbers(2.2), Repetitions: 100, Measured: low}, NotReproduced, "differs"},
-		{"unless it was misread", define.ClaimSpec{Published: numbers(2.2), Repetitions: 100, ReadingError: tolerance(t, 0.15), Measured: low}, Reproduced, "agrees"},
+		{"what one run may give", define.ClaimSpec{Published: numbers(2.2), Repetitions: 1, Measured: low}, Reproduced, "measured 2 against 2.2, ratio 0.91 [0.79, 1.03]: reproduced within sampling error"},
+		{"and a hundred may not", define.ClaimSpec{Published: numbers(2.2), Repetitions: 100, Measured: low}, NotReproduced, ": not reproduced"},
+		{"unless it was misread", define.ClaimSpec{Published: numbers(2.2), Repetitions: 100, ReadingError: tolerance(t, 0.15), Measured: low}, Reproduced, ": reproduced"},
 		{"a wide interval", define.ClaimSpec{Published: numbers(2), Repetitions: 1, ReadingError: tolerance(t, "40%"), Measured: low}, Undecided, "the interval is too wide"},
 		{"far off", define.ClaimSpec{Published: numbers(0.02), Repetitions: 1, Measured: low}, NotReproduced, "ratio 100 [87, 114]"},
-		{"a sum keeps its size", define.ClaimSpec{Published: numbers(16.5), Repetitions: 2, Measured: "sum(where(v, {n: 10}))"}, Reproduced, "agrees"},
-		{"a slope", define.ClaimSpec{Published: numbers(0.51), Repetitions: 1, Measured: `slope(v, "n")`}, Reproduced, "agrees"},
+		{"a sum keeps its size", define.ClaimSpec{Published: numbers(16.5), Repetitions: 2, Measured: "sum(where(v, {n: 10}))"}, Reproduced, ": reproduced"},
+		{"a slope", define.ClaimSpec{Published: numbers(0.51), Repetitions: 1, Measured: `slope(v, "n")`}, Reproduced, ": reproduced"},
 		{"0 with 0", define.ClaimSpec{Published: numbers(0), Repetitions: 1, Measured: "0 * " + low}, Undecided, "nothing happened"},
 		{"none against many", define.ClaimSpec{Published: numbers(1267), Repetitions: 1, Measured: "0 * " + low}, NotReproduced, "ratio 0"},
-		{"many against none", define.ClaimSpec{Published: numbers(0), Repetitions: 1, Measured: low}, NotReproduced, "differs"},
+		{"many against none", define.ClaimSpec{Published: numbers(0), Repetitions: 1, Measured: low}, NotReproduced, ": not reproduced"},
 		{"the largest of all", define.ClaimSpec{Published: numbers(7.1), Repetitions: 1, Measured: "max(v)"}, Undecided, "too few values lie beyond"},
 		{"a list", define.ClaimSpec{Published: numbers(2, 9), Repetitions: 1, Measured: `mean(by(v, "n"))`}, NotReproduced, "at n=20 measured 7 against 9"},
 	} {

@@ -19,7 +19,7 @@ func (s *sample) describeGaps(cells []int) (sentences []string) {
 			}
 			lacking, all = lacking+here, all+of
 		}
-		text := OmittedPrefix + s.subject() + " " + fmt.Sprintf(words, lacking, all)
+		text := "Statistics of " + s.subject() + " " + fmt.Sprintf(words, lacking, all)
 		if plan := s.eval.results.Plan; len(cells) > 1 {
 			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, plan.Name(plan.Cells[worst]))
 		}

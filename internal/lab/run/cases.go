@@ -26,14 +26,14 @@ func (p *Plan) Pictured(s define.PictureSpec) (Cell, error) {
 	}
 	cells := p.Match(p.All(), where)
 	if added := p.AddedAxes(); len(cells) > 1 && len(added) > 0 {
-		return Cell{}, &NotRun{"a diagram shows one trial, so it needs a single value for --set " + added[0].Key}
+		return Cell{}, &NotRun{Reason: "a diagram shows one trial, so it needs a single value for --set " + added[0].Key}
 	}
 	if len(cells) != 1 {
 		return Cell{}, p.Lacks(where)
 	}
 	c := p.Cells[cells[0]]
 	if len(c.Missing) > 0 || c.Unavailable() {
-		return c, &NotRun{c.WhyMissing()}
+		return c, &NotRun{Reason: c.WhyMissing()}
 	}
 	return c, nil
 }
@@ -137,9 +137,9 @@ func (l *Runner) Case(p *Plan, s define.PictureSpec) (c Cell, digest string, see
 	}
 	seen, kept, err := l.Store.Case(key)
 	if why, isSkipped := p.undrawn.Load(s.Name); isSkipped {
-		err = &NotRun{why.(string)}
+		err = &NotRun{Reason: why.(string)}
 	} else if err == nil && !kept {
-		err = &NotRun{fmt.Sprintf("the trial for this picture has not been replayed yet; run `repro run %s`", p.Definition.Argument())}
+		err = &NotRun{Reason: fmt.Sprintf("the trial for this picture has not been replayed yet; run `repro run %s`", p.Definition.Argument())}
 	}
 	text, _ := json.Marshal(seen) // it was read from JSON
 	return c, string(checksum(c.canonical, text)), seen, err

@@ -27,7 +27,20 @@ type Results struct {
 
 // NotRun says that a number cannot be had because trials it needs are not in
 // the store.
-type NotRun struct{ Reason string }
+type NotRun struct {
+	Reason string
+	Cause  Cause
+}
+
+// Cause is a kind of [NotRun] that some caller treats specially. It is 0 for any other.
+type Cause int
+
+const (
+	// LacksTrials means that this machine lacks the trials, which another may have.
+	LacksTrials Cause = iota + 1
+	// Untestable means that the user's changes to the experiment left out the configurations that are needed.
+	Untestable
+)
 
 func (e *NotRun) Error() string { return e.Reason }
 
@@ -108,7 +121,7 @@ func (l *Runner) fileNamesOf(p *Plan, chosen func(Cell) bool) (names []string) {
 func (r *Results) Need(cells []int) error {
 	for _, i := range cells {
 		if why := r.Absent[i]; why != "" {
-			return &NotRun{why}
+			return &NotRun{why, LacksTrials}
 		}
 	}
 	return nil
@@ -164,15 +177,15 @@ func (p *Plan) Lacks(wanted map[string][]string) error {
 	for _, axis := range slices.Sorted(maps.Keys(wanted)) {
 		parts = append(parts, axis+"="+strings.Join(wanted[axis], "|"))
 	}
-	who := "profile " + string(p.Profile)
+	who, cause := "profile "+string(p.Profile), Cause(0)
 	if p.Overridden {
-		who = "this run, as limited by --set or --world,"
+		who, cause = "this run, as limited by --set or --world,", Untestable
 	}
 	for _, axis := range p.Axes {
 		isWanted := func(l define.Level) bool { return slices.Contains(wanted[axis.Name], l.Name) }
 		if p.Definition.Base() != nil && wanted[axis.Name] != nil && !slices.ContainsFunc(p.Definition.EveryLevel(axis).Levels, isWanted) {
-			who = "the sweep"
+			who, cause = "the sweep", 0
 		}
 	}
-	return &NotRun{who + " has no configuration with " + strings.Join(parts, " ")}
+	return &NotRun{who + " has no configuration with " + strings.Join(parts, " "), cause}
 }
