@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -233,6 +234,9 @@ func (o *outcome) askAboutKind(c int) {
 	}
 }
 
+// gradedAnswer matches a status that only an answered probe can have.
+var gradedAnswer = regexp.MustCompile(`(?i)^(?:2\d\d|healthy|fast|slow|degraded|warn(?:ing)?|met|breach(?:ed)?)$`)
+
 // askAboutStatus asks if c is a status column, and the rows with times have different statuses that may not all mean success.
 func (o *outcome) askAboutStatus(c int) {
 	if !isStatus(o.header(c)) || o.header(c).has(noun|side) || o.o.Repeated != "" {
@@ -244,8 +248,11 @@ func (o *outcome) askAboutStatus(c int) {
 			states = append(states, cell)
 		}
 	}
-	if len(states) > 1 && slices.ContainsFunc(states, func(state string) bool { return !successCell.MatchString(strings.TrimSuffix(state, ".")) }) {
-		o.ask("can't tell which values of %s mean an answer (%s); use --where %s=%s to select one, or --repeated median if all rows have RTTs",
+	mayBeFailure := func(state string) bool {
+		return !successCell.MatchString(strings.TrimSuffix(state, ".")) && !gradedAnswer.MatchString(state)
+	}
+	if len(states) > 1 && slices.ContainsFunc(states, mayBeFailure) {
+		o.ask("can't tell which values of %s mean an answer (%s); use --repeated median to keep all rows, or --where %s=%s to keep only those",
 			o.name(c), listed(states), o.flagName(c), shellword.Quote(states[max(slices.IndexFunc(states, successCell.MatchString), 0)]))
 	}
 }

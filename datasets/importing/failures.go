@@ -94,38 +94,46 @@ func (l *lossColumns) findFailures(value int) {
 		}
 		isCount := failureCount.MatchString(strings.Join(h.words, " "))
 		isStatus := onlyTruths(cells) && slices.ContainsFunc(cells, func(cell string) bool { says, _ := truth(cell); return says && marksFailure(h, cell, cells) })
-		if !isStatus && !(isCount && hasTotal) {
+		if !isStatus && !(isCount && (hasTotal || l.profile(c).integers() && !onlyTruths(cells))) {
 			continue
 		}
 		switch timed, onlyTimeouts := l.timesOfOnes(c, value); {
 		case isStatus && !timed, !hasTotal && !isCount, onlyTimeouts && !(isCount && hasTotal):
 			continue
 		case l.loss >= 0 || l.sent >= 0 && l.received >= 0: // Other columns state the loss.
-		case l.scale != "" && l.scale != "none", isCount && hasTotal:
+		case isCount && (hasTotal || !isStatus), l.scale == "" && slices.Equal(l.distinct(l.sent, 2), []string{"1"}):
 			l.loss, l.scale = c, cmp.Or(l.scale, "count")
+		case l.scale != "":
+			l.loss, l.spent = c, append(slices.Clip(l.spent), c)
 		default:
-			l.ask("rows with 1 under %s have a time; use --loss count if that is a number of lost probes, or --loss share if it marks a failed measurement", l.name(c))
+			remedy := withoutTotal
+			if hasTotal {
+				remedy = "if it counts probes, use --loss count"
+			}
+			l.spent = append(slices.Clip(l.spent), c) // Other checks would hide this question behind their own.
+			l.ask("rows with 1 under %s have a time; use --loss share if that marks a failed measurement; %s", l.name(c), remedy)
 		}
 		l.failures = c
 		return
 	}
 }
 
-// timesOfOnes reports whether any row with 1 in column c has a time, and whether all such times look like timeouts: at least a
-// second, and twice as long as the other rows.
+// timesOfOnes reports whether any row with 1 in column c has a time, and whether all such times look like timeouts: twice as
+// long as the other rows, and either at least a second or all the same multiple of 100 ms.
 func (t *table) timesOfOnes(c, value int) (timed, onlyTimeouts bool) {
-	shortest, longestOther := math.Inf(1), 0.0
+	shortest, longest, longestOther := math.Inf(1), 0.0, 0.0
 	unit := cmp.Or(units[strings.ToLower(t.o.Unit)], t.header(max(value, 0)).unit, time.Millisecond)
 	for i := range t.rows {
 		n, _ := style{missing: t.o.Missing}.number(t.cell(i, value))
 		rtt := n.value * float64(cmp.Or(n.unit, unit))
 		if isOne, _ := truth(t.cell(i, c)); isOne && !n.gap && rtt > 0 {
-			timed, shortest = true, min(shortest, rtt)
+			timed, shortest, longest = true, min(shortest, rtt), max(longest, rtt)
 		} else if !n.gap {
 			longestOther = max(longestOther, rtt)
 		}
 	}
-	return timed, shortest >= max(float64(time.Second), 2*longestOther)
+	isLimit := shortest == longest && time.Duration(math.Round(shortest))%(100*time.Millisecond) == 0
+	return timed, shortest >= 2*longestOther && (isLimit || shortest >= float64(time.Second))
 }
 
 // hasTimeBeside reports whether any row with the given cell in column c has a time in the value column.

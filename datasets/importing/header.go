@@ -6,7 +6,8 @@ import (
 )
 
 // findHeader moves a header row to t.columns and a row of units to t.units, if the table has them. It also drops repeated headers.
-func (t *table) findHeader() {
+// It returns an error if the header has two rows.
+func (t *table) findHeader() error {
 	if t.columns == nil && len(t.rows) > 1 && t.beginsWithHeader() {
 		t.markRow(0, inHeader)
 		t.columns, t.rows, t.profiles = t.cellsOf(0), t.rows[1:], nil
@@ -17,16 +18,47 @@ func (t *table) findHeader() {
 		}
 	}
 	if t.columns == nil || len(t.rows) == 0 || t.list {
-		return
+		return nil
 	}
 	second := t.cellsOf(0)
 	isUnit := func(cell string) bool { return units[strings.ToLower(strings.Trim(cell, "()[]"))] > 0 }
-	if slices.ContainsFunc(second[1:], isUnit) && !slices.ContainsFunc(second, isNumber) {
+	hasUnits := slices.ContainsFunc(second[1:], isUnit) && !slices.ContainsFunc(second, isNumber)
+	if t.hasSecondHeader(hasUnits) {
+		return t.errorf(t.line(0), "this row looks like the header, below a row of group titles; "+
+			"delete the titles, and add what they say about the values, such as a unit or one-way, to the column names")
+	}
+	if hasUnits {
 		t.units, t.rows, t.profiles = second, t.rows[1:], nil
 	}
 	t.keep(isRemark, func(i int) bool { // files that were joined repeat their header
 		return t.width(i) != len(t.columns) || t.cell(i, 0) != t.columns[0] || !slices.Equal(t.cellsOf(i), t.columns) || !slices.ContainsFunc(t.columns, isName)
 	})
+	return nil
+}
+
+// hasSecondHeader reports whether the first row below the header names columns too, as "From,To,min,avg" does below
+// "Route,,Latency,". A row that may hold units counts only if it names the source and destination, and the header doesn't.
+func (t *table) hasSecondHeader(hasUnits bool) bool {
+	second, below := t.cellsOf(0), t.view(t.rows[1:])
+	if t.sparse || slices.Equal(second, t.columns) {
+		return false
+	}
+	if slices.ContainsFunc(second, isNumber) { // Only the header of a matrix has numbers.
+		return second[0] == "" && len(second) == len(t.rows) && slices.Equal(second[1:], slices.Collect(below.column(0)))
+	}
+	if hasUnits {
+		below.columns = second
+		return below.namesBothEnds() && !t.namesBothEnds()
+	}
+	names := map[string]bool{} // One word, such as "pending", may only stand for missing numbers.
+	for c, cell := range second {
+		if isName(cell) && below.profile(c).numeric() {
+			if names[cell] = true; len(names) > 1 || t.heading(cell).namesTime() {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // beginsWithHeader guesses whether the first row holds column names rather than data. The usual evidence is a word above a column

@@ -8,7 +8,9 @@ import (
 
 // add detects a table's layout, and reads it as a list of pairs, a time series, or a matrix.
 func (g *gatherer) add(t *table) error {
-	t.findHeader()
+	if err := t.findHeader(); err != nil {
+		return err
+	}
 	if t.hasOnlyHeader() {
 		return noTimes{t.errorf(0, "found a header but no data; add rows with round-trip times")}
 	}

@@ -3,6 +3,7 @@ package importing
 import (
 	"cmp"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,9 +14,10 @@ import (
 type lossColumns struct {
 	*table
 	loss, sent, received int
-	unanswered           int    // the number of lost probes, if the loss column is a rate
-	failures             int    // a column such as "failed" that counts probes, and is no status
-	scale                string // the unit of the loss column: percent, share (0 to 1), or count
+	unanswered           int     // the number of lost probes, if the loss column is a rate
+	failures             int     // a column such as "failed" that counts probes, and is no status
+	scale                string  // the unit of the loss column: percent, share (0 to 1), or count
+	parts                float64 // what a share of 1 is written as, such as 1000 for per mille
 	status               []status
 }
 
@@ -41,7 +43,10 @@ func (t *table) lossColumns(value int) *lossColumns {
 		}
 		return found
 	}
-	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), -1, -1, t.o.Loss, nil}
+	l := &lossColumns{t, find(loss|lost, 0), find(sent, loss|lost|latency|vague|unitWord), find(received, loss|lost|latency|vague|unitWord), -1, -1, t.o.Loss, 1, nil}
+	if l.sent < 0 && l.received < 0 {
+		l.findTotal(value)
+	}
 	if l.loss >= 0 && l.scale != "count" && (l.sent < 0) != (l.received < 0) {
 		l.findUnanswered()
 	}
@@ -53,10 +58,31 @@ func (t *table) lossColumns(value int) *lossColumns {
 		l.findScale(value)
 	}
 	if l.loss >= 0 && l.scale == "count" && l.sent < 0 && l.received < 0 {
-		t.warn("packet loss was not imported, because %s counts lost probes and no column says how many were sent", t.name(l.loss))
+		t.warn("packet loss was not imported, because %s counts lost probes and no column is named sent or received", t.name(l.loss))
 		l.loss, t.appliedFlags["loss"] = -1, true
 	}
 	return l
+}
+
+// findTotal looks for a column such as "probes" or "ok", which is a number of sent or answered probes only beside a count of failures.
+func (l *lossColumns) findTotal(value int) {
+	sent, received, hasFailures := -1, -1, false
+	for c := range l.columns {
+		if c == value || !l.profile(c).integers() {
+			continue
+		}
+		switch name := strings.Join(l.header(c).words, " "); {
+		case name == "probes" || name == "pings" || name == "attempts":
+			sent = c
+		case (name == "ok" || name == "replies" || name == "successes") && !onlyTruths(l.distinct(c, 5)):
+			received = c
+		case failureCount.MatchString(name) || l.header(c).has(lost):
+			hasFailures = true
+		}
+	}
+	if hasFailures {
+		l.sent, l.received = sent, received
+	}
 }
 
 // findUnanswered looks for a count of lost probes beside the column with their rate.
@@ -71,12 +97,33 @@ func (l *lossColumns) findUnanswered() {
 	}
 }
 
+// These match the units of loss that are smaller than a percent.
+var (
+	perMille   = regexp.MustCompile(`‰|(?:per|pro) ?(?:mille?|thousand|1000)\b`)
+	basisPoint = regexp.MustCompile(`‱|\bbp\b|basis point`)
+	perMillion = regexp.MustCompile(`\bppm\b|per ?million`)
+)
+
+// partsOf returns how many parts make a whole in the unit that a column's name states, or 1 if that is no such unit.
+func partsOf(name string) float64 {
+	switch name += " " + strings.Join(wordsOf(name), " "); {
+	case perMille.MatchString(name):
+		return 1e3
+	case basisPoint.MatchString(name):
+		return 1e4
+	case perMillion.MatchString(name):
+		return 1e6
+	}
+	return 1
+}
+
 // findScale decides whether the loss column holds percentages, fractions, or counts. If that isn't stated, it ignores the column
 // in favor of counts in other columns. It asks if the values fit several units.
 func (l *lossColumns) findScale(value int) {
 	h, unitColumn := l.header(l.loss), l.unitColumn()
 	largest, signed, whole := 0.0, false, true
 	exceedsSent, allOf100 := false, true
+	onlyShareFits := true // 0.2 of 10 probes is two of them, and 0.2% is less than one.
 	for i := range l.rows {
 		digits, sign := strings.CutSuffix(l.cell(i, l.loss), "%")
 		n, _ := style{comma: true}.number(strings.TrimSpace(digits))
@@ -84,11 +131,14 @@ func (l *lossColumns) findScale(value int) {
 		whole = whole && (n.gap || n.value == math.Trunc(n.value)) // pandas writes the count 1 as 1.0
 		if sent, known := l.timeAt(i, l.sent); n.value > 0 {
 			exceedsSent, allOf100 = exceedsSent || known && n.value > sent, allOf100 && sent == 100
+			onlyShareFits = onlyShareFits && known && n.value*sent < 50 && math.Abs(math.Remainder(n.value*sent, 1)) < 1e-6
 		}
 	}
 	hasTotal, isCount := l.sent >= 0 || l.received >= 0, h.has(count) || slices.Contains(h.words, "packets")
 	timedAtOne, _ := l.timesOfOnes(l.loss, value) // A pair that lost everything has no time.
 	switch name := l.name(l.loss); {
+	case partsOf(name) > 1 && !signed:
+		l.scale, l.parts = "share", partsOf(name)
 	case h.has(percent) || signed:
 		l.scale = "percent"
 	case largest == 0, largest <= 1 && (h.has(share) || l.links):
@@ -99,21 +149,30 @@ func (l *lossColumns) findScale(value int) {
 		l.scale = "count"
 	case l.unanswered >= 0:
 		l.loss, l.unanswered, l.scale = l.unanswered, -1, "count"
+	case largest < 1 && onlyShareFits:
+		l.scale = "share"
 	case largest < 1:
 		l.scale = "share"
 		l.ask("%g under %s could mean %.4g%% or %[1]g%%; use --loss share or --loss percent", largest, name, 100*largest)
 	case largest == 1 && !timedAtOne:
 		l.scale = "share"
+	case whole && !hasTotal && largest == 1:
+		l.scale = "count"
+		l.ask("1 under %s has several meanings; use --loss percent for 1%%, or --loss share for a failed measurement; %s", name, withoutTotal)
 	case whole && h.has(lost):
 		l.scale = "count"
-		l.ask("no column says how many probes were sent; use --loss count to import only the RTTs if %s counts probes, "+
-			"--loss percent if it is a percentage, or --loss share if 1 marks a failed probe", name)
+		l.ask("%s could be a percentage or a number of probes; use --loss percent for a percentage; %s", name, withoutTotal)
+	case whole && hasTotal && !exceedsSent && !allOf100:
+		l.scale = "percent"
+		l.ask("%s could be a percentage or a number of probes; use --loss percent or --loss count", name)
 	default:
-		if l.scale = "percent"; whole && hasTotal && !exceedsSent && !allOf100 {
-			l.ask("%s could be a percentage or a number of probes; use --loss percent or --loss count", name)
-		}
+		l.scale = "percent"
+		l.note("%s was read as a percentage", name)
 	}
 }
+
+// withoutTotal is the remedy for a column that may count lost probes, in a table that doesn't say how many were sent.
+const withoutTotal = "if it counts probes, give the column of totals the name sent, or use --loss none to import only the RTTs"
 
 // has reports whether row i has a loss, or both a sent and a received count.
 func (l *lossColumns) has(i int) bool {
@@ -155,7 +214,7 @@ func (l *lossColumns) share(i int) (lost, sent float64, column int) {
 	case l.scale == "percent":
 		lost = read(l.loss) / 100
 	default:
-		lost = read(l.loss)
+		lost = read(l.loss) / l.parts
 	}
 	// A stated rate may be rounded, as in "120 packets transmitted, 119 received, 0% packet loss". A tool's counts always hold.
 	sent, received := read(l.sent), read(l.received)

@@ -38,7 +38,7 @@ type pingRun struct {
 	headed            bool // its first line is there, so no probe was cut off
 	shortened         bool // a line of dots stands for the lines before the next
 	unaddressed       bool // its name is from a line without an address, so a script may have printed it
-	section           int  // see headings
+	section           section
 
 	fpingProbes
 }
@@ -103,7 +103,9 @@ var pingLines = []pingLine{
 		run.replies = slices.DeleteFunc(replies, func(reply string) bool { return reply == "-" })
 		r.finish(run)
 	}),
-	toolLine(" is ", `^(\S+) is (?:alive \(([\d.]+) ms\)|unreachable|alive)$`, func(r *pingReader, f []string) { r.add(r.line, r.host, f[1], f[2]) }),
+	toolLine(" is ", `^(\S+) is (?:alive \(([\d.]+) ms\)|unreachable|alive)$`, func(r *pingReader, f []string) {
+		r.add(r.newRun(f[1], "").line, r.host, f[1], f[2])
+	}),
 
 	// mtr
 	toolLine("Loss%", `^(?:HOST: (\S+)|Host)\s+(.*Loss%.*)`, func(r *pingReader, f []string) {
@@ -180,7 +182,7 @@ var (
 
 func readPings(j *job, text string) ([]*table, error) {
 	r := &pingReader{table: j.newProbeTable("output of ping", "ms", "source", "destination", "rtt", "loss", "sent", "received")}
-	r.headings = headings{seen: map[string]bool{}, firstRuns: map[[2]string]*pingRun{}}
+	r.headings = headings{seen: map[string]bool{}, firstRuns: map[[2]string]*pingRun{}, lone: map[string]int{}}
 	if strings.Contains(text, "ping") || strings.Contains(text, "mtr") {
 		hosts := prompt.FindAllStringSubmatch(text[:min(len(text), 1<<18)], -1)
 		r.prompts = slices.ContainsFunc(hosts, func(f []string) bool { return f[1]+f[2] != hosts[0][1]+hosts[0][2] })
@@ -202,6 +204,7 @@ func readPings(j *job, text string) ([]*table, error) {
 	if len(r.deadEnds) == len(r.rows) {
 		return nil, noTimes{j.errorf(r.deadEnds[0].line, "mtr didn't reach the host, and its report %s", r.deadEnds[0].deadEnd)}
 	}
+	r.checkLoneHeadings()
 	r.reportUnknownLines(text, unknown)
 	return []*table{r.table}, nil
 }
@@ -226,7 +229,8 @@ func (r *pingReader) readLine(line string) bool {
 		}
 	}
 	if found := prompt.FindStringSubmatch(line); found != nil {
-		if r.end(); r.prompts {
+		r.end()
+		if r.promptHost = found[1]; r.prompts {
 			r.host = found[1] + found[2]
 		}
 		return true

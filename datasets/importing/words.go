@@ -69,7 +69,7 @@ func init() {
 		destination: "destination dest dst to target tgt server receiver peer remote end nach",
 		hostNoun:    "host hostname node name id instance label lbl agent pod machine vm member endpoint domain url anchor monitor",
 		placeNoun:   "region city site zone az location loc datacenter dc pop place office",
-		groupNoun:   "cloud provider country continent asn isp org state os job namespace",
+		groupNoun:   "cloud provider country continent asn isp org state os job namespace service",
 		addressNoun: "ip addr address ipv4 ipv6",
 		latency:     "rtt srtt latency latencies delay ping owd trip latenz",
 		vague:       "value time duration weight distance lat elapsed",
