@@ -32,7 +32,7 @@ func TestAReadingThatItsOutcomeContradictsIsAQuestion(t *testing.T) {
 		{"src,dst,code,ms\np,q,200,7\np,r,200,9\nq,r,504,3000\nq,s,200,\nr,p,504,3001\n", `all rows with code "504" take 3s or more, so they look like timeouts; use --where code=200`, where("code=200"), star},
 		{"sonde,target,ms\n71,q,7\n94,q,90\n71,r,9\n94,r,70\n", "--from sonde if the values are source nodes", Options{From: "sonde"}, "71: - - 7 9 / 94: - - 90 70 / q: 7 90 - - / r: 9 70 - -"},
 		{"src,dst,shift,ms\np,q,early,6.5\np,q,late,7.5\np,r,early,10\np,r,late,8\n", "or --repeated median to combine the rows", Options{Repeated: "median"}, star},
-		{"src,dst,status,ms\np,q,OK,7\np,r,KO,900\n", "which values of status mean an answer (OK, KO); use --where status=OK", where("status=OK"), pq},
+		{"src,dst,status,ms\np,q,OK,7\np,r,KO,900\n", "which values of status mean an answer (OK, KO); use --repeated median to keep all rows, or --where status=OK", where("status=OK"), pq},
 		{"src,dst,status,ms\np,q,1,7\np,q,0,500\n", "use --where status=1", where("status=1"), pq},
 		{"src,dst,size,ms\np,q,64,7\np,q,9000,9\n", "use --where size=64", where("size=64"), pq},
 		{"src,dst,ipv6,ms\np,q,0,7\np,q,1,8\np,r,0,9\np,r,1,10\n", "use --where ipv6=0", where("ipv6=0"), star},

@@ -101,7 +101,7 @@ func (l *lossColumns) findFailures(value int) {
 		case isStatus && !timed, !hasTotal && !isCount, onlyTimeouts && !(isCount && hasTotal):
 			continue
 		case l.loss >= 0 || l.sent >= 0 && l.received >= 0: // Other columns state the loss.
-		case isCount && (hasTotal || !isStatus), l.scale == "" && slices.Equal(l.distinct(l.sent, 2), []string{"1"}):
+		case isCount && (!isStatus || hasTotal && !onlyTimeouts), l.scale == "" && slices.Equal(l.distinct(l.sent, 2), []string{"1"}):
 			l.loss, l.scale = c, cmp.Or(l.scale, "count")
 		case l.scale != "":
 			l.loss, l.spent = c, append(slices.Clip(l.spent), c)
@@ -119,7 +119,7 @@ func (l *lossColumns) findFailures(value int) {
 }
 
 // timesOfOnes reports whether any row with 1 in column c has a time, and whether all such times look like timeouts: twice as
-// long as the other rows, and either at least a second or all the same multiple of 100 ms.
+// long as the other rows, and either at least a second or all the same round limit, such as 500 ms.
 func (t *table) timesOfOnes(c, value int) (timed, onlyTimeouts bool) {
 	shortest, longest, longestOther := math.Inf(1), 0.0, 0.0
 	unit := cmp.Or(units[strings.ToLower(t.o.Unit)], t.header(max(value, 0)).unit, time.Millisecond)
@@ -132,7 +132,7 @@ func (t *table) timesOfOnes(c, value int) (timed, onlyTimeouts bool) {
 			longestOther = max(longestOther, rtt)
 		}
 	}
-	isLimit := shortest == longest && time.Duration(math.Round(shortest))%(100*time.Millisecond) == 0
+	isLimit := shortest == longest && shortest >= float64(500*time.Millisecond) && time.Duration(math.Round(shortest))%(100*time.Millisecond) == 0
 	return timed, shortest >= 2*longestOther && (isLimit || shortest >= float64(time.Second))
 }
 

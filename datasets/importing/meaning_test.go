@@ -125,7 +125,7 @@ func TestLossIsReadInItsOwnScale(t *testing.T) {
 		check(t, []example{{columns, "src,dst,ms," + columns + "\np,q,7," + cells + "\n", Options{}, pq + "; p-q 2% q-p 2%"}})
 	}
 	check(t, []example{
-		{"one of a hundred, as there is a time", "src,dst,ms,loss\np,q,7,1\n", Options{}, pq + "; p-q 1% q-p 1%"},
+		{"one of a hundred", "src,dst,ms,loss\np,q,7,1\n", Options{Loss: "percent"}, pq + "; p-q 1% q-p 1%"},
 		{"as the option says", "src,dst,ms,loss\np,q,7,0.5\n", Options{Loss: "percent"}, pq + "; p-q 0.5% q-p 0.5%"},
 		{"over repetitions", "src,dst,ms,loss%\np,q,7,0\np,q,,100\n", Options{}, pq + "; p-q 50% q-p 50%"},
 	})

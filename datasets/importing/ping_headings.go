@@ -37,7 +37,8 @@ var (
 	// datesAndCounts matches what may change from run to run on one host.
 	datesAndCounts = regexp.MustCompile(`(?i)\b(?:mon|tue|wed|thu|fri|sat|sun|\w+day|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|` +
 		`january|february|march|april|june|july|august|september|october|november|december|[ap]m)\b,?(?: +\d+\b)?|^\pL+\.?,? +\d+\. \pL+|` +
-		`\d+(?:[-/]\d+){2}T?|\d+(?::\d\d)+[\d.]*|\b\d{10,}\b|\b\d{8}[-_T]\d{6}\b|\B \d+/\d+\b|^\d+(?:\.\d+)? .*| up .*load average.*|` +
+		`\d+(?:[-/]\d+){2}T?|\d+(?::\d\d)+[\d.]*(?: (?-i:[A-Z]{3,5}) \d{4})?|` +
+		`\b\d{10,}\b|\b\d{8}[-_T]\d{6}\b|\B \d+/\d+\b|^\d+(?:\.\d+)? .*| up .*load average.*|` +
 		`\b(?:run|round|iteration|attempt|test|trial|pass|loop|sleep|sleeping) #?\d+s?`)
 	// statedSource matches "From ams:", "ams -> fra", and "ssh ams ping fra".
 	statedSource = regexp.MustCompile(`(?i)\b(?:from|source|src)(?: host)?[:= ] *` + hostName + `(?:\W*$| to )|` +
@@ -87,7 +88,7 @@ func (r *pingReader) checkSource(heading, name, address string) {
 // checkLoneHeadings asks if a heading such as "### fra" names a host that the file pings, above a run to another host.
 func (r *pingReader) checkLoneHeadings() {
 	for host := range r.column(1) {
-		if line := r.lone[host]; line > 0 {
+		if line := r.lone[host]; line > 0 && (len(r.lone) > 1 || line > r.table.line(0)) { // A single title may name the file's own host.
 			r.askAboutSource(host, line)
 		}
 	}

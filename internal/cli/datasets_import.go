@@ -68,7 +68,8 @@ in ms". The flags below override these defaults:
   Packet loss     A percentage, a fraction, counts next to a sent column, or gaps in ping's
                   icmp_seq numbers. Any two of the counts of sent, received and lost probes
                   replace a rounded percentage. A column named failed is a count if it is next
-                  to sent or received. If the values fit several units, you must pass --loss.
+                  to sent, received or probes. The header can state ppm or per mille. If the values
+                  fit several units, you must pass --loss.
   Failed probes   They count as loss, not latency, if status is timeout, success is false, or
                   loss is 100%. A column of words such as ok and LOSS needs no header.
 
@@ -246,11 +247,11 @@ func describeImport(out io.Writer, read *importing.Import) {
 	}
 	switch {
 	case !lossy:
-		fmt.Fprintln(out, "loss: not included in the input")
+		fmt.Fprintln(out, "loss: none was read from the input")
 	case roundTripLoss(worst) == 0:
 		fmt.Fprintln(out, "loss: 0%")
 	default:
-		fmt.Fprintf(out, "loss: %.3g%% of round trips on average over the measured pairs, at most %.3g%% (%s)\n",
+		fmt.Fprintf(out, "loss: %.3g%% of round trips on average over the pairs with an RTT, and at most %.3g%% (%s)\n",
 			lossSum/float64(len(rtts)), roundTripLoss(worst), pair(worst))
 	}
 	fmt.Fprintln(out, "numbers:", read.Numbers)

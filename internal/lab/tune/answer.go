@@ -27,6 +27,8 @@ type Answer struct {
 	ShortRelay bool `json:"-"`
 	// MissesRefutations says whether the group gossips so little that a refutation can miss a member.
 	MissesRefutations bool `json:"-"`
+	// LosesRefutations says whether the group evicts healthy members without any slow one, and could gossip more.
+	LosesRefutations bool `json:"-"`
 	// Settings are those tried, the fastest first.
 	Settings []Outcome `json:"settings"`
 	// Now is the one that the group has.
@@ -119,6 +121,7 @@ func (q *Question) Ask(ctx context.Context, l *run.Runner, progress run.Progress
 	}
 	a := &Answer{Members: q.members(), Slow: q.Slow(), Deadline: q.Deadline, Now: all[0], Counted: counted.members, CountedSlow: counted.slow}
 	a.RTT, a.ShortRelay, a.MissesRefutations = q.meanRTT(), q.system.ShortRelay, q.missesRefutations()
+	a.LosesRefutations = a.Now.Quiet.Hour >= tolerable && q.couldGossipMore()
 	a.Repaired, a.Advice = choose(all, false), choose(all, true)
 	a.Kept = choose(slices.DeleteFunc(slices.Clone(all), func(o Outcome) bool { return o.SuspicionMult != own.SuspicionMult }), true)
 	slices.SortStableFunc(all, func(x, y Outcome) int {
@@ -249,12 +252,14 @@ func (o Outcome) Worse() False {
 //
 // For a setting that probes more often or waits less, "no more than now" proves nothing about slow members. One that
 // can't keep up at all is rarely listed, and so rarely declared failed. Once it is a little less overloaded, it flaps
-// under that setting, but not under the current one.
+// under that setting, but not under the current one. Such a setting also gives a lost refutation less time, so if
+// packet loss alone evicts members, a count that is lower only by chance doesn't show that it is as safe.
 func (o Outcome) canReplace(now Outcome, withSlow bool) bool {
 	isNoWorse := func(f, current False) bool { return f.Hour < tolerable || f.seen <= current.seen }
 	isHastier := o.ProbeInterval < now.ProbeInterval || o.SuspicionMult < now.SuspicionMult
 	sparesSlow := isNoWorse(o.Slow, now.Slow) && isNoWorse(o.Lossless, now.Lossless) && (!isHastier || o.Lossless.Hour < tolerable)
-	return isNoWorse(o.Quiet, now.Quiet) && (sparesSlow || !withSlow)
+	sparesHealthy := isNoWorse(o.Quiet, now.Quiet) && (!isHastier || o.Quiet.Hour < tolerable || clearlyMore(now.Quiet, o.Quiet))
+	return sparesHealthy && (sparesSlow || !withSlow)
 }
 
 // choose picks among the advisable settings that are in time and can replace the setting that the group has now, which

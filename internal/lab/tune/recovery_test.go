@@ -81,6 +81,8 @@ func TestEachConditionIsComparedByItself(t *testing.T) {
 	}{
 		{"better with loss, and harmless without", of(2, 4, 40, 90, 0), of(1, 8, 9, 20, 0), true},
 		{"better with loss, but harmful without", of(2, 4, 40, 90, 0), of(1, 8, 9, 20, 50), false},
+		{"hastier, and better with loss only by chance", of(2, 4, 6, 6, 0), of(2, 3, 4, 4, 0), false},
+		{"hastier, and harmless with loss", of(2, 4, 0, 6, 0), of(2, 3, 0, 4, 0), true},
 		{"worse once the hosts are repaired", of(2, 4, 0, 90, 0), of(1, 8, 9, 20, 0), false},
 		{"keeps a hopeless host out for longer", of(2, 4, 0, 170, 170), of(1, 8, 0, 100, 100), false},
 		{"only more patient", of(2, 4, 0, 170, 170), of(2, 6, 0, 100, 100), true},

@@ -21,6 +21,12 @@ func (q *Question) missesRefutations() bool {
 	if current.PushPullInterval > 0 && longest > current.PushPullInterval { // A sync brings the refutation in time, as with the WAN's timers.
 		return false
 	}
+	return q.couldGossipMore()
+}
+
+// couldGossipMore reports whether the advised multiplier would make the cluster send each update more often.
+func (q *Question) couldGossipMore() bool {
+	current, members := q.system.Config(), q.system.Members
 	advised := current
 	advised.RetransmitMult, advised.RetransmitMinMembers = SmallClusterRetransmitMult, 0
 	return current.RetransmitLimit(members) < advised.RetransmitLimit(members)

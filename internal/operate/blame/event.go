@@ -24,6 +24,8 @@ type Event struct {
 	Confirmed, Unconfirmed bool
 	// Reconnects says that the observer goes on trying a member that has Failed, which memberlist alone does not.
 	Reconnects bool
+	// Filtered says that the logs have only failures and warnings, so they wouldn't show that the subject Returned.
+	Filtered bool
 	// Words tell how the subject Started, behind its name; empty is "starts".
 	Words string
 	// Quote is its line, if it comes from a log.

@@ -123,7 +123,7 @@ func (t *timeline) outAtTheEnd(known []Fault, culprits []string, at func(time.Ti
 			running = append(running, f)
 		case logEnds && (agreed || len(t.members) <= fewest || staysFailed || t.wasRemoved(ep.of)):
 			f.Kind, f.Evidence = Dead, fmt.Sprintf("%s is down: it has not responded or logged anything from %s to the end of the logs at %s. Check that its host and agent are running.", ep.of, f.Since, at(t.end))
-			if !ep.listed && len(t.rejoined) == 0 {
+			if ep.filtered || !ep.listed && len(t.rejoined) == 0 {
 				f.State, f.Evidence = "", f.Evidence+" These logs record no starts or joins, so if they are filtered, it may be back."
 			}
 			dead = append(dead, f)

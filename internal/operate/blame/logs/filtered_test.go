@@ -37,9 +37,11 @@ func TestOnlyJoinsShowThatACutLasts(t *testing.T) {
 		files := forms[0].files(recording(t, name))
 		assert.Equal(t, state, read(t, files, "").Faults[0].State, name)
 
-		filtered := read(t, grep(files, "memberlist"), "")
-		require.Equal(t, recorded[name], kinds(filtered), name)
-		assert.NotEqual(t, blame.StillOut, filtered.Faults[0].State, name)
+		for _, pattern := range []string{"memberlist", "(?i)fail"} {
+			filtered := read(t, grep(files, pattern), "")
+			require.Equal(t, recorded[name], kinds(filtered), "%s, %s", name, pattern)
+			assert.NotEqual(t, blame.StillOut, filtered.Faults[0].State, "%s, %s", name, pattern)
+		}
 	}
 }
 
@@ -51,6 +53,24 @@ func TestOnlyStartsOrJoinsShowThatACrashLasts(t *testing.T) {
 		require.GreaterOrEqual(t, at, 0, pattern)
 		assert.Equal(t, state, faults[at].State, pattern)
 	}
+}
+
+func TestFailuresAloneDoNotShowThatAMemberIsStillDown(t *testing.T) {
+	const lost = "2030/05/06 09:00:00 [INFO] memberlist: Suspect c has failed, no acks received\n" +
+		"2030/05/06 09:00:04 [INFO] memberlist: Marking c as failed, suspect timeout reached (1 peer confirmations)\n" +
+		"2030/05/06 09:00:04 [INFO] serf: EventMemberFailed: c 10.0.0.3\n"
+	const before = "2030/05/06 08:00:00 [WARN] memberlist: Was able to connect to a but other probes failed, network may be misconfigured\n"
+	for after, state := range map[string]blame.State{"": "", "2030/05/06 09:00:30 [INFO] serf: attempting reconnect to c 10.0.0.3:7946\n": blame.StillOut} {
+		f := read(t, map[string]string{"a.log": lost + after, "b.log": lost, "c.log": before}, "").Faults[0]
+		assert.Equal(t, blame.Dead, f.Kind, after)
+		assert.Equal(t, state, f.State, after)
+	}
+}
+
+func TestFailuresAloneDoNotAccuseTheNetwork(t *testing.T) {
+	r := read(t, grep(forms[0].files(recording(t, "slow")), "(?i)fail"), "")
+	assert.Contains(t, r.Verdict, "Not enough evidence")
+	assert.Contains(t, r.Verdict, "Pass unfiltered logs")
 }
 
 func TestLogsThatLostTheirJoinsAreRejected(t *testing.T) {

@@ -33,7 +33,8 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 	}
 	seen := trouble{accused: map[string]bool{}, accusers: map[string]bool{}, retried: map[string]bool{}}
 	seen.missedBy, seen.writers = map[[2]string]bool{}, writers
-	for _, e := range n.events {
+	for i, e := range n.events {
+		n.events[i].Filtered = !r.unfiltered
 		seen.rejoinTried = seen.rejoinTried || e.Kind == blame.RejoinTried
 		if e.Kind == blame.Accused || e.Kind == blame.Failed {
 			seen.missedBy[[2]string{e.Subject, e.Source}] = true
