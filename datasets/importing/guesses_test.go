@@ -154,7 +154,7 @@ func TestGroupTitlesAreNotTheHeader(t *testing.T) {
 
 func TestNamesWithOneReadingNeedNoFlag(t *testing.T) {
 	check(t, []example{
-		{"a position", `{"p":{"lat":50.1,"lon":4.2,"rtt_ms":{"q":7,"r":9}},"q":{"lat":48.1,"lon":2.2,"rtt_ms":{"p":7}}}`, Options{}, star},
+		{"a position", `{"p":{"lat":50.1,"lon":4.2,"rtt_ms":{"q":7,"r":9}},"q":{"lat":48.1,"lon":2.2,"rtt_ms":{"p":7}},"r":{"rtt_ms":{"p":9}}}`, Options{}, star},
 		{"services", "time,service,ms\n2030-05-01,q,7\n2030-05-01,r,9\n", Options{}, "f: - 7 9 / q: 7 - - / r: 9 - -"},
 	})
 }

@@ -238,7 +238,7 @@ func (t *table) bareIdentifiers() []int {
 func (t *table) rank(c int) int {
 	h, p := t.header(c), t.profile(c)
 	latitude := slices.Contains(h.words, "lat") && slices.ContainsFunc(t.columns, func(name string) bool {
-		return slices.ContainsFunc(t.heading(name).words, func(w string) bool { return w == "lon" || w == "lng" || w == "long" })
+		return slices.ContainsFunc(t.heading(name).words, isLongitude)
 	})
 	switch rank := h.rank(); {
 	case !p.numeric() || latitude || p.stamped() && !h.has(latency):
@@ -249,6 +249,9 @@ func (t *table) rank(c int) int {
 		return rank
 	}
 }
+
+// isLongitude reports whether a word shows that "lat" beside it is a latitude.
+func isLongitude(word string) bool { return word == "lon" || word == "lng" || word == "long" }
 
 // valueColumns finds the column of RTTs, or several if they are repetitions such as rtt1 and rtt2. It skips the node ID columns in ids.
 func (t *table) valueColumns(ids []int) ([]int, error) {

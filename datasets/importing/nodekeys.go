@@ -89,8 +89,9 @@ func (w *walker) doubtDestinations(all []member) {
 // noteShallowRecord remembers the measurement keys of a record that is only one key deep. They may turn out to be destinations,
 // like "avg" in {"ams": {"fra": 8}, "fra": {"avg": 150}}.
 func (w *walker) noteShallowRecord(all []member) {
+	hasLongitude := slices.ContainsFunc(all, func(m member) bool { return isLongitude(m.key) })
 	for _, m := range all {
-		if w.isMeasurement(m) {
+		if w.isMeasurement(m) && (m.key != "lat" || !hasLongitude) {
 			w.shallowKeys[m.key] = true
 		}
 	}

@@ -25,6 +25,9 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	text := strings.Join(strings.Fields(out.String()), " ")
 	assert.Contains(t, text, "Keep the current settings, although they take 18.5 s.")
 	assert.Contains(t, text, "running members are declared dead 20,000 times per hour, nearly all of them the slow hosts")
+	assert.Contains(t, text, "If you use those settings before the repair, running members")
+	assert.Contains(t, text, "After the repair, with probe_interval 0.5 s, round-trip times")
+	assert.NotContains(t, text, "retransmit_mult")
 	assert.NotContains(t, text, "advised")
 	assert.NotContains(t, text, "gossip_lan")
 	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
@@ -35,6 +38,17 @@ func TestTuneWarnsOfWhatBreaksAGroup(t *testing.T) {
 	assert.Contains(t, out.String(), `probe_interval = "500ms"`)
 	assert.NotRegexp(t, `(?m)^.{101}`, out.String())
 	assert.Contains(t, out.String(), "Alertmanager's suspicion_mult is always 4. No setting that was tried")
+}
+
+func TestTuneSaysThatLossAloneEvictsMembers(t *testing.T) {
+	now := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 4}, Crashes: 100, Late: 10.5, Quiet: tune.False{Hour: 6}}
+	fast := tune.Outcome{Setting: tune.Setting{ProbeInterval: time.Second, SuspicionMult: 3}, Crashes: 100, InTime: 100, Late: 8.9, Quiet: tune.False{Hour: 4}}
+	a := &tune.Answer{Members: 40, Deadline: 10 * time.Second, Settings: []tune.Outcome{fast, now}, Now: now, LosesRefutations: true}
+	text := strings.Join(append(advice(a), retransmitAdvice(a)...), " ")
+	assert.Contains(t, text, "risks more evictions, even without slow hosts")
+	assert.Contains(t, text, "evict healthy members (6 per hour)")
+	assert.Contains(t, text, "rerun with --set retransmit_mult=6")
+	assert.NotContains(t, text, "0 slow hosts")
 }
 
 func TestTuneNeverKeepsOrNamesAMultiplierOfTwo(t *testing.T) {

@@ -33,3 +33,11 @@ func TestWhichClustersMissRefutations(t *testing.T) {
 		assert.Equal(t, c.want, q.missesRefutations(), c.name)
 	}
 }
+
+func TestOnlyEvictionsByLossCallForMoreRetransmissions(t *testing.T) {
+	for loss, want := range map[float64]bool{0.01: false, 0.35: true} {
+		q := question(10, 12*time.Second, 0)
+		q.Spec.Network = LAN(loss)
+		assert.Equal(t, want, ask(t, q).LosesRefutations, loss)
+	}
+}
