@@ -97,24 +97,11 @@ func (l *lossColumns) findUnanswered() {
 	}
 }
 
-// These match the units of loss that are smaller than a percent.
-var (
-	perMille   = regexp.MustCompile(`‰|(?:per|pro) ?(?:mille?|thousand|1000)\b`)
-	basisPoint = regexp.MustCompile(`‱|\bbp\b|basis point`)
-	perMillion = regexp.MustCompile(`\bppm\b|per ?million`)
-)
-
-// partsOf returns how many parts make a whole in the unit that a column's name states, or 1 if that is no such unit.
-func partsOf(name string) float64 {
-	switch name += " " + strings.Join(wordsOf(name), " "); {
-	case perMille.MatchString(name):
-		return 1e3
-	case basisPoint.MatchString(name):
-		return 1e4
-	case perMillion.MatchString(name):
-		return 1e6
-	}
-	return 1
+// smallUnits match the units of loss below a percent, by how many of their parts make a whole.
+var smallUnits = map[float64]*regexp.Regexp{
+	1e3: regexp.MustCompile(`‰|(?:per|pro) ?(?:mille?|thousand|1000)\b`),
+	1e4: regexp.MustCompile(`‱|\bbp\b|basis point`),
+	1e6: regexp.MustCompile(`\bppm\b|per ?million`),
 }
 
 // findScale decides whether the loss column holds percentages, fractions, or counts. If that isn't stated, it ignores the column
@@ -136,9 +123,14 @@ func (l *lossColumns) findScale(value int) {
 	}
 	hasTotal, isCount := l.sent >= 0 || l.received >= 0, h.has(count) || slices.Contains(h.words, "packets")
 	timedAtOne, _ := l.timesOfOnes(l.loss, value) // A pair that lost everything has no time.
+	for parts, unit := range smallUnits {
+		if !signed && unit.MatchString(l.name(l.loss)+" "+strings.Join(h.words, " ")) {
+			l.parts = max(l.parts, parts)
+		}
+	}
 	switch name := l.name(l.loss); {
-	case partsOf(name) > 1 && !signed:
-		l.scale, l.parts = "share", partsOf(name)
+	case l.parts > 1:
+		l.scale = "share"
 	case h.has(percent) || signed:
 		l.scale = "percent"
 	case largest == 0, largest <= 1 && (h.has(share) || l.links):
@@ -149,13 +141,11 @@ func (l *lossColumns) findScale(value int) {
 		l.scale = "count"
 	case l.unanswered >= 0:
 		l.loss, l.unanswered, l.scale = l.unanswered, -1, "count"
-	case largest < 1 && onlyShareFits:
+	case largest < 1 && onlyShareFits, largest == 1 && !timedAtOne:
 		l.scale = "share"
 	case largest < 1:
 		l.scale = "share"
 		l.ask("%g under %s could mean %.4g%% or %[1]g%%; use --loss share or --loss percent", largest, name, 100*largest)
-	case largest == 1 && !timedAtOne:
-		l.scale = "share"
 	case whole && !hasTotal && largest == 1:
 		l.scale = "count"
 		l.ask("1 under %s has several meanings; use --loss percent for 1%%, or --loss share for a failed measurement; %s", name, withoutTotal)
