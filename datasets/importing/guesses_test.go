@@ -114,6 +114,7 @@ func TestHeadingsThatMayNameAnotherSource(t *testing.T) {
 		"=== from p ===\n" + toQ + "=== from s ===\n" + toR,
 		"From p:\nq : 7 7\nFrom q:\nr : 9 9\n",
 		"q is alive (7 ms)\nSource: s\nr is alive (9 ms)\n",
+		"From ip-10-0-1-5:\n" + toQ + "From ip-10-0-2-5:\n" + toR,
 		"### p\n" + toQ + "### q\n" + toR,
 		"p -> q\n" + toQ + "s -> r\n" + toR,
 		toQ + "me@p:~$ ssh s ping r\n" + toR,

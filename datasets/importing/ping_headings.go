@@ -37,7 +37,7 @@ var (
 	// datesAndCounts matches what may change from run to run on one host.
 	datesAndCounts = regexp.MustCompile(`(?i)\b(?:mon|tue|wed|thu|fri|sat|sun|\w+day|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|` +
 		`january|february|march|april|june|july|august|september|october|november|december|[ap]m)\b,?(?: +\d+\b)?|^\pL+\.?,? +\d+\. \pL+|` +
-		`\d+(?:[-/]\d+){2}T?|\d+(?::\d\d)+[\d.]*(?: (?-i:[A-Z]{3,5}) \d{4})?|` +
+		`\d{4}-\d\d-\d\dT?|\d\d-\d\d-\d{4}|\d+/\d+/\d+|\d+(?::\d\d)+[\d.]*(?: (?-i:[A-Z]{3,5}) \d{4})?|` +
 		`\b\d{10,}\b|\b\d{8}[-_T]\d{6}\b|\B \d+/\d+\b|^\d+(?:\.\d+)? .*| up .*load average.*|` +
 		`\b(?:run|round|iteration|attempt|test|trial|pass|loop|sleep|sleeping) #?\d+s?`)
 	// statedSource matches "From ams:", "ams -> fra", and "ssh ams ping fra".
