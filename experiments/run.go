@@ -16,6 +16,7 @@ import (
 	"github.com/swimlab/swimlab"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
@@ -65,37 +66,37 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 		return nil, err
 	}
 	defer release()
-	l, err := labHere()
+	project, err := openHere()
 	if err != nil {
 		return nil, err
 	}
-	d, err := define.ParseQuestion([]byte(definition), l.Root, l.Swimlab)
+	d, err := define.ParseQuestion([]byte(definition), project.Root, project.Swimlab)
 	if err != nil {
 		return nil, err
 	}
-	p, err := l.Plan(d)
+	p, err := project.Plan(d, run.Request{Profile: define.Standard, NoReference: true})
 	if err != nil {
 		return nil, err
 	}
-	missing := strings.Join(l.Missing([]*run.Plan{p}), "; ")
+	missing := strings.Join(project.Runner.Missing([]*run.Plan{p}), "; ")
 	if !p.Runs() {
 		return nil, errors.New(missing)
 	}
 	if missing != "" {
 		fmt.Fprintln(os.Stderr, "Some configurations are skipped:", missing)
 	}
-	results, err := l.Try(context.Background(), p)
+	results, err := project.Runner.Try(context.Background(), p)
 	if err != nil {
 		return nil, err
 	}
-	for _, warning := range slices.Concat(p.Warnings(), figures.Warnings(p), d.LeftOut(), lab.WarnOfTrials(results), l.WarnOfBlindSpots(results)) {
+	for _, warning := range slices.Concat(p.Warnings(), figures.Warnings(p), d.LeftOut(), notes.Texts(notes.OfTrials(project.Runner, results))) {
 		fmt.Fprintln(os.Stderr, warning)
 	}
 	return &Results{results, new(slices.Clone(additions))}, nil
 }
 
-// labHere is a lab for the current folder that has no results, and so writes none.
-func labHere() (*lab.Lab, error) {
+// openHere opens a project for the current folder that has no results, and so writes none.
+func openHere() (*lab.Project, error) {
 	here, err := workspace.Find(".", false)
 	if err != nil {
 		return nil, err
@@ -105,13 +106,13 @@ func labHere() (*lab.Lab, error) {
 		return nil, err
 	}
 	c := run.Config{
-		Root: here.Dir, Results: filepath.Join(here.Dir, ".repro", "none"), Datasets: store, Profile: define.Standard, NoReference: true,
+		Root: here.Dir, Results: filepath.Join(here.Dir, ".repro", "none"), Datasets: store,
 		Worlds: worlds.All(here.Dir, func(name string) (trial.RTTs, error) { return store.Open(name) }),
 	}
 	if here.Kind != workspace.Checkout {
 		c.Swimlab, err = here.Unpack(swimlab.Source)
 	}
-	return lab.New(c, figure.Keys()), err
+	return lab.Open(c, lab.Options{Styles: figure.Keys()}), err
 }
 
 // selectCells returns the configurations that match filters such as "members=16", and panics if one is invalid.
@@ -195,7 +196,7 @@ func (r *Results) ShowFigures(names ...string) error {
 	}
 	plots := figures.PlainFigures(o.Figures)
 	for _, name := range names {
-		file := figures.ArtifactName(o.Plan.Definition, name, nil)
+		file := o.Plan.Definition.ArtifactName(name, nil)
 		i := slices.IndexFunc(o.Figures, func(d figures.Drawing[figure.Figure]) bool { return d.Name == file })
 		if i < 0 {
 			return fmt.Errorf("no figure named %q was drawn; check its name in the definition, or call Show to see what was skipped", name)

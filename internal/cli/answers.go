@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
@@ -14,9 +13,9 @@ import (
 
 // printResults prints what a run found: the lines of the scorecard that its experiments add to,
 // and the claims of the other experiments.
-func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.Definition, e ending) error {
+func (s *session) printResults(w io.Writer, e ending) error {
 	var scored, others []*run.Plan
-	for _, p := range lab.Experiments(e.plans) {
+	for _, p := range run.Experiments(e.plans) {
 		if len(scorecard.Scored([]*define.Definition{p.Definition})) > 0 {
 			scored = append(scored, p)
 		} else {
@@ -24,26 +23,26 @@ func (s *session) printResults(w io.Writer, l *lab.Lab, definitions []*define.De
 		}
 	}
 	switch {
-	case s.format == "json" || len(scored) == 0 || s.config().Changed():
-		return s.printRun(w, lab.Experiments(e.plans), e.claims)
+	case s.format == "json" || len(scored) == 0 || e.request.Changed():
+		return s.printRun(w, e.evaluate, run.Experiments(e.plans), e.claims)
 	case e.all && s.isVerbose(): // The scorecard's overview has no tables or claims.
-		if err := s.printRun(w, lab.Experiments(e.plans), e.claims); err != nil {
+		if err := s.printRun(w, e.evaluate, run.Experiments(e.plans), e.claims); err != nil {
 			return err
 		}
 		fallthrough
 	case e.all || e.longDocument || e.asked != nil: // The user named none of the others.
-		return s.printScored(w, l, definitions, lab.Experiments(e.plans), e)
+		return s.printScored(w, run.Experiments(e.plans), e)
 	}
-	if err := s.printScored(w, l, definitions, scored, e); err != nil {
+	if err := s.printScored(w, scored, e); err != nil {
 		return err
 	}
-	return s.printUnscored(w, others, e.claims)
+	return s.printUnscored(w, e.evaluate, others, e.claims)
 }
 
 // printScored prints the lines of the scorecard that some experiments add to.
-func (s *session) printScored(w io.Writer, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, e ending) error {
-	ids, scored := addresses(plans), scorecard.Scored(definitionsOf(plans))
-	card, err := s.scorecard(l, append(scored, scorecard.Related(scored, definitions)...))
+func (s *session) printScored(w io.Writer, plans []*run.Plan, e ending) error {
+	ids, scored := addresses(plans), scorecard.Scored(run.DefinitionsOf(plans))
+	card, err := scoreAll(e.job, append(scored, scorecard.Related(scored, e.definitions)...))
 	if !e.all {
 		card = card.OfExperiments(ids...).Where(func(line scorecard.Line) bool {
 			return e.asked == nil || slices.ContainsFunc(e.asked, func(r define.PublishedResult) bool {
@@ -55,7 +54,7 @@ func (s *session) printScored(w io.Writer, l *lab.Lab, definitions []*define.Def
 	case err != nil:
 		return err
 	case len(card) == 0:
-		return s.printRun(w, plans, claimsOf(plans, e.claims))
+		return s.printRun(w, e.evaluate, plans, claimsOf(plans, e.claims))
 	case e.printedRows:
 		main, _ := card.Split()
 		for _, p := range main.Papers() {
@@ -69,7 +68,7 @@ func (s *session) printScored(w io.Writer, l *lab.Lab, definitions []*define.Def
 		return nil
 	}
 	if s.isVerbose() || !s.isBrief() && e.asked == nil {
-		if err := s.printEvidence(w, plans, card); err != nil {
+		if err := s.printEvidence(w, e.evaluate, plans, card); err != nil {
 			return err
 		}
 	}
@@ -97,8 +96,8 @@ func (s *session) printScored(w io.Writer, l *lab.Lab, definitions []*define.Def
 
 // printEvidence prints the experiments' tables, the published numbers unless these tables have them,
 // and the set-up of a single experiment.
-func (s *session) printEvidence(w io.Writer, plans []*run.Plan, card scorecard.Card) error {
-	if err := s.printTables(w, plans); err != nil {
+func (s *session) printEvidence(w io.Writer, evaluate evaluator, plans []*run.Plan, card scorecard.Card) error {
+	if err := s.printTables(w, evaluate, plans); err != nil {
 		return err
 	}
 	hasPublished := slices.ContainsFunc(plans, func(p *run.Plan) bool {

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
@@ -18,7 +17,7 @@ import (
 // findAsked returns the published results that a run's arguments name. It returns nil unless every argument names one.
 // An ID such as swim2002/fig3a counts as the name of its own figure.
 func findAsked(names []string, plans []*run.Plan) (asked []define.PublishedResult) {
-	results := define.PublishedResults(definitionsOf(plans))
+	results := define.PublishedResults(run.DefinitionsOf(plans))
 	for _, name := range names {
 		result, found := define.FindPublished(results, name)
 		isOtherExperiment := slices.Contains(addresses(plans), name) && !slices.Contains(result.Experiments, name)
@@ -67,7 +66,7 @@ func (s *session) printGrids(w io.Writer, line scorecard.Line) error {
 
 // printSources ends a run of published results. It says where their trials came from, and where their plots and pages are.
 func (s *session) printSources(w io.Writer, asked []define.PublishedResult, names []string, plans []*run.Plan) error {
-	fmt.Fprintln(w, describeOrigins(run.OriginsOf(lab.Experiments(plans)), names))
+	fmt.Fprintln(w, describeOrigins(run.OriginsOf(run.Experiments(plans)), names))
 	if slices.ContainsFunc(plans, func(p *run.Plan) bool { return p.Definition.Control() != nil }) {
 		fmt.Fprintln(w, "These counts leave out the controls, which are extra trials that test whether a check can fail.")
 	}

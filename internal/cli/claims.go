@@ -13,7 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
@@ -45,33 +45,33 @@ reproduced is now not reproduced.`,
 				}
 				return fmt.Errorf("unknown --verdict %q%s; expected one of %s", verdict, define.DidYouMean(verdict, known), strings.Join(known, ", "))
 			}
-			discover := (*lab.Lab).Discover
+			discover := lab.Catalog.Discover
 			if len(args) == 0 {
-				discover = (*lab.Lab).DiscoverCurrent
+				discover = lab.Catalog.DiscoverCurrent
 			}
-			l, definitions, err := s.openWith(discover)
+			j, err := s.loadWith(s.request(), discover)
 			if err != nil {
 				return err
 			}
-			choice, err := chooseClaims(l, definitions, args)
+			choice, err := chooseClaims(j.catalog(), j.definitions, args)
 			if err != nil {
 				return err
 			}
-			claims, err := l.Claims(choice.definitions)
+			results, err := j.project.Recall(choice.definitions, j.request, lab.TrialsOrLockfile)
 			if err != nil {
 				return err
 			}
-			claims = choice.filter(claims)
-			lock, err := l.Lock()
+			claims := choice.filter(results.Claims())
+			lock, err := j.project.Lock()
 			if err != nil {
 				return err
 			}
-			lost, since := regression(publish.Regressed(l, lock, claims)), publish.Since(l, lock, claims)
+			lost, since := regression(paper.Regressed(j.request, lock, claims)), paper.Since(j.request, lock, claims)
 			claims = slices.DeleteFunc(claims, func(c judge.Claim) bool { return verdict != "" && c.Verdict != judge.Verdict(verdict) })
 			if err := s.printClaims(cmd.OutOrStdout(), claims, len(args) > 0); err != nil {
 				return err
 			}
-			writeNotes(cmd.ErrOrStderr(), slices.Concat(since, l.WarnOfOwnCode(lock, claims), l.DescribeLastRuns(choice.definitions, lock, claims)))
+			writeNotes(cmd.ErrOrStderr(), slices.Concat(since, j.project.WarnOfOwnCode(lock, claims), results.DescribeLastRuns(lock, claims)))
 			if s.program != nil {
 				writeNotes(cmd.ErrOrStderr(), s.warnOfOldBuild())
 			}
@@ -85,7 +85,7 @@ reproduced is now not reproduced.`,
 // printClaims prints claims in a line each, or with all that is said of them.
 func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) error {
 	if s.format != "text" {
-		return s.print(w, append([]judge.Claim{}, claims...), publish.ClaimsTable(claims))
+		return s.print(w, append([]judge.Claim{}, claims...), paper.ClaimsTable(claims))
 	}
 	t := table.New("claims", "outcome", "claim", "published", "measured")
 	locked := 0

@@ -10,7 +10,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/publish"
 )
 
 // claimChoice is what the arguments of `repro claims` name: whole experiments, or single claims
@@ -21,11 +20,11 @@ type claimChoice struct {
 	single      []string // the ids of claims
 }
 
-func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (claimChoice, error) {
+func chooseClaims(catalog lab.Catalog, definitions []*define.Definition, args []string) (claimChoice, error) {
 	var choice claimChoice
 	var names []string
 	for _, arg := range args {
-		meant, err := publish.Choose(l, definitions, []string{arg})
+		meant, err := catalog.Choose(definitions, []string{arg})
 		if err == nil {
 			names = append(names, arg)
 			for _, d := range meant {
@@ -33,7 +32,7 @@ func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (
 			}
 			continue
 		}
-		experiment, d, claim := cutClaim(l, definitions, arg)
+		experiment, d, claim := cutClaim(catalog, definitions, arg)
 		if d == nil {
 			return choice, err
 		}
@@ -44,13 +43,13 @@ func chooseClaims(l *lab.Lab, definitions []*define.Definition, args []string) (
 		names, choice.single = append(names, experiment), append(choice.single, ids...)
 	}
 	var err error
-	choice.definitions, err = publish.Choose(l, definitions, names)
+	choice.definitions, err = catalog.Choose(definitions, names)
 	return choice, err
 }
 
 // cutClaim cuts an argument at the first dot that follows the name of an experiment or of its file. Both parts
 // may have dots of their own. The definition is nil if there is no such dot.
-func cutClaim(l *lab.Lab, definitions []*define.Definition, arg string) (experiment string, d *define.Definition, claim string) {
+func cutClaim(catalog lab.Catalog, definitions []*define.Definition, arg string) (experiment string, d *define.Definition, claim string) {
 	if slices.Contains([]string{".", ".yaml", ".yml"}, strings.ToLower(path.Ext(arg))) {
 		return "", nil, ""
 	}
@@ -58,7 +57,7 @@ func cutClaim(l *lab.Lab, definitions []*define.Definition, arg string) (experim
 		if letter != '.' {
 			continue
 		}
-		if meant, err := l.Choose(definitions, []string{arg[:at]}); err == nil {
+		if meant, err := catalog.ChooseExperiments(definitions, []string{arg[:at]}); err == nil {
 			claim = arg[at+1:] // A published name can stand for several experiments.
 			owner := slices.IndexFunc(meant, func(d *define.Definition) bool { return len(d.ClaimsNamed([]string{claim})) > 0 })
 			return arg[:at], meant[max(owner, 0)], claim

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -13,11 +12,11 @@ import (
 // describeComputedShare says how many of the plans' trials this machine has computed, now or in an earlier run. It gives a
 // separate percentage for each original paper, because a pooled one would hide a paper whose trials are mostly read.
 func describeComputedShare(plans []*run.Plan) string {
-	plans = lab.Experiments(plans)
+	plans = run.Experiments(plans)
 	if o := run.OriginsOf(plans); o.Read+o.NoDataset+o.Recorded == 0 {
 		return "This machine computed every trial."
 	}
-	card, _ := scorecard.Of(definitionsOf(plans), nil).Split()
+	card, _ := scorecard.Of(run.DefinitionsOf(plans), nil).Split()
 	var names []string
 	var origins []run.Origins
 	others := slices.Clone(plans)

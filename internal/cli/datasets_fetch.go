@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 )
@@ -76,8 +75,7 @@ func (s *session) fetch(cmd *cobra.Command, store *datasets.Store, name string) 
 // whether there were any. Names may carry options.
 func (s *session) fetchAtFirstUse(cmd *cobra.Command, store *datasets.Store, names ...string) (fetched bool, err error) {
 	for _, name := range names {
-		here, _ := store.WithoutFetching().Available(name)
-		if may, _ := store.Available(name); may && !here {
+		if isToFetch(store, name) {
 			set, _, _ := strings.Cut(name, ":")
 			if err := s.fetch(cmd, store, set); err != nil {
 				return false, err
@@ -88,60 +86,30 @@ func (s *session) fetchAtFirstUse(cmd *cobra.Command, store *datasets.Store, nam
 	return fetched, nil
 }
 
-// fetchFor brings the sets of those cells of the plans that need their numbers.
-func (s *session) fetchFor(cmd *cobra.Command, plans []*run.Plan, needs func(run.Cell) bool) (fetched bool, err error) {
-	var names []string
-	for _, p := range plans {
-		for _, c := range p.Cells {
-			if needs(c) {
-				names = append(names, c.Missing...)
-			}
-		}
-	}
+// fetchFor downloads the datasets of those of a job's configurations for which needsData is true.
+func (s *session) fetchFor(cmd *cobra.Command, j job, needsData func(run.Cell) bool) (fetched bool, err error) {
 	store, err := s.store()
-	if err != nil {
+	if err != nil || needsData == nil || !slices.ContainsFunc(datasets.Fetchable(), func(name string) bool { return isToFetch(store, name) }) {
 		return false, err
 	}
-	slices.Sort(names)
-	return s.fetchAtFirstUse(cmd, store, slices.Compact(names)...)
+	missing, _ := run.Each(j.chosen, func(d *define.Definition) ([]string, error) {
+		return j.project.Runner.ListMissingData(d, j.request, needsData), nil
+	})
+	return s.fetchAtFirstUse(cmd, store, slices.Compact(slices.Sorted(slices.Values(slices.Concat(missing...))))...)
+}
+
+// isToFetch reports whether a dataset isn't installed, and may be downloaded.
+func isToFetch(store *datasets.Store, name string) bool {
+	here, _ := store.WithoutFetching().Available(name)
+	may, _ := store.Available(name)
+	return may && !here
 }
 
 func everyCell(run.Cell) bool { return true }
 
-// plannedToRun is [session.planned] for commands that run trials. It first downloads the missing public datasets of the
-// configurations for which needsData is true. For example, a run needs no data for those that it can read from stored results.
-func (s *session) plannedToRun(cmd *cobra.Command, names []string, needsData func(run.Cell) bool) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
-	l, definitions, plans, err := s.planned(names, (*lab.Lab).Plan)
-	if err != nil || s.staysOffline(names) {
-		return l, definitions, plans, err
-	}
-	if fetched, err := s.fetchFor(cmd, plans, needsData); err != nil || !fetched {
-		return l, definitions, plans, err
-	}
-	// A plan records which datasets are missing, and its cache keys include the others' checksums. The download has made
-	// both out of date.
-	return s.planned(names, (*lab.Lab).Plan)
-}
-
 // staysOffline reports whether this is `make repro` or `make smoke`, which name no experiment and promise not to use the network.
-func (s *session) staysOffline(names []string) bool {
-	return len(names) == 0 && (s.publishes() || s.profile == define.Smoke)
-}
-
-// oneToTrace is [session.one] with the sets of its first cell, which is the one that is traced.
-func (s *session) oneToTrace(cmd *cobra.Command, name string) (*lab.Lab, *run.Plan, error) {
-	l, p, err := s.one(name)
-	if err != nil {
-		return nil, nil, err
-	}
-	store, err := s.store()
-	if err != nil {
-		return nil, nil, err
-	}
-	if fetched, err := s.fetchAtFirstUse(cmd, store, p.Cells[0].Missing...); err != nil || !fetched {
-		return l, p, err
-	}
-	return s.one(name)
+func staysOffline(r run.Request, names []string) bool {
+	return len(names) == 0 && (r.Publishes() || r.Profile == define.Smoke)
 }
 
 // kindInWords is a set's kind for people: the values of an included set come from its origin.

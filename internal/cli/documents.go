@@ -13,61 +13,62 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/lab/why"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // explainDocuments makes `repro why` accept the name of a document in place of an experiment.
-func (s *session) explainDocuments(why *cobra.Command) *cobra.Command {
-	why.Use += "|DOCUMENT"
-	why.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document selects."
-	explainExperiment := why.RunE
-	why.RunE = func(cmd *cobra.Command, args []string) error {
+func (s *session) explainDocuments(command *cobra.Command) *cobra.Command {
+	command.Use += "|DOCUMENT"
+	command.Long += "\n\nFor a document in paper/, such as whitepaper, it prints one line for each experiment that the document selects."
+	explainExperiment := command.RunE
+	command.RunE = func(cmd *cobra.Command, args []string) error {
 		folder, extension := path.Dir(args[0]), path.Ext(args[0])
 		if extension == ".yaml" || extension == ".yml" || extension == "" && folder != "." && !strings.HasPrefix(folder, "paper") {
 			return explainExperiment(cmd, args) // Only a document needs all definitions to be read.
 		}
-		l, definitions, err := s.open()
+		j, err := s.loadAll()
 		if err != nil {
 			return err
 		}
-		document, err := publish.FindDocument(l, definitions, args[0])
+		document, err := j.catalog().FindDocument(j.definitions, args[0])
 		switch {
 		case err != nil:
 			return err
 		case document == nil:
 			return explainExperiment(cmd, args)
 		}
-		chosen, err := document.Choose(l, definitions)
+		chosen, err := j.catalog().ChooseFor(*document, j.definitions)
 		if err != nil {
 			return err
 		}
-		return s.explainDocument(cmd, l, document.File, chosen)
+		return s.explainDocument(cmd, j.project, document.File, chosen)
 	}
-	return why
+	return command
 }
 
 // documentExplanation says what would run for a document. Its experiments include their controls.
 type documentExplanation struct {
 	Document    string            `json:"document"`
-	Experiments []lab.Explanation `json:"experiments"`
+	Experiments []why.Explanation `json:"experiments"`
 }
 
-func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, chosen []*define.Definition) error {
-	lock, err := l.Lock()
+func (s *session) explainDocument(cmd *cobra.Command, project *lab.Project, file string, chosen []*define.Definition) error {
+	lock, err := project.Lock()
 	if err != nil {
 		return err
 	}
-	plans, err := run.Each(chosen, l.Lookup)
+	plans, err := project.LookUpAll(chosen, s.request())
 	if err != nil {
 		return err
 	}
-	all, err := run.Each(plans, func(p *run.Plan) (lab.Explanation, error) { return l.Why(p, lock) })
+	all, err := run.Each(plans, func(p *run.Plan) (why.Explanation, error) { return why.Explain(project, p, lock) })
 	if err != nil {
 		return err
 	}
-	total, err := l.CountPending(plans...)
+	total, err := project.Runner.CountPending(plans...)
 	if err != nil {
 		return err
 	}
@@ -77,14 +78,14 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 		if d.Control() != nil {
 			continue
 		}
-		var cells []lab.CellExplanation
+		var cells []why.CellExplanation
 		var own []*run.Plan
 		for k, other := range chosen {
 			if k == i || other.ControlOf() == d {
 				cells, own = append(cells, all[k].Cells...), append(own, plans[k])
 			}
 		}
-		pending, err := l.CountPending(own...)
+		pending, err := project.Runner.CountPending(own...)
 		if err != nil {
 			return err
 		}
@@ -92,7 +93,7 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 		for _, c := range cells {
 			cached, counted[c.Key] = cached+max(c.Cached-counted[c.Key], 0), max(counted[c.Key], c.Cached)
 		}
-		first := slices.IndexFunc(cells, func(c lab.CellExplanation) bool { return c.Pending > 0 || c.Cached == 0 })
+		first := slices.IndexFunc(cells, func(c why.CellExplanation) bool { return c.Pending > 0 || c.Cached == 0 })
 		t.Add(d.Address(), cached, pending, cells[max(first, 0)].Reason)
 	}
 	t.Caption = fmt.Sprintf("%s selects %s: up to %s would run, including controls. For each configuration's reason, run `repro why EXPERIMENT`.",
@@ -106,22 +107,22 @@ func (s *session) explainDocument(cmd *cobra.Command, l *lab.Lab, file string, c
 // manyExperiments is how many of a document's experiments a run describes one by one.
 const manyExperiments = 10
 
-func namesDocument(l *lab.Lab, definitions []*define.Definition, names []string) bool {
+func namesDocument(j job, names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
-		document, _ := publish.FindDocument(l, definitions, name) // Planning has reported any error.
+		document, _ := j.catalog().FindDocument(j.definitions, name) // Planning has reported any error.
 		return document != nil
 	})
 }
 
 // describeUpdatedDocuments says where a run wrote the files that the named documents read. It returns "" if it wrote none.
-func describeUpdatedDocuments(l *lab.Lab, definitions []*define.Definition, names []string) string {
-	if l.Borrowed || !l.Publishes() {
+func describeUpdatedDocuments(j job, names []string) string {
+	if j.project.Borrowed || !j.request.Publishes() {
 		return ""
 	}
 	var places []string
 	for _, name := range names {
-		document, _ := publish.FindDocument(l, definitions, name) // Planning has reported any error.
-		if document != nil && document.IsIn(l.Root) {
+		document, _ := j.catalog().FindDocument(j.definitions, name) // Planning has reported any error.
+		if document != nil && document.IsIn(j.project.Root) {
 			places = append(append(places, document.ListDirectories()...), "paper/values.*")
 		}
 	}
@@ -141,19 +142,19 @@ func coversScorecard(definitions []*define.Definition, plans []*run.Plan) bool {
 
 // printDocumentSummary ends the run of a long document. Only verbose output counts its claims, because many of them test
 // one number against sampling error, and their tally seems to contradict the scorecard.
-func (s *session) printDocumentSummary(w io.Writer, l *lab.Lab, definitions []*define.Definition, e ending) error {
-	plans := lab.Experiments(e.plans)
+func (s *session) printDocumentSummary(w io.Writer, e ending) error {
+	plans := run.Experiments(e.plans)
 	if s.isVerbose() {
-		if err := s.printResults(w, l, definitions, e); err != nil || len(scorecard.Scored(definitionsOf(plans))) == 0 {
+		if err := s.printResults(w, e); err != nil || len(scorecard.Scored(run.DefinitionsOf(plans))) == 0 {
 			return err // Without a scorecard, the results end with the tally.
 		}
 		return s.printVerdicts(w, e.claims)
 	}
-	if !coversScorecard(definitions, plans) {
+	if !coversScorecard(e.definitions, plans) {
 		s.printParagraph(w, "Ran "+number.Counted(len(plans), "experiment")+". To see their results and claims, add --verbose.")
 		return nil
 	}
-	main, _ := publish.ScorecardOf(l, definitionsOf(plans), e.claims).Split()
+	main, _ := paper.ScorecardOf(e.project, e.request.Profile, run.DefinitionsOf(plans), e.claims).Split()
 	if !e.printedRows {
 		s.printRows(w, main, false)
 	}

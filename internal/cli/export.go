@@ -13,8 +13,9 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/export"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
@@ -56,37 +57,41 @@ label in place of the parameters, "results" has the file's path, and there is no
 		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			s.namedOnly = true
-			s.readsRecordings = true // Only --world can select the recording of a world that isn't the first.
 			if format != "csv" && format != "jsonl" {
 				return fmt.Errorf("unknown format %q%s; expected csv or jsonl", format, define.DidYouMean(format, []string{"csv", "jsonl"}))
 			}
 			if slices.ContainsFunc(args, run.NamesStoredFile) {
 				return exportStored(cmd, args, format == "jsonl")
 			}
-			l, _, plans, err := s.planWithProgram(cmd, args, false)
+			r := s.request()
+			r.SkipsPictures = true
+			r.KeepsRecordings = true // Only --world can select the recording of a world that isn't the first.
+			j, err := s.load(r, args, onlyNamed)
+			if err == nil {
+				j, err = s.plan(cmd, s.withProgram(cmd, j), run.Cell.Unavailable)
+			}
 			if err != nil {
 				return err
 			}
-			plans, l.SkipsPictures = lab.Experiments(plans), true
-			if err := checkLockedReferences(l, plans); err != nil {
+			project, plans := j.project, run.Experiments(j.plans)
+			if err := checkLockedReferences(project, plans); err != nil {
 				return err
 			}
 			writeNotes(cmd.ErrOrStderr(), run.WarningsOf(plans))
-			if _, err := watched(cmd, l, plans, l.Run); err != nil {
+			if _, err := runMissing(cmd, project, plans); err != nil {
 				return err
 			}
 			paceCollector(workingPace)
 			results := make([]*run.Results, len(plans))
 			for i, p := range plans {
-				if results[i], err = l.Load(p); err != nil {
+				if results[i], err = project.Runner.Load(p); err != nil {
 					return failure{err}
 				}
 				if err := checkExportedProgram(cmd, results[i]); err != nil {
 					return err
 				}
-				writeNotes(cmd.ErrOrStderr(), slices.Concat(lab.WarnOfTrials(results[i]), l.WarnOfBlindSpots(results[i])))
-				writeNotes(cmd.ErrOrStderr(), slices.Concat(p.ReplayNotes(), lab.DescribeLastRun(p.Definition, results[i].MemberCommand)))
+				writeNotes(cmd.ErrOrStderr(), notes.Texts(notes.OfTrials(project.Runner, results[i])))
+				writeNotes(cmd.ErrOrStderr(), slices.Concat(p.ReplayNotes(), lab.DescribeLastRun(p.Definition.Address(), results[i].MemberCommand)))
 				for _, why := range results[i].Absent {
 					if why != "" {
 						fmt.Fprintf(cmd.ErrOrStderr(), "skipped %s: %s\n", p.Definition.Address(), why)
@@ -94,7 +99,7 @@ label in place of the parameters, "results" has the file's path, and there is no
 				}
 			}
 			out := bufio.NewWriter(cmd.OutOrStdout())
-			if err := errors.Join(publish.Export(out, results, format == "jsonl"), out.Flush()); err != nil {
+			if err := errors.Join(export.Results(out, results, format == "jsonl"), out.Flush()); err != nil {
 				return failure{err}
 			}
 			return nil
@@ -122,7 +127,7 @@ func exportStored(cmd *cobra.Command, paths []string, asJSON bool) (err error) {
 		}
 	}
 	out := bufio.NewWriter(cmd.OutOrStdout())
-	if err := errors.Join(publish.ExportStored(out, files, asJSON), out.Flush()); err != nil {
+	if err := errors.Join(export.Stored(out, files, asJSON), out.Flush()); err != nil {
 		return failure{err}
 	}
 	return nil

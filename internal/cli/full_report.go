@@ -70,22 +70,23 @@ func (f *fullReport) draw(dir string, pending report.Pending) error {
 	s := *f.session
 	s.overrides = nil
 	s.results = cmp.Or(pending.Results, s.results)
-	l, definitions, err := s.open()
+	j, err := s.loadAll()
 	if err != nil {
 		return err
 	}
-	evaluate := func(p *run.Plan) (*figures.Outcome, error) {
+	evaluate := figures.Evaluator(j.project)
+	unlessClosing := func(p *run.Plan) (*figures.Outcome, error) {
 		if f.closing.Load() { // Otherwise, Ctrl-C would have to wait for the last page.
 			return nil, context.Canceled
 		}
-		return s.evaluate(p)
+		return evaluate(p)
 	}
 	defer f.progress.Store(nil)
-	publisher := &publish.Publisher{
-		Lab: l, Definitions: definitions, Evaluate: evaluate, Report: dir, Assets: s.assets(),
+	whole := publish.Report{
+		Project: j.project, Request: j.request, Definitions: j.definitions, Evaluate: unlessClosing, Dir: dir, Assets: s.assets(),
 		Progress: func(drawn, total int) { f.progress.Store(&serve.Progress{Drawn: drawn, Total: total}) },
 	}
-	leftOut, err := publisher.CompleteReport(pending.Extra)
+	leftOut, err := whole.Complete(pending.Extra)
 	for _, problem := range leftOut {
 		writeNotes(f.notes, []string{"not in the report: " + problem})
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -25,14 +26,14 @@ func groupByDirectory(root string) map[string][]string {
 // discoverForOverview reads just enough of swimlab's definitions for the overview of `repro list`. That is those which score
 // the main papers, one from each directory, and one that each document mentions, which shows that the document can be run.
 // It reads them all wherever the overview needs more than that.
-func discoverForOverview(l *lab.Lab) ([]*define.Definition, error) {
-	directories := groupByDirectory(l.Root)
-	if l.Swimlab != "" || l.Changed() || len(directories) < 2 {
-		return l.DiscoverCurrent()
+func discoverForOverview(catalog lab.Catalog) ([]*define.Definition, error) {
+	directories := groupByDirectory(catalog.Root)
+	if catalog.Swimlab != "" || catalog.Request.Changed() || len(directories) < 2 {
+		return catalog.DiscoverCurrent()
 	}
-	scored, err := l.DiscoverScoredIn(scorecard.IsMain)
+	scored, err := catalog.DiscoverScoredIn(scorecard.IsMain)
 	if err != nil || len(scorecard.Scored(scored)) == 0 { // Without the main papers, the overview shows all others.
-		return l.DiscoverCurrent()
+		return catalog.DiscoverCurrent()
 	}
 	var all, wanted []string
 	for _, ids := range directories {
@@ -42,12 +43,12 @@ func discoverForOverview(l *lab.Lab) ([]*define.Definition, error) {
 	for _, d := range scored {
 		wanted = append(wanted, d.ID)
 	}
-	return l.DiscoverNamed(append(wanted, findMentioned(l.Root, all)...))
+	return catalog.DiscoverNamed(append(wanted, findMentioned(catalog.Root, all)...))
 }
 
 // findMentioned returns the first of the IDs that each document has, as part of the name of a value or a file.
 func findMentioned(root string, ids []string) (found []string) {
-	for _, document := range publish.FindDocuments(root) {
+	for _, document := range documents.Find(root) {
 		if at := slices.IndexFunc(ids, func(id string) bool {
 			return document.Mentions(id+".") || document.Mentions(strings.ReplaceAll(id, "/", "-"))
 		}); at >= 0 {
@@ -59,17 +60,17 @@ func findMentioned(root string, ids []string) (found []string) {
 
 // listDirectories has one row for each directory of experiments. definitions are grouped by directory. They may be only a
 // few from each, so the experiments are counted by their files.
-func listDirectories(l *lab.Lab, definitions []*define.Definition) table.Table {
+func listDirectories(catalog lab.Catalog, definitions []*define.Definition) table.Table {
 	t := table.New("directories", "directory", "topic", "experiments")
 	t.Title, t.Columns[1].Prose = "Experiments by directory", true
 	t.Notes = []string{"To list the experiments and their trials to run, use `repro list DIRECTORY` or `repro list --verbose`."}
 	var ids map[string][]string
 	for i, d := range definitions {
 		if i == 0 {
-			ids = groupByDirectory(l.RootOf(d))
+			ids = groupByDirectory(catalog.Runner.RootOf(d))
 		}
 		if directory := path.Dir(d.ID); i == 0 || path.Dir(definitions[i-1].ID) != directory {
-			t.Add(directory, publish.FolderTitle(l, d), len(ids[directory]))
+			t.Add(directory, publish.FolderTitle(catalog.Project, d), len(ids[directory]))
 		}
 	}
 	return t

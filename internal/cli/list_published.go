@@ -11,7 +11,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -25,11 +24,11 @@ func papersOf(d *define.Definition) []string {
 
 // choosePaper looks for a paper among a workspace's experiments, and then among the built-in ones. If there is none of
 // that name, it returns the experiments that a document uses.
-func choosePaper(l *lab.Lab, definitions []*define.Definition, paper string) ([]*define.Definition, error) {
+func choosePaper(catalog lab.Catalog, definitions []*define.Definition, paper string) ([]*define.Definition, error) {
 	if own, err := filterByPaper(definitions, paper); err == nil {
 		return own, nil
 	}
-	builtIn, err := l.BuiltIn()
+	builtIn, err := catalog.BuiltIn()
 	if err != nil {
 		return nil, err
 	}
@@ -37,11 +36,11 @@ func choosePaper(l *lab.Lab, definitions []*define.Definition, paper string) ([]
 	if unknown == nil {
 		return found, nil
 	}
-	document, err := publish.FindDocument(l, definitions, paper)
+	document, err := catalog.FindDocument(definitions, paper)
 	if document != nil {
-		return document.Choose(l, definitions)
+		return catalog.ChooseFor(*document, definitions)
 	}
-	if names := publish.NameDocuments(l, definitions); names != nil {
+	if names := catalog.NameDocuments(definitions); names != nil {
 		unknown = fmt.Errorf("%w, or a document: %s", unknown, strings.Join(names, ", "))
 	}
 	return nil, cmp.Or(err, unknown)
@@ -68,14 +67,14 @@ func filterByPaper(definitions []*define.Definition, paper string) (found []*def
 
 // listPublished has a row for each published result that an experiment computes, with the name that runs it.
 // As in a run, a result of definitions hides a built-in one of the same name.
-func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.Table {
+func listPublished(catalog lab.Catalog, definitions, builtIn []*define.Definition) table.Table {
 	t := table.New("published", "name", "published result", "computed by")
 	t.Title, t.Columns[1].Prose = "Published results (to see one, use `repro run NAME`)", true
 	card, _ := scorecard.Of(definitions, nil).Split()
 	builtInCard, _ := scorecard.Of(builtIn, nil).Split()
 	// Several entries of one experiment may have no name there, but get one from another experiment that shares the result.
 	named := sync.OnceValue(func() []define.PublishedResult {
-		scored, _ := l.DiscoverScored() // A broken definition only leaves its results without a name.
+		scored, _ := catalog.DiscoverScored() // A broken definition only leaves its results without a name.
 		return define.PublishedResults(slices.Concat(scored, builtIn))
 	})
 	shown := map[[2]string]bool{}
@@ -90,7 +89,7 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 			subject = line.Shows
 		}
 		title := strings.TrimSuffix(line.Item+": "+subject, ": ")
-		if line.IsScored() && !lacksDataset(l, slices.Concat(definitions, builtIn), line.Experiments) {
+		if line.IsScored() && !lacksDataset(catalog, slices.Concat(definitions, builtIn), line.Experiments) {
 			title += "*"
 			t.Notes = []string{"* Scored: the scorecard compares our numbers with the paper's."}
 		}
@@ -107,8 +106,8 @@ func listPublished(l *lab.Lab, definitions, builtIn []*define.Definition) table.
 }
 
 // lacksDataset reports whether a missing dataset keeps one of the experiments from running at all.
-func lacksDataset(l *lab.Lab, definitions []*define.Definition, experiments []string) bool {
+func lacksDataset(catalog lab.Catalog, definitions []*define.Definition, experiments []string) bool {
 	return slices.ContainsFunc(definitions, func(d *define.Definition) bool {
-		return slices.Contains(experiments, d.Address()) && l.LacksData(d)
+		return slices.Contains(experiments, d.Address()) && catalog.Runner.LacksData(d, catalog.Request)
 	})
 }

@@ -12,11 +12,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/viper"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds/program"
 )
@@ -76,20 +75,24 @@ func (s *session) programOverride(cmd *cobra.Command) string {
 	return line
 }
 
-// planWithProgram is [session.plannedToRun] for commands that start a member program or read its results.
-// --member-program has no effect on an invocation whose experiments don't use a member program.
-func (s *session) planWithProgram(cmd *cobra.Command, names []string, starts bool) (*lab.Lab, []*define.Definition, []*run.Plan, error) {
-	s.member = run.MemberProgram{Starts: starts}
-	l, definitions, plans, err := s.plannedToRun(cmd, names, run.Cell.Unavailable)
-	if override := s.programOverride(cmd); err == nil && override != "" && slices.ContainsFunc(plans, runsProgram) {
-		s.member.Override = override
-		return s.planned(names, (*lab.Lab).Plan)
+// withProgram adds --member-program to a job's request, unless none of its experiments uses a member program.
+func (s *session) withProgram(cmd *cobra.Command, j job) job {
+	usesProgram := func(d *define.Definition) bool {
+		p, err := j.project.Runner.Outline(d, j.request)
+		return err == nil && p.RunsProgram() // Planning reports the error.
 	}
-	return l, definitions, plans, err
+	if override := s.programOverride(cmd); override != "" && slices.ContainsFunc(j.chosen, usesProgram) {
+		j.request.MemberProgram.Override = override
+		j.chosen = slices.DeleteFunc(slices.Clone(j.chosen), func(d *define.Definition) bool { return d.Control() != nil })
+	}
+	return j
 }
 
-// beginProgramRun allows the member program to start, and keeps its results apart from those of other runs.
-func (s *session) beginProgramRun(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan) (end func(), err error) {
+// beginProgramRun allows a job's member program to start, if it has one, and keeps its results apart from those of other runs.
+func (s *session) beginProgramRun(cmd *cobra.Command, j job) (end func(), err error) {
+	if !slices.ContainsFunc(j.plans, runsProgram) {
+		return func() {}, nil
+	}
 	command, err := s.findProgram(cmd)
 	if err != nil {
 		return nil, err
@@ -98,12 +101,12 @@ func (s *session) beginProgramRun(cmd *cobra.Command, l *lab.Lab, plans []*run.P
 	if err != nil {
 		return nil, err
 	}
-	discard, err := l.StageProgramResults(plans, command.Line)
+	discard, err := j.project.Runner.StageProgramResults(j.plans, command.Line)
 	if err != nil {
 		release()
 		return nil, failure{err}
 	}
-	if s.member.Override != "" && !l.Borrowed {
+	if j.request.MemberProgram.Override != "" && !j.project.Borrowed {
 		writeNotes(cmd.ErrOrStderr(), []string{"--member-program differs from repro.yaml, so this run doesn't update paper/. " +
 			"To publish this program's results, name it in repro.yaml."})
 	}
@@ -154,11 +157,11 @@ func refuseProgram(plans []*run.Plan, command string) error {
 }
 
 // skipPrograms excludes the trials that `repro verify` can't repeat, and lists their experiments.
-func skipPrograms(plans []*run.Plan) (skipped []publish.FileProblem) {
+func skipPrograms(plans []*run.Plan) (skipped []paper.FileProblem) {
 	for _, p := range plans {
 		if p.RunsProgram() {
 			p.SkipProgram()
-			skipped = append(skipped, publish.FileProblem{Name: p.Definition.Address(), Problem: run.ProgramSkipped})
+			skipped = append(skipped, paper.FileProblem{Name: p.Definition.Address(), Problem: run.ProgramSkipped})
 		}
 	}
 	return skipped

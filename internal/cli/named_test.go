@@ -15,11 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -126,16 +125,19 @@ func TestABrokenDefinitionStopsOnlyTheCommandsThatNeedIt(t *testing.T) {
 
 func TestTheOverviewOfTheListNeedsFewDefinitions(t *testing.T) {
 	store := datasets.NewStore("").WithoutFetching()
-	l := lab.New(run.Config{Root: "../..", Profile: define.Standard, Worlds: allWorlds("../..", store), Datasets: store}, nil)
+	l := labtest.Open(labtest.Options{
+		Config:  run.Config{Root: "../..", Worlds: allWorlds("../..", store), Datasets: store},
+		Request: run.Request{Profile: define.Standard},
+	})
 	all, err := l.DiscoverCurrent()
 	require.NoError(t, err)
-	few, err := discoverForOverview(l)
+	few, err := discoverForOverview(l.Catalog)
 	require.NoError(t, err)
 	assert.Less(t, len(few), len(all)/2)
-	assert.Equal(t, listPublished(l, all, nil), listPublished(l, few, nil))
-	assert.Equal(t, publish.NameDocuments(l, all), publish.NameDocuments(l, few))
-	assert.Equal(t, []string{"paper", "whitepaper", "paper/witness.typ"}, publish.NameDocuments(l, all), "an include file is no document")
-	assert.Equal(t, listDirectories(l, all), listDirectories(l, few))
+	assert.Equal(t, listPublished(l.Catalog, all, nil), listPublished(l.Catalog, few, nil))
+	assert.Equal(t, l.NameDocuments(all), l.NameDocuments(few))
+	assert.Equal(t, []string{"paper", "whitepaper", "paper/witness.typ"}, l.NameDocuments(all), "an include file is no document")
+	assert.Equal(t, listDirectories(l.Catalog, all), listDirectories(l.Catalog, few))
 }
 
 func TestRepeatedRunUpdatesTheOverviewForAQuotedExperiment(t *testing.T) {

@@ -37,14 +37,14 @@ func TestEveryCoordinateExperimentTakesADatasetOfOnesOwn(t *testing.T) {
 	require.NoError(t, err)
 
 	s := &session{root: root, results: t.TempDir(), worlds: allWorlds, code: code, profile: define.Smoke, overrides: []define.Override{{Key: "dataset", Value: "five"}}}
-	l, definitions, err := s.open()
+	j, err := s.loadAll()
 	require.NoError(t, err)
 	fits := map[string]string{}
-	for _, d := range lab.Current(definitions) {
+	for _, d := range lab.Current(j.definitions) {
 		if d.System["protocol"] != "vivaldi" && d.ID != "currey2019/free-coordinates" {
 			continue
 		}
-		p, err := l.Plan(d)
+		p, err := j.project.Plan(d, j.request)
 		if err != nil {
 			assert.Regexp(t, "the (stream|data|known) axis overrides it|has no time slices|slows a stub domain|near_within|nodes join|one of dataset, grid and transit_stub", err.Error(), d.ID)
 			continue

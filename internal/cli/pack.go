@@ -15,11 +15,12 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/archive"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/text/atomicfile"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -61,37 +62,38 @@ upstream as a Git remote so that repro can find that commit.`,
 		Args:              wants(1, -1, "the experiments to pack, such as lifeguard2018/..."),
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !s.publishes() {
+			if !s.request().Publishes() {
 				return fmt.Errorf("pack requires the standard profile, but the profile is set to %s; check REPRO_PROFILE and repro.yaml", s.profile)
 			}
 			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
 				return err
 			}
-			l, definitions, plans, err := s.plannedToRun(cmd, args, everyCell)
+			j, err := s.loadAndPlan(cmd, s.request(), args, everyCell)
 			if err != nil {
 				return err
 			}
+			project, definitions, plans := j.project, j.definitions, j.plans
 			if at := slices.IndexFunc(plans, func(p *run.Plan) bool { return p.Definition.Loose() }); at >= 0 {
 				return fmt.Errorf("%s is not in a workspace; create one with `repro init`, and move the file to its experiments/<paper>/ directory", plans[at].Definition.File())
 			}
-			if err := cmp.Or(refuseProgram(plans, "an archive"), publish.CheckFileNames(definitionsOf(plans)...), checkLockedReferences(l, plans)); err != nil {
+			if err := cmp.Or(refuseProgram(plans, "an archive"), publish.CheckFileNames(run.DefinitionsOf(plans)...), checkLockedReferences(project, plans)); err != nil {
 				return err
 			}
 			program, _ := s.packedProgram()
-			if err := archive.Check(cmd.Context(), l, definitions, plans, program); err != nil {
+			if err := archive.Check(cmd.Context(), project, definitions, plans, program); err != nil {
 				return err
 			}
-			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
-			if _, err := watched(cmd, l, plans, l.Run); err != nil {
+			writeNotes(cmd.ErrOrStderr(), notes.WarnOfHiddenData(project.Runner, plans...))
+			if _, err := runMissing(cmd, project, plans); err != nil {
 				return err
 			}
-			if err := s.upToDate(cmd.Context(), l, definitions, plans, args); err != nil {
+			if err := s.upToDate(cmd.Context(), project, definitions, plans, args); err != nil {
 				return err
 			}
 			var out bytes.Buffer
 			name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
 			packed := archive.New(&out, name)
-			if err := s.pack(cmd, l, plans, packed); err != nil {
+			if err := s.pack(cmd, project, plans, packed); err != nil {
 				return failure{err}
 			}
 			if err := atomicfile.Write(file, out.Bytes()); err != nil {
@@ -139,16 +141,16 @@ func (s *session) builtFromRoot() error {
 }
 
 // upToDate refuses to pack a paper/ that reviewers would find to differ from its results.
-func (s *session) upToDate(ctx context.Context, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, args []string) error {
-	lock, err := l.Lock()
+func (s *session) upToDate(ctx context.Context, project *lab.Project, definitions []*define.Definition, plans []*run.Plan, args []string) error {
+	lock, err := project.Lock()
 	if err != nil {
 		return err
 	}
-	published := publish.Published(lock, plans)
+	published := paper.Published(lock, plans)
 	if len(published) == 0 {
 		return nil
 	}
-	found, err := verified(ctx, l, definitions, published)
+	found, err := verified(ctx, project, definitions, published)
 	if err == nil && found.HasOnlyOrphans() { // Another run wouldn't help.
 		return failure{fmt.Errorf("%s %s; correct the document or the definition, and then pack again", found.Different[0].Name, found.Different[0].Problem)}
 	}
@@ -160,21 +162,22 @@ func (s *session) upToDate(ctx context.Context, l *lab.Lab, definitions []*defin
 }
 
 // pack fills the archive.
-func (s *session) pack(cmd *cobra.Command, l *lab.Lab, plans []*run.Plan, to *archive.Writer) error {
+func (s *session) pack(cmd *cobra.Command, project *lab.Project, plans []*run.Plan, to *archive.Writer) error {
 	store, err := s.store()
 	if err != nil {
 		return err
 	}
-	lock, err := l.Lock()
+	lock, err := project.Lock()
 	if err != nil {
 		return err
 	}
 	c := archive.Contents{
-		Lab: l, Plans: plans, Datasets: store, Assets: s.assets(),
-		Repeat: func(p *run.Plan, sample int) error { return s.repeat(cmd, l, []*run.Plan{p}, sample) },
-		Warnings: func(claims []judge.Claim) ([]string, error) {
-			notes, err := publish.ExperimentNotes(l, plans, claims)
-			return slices.Concat(publish.Since(l, lock, claims), publish.OriginNotes(l, plans), notes), err
+		Project: project, Plans: plans, Datasets: store, Assets: s.assets(),
+		Repeat: func(p *run.Plan, sample int) error { return s.repeat(cmd, project, []*run.Plan{p}, sample) },
+		Warnings: func(results lab.Results) []string {
+			summary := notes.Summarize(project.Runner, plans, results.Claims(), results.NotesByPlan())
+			return slices.Concat(paper.Since(run.Standard, lock, results.Claims()), notes.OfOrigin(project.Runner, plans),
+				run.WarningsOf(run.Experiments(plans)), notes.Texts(summary))
 		},
 	}
 	c.Program, c.Swimlab = s.packedProgram()

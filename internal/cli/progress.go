@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/spf13/cobra"
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -169,4 +171,27 @@ func (w *watcher) stop() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.draw("")
+}
+
+// runMissing runs the trials that the plans lack, and returns their number.
+func runMissing(cmd *cobra.Command, project *lab.Project, plans []*run.Plan) (ran int, err error) {
+	return watch(cmd, project.Runner, plans, func(progress run.Progress) error { return project.Runner.Run(cmd.Context(), plans, progress) })
+}
+
+// watch shows the progress of the plans' trials while do runs them, and returns how many ran.
+func watch(cmd *cobra.Command, runner *run.Runner, plans []*run.Plan, do func(run.Progress) error) (ran int, err error) {
+	shown := newProgress(cmd.ErrOrStderr())
+	shown.verbose, _ = cmd.Flags().GetBool("verbose")
+	changedFiles := runner.WatchWorldFiles(plans)
+	defer func() {
+		shown.stop()
+		writeNotes(cmd.ErrOrStderr(), changedFiles())
+	}()
+	if err := do(shown); err != nil {
+		return 0, failure{err}
+	}
+	for _, t := range shown.ran {
+		ran += t.done
+	}
+	return ran, nil
 }

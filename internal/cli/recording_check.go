@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
@@ -18,18 +17,18 @@ import (
 
 // compareWithRecordings returns a table of the recorded trials that this run measured again, or none. Experiments share
 // the table, so that its explanation appears once.
-func (s *session) compareWithRecordings(l *lab.Lab, e ending) ([]table.Table, error) {
+func (s *session) compareWithRecordings(e ending) ([]table.Table, error) {
 	var checks []recordingCheck
 	var notes []string
-	for _, p := range lab.Experiments(e.plans) {
-		recording, cells, err := l.LoadRemeasured(p)
+	for _, p := range run.Experiments(e.plans) {
+		recording, cells, err := e.project.Runner.LoadRemeasured(p)
 		if err != nil {
 			return nil, err
 		}
 		if recording != nil {
 			checks = append(checks, recordingCheck{p.Definition.Address(), p.Definition.Measure, p.Units, cells})
 			from := recording.Provenance
-			if len(lab.Experiments(e.plans)) > 1 {
+			if len(run.Experiments(e.plans)) > 1 {
 				from.Load = run.Load{} // It differs between recordings that otherwise share a note.
 			}
 			notes = append(notes, "The earlier trials were "+from.String()+".")
@@ -46,7 +45,7 @@ func (s *session) compareWithRecordings(l *lab.Lab, e ending) ([]table.Table, er
 			t.Notes = append(t.Notes, "All configurations have "+first.Shared+".")
 		}
 	}
-	t.Title, t.Whole = subject+" on "+l.World+": measured here, next to the recording", l.Profile == define.Smoke
+	t.Title, t.Whole = subject+" on "+e.request.World+": measured here, next to the recording", e.request.Profile == define.Smoke
 	t.Notes = append(t.Notes, slices.Compact(slices.Sorted(slices.Values(notes)))...)
 	if e.ran == 0 {
 		t.Notes = append(t.Notes, "These measurements are cached from an earlier run. To take new ones, add --results with a new directory.")

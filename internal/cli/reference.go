@@ -11,8 +11,8 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
@@ -68,26 +68,28 @@ paper/repro.code, unless the working tree has uncommitted changes.`,
 					return nil
 				}
 			}
-			s.noReference = true
-			l, _, plans, err := s.plannedToRun(cmd, names, everyCell)
+			r := s.request()
+			r.NoReference = true
+			j, err := s.loadAndPlan(cmd, r, names, everyCell)
 			if err != nil {
 				return err
 			}
+			project, plans := j.project, j.plans
 			err = refuseProgram(plans, "`repro reference`")
 			for _, p := range plans {
-				if d := p.Definition; !l.Owns(d) {
+				if d := p.Definition; !project.Owns(d) {
 					return fmt.Errorf("%s is not defined in this workspace; to store its results, run this command in the checkout or workspace that defines it", d.Address())
 				}
-				err = errors.Join(err, l.Referable(p))
+				err = errors.Join(err, project.Runner.Referable(p))
 			}
 			if err != nil {
 				return err
 			}
 			tree := s.readTree(cmd, commit)
 			commit = cmp.Or(commit, tree.MarkIfEdited(run.Commit(s.root)))
-			writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
+			writeNotes(cmd.ErrOrStderr(), notes.WarnOfHiddenData(project.Runner, plans...))
 			for _, p := range plans { // one after another, so that an interruption leaves whole references
-				if err := writeReference(cmd, l, p, commit, tree); err != nil {
+				if err := writeReference(cmd, project, p, commit, tree); err != nil {
 					return err
 				}
 			}
@@ -103,16 +105,16 @@ paper/repro.code, unless the working tree has uncommitted changes.`,
 
 func isOneExperiment(name string) bool { return !strings.HasSuffix(name, "...") }
 
-func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string, tree run.Tree) error {
+func writeReference(cmd *cobra.Command, project *lab.Project, p *run.Plan, commit string, tree run.Tree) error {
 	if p = p.ForReference(); len(p.Cells) == 0 { // a control that needs no recorded dataset
 		return nil
 	}
-	if _, err := watched(cmd, l, []*run.Plan{p}, l.Run); err != nil {
+	if _, err := runMissing(cmd, project, []*run.Plan{p}); err != nil {
 		return err
 	}
-	written, err := l.WriteReference(commit, p)
+	written, err := project.Runner.WriteReference(commit, p)
 	if err == nil {
-		err = l.NoteComputed(cmd.Context(), p, written.SHA256, tree)
+		err = project.Runner.NoteComputed(cmd.Context(), p, written.SHA256, tree)
 	}
 	if err != nil {
 		return failure{err}
@@ -128,30 +130,34 @@ func writeReference(cmd *cobra.Command, l *lab.Lab, p *run.Plan, commit string, 
 // lackingReference names the experiments of some folders, or of all, of which a trial should be in
 // a reference and is not.
 func (s *session) lackingReference(folders []string) ([]string, error) {
-	_, _, plans, err := s.planned(folders, (*lab.Lab).Lookup)
+	j, err := s.load(s.request(), folders, allVersions)
 	if err != nil {
 		return nil, err
 	}
-	return publish.LackingReference(plans), nil
+	plans, err := j.project.LookUpAll(j.chosen, j.request)
+	if err != nil {
+		return nil, err
+	}
+	return notes.LackingReference(plans), nil
 }
 
 // notRecomputed says how to get the datasets for whose lack trials were read.
-func notRecomputed(plans []*run.Plan) (notes []string) {
+func notRecomputed(plans []*run.Plan) (lines []string) {
 	for _, p := range plans {
-		if note := p.NotRecomputed(); note != "" && !slices.Contains(notes, note) {
-			notes = append(notes, note)
+		if note := p.NotRecomputed(); note != "" && !slices.Contains(lines, note) {
+			lines = append(lines, note)
 		}
 	}
-	return notes
+	return lines
 }
 
 // checkLockedReferences refuses bases and references that are not what the lock records.
-func checkLockedReferences(l *lab.Lab, plans []*run.Plan) error {
-	lock, err := l.LockOf(definitionsOf(plans)...)
+func checkLockedReferences(project *lab.Project, plans []*run.Plan) error {
+	lock, err := project.LockOf(run.DefinitionsOf(plans)...)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(l.CheckBases(lock, plans), lock.CheckReferences(plans, l.Version)); err != nil {
+	if err := cmp.Or(project.CheckBases(lock, plans), lock.CheckReferences(plans, project.Version)); err != nil {
 		return failure{err}
 	}
 	return nil

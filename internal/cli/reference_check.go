@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -31,22 +32,22 @@ func (s *session) readTree(cmd *cobra.Command, commit string) run.Tree {
 // checkStored is `repro reference --check`. It goes file by file, so that an interruption keeps what is done
 // and one stale file hides no other.
 func (s *session) checkStored(cmd *cobra.Command, names, long []string) error {
-	l, checks, err := s.planChecks(cmd, names, long)
+	project, checks, err := s.planChecks(cmd, names, long)
 	if err != nil {
 		return err
 	}
 	tree := s.readTree(cmd, "")
-	if err := l.ListCommitted(cmd.Context()); err != nil {
+	if err := project.Runner.ListCommitted(cmd.Context()); err != nil {
 		return failure{err}
 	}
 	var problems []error
 	for i, c := range checks {
-		_, err := watched(cmd, l, []*run.Plan{c.Plan}, l.Run)
+		_, err := runMissing(cmd, project, []*run.Plan{c.Plan})
 		if cmd.Context().Err() != nil {
 			return failure{errors.Join(append(problems, cmd.Context().Err())...)}
 		}
 		if err == nil {
-			err = l.NoteRecheck(cmd.Context(), c, tree)
+			err = project.Runner.NoteRecheck(cmd.Context(), c, tree)
 		}
 		found := fmt.Sprintf("%d of %s compared, no differences", c.Trials, number.Counted(c.File.CountTrials(), "trial"))
 		if err != nil {
@@ -65,17 +66,17 @@ func (s *session) checkStored(cmd *cobra.Command, names, long []string) error {
 }
 
 // planChecks plans a check for each file of stored results of the named experiments. Those of long come last.
-func (s *session) planChecks(cmd *cobra.Command, names, long []string) (*lab.Lab, []*run.Recheck, error) {
-	if !s.publishes() {
+func (s *session) planChecks(cmd *cobra.Command, names, long []string) (*lab.Project, []*run.Recheck, error) {
+	if !s.request().Publishes() {
 		return nil, nil, fmt.Errorf("stored results require the standard profile, but the profile is set to %s; check REPRO_PROFILE and repro.yaml", s.profile)
 	}
-	l, definitions, plans, err := s.plannedToRun(cmd, names, everyCell)
+	j, err := s.loadAndPlan(cmd, s.request(), names, everyCell)
 	if err != nil {
 		return nil, nil, err
 	}
-	isLong := map[string]bool{}
+	project, plans, isLong := j.project, j.plans, map[string]bool{}
 	for _, name := range long {
-		meant, err := l.Choose(definitions, []string{name})
+		meant, err := j.catalog().ChooseExperiments(j.definitions, []string{name})
 		if err != nil {
 			return nil, nil, fmt.Errorf("--long: %w", err)
 		}
@@ -85,17 +86,17 @@ func (s *session) planChecks(cmd *cobra.Command, names, long []string) (*lab.Lab
 	}
 	byLength := map[bool][]*run.Recheck{}
 	for _, p := range plans {
-		c, err := l.PlanRecheck(p, isLong[p.Definition.Address()])
+		c, err := project.Runner.PlanRecheck(p, isLong[p.Definition.Address()])
 		if err != nil {
 			return nil, nil, err
 		}
-		if c != nil && l.Owns(p.Definition) {
+		if c != nil && project.Owns(p.Definition) {
 			byLength[c.Long] = append(byLength[c.Long], c)
 		}
 	}
 	if len(byLength) == 0 {
 		return nil, nil, errors.New("this directory has no stored results for these experiments; run the command in the checkout or workspace that contains them")
 	}
-	writeNotes(cmd.ErrOrStderr(), l.WarnOfHiddenData(plans...))
-	return l, slices.Concat(byLength[false], byLength[true]), nil
+	writeNotes(cmd.ErrOrStderr(), notes.WarnOfHiddenData(project.Runner, plans...))
+	return project, slices.Concat(byLength[false], byLength[true]), nil
 }

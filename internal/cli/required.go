@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // checkRequired fails unless every claim with `required: true` holds.
@@ -18,5 +18,5 @@ func checkRequired(claims []judge.Claim) error {
 	if failed == nil {
 		return nil
 	}
-	return failure{fmt.Errorf("a required claim doesn't hold: %s", publish.InShort(failed))}
+	return failure{fmt.Errorf("a required claim doesn't hold: %s", number.InShort(failed))}
 }

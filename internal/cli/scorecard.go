@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -48,13 +49,13 @@ With --format json, each result has its headline value in "summary", and these f
   repro scorecard lifeguard2018 --verbose
   repro scorecard --format json`,
 		RunE: func(cmd *cobra.Command, papers []string) error {
-			l, definitions, err := s.openWith((*lab.Lab).DiscoverScored)
+			j, err := s.loadWith(s.request(), lab.Catalog.DiscoverScored)
 			if err != nil {
 				return err
 			}
-			card, err := s.scorecard(l, definitions)
+			card, err := scoreAll(j, j.definitions)
 			if err == nil && (len(card) == 0 || len(papers) > 0) {
-				card, err = withBuiltIn(l, card)
+				card, err = withBuiltIn(j.catalog(), card)
 			}
 			if err == nil {
 				card, err = ofPapers(card, papers)
@@ -70,7 +71,7 @@ With --format json, each result has its headline value in "summary", and these f
 				shown = card
 			}
 			out := cmd.OutOrStdout()
-			s.printBlock(out, publish.OriginOfCard(l, definitions, shown))
+			s.printBlock(out, publish.OriginOfCard(j.project, j.request, j.definitions, shown))
 			switch {
 			case s.isVerbose():
 				if err := s.printDetails(out, shown); err != nil {
@@ -91,20 +92,20 @@ With --format json, each result has its headline value in "summary", and these f
 	}, "profile format root results verbose")
 }
 
-// scorecard computes the lines from the cache, and from the lock where the cache has no trials.
-func (s *session) scorecard(l *lab.Lab, definitions []*define.Definition) (scorecard.Card, error) {
+// scoreAll computes the lines from the cache, and from the lock where the cache has no trials.
+func scoreAll(j job, definitions []*define.Definition) (scorecard.Card, error) {
 	scored := scorecard.Scored(definitions)
-	claims, err := l.Claims(scored)
-	return publish.ScorecardOf(l, scored, claims), err
+	results, err := j.project.Recall(scored, j.request, lab.TrialsOrLockfile)
+	return paper.ScorecardOf(j.project, j.request.Profile, scored, results.Claims()), err
 }
 
 // withBuiltIn adds, in a user's workspace, the lines of those of swimlab's papers that it has none of.
-func withBuiltIn(l *lab.Lab, card scorecard.Card) (scorecard.Card, error) {
-	builtIn, err := l.BuiltIn()
+func withBuiltIn(c lab.Catalog, card scorecard.Card) (scorecard.Card, error) {
+	builtIn, err := c.BuiltIn()
 	if err != nil || builtIn == nil {
 		return card, err
 	}
-	lock, err := lockfile.Read(l.Swimlab)
+	lock, err := lockfile.Read(c.Swimlab)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +152,7 @@ func (s *session) printOverview(w io.Writer, card scorecard.Card) {
 // printRows prints the table of the results that count in the total, with its legend.
 func (s *session) printRows(w io.Writer, card scorecard.Card, withMisses bool) {
 	if s.format == "markdown" {
-		fmt.Fprint(w, publish.OverviewTable(card))
+		fmt.Fprint(w, paper.OverviewTable(card))
 	} else {
 		fmt.Fprint(w, card.Brief(columns(w), withMisses))
 	}
@@ -160,7 +161,7 @@ func (s *session) printRows(w io.Writer, card scorecard.Card, withMisses bool) {
 
 func (s *session) printSummaries(w io.Writer, card scorecard.Card) {
 	if s.format == "markdown" {
-		fmt.Fprint(w, publish.SummaryTable(card))
+		fmt.Fprint(w, paper.SummaryTable(card))
 		return
 	}
 	for _, l := range card {

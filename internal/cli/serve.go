@@ -22,6 +22,7 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 	"github.com/swimlab/swimlab/internal/worlds/sim"
 )
 
@@ -72,15 +73,15 @@ func (s *session) livePages(ctx context.Context, store *datasets.Store) (serve.C
 	pages := serve.Config{Report: s.report, IsOfReport: report.Owns, Sources: s.carried, Cells: serve.Cells{}}
 	var sweeps []*run.Plan
 	if s.root != "" {
-		l, definitions, err := s.open()
+		j, err := s.loadAll()
 		if err != nil {
 			return pages, err
 		}
-		for _, d := range lab.Current(definitions) {
+		for _, d := range lab.Current(j.definitions) {
 			if !slices.Contains(d.Worlds, "simulation") || d.Control() != nil {
 				continue
 			}
-			p, err := l.Outline(d)
+			p, err := j.project.Runner.Outline(d, j.request)
 			if err != nil {
 				return pages, err
 			}
@@ -96,7 +97,7 @@ func (s *session) livePages(ctx context.Context, store *datasets.Store) (serve.C
 		}
 		pages.Replays = map[string]func(context.Context, url.Values) ([]byte, error){
 			"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
-				return publish.Try(ctx, l.Config, definitions, query)
+				return publish.Try(ctx, j.project, j.definitions, query)
 			},
 		}
 	}
@@ -122,10 +123,10 @@ func environment(store *datasets.Store, cells serve.Cells) serve.Environment {
 // has its replays.
 func entries(store *datasets.Store, sweeps []*run.Plan) (groups, embeddings []serve.ExperimentEntry) {
 	for _, p := range sweeps {
-		switch p.Definition.System["protocol"] {
+		switch p.Definition.Protocol() {
 		case "swim":
 			groups = append(groups, entry(p, func(spec trial.Spec) error { return cmp.Or(serve.CheckGroup(spec), atHand(store, spec)) }))
-			if !slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return c.Spec.System["coordinates"] != nil }) {
+			if !slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return c.Setup().Sets("system.coordinates") }) {
 				continue
 			}
 		case "vivaldi":
@@ -139,7 +140,7 @@ func entries(store *datasets.Store, sweeps []*run.Plan) (groups, embeddings []se
 
 // atHand says whether a trial's dataset is here.
 func atHand(store *datasets.Store, spec trial.Spec) error {
-	name, _ := spec.Network["dataset"].(string)
+	name := settings.NewSetup(spec).Dataset
 	if name == "" {
 		return nil
 	}
@@ -196,7 +197,7 @@ FILE, which is dist/echarts.min.js from the echarts npm package. Its checksum is
   repro assets node_modules/echarts/dist/echarts.min.js`,
 		Args: wants(0, 1, "one file at most"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if _, _, err := s.open(); err != nil {
+			if _, err := s.loadAll(); err != nil {
 				return err
 			}
 			offline := os.Getenv(datasets.EnvOffline)

@@ -19,8 +19,9 @@ import (
 // Every definition with coordinates can be chosen, or says why not.
 func TestEveryDefinitionOfCoordinatesCanBeChosen(t *testing.T) {
 	s := &session{worlds: allWorlds, root: "../..", report: t.TempDir(), results: t.TempDir(), profile: "standard"}
-	_, definitions, err := s.open()
+	j, err := s.loadAll()
 	require.NoError(t, err)
+	definitions := j.definitions
 	pages, err := s.livePages(t.Context(), recorded.Store(t))
 	require.NoError(t, err)
 	list, err := pages.Catalogue()

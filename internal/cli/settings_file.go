@@ -32,8 +32,8 @@ func readConfig(v *viper.Viper, path string) error {
 	values := map[string]any{}
 	for _, written := range slices.Sorted(maps.Keys(nodes)) {
 		key := strings.ToLower(written)
-		if !slices.Contains(settings, key) {
-			return fmt.Errorf("%s: unknown key %s%s; expected one of %s", path, key, define.DidYouMean(key, settings), strings.Join(settings, ", "))
+		if !slices.Contains(settingKeys, key) {
+			return fmt.Errorf("%s: unknown key %s%s; expected one of %s", path, key, define.DidYouMean(key, settingKeys), strings.Join(settingKeys, ", "))
 		}
 		if values[key], err = decodeSetting(key, nodes[written], filepath.Dir(path)); err != nil {
 			return fmt.Errorf("%s:%d: %s: %w", path, nodes[written].Line, key, err)

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
+	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 func newSiteCommand(s *session) *cobra.Command {
@@ -57,12 +57,12 @@ or two the first time. See docs/install-and-host.md for hosting instructions.`,
 // withholdIgnored makes the session skip the definitions that Git ignores, and those that extend one, because a site
 // shows their text and results.
 func (s *session) withholdIgnored(cmd *cobra.Command) error {
-	_, definitions, err := s.open()
+	j, err := s.loadAll()
 	if err != nil {
 		return err
 	}
 	files := public.ListOrGuess(cmd.Context(), s.root)
-	for _, d := range definitions {
+	for _, d := range j.definitions {
 		for _, base := range d.Lineage() {
 			if files.Lacks(base.File) && !slices.Contains(s.withheld, d.File()) {
 				s.withheld = append(s.withheld, d.File())
@@ -70,7 +70,7 @@ func (s *session) withholdIgnored(cmd *cobra.Command) error {
 		}
 	}
 	if s.withheld != nil {
-		writeNotes(cmd.ErrOrStderr(), []string{"not in the site, because Git ignores it or its base: " + publish.InShort(s.withheld)})
+		writeNotes(cmd.ErrOrStderr(), []string{"not in the site, because Git ignores it or its base: " + number.InShort(s.withheld)})
 	}
 	return nil
 }

@@ -13,8 +13,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 )
 
 // definitionParts has the alternatives for each line of a definition. Between them, a metric can go unobserved, a
@@ -96,7 +95,7 @@ func (h *history) compareWithColdRun(definition string) {
 		h.write(dir, "mine/experiments/mine/other.yaml", bystander)
 		require.Contains(h.t, h.execute(dir, []string{"all", "--accept"}), "exit status 0", h.notes)
 	}
-	var found publish.Verification
+	var found paper.Verification
 	_, output, _ := strings.Cut(h.execute(h.dir, []string{"verify", "--format", "json"}), "\n")
 	require.NoError(h.t, json.Unmarshal([]byte(output), &found), h.notes)
 	named := fmt.Sprint(found.Skipped, found.Different)
@@ -124,10 +123,10 @@ func (h *history) compareWithColdRun(definition string) {
 	}
 }
 
-func (h *history) readValues(files map[string]string) map[string]publish.Value {
-	var values []publish.Value
+func (h *history) readValues(files map[string]string) map[string]paper.Value {
+	var values []paper.Value
 	require.NoError(h.t, json.Unmarshal([]byte(files["mine/paper/values.json"]), &values))
-	byID := map[string]publish.Value{}
+	byID := map[string]paper.Value{}
 	for _, v := range values {
 		byID[v.ID] = v
 	}

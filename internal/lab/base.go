@@ -12,13 +12,13 @@ import (
 )
 
 // withLockedBase returns d on top of the version of a built-in experiment that the lockfile records for it,
-// so that upgrading swimlab doesn't change a paper. If that isn't possible, it returns d, and [Lab.CheckBases] reports it.
-func (l *Lab) withLockedBase(d *define.Definition) *define.Definition {
+// so that upgrading swimlab doesn't change a paper. If that isn't possible, it returns d, and [Project.CheckBases] reports it.
+func (project *Project) withLockedBase(d *define.Definition) *define.Definition {
 	heir := d.HeirOfForeign()
 	if heir == nil || define.IsSuperseded(d.File()) {
 		return d
 	}
-	lock, err := l.Lock()
+	lock, err := project.Lock()
 	if err != nil {
 		return d // Commands that need the lockfile report this.
 	}
@@ -39,18 +39,18 @@ func (l *Lab) withLockedBase(d *define.Definition) *define.Definition {
 
 // CheckBases returns an error if upgrading swimlab would silently change a workspace's results. That happens when a
 // definition extends a built-in experiment without naming a version, the experiment has changed since paper/ was
-// written, and [Lab.withLockedBase] couldn't keep the old version.
-func (l *Lab) CheckBases(lock *lockfile.Lock, plans []*run.Plan) error {
+// written, and [Project.withLockedBase] couldn't keep the old version.
+func (project *Project) CheckBases(lock *lockfile.Lock, plans []*run.Plan) error {
 	var changed []error
-	for _, p := range Experiments(plans) {
+	for _, p := range run.Experiments(plans) {
 		entry, locked := lock.Experiment(p.Definition.ID)
 		heir := p.Definition.HeirOfForeign()
-		if !locked || heir == nil || strings.Contains(heir.Extends, "@") || !l.Owns(p.Definition) || p.Overridden || p.Profile != define.Standard {
+		if !locked || heir == nil || strings.Contains(heir.Extends, "@") || !project.Owns(p.Definition) || p.Overridden || p.Profile != define.Standard {
 			continue
 		}
 		base, was := heir.Base(), entry.Extends
 		if was == "" {
-			was = l.formerBase(p, entry)
+			was = project.formerBase(p, entry)
 		}
 		switch id, version, _ := strings.Cut(was, "@"); {
 		case was == "":
@@ -66,8 +66,8 @@ func (l *Lab) CheckBases(lock *lockfile.Lock, plans []*run.Plan) error {
 
 // DescribeMovedBases returns a note for each experiment that extends a built-in one without naming a version, if it now
 // uses another version than the one in the lockfile. Only --accept allows that.
-func (l *Lab) DescribeMovedBases(lock *lockfile.Lock, plans []*run.Plan) (notes []string) {
-	for _, p := range Experiments(plans) {
+func (project *Project) DescribeMovedBases(lock *lockfile.Lock, plans []*run.Plan) (notes []string) {
+	for _, p := range run.Experiments(plans) {
 		entry, locked := lock.Experiment(p.Definition.ID)
 		heir := p.Definition.HeirOfForeign()
 		if !locked || heir == nil || strings.Contains(heir.Extends, "@") {
@@ -75,7 +75,7 @@ func (l *Lab) DescribeMovedBases(lock *lockfile.Lock, plans []*run.Plan) (notes 
 		}
 		base, was := heir.Base(), entry.Extends
 		if was == "" {
-			was = l.formerBase(p, entry)
+			was = project.formerBase(p, entry)
 		}
 		if strings.HasPrefix(was, base.ID+"@") && was != base.Pinned() {
 			notes = append(notes, fmt.Sprintf("--accept moved %s from %s to %s, which can change its results. "+
@@ -87,14 +87,14 @@ func (l *Lab) DescribeMovedBases(lock *lockfile.Lock, plans []*run.Plan) (notes 
 
 // formerBase infers which version of the extended experiment was used, for an older lockfile that doesn't record it.
 // It returns the newest ID@VERSION that reproduces one of the lockfile's configurations, or "" if none does.
-func (l *Lab) formerBase(p *run.Plan, entry lockfile.Experiment) string {
+func (project *Project) formerBase(p *run.Plan, entry lockfile.Experiment) string {
 	d := p.Definition
 	base := d.HeirOfForeign().Base()
 	if d.AuthorOf("version") == base.AuthorOf("version") && entry.Version < base.Version {
 		return fmt.Sprintf("%s@%d", base.ID, entry.Version)
 	}
 	versions := base.OlderVersions()
-	if len(versions) == 0 || l.hasLockedCell(p, entry) {
+	if len(versions) == 0 || project.hasLockedCell(p, entry) {
 		return base.Pinned()
 	}
 	for _, address := range slices.Backward(versions) {
@@ -102,7 +102,7 @@ func (l *Lab) formerBase(p *run.Plan, entry lockfile.Experiment) string {
 		if err != nil {
 			continue // the definition makes no sense with that version
 		}
-		if p, err := l.Lookup(older); err == nil && l.hasLockedCell(p, entry) {
+		if p, err := project.Runner.Lookup(older, p.Request); err == nil && project.hasLockedCell(p, entry) {
 			return address
 		}
 	}
@@ -111,7 +111,7 @@ func (l *Lab) formerBase(p *run.Plan, entry lockfile.Experiment) string {
 
 // hasLockedCell reports whether any of the plan's configurations still has the parameters that the lockfile records
 // for it.
-func (l *Lab) hasLockedCell(p *run.Plan, entry lockfile.Experiment) bool {
-	locked := l.LockedCells(entry)
+func (project *Project) hasLockedCell(p *run.Plan, entry lockfile.Experiment) bool {
+	locked := project.LockedCells(entry)
 	return entry.HasParametersOf(p) || slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return locked[p.Name(c)].HasParametersOf(c) })
 }

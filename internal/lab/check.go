@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -15,16 +14,16 @@ import (
 
 // check finds what only those see who know the worlds' measures, the language of
 // expressions, the figures' styles and what was published.
-func (l *Lab) check(d *define.Definition) error {
+func (project *Project) check(d *define.Definition) error {
 	c := &define.Checker{Definition: d}
-	if lock, err := l.LockOf(d); err == nil && !d.Superseded() { // who needs the lock complains of it
+	if lock, err := project.LockOf(d); err == nil && !d.Superseded() { // who needs the lock complains of it
 		entry, _ := lock.Experiment(d.ID)
 		c.Want(d.Version >= entry.Version, "version", "%d is lower than version %d, which %s records; restore that version, or use a higher one if the experiment has changed",
 			d.Version, entry.Version, lockfile.Path)
 	}
 	// Slips of measures' names come before the figures and claims that name them rightly.
 	// Any other mistake is for the world to tell.
-	known := slices.Sorted(maps.Keys(l.curves()))
+	known := slices.Sorted(maps.Keys(project.curves()))
 	for i, name := range d.Measure {
 		key, near := fmt.Sprintf("measure.%d", i), define.Nearest(name, known)
 		c.Want(!slices.Contains(judge.Syntax, name), key, "%s is already the name of a function; rename the metric", name)
@@ -33,18 +32,18 @@ func (l *Lab) check(d *define.Definition) error {
 	for _, axis := range d.Axes {
 		c.Want(!slices.Contains(judge.Syntax, axis.Name), axis.Path, "%s is already the name of a function; rename the axis", axis.Name)
 		for _, level := range axis.Levels {
-			l.checkStyle(c, level.Path+".style", level.Style)
+			project.checkStyle(c, level.Path+".style", level.Style)
 		}
 	}
 	if err := c.Err(); err != nil {
 		return err
 	}
-	if err := l.Limits.CheckCells(d, d.Axes); err != nil {
+	if err := project.Limits.CheckCells(d, d.Axes); err != nil {
 		return err
 	}
-	try := judge.Rehearse(d, l.curves())
+	try := judge.Rehearse(d, project.curves())
 	for i, f := range d.Figures {
-		l.checkFigure(c, f, fmt.Sprintf("figures.%d.", i), try)
+		project.checkFigure(c, f, fmt.Sprintf("figures.%d.", i), try)
 	}
 	for i, t := range d.Tables {
 		for k, column := range t.Columns {
@@ -64,48 +63,39 @@ func (l *Lab) check(d *define.Definition) error {
 	return c.Err()
 }
 
-// mistakes has all that is wrong with a definition that makes no sense. A swept key that its world
-// refuses stands alone: the figures and claims that spell it rightly would only hide it.
-func (l *Lab) mistakes(d *define.Definition, found error) error {
-	if err := l.CheckSweep(d); err != nil {
-		return err
-	}
-	return errors.Join(found, l.check(d))
-}
-
 // checkFigure checks what a figure draws; key is where it stands.
-func (l *Lab) checkFigure(c *define.Checker, f define.FigureSpec, key string, try *judge.Rehearsal) {
+func (project *Project) checkFigure(c *define.Checker, f define.FigureSpec, key string, try *judge.Rehearsal) {
 	f.Series = append(slices.Clone(f.Series), f.PanelAxis(), f.Along) // An expression may use the value that these axes have at its point.
 	if f.IsTradeOff() && f.X != "" {
 		c.Try(key+"x", try.Line(f, define.Line{Value: f.X}))
 	}
 	for k, line := range f.Y {
 		at := fmt.Sprintf("%sy.%d.", key, k)
-		c.Want(f.Kind != "cdf" && f.Kind != "histogram" || !l.curves()[line.Value], at+"value", "%s is already a curve; use `kind: curve`", line.Value)
+		c.Want(f.Kind != "cdf" && f.Kind != "histogram" || !project.curves()[line.Value], at+"value", "%s is already a curve; use `kind: curve`", line.Value)
 		c.Try(at+"value", try.Line(f, line))
-		l.checkStyle(c, at+"style", line.Style)
+		project.checkStyle(c, at+"style", line.Style)
 	}
 	for k, r := range f.Reference {
 		at := fmt.Sprintf("%sreference.%d.", key, k)
 		c.Try(at+"y", try.Reference(r.Y))
-		l.checkStyle(c, at+"style", r.Style)
+		project.checkStyle(c, at+"style", r.Style)
 	}
 	for k, p := range f.Published {
-		l.checkStyle(c, fmt.Sprintf("%spublished.%d.style", key, k), p.Style)
+		project.checkStyle(c, fmt.Sprintf("%spublished.%d.style", key, k), p.Style)
 	}
 	for k, q := range f.Quoted {
-		l.checkStyle(c, fmt.Sprintf("%squoted.%d.style", key, k), q.Style)
+		project.checkStyle(c, fmt.Sprintf("%squoted.%d.style", key, k), q.Style)
 	}
 }
 
 // checkStyle blames a style that is one slip away from a registered one. Any other
 // name that the registry does not hold is a look of its own.
-func (l *Lab) checkStyle(c *define.Checker, key, style string) {
-	if style == "" || slices.Contains(l.styles, style) {
+func (project *Project) checkStyle(c *define.Checker, key, style string) {
+	if style == "" || slices.Contains(project.Styles, style) {
 		return
 	}
 	letters := func(s string) string { return strings.Trim(s, "0123456789") }
-	for _, k := range l.styles {
+	for _, k := range project.Styles {
 		c.Want(define.EditDistance(style, k) != 1 || letters(style) == letters(k), key,
 			"unknown style %q (did you mean %s?); "+
 				"use a style from internal/publish/draw/figure/styles.go, or give your own style a more distinct name", style, k)

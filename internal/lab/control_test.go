@@ -1,14 +1,18 @@
-package lab
+package lab_test
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
@@ -30,12 +34,12 @@ func TestAControlIsJudgedOnItsOwnTrials(t *testing.T) {
 	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition + controlled}), nil)
 	definitions, err := l.Discover()
 	require.NoError(t, err)
-	wanted, err := Match(definitions, "dice/wait")
+	wanted, err := lab.Match(definitions, "dice/wait")
 	require.NoError(t, err)
 	plans, err := run.Each(wanted, l.Plan)
 	require.NoError(t, err)
 	outcomes := func() map[string]judge.Outcome {
-		claims, err := l.Judge(plans)
+		claims, err := l.ClaimsOf(plans)
 		require.NoError(t, err)
 		require.Len(t, claims, 3, "a control adds no claim")
 		found := map[string]judge.Outcome{}
@@ -46,11 +50,11 @@ func TestAControlIsJudgedOnItsOwnTrials(t *testing.T) {
 		}
 		return found
 	}
-	require.NoError(t, l.Run(context.Background(), plans[:1], &toy.Progress{}))
+	require.NoError(t, l.Runner.Run(context.Background(), plans[:1], &toy.Progress{}))
 	assert.Equal(t, judge.ControlNotRun, outcomes()["dice/wait~one-size longer"], "what has not run has not failed")
 
 	progress := &toy.Progress{}
-	require.NoError(t, l.Run(context.Background(), plans[2:], progress))
+	require.NoError(t, l.Runner.Run(context.Background(), plans[2:], progress))
 	assert.Equal(t, progress.Total/2, progress.Cached, "the intact half is the experiment's own")
 	assert.Equal(t, map[string]judge.Outcome{
 		"dice/wait~loaded longer":             judge.Fails,
@@ -90,5 +94,25 @@ func TestMistakesInControlsAndLines(t *testing.T) {
 	} {
 		_, err := parse(strings.Replace(toy.Definition+controlled, c.old, c.new, 1), map[string]bool{"total": true})
 		assert.ErrorContains(t, err, c.message)
+	}
+}
+
+func TestOnlyAChangedExperimentLosesItsControls(t *testing.T) {
+	root := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition + controlled})
+	for name, c := range map[string]struct {
+		change      func(*labtest.Options)
+		hasControls bool
+	}{
+		"its own world": {func(o *labtest.Options) { o.World = "toy" }, true},
+		"a new value":   {func(o *labtest.Options) { o.Overrides = []define.Override{{Key: "players", Value: "2"}} }, false},
+	} {
+		l := newLab(t, root, c.change)
+		definitions, err := l.Discover()
+		require.NoError(t, err)
+		plans, err := l.PlanAll(definitions, l.Request)
+		require.NoError(t, err)
+		claims, err := l.ClaimsOf(plans)
+		require.NoError(t, err)
+		assert.Equal(t, c.hasControls, slices.ContainsFunc(claims, func(c judge.Claim) bool { return c.Controls != nil }), name)
 	}
 }

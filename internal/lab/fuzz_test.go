@@ -1,4 +1,4 @@
-package lab
+package lab_test
 
 import (
 	"os"
@@ -12,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -28,7 +29,7 @@ func FuzzDefinition(f *testing.F) {
 	}
 	f.Add(slowMembers, `slope(by(false_suspicions, "k"), "k") > 3 ? 1 : exp(-2)`)
 	store := datasets.Computed()
-	l := newLab(f, f.TempDir(), func(c *run.Config) {
+	l := newLab(f, f.TempDir(), func(c *labtest.Options) {
 		c.Worlds = worlds.All(c.Root, func(name string) (trial.RTTs, error) { return store.Open(name) })
 		c.Sources, c.Datasets = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source), store
 	})
@@ -36,8 +37,8 @@ func FuzzDefinition(f *testing.F) {
 		d, err := define.Parse(file, []byte(text))
 		if err == nil {
 			_ = judge.Rehearse(d, nil).Numbers(expression)
-			if err = l.check(d); err == nil {
-				_, err = l.Runner.Plan(d)
+			if err = l.Check(d); err == nil {
+				_, err = l.Runner.Plan(d, l.Request)
 			}
 		}
 		if err != nil {
@@ -45,3 +46,19 @@ func FuzzDefinition(f *testing.F) {
 		}
 	})
 }
+
+const slowMembers = `id: mine/k
+version: 1
+title: Does K matter
+source: {paper: mine}
+question: Does K matter?
+method: Slow members.
+worlds: [simulation]
+system: {protocol: swim, preset: deployed, members: 16, lifeguard: {lha_suspicion: true}}
+network: {latency: {uniform: [100us, 500us]}}
+faults: [{at: 5s, slow: {members: 4, blocked: 16s, normal: 1s, for: 40s}}]
+run: {duration: 50s}
+sweep: {system.lifeguard.k: [1, 6], protocol_period: [1s, 2s]}
+trials: {smoke: 1, standard: 1, full: 1}
+measure: [false_suspicions]
+`

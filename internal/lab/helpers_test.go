@@ -1,27 +1,25 @@
-package lab
+package lab_test
 
 import (
 	"testing"
 
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/lab/toy"
-	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // styles are some of those that figures know.
 var styles = []string{"swim", "lifeguard"}
 
-// newLab sets up a lab over a repository with the toy world.
-func newLab(t testing.TB, root string, change func(*run.Config)) *Lab {
+// newLab sets up a project over a repository with the toy world.
+func newLab(t testing.TB, root string, change func(*labtest.Options)) *labtest.Fixture {
 	t.Helper()
-	c := run.Config{Root: root, Worlds: []trial.World{toy.World{}}, Sources: run.Sources(toy.NewCode()), Profile: define.Standard, Workers: 2, Program: "test"}
-	if change != nil {
-		change(&c)
-	}
-	l := New(c, styles)
-	return l
+	return labtest.New(t, root, func(o *labtest.Options) {
+		if o.Styles = styles; change != nil {
+			change(o)
+		}
+	})
 }
 
 // parse reads a definition and checks it whole.
@@ -30,10 +28,5 @@ func parse(text string, curves map[string]bool) (*define.Definition, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &Lab{
-		Runner: &run.Runner{}, styles: styles, curves: func() map[string]bool { return curves },
-		Lock:     func() (*lockfile.Lock, error) { return &lockfile.Lock{}, nil },
-		lockFile: func() *lockfile.File { return lockfile.Open("no such directory") },
-	}
-	return d, l.check(d)
+	return d, lab.Open(run.Config{Root: "no such directory"}, lab.Options{Styles: styles}).WithCurves(curves).Check(d)
 }

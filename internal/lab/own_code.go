@@ -9,22 +9,21 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/trial/added"
 )
 
 // compareOwnCode sets Changed on the lockfile entries that a different version of the user's Go program computed.
 // Plain repro can't see that program's code, so it marks nothing.
-func (l *Lab) compareOwnCode(lock *lockfile.Lock) error {
-	computed, err := l.Computations(l.Root)
-	if err != nil || l.OwnCode == "" {
+func (project *Project) compareOwnCode(lock *lockfile.Lock) error {
+	computed, err := project.Runner.Computations(project.Root)
+	if err != nil || project.OwnCode == "" {
 		return err
 	}
 	// Earlier releases appended the program's fingerprint to swimlab's in each configuration. Both have the same length.
-	former := run.FormerCode(l.OwnCode)
+	former := run.FormerCode(project.OwnCode)
 	ranOther := func(c lockfile.Cell) bool { return len(c.Code) > len(former) && !strings.Contains(c.Code, former) }
 	for i, entry := range lock.Experiments {
 		last, known := computed[entry.ID]
-		if known && (last.Code != run.ShortenCode(l.OwnCode) || last.Trials != digestGroups(entry)) ||
+		if known && (last.Code != run.ShortenCode(project.OwnCode) || last.Trials != digestGroups(entry)) ||
 			slices.ContainsFunc(entry.Cells, ranOther) {
 			lock.Experiments[i].Changed = "your program's code"
 		}
@@ -34,39 +33,31 @@ func (l *Lab) compareOwnCode(lock *lockfile.Lock) error {
 
 // WarnOfOwnCode returns at most one warning that the claims' outcomes may be stale, because the user's Go program or
 // its copy of swimlab has changed, or can't be checked for changes.
-func (l *Lab) WarnOfOwnCode(lock *lockfile.Lock, claims []judge.Claim) []string {
-	computed, _ := l.Computations(l.Root) // judging the claims has reported a damaged file
+func (project *Project) WarnOfOwnCode(lock *lockfile.Lock, claims []judge.Claim) []string {
+	computed, _ := project.Runner.Computations(project.Root) // judging the claims has reported a damaged file
 	for _, c := range claims {
 		switch last, known := computed[c.Experiment]; {
-		case c.IsCommitted() && l.OwnCode != "" && l.Version != "" && lock.IsOfOtherSwimlab(c.Experiment, l.Version):
+		case c.IsCommitted() && project.OwnCode != "" && project.Version != "" && lock.IsOfOtherSwimlab(c.Experiment, project.Version):
 			return []string{c.Experiment + " ran with a different or since modified copy of swimlab; run `go run . all` to update its results"}
 		case !known:
-		case l.OwnCode == "":
+		case project.OwnCode == "":
 			return []string{c.Experiment + " runs your own code, which this program cannot check for changes; use `go run . claims` instead"}
-		case c.Verdict == judge.NotRunVerdict && last.Code != run.ShortenCode(l.OwnCode):
+		case c.Verdict == judge.NotRunVerdict && last.Code != run.ShortenCode(project.OwnCode):
 			return []string{"your code has changed since " + c.Experiment + " ran; run `go run . all` to update its results"}
-		case l.CodeWarning != "":
-			return []string{l.CodeWarning}
+		case project.CodeWarning != "":
+			return []string{project.CodeWarning}
 		}
 	}
 	return nil
 }
 
-// WarnOfHiddenData returns a warning if a plan runs user code that embeds files which its fingerprint doesn't cover.
-func (l *Lab) WarnOfHiddenData(plans ...*run.Plan) []string {
-	if l.CodeWarning == "" || !slices.ContainsFunc(plans, func(p *run.Plan) bool { return slices.ContainsFunc(p.Cells, runsOwnCode) }) {
-		return nil
-	}
-	return []string{l.CodeWarning}
-}
-
 // NoteOwnCode records in [run.CodeFile] which version of the user's Go program computed the plans. Call it after
 // writing their claims to the lockfile.
-func (l *Lab) NoteOwnCode(ctx context.Context, plans []*run.Plan, claims []judge.Claim) error {
-	if l.OwnCode == "" && l.Swimlab == "" { // without user code, a workspace may still have old records to remove
+func (project *Project) NoteOwnCode(ctx context.Context, plans []*run.Plan, claims []judge.Claim) error {
+	if project.OwnCode == "" && project.Swimlab == "" { // without user code, a workspace may still have old records to remove
 		return nil
 	}
-	lock, err := l.Lock()
+	lock, err := project.Lock()
 	if err != nil {
 		return err
 	}
@@ -76,15 +67,15 @@ func (l *Lab) NoteOwnCode(ctx context.Context, plans []*run.Plan, claims []judge
 			keepsOld[c.Experiment] = true // the lockfile still holds an outcome from the previous code
 		}
 	}
-	return l.UpdateComputations(ctx, func(all run.Computations) {
+	return project.Runner.UpdateComputations(ctx, func(all run.Computations) {
 		maps.DeleteFunc(all, func(id string, c run.Computation) bool {
 			_, locked := lock.Experiment(id)
 			return c.Kind == run.KindLocked && !locked
 		})
 		for _, p := range plans {
-			if id := p.Definition.ID; !slices.ContainsFunc(p.Cells, runsOwnCode) {
+			if id := p.Definition.ID; !p.RunsOwnCode() {
 				delete(all, id)
-			} else if code := run.ShortenCode(l.OwnCode); !keepsOld[id] || all[id].Code == code {
+			} else if code := run.ShortenCode(project.OwnCode); !keepsOld[id] || all[id].Code == code {
 				entry, _ := lock.Experiment(id)
 				all[id] = run.Computation{Kind: run.KindLocked, Trials: digestGroups(entry), Code: code}
 			}
@@ -102,12 +93,10 @@ func digestGroups(entry lockfile.Experiment) string {
 	return run.HashLines(names)[:12]
 }
 
-func runsOwnCode(c run.Cell) bool { return added.CodeOf(c.Spec) != "" }
-
 // HasSameInputs reports whether a plan's parameters, datasets, recordings, claims, and user code are all unchanged
 // since its lockfile entry was written.
-func (l *Lab) HasSameInputs(lock *lockfile.Lock, p *run.Plan) bool {
-	err := l.compareOwnCode(lock)
+func (project *Project) HasSameInputs(lock *lockfile.Lock, p *run.Plan) bool {
+	err := project.compareOwnCode(lock)
 	entry, _ := lock.Experiment(p.Definition.ID)
 	meanings := lockfile.MeaningsOf(p.Definition)
 	hasForm := func(r *run.Results) bool { return entry.HasParametersOf(r.Plan) && entry.HasRecordingsOf(r.Plan) }

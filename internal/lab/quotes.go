@@ -7,6 +7,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
+	"github.com/swimlab/swimlab/internal/lab/run"
 )
 
 // Quote is a claim of another experiment that a figure or table shows, as the standard profile measured it.
@@ -16,8 +17,8 @@ type Quote struct {
 }
 
 // Quotes returns the claims that a definition quotes from other experiments, by claim ID. It runs no trials, and
-// uses cached results or else the lockfile.
-func (l *Lab) Quotes(d *define.Definition) (map[string]Quote, error) {
+// uses cached results or else the lockfile. A run with another profile uses only the lockfile.
+func (project *Project) Quotes(d *define.Definition, profile define.Profile) (map[string]Quote, error) {
 	c := &define.Checker{Definition: d}
 	sources := findQuoted(c)
 	if err := c.Err(); err != nil {
@@ -29,7 +30,7 @@ func (l *Lab) Quotes(d *define.Definition) (map[string]Quote, error) {
 		if err != nil {
 			return nil, err
 		}
-		claims, err := l.standardClaims(source)
+		claims, err := project.standardClaims(source, profile)
 		if err != nil {
 			return nil, err
 		}
@@ -67,21 +68,22 @@ func findsQuoted(d *define.Definition) bool {
 }
 
 // standardClaims returns a definition's claims as evaluated in the standard profile, ignoring --profile and --set.
-func (l *Lab) standardClaims(d *define.Definition) ([]judge.Claim, error) {
+func (project *Project) standardClaims(d *define.Definition, profile define.Profile) ([]judge.Claim, error) {
 	one := []*define.Definition{d}
 	switch {
-	case l.Swimlab != "" && d.Root() == l.Swimlab:
-		lock, err := lockfile.Open(l.Swimlab).Select(d.ID)
+	case project.Swimlab != "" && d.Root() == project.Swimlab:
+		lock, err := lockfile.Open(project.Swimlab).Select(d.ID)
 		if err != nil {
 			return nil, err
 		}
 		return lock.Claims(one), nil
-	case l.Profile != define.Standard:
-		lock, err := l.compareLock(one)
+	case profile != define.Standard:
+		lock, err := project.compareLock(one)
 		if err != nil {
 			return nil, err
 		}
 		return lock.Claims(one), nil
 	}
-	return l.Unchanged().Claims(one)
+	results, err := project.Recall(one, run.Standard, TrialsOrLockfile)
+	return results.Claims(), err
 }

@@ -1,14 +1,6 @@
-// Package publish writes the report and paper/, and verifies them.
+// Package publish puts the report together: a page for each experiment, and an index with the scorecard.
 //
-//	run.Results
-//	      │ figures.OutcomeOf
-//	      ▼
-//	figures.Outcome
-//	      │ Update       update.go since.go       after a run: the report, the check for regressions, paper/
-//	      ├ Site.Write   site.go                  report/: every figure and table, a page an experiment
-//	      ├ Write        artifacts.go locking.go  paper/figures, paper/tables, paper/repro.lock
-//	      │              values.go readme.go      paper/values.*, paper/claims.md, README.md
-//	      ├ Verify       verify.go                the same, compared instead of written
-//	      │              compare.go digest.go     which numbers changed, whatever the wording
-//	      └ Diff         diff.go                  what moved between two locks
+// Package figures turns an experiment's trials into figures and tables, and package report lays out the HTML. A run draws
+// only the pages of its own experiments (report.go). The index lists the others with the outcomes that are known without
+// any work, and `repro serve` draws their pages when it needs them. Package paper writes the files that are committed.
 package publish

@@ -1,7 +1,6 @@
 package publish
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/lab/run/reference"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -19,56 +17,19 @@ import (
 // This file tells readers which results this machine computed, and which it only read: stored results, recordings, and the
 // committed values of experiments that haven't run on it.
 
-// OriginOfTrials says how many trials were computed here and how many were read. The plans must have
-// all their trials. Those of controls are not counted, because no figure draws on them.
-func OriginOfTrials(plans []*run.Plan) string {
-	switch origins := run.OriginsOf(lab.Experiments(plans)); {
-	case origins.Referenced()+origins.Recorded > 0:
-		return "Trials: " + origins.String() + "."
-	case origins.Computed > 0:
-		return "All trials were computed here."
-	}
-	return ""
-}
-
-// DescribeUnchecked returns a one-line warning if the plans read stored results that haven't been fully checked since the
-// code changed. Otherwise, it returns "".
-func DescribeUnchecked(l *lab.Lab, plans []*run.Plan) string {
-	var names []string
-	remedy := "To check them, run `repro reference --check`"
-	for _, p := range plans {
-		if !l.ReadsUnchecked(p) {
-			continue
-		}
-		if name := cmp.Or(p.Definition.ControlOf(), p.Definition).Address(); !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-		if l.Borrowed || slices.ContainsFunc(p.References(), func(f *reference.File) bool { return f.Foreign }) {
-			remedy = "To compute every trial instead, add --no-reference"
-		}
-	}
-	if names == nil {
-		return ""
-	}
-	if len(names) > 1 {
-		names[0] = number.Counted(len(names), "experiment")
-	}
-	return fmt.Sprintf("The stored results of %s are unchecked, because the code has changed since their last full check. %s.", names[0], remedy)
-}
-
 // describeCommits returns the provenance fields of an experiment's report page: the commits that produced its stored results
 // and recordings, and its member program, if any.
-func describeCommits(l *lab.Lab, p *run.Plan) (fields []provenance.Field) {
+func describeCommits(project *lab.Project, p *run.Plan) (fields []provenance.Field) {
 	for _, f := range p.References() {
 		value := fmt.Sprintf("%s: seeds 1 to %d, written on %s, last computed in full at commit %s",
-			f.Path, f.Seeds, f.Date, l.LastComputation(f).Commit)
+			f.Path, f.Seeds, f.Date, project.Runner.LastComputation(f).Commit)
 		fields = append(fields, provenance.Field{Name: "reference", Value: value})
 	}
 	for _, r := range p.Recordings() {
 		value := fmt.Sprintf("%s: %s, at commit %s", r.World, r, run.ShortenCommit(r.Commit))
 		fields = append(fields, provenance.Field{Name: "recorded", Value: value})
 	}
-	if command := l.MemberCommand(p); command != "" {
+	if command := project.Runner.MemberCommand(p); command != "" {
 		fields = append(fields, provenance.Field{Name: "member program", Value: command})
 	}
 	return fields
@@ -76,37 +37,37 @@ func describeCommits(l *lab.Lab, p *run.Plan) (fields []provenance.Field) {
 
 // OriginOfCard says where the results of `repro scorecard` come from: this machine, stored results or recordings, or the
 // lockfile. It lists experiments instead of counting trials, which would require planning each experiment.
-func OriginOfCard(l *lab.Lab, definitions []*define.Definition, card scorecard.Card) string {
+func OriginOfCard(project *lab.Project, r run.Request, definitions []*define.Definition, card scorecard.Card) string {
 	committed, judged := card.ExperimentsByOrigin()
 	var computed, read, sentences []string
 	for _, d := range definitions {
 		switch {
 		case !slices.Contains(judged, d.Address()):
-		case readsTrials(l, d):
+		case readsTrials(project, d, r):
 			read = append(read, d.Address())
 		default:
 			computed = append(computed, d.Address())
 		}
 	}
 	if computed != nil {
-		sentences = append(sentences, "This machine computed all trials of "+InShort(computed)+".")
+		sentences = append(sentences, "This machine computed all trials of "+number.InShort(computed)+".")
 	}
 	if read != nil {
-		sentences = append(sentences, "Some or all trials of "+InShort(read)+" are read from stored results or recordings.")
+		sentences = append(sentences, "Some or all trials of "+number.InShort(read)+" are read from stored results or recordings.")
 	}
-	return joinSentences(append(sentences, describeCommitted(len(committed), len(judged) > 0))...)
+	return provenance.JoinSentences(append(sentences, describeCommitted(len(committed), len(judged) > 0))...)
 }
 
 // readsTrials reports whether an experiment uses stored results or
 // recordings, rather than computing every trial on this machine.
-func readsTrials(l *lab.Lab, d *define.Definition) bool {
-	if d.Recompute != (define.Recompute{}) {
+func readsTrials(project *lab.Project, d *define.Definition, r run.Request) bool {
+	if r.ReadsReference(d) {
 		return true
 	}
-	if !l.MayBeRecorded(d) {
+	if !project.Runner.MayBeRecorded(d) {
 		return false
 	}
-	p, err := l.Lookup(d) // the definition may list a recorded world without using it
+	p, err := project.Runner.Lookup(d, r) // the definition may list a recorded world without using it
 	return err == nil && p.Origins().Recorded > 0
 }
 
@@ -114,7 +75,7 @@ func readsTrials(l *lab.Lab, d *define.Definition) bool {
 // there are none. A run needs it if it computed only some of the experiments behind a published result.
 func OriginOfOtherParts(card scorecard.Card) string {
 	if committed, _ := card.ExperimentsByOrigin(); len(committed) > 0 {
-		return "The values from " + InShort(committed) + " are committed results, not computed on this machine."
+		return "The values from " + number.InShort(committed) + " are committed results, not computed on this machine."
 	}
 	return ""
 }
@@ -134,7 +95,7 @@ func originOfReport(claims []judge.Claim) string {
 	}
 	origin := describeCommitted(len(committed), anyRun)
 	if slices.Sort(unchecked); len(unchecked) > 0 {
-		origin += " The stored results of " + InShort(unchecked) + " are unchecked, because the code has changed since their last full check."
+		origin += " The stored results of " + number.InShort(unchecked) + " are unchecked, because the code has changed since their last full check."
 	}
 	return strings.TrimSpace(origin)
 }
@@ -151,8 +112,4 @@ func describeCommitted(experiments int, anyRun bool) string {
 	}
 	return fmt.Sprintf("Showing the committed results of %s. To compute them on this machine, run `repro all`.",
 		number.Counted(experiments, "experiment"))
-}
-
-func joinSentences(sentences ...string) string {
-	return provenance.OneLine(strings.Join(sentences, " "))
 }

@@ -13,7 +13,7 @@ import (
 // rest. A plan with overridden parameters belongs to the rest.
 func PapersFirst(plans []*run.Plan) (papers, rest []*run.Plan) {
 	var experiments []string
-	for _, line := range scorecard.Of(definitionsOf(plans), nil) {
+	for _, line := range scorecard.Of(run.DefinitionsOf(plans), nil) {
 		if scorecard.IsMain(line.Paper) && line.IsScored() {
 			experiments = append(experiments, line.Experiments...)
 		}

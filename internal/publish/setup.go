@@ -64,7 +64,9 @@ func withoutVaried(axes define.Axes, path string, section map[string]any) map[st
 			continue
 		}
 		if below, isSection := value.(map[string]any); !isSection {
-			common[key] = value
+			if !slices.ContainsFunc(axes, func(a define.Axis) bool { return sets(a, path+"."+key) }) { // as a key of one layer in a list
+				common[key] = value
+			}
 		} else if rest := withoutVaried(axes, path+"."+key, below); len(rest) > 0 {
 			common[key] = rest
 		}

@@ -19,12 +19,13 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/provenance"
-	"github.com/swimlab/swimlab/internal/text/shellword"
 )
 
 // Site is a report whose pages have only what its overview shows.
@@ -33,15 +34,15 @@ type Site struct {
 	// Progress, if set, is called before the first page is drawn and after each one, possibly from several goroutines.
 	Progress func(drawn, total int)
 
-	lab    *lab.Lab
-	plans  []*run.Plan // one for each page; nil for a page that is only listed
-	commit string
+	project *lab.Project
+	plans   []*run.Plan // one for each page; nil for a page that is only listed
+	commit  string
 }
 
 // SiteOf is the report of plans with their claims: an overview and one page an experiment, folder
 // by folder.
-func SiteOf(l *lab.Lab, plans []*run.Plan, claims []judge.Claim) Site {
-	return siteWith(l, entriesOf(l, plans), claims, claims)
+func SiteOf(project *lab.Project, r run.Request, plans []*run.Plan, claims []judge.Claim) Site {
+	return siteWith(project, r, entriesOf(project, plans), claims, claims)
 }
 
 // Write writes the report into dir. It evaluates the plans whose pages the earlier report lacks.
@@ -78,15 +79,14 @@ func (s Site) whole(place int, evaluate func(*run.Plan) (*figures.Outcome, error
 	if err != nil {
 		return report.Page{}, err
 	}
-	notes, err := s.lab.Notes(s.plans[place])
 	page := fillPage(o, s.Pages[place], s.commit)
-	if d := o.Plan.Definition; page.Change != nil && !isServed(s.lab, d) {
+	if d := o.Plan.Definition; page.Change != nil && !isServed(s.project, d) {
 		page.Change.Elsewhere = d.Argument()
 	}
-	page.Warnings = append(page.Warnings, notes...)
-	page.Origin = joinSentences(page.Origin, DescribeUnchecked(s.lab, s.plans[place:place+1]))
-	page.Provenance = append(page.Provenance, describeCommits(s.lab, s.plans[place])...)
-	return page, err
+	page.Warnings = append(page.Warnings, notes.Texts(o.Notes)...)
+	page.Origin = provenance.JoinSentences(page.Origin, notes.DescribeUnchecked(s.project.Runner, s.plans[place:place+1]))
+	page.Provenance = append(page.Provenance, describeCommits(s.project, s.plans[place])...)
+	return page, nil
 }
 
 // entry is an experiment in the report's index. Its page is only drawn if it has a plan.
@@ -98,22 +98,22 @@ type entry struct {
 	isStandard bool   // the index shows its results in the standard profile, whatever the run's profile is
 }
 
-func entriesOf(l *lab.Lab, plans []*run.Plan) (entries []entry) {
-	for _, p := range lab.Experiments(plans) {
-		entries = append(entries, entry{definition: p.Definition, plan: p, stamp: l.Stamp(p), isStandard: p.Overridden})
+func entriesOf(project *lab.Project, plans []*run.Plan) (entries []entry) {
+	for _, p := range run.Experiments(plans) {
+		entries = append(entries, entry{definition: p.Definition, plan: p, stamp: project.Runner.Stamp(p), isStandard: p.Overridden})
 	}
 	return entries
 }
 
 // siteWith is [SiteOf] with a scorecard of other claims than the pages have: those of the experiments
 // as they are written.
-func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site {
-	commit := run.Commit(l.Root)
+func siteWith(project *lab.Project, r run.Request, entries []entry, claims, asWritten []judge.Claim) Site {
+	commit := run.Commit(project.Root)
 	s := report.Site{
 		Title:      "swimlab: what was published, and what we measured",
 		Intro:      []string{"Each experiment reproduces a published figure, table or formula, or answers a question of our own."},
-		Key:        "Brackets show 95% confidence intervals. A claim is inconclusive if other seeds could change its outcome. " + howKnown,
-		Provenance: []provenance.Field{{Name: "profile", Value: string(l.Profile)}, {Name: "commit", Value: commit}},
+		Key:        "Brackets show 95% confidence intervals. A claim is inconclusive if other seeds could change its outcome. " + paper.HowKnown,
+		Provenance: []provenance.Field{{Name: "profile", Value: string(r.Profile)}, {Name: "commit", Value: commit}},
 	}
 	slices.SortStableFunc(entries, func(x, y entry) int {
 		a, b := x.definition, y.definition
@@ -124,15 +124,15 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 	for _, e := range entries {
 		definitions, plans = append(definitions, e.definition), append(plans, e.plan)
 	}
-	if s.Scorecard = ScorecardOf(l.Unchanged(), definitions, asWritten); len(s.Scorecard) == 0 {
-		s.Intro = append(s.Intro, byOrigin(claims, ""))
+	if s.Scorecard = paper.ScorecardOf(project, define.Standard, definitions, asWritten); len(s.Scorecard) == 0 {
+		s.Intro = append(s.Intro, paper.ByOrigin(claims, ""))
 	}
 	for _, e := range entries {
 		d, p := e.definition, e.plan
-		page := report.Page{Paper: folderTitle(l.RootOf(d), folderOf(d)), Aside: e.aside, ListOnly: p == nil}
+		page := report.Page{Paper: folderTitle(project.Runner.RootOf(d), folderOf(d)), Aside: e.aside, ListOnly: p == nil}
 		page.ID, page.Title, page.Question = PageID(d), d.Title, provenance.OneLine(d.Question)
 		if p != nil && p.Overridden {
-			page.Changed = changes(l)
+			page.Changed = r.DescribeChanges()
 		} else {
 			page.Answers = s.Scorecard.OfExperiments(d.Address())
 		}
@@ -142,17 +142,17 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 			}
 		}
 		isOwnOutcome := func(c judge.Claim) bool { return c.Experiment == d.Address() && c.Verdict != judge.NotRunVerdict }
-		showsStandard := (e.isStandard || l.Profile == define.Standard) && slices.ContainsFunc(asWritten, isOwnOutcome)
-		page.Plots = plotsOf(l, d, showsStandard)
+		showsStandard := (e.isStandard || r.Profile == define.Standard) && slices.ContainsFunc(asWritten, isOwnOutcome)
+		page.Plots = plotsOf(project, d, showsStandard)
 		if len(d.Worlds) > 0 && d.Worlds[0] != "simulation" {
 			page.DataSource = nameWorlds(d.Worlds[:1])
 		}
 		if p != nil {
-			page.Readings = strings.Join(l.DescribeReadings(p), " ")
+			page.Readings = strings.Join(notes.Texts(notes.OfReadings(project.Runner, p)), " ")
 		}
-		if l.Program != "" && e.stamp != "" {
+		if project.Program != "" && e.stamp != "" {
 			answers, _ := json.Marshal(page.Answers) // as `repro scorecard --format json` does
-			page.MadeOf = fmt.Sprintln(e.stamp, page.Paper, string(answers), OriginOfOtherParts(page.Answers), figures.StampQuotes(l, d))
+			page.MadeOf = fmt.Sprintln(e.stamp, page.Paper, string(answers), OriginOfOtherParts(page.Answers), figures.StampQuotes(project, d, r.Profile))
 			for _, line := range page.Answers {
 				page.MadeOf += fmt.Sprint(line.Grids())
 			}
@@ -165,7 +165,7 @@ func siteWith(l *lab.Lab, entries []entry, claims, asWritten []judge.Claim) Site
 		}
 		s.Pages = append(s.Pages, page)
 	}
-	return Site{Site: s, lab: l, plans: plans, commit: commit}
+	return Site{Site: s, project: project, plans: plans, commit: commit}
 }
 
 // PageID is the address of an experiment's page in the report, without .html, and the folder of its files.
@@ -185,25 +185,6 @@ func CheckFileNames(definitions ...*define.Definition) error {
 			d.File(), d.ID, part)
 	}
 	return nil
-}
-
-func listSetFlags(l *lab.Lab) (flags []string) {
-	for _, o := range l.Overrides {
-		flags = append(flags, "--set "+shellword.Quote(o.Key+"="+o.Value))
-	}
-	return flags
-}
-
-// changes are what the user changed for this call, as it was asked for.
-func changes(l *lab.Lab) string {
-	flags := listSetFlags(l)
-	if command := l.MemberProgram.Override; command != "" {
-		flags = append(flags, fmt.Sprintf("--member-program %q", command))
-	}
-	if l.World != "" {
-		flags = append(flags, "--world "+l.World)
-	}
-	return strings.Join(flags, " ")
 }
 
 // folderOf is the folder of experiments that the definition stands in: swim2002.
@@ -243,15 +224,15 @@ func folderTitle(root, folder string) string {
 }
 
 // FolderTitle is the title of the directory that a definition is in.
-func FolderTitle(l *lab.Lab, d *define.Definition) string {
-	return folderTitle(l.RootOf(d), folderOf(d))
+func FolderTitle(project *lab.Project, d *define.Definition) string {
+	return folderTitle(project.Runner.RootOf(d), folderOf(d))
 }
 
 // Titles are those of the folders that plans stand in.
-func Titles(l *lab.Lab, plans []*run.Plan) []string {
+func Titles(project *lab.Project, plans []*run.Plan) []string {
 	var titles []string
 	for _, p := range plans {
-		titles = append(titles, FolderTitle(l, p.Definition))
+		titles = append(titles, FolderTitle(project, p.Definition))
 	}
 	slices.Sort(titles)
 	return slices.Compact(titles)
@@ -274,9 +255,9 @@ func fillPage(o *figures.Outcome, page report.Page, commit string) report.Page {
 	}
 	cannotRun := func(i int) bool { return p.Cells[i].Source == run.Unavailable || p.Cells[i].Source == run.Unrecorded }
 	if o.Evidence().Need(slices.DeleteFunc(p.All(), cannotRun)) == nil {
-		page.Origin = joinSentences(OriginOfTrials([]*run.Plan{p}), OriginOfOtherParts(page.Answers))
+		page.Origin = provenance.JoinSentences(notes.OriginOfTrials([]*run.Plan{p}), OriginOfOtherParts(page.Answers))
 	}
-	page.Origin = joinSentences(page.Origin, describeWorlds(p.Worlds()))
+	page.Origin = provenance.JoinSentences(page.Origin, describeWorlds(p.Worlds()))
 	drawn := map[string]bool{}
 	for _, f := range o.Figures {
 		drawn[f.Name] = true

@@ -25,7 +25,7 @@ const mostTried = 20
 // Try runs an experiment for a reader of its page, who changed one parameter, and draws its
 // figures as HTML for that page. The query says experiment=swim2002/fig3a, set=members=48 and
 // trials=3. It keeps no result.
-func Try(ctx context.Context, c run.Config, definitions []*define.Definition, query url.Values) ([]byte, error) {
+func Try(ctx context.Context, project *lab.Project, definitions []*define.Definition, query url.Values) ([]byte, error) {
 	d, err := lab.Find(definitions, query.Get("experiment"))
 	if err != nil {
 		return nil, err
@@ -33,23 +33,22 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	if hasNoFiles := d.Root() == ""; hasNoFiles && len(d.Quotations()) > 0 {
 		return nil, fmt.Errorf("a static site lacks the claims that this experiment quotes; use `repro run %s --set KEY=VALUE`", d.ID)
 	}
-	c.Profile, c.Overrides = define.Standard, nil
+	request := run.Standard
 	for _, text := range []string{query.Get("set"), "trials=" + query.Get("trials")} {
 		o, err := define.ParseOverride(text)
 		if err != nil {
 			return nil, err
 		}
-		c.Overrides = append(c.Overrides, o)
+		request.Overrides = append(request.Overrides, o)
 	}
-	l := lab.New(c, figure.Keys())
-	p, err := l.Plan(d)
+	p, err := project.Plan(d, request)
 	if err != nil {
 		return nil, err
 	}
 	if p.Trials > mostTried {
 		return nil, &trial.KeyError{Key: "trials", Got: p.Trials, Want: "1 to 20 in the browser (use `repro run` for more)"}
 	}
-	results, err := l.Try(ctx, p)
+	results, err := project.Runner.Try(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +68,7 @@ func Try(ctx context.Context, c run.Config, definitions []*define.Definition, qu
 	if err != nil {
 		return nil, err
 	}
-	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: c.Overrides[0], Tables: figures.PlainTables(means)}
+	tried := report.Tried{Trials: number.Counted(p.Trials, "trial"), Change: request.Overrides[0], Tables: figures.PlainTables(means)}
 	tried.Missing = slices.Concat(p.Warnings(), figures.Warnings(p), slices.Sorted(maps.Values(o.Missing)))
 	for _, f := range figures.PlainFigures(o.Figures) {
 		f.Watermark, f.X = strings.ToUpper("your "+tried.Trials), widened(f.X, f.Series)
@@ -157,8 +156,8 @@ func suggestChange(o *figures.Outcome) *report.Change {
 }
 
 // isServed reports whether `repro serve` and a static site have the definition, so that they can run it for a reader.
-func isServed(l *lab.Lab, d *define.Definition) bool {
-	return !d.Loose() && !d.Superseded() && l.RootOf(d) == l.Root
+func isServed(project *lab.Project, d *define.Definition) bool {
+	return !d.Loose() && !d.Superseded() && project.Runner.RootOf(d) == project.Root
 }
 
 // sets says whether an axis sets a parameter, or a part of it.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
@@ -25,7 +26,7 @@ measure: [wait]
 claims: [{id: short, statement: Waits are short, location: here, published: 2, known: read, measured: mean(wait), kind: relative, tolerance: 40%}]
 `
 	const figure = "figures: [{name: x, x: sides, y: wait}]\n"
-	l := newLab(t, toy.Repository(t, map[string]string{
+	l := labtest.New(t, toy.Repository(t, map[string]string{
 		"dice/base.yaml":               "version: 2\n" + base + figure,
 		"dice/superseded/base.v1.yaml": base + figure,
 		"dice/renamed.yaml":            "extends: dice/base\ntitle: Renamed\n",
@@ -45,9 +46,9 @@ claims: [{id: short, statement: Waits are short, location: here, published: 2, k
 		require.NoError(t, err)
 
 		query := url.Values{"experiment": {d.ID}, "set": {"sides=2,4"}, "trials": {"2"}}
-		served, err := Try(t.Context(), l.Config, definitions, query)
+		served, err := Try(t.Context(), l.Project, definitions, query)
 		require.NoError(t, err, d.ID)
-		static, err := Try(t.Context(), run.Config{Worlds: l.Worlds}, []*define.Definition{received}, query)
+		static, err := Try(t.Context(), lab.Open(run.Config{Worlds: l.Worlds}, lab.Options{}), []*define.Definition{received}, query)
 		if d.ID == "dice/quoting" {
 			assert.ErrorContains(t, err, "use `repro run dice/quoting --set")
 			continue

@@ -10,13 +10,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
 
 // tryDice returns the HTML for a reader's change to a small experiment.
 func tryDice(t *testing.T, set string) string {
 	t.Helper()
-	l := newLab(t, toy.Repository(t, map[string]string{"dice/x.yaml": `title: Dice
+	l := labtest.New(t, toy.Repository(t, map[string]string{"dice/x.yaml": `title: Dice
 worlds: [toy]
 system: {protocol: dice, players: 2}
 run: {throws: 20}
@@ -27,7 +28,7 @@ figures: [{name: x, x: sides, y: wait, x_axis: {max: 4}, y_axis: {max: 9}}]
 `}), nil)
 	definitions, err := l.Discover()
 	require.NoError(t, err)
-	page, err := Try(t.Context(), l.Config, definitions, url.Values{"experiment": {"dice/x"}, "set": {set}, "trials": {"2"}})
+	page, err := Try(t.Context(), l.Project, definitions, url.Values{"experiment": {"dice/x"}, "set": {set}, "trials": {"2"}})
 	require.NoError(t, err)
 	return html.UnescapeString(string(page))
 }

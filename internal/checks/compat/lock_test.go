@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 )
 
 // Each release's workspace verifies. It fails, with the name of the value or file, once a number differs.
@@ -23,7 +23,7 @@ func TestStoredLock(t *testing.T) {
 	}
 	eachRelease(t, func(t *testing.T, r release) {
 		dir := r.upgraded(t)
-		verify := func() (found publish.Verification, failed error) {
+		verify := func() (found paper.Verification, failed error) {
 			cmd := exec.CommandContext(t.Context(), today(t).Path, "verify", "--format", "json")
 			cmd.Dir, cmd.Env = dir, append(os.Environ(), "XDG_CACHE_HOME="+filepath.Join(dir, "cache"), "REPRO_DATASETS=captures")
 			out, failed := cmd.Output()

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/datasets"
-	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
@@ -18,20 +18,19 @@ import (
 //	swim2002/fig2@1 value sent
 //	swim2002/fig2@1 figure swim2002-fig2 column "series"
 func Outputs(root, results string) (lines []string, err error) {
-	l, definitions, err := OpenLab(root, results, datasets.NewStore("").WithoutFetching())
+	project, definitions, err := OpenProject(root, results, datasets.NewStore("").WithoutFetching())
 	if err != nil {
 		return nil, err
 	}
-	l.Profile = define.Standard
 	for _, d := range definitions {
 		if d.Control() != nil {
 			continue
 		}
-		plan, err := l.Lookup(d)
+		plan, err := project.Runner.Lookup(d, run.Standard)
 		if err != nil {
 			return nil, err
 		}
-		outcome, err := figures.MakeUpOutcome(l, plan)
+		outcome, err := figures.MakeUpOutcome(project, plan)
 		if err != nil {
 			return nil, err
 		}
@@ -40,7 +39,7 @@ func Outputs(root, results string) (lines []string, err error) {
 			return nil, d.Wrap(err)
 		}
 		// A version's files get a suffix once it is superseded. Those of a definition that extends it don't.
-		stem := strings.NewReplacer(figures.ArtifactName(d, path.Base(d.ID), nil), strings.ReplaceAll(d.ID, "/", "-"))
+		stem := strings.NewReplacer(d.ArtifactName(path.Base(d.ID), nil), strings.ReplaceAll(d.ID, "/", "-"))
 		for _, name := range names {
 			lines = append(lines, fmt.Sprintf("%s@%d %s", d.ID, d.Version, stem.Replace(name)))
 		}
@@ -53,7 +52,7 @@ func outputsOf(o *figures.Outcome) (names []string, err error) {
 		names = append(names, "value "+c.Spec.ID)
 	}
 	for _, picture := range o.Plan.Definition.Pictures {
-		names = append(names, "picture "+figures.ArtifactName(o.Plan.Definition, picture.Name, nil))
+		names = append(names, "picture "+o.Plan.Definition.ArtifactName(picture.Name, nil))
 	}
 	files := map[string]string{}
 	for _, f := range o.Figures {

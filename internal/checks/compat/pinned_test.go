@@ -11,16 +11,15 @@ import (
 	"github.com/swimlab/swimlab/internal/checks/compat"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
-	"github.com/swimlab/swimlab/internal/publish/figures"
 )
 
 // pinnedIDs lists what a run of each pinned version calls its claims, controls and files.
 func pinnedIDs(t *testing.T, root string) map[string][]string {
-	_, definitions, err := compat.OpenLab(root, t.TempDir(), datasets.NewStore("").WithoutFetching())
+	_, definitions, err := compat.OpenProject(root, t.TempDir(), datasets.NewStore("").WithoutFetching())
 	require.NoError(t, err)
 	ids := map[string][]string{}
 	for _, d := range slices.DeleteFunc(definitions, func(d *define.Definition) bool { return d.Control() != nil }) {
-		own := []string{d.Address(), figures.ArtifactName(d, "NAME", nil)}
+		own := []string{d.Address(), d.ArtifactName("NAME", nil)}
 		for _, claim := range judge.Unjudged(d) {
 			own = append(own, claim.ID)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/curves"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // The expressions at() and crossing() read curves through package curves, between and beyond their points.
@@ -21,7 +22,7 @@ func TestReadingsOfCurvesAgreeWithEvents(t *testing.T) {
 		rng, oracle := rand.New(rand.NewPCG(uint64(seed), 9)), o.measure()
 		for _, metric := range []string{"group_size", "group_size_first", "processes", "standing"} {
 			r := countReading{
-				Curve: curves.NewReader(world, h.spec(o.definition), metric).Read(o.Observations),
+				Curve: curves.NewReader(world, settings.NewSetup(h.spec(o.definition)), metric).Read(o.Observations),
 				truth: oracle.curves[metric], history: h, trace: o.trace, context: metric + " in\n" + h.replay(t),
 			}
 			for range 20 {

@@ -57,18 +57,19 @@ func compute(d *define.Definition, set []string) (*run.Results, error) {
 	}
 	defer os.RemoveAll(cache)
 	c := run.Config{
-		Root: ".", Results: cache, Profile: define.Standard, NoReference: true, Datasets: store,
+		Root: ".", Results: cache, Datasets: store,
 		Worlds: worlds.All(".", func(name string) (trial.RTTs, error) { return store.Open(name) }),
 	}
+	request := run.Request{Profile: define.Standard, NoReference: true}
 	for _, text := range set {
 		o, err := define.ParseOverride(text)
 		if err != nil {
 			return nil, err
 		}
-		c.Overrides = append(c.Overrides, o)
+		request.Overrides = append(request.Overrides, o)
 	}
 	runner := run.New(c)
-	plan, err := runner.Plan(d)
+	plan, err := runner.Plan(d, request)
 	if err != nil {
 		return nil, err
 	}

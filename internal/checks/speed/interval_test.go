@@ -59,7 +59,7 @@ func BenchmarkInterval(b *testing.B) {
 func spreadOfInterval(b *testing.B, root string, simulation trial.World) (spread []trial.Spec) {
 	d, err := define.Read(root, "experiments/lifeguard2018/interval.yaml")
 	require.NoError(b, err)
-	p, err := run.New(run.Config{Root: root, Worlds: []trial.World{simulation}, Profile: define.Standard}).Outline(d)
+	p, err := run.New(run.Config{Root: root, Worlds: []trial.World{simulation}}).Outline(d, run.Standard)
 	require.NoError(b, err)
 	for i := range 10 {
 		levels := map[string][]string{}

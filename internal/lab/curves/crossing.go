@@ -97,7 +97,7 @@ func (c Curve) endsDuringFault(from, to, settled float64) bool {
 	first := max(slices.IndexFunc(starts, func(start trial.Change) bool { return start.To+rounding >= from }), 0)
 	return slices.ContainsFunc(starts[first:], func(start trial.Change) bool {
 		if start.Until == start.To {
-			return math.IsInf(settled, 1) && c.stopWhen != nil && c.EndsBefore(c.PlannedEnd)
+			return math.IsInf(settled, 1) && c.stopWhen != "" && c.EndsBefore(c.PlannedEnd)
 		}
 		return c.EndsBefore(start.Until) && start.Until < settled
 	})

@@ -23,26 +23,25 @@ type Reader struct {
 
 	metric   string
 	mayStop  bool // a trial can end before PlannedEnd
-	stopWhen any
+	stopWhen string
 }
 
 // NewReader describes a metric in one configuration. Without a world, each curve keeps its last value forever.
-func NewReader(w trial.World, spec trial.Spec, metric string) *Reader {
+func NewReader(w trial.World, setup *settings.Setup, metric string) *Reader {
 	r := &Reader{metric: metric, PlannedEnd: math.Inf(1)}
 	if w == nil {
 		return r
 	}
-	m := trial.DescribeMeasure(w, spec, metric)
+	m := trial.DescribeMeasure(w, setup.Spec(), metric)
 	if r.Traits = m.Traits; m.TimeAxis == nil {
 		return r
 	}
-	r.TimeAxis = m.TimeAxis(spec)
-	r.Changes = settings.ListChanges(spec, r.TimeAxis)
-	if end := settings.FindEnd(spec, r.TimeAxis); end > 0 {
+	r.TimeAxis = m.TimeAxis(setup.Spec())
+	r.Changes = setup.ListChanges(r.TimeAxis)
+	if end := setup.FindEnd(r.TimeAxis); end > 0 {
 		r.PlannedEnd = end
 	}
-	r.stopWhen = spec.Run["stop_when"]
-	r.mayStop = r.stopWhen != nil || spec.Run["check"] != nil
+	r.stopWhen, r.mayStop = setup.StopWhen(), setup.MayStopEarly()
 	return r
 }
 

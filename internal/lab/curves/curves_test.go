@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 var world = worlds.NewSimulation(func(name string) (trial.RTTs, error) { return datasets.Computed().Open(name) })
@@ -38,7 +39,7 @@ func simulate(t *testing.T, seed uint64, setup, faults, run string, metrics ...s
 	}
 	seen, err := world.Run(t.Context(), spec)
 	require.NoError(t, err)
-	return NewReader(world, spec, metrics[0]).Read(seen), seen.Samples
+	return NewReader(world, settings.NewSetup(spec), metrics[0]).Read(seen), seen.Samples
 }
 
 func valueAt(t *testing.T, c Curve, x float64) float64 {

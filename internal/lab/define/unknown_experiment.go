@@ -14,6 +14,17 @@ var oldBenchmarks = map[string]string{"ideas/standard": "null", "ideas/settings"
 const oldBenchmarkMetrics = "false_removals, evictions, absence_s, false_positives, false_positives_at_healthy, flaps, verdict_s, " +
 	"healthy_removal_s, unremoved, bytes_sent"
 
+// UnknownExperiment is the error about a name that no experiment has or had.
+type UnknownExperiment struct {
+	Name       string
+	Suggestion string // empty if no name is similar
+	Advice     string
+}
+
+func (e *UnknownExperiment) Error() string {
+	return fmt.Sprintf("unknown experiment %q%s; %s", e.Name, e.Suggestion, e.Advice)
+}
+
 // ExplainUnknown is the error for an address that isn't among the known ones. If the address is a published name, the error
 // gives the experiments to choose from. Otherwise, it has a hint if there is a good one, and ends with advice.
 func ExplainUnknown(address string, known []string, results []PublishedResult, advice string) error {
@@ -40,7 +51,7 @@ func ExplainUnknown(address string, known []string, results []PublishedResult, a
 			known = append(known, result.Name())
 		}
 	}
-	return fmt.Errorf("unknown experiment %q%s; %s", address, suggestAddress(name, known), advice)
+	return &UnknownExperiment{address, suggestAddress(name, known), advice}
 }
 
 // suggestAddress compares the directory and the name separately, because a shared directory makes any two addresses look alike.

@@ -38,7 +38,7 @@ func (r *Evidence) readerOf(metric string, cell int) *curves.Reader {
 		cell   int
 	}
 	reader, _ := r.readers.Get(key{metric, cell}, func() (*curves.Reader, error) {
-		return curves.NewReader(r.Plan.Cells[cell].World, r.Plan.Cells[cell].Spec, metric), nil
+		return curves.NewReader(r.Plan.Cells[cell].World, r.Plan.Cells[cell].Setup(), metric), nil
 	})
 	return reader
 }
@@ -46,7 +46,7 @@ func (r *Evidence) readerOf(metric string, cell int) *curves.Reader {
 // CurveOf returns one trial's curve. A made-up curve never ends.
 func (r *Evidence) CurveOf(metric string, cell, seed int) curves.Curve {
 	if r.MadeUp {
-		return curves.NewReader(nil, trial.Spec{}, metric).Read(r.Trials[cell][seed])
+		return curves.NewReader(nil, nil, metric).Read(r.Trials[cell][seed])
 	}
 	return r.readerOf(metric, cell).Read(r.Trials[cell][seed])
 }
@@ -90,7 +90,7 @@ func (s *sample) explainGap(cell, seed int) (lack, advice string) {
 		return fmt.Sprintf("%s starts at %s and has no value at %s", s.measure, place(c.X[0]), place(x)), "; use a later x"
 	case !c.EndsBefore(x):
 		return fmt.Sprintf("%s has no point between a fault and %s", s.measure, place(x)), "; use an x that `repro export` lists"
-	case r.Plan.Cells[cell].Spec.Run["stop_when"] != nil:
+	case r.Plan.Cells[cell].Setup().StopWhen() != "":
 		return fmt.Sprintf("%s has no value at %s in a trial that stopped earlier", s.measure, place(x)), "; remove run.stop_when"
 	}
 	return fmt.Sprintf("%s ends at %s and has no value at %s", s.measure, place(c.End), place(x)), "; use an earlier x, or longer trials"

@@ -41,9 +41,9 @@ func (e *Evaluation) explainUnknown() string {
 		}
 	}
 	offer("take trials from 0.9.0 or earlier again (`repro reference`, or --rerecord)", isUntimed)
-	offer("remove run.stop_when", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Spec.Run["stop_when"] != nil }))
-	offer("change churn.for or churn.down", slices.ContainsFunc(lacking, func(cell int) bool { return r.hasFault(cell, "churn") }))
-	offer("restart later (its at, or restart.down)", slices.ContainsFunc(lacking, func(cell int) bool { return r.hasFault(cell, "restart") }))
+	offer("remove run.stop_when", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().StopWhen() != "" }))
+	offer("change churn.for or churn.down", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("churn") }))
+	offer("restart later (its at, or restart.down)", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("restart") }))
 	offer("claim a median", !isFraction && !slices.ContainsFunc(readings, func(r reading) bool { return r.statistic.name == "median" }))
 	offer("claim a fraction by a deadline", !isFraction)
 	return text

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-
-	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // Resampling can't show an event that no trial had. An interval therefore also covers the value that its number would have
@@ -208,7 +206,7 @@ func (s *sample) tallyIn(cells ...int) (all counts) {
 func (s *sample) tallyOne(cell int) counts {
 	c, spec := counts{burst: 1}, s.eval.results.Plan.Cells[cell].Spec
 	if spreads := s.traits().Spreads; spreads != nil && spreads(spec) {
-		c.burst = float64(max(settings.CountMembers(spec)-1, 1))
+		c.burst = float64(max(s.eval.results.Plan.Cells[cell].Setup().Members()-1, 1))
 	}
 	var n, squares float64
 	for _, seen := range s.eval.results.Trials[cell] {

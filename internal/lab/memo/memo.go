@@ -8,6 +8,7 @@ package memo
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -20,25 +21,46 @@ type Folder struct {
 	Dir string
 	// Program identifies the code that does the work. If it is empty, nothing is remembered.
 	Program string
+	// MayWrite, unless it is nil, says whether the directory may be created yet.
+	MayWrite func() bool
+}
+
+// Get returns what work does, from a memo if the stamp is unchanged. It remembers a value only if work says that it's
+// final, and no other process has changed the inputs meanwhile. T must survive a round trip through JSON.
+func Get[T any](f Folder, name string, stamp func() string, work func() (value T, isFinal bool, err error)) (T, error) {
+	before := stamp()
+	if value, found := Peek[T](f, name, before); found {
+		return value, nil
+	}
+	value, isFinal, err := work()
+	if err == nil && isFinal && stamp() == before {
+		Put(f, name, before, value)
+	}
+	return value, err
 }
 
 func (f Folder) firstLine(stamp string, body []byte) []byte {
 	return fmt.Appendf(nil, "%x\n", sha256.Sum256([]byte(f.Program+stamp+ContentSum(body))))
 }
 
-// Recall returns a memo's data, if the same program wrote it with the same stamp and it is undamaged.
-func (f Folder) Recall(name, stamp string) (data []byte, found bool) {
+// Peek returns a memo's value, if the same program wrote it with the same stamp and it is undamaged.
+func Peek[T any](f Folder, name, stamp string) (value T, found bool) {
 	text, _ := os.ReadFile(filepath.Join(f.Dir, name)) // an unreadable file is a cache miss
 	_, body, _ := bytes.Cut(text, []byte("\n"))
 	if f.Program == "" || !bytes.HasPrefix(text, f.firstLine(stamp, body)) {
-		return nil, false
+		return value, false
 	}
-	return body, true
+	err := json.Unmarshal(body, &value)
+	return value, err == nil
 }
 
-// Remember writes a memo. It ignores errors, because the data can be computed again.
-func (f Folder) Remember(name, stamp string, data []byte) {
-	if file := filepath.Join(f.Dir, name); f.Program != "" && os.MkdirAll(filepath.Dir(file), 0o777) == nil {
+// Put writes a memo. It ignores errors, because the value can be computed again.
+func Put[T any](f Folder, name, stamp string, value T) {
+	if f.Program == "" || f.MayWrite != nil && !f.MayWrite() {
+		return
+	}
+	data, err := json.Marshal(value)
+	if file := filepath.Join(f.Dir, name); err == nil && os.MkdirAll(filepath.Dir(file), 0o777) == nil {
 		_ = atomicfile.Write(file, append(f.firstLine(stamp, data), data...))
 	}
 }

@@ -12,7 +12,7 @@ func (l *Runner) CacheNotes(plans []*Plan) (notes []string) {
 	for _, p := range plans {
 		for _, c := range p.Cells {
 			world, isExternal := c.World.(interface{ CacheNote() string })
-			if !isExternal || !l.MayRun(c) {
+			if !isExternal || !p.Request.MayRun(c) {
 				continue
 			}
 			if note := world.CacheNote(); note != "" && !slices.Contains(notes, note) {
@@ -30,7 +30,7 @@ func (l *Runner) WatchWorldFiles(plans []*Plan) func() []string {
 	for _, p := range plans {
 		for _, c := range p.Cells {
 			world, isExternal := c.World.(interface{ WatchFiles() func() []string })
-			if isExternal && l.MayRun(c) && watches[c.Spec.World] == nil {
+			if isExternal && p.Request.MayRun(c) && watches[c.Spec.World] == nil {
 				watches[c.Spec.World] = world.WatchFiles()
 			}
 		}

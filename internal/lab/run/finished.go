@@ -4,14 +4,16 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+
+	"github.com/swimlab/swimlab/internal/lab/memo"
 )
 
 // wantedTrials returns, for each configuration, the numbers of the trials that this machine must compute rather than read
 // from stored results or a recording. Some may already be cached.
-func (l *Runner) wantedTrials(p *Plan) [][]int {
+func (p *Plan) wantedTrials() [][]int {
 	wanted := make([][]int, len(p.Cells))
 	for i, c := range p.Cells {
-		if !l.MayRun(c) {
+		if !p.Request.MayRun(c) {
 			continue
 		}
 		for number := 1; number <= p.Trials; number++ {
@@ -29,14 +31,20 @@ type trialID struct {
 	number int
 }
 
-// findMissing returns the wanted trials that aren't cached, and tidies their cache files with [Store.Settle]. If none are
-// missing, it saves a memo, so that later calls needn't parse the same files again.
-func (l *Runner) findMissing(ctx context.Context, p *Plan, wanted [][]int) (map[trialID]bool, error) {
+// findMissing returns the wanted trials that aren't cached. If there are none, it saves a memo, so that later calls needn't
+// parse the same files again.
+func (l *Runner) findMissing(ctx context.Context, p *Plan, wanted [][]int) (missing map[trialID]bool, err error) {
+	stamp := func() string { return l.stampWanted(p, wanted) }
+	_, err = memo.Get(l.Memos(), p.Request.MemoName("finished", p.Definition.Address()), stamp, func() (any, bool, error) {
+		missing, err = l.scanCache(ctx, p, wanted)
+		return nil, len(missing) == 0, err
+	})
+	return missing, err
+}
+
+// scanCache returns the wanted trials that aren't cached, and tidies their cache files with [Store.Settle].
+func (l *Runner) scanCache(ctx context.Context, p *Plan, wanted [][]int) (map[trialID]bool, error) {
 	missing := map[trialID]bool{}
-	memo, stamp := l.MemoName("finished", p.Definition.Address()), l.stampWanted(p, wanted)
-	if _, complete := l.Recall(memo, stamp); complete {
-		return missing, nil
-	}
 	for i, c := range p.Cells {
 		if len(wanted[i]) == 0 {
 			continue
@@ -53,9 +61,6 @@ func (l *Runner) findMissing(ctx context.Context, p *Plan, wanted [][]int) (map[
 				missing[trialID{c.Key, number}] = true
 			}
 		}
-	}
-	if len(missing) == 0 && l.stampWanted(p, wanted) == stamp { // nobody has written meanwhile
-		l.Remember(memo, stamp, nil)
 	}
 	return missing, nil
 }

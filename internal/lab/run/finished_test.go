@@ -32,7 +32,7 @@ func TestAPlanThatWasCompleteRunsWhatIsDamagedOrNewlyWanted(t *testing.T) {
 func TestStoredResultsThatAreReplacedAfterPlanningAreRefused(t *testing.T) {
 	root, _ := withReference(t, "1 repetition")
 	_, planned := planOn(t, root, "wait.yaml", nil)
-	l, p := planOn(t, root, "wait.yaml", func(c *Config) { c.NoReference = true })
+	l, p := planOn(t, root, "wait.yaml", func(c *options) { c.NoReference = true })
 	p.Trials--
 	runAll(t, l, p)
 	_, err := l.WriteReference("0123abcd", p)

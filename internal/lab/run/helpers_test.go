@@ -13,8 +13,23 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
-// finder is a Runner that finds definitions, as a lab does.
-type finder struct{ *Runner }
+// options are a runner's settings, and the request that a test makes of it.
+type options struct {
+	Config
+	Request
+}
+
+// finder is a Runner that finds definitions, and plans them for one request.
+type finder struct {
+	*Runner
+	Request
+}
+
+func open(o options) finder { return finder{New(o.Config), o.Request} }
+
+func (f finder) Plan(d *define.Definition) (*Plan, error) { return f.Runner.Plan(d, f.Request) }
+
+func (f finder) Lookup(d *define.Definition) (*Plan, error) { return f.Runner.Lookup(d, f.Request) }
 
 func (f finder) Discover() ([]*define.Definition, error) {
 	files, err := fs.Glob(os.DirFS(f.Root), "experiments/*/*.yaml")
@@ -33,17 +48,20 @@ func (f finder) Discover() ([]*define.Definition, error) {
 }
 
 // newLab sets up a runner over a repository with the toy world.
-func newLab(t testing.TB, root string, change func(*Config)) finder {
+func newLab(t testing.TB, root string, change func(*options)) finder {
 	t.Helper()
-	c := Config{Root: root, Worlds: []trial.World{toy.World{}}, Sources: Sources(toy.NewCode()), Profile: define.Standard, Workers: 2, Program: "test"}
+	c := options{
+		Config:  Config{Root: root, Worlds: []trial.World{toy.World{}}, Sources: Sources(toy.NewCode()), Workers: 2, Program: "test"},
+		Request: Request{Profile: define.Standard},
+	}
 	if change != nil {
 		change(&c)
 	}
-	return finder{New(c)}
+	return open(c)
 }
 
 // diceLab is a runner with the dice experiment alone, and its plan.
-func diceLab(t *testing.T, change func(*Config)) (finder, *Plan) {
+func diceLab(t *testing.T, change func(*options)) (finder, *Plan) {
 	t.Helper()
 	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition}), change)
 	definitions, err := l.Discover()

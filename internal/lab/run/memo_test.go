@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/swimlab/swimlab/internal/lab/memo"
 )
 
 func TestMemosDependOnCodeAndAssetsAlone(t *testing.T) {
@@ -29,19 +30,19 @@ func TestMemosDependOnCodeAndAssetsAlone(t *testing.T) {
 func TestAMemoHoldsForItsProgramAndStamp(t *testing.T) {
 	l, p := diceLab(t, nil)
 	runAll(t, l, p)
-	l.Remember("sum", "2+2", []byte("4"))
-	sum, found := l.Recall("sum", "2+2")
+	memo.Put(l.Memos(), "sum", "2+2", 4)
+	sum, found := memo.Peek[int](l.Memos(), "sum", "2+2")
 	assert.True(t, found)
-	assert.Equal(t, "4", string(sum))
-	_, found = l.Recall("sum", "2+3")
+	assert.Equal(t, 4, sum)
+	_, found = memo.Peek[int](l.Memos(), "sum", "2+3")
 	assert.False(t, found)
-	text, err := os.ReadFile(filepath.Join(l.memos().Dir, "sum"))
+	text, err := os.ReadFile(filepath.Join(l.Memos().Dir, "sum"))
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(l.memos().Dir, "damaged"), append(text[:len(text)-1], '5'), 0o644))
-	_, found = l.Recall("damaged", "2+2")
+	require.NoError(t, os.WriteFile(filepath.Join(l.Memos().Dir, "damaged"), append(text[:len(text)-1], '5'), 0o644))
+	_, found = memo.Peek[int](l.Memos(), "damaged", "2+2")
 	assert.False(t, found)
 	l.Program = "another"
-	_, found = l.Recall("sum", "2+2")
+	_, found = memo.Peek[int](l.Memos(), "sum", "2+2")
 	assert.False(t, found)
 }
 

@@ -35,7 +35,7 @@ func TestARecordingIsOfOneVersionOfAProgramsCode(t *testing.T) {
 	assert.NoError(t, results.Need([]int{6, 11}))
 	remove()
 
-	inWorld := func(c *Config) { c.World = "table" }
+	inWorld := func(c *options) { c.World = "table" }
 	for _, code := range []string{"second", "third"} {
 		remove = addMeasure(t, code)
 		_, _, err = trySideLab(t, root, w, nil)
@@ -83,7 +83,7 @@ func TestAnEditToTheCodeThatAProgramCallsRunsItsTrialsAgainAndKeepsItsRecording(
 	defer addMeasure(t, "first")()
 	root, w := recordedRepository(t)
 	calling := func(code string) toy.Progress {
-		l, p := sideLab(t, root, w, func(c *Config) { c.CalledCode = code })
+		l, p := sideLab(t, root, w, func(c *options) { c.CalledCode = code })
 		assert.Equal(t, 240, p.DeclaredOrigins().Recorded)
 		return *runAll(t, l, p)
 	}
@@ -125,7 +125,7 @@ sweep:
 		define.Standard: {Computed: 3 * 40, Recomputed: 5, Read: 6*40 - 5},
 		define.Smoke:    {Computed: 2 * 2, Recomputed: 5, Read: 4*2 - 5},
 	} {
-		l := newLab(t, root, func(c *Config) { c.Swimlab, c.Profile, c.Results = swimlab, profile, t.TempDir() })
+		l := newLab(t, root, func(c *options) { c.Swimlab, c.Profile, c.Results = swimlab, profile, t.TempDir() })
 		p, err := l.Plan(d)
 		require.NoError(t, err)
 		assert.Equal(t, want, p.DeclaredOrigins(), profile)

@@ -18,16 +18,16 @@ import (
 const tape = "experiments/dice/recorded/wait.table.jsonl"
 
 // sideLab is a lab over the definition in both worlds, and its plan.
-func sideLab(t *testing.T, root string, w toy.Taped, change func(*Config)) (finder, *Plan) {
+func sideLab(t *testing.T, root string, w toy.Taped, change func(*options)) (finder, *Plan) {
 	t.Helper()
 	l, p, err := trySideLab(t, root, w, change)
 	require.NoError(t, err)
 	return l, p
 }
 
-func trySideLab(t *testing.T, root string, w toy.Taped, change func(*Config)) (finder, *Plan, error) {
+func trySideLab(t *testing.T, root string, w toy.Taped, change func(*options)) (finder, *Plan, error) {
 	t.Helper()
-	l := newLab(t, root, func(c *Config) {
+	l := newLab(t, root, func(c *options) {
 		c.Worlds = append(c.Worlds, w)
 		if change != nil {
 			change(c)
@@ -39,14 +39,14 @@ func trySideLab(t *testing.T, root string, w toy.Taped, change func(*Config)) (f
 	return l, p, err
 }
 
-func recording(c *Config) { c.Rerecord = true }
+func recording(c *options) { c.Rerecord = true }
 
 // recordedRepository is a repository whose recording has been made.
 func recordedRepository(t *testing.T) (root string, w toy.Taped) {
 	t.Helper()
 	root, w = toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
 	l, p := sideLab(t, root, w, recording)
-	require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
+	require.NoError(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}))
 	require.NoError(t, l.EndRecording([]*Plan{p}))
 	return root, w
 }
@@ -58,28 +58,28 @@ func TestRecordingAgainReplacesARecording(t *testing.T) {
 	l, p := sideLab(t, root, w, recording)
 
 	w.Failing.Store(w.Trials.Load() + 100)
-	assert.ErrorContains(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}), "the table fell over")
+	assert.ErrorContains(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}), "the table fell over")
 	now, err := os.ReadFile(filepath.Join(root, tape))
 	require.NoError(t, err)
 	assert.Equal(t, string(before), string(now), "a recording that fails leaves the old one")
 
 	run := w.Trials.Load()
-	require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
+	require.NoError(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}))
 	assert.Less(t, w.Trials.Load()-run, int64(6*40), "it went on where it had stopped")
 	now, err = os.ReadFile(filepath.Join(root, tape))
 	require.NoError(t, err)
 	assert.NotEqual(t, string(before), string(now))
 	require.NoError(t, l.EndRecording([]*Plan{p}))
 	run = w.Trials.Load()
-	require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
+	require.NoError(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}))
 	assert.EqualValues(t, 6*40, w.Trials.Load()-run, "what is complete is measured anew")
 }
 
 func TestAnInterruptedRecordingStartsAgainAfterAnEditToTheProgram(t *testing.T) {
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
 	recordWith := func(program string) error {
-		l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.Program = true, program })
-		return l.Record(t.Context(), []*Plan{p}, &toy.Progress{})
+		l, p := sideLab(t, root, w, func(c *options) { c.Rerecord, c.Program = true, program })
+		return l.Record(t.Context(), []*Plan{p}, false, &toy.Progress{})
 	}
 	w.Failing.Store(100)
 	require.ErrorContains(t, recordWith("one"), "the table fell over")
@@ -129,13 +129,13 @@ func TestADamagedRecordingIsRefusedByItsLine(t *testing.T) {
 // is not recorded, which is no mistake.
 func TestASmokeRunTakesWhatIsRecorded(t *testing.T) {
 	root, w := recordedRepository(t)
-	_, p := sideLab(t, root, w, func(c *Config) { c.Profile = define.Smoke })
+	_, p := sideLab(t, root, w, func(c *options) { c.Profile = define.Smoke })
 	for _, c := range p.Cells {
 		assert.Equal(t, c.IsRecorded(), c.Code == "", "run.throws is another in the profile smoke")
 	}
 	definition := strings.Replace(toy.SideBySide, ", set: {run.throws: 5}", "", 1)
 	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(definition), 0o644))
-	l, p := sideLab(t, root, w, func(c *Config) { c.Profile = define.Smoke })
+	l, p := sideLab(t, root, w, func(c *options) { c.Profile = define.Smoke })
 	runAll(t, l, p)
 	r, err := l.Load(p)
 	require.NoError(t, err)
@@ -144,13 +144,13 @@ func TestASmokeRunTakesWhatIsRecorded(t *testing.T) {
 
 func TestARecordingIsOfTheDefinitionAsItStands(t *testing.T) {
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
-	for message, change := range map[string]func(*Config){
-		"use the standard or full profile, without --set":                func(c *Config) { c.Overrides = []define.Override{{Key: "trials", Value: "2"}} },
-		"dice/wait: a recording must use the unmodified definition":      func(c *Config) { c.Profile = define.Smoke },
-		"its trials in toy are deterministic; run it without --rerecord": func(c *Config) { c.World = "toy" },
+	for message, change := range map[string]func(*options){
+		"use the standard or full profile, without --set":                func(c *options) { c.Overrides = []define.Override{{Key: "trials", Value: "2"}} },
+		"dice/wait: a recording must use the unmodified definition":      func(c *options) { c.Profile = define.Smoke },
+		"its trials in toy are deterministic; run it without --rerecord": func(c *options) { c.World = "toy" },
 	} {
-		l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord = true; change(c) })
-		assert.ErrorContains(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}), message)
+		l, p := sideLab(t, root, w, func(c *options) { c.Rerecord = true; change(c) })
+		assert.ErrorContains(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}), message)
 	}
 	assert.Zero(t, w.Trials.Load())
 }
@@ -158,7 +158,7 @@ func TestARecordingIsOfTheDefinitionAsItStands(t *testing.T) {
 // Choosing such a world is consent to run it; the results stay out of paper/.
 func TestTheWorldThatWasChosenRuns(t *testing.T) {
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide}), toy.NewTaped()
-	table := func(c *Config) { c.World = "table"; c.Overrides = []define.Override{{Key: "trials", Value: "3"}} }
+	table := func(c *options) { c.World = "table"; c.Overrides = []define.Override{{Key: "trials", Value: "3"}} }
 	l, p := sideLab(t, root, w, table)
 	assert.Len(t, p.Cells, 6, "the other world's cells are left out")
 	assert.True(t, p.Overridden)
@@ -171,9 +171,9 @@ func TestTheWorldThatWasChosenRuns(t *testing.T) {
 	runAll(t, l, p)
 	assert.EqualValues(t, 6*3, w.Trials.Load(), "once")
 
-	_, _, err = trySideLab(t, root, w, func(c *Config) { c.World = "tables" })
+	_, _, err = trySideLab(t, root, w, func(c *options) { c.World = "tables" })
 	assert.ErrorContains(t, err, "--world tables: dice/wait does not list this world (did you mean table?); expected one of toy, table")
-	_, _, err = trySideLab(t, root, w, func(c *Config) { c.Overrides = []define.Override{{Key: "system.world", Value: "x"}} })
+	_, _, err = trySideLab(t, root, w, func(c *options) { c.Overrides = []define.Override{{Key: "system.world", Value: "x"}} })
 	assert.ErrorContains(t, err, "system.world: unknown key")
 }
 
@@ -199,9 +199,9 @@ func TestATrialThatNeedsTheMachineHasIt(t *testing.T) {
 		w := toy.NewTaped()
 		w.Solitary = alone
 		definition := strings.Replace(toy.SideBySide, "players: 4", "players: 4, slow: 2ms", 1)
-		l, p := sideLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), w, func(c *Config) { c.Rerecord = true; c.Workers = 4 })
+		l, p := sideLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), w, func(c *options) { c.Rerecord = true; c.Workers = 4 })
 		p.Trials = 2
-		require.NoError(t, l.Record(context.Background(), []*Plan{p}, &toy.Progress{}))
+		require.NoError(t, l.Record(context.Background(), []*Plan{p}, false, &toy.Progress{}))
 		assert.Equal(t, alone, w.Beside.Load() == 1)
 	}
 }
@@ -216,15 +216,15 @@ func TestTrialsThatAreGoneMakeNoRecording(t *testing.T) {
 func TestAnExperimentAndItsControlShareOneRecording(t *testing.T) {
 	const control = "controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": toy.SideBySide + control}), toy.NewTaped()
-	planBoth := func(change func(*Config)) (finder, []*Plan) {
+	planBoth := func(change func(*options)) (finder, []*Plan) {
 		l, p := sideLab(t, root, w, change)
 		ofControl, err := l.Plan(p.Definition.ControlDefinitions()[0])
 		require.NoError(t, err)
 		return l, []*Plan{p, ofControl}
 	}
 	l, plans := planBoth(recording)
-	assert.ErrorContains(t, l.Record(t.Context(), plans[1:], &toy.Progress{}), "a control can only be recorded together with its experiment")
-	require.NoError(t, l.Record(t.Context(), plans, &toy.Progress{}))
+	assert.ErrorContains(t, l.Record(t.Context(), plans[1:], false, &toy.Progress{}), "a control can only be recorded together with its experiment")
+	require.NoError(t, l.Record(t.Context(), plans, false, &toy.Progress{}))
 	assert.EqualValues(t, 6*40+6*3, w.Trials.Load(), "the control's intact half is the experiment's own trials")
 
 	_, plans = planBoth(nil)
@@ -251,7 +251,7 @@ func TestOnlyTheExperimentNeedsAWorldToRecord(t *testing.T) {
 			l, p := sideLab(t, root, w, recording)
 			ofControl, err := l.Plan(p.Definition.ControlDefinitions()[0])
 			require.NoError(t, err)
-			err = l.Record(t.Context(), []*Plan{p, ofControl}, &toy.Progress{})
+			err = l.Record(t.Context(), []*Plan{p, ofControl}, false, &toy.Progress{})
 			assert.EqualValues(t, c.measured, w.Trials.Load())
 			if c.problem != "" {
 				assert.ErrorContains(t, err, c.problem)
@@ -273,8 +273,8 @@ func TestRecordingOneWorldDropsNoTrialOfAControl(t *testing.T) {
 	} {
 		definition := toy.SideBySide + "controls: [{name: alone, change: one player, set: {system.players: 1}, fails: longer, " + control + "}]\n"
 		root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), toy.NewTaped()
-		l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.World = true, w.Name() })
-		err := l.Record(t.Context(), []*Plan{p}, &toy.Progress{})
+		l, p := sideLab(t, root, w, func(c *options) { c.Rerecord, c.World = true, w.Name() })
+		err := l.Record(t.Context(), []*Plan{p}, false, &toy.Progress{})
 		if isRejected {
 			assert.ErrorContains(t, err, "dice/wait~alone: --world would leave this control's trials out", control)
 			assert.NoFileExists(t, filepath.Join(root, tape))
@@ -292,12 +292,12 @@ func TestAWorldThatOnlyTheFlagReachesIsRecordedWithoutControls(t *testing.T) {
 	definition := strings.Replace(toy.Definition, "worlds: [toy]", "worlds: [toy, table]", 1) +
 		"controls: [{name: alone, change: one player, set: {system.players: 1}, trials: 3, fails: longer}]\n"
 	root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": definition}), toy.NewTaped()
-	l, p := sideLab(t, root, w, func(c *Config) { c.Rerecord, c.World = true, w.Name() })
-	require.NoError(t, l.Record(t.Context(), []*Plan{p}, &toy.Progress{}))
+	l, p := sideLab(t, root, w, func(c *options) { c.Rerecord, c.World = true, w.Name() })
+	require.NoError(t, l.Record(t.Context(), []*Plan{p}, false, &toy.Progress{}))
 
 	longer := strings.Replace(definition, "standard: 40", "standard: 41", 1)
 	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/wait.yaml"), []byte(longer), 0o644))
-	_, _, err := trySideLab(t, root, w, func(c *Config) { c.World = w.Name() })
+	_, _, err := trySideLab(t, root, w, func(c *options) { c.World = w.Name() })
 	assert.ErrorContains(t, err, "run `repro run dice/wait --rerecord --world table` to replace")
 }
 

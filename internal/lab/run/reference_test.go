@@ -21,9 +21,9 @@ import (
 const diceReference = "experiments/dice/reference/wait.jsonl.gz"
 
 // planOn plans a definition of the repository on a machine with an empty cache.
-func planOn(t *testing.T, root, file string, change func(*Config)) (finder, *Plan) {
+func planOn(t *testing.T, root, file string, change func(*options)) (finder, *Plan) {
 	t.Helper()
-	l := newLab(t, root, func(c *Config) {
+	l := newLab(t, root, func(c *options) {
 		c.Results = t.TempDir()
 		if change != nil {
 			change(c)
@@ -40,7 +40,7 @@ func planOn(t *testing.T, root, file string, change func(*Config)) (finder, *Pla
 func withReference(t *testing.T, recompute string) (root string, all *Results) {
 	t.Helper()
 	root = toy.Repository(t, map[string]string{"dice/wait.yaml": toy.Definition + "recompute: " + recompute + "\n"})
-	l, p := planOn(t, root, "wait.yaml", func(c *Config) { c.NoReference = true })
+	l, p := planOn(t, root, "wait.yaml", func(c *options) { c.NoReference = true })
 	runAll(t, l, p)
 	written, err := l.WriteReference("0123abcd", p)
 	require.NoError(t, err)
@@ -56,7 +56,7 @@ func withReference(t *testing.T, recompute string) (root string, all *Results) {
 func TestAReferenceIsRecomputedInPartAndDrawnFromWhole(t *testing.T) {
 	for recompute, computed := range map[string]int{"1 repetition": 6, "2 repetitions": 12, "25 trials": 25, "1000 trials": 240} {
 		root, all := withReference(t, recompute)
-		l, p := planOn(t, root, "wait.yaml", func(c *Config) { c.Sources.Versions["example.org/die"] = "v2.0.0" })
+		l, p := planOn(t, root, "wait.yaml", func(c *options) { c.Sources.Versions["example.org/die"] = "v2.0.0" })
 		require.NotEqual(t, all.Plan.Cells[0].Key, p.Cells[0].Key, "the code has changed")
 		unchecked, err := l.Load(p)
 		require.NoError(t, err)
@@ -78,10 +78,10 @@ func TestTrialsAreFoundByParametersAndSeed(t *testing.T) {
 	assert.Equal(t, Origins{Computed: 4*10 + 2*50, Recomputed: 3, Read: 4*40 - 3}, p.Origins())
 	assert.Equal(t, 143, runAll(t, l, p).Total)
 
-	for name, change := range map[string]func(*Config){
-		"--no-reference": func(c *Config) { c.NoReference = true },
-		"--set":          func(c *Config) { c.Overrides = []define.Override{{Key: "run.throws", Value: "3"}} },
-		"full":           func(c *Config) { c.Profile = define.Full },
+	for name, change := range map[string]func(*options){
+		"--no-reference": func(c *options) { c.NoReference = true },
+		"--set":          func(c *options) { c.Overrides = []define.Override{{Key: "run.throws", Value: "3"}} },
+		"full":           func(c *options) { c.Profile = define.Full },
 	} {
 		_, p := planOn(t, root, "wait.yaml", change)
 		assert.Equal(t, Origins{Computed: 6 * p.Trials}, p.Origins(), name)
@@ -102,7 +102,7 @@ func (w changedWorld) Run(ctx context.Context, spec trial.Spec) (trial.Observati
 
 func TestAChangedProtocolMakesTheReferenceStale(t *testing.T) {
 	root, _ := withReference(t, "2 trials")
-	l, p := planOn(t, root, "wait.yaml", func(c *Config) {
+	l, p := planOn(t, root, "wait.yaml", func(c *options) {
 		c.Worlds = []trial.World{changedWorld{change: func(seen *trial.Observations) { seen.Samples["wait"][0]++ }}}
 	})
 	for range 3 { // the trials are in the cache by the third time
@@ -122,7 +122,7 @@ func TestAChangedProtocolMakesTheReferenceStale(t *testing.T) {
 	require.NoError(t, l.Store.Append(t.Context(), p.Cells[len(p.Cells)-1], 40, trial.Observations{Samples: map[string][]float64{"wait": {-1}}}))
 	assert.ErrorContains(t, l.checkReferences(p), "is stale")
 
-	l, p = planOn(t, root, "wait.yaml", func(c *Config) {
+	l, p = planOn(t, root, "wait.yaml", func(c *options) {
 		c.Worlds = []trial.World{changedWorld{change: func(seen *trial.Observations) { seen.Events = 7 }}}
 	})
 	assert.Equal(t, p.Origins().Recomputed, runAll(t, l, p).Total, "less work for the same results is no change")

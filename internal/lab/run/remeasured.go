@@ -16,18 +16,18 @@ type Remeasured struct {
 	Measured, Recorded []trial.Observations
 }
 
-// LoadRemeasured returns the recording that a plan ignored because of [Config.MeasuresAgain], and the trials of each of its
+// LoadRemeasured returns the recording that a plan ignored because of [Request.MeasuresAgain], and the trials of each of its
 // configurations. The recording is nil if there is none.
 func (l *Runner) LoadRemeasured(p *Plan) (*Recording, []Remeasured, error) {
-	if !l.MeasuresAgain() {
+	if !p.Request.MeasuresAgain() {
 		return nil, nil, nil
 	}
-	reader, recorded := *l, *p
-	reader.World = ""
-	if err := reader.readRecordings(&recorded); err != nil {
+	recorded := *p
+	recorded.Request.KeepsRecordings = true
+	if err := l.readRecordings(&recorded); err != nil {
 		return nil, nil, err
 	}
-	recording := recorded.recordings[l.World]
+	recording := recorded.recordings[p.Request.World]
 	if recording == nil {
 		return nil, nil, nil
 	}
@@ -39,7 +39,7 @@ func (l *Runner) LoadRemeasured(p *Plan) (*Recording, []Remeasured, error) {
 	for i, c := range p.Cells {
 		one := Remeasured{Name: nameAxes(p, c, true), Shared: nameAxes(p, c, false), Measured: results.Trials[i]}
 		if k := l.findRecorded(&recorded, c); k != nil {
-			trials, err := decodeTrials(recording.file, k.lines)
+			trials, err := recordedTrials{recording.file, k}.read()
 			if err != nil {
 				return nil, nil, err
 			}

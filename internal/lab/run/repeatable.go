@@ -162,7 +162,7 @@ func (l *Runner) RunSpecs(ctx context.Context, specs []trial.Spec) ([]trial.Obse
 	group.SetLimit(l.Workers)
 	for i, spec := range specs {
 		group.Go(func() (err error) {
-			world, _ := l.request().WorldNamed(spec.World)
+			world := l.worldNamed(spec.World)
 			if world == nil {
 				return fmt.Errorf("unknown world %q", spec.World)
 			}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"regexp"
 	"slices"
-
-	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // This file finds the keys that undo a correction, by running the trials with them.
@@ -21,7 +19,7 @@ func adviseUndoing(since []correction, cells []Cell, givesOld func([]Cell) bool)
 	for i, fix := range slices.Backward(since) {
 		for k, c := range cells {
 			if c.repeatable() && fix.appliesTo(c) {
-				cells[k].Spec, cells[k].decoded = withKey(c.Spec, fix.key, false), &trial.Decoded{}
+				cells[k] = c.WithSpec(withKey(c.Spec, fix.key, false))
 				keys = slices.Compact(append(keys, fix.key))
 			}
 		}
@@ -64,9 +62,8 @@ func (l *Runner) rerunWith(ctx context.Context, now *Results, cells []Cell) (*Re
 		c.Key = c.KeyWithCode(c.Code)
 		p.Cells[i] = c
 	}
-	quiet := *l
-	quiet.SkipsPictures = true
-	if err := quiet.Run(ctx, []*Plan{&p}, unheard{}); err != nil {
+	p.Request.SkipsPictures = true
+	if err := l.Run(ctx, []*Plan{&p}, unheard{}); err != nil {
 		return nil, err
 	}
 	return l.Load(&p)

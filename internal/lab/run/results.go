@@ -62,7 +62,7 @@ func (l *Runner) Load(p *Plan) (*Results, error) {
 			r.Absent[i] = unchecked
 			continue
 		}
-		stored, err := l.stored(p, c)
+		stored, err := l.readerOf(p, c).read()
 		if err != nil {
 			return nil, err
 		}
@@ -170,7 +170,7 @@ func (p *Plan) asked() string {
 	return p.Definition.Argument() + " --profile " + string(p.Profile)
 }
 
-// lacks says that the plan has no cell that a filter wants, and why: the profile
+// Lacks says that the plan has no cell that a filter wants, and why: the profile
 // leaves them out, or the user did for this call.
 func (p *Plan) Lacks(wanted map[string][]string) error {
 	var parts []string

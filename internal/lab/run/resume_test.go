@@ -35,7 +35,7 @@ func (r *recorder) write(name, text string) {
 }
 
 func (r *recorder) plan(names []string) (l finder, plans []*Plan) {
-	l, _ = sideLab(r.t, r.root, r.world, func(c *Config) { c.Rerecord, c.Workers, c.Program, c.World = true, 1, r.program, r.chosen })
+	l, _ = sideLab(r.t, r.root, r.world, func(c *options) { c.Rerecord, c.Workers, c.Program, c.World = true, 1, r.program, r.chosen })
 	for _, name := range names {
 		d, err := define.Read(r.root, "experiments/dice/"+name+".yaml")
 		require.NoError(r.t, err)
@@ -49,13 +49,13 @@ func (r *recorder) plan(names []string) (l finder, plans []*Plan) {
 func (r *recorder) interruptAfter(trials int64, names ...string) {
 	l, plans := r.plan(names)
 	r.world.Failing.Store(r.world.Trials.Load() + trials + 1)
-	require.ErrorContains(r.t, l.Record(r.t.Context(), plans, &toy.Progress{}), "the table fell over")
+	require.ErrorContains(r.t, l.Record(r.t.Context(), plans, false, &toy.Progress{}), "the table fell over")
 }
 
 func (r *recorder) finish(names ...string) (measured int, notes string) {
 	l, plans := r.plan(names)
 	before, notes := r.world.Trials.Load(), strings.Join(l.ResumeNotes(plans), "\n")
-	require.NoError(r.t, l.Record(r.t.Context(), plans, &toy.Progress{}))
+	require.NoError(r.t, l.Record(r.t.Context(), plans, false, &toy.Progress{}))
 	require.NoError(r.t, l.EndRecording(plans))
 	return int(r.world.Trials.Load() - before), notes
 }

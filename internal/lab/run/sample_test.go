@@ -14,7 +14,7 @@ func TestEachChangeOfTheCodeRecomputesOtherTrials(t *testing.T) {
 	for _, recompute := range []string{"1 repetition", "6 trials"} {
 		root, _ := withReference(t, recompute)
 		sample := func(version string) (chosen []map[int]bool) {
-			_, p := planOn(t, root, "wait.yaml", func(c *Config) { c.Sources.Versions["example.org/die"] = version })
+			_, p := planOn(t, root, "wait.yaml", func(c *options) { c.Sources.Versions["example.org/die"] = version })
 			assert.Equal(t, 6, p.DeclaredOrigins().Recomputed)
 			for _, c := range p.Cells {
 				chosen = append(chosen, c.reference.again)
@@ -37,7 +37,7 @@ func TestACheckVouchesForNoOtherFileOfThatName(t *testing.T) {
 
 func TestTheSampleChangesNoResultOfAFileWithoutOmittedCrashes(t *testing.T) {
 	root, stored := withReference(t, "6 trials")
-	l, p := planOn(t, root, "wait.yaml", func(c *Config) {
+	l, p := planOn(t, root, "wait.yaml", func(c *options) {
 		c.Worlds = []trial.World{changedWorld{change: func(seen *trial.Observations) { seen.Omit("wait", 1) }}}
 	})
 	runAll(t, l, p)
@@ -47,8 +47,8 @@ func TestTheSampleChangesNoResultOfAFileWithoutOmittedCrashes(t *testing.T) {
 }
 
 func TestWatchesChangeNoDigestAndOutdateOnlyAFileThatLacksAMissingEvent(t *testing.T) {
-	watching := func(waits trial.Waits, isFresh bool) func(*Config) {
-		return func(c *Config) {
+	watching := func(waits trial.Waits, isFresh bool) func(*options) {
+		return func(c *options) {
 			add := func(seen *trial.Observations) { seen.AddWaits("wait", waits) }
 			c.Worlds, c.NoReference = []trial.World{changedWorld{change: add}}, isFresh
 		}
@@ -113,7 +113,7 @@ func TestACheckNamesTheFirstCommitOfResultsThatHadNone(t *testing.T) {
 func TestUncheckedSampleCoversEveryScenario(t *testing.T) {
 	root, _ := withReference(t, "1 trial")
 	for _, version := range []string{"v2", "v3", "v4", "v5"} {
-		code := func(c *Config) { c.Sources.Versions["example.org/die"] = version }
+		code := func(c *options) { c.Sources.Versions["example.org/die"] = version }
 		l, p := planOn(t, root, "wait.yaml", code)
 		sampled := map[string]bool{}
 		for _, c := range p.Cells {
@@ -141,6 +141,6 @@ func TestSampledCheckOnlyCoversTheCodeThatPassedIt(t *testing.T) {
 	assert.False(t, l.ReadsUnchecked(p))
 	assert.Equal(t, computedAt, l.LastComputation(check.File).Commit)
 
-	l, p = planOn(t, root, "wait.yaml", func(c *Config) { c.Sources.Versions["example.org/die"] = "changed" })
+	l, p = planOn(t, root, "wait.yaml", func(c *options) { c.Sources.Versions["example.org/die"] = "changed" })
 	assert.True(t, l.ReadsUnchecked(p))
 }

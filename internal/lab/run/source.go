@@ -104,31 +104,6 @@ func (c Cell) repeatable() bool {
 	return c.Source == Computed || c.Source == Referenced && len(c.Missing) == 0
 }
 
-// MayRun reports whether this invocation may run the configuration's trials. Unrepeatable trials need --world or
-// --rerecord, and --rerecord runs no others.
-func (l *Runner) MayRun(c Cell) bool {
-	if c.Source == Unrecorded {
-		return l.Rerecord || l.World != ""
-	}
-	return c.repeatable() && !l.Rerecord
-}
-
-// mayCheck reports whether to have the world validate a configuration. Validation can start an external program, so it is
-// limited to configurations that are repeatable or allowed to run.
-func (l *Runner) mayCheck(c Cell) bool { return c.repeatable() || l.MayRun(c) }
-
-// stored returns a configuration's available trials by number, from its recording, or from the cache and stored results.
-func (l *Runner) stored(p *Plan, c Cell) (map[int]trial.Observations, error) {
-	if c.Source == Recorded {
-		return decodeTrials(p.recordings[c.Spec.World].file, c.recorded.lines)
-	}
-	trials, err := l.Store.Load(c)
-	if err != nil {
-		return nil, err
-	}
-	return trials, c.addRead(trials)
-}
-
 // WithKey returns a copy of the configuration that reads an earlier run's results, given that run's cache key and code
 // fingerprint. The copy is [Unavailable] if the key is empty, or if its recording has since been replaced.
 func (l *Runner) WithKey(c Cell, key Key, code string) Cell {
@@ -136,8 +111,8 @@ func (l *Runner) WithKey(c Cell, key Key, code string) Cell {
 	case key == "" || c.IsRecorded() && code != c.Code:
 		c.Source = Unavailable
 	case key != c.Key:
-		c.Key, c.Source, c.reference, c.Missing, c.canonical = key, Computed, nil, nil, nil
-		c.Spec = l.Store.specOf(key, c.Spec)
+		c = c.WithSpec(l.Store.specOf(key, c.Spec))
+		c.Key, c.Source, c.reference, c.Missing = key, Computed, nil, nil
 	}
 	return c
 }

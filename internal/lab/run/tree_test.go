@@ -29,11 +29,11 @@ func TestAnInterruptedRecordingGoesOnAfterAnotherTrackedFileHasChanged(t *testin
 	commitAll(t, root)
 	l, p := sideLab(t, root, w, recording)
 	w.Failing.Store(100)
-	require.ErrorContains(t, l.Record(t.Context(), []*Plan{p}, &toy.Progress{}), "the table fell over")
+	require.ErrorContains(t, l.Record(t.Context(), []*Plan{p}, false, &toy.Progress{}), "the table fell over")
 
 	require.NoError(t, os.WriteFile(filepath.Join(root, "experiments/dice/README.md"), []byte("edited"), 0o644))
 	var progress toy.Progress
-	require.NoError(t, l.Record(t.Context(), []*Plan{p}, &progress))
+	require.NoError(t, l.Record(t.Context(), []*Plan{p}, false, &progress))
 	assert.Positive(t, progress.Cached)
 }
 

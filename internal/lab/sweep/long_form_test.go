@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -154,7 +155,10 @@ func outlineLast(t *testing.T, chain []section, sets ...string) *run.Plan {
 		}
 		files[fmt.Sprintf("dice/e%d.yaml", i)] = inJSON(d)
 	}
-	c := run.Config{Root: toy.Repository(t, files), Worlds: []trial.World{groupWorld{}}, Sources: run.Sources(toy.NewCode()), Profile: define.Standard}
+	c := labtest.Options{
+		Config:  run.Config{Root: toy.Repository(t, files), Worlds: []trial.World{groupWorld{}}, Sources: run.Sources(toy.NewCode())},
+		Request: run.Request{Profile: define.Standard},
+	}
 	d, err := define.Read(c.Root, fmt.Sprintf("experiments/dice/e%d.yaml", len(chain)-1))
 	require.NoError(t, err, files)
 	for _, text := range sets {
@@ -162,7 +166,7 @@ func outlineLast(t *testing.T, chain []section, sets ...string) *run.Plan {
 		require.NoError(t, err)
 		c.Overrides = append(c.Overrides, o)
 	}
-	p, err := run.New(c).Outline(d)
+	p, err := labtest.Open(c).Outline(d)
 	require.NoError(t, err, "%v %v", files, sets)
 	return p
 }

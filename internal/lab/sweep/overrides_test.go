@@ -14,6 +14,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -21,7 +22,7 @@ import (
 
 // builtIns plans the project's own experiments, and changes to them.
 type builtIns struct {
-	lab         *lab.Lab
+	lab         *labtest.Fixture
 	definitions []*define.Definition
 }
 
@@ -33,10 +34,10 @@ func openBuiltIns(t *testing.T) builtIns {
 	store, err := datasets.Default()
 	require.NoError(t, err)
 	store = store.WithoutFetching()
-	l := lab.New(run.Config{
-		Root: root, Results: t.TempDir(), Datasets: store, NoReference: true,
-		Worlds: worlds.All(root, func(name string) (trial.RTTs, error) { return store.Open(name) }),
-	}, nil)
+	l := labtest.Open(labtest.Options{
+		Config:  run.Config{Root: root, Results: t.TempDir(), Datasets: store, Worlds: worlds.All(root, func(name string) (trial.RTTs, error) { return store.Open(name) })},
+		Request: run.Request{NoReference: true},
+	})
 	if discovered == nil {
 		definitions, err := l.Discover()
 		require.NoError(t, err)
@@ -48,15 +49,15 @@ func openBuiltIns(t *testing.T) builtIns {
 // discovered keeps the built-in definitions for later tests.
 var discovered []*define.Definition
 
-func (b builtIns) with(t *testing.T, profile define.Profile, sets ...string) *lab.Lab {
-	c := b.lab.Config
+func (b builtIns) with(t *testing.T, profile define.Profile, sets ...string) *labtest.Fixture {
+	c := labtest.Options{Config: b.lab.Config, Request: b.lab.Request}
 	c.Profile = profile
 	for _, text := range sets {
 		o, err := define.ParseOverride(text)
 		require.NoError(t, err)
 		c.Overrides = append(c.Overrides, o)
 	}
-	return lab.New(c, nil)
+	return labtest.Open(c)
 }
 
 // extend merges some YAML texts into one definition, as a user who edits a file would.
@@ -130,7 +131,7 @@ func checkOverride(t *testing.T, p *run.Plan, base *define.Definition, path, val
 var quotedAdvice = regexp.MustCompile("`([^`]+)`")
 
 // followAdvice applies the first warning's first remedy until no warning is left.
-func (b builtIns) followAdvice(t *testing.T, plan func(*lab.Lab, *define.Definition) (*run.Plan, error),
+func (b builtIns) followAdvice(t *testing.T, plan func(*labtest.Fixture, *define.Definition) (*run.Plan, error),
 	profile define.Profile, base string, texts, sets []string) *run.Plan {
 	for step := 0; ; step++ {
 		about := fmt.Sprintln(base, profile, texts, sets)
@@ -185,7 +186,7 @@ func TestEveryOverrideIsUsedRejectedOrWarnedAbout(t *testing.T) {
 						outcomes[route+" used"]++
 					default:
 						outcomes[route+" warned"]++
-						fixed := b.followAdvice(t, (*lab.Lab).Outline, profile, base.ID, texts, sets)
+						fixed := b.followAdvice(t, (*labtest.Fixture).Outline, profile, base.ID, texts, sets)
 						assert.Equal(t, len(fixed.Cells), countCellsWith(fixed, path, value), change)
 					}
 				}
@@ -232,7 +233,7 @@ func TestFollowingAWarningGivesAValidExperiment(t *testing.T) {
 			require.NoError(t, err)
 			assert.Contains(t, strings.Join(p.Warnings(), "\n"), c.warning)
 
-			fixed := b.followAdvice(t, (*lab.Lab).Plan, define.Smoke, c.base, []string{c.text}, sets)
+			fixed := b.followAdvice(t, (*labtest.Fixture).Plan, define.Smoke, c.base, []string{c.text}, sets)
 			path, value, _ := strings.Cut(c.ran, "=")
 			assert.Equal(t, len(fixed.Cells), countCellsWith(fixed, path, value))
 		})

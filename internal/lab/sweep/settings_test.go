@@ -185,7 +185,7 @@ measure: [false_suspicions]
 		require.NoError(t, err)
 		p, err := l.Plan(d)
 		require.NoError(t, err)
-		results, err := l.Try(t.Context(), p)
+		results, err := l.Runner.Try(t.Context(), p)
 		require.NoError(t, err)
 		for _, source := range []string{
 			`slope(false_suspicions, "loss")`, "mean(where(false_suspicions, {loss: 50%}))", "mean(where(false_suspicions, {loss: 0.5}))", "max(loss) + 1%",

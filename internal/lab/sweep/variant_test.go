@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/trial"
@@ -65,13 +66,16 @@ func planGroups(t *testing.T, text string, sets ...string) (*run.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := run.Config{Root: root, Worlds: []trial.World{groupWorld{}}, Sources: run.Sources(toy.NewCode()), Profile: define.Standard}
+	c := labtest.Options{
+		Config:  run.Config{Root: root, Worlds: []trial.World{groupWorld{}}, Sources: run.Sources(toy.NewCode())},
+		Request: run.Request{Profile: define.Standard},
+	}
 	for _, text := range sets {
 		o, err := define.ParseOverride(text)
 		require.NoError(t, err)
 		c.Overrides = append(c.Overrides, o)
 	}
-	return run.New(c).Plan(d)
+	return run.New(c.Config).Plan(d, c.Request)
 }
 
 func withVariant(set string) string {

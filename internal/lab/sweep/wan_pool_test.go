@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
 )
@@ -19,10 +18,10 @@ func describeWANPool(t *testing.T, text, sets string) (cells []string) {
 	b, texts := openBuiltIns(t), strings.Fields(sets)
 	d, err := define.ParseQuestion([]byte("title: T\nrun: {duration: 9s}\ntrials: 2\nmeasure: [flaps]\n"+text), b.lab.Root)
 	require.NoError(t, err)
-	c := b.with(t, define.Standard, texts...).Config
-	c.Overrides, err = define.InGossipPool(texts, c.Overrides)
+	l := b.with(t, define.Standard, texts...)
+	l.Request.Overrides, err = define.InGossipPool(texts, l.Request.Overrides)
 	require.NoError(t, err)
-	p, err := lab.New(c, nil).Plan(d)
+	p, err := l.Plan(d)
 	require.NoError(t, err)
 	assert.Empty(t, p.Warnings(), text)
 	for _, c := range p.Cells {

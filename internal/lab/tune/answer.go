@@ -166,7 +166,7 @@ func (q *Question) try(ctx context.Context, l *run.Runner, progress run.Progress
 		if err != nil {
 			return err
 		}
-		if planned[i], err = l.Plan(d); err != nil {
+		if planned[i], err = l.Plan(d, run.Standard); err != nil {
 			return err
 		}
 	}

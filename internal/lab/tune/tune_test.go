@@ -53,7 +53,7 @@ func TestAQuestionAboutThePaperPresetStatesCountOnly(t *testing.T) {
 	q.Spec.System["preset"], q.Spec.System["wire"] = "paper", map[string]any{"codec": "memberlist"}
 	d, err := decoded(t, q).definition(plan{name: "tune/paper", members: 8, crashes: 1, trials: 1, window: time.Second, network: q.Spec.Network}, []Setting{{time.Second, 500 * time.Millisecond, 4}})
 	require.NoError(t, err)
-	_, err = runner(t).Plan(d)
+	_, err = runner(t).Plan(d, run.Standard)
 	assert.NoError(t, err)
 }
 
@@ -63,10 +63,7 @@ func (quiet) Begin(string, int, int) {}
 func (quiet) Advance(string)         {}
 
 func runner(t *testing.T) *run.Runner {
-	return run.New(run.Config{
-		Results: t.TempDir(), Worlds: []trial.World{worlds.NewSimulation(nil)}, Profile: "standard",
-		Sources: run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source),
-	})
+	return run.New(run.Config{Results: t.TempDir(), Worlds: []trial.World{worlds.NewSimulation(nil)}, Sources: run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)})
 }
 
 func ask(t *testing.T, q *Question) *Answer {

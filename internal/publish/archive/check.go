@@ -16,18 +16,18 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // Check returns an error if the workspace has files that may be private, or if a reviewer couldn't verify the plans
 // without a file that Git ignores. definitions are all of the workspace's.
-func Check(ctx context.Context, l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, p Program) error {
-	if l.Borrowed { // The archive gets none of the user's files.
+func Check(ctx context.Context, project *lab.Project, definitions []*define.Definition, plans []*run.Plan, p Program) error {
+	if project.Borrowed { // The archive gets none of the user's files.
 		return nil
 	}
-	c, err := chooseFiles(ctx, l.Root, l.Results)
+	c, err := chooseFiles(ctx, project.Root, project.Results)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func Check(ctx context.Context, l *lab.Lab, definitions []*define.Definition, pl
 			"run `git add` on those that reviewers should get (after `git init`, if they aren't in a repository), "+
 			"and list the others in .gitignore", joinNames(c.strays))
 	}
-	toVerify, err := findIgnoredInputs(l, definitions, plans, c.files)
+	toVerify, err := findIgnoredInputs(project, definitions, plans, c.files)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func joinNames(names []string) string {
 }
 
 // findIgnoredInputs returns the files that `repro verify` reads, but that aren't public.
-func findIgnoredInputs(l *lab.Lab, definitions []*define.Definition, plans []*run.Plan, files *public.Files) (needed []string, err error) {
+func findIgnoredInputs(project *lab.Project, definitions []*define.Definition, plans []*run.Plan, files *public.Files) (needed []string, err error) {
 	var ids []string
 	for _, p := range plans {
 		ids, needed = append(ids, p.Definition.ID), append(needed, p.Definition.File())
@@ -78,7 +78,7 @@ func findIgnoredInputs(l *lab.Lab, definitions []*define.Definition, plans []*ru
 	}
 	// An author who ignores all of paper/ keeps the paper private, and reviewers check only that the trials repeat.
 	if _, isPrivate := fs.Stat(files, "paper"); isPrivate == nil {
-		lock, err := l.Lock()
+		lock, err := project.Lock()
 		if err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func findIgnoredInputs(l *lab.Lab, definitions []*define.Definition, plans []*ru
 				needed = slices.AppendSeq(needed, maps.Keys(e.Reference.Files))
 			}
 		}
-		omitted, err := publish.FindOmitted(l, lab.Current(definitions), files)
+		omitted, err := paper.FindOmitted(project, lab.Current(definitions), files)
 		if err != nil {
 			return nil, err
 		}
@@ -97,10 +97,10 @@ func findIgnoredInputs(l *lab.Lab, definitions []*define.Definition, plans []*ru
 		}
 	}
 	for _, id := range ids {
-		recordings, _ := fs.Glob(os.DirFS(l.Root), path.Join("experiments", path.Dir(id), "recorded", path.Base(id)+".*.jsonl"))
+		recordings, _ := fs.Glob(os.DirFS(project.Root), path.Join("experiments", path.Dir(id), "recorded", path.Base(id)+".*.jsonl"))
 		needed = append(needed, recordings...)
 	}
-	if l.Swimlab != "" {
+	if project.Swimlab != "" {
 		needed = append(needed, "repro.yaml") // Without it, the archive is no workspace.
 	}
 	return slices.DeleteFunc(needed, func(name string) bool { return !files.Lacks(name) }), nil

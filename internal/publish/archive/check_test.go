@@ -1,6 +1,8 @@
 package archive
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,10 +19,12 @@ func TestIgnoredFilesThatReviewersNeedAreRejected(t *testing.T) {
 		figure, spare, values         = "paper/figures/a-b.pdf", "paper/figures/a-b-spare.pdf", "paper/values.tex"
 		photo, ownPhoto               = "paper/figures/photo.pdf", "paper/part/figures/map.png"
 	)
-	lock := &lockfile.Lock{Files: map[string]string{values: "sum"}, Experiments: []lockfile.Experiment{{
+	lock := &lockfile.Lock{Format: lockfile.Format, Files: map[string]string{values: "sum"}, Experiments: []lockfile.Experiment{{
 		ID: "a/b", Artifacts: []lockfile.Artifact{{Path: figure, SHA256: "sum"}, {Path: spare, SHA256: "sum"}},
 		Reference: &lockfile.Reference{Files: map[string]string{stored: "sum"}},
 	}}}
+	lockText, err := lock.Text()
+	require.NoError(t, err)
 	const workspace = `add repro.yaml data.txt paper/repro.lock paper/reviews.pdf ` +
 		definition + ` ` + recording + ` ` + stored + ` ` + figure + ` ` + spare + ` ` + values + ` ` + photo + ` ` + ownPhoto + `
 		printf '%s\n' '\includegraphics{figures/a-b} \includegraphics{figures/photo}' > paper/paper.tex
@@ -38,8 +42,8 @@ func TestIgnoredFilesThatReviewersNeedAreRejected(t *testing.T) {
 		"repro.yaml":  "repro.yaml", "other.go": "other.go", "data.txt": "data.txt", "go.mod": "go.mod",
 	} {
 		root := folderMadeBy(t, workspace+"set -f; printf '%s\\n' "+ignored+" > .gitignore; git init -q; git add .")
-		l := lab.New(run.Config{Root: root, Swimlab: t.TempDir()}, nil)
-		l.Lock = func() (*lockfile.Lock, error) { return lock, nil }
+		require.NoError(t, os.WriteFile(filepath.Join(root, lockfile.Path), lockText, 0o644))
+		l := lab.Open(run.Config{Root: root, Swimlab: t.TempDir()}, lab.Options{})
 		err := Check(t.Context(), l, nil, nil, Program{Module: root, Package: "."})
 		if want == "" {
 			require.NoError(t, err, ignored)

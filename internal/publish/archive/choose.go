@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
@@ -32,7 +32,7 @@ func chooseFiles(ctx context.Context, dir, results string) (choice, error) {
 	}
 	c, outputs := choice{files: files, left: map[string]string{}}, outputFinder{dir, results, map[string]string{}}
 	var pdfs []string
-	for _, d := range publish.FindDocuments(dir) {
+	for _, d := range documents.Find(dir) {
 		if files.Has(d.File) {
 			pdfs = append(pdfs, d.PDF())
 		}

@@ -109,8 +109,6 @@ func (w *Writer) planEvaluation(guide *Guide, c Contents) error {
 	canRun := func(cell run.Cell) bool {
 		return cell.Source == run.Referenced || !slices.ContainsFunc(listDatasets(cell), isAbsent)
 	}
-	smoke := *c.Lab.Runner
-	smoke.Profile = define.Smoke
 	var whole, controls []Experiment
 	for i, p := range c.Plans {
 		e := &guide.Experiments[i]
@@ -121,7 +119,7 @@ func (w *Writer) planEvaluation(guide *Guide, c Contents) error {
 		if e.Lacks != nil && p.Definition.Control() == nil {
 			w.skipped = append(w.skipped, e.DescribeSkipped())
 		}
-		quick, err := smoke.Lookup(p.Definition)
+		quick, err := c.Project.Runner.Lookup(p.Definition, run.Request{Profile: define.Smoke})
 		switch {
 		case err != nil:
 			return err

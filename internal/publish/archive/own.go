@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/report"
 )
 
@@ -30,7 +30,7 @@ func isReserved(top string) bool {
 }
 
 // isUnpacked says whether a folder is an archive that has been unpacked.
-func isUnpacked(dir string) bool { return publish.IsUnpackedArchive(os.DirFS(dir), ".") }
+func isUnpacked(dir string) bool { return documents.IsUnpackedArchive(os.DirFS(dir), ".") }
 
 const cachedResults = "the cache; results of the packed experiments are included separately"
 

@@ -15,6 +15,7 @@ import (
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
@@ -27,7 +28,7 @@ import (
 
 // Contents are experiments whose trials have run, and what a reviewer needs to run them again.
 type Contents struct {
-	Lab      *lab.Lab
+	Project  *lab.Project
 	Plans    []*run.Plan
 	Datasets *datasets.Store
 	Program  Program
@@ -36,24 +37,25 @@ type Contents struct {
 	// Repeat reruns a sample of a plan's trials, and fails if any result differs.
 	Repeat func(p *run.Plan, sample int) error
 	// Warnings returns the warnings that `repro run` would print for the plans.
-	Warnings func([]judge.Claim) ([]string, error)
+	Warnings func(lab.Results) []string
 }
 
 // Pack writes the whole archive, and closes it. It leaves out the files that [Check] would complain of.
 func (w *Writer) Pack(ctx context.Context, c Contents) error {
-	w.results = c.Lab.Results
-	claims, err := c.Lab.Judge(c.Plans)
+	w.results = c.Project.Results
+	results, err := c.Project.Evaluate(c.Plans)
+	claims := results.Claims()
 	if err != nil {
 		return err
 	}
-	guide := Guide{Commit: run.Commit(c.Lab.Root), Program: c.Program, Swimlab: c.Swimlab}
+	guide := Guide{Commit: run.Commit(c.Project.Root), Program: c.Program, Swimlab: c.Swimlab}
 	if guide.Experiments, err = c.described(claims); err != nil {
 		return err
 	}
 	if guide.Go, err = w.AddProgram(ctx, c.Program); err != nil {
 		return err
 	}
-	if err := errors.Join(w.AddFolder(ctx, ".", c.Lab.Root), w.addResults(c, claims)); err != nil {
+	if err := errors.Join(w.AddFolder(ctx, ".", c.Project.Root), w.addResults(c, claims)); err != nil {
 		return err
 	}
 	guide.OmitsCopy = w.vendoredCopy != ""
@@ -69,11 +71,9 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if err := w.planEvaluation(&guide, c); err != nil {
 		return err
 	}
-	if guide.Warnings, err = c.Warnings(claims); err != nil {
-		return err
-	}
+	guide.Warnings = c.Warnings(results)
 	_, missing := os.Stat(filepath.Join(c.Assets, report.ScriptName))
-	guide.Script, guide.Title, guide.Disk = missing == nil, strings.Join(publish.Titles(c.Lab, c.Plans), "; "), w.Size()
+	guide.Script, guide.Title, guide.Disk = missing == nil, strings.Join(publish.Titles(c.Project, c.Plans), "; "), w.Size()
 	text, err := guide.Text()
 	if err != nil {
 		return err
@@ -97,14 +97,14 @@ func (w *Writer) addPapers(c Contents) (papers []string, err error) {
 	if _, isPacked := w.had[usual]; isPacked {
 		pdfs = append(pdfs, usual)
 	}
-	for _, d := range publish.FindDocuments(c.Lab.Root) {
+	for _, d := range documents.Find(c.Project.Root) {
 		_, isPacked := w.had[d.File]
 		if isPacked && (d.PDF() == usual || len(d.FindExperiments(definitions)) > 0) && !slices.Contains(pdfs, d.PDF()) {
 			pdfs = append(pdfs, d.PDF())
 		}
 	}
 	for _, pdf := range pdfs {
-		if err := w.AddFile(pdf, filepath.Join(c.Lab.Root, filepath.FromSlash(pdf))); errors.Is(err, fs.ErrNotExist) {
+		if err := w.AddFile(pdf, filepath.Join(c.Project.Root, filepath.FromSlash(pdf))); errors.Is(err, fs.ErrNotExist) {
 			continue
 		} else if err != nil {
 			return nil, err
@@ -115,7 +115,7 @@ func (w *Writer) addPapers(c Contents) (papers []string, err error) {
 	if papers == nil && pdfs != nil {
 		w.left[pdfs[len(pdfs)-1]] = "it doesn't exist; to give reviewers a PDF to compare with, build it and pack again"
 	}
-	if _, isPacked := w.had[usual]; !isPacked && exists(c.Lab.Root, usual) {
+	if _, isPacked := w.had[usual]; !isPacked && exists(c.Project.Root, usual) {
 		w.left[usual] = "its source isn't packed; to give it to reviewers, run `git add -f " + usual + "`"
 	}
 	return papers, nil
@@ -127,7 +127,7 @@ func (w *Writer) addEdits(ctx context.Context, c Contents) (Edits, error) {
 	if err != nil {
 		return Edits{}, err
 	}
-	edits, err := findEdits(ctx, c.Lab.Root, cmp.Or(dir, filepath.Join(c.Lab.Root, workspace.SourceFolder)))
+	edits, err := findEdits(ctx, c.Project.Root, cmp.Or(dir, filepath.Join(c.Project.Root, workspace.SourceFolder)))
 	if err != nil || edits.Diff == nil {
 		return edits, err
 	}
@@ -141,12 +141,12 @@ func (w *Writer) addResults(c Contents, claims []judge.Claim) error {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	site := publish.SiteOf(c.Lab, c.Plans, claims)
-	if err := site.Write(filepath.Join(scratch, reportDir), report.Options{AssetsDir: c.Assets}, figures.Evaluator(c.Lab)); err != nil {
+	site := publish.SiteOf(c.Project, run.Standard, c.Plans, claims)
+	if err := site.Write(filepath.Join(scratch, reportDir), report.Options{AssetsDir: c.Assets}, figures.Evaluator(c.Project)); err != nil {
 		return err
 	}
 	for _, p := range c.Plans {
-		for _, file := range c.Lab.Files(p) {
+		for _, file := range c.Project.Runner.Files(p) {
 			name := path.Join(run.DefaultResults, filepath.Base(filepath.Dir(file)), filepath.Base(file))
 			if err := w.AddFile(name, file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
@@ -169,7 +169,7 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 		}
 		e := Experiment{Address: p.Definition.Address(), Question: provenance.OneLine(p.Definition.Question), Trials: len(p.Cells) * p.Trials}
 		// Elapsed time includes waiting for a busy machine, so it's only for systems that don't report CPU time.
-		took := cmp.Or(process.Used().CPU-used, time.Since(began)*time.Duration(min(of.Lab.Workers, sample)))
+		took := cmp.Or(process.Used().CPU-used, time.Since(began)*time.Duration(min(of.Project.Workers, sample)))
 		perTrial := took / time.Duration(min(sample, max(e.Trials, 1)))
 		own := countNewTrials(p, map[run.Key]int{})
 		e.Processor, e.Shared = perTrial*time.Duration(own), perTrial*time.Duration(own-countNewTrials(p, counted))

@@ -131,7 +131,7 @@ func TestBuiltInFiguresAndTablesHaveNoWarnings(t *testing.T) {
 		if d.Control() != nil {
 			continue
 		}
-		p, err := l.Outline(d)
+		p, err := l.Runner.Outline(d, l.Request)
 		require.NoError(t, err)
 		for _, m := range p.World.Measures(fmt.Sprint(p.Cells[0].Spec.System["protocol"])) {
 			p.Units[m.Name] = m.Unit

@@ -35,7 +35,7 @@ func (r *drawer) addComparison(o *Outcome) error {
 		err = &run.NotRun{Reason: "every variant is a baseline setting, so there is nothing to compare"}
 	}
 	if notRun, absent := errors.AsType[*run.NotRun](err); absent {
-		r.missing[ArtifactName(d, define.SummaryName, nil)] = notRun.Reason
+		r.missing[d.ArtifactName(define.SummaryName, nil)] = notRun.Reason
 		return nil
 	} else if err != nil {
 		return d.Blame("comparison", "%v", err)
@@ -49,7 +49,7 @@ func (r *drawer) addComparison(o *Outcome) error {
 }
 
 func (c comparison) newTable(name, title string, heads []string) table.Table {
-	t := table.New(ArtifactName(c.Plan.Definition, name, nil), heads...)
+	t := table.New(c.Plan.Definition.ArtifactName(name, nil), heads...)
 	t.Title, t.Provenance = provenance.OneLine(title), c.provenance(c.Plan.All())
 	return t
 }

@@ -100,7 +100,7 @@ system: {pattern: random, neighbours: null}
 sweep: {family: [early], config: [vivaldi, serf]}
 trials: {standard: 1}`)
 	runAll(t, l, p)
-	results, err := l.Load(p)
+	results, err := l.Runner.Load(p)
 	require.NoError(t, err)
 	_, err = OutcomeOf(results)
 	assert.ErrorContains(t, err, "no pair is unseen; set system.pattern to fixed")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/swimlab/swimlab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -18,7 +19,7 @@ import (
 func TestDefaultTableHasNoValueAfterTheEndOfACurve(t *testing.T) {
 	const definition = "id: mine/k\nversion: 1\ntitle: T\nsource: {paper: mine}\nquestion: Q?\nmethod: M.\nworlds: [simulation]\n" +
 		"trials: {smoke: 2, standard: 2, full: 2}\nsystem: {protocol: swim, preset: lan, members: 4}\nrun: {duration: 10s}\nmeasure: [group_size]\n"
-	l := newLab(t, toy.Repository(t, map[string]string{"mine/k.yaml": definition}), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, map[string]string{"mine/k.yaml": definition}), func(c *labtest.Options) {
 		c.Worlds = []trial.World{worlds.NewSimulation(nil)}
 		c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
 		c.Overrides = []define.Override{{Key: "run.duration", Value: "10s,7s"}}
@@ -28,7 +29,7 @@ func TestDefaultTableHasNoValueAfterTheEndOfACurve(t *testing.T) {
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
 	runAll(t, l, p)
-	o, err := Evaluator(l)(p)
+	o, err := Evaluator(l.Project)(p)
 	require.NoError(t, err)
 	tables, err := o.TablesAndMeans()
 	require.NoError(t, err)
@@ -47,7 +48,7 @@ func TestFigurePastTheEndOfACurveIsLeftOut(t *testing.T) {
 		"figures: [{name: partly, x: length, y: 'mean(at(group_size, 12))', reference: [{label: R, y: 'mean(at(group_size, 20))'}]},\n" +
 		"  {name: a, kind: cdf, y: ['at(group_size, 20)']}, {name: b, kind: histogram, y: ['at(group_size, 20)']},\n" +
 		"  {name: c, x: members, y: [{label: Late, value: 'mean(at(group_size, 20))'}], reference: [{label: R, y: 'mean(at(group_size, 20))'}]}]\n"
-	l := newLab(t, toy.Repository(t, map[string]string{"mine/k.yaml": definition}), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, map[string]string{"mine/k.yaml": definition}), func(c *labtest.Options) {
 		c.Worlds = []trial.World{worlds.NewSimulation(nil)}
 		c.Sources = run.SourcesOf("github.com/swimlab/swimlab", swimlab.Source)
 	})
@@ -56,14 +57,14 @@ func TestFigurePastTheEndOfACurveIsLeftOut(t *testing.T) {
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
 	runAll(t, l, p)
-	o, err := Evaluator(l)(p)
+	o, err := Evaluator(l.Project)(p)
 	require.NoError(t, err)
 	require.Len(t, o.Figures, 1)
 	partly := PlainFigures(o.Figures)[0]
 	assert.Len(t, partly.Series, 1, "the formula has no value")
 	assert.Equal(t, []string{"short (no value)", "long"}, []string{partly.X.Ticks[0].Label, partly.X.Ticks[1].Label})
 
-	notes, err := rehearse(l, p)
+	notes, err := rehearse(l.Project, p)
 	require.NoError(t, err)
 	require.Len(t, notes, 4)
 	for i, name := range []string{"mine-k-a", "mine-k-b", "mine-k-c"} {

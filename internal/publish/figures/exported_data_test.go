@@ -26,7 +26,7 @@ func runQuestion(t *testing.T, text string) (*run.Results, *Outcome) {
 	l := newBuiltInLab(t)
 	p, err := l.Plan(d)
 	require.NoError(t, err)
-	results, err := l.Try(t.Context(), p)
+	results, err := l.Runner.Try(t.Context(), p)
 	require.NoError(t, err)
 	o, err := OutcomeOf(results)
 	require.NoError(t, err)

@@ -13,7 +13,7 @@ import (
 
 func curveThrough(xs, ys []float64) seededCurve {
 	seen := trial.Observations{Series: map[string]trial.Series{"walk": {X: xs, Y: ys}}}
-	return seededCurve{Curve: curves.NewReader(nil, trial.Spec{}, "walk").Read(seen)}
+	return seededCurve{Curve: curves.NewReader(nil, nil, "walk").Read(seen)}
 }
 
 func TestCurvesSinceAnEventKeepTheirPointsIfTheyDifferInLength(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
@@ -24,7 +24,7 @@ figures: [{name: f, x: sides, y: wait, show: [], x_axis: {min: 1, max: 5}, y_axi
 // drawLimited draws the first of some definitions, with a value of --set unless that is empty.
 func drawLimited(t *testing.T, files map[string]string, set string, isBuiltIn bool) figure.Figure {
 	t.Helper()
-	l := newLab(t, toy.Repository(t, files), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, files), func(c *labtest.Options) {
 		if set != "" {
 			o, err := define.ParseOverride(set)
 			require.NoError(t, err)

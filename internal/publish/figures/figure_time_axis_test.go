@@ -23,7 +23,8 @@ func curveSketch(t *testing.T, metric, key string, trials ...trial.Spec) *sketch
 	s := &sketch{drawer: &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: plan}}}}
 	s.spec = define.FigureSpec{Kind: "curve", Y: []define.Line{{Value: metric}}, Events: []define.EventSpec{{Label: "change", Key: key}}}
 	for i, spec := range trials {
-		plan.Cells[i].World, plan.Cells[i].Spec, s.cells = worlds.NewSimulation(nil), spec, append(s.cells, i)
+		plan.Cells[i] = plan.Cells[i].WithSpec(spec)
+		plan.Cells[i].World, s.cells = worlds.NewSimulation(nil), append(s.cells, i)
 	}
 	return s
 }

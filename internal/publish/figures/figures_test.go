@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
@@ -23,7 +24,7 @@ func diceOutcome(t *testing.T, replacements ...string) *Outcome {
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
 	runAll(t, l, p)
-	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l))
+	outcomes, err := run.Each([]*run.Plan{p}, Evaluator(l.Project))
 	require.NoError(t, err)
 	return outcomes[0]
 }
@@ -241,7 +242,7 @@ func TestLevelsOfAFigureMustBeAnAxisAndHoldTheValue(t *testing.T) {
 func TestWhatRanIsShownWhereTheDefinitionNamesOtherLevels(t *testing.T) {
 	text := strings.Replace(toy.Definition, "    rows: [variant, sides]\n", "    rows: [variant, sides]\n    where: {sides: [2, 6]}\n", 1)
 	text = strings.Replace(text, "where: {variant: fair}}\n", "where: {variant: fair, sides: 6}}\n  - {name: twos, kind: cdf, y: wait, where: {variant: fair, sides: 2}}\n", 1)
-	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": text}), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, map[string]string{"dice/wait.yaml": text}), func(c *labtest.Options) {
 		c.Overrides = []define.Override{{Key: "sides", Value: "3"}}
 	})
 	definitions, err := l.Discover()
@@ -250,7 +251,7 @@ func TestWhatRanIsShownWhereTheDefinitionNamesOtherLevels(t *testing.T) {
 	require.NoError(t, err)
 	runAll(t, l, p)
 
-	o, err := Evaluator(l)(p)
+	o, err := Evaluator(l.Project)(p)
 	require.NoError(t, err)
 	drawnTables, err := o.TablesAndMeans()
 	require.NoError(t, err)
@@ -274,10 +275,10 @@ func TestWhatRanIsShownWhereTheDefinitionNamesOtherLevels(t *testing.T) {
 }
 
 func TestAFigureOfANamedLevelIsDrawnForTheChosenOne(t *testing.T) {
-	l, p := diceLab(t, func(c *run.Config) { c.Overrides = []define.Override{{Key: "variant", Value: "loaded"}} })
+	l, p := diceLab(t, func(c *labtest.Options) { c.Overrides = []define.Override{{Key: "variant", Value: "loaded"}} })
 	runAll(t, l, p)
 
-	o, err := Evaluator(l)(p)
+	o, err := Evaluator(l.Project)(p)
 	require.NoError(t, err)
 	var drawn []string
 	for _, f := range o.Figures {

@@ -8,9 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -20,7 +19,7 @@ import (
 func runDice(t *testing.T, text string, profile define.Profile, sets ...string) *Outcome {
 	t.Helper()
 	const start = "title: Dice\nworlds: [toy]\ntrials: {smoke: 1, standard: 2, full: 2}\nmeasure: [wait]\n"
-	l := newLab(t, toy.Repository(t, map[string]string{"dice/x.yaml": start + text}), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, map[string]string{"dice/x.yaml": start + text}), func(c *labtest.Options) {
 		c.Profile = profile
 		for _, set := range sets {
 			o, err := define.ParseOverride(set)
@@ -31,13 +30,13 @@ func runDice(t *testing.T, text string, profile define.Profile, sets ...string) 
 	return runFirstDefinition(t, l)
 }
 
-func runFirstDefinition(t *testing.T, l *lab.Lab) *Outcome {
+func runFirstDefinition(t *testing.T, l *labtest.Fixture) *Outcome {
 	t.Helper()
 	definitions, err := l.Discover()
 	require.NoError(t, err)
 	p, err := l.Plan(definitions[0])
 	require.NoError(t, err)
-	results, err := l.Try(t.Context(), p)
+	results, err := l.Runner.Try(t.Context(), p)
 	require.NoError(t, err)
 	o, err := OutcomeOf(results)
 	require.NoError(t, err)
@@ -88,7 +87,7 @@ func makeUpTable(t *testing.T, id string, sets ...string) (table.Table, string) 
 	l := newBuiltInLab(t, sets...)
 	p, err := l.Plan(d)
 	require.NoError(t, err)
-	o, err := MakeUpOutcome(l, p)
+	o, err := MakeUpOutcome(l.Project, p)
 	require.NoError(t, err)
 	return o.Tables[0].What, strings.Join(Warnings(p), "\n")
 }

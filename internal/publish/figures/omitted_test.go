@@ -14,7 +14,7 @@ import (
 func TestAStatisticOverSomeCrashesSaysSo(t *testing.T) {
 	l, p := diceLab(t, nil)
 	runAll(t, l, p)
-	results, err := l.Load(p)
+	results, err := l.Runner.Load(p)
 	require.NoError(t, err)
 	for _, omitted := range []int{0, 3} {
 		for _, trials := range results.Trials {
@@ -39,7 +39,7 @@ func TestAStatisticOverSomeCrashesSaysSo(t *testing.T) {
 func TestACDFSaysThatItShowsOnlyTheEventsThatCame(t *testing.T) {
 	l, p := diceLab(t, nil)
 	runAll(t, l, p)
-	results, err := l.Load(p)
+	results, err := l.Runner.Load(p)
 	require.NoError(t, err)
 	p.Definition.Figures = []define.FigureSpec{{Name: "cdf", Kind: "cdf", Y: []define.Line{{Value: "wait"}}}}
 	for omitted, label := range []string{"Cumulative fraction", "Fraction of the events that came"} {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/provenance"
@@ -16,6 +17,7 @@ type Outcome struct {
 	Plan    *run.Plan
 	Claims  []judge.Claim
 	Numbers []judge.Claim // for prose
+	Notes   []notes.Note
 	Figures []Drawing[figure.Figure]
 	Tables  []Drawing[table.Table]
 	// Pictures are of single trials.
@@ -26,14 +28,15 @@ type Outcome struct {
 
 	results  *drawer
 	hasMeans bool // among its tables
+	means    run.Once[[]Drawing[table.Table]]
 }
 
 // Evaluator works out what follows from the stored results of plans: of each once, when
 // it is first asked for. It runs no trial.
-func Evaluator(l *lab.Lab) func(*run.Plan) (*Outcome, error) {
+func Evaluator(project *lab.Project) func(*run.Plan) (*Outcome, error) {
 	known := &run.Once[*Outcome]{}
 	return func(p *run.Plan) (*Outcome, error) {
-		return known.Get(p, func() (*Outcome, error) { return evaluate(l, p) })
+		return known.Get(p, func() (*Outcome, error) { return evaluate(project, p) })
 	}
 }
 
@@ -54,12 +57,12 @@ func outcomeWithQuotes(results *run.Results, quotes map[string]lab.Quote) (o *Ou
 }
 
 // evaluate is the outcome of stored results, with their claims, numbers and pictures.
-func evaluate(l *lab.Lab, p *run.Plan) (*Outcome, error) {
-	loaded, err := l.Load(p)
+func evaluate(project *lab.Project, p *run.Plan) (*Outcome, error) {
+	loaded, err := project.Runner.Load(p)
 	if err != nil {
 		return nil, err
 	}
-	quotes, err := l.Quotes(p.Definition)
+	quotes, err := project.Quotes(p.Definition, p.Profile)
 	if err != nil {
 		return nil, err
 	}
@@ -67,11 +70,11 @@ func evaluate(l *lab.Lab, p *run.Plan) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	verdicts, err := l.Verdicts(p, o.results.Evidence)
+	result, err := project.Judge(p, o.results.Evidence)
 	if err != nil {
 		return nil, err
 	}
-	o.Claims = verdicts.Claims
+	o.Claims, o.Notes = result.Claims, result.Notes
 	if o.Numbers, err = o.results.Numbers(); err != nil {
 		return nil, err
 	}
@@ -81,7 +84,7 @@ func evaluate(l *lab.Lab, p *run.Plan) (*Outcome, error) {
 		}
 		o.hasMeans = true
 	}
-	o.Pictures, err = o.results.pictures(l)
+	o.Pictures, err = o.results.pictures(project)
 	return o, err
 }
 
@@ -90,7 +93,7 @@ func (o *Outcome) TablesAndMeans() ([]Drawing[table.Table], error) {
 	if o.hasMeans {
 		return o.Tables, nil
 	}
-	means, err := o.results.means(o.Tables)
+	means, err := o.means.Get(nil, func() ([]Drawing[table.Table], error) { return o.results.means(o.Tables) })
 	return slices.Concat(o.Tables, means), err
 }
 

@@ -24,11 +24,11 @@ type Picture struct {
 }
 
 // pictures draws those of the experiment's pictures whose trials have been run.
-func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
+func (r *drawer) pictures(project *lab.Project) (drawn []Drawing[Picture], err error) {
 	d := r.Plan.Definition
 	for i, s := range d.Pictures {
-		name := ArtifactName(d, s.Name, nil)
-		c, digest, seen, err := l.Case(r.Plan, s)
+		name := d.ArtifactName(s.Name, nil)
+		c, digest, seen, err := project.Runner.Case(r.Plan, s)
 		if notRun, absent := errors.AsType[*run.NotRun](err); absent {
 			r.missing[name] = notRun.Reason
 			continue
@@ -64,8 +64,8 @@ func (r *drawer) pictures(l *lab.Lab) (drawn []Drawing[Picture], err error) {
 // DrawAccusation draws one accusation of a trial of a plan's first cell that can run
 // as a space-time diagram into a file, PDF if its name ends so and else SVG, and
 // returns the cell's name and what the picture shows. members limits it as in [trial.SpaceTimer].
-func DrawAccusation(ctx context.Context, l *lab.Lab, p *run.Plan, number int, members []int, file string) (cell, title string, err error) {
-	cell, seen, err := l.SpaceTime(ctx, p, number, members)
+func DrawAccusation(ctx context.Context, project *lab.Project, p *run.Plan, number int, members []int, file string) (cell, title string, err error) {
+	cell, seen, err := project.Runner.SpaceTime(ctx, p, number, members)
 	if err != nil {
 		return "", "", err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
@@ -58,13 +59,13 @@ claims:
 `
 
 // planOf plans mine/x, or without it dice/pooled.
-func planOf(t *testing.T, mine string, profile define.Profile, sets ...string) (*lab.Lab, *run.Plan, error) {
+func planOf(t *testing.T, mine string, profile define.Profile, sets ...string) (*labtest.Fixture, *run.Plan, error) {
 	t.Helper()
 	files, address := map[string]string{"dice/pooled.yaml": pooled}, "dice/pooled"
 	if mine != "" {
 		files["mine/x.yaml"], address = "extends: dice/pooled\n"+mine, "mine/x"
 	}
-	l := newLab(t, toy.Repository(t, files), func(c *run.Config) {
+	l := newLab(t, toy.Repository(t, files), func(c *labtest.Options) {
 		c.Profile = profile
 		for _, set := range sets {
 			o, err := define.ParseOverride(set)
@@ -142,7 +143,7 @@ func TestPublishedValuesStandOnlyBesideTheirCells(t *testing.T) {
 			l, p, err := planOf(t, c.mine, c.profile, strings.Fields(c.set)...)
 			require.NoError(t, err)
 			runAll(t, l, p)
-			o, err := evaluate(l, p)
+			o, err := evaluate(l.Project, p)
 			require.NoError(t, err)
 			shown, captions := quoted(t, o)
 			assert.Equal(t, c.want, shown)
@@ -156,7 +157,7 @@ func TestPublishedPointsFollowTheirBars(t *testing.T) {
 	l, p, err := planOf(t, "sweep: {variant: [loaded, fair]}", define.Standard)
 	require.NoError(t, err)
 	runAll(t, l, p)
-	o, err := evaluate(l, p)
+	o, err := evaluate(l.Project, p)
 	require.NoError(t, err)
 	series := o.Figures[1].What.Series
 	assert.Equal(t, []float64{1, 0}, series[len(series)-1].X)
@@ -176,7 +177,7 @@ func TestWhatWasWrittenForOtherCellsEndsNoRun(t *testing.T) {
 		require.NoError(t, err)
 		p.Definition.Figures[0].Y[0].Value = p.Definition.Measure[len(p.Definition.Measure)-1]
 		runAll(t, l, p)
-		o, err := evaluate(l, p)
+		o, err := evaluate(l.Project, p)
 		require.NoError(t, err)
 		assert.Contains(t, o.Missing["mine-x-lines"], c.missing)
 	}
@@ -196,7 +197,7 @@ func TestMistakesShowBeforeTheTrials(t *testing.T) {
 	} {
 		l, p, err := planOf(t, mine, define.Standard)
 		if err == nil {
-			_, err = rehearse(l, p)
+			_, err = rehearse(l.Project, p)
 		}
 		assert.ErrorContains(t, err, want, mine)
 	}
@@ -213,13 +214,13 @@ func TestTheRehearsalSaysWhatWillBeMissing(t *testing.T) {
 	} {
 		l, p, err := planOf(t, c.mine, define.Standard, strings.Fields(c.set)...)
 		require.NoError(t, err)
-		notes, err := rehearse(l, p)
+		notes, err := rehearse(l.Project, p)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(notes, "\n"), c.want)
 		assert.Equal(t, c.want == "", notes == nil, notes)
 		assert.NotContains(t, strings.Join(notes, "\n"), "Δ", "the fonts have Greek letters")
 		runAll(t, l, p)
-		o, err := evaluate(l, p)
+		o, err := evaluate(l.Project, p)
 		require.NoError(t, err, "what the rehearsal passes is drawn")
 		data, err := o.Figures[0].What.CSV()
 		require.NoError(t, err)

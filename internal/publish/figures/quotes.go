@@ -15,8 +15,8 @@ import (
 
 // StampQuotes returns a cache key for the claims of other experiments that d's figures and tables quote. The key changes
 // whenever their values do.
-func StampQuotes(l *lab.Lab, d *define.Definition) (stamp string) {
-	quotes, err := l.Quotes(d)
+func StampQuotes(project *lab.Project, d *define.Definition, profile define.Profile) (stamp string) {
+	quotes, err := project.Quotes(d, profile)
 	if err != nil {
 		return err.Error() // The cache misses, and the evaluation then reports the error.
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/text/table"
@@ -18,28 +19,31 @@ import (
 
 // Prepare checks plans before any trial runs. It returns an error for a figure, table or claim that can't be evaluated, and
 // the warnings that the user should see before a long wait.
-func Prepare(l *lab.Lab, plans []*run.Plan) ([]string, error) {
-	notes, err := run.Each(lab.Experiments(plans), func(p *run.Plan) ([]string, error) {
-		if d := p.Definition; l.Swimlab == "" && !d.Loose() && !p.Overridden { // To save time, skip cached built-in experiments.
-			if size, err := l.Size(d); err != nil || size.Pending == 0 {
+func Prepare(project *lab.Project, plans []*run.Plan) ([]string, error) {
+	warnings, err := run.Each(run.Experiments(plans), func(p *run.Plan) ([]string, error) {
+		if d := p.Definition; project.Swimlab == "" && !d.Loose() && !p.Overridden { // To save time, skip cached built-in experiments.
+			if size, err := project.Size(d, p.Request); err != nil || size.Pending == 0 {
 				return Warnings(p), err
 			}
 		}
-		notes, err := rehearse(l, p)
+		found, err := rehearse(project, p)
 		if err != nil {
 			return nil, err
 		}
-		cost, err := l.CostOfMeasures(p)
-		return append(notes, strings.FieldsFunc(cost, func(r rune) bool { return r == '\n' })...), err
+		cost, err := notes.CostOfMeasures(project.Runner, p)
+		if cost != "" {
+			found = append(found, cost)
+		}
+		return found, err
 	})
-	return slices.Concat(run.WarningsOf(lab.Experiments(plans)), slices.Concat(notes...), l.CacheNotes(plans)), err
+	return slices.Concat(run.WarningsOf(run.Experiments(plans)), slices.Concat(warnings...), project.Runner.CacheNotes(plans)), err
 }
 
 // MakeUpOutcome evaluates a plan on made-up results, without running a trial. The outcome has the real names
 // and columns, but meaningless numbers and no pictures.
-func MakeUpOutcome(l *lab.Lab, p *run.Plan) (o *Outcome, err error) {
+func MakeUpOutcome(project *lab.Project, p *run.Plan) (o *Outcome, err error) {
 	r := &drawer{Evidence: judge.MakeUp(p, 1), missing: map[string]string{}}
-	makeUpMaps(l, r.Evidence)
+	makeUpMaps(project, r.Evidence)
 	o = &Outcome{Plan: p, results: r, Missing: r.missing}
 	if o.Claims, err = r.Judge(); err != nil {
 		return nil, err
@@ -58,14 +62,14 @@ func MakeUpOutcome(l *lab.Lab, p *run.Plan) (o *Outcome, err error) {
 
 // rehearse finds mistakes in a plan's claims, figures and tables before the first trial. Its notes say what
 // will be left out and why, and which letters the PDFs and LaTeX lack.
-func rehearse(l *lab.Lab, p *run.Plan) (notes []string, err error) {
-	o, err := MakeUpOutcome(l, p)
+func rehearse(project *lab.Project, p *run.Plan) (notes []string, err error) {
+	o, err := MakeUpOutcome(project, p)
 	if err != nil {
 		return nil, err
 	}
 	notes = Warnings(p)
 	isChanged := p.Overridden || p.Definition.Base() != nil
-	if p.Profile.Binding() || isChanged && !l.MeasuresAgain() { // A plain smoke run and a spot check are expected to leave things out.
+	if p.Profile.Binding() || isChanged && !p.Request.MeasuresAgain() { // A plain smoke run and a spot check are expected to leave things out.
 		for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
 			how := "left out"
 			if slices.ContainsFunc(o.Tables, func(t Drawing[table.Table]) bool { return t.Name == name }) {
@@ -91,7 +95,7 @@ func rehearse(l *lab.Lab, p *run.Plan) (notes []string, err error) {
 	for _, c := range p.Definition.Claims {
 		typeset = append(typeset, c.Unit, c.Published.Text)
 	}
-	if letters := table.NotInLaTeX(strings.Join(typeset, "")); letters != "" && l.Owns(p.Definition) {
+	if letters := table.NotInLaTeX(strings.Join(typeset, "")); letters != "" && project.Owns(p.Definition) {
 		notes = append(notes, fmt.Sprintf("pdflatex will show %s in the tables and values of %s as code points; "+
 			"define these characters in your preamble, or use xelatex or lualatex",
 			letters, p.Definition.Address()))
@@ -101,7 +105,7 @@ func rehearse(l *lab.Lab, p *run.Plan) (notes []string, err error) {
 
 // makeUpMaps adds placeholder coordinates to each made-up trial, so that map figures can be checked. The nodes get their
 // names from the dataset. If it isn't available, they get the names under the figures' `labels` keys.
-func makeUpMaps(l *lab.Lab, r *judge.Evidence) {
+func makeUpMaps(project *lab.Project, r *judge.Evidence) {
 	d, asked := r.Plan.Definition, []string{""}
 	if !slices.ContainsFunc(d.Figures, func(f define.FigureSpec) bool { return f.Kind == "map" }) {
 		return
@@ -110,7 +114,7 @@ func makeUpMaps(l *lab.Lab, r *judge.Evidence) {
 		asked = append(asked, f.Labels...)
 	}
 	for i, c := range r.Plan.Cells {
-		names := nodeNames(l, c)
+		names := nodeNames(project, c)
 		if names == nil {
 			names = asked
 		}
@@ -120,8 +124,7 @@ func makeUpMaps(l *lab.Lab, r *judge.Evidence) {
 		}
 		seen := &r.Trials[i][0]
 		seen.Maps = map[string][]trial.Place{}
-		protocol, _ := c.Spec.System["protocol"].(string)
-		for _, m := range c.World.Measures(protocol) {
+		for _, m := range c.World.Measures(c.Setup().Protocol) {
 			if m.Map {
 				seen.Maps[m.Name] = places
 			}
@@ -130,9 +133,9 @@ func makeUpMaps(l *lab.Lab, r *judge.Evidence) {
 }
 
 // nodeNames returns the names of the nodes in a configuration's dataset, or nil if it has no dataset on this machine.
-func nodeNames(l *lab.Lab, c run.Cell) (names []string) {
-	name, _ := c.Spec.Network["dataset"].(string)
-	store, opens := l.Datasets.(*datasets.Store)
+func nodeNames(project *lab.Project, c run.Cell) (names []string) {
+	name := c.Setup().Dataset
+	store, opens := project.Datasets.(*datasets.Store)
 	if name == "" || !opens || len(c.Missing) > 0 {
 		return nil
 	}

@@ -26,7 +26,7 @@ func (r *drawer) tables() (filled []Drawing[table.Table], err error) {
 			return nil, r.Plan.Definition.Blame(fmt.Sprintf("tables.%d", i), "%v", err)
 		}
 		if why != "" {
-			r.missing[ArtifactName(r.Plan.Definition, spec.Name, nil)] = why
+			r.missing[r.Plan.Definition.ArtifactName(spec.Name, nil)] = why
 		}
 		if len(d.What.Rows) > 0 {
 			filled = append(filled, d)
@@ -66,8 +66,7 @@ func (r *drawer) meansOf(name string, metrics []string, cells []int) (tables []D
 		rows = append(rows, axis.Name)
 	}
 	var columns []define.ColumnSpec
-	protocol, _ := p.Definition.System["protocol"].(string)
-	wanted := slices.DeleteFunc(slices.Clone(p.World.Measures(protocol)), func(m trial.Measure) bool { return !slices.Contains(metrics, m.Name) })
+	wanted := slices.DeleteFunc(slices.Clone(p.World.Measures(p.Definition.Protocol())), func(m trial.Measure) bool { return !slices.Contains(metrics, m.Name) })
 	shown, empty := r.sampled(wanted, cells)
 	for _, m := range shown {
 		columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
@@ -193,7 +192,7 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 
 // tableOf fills a table from some cells. If its columns are points of a curve, a row has no value after its curve's end.
 func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoint) (d Drawing[table.Table], why string, err error) {
-	name := ArtifactName(r.Plan.Definition, spec.Name, nil)
+	name := r.Plan.Definition.ArtifactName(spec.Name, nil)
 	written := len(spec.Rows)
 	h := r.tableHeading(spec)
 	author := r.Plan.Definition.AuthorOf(h.section)

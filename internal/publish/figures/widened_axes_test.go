@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
-	"github.com/swimlab/swimlab/internal/lab/run"
+	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 )
 
@@ -23,7 +23,7 @@ figures: [{name: a, x: players, y: wait, series: []}, {name: b, x: sides, y: wai
 tables: [{name: c, rows: [players], columns: [{label: Wait, value: mean(wait)}]}]
 `})
 	withSides := func(sides string) *Outcome {
-		l := newLab(t, root, func(c *run.Config) { c.Overrides = []define.Override{{Key: "sides", Value: sides}} })
+		l := newLab(t, root, func(c *labtest.Options) { c.Overrides = []define.Override{{Key: "sides", Value: sides}} })
 		return runFirstDefinition(t, l)
 	}
 	both, alone := withSides("2,6"), withSides("6")

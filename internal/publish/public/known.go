@@ -10,10 +10,11 @@ import (
 	"sync"
 
 	"github.com/swimlab/swimlab/internal/lab/course"
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
-	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/paper"
 )
 
 var (
@@ -30,14 +31,14 @@ var (
 func newRecognizer(dir string) func(name string) Status {
 	ofSwimlab := workspace.ReadFileList(os.DirFS(dir))
 	delivered := readChecksummed(dir, workspace.OriginalSums)
-	if publish.IsUnpackedArchive(os.DirFS(dir), ".") {
+	if documents.IsUnpackedArchive(os.DirFS(dir), ".") {
 		delivered = readChecksummed(dir, "SHA256SUMS")
 	}
 	var ofInit []string
 	if ofSwimlab == nil { // In swimlab's source, a paper/paper.tex would be the user's own draft.
 		ofInit = slices.Concat(workspace.ListInitFiles(), course.ListFilesIn(dir))
 	}
-	generated := sync.OnceValue(func() []string { return publish.ListGenerated(dir) })
+	generated := sync.OnceValue(func() []string { return paper.ListGenerated(dir) })
 	inCopy := sync.OnceValue(func() func(string) Status { return newRecognizer(filepath.Join(dir, workspace.SourceFolder)) })
 	hasCopy := exists(dir, path.Join(workspace.SourceFolder, "go.mod"))
 	return func(name string) Status {

@@ -16,6 +16,8 @@ type Pending struct {
 	Results string `json:"results,omitempty"`
 	// Extra are the files or names of the run's experiments that aren't current experiments of the workspace.
 	Extra []string `json:"extra,omitempty"`
+	// OnlyExtra says that the index lists nothing else yet.
+	OnlyExtra bool `json:"only_extra,omitempty"`
 }
 
 // ReadPending reports whether the report in dir lacks pages. If the note about that is damaged, the result is empty.
@@ -28,6 +30,13 @@ func ReadPending(dir string) (pending Pending, incomplete bool) {
 		return Pending{}, true
 	}
 	return pending, true
+}
+
+// ListsProject reports whether dir has a report whose index lists the project's experiments.
+func ListsProject(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "index.html"))
+	pending, _ := ReadPending(dir)
+	return err == nil && !pending.OnlyExtra
 }
 
 // undrawn returns the IDs of the pages that the index lists without a link.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds/coordinates"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // EmbeddingOptions choose what embedding to replay: a trial of an experiment's
@@ -138,25 +139,26 @@ func RecordEmbedding(ctx context.Context, o EmbeddingOptions, env Environment) (
 // CheckEmbedding says whether a replay of an embedding can be made of a trial, as far
 // as that goes without its dataset. Its error is a *[trial.KeyError].
 func CheckEmbedding(spec trial.Spec) error {
-	switch spec.System["protocol"] {
+	protocol := settings.NewSetup(spec).Protocol
+	switch protocol {
 	case coordinates.Protocol:
 		return cmp.Or(checkSimulated(spec), coordinates.CheckObserved(spec))
 	case "swim":
 		return &trial.KeyError{Key: "system.protocol", Err: errors.New("this is a membership experiment (replay it on the Membership page)"), Want: coordinates.Protocol}
 	}
-	return &trial.KeyError{Key: "system.protocol", Got: spec.System["protocol"], Want: coordinates.Protocol}
+	return &trial.KeyError{Key: "system.protocol", Got: protocol, Want: coordinates.Protocol}
 }
 
 // network names what the round trips are of.
 func (f *Embedding) network() string {
-	n := len(f.Nodes)
+	n, setup := len(f.Nodes), settings.NewSetup(f.Spec)
 	switch {
-	case f.Spec.Network["grid"] != nil:
+	case setup.Sets("network.grid"):
 		return fmt.Sprintf("a grid of %d nodes", n)
-	case f.Spec.Network["transit_stub"] != nil:
+	case setup.Sets("network.transit_stub"):
 		return fmt.Sprintf("a transit-stub network of %d nodes", n)
 	}
-	return fmt.Sprintf("%d nodes of %v", n, f.Spec.Network["dataset"])
+	return fmt.Sprintf("%d nodes of %s", n, setup.Dataset)
 }
 
 // Encode writes the replay for the page.

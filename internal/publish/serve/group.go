@@ -13,6 +13,7 @@ import (
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/replay"
 	"github.com/swimlab/swimlab/internal/trial/scenario"
+	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
 // GroupOptions choose what group of members to replay: a trial of an experiment's
@@ -108,7 +109,7 @@ func (o GroupOptions) spec(seed uint64) trial.Spec {
 // CheckGroup rejects a trial of another world or protocol, which a replay would silently simulate as SWIM. Its error is a
 // *[trial.KeyError].
 func CheckGroup(spec trial.Spec) error {
-	if protocol := spec.System["protocol"]; protocol != "swim" {
+	if protocol := settings.NewSetup(spec).Protocol; protocol != "swim" {
 		return &trial.KeyError{Key: "system.protocol", Got: protocol, Want: "swim, the only protocol that this page can replay"}
 	}
 	return checkSimulated(spec)
@@ -226,7 +227,7 @@ func (e Environment) Group(ctx context.Context, o GroupOptions) ([]byte, error) 
 // places are who the members' hosts are, and where a plane embedding of the hosts puts
 // them, in ms; nil without a dataset, or with too large a one.
 func (e Environment) places(ctx context.Context, spec trial.Spec, hosts []int) (places []Place, x, y []float64, err error) {
-	name, _ := spec.Network["dataset"].(string)
+	name := settings.NewSetup(spec).Dataset
 	if name == "" || hosts == nil {
 		return nil, nil, nil, nil
 	}

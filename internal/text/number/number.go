@@ -5,6 +5,7 @@
 package number
 
 import (
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -127,4 +128,13 @@ func WithUnit(label, unit string) string {
 		return label
 	}
 	return strings.TrimSpace(label + " (" + unit + ")")
+}
+
+// InShort lists a few names, and says how many more there are.
+func InShort(names []string) string {
+	const few = 4
+	if len(names) <= few+1 {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:few], ", "), len(names)-few)
 }

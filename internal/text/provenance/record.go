@@ -139,3 +139,6 @@ func CheckLines(namesAndTexts ...string) error {
 
 // OneLine folds a paragraph into one line.
 func OneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
+
+// JoinSentences puts sentences on one line, and skips the empty ones.
+func JoinSentences(sentences ...string) string { return OneLine(strings.Join(sentences, " ")) }

@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/trial/added"
@@ -68,63 +67,6 @@ func decodeConditions(spec trial.Spec) (decoded, error) {
 	}
 	err := errors.Join(trial.Decode("network", spec.Network, &network), trial.Decode("run", spec.Run, &run))
 	return decoded{sections: map[string]any{"network": &network, "run": &run}}, err
-}
-
-// readScenario returns what the simulator derives from a cluster's sections. The checks that follow may fail,
-// because it skips most of the system section.
-func readScenario(spec trial.Spec) *scenario.Scenario {
-	spec, _, _ = trial.Unpool(spec)
-	s, _ := scenario.DecodeGroup(spec, &anySystem{scenario.NewGroup()})
-	return s
-}
-
-// CountMembers returns a cluster's size at the start, which its sites may determine. It is 0 if there is no cluster.
-func CountMembers(spec trial.Spec) int {
-	if members, isGiven := spec.System["members"].(int); isGiven {
-		return members
-	}
-	return readScenario(spec).System.Members
-}
-
-// FindEnd returns where a trial is configured to end on the axis of one of its curves. It returns 0 if that is unknown.
-// An axis that starts at an event counts from the first fault.
-func FindEnd(spec trial.Spec, axis trial.TimeAxis) float64 {
-	if isCluster(spec) {
-		s := readScenario(spec)
-		changes := s.Changes()
-		if !axis.StartsAtEvent || len(changes) == 0 {
-			return s.Run.Duration.Seconds() * axis.PerSecond
-		}
-		unit := time.Second
-		if d, _ := decodeSystem(spec); axis.Unit != "s" { // Planning has reported any error.
-			unit = d.sections["system"].(scenario.Settings).Common().ProtocolPeriod
-		}
-		return float64(s.Run.Duration-changes[0].From) / float64(max(unit, 1))
-	}
-	d, _ := decodeSystem(spec) // After an error, there are no fields.
-	fields := d.fields()
-	for _, key := range []string{"duration", "passes", "samples", "rounds"} {
-		switch length := reflect.Indirect(fields["run."+key].Value); {
-		case !length.IsValid():
-		case key == "duration":
-			return time.Duration(length.Int()).Seconds() * axis.PerSecond
-		default:
-			return float64(length.Int()) * axis.PerCount[key]
-		}
-	}
-	return 0
-}
-
-// ListChanges returns the starts and ends of a trial's faults on the axis of one of its curves, in order.
-func ListChanges(spec trial.Spec, axis trial.TimeAxis) (changes []trial.Change) {
-	if !isCluster(spec) || axis.PerSecond == 0 {
-		return axis.Changes
-	}
-	x := func(at time.Duration) float64 { return at.Seconds() * axis.PerSecond }
-	for _, c := range readScenario(spec).Changes() {
-		changes = append(changes, trial.Change{From: x(c.From), To: x(c.To), Until: x(c.Until), ActsUntil: x(c.ActsUntil), IsEnd: c.IsEnd})
-	}
-	return changes
 }
 
 // anySystem reads the keys that all membership protocols share, and skips the others. A member program has no others.

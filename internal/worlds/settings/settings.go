@@ -1,5 +1,6 @@
-// Package settings resolves a configuration to one flat list of settings, with presets and defaults expanded, under the
-// keys that an experiment definition uses. A definition written from that list runs the same trials.
+// Package settings resolves a configuration's YAML, with presets and defaults expanded. A [Setup] has it as typed values
+// for the program. A [List] has it for people, under the keys that an experiment definition uses, and a definition written
+// from that list runs the same trials.
 //
 // The values come from the decoders that the simulators use. No trial imports this package, so editing it invalidates no cached trial.
 package settings

@@ -30,7 +30,7 @@ func (c *Cluster) warnOfCollapse(spec trial.Spec) []string {
 		return nil
 	}
 	warning := "at least half of the members that no fault stopped shut themselves down after they were declared dead, " +
-		"so rates and counts describe what was left of the cluster. To see how many members remain, add processes_end to the measure list."
+		"so rates and counts describe what was left of the cluster.\nTo see how many members remain, add processes_end to the measure list."
 	if _, isSWIM := c.detector.(*swimProtocol); isSWIM { // Other protocols reject the key.
 		warning += " To keep their processes running, set system.stop_when_excluded: false."
 	}

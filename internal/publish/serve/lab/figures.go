@@ -9,9 +9,11 @@ import (
 	"net/url"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish"
+	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds"
 )
@@ -32,7 +34,8 @@ func makersOf(given io.Reader) (map[string]maker, error) {
 	}
 	store := datasets.Computed()
 	c := run.Config{Worlds: worlds.All("", func(name string) (trial.RTTs, error) { return store.Open(name) }), Datasets: store}
+	project := lab.Open(c, lab.Options{Styles: figure.Keys()})
 	return map[string]maker{"figures": func(ctx context.Context, query url.Values) ([]byte, error) {
-		return publish.Try(ctx, c, definitions, query)
+		return publish.Try(ctx, project, definitions, query)
 	}}, nil
 }
