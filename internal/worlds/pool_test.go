@@ -53,10 +53,12 @@ func TestAPoolThatCannotBeIsRefusedByItsKey(t *testing.T) {
 	assert.ErrorContains(t, err, "run.pool")
 }
 
-func TestAPooledTrialCountsTheRestartsOfAllItsRuns(t *testing.T) {
+func TestAPooledTrialHasTheMissingEventsOfAllItsRuns(t *testing.T) {
 	spec := pooledCrash(1, 3)
 	spec.Faults = []any{map[string]any{"at": "5s", "restart": map[string]any{"members": 2, "down": "1ms", "same_name": true}}}
 	seen, err := worlds.NewSimulation(nil).Run(t.Context(), spec)
 	require.NoError(t, err)
-	assert.Equal(t, trial.Restarts{TooSoon: 6}, seen.Restarts["first_detection"])
+	const millisecond = 0.0005 // in protocol periods of 2 s
+	assert.InDeltaSlice(t, slices.Repeat([]float64{millisecond}, 6), seen.Waits["first_detection"].Missing, 1e-9)
+	assert.Equal(t, 6, seen.Waits["first_detection"].CountMissing())
 }

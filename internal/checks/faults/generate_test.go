@@ -232,7 +232,7 @@ func (g *generator) drawFault(kind string, at time.Duration) fault {
 		if f.speed = pick(g.Rand, 0, 0.5, 2); f.speed == 0 || g.oneIn(3) {
 			f.jump = g.ticks(5, 30)
 		}
-		if f.speed == 0 && !g.oneIn(4) {
+		if f.speed == 0 {
 			f.lasts = span{}
 		}
 	case "behave":

@@ -21,7 +21,6 @@ const (
 	sharedSides       situation = "random sides share members"
 	newLinks          situation = "a replacement draws new links"
 	emptySide         situation = "nobody is on the other side"
-	timedJump         situation = "a jump has a duration"
 )
 
 // wordings recognizes the warnings. Update it if you reword one.
@@ -36,7 +35,6 @@ var wordings = map[situation]*regexp.Regexp{
 	sharedSides:       regexp.MustCompile(`same member for from and to`),
 	newLinks:          regexp.MustCompile(`drew new links`),
 	emptySide:         regexp.MustCompile(`other side`),
-	timedJump:         regexp.MustCompile(`jump is permanent`),
 }
 
 // aboutProtocol recognizes the warnings about how the protocol responded, which the schedule alone doesn't determine.

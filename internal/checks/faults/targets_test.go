@@ -93,9 +93,6 @@ func (a *audit) checkImpairment(f *injection) {
 	}
 	if f.kind == "clock" && f.speed == 0 {
 		want = filter(want, func(s step) bool { return s.kind != "fault_end" })
-		if f.lasts.most > 0 {
-			a.promise(f.key, timedJump, required)
-		}
 	}
 	if f.kind == "partition" && len(f.targets) == len(filter(a.processes, func(p *process) bool { return p.start.moment < f.moment && p.start.Reason != "restart" })) {
 		a.promise(f.key, failure, allowed) // unless a member is still to join

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/curves"
+	"github.com/swimlab/swimlab/internal/trial"
 	"github.com/swimlab/swimlab/internal/worlds/settings"
 )
 
@@ -51,7 +52,9 @@ type countReading struct {
 func (r countReading) checkAt(t *testing.T, x float64) {
 	y, ok := r.At(x)
 	end := r.trace.end.Seconds()
-	switch isUnsettled := strings.Contains(r.history.stopWhen, "detected"); {
+	// After an early stop, a fault that was still to act could have moved the count by then.
+	mayMove := func(c trial.Change) bool { return r.trace.end < r.history.duration && c.ActsUntil > end && c.From <= x }
+	switch isUnsettled := strings.Contains(r.history.stopWhen, "detected") || slices.ContainsFunc(r.Changes, mayMove); {
 	case x < 0 || x > r.history.duration.Seconds() || isUnsettled && x > math.Floor(end)+1:
 		require.False(t, ok, "a value at %v of %s", x, r.context)
 	case x <= end || !isUnsettled:
@@ -85,6 +88,12 @@ func (r countReading) checkFirstCrossing(t *testing.T, level float64) int {
 	return 1
 }
 
+// endsBeforeFaults reports whether the trial ended too early to show that its faults never move the curve.
+func (r countReading) endsBeforeFaults() bool {
+	end := r.trace.end.Seconds()
+	return r.trace.end < r.history.duration || slices.ContainsFunc(r.Changes, func(c trial.Change) bool { return c.Until > end })
+}
+
 // checkRecovery times the recovery from the first fault, and returns 1 if the curve left its side and came back.
 func (r countReading) checkRecovery(t *testing.T, level float64) int {
 	if len(r.Changes) == 0 || r.Changes[0].From == 0 {
@@ -95,7 +104,10 @@ func (r countReading) checkRecovery(t *testing.T, level float64) int {
 	found, ok := r.FindRecovery(level, after)
 	if !ok {
 		isAway := func(x float64) bool { return x >= after && r.canBe(usual < level, level, x) }
-		require.True(t, slices.ContainsFunc(r.X, isAway), "it never leaves %v: %s", level, r.context)
+		if !slices.ContainsFunc(r.X, isAway) {
+			require.True(t, r.endsBeforeFaults(), "it never leaves %v: %s", level, r.context)
+			require.Equal(t, after, found.Earliest, "it may have needed no time to recover to %v: %s", level, r.context)
+		}
 		return 0
 	}
 	until := r.history.duration.Seconds()

@@ -89,7 +89,7 @@ func TestUncountedTargetsAreWarnedAbout(t *testing.T) {
 func TestUncountedTargetsDependOnTheMetrics(t *testing.T) {
 	paused := twelveMembers("preset: lan", "", "faults: [{at: 10s, pause: {members: 1, for: 40s}}]")
 	for metrics, want := range map[string]string{
-		"false_positives_at_healthy":            "add flaps and evictions",
+		"false_positives_at_healthy":            "add evictions",
 		"false_removals, false_positives":       "false_positives is 0",
 		"false_positives, flaps":                "",
 		"false_positives, evictions":            "",

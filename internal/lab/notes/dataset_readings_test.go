@@ -22,7 +22,7 @@ func TestAPlanCarriesTheWarningsOfItsImports(t *testing.T) {
 	l := simulating(t, strings.Replace(slowMembers, "preset: deployed", "preset: paper", 1))
 	p, err := planned(t, l)
 	require.NoError(t, err)
-	l.Datasets = store
+	l.Runner.Datasets = store
 	assert.Empty(t, notes.Texts(notes.OfReadings(l.Runner, p)))
 
 	p.Cells[0].Spec.Datasets = map[string]string{"office": ""}

@@ -36,10 +36,16 @@ func TestEmptyMetricNamesOnlyThePrerequisitesThatAreMissing(t *testing.T) {
 		{"coordinate_error", "", "It needs system.coordinates.preset=serf (or paper)."},
 		{"bytes_between_sites", "", "It needs " + codec + ", and network.sites."},
 		{"sent_bytes_mean", "", "It needs " + codec + "."},
-		{"join_complete", "faults: [{at: 1999ms, join: {members: 1}}]\nnetwork: {latency: 5ms}", "Check the setup against its description: Largest join_latency"},
+		{"infection_median", "faults: [{at: 1s, crash: {members: 4}}]", "Check the setup against its description: Median of infection_latency"},
 	} {
 		assert.Contains(t, warningsOfRun(t, quiet+"measure: ["+c.metric+"]\n"+c.more), c.metric+" has no value in any trial. "+c.want)
 	}
+}
+
+func TestAJoinThatTheEndCutsShortIsCountedAsMissing(t *testing.T) {
+	l := labWith(t, "system: {protocol: swim, preset: lan, members: 4}\nnetwork: {latency: 5ms}\nrun: {duration: 2s}\n"+
+		"faults: [{at: 1999ms, join: {members: 1}}]\nmeasure: [join_complete]")
+	assert.Contains(t, noteAbout(t, l, "join_complete"), "leave out 5 of 5 joins, which never reached every member")
 }
 
 func TestLateJoinsAreWarnedAbout(t *testing.T) {

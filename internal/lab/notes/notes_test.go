@@ -230,7 +230,7 @@ func TestOnlyANetworkWithoutAnyDelayIsCalledInstant(t *testing.T) {
 		"network: {rules: [{links: 50%, delay: 2s}]}":                      false,
 		"faults: [{at: 1s, rule: {from: {ids: [1]}, delay: 2s, for: 2s}}]": false,
 	} {
-		l := labWith(t, "system: {protocol: swim, members: 4}\nrun: {duration: 5s}\ntrials: 1\nmeasure: [messages_sent]\n"+setup)
+		l := labWith(t, "system: {protocol: swim, members: 4}\nrun: {duration: 5s}\nmeasure: [messages_sent]\n"+setup)
 		assert.Equal(t, isInstant, noteAbout(t, l, "delivered instantly") != "", setup)
 	}
 }

@@ -62,14 +62,14 @@ func eightMembers(preset string, trials int, more string) string {
 func TestTwentyOfTwentyRefutesOnlyADistantPercentage(t *testing.T) {
 	const agrees = "measured: '100 * fraction(first_detection <= 9)', kind: agrees, repetitions: 1000, reading_error: 0.5, published: "
 	checkSentences(t, eightMembers("paper", 20, crashed+"run: {duration: 60s, stop_when: detected}\nmeasure: [first_detection]"),
-		sentence{agrees + "95", isOpen, "measured 100 against 95"}, sentence{agrees + "50", fails, "differs"})
+		sentence{agrees + "95", isOpen, "measured 100 against 95"}, sentence{agrees + "50", fails, "measured 100 against 50, ratio 2.00"})
 }
 
 func TestTwoZerosRefuteNoOrder(t *testing.T) {
 	const order = `measured: 'mean(by(false_suspicions, "loss"))', published: ordered, kind: order, order: `
 	checkSentences(t, eightMembers("memberlist", 12, "network: {latency: 1ms, loss_harms_streams: true}\nrun: {duration: 30s}\n"+
 		"sweep: {network.loss: [0%, 1%, 25%]}\nmeasure: [false_suspicions]"),
-		sentence{order + "rising", isOpen, "0, then 0"}, sentence{order + "falling", fails, "loss=25%"})
+		sentence{order + "rising", isOpen, "0 [0, 1.75], then 0 [0, 1.75]; but that decides nothing"}, sentence{order + "falling", fails, "loss=25%"})
 }
 
 func TestTrialsWithoutAnEventRefuteOnlyAHighRate(t *testing.T) {
@@ -93,13 +93,15 @@ func TestTheTrialsThatAReasonNamesAreTheFewestThatDecide(t *testing.T) {
 	}
 }
 
-func TestEndingTheChurnDecidesABound(t *testing.T) {
+// In longer trials, the slowest of 7,555 crashes took 17 s.
+func TestCrashesThatTheEndCutsShortLeaveAWideBoundDecided(t *testing.T) {
 	const bound = "measured: max(verdict_s), published: 30, kind: at_most"
-	for keys, s := range map[string]sentence{"": {bound, isOpen, "churn.for"}, ", for: 40s": {bound, holds, ""}} {
+	for keys, s := range map[string]sentence{"": {bound, holds, "leave out 8 of 90 crashes"}, ", for: 40s": {bound, holds, ""}} {
 		checkSentences(t, eightMembers("memberlist", 10, "faults: [{at: 5s, churn: {rate: 0.1, down: 2s"+keys+"}}]\nrun: {duration: 80s}\nmeasure: [verdict_s]"), s)
 	}
 }
 
+// With a downtime of 18 s, 29% of 2,000 crashes took longer than 7 s, and the slowest took 12.4 s.
 func TestARollingRestartHidesNoSlowCrash(t *testing.T) {
 	restarts := func(keys, more string) string {
 		return "system: {protocol: swim, preset: lan, members: 16}\nnetwork: {latency: 500us}\ntrials: 20\nrun: {duration: 120s}\nmeasure: [verdict_s]\n" +
@@ -107,11 +109,12 @@ func TestARollingRestartHidesNoSlowCrash(t *testing.T) {
 	}
 	const within = "measured: max(verdict_s), kind: at_most, published: "
 	_, notes := checkSentences(t, restarts("down: 7s, same_name: true", ""),
-		sentence{within + "7", isOpen, "16 of 80 crashes"}, sentence{within + "3", fails, ""}, sentence{within + "7, required: true", holds, "16 of 80"})
-	assert.Equal(t, 1, strings.Count(notes, "restart.down, or measure flaps"), notes)
+		sentence{within + "7", fails, "18 of 80 crashes"}, sentence{within + "3", fails, ""},
+		sentence{within + "7, required: true", fails, "18 of 80"}, sentence{within + "10", isOpen, "restart.down"})
+	assert.Equal(t, 1, strings.Count(notes, "leave out 18 of 80 crashes"), notes)
 
-	_, notes = checkSentences(t, restarts("down: 100ms, same_name: true", ""), sentence{within + "7", isOpen, "80 of 80 crashes"})
-	assert.Contains(t, notes, "restart.down")
+	_, notes = checkSentences(t, restarts("down: 100ms, same_name: true", ""), sentence{within + "7", isOpen, "restart.down"})
+	assert.Contains(t, notes, "80 of 80 crashes")
 
 	for _, c := range []struct {
 		keys, more string
@@ -121,8 +124,8 @@ func TestARollingRestartHidesNoSlowCrash(t *testing.T) {
 		{"down: 7s, same_name: false", "", sentence{within + "7", fails, ""}},
 		{"down: 100ms, same_name: true", ", {at: 90s, crash: {members: 1}}", sentence{within + "20", holds, ""}},
 	} {
-		_, notes = checkSentences(t, restarts(c.keys, c.more), c.sentence)
-		assert.NotContains(t, notes, "restart.down", c.keys)
+		claims, _ := checkSentences(t, restarts(c.keys, c.more), c.sentence)
+		assert.NotContains(t, claims[0].Reason, "restart.down", c.keys)
 	}
 }
 
@@ -131,7 +134,10 @@ func TestRequiredClaimsPassOnTiesAndInShortTrials(t *testing.T) {
 	checkSentences(t, "system: {protocol: swim, preset: memberlist}\nfaults: [{at: 10s, crash: {members: 1}}]\nrun: {duration: 13s}\n"+
 		"sweep: {members: [8, 16]}\ntrials: 10\nmeasure: [verdict_s, false_positives]",
 		sentence{"measured: '" + clean + "', published: as many, kind: order, required: true", holds, ""},
-		sentence{"measured: count(verdict_s < 20), published: 0, kind: at_most, required: true", holds, ""},
+		sentence{"measured: count(verdict_s), published: 0, kind: at_most, required: true", holds, ""},
+		// In longer trials, all of 600 crashes were declared within 20 s, and none within 5 s.
+		sentence{"measured: count(verdict_s < 20), published: 0, kind: at_most, required: true", isOpen, "lengthen the trial"},
+		sentence{"measured: count(verdict_s < 2), published: 0, kind: at_most, required: true", holds, ""},
 		sentence{"measured: mean(false_positives), published: 0.01, kind: at_most, required: true", holds, ""})
 }
 

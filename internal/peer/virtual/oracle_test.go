@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -110,7 +111,7 @@ func TestABlockedMemberIsMissedAndAccuses(t *testing.T) {
 }
 
 // Members that are cut off or not heard are removed by the others; only one that is not heard
-// hears of it. One that loses all datagrams is not: pings are repeated over streams. A new member takes the place of one that crashed.
+// hears of it. One that loses only its datagrams is not removed: pings are repeated over streams. A new member takes the place of one that crashed.
 func TestTheNetworksFaultsAreThoseOfAllWorlds(t *testing.T) {
 	one, others := map[string]any{"ids": []any{1}}, map[string]any{"ids": []any{0, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}}
 	for name, c := range map[string]struct {
@@ -118,13 +119,18 @@ func TestTheNetworksFaultsAreThoseOfAllWorlds(t *testing.T) {
 		removed float64
 		refutes bool
 	}{
-		"partition": {one, 15, false},
-		"one_way":   {map[string]any{"from": one, "to": others}, 15, true},
-		"loss":      {map[string]any{"ids": []any{1}, "rate": 1}, 0, false},
-		"rule":      {map[string]any{"from": one, "both_ways": true, "block": "everything"}, 15, false},
+		"partition":         {one, 15, false},
+		"one_way":           {map[string]any{"from": one, "to": others}, 15, true},
+		"loss":              {map[string]any{"ids": []any{1}, "rate": 1}, 15, false},
+		"loss of datagrams": {map[string]any{"ids": []any{1}, "rate": 1}, 0, false},
+		"rule":              {map[string]any{"from": one, "both_ways": true, "block": "everything"}, 15, false},
 	} {
 		spec := aCrash(1)
-		spec.Faults = []any{map[string]any{"at": "20s", name: c.fault}}
+		kind, sparesStreams := strings.CutSuffix(name, " of datagrams")
+		if sparesStreams {
+			spec.Network["loss_harms_streams"] = false
+		}
+		spec.Faults = []any{map[string]any{"at": "20s", kind: c.fault}}
 		spec.Run = map[string]any{"warmup": "10s", "duration": "200s"}
 		spec.Measure = []string{"false_positives", "false_positives_at_healthy", "refutations"}
 		seen, err := virtual.Run(context.Background(), t, spec)

@@ -27,7 +27,7 @@ func planSmoke(t *testing.T, d *define.Definition, sets []string) (*labtest.Fixt
 	require.NoError(t, err)
 	store = store.WithoutFetching()
 	c := labtest.Options{
-		Config:  run.Config{Root: "../..", Results: t.TempDir(), Datasets: store, Worlds: worlds.All("../..", func(name string) (trial.RTTs, error) { return store.Open(name) })},
+		Config:  run.Config{Root: "../../..", Results: t.TempDir(), Datasets: store, Worlds: worlds.All("../../..", func(name string) (trial.RTTs, error) { return store.Open(name) })},
 		Request: run.Request{NoReference: true, Profile: define.Smoke},
 	}
 	for _, text := range sets {
@@ -43,7 +43,7 @@ func planSmoke(t *testing.T, d *define.Definition, sets []string) (*labtest.Fixt
 
 // exportByParameters runs an experiment, and returns its exported measurements by the --set flags that replay them.
 func exportByParameters(t *testing.T, id string, sets []string) map[string][]string {
-	d, err := define.Read("../..", "experiments/"+id+".yaml")
+	d, err := define.Read("../../..", "experiments/"+id+".yaml")
 	require.NoError(t, err)
 	l, p := planSmoke(t, d, append(sets, "trials=1"))
 	results, err := l.Runner.Try(t.Context(), p)
@@ -74,11 +74,11 @@ func exportByParameters(t *testing.T, id string, sets []string) map[string][]str
 func TestReplayingAnExportedRowGivesTheSameMetrics(t *testing.T) {
 	for _, command := range []string{
 		"swim2002/fig4 faults.0.join.members=4,8 faults.0.join.every=2s suspicion_mult=2,7",
-		"swim2002/fig4 variant=suspicion loss=30% system.wire.codec=none,memberlist max_updates=2,6",
+		"swim2002/fig4 variant=suspicion loss=30% system.wire.codec=none,memberlist system.wire.count_only=false max_updates=2,6",
 		"swim2002/fig3a members=8 faults.0.crash.members=1,2 run.warmup=1s",
-		"swim2002/fig3a members=6 faults.0.at=10s,30s",
+		"swim2002/fig3a members=6 timing=elapsed faults.0.at=10s,30s",
 		"swim2002/fig2 members=8 dataset=synthetic-internet latency=300ms",
-		"vivaldi2004/time-step system.cc=0.05,0.5 network.noise=0.1 run.duration=240s",
+		"vivaldi2004/time-step step=adaptive_0.25 system.ce=0.05,0.5 network.noise=0.1 run.duration=240s",
 		"lifeguard2018/threshold system.members=12 members=2 config=swim,lifeguard system.lifeguard.beta=2,4",
 		"witness/combined family=small config=lifeguard,patience system.layers.patience.for=20s,40s",
 	} {

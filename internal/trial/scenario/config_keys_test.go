@@ -17,6 +17,7 @@ import (
 var keysOutsideConfig = []string{
 	"protocol", "members", "phases", "preset", "mixed", "table", "stream_timeout", "reclaim_after", "refute_first_restart",
 	"wire", "lifeguard", "witnesses", "witnesses_without", "policies", "layers", "coordinates", "delay_first_round", "skip_suspects",
+	"resync_after_restart",
 }
 
 // copySame pairs fields by name and type, and skips the rest. A key without a partner would be accepted and ignored.

@@ -102,9 +102,10 @@ func TestPausedMemberDelaysNeitherJoinsNorCurves(t *testing.T) {
 	s.Network, s.Measure = section{"dataset": "line", "unmeasured": "shortest_path"}, []string{"processes", "processes_end"}
 	s.System["stop_when_excluded"] = false
 	seen, err := world().RunUntil(t.Context(), s, 3*time.Minute, func(o trial.Observations) bool {
-		return o.Samples["processes_end"][0] == 55 && len(o.Series["processes"].X) >= 3
+		return o.Samples["processes_end"][0] == 55
 	})
 	require.NoError(t, err)
 	assert.Equal(t, []float64{55}, seen.Samples["processes_end"])
+	require.GreaterOrEqual(t, len(seen.Series["processes"].X), 3)
 	assert.Equal(t, []float64{0, 1, 2}, seen.Series["processes"].X[:3])
 }

@@ -59,7 +59,7 @@ func decodeSystem(spec trial.Spec) (d decoded, err error) {
 
 // decodeConditions decodes the network and run sections of a cluster.
 func decodeConditions(spec trial.Spec) (decoded, error) {
-	var network scenario.Network
+	network := scenario.Network{LossHarmsStreams: true}
 	var run scenario.Run
 	spec, _, _ = trial.Unpool(spec)
 	if spec.Run["duration"] == nil {

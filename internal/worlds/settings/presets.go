@@ -97,6 +97,7 @@ func (l *List) addMixed(spec trial.Spec, d decoded) {
 		own.addSystem(ownSpec, decoded{sections: map[string]any{"system": part.System}})
 		own.remove("system.preset")
 		own.remove("system.layers")
+		own.remove("system.resync_after_restart") // All members take it from system.
 		var fixed []string
 		for _, s := range own.Settings {
 			name := strings.TrimPrefix(s.Key, "system.")

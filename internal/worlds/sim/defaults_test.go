@@ -65,6 +65,8 @@ run: {duration: 120s}`
 	// On real processes, the lists agreed within 2.3 s in 14 of 18 trials.
 	times := slices.Sorted(slices.Values(over(t, 60, "agreement", restarts)))
 	assert.Less(t, times[30], 2.3)
+	times = slices.Sorted(slices.Values(over(t, 60, "agreement", restarts, "system: {resync_after_restart: false}")))
+	assert.Greater(t, times[30], 2.3)
 }
 
 // memberlist v0.7.0 gives 89.2%, with a 95% confidence interval of 87.7% to 90.9%.

@@ -39,9 +39,11 @@ var (
 	}
 	withHelpers = onePing.with(system{"ping_req_members": 2})
 	withGossip  = withHelpers.with(system{"dissemination": "infection"})
-	// As in memberlist, only a refutation ends a suspicion, and a member that was declared dead can return.
+	// As in memberlist, only a refutation ends a suspicion, and a member that was declared dead can return. A revived
+	// member has the next incarnation, which the shared links of these figures rely on.
 	withSuspicion = withGossip.with(system{
 		"suspicion": true, "fixed_suspicion_timeout": suspicionTimeout.String(), "pinger_clears": false, "precedence": "deployed",
+		"refute_first_restart": false,
 	})
 	// The next two follow RFC.md: two confirmations bring a timeout to its minimum, each missing nack raises the health score,
 	// and the score lengthens only the period.
