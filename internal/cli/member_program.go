@@ -156,11 +156,10 @@ func refuseProgram(plans []*run.Plan, command string) error {
 	return nil
 }
 
-// skipPrograms excludes the trials that `repro verify` can't repeat, and lists their experiments.
-func skipPrograms(plans []*run.Plan) (skipped []paper.FileProblem) {
+// listSkippedPrograms returns the experiments whose trials `repro verify` can't repeat.
+func listSkippedPrograms(plans []*run.Plan) (skipped []paper.FileProblem) {
 	for _, p := range plans {
 		if p.RunsProgram() {
-			p.SkipProgram()
 			skipped = append(skipped, paper.FileProblem{Name: p.Definition.Address(), Problem: run.ProgramSkipped})
 		}
 	}

@@ -119,11 +119,15 @@ func (q *question) isDecidedByIntervals() bool {
 // The text all is the reason instead if there are several statements, and they all hold.
 func (c *draft) conclude(statements []statement, all string) {
 	reasons, why, isRefuted := map[Verdict][]string{}, caveat{}, weigh(statements) == NotReproduced
+	endsEmpty := false // The reason then says why already.
 	for _, s := range statements {
 		if isRefuted && s.doubt != "" { // It isn't among the reasons.
 			continue
 		}
 		holds, verdict := s.judge()
+		if verdict == Undecided {
+			endsEmpty = s.empty
+		}
 		if verdict == Undecided && !s.empty {
 			why = caveat{cmp.Or(why.cause, s.cause), cmp.Or(why.because, s.because), max(why.trialsNeeded, s.trialsNeeded)}
 		}
@@ -133,7 +137,7 @@ func (c *draft) conclude(statements []statement, all string) {
 		reasons[verdict] = append(reasons[verdict], s.is+s.words)
 	}
 	c.concludeFrom(reasons)
-	if c.parts = statements; c.Verdict == Undecided && !strings.HasSuffix(c.Reason, nothing) {
+	if c.parts = statements; c.Verdict == Undecided && !endsEmpty {
 		if c.cause, c.unlessDoubted = why.cause, "; other seeds could say otherwise"+why.because; why.trialsNeeded > 0 {
 			c.unlessDoubted += ", so " + why.adviseTrials()
 		}
