@@ -137,6 +137,8 @@ func (s *session) printClaims(w io.Writer, claims []judge.Claim, whole bool) err
 var verdictColors = strings.NewReplacer(
 	"│ reproduced ", "│ "+text.FgGreen.Sprint("reproduced")+" ",
 	"│ not reproduced ", "│ "+text.FgRed.Sprint("not reproduced")+" ",
+	"│ supported ", "│ "+text.FgGreen.Sprint("supported")+" ",
+	"│ refuted ", "│ "+text.FgRed.Sprint("refuted")+" ",
 	"│ passed ", "│ "+text.FgGreen.Sprint("passed")+" ",
 	"│ failed ", "│ "+text.FgRed.Sprint("failed")+" ",
 	"│ inconclusive ", "│ "+text.FgYellow.Sprint("inconclusive")+" ",

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,6 +24,7 @@ type job struct {
 	definitions []*define.Definition
 	chosen      []*define.Definition // by the command's arguments, each followed by its controls
 	plans       []*run.Plan          // of the chosen ones
+	invalid     []string             // the files that are missing from definitions; see [session.loadDespiteOthers]
 }
 
 func (j job) catalog() lab.Catalog { return j.project.Catalog(j.request) }
@@ -110,6 +113,22 @@ func (s *session) load(r run.Request, names []string, needs scope) (job, error) 
 	return j, err
 }
 
+// loadDespiteOthers is [session.load] for a command that can do without the definitions that it doesn't name. A mistake in
+// one of those only leaves it out.
+func (s *session) loadDespiteOthers(r run.Request, names []string, needs scope) (job, error) {
+	j, err := s.load(r, names, needs)
+	if _, isInFile := errors.AsType[*define.FileError](err); !isInFile || j.project == nil {
+		return j, err
+	}
+	if chosen, own := j.catalog().ChooseNamed(names); own != nil || chosen == nil {
+		return j, cmp.Or(own, err)
+	}
+	if j.definitions, j.invalid, err = j.catalog().DiscoverValid(); err == nil {
+		j.chosen, err = j.catalog().Choose(j.definitions, names)
+	}
+	return j, err
+}
+
 // plan plans the chosen experiments, once. A plan's cache keys include its datasets' checksums, so it first downloads the
 // public datasets of the configurations for which needsData is true. With nil, it downloads nothing.
 func (s *session) plan(cmd *cobra.Command, j job, needsData func(run.Cell) bool) (_ job, err error) {
@@ -125,8 +144,8 @@ func (s *session) plan(cmd *cobra.Command, j job, needsData func(run.Cell) bool)
 }
 
 // loadAndPlan is [session.load] and [session.plan] for a command that has nothing to decide between them.
-func (s *session) loadAndPlan(cmd *cobra.Command, r run.Request, names []string, needsData func(run.Cell) bool) (job, error) {
-	j, err := s.load(r, names, allVersions)
+func (s *session) loadAndPlan(cmd *cobra.Command, r run.Request, names []string, needs scope, needsData func(run.Cell) bool) (job, error) {
+	j, err := s.load(r, names, needs)
 	if err != nil {
 		return j, err
 	}

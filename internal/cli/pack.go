@@ -68,7 +68,7 @@ upstream as a Git remote so that repro can find that commit.`,
 			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
 				return err
 			}
-			j, err := s.loadAndPlan(cmd, s.request(), args, everyCell)
+			j, err := s.loadAndPlan(cmd, s.request(), args, allVersions, everyCell)
 			if err != nil {
 				return err
 			}

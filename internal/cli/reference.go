@@ -70,7 +70,7 @@ paper/repro.code, unless the working tree has uncommitted changes.`,
 			}
 			r := s.request()
 			r.NoReference = true
-			j, err := s.loadAndPlan(cmd, r, names, everyCell)
+			j, err := s.loadAndPlan(cmd, r, names, onlyNamed, everyCell)
 			if err != nil {
 				return err
 			}

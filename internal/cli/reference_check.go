@@ -70,7 +70,7 @@ func (s *session) planChecks(cmd *cobra.Command, names, long []string) (*lab.Pro
 	if !s.request().Publishes() {
 		return nil, nil, fmt.Errorf("stored results require the standard profile, but the profile is set to %s; check REPRO_PROFILE and repro.yaml", s.profile)
 	}
-	j, err := s.loadAndPlan(cmd, s.request(), names, everyCell)
+	j, err := s.loadAndPlan(cmd, s.request(), names, allVersions, everyCell)
 	if err != nil {
 		return nil, nil, err
 	}

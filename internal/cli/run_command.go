@@ -125,7 +125,7 @@ To split the work across machines with --part, see docs/run-large-experiments.md
 // runPart runs this machine's part of the trials.
 func (s *session) runPart(cmd *cobra.Command, r run.Request, names []string) error {
 	r.Accepts = false // A part writes no lockfile.
-	j, err := s.loadAndPlan(cmd, r, names, run.Cell.Unavailable)
+	j, err := s.loadAndPlan(cmd, r, names, onlyNamed, run.Cell.Unavailable)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (s *session) runPart(cmd *cobra.Command, r run.Request, names []string) err
 func (s *session) recordAnew(cmd *cobra.Command, r run.Request, names []string) error {
 	recording := r
 	recording.Rerecord, recording.Accepts, r.HasRecorded = true, false, true
-	j, err := s.loadAndPlan(cmd, recording, names, run.Cell.IsRecorded)
+	j, err := s.loadAndPlan(cmd, recording, names, onlyNamed, run.Cell.IsRecorded)
 	if err != nil {
 		return err
 	}

@@ -33,6 +33,18 @@ func (c Catalog) DiscoverCurrent() ([]*define.Definition, error) {
 	return c.discover(c.Root, c.read, func(file string) bool { return !define.IsSuperseded(file) })
 }
 
+// DiscoverValid is [Catalog.Discover] without the files that have a mistake, which it returns instead of an error.
+func (c Catalog) DiscoverValid() (definitions []*define.Definition, invalid []string, err error) {
+	definitions, err = c.discover(c.Root, c.read, func(file string) bool {
+		_, err := c.read(c.Root, file)
+		if err != nil {
+			invalid = append(invalid, file)
+		}
+		return err == nil
+	})
+	return definitions, invalid, err
+}
+
 // DiscoverScored is [Catalog.DiscoverCurrent] without the files that cannot declare a line of the scorecard, which are most.
 func (c Catalog) DiscoverScored() ([]*define.Definition, error) { return c.discoverScored(c.Root) }
 
@@ -91,7 +103,7 @@ func (c Catalog) discover(root string, read reader, wanted func(file string) boo
 	files = slices.DeleteFunc(files, func(file string) bool { return !wanted(file) })
 	definitions, err := run.Each(files, func(file string) (*define.Definition, error) { return read(root, file) })
 	if err != nil {
-		return nil, err
+		return nil, errors.Join(listDistinct(err, nil)...) // An extension fails with the mistakes of its base.
 	}
 	slices.SortStableFunc(definitions, func(a, b *define.Definition) int {
 		if c := strings.Compare(a.ID, b.ID); c != 0 {
@@ -112,6 +124,18 @@ func (c Catalog) discover(root string, read reader, wanted func(file string) boo
 		all = append(append(all, d), d.ControlDefinitions()...)
 	}
 	return all, nil
+}
+
+// listDistinct appends the errors that err joins, except those whose text is already listed.
+func listDistinct(err error, listed []error) []error {
+	if joined, isJoined := err.(interface{ Unwrap() []error }); isJoined {
+		for _, part := range joined.Unwrap() {
+			listed = listDistinct(part, listed)
+		}
+	} else if !slices.ContainsFunc(listed, func(other error) bool { return other.Error() == err.Error() }) {
+		listed = append(listed, err)
+	}
+	return listed
 }
 
 // Current leaves out the superseded versions.

@@ -54,7 +54,9 @@ func (project *Project) check(d *define.Definition) error {
 	}
 	findQuoted(c)
 	for i, v := range d.Values {
-		c.Try(fmt.Sprintf("values.%d.value", i), try.Numbers(v.Value))
+		if v.Value != "" {
+			c.Try(fmt.Sprintf("values.%d.value", i), try.Numbers(v.Value))
+		}
 	}
 	for _, claim := range d.Claims {
 		key, err := try.Claim(claim)
@@ -103,7 +105,7 @@ func (project *Project) checkStyle(c *define.Checker, key, style string) {
 }
 
 // checkUnits compares the units of expressions with one another, and with those
-// that claims, values and columns are said to be in.
+// that claims, values and columns are said to be in. It also looks for the parameters that values cite.
 func checkUnits(p *run.Plan) error {
 	c := &define.Checker{Definition: p.Definition}
 	check := func(key, source, unitKey, unit string) {
@@ -130,6 +132,10 @@ func checkUnits(p *run.Plan) error {
 	for i, v := range p.Definition.Values {
 		key := fmt.Sprintf("values.%d.", i)
 		check(key+"value", v.Value, key+"unit", v.Unit)
+		if isWhole := !p.Overridden && p.Profile != define.Smoke; v.Parameter != "" && isWhole {
+			_, err := judge.CiteParameter(p, v)
+			c.Try(key+"parameter", err)
+		}
 	}
 	for _, claim := range p.Definition.Claims {
 		check(claim.Path+".measured", claim.Measured, claim.Path+".unit", claim.Unit)

@@ -16,7 +16,7 @@ import (
 // the controls.
 func Setup(p *run.Plan) table.Table {
 	t := table.New("setup", "set-up", "value")
-	first := p.Cells[0].Spec
+	first := p.Cells[0].WithVariables()
 	common := func(name string, section map[string]any) {
 		var parts []string
 		section = withoutVaried(p.Axes, name, section)
@@ -47,7 +47,7 @@ func Setup(p *run.Plan) table.Table {
 		if axis.Key == "" { // labels have commas of their own
 			between = "; "
 		}
-		t.Add("varies: "+strings.ReplaceAll(axis.Name, "_", " "), strings.Join(labels, between))
+		t.Add("varies: "+p.Definition.Heading(axis.Name), strings.Join(labels, between))
 	}
 	t.Add("trials", fmt.Sprintf("%d in each of %s", p.Trials, number.Counted(len(p.Cells), "configuration")))
 	for _, control := range p.Definition.Controls {

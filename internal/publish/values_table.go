@@ -13,8 +13,8 @@ import (
 func TabulateValues(o *figures.Outcome) table.Table {
 	t := table.New("values", "ID", "value", "expression")
 	t.Title, t.Columns[2].Prose = "Values of "+o.Plan.Definition.Address(), true
-	for _, c := range o.Numbers {
-		t.Add(c.ID, cmp.Or(c.StoredMeasurement(), "no value"), provenance.OneLine(c.Spec.Measured))
+	for i, c := range o.Numbers {
+		t.Add(c.ID, cmp.Or(c.StoredMeasurement(), "no value"), provenance.OneLine(cmp.Or(c.Spec.Measured, o.Plan.Definition.Values[i].Parameter)))
 		if c.Reason != "" {
 			t.Notes = append(t.Notes, c.ID+": "+c.Reason+".")
 		}

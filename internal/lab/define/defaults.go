@@ -2,6 +2,7 @@ package define
 
 import (
 	"errors"
+	"fmt"
 	"path"
 	"reflect"
 	"regexp"
@@ -36,6 +37,16 @@ func addDefaults(values map[string]any, file string) {
 	setDefault(values, "method", "As defined.")
 	setDefault(values, "worlds", []any{"simulation"})
 	setDefault(values["trials"], string(Smoke), 1)
+	claims, isList := values["claims"].([]any)
+	if !isList {
+		claims = []any{values["claims"]}
+	}
+	for _, claim := range claims {
+		if lookUp(claim, "location") == nil && lookUp(claim, "published") == nil { // a hypothesis
+			setDefault(claim, "known", "expected")
+			setDefault(claim, "kind", "order")
+		}
+	}
 }
 
 // dropDefaultCountOnly removes system.wire.count_only if it is false. That value only confirms that a codec may
@@ -77,5 +88,8 @@ func (d *Definition) explainDecodeError(err error) error {
 		c.Want(need == "" || !f.Value.IsZero() || d.States(key), key, "missing; expected %s", need)
 	})
 	c.trials()
+	for i, claim := range d.Claims {
+		c.checkLocation(fmt.Sprintf("claims.%d.location", i), claim)
+	}
 	return c.Err()
 }

@@ -33,6 +33,7 @@ type Definition struct {
 	Datasets map[string]DatasetSource `key:"datasets"`
 
 	Sweep    map[string]any           `key:"sweep"`
+	Labels   map[string]string        `key:"labels"` // see labels.go
 	Trials   map[string]int           `key:"trials"`
 	Profiles map[string]ProfileChange `key:"profiles"`
 	Measure  []string                 `key:"measure" need:"a list of measures"`
@@ -219,24 +220,11 @@ type ColumnSpec struct {
 	Known     string  `key:"known" one:"read second-hand digitised derived analytic remembered"`
 }
 
-// ValueSpec is a number for the paper's prose.
-type ValueSpec struct {
-	ID     string `key:"id"`
-	Value  string `key:"value"`
-	Unit   string `key:"unit"`
-	Digits *int   `key:"digits"`
-}
-
-// Claim is the value as a claim that claims nothing.
-func (v ValueSpec) Claim() ClaimSpec {
-	return ClaimSpec{ID: v.ID, Measured: v.Value, Unit: v.Unit, Digits: v.Digits}
-}
-
 // ClaimSpec is one statement of the literature and how it is judged.
 type ClaimSpec struct {
 	ID        string    `key:"id"`
 	Statement string    `key:"statement" need:"what the source claims"`
-	Location  string    `key:"location" need:"the place in the source, such as section 5, figure 3(a)"`
+	Location  string    `key:"location"` // empty for a hypothesis
 	Published Published `key:"published"`
 	Known     string    `key:"known" need:"how the published value is known" one:"read second-hand digitised derived analytic remembered expected"`
 	Expect    string    `key:"expect"` // an expression to judge against instead of Published
@@ -271,6 +259,9 @@ type ClaimSpec struct {
 	// Side is, in a control's definition, the level of [ControlAxis] that the claim is about.
 	Side string `key:"-"`
 }
+
+// IsHypothesis reports whether the claim is the author's own, and so has no place in a source.
+func (c ClaimSpec) IsHypothesis() bool { return c.Location == "" && c.Known == "expected" }
 
 // File is the definition's path relative to the repository's root.
 func (d *Definition) File() string { return d.doc.file }

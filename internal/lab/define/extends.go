@@ -163,7 +163,7 @@ func merge(base, own *yaml.Node) *yaml.Node {
 // It only does so where no section means the same as an empty one. Under system.layers, for example, dropping the
 // section of a layer's last setting would silently remove the layer.
 func dropEmptied(merged, own *yaml.Node) {
-	paths := [][]string{{"sweep"}, {"run"}, {"datasets"}}
+	paths := [][]string{{"sweep"}, {"run"}, {"datasets"}, {"labels"}}
 	for _, profile := range Profiles {
 		paths = append(paths, []string{"profiles", string(profile), "sweep"}, []string{"profiles", string(profile), "set"}, []string{"profiles", string(profile)})
 	}

@@ -207,6 +207,9 @@ func (c ClaimSpec) CheckKind() (key string, err error) {
 	if c.Scatter.Given && (!c.Scatter.Relative || c.Kind == "order" || c.Kind == "trend") {
 		return "scatter", errors.New("must be a percentage, such as \"9%\", and is not allowed with `kind: order` or `kind: trend`")
 	}
+	if c.Kind == "order" && c.Expect != "" && c.IsHypothesis() {
+		return "kind", errors.New("missing; say how `measured` is compared with `expect`, as in `kind: at_most`, or write one condition in `measured`")
+	}
 	if c.Kind != "order" && (c.Order != "" || c.Share.Given) {
 		return "kind", errors.New("the order and share keys require `kind: order`; remove them, or change the kind")
 	}
@@ -220,7 +223,7 @@ func (c ClaimSpec) CheckKind() (key string, err error) {
 		}
 		return "published", errors.New("missing; give a number or a list, or set `expect` to an expression")
 	}
-	if c.Published.IsZero() && c.Expect == "" {
+	if c.Published.IsZero() && c.Expect == "" && !c.IsHypothesis() {
 		return "published", errors.New("missing; expected the published number, list or text")
 	}
 	if c.Published.IsZero() && c.Known != "analytic" && c.Known != "derived" && c.Known != "expected" {

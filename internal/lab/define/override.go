@@ -23,7 +23,7 @@ type Override struct {
 // they have in memberlist, Consul and Alertmanager: "probe_interval=2s".
 func ParseOverride(text string) (Override, error) {
 	key, value, found := strings.Cut(text, "=")
-	key, err := ourKey(key)
+	key, err := ourKey(strings.TrimPrefix(key, "$"))
 	if err != nil {
 		return Override{}, err
 	}

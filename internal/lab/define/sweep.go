@@ -16,7 +16,7 @@ type Axis struct {
 	// Name is how claims and figures call it: "members".
 	Name string
 	// Key is the parameter it sets, "system.members"; empty for an axis of
-	// bundles, whose levels each set parameters of their own.
+	// bundles, whose levels each set parameters of their own. See also [Axis.IsVariable].
 	Key string
 	// Levels are its values, in the definition's order.
 	Levels []Level
@@ -164,15 +164,22 @@ func (d *Definition) readAxis(written string, value any) (Axis, error) {
 	if i := strings.LastIndexByte(written, '.'); i >= 0 {
 		axis.Name, axis.Key = written[i+1:], written
 	}
+	if isVariable(written) {
+		axis.Name, axis.Key = written[1:], written
+	}
 	list, ok := value.([]any)
 	if !ok || len(list) == 0 {
 		return axis, &trial.KeyError{Key: axis.Path, Got: value, Want: "a list of values"}
 	}
 	_, bundles := list[0].(map[string]any)
-	if bundles {
+	switch {
+	case axis.IsVariable():
+	case bundles:
 		axis.Key = ""
-	} else if err := CheckSectionPath(axis.Path, axis.Key); err != nil {
-		return axis, err
+	default:
+		if err := CheckSectionPath(axis.Path, axis.Key); err != nil {
+			return axis, err
+		}
 	}
 	for i, item := range list {
 		path := fmt.Sprintf("%s.%d", axis.Path, i)
@@ -212,7 +219,12 @@ func readLevel(path, key string, item any) (Level, error) {
 		return Level{Name: b.Name, Label: b.Label, Style: b.Style, Set: b.Set, Path: path}, nil
 	}
 	name, ok := ScalarText(item)
-	if !ok {
+	switch {
+	case isVariable(key) && ok:
+		return Level{Name: name, Label: name, Value: item, Path: path}, nil
+	case isVariable(key):
+		return Level{}, &trial.KeyError{Key: path, Got: item, Want: "a single number or word, such as 5% (to compare sections or lists, use variants)"}
+	case !ok:
 		return Level{}, &trial.KeyError{Key: path, Got: item, Want: "a list of only plain values, or of only variants with `name` and `set` keys"}
 	}
 	return Level{Name: name, Label: name, Value: item, Set: map[string]any{key: item}, Path: path}, nil

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
 var idForm = regexp.MustCompile(`^[a-z][a-z0-9]*([-_][a-z0-9]+)*$`)
@@ -24,7 +22,7 @@ func (d *Definition) validate() error {
 	c := &Checker{Definition: d, ids: owners{}}
 	c.Want(c.Version >= 1, "version", "%d is not valid; expected 1 or more", c.Version)
 	for _, part := range []func(){
-		c.trials, c.checkResample, c.members, c.names, c.profiles, c.labels,
+		c.trials, c.checkResample, c.members, c.names, c.profiles, c.checkVariables, c.labels, c.checkHeadings,
 		c.checkComparison, c.figures, c.pictures, c.tables, c.values, c.claims, c.controls, c.scorecard, c.recomputeLimit,
 	} {
 		part()
@@ -166,39 +164,19 @@ func (d *Definition) checkRow(t TableSpec, row []any) error {
 	}
 }
 
-func (c *Checker) values() {
-	for i, v := range c.Values {
-		key := fmt.Sprintf("values.%d.", i)
-		c.id(c.ids, key+"id", v.ID)
-		c.digits(key+"digits", v.Digits)
-	}
-}
-
 func (c *Checker) claims() {
 	for _, claim := range c.Claims {
 		at := func(key string) string { return claim.Path + "." + key }
 		c.id(c.ids, at("id"), claim.ID)
 		c.digits(at("digits"), claim.Digits)
+		c.checkLocation(at("location"), claim)
 		key, err := claim.CheckKind()
 		c.Try(at(key), err)
 	}
 }
 
-// labels blames a label or unit of several lines, which neither a legend nor a table's cell can hold.
-func (c *Checker) labels() {
-	var walk func(n *yaml.Node, path string)
-	walk = func(n *yaml.Node, path string) {
-		for key, value := range pairs(n) {
-			c.Want(key != "label" && key != "unit" || !strings.Contains(value.Value, "\n"), path+"."+key, "%q contains a line break; write it on one line", value.Value)
-			if key != "set" {
-				walk(value, path+"."+key)
-			}
-		}
-		for i := 0; n != nil && n.Kind == yaml.SequenceNode && i < len(n.Content); i++ {
-			walk(n.Content[i], fmt.Sprintf("%s.%d", path, i))
-		}
-	}
-	for _, section := range []string{"sweep", "figures", "tables"} {
-		walk(valueAt(c.doc.root, section), section)
-	}
+func (c *Checker) checkLocation(key string, claim ClaimSpec) {
+	isOwn := claim.IsHypothesis() && claim.Published.IsZero() && claim.Published.Of == nil
+	c.Want(claim.Location != "" || isOwn, key, "missing; expected the place in the source, such as section 5, figure 3(a) "+
+		"(for your own hypothesis, remove `published` and `known` instead)")
 }

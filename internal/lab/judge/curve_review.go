@@ -28,7 +28,7 @@ func (r *Evidence) ReviewCurves() []string {
 			crossings = append(crossings, slices.DeleteFunc(e.listCovered(), isUnread)...)
 		}
 	}
-	return slices.Concat(r.describeSamples(crossings), describeUnmoved(crossings))
+	return slices.Concat(r.describeSamples(crossings, byNames), describeUnmoved(crossings))
 }
 
 // describeUnmoved counts the curves that return at once in crossing(curve, y, after), because they never leave their side.

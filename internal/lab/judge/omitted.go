@@ -8,8 +8,22 @@ import (
 	"strings"
 )
 
+// wording says what a sentence calls metrics and configurations.
+type wording int
+
+const (
+	byNames  wording = iota // as the author types them
+	byLabels                // for a paper's readers
+)
+
 // describeGaps returns a sentence for each way in which the sample leaves out events of the given configurations.
-func (s *sample) describeGaps(cells []int) (sentences []string) {
+func (s *sample) describeGaps(cells []int, w wording) (sentences []string) {
+	plan, subject := s.eval.results.Plan, s.subject()
+	name := func(cell int) string { return "in " + plan.Name(plan.Cells[cell]) }
+	if d := plan.Definition; w == byLabels {
+		subject = strings.Replace(subject, s.measure, cmp.Or(d.Labels[s.measure], s.measure), 1)
+		name = func(cell int) string { return "for " + d.DescribeLevels(plan.Axes, plan.Cells[cell].Levels) }
+	}
 	describe := func(words string, count func(cell int) (omitted, all int)) {
 		var lacking, all, worst, worstLacking, worstAll int
 		for _, cell := range cells {
@@ -19,9 +33,9 @@ func (s *sample) describeGaps(cells []int) (sentences []string) {
 			}
 			lacking, all = lacking+here, all+of
 		}
-		text := "Statistics of " + s.subject() + " " + fmt.Sprintf(words, lacking, all)
-		if plan := s.eval.results.Plan; len(cells) > 1 {
-			text += fmt.Sprintf(" (at worst %d of %d, in %s)", worstLacking, worstAll, plan.Name(plan.Cells[worst]))
+		text := "Statistics of " + subject + " " + fmt.Sprintf(words, lacking, all)
+		if len(cells) > 1 {
+			text += fmt.Sprintf(" (at worst %d of %d, %s)", worstLacking, worstAll, name(worst))
 		}
 		if lacking > 0 {
 			sentences = append(sentences, text+".")
@@ -55,20 +69,29 @@ func (s *sample) subject() string {
 // still undetected when the trial ended. It returns a note for each reason.
 func (r *Evidence) DescribeGaps(metric string) []string {
 	s := newSample(&Evaluation{results: r}, metric, r.Plan.All())
-	return s.describeGaps(s.cells)
+	return s.describeGaps(s.cells, byNames)
 }
 
 // DescribeOmitted is [Evidence.DescribeGaps] for the metrics and configurations that the evaluations read, as one text.
 func (r *Evidence) DescribeOmitted(evaluations ...*Evaluation) string {
+	return r.describeOmitted(evaluations, byNames)
+}
+
+// WriteFootnote is [Evidence.DescribeOmitted] with the labels of metrics, axes and variants.
+func (r *Evidence) WriteFootnote(evaluations ...*Evaluation) string {
+	return r.describeOmitted(evaluations, byLabels)
+}
+
+func (r *Evidence) describeOmitted(evaluations []*Evaluation, w wording) string {
 	var samples []*sample
 	for _, e := range evaluations {
 		samples = append(samples, e.listCovered()...)
 	}
-	return strings.Join(r.describeSamples(samples), " ")
+	return strings.Join(r.describeSamples(samples, w), " ")
 }
 
 // describeSamples counts each event once, even if several samples cover it.
-func (r *Evidence) describeSamples(samples []*sample) (sentences []string) {
+func (r *Evidence) describeSamples(samples []*sample, w wording) (sentences []string) {
 	first, cells := map[string]*sample{}, map[string][]int{}
 	for _, s := range samples {
 		subject := s.subject()
@@ -77,7 +100,7 @@ func (r *Evidence) describeSamples(samples []*sample) (sentences []string) {
 	place := func(subject string) int { return slices.Index(r.Plan.Definition.Measure, first[subject].measure) }
 	inOrder := func(a, b string) int { return cmp.Or(place(a)-place(b), strings.Compare(a, b)) }
 	for _, subject := range slices.SortedFunc(maps.Keys(first), inOrder) {
-		sentences = append(sentences, first[subject].describeGaps(slices.Compact(slices.Sorted(slices.Values(cells[subject]))))...)
+		sentences = append(sentences, first[subject].describeGaps(slices.Compact(slices.Sorted(slices.Values(cells[subject]))), w)...)
 	}
 	return sentences
 }

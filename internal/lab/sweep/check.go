@@ -13,7 +13,7 @@ import (
 func (p *Grid) Check() error {
 	checks := []func() error{p.checkCodec, p.checkFilters}
 	if p.Definition.Control() == nil { // Overriding is a control's purpose.
-		checks = append(checks, p.checkSweptValues, p.checkSections, p.checkDefaults)
+		checks = append(checks, p.checkSweptValues, p.checkVariables, p.checkSections, p.checkDefaults)
 	}
 	for _, check := range checks {
 		if err := check(); err != nil {
@@ -39,7 +39,7 @@ func (p *Grid) checkSweptValues() error {
 			if at < 0 || !swept.appliesTo(c) || rivals[at].makesBaseline() || !swept.isColumn() && !rivals[at].erasesVariant(swept) {
 				continue
 			}
-			if !slices.ContainsFunc(leaves, func(leaf pathValue) bool { return leaf.holdsIn(c.Spec) }) {
+			if !slices.ContainsFunc(leaves, c.has) {
 				return p.blameSweptValue(c, &swept, rivals[at])
 			}
 		}

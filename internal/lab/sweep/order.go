@@ -63,6 +63,7 @@ func (p *Grid) build(base trial.Spec, flags define.Axes) error {
 			return err
 		}
 	}
+	p.fillVariables()
 	p.applyWANTimers(flags)
 	p.shedKeys(protocol)
 	return p.checkShed(given)

@@ -34,7 +34,11 @@ func (p *Grid) ListSettings() (list SettingList) {
 		applied := finder.listApplied(c)
 		own := make([]Setting, 0, len(resolved.Settings)+1)
 		for _, s := range resolved.Settings {
-			own = append(own, Setting{s.Key, s.Value, finder.describeSource(s, applied)})
+			source := finder.describeSource(s, applied)
+			if variables := p.findVariables(c, s.WrittenAt); s.WrittenAt != "" && variables != nil {
+				source = "axis " + p.Axes[variables[0]].Name
+			}
+			own = append(own, Setting{s.Key, s.Value, source})
 		}
 		list.Own = append(list.Own, append(own, trials))
 		for _, note := range resolved.Notes {
@@ -89,7 +93,7 @@ func (f sourceFinder) listApplied(c Configuration) map[string]*assignment {
 	for i := range f.all {
 		if a := &f.all[i]; a.appliesTo(c) && a.level.Changes(f.Axes, c.Levels) {
 			for _, leaf := range f.leaves[i] {
-				if leaf.holdsIn(c.Spec) {
+				if c.has(leaf) {
 					applied[byLayerName(c.Spec, leaf.path)] = a
 				}
 			}

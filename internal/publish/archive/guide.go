@@ -53,13 +53,15 @@ func (e Experiment) DescribeSkipped() string {
 type Claim struct {
 	Number                                            int // over all experiments: C1, C2 …
 	Statement, Location, Published, Measured, Verdict string
+
+	holds bool
 }
 
 // Reproduced counts the claims that reproduce.
 func (e Experiment) Reproduced() int {
 	count := 0
 	for _, c := range e.Claims {
-		if c.Verdict == "reproduced" {
+		if c.holds {
 			count++
 		}
 	}

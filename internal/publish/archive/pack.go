@@ -178,7 +178,7 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 				number++
 				published, measured := c.Texts()
 				e.Claims = append(e.Claims, Claim{
-					Number: number, Statement: c.Statement, Location: c.Location, Published: published, Measured: measured, Verdict: c.Verdict.Words(),
+					Number: number, Statement: c.Statement, Location: c.Location, Published: published, Measured: measured, Verdict: c.OutcomeWords(), holds: c.Verdict == judge.Reproduced,
 				})
 			}
 		}

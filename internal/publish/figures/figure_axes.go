@@ -18,7 +18,7 @@ func (s *sketch) xAxis() figure.Axis {
 		if s.scale != nil {
 			return s.continuousAxis()
 		}
-		a := axis(s.spec.XAxis, s.spec.X, "")
+		a := axis(s.spec.XAxis, s.Plan.Definition.Heading(s.spec.X), "")
 		a.Ticks = s.ticks()
 		for i, tick := range a.Ticks {
 			if remark := s.remarkOnMissing(tick); remark != "" {
@@ -104,7 +104,7 @@ func (s *sketch) metricsOf(source string) []string {
 // axis is as the definition says, and else has the name and unit of what it shows.
 func axis(spec define.AxisSpec, name, unit string) figure.Axis {
 	return figure.Axis{
-		Label: cmp.Or(spec.Label, strings.ReplaceAll(name, "_", " ")), Unit: cmp.Or(spec.Unit, unit),
+		Label: cmp.Or(spec.Label, name), Unit: cmp.Or(spec.Unit, unit),
 		Scale: cmp.Or(figure.Scale(spec.Scale), figure.Linear), Min: spec.Min, Max: spec.Max,
 	}
 }

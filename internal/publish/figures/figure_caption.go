@@ -62,7 +62,11 @@ func (s *sketch) caption() string {
 		runs += ", with " + band
 	}
 	parts = append(parts, runs+".")
-	if note := r.DescribeOmitted(s.evaluations...); note != "" {
+	describeOmitted := r.DescribeOmitted
+	if len(r.Plan.Definition.Labels) > 0 {
+		describeOmitted = r.WriteFootnote
+	}
+	if note := describeOmitted(s.evaluations...); note != "" {
 		parts = append(parts, note)
 	}
 	if isDistribution := spec.Kind == "cdf" || spec.Kind == "histogram"; isDistribution && s.leavesOutEvents() {

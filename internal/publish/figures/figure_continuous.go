@@ -132,7 +132,7 @@ func (s *sketch) positionOf(of sweep.Part) float64 {
 
 // continuousAxis returns the x axis with its scale's unit, unless the label already states the default unit.
 func (s *sketch) continuousAxis() figure.Axis {
-	a := axis(s.spec.XAxis, s.spec.X, "")
+	a := axis(s.spec.XAxis, s.Plan.Definition.Heading(s.spec.X), "")
 	isSecond := func(unit string) bool { return lengthOf(unit) == time.Second }
 	isInLabel := s.scale.unit == "%" && statesPercent("", a.Label) || s.scale.unit == "s" && slices.ContainsFunc(listStatedUnits(a), isSecond)
 	if a.Unit != "" || !isInLabel {

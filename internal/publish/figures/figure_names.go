@@ -60,7 +60,7 @@ func (s *sketch) nameValues() (label, unit string) {
 // its label unless the reader finds the label elsewhere, as in "removal: p99". A label of several words then stands alone.
 func (s *sketch) nameQuantity(line define.Line) string {
 	if define.IsName(line.Value) {
-		name := spoken(trial.Measure{Name: line.Value, Unit: s.Plan.Units[line.Value]})
+		name := s.nameMetric(trial.Measure{Name: line.Value, Unit: s.Plan.Units[line.Value]})
 		if isDistribution := s.spec.Kind == "cdf" || s.spec.Kind == "histogram"; !isDistribution && s.spec.Statistic != "mean" {
 			name = strings.TrimSpace(s.spec.Statistic + " " + name)
 		}
@@ -72,10 +72,10 @@ func (s *sketch) nameQuantity(line define.Line) string {
 	if len(metrics) != 1 || !isStatistic(line.Value) {
 		return labelOf(line)
 	}
-	switch metric := strings.ReplaceAll(metrics[0], "_", " "); {
+	switch metric := s.Plan.Definition.Heading(metrics[0]); {
 	case isNamedElsewhere:
 		return metric
-	case len(strings.Fields(line.Label)) > 1 || strings.Contains(strings.ToLower(labelOf(line)), metric):
+	case len(strings.Fields(line.Label)) > 1 || strings.Contains(strings.ToLower(labelOf(line)), strings.ToLower(metric)):
 		return labelOf(line)
 	default:
 		return metric + ": " + labelOf(line)

@@ -80,7 +80,7 @@ func (s *sketch) splitAlong(curves []lineCells) (points []lineCells, marks []fig
 		for _, of := range parts {
 			step := figure.CurveStep{Name: of.Level.Name, Text: s.levelText(along, of.Level), FullText: s.levelText(along, of.Level)}
 			if _, hasFormat := s.spec.Levels[along]; !hasFormat && of.Level.Value != nil {
-				step.FullText = strings.ReplaceAll(along, "_", " ") + " " + step.Text
+				step.FullText = s.Plan.Definition.Heading(along) + " " + step.Text
 			}
 			point := curve
 			point.cells, point.fixed, point.label = of.Cells, with(curve.fixed, along, of.Level), step.FullText

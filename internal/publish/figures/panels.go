@@ -164,7 +164,7 @@ func (s *sketch) namePanel(axes []string, byMetric bool) (title string, values [
 func (s *sketch) titleOfLevel(axis string, level define.Level) string {
 	switch {
 	case axis != s.spec.PanelAxis():
-		return strings.ReplaceAll(axis, "_", " ") + " " + s.levelText(axis, level)
+		return s.Plan.Definition.Heading(axis) + " " + s.levelText(axis, level)
 	case level.Value == nil:
 		return cmp.Or(s.spec.Panels.Titles[level.Name], level.Label)
 	}

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -69,7 +70,7 @@ func (r *drawer) meansOf(name string, metrics []string, cells []int) (tables []D
 	wanted := slices.DeleteFunc(slices.Clone(p.World.Measures(p.Definition.Protocol())), func(m trial.Measure) bool { return !slices.Contains(metrics, m.Name) })
 	shown, empty := r.sampled(wanted, cells)
 	for _, m := range shown {
-		columns = append(columns, define.ColumnSpec{Label: spoken(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
+		columns = append(columns, define.ColumnSpec{Label: r.nameMetric(m), Unit: m.Unit, Value: "mean(" + m.Name + ")", Interval: true})
 	}
 	var points []curvePoint
 	for _, m := range wanted {
@@ -156,7 +157,7 @@ func (r *drawer) curve(m trial.Measure, cells []int) (columns []define.ColumnSpe
 			}
 			for _, at := range []float64{x[0], x[len(x)/2], x[len(x)-1]} {
 				place := number.Exact(at)
-				columns = append(columns, define.ColumnSpec{Label: spoken(m) + " at " + place, Unit: m.Unit, Value: fmt.Sprintf("mean(at(%s, %s))", m.Name, place), Interval: true})
+				columns = append(columns, define.ColumnSpec{Label: r.nameMetric(m) + " at " + place, Unit: m.Unit, Value: fmt.Sprintf("mean(at(%s, %s))", m.Name, place), Interval: true})
 				points = append(points, curvePoint{m, at})
 			}
 			return columns, points
@@ -233,7 +234,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 		}
 		t.Rows, places = append(t.Rows, line), append(places, row.at)
 	}
-	t.Caveat = r.DescribeOmitted(places...)
+	t.Caveat = r.WriteFootnote(places...)
 	if r.Plan.Profile == define.Smoke {
 		t.Notes = append(t.Notes, "Smoke run: too few trials to mean anything.")
 	}
@@ -249,7 +250,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 func (r *drawer) columns(spec define.TableSpec, rows []tableLine) ([]table.Column, []*judge.Expression, error) {
 	var columns []table.Column
 	for _, axis := range spec.Rows {
-		columns = append(columns, table.Column{Name: strings.ReplaceAll(axis, "_", " ")})
+		columns = append(columns, table.Column{Name: r.Plan.Definition.Heading(axis)})
 	}
 	places := make([]*judge.Evaluation, len(rows))
 	for i, row := range rows {
@@ -394,6 +395,11 @@ func publishedCell(c define.ColumnSpec, row tableLine) table.Cell {
 		return table.Fixed(exact, *c.Digits)
 	}
 	return table.Number(exact)
+}
+
+// nameMetric returns a metric's entry under `labels`, or else its name in words.
+func (r *drawer) nameMetric(m trial.Measure) string {
+	return cmp.Or(r.Plan.Definition.Labels[m.Name], spoken(m))
 }
 
 // spoken is a measure's name as a heading has it, beside its unit: "first detection" of

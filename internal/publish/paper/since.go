@@ -39,7 +39,7 @@ func Since(r run.Request, lock *lockfile.Lock, claims []judge.Claim) []string {
 		}
 		o := entry.Claims[at]
 		if o.Verdict != c.Verdict {
-			change := c.Verdict.Words() + ", previously " + o.Verdict.Words()
+			change := c.OutcomeWords() + ", previously " + c.WordsFor(o.Verdict)
 			verdicts[change] = append(verdicts[change], c.ID)
 		}
 		if moved(Side{Measured: o.Measured, Low: o.Low, High: o.High}, Side{Measured: c.Measured, Low: c.Low, High: c.High}) {

@@ -27,6 +27,7 @@ type Run struct {
 	Project     *lab.Project
 	Request     run.Request
 	Definitions []*define.Definition // all definitions in the workspace, whether or not they ran
+	Invalid     []string             // the files that Definitions lacks because they have a mistake
 	Plans       []*run.Plan
 	Claims      []judge.Claim
 	Evaluate    func(*run.Plan) (*figures.Outcome, error)
@@ -89,7 +90,7 @@ func (r Run) refresh() (_ Run, err error) {
 	if isUpgraded := r.Request.Accepts && before.Swimlab != ""; !r.Request.Publishes() || r.Definitions == nil || r.Project == before && !isUpgraded {
 		return r, nil
 	}
-	if r.Definitions, err = r.Project.Catalog(run.Standard).Discover(); err != nil {
+	if r.Definitions, r.Invalid, err = r.Project.Catalog(run.Standard).DiscoverValid(); err != nil {
 		return r, err
 	}
 	for _, p := range r.Plans {
@@ -131,6 +132,11 @@ func Update(ctx context.Context, r Run) (done Updated, err error) {
 		done.Notes = unwritten
 		return done, nil
 	}
+	if file := r.findInvalidInPaper(); file != "" { // Writing without it would drop its values and figures.
+		done.Notes = append(unwritten, "paper/ was not changed, because it also has results of "+file+
+			", which is invalid or extends an invalid definition. Run `repro all` to see the mistake.")
+		return done, nil
+	}
 	moved := project.DescribeMovedBases(lock, published)
 	if done.Changed, done.Notes, err = Write(project, lab.Current(r.Definitions), published, r.Evaluate); err != nil {
 		return done, err
@@ -142,6 +148,20 @@ func Update(ctx context.Context, r Run) (done Updated, err error) {
 	}
 	done.Notes = slices.Concat(done.Notes, moved, documents.WarnOfDrafts(project.Root), unwritten, miscited, project.Runner.WarnOfCachedOnly(published))
 	return done, r.Project.NoteOwnCode(ctx, published, r.Claims)
+}
+
+// findInvalidInPaper returns an invalid definition that the lockfile records, or "".
+func (r Run) findInvalidInPaper() string {
+	for _, file := range r.Invalid {
+		lock, err := r.Project.Lock()
+		if err != nil {
+			return "" // [Write] reports it.
+		}
+		if _, isLocked := lock.Experiment(define.IDOf(file)); isLocked && !define.IsSuperseded(file) {
+			return file
+		}
+	}
+	return ""
 }
 
 // isLocked reports whether the lockfile records the plan's experiment. For a control, it checks the experiment that the

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -30,6 +31,7 @@ type Value struct {
 	Location   string `json:"location,omitempty"`
 	Reason     string `json:"reason,omitempty"`
 
+	outcome string // Verdict as LaTeX prints it, if that differs
 	omitted string // see [judge.Caveats]; set only while citations are checked
 }
 
@@ -41,6 +43,9 @@ func valueOf(c judge.Claim) Value {
 		Interval: joinBounds(c), Published: text(c.Published),
 		Unit: c.Spec.Unit, Known: c.Source(), Verdict: string(c.Verdict),
 		Statement: c.Statement, Location: c.Location, Reason: c.Reason,
+	}
+	if c.Spec.IsHypothesis() {
+		v.outcome = c.OutcomeWords()
 	}
 	if v.hasRangeOfRuns() {
 		v.Least, v.Most = v.Low, v.High
@@ -68,7 +73,7 @@ type field struct{ name, text string }
 func (v Value) listLaTeXFields() []field {
 	return []field{
 		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"interval", v.Interval}, {"least", v.Least}, {"most", v.Most}, {"unit", v.Unit},
-		{"published", v.Published}, {"verdict", strings.ReplaceAll(v.Verdict, "_", " ")},
+		{"published", v.Published}, {"verdict", cmp.Or(v.outcome, strings.ReplaceAll(v.Verdict, "_", " "))},
 	}
 }
 

@@ -14,19 +14,28 @@ func (t Table) LaTeX() (string, error) {
 	}
 	head, narrow := "% table: "+t.ID+"\n"+t.Provenance.Comments("% "), t.layOutForPrint()
 	plainText, narrowText := t.tabular(t.layOut(false, 0, false)), t.tabular(narrow)
+	box := fmt.Sprintf(chooseLayout, plainText, narrowText)
 	if narrow.countLines() <= halfPage || narrowText == plainText {
-		return head + narrowText + "\n", nil
+		if t.Caveat == "" {
+			return head + narrowText + "\n", nil
+		}
+		box = `\sbox0{` + narrowText + "}%\n"
 	}
-	return head + fmt.Sprintf(chooseLayout, plainText, narrowText), nil
+	if t.Caveat == "" {
+		return head + "{" + box + "\\usebox0}\n", nil
+	}
+	return head + "{" + box + fmt.Sprintf(withFootnote, EscapeLaTeX(t.Caveat)) + "}\n", nil
 }
+
+// withFootnote sets a text below the table in box 0, and as wide as it. In a cell, the text would widen the last column.
+const withFootnote = `\parbox{\wd0}{\usebox0\par\smallskip\footnotesize\raggedright %s\par}`
 
 // chooseLayout lets LaTeX choose between a long table's plain and narrow layouts, because only the document knows its
 // font and page size. It takes the narrow one if the plain one is too wide, unless that would be taller than the page.
 // An author can shrink or rotate a wide table, but can't undo our line breaks.
-const chooseLayout = `{\sbox0{%s}%%
+const chooseLayout = `\sbox0{%s}%%
 \sbox2{%s}%%
 \ifdim\wd0>\linewidth \ifdim\dimexpr\ht2+\dp2\relax>\textheight \else \setbox0\box2 \fi\fi
-\usebox0}
 `
 
 func (t Table) tabular(layout printLayout) string {
@@ -53,9 +62,6 @@ func (t Table) tabular(layout printLayout) string {
 		}
 	}
 	b.WriteString("\\bottomrule\n")
-	if t.Caveat != "" {
-		fmt.Fprintf(&b, "\\multicolumn{%d}{p{0.9\\linewidth}}{\\footnotesize %s} \\\\\n", len(layout.aligns), EscapeLaTeX(t.Caveat))
-	}
 	return b.String() + `\end{tabular}`
 }
 
@@ -93,6 +99,13 @@ func (t Table) Typst() (string, error) {
 		aligns.WriteString(string(t.align(i)) + ", ")
 		heads.WriteString("strong(" + head + "), ")
 	}
+	// A cell that spans a fractional column doesn't widen the others, so a footnote gets one without any width.
+	filler := ""
+	if t.Caveat != "" {
+		filler = " [],"
+		columns.WriteString("0fr, ")
+		heads.WriteString("[], ")
+	}
 	// The comma after the last item keeps an array of one an array.
 	text := "// table: " + t.ID + "\n" + t.Provenance.Comments("// ") + "#table(\n" +
 		"  columns: (" + strings.TrimSpace(columns.String()) + "),\n" +
@@ -101,11 +114,11 @@ func (t Table) Typst() (string, error) {
 		"  table.header(" + strings.TrimSuffix(heads.String(), ", ") + "),\n" +
 		"  table.hline(stroke: 0.5pt),\n"
 	for _, row := range rows[1:] {
-		text += "  " + strings.Join(row, ", ") + ",\n"
+		text += "  " + strings.Join(row, ", ") + "," + filler + "\n"
 	}
 	text += "  table.hline(),\n"
 	if t.Caveat != "" {
-		text += fmt.Sprintf("  table.cell(colspan: %d, align: left, %s),\n", len(t.Columns), typstString(t.Caveat))
+		text += fmt.Sprintf("  table.cell(colspan: %d, align: left, %s),\n", len(t.Columns)+1, typstString(t.Caveat))
 	}
 	return text + ")\n", nil
 }
