@@ -131,7 +131,8 @@ type Output = scenario.Output
 // settings under run.measures.NAME. `repro measures` shows unit and doc.
 //
 // listen is called before each trial to subscribe to events. It returns a function that is called when the
-// trial ends, and that returns the trial's values. For the time until an event, use [WaitingTime] instead.
+// trial ends, and that returns the trial's values. For the time until an event, use [WaitingTime] instead,
+// and for a value over time, [CurveOverTime].
 func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() []float64) Addition {
 	return Addition{added.Measure(name, unit, doc, defaults, listen, func(keys *K, t added.Trial) func() []float64 { return listen(keys, Trial(t)) })}
 }
@@ -143,6 +144,16 @@ func Measure[K any](name, unit, doc string, defaults K, listen func(*K, Trial) f
 func WaitingTime[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() (times, watched []float64)) Addition {
 	begin := func(keys *K, t added.Trial) func() ([]float64, []float64) { return listen(keys, Trial(t)) }
 	return Addition{added.WaitingTime(name, unit, doc, defaults, listen, begin)}
+}
+
+// CurveOverTime is a [Measure] that is a curve, which a figure draws with kind: curve, and at() and crossing() read.
+//
+// The function that listen returns gives the value now. It's called every second from 0, including the warm-up, and once
+// more when the trial ends. With the vivaldi protocol, the curve has the points of error_over_time instead, and at()
+// interpolates between them. To start the curve later, return NaN until its first value. A NaN after that is an error.
+func CurveOverTime[K any](name, unit, doc string, defaults K, listen func(*K, Trial) func() float64) Addition {
+	begin := func(keys *K, t added.Trial) func() float64 { return listen(keys, Trial(t)) }
+	return Addition{added.CurveOverTime(name, unit, doc, defaults, listen, begin)}
 }
 
 // Trial lets a custom metric ([Measure]) observe a running trial. For a finished trial, see [TrialResult].

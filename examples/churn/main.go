@@ -1,9 +1,9 @@
-// SWIM under churn, with a measure of its own: how much of a member list is out of date.
+// SWIM under churn, with a custom curve: how many members have a membership list without any wrong entry.
 package main
 
 import (
 	"embed"
-	"time"
+	"slices"
 
 	"github.com/swimlab/swimlab/experiments"
 	"github.com/swimlab/swimlab/swim"
@@ -13,30 +13,24 @@ import (
 var source embed.FS
 
 func main() {
-	const doc = "Of the other members on running members' lists, the share that no longer runs."
-	experiments.Main(source, experiments.Measure("stale", "1", doc, keys{Every: time.Second}, stale))
+	const doc = "Percentage of running members that list exactly the running members."
+	experiments.Main(source, experiments.CurveOverTime("exact_lists", "%", doc, struct{}{}, exactLists))
 }
 
-type keys struct {
-	Every time.Duration `key:"every"` // how often the lists are read
-}
-
-func stale(k *keys, trial experiments.Trial) func() []float64 {
-	var gone, listed float64
-	trial.Every(k.Every, func(time.Duration) {
-		members, running := trial.Running(), map[swim.ID]bool{}
-		for _, id := range members {
-			running[id] = true
-		}
-		for _, id := range members {
+func exactLists(_ *struct{}, trial experiments.Trial) func() float64 {
+	return func() float64 {
+		running, exact := trial.Running(), 0
+		for _, id := range running {
+			listed := []swim.ID{id}
 			trial.Node(id).Each(func(other swim.ID, e swim.Entry) {
-				if e.State.InGroup() {
-					if listed++; !running[other] {
-						gone++
-					}
+				if other != id && e.State.InGroup() {
+					listed = append(listed, other)
 				}
 			})
+			if slices.Sort(listed); slices.Equal(listed, running) {
+				exact++
+			}
 		}
-	})
-	return func() []float64 { return []float64{gone / listed} }
+		return 100 * float64(exact) / float64(max(len(running), 1))
+	}
 }

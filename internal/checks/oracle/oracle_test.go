@@ -152,6 +152,8 @@ func (t *trace) measureMembership(out *results) {
 	t.measureFailedProbes(out)
 	t.measureAbsence(out)
 	t.measureAgreement(out)
+	t.measureEntries(out)
+	t.measureDepartures(out)
 	t.measureSizes(out)
 	t.measureDistinctSizes(out)
 }

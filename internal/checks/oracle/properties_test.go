@@ -18,7 +18,7 @@ import (
 
 // perEvent lists the metrics whose values each belong to one event, such as a crash.
 var perEvent = strings.Fields(`
-	first_detection first_detection_s first_verdict_s verdict_s removal healthy_removal_s unremoved
+	first_detection first_detection_s first_verdict_s verdict_s removal healthy_removal_s unremoved departure_removal_s
 	join_latency join_missed join_complete infection_latency infection_missed infection_median infection_max
 	anomaly_detection anomaly_dissemination stall_known_s suspicion_time`)
 

@@ -27,7 +27,7 @@ var (
 	// unless it counts one, because it leaves out those that never return.
 	deathsOfTargets = []string{
 		"evictions", "off_lists", "absence_s", "verdicts_on_impaired", "wrong_verdicts", "standing", "standing_end",
-		"anomaly_detected", "anomaly_detection", "anomaly_dissemination",
+		"anomaly_detected", "anomaly_detection", "anomaly_dissemination", "wrong_entries", "wrong_entries_over_time",
 	}
 )
 

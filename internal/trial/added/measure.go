@@ -34,7 +34,13 @@ type Trial struct {
 	Predict        func(a, b swim.ID) time.Duration
 }
 
-type listen = func(Trial) func() measure.Waiting
+// A result reads a custom metric. A curve has look, which gives each of its points. Any other metric has atEnd.
+type result struct {
+	atEnd func() measure.Waiting
+	look  func() float64
+}
+
+type listen = func(Trial) result
 
 type measureEntry struct {
 	measure.Measure
@@ -44,31 +50,31 @@ type measureEntry struct {
 // Measure is a measure of groups, whose keys stand below run.measures.NAME.
 func Measure[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() []float64) Addition {
 	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: measure.TraitsOfCustom(name, unit)}
-	return addMeasure(described, defaults, own, func(keys *K, t Trial) func() measure.Waiting {
+	return addMeasure(described, defaults, own, func(keys *K, t Trial) result {
 		values := begin(keys, t)
-		return func() measure.Waiting { return measure.Waiting{Times: values()} }
+		return result{atEnd: func() measure.Waiting { return measure.Waiting{Times: values()} }}
 	})
 }
 
 // WaitingTime is a [Measure] that also returns how long it watched each event that didn't come.
 func WaitingTime[K any](name, unit, doc string, defaults K, own any, begin func(*K, Trial) func() (times, watched []float64)) Addition {
 	described := measure.Measure{Name: name, Unit: unit, Doc: doc, Traits: trial.Traits{IsWaitingTime: true}}
-	return addMeasure(described, defaults, own, func(keys *K, t Trial) func() measure.Waiting {
-		result := begin(keys, t)
-		return func() (w measure.Waiting) {
-			w.Times, w.Missing = result()
+	return addMeasure(described, defaults, own, func(keys *K, t Trial) result {
+		times := begin(keys, t)
+		return result{atEnd: func() (w measure.Waiting) {
+			w.Times, w.Missing = times()
 			if at := slices.IndexFunc(w.Missing, func(v float64) bool { return !(v >= 0) || math.IsInf(v, 0) }); at >= 0 {
 				panic(fmt.Sprintf("the metric %s watched an event for %v; expected a finite time of 0 or more", name, w.Missing[at]))
 			}
 			return w
-		}
+		}}
 	})
 }
 
-func addMeasure[K any](described measure.Measure, defaults K, own any, begin func(*K, Trial) func() measure.Waiting) Addition {
+func addMeasure[K any](described measure.Measure, defaults K, own any, begin func(*K, Trial) result) Addition {
 	read := func(place string, section any) (listen, error) {
 		keys, err := Keys(place, section, defaults)
-		return func(t Trial) func() measure.Waiting { return begin(keys, t) }, err
+		return func(t Trial) result { return begin(keys, t) }, err
 	}
 	return addition(AMeasure, described.Name, defaults, own, measureEntry{described, read})
 }
@@ -88,13 +94,16 @@ func Measures() []measure.Measure {
 func Wanted(wanted []string, section map[string]any) (all []measure.Measure, err error) {
 	listeners, err := Listeners(wanted, section)
 	for _, l := range listeners {
-		if l.Traits.IsCustom {
+		switch {
+		case l.IsCurve():
+			l.Curve = func(s *measure.Source) func() trial.Series { return sampleCurve(s, l.Watch(trialOf(s))) }
+		case l.Traits.IsCustom:
 			l.Of = func(s *measure.Source) func() []float64 {
-				result := l.listen(trialOf(s))
+				result := l.listen(trialOf(s)).atEnd
 				return func() []float64 { return result().Times }
 			}
-		} else {
-			l.Wait = func(s *measure.Source) func() measure.Waiting { return l.listen(trialOf(s)) }
+		default:
+			l.Wait = func(s *measure.Source) func() measure.Waiting { return l.listen(trialOf(s)).atEnd }
 		}
 		all = append(all, l.Measure)
 	}
@@ -109,7 +118,7 @@ type Listener struct {
 
 // Listen subscribes to a trial's events, and returns what writes down the result when the trial is over.
 func (l Listener) Listen(t Trial) func(*trial.Observations) {
-	result := l.listen(t)
+	result := l.listen(t).atEnd
 	return func(o *trial.Observations) {
 		if l.Traits.IsCustom {
 			o.Samples[l.Name] = append([]float64{}, result().Times...)

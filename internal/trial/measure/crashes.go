@@ -7,9 +7,11 @@ import (
 )
 
 // crash is the time from the end of a member's process until its restart under the same name, if there is one.
+// In a list of departures, it can also start when the member is told to leave.
 type crash struct {
 	index    int // in [crashList]
 	at       time.Duration
+	isLeave  bool
 	detected time.Duration // Never until a probe of the member fails
 	restart  time.Duration // under the same name; Never if there is none
 	// outlivedCluster is set if no member at all was running at some time before it returned, so none knew of it any longer.
@@ -24,17 +26,21 @@ type crashList struct {
 	down map[uint32]*crash // those that haven't returned
 }
 
-func watchCrashes(s *Source) *crashList {
+func watchCrashes(s *Source) *crashList { return listCrashes(s, scenario.Of(scenario.Crashed)) }
+
+// listCrashes takes each event of some kinds for a crash, unless it only ends a leave that is on the list.
+func listCrashes(s *Source, kinds scenario.Kinds) *crashList {
 	l := &crashList{down: map[uint32]*crash{}}
-	s.listenOnly(scenario.Of(scenario.Crashed, scenario.Started, scenario.ProbeFailed), func(e *scenario.Event) {
+	s.listenOnly(kinds|scenario.Of(scenario.Started, scenario.ProbeFailed), func(e *scenario.Event) {
 		if startsAlone := e.Kind == scenario.Started && len(l.down) > 0 && len(s.Running()) == 1; startsAlone {
 			for _, c := range l.down {
 				c.outlivedCluster = true
 			}
 		}
 		switch c := l.down[e.Subject]; {
-		case e.Kind == scenario.Crashed:
-			c = &crash{index: len(l.all), at: e.At, detected: scenario.Never, restart: scenario.Never}
+		case kinds.Has(e.Kind) && c != nil && c.isLeave:
+		case kinds.Has(e.Kind):
+			c = &crash{index: len(l.all), at: e.At, isLeave: e.Kind == scenario.Leaving, detected: scenario.Never, restart: scenario.Never}
 			l.down[e.Subject], l.all = c, append(l.all, c)
 		case c == nil:
 		case e.Kind == scenario.Started:
@@ -71,15 +77,15 @@ type (
 )
 
 func watchRunningRemovals(s *Source) *runningRemovals {
-	return &runningRemovals{trackRemovals(s, scenario.History.Running)}
+	return &runningRemovals{trackRemovals(s, share(s, watchCrashes), scenario.History.Running)}
 }
 
 func watchHealthyRemovals(s *Source) *healthyRemovals {
-	return &healthyRemovals{trackRemovals(s, scenario.History.Healthy)}
+	return &healthyRemovals{trackRemovals(s, share(s, watchCrashes), scenario.History.Healthy)}
 }
 
-func trackRemovals(s *Source, observes func(scenario.History) bool) *removalTracker {
-	crashes, table := share(s, watchCrashes), share(s, watchOpinions)
+func trackRemovals(s *Source, crashes *crashList, observes func(scenario.History) bool) *removalTracker {
+	table := share(s, watchOpinions)
 	t := &removalTracker{observers: newCountedSet(s.selectMembers(observes)), of: map[*crash]*removal{}}
 	s.listenOnly(changesLists|changesMembers, func(e *scenario.Event) {
 		if e.At > t.now {
@@ -93,7 +99,7 @@ func trackRemovals(s *Source, observes func(scenario.History) bool) *removalTrac
 			}
 			return
 		}
-		if e.Kind == scenario.Crashed {
+		if isNew := c != nil && t.of[c] == nil; isNew {
 			listers := table.opinionsAbout(e.Subject).listing.intersection(t.observers.members)
 			t.of[c] = &removal{listers: newCountedSet(listers), at: scenario.Never}
 			t.changed = append(t.changed, t.of[c])

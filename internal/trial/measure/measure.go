@@ -3,7 +3,7 @@
 //
 //	world ──events, messages──▶ scenario.Log ──▶ measure ──▶ trial.Observations
 //
-// A new measure is an entry in one of the lists: accuracy.go, anomaly.go, detection.go,
+// A new measure is an entry in one of the lists: accuracy.go, anomaly.go, churn.go, detection.go,
 // dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go, removals.go,
 // rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
 // Measure a waiting time with [Measure.Wait]. If it's a count of events or a rate, say so in its [Measure.Traits].
@@ -123,7 +123,7 @@ func share[T any](s *Source, begin func(*Source) *T) *T {
 func (s *Source) periods(ns float64) float64 { return ns / float64(s.Period) }
 
 // every is all measures, by name.
-var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, ruleChecks, selection, stalls, traffic, wrongRemovals)),
+var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, churn, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, ruleChecks, selection, stalls, traffic, wrongRemovals)),
 	func(a, b Measure) int { return strings.Compare(a.Name, b.Name) })
 
 // List describes the measures that a world with these abilities can make, and those that
@@ -145,11 +145,14 @@ func List(has Ability, own ...Measure) []trial.Measure {
 	return list
 }
 
+// IsCurve reports whether the metric is a curve. A custom one has only its axis until a trial asks for it.
+func (m *Measure) IsCurve() bool { return m.Curve != nil || m.TimeAxis != nil }
+
 func (m *Measure) described() trial.Measure {
 	traits := m.Traits
 	traits.CountsEvents = traits.CountsEvents || m.Unit == unitOfCounts
 	traits.IsWaitingTime = traits.IsWaitingTime || m.Wait != nil
-	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.Curve != nil, Requires: m.Requires, TimeAxis: m.TimeAxis, Traits: traits}
+	return trial.Measure{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Series: m.IsCurve(), Requires: m.Requires, TimeAxis: m.TimeAxis, Traits: traits}
 }
 
 const unitOfCounts = "events"

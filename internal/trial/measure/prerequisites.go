@@ -9,6 +9,7 @@ import (
 // These are the values of [Measure.Requires].
 var (
 	aCrash      = requireFault("a crash among the faults", "crash", "churn", "restart")
+	aDeparture  = requireFault("a crash or a leave among the faults", "crash", "leave", "churn", "restart")
 	aJoin       = requireFault("a join among the faults", "join", "churn", "restart")
 	aSlowMember = requireFault("a slow member among the faults", "slow", "cpu_exhaustion")
 	anUpdate    = []trial.Prerequisite{{

@@ -22,7 +22,7 @@ var queue = []Measure{
 	},
 	{
 		Name: "queue_length", Unit: "updates", Needs: Nodes, Doc: "Mean number of updates in a running member's gossip queue, by time in seconds, after the warm-up.",
-		TimeAxis: overSeconds, Traits: trial.Traits{IsUnfinished: trial.NeverFinishes},
+		TimeAxis: OverSeconds, Traits: trial.Traits{IsUnfinished: trial.NeverFinishes},
 		Curve: func(s *Source) func() trial.Series {
 			var curve trial.Series
 			look := func() {

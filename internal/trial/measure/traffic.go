@@ -14,14 +14,14 @@ const trafficTerms = " Each point covers the second before its x, starting at th
 // traffic has the metrics of how much members send as time passes.
 var traffic = []Measure{
 	{
-		Name: "messages_over_time", Unit: "messages/s", Needs: Sending, TimeAxis: overSeconds,
+		Name: "messages_over_time", Unit: "messages/s", Needs: Sending, TimeAxis: OverSeconds,
 		Traits: trial.Traits{IsRate: true},
 		Doc: "Messages sent per running member and second, by time in seconds." + trafficTerms +
 			" Multiplied by those running times, the points add up to messages_sent.",
 		Curve: func(s *Source) func() trial.Series { return watchTraffic(s, func(*scenario.Message) int { return 1 }) },
 	},
 	{
-		Name: "bytes_over_time", Unit: "bytes/s", Needs: Sending, Requires: messageSizes, TimeAxis: overSeconds,
+		Name: "bytes_over_time", Unit: "bytes/s", Needs: Sending, Requires: messageSizes, TimeAxis: OverSeconds,
 		Traits: trial.Traits{IsRate: true},
 		Doc: "Bytes sent per running member and second, by time in seconds." + trafficTerms +
 			" Multiplied by those running times, the points add up to bytes_sent, so they omit the 28 bytes of UDP and IP headers" +

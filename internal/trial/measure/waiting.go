@@ -51,28 +51,33 @@ func endingAt(event time.Duration) ending {
 func waitAfterCrashes[T any](unit clock, watch func(*Source) *T, until func(*T, *crash) (time.Duration, ending)) func(*Source) func() Waiting {
 	return func(s *Source) func() Waiting {
 		crashes, watched := share(s, watchCrashes), share(s, watch)
-		return func() (w Waiting) {
-			for _, c := range crashes.all {
-				at, end := until(watched, c)
-				room := unit(s, min(c.restart, s.endTime())-c.at)
-				switch {
-				case end == hasValue:
-					w.Times, w.Room = append(w.Times, unit(s, at-c.at)), append(w.Room, int(room))
-				case end == capped:
-					value := unit(s, s.Now()-c.at)
-					w.Times, w.Missing, w.AreValues = append(w.Times, value), append(w.Missing, value), true
-				case end == stillWaiting && !c.outlivedCluster: // Otherwise, a longer downtime wouldn't give it a value.
-					w.Missing = append(w.Missing, room)
-				case end == unwatched && !c.hasReturned():
-					w.Untimed++
-				}
-				if end != hasValue && end != capped && !c.hasReturned() {
-					w.omitted++
-				}
-			}
-			return w
+		return func() Waiting {
+			return crashes.waitForEach(s, unit, func(c *crash) (time.Duration, ending) { return until(watched, c) })
 		}
 	}
+}
+
+// waitForEach returns the times from each crash until its event. Call it when the trial is over.
+func (l *crashList) waitForEach(s *Source, unit clock, until func(*crash) (time.Duration, ending)) (w Waiting) {
+	for _, c := range l.all {
+		at, end := until(c)
+		room := unit(s, min(c.restart, s.endTime())-c.at)
+		switch {
+		case end == hasValue:
+			w.Times, w.Room = append(w.Times, unit(s, at-c.at)), append(w.Room, int(room))
+		case end == capped:
+			value := unit(s, s.Now()-c.at)
+			w.Times, w.Missing, w.AreValues = append(w.Times, value), append(w.Missing, value), true
+		case end == stillWaiting && !c.outlivedCluster: // Otherwise, a longer downtime wouldn't give it a value.
+			w.Missing = append(w.Missing, room)
+		case end == unwatched && !c.hasReturned():
+			w.Untimed++
+		}
+		if end != hasValue && end != capped && !c.hasReturned() {
+			w.omitted++
+		}
+	}
+	return w
 }
 
 // news is what became of one piece of news, in a metric's unit.

@@ -15,7 +15,13 @@ import (
 func (p *plan) addedMeasures(names []string) (own []measure, err error) {
 	listeners, err := added.Listeners(names, p.run.Measures)
 	for _, l := range listeners {
-		own = append(own, measure{Measure: trial.Measure{Name: l.Name}, of: ofSamples, listen: l.Listen})
+		m := measure{Measure: trial.Measure{Name: l.Name}, of: ofSamples}
+		if l.IsCurve() {
+			m.watch = l.Watch
+		} else {
+			m.listen = l.Listen
+		}
+		own = append(own, m)
 	}
 	return own, err
 }
@@ -26,6 +32,9 @@ func (s *simulation) startAddedMeasures() {
 	for i, m := range s.measures {
 		if m.listen != nil {
 			s.measures[i].record = m.listen(s.trialForCustomMetrics())
+		} else if m.watch != nil {
+			look := m.watch(s.trialForCustomMetrics())
+			s.measures[i].curve = func(*view) float64 { return look() }
 		}
 	}
 	s.letAddedMeasuresLook()

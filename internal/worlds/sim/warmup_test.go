@@ -15,6 +15,7 @@ import (
 var wholeTrial = strings.Fields(`
 	agreement anomaly_detected anomaly_detection anomaly_dissemination rules_broken stall_known_s suspicion_time
 	first_detection first_detection_s first_verdict_s verdict_s removal healthy_removal_s undetected unremoved unremoved_anywhere
+	departure_removal_s wrong_entries_over_time
 	infected infection_latency infection_max infection_median infection_missed
 	group_incomplete join_complete join_latency join_missed joins_open probe_gap_max probe_gap_share
 	group_size group_size_end group_size_first group_size_first_end group_sizes processes processes_end standing standing_end`)
