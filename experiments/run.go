@@ -158,6 +158,11 @@ const notebookWidth = 120
 // Show displays the definition's figures and their captions in the current notebook cell, and prints its tables
 // to standard output. It explains any that it has to skip. If there are none to show, it prints each metric's mean.
 func (r *Results) Show() error {
+	release, err := useAdditions(*r.additions, io.Discard) // A custom metric's entry says how to read it.
+	if err != nil {
+		return err
+	}
+	defer release()
 	o, err := figures.OutcomeOf(r.results)
 	if err != nil {
 		return err
@@ -190,6 +195,11 @@ func (r *Results) Show() error {
 // experiment that it extends gains a figure. If a figure is drawn for each value of an axis, append that value as in
 // its file name: "error-planetlab490".
 func (r *Results) ShowFigures(names ...string) error {
+	release, err := useAdditions(*r.additions, io.Discard)
+	if err != nil {
+		return err
+	}
+	defer release()
 	o, err := figures.OutcomeOf(r.results)
 	if err != nil {
 		return err
