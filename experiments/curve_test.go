@@ -87,5 +87,5 @@ func TestShowKnowsWhereACustomCurveEnds(t *testing.T) {
 	results, err := experiments.Run(smallCluster+"run: {duration: 20s}\nmeasure: [clock]\nfigures: [{name: line, kind: curve, y: clock}]\n"+
 		"tables: [{name: t, columns: [{label: Late, value: 'mean(at(clock, 30))'}]}]", clockCurve(func(float64) bool { return false }))
 	require.NoError(t, err)
-	assert.Contains(t, captureOutput(t, func() { require.NoError(t, results.Show()) }), "clock ends at 20 s")
+	assert.Contains(t, captureOutput(t, func() { require.NoError(t, results.Show()) }), "│ – │", "not the last value, 40")
 }

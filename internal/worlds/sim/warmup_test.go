@@ -28,6 +28,7 @@ faults:
   - {at: 2s, slow: {members: 3, blocked: 9s, normal: 100ms, for: 40s}}
   - {at: 2s, rule: {lose: 70%, for: 20s}}
   - {at: 25s, rule: {delay: 3s, for: 10s}}
+  - {at: 30s, crash: {members: 1, overlap: true}}
 run: {duration: 260s}`
 	metrics := measure.List(measure.Everything)
 	all := "measure: [" + strings.Join(measure.Names(metrics), ", ") + "]"
