@@ -15,6 +15,7 @@ import (
 var wholeTrial = strings.Fields(`
 	agreement anomaly_detected anomaly_detection anomaly_dissemination rules_broken stall_known_s suspicion_time
 	first_detection first_detection_s first_verdict_s verdict_s removal healthy_removal_s undetected unremoved unremoved_anywhere
+	departure_removal_s wrong_entries_over_time
 	infected infection_latency infection_max infection_median infection_missed
 	group_incomplete join_complete join_latency join_missed joins_open probe_gap_max probe_gap_share
 	group_size group_size_end group_size_first group_size_first_end group_sizes processes processes_end standing standing_end`)
@@ -27,6 +28,7 @@ faults:
   - {at: 2s, slow: {members: 3, blocked: 9s, normal: 100ms, for: 40s}}
   - {at: 2s, rule: {lose: 70%, for: 20s}}
   - {at: 25s, rule: {delay: 3s, for: 10s}}
+  - {at: 30s, crash: {members: 1, overlap: true}}
 run: {duration: 260s}`
 	metrics := measure.List(measure.Everything)
 	all := "measure: [" + strings.Join(measure.Names(metrics), ", ") + "]"
