@@ -67,7 +67,7 @@ func (a Axis) explainUnplaced(level Level, scale string) error {
 func (c *Checker) checkContinuous(f FigureSpec, at func(string) string) {
 	c.Want(f.YAxis.Continuous == nil, at("y_axis.continuous"), "only x_axis has this key, because y is always continuous; remove it")
 	c.Want(f.XAxis.Continuous == nil || f.Kind == "xy" || f.Kind == "dots", at("x_axis.continuous"), // checkDots rejects all of x_axis.
-		"not supported with `kind: %s`, which has no categories; remove the key", f.Kind)
+		"not supported with `kind: %s`; remove the key, or use `kind: xy`", f.Kind)
 	c.Want(f.Kind != "xy" || f.XAxis.Scale != "log" || f.IsContinuous(), at("x_axis.continuous"),
 		"a log scale is always continuous; remove this key or `scale: log`")
 	place, err := c.Axes.Find(f.X)

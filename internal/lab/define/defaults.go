@@ -60,7 +60,7 @@ func (d *Definition) explainDecodeError(err error) error {
 		}
 	}
 	if ok && figureKind.MatchString(first.Key) && errors.As(err, new(*keys.Unknown)) {
-		const otherKinds = " (to draw another kind, such as a heat map, see docs/run-experiments.md#export-trial-data)"
+		const otherKinds = " (to draw another kind, see docs/run-experiments.md#export-trial-data)"
 		problem := strings.TrimPrefix(Explain(first, nil).Error(), first.Key+": ")
 		return d.Blame(first.Key, "%s", strings.Replace(problem, "; expected", otherKinds+"; expected", 1))
 	}

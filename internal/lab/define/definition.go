@@ -112,8 +112,8 @@ type FigureSpec struct {
 	Name      string         `key:"name"`
 	Title     string         `key:"title"`
 	Caption   string         `key:"caption"`
-	Kind      string         `key:"kind" one:"xy curve cdf histogram map dots tradeoff"` // "xy" by default
-	X         string         `key:"x"`                                                   // the sweep axis of an xy figure, the rows of dots, or a trade-off's expression
+	Kind      string         `key:"kind" one:"xy curve cdf histogram map dots tradeoff heatmap"` // "xy" by default
+	X         string         `key:"x"`                                                           // the sweep axis of an xy figure, the rows of dots, or a trade-off's expression
 	Y         []Line         `key:"y" need:"a measure or a list of them"`
 	Series    []string       `key:"series"`
 	Facet     string         `key:"facet"`
@@ -345,6 +345,9 @@ func (d *Definition) fillIn() {
 				f.Show = []string{"band"}
 			}
 		}
+		if f.IsHeatmap() && f.Series == nil {
+			f.Series = d.listFreeAxes(*f)
+		}
 		if f.Band == nil {
 			f.Band = []float64{0.05, 0.95}
 		}
@@ -392,7 +395,9 @@ func (f FigureSpec) Expression(l Line) string {
 }
 
 // HasPoints says that each line gives one number for each point.
-func (f FigureSpec) HasPoints() bool { return f.Kind == "xy" || f.Kind == "dots" || f.IsTradeOff() }
+func (f FigureSpec) HasPoints() bool {
+	return f.Kind == "xy" || f.Kind == "dots" || f.IsTradeOff() || f.IsHeatmap()
+}
 
 // IsTradeOff reports whether X is an expression like those of Y, rather than an axis of the sweep.
 func (f FigureSpec) IsTradeOff() bool { return f.Kind == "tradeoff" }

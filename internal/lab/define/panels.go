@@ -24,7 +24,7 @@ func (f FigureSpec) PanelAxis() string {
 
 // HasPanelPerLine reports whether each entry of Y gets its own panel.
 func (f FigureSpec) HasPanelPerLine() bool {
-	return f.Panels != nil && f.Panels.By == "y" || f.IsTradeOff() && len(f.Y) > 1 || f.Kind == "dots" && !f.IsList()
+	return f.Panels != nil && f.Panels.By == "y" || (f.IsTradeOff() || f.IsHeatmap()) && len(f.Y) > 1 || f.Kind == "dots" && !f.IsList()
 }
 
 // IsList reports whether the figure is a dot plot of single numbers, with a row for each entry of Published, Y, and Quoted.

@@ -37,6 +37,9 @@ func (c *Checker) figures() {
 		if f.Kind == "dots" {
 			c.checkDots(f, at)
 		}
+		if f.IsHeatmap() {
+			c.checkHeatmap(f, at)
+		}
 	}
 }
 

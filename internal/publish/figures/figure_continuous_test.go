@@ -108,7 +108,7 @@ func TestValueWithoutAPlaceIsNamed(t *testing.T) {
 		{"a: [1s]", "x: a, x_axis: {scale: log, continuous: false}", "a log scale is always continuous"},
 		{"a: [1s]", "x: a, y_axis: {continuous: true}", "only x_axis has this key"},
 		{"a: [1s]", "kind: cdf, x_axis: {continuous: true}", "not supported with `kind: cdf`"},
-		{"a: [1s]", "kind: heatmap", "such as a heat map, see docs/run-experiments.md#export-trial-data"},
+		{"a: [1s]", "kind: violin", "to draw another kind, see docs/run-experiments.md#export-trial-data"},
 	} {
 		_, err := define.Parse("question", []byte(overAxis(c.sweep, c.spec)))
 		assert.ErrorContains(t, err, c.message)

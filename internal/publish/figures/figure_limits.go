@@ -57,6 +57,9 @@ func measuredSeries(f figure.Figure) []figure.Series {
 	for _, panel := range f.Panels {
 		all = append(all, measuredSeries(panel.Figure)...)
 	}
+	if f.Heatmap != nil {
+		all = append(all, figure.Series{Role: figure.Measured, Y: f.Heatmap.Values()})
+	}
 	if f.Dots != nil {
 		for _, panel := range f.Dots.Panels {
 			all = append(all, panel.Series...)

@@ -71,11 +71,7 @@ func (s *sketch) splitAlong(curves []lineCells) (points []lineCells, marks []fig
 	for _, curve := range curves {
 		parts := s.Plan.Split(curve.cells, at)
 		if unordered == nil {
-			slices.SortStableFunc(parts, func(a, b sweep.Part) int {
-				first, _, _ := a.Level.Magnitude()
-				second, _, _ := b.Level.Magnitude()
-				return cmp.Compare(first, second)
-			})
+			slices.SortStableFunc(parts, func(a, b sweep.Part) int { return compareMagnitudes(a.Level, b.Level) })
 		}
 		for _, of := range parts {
 			step := figure.CurveStep{Name: of.Level.Name, Text: s.levelText(along, of.Level), FullText: s.levelText(along, of.Level)}
@@ -91,6 +87,12 @@ func (s *sketch) splitAlong(curves []lineCells) (points []lineCells, marks []fig
 		}
 	}
 	return points, marks
+}
+
+func compareMagnitudes(a, b define.Level) int {
+	first, _, _ := a.Magnitude()
+	second, _, _ := b.Magnitude()
+	return cmp.Compare(first, second)
 }
 
 func (s *sketch) nameOnlyPoint(p lineCells) string {

@@ -80,7 +80,7 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 		case s.spec.Kind == "cdf" || s.spec.Kind == "histogram":
 			x = append(x, s.compareUnits(s.xAxis(), line.Value, unit, false)...)
 		case s.spec.HasPanelPerLine(): // Each panel's axis has the unit of its own line.
-			y = append(y, own.compareUnits(own.yAxis(), line.Value, unit, s.spec.Kind == "xy")...)
+			y = append(y, own.compareUnits(own.yAxis(), line.Value, unit, s.spec.HasPoints())...)
 		default:
 			y = append(y, s.compareUnits(s.yAxis(), line.Value, unit, s.spec.Kind != "curve")...)
 		}

@@ -54,6 +54,11 @@ func figureNumbers(f figure.Figure) []float64 {
 			}
 		}
 	}
+	if f.Heatmap != nil {
+		for _, cell := range f.Heatmap.Cells {
+			numbers = append(numbers, cell.Value, cell.Low, cell.High)
+		}
+	}
 	if f.TradeOff != nil {
 		for _, p := range f.TradeOff.Points {
 			numbers = append(numbers, p.X.Value, p.X.Low, p.X.High, p.Y.Value, p.Y.Low, p.Y.High)

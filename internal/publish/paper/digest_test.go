@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"math"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -23,6 +24,13 @@ func TestDigestCoversTheDataOfEveryKindOfFigure(t *testing.T) {
 		}},
 	}
 	assert.Equal(t, sha([]byte("[1 2 3 4 5 6 7 8 9 10 11 12 13 14 0.333333333333]"))[:16], digestNumbers(figureNumbers(f)))
+}
+
+func TestDigestCoversEachCellOfAHeatMap(t *testing.T) {
+	f := figure.Figure{Heatmap: &figure.Heatmap{Cells: []figure.HeatCell{
+		{Estimate: figure.Estimate{Value: math.NaN()}}, {Estimate: figure.Estimate{Value: 2, Low: 1, High: math.Inf(1)}},
+	}}}
+	assert.Equal(t, sha([]byte("[NaN 0 0 2 1 +Inf]"))[:16], digestNumbers(figureNumbers(f)))
 }
 
 func TestTableNumbersIgnoreLabelsAndRounding(t *testing.T) {

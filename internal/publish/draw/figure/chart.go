@@ -62,6 +62,9 @@ func (f Figure) Chart() (Chart, error) {
 	if f.TradeOff != nil {
 		fill = f.fillTradeOffChart
 	}
+	if f.Heatmap != nil {
+		fill = f.fillHeatmapChart
+	}
 	base := charts.NewLine()
 	base.SetGlobalOptions(
 		charts.WithInitializationOpts(opts.Initialization{ChartID: id}),

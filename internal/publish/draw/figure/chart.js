@@ -315,8 +315,8 @@ var swimlab = (function () {
       var used = Math.min(width, height / option.swimlabAspect);
       change.grid = [{ left: 10 + (width - used) / 2, top: top, width: used, height: used * option.swimlabAspect }];
     }
-    if (option.swimlabHeight) { // a dot plot, whose axes stand above its rows
-      change.grid = option.grid.map(function () { return { top: top + 50 }; });
+    if (option.swimlabHeight) { // a dot plot or a heat map, whose scale stands above its rows
+      change.grid = option.grid.map(function (own) { return { top: own.top || top + 50 }; });
       chart.getDom().style.height = top + 60 + option.swimlabHeight + "px";
       chart.resize();
     }

@@ -35,6 +35,9 @@ func (f Figure) CSV() ([]byte, error) {
 	comment("title", f.Title)
 	comment("x", f.X.Title())
 	comment("y", f.Y.Title())
+	if h := f.firstHeatmap(); h != nil {
+		comment("series", h.Rows.Title())
+	}
 	if f.Map != nil {
 		comment("x, y, height", f.Map.Unit)
 	} else if f.Panels != nil && f.Panels[0].Map != nil {
@@ -108,6 +111,8 @@ func (f Figure) rows() [][]string {
 		return f.panelRows()
 	case f.TradeOff != nil:
 		return f.TradeOff.rows()
+	case f.Heatmap != nil:
+		return f.Heatmap.rows(f.X.Ticks)
 	case f.Map != nil:
 		return f.Map.rows()
 	case f.Dots != nil:

@@ -29,6 +29,12 @@ func (f Figure) PDFWarning() string {
 			return warning
 		}
 	}
+	if f.Heatmap != nil {
+		texts = append(texts, f.Heatmap.Rows.Title())
+		for _, tick := range f.Heatmap.Rows.Ticks {
+			texts = append(texts, tick.Label)
+		}
+	}
 	if f.TradeOff != nil {
 		texts = append(texts, f.TradeOff.Background)
 		for _, p := range f.TradeOff.Points {

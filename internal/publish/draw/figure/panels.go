@@ -40,6 +40,8 @@ func (f Figure) panelFigures() []Figure {
 			for _, other := range f.Panels {
 				own.Dots.neighbors = append(own.Dots.neighbors, other.Dots.Panels...)
 			}
+		} else if own.Heatmap != nil {
+			own.Heatmap = f.shareColors(own)
 		} else if own.Map == nil {
 			var xs, ys []span
 			own.X, own.Y = f.shareZeroOfX(own.X), f.shareZero(own.Y)

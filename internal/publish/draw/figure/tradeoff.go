@@ -49,6 +49,14 @@ type Estimate struct{ Value, Low, High float64 }
 
 func (e Estimate) hasInterval() bool { return e.Low < e.High }
 
+// bounds returns the interval's two columns in a CSV file.
+func (e Estimate) bounds() []string {
+	if !e.hasInterval() {
+		return []string{"", ""}
+	}
+	return []string{number.Exact(e.Low), number.Exact(e.High)}
+}
+
 func (t *TradeOff) check() error {
 	if len(t.Points) == 0 {
 		return errors.New("has no points to draw")
@@ -67,19 +75,13 @@ func (t *TradeOff) check() error {
 
 // rows start with the columns of any other plot, in which low and high belong to y.
 func (t *TradeOff) rows() [][]string {
-	bounds := func(e Estimate) []string {
-		if !e.hasInterval() {
-			return []string{"", ""}
-		}
-		return []string{number.Exact(e.Low), number.Exact(e.High)}
-	}
 	rows := [][]string{{"series", "role", "x", "y", "low", "high", "x_low", "x_high", "background"}}
 	if t.Along != "" {
 		rows[0] = append(rows[0], t.Along)
 	}
 	for _, p := range t.Points {
 		point := []string{cmp.Or(p.Curve, p.Label), string(Measured), number.Exact(p.X.Value), number.Exact(p.Y.Value)}
-		row := slices.Concat(point, bounds(p.Y), bounds(p.X), []string{fmt.Sprint(p.InBackground)})
+		row := slices.Concat(point, p.Y.bounds(), p.X.bounds(), []string{fmt.Sprint(p.InBackground)})
 		if t.Along != "" {
 			row = append(row, p.Step.Name)
 		}
