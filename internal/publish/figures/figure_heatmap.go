@@ -39,7 +39,8 @@ func (s *sketch) drawHeatmap() (f figure.Figure, err error) {
 		}
 		h.Cells = append(h.Cells, cell)
 	}
-	if !s.MadeUp && len(h.Values()) == 0 { // Made-up numbers may give no value where real ones do.
+	// Made-up numbers may give no value where real ones do, and an empty panel is a result among the others.
+	if len(h.Values()) == 0 && !s.MadeUp && s.panels == nil {
 		return f, s.explainEmpty(line.Value)
 	}
 	if len(h.Values()) < len(h.Cells) {

@@ -48,6 +48,19 @@ func TestHeatMapGetsPanelsForAnAddedAxis(t *testing.T) {
 	assert.NotEqual(t, f.Panels[0].Heatmap.Values(), f.Panels[1].Heatmap.Values())
 }
 
+func TestHeatMapMarksValuesThatLeaveOutEvents(t *testing.T) {
+	const question = `title: Crashes
+system: {protocol: swim, preset: paper, members: 8}
+faults: [{at: 10s, crash: {members: 4}}]
+sweep: {run.duration: [14s, 60s], ping_req_members: [1, 2]}
+trials: 3
+measure: [first_detection]
+figures: [{name: f, kind: heatmap, x: duration, y: first_detection, show: []}]`
+	cells := simulate(t, question).Figures[0].What.Heatmap.Cells
+	assert.Equal(t, []string{"≥ ", ""}, []string{cells[0].Sign, cells[1].Sign})
+	assert.Zero(t, cells[0].High, "no interval was asked for")
+}
+
 func TestHeatMapTakesTheOnlyRemainingAxisForItsRows(t *testing.T) {
 	for _, third := range []string{"where: {c: 1}", "where: {c: [1]}", "facet: c", "panels: c", "series: b"} {
 		d, err := define.ParseQuestion([]byte(overAxis("a: [1, 2], b: [1, 2], c: [1, 2], d: [1]", "kind: heatmap, x: a, "+third)), checkout)

@@ -15,7 +15,7 @@ import (
 func (f Figure) fillHeatmapChart(_ *charts.Line, _ []look) map[string]any {
 	type object = map[string]any
 	l, scale, off := f.layOutHeatmap(), f.colorScale(), object{"show": false}
-	pixels := func(points float64) int { return int(pixelsPerPoint * points) }
+	pixels := func(points float64) int { return int(pixelsPerPoint * fontSlack * points) }
 	var stops, ticks, places []any
 	stripes := scale.bar()
 	for i, stripe := range stripes {
@@ -26,7 +26,8 @@ func (f Figure) fillHeatmapChart(_ *charts.Line, _ []look) map[string]any {
 	}
 	categories := func(labels, title []string, gap, rotation int) object {
 		return object{
-			"type": "category", "data": labels, "axisLine": off, "axisTick": off, "axisLabel": object{"rotate": rotation, "color": hex(ink)},
+			"type": "category", "data": labels, "axisLine": off, "axisTick": off, 
+			"axisLabel": object{"rotate": rotation, "color": hex(ink), "lineHeight": 14}, "nameTextStyle": object{"lineHeight": 16},
 			"name": strings.Join(title, "\n"), "nameLocation": "middle", "nameGap": gap,
 		}
 	}
@@ -34,7 +35,7 @@ func (f Figure) fillHeatmapChart(_ *charts.Line, _ []look) map[string]any {
 	if l.isUpright {
 		rotation = 90
 	}
-	rows := categories(l.rowLabels, l.rowTitle, pixels(l.left-pageMargin)-16*len(l.rowTitle), 0)
+	rows := categories(l.rowLabels, l.rowTitle, pixels(l.left)-4-16*len(l.rowTitle), 0)
 	rows["inverse"] = true
 	foot := pixels(l.labelsHeight) + 24 + 16*len(l.columnTitle)
 	return object{
@@ -54,7 +55,7 @@ func (f Figure) fillHeatmapChart(_ *charts.Line, _ []look) map[string]any {
 		}},
 		"visualMap":     object{"show": false, "dimension": 2}, // ECharts requires one, although each cell has its own color.
 		"tooltip":       object{"trigger": "item", "confine": true, "formatter": script("swimlab.dotTip")},
-		"swimlabHeight": pixels(1.4*l.height) + foot - 10,
+		"swimlabHeight": pixels(l.height) + foot - 10,
 	}
 }
 

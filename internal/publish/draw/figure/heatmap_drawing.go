@@ -54,7 +54,7 @@ func (f Figure) layOutHeatmap() (l heatLayout) {
 	l.left += pageMargin + float64(float64(len(l.rowTitle))*axisTitleRow) + 2*heatGap
 
 	for _, cell := range h.Cells {
-		valueWidth = max(valueWidth, heatValueStyle.Width(cell.text()).Points()+3)
+		valueWidth = max(valueWidth, heatValueStyle.Width(cell.text()).Points()+4)
 	}
 	room := func(page float64) float64 { return page - pageMargin - l.left }
 	l.width = max(room(pageWidth), heatLabelWidth, math.Ceil(valueWidth*columnCount))

@@ -22,9 +22,10 @@ const (
 
 // colorScale gives each value of a heat map a position, from 0 for the palest color to 1 for the darkest.
 type colorScale struct {
-	axis Axis
-	span span
-	zero string // the label of the swatch, if there is one
+	axis    Axis
+	span    span
+	zero    string // the label of the swatch, if there is one
+	isEmpty bool   // No value has a place on it, so its span means nothing.
 }
 
 func (f Figure) colorScale() colorScale {
@@ -39,7 +40,7 @@ func (f Figure) colorScale() colorScale {
 			s.zero = "0"
 		}
 	}
-	if data.min > data.max {
+	if s.isEmpty = data.min > data.max; s.isEmpty {
 		data = span{1, 10}
 	} else if data.max-data.min < 1e-9*math.Abs(data.max) { // A rounding error must not span the whole scale.
 		data.min = data.max
@@ -71,7 +72,7 @@ func (s colorScale) ticks(length float64) []mark {
 		bar.addTick(mark{zeroSwatch / 2, s.zero}, length)
 	}
 	for _, m := range s.axis.marks(s.span, 4) {
-		if m.label != "" {
+		if m.label != "" && !s.isEmpty {
 			bar.addTick(mark{s.position(m.value), m.label}, length)
 		}
 	}
