@@ -71,12 +71,12 @@ func TestHeatMapTakesTheOnlyRemainingAxisForItsRows(t *testing.T) {
 
 func TestHeatMapRejectsKeysThatDoNotApply(t *testing.T) {
 	for spec, message := range map[string]string{
-		"series: b":                                        "figures.0.x: missing",
-		"x: a":                                             "figures.0.series: a heat map has one axis for its rows, but could use b or c",
-		"x: a, series: [b, c]":                             "could use b or c",
-		"x: a, where: {b: 1, c: 1}":                        "figures.0.series: a heat map needs a second axis",
-		"x: a, series: a":                                  "a is already used",
-		"x: a, series: b, x_axis: {scale: log}":            "figures.0.x_axis: a heat map has a column for each value",
+		"series: b":                             "figures.0.x: missing",
+		"x: a":                                  "figures.0.series: a heat map has one axis for its rows, but could use b or c",
+		"x: a, series: [b, c]":                  "could use b or c",
+		"x: a, where: {b: 1, c: 1}":             "figures.0.series: a heat map needs a second axis",
+		"x: a, series: a":                       "a is already used",
+		"x: a, series: b, x_axis: {scale: log}": "figures.0.x_axis: a heat map has a column for each value",
 		"x: a, series: b, x_axis: {continuous: true}":      "figures.0.x_axis.continuous: not supported",
 		"x: a, series: b, show: [trials]":                  "figures.0.show: `kind: heatmap` can show only",
 		"x: a, series: b, bins: 3":                         "figures.0.bins",

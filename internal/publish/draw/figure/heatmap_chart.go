@@ -26,7 +26,7 @@ func (f Figure) fillHeatmapChart(_ *charts.Line, _ []look) map[string]any {
 	}
 	categories := func(labels, title []string, gap, rotation int) object {
 		return object{
-			"type": "category", "data": labels, "axisLine": off, "axisTick": off, 
+			"type": "category", "data": labels, "axisLine": off, "axisTick": off,
 			"axisLabel": object{"rotate": rotation, "color": hex(ink), "lineHeight": 14}, "nameTextStyle": object{"lineHeight": 16},
 			"name": strings.Join(title, "\n"), "nameLocation": "middle", "nameGap": gap,
 		}

@@ -97,7 +97,7 @@ func (s colorScale) bar() []color.NRGBA {
 
 // colorsOf returns a cell's color, and black or white for its text, whichever has more contrast.
 func (s colorScale) colorsOf(cell HeatCell) (fill, text color.NRGBA) {
-	const darkFrom = 0.645 // the position at which both have a contrast ratio above 4.5
+	const darkFrom = 0.625 // the position at which both have a contrast ratio above 4.5
 	if cell.isMissing() {
 		return white, grey
 	}

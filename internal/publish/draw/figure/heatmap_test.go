@@ -85,7 +85,7 @@ func TestHeatMapTellsMissingFromZeroInEveryFormat(t *testing.T) {
 	csv, err := f.CSV()
 	require.NoError(t, err)
 	assert.Contains(t, string(csv), "# series: members\n# low, high: 95% CI\n")
-	assert.Contains(t, string(csv), "series,x,y,low,high\n16,w0,0,,\n16,w1,,,\n16,w2,+Inf,,\n16,w3,12.345,10,+Inf\n")
+	assert.Contains(t, string(csv), "series,x,y,low,high\n16,w0,0,,\n16,w1,,,\n16,w2,inf,,\n16,w3,12.345,10,inf\n")
 
 	chart, err := f.Chart()
 	require.NoError(t, err)
