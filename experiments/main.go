@@ -11,7 +11,7 @@
 //
 //	func main() { experiments.Main(source, experiments.Layer("candid", keys{}, candid)) }
 //
-// `repro init DIR --go` creates such a program, and docs/write-a-paper.md is the tutorial.
+// `repro init DIR --go` creates such a program, and docs/change-a-protocol.md is the tutorial.
 // [Addition] explains how an extension gets its settings.
 //
 // Trials run concurrently, and the same seed must always give the same result. An extension must not modify

@@ -36,7 +36,7 @@ func TestAReaderWalksFromAQuestionToAPaperInABrowser(t *testing.T) {
 	assert.Empty(t, value[string](b, `[...document.querySelectorAll("a[href*='github.com/swimlab']")].join(" ")`), "nothing of ours needs a connection")
 	b.do(chromedp.Click(`#lifeguard2018 a[href="#open-questions"]`, chromedp.ByQuery))
 	b.until(`!document.getElementById("open-questions").hidden`)
-	b.do(chromedp.Click(`#open-questions a[href$="docs/write-a-paper.md"]`, chromedp.ByQuery), chromedp.WaitReady(".document h1", chromedp.ByQuery))
+	b.do(chromedp.Click(`#open-questions a[href$="docs/change-a-protocol.md"]`, chromedp.ByQuery), chromedp.WaitReady(".document h1", chromedp.ByQuery))
 	if folder := os.Getenv("SWIMLAB_PICTURES"); folder != "" { // to look at them
 		for name, size := range map[string][2]int64{"literature-wide": {1400, 860}, "literature-phone": {420, 800}} {
 			for _, at := range []string{"", "#vivaldi2004"} {

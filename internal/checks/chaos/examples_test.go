@@ -32,7 +32,7 @@ var examples = []struct {
 	turnOn     func(trial.Spec)
 }{
 	{"humble", "swim/live/example_layer_test.go", withLayer("humble")},
-	{"candid", "docs/write-a-paper.md", withLayer("candid")},
+	{"candid", "docs/change-a-protocol.md", withLayer("candid")},
 	{"wary", "internal/lab/workspace/template/main.go.tmpl", withLayer("wary")},
 	// It holds every return back, and forgives before the calm of a history ends.
 	{"damping", "examples/damping/main.go", withLayer(section{"damping": section{"suppress": 1, "forgive": "15s"}})},

@@ -15,24 +15,27 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestTheTutorialWorks does what docs/write-a-paper.md says, in an empty folder. A block after a line that
+// TestTheTutorialWorks does what each tutorial says, in an empty folder. A block after a line that
 // ends with `path`: is a file. In a block of commands, the lines without $ are parts of what the
 // command before them prints, in this order.
 func TestTheTutorialWorks(t *testing.T) {
 	w := newWalk(t)
 	w.installRepro()
-	for _, b := range blocksOf(read(t, tutorial)) {
-		if b.language == "console" {
-			w.run(b)
-			continue
+	for _, tutorial := range tutorials {
+		w.dir = t.TempDir()
+		for _, b := range blocksOf(read(t, tutorial)) {
+			if b.language == "console" {
+				w.run(b)
+				continue
+			}
+			require.NotEmpty(t, b.path, "%s, line %d: a block of %s without a path; want one, or commands", tutorial, b.line, b.language)
+			w.writeFile(b.path, b)
 		}
-		require.NotEmpty(t, b.path, "docs/write-a-paper.md, line %d: a block of %s without a path; want one, or commands", b.line, b.language)
-		w.writeFile(b.path, b)
-	}
 
-	checked, problems := readResults(t, filepath.Join(w.dir, "paper", "values.json")).checkPage(tutorial, read(t, tutorial))
-	assert.Positive(t, checked)
-	assert.Empty(t, problems)
+		checked, problems := readResults(t, filepath.Join(w.dir, "paper", "values.json")).checkPage(tutorial, read(t, tutorial))
+		assert.Positive(t, checked)
+		assert.Empty(t, problems)
+	}
 
 	w.dir = t.TempDir() // and the workspace without Go, as init writes it
 	w.run(block{lines: []string{"$ repro init plain", "$ cd plain", "$ repro all", "plain/accused: 60 trials to run", "$ repro verify", "different: 0", "$ make"}})

@@ -24,7 +24,7 @@ func TestManualCommandsWork(t *testing.T) {
 	shell.installRepro()
 	tested := 0
 	for _, page := range pages(t) {
-		if path.Dir(page) != "docs" && page != design || page == tutorial {
+		if path.Dir(page) != "docs" && page != design || slices.Contains(tutorials, page) {
 			continue
 		}
 		text := read(t, page)

@@ -38,7 +38,7 @@ func TestPagesQuoteTheResults(t *testing.T) {
 	require.NoError(t, err)
 	total := 0
 	for _, page := range slices.Concat(pages(t), definitions, []string{"notebooks/papers/questions.yaml"}) {
-		if page == tutorial || olderVersion.MatchString(page) {
+		if slices.Contains(tutorials, page) || olderVersion.MatchString(page) {
 			continue // their results are not in paper/
 		}
 		checked, problems := known.checkPage(page, read(t, page))
@@ -83,8 +83,8 @@ func TestAMisquotedResultIsFound(t *testing.T) {
 	}
 }
 
-// tutorial quotes the results of its own workspace, which TestTheTutorialWorks computes.
-const tutorial = "docs/write-a-paper.md"
+// tutorials quote the results of their own workspaces, which TestTheTutorialWorks computes.
+var tutorials = []string{"docs/write-a-paper.md", "docs/change-a-protocol.md"}
 
 var (
 	olderVersion    = regexp.MustCompile(`\.v\d+\.yaml$`)

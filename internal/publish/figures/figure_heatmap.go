@@ -52,7 +52,7 @@ func (s *sketch) drawHeatmap() (f figure.Figure, err error) {
 
 // heatmapAxis returns an axis with a tick for each value that the sketch shows, and those values in the order of the ticks.
 func (s *sketch) heatmapAxis(spec define.AxisSpec, name string) (figure.Axis, []define.Level) {
-	a, shown := axis(spec, name, ""), s.shownAxis(name)
+	a, shown := axis(spec, s.Plan.Definition.Heading(name), ""), s.shownAxis(name)
 	if _, unordered := shown.Dimension(); unordered == nil {
 		slices.SortStableFunc(shown.Levels, compareMagnitudes)
 	}
