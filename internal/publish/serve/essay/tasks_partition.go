@@ -35,7 +35,10 @@ func findSplitCluster(r *GroupRun) (float64, string) {
 // returns 0 if that never happened.
 func findHealedCluster(r *GroupRun) (float64, string) {
 	for _, m := range r.Messages {
-		if m.Kind != "push/pull" || m.Lost != "" || !crossesPartition(m.From, m.To, len(r.Members)) || !r.isSplit(m.Sent) {
+		if m.Kind != "push/pull" || m.Lost != "" || !crossesPartition(m.From, m.To, len(r.Members)) {
+			continue
+		}
+		if !r.isSplit(m.Sent) && !r.isSplit(m.Ended-justBefore) { // The split can become complete while the message is in flight.
 			continue
 		}
 		if healed := r.findRecovery(m.Ended); healed > 0 {

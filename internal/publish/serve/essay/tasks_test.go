@@ -67,3 +67,13 @@ func TestOnlyReconnectionHealsAPartition(t *testing.T) {
 	assert.True(t, split.isSplit(split.End))
 	assert.Zero(t, split.Tasks[1].SolvedAt)
 }
+
+// At these times, the push/pull that heals the cluster is already in flight when the figure pauses.
+func TestPushPullInFlightSolvesTheRepairTask(t *testing.T) {
+	for _, at := range []int{55, 60} {
+		split := fmt.Sprintf("%d:split", at)
+		paused := runTasks(t, "partition", split)[0].SolvedAt
+		assert.Greater(t, runTasks(t, "partition", fmt.Sprintf("%s,%.3f:repair", split, paused+0.001))[1].SolvedAt, paused, split)
+		assert.Zero(t, runTasks(t, "partition", split)[1].SolvedAt, "without a repair, the push/pull is lost")
+	}
+}
