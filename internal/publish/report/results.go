@@ -9,6 +9,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
+	"github.com/swimlab/swimlab/internal/text/table"
 )
 
 // Plot is our version of a published figure.
@@ -115,7 +116,9 @@ func (s Site) resultOf(line scorecard.Line) result {
 // answer is a published result on its experiment's page.
 type answer struct {
 	scorecard.Line
-	Figure *figureView // nil for a table
+	Figure *figureView // nil if the page has no plot of it
+	// Tables have our data for a published table.
+	Tables []table.Table
 }
 
 // figureView is a figure with the path of its files, without an extension.
@@ -124,7 +127,7 @@ type figureView struct {
 	Path string
 }
 
-// placeFigures puts each published figure into its answer, and returns the figures that remain.
+// placeFigures puts each published result's plot and tables into its answer, and returns the figures that remain.
 func (p Page) placeFigures() (answers []answer, others []figureView) {
 	var names []string
 	for _, f := range p.Figures {
@@ -132,12 +135,19 @@ func (p Page) placeFigures() (answers []answer, others []figureView) {
 		others = append(others, figureView{f, path.Base(p.ID) + "/" + path.Base(f.ID)})
 	}
 	for _, line := range p.Answers {
-		a, name := answer{Line: line}, FindPlot(names, p.Plots[line.Item].Prefix)
-		if at := slices.IndexFunc(others, func(f figureView) bool { return path.Base(f.ID) == name }); at >= 0 && !isTable(line) {
+		a, name := answer{Line: line, Tables: p.findTables(line)}, FindPlot(names, p.Plots[line.Item].Prefix)
+		if at := slices.IndexFunc(others, func(f figureView) bool { return path.Base(f.ID) == name }); at >= 0 {
 			a.Figure = new(others[at])
 			others = slices.Delete(others, at, at+1)
 		}
 		answers = append(answers, a)
 	}
 	return answers, others
+}
+
+// findTables returns the page's tables that are named after a published table, such as table5 and table5-full for Table V.
+func (p Page) findTables(line scorecard.Line) []table.Table {
+	return slices.DeleteFunc(slices.Clone(p.Tables), func(t table.Table) bool {
+		return !isTable(line) || !slices.Contains(strings.Split(path.Base(t.ID), "-"), define.ShortName(line.Item))
+	})
 }
