@@ -260,7 +260,7 @@ func TestAnAddressAddsNothingOfItsOwn(t *testing.T) {
 func TestAPageSaysWhatIsWrongWithItsAddress(t *testing.T) {
 	b := newBrowser(t)
 	b.do(chromedp.Navigate(b.base+"/coordinates?hosts=2"), chromedp.WaitReady(`html[data-state="wrong"]`, chromedp.ByQuery))
-	assert.Equal(t, `hosts: "2" is not valid; expected a whole number from 3 to 1024`, b.text("#notice"))
+	assert.Equal(t, `Maximum hosts: "2" is not valid; expected a whole number from 3 to 1024`, b.text("#notice"))
 }
 
 // Going back begins the replay again: what is counted there must come out the same.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"net/url"
+	"strconv"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/operate/blame"
@@ -62,9 +63,12 @@ func ParseGroup(query url.Values) (GroupOptions, error) {
 	o.Loss = r.fraction("loss", 0, 0.9)
 	o.Crash = r.whole("crash", 0, 0, o.Members-1)
 	o.Slow = r.whole("slow", 0, 0, o.Members-1)
-	o.Blocked = r.duration("blocked", 8*time.Second, time.Millisecond, time.Minute)
+	o.Blocked = r.duration("blocked", 16*time.Second, time.Millisecond, time.Minute)
 	o.Partition = r.whole("partition", 0, 0, o.Members-1)
 	o.Duration = r.duration("duration", time.Minute, onset+time.Second, 10*time.Minute)
+	if needed := o.Slow + o.Crash + o.Partition; needed > o.Members {
+		r.blame("members", strconv.Itoa(o.Members), fmt.Sprintf("at least %d, because the overloaded, crashing, and partitioned members are all different", needed))
+	}
 	return o, r.done()
 }
 

@@ -26,7 +26,7 @@
       var script = document.createElement("script");
       script.src = folder + "simulator.js";
       script.onload = function () { resolve(swimlab.simulator); };
-      script.onerror = function () { reject(new Error("The simulator could not be loaded.")); };
+      script.onerror = function () { reject(new Error("The simulator could not be loaded. Check that the server is still running, and reload this page.")); };
       document.head.append(script);
     });
     simulator = function () { return loaded; };

@@ -94,6 +94,7 @@ function recolour() {
 
 function choose(i) {
   scene.chosen = i;
+  $("not-found").textContent = "";
   address.set("node", i < 0 ? null : replay.places[i].name);
   keep();
   player.redraw();
@@ -140,6 +141,7 @@ function show(got, first) {
   events();
   $("judged").textContent = replay.judged;
   $("title").textContent = replay.title ?? "";
+  $("not-found").textContent = "";
   $("names").replaceChildren(...replay.places.map((p) => new Option(p.name)));
   const notes = [];
   const shown = replay.shares.slice(0, 3).reduce((a, b) => a + b, 0);
@@ -254,8 +256,14 @@ stage.addEventListener("click", (e) => {
   choose(i === scene.chosen ? -1 : i);
 });
 $("find").addEventListener("change", () => {
-  const i = replay ? replay.places.findIndex((p) => p.name.toLowerCase() === $("find").value.trim().toLowerCase()) : -1;
-  if (i < 0) return;
+  if (!replay) return;
+  const wanted = $("find").value.trim();
+  const find = (key) => replay.places.findIndex((p) => p[key] && p[key].localeCompare(wanted, "en", { sensitivity: "base" }) === 0);
+  const i = find("name") >= 0 ? find("name") : find("city"); // The map labels nodes with their cities.
+  if (i < 0) {
+    $("not-found").textContent = wanted && `No node or city is named “${wanted}”. Choose a name from the list.`;
+    return;
+  }
   if (replay.radius) Object.assign(camera, facing([i]));
   choose(i);
 });

@@ -46,7 +46,11 @@ function words(t) {
   const k = current(t), kinds = new Map();
   for (const [label] of ring.troubles.values()) kinds.set(label, (kinds.get(label) ?? 0) + 1);
   const c = replay.cases[k], past = c?.declared !== undefined && t !== toldAt && t > c.declared + 1;
-  const text = !c ? calm(group, ring.troubles) : past ? `At ${c.declared.toFixed(1)} s: ${sentence(replay, c)} This declaration ${group.view(c.accuser, c.member) === state.faulty ? "still" : "no longer"} stands.` : sentence(replay, c);
+  const stands = c && group.view(c.accuser, c.member) === state.faulty;
+  let text = c ? sentence(replay, c) : calm(group, ring.troubles);
+  if (past) text = `At ${c.declared.toFixed(1)} s: ${text} This declaration ${stands ? "still" : "no longer"} stands.`;
+  // When a stall ends, a member's timers fire before it reads the refutation in its inbox.
+  else if (c?.declared !== undefined && t >= momentOf(c) && !stands) text += ` Member ${c.accuser} withdraws this declaration immediately.`;
   if ($("headline").textContent !== text) $("headline").textContent = text; // it is read aloud when it changes
   const verdicts = `False positives: ${group.falselyInAll ? `${group.falsely} so far, ${group.falselyInAll} in this trial` : "none in this trial"}.`;
   const among = [...[...kinds].map(([label, n]) => `${n} ${label}`), `${wronged} healthy but declared dead`];
@@ -267,6 +271,7 @@ async function begin() {
   address = new Address(form, view);
   if (!["experiment", ...Object.keys(usual)].some((name) => address.get(name))) choose($("story").value); // the first
   trial.fields();
+  lockLifeguard();
   story();
   player.onpause = keep;
   await run(true);
@@ -275,6 +280,13 @@ async function begin() {
 // usual are the reader's own settings as the page has them: a group in which nothing happens.
 const setting = (el) => el.type === "checkbox" ? String(el.checked) : el.value;
 const usual = Object.fromEntries([...$("own").querySelectorAll("[name]")].map((el) => [el.name, setting(el)]));
+
+// lockLifeguard ticks and disables Lifeguard's box while the chosen protocol includes Lifeguard.
+function lockLifeguard() {
+  const { lifeguard, preset } = form.elements, isIncluded = preset.value === "patient";
+  lifeguard.checked ||= isIncluded;
+  lifeguard.disabled = preset.disabled || isIncluded;
+}
 
 // story names the story that the settings are, if they are one.
 function story() {
@@ -297,8 +309,10 @@ form.addEventListener("change", (e) => {
     if (!e.target.value) return;
     trial.choose("");
     choose(e.target.value);
+    lockLifeguard();
   } else {
     if (e.target.name === "experiment") trial.choose(e.target.value); else trial.cell();
+    lockLifeguard();
     story();
   }
   form.requestSubmit();

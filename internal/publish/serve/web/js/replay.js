@@ -21,6 +21,14 @@ export function mark(state) { document.documentElement.dataset.state = state; }
 
 let under; // the request under way
 
+// useLabel replaces the key that an error begins with, such as "slow", by the label of that field in the page's form.
+function useLabel(message) {
+  return message.replace(/^\w+(?=: )/, (key) => {
+    const label = document.getElementById("controls").elements.namedItem(key)?.labels?.[0];
+    return label?.firstChild.textContent.trim() ?? key;
+  });
+}
+
 // ask has a page's replay made, tells of it in the page's notice, and gives it to
 // show. A request under way is given up for it. What goes wrong is put into the
 // notice, with what fail has to add.
@@ -40,7 +48,7 @@ export async function ask(kind, query, show, fail) {
     if (e.name === "AbortError") return;
     const more = fail();
     notice.className = "notice wrong";
-    notice.textContent = more ? `${e.message}\n${more}` : e.message;
+    notice.textContent = useLabel(e.message) + (more ? `\n${more}` : "");
     mark("wrong");
   }
 }
