@@ -71,6 +71,10 @@ To host the site for other people, use "repro site". Press Ctrl-C to stop the se
 // livePages are the pages with the datasets of store. Without a root they have no definitions.
 func (s *session) livePages(ctx context.Context, store *datasets.Store) (serve.Config, error) {
 	pages := serve.Config{Report: s.report, IsOfReport: report.Owns, Sources: s.carried, Cells: serve.Cells{}}
+	pages.ReadECharts = func() []byte {
+		script, _ := report.ReadScript(s.assets()) // The remedy for a damaged copy is the same as for a missing one.
+		return script
+	}
 	var sweeps []*run.Plan
 	if s.root != "" {
 		j, err := s.loadAll()
@@ -191,8 +195,9 @@ func newAssetsCommand(s *session) *cobra.Command {
 		Use:   "assets [FILE]",
 		Short: "Install ECharts, so that reports are interactive offline",
 		Long: `Install ECharts, the library behind the report's interactive figures, in .repro/assets.
-Later reports include this copy, so they work offline. The library is downloaded unless you give
-FILE, which is dist/echarts.min.js from the echarts npm package. Its checksum is always verified.`,
+"repro serve" uses this copy at once, and later reports include it, so they work offline.
+The library is downloaded unless you give FILE, which is dist/echarts.min.js from the echarts
+npm package. Its checksum is always verified.`,
 		Example: `  repro assets
   repro assets node_modules/echarts/dist/echarts.min.js`,
 		Args: wants(0, 1, "one file at most"),
@@ -211,7 +216,7 @@ FILE, which is dist/echarts.min.js from the echarts npm package. Its checksum is
 			} else if err := report.InstallAssets(cmd.Context(), args[0], s.assets()); err != nil {
 				return err
 			}
-			fmt.Fprintln(cmd.OutOrStdout(), "future reports will include the chart script from", s.assets())
+			fmt.Fprintln(cmd.OutOrStdout(), "`repro serve` and future reports will use the chart script in", s.assets())
 			return nil
 		},
 	}, "root")

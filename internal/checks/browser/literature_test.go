@@ -87,3 +87,12 @@ func TestAnOperatorFollowsTheNotesOfAQuestionInABrowser(t *testing.T) {
 	assert.Contains(t, b.text(".trail"), "What explains what I see? · 4 of 4")
 	assert.Equal(t, "I run Consul or Serf. What explains what I see?", b.text(".questions [aria-current=true]"))
 }
+
+func TestLinkToASectionOfANoteOpensThatSection(t *testing.T) {
+	b := newBrowser(t)
+	b.do(chromedp.EmulateViewport(390, 720), chromedp.Navigate(b.base+"/source/vivaldi/README.md"))
+	b.do(chromedp.Click(`a[href$="what-we-found"]`, chromedp.ByQuery), chromedp.WaitReady(`html[data-state="ready"]`, chromedp.ByQuery))
+	b.awaitFrame()
+	const paragraph = `[...document.querySelectorAll("#vivaldi2004:not([hidden]) p")].find(p => p.textContent.startsWith("We know these findings"))`
+	assert.InDelta(t, 0, value[float64](b, paragraph+".getBoundingClientRect().top"), 30)
+}

@@ -29,10 +29,7 @@ var pageText string
 // Attributes align cells, because the pages refuse styles of their own.
 var tables = goldmark.WithExtensions(extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)))
 
-var (
-	cards     = goldmark.New(tables)
-	documents = goldmark.New(tables, anchors, goldmark.WithParserOptions(parser.WithAutoHeadingID()))
-)
+var documents = goldmark.New(tables, anchors, goldmark.WithParserOptions(parser.WithAutoHeadingID()))
 
 // Document is a whole Markdown file as HTML; its links stay as they are.
 func Document(text []byte) (template.HTML, error) {
@@ -44,16 +41,21 @@ func Document(text []byte) (template.HTML, error) {
 // relative finds links to files of the repository.
 var relative = regexp.MustCompile(`href="([^"#:][^":]*)"`)
 
-// html is Markdown of a file in a folder, with links that hold on the page.
-func (l *Library) html(links Links, folder, text string) (template.HTML, error) {
+// SectionID returns the HTML id of a card's heading or anchor, such as vivaldi2004:exercise. Cards share one page, and
+// many have the same headings. Without a section, it returns the id of the card.
+func SectionID(card, section string) string { return strings.TrimSuffix(card+":"+section, ":") }
+
+// html is a card's Markdown from a file in a folder, with links that hold on the page.
+func (l *Library) html(links Links, folder, card, text string) (template.HTML, error) {
 	if _, rest, headed := strings.Cut(text, "\n"); headed && strings.HasPrefix(text, "# ") {
 		text = rest
 	}
-	var out bytes.Buffer
-	if err := cards.Convert([]byte(text), &out); err != nil {
+	out, err := Document([]byte(text))
+	if err != nil {
 		return "", err
 	}
-	return template.HTML(relative.ReplaceAllStringFunc(l.inlineImages(folder, out.String()), func(found string) string {
+	html := strings.ReplaceAll(string(out), ` id="`, ` id="`+template.HTMLEscapeString(card)+":") // In text, quotes are escaped.
+	return template.HTML(relative.ReplaceAllStringFunc(l.inlineImages(folder, html), func(found string) string {
 		to := path.Join(folder, relative.FindStringSubmatch(found)[1])
 		if id := l.findCard(to); id != "" {
 			return `href="#` + id + `"`
@@ -78,8 +80,8 @@ func (l *Library) findCard(target string) string {
 	if key, is := strings.CutPrefix(target, path.Join(Dir, bibliographyPage)+"#"); is {
 		return key
 	}
-	if key := noteKey(target); key != "" {
-		return key
+	if file, section, _ := strings.Cut(target, "#"); noteKey(file) != "" {
+		return SectionID(noteKey(file), section)
 	}
 	for _, s := range l.Sections {
 		if target == "RESEARCH.md#"+headingAnchor(s.Title) {
@@ -92,16 +94,16 @@ func (l *Library) findCard(target string) string {
 // Page is the map with its questions and cards, as HTML to put into a page.
 func (l *Library) Page(links Links) (template.HTML, error) {
 	var wrong error
-	html := func(folder, text string) template.HTML {
-		out, err := l.html(links, folder, text)
+	html := func(folder, card, text string) template.HTML {
+		out, err := l.html(links, folder, card, text)
 		if err != nil {
 			wrong = err
 		}
 		return out
 	}
 	t, err := template.New("").Funcs(template.FuncMap{
-		"note":     func(text string) template.HTML { return html(Dir, text) },
-		"research": func(text string) template.HTML { return html("", text) },
+		"note":     func(card, text string) template.HTML { return html(Dir, card, text) },
+		"research": func(card, text string) template.HTML { return html("", card, text) },
 		"paper":    l.Paper, "citedBy": l.CitedBy,
 		"rfc": func(number int) string {
 			return links.Source + "/" + l.rfcs[strconv.Itoa(number)]

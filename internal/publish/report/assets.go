@@ -89,9 +89,9 @@ func checkScript(file string, script []byte) error {
 	return fmt.Errorf("assets: %s has sha256 %s; expected %s, that of Apache ECharts %s (%s)", file, got, scriptSHA256, figure.EChartsVersion, ScriptURL)
 }
 
-// localScript reads the chart script from an assets folder; nil when the folder
-// or the script is not there.
-func localScript(dir string) ([]byte, error) {
+// ReadScript reads the chart script from an assets folder; nil when the folder
+// or the script is not there, or with an error.
+func ReadScript(dir string) ([]byte, error) {
 	if dir == "" {
 		return nil, nil
 	}
@@ -103,7 +103,10 @@ func localScript(dir string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("report: cannot read %s: %w", file, cause(err))
 	}
-	return script, checkScript(file, script)
+	if err := checkScript(file, script); err != nil {
+		return nil, err
+	}
+	return script, nil
 }
 
 // cause is what went wrong without the name of the file, which may be one that

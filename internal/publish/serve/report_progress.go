@@ -27,7 +27,7 @@ type Progress struct{ Drawn, Total int }
 type preparedReport struct {
 	prepare  func() (dir string)
 	progress func() *Progress
-	isShown  func(dir, name string) bool // see [Config.IsOfReport]
+	serve    func(dir string) http.Handler
 
 	mu      sync.Mutex
 	current *preparation // shared by the requests that arrive meanwhile; nil if there is none
@@ -53,7 +53,7 @@ func (p *preparedReport) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", reportPolicy) // for the inline script
 		_ = progressPage.Execute(w, map[string]any{"Header": web.Header("/", "Report"), "Progress": p.progress()})
 	case <-job.done:
-		report(job.dir, p.isShown).ServeHTTP(w, r)
+		p.serve(job.dir).ServeHTTP(w, r)
 	}
 }
 

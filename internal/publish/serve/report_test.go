@@ -2,7 +2,6 @@ package serve_test
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
@@ -27,14 +26,34 @@ func TestBrowserStoresNoFileThatARunRewrites(t *testing.T) {
 }
 
 func TestAServedReportAsksNoOtherHostForItsCharts(t *testing.T) {
-	const local = `<script defer src="assets/echarts.min.js"></script><img src="figure.svg">`
-	const remote = `<script defer src="https://example.org/echarts.min.js" integrity="sha384-x"></script>`
-	dir := t.TempDir()
+	var installed []byte
+	c := serve.Config{Report: t.TempDir(), ReadECharts: func() []byte { return installed }}
+	const remote = `<script defer src="https://example.org/echarts.min.js" integrity="sha384-x"></script><img src="figure.svg">`
 	for _, name := range []string{"index.html", "page.html"} {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(remote+local), 0o644))
+		require.NoError(t, os.WriteFile(filepath.Join(c.Report, name), []byte(remote), 0o644))
 	}
-	answer := httptest.NewRecorder()
-	serve.Handler(serve.Config{Report: dir}).ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "http://localhost/report/page.html", nil))
-	assert.Equal(t, local, answer.Body.String())
-	assert.Contains(t, answer.Header().Get("Content-Security-Policy"), "default-src 'self'")
+	const script = "/report/assets/echarts.min.js"
+	page := ask(c, "/report/page.html", nil)
+	assert.Equal(t, `<script defer src="`+script+`"></script><img src="figure.svg">`, page.Body.String())
+	assert.Contains(t, page.Header().Get("Content-Security-Policy"), "default-src 'self'")
+
+	assert.Contains(t, ask(c, script, nil).Body.String(), "repro assets")
+	installed = []byte("installed copy")
+	assert.Equal(t, "installed copy", ask(c, script, nil).Body.String())
+	require.NoError(t, os.Mkdir(filepath.Join(c.Report, "assets"), 0o755))
+	require.NoError(t, os.WriteFile(filepath.Join(c.Report, "assets", "echarts.min.js"), []byte("report's copy"), 0o644))
+	assert.Equal(t, "report's copy", ask(c, script, nil).Body.String())
+}
+
+func TestUnknownURLGetsAPageWithNavigation(t *testing.T) {
+	c, _ := site(t)
+	require.NoError(t, os.MkdirAll(c.Report, 0o755))
+	require.NoError(t, os.WriteFile(filepath.Join(c.Report, "index.html"), nil, 0o644))
+	for _, target := range []string{"/nowhere", "/a/b/c.html", "/source/docs/absent.md", "/report/swim2002/absent.html"} {
+		answer := ask(c, target, nil)
+		assert.Equal(t, http.StatusNotFound, answer.Code, target)
+		for _, want := range []string{"Page not found", filepath.Base(target), `href="/report/index.html"`, `href="/style.css"`} {
+			assert.Contains(t, answer.Body.String(), want, target)
+		}
+	}
 }

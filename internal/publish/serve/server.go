@@ -34,6 +34,8 @@ type Config struct {
 	ReportProgress func() *Progress
 	// IsOfReport, if set, limits what is served from a report's directory, in which users may also save their own files.
 	IsOfReport func(dir, name string) bool
+	// ReadECharts, if set, returns the installed copy of ECharts, or nil. It is used for a report that has no copy of its own.
+	ReadECharts func() []byte
 	// Sources is the code and the documents that the pages speak of. Anyone may read all of it.
 	Sources fs.FS
 	// Catalogue lists what there is to choose from; it is sent as JSON.
@@ -65,9 +67,9 @@ func Handler(c Config) http.Handler {
 		})
 	}
 	if c.PrepareReport != nil {
-		mux.Handle("GET /report/", &preparedReport{prepare: c.PrepareReport, progress: c.ReportProgress, isShown: c.IsOfReport})
+		mux.Handle("GET /report/", &preparedReport{prepare: c.PrepareReport, progress: c.ReportProgress, serve: c.report})
 	} else {
-		mux.Handle("GET /report/", report(c.Report, c.IsOfReport))
+		mux.Handle("GET /report/", c.report(c.Report))
 	}
 	mux.HandleFunc("GET /report/simulator.js", func(w http.ResponseWriter, _ *http.Request) { // of a site it is the simulator itself
 		w.Header().Set("Content-Type", "text/javascript")
@@ -113,10 +115,19 @@ func servePage(w http.ResponseWriter, r *http.Request) {
 	}
 	content, err := web.Render(name)
 	if err != nil {
-		http.NotFound(w, r)
+		notFound(w, r)
 		return
 	}
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(content))
+}
+
+// notFound is [http.NotFound] with the site's navigation.
+func notFound(w http.ResponseWriter, r *http.Request) {
+	const text = template.HTML(`<h1>Page not found</h1>
+<p>This site has nothing at that URL. Choose a page above, or look in <a href="/source/docs/README.md">the manual's index</a>.</p>`)
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(http.StatusNotFound)
+	_ = document.Execute(w, map[string]any{"Name": short(r.URL.Path), "Text": text, "Root": "/", "Header": web.Header("/", "")})
 }
 
 // reportOverrides returns the files that replace the report's own, to link it to the rest of the site.
@@ -130,13 +141,16 @@ const pdfPolicy = "frame-ancestors 'none'"
 
 const reportPolicy = "default-src 'self' data: 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"
 
-// remoteScript is how a page asks for ECharts if `repro assets` has not brought it. The policy forbids that
-// request, so the server leaves it out, and the page shows its figures as SVG.
+// echartsFile is where a report keeps its copy of ECharts.
+const echartsFile = "assets/echarts.min.js"
+
+// remoteScript is how a page asks for ECharts if it was drawn before `repro assets`. The policy forbids that
+// request, so the server points it to [echartsFile].
 var remoteScript = regexp.MustCompile(`<script defer src="https://[^>]*></script>`)
 
 // report serves the report's folder. Its pages carry styles and chart options of
 // their own; that nothing is loaded from another host holds for them too.
-func report(dir string, isShown func(dir, name string) bool) http.Handler {
+func (c Config) report(dir string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		root, err := os.OpenRoot(dir)
 		if err == nil {
@@ -150,8 +164,13 @@ func report(dir string, isShown func(dir, name string) bool) http.Handler {
 			_, _ = w.Write(bytes.ReplaceAll(page, []byte(`="../`), []byte(`="/`))) // The URL can have any depth.
 			return
 		}
-		if isShown != nil && !isShown(dir, cmp.Or(strings.TrimPrefix(r.URL.Path, "/report/"), "index.html")) {
-			http.NotFound(w, r)
+		name := cmp.Or(strings.TrimPrefix(r.URL.Path, "/report/"), "index.html")
+		if _, err := root.Stat(name); err != nil || c.IsOfReport != nil && !c.IsOfReport(dir, name) {
+			if name == echartsFile {
+				http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(c.echartsOrNotice()))
+			} else {
+				notFound(w, r)
+			}
 			return
 		}
 		w.Header().Set("Content-Security-Policy", reportPolicy)
@@ -159,13 +178,25 @@ func report(dir string, isShown func(dir, name string) bool) http.Handler {
 			w.Header().Set("Content-Security-Policy", pdfPolicy)
 		}
 		if path.Ext(r.URL.Path) == ".html" {
-			if page, err := root.ReadFile(strings.TrimPrefix(r.URL.Path, "/report/")); err == nil && remoteScript.Match(page) {
-				http.ServeContent(w, r, r.URL.Path, time.Time{}, bytes.NewReader(remoteScript.ReplaceAll(page, nil)))
+			if page, err := root.ReadFile(name); err == nil && remoteScript.Match(page) {
+				page = remoteScript.ReplaceAll(page, []byte(`<script defer src="/report/`+echartsFile+`"></script>`))
+				http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(page))
 				return
 			}
 		}
 		http.StripPrefix("/report/", http.FileServerFS(root.FS())).ServeHTTP(w, r)
 	})
+}
+
+// echartsOrNotice returns the installed copy of ECharts, or else a script that says below each figure how to install it.
+func (c Config) echartsOrNotice() []byte {
+	if c.ReadECharts != nil {
+		if script := c.ReadECharts(); script != nil {
+			return script
+		}
+	}
+	notice, _ := static.ReadFile("static/no-echarts.js") // The file is embedded.
+	return notice
 }
 
 // refuse answers with an error that names the key to blame.

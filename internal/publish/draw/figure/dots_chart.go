@@ -73,7 +73,7 @@ func (f Figure) fillDotsChart(_ *charts.Line, looks []look) map[string]any {
 	}
 	return object{
 		"grid": grids, "xAxis": xAxes, "yAxis": yAxes, "series": series,
-		"tooltip":       object{"trigger": "item", "confine": true, "formatter": script("swimlab.dotTip")},
+		"tooltip":       object{"trigger": "item", "formatter": script("swimlab.dotTip")},
 		"swimlabHeight": int(pixelsPerPoint*float64(len(d.Rows))*d.rowHeight()) + foot - 10,
 		"title": object{
 			"text": strings.Join(below, "\n"), "left": fmt.Sprintf("%.2f%%", (names+100)/2), "bottom": 0, "textAlign": "center",

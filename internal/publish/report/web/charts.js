@@ -35,7 +35,17 @@
     window.addEventListener("resize", resize);
   }
 
+  // A chart's box cuts off what leaves it, so every tooltip stays inside, and wraps its lines if the box is narrow.
+  function confineTooltip(option) {
+    [].concat(option.tooltip || []).forEach(function (tooltip) {
+      tooltip.confine = true;
+      tooltip.extraCssText = "white-space: normal; overflow-wrap: anywhere; width: max-content; max-width: 100%; box-sizing: border-box";
+    });
+  }
+
   document.addEventListener("DOMContentLoaded", function () {
-    if (window.echarts) charts.forEach(start);
+    if (!window.echarts) return;
+    echarts.registerPreprocessor(confineTooltip);
+    charts.forEach(start);
   });
 })();

@@ -29,7 +29,7 @@ function show() {
   for (const m of maps) m.toggleAttribute("hidden", m !== map);
   choice.value = map.dataset.map;
   papers = [...map.querySelectorAll(".paper")];
-  const [way, id = way] = decodeURIComponent((location.hash || links[0].hash).slice(1)).split("/");
+  const [way, id = way] = decodeURIComponent((location.hash || links[0].hash).slice(1)).split(":")[0].split("/"); // A colon precedes a card's section.
   const shown = entries.find((e) => e.id === id) ?? entries[0];
   for (const e of entries) e.hidden = e !== shown;
   for (const a of links) a.ariaCurrent = a.hash.slice(1) === way ? "true" : null;
@@ -56,7 +56,8 @@ function show() {
 function go() {
   show();
   if (!trail.hidden) trail.lastElementChild.focus({ preventScroll: true }); // the link that led here is gone
-  if (location.hash) requestAnimationFrame(() => document.querySelector(".answers").scrollIntoView());
+  const section = location.hash.includes(":") && document.getElementById(decodeURIComponent(location.hash.slice(1)));
+  if (location.hash) requestAnimationFrame(() => (section || document.querySelector(".answers")).scrollIntoView());
 }
 
 // A card may push its paper off the screen.
