@@ -135,7 +135,7 @@ func (g *Group) Expect() []Expectation {
 	failed, formula := n*FailedProbes(1-g.loss, float64(helpers))*3600/period, "n·(1−q²)(1−q⁴)^k·3600 s/T'"
 	if c.StreamFallback {
 		add("pings repeated over a stream, by loss alone", n*FailedProbes(1-g.loss, 0)*3600/period, "an hour", "n·(1−q²)·3600 s/T'", "swim2002/false-detection")
-		failed, formula = failed*(1-g.rescuedByTCP()), "n·(1−q²)(1−q⁴)^k(1−r)·3600 s/T'"
+		failed, formula = failed*(1-g.rescuedByTCP()), "n(1−q²)(1−q⁴)^k(1−r)·3600 s/T'"
 	}
 	add("failed probes of healthy members, by loss", failed, "an hour", formula, "swim2002/false-detection")
 	if g.lifeguard.LHAProbe {

@@ -178,7 +178,7 @@ func (of Contents) described(claims []judge.Claim) ([]Experiment, error) {
 				number++
 				published, measured := c.Texts()
 				e.Claims = append(e.Claims, Claim{
-					Number: number, Statement: c.Statement, Location: c.Location, Published: published, Measured: measured, Verdict: c.OutcomeWords(), holds: c.Verdict == judge.Reproduced,
+					Number: number, Statement: c.Statement, Location: cmp.Or(c.Location, "the authors' hypothesis"), Published: published, Measured: measured, Verdict: c.OutcomeWords(), holds: c.Verdict == judge.Reproduced,
 				})
 			}
 		}

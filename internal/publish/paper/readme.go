@@ -15,6 +15,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
+	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
@@ -65,6 +66,9 @@ func splitByOrigin(claims []judge.Claim) (published, own []judge.Claim) {
 // the tally where no definition declares a line of the scorecard.
 func ByOrigin(claims []judge.Claim, emphasis string) string {
 	published, own := splitByOrigin(claims)
+	if slices.ContainsFunc(own, func(c judge.Claim) bool { return c.Spec.IsHypothesis() }) {
+		return emphasis + number.Counted(len(claims), "claim") + ": " + judge.CountText(claims) + "." + emphasis
+	}
 	n := judge.Count(published)
 	return fmt.Sprintf("%sOf %d published claims: %d reproduced, %d not reproduced, %d inconclusive, %d not run.%s Of %d claims that we added: %d reproduced.",
 		emphasis, len(published), n[judge.Reproduced], n[judge.NotReproduced], n[judge.Undecided], n[judge.NotRunVerdict], emphasis, len(own), judge.Count(own)[judge.Reproduced])
@@ -74,8 +78,9 @@ func ByOrigin(claims []judge.Claim, emphasis string) string {
 // experiment of a single folder.
 func Counts(claims []judge.Claim) table.Table {
 	t := table.New("papers", "experiments", "claims")
-	for _, v := range judge.Verdicts {
-		t.Columns = append(t.Columns, table.Column{Name: v.Words()})
+	outcomes := judge.ListOutcomes(claims)
+	for _, words := range outcomes {
+		t.Columns = append(t.Columns, table.Column{Name: words})
 	}
 	folder := func(c judge.Claim) string { return strings.SplitN(c.Experiment, "/", 2)[0] }
 	group := folder
@@ -87,9 +92,9 @@ func Counts(claims []judge.Claim) table.Table {
 		groups[group(c)] = append(groups[group(c)], c)
 	}
 	add := func(name string, claims []judge.Claim) {
-		row, counts := []any{name, len(claims)}, judge.Count(claims)
-		for _, v := range judge.Verdicts {
-			row = append(row, counts[v])
+		row := []any{name, len(claims)}
+		for _, words := range outcomes {
+			row = append(row, judge.CountOutcome(claims, words))
 		}
 		t.Add(row...)
 	}
@@ -104,7 +109,7 @@ func Counts(claims []judge.Claim) table.Table {
 func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 	const written = "`repro` generates this file from the `standard` profile. Don't edit it.\n\n"
 	const key = "A claim is inconclusive if other seeds could change its outcome. " + scorecard.KeyOfValues + " " + HowKnown + "\n\n"
-	const misses = "What is not reproduced, and why"
+	misses := "What is not reproduced, and why"
 	if len(card) > 0 {
 		published, own := splitByOrigin(claims)
 		everyClaim := "## Every claim\n\nA claim is an assertion about an experiment's results. " +
@@ -113,6 +118,9 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 			"To see every claim with its values and outcome, and why any failed or is inconclusive, run `repro claims`, or open All claims in the report.\n"
 		text := "# Full scorecard\n\n" + written + scorecardMarkdown(card) + everyClaim + explainClaims(misses, published, judge.NotReproduced)
 		return []byte(scorecard.TightenPercent(text)), nil
+	}
+	if slices.ContainsFunc(claims, func(c judge.Claim) bool { return c.Spec.IsHypothesis() }) {
+		misses = "What doesn't hold, and why"
 	}
 	counts, err := Counts(claims).Markdown()
 	if err != nil {

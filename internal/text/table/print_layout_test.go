@@ -43,7 +43,7 @@ func TestLaTeXPutsIntervalsBelowTheirValuesOnlyInAWideTable(t *testing.T) {
 	assert.Contains(t, text, `\begin{tabular}{lrrrr}`)
 	assert.Contains(t, text, `a & 68.74 & \begin{tabular}[t]{@{}r@{}}68.74\\\footnotesize {[}\ensuremath{-}12.11, 169.37]\end{tabular} &`)
 	assert.Equal(t, 4, strings.Count(text, `{[}95\% CI]`))
-	assert.Contains(t, text, `\multicolumn{5}`)
+	assert.Contains(t, text, `\parbox{\wd0}{\usebox0\par\smallskip\footnotesize\raggedright Careful.`, "a footnote is as wide as its table")
 
 	tall, err := withIntervals(40, "Two bridges", fourHeadings[0]).LaTeX()
 	require.NoError(t, err)
