@@ -13,6 +13,8 @@ method: |
   With neighbor decay, each sample moves the host by the springs of all recent peers, up to 32 or 128, weighted by
   their freshness. The error is that of the predictions in the second half. The parts of the paper that we
   read give no numbers for neighbor decay alone.
+
+  We added the claims passing-hurts and steadies-both after seeing results.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 4, height: true, neighbours: 32}
 network: {dataset: planetlab490, frames: 18, noise: 0.2}
@@ -48,6 +50,7 @@ tables:
       - {label: 95th percentile, value: mean(p95_sample_error), digits: 2}
       - {label: Instability, value: mean(instability_ms), unit: ms per slice, digits: 2}
 values:
+  - {id: error-gain, value: '1 - mean(where(median_sample_error, {contact: gossip, decay: of32})) / mean(where(median_sample_error, {contact: gossip, decay: none}))'}
   - {id: steadier-by, value: 'mean(where(instability_ms, {contact: gossip, decay: none})) / mean(by(where(instability_ms, {contact: gossip, decay: [of32, of128]}), "decay"))'}
 claims:
   - id: helps-passing
@@ -64,6 +67,23 @@ claims:
     known: derived
     measured: 'mean(where(instability_ms, {contact: gossip, decay: of32})) < mean(where(instability_ms, {contact: gossip, decay: none}))'
     kind: order
+  - id: passing-hurts
+    statement: Without neighbor decay, the median error is at least 10% higher with passing peers than with fixed neighbors
+    location: our question
+    published: 1.1
+    known: expected
+    measured: 'mean(where(median_sample_error, {contact: gossip, decay: none})) / mean(where(median_sample_error, {contact: fixed, decay: none}))'
+    kind: at_least
+    finding: Our passing peers don't cause the problem that the paper solves with neighbor decay.
+  - id: steadies-both
+    statement: Neighbor decay makes coordinates at least five times as steady, with passing peers and with fixed neighbors
+    location: our question
+    published: 5
+    known: expected
+    measured: >-
+      [mean(where(instability_ms, {contact: gossip, decay: none})) / mean(where(instability_ms, {contact: gossip, decay: of32})),
+      mean(where(instability_ms, {contact: fixed, decay: none})) / mean(where(instability_ms, {contact: fixed, decay: of32}))]
+    kind: at_least
 controls:
   - name: no-decay
     change: neighbor decay is switched off
@@ -73,6 +93,11 @@ controls:
     fails: [helps-passing, steadier]
 scorecard:
   - item: Section 4.2
-    shows: Neighbor decay steadies coordinates from passing traffic
+    shows: Neighbor decay steadies coordinates, and costs no accuracy
     effect: [helps-passing, steadier]
+    quantities:
+      - {name: "Factor by which decay steadies coordinates, with passing peers", claim: steadies-both, number: 1, digits: 1}
+      - {name: The same factor with fixed neighbors, claim: steadies-both, number: 2, digits: 1}
     setup: other_data
+    note: We don't reproduce the problem that the paper solves, because passing peers give the same error as fixed neighbors even without decay. With passing peers, decay lowers the median error by only 0.8%.
+    # results: ledlie2007/decay.error-gain%

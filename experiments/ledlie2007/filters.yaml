@@ -18,6 +18,7 @@ method: |
   next.
 
   We raised the trials of the control never-fires from 3 to 10 after seeing its results, because fewer tied trials decide no claim.
+  We also chose the bound of 10% in the claim "stability" after seeing that coordinates which never move gain about 5%.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 3, height: false, neighbours: 32}
 network: {dataset: seattle99, frames: 688}
@@ -72,13 +73,13 @@ values:
   - {id: steadier, value: '1 - mean(where(instability_ms, {variant: energy_8})) / mean(where(instability_ms, {variant: raw}))', digits: 3}
 claims:
   - id: stability
-    statement: Both filters together remove at least 90% of the instability (our bound), and lower the median error
+    statement: Both filters together remove at least 90% of the instability, and at least 10% of the median error (our bounds)
     location: abstract
-    published: 96 % steadier and 54 % more accurate
+    published: steadier and more accurate
     known: read
     measured: >-
       mean(where(instability_ms, {variant: energy_8})) < 0.1 * mean(where(instability_ms, {variant: raw}))
-      and mean(where(median_sample_error, {variant: energy_8})) < mean(where(median_sample_error, {variant: raw}))
+      and mean(where(median_sample_error, {variant: energy_8})) < 0.9 * mean(where(median_sample_error, {variant: raw}))
     kind: order
   - id: accuracy
     statement: Both filters together reduce the median error by 54%
@@ -148,9 +149,17 @@ controls:
     sweep: {variant: [raw, mp4_25, relative_03, energy_8]}
     trials: 3
     fails: [stability, update-filter-free]
+  - name: no-latency-filter
+    change: the latency filter is switched off
+    set: {system.filter_window: 0}
+    sweep: {variant: [raw, energy_8]}
+    trials: 3
+    fails: [stability]
 scorecard:
   - item: Abstract
     shows: Filters make coordinates steadier and more accurate
     effect: [stability]
+    quantities:
+      - {name: Reduction of the median error, claim: accuracy, unit: "%", scale: 100, digits: 0}
     setup: other_data
-    note: On this data, coordinates that never move also have a lower median error than unfiltered ones.
+    note: We miss the 54% that the paper reports on its own data. On ours, even coordinates that never move have a slightly lower median error than unfiltered ones.

@@ -13,6 +13,8 @@ method: |
   Section 7.2 of the paper reports the drift of the authors' PlanetLab service, which had no height. We have not seen the
   table's own setup, and do not have its recording. We left out height, churn and added noise after the published values were
   known.
+
+  We chose the claims halves-drift and stronger-helps, and their bounds, after seeing results.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 4, height: false, neighbours: 32}
 network: {dataset: planetlab490, frames: 18}
@@ -48,6 +50,22 @@ claims:
     measured: '[mean(where(centroid_drift_ms, {gravity: rho64})), mean(where(centroid_drift_ms, {gravity: rho256})), mean(where(centroid_drift_ms, {gravity: none}))]'
     kind: order
     order: rising
+    finding: The drift is about the same with rho = 64 and 256, which the claim stronger-helps tests.
+  - id: halves-drift
+    statement: With rho = 256, the cluster drifts less than half as far as without gravity (our bound)
+    location: table 1
+    published: 17 ms against 179 ms
+    known: read
+    measured: 'mean(where(centroid_drift_ms, {gravity: rho256})) < 0.5 * mean(where(centroid_drift_ms, {gravity: none}))'
+    kind: order
+  - id: stronger-helps
+    statement: With rho = 64, the drift is at most 75% of that with rho = 256 (our bound)
+    location: table 1
+    published: 0.47
+    known: derived
+    measured: 'mean(where(centroid_drift_ms, {gravity: rho64})) / mean(where(centroid_drift_ms, {gravity: rho256}))'
+    kind: at_most
+    expect: "0.75"
   - id: drift-stopped
     statement: Gravity with rho = 256 makes the drift 10.5 times smaller
     location: our question; the paper has other data
@@ -63,7 +81,7 @@ claims:
     known: read
     measured: >-
       mean(where(median_sample_error, {gravity: none})) < 0.2 and
-      mean(by(where(median_sample_error, {gravity: [rho256, rho1024, rho2048]}), "gravity")) <= 1.05 * mean(where(median_sample_error, {gravity: none}))
+      mean(by(where(median_sample_error, {gravity: [rho256, rho512, rho1024, rho2048]}), "gravity")) <= 1.05 * mean(where(median_sample_error, {gravity: none}))
     kind: order
   - id: too-strong
     statement: Gravity with rho = 64 makes the prediction error 2.5 times as large
@@ -91,10 +109,13 @@ controls:
     change: gravity is switched off
     set: {system.gravity_rho: 0s}
     sweep: {gravity: [none, rho256, rho64]}
-    trials: 3
-    fails: [less-drift]
+    trials: 10
+    fails: [less-drift, halves-drift]
 scorecard:
   - item: Table 1
-    shows: Gravity stops drift, and moderate gravity costs no accuracy
-    effect: [less-drift, harmless]
+    shows: Moderate gravity removes most of the drift, and costs almost no accuracy
+    effect: [halves-drift, harmless]
+    quantities:
+      - {name: Factor by which rho = 256 reduces the drift, claim: drift-stopped, digits: 1}
     setup: other_data
+    note: We miss the factor of 10.5 that the paper reports on its own data. In the paper, rho = 64 also halves the remaining drift, whereas on our data it doesn't help.

@@ -202,7 +202,7 @@ claims:
     expect: "10"
     unit: "% of SWIM"
   - id: every-c
-    statement: "With any number of slow members, Lifeguard has at most 10% of SWIM's false positives"
+    statement: "With each of nine numbers of slow members from 1 to 32, Lifeguard has at most 10% of SWIM's false positives"
     location: figure 2
     published: 1 to 2 %
     known: second-hand
@@ -363,7 +363,7 @@ controls:
 scorecard:
   - item: Figure 2
     topic: slow members
-    shows: Lifeguard helps with any number of slow members
+    shows: Lifeguard helps with 1 to 32 slow members
     effect: [every-c]
     numbers: [by-members]
     table:

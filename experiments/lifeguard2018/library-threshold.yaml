@@ -185,7 +185,7 @@ controls:
 scorecard:
   - item: Table V on memberlist
     repeats: Table V
-    shows: In the authors' library, without calibration, Lifeguard detects isolated failures as fast as SWIM
+    shows: In the authors' library, without calibration, Lifeguard typically detects isolated failures as fast as SWIM
     effect: [as-fast]
     quantities:
       - {name: "Median time to detect a failure with Lifeguard in unmodified memberlist v0.1.0", claim: first-median-lifeguard, digits: 2, headline: true}

@@ -160,7 +160,7 @@ controls:
 scorecard:
   - item: Table V
     topic: detection time
-    shows: Lifeguard detects isolated failures as fast as SWIM
+    shows: Lifeguard typically detects isolated failures as fast as SWIM
     effect: [as-fast]
     numbers: [first-median, first-99, first-999, full-median, full-99, full-999]
     table:

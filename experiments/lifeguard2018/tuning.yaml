@@ -114,7 +114,7 @@ controls:
 scorecard:
   - item: Table VII
     topic: tuning for accuracy
-    shows: Lifeguard's timeouts trade speed for accuracy
+    shows: Lifeguard's timeouts can be tuned for speed or for accuracy
     effect: [beta-protects]
     numbers: [fp, fpm]
     counted_elsewhere: [fp-l5b6, fpm-l5b6]

@@ -9,6 +9,8 @@ method: |
 
   Each trial gives the median and the maximum over the members. The paper shows one trial for each N. A voluntary leave serves
   as a baseline, because no other member can detect it by itself.
+
+  We chose the bound of the claim all-soon after seeing results.
 worlds: [simulation]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
 network: {latency: {uniform: [200us, 800us]}}
@@ -95,6 +97,14 @@ claims:
     kind: range
     unit: periods
     tolerance: [1.03, 3.03]
+  - id: all-soon
+    statement: At every cluster size, the last member learns of a crash within 5 periods on average (our bound)
+    location: our bound
+    published: 5
+    known: expected
+    measured: 'max(mean(by(where(infection_max, {update: [infection, suspicion]}), "members")))'
+    kind: at_most
+    unit: periods
   - id: mean-of-medians
     statement: The median infection latency, averaged over the eight cluster sizes, is 2.07 periods
     location: figure 3(b)
@@ -153,7 +163,7 @@ controls:
     set: {system.dissemination: none}
     sweep: {members: [13, 43], update: [infection, suspicion]}
     trials: 20
-    fails: [few-periods, slow-rise]
+    fails: [few-periods, all-soon, slow-rise]
   - name: multicast
     change: updates are multicast
     set: {system.dissemination: multicast}
@@ -170,7 +180,7 @@ scorecard:
   - item: Figure 3(b)
     topic: dissemination
     shows: Updates spread within a few protocol periods
-    effect: [few-periods, slow-rise]
+    effect: [few-periods, all-soon, slow-rise]
     numbers: [mean-of-medians, largest]
     plot: sources
     table:

@@ -94,7 +94,7 @@ scorecard:
   - item: Figure 3(c)
     topic: suspicion timeout
     setting: true
-    shows: The suspicion timeout grows logarithmically with cluster size
+    shows: The suspicion timeout rises in steps with cluster size
     effect: [rises]
     numbers: [small, middle, large]
     quantities:

@@ -42,7 +42,7 @@ figures:
     where: {far_share: [0, 0.05, 0.5]}
 claims:
   - id: near-only
-    statement: With near contacts only, the error after 1000 s is still 80% of that after 100 s; with half of them distant, it is not
+    statement: With near contacts only, the error after 1000 s is still over 80% of that after 100 s; with half of them distant, it is not
     location: readers' notes on distant contacts
     published: near-only contact distorts the global shape
     known: second-hand
@@ -67,6 +67,12 @@ claims:
     kind: order
     order: falling
 controls:
+  - name: no-distant
+    change: no contact is distant
+    set: {system.far_share: 0}
+    sweep: {far_share: [0, 0.05, 0.5]}
+    trials: 10
+    fails: [near-only, five-per-cent]
   - name: frozen
     change: hosts do not move
     set: {system.cc: 0.000001}

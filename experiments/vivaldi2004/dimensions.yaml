@@ -160,7 +160,7 @@ scorecard:
   - item: Dimensions
     name: dimensions
     plot: planetlab
-    shows: More than three dimensions gain little
+    shows: A fourth and a fifth dimension together gain less than the third
     effect: [beyond-3d]
     quantities:
       - {name: "Median error on PlanetLab, 2D", claim: falling-planetlab, number: 3, unit: "%", scale: 100, digits: 1}

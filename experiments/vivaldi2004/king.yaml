@@ -108,6 +108,39 @@ controls:
     set: {system.time_step: adaptive, system.cc: 0.000001, run.samples: 128}
     trials: 2
     fails: [accurate, height, beyond-3d, sphere, plateau, steps]
+  - name: no-height
+    change: the height is switched off
+    set: {system.height: false}
+    sweep: {variant: [height, 2d, 3d]}
+    trials: 5
+    fails: [height]
+  - name: no-third
+    change: the space of three dimensions has two
+    set: {system.dimensions: 2}
+    where: {variant: 3d}
+    sweep: {variant: [2d, 3d, 5d]}
+    trials: 5
+    fails: [beyond-3d]
+  - name: worse-plane
+    change: the plane has only one dimension, so that a sphere is better
+    set: {system.dimensions: 1}
+    where: {variant: 2d}
+    sweep: {variant: [2d, sphere_80, sphere_160]}
+    trials: 5
+    fails: [sphere]
+  - name: too-few
+    change: hosts have 8 neighbors in place of 32
+    set: {system.neighbours: 8}
+    where: {variant: height}
+    sweep: {variant: [height, few, many]}
+    trials: 5
+    fails: [plateau]
+  - name: one-step
+    change: all hosts take the same moderate step
+    set: {system.time_step: adaptive}
+    sweep: {variant: [height, small, large]}
+    trials: 5
+    fails: [steps]
 scorecard:
   - item: Accuracy on King
     shows: Coordinates predict round trips among 1,740 hosts with a low error
@@ -118,7 +151,7 @@ scorecard:
     setup: changed
     note: We don't have the King dataset of round-trip times, or the paper's full text. The published value is from its abstract.
   - {item: Height, shows: "A height beats a third dimension", effect: height, setup: changed}
-  - {item: Dimensions, shows: "More than three dimensions gain little", effect: beyond-3d, setup: changed}
+  - {item: Dimensions, shows: "A fourth and a fifth dimension together gain less than the third", effect: beyond-3d, setup: changed}
   - {item: Spheres, shows: "A sphere is no better than a plane", effect: sphere, setup: changed}
-  - {item: Neighbours, shows: "More than 32 neighbors gain little", effect: plateau, setup: changed}
-  - {item: Time steps, shows: "Small constant steps are slow, large ones jump; adaptive ones converge quickly", effect: steps, setup: changed}
+  - {item: Neighbours, shows: "Going from 32 to 128 neighbors gains little", effect: plateau, setup: changed}
+  - {item: Time steps, shows: "Very small and very large steps end with a higher error than a moderate one", effect: steps, setup: changed}

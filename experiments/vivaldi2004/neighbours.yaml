@@ -106,6 +106,13 @@ claims:
     kind: order
     order: rising
 controls:
+  - name: too-few
+    change: hosts have 8 neighbors in place of 32
+    set: {system.neighbours: 8}
+    where: {neighbours: 32}
+    sweep: {network.dataset: [planetlab490], neighbours: [4, 32, 128], neighbour_choice: [random]}
+    trials: 6
+    fails: [plateau-planetlab]
   - name: frozen
     change: hosts do not move
     set: {system.cc: 0.000001}
@@ -115,7 +122,7 @@ controls:
 scorecard:
   - item: Neighbours
     name: neighbours
-    shows: More than 32 neighbors gain little
+    shows: Going from 32 to 128 neighbors gains little
     effect: [plateau-planetlab]
     plot: [neighbours-planetlab490, neighbours-p95-planetlab490]
     quantities:

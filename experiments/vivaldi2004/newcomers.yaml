@@ -13,6 +13,9 @@ method: |
 
   The numbers of hosts, δ and the times come from our recollection of the paper. The spacing, the neighbors and the 1000 s are
   ours.
+
+  With the constant step, the old hosts haven't converged when the others join, so their error is higher even without a join.
+  We added the claim "disturbed" and its control after seeing that.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: false, neighbours: 32, ce: 0.25}
 network: {grid: {nodes: 400, spacing: 10ms}}
@@ -83,6 +86,15 @@ claims:
     known: second-hand
     measured: 'mean(at(where(old_error_over_time_ms, {step: adaptive}), 1050)) < 0.1 * mean(at(where(old_error_over_time_ms, {step: constant}), 1050))'
     kind: order
+  - id: disturbed
+    statement: With the constant time step, the old hosts' error is at least 1 ms higher 50 s after the join than at the join (our bound)
+    location: readers' notes on joining hosts
+    published: new hosts disturb old ones with the constant step
+    known: second-hand
+    measured: 'mean(at(where(old_error_over_time_ms, {step: constant}), 1050)) - mean(at(where(old_error_over_time_ms, {step: constant}), 1000))'
+    kind: at_least
+    expect: "1"
+    unit: ms
   - id: sooner
     statement: 50 s after the join, new hosts have less than 50% of the error with the adaptive time step that they have with the constant one
     location: our memory of the paper
@@ -118,11 +130,17 @@ controls:
     set: {system.time_step: constant, system.delta: 0.05}
     trials: 4
     fails: [old-stay, old-accurate]
+  - name: one-joins
+    change: only one host joins
+    set: {faults.0.join.nodes: 1}
+    sweep: {step: [constant]}
+    trials: 4
+    fails: [disturbed]
 scorecard:
   - item: Joining hosts
     name: newcomers
-    shows: With adaptive steps, new hosts do not disturb old ones
-    effect: [old-stay, old-accurate]
+    shows: New hosts disturb old ones far less with adaptive steps than with constant ones
+    effect: [disturbed, old-stay, old-accurate]
     plot: [error, displacement]
     quantities:
       - {name: "Old hosts' movement 50 s after the join, adaptive step", claim: old-moved, number: 1}
@@ -130,4 +148,4 @@ scorecard:
       - {name: "Old hosts' error 50 s after the join, adaptive step", claim: old-error, number: 1}
       - {name: "Old hosts' error 50 s after the join, constant step", claim: old-error, number: 2}
     setup: changed
-    note: We couldn't check our grid against the paper's.
+    note: We couldn't check our grid against the paper's. With the constant step, the old hosts have part of their error before the join.

@@ -82,7 +82,7 @@ controls:
 scorecard:
   - item: Maps
     name: placements
-    shows: Badly connected hosts lie high above the plane
+    shows: South American hosts lie high above the plane
     effect: [south-america-high]
     quantities:
       - {name: "Median height in South America", claim: heights, number: 2, digits: 1}

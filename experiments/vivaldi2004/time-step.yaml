@@ -17,6 +17,9 @@ method: |
   One sample per second is our choice. The authors' hosts take about 7.5, so compare the two by samples, never by seconds. Which
   constant step is best depends on the length of the run: among 226 other hosts, both programs prefer δ = 0.1 after 3,600
   samples, and δ = 0.01 after 27,000.
+
+  We added the claim adaptive-quicker and its control after seeing results. Between two hosts with equal error estimates, the
+  adaptive step is c_c / 2, so the control uses that constant.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 2, height: true, neighbours: 32, ce: 0.25}
 network: {dataset: synthetic-internet}
@@ -109,6 +112,17 @@ claims:
     measured: '[mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.05}), 120)), mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.1}), 120)), mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.25}), 120))]'
     kind: order
     order: falling
+  - id: adaptive-quicker
+    statement: After 120 s, c_c = 0.25 has a lower error than δ = 0.001, 0.01, 0.1 and 1.0
+    location: readers' notes on time steps
+    published: adaptive < the best constant step
+    known: second-hand
+    measured: >-
+      [mean(at(where(error_over_time_ms, {dataset: planetlab490, step: adaptive_0.25}), 120)),
+      min(mean(by(at(where(error_over_time_ms, {dataset: planetlab490, step: [constant_0.001, constant_0.01, constant_0.1, constant_1]}), 120), "step")))]
+    kind: order
+    order: rising
+    unit: ms
   - id: adaptive-steady
     statement: After an hour, c_c = 0.25 has a lower error than larger values of c_c
     location: readers' notes on time steps
@@ -154,15 +168,31 @@ controls:
     sweep: {network.dataset: [planetlab490], step: [constant_0.001, constant_0.1, constant_1, adaptive_0.05, adaptive_0.1, adaptive_0.25]}
     trials: 3
     fails: [too-slow, jumps, adaptive-quick]
+  - name: not-adaptive
+    change: a constant step of 0.125 replaces the adaptive one
+    set: {system.time_step: constant, system.delta: 0.125}
+    where: {step: adaptive_0.25}
+    sweep: {network.dataset: [planetlab490], step: [constant_0.1, adaptive_0.25]}
+    trials: 12
+    fails: [adaptive-quicker]
 scorecard:
   - item: Time steps
     name: time-step
-    shows: Small constant steps are slow, large ones jump; adaptive ones converge quickly
-    effect: [too-slow, jumps, adaptive-quick]
+    shows: Small constant steps are slow, and large ones jump
+    effect: [too-slow, jumps]
     quantities:
-      - {name: "Error after 120 s, adaptive step", claim: adaptive-quick, number: 3, unit: ms}
       - {name: "Error after 600 s, δ = 0.001", claim: small-step, number: 2, digits: 1}
       - {name: "Error after 600 s, δ = 0.1", claim: small-step, number: 1, digits: 1}
       - {name: "Movement per sample, δ = 0.1", claim: large-step, number: 1, digits: 1}
       - {name: "Movement per sample, δ = 1.0", claim: large-step, number: 2, digits: 1}
     setup: other_data
+  - item: Adaptive steps
+    name: adaptive-steps
+    shows: From a cold start, the adaptive step converges sooner than the paper's constant ones
+    effect: [adaptive-quicker]
+    plot: both-planetlab490
+    quantities:
+      - {name: "Error after 120 s, adaptive step", claim: adaptive-quicker, number: 1, digits: 1}
+      - {name: "Error after 120 s, δ = 0.1", claim: adaptive-quicker, number: 2, digits: 1}
+    setup: other_data
+    note: A constant step of 0.125 also beats them, so the gain comes from the step's size. Adapting it does help when hosts join later.
