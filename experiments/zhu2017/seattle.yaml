@@ -107,7 +107,7 @@ claims:
       mean(where(unseen_median_relative_error, {known: r30, space: 3d_height}))]
     kind: order
     order: rising
-    finding: Our three errors are almost equal. The next two claims demand an effect of some size, and decide the finding.
+    finding: Our three errors are almost equal. The claims height-hurts and dimensions-help demand an effect of some size, and decide the finding.
   - id: height-hurts
     statement: A height raises the median error of three dimensions by at least 10% (our bound)
     location: section VII-A, figure 9(a)

@@ -208,7 +208,7 @@ func (s *session) printChecks(w io.Writer, l scorecard.Line) {
 			s.printItem(w, control+".")
 		}
 	}
-	s.printBlock(w, l.Caveats())
+	s.printBlock(w, l.DescribeBasis())
 }
 
 func (s *session) printParagraph(w io.Writer, text string) {

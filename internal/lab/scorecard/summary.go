@@ -86,6 +86,14 @@ func (l Line) Explain() string {
 	return joined(remarks...)
 }
 
+// ClosingNote is the definition's note, unless [Line.Explain] already has it. It may report a miss that no answer shows.
+func (l Line) ClosingNote() string {
+	if l.Effect == NotScored {
+		return ""
+	}
+	return l.Note
+}
+
 // explainInParts returns the remarks that [Line.Explain] and [Line.ExplainBelowGrids] share. The first gives the reason for the outcome.
 func (l Line) explainInParts() []string {
 	_, finding := l.decideOutcome()
@@ -147,7 +155,7 @@ func (l Line) SupportingQuantities() []Quantity {
 }
 
 // SharedExplanation is what [Line.ExplainBriefly] leaves out. A page that lists several results says it once.
-const SharedExplanation = "If a result says only whether its finding holds, we have no exact published values to compare."
+const SharedExplanation = "If a result says only whether its finding holds, we used a different dataset than the paper, or have no exact published values to compare."
 
 // ExplainBriefly is [Line.Explain] without what [SharedExplanation] covers.
 func (l Line) ExplainBriefly() string {
@@ -179,7 +187,7 @@ var effects = map[string]struct{ clause, outcome string }{
 	Holds:       {"We see the same trend", outcomeQualitative},
 	PartlyHolds: {"We see only part of this trend", outcomePartly},
 	DoesNotHold: {"We don't see this trend", outcomeNot},
-	Undecided:   {"We have too few trials to confirm this trend", outcomeInconclusive},
+	Undecided:   {"Our trials neither confirm nor refute this trend", outcomeInconclusive},
 	NoEvidence:  {"This trend also appears in a control run without the mechanism", outcomeInconclusive},
 }
 
@@ -228,7 +236,11 @@ func (l Line) decideOutcome() (outcome, explanation string) {
 		}
 		return outcome, after("and", "we can't score the comparison, because "+l.doubt)
 	}
-	return cmp.Or(effect.outcome, outcomeInconclusive), after("and", "we have no exact published values to compare")
+	outcome = cmp.Or(effect.outcome, outcomeInconclusive)
+	if checked && l.UsesOtherData() {
+		return outcome, effect.clause + ", whose values we don't compare with the paper's."
+	}
+	return outcome, after("and", "we have no exact published values to compare")
 }
 
 // describeOtherValues keeps one headline value from hiding the rest. It gives any further headline values, and the
@@ -328,10 +340,13 @@ func (l Line) HeadlineText() string {
 	return ""
 }
 
-// Caveats says how the experiment differs from the paper's, and how we know what the paper reports.
-func (l Line) Caveats() string {
+// Caveats is [Line.DescribeBasis] followed by the definition's note.
+func (l Line) Caveats() string { return joined(l.DescribeBasis(), l.Note) }
+
+// DescribeBasis says how the experiment differs from the paper's, and how we know what the paper reports.
+func (l Line) DescribeBasis() string {
 	if l.Against != "" {
-		return l.Note
+		return ""
 	}
 	setup := map[string]string{"changed": "Our setup differs from the paper's."}[l.Setup]
 	return joined(setup, map[string]string{
@@ -339,7 +354,7 @@ func (l Line) Caveats() string {
 		"second-hand": "We know the paper's result only from notes or a translation.",
 		"digitised":   "We read the published values from a plot.",
 		"derived":     "We derived the published values from the paper's data.",
-	}[l.Source], l.Note)
+	}[l.Source])
 }
 
 // Counted returns the figures and tables that were compared numerically, which are those in the total.

@@ -26,7 +26,7 @@ func (l Line) Text(width int) string {
 	for _, q := range l.SupportingQuantities() {
 		text += indent("  ", l.Compare(q), width)
 	}
-	return text + indent("  ", joined(l.BothAnswers(), l.Explain()), width)
+	return text + indent("  ", joined(l.BothAnswers(), l.Explain(), l.ClosingNote()), width)
 }
 
 // Brief is the overview for a terminal of the given width. Each finding has its two answers to its right, and its

@@ -77,14 +77,14 @@ func (p Paper) Omissions() (notes []string) {
 	return notes
 }
 
-// Caveats returns what the summaries of the results leave out: each control that didn't pass, and why a result wasn't run.
+// Caveats returns what the summaries of the results leave out: each control that didn't pass.
 func (p Paper) Caveats() (notes []string) {
 	for _, l := range p.Scored() {
 		if doubt := l.describeDoubtfulControl(); doubt != "" {
 			notes = append(notes, l.Item+": "+doubt+".")
 		}
 	}
-	return append(notes, Paper{Lines: p.Scored()}.Omissions()...)
+	return notes
 }
 
 // describeDoubtfulControl returns words such as "control inconclusive", or "" if the control passed or none was due.

@@ -111,8 +111,10 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 			"The next section lists every failed claim about a published result. " +
 			fmt.Sprintf("The others test our own expectations, and %d of those %d failed. ", judge.Count(own)[judge.NotReproduced], len(own)) +
 			"To see every claim with its values and outcome, and why any failed or is inconclusive, run `repro claims`, or open All claims in the report.\n"
-		text := "# Full scorecard\n\n" + written + scorecardMarkdown(card) + everyClaim + explainClaims(misses, published, judge.NotReproduced)
-		return []byte(scorecard.TightenPercent(text)), nil
+		others := slices.DeleteFunc(slices.Clone(published), isBeyondSamplingError)
+		differences, err := listDifferences(published)
+		text := "# Full scorecard\n\n" + written + scorecardMarkdown(card) + everyClaim + explainClaims(misses, others, judge.NotReproduced) + differences
+		return []byte(scorecard.TightenPercent(text)), err
 	}
 	counts, err := Counts(claims).Markdown()
 	if err != nil {

@@ -84,6 +84,7 @@ func SummaryTable(card scorecard.Card) string {
 		for _, q := range l.SupportingQuantities() {
 			explanation += " " + l.Compare(q)
 		}
+		explanation = strings.TrimSpace(explanation + " " + l.ClosingNote())
 		fmt.Fprintf(&b, "| %s | %s | %s | **%s** %s |\n", escapeCell(l.Heading()), escapeCell(s.Metric), values, l.BothAnswers(), escapeCell(explanation))
 	}
 	return b.String() + "\n"

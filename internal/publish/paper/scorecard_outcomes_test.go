@@ -84,7 +84,7 @@ func TestEachVivaldiFindingHasItsOwnNameNumbersAndPlot(t *testing.T) {
 	findings := card.Where(func(line scorecard.Line) bool {
 		return line.Paper == "vivaldi2004" && len(line.Checks) > 0 && !line.IsScored()
 	})
-	require.Len(t, findings, 9)
+	require.Len(t, findings, 10)
 	for _, line := range findings {
 		result, found := define.FindPublished(define.PublishedResults(definitions), line.RunName())
 		require.True(t, found, line.Item)
