@@ -146,9 +146,10 @@ scorecard:
     numbers: [median30, median70]
     quantities:
       - {name: "Median error in 3D, with 30% of the RTTs known", claim: median30-3d, digits: 3, headline: true}
-      - name: Median error in 3D with a height
-        claim: median30-3d-height
-        digits: 3
+      - {name: Median error in 3D with a height, claim: median30-3d-height, digits: 3}
+      - name: Error with a height, relative to none
+        claim: height-hurts
+        digits: 2
         cause: The paper's code may have expected milliseconds, whereas this dataset is in seconds.
     table:
       columns:

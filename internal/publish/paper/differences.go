@@ -20,34 +20,28 @@ func isBeyondSamplingError(c judge.Claim) bool {
 // listDifferences renders a table of the values that are beyond sampling error, followed by the causes that their
 // definitions give. It is empty if there are no such values.
 func listDifferences(claims []judge.Claim) (string, error) {
-	t := table.New("differences", "claim", "value", "published", "ours", "ours ÷ published [95% CI]")
-	t.Columns[2].Align, t.Columns[3].Align = table.Right, table.Right
+	t := table.New("differences", "claim", "published", "ours", "ours ÷ published [95% CI]")
+	t.Columns[1].Align, t.Columns[2].Align = table.Right, table.Right
 	var causes strings.Builder
 	for _, c := range claims {
 		if !isBeyondSamplingError(c) {
 			continue
 		}
-		id, statement := c.ID, c.Statement
-		if c.Spec.Unit != "" {
-			statement += " (" + c.Spec.Unit + ")"
-		}
 		for _, one := range c.Comparisons {
-			if one.Verdict != judge.NotReproduced {
-				continue
+			if one.Verdict == judge.NotReproduced {
+				published, ours := scorecard.Value{Comparison: one}.Texts()
+				t.Add(strings.TrimSpace(c.ID+" "+one.Label), published, strings.TrimSpace(ours+" "+c.Spec.Unit), one.RatioText())
 			}
-			value := scorecard.Value{Statement: statement, Comparison: one}
-			published, ours := value.Texts()
-			t.Add(id, strings.TrimPrefix(value.Name(), ": "), published, ours, one.RatioText())
-			id, statement = "", "" // A claim's further values have only their labels.
 		}
 		if c.Spec.Finding != "" {
-			causes.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(provenance.OneLine(c.Spec.Finding)) + "\n")
+			causes.WriteString("\n- **" + c.ID + "**: " + table.EscapeMarkdown(c.Statement+". "+provenance.OneLine(c.Spec.Finding)) + "\n")
 		}
 	}
 	if len(t.Rows) == 0 {
 		return "", nil
 	}
 	rows, err := t.Markdown()
-	const lead = "\n### Values beyond sampling error\n\nSampling error can't explain these differences, although some are small.\n\n"
+	const lead = "\n### Values beyond sampling error\n\nSampling error can't explain these differences, although some are small. " +
+		"To see what a claim measures, run `repro claims EXPERIMENT`.\n\n"
 	return lead + strings.TrimSpace(rows) + "\n" + causes.String(), err
 }

@@ -29,11 +29,11 @@ func TestFullScorecardHasNotesAndEachFailedClaimOnce(t *testing.T) {
 	file, err := claimsFile(claims, card)
 	require.NoError(t, err)
 	for _, want := range []string{
-		"| dice/wait.throws | Throws until a six (throws): dice=1 | 6 | 12 | 2.00 ",
-		"|  | dice=3 | 2 | 6 | 3.00 ",
-		"- **dice/wait.throws**: Our dice are loaded.\n",
+		"| dice/wait.throws dice=1 | 6 | 12 throws | 2.00 ",
+		"| dice/wait.throws dice=3 | 2 | 6 throws | 3.00 ",
+		"- **dice/wait.throws**: Throws until a six. Our dice are loaded.\n",
 		"- **dice/wait.short**: The wait is short. It is long\n",
-		"Throws until a six",
+		"**dice/wait.throws**",
 		"We miss the published gain.",
 	} {
 		assert.Equal(t, 1, strings.Count(string(file), want), "%s in\n%s", want, file)
