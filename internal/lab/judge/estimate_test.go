@@ -162,6 +162,19 @@ func TestACountThatSpreadsAllowsForBursts(t *testing.T) {
 	assert.Equal(t, Reproduced, judgedOn(t, withMembers(32, quiet), bounded("exact", "sum(false_positives)", 0)).Verdict)
 }
 
+func TestPoolingPeersThatShareSeedsNarrowsNoInterval(t *testing.T) {
+	for _, m := range []string{"false_positives", "flaps"} {
+		for _, statistic := range []string{"mean(" + m + ")", "fraction(" + m + " > 0)"} {
+			quiet := counted(m, padded(10, 0)...)
+			alone, twins, apart := withMembers(32, quiet), withMembers(32, quiet, quiet, quiet), withMembers(32, quiet, quiet)
+			apart.Plan.Cells[1].Spec.Network = map[string]any{"loss": 0.1}
+			want := intervalOf(t, alone, statistic).High
+			assert.InEpsilon(t, want, intervalOf(t, twins, statistic).High, 0.05, statistic)
+			assert.LessOrEqual(t, intervalOf(t, apart, statistic).High, want, statistic)
+		}
+	}
+}
+
 func TestAMeanOfZeroIsBoundedOnlyByAPeer(t *testing.T) {
 	const m, ours = "absence_s", "mean(where(absence_s, {n: 10}))"
 	none := counted(m, padded(30, 0)...)

@@ -70,7 +70,9 @@ func (r reading) allowForUnseen(others []reading) []allowance {
 		return replace(func(events float64) float64 { return events })
 	case r.isProportion():
 		if p := r.proportion(others); p.isUnanimous() && p.events > 0 {
-			return replace(func(events float64) float64 { return r.valueAt(p, math.Abs(p.hits-min(events, p.events))/p.events) })
+			return replace(func(events float64) float64 {
+				return r.valueAt(p, math.Abs(p.hits-min(float64(events*r.countTwins()), p.events))/p.events)
+			})
 		}
 	case r.statistic.name == "sd" && (value > 0 || r.sample.tallyIn(r.sample.cells...).burst > 1):
 		return []allowance{r.addOutliers(value)}
@@ -89,7 +91,7 @@ func (r reading) addOutliers(deviation float64) allowance {
 		a.kind, burst = ofBursts, s.applyArithmetic(own.burst)-s.applyArithmetic(0)
 	}
 	a.instead = func(times float64) func(reading) (float64, error) {
-		bursts := s.findUnseenTotal(own, s.listPeers(), times) / own.burst
+		bursts := s.findUnseenTotal(own, s.listPeers(), times, r.countTwins()) / own.burst
 		withBursts := math.Sqrt(float64(deviation*deviation) + float64(bursts*burst*burst)/(times*float64(all.Len())))
 		return r.replaceWith(max(withBursts, WidenDeviation(deviation, all.value, times)))
 	}
@@ -135,16 +137,19 @@ func (r reading) addEvents(others []reading) (all []allowance) {
 			kind, size = ofAnySize, anySize
 		}
 	}
-	targets := cells[:1]
+	targets, twins := cells[:1], 1.0
+	if isLinear && !r.statistic.isSlope {
+		twins = r.countTwins()
+	}
 	if r.statistic.isSlope { // Events at the two ends of the axis tilt the line in opposite directions.
 		targets = []int{cells[0], cells[len(cells)-1]}
 	}
 	for _, cell := range targets {
 		all = append(all, allowance{kind: kind, instead: func(times float64) func(reading) (float64, error) {
 			if kind == ofBursts {
-				return s.raise(cell, s.findUnseenTotal(own, peers, times)/unseenEvents/times)
+				return s.raise(cell, s.findUnseenTotal(own, peers, times, twins)/unseenEvents/times)
 			}
-			return s.raise(cell, size/times)
+			return s.raise(cell, twins*size/times)
 		}})
 	}
 	return all
@@ -245,11 +250,17 @@ func (s *sample) listPeers() (peers [][]int) {
 	return peers
 }
 
+// countTwins returns how many peers the reading pools in each scenario, on average. They share their seeds, so an event
+// that one trial missed may be missing from all of them.
+func (r reading) countTwins() float64 {
+	return float64(max(len(r.sample.cells), 1)) / float64(max(len(r.sample.listPeers()), 1))
+}
+
 // findUnseenTotal returns how much the total of a count that spreads could lack, if there were so many times as many trials
 // like these. Its small events, and three more, may spread as far as those of its peers would with three more bursts.
 // That assumes that a mistake spreads no more often in a quiet configuration than in a noisy one. A refutation can stop
 // a mistake midway, which leaves a small value, so the total may also lack three of the peers' clumps.
-func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) float64 {
+func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times, twins float64) float64 {
 	var small, large, clumped float64
 	for _, peers := range scenarios { // Peers share their seeds, and may be identical, so they don't add up.
 		var most counts
@@ -260,7 +271,8 @@ func (s *sample) findUnseenTotal(own counts, scenarios [][]int, times float64) f
 		small, large, clumped = small+most.small, large+most.large, clumped+most.clumped
 	}
 	bursts := float64(unseenEvents * own.burst)
-	shared := (float64(times*own.small) + unseenEvents) * (float64(times*large) + bursts) / (float64(times*small) + unseenEvents)
+	unseen := float64(unseenEvents * twins) // see [reading.countTwins]
+	shared := (float64(times*own.small) + unseen) * (float64(times*large) + bursts) / (float64(times*small) + unseenEvents)
 	clump := max(1, clumped/max(small, 1))
-	return max(unseenEvents, min(shared+float64(unseenEvents*(clump-1)), bursts*float64(len(s.cells))/float64(len(scenarios))))
+	return max(unseen, min(shared+float64(unseen*(clump-1)), bursts*float64(len(s.cells))/float64(len(scenarios))))
 }

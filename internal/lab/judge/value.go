@@ -68,6 +68,8 @@ func describe(value any) string {
 		return fmt.Sprint(v)
 	case string:
 		return fmt.Sprintf("the text %q", v)
+	case map[string]any:
+		return "a selector"
 	case nil:
 		return "nothing"
 	}

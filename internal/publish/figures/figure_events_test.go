@@ -34,6 +34,18 @@ func TestMarkDoesNotLabelAnotherKindOfFault(t *testing.T) {
 	}
 }
 
+func TestABaselineWithoutTheFaultKeepsItsMark(t *testing.T) {
+	_, plan := diceLab(t, nil)
+	plan.Definition.Faults = []any{map[string]any{"at": "9s", "crash": map[string]any{"members": 1}}}
+	plan.Cells[1].Spec.Faults = plan.Definition.Faults
+	plan.Cells[1] = plan.Cells[1].WithSpec(plan.Cells[1].Spec)
+	s := &sketch{drawer: &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: plan}}}, cells: []int{0, 1}}
+	s.spec.Events = []define.EventSpec{{Label: "crash", Key: "faults.0"}}
+	events, err := s.events()
+	require.NoError(t, err)
+	assert.Equal(t, []figure.Event{{Label: "crash", From: 9, Until: 9}}, events)
+}
+
 func TestEventWithoutOneTimeIsAnErrorUnlessTheSetupChanged(t *testing.T) {
 	_, plan := diceLab(t, nil)
 	s := &sketch{drawer: &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: plan}}}, cells: plan.All()}

@@ -142,6 +142,9 @@ func (s *sketch) metricAxis(spec define.AxisSpec, quantity define.Line) figure.A
 	unit, _ := judge.UnitOf(source, s.Plan.Units) // planning has reported any error
 	if define.IsName(quantity.Value) {
 		source = s.spec.Statistic + " " + spoken(trial.Measure{Name: quantity.Value, Unit: unit})
+		if s.Plan.Definition.Labels[quantity.Value] != "" {
+			source = s.nameQuantity(quantity)
+		}
 	}
 	spec.Label = cmp.Or(spec.Label, quantity.Label, source)
 	return axis(spec, "", unit)
