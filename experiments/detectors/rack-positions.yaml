@@ -66,8 +66,8 @@ tables:
       - {label: In the slowest position, value: 'max(mean(by(first_verdict_s, "rack")))', unit: s, digits: 1}
       - {label: Missed, value: sum(undetected), unit: crashes, digits: 0}
 values: # lists are in the order of the detectors
-  - {id: noticed, value: 'mean(by(first_detection_s, "detector"))', unit: s}
-  - {id: declared, value: 'mean(by(first_verdict_s, "detector"))', unit: s}
+  - {id: noticed, value: 'mean(by(where(first_detection_s, {detector: [swim, memberlist, ring, tree]}), "detector"))', unit: s}
+  - {id: declared, value: 'mean(by(where(first_verdict_s, {detector: [swim, memberlist, ring, tree]}), "detector"))', unit: s}
   - {id: tree-fastest, value: 'min(mean(by(where(first_verdict_s, {detector: tree}), "rack")))', unit: s}
   - {id: tree-slowest, value: 'max(mean(by(where(first_verdict_s, {detector: tree}), "rack")))', unit: s}
   - {id: missed, value: 'sum(by(undetected, "detector"))', unit: crashes, digits: 0}

@@ -9,6 +9,8 @@ method: |
   adjacent members crashes, 10% of packets are lost for 100 s, or three members are overloaded for 60 s. An overloaded member
   sends and receives for only 0.1 s between stalls of 2, 5, or 8 s. Seven is the most crashes that our model of Rapid survives.
 
+  The rack is always members 12 to 18, where the tree is unusually fast. detectors/rack-positions averages over all positions.
+
   φ accrual learned on a network without loss, so its count under loss includes the mistakes that it makes while it adapts.
   Its paper's window of 1,000 heartbeats would adapt more slowly.
 
@@ -45,7 +47,7 @@ tables:
     title: Load and detection time in a cluster that has settled
     caption: >-
       The cluster has 32 members. A crash is noticed when a probe fails or a heartbeat is overdue. The times for the rack are
-      means over its seven members.
+      means over members 12 to 18, a position that favors the tree.
     rows: [detector]
     columns:
       - {label: Sent, value: 'mean(where(sent_mean, {situation: crash}))', unit: per member per second, digits: 1}
