@@ -14,6 +14,8 @@ method: |
 
   We run memberlist's protocol without Lifeguard, with each component, and with all of them. The last variant adds swimlab's
   Witnesses extension, which isn't part of the talk or of any claim.
+
+  We added the claim `believed` and its bound, and raised the trials of the control `no-attack`, after seeing the results.
 worlds: [simulation]
 system: {protocol: swim, preset: deployed, wire: {codec: memberlist, name_bytes: 8, meta_bytes: 107, payload_bytes: 130}}
 network:
@@ -62,7 +64,7 @@ tables:
       - {label: Flaps, value: mean(flaps_of_healthy), digits: 1, interval: true}
       - {label: Load balancer's final list size, value: 'mean(at(group_size_first, 69))', unit: of 24, digits: 1}
 values:
-  - {id: by-healthy, value: '100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))', unit: '% of accusations', digits: 1}
+  - {id: by-healthy, value: '100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))', unit: '% of false positives', digits: 1}
   - {id: with-lifeguard, value: 'mean(where(false_positives, {lifeguard: all}))', unit: events}
   - {id: listed, value: '[mean(at(where(group_size_first, {lifeguard: none}), 69)), mean(at(where(group_size_first, {lifeguard: all}), 69))]', unit: members}
 claims:
@@ -85,14 +87,26 @@ claims:
     expect: 1
     unit: events
   - id: culprits
-    statement: The false positives come from the CPU-starved members
-    location: transcript, opening
-    published: it was those nodes
-    known: read
+    statement: Most false positives are in the CPU-starved members' own membership lists
+    location: our question
+    published: most
+    known: expected
     measured: '100 - 100 * sum(where(false_positives_at_healthy, {lifeguard: none})) / sum(where(false_positives, {lifeguard: none}))'
     kind: at_least
     expect: 50
-    unit: '% of accusations'
+    unit: '% of false positives'
+  - id: believed
+    statement: Healthy members report at least 19 false positives per attack, as they would if one false death reached them all
+    location: transcript, opening
+    published: healthy members throughout the cluster believe it
+    known: read
+    measured: 'mean(where(false_positives_at_healthy, {lifeguard: none}))'
+    kind: at_least
+    expect: 19
+    unit: events
+    finding: >-
+      In our model, a false death rarely spreads beyond the load balancers. With `--set system.suspicion=false`, it does, and
+      this claim holds.
   - id: lifeguard
     statement: Lifeguard prevents most of the false positives
     location: transcript, on Lifeguard
@@ -107,8 +121,14 @@ controls:
     change: the load balancers keep up with their messages
     set: {faults.0.cpu_exhaustion.stall: 4ms}
     sweep: {lifeguard: [none]}
+    trials: 100
+    fails: [interior, flapping, believed]
+  - name: no-suspicion
+    change: a failed probe declares a member dead at once, so that nobody can refute it first
+    set: {system.suspicion: false}
+    sweep: {lifeguard: [none]}
     trials: 10
-    fails: [interior, flapping]
+    fails: [culprits]
   - name: no-lifeguard
     change: Lifeguard is switched off
     set: {system.lifeguard: {lha_probe: false, lha_suspicion: false, buddy: false}}
@@ -117,16 +137,23 @@ controls:
     fails: [lifeguard]
 scorecard:
   - item: The attack
-    shows: Overloaded members make healthy servers flap
-    effect: [interior, flapping]
+    shows: Healthy servers flap, mostly in the overloaded members' own lists
+    effect: [interior, flapping, culprits]
     quantities:
       - {name: Healthy servers declared failed, claim: interior, digits: 0}
     setup: fitted
     note: The talk gives no numbers. If reading a message takes 0.5 ms instead of 1 ms, there are no false positives.
+  - item: The attack's reach
+    shows: Healthy members throughout the cluster believe the false deaths
+    effect: [believed]
+    quantities:
+      - {name: False positives reported by healthy members, claim: believed, digits: 1}
+    setup: fitted
+    note: This is the talk's main symptom, and our model rarely has it.
   - item: Lifeguard in the attack
     plot: list
     shows: Lifeguard prevents most of these false positives
     effect: [lifeguard]
     quantities:
-      - {name: Accusations that Lifeguard leaves, claim: lifeguard}
+      - {name: False positives that Lifeguard leaves, claim: lifeguard}
     setup: fitted

@@ -31,7 +31,7 @@ tables:
       - {label: After 10 s, value: fraction(join_latency <= 10) * count(join_latency) / trials(join_latency), unit: members, digits: 1, interval: true}
 claims:
   - id: dead
-    statement: An update reaches the other 75 members within a protocol period, though 25 have just crashed
+    statement: On average, an update reaches at least 99% of the other 75 members within a protocol period, though 25 have just crashed
     location: transcript, on Lifeguard
     published: dead members are handled
     known: read
@@ -41,7 +41,7 @@ claims:
     tolerance: 1%
     unit: members
   - id: slow
-    statement: An update reaches the other 75 members within a protocol period, though 25 are blocked
+    statement: On average, an update reaches at least 99% of the other 75 members within a protocol period, though 25 are blocked
     location: transcript, on Lifeguard
     published: slow members are handled
     known: read
@@ -59,7 +59,7 @@ controls:
     fails: [dead, slow]
 scorecard:
   - item: Failed intermediaries
-    shows: Dead or slow members do not block updates
+    shows: An update reaches 99% of healthy members within a period, though a quarter are dead or blocked
     effect: [dead, slow]
     quantities:
       - {name: "Members reached within a period, of 75", claim: dead}

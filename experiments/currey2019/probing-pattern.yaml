@@ -174,7 +174,10 @@ controls:
     fails: [random-planetlab]
 scorecard:
   - item: Rings and trees
-    shows: Random probes give better coordinates than a ring or a tree
+    shows: After 100 samples, random probes give better coordinates than a ring or a tree
     effect: [random-planetlab]
+    also_on:
+      - {data: the synthetic Internet, claim: random-synthetic}
+      - {data: WonderNetwork-242, claim: random-wondernetwork}
     setup: changed
     note: The talk offers this as a guess.

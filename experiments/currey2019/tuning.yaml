@@ -66,7 +66,7 @@ controls:
     fails: [quarter]
 scorecard:
   - item: A quarter slow
-    shows: Lifeguard copes when a quarter of the members are slow
+    shows: Lifeguard prevents most false positives when a quarter of the members are slow
     effect: [quarter]
     quantities:
       - {name: False positives that Lifeguard leaves, claim: quarter, digits: 2}

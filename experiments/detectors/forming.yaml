@@ -7,8 +7,8 @@ method: |
   A new process joins every 10 ms (the paper gives no rate). Each member records the size of its membership list once per
   second. The standard profile uses 1,000 processes, and the full profile covers the paper's range of 1,000 to 2,000.
 
-  memberlist uses its LAN defaults with Lifeguard. The paper's Rapid batches alerts for 100 ms, whereas ours piggybacks them on
-  probes a few times per second.
+  The series "memberlist" uses the `lan` preset, which has memberlist's timers and Lifeguard. The authors' code for Rapid batches
+  alerts for 100 ms, whereas ours piggybacks them on probes a few times per second.
 
   We raised the trials from 5 (3 in the control) to 10 after seeing the results, because fewer tied trials decide no claim.
 worlds: [simulation]

@@ -1,15 +1,20 @@
 id: detectors/settling
 version: 2
 title: Cluster size while some members hardly receive anything
-source: {paper: rapid2018, figure: 9 and 10}
+source: {paper: rapid2018, section: "7"}
 question: Does membership stabilize when a few members can send but receive almost nothing?
 method: |
-  As in the paper, 10 of 1,000 processes either receive nothing for 20 s out of every 40, or lose 80% of incoming packets. The
+  This experiment doesn't replicate the paper's figures. For Figure 9, use detectors/flip-flop, which runs long enough to
+  compare. For Figure 10, use detectors/outgoing-loss. That figure's caption says that incoming packets are lost, as they are
+  here, but the paper's text says outgoing, and only outgoing loss makes our memberlist remove members as the paper's does.
+
+  Ten of 1,000 processes either receive nothing for 20 s out of every 40, or lose 80% of incoming packets. The
   fault starts at 10 s. At 80% loss, TCP rarely connects within a 1 s probe, so we block connections to those ten. The figures
   show a healthy member's membership list.
 
-  memberlist uses its LAN defaults with Lifeguard. Rapid uses its paper's settings: ten observers probe each member once per
-  second, and raise an alert when four of ten probes are lost.
+  The series "memberlist" uses the `lan` preset, which has memberlist's timers and Lifeguard, but not its bugs. Rapid has ten
+  observers per member, which raise an alert when four of ten probes are lost, as in its paper. They probe once per second, as
+  in its authors' code.
 
   We raised the trials from 4 (2 in the control) to 10 after seeing the results, because fewer tied trials decide no claim.
 worlds: [simulation]
@@ -31,6 +36,7 @@ sweep:
     - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: lan}}
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
 trials: {smoke: 1, standard: 10, full: 20}
+recompute: 2 trials
 measure: [group_size_first, group_size_first_end, flaps]
 figures:
   - name: settling
@@ -53,20 +59,20 @@ tables:
       - {label: Declared dead and readmitted, value: mean(flaps), unit: events, digits: 1}
 claims:
   - id: deaf
-    statement: Rapid removes members that receive nothing half of the time, whereas memberlist repeatedly readmits them
-    location: figure 9
-    published: 990 members from then on; 993 to 1,000
-    known: digitised
+    statement: Rapid removes members that receive nothing half of the time, whereas the lan preset has at least one flap
+    location: our question
+    published: 990 members; a flap
+    known: expected
     measured: >-
       max(where(group_size_first_end, {situation: deaf, detector: rapid})) == 990
       and sum(where(flaps, {situation: deaf, detector: rapid})) == 0
       and min(where(flaps, {situation: deaf, detector: memberlist})) > 0
     kind: order
   - id: loss
-    statement: Rapid removes members that lose 80% of their packets, and memberlist keeps some of them
-    location: figure 10
-    published: 990 members; 992 to 998
-    known: digitised
+    statement: Rapid removes members that lose 80% of incoming packets, and the lan preset keeps some or all of them
+    location: our question
+    published: 990 members; more than 990
+    known: expected
     measured: >-
       max(where(group_size_first_end, {situation: loss, detector: rapid})) == 990
       and min(where(group_size_first_end, {situation: loss, detector: memberlist})) > 990
@@ -77,15 +83,3 @@ controls:
     set: {faults.0.rule.for: 1ms, faults.1.rule.for: 1ms, run.duration: 51s}
     trials: 10
     fails: [deaf, loss]
-scorecard:
-  - item: Figure 9
-    shows: Rapid removes members that intermittently receive nothing; memberlist flaps
-    effect: [deaf]
-    setup: changed
-    note: We run 90 s of the published 900.
-  - item: Figure 10
-    shows: Rapid removes members that lose most packets; memberlist does not
-    effect: [loss]
-    plot: settling-loss
-    setup: changed
-    note: memberlist keeps all ten in our simulation, and only some in the paper.

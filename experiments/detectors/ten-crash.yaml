@@ -4,9 +4,9 @@ title: Ten of 1,000 members crash together
 source: {paper: rapid2018, figure: 8, table: 2}
 question: When do Rapid and memberlist remove ten members that crash together, and how many bytes does it cost?
 method: |
-  As in the paper, 10 of 1,000 processes crash. memberlist uses its LAN defaults with Lifeguard. Rapid uses its paper's
-  settings: ten observers probe each member once per second, and raise an alert when four of ten probes are lost. memberlist's
-  compression is on.
+  As in the paper, 10 of 1,000 processes crash. The series "memberlist" uses the `lan` preset, which has memberlist's timers and
+  Lifeguard, with compression. Rapid has ten observers per member, which raise an alert when four of ten probes are lost, as in
+  its paper. They probe once per second, as in its authors' code. detectors/one-step tests the figure's main finding.
 
   The paper gives neither the measurement window nor Rapid's message format. We measure for one minute, and count a type, a
   sender, six bytes per alert, and one bit per vote. Every message has 28 bytes of headers.
@@ -145,7 +145,7 @@ controls:
     trials: 2
     fails: [not-sooner]
 scorecard:
-  - item: Figure 8
+  - item: Delay in Figure 8
     shows: After ten crashes, Rapid removes them later than memberlist
     effect: [not-sooner]
     numbers: [later]
