@@ -15,7 +15,7 @@ method: |
   member, which raise an alert when four of ten probes are lost, as in its paper. They probe once per second, as in its
   authors' code. A process that our Rapid has removed never rejoins.
 
-  We chose this design and its claims after seeing results with both the `lan` and the `memberlist` preset.
+  We chose this design and its claims after seeing results, and split `rapid-spares` from `rapid-removes` when it failed.
 worlds: [simulation]
 system: {protocol: swim, protocol_period: 1s}
 network:
@@ -57,14 +57,22 @@ figures:
         points: [[50, 991], [90, 991], [130, 998], [170, 997], [215, 1000], [255, 996], [275, 993], [300, 1000], [340, 998], [380, 998], [410, 997]]
 claims:
   - id: rapid-removes
-    statement: Rapid's list has 990 members at every reading in the second phase, 10 s apart
+    statement: In every trial, at least 99% of Rapid's healthy members remove the ten, and its list has at most 990 members in the second phase
     location: figure 9
     published: 990 members
     known: digitised
     measured: >-
-      min(min(at(where(group_size_first, {detector: rapid}), 10 * (13..41)))) == 990
-      and max(max(at(where(group_size_first, {detector: rapid}), 10 * (13..41)))) == 990
+      min(where(verdicts_on_impaired, {detector: rapid})) >= 99% * 990 * 10
+      and max(max(at(where(group_size_first, {detector: rapid}), 10 * (13..41)))) <= 990
     kind: order
+  - id: rapid-spares
+    statement: Rapid's list ends with at least 990 members in every trial
+    location: figure 9
+    published: 990 members
+    known: digitised
+    measured: 'min(at(where(group_size_first, {detector: rapid}), 410)) >= 990'
+    kind: order
+    finding: Our Rapid also removes a healthy member if three of its observers are among the ten. The paper shows only one run.
   - id: memberlist-flaps
     statement: memberlist's average member removes one of the ten at least 15 times, and so readmits one at least 5 times
     location: section 7
@@ -96,7 +104,7 @@ claims:
     reading_error: 0.5
     unit: members
     digits: 1
-    finding: Our memberlist removes all ten again in nearly every cycle, which the paper's never does.
+    finding: Our memberlist keeps falling back to 990 members, which the paper's never does.
   - id: mean-missing
     statement: In the second phase, memberlist's list lacks 2 members on average
     location: figure 9
@@ -124,4 +132,6 @@ scorecard:
       - {name: Most members that memberlist lacks after its first fall, claim: most-missing, digits: 1, headline: true}
       - {name: Members that memberlist lacks on average after its first fall, claim: mean-missing, digits: 1}
     setup: changed
-    note: Both versions of memberlist flap, but ours removes all ten members again and again, and the paper's does so only once.
+    note: >-
+      Both versions of memberlist flap, but ours removes all ten members again and again, and the paper's does so only once.
+      In one trial of ten, our Rapid also removes a healthy member.

@@ -13,7 +13,7 @@ worlds: [simulation]
 system: {protocol: swim, members: 1000, protocol_period: 1s}
 network: {latency: {uniform: [200us, 800us]}}
 faults: [{at: 10s, crash: {members: 10}}]
-run: {duration: 60s, stop_when: removed}
+run: {duration: 40s}
 sweep:
   detector:
     - {name: memberlist, label: memberlist, style: memberlist, set: {system.preset: memberlist}}

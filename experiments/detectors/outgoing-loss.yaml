@@ -44,14 +44,22 @@ figures:
         points: [[160, 998], [260, 998], [360, 997], [415, 992], [460, 995], [560, 996], [660, 996], [760, 996], [860, 995]]
 claims:
   - id: rapid-removes
-    statement: From 160 s on, Rapid's list has 990 members at every reading, 20 s apart
+    statement: In every trial, at least 99% of Rapid's healthy members remove the ten, and its list has at most 990 members from 160 s on
     location: figure 10
     published: 990 members
     known: digitised
     measured: >-
-      min(min(at(where(group_size_first, {detector: rapid}), 20 * (8..45)))) == 990
-      and max(max(at(where(group_size_first, {detector: rapid}), 20 * (8..45)))) == 990
+      min(where(verdicts_on_impaired, {detector: rapid})) >= 99% * 990 * 10
+      and max(max(at(where(group_size_first, {detector: rapid}), 20 * (8..45)))) <= 990
     kind: order
+  - id: rapid-spares
+    statement: Rapid's list ends with at least 990 members in every trial
+    location: figure 10
+    published: 990 members
+    known: digitised
+    measured: 'min(at(where(group_size_first, {detector: rapid}), 900)) >= 990'
+    kind: order
+    finding: Our Rapid also removes a healthy member if three of its observers are among the ten. The paper shows only one run.
   - id: memberlist-removes-some
     statement: From 160 s on, memberlist's list lacks between one and nine members on average
     location: figure 10
