@@ -57,7 +57,7 @@ figures:
         points: [[50, 991], [90, 991], [130, 998], [170, 997], [215, 1000], [255, 996], [275, 993], [300, 1000], [340, 998], [380, 998], [410, 997]]
 claims:
   - id: rapid-removes
-    statement: In every trial, at least 99% of Rapid's healthy members remove the ten, and its list has at most 990 members in the second phase
+    statement: Rapid's healthy members always make at least 99% of the 9,900 removals of the ten, and list at most 990 members in the second phase
     location: figure 9
     published: 990 members
     known: digitised

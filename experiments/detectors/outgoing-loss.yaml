@@ -44,7 +44,7 @@ figures:
         points: [[160, 998], [260, 998], [360, 997], [415, 992], [460, 995], [560, 996], [660, 996], [760, 996], [860, 995]]
 claims:
   - id: rapid-removes
-    statement: In every trial, at least 99% of Rapid's healthy members remove the ten, and its list has at most 990 members from 160 s on
+    statement: Rapid's healthy members always make at least 99% of the 9,900 removals of the ten, and list at most 990 members from 160 s on
     location: figure 10
     published: 990 members
     known: digitised
