@@ -39,6 +39,8 @@ sweep:
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
 trials: {smoke: 1, standard: 10, full: 20}
 recompute: 1 trial
+profiles:
+  smoke: {set: {run.duration: 50s, faults: [{at: 10s, rule: {to: {site: faulty}, block: everything, for: 20s}}]}}
 measure: [group_size_first, verdicts_on_impaired]
 figures:
   - name: flip-flop

@@ -26,6 +26,8 @@ sweep:
     - {name: rapid, label: Rapid, style: rapid, set: {system.protocol: rapid}}
 trials: {smoke: 1, standard: 10, full: 20}
 recompute: 1 trial
+profiles:
+  smoke: {set: {run.duration: 50s, faults.0.at: 10s}}
 measure: [group_size_first, verdicts_on_impaired]
 figures:
   - name: outgoing-loss
@@ -104,10 +106,13 @@ controls:
     fails: [rapid-removes, memberlist-removes-some, memberlist-flaps]
 scorecard:
   - item: Figure 10
-    shows: Rapid removes members that lose most outgoing packets; memberlist removes only some, and flaps
+    shows: Rapid removes members that lose most outgoing packets; memberlist flaps, and on average removes only some
     effect: [rapid-removes, memberlist-removes-some, memberlist-flaps]
     numbers: [mean-missing]
     quantities:
       - {name: Members that memberlist lacks on average, claim: mean-missing, digits: 1}
     setup: changed
-    note: The paper's text says that outgoing packets are lost, and its caption says incoming. We follow the text.
+    note: >-
+      The paper's text says that outgoing packets are lost, and its caption says incoming. We follow the text. Our memberlist
+      falls to 990 members in four trials of ten, and the paper's never below 992. In one trial, our Rapid also removes a healthy
+      member.
