@@ -13,9 +13,9 @@ how to configure it, and how it behaves under overload. `paper.pdf` describes ou
 
 = Recommendations
 
-- *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, it declares a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
-- *Keep the default settings, but raise the retransmit multiplier to 6 if you have five to nine members on a LAN.* The defaults include Lifeguard, which limits the damage that a slow machine can do. Don't lower the suspicion multiplier to 2 (@sec:configure).
-- *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this.
+- *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, its LAN defaults declare a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
+- *Start with the default settings,* which include Lifeguard to limit the damage that a slow machine can do. Change them for five to nine members on a LAN, three to five on a WAN, or heavy packet loss (@sec:configure).
+- *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this. We haven't tested how much a reservation helps.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
 
 = Which detector to choose <sec:choose>
@@ -95,7 +95,7 @@ memberlist and Serf are open source, under the Mozilla Public License 2.0. Consu
 
 = Detection time and cost <sec:cost>
 
-*A single crash is detected in seconds.* The time until some member first suspects a crash doesn't depend on cluster size. We measured #v("swim2002/fig3a.elapsed") periods with up to 40 members.
+*On a LAN, a single crash is detected in seconds.* The time until some member first suspects a crash doesn't depend on cluster size. We measured #v("swim2002/fig3a.elapsed") periods with up to 40 members.
 The cluster then waits for a _suspicion timeout_, so that a suspect that is still running can _refute_ the suspicion. This timeout grows with the logarithm of the cluster size.
 With the LAN defaults, memberlist's formulas give these times:
 
@@ -112,12 +112,12 @@ With the LAN defaults, memberlist's formulas give these times:
   ..(30, 100, 1000, 10000).map(by-size),
 )
 
-*If most members crash, detection can take minutes, mostly because of Lifeguard,* which waits for confirmations that few members are left to give.
+*If 80% of the members crash, detection can take minutes, mostly because of Lifeguard,* which waits for confirmations that few members are left to give.
 With 38 of 48 crashed in memberlist v0.7.0, the 95th percentile of the removal time was #nth("witness/larger-beta.tail-most-crash", 1) s.
 
-*Traffic is low.* An idle member sends two small messages per second at any cluster size. Periodic syncs carry the whole membership list, so their size does grow with the cluster.
+*Traffic is low.* An idle member sends two small messages per period at any cluster size. Periodic syncs carry the whole membership list, so their size does grow with the cluster.
 
-*Faster detection costs accuracy.* Halving the probe interval halves detection time and doubles probe traffic. It also halves the time that a suspect has to refute, so shorter stalls get a running member declared dead. Lowering the suspicion multiplier adds no probes, but likewise leaves less time to refute.
+*Faster detection costs accuracy.* Halving the probe interval halves detection time and doubles probe traffic. It also halves the time that a suspect has to refute, so shorter stalls get a running member declared dead.
 
 = What goes wrong under overload
 
@@ -131,8 +131,9 @@ on 32 real processes of our own implementation, 8 of them slow. @fig:attack show
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. In simulation, it helps little if a stall outlasts its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. In simulation, it helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
+A network outage can do more harm: when one of 100 members of v0.7.0 was cut off for 3 s, most of the cluster briefly dropped a healthy member in #nth("incidents/short-outage.bursts-100", 1)% of our trials.
 
 == Find the overloaded machine
 
@@ -140,14 +141,12 @@ When many machines _flap_ between dead and alive, look for the machine that susp
 
 #block(inset: (left: 1em, y: 0.3em), text(size: 0.92em, raw("repro blame agents/*.log")))
 
-Check that machine for CPU throttling, noisy neighbors, and long garbage collection pauses. If you can't fix it, see @sec:configure.
+Check that machine for CPU throttling, noisy neighbors, and long garbage collection pauses.
 
 #advice(
   ([Symptom], [Usual cause], [What to do]),
   columns: (27%, 1fr, 1fr),
-  ([Many machines flap], [Overloaded machines suspect them.], [Run `repro blame`.]),
   ([One machine flaps], [It is overloaded or has a bad network path.], [Compare its load and packet loss with other machines'.]),
-  ([A machine is marked dead after a brief pause], [With five to nine members, a peer can miss its refutation.], [Raise the retransmit multiplier to 6.]),
   ([Some lists lack a new machine], [Gossip didn't reach every member.], [Wait for a sync: 30 s in small clusters, or 90 s with 100 members.]),
   ([Members disagree for minutes], [There is a partition, or a key or version mismatch.], [Check firewalls and encryption keys, and then rejoin.]),
   ([A restarted machine is rejected], [The cluster still has its old address.], [Leave gracefully before stopping a machine.]),
@@ -178,29 +177,30 @@ Use the LAN defaults within a site and the WAN defaults between distant sites. T
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
   columns: (1fr, auto, auto, auto, auto),
-  ([Five to nine members, heavy packet loss, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
+  ([Five to nine members, packet loss of 20% or more, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
   ([Slow machines that you can't fix, in a cluster of at least six], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
   ([Slow detection, if no machine stalls], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
 )
 
 If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
 
-*A shorter probe interval gets more paused members declared dead.* We ran unmodified memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed a running member, whereas the 500 ms interval did so routinely (`witness/half-interval`).
+*A shorter probe interval gets members declared dead after shorter pauses.* We ran memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed them, but a 500 ms interval routinely did (`witness/half-interval`).
 
-*With five to nine members, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
+*With five to nine members on a LAN, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
 
-#for claim in ("retransmit-loss20", "retransmit-loss30", "retransmit-loss46", "indirect-loss20") {
-  assert.eq(field("witness/loss-rates." + claim, "verdict"), "reproduced", message: "the text says that " + claim + " holds")
+#for (claim, result) in claims("incidents/packet-loss.retransmit") {
+  assert.eq(result.verdict, "reproduced", message: "the text says that " + claim + " holds")
 }
-*Against heavy loss, raise the retransmit multiplier.* With TCP blocked, a multiplier of 6 reduced the library's removals of healthy members at 20%, 30%, and 46% loss, for #nth("witness/loss-rates.extra-traffic", 2)% to #nth("witness/loss-rates.extra-traffic", 4)% more traffic. Eight indirect probes clearly helped only at 20%. At 10%, removals were too rare to tell (`witness/loss-rates`).
+*Against heavy loss, raise the retransmit multiplier.* With 7 to 32 members and a minute of 30% loss, the library removed a healthy member in #nth("incidents/packet-loss.any-defaults", 3)% of trials. A multiplier of 6 lowered that to #nth("incidents/packet-loss.any-retransmit", 3)%, for #nth("incidents/packet-loss.extra-traffic", 3)% more traffic. At 10% loss, there is little to fix.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
-With 100 members, a falsely suspected member then has 4 s to refute instead of up to 48 s.
 With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #ci("witness/multiplier.twice", digits: 2)).
 Raising it to 6 lowered them from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 3) per trial.
 The median detection time was #nth("witness/multiplier.verdict", 1) s with a multiplier of 2, #nth("witness/multiplier.verdict", 2) s with 4, and #nth("witness/multiplier.verdict", 3) s with 6.
 
-*Don't raise the suspicion multiplier above the number of members.* That also turns off the adaptive timeout, so a value of 6 causes more false positives among four or five members. With three, it's off even by default.
+*A suspicion multiplier above the number of members also turns off the adaptive timeout.* It's therefore off by default with three members on a LAN, and with up to five on a WAN.
+
+*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7), and removing a crashed member took #nth("incidents/small-wan.removal", 9) s instead of #nth("incidents/small-wan.removal", 7) s. Keep the defaults if the cluster may grow.
 
 = Before you go live
 
@@ -219,11 +219,11 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* #headline Its authors' average is #published-prevented%.
   We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results. Allowing for rare bursts, the confidence intervals reach down to #lowest-bound%. We didn't reproduce their counts under CPU starvation.
-- *Bursts.* One false positive can spread to most of a cluster. We ran 128 processes of the 2017 library on two cores. With SWIM's settings, such a burst hit #nth("lifeguard2018/processes.bursts-4", 1) of 48 trials with 4 slow members, and #nth("lifeguard2018/processes.bursts-16", 1) of 48 with 16. Lifeguard had none in those runs, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
+- *Bursts.* One false positive can spread to most of a cluster. Lifeguard had no such burst on the 128 processes, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
   On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the published values that we miss.
 
-Our advice on overload is based on published measurements and on runs of real code. Most other numbers come from simulation.
+Most advice on LAN settings rests on runs of real code, but reserving CPU is untested. Most other numbers come from simulation.
 *Against real overloaded processes, our simulator's counts of their false positives ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.
 On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
 The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.

@@ -77,7 +77,7 @@ We chose these cases after seeing the weakness, so they test no prediction. We a
 
 #together-table[Median seconds until all survivors have removed a crashed member, by the number of simultaneous crashes among 48. Brackets are 95% confidence intervals (CIs) from #v("witness/together.trials") trials.] <tab:together>
 
-The vote removes a single crash in about a quarter of Lifeguard's time. With two crashes, the median is #together("two", "Combined") s instead of #together("two", "Lifeguard") s, although some trials are no faster than Lifeguard's. With four, the gain is gone, because caution takes the crashes for congestion.
+The vote removes a single crash in about a quarter of Lifeguard's time. With two crashes, the median is #together("two", "Combined") s instead of #together("two", "Lifeguard") s, although some trials are no faster than Lifeguard's. With four of these 48, the gain is gone, because caution takes the crashes for congestion.
 When half of the cluster crashes, no majority is left, so the survivors wait out the hold time and take seven times as long as with Lifeguard.
 A lower `hold_per_member` (the 2 in $2n$) shortens this wait, but causes more false removals in partitions (@sec:partition).
 
@@ -147,7 +147,7 @@ The hold time also grows with the cluster. In a separate study of the roll call 
 #stress-table[Outside the benchmark, for Lifeguard (L) and the combined detector (C), with #v("witness/stress.trials") trials per row. The first five rows have 48 members. Counts are means per trial, and bold marks where C is higher. Both detectors removed every crash.] <tab:stress>
 
 *Short network outages.* A member that loses its network for a few seconds is voted out, whereas Lifeguard's timeout usually lets it return. Patience cannot help, because the member accepts no connections.
-We saw this in exploratory runs, where the detector missed our second goal. None of our published experiments measures it, so we give no number.
+We saw this in exploratory runs, where the detector missed our second goal. In larger clusters, Lifeguard has a different problem, because the member that was cut off can later get a healthy one declared dead (`incidents/short-outage`).
 
 *Saturated links.* When the protocol's own traffic overloads 24 kbit/s uplinks, the detector removes every crash, but takes #whole(stressed("removal", "Uplinks of 24 kbit/s", "Combined")) s instead of #whole(stressed("removal", "Uplinks of 24 kbit/s", "Lifeguard")) s (@tab:stress).
 However, Lifeguard's speed there comes with #whole(stressed("false-removals", "Uplinks of 24 kbit/s", "Lifeguard")) false removals per trial, compared with #stressed("false-removals", "Uplinks of 24 kbit/s", "Combined").

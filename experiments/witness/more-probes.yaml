@@ -7,7 +7,7 @@ method: |
   We picked this setting from 17 that we screened in the simulator and in memberlist. This experiment repeats it on fresh seeds,
   in the 11 scenarios of that screening, in one where the simulator showed harm (members that send late), and in two with 104
   members. The unmodified library runs in virtual time, and reconnects to dead members every 30 s, as Serf does. TCP is blocked
-  during packet loss, because loss doesn't affect it in this world. We committed the claims before running it.
+  during packet loss. We committed the claims before running it.
 
   Packet loss drops only UDP packets, as in the recording. A definition that extends this one inherits that, unless it sets
   network.loss_harms_streams to true.
