@@ -172,7 +172,7 @@ Don't rely on any single estimate. The chosen server often isn't the nearest, an
 
 = Configuration <sec:configure>
 
-Use the LAN defaults within a site and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and make one of these changes at a time:
+Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and make one of these changes at a time:
 
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
