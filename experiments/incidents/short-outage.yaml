@@ -8,7 +8,8 @@ method: |
   member gossips that the peer is dead. We count a burst if healthy members report more false positives than half of the
   cluster's size. The outage comes after every member's first sync, at a random point of a pass of probes.
 
-  We chose the outage, the cluster sizes, and the claim after seeing results on other seeds.
+  We chose the outage, the cluster sizes, and the claim after seeing results on other seeds. We didn't save a first run of the
+  library on these seeds, in which 43% of the trials with 100 members had a burst.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: memberlist, reconnect_interval: 30s}
 network: {latency: {uniform: [100us, 500us]}}
@@ -22,6 +23,7 @@ sweep:
     - {name: without, label: simulated without Lifeguard, style: swim, set: {world: simulation, system.lifeguard: false}}
     - {name: raised, label: simulated with a suspicion multiplier of 6, set: {world: simulation, system.suspicion_mult: 6}}
 trials: {smoke: 1, standard: 30, full: 30}
+recompute: 4 trials
 profiles:
   smoke: {sweep: {members: [8]}}
 measure: [false_positives_at_healthy]
