@@ -207,7 +207,6 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
 + *Open the gossip port for both UDP and TCP,* in both directions between all machines. Blocked UDP is easy to miss, because probes fall back to TCP, but it slows the spread of updates.
 + *Reserve CPU* for the agent, or for the process that embeds the library.
 + *Alert on sustained problems.* An occasional false positive is normal. Investigate a member whose Lifeguard health score stays above 0, the healthy value, for ten minutes.
-+ *Allow time for lists to converge.* Gossip can fail to tell some member about a join, and a later sync repairs this.
 + *Leave gracefully before stopping a machine.* The cluster then has no crash to detect, and the machine can return at a new address.
 + *Test an overload.* Starve one test machine of CPU, and see how your product handles the false positives.
 
