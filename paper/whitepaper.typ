@@ -200,7 +200,7 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
 
 *A suspicion multiplier above the number of members also turns off the adaptive timeout.* It's therefore off by default with three members on a LAN, and with up to five on a WAN.
 
-*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7), and removing a crashed member took #nth("incidents/small-wan.removal", 9) s instead of #nth("incidents/small-wan.removal", 7) s. Keep the defaults if the cluster may grow.
+*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7), and removing a crashed member took #nth("incidents/small-wan.removal", 9) s instead of #nth("incidents/small-wan.removal", 7) s. Return to the defaults at six members.
 
 = Before you go live
 

@@ -50,7 +50,7 @@ func TestNoPageLinksToTheModulesPath(t *testing.T) {
 
 func TestSuggestedSpotChecksKeepOutOfTheReport(t *testing.T) {
 	hint := "repro run lifeguard2018/processes " + sweep.SpotCheckFlags("memberlist-2017-processes")
-	assert.Contains(t, read(t, "README.md"), "\n"+hint+"\n")
+	assert.Contains(t, read(t, "experiments/lifeguard2018/README.md"), "\n"+hint+"\n")
 
 	spotCheck := regexp.MustCompile(`(?m)^ *repro run .*--world .*--profile smoke.*`)
 	for _, page := range pages(t) {
