@@ -17,9 +17,14 @@ import (
 // transmission goes to the successor, the next member by name: random targets alone miss some member, and a ring
 // misses none unless a datagram is lost.
 type broadcasts struct {
-	queues [numQueues]queue // in the order of precedence
-	next   time.Duration
+	queues   [numQueues]queue // in the order of precedence
+	next     time.Duration    // the next round
+	earliest time.Duration    // for the next round, if the queues run empty before it
 }
+
+// maxRounds is the most rounds in one gossip interval. A broadcast that finds the queues empty starts a round early, and
+// in a small cluster one round finishes it. Without a limit, each message of a burst could get its own datagrams.
+const maxRounds = 16
 
 // A burst of one kind must not hold up, or keep out, the kinds before it.
 const (
@@ -205,7 +210,7 @@ func (m *Member) queueOwn(key string, data []byte, now time.Duration) error {
 
 func (m *Member) queue(q *queue, x *broadcast, now time.Duration) {
 	if m.gossip.isEmpty() {
-		m.gossip.next = now
+		m.gossip.next = max(now, m.gossip.earliest)
 	}
 	x.left = m.transmissions()
 	q.add(x)
@@ -226,7 +231,8 @@ func (m *Member) spreadBroadcasts(now time.Duration) {
 	if now < b.deadline() {
 		return
 	}
-	b.next = now + max(m.cfg.Protocol.GossipInterval, time.Millisecond)
+	interval := max(m.cfg.Protocol.GossipInterval, time.Millisecond)
+	b.next, b.earliest = now+interval, now+interval/maxRounds
 	datagrams := max(m.cfg.Protocol.GossipNodes, 1)
 	for _, id := range m.some(datagrams) {
 		if !m.gossipTo(m.dir.at(id).addr(), 2, math.MaxInt, now) {

@@ -123,9 +123,7 @@ func (h serfHost) Peer(id swim.ID) serf.Peer {
 }
 
 func (h serfHost) Send(to netip.AddrPort, message []byte) {
-	h.m.writer.Reset()
-	h.m.writer.Add(wire.AppendUser(nil, message))
-	h.m.sealTo(to, swim.Gossip, h.m.now())
+	h.m.sendReply(to, wire.AppendUser(nil, message), h.m.now())
 }
 
 func (h serfHost) UserEvent(name string, payload []byte) {

@@ -111,7 +111,7 @@ type liveMessenger struct{ ours }
 
 func startLiveMessenger(t *testing.T, name string, h host, in *inbox) messenger {
 	c := live.LAN(name)
-	c.Transport = h
+	c.Transport, c.Seed = h, uint64(h.Addr().Addr().As4()[3])
 	c.Queries = func(context.Context, liveserf.UserQuery) ([]byte, error) {
 		time.Sleep(in.takes)
 		return []byte("ok"), nil
@@ -145,7 +145,8 @@ func (m liveMessenger) ask(payload []byte, timeout time.Duration) (func() int, e
 
 type startMessenger func(t *testing.T, name string, h host, in *inbox) messenger
 
-// deliver sends the traffic over a network that loses nothing. The members take turns in using the libraries.
+// deliver sends the traffic over a network that loses a datagram only if 1,024 others are waiting to be read, as a
+// socket does. The members take turns in using the libraries.
 func (x traffic) deliver(t *testing.T, libraries ...startMessenger) (d delivery) {
 	synctest.Test(t, func(t *testing.T) {
 		network := newNetwork(time.Millisecond)

@@ -8,7 +8,8 @@ import (
 )
 
 // Serf's counts vary from run to run, because memberlist has no seed. The verdict doesn't: swim/live either accepts
-// everything, or its limit is one that Serf can't pass.
+// everything, or its limit is one that Serf can't pass. A new case must also keep swim/live's bursts well below the
+// 1,024 datagrams that a host can hold, or the scheduler decides whether some are lost.
 func TestDeliversAllThatItAcceptsAndNoLessThanSerf(t *testing.T) {
 	for name, x := range map[string]traffic{
 		"events/4 members at 100 a second":      {members: 4, senders: 1, count: 2000, perSecond: 100},
@@ -46,7 +47,7 @@ func TestDeliversAllThatItAcceptsAndNoLessThanSerf(t *testing.T) {
 func TestDeliversInAClusterWithSerfAgents(t *testing.T) {
 	for name, c := range map[string]struct {
 		traffic
-		accepted int
+		accepted int // at least, because a round of gossip during a burst makes room for more
 	}{
 		"a burst of events":         {traffic{members: 4, senders: 1, count: 600}, 512},
 		"events of both libraries":  {traffic{members: 8, senders: 4, count: 500, perSecond: 200}, 500},
@@ -54,7 +55,9 @@ func TestDeliversInAClusterWithSerfAgents(t *testing.T) {
 		"queries of both libraries": {traffic{queries: true, members: 2, senders: 2, count: 400, perSecond: 40}, 400},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, delivery{c.accepted, c.accepted}, c.deliver(t, startLiveMessenger, startSerfMessenger))
+			got := c.deliver(t, startLiveMessenger, startSerfMessenger)
+			assert.GreaterOrEqual(t, got.accepted, c.accepted)
+			assert.Equal(t, got.accepted, got.delivered)
 		})
 	}
 }
