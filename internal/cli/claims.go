@@ -51,6 +51,9 @@ reproduced is now not reproduced.`,
 			}
 			j, err := s.loadWith(s.request(), discover)
 			if err != nil {
+				j, err = j.withoutInvalidOthers(args, err)
+			}
+			if err != nil {
 				return err
 			}
 			choice, err := chooseClaims(j.catalog(), j.definitions, args)
@@ -66,7 +69,7 @@ reproduced is now not reproduced.`,
 			if err != nil {
 				return err
 			}
-			lost, since := regression(paper.Regressed(j.request, lock, claims)), paper.Since(j.request, lock, claims)
+			lost, since := regression(paper.Regressed(j.request, lock, claims), claims), paper.Since(j.request, lock, claims)
 			claims = slices.DeleteFunc(claims, func(c judge.Claim) bool { return verdict != "" && c.Verdict != judge.Verdict(verdict) })
 			if err := s.printClaims(cmd.OutOrStdout(), claims, len(args) > 0); err != nil {
 				return err

@@ -117,6 +117,11 @@ func (s *session) load(r run.Request, names []string, needs scope) (job, error) 
 // one of those only leaves it out.
 func (s *session) loadDespiteOthers(r run.Request, names []string, needs scope) (job, error) {
 	j, err := s.load(r, names, needs)
+	return j.withoutInvalidOthers(names, err)
+}
+
+// withoutInvalidOthers loads again after an error, unless the named experiments themselves are its cause.
+func (j job) withoutInvalidOthers(names []string, err error) (job, error) {
 	if _, isInFile := errors.AsType[*define.FileError](err); !isInFile || j.project == nil {
 		return j, err
 	}

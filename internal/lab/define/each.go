@@ -22,7 +22,7 @@ func (d *Definition) eachLevel() error {
 	var claims []ClaimSpec
 	for i, c := range d.Claims {
 		c.Path, c.Entry = fmt.Sprintf("claims.%d", i), c.ID
-		if (c.Each == "") != (c.Published.Of == nil) {
+		if (c.Each == "") != (c.Published.Of == nil) && !c.IsHypothesis() {
 			return d.Blame(c.Path+".published", "`each` requires a published number per axis value, and vice versa; set both or neither")
 		}
 		if c.Each == "" {
@@ -41,7 +41,7 @@ func (d *Definition) eachLevel() error {
 		}
 		for _, level := range axis.Levels {
 			published, is := c.Published.Of[level.Name]
-			if !is {
+			if !is && !c.IsHypothesis() {
 				continue
 			}
 			one := c

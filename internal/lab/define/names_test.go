@@ -26,6 +26,14 @@ claims: [{id: c, statement: value("sum"), measured: 'value("sum") > mean(where(f
 	assert.True(t, d.Claims[0].IsHypothesis())
 }
 
+func TestAHypothesisCanBeRepeatedForEachValue(t *testing.T) {
+	d, err := Parse("names.yaml", []byte(named+"claims: [{id: calm, each: members, statement: '{} are calm', measured: 'mean(where(flaps, {members: {}})) < 1'}]"))
+	require.NoError(t, err)
+	require.Len(t, d.Claims, 2)
+	assert.Equal(t, "calm-16", d.Claims[1].ID)
+	assert.Equal(t, "mean(where(flaps, {members: 16})) < 1", d.Claims[1].Measured)
+}
+
 func TestMistakesInNamesSayWhatToDo(t *testing.T) {
 	const claim = "claims: [{id: c, statement: s, measured: mean(flaps) > 1, "
 	for text, want := range map[string]string{

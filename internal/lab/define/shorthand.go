@@ -41,13 +41,14 @@ func (d *document) expandShorthands() {
 	}
 }
 
-func isBool(n *yaml.Node) bool { return n != nil && n.ShortTag() == "!!bool" }
+// isBool also accepts a variable, whose values may be true and false.
+func isBool(n *yaml.Node) bool { return n != nil && (n.ShortTag() == "!!bool" || IsVariable(n.Value)) }
 
 // mayUseSWIM is false if the document names another protocol or only custom worlds, whose own key may be called lifeguard.
 func (d *document) mayUseSWIM() bool {
 	protocol, worlds := valueAt(d.root, "system", "protocol"), itemsOf(valueAt(d.root, "worlds"))
 	isBuiltIn := func(world *yaml.Node) bool { return !slices.Contains(added.Names(added.AWorld), world.Value) }
-	return (protocol == nil || protocol.Value == "swim") && (worlds == nil || slices.ContainsFunc(worlds, isBuiltIn))
+	return (protocol == nil || protocol.Value == "swim" || IsVariable(protocol.Value)) && (worlds == nil || slices.ContainsFunc(worlds, isBuiltIn))
 }
 
 // addSwitches gives a value to each of Lifeguard's switches that a mapping lacks.

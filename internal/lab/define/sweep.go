@@ -164,7 +164,7 @@ func (d *Definition) readAxis(written string, value any) (Axis, error) {
 	if i := strings.LastIndexByte(written, '.'); i >= 0 {
 		axis.Name, axis.Key = written[i+1:], written
 	}
-	if isVariable(written) {
+	if IsVariable(written) {
 		axis.Name, axis.Key = written[1:], written
 	}
 	list, ok := value.([]any)
@@ -220,9 +220,9 @@ func readLevel(path, key string, item any) (Level, error) {
 	}
 	name, ok := ScalarText(item)
 	switch {
-	case isVariable(key) && ok:
+	case IsVariable(key) && ok:
 		return Level{Name: name, Label: name, Value: item, Path: path}, nil
-	case isVariable(key):
+	case IsVariable(key):
 		return Level{}, &trial.KeyError{Key: path, Got: item, Want: "a single number or word, such as 5% (to compare sections or lists, use variants)"}
 	case !ok:
 		return Level{}, &trial.KeyError{Key: path, Got: item, Want: "a list of only plain values, or of only variants with `name` and `set` keys"}

@@ -30,7 +30,7 @@ func (c *Checker) values() {
 		c.id(c.ids, key+"id", v.ID)
 		c.digits(key+"digits", v.Digits)
 		c.Want((v.Value == "") != (v.Parameter == ""), key+"value", "set exactly one of `value`, an expression, and `parameter`, a path such as system.members")
-		c.Want(v.Parameter == "" || v.Unit == "", key+"unit", "a parameter is printed with its own unit; remove the key")
+		c.Want(v.Parameter == "" || v.Unit == "" && v.Digits == nil, key+"parameter", "a parameter is printed with its own unit and digits; remove `unit` and `digits`")
 	}
 }
 
@@ -87,7 +87,7 @@ func expandValueCalls(source string, sources map[string]string, within []string)
 		}
 		switch id := valueCall.FindStringSubmatch(match)[1]; {
 		case sources[id] == "":
-			err = fmt.Errorf("%s: no expression under this file's `values` has the id %q%s; add one, or write out the expression",
+			err = fmt.Errorf("%s: no expression under this file's `values` has the id %q%s; name an entry with a `value`, or write out the number or expression",
 				match, id, DidYouMean(id, slices.Sorted(maps.Keys(sources))))
 		case slices.Contains(within, id):
 			err = fmt.Errorf("%s refers to itself (%s); write out one of these expressions", match, strings.Join(slices.Concat(within, []string{id}), " → "))

@@ -20,9 +20,11 @@ var (
 )
 
 // IsVariable reports whether the axis is a variable.
-func (a Axis) IsVariable() bool { return isVariable(a.Key) }
+func (a Axis) IsVariable() bool { return IsVariable(a.Key) }
 
-func isVariable(text string) bool {
+// IsVariable reports whether a value is written as a variable.
+func IsVariable(value any) bool {
+	text, _ := value.(string)
 	return strings.HasPrefix(text, "$") && variableForm.MatchString(text)
 }
 
@@ -30,7 +32,7 @@ func isVariable(text string) bool {
 func MapVariables(path string, value any, replace func(path, variable string) any) any {
 	switch v := value.(type) {
 	case string:
-		if isVariable(v) {
+		if IsVariable(v) {
 			return replace(path, v)
 		}
 	case map[string]any:

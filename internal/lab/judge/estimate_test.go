@@ -115,6 +115,9 @@ func TestOldCountsOfRestartsStillCount(t *testing.T) {
 func TestAnUnboundedEndIsPrintedAsSuch(t *testing.T) {
 	got := judgedOn(t, observed(watchedFor(3, "verdict_s", 10, 10)), bounded("at_most", "mean(verdict_s)", 5))
 	assert.Equal(t, "≥ 1.45 [1.45, ∞)", got.StoredMeasurement())
+	both := observed(watchedFor(3, "verdict_s", 10, 10), watchedFor(3, "verdict_s", 10, 10))
+	ratio := judgedOn(t, both, bounded("at_most", "mean(where(verdict_s, {n: 10})) / mean(where(verdict_s, {n: 20}))", 5))
+	assert.Equal(t, "1 [0, ∞)", ratio.StoredMeasurement(), "either side may grow, so the estimate is no lower bound")
 	text, err := json.Marshal(got)
 	require.NoError(t, err)
 	assert.Contains(t, string(text), `"high":null,"bounds":"95 % interval","bounds_kind":"missing"`)

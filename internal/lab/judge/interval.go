@@ -75,9 +75,10 @@ func KindOf(label string, isMissing bool) string {
 }
 
 // Sign is "≥ " or "≤ " for a value that events which never came could move without limit in one direction, and otherwise "".
-func (i Interval) Sign() string {
+// An interval from 0 to infinity is that of a ratio whose sides can both grow, so its positive value is no lower bound.
+func (i Interval) Sign(value float64) string {
 	switch isHighOpen := math.IsInf(i.High, 1); {
-	case !i.IsMissing || isHighOpen == math.IsInf(i.Low, -1):
+	case !i.IsMissing || isHighOpen == math.IsInf(i.Low, -1) || isHighOpen && i.Low == 0 && value > 0:
 		return ""
 	case isHighOpen:
 		return "≥ "

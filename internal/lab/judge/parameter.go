@@ -2,7 +2,9 @@ package judge
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -23,8 +25,10 @@ func CiteParameter(p *run.Plan, spec define.ValueSpec) (string, error) {
 	for i, value := range values {
 		level := define.LevelOf(spec.Parameter, value)
 		texts[i] = level.Name
-		if x, isNumber := level.Number(); isNumber && spec.Digits != nil {
-			texts[i] = ValueText(x, spec.Digits)
+		if x, isNumber := level.Number(); isNumber {
+			texts[i] = strconv.FormatFloat(x, 'f', -1, 64)
+		} else if d, err := time.ParseDuration(level.Name); err == nil && !oneUnit.MatchString(level.Name) { // such as 1m30s
+			texts[i] = strconv.FormatFloat(d.Seconds(), 'f', -1, 64) + " s"
 		} else if parts := oneUnit.FindStringSubmatch(level.Name); parts != nil {
 			texts[i] = parts[1] + " " + strings.NewReplacer("us", "µs", "ms", "ms", "m", "min").Replace(parts[2])
 		}

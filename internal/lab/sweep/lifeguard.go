@@ -11,7 +11,7 @@ import (
 
 // expandLifeguard returns the switches that `system.lifeguard: false` or `true` stands for, or nil for any other value.
 func expandLifeguard(path string, value any) (switches []pathValue) {
-	if _, isBool := value.(bool); isBool && path == define.LifeguardKey {
+	if _, isBool := value.(bool); (isBool || define.IsVariable(value)) && path == define.LifeguardKey {
 		for _, name := range define.LifeguardSwitches {
 			switches = append(switches, pathValue{path + "." + name, value})
 		}
@@ -23,7 +23,7 @@ func expandLifeguard(path string, value any) (switches []pathValue) {
 // its own key of this name.
 func setLifeguard(spec *trial.Spec, path string, value any) bool {
 	switches, protocol := expandLifeguard(path, value), protocolOf(spec.System)
-	if switches == nil || protocol != "swim" && protocol != "" || slices.Contains(added.Names(added.AWorld), spec.World) {
+	if switches == nil || protocol != "swim" && protocol != "" && !define.IsVariable(protocol) || slices.Contains(added.Names(added.AWorld), spec.World) {
 		return false
 	}
 	return !slices.ContainsFunc(switches, func(s pathValue) bool { return setPath(spec, s.path, s.value) != nil })

@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -26,13 +25,6 @@ func (p *Grid) fillVariables() {
 			return variable // from --set or another axis, where it is text
 		}).(map[string]any)
 		setSections(&c.Spec, filled)
-		if isOn, isShorthand := c.Spec.System["lifeguard"].(bool); isShorthand {
-			without := c.Spec
-			without.System = maps.Clone(without.System)
-			if delete(without.System, "lifeguard"); setLifeguard(&without, define.LifeguardKey, isOn) {
-				c.Spec = without
-			}
-		}
 	}
 }
 
@@ -63,9 +55,6 @@ func listVariables(value any) (variables []string) {
 func (p *Grid) findVariables(c Configuration, path string) (axes []int) {
 	if c.unfilled == nil {
 		return nil
-	}
-	if strings.HasPrefix(path, define.LifeguardKey+".") && !isSection(valueAt(*c.unfilled, define.LifeguardKey)) {
-		path = define.LifeguardKey
 	}
 	for _, variable := range listVariables(valueAt(*c.unfilled, path)) {
 		if at := findAxis(p.Axes, variable); at >= 0 {

@@ -52,6 +52,8 @@ func TestAVariableMustBeKnownAndUsed(t *testing.T) {
 		{wave + sweepOfSize("faults.0.at: 20s"), "size=40% v=mine", ""},
 		{wave + sweepOfSize("faults.0.at: 20s") + "profiles: {smoke: {sweep: {$size: [25%]}}}", "$size=40%", ""},
 		{swimCluster + sweepOfSize("network.loss: $size"), "", ""},
+		{withSystem(swimCluster, "lifeguard: $on") + "sweep: {$on: [true, false]}", "system.lifeguard.buddy=false", ""},
+		{strings.Replace(coordinates, "neighbours: 8", "neighbours: $n", 1) + "sweep: {$n: [4, 12]}", "network.dataset=synthetic-internet:10", ""},
 		{strings.Replace(swimCluster, ", members: 8", "", 1) + "network: {sites: [{name: 'us$east', members: 4}, {name: $HOME, members: 4}]}", "", ""},
 	})
 }

@@ -40,7 +40,7 @@ func (s *sketch) drawDots() error {
 		}
 		s.series = append(s.series, panel.series...)
 		scale := panel.yAxis()
-		if scale.Label = labelOf(line); !isExpression(line) {
+		if scale.Label = s.labelOf(line); !isExpression(line) {
 			scale.Label = cmp.Or(line.Label, panel.nameQuantity(line))
 		}
 		s.dots.Panels = append(s.dots.Panels, figure.DotPanel{Axis: scale, Series: panel.series})

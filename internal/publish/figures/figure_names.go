@@ -12,8 +12,9 @@ import (
 )
 
 // labelOf returns an entry's label, or else its metric or expression in words.
-func labelOf(line define.Line) string {
-	return cmp.Or(line.Label, strings.ReplaceAll(line.Value, "_", " "))
+func (s *sketch) labelOf(line define.Line) string {
+	labeled := expressionToken.ReplaceAllStringFunc(line.Value, func(token string) string { return cmp.Or(s.Plan.Definition.Labels[token], token) })
+	return cmp.Or(line.Label, strings.ReplaceAll(labeled, "_", " "))
 }
 
 // separateNamesakes adds to lines with the same label what tells them apart, because a legend lists each label once.
@@ -66,19 +67,19 @@ func (s *sketch) nameQuantity(line define.Line) string {
 		}
 		return name
 	}
-	isInLegend := len(s.series) > 1 && slices.ContainsFunc(s.series, func(drawn figure.Series) bool { return drawn.Name == labelOf(line) })
+	isInLegend := len(s.series) > 1 && slices.ContainsFunc(s.series, func(drawn figure.Series) bool { return drawn.Name == s.labelOf(line) })
 	isNamedElsewhere := isInLegend || len(s.spec.Y) > 1 || s.spec.HasPanelPerLine() || s.spec.IsList()
 	metrics := s.metricsOf(line.Value)
 	if len(metrics) != 1 || !isStatistic(line.Value) {
-		return labelOf(line)
+		return s.labelOf(line)
 	}
 	switch metric := s.Plan.Definition.Heading(metrics[0]); {
 	case isNamedElsewhere:
 		return metric
-	case len(strings.Fields(line.Label)) > 1 || strings.Contains(strings.ToLower(labelOf(line)), strings.ToLower(metric)):
-		return labelOf(line)
+	case len(strings.Fields(line.Label)) > 1 || strings.Contains(strings.ToLower(s.labelOf(line)), strings.ToLower(metric)):
+		return s.labelOf(line)
 	default:
-		return metric + ": " + labelOf(line)
+		return metric + ": " + s.labelOf(line)
 	}
 }
 

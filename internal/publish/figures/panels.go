@@ -139,7 +139,7 @@ func (s *sketch) nameLineBySource(series []figure.Series) {
 		name = "measured"
 	}
 	for i := range series {
-		if series[i].Role == figure.Measured && series[i].Name == cmp.Or(line.Label, strings.ReplaceAll(line.Value, "_", " ")) {
+		if series[i].Role == figure.Measured && series[i].Name == s.labelOf(line) {
 			series[i].Name = name
 		}
 	}
@@ -150,7 +150,7 @@ func (s *sketch) namePanel(axes []string, byMetric bool) (title string, values [
 	var parts []string
 	if byMetric {
 		name := s.spec.Y[0].Name()
-		parts, values = []string{name}, []string{name}
+		parts, values = []string{cmp.Or(s.spec.Y[0].Label, s.Plan.Definition.Labels[name], name)}, []string{name}
 	}
 	for _, axis := range axes {
 		level := s.fixed[axis]

@@ -104,7 +104,7 @@ func TestAFigureThatNoDocumentUsesAnyMoreIsRemoved(t *testing.T) {
 }
 
 func TestVerifyHoldsTheReportsFiguresAgainstTheLock(t *testing.T) {
-	l, p, outcomes := published(t)
+	l, p, _ := published(t)
 	p.Definition.Figures[len(p.Definition.Figures)-1].Title = "Another title"
 	outcomes, err := run.Each([]*run.Plan{p}, figures.Evaluator(l.Project))
 	require.NoError(t, err)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"path/filepath"
 	"slices"
@@ -132,9 +133,11 @@ func Update(ctx context.Context, r Run) (done Updated, err error) {
 		done.Notes = unwritten
 		return done, nil
 	}
-	if file := r.findInvalidInPaper(); file != "" { // Writing without it would drop its values and figures.
-		done.Notes = append(unwritten, "paper/ was not changed, because it also has results of "+file+
-			", which is invalid or extends an invalid definition. Run `repro all` to see the mistake.")
+	if id := r.findUnreadInPaper(); id != "" { // Writing without it would drop its values and figures.
+		held := fmt.Sprintf("paper/ was not changed, because it has results of %s, whose definition can't be read. Run `repro all` to see the mistake.", id)
+		if done.Notes = append(unwritten, held); r.Request.Accepts {
+			return done, errors.New(held)
+		}
 		return done, nil
 	}
 	moved := project.DescribeMovedBases(lock, published)
@@ -150,15 +153,18 @@ func Update(ctx context.Context, r Run) (done Updated, err error) {
 	return done, r.Project.NoteOwnCode(ctx, published, r.Claims)
 }
 
-// findInvalidInPaper returns an invalid definition that the lockfile records, or "".
-func (r Run) findInvalidInPaper() string {
-	for _, file := range r.Invalid {
-		lock, err := r.Project.Lock()
-		if err != nil {
-			return "" // [Write] reports it.
-		}
-		if _, isLocked := lock.Experiment(define.IDOf(file)); isLocked && !define.IsSuperseded(file) {
-			return file
+// findUnreadInPaper returns an experiment in the lockfile that one of the invalid files may define, or "".
+func (r Run) findUnreadInPaper() string {
+	if len(r.Invalid) == 0 {
+		return ""
+	}
+	lock, err := r.Project.Lock()
+	if err != nil {
+		return "" // [Write] reports it.
+	}
+	for _, e := range lock.Experiments {
+		if !slices.ContainsFunc(lab.Current(r.Definitions), func(d *define.Definition) bool { return d.ID == e.ID }) {
+			return e.ID
 		}
 	}
 	return ""
