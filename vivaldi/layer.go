@@ -59,7 +59,7 @@ type NewLayer func(*Env) (Layer, error)
 //
 // Without hooks, an extension would have to replace Vivaldi entirely, and the replacement couldn't
 // be tested against malicious nodes or used in a live member. A Layer follows the same rules as a
-// swim.Layer (RFC-21). We rejected these alternatives, as well as letting a layer choose targets or
+// swim.Layer. We rejected these alternatives, as well as letting a layer choose targets or
 // delay replies within SWIM:
 //
 //   - Adding these hooks to swim.Layer. Vivaldi can also run without SWIM.

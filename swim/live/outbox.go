@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Slow callers and peers must not block a member (RFC-16). If it blocks on a logger or an event consumer, it stops
+// Slow callers and peers must not block a member. If it blocks on a logger or an event consumer, it stops
 // answering pings and is declared dead. If it blocks on unreachable hosts, it stalls the application in the middle of
 // an outage.
 //

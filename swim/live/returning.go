@@ -19,7 +19,7 @@ import (
 // Retries help only if pings are lost. A stalled member gets them all, so they just lengthen its backlog. We therefore
 // stop when a member stays silent for maxSilentRetries pings, and send none to a member that has recently acked late.
 //
-// Rejected alternatives (RFC-27):
+// Rejected alternatives:
 //
 //   - Trusting an address that has answered before. Forged gossip could put dead members back on the list.
 //   - Retrying without counting bytes. An attacker could use the retries to amplify traffic.

@@ -1,5 +1,5 @@
 // Package events exports a trial as flat rows of data. docs/events.md specifies the rows, and their names and
-// meanings are permanent (RFC-24). Without them, a question that no built-in metric answers would require Go code,
+// meanings are permanent. Without them, a question that no built-in metric answers would require Go code,
 // or parsing a trace's sentences.
 //
 // [Run] runs a cluster's trial and passes each [Event] to a [Sink]. A [Writer] is the sink that encodes JSON Lines
