@@ -5,7 +5,7 @@
 // Reading generated tables.
 
 // rows-of returns the rows of a generated table as arrays of strings, without the header.
-#let rows-of(path) = read(path).split("\n").filter(line => line.starts-with("  \"")).map(line => eval("(" + line + ")"))
+#let rows-of(path) = read(path).split("\n").filter(line => line.starts-with("  \"")).map(line => eval("(" + line + ")").filter(cell => type(cell) == str))
 
 // row-of returns the cells that follow the given labels. A missing row fails the build.
 #let row-of(rows, ..labels) = {
