@@ -133,7 +133,7 @@ on 32 real processes of our own implementation, 8 of them slow. @fig:attack show
 
 Lifeguard has limits. In simulation, it helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
-A network outage can do more harm: when one of 100 members of v0.7.0 was cut off for 3 s, most of the cluster briefly dropped a healthy member in #nth("incidents/short-outage.bursts-100", 1)% of our trials.
+A network outage can do more harm: on a simulated clock, cutting one of 100 members off for 3 s made most briefly drop a healthy member in #nth("incidents/short-outage.bursts-100", 1)% of our #v("incidents/short-outage.trials") trials.
 
 == Find the overloaded machine
 
@@ -177,12 +177,12 @@ Start from the LAN defaults within a site, and the WAN defaults between distant 
 #advice(
   ([Problem], [Consul], [memberlist], [Default], [Try]),
   columns: (1fr, auto, auto, auto, auto),
-  ([Five to nine members, packet loss of 20% or more, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
+  ([Five to nine members, packet loss of 10% or more, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
   ([Slow machines that you can't fix, in a cluster of at least six], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
   ([Slow detection, if no machine stalls], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
 )
 
-If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms. In Consul, set these keys under `gossip_lan` or `gossip_wan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
+If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms. In Consul, these LAN values go under `gossip_lan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
 
 *A shorter probe interval gets members declared dead after shorter pauses.* We ran memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed them, but a 500 ms interval routinely did (`witness/half-interval`).
 
@@ -191,7 +191,7 @@ If you halve the probe interval, also halve `probe_timeout`. Round-trip times mu
 #for (claim, result) in claims("incidents/packet-loss.retransmit") {
   assert(float(result.high) < 100, message: "the text says that the multiplier helps in " + claim)
 }
-*Against heavy loss, raise the retransmit multiplier.* With 7 to 32 members and a minute of 20% loss, the library removed a healthy member in #nth("incidents/packet-loss.any-defaults", 2)% of trials. A multiplier of 6 lowered that to #nth("incidents/packet-loss.any-retransmit", 2)%, for #nth("incidents/packet-loss.extra-traffic", 2)% more traffic. It helps less at higher rates, and 10% loss caused no removals.
+*Against heavy loss, raise the retransmit multiplier.* With 7 to 32 members and a minute of 20% loss, the library removed a healthy member in #nth("incidents/packet-loss.any-defaults", 2)% of trials. A multiplier of 6 lowered that to #nth("incidents/packet-loss.any-retransmit", 2)%, for #nth("incidents/packet-loss.extra-traffic", 2)% more traffic. It helps less at higher rates. At 10%, only larger clusters need it.
 
 *Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
 With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #ci("witness/multiplier.twice", digits: 2)).
@@ -200,7 +200,7 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
 
 *A suspicion multiplier above the number of members also turns off the adaptive timeout.* It's therefore off by default with three members on a LAN, and with up to five on a WAN.
 
-*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7), and removing a crashed member took #nth("incidents/small-wan.removal", 9) s instead of #nth("incidents/small-wan.removal", 7) s. Return to the defaults at six members.
+*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7). The cost is slower removal, above all if two members crash: #nth("incidents/small-wan.removal-two", 9) s instead of #nth("incidents/small-wan.removal-two", 7) s, and #nth("incidents/small-wan.removal-two", 3) s with three members. Return to the defaults at six members.
 
 = Before you go live
 

@@ -6,7 +6,7 @@ method: |
   The pool has memberlist's WAN defaults, with which the adaptive timeout is off below six members. We lower the suspicion
   multiplier to the number of members, which turns it on. That also shortens the confirmed timeout, so a third setting lengthens
   the probe interval until that timeout is 30 s again. One member then crashes, pauses once for 33 s, is cut off for 45 s, or
-  stalls back to back for 200 s.
+  stalls back to back for 200 s. Or two members crash together.
 
   We chose the settings, the faults, and the claims after seeing results on other seeds.
 worlds: [simulation, memberlist]
@@ -27,6 +27,7 @@ run: {warmup: 30s, duration: 400s, seed_offset: 73000}
 sweep:
   situation:
     - {name: crash, label: a crash}
+    - {name: crashes, label: two crashes, set: {faults.0.crash.members: 2}}
     - {name: pause, label: one pause of 33 s, set: {faults.0: {at: {uniform: [30s, 60s]}, pause: {members: 1, for: 33s}}}}
     - {name: cut, label: cut off for 45 s, set: {faults.0: {at: {uniform: [30s, 60s]}, partition: {members: 1, for: 45s}}}}
     - name: stall22
@@ -61,8 +62,8 @@ tables:
       - {label: Evictions, value: mean(evictions), unit: per trial, digits: 2, interval: true}
   - name: crashes
     title: Time until all members have removed a crashed member
-    rows: [pool]
-    where: {situation: [crash]}
+    rows: [situation, pool]
+    where: {situation: [crash, crashes]}
     columns:
       - {label: Mean, value: mean(healthy_removal_s), unit: s, digits: 0, interval: true}
 values: # lists in the order of the pools
@@ -70,6 +71,7 @@ values: # lists in the order of the pools
   - {id: cut, value: 'mean(by(where(false_positives, {situation: cut}), "pool"))', unit: per trial, digits: 1}
   - {id: paused, value: '100 * fraction(by(where(wrong_verdicts, {situation: pause}), "pool") > 0)', unit: "% of trials", digits: 0}
   - {id: removal, value: 'mean(by(where(healthy_removal_s, {situation: crash}), "pool"))', unit: s, digits: 0}
+  - {id: removal-two, value: 'mean(by(where(healthy_removal_s, {situation: crashes}), "pool"))', unit: s, digits: 0}
 claims:
   - id: remedy
     statement: Over all three sizes, the lower multiplier and longer interval leave at most 10% of a stalling member's false positives
