@@ -89,6 +89,9 @@ func (s *session) livePages(ctx context.Context, store *datasets.Store) (serve.C
 			if err != nil {
 				return pages, err
 			}
+			if !slices.ContainsFunc(p.Cells, func(c run.Cell) bool { return c.Spec.World == "simulation" }) {
+				continue // The simulator is only an alternative, for --world.
+			}
 			sweeps = append(sweeps, p)
 			pages.Definitions = append(pages.Definitions, d.Lineage())
 			for _, c := range p.Cells {

@@ -186,7 +186,7 @@ func (w *walk) run(b block) {
 		if hidden := findHiddenWarning(printed, b.lines[first:i+1]); hidden != "" {
 			w.Errorf("line %d: %s\n%s\n%s", at, command, hiddenWarningAdvice, hidden)
 		}
-		if doubt := doubtfulResult.FindString(printed); doubt != "" && w.wantsSoundResults {
+		if doubt := doubtfulResult.FindString(printed); doubt != "" && w.wantsSoundResults && !doubtfulResult.MatchString(strings.Join(b.lines[first:i+1], "\n")) {
 			w.Errorf("line %d: %s\nThe page offers this command as evidence, but it prints %q:\n%s", at, command, doubt, printed)
 		}
 	}

@@ -15,7 +15,7 @@ var (
 	warningLabel = regexp.MustCompile(`(?i)\bwarning:`)
 	// busyMachine matches the warning about saturated CPUs, which the tests that run beside a page can cause.
 	busyMachine = regexp.MustCompile(`(?s)(?i:warning):(?:\s+in\s+at\s+least\s+one\s+trial\s+\([^)]*\),)?\s+the\s+machine's\s+CPUs`)
-	// doubtfulResult matches output that contradicts a page which runs a command as evidence. The guides may print it,
+	// doubtfulResult matches output that contradicts a page which runs a command as evidence, unless it quotes that. The guides may print it,
 	// because they also show smoke runs and claims that fail.
 	doubtfulResult = regexp.MustCompile(`(?m)^- not reproduced|\b[1-9]\d* not reproduced|too few trials`)
 )

@@ -36,6 +36,11 @@ func (c Configuration) WithVariables() trial.Spec {
 	return *c.unfilled
 }
 
+// HasVariable reports whether the configuration's value at a path is written as the axis's variable.
+func (c Configuration) HasVariable(path string, axis define.Axis) bool {
+	return axis.IsVariable() && valueAt(c.WithVariables(), path) == axis.Key
+}
+
 // has reports whether the configuration has the value of a leaf, which may be a variable.
 func (c Configuration) has(leaf pathValue) bool {
 	return leaf.holdsIn(c.Spec) || c.unfilled != nil && leaf.holdsIn(*c.unfilled)

@@ -101,7 +101,7 @@ func TestAChangedArchiveLeavesNothing(t *testing.T) {
 
 func TestTheGuideNumbersClaimsAndEscapesText(t *testing.T) {
 	g := Guide{Title: "T", Go: "1.26", Smallest: "a/b", Experiments: []Experiment{
-		{Address: "a/b", Question: "Is a|b?", Trials: 7, Processor: 90 * time.Minute, Claims: []Claim{{Number: 1, Statement: "yes", Verdict: "reproduced"}}},
+		{Address: "a/b", Question: "Is a|b?", Trials: 7, Processor: 90 * time.Minute, Claims: []Claim{{Number: 1, Statement: "yes", Verdict: "reproduced", holds: true}}},
 		{Address: "a/c", Processor: time.Second},
 	}}
 	text, err := g.Text()

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/labtest"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
@@ -220,7 +221,8 @@ func TestPlainValuesAreWrittenAsAFigureSays(t *testing.T) {
 
 func TestDatasetsHaveTheirNameAndStyle(t *testing.T) {
 	axis := define.Axis{Name: "dataset", Levels: []define.Level{{Name: "planetlab490", Label: "planetlab490", Value: "planetlab490"}, {Name: "2048ms", Label: "2048ms", Value: "2048ms"}}}
-	s := &sketch{}
+	_, plan := diceLab(t, nil)
+	s := &sketch{drawer: &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: plan}}}}
 	assert.Equal(t, "PlanetLab-490", s.levelName("dataset", axis.Levels[0]))
 	assert.Equal(t, "planetlab490", levelStyle(axis, axis.Levels[0]))
 	assert.Equal(t, "2048 ms", s.levelText("dataset", axis.Levels[1]))
