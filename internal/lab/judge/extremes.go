@@ -140,7 +140,7 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) []corner {
 	corners := make([]corner, n)
 	ends := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
-		return []float64{s.least, max(s.most, s.least+0.001*(1+math.Abs(s.least)))}
+		return []float64{s.least, max(s.most, s.least+float64(0.001*(1+math.Abs(s.least))))}
 	}
 	e.probe(evaluate, unknowns, ends, func(id string, series [][]float64) {
 		for i := range min(n, len(series[0]), len(series[1])) {
