@@ -11,7 +11,6 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  That pilot gave medians of 12.46 s for SWIM and 12.33 s for Lifeguard.
 worlds: [simulation, loopback]
 system:
   protocol: swim

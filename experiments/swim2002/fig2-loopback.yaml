@@ -9,7 +9,6 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  In that pilot, a member sent 2.01 messages per period.
 worlds: [simulation, loopback]
 system: {protocol: swim, preset: paper}
 run: {warmup: 21s, duration: 102s}

@@ -9,7 +9,6 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  That pilot gave 2.23 periods over 58 crashes, and then 1.88 over 200 crashes with 8 members.
 worlds: [simulation, loopback]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
 faults: [{at: {uniform: [4s, 6s]}, crash: {members: 1}}]

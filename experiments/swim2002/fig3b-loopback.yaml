@@ -9,7 +9,7 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  In that pilot, half of the members knew after 1.26 periods, so we expected to miss the published 2.07, as the simulator does.
+  After that pilot, we expected to miss the published 2.07, as the simulator does.
 worlds: [simulation, loopback]
 system: {protocol: swim, preset: paper, ping_req_members: 1}
 faults: [{at: {uniform: [4s, 6s]}, crash: {members: 1}}]

@@ -9,7 +9,7 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  That pilot ended with the simulator's 1, 1, and 17 members, so we expected to miss the published 2, 4, and 12.
+  That pilot agreed with the simulator, so we expected to miss the published 2, 4, and 12.
 worlds: [simulation, loopback]
 system: {protocol: swim, preset: paper, members: 1, ping_req_members: 1, stop_when_excluded: true}
 network: {loss: 10%}

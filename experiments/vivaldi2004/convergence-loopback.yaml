@@ -11,7 +11,6 @@ method: |
 
   The processes share the simulator's protocol code, so they test its clock and network, and not our reading of the paper. We
   committed the claims before recording, but had seen a pilot on a busy machine, whose trials aren't included.
-  That pilot's error after 121 periods was 0.093, and the simulator's was 0.099.
 worlds: [simulation, loopback]
 system: {protocol: swim, preset: deployed, members: 32, coordinates: {preset: serf}}
 network: {dataset: synthetic-internet}
