@@ -33,6 +33,10 @@ func (d *Definition) eachLevel() error {
 		if err != nil {
 			return d.Blame(c.Path+".each", "%v", err)
 		}
+		if c.IsHypothesis() && !strings.Contains(c.Measured, "{}") {
+			return d.Blame(c.Path+".measured", "`each` would test the same condition for every value of %s; "+
+				"select that value with {}, as in where(METRIC, {%s: {}}), or remove `each`", c.Each, c.Each)
+		}
 		axis := d.EveryLevel(d.Axes[at])
 		for _, name := range slices.Sorted(maps.Keys(c.Published.Of)) {
 			if err := d.hasLevel(d.Axes[at], name); err != nil {

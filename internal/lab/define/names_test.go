@@ -60,3 +60,8 @@ func TestValuesCannotGrowWithoutBound(t *testing.T) {
 	_, err := Parse("names.yaml", []byte(text))
 	assert.ErrorContains(t, err, "more than 4096 bytes")
 }
+
+func TestAHypothesisWithEachMustSelectItsValue(t *testing.T) {
+	_, err := Parse("names.yaml", []byte(named+"claims: [{id: calm, each: members, statement: '{} are calm', measured: 'mean(flaps) < 1'}]"))
+	require.ErrorContains(t, err, "claims.0.measured: `each` would test the same condition for every value of members")
+}

@@ -157,6 +157,7 @@ func (n *estimated) joinExtremes(at int) *Interval {
 				all.Runs = min(all.Runs, cmp.Or(runs, all).Runs)
 			}
 		}
+		all.Sign = ends.findSign(at, all)
 	}
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -115,9 +116,6 @@ func TestOldCountsOfRestartsStillCount(t *testing.T) {
 func TestAnUnboundedEndIsPrintedAsSuch(t *testing.T) {
 	got := judgedOn(t, observed(watchedFor(3, "verdict_s", 10, 10)), bounded("at_most", "mean(verdict_s)", 5))
 	assert.Equal(t, "≥ 1.45 [1.45, ∞)", got.StoredMeasurement())
-	both := observed(watchedFor(3, "verdict_s", 10, 10), watchedFor(3, "verdict_s", 10, 10))
-	ratio := judgedOn(t, both, bounded("at_most", "mean(where(verdict_s, {n: 10})) / mean(where(verdict_s, {n: 20}))", 5))
-	assert.Equal(t, "1 [0, ∞)", ratio.StoredMeasurement(), "either side may grow, so the estimate is no lower bound")
 	text, err := json.Marshal(got)
 	require.NoError(t, err)
 	assert.Contains(t, string(text), `"high":null,"bounds":"95 % interval","bounds_kind":"missing"`)
@@ -213,4 +211,15 @@ func TestACountOfMembersLiesBetweenItsPoints(t *testing.T) {
 	}
 	assert.Equal(t, dependsOnGap, judgedOn(t, r, bounded("at_most", "mean(crossing(infected, 5))", 1.6)).Doubt)
 	assert.Equal(t, NotReproduced, judgedOn(t, r, bounded("at_most", "mean(crossing(infected, 20))", 2)).Verdict)
+}
+
+func TestASignSaysWhichWayMissingEventsMoveTheEstimate(t *testing.T) {
+	evidence := observed(watchedFor(3, "verdict_s", 10, 10), watchedFor(3, "verdict_s", 10, 10), waited("verdict_s", 20, 0))
+	names := strings.NewReplacer("A", "mean(where(verdict_s, {n: 10}))", "B", "mean(where(verdict_s, {n: 20}))", "C", "mean(where(verdict_s, {n: 30}))")
+	for source, want := range map[string]string{
+		"A": "≥ ", "A + B": "≥ ", "A / C": "≥ ", "100 * (A / C - 1)": "≥ ", "C - A": "≤ ", "100 * (1 - A / C)": "≤ ",
+		"C": "", "C / A": "", "A - B": "", "A / B": "", "100 * (1 - A / B)": "", "100 * (B / A - 1)": "", "abs(A - 10)": "",
+	} {
+		assert.Equal(t, want, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 5)).Sign, source)
+	}
 }

@@ -57,7 +57,27 @@ type extremes struct {
 	least, most *Evaluation // as it was after it had estimated the numbers in that corner
 	// between has the values on the way, which can lie beyond both if the expression turns, as abs does.
 	between span
+	// rises and falls say in which directions an event that may never come moves the number.
+	rises, falls bool
 }
+
+// findSign returns the [Interval.Sign] of number at, whose interval is all.
+func (x *extremes) findSign(at int, all *Interval) string {
+	lowest, highest := x.least.last.values[at], x.most.last.values[at]
+	turns := x.between.least < lowest && !isSame(x.between.least, lowest) || x.between.most > highest && !isSame(x.between.most, highest)
+	switch {
+	case !all.IsMissing || turns || x.rises == x.falls:
+		return ""
+	case x.rises && math.IsInf(all.High, 1):
+		return "≥ "
+	case x.falls && math.IsInf(all.Low, -1):
+		return "≤ "
+	}
+	return ""
+}
+
+// far stands for infinity in the range of an unknown.
+const far = 1e9
 
 // unknown is the range of a statistic that depends on missing events.
 type unknown struct {
@@ -67,7 +87,6 @@ type unknown struct {
 
 // listUnknowns returns the statistics of evaluate that depend on missing events. Their ranges are finite.
 func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unknown) {
-	const far = 1e9
 	before := *e
 	defer func() { *e = before }()
 	e.corner = corner{}
@@ -166,7 +185,7 @@ func mergeCorners(corners []corner) (merged []corner, places []int) {
 		case own == nil:
 			at = -1
 		case at < 0:
-			at, merged = len(merged), append(merged, own)
+			at, merged = len(merged), append(merged, maps.Clone(own))
 		default:
 			maps.Copy(merged[at], own)
 		}
@@ -183,7 +202,11 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		return found
 	}
 	unknowns := e.listUnknowns(evaluate)
-	merged, places := mergeCorners(e.findCorners(evaluate, unknowns, n))
+	corners := e.findCorners(evaluate, unknowns, n)
+	merged, places := mergeCorners(corners)
+	moves := func(i, side int) bool {
+		return slices.ContainsFunc(unknowns, func(u unknown) bool { return u.most == far && corners[i][u.id] == side })
+	}
 	var estimated []extremes
 	for _, highest := range merged {
 		lowest := corner{}
@@ -193,12 +216,13 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		}
 		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
 	}
-	if !e.turns {
-		unknowns = nil
+	var turning []unknown
+	if e.turns {
+		turning = unknowns
 	}
-	for i, between := range e.findBetween(evaluate, unknowns, n) {
+	for i, between := range e.findBetween(evaluate, turning, n) {
 		if at := places[i]; at >= 0 {
-			found[i] = &extremes{estimated[at].least, estimated[at].most, between}
+			found[i] = &extremes{estimated[at].least, estimated[at].most, between, moves(i, 1), moves(i, -1)}
 		}
 	}
 	return found

@@ -39,6 +39,8 @@ type Interval struct {
 	Runs int
 	// IsMissing says that it allows for events that never came. Either end of any interval may be infinite.
 	IsMissing bool
+	// Sign is "≥ " or "≤ " if those events could move the estimate without limit in one direction, and not in the other.
+	Sign string
 }
 
 const intervalLabel = "95 % interval"
@@ -72,18 +74,6 @@ func KindOf(label string, isMissing bool) string {
 		return OfMissing
 	}
 	return OfConfidence
-}
-
-// Sign is "≥ " or "≤ " for a value that events which never came could move without limit in one direction, and otherwise "".
-// An interval from 0 to infinity is that of a ratio whose sides can both grow, so its positive value is no lower bound.
-func (i Interval) Sign(value float64) string {
-	switch isHighOpen := math.IsInf(i.High, 1); {
-	case !i.IsMissing || isHighOpen == math.IsInf(i.Low, -1) || isHighOpen && i.Low == 0 && value > 0:
-		return ""
-	case isHighOpen:
-		return "≥ "
-	}
-	return "≤ "
 }
 
 // Text is "[1.5, 1.7]", "[1.5, ∞)", or "(range of the 5 runs: 1.5 to 1.7)".

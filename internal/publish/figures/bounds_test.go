@@ -53,6 +53,20 @@ tables: [{name: t, columns: [{label: Mean, value: mean(verdict_s)}, {label: Max,
 	assert.Regexp(t, `60s[ |]+[\d.]+[ |]+[\d.]+ `, string(text))
 }
 
+func TestAMeanWhoseIntervalStartsAtZeroKeepsItsSign(t *testing.T) {
+	_, o := runQuestion(t, `title: Few trials
+system: {protocol: swim, preset: deployed, members: 6, suspicion_mult: 1}
+network: {latency: 1ms}
+faults: [{at: {uniform: [2s, 6s]}, crash: {members: 1}}]
+run: {duration: 7s}
+trials: 3
+measure: [first_detection_s]
+tables: [{name: t, columns: [{label: Mean, value: mean(first_detection_s), interval: true}]}]`)
+	text, err := o.Tables[0].What.Markdown()
+	require.NoError(t, err)
+	assert.Regexp(t, `≥ [\d.]+[ |]+\\\[0, ∞\)`, string(text))
+}
+
 func TestAnAxisNamesItsUnitOnce(t *testing.T) {
 	for metric, want := range map[string]string{"first_detection_s": "first detection", "messages_sent": "messages sent"} {
 		f, _ := drawDetection(t, "x: pace, y: "+metric)

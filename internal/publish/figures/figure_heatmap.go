@@ -74,7 +74,7 @@ func estimateCell(place *judge.Evaluation, x *judge.Expression, withInterval boo
 		found = judge.Estimate{Value: math.NaN()}
 	}
 	if cell.Value = found.Value; found.Interval != nil {
-		if cell.Sign = found.Interval.Sign(found.Value); withInterval {
+		if cell.Sign = found.Interval.Sign; withInterval {
 			cell.Low, cell.High = found.Ends()
 		}
 	}

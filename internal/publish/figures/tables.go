@@ -364,7 +364,7 @@ func (r *drawer) measuredCells(c define.ColumnSpec, x *judge.Expression, row tab
 		value = table.Text("–")
 	}
 	if i := estimate.Interval; i != nil {
-		value, interval = value.After(i.Sign(estimate.Value)), table.Interval(measuredCell(c, i.Low), measuredCell(c, i.High))
+		value, interval = value.After(i.Sign), table.Interval(measuredCell(c, i.Low), measuredCell(c, i.High))
 	}
 	if !withInterval {
 		return []table.Cell{value}, nil

@@ -64,7 +64,7 @@ func outcomes(fresh []judge.Claim, old []lockfile.Outcome, meanings lockfile.Mea
 			all = append(all, lockfile.Outcome{
 				ID: c.Spec.ID, Meaning: meanings[c.Spec.ID], Verdict: c.Verdict, Published: c.Published, Measured: c.Measured,
 				Low: c.Low, High: c.High, Bounds: c.Bounds, AllowsForMissing: c.BoundsKind == judge.OfMissing,
-				Reason: c.Reason, Doubt: c.Doubt, Omitted: c.Omitted, Comparisons: c.Comparisons,
+				Reason: c.Reason, Doubt: c.Doubt, Omitted: c.Omitted, Sign: c.Sign, Comparisons: c.Comparisons,
 			})
 		}
 	}

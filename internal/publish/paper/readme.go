@@ -121,15 +121,16 @@ func claimsFile(claims []judge.Claim, card scorecard.Card) ([]byte, error) {
 		text := "# Full scorecard\n\n" + written + scorecardMarkdown(card) + everyClaim + explainClaims(misses, others, judge.NotReproduced) + differences
 		return []byte(scorecard.TightenPercent(text)), err
 	}
+	bothKinds := " The table counts both kinds. "
 	if slices.ContainsFunc(claims, func(c judge.Claim) bool { return c.Spec.IsHypothesis() }) {
-		misses = "What doesn't hold, and why"
+		misses, bothKinds = "What doesn't hold, and why", " "
 	}
 	counts, err := Counts(claims).Markdown()
 	if err != nil {
 		return nil, err
 	}
 	every, err := ClaimsTable(claims).Markdown()
-	text := "# Claims and outcomes\n\n" + written + ByOrigin(claims, "") + " The table counts both kinds. " + key +
+	text := "# Claims and outcomes\n\n" + written + ByOrigin(claims, "") + bothKinds + key +
 		strings.TrimSpace(counts) + "\n\n" + strings.TrimSpace(every) + "\n" +
 		explainClaims(misses, claims, judge.NotReproduced) + explainClaims("What is inconclusive, and why", claims, judge.Undecided)
 	return []byte(scorecard.TightenPercent(text)), err
