@@ -112,7 +112,7 @@ With the LAN defaults, memberlist's formulas give these times:
   ..(30, 100, 1000, 10000).map(by-size),
 )
 
-*If 80% of the members crash, detection can take minutes, mostly because of Lifeguard,* which waits for confirmations that few members are left to give.
+*If 80% of the members crash, detection can take minutes, mostly because of Lifeguard,* which slows the survivors' probing and lengthens their timeouts.
 With 38 of 48 crashed in memberlist v0.7.0, the 95th percentile of the removal time was #nth("witness/larger-beta.tail-most-crash", 1) s.
 
 *Traffic is low.* An idle member sends two small messages per period at any cluster size. Periodic syncs carry the whole membership list, so their size does grow with the cluster.
@@ -218,9 +218,9 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
   We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
 - *Lifeguard.* #headline Its authors' average is #published-prevented%.
   We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results. Allowing for rare bursts, the confidence intervals reach down to #lowest-bound%. We didn't reproduce their counts under CPU starvation.
-- *Bursts.* One false positive can spread to most of a cluster. Lifeguard had no such burst on the 128 processes, but among 32 members of v0.7.0 with faster timers, #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials had one with Lifeguard, and #nth("agreement/loopback-slow-members.bursts-in-memberlist", 1) without.
+- *Bursts.* One false positive can spread to most of a cluster. Lifeguard had no such burst on the 128 processes. Among 32 members of v0.7.0 with faster timers, it had one in #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials, probably through memberlist's bugs.
 - *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
-  On latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant for every pair. `paper.pdf` also has the published values that we miss.
+  On noisy snapshots of latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant. `paper.pdf` also has the published values that we miss.
 
 Most advice on LAN settings rests on runs of real code, but reserving CPU is untested. Most other numbers come from simulation.
 *Against real overloaded processes, our simulator's counts of their false positives ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.
