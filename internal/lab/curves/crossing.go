@@ -41,7 +41,7 @@ func (c Curve) FindFirst(level float64) (Crossing, bool) {
 // FindRecovery returns the curve's last return to the side of a level that it was on before the time after. It looks as
 // far as the next fault, and has no result if the curve is away there or at its end. A curve that stays on its side
 // recovers at once. A fault that starts before the first return is part of the same disturbance. There is no result either
-// if the trial ended before the disturbance did, because the curve may still leave.
+// if the trial ended before the disturbance did, or before the lists lost its crashed members, because the curve may still leave.
 func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	if len(c.X) == 0 {
 		return Crossing{}, false
@@ -83,7 +83,8 @@ func (c Curve) FindRecovery(level, after float64) (Crossing, bool) {
 	if hasReturned {
 		settled = last.X + float64(settlingFactor*(last.X-after))
 	}
-	if !isAway && c.endsDuringFault(after, separate, settled) {
+	awaitsRemovals := side > 0 && c.finalSize < level
+	if !isAway && (awaitsRemovals || c.endsDuringFault(after, separate, settled)) {
 		return Crossing{Earliest: cmp.Or(last.Lasting, max(last.Earliest, after))}, false
 	}
 	return c.recovered(last, isAway, len(c.X)-1)

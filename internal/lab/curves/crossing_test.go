@@ -73,14 +73,18 @@ func TestATrialThatEndsDuringItsFaultHasNoTimeToRecover(t *testing.T) {
 		faults, run string
 		isKnown     bool
 	}{
-		"before the dip":                {pause, "duration: 23s", false},
-		"before a restart":              {"{at: 20s, restart: {members: 1, down: 30s}}", "duration: 23s", false},
-		"stopped before the dip":        {"{at: 20s, crash: {ids: [1]}}", "duration: 60s, stop_when: detected", false},
-		"a harmless fault that ended":   {"{at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 23s", true},
-		"one that ends with the trial":  {"{at: 20s, slow: {ids: [1], blocked: 1ms, normal: 1s, for: 40s}}", "duration: 60s", true},
-		"one that never ends":           {"{at: 20s, loss: {members: 1, rate: 1%}}", "duration: 60s", true},
-		"an earlier one that goes on":   {"{at: 1s, slow: {ids: [2], blocked: 1ms, normal: 1s, for: 1h}}, {at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 60s", true},
-		"a separate one that continues": {"{at: 20s, pause: {ids: [1], for: 10ms}}, {at: 58s, pause: {ids: [2], for: 30s}}", "duration: 60s", true},
+		"before the dip":                  {pause, "duration: 23s", false},
+		"before a restart":                {"{at: 20s, restart: {members: 1, down: 30s}}", "duration: 23s", false},
+		"stopped before the dip":          {"{at: 20s, crash: {ids: [1]}}", "duration: 60s, stop_when: detected", false},
+		"before a crash is detected":      {"{at: 20s, crash: {ids: [1]}}", "duration: 23s", false},
+		"a crash that a join made up for": {"{at: 5s, join: {members: 1}}, {at: 20s, crash: {ids: [1]}}", "duration: 23s", true},
+		"a crash that a restart undoes":   {"{at: 20s, crash: {ids: [1]}}, {at: 21s, restart: {ids: [1], same_name: true}}", "duration: 40s", true},
+		"before a separate crash":         {"{at: 20s, pause: {ids: [1], for: 10ms}}, {at: 58s, crash: {members: 4}}", "duration: 60s", true},
+		"a harmless fault that ended":     {"{at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 23s", true},
+		"one that ends with the trial":    {"{at: 20s, slow: {ids: [1], blocked: 1ms, normal: 1s, for: 40s}}", "duration: 60s", true},
+		"one that never ends":             {"{at: 20s, loss: {members: 1, rate: 1%}}", "duration: 60s", true},
+		"an earlier one that goes on":     {"{at: 1s, slow: {ids: [2], blocked: 1ms, normal: 1s, for: 1h}}, {at: 20s, pause: {ids: [1], for: 10ms}}", "duration: 60s", true},
+		"a separate one that continues":   {"{at: 20s, pause: {ids: [1], for: 10ms}}, {at: 58s, pause: {ids: [2], for: 30s}}", "duration: 60s", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			curve, _ := simulate(t, 1, lan, c.faults, c.run, "group_size")
@@ -88,6 +92,16 @@ func TestATrialThatEndsDuringItsFaultHasNoTimeToRecover(t *testing.T) {
 			assert.Equal(t, c.isKnown, ok)
 			assert.InDelta(t, 20, found.Earliest, 0)
 		})
+	}
+}
+
+func TestTooFewCrashesToReachTheLevelRecoverAtOnce(t *testing.T) {
+	for _, metric := range []string{"group_size", "group_size_first"} {
+		for level, isKnown := range map[float64]bool{12.5: false, 12: true, 11.5: true} {
+			curve, _ := simulate(t, 1, lan, "{at: 20s, crash: {ids: [1, 2]}}, {at: 20s, crash: {ids: [3, 4]}}", "duration: 23s", metric)
+			_, ok := curve.FindRecovery(level, 20)
+			assert.Equal(t, isKnown, ok, "%s at %v", metric, level)
+		}
 	}
 }
 

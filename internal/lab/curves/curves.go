@@ -24,11 +24,13 @@ type Reader struct {
 	metric   string
 	mayStop  bool // a trial can end before PlannedEnd
 	stopWhen string
+	// finalSize is where a curve of list sizes ends up if the trial lasts long enough. It's infinite if that is unknown.
+	finalSize float64
 }
 
 // NewReader describes a metric in one configuration. Without a world, each curve keeps its last value forever.
 func NewReader(w trial.World, setup *settings.Setup, metric string) *Reader {
-	r := &Reader{metric: metric, PlannedEnd: math.Inf(1)}
+	r := &Reader{metric: metric, PlannedEnd: math.Inf(1), finalSize: math.Inf(1)}
 	if w == nil {
 		return r
 	}
@@ -42,6 +44,9 @@ func NewReader(w trial.World, setup *settings.Setup, metric string) *Reader {
 		r.PlannedEnd = end
 	}
 	r.stopWhen, r.mayStop = setup.StopWhen(), setup.MayStopEarly()
+	if survivors, isKnown := setup.CountSurvivors(); isKnown && (metric == "group_size" || metric == "group_size_first") {
+		r.finalSize = float64(survivors)
+	}
 	return r
 }
 

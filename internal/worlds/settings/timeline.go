@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -50,6 +51,23 @@ func (s *Setup) Faults() []Event {
 // HasFault reports whether there is a fault of a kind, such as "crash".
 func (s *Setup) HasFault(kind string) bool {
 	return slices.ContainsFunc(s.Faults(), func(e Event) bool { return e.Kind == kind })
+}
+
+// CountSurvivors returns how many members of a cluster run after all its faults. It reports false if stopped members may
+// come back.
+func (s *Setup) CountSurvivors() (count int, isKnown bool) {
+	if !isCluster(s.spec) || s.HasFault("restart") || s.HasFault("churn") {
+		return 0, false
+	}
+	count = s.Members()
+	for _, f := range s.Scenario().Faults {
+		if stopped := cmp.Or(f.Crash, f.Leave); stopped != nil {
+			count -= stopped.Named() + stopped.Count(s.Members())
+		} else if f.Join != nil {
+			count += f.Join.Members
+		}
+	}
+	return count, true
 }
 
 // FindEvent returns the event with a key. It isn't fixed if there is none.
