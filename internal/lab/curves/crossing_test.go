@@ -95,13 +95,23 @@ func TestATrialThatEndsDuringItsFaultHasNoTimeToRecover(t *testing.T) {
 	}
 }
 
-func TestTooFewCrashesToReachTheLevelRecoverAtOnce(t *testing.T) {
-	for _, metric := range []string{"group_size", "group_size_first"} {
-		for level, isKnown := range map[float64]bool{12.5: false, 12: true, 11.5: true} {
-			curve, _ := simulate(t, 1, lan, "{at: 20s, crash: {ids: [1, 2]}}, {at: 20s, crash: {ids: [3, 4]}}", "duration: 23s", metric)
-			_, ok := curve.FindRecovery(level, 20)
-			assert.Equal(t, isKnown, ok, "%s at %v", metric, level)
-		}
+func TestOnlyCrashesThatMustPassTheLevelAreAwaited(t *testing.T) {
+	for _, c := range []struct {
+		metric, first, second string
+		level                 float64
+		isKnown               bool
+	}{
+		{"group_size", "members: 2", "members: 2", 12.5, false},
+		{"group_size", "members: 2", "members: 2", 12, true},
+		{"group_size", "fraction: 25%", "fraction: 25%", 12.5, false},
+		{"group_size", "fraction: 25%", "fraction: 25%", 8.5, true},
+		{"group_size_first", "ids: [1]", "ids: [1, 2]", 14.5, false},
+		{"group_size_first", "ids: [1]", "ids: [1, 2]", 13.5, true},
+	} {
+		faults := "{at: 20s, crash: {" + c.first + "}}, {at: 20s, crash: {" + c.second + "}}"
+		curve, _ := simulate(t, 1, lan, faults, "duration: 23s", c.metric)
+		_, ok := curve.FindRecovery(c.level, 20)
+		assert.Equal(t, c.isKnown, ok, "%+v", c)
 	}
 }
 

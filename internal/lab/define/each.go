@@ -33,7 +33,7 @@ func (d *Definition) eachLevel() error {
 		if err != nil {
 			return d.Blame(c.Path+".each", "%v", err)
 		}
-		if c.IsHypothesis() && !strings.Contains(c.Measured, "{}") {
+		if c.IsHypothesis() && !strings.Contains(c.Measured+c.Expect, "{}") {
 			return d.Blame(c.Path+".measured", "`each` would test the same condition for every value of %s; "+
 				"select that value with {}, as in where(METRIC, {%s: {}}), or remove `each`", c.Each, c.Each)
 		}

@@ -64,4 +64,6 @@ func TestValuesCannotGrowWithoutBound(t *testing.T) {
 func TestAHypothesisWithEachMustSelectItsValue(t *testing.T) {
 	_, err := Parse("names.yaml", []byte(named+"claims: [{id: calm, each: members, statement: '{} are calm', measured: 'mean(flaps) < 1'}]"))
 	require.ErrorContains(t, err, "claims.0.measured: `each` would test the same condition for every value of members")
+	_, err = Parse("names.yaml", []byte(named+"claims: [{id: calm, each: members, statement: s, kind: at_most, measured: mean(flaps), expect: '{}'}]"))
+	require.NoError(t, err)
 }

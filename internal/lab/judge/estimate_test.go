@@ -219,6 +219,7 @@ func TestASignSaysWhichWayMissingEventsMoveTheEstimate(t *testing.T) {
 	for source, want := range map[string]string{
 		"A": "≥ ", "A + B": "≥ ", "A / C": "≥ ", "100 * (A / C - 1)": "≥ ", "C - A": "≤ ", "100 * (1 - A / C)": "≤ ",
 		"C": "", "C / A": "", "A - B": "", "A / B": "", "100 * (1 - A / B)": "", "100 * (B / A - 1)": "", "abs(A - 10)": "",
+		"mean(20 - verdict_s)": "≤ ", "-mean(20 - verdict_s)": "≥ ", `slope(where(verdict_s, {n: [10, 30]}), "n")`: "≤ ", `slope(where(verdict_s, {n: [10, 20]}), "n")`: "",
 	} {
 		assert.Equal(t, want, judgedOn(t, evidence, bounded("at_most", names.Replace(source), 5)).Sign, source)
 	}

@@ -205,7 +205,9 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 	corners := e.findCorners(evaluate, unknowns, n)
 	merged, places := mergeCorners(corners)
 	moves := func(i, side int) bool {
-		return slices.ContainsFunc(unknowns, func(u unknown) bool { return u.most == far && corners[i][u.id] == side })
+		return slices.ContainsFunc(unknowns, func(u unknown) bool {
+			return u.most == far && corners[i][u.id] == side || u.least == -far && corners[i][u.id] == -side
+		})
 	}
 	var estimated []extremes
 	for _, highest := range merged {

@@ -53,21 +53,22 @@ func (s *Setup) HasFault(kind string) bool {
 	return slices.ContainsFunc(s.Faults(), func(e Event) bool { return e.Kind == kind })
 }
 
-// CountSurvivors returns how many members of a cluster run after all its faults. It reports false if stopped members may
-// come back.
-func (s *Setup) CountSurvivors() (count int, isKnown bool) {
+// CountMostSurvivors returns an upper bound on the members of a cluster that run after all its faults. It reports false if
+// stopped members may come back.
+func (s *Setup) CountMostSurvivors() (count int, isKnown bool) {
 	if !isCluster(s.spec) || s.HasFault("restart") || s.HasFault("churn") {
 		return 0, false
 	}
-	count = s.Members()
+	// Only numbers of members add up. Named targets can overlap, and a fraction is of those that are left.
+	joined, drawn, largest := 0, 0, 0
 	for _, f := range s.Scenario().Faults {
 		if stopped := cmp.Or(f.Crash, f.Leave); stopped != nil {
-			count -= stopped.Named() + stopped.Count(s.Members())
+			drawn, largest = drawn+stopped.Members, max(largest, stopped.Named(), stopped.Count(s.Members()))
 		} else if f.Join != nil {
-			count += f.Join.Members
+			joined += f.Join.Members
 		}
 	}
-	return count, true
+	return s.Members() + joined - max(drawn, largest), true
 }
 
 // FindEvent returns the event with a key. It isn't fixed if there is none.
