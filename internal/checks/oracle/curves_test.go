@@ -24,7 +24,7 @@ func TestReadingsOfCurvesAgreeWithEvents(t *testing.T) {
 		for _, metric := range []string{"group_size", "group_size_first", "processes", "standing"} {
 			r := countReading{
 				Curve: curves.NewReader(world, settings.NewSetup(h.spec(o.definition)), metric).Read(o.Observations),
-				truth: oracle.curves[metric], history: h, trace: o.trace, context: metric + " in\n" + h.replay(t),
+				truth: oracle.curves[metric], running: oracle.curves["processes"], history: h, trace: o.trace, context: metric + " in\n" + h.replay(t),
 			}
 			for range 20 {
 				r.checkAt(t, rng.Float64()*(h.duration.Seconds()+10)-5)
@@ -44,6 +44,7 @@ func TestReadingsOfCurvesAgreeWithEvents(t *testing.T) {
 type countReading struct {
 	curves.Curve
 	truth   curve
+	running curve // the number of processes
 	history history
 	trace   *trace
 	context string
@@ -94,6 +95,11 @@ func (r countReading) endsBeforeFaults() bool {
 	return r.trace.end < r.history.duration || slices.ContainsFunc(r.Changes, func(c trial.Change) bool { return c.Until > end })
 }
 
+// endsBeforeRemovals reports whether the count ends above a level that the number of running members is below.
+func (r countReading) endsBeforeRemovals(level float64) bool {
+	return r.Y[len(r.Y)-1] > level && slices.Min(r.running(r.history.duration.Seconds())) < level
+}
+
 // checkRecovery times the recovery from the first fault, and returns 1 if the curve left its side and came back.
 func (r countReading) checkRecovery(t *testing.T, level float64) int {
 	if len(r.Changes) == 0 || r.Changes[0].From == 0 {
@@ -105,7 +111,7 @@ func (r countReading) checkRecovery(t *testing.T, level float64) int {
 	if !ok {
 		isAway := func(x float64) bool { return x >= after && r.canBe(usual < level, level, x) }
 		if !slices.ContainsFunc(r.X, isAway) {
-			require.True(t, r.endsBeforeFaults(), "it never leaves %v: %s", level, r.context)
+			require.True(t, r.endsBeforeFaults() || r.endsBeforeRemovals(level), "it never leaves %v: %s", level, r.context)
 			require.Equal(t, after, found.Earliest, "it may have needed no time to recover to %v: %s", level, r.context)
 		}
 		return 0
