@@ -24,7 +24,7 @@ type Reader struct {
 	metric   string
 	mayStop  bool // a trial can end before PlannedEnd
 	stopWhen string
-	// finalSize is the most at which a curve of list sizes ends up if the trial lasts long enough. It's infinite if that is unknown.
+	// finalSize is an upper bound on the size of the lists once they have lost all stopped members. It's infinite if unknown.
 	finalSize float64
 }
 
@@ -44,8 +44,10 @@ func NewReader(w trial.World, setup *settings.Setup, metric string) *Reader {
 		r.PlannedEnd = end
 	}
 	r.stopWhen, r.mayStop = setup.StopWhen(), setup.MayStopEarly()
-	if survivors, isKnown := setup.CountMostSurvivors(); isKnown && (metric == "group_size" || metric == "group_size_first") {
-		r.finalSize = float64(survivors)
+	if metric == "group_size" || metric == "group_size_first" {
+		if survivors, isKnown := setup.CountMostSurvivors(); isKnown {
+			r.finalSize = float64(survivors)
+		}
 	}
 	return r
 }

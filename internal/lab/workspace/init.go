@@ -45,7 +45,7 @@ func Init(dir string, source fs.FS) error {
 	if source != nil && isBelowGoWork(whole) {
 		files["go.work"] = goWorkFile(files["go.mod"])
 	}
-	if _, err := os.Lstat(filepath.Join(dir, ".gitattributes")); err == nil { // the user's own rules stay
+	if has(dir, ".gitattributes") { // the user's own rules stay
 		delete(files, ".gitattributes")
 	}
 	return Create(dir, files, source)
