@@ -14,7 +14,8 @@ method: |
   table's own setup, and do not have its recording. We left out height, churn and added noise after the published values were
   known.
 
-  We chose the claims halves-drift and stronger-helps, and their bounds, after seeing results.
+  We chose the claims halves-drift and stronger-helps, and their bounds, after seeing results. We then also scored
+  halves-drift in place of less-drift, added rho = 512 to the claim harmless, and raised the control from 3 to 10 trials.
 worlds: [simulation]
 system: {protocol: vivaldi, dimensions: 4, height: false, neighbours: 32}
 network: {dataset: planetlab490, frames: 18}
@@ -118,4 +119,4 @@ scorecard:
     quantities:
       - {name: Factor by which rho = 256 reduces the drift, claim: drift-stopped, digits: 1}
     setup: other_data
-    note: We miss the factor of 10.5 that the paper reports on its own data. In the paper, rho = 64 also halves the remaining drift, whereas on our data it doesn't help.
+    note: We miss the factor of 10.5 that the paper reports on its own data. In the paper, rho = 64 also halves the remaining drift, whereas on our data it doesn't help. We chose the check of this finding after seeing results.
