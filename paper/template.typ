@@ -359,7 +359,7 @@
 )
 
 // edition is the version of swimlab, and the date and commit of the results if the build could read them from Git.
-#let edition = [swimlab 0.10.0] + if "commit" in sys.inputs {
+#let edition = [swimlab 0.11.0] + if "commit" in sys.inputs {
   let (year, month, day) = sys.inputs.date.split("-").map(int)
   [, #datetime(year: year, month: month, day: day).display("[day padding:none] [month repr:long] [year]"), with the results of commit #text(size: 1.06em, raw(sys.inputs.commit))]
 }
