@@ -49,6 +49,8 @@
 
 // rounded is a number with so many digits that count: "65.38" is 65.4. Other text stays.
 #let rounded(text, digits) = {
+  let (first, ..rest) = text.split(" ")
+  if first in ("≥", "≤") { return first + "\u{a0}" + rounded(rest.join(" "), digits) }
   if text.match(regex("^-?[0-9]+[.][0-9]+$")) == none { return text }
   let value = float(text)
   if value == 0 { return "0" }

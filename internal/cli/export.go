@@ -42,6 +42,9 @@ Any missing trials are run first. The columns are:
                         the value that ran, and is empty if the configuration doesn't use it; a
                         configuration that ignores several values appears only once
 
+An event that hadn't come when its trial ended, such as a late detection, has no row. A note on
+standard error counts those.
+
 If a curve keeps its last value, as a count of members does after "stop_when: removed", its rows
 continue as far as those of the configuration's longest trial, so you can average them by "at".
 
@@ -91,7 +94,7 @@ label in place of the parameters, "results" has the file's path, and there is no
 					return err
 				}
 				writeNotes(cmd.ErrOrStderr(), notes.Texts(notes.OfTrials(project.Runner, results[i])))
-				writeNotes(cmd.ErrOrStderr(), slices.Concat(p.ReplayNotes(), lab.DescribeLastRun(p.Definition.Address(), results[i].MemberCommand)))
+				writeNotes(cmd.ErrOrStderr(), slices.Concat(export.DescribeMissing(results[i]), p.ReplayNotes(), lab.DescribeLastRun(p.Definition.Address(), results[i].MemberCommand)))
 				for _, why := range results[i].Absent {
 					if why != "" {
 						fmt.Fprintf(cmd.ErrOrStderr(), "skipped %s: %s\n", p.Definition.Address(), why)
@@ -125,6 +128,7 @@ func exportStored(cmd *cobra.Command, paths []string, asJSON bool) (err error) {
 		if files[i], err = run.ReadStoredFile(path); err != nil {
 			return err
 		}
+		writeNotes(cmd.ErrOrStderr(), export.DescribeMissingStored(files[i]))
 	}
 	out := bufio.NewWriter(cmd.OutOrStdout())
 	if err := errors.Join(export.Stored(out, files, asJSON), out.Flush()); err != nil {

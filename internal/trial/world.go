@@ -124,6 +124,8 @@ type TimeAxis struct {
 	StartsAtEvent bool
 	// Changes lists the faults of a Vivaldi trial in order. Those of a cluster follow from PerSecond and its definition.
 	Changes []Change
+	// AttackStart is where the malicious nodes of a Vivaldi trial begin to lie, or 0.
+	AttackStart float64
 }
 
 // A Change is the start or the end of a fault on a [TimeAxis]. A point at From or later may show it, and one at To does.

@@ -22,7 +22,7 @@ func (t *trace) measureCrashes(out *results) {
 			out.add("verdict_s", (r.at - crash.at).Seconds())
 		}
 
-		if took, listed, observed := t.removal(down, running); detection != nil && observed && !listed {
+		if took, listed, observed := t.removal(down, running); observed && !listed {
 			out.add("removal", t.periods(took))
 		}
 		restarts := down.last() != t.rows.last()

@@ -163,12 +163,21 @@ func (t *trace) anomalies(events ...string) (spans []span) {
 	return spans
 }
 
+// followStall doesn't count a member as missed unless it listed the stalled one at some time.
+func (t *trace) followStall(rows span, reaches func(r *row, member int) bool) spread {
+	s := t.follow(rows, rows[0].after.healthy(), healthy, reaches)
+	for m := range s.missed.all() {
+		if rows.first(func(r *row) bool { return r.after.lists[m].has(rows[0].Member) }) == nil {
+			s.missed &^= only(m)
+		}
+	}
+	return s
+}
+
 func (t *trace) measureAnomalies(out *results) {
 	blocked := t.anomalies("block")
 	for _, rows := range blocked {
-		s := t.follow(rows, rows[0].after.healthy(), healthy, func(r *row, m int) bool {
-			return r.Member == m && r.marksDead(rows[0].Member)
-		})
+		s := t.followStall(rows, func(r *row, m int) bool { return r.Member == m && r.marksDead(rows[0].Member) })
 		if len(s.latencies) > 0 {
 			out.add("anomaly_detection", s.latencies[0].Seconds())
 		}
@@ -180,7 +189,7 @@ func (t *trace) measureAnomalies(out *results) {
 
 	for _, rows := range t.anomalies("block", "pause") {
 		subject := rows[0].Member
-		s := t.follow(rows, rows[0].after.healthy(), healthy, func(r *row, m int) bool {
+		s := t.followStall(rows, func(r *row, m int) bool {
 			return r.Member == m && (r.marksDead(subject) || r.about("mark", subject) && r.Name == "stalled" && r.Value == 1)
 		})
 		if s.complete() {

@@ -108,20 +108,44 @@ func (c Curve) At(x float64) (y float64, ok bool) {
 func (r *Reader) CanJump() bool { return r.Unit != "" && !r.Traits.IsSmooth }
 
 // Neighbors returns the values of the points on both sides of x, if the curve can jump between them. A curve of errors can
-// if a fault with a random time may lie there. Otherwise, both are the value at x.
+// if a fault with a random time may lie there, or if its points are sparse. Otherwise, both are the value at x.
 func (c Curve) Neighbors(x float64) (before, after float64) {
 	before, _ = c.At(x)
 	i := sort.SearchFloat64s(c.X, x-rounding)
-	if i == 0 || i == len(c.X) || c.Traits.IsRate {
+	switch {
+	case i == 0 || i == len(c.X):
 		return before, before
+	case c.IsSparseAt(x) && c.Traits.IsRate: // Point i is the average around x, so its neighbors are on both sides.
+		around := c.Y[i-1 : min(i+2, len(c.Y))]
+		return slices.Min(around), slices.Max(around)
+	case c.IsSparseAt(x):
+		return c.Y[i-1], c.Y[i]
 	}
 	isRandomHere := func(change trial.Change) bool {
 		return change.From < c.X[i] && c.X[i-1] < change.To && change.From < change.To
 	}
-	if c.CanJump() || slices.ContainsFunc(c.Changes, isRandomHere) {
+	if !c.Traits.IsRate && (c.CanJump() || slices.ContainsFunc(c.Changes, isRandomHere)) {
 		return before, c.Y[i]
 	}
 	return before, before
+}
+
+// IsSparseAt reports whether x lies between two points of a curve of errors that are too far apart for a straight line. An
+// error changes fastest after the trial's start, a fault, or the start of an attack, so a gap must be short beside the time
+// since the last of those. A curve of averages lags behind the error everywhere.
+func (c Curve) IsSparseAt(x float64) bool {
+	const widestGap = 1.0 / 3
+	i := sort.SearchFloat64s(c.X, x-rounding)
+	if !c.Traits.IsSmooth || i == 0 || i == len(c.X) || c.X[i] <= x+rounding {
+		return false
+	}
+	disturbed := 0.0
+	for _, change := range append([]trial.Change{{To: c.AttackStart}}, c.Changes...) {
+		if change.To < x {
+			disturbed = max(disturbed, change.To)
+		}
+	}
+	return c.Traits.IsRate || c.X[i]-c.X[i-1] > widestGap*(c.X[i-1]-disturbed)
 }
 
 // EndsBefore reports whether x lies past the curve's end.

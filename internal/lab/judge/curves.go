@@ -110,7 +110,7 @@ func readCrossing(args []float64) (step, bool) {
 	}
 	between := func(curve curves.Curve) span {
 		found, _ := c.locate(curve)
-		if !curve.CanJump() {
+		if !curve.CanJump() && !curve.IsSparseAt(found.X) {
 			return span{cmp.Or(found.Lasting, found.X), found.X}
 		}
 		return span{cmp.Or(found.Lasting, min(max(found.Earliest, c.after), found.X)), found.Latest}
@@ -162,9 +162,9 @@ func (c *crossing) findWaits(r *Evidence, metric string, curve curves.Curve) tri
 // describeMissing is the [trial.Traits.MissingNote] of a crossing.
 func (c *crossing) describeMissing() string {
 	if c.isReturn {
-		return "leave out %d of %d trials, whose curve never came back, or ended during the fault"
+		return "have only a lower bound for %d of %d trials, whose curve never came back, or ended during the fault"
 	}
-	return "leave out %d of %d trials, whose curve never reached that level"
+	return "have only a lower bound for %d of %d trials, whose curve never reached that level"
 }
 
 // startsBeyond reports whether a curve that never crosses is already past the level at its first point. The function

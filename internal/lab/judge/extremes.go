@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -23,30 +24,34 @@ const dependsOnReturn = "the outcome depends on when a curve returned between tw
 // remedies are those that the configurations with missing events have.
 func (e *Evaluation) explainUnknown() string {
 	var lacking []int
-	isUntimed := false
+	isOld, mayStillCome := false, false
 	for _, s := range slices.DeleteFunc(slices.Clone(e.reduced), (*sample).isCurve) {
 		lacking = append(lacking, slices.DeleteFunc(slices.Clone(s.cells), func(cell int) bool { return s.watchesIn(cell).missingCount == 0 })...)
-		isUntimed = isUntimed || s.hasWatches(func(w *watches) bool { return w.hasUntimed })
+		isOld = isOld || s.hasWatches(func(w *watches) bool { return w.isOld })
+		mayStillCome = mayStillCome || s.hasWatches(func(w *watches) bool { return w.mayStillCome })
 	}
 	if len(lacking) == 0 && slices.ContainsFunc(e.reduced, func(s *sample) bool { return s.crossing() != nil && s.crossing().isReturn }) {
 		return dependsOnReturn
 	} else if len(lacking) == 0 {
 		return dependsOnGap
 	}
-	text, r, readings := "the outcome depends on events that never came, so lengthen the trial (run.duration)", e.results, e.listCoveredReadings()
+	var remedies []string
+	r, readings := e.results, e.listCoveredReadings()
 	isFraction := slices.ContainsFunc(readings, func(r reading) bool { return r.sample.isTruth() })
 	offer := func(remedy string, helps bool) {
 		if helps {
-			text += ", or " + remedy
+			remedies = append(remedies, remedy)
 		}
 	}
-	offer("take trials from 0.9.0 or earlier again (`repro reference`, or --rerecord)", isUntimed)
-	offer("remove run.stop_when", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().StopWhen() != "" }))
+	offer("lengthen the trial (run.duration) if they may still come", mayStillCome)
+	offer("take trials from 0.9.0 or earlier again (`repro reference`, or --rerecord)", isOld)
+	offer("remove run.stop_when", mayStillCome && slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().StopWhen() != "" }))
 	offer("change churn.for or churn.down", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("churn") }))
 	offer("restart later (its at, or restart.down)", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("restart") }))
 	offer("claim a median", !isFraction && !slices.ContainsFunc(readings, func(r reading) bool { return r.statistic.name == "median" }))
 	offer("claim a fraction by a deadline", !isFraction)
-	return text
+	offer("keep the members running for longer", len(remedies) == 0)
+	return "the outcome depends on events that never came, so " + strings.Join(remedies, ", or ")
 }
 
 // corner gives the side of each statistic, by its [reading.id]; see [reading.toward].

@@ -111,7 +111,7 @@ func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
 	r := observed(waited("agreement", 30, 0), watchedFor(0, "agreement", 0, 30))
 	got := judgedOn(t, r, bounded("at_most", "max(agreement)", 30))
 	assert.Equal(t, Undecided, got.Verdict)
-	assert.Contains(t, got.Reason, "agreement leave out 30 of 60 runs")
+	assert.Contains(t, got.Reason, "agreement have only a lower bound for 30 of 60 runs")
 	assert.Contains(t, got.Reason, "at worst 30 of 30")
 
 	got = judgedOn(t, r, bounded("at_most", "max(where(agreement, {n: 10}))", 30))
@@ -154,13 +154,13 @@ func TestOldTrialsCountTheirMissingEventsInASecondMetric(t *testing.T) {
 		note              string
 	}{
 		{"healthy_removal_s", "unremoved", []float64{2, 4}, []float64{0, 1}, "are too low, because 20 of 40 crashes"},
-		{"join_latency", "join_missed", []float64{1, 2, 3}, []float64{2}, "leave out 40 of 100 pairs"},
-		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "leave out 40 of 100 pairs"},
-		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 joins"},
-		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "leave out 20 of 40 updates"},
-		{"join_complete", "join_missed", []float64{1}, []float64{0, 1}, "leave out 20 of 40 joins"}, // The news misses exactly one member.
-		{"infection_max", "infection_missed", []float64{1}, []float64{0, 1}, "leave out 20 of 40 updates"},
-		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{1}, "leave out 20 of 80 pairs"},
+		{"join_latency", "join_missed", []float64{1, 2, 3}, []float64{2}, "have only a lower bound for 40 of 100 pairs"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "have only a lower bound for 40 of 100 pairs"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "have only a lower bound for 20 of 40 joins"},
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "have only a lower bound for 20 of 40 updates"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 1}, "have only a lower bound for 20 of 40 joins"}, // The news misses exactly one member.
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 1}, "have only a lower bound for 20 of 40 updates"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{1}, "have only a lower bound for 20 of 80 pairs"},
 	} {
 		spec := bounded("at_most", "max("+c.metric+")", 5)
 		got := judgedOn(t, observed(repeated(20, metrics{c.metric: c.values, c.companion: c.counts})), spec)
@@ -182,11 +182,30 @@ func TestACrashThatNobodyCouldWatchChangesNoOutcome(t *testing.T) {
 	assert.Contains(t, got.Reason, "1 of 21 crashes, after which no healthy member was left")
 }
 
-func TestMissingEventsChangeNoEstimate(t *testing.T) {
+// The 20 events that came took 1 to 1.95 s, and 10 more were watched in vain.
+func TestAnEstimateAgreesWithItsLateEvents(t *testing.T) {
+	for source, want := range map[string][2]float64{ // after a watch of 30 s, and of 0.5 s
+		"median(verdict_s)": {1.725, 1.475}, "mean(verdict_s)": {(29.5 + 300) / 30, 1.475}, "max(verdict_s)": {30, 1.95},
+		"min(verdict_s)": {1, 1}, "sum(verdict_s)": {29.5, 29.5}, "count(verdict_s)": {20, 20}, "median(-verdict_s)": {-1.725, -1.475},
+		"max(verdict_s) - median(verdict_s)": {28.275, 0.475},
+	} {
+		for i, watch := range []float64{30, 0.5} {
+			r := observed(watchedFor(watch, "verdict_s", 20, 10))
+			x, err := Compile(source, r.Plan.Definition.Names())
+			require.NoError(t, err)
+			for _, withInterval := range []bool{false, true} {
+				got, err := r.Evaluate(r.Plan.All(), nil).Estimate(x, withInterval)
+				require.NoError(t, err)
+				assert.InDelta(t, want[i], got.Value, 1e-6, "%s after %v s", source, watch)
+			}
+		}
+	}
+}
+
+func TestAValueCountsItsLateEvents(t *testing.T) {
 	r := observed(waited("verdict_s", 20, 20))
 	r.Plan.Definition.Values = []define.ValueSpec{{ID: "v", Value: "max(verdict_s)"}}
 	values, err := r.Numbers()
 	require.NoError(t, err)
-	assert.InDelta(t, 1.95, values[0].Measured, 1e-9)
-	assert.Equal(t, "Statistics of verdict_s leave out 20 of 40 crashes, which had no value by the trial's end or the member's restart", values[0].Reason)
+	assert.Equal(t, "Statistics of verdict_s have only a lower bound for 20 of 40 crashes, which had no value by the trial's end or the member's restart", values[0].Reason)
 }

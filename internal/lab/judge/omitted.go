@@ -41,11 +41,13 @@ func (s *sample) describeGaps(cells []int, w wording) (sentences []string) {
 			sentences = append(sentences, text+".")
 		}
 	}
-	words := cmp.Or(s.traits().MissingNote, "leave out %d of %d events, which hadn't come by the trial's end")
+	words := cmp.Or(s.traits().MissingNote, "have only a lower bound for %d of %d events, which hadn't come by the trial's end")
 	if c := s.crossing(); c != nil {
 		words = c.describeMissing()
 	}
 	describe(words, func(cell int) (int, int) { w := s.watchesIn(cell); return w.missingCount, w.allCount })
+	describe("leave out %d of %d events, which could no longer happen, because no running member listed the one that had stopped",
+		func(cell int) (int, int) { w := s.watchesIn(cell); return w.mootCount, w.allCount + w.mootCount })
 	if words := s.traits().UnobservedNote; words != "" {
 		describe(words, func(cell int) (omitted, all int) {
 			for _, seen := range s.eval.results.Trials[cell] {

@@ -88,7 +88,7 @@ func TestARangeIsPrintedOnlyIfItHoldsItsNumber(t *testing.T) {
 func TestAnExtremeOfMissingEventsSaysWhatItLacks(t *testing.T) {
 	for missing, want := range map[int][2]string{
 		0:  {"1.9 (range of the 10 runs: 1 to 1.9)", "1 (range of the 10 runs: 1 to 1.9)"},
-		10: {"≥ 1.9 (range of the 20 runs: 1 to ∞)", "1 (range of the 10 runs: 1 to 1.9)"},
+		10: {"≥ 30 (range of the 20 runs: 1 to ∞)", "1 (range of the 10 runs: 1 to 1.9)"},
 	} {
 		for i, source := range []string{"max(verdict_s)", "min(verdict_s)"} {
 			assert.Equal(t, want[i], judgedOn(t, observed(waited("verdict_s", 10, missing)), bounded("at_most", source, 50)).StoredMeasurement())
@@ -115,12 +115,15 @@ func TestAValueNearItsBoundIsNotBlamedOnBursts(t *testing.T) {
 }
 
 func TestRemediesFitTheExperiment(t *testing.T) {
-	const start = "the outcome depends on events that never came, so lengthen the trial (run.duration), or "
+	const start = "the outcome depends on events that never came, so lengthen the trial (run.duration) if they may still come, or "
 	doubt := func(r *Evidence, source string) string { return judgedOn(t, r, bounded("at_most", source, 5)).Doubt }
 	short := func() *Evidence { return observed(watchedFor(3, "verdict_s", 10, 10)) }
 	assert.Equal(t, start+"claim a median, or claim a fraction by a deadline", doubt(short(), "mean(verdict_s)"))
 	assert.Equal(t, start+"claim a fraction by a deadline", doubt(short(), "median(verdict_s)"))
 	assert.Contains(t, doubt(withRestarts(short()), "mean(verdict_s)"), "restart later")
+	ended := waited("verdict_s", 20, 0)
+	ended[0].AddWaits("verdict_s", trial.Waits{Untimed: 1, Closed: 1})
+	assert.Equal(t, "the outcome depends on events that never came, so claim a median, or claim a fraction by a deadline", doubt(observed(ended), "mean(verdict_s)"))
 	old := waited("verdict_s", 20, 0)
 	old[0].AddWaits("verdict_s", trial.Waits{Untimed: 1})
 	assert.Contains(t, doubt(observed(old), "mean(verdict_s)"), "repro reference")

@@ -25,7 +25,7 @@ func TestAMeasureThatAProtocolLacksHasNoSum(t *testing.T) {
 
 	wait, err := Compile("wait", d.Names())
 	require.NoError(t, err)
-	values, err := lacking.Values(wait)
+	values, err := lacking.Distribution(wait)
 	require.NoError(t, err, "a distribution is drawn without that line")
-	assert.Empty(t, values)
+	assert.Empty(t, values.Values)
 }

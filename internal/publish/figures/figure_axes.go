@@ -57,11 +57,7 @@ func (s *sketch) remarkOnMissing(tick figure.Tick) string {
 func (s *sketch) yAxis() figure.Axis {
 	switch s.spec.Kind {
 	case "cdf":
-		label := "Cumulative fraction"
-		if s.leavesOutEvents() { // A PDF has no caption to say so.
-			label = "Fraction of the events that came"
-		}
-		a := axis(s.spec.YAxis, label, "")
+		a := axis(s.spec.YAxis, "Cumulative fraction", "")
 		if a.Min == nil && a.Max == nil && a.Scale == figure.Linear {
 			a.Min, a.Max = new(0.0), new(1.0)
 		}

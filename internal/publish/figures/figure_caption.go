@@ -70,7 +70,7 @@ func (s *sketch) caption() string {
 		parts = append(parts, note)
 	}
 	if isDistribution := spec.Kind == "cdf" || spec.Kind == "histogram"; isDistribution && s.leavesOutEvents() {
-		parts = append(parts, "The distribution shows only the events that came.")
+		parts = append(parts, "The distribution ends with the slowest event that came.")
 	}
 	for _, recording := range r.Plan.Recordings() {
 		if slices.ContainsFunc(s.cells, func(i int) bool { return r.Plan.Cells[i].Spec.World == recording.World }) {

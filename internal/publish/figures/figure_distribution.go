@@ -16,19 +16,19 @@ const (
 )
 
 // pooled returns the values of a line in order.
-func (s *sketch) pooled(l lineCells) ([]float64, error) {
+func (s *sketch) pooled(l lineCells) (judge.Distribution, error) {
 	x, err := judge.Compile(l.line.Value, s.Plan.Definition.Names())
 	if err != nil {
-		return nil, err
+		return judge.Distribution{}, err
 	}
 	if !strings.Contains(l.line.Value, "where(") { // which takes only some
 		s.cellsAPoint = max(s.cellsAPoint, len(l.cells))
 	}
-	values, err := s.Evaluate(l.cells, l.fixed).Values(x)
-	if len(values) == 0 {
+	all, err := s.Evaluate(l.cells, l.fixed).Distribution(x)
+	if len(all.Values) == 0 {
 		s.addNote(fmt.Sprintf("%q has no values.", l.label))
 	}
-	return values, err
+	return all, err
 }
 
 // drawDistributions draws the share of values at or below each x.
@@ -39,12 +39,12 @@ func (s *sketch) drawDistributions() error {
 			return err
 		}
 		series := figure.Series{Name: l.label, Key: l.style, Role: figure.Measured, Kind: figure.Step, Cumulative: true}
-		n := len(all)
+		n := len(all.Values)
 		stride := max(1, n/distributionPoints)
-		for i := range n {
-			last := i == n-1 || all[i+1] != all[i]
-			if last && (i == n-1 || len(series.X) == 0 || float64(i+1)/float64(n)-series.Y[len(series.Y)-1] >= float64(stride)/float64(n)) {
-				series.X, series.Y = append(series.X, all[i]), append(series.Y, float64(i+1)/float64(n))
+		for i, value := range all.Values {
+			last, share := i == n-1 || all.Values[i+1] != value, all.Ranks[i]/float64(n)
+			if last && (i == n-1 || len(series.X) == 0 || share-series.Y[len(series.Y)-1] >= float64(stride)/float64(n)) {
+				series.X, series.Y = append(series.X, value), append(series.Y, share)
 			}
 		}
 		s.series = append(s.series, series)
@@ -60,8 +60,8 @@ func (s *sketch) rangeOfBins() (low, high float64) {
 			continue
 		}
 		for _, l := range panel.lines() {
-			if all, _ := panel.pooled(l); len(all) > 0 { // Each panel reports its own errors when it is drawn.
-				low, high = min(low, all[0]), max(high, all[len(all)-1])
+			if all, _ := panel.pooled(l); len(all.Values) > 0 { // Each panel reports its own errors when it is drawn.
+				low, high = min(low, all.Values[0]), max(high, all.Values[len(all.Values)-1])
 			}
 		}
 	}
@@ -80,21 +80,22 @@ func (s *sketch) drawHistograms() error {
 		width = 1
 	}
 	for _, l := range s.lines() {
-		values, err := s.pooled(l)
+		all, err := s.pooled(l)
 		if err != nil {
 			return err
 		}
 		series := figure.Series{Name: l.label, Key: l.style, Role: figure.Measured, Kind: figure.Bars}
-		counts := make([]float64, bins)
-		for _, v := range values {
-			counts[min(int((v-low)/width), bins-1)]++
+		counts, below := make([]float64, bins), 0.0
+		for i, v := range all.Values {
+			counts[min(int((v-low)/width), bins-1)] += all.Ranks[i] - below
+			below = all.Ranks[i]
 		}
 		for b, count := range counts {
-			if len(values) == 0 {
+			if len(all.Values) == 0 {
 				break
 			}
 			series.X = append(series.X, low+float64((float64(b)+0.5)*width))
-			series.Y = append(series.Y, count/float64(len(values)))
+			series.Y = append(series.Y, count/float64(len(all.Values)))
 		}
 		s.series = append(s.series, series)
 	}

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +10,8 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/trial"
+	"github.com/swimlab/swimlab/internal/trial/portable"
 )
 
 func TestAStatisticOverSomeCrashesSaysSo(t *testing.T) {
@@ -31,22 +34,31 @@ func TestAStatisticOverSomeCrashesSaysSo(t *testing.T) {
 			texts = append(texts, text)
 		}
 		for _, text := range texts {
-			assert.Equal(t, omitted > 0, strings.Contains(text, "Statistics of wait leave out"), text)
+			assert.Equal(t, omitted > 0, strings.Contains(text, "Statistics of wait have only a lower bound"), text)
 		}
 	}
 }
 
-func TestACDFSaysThatItShowsOnlyTheEventsThatCame(t *testing.T) {
+func TestADistributionAgreesWithTheMedianOfLateEvents(t *testing.T) {
 	l, p := diceLab(t, nil)
 	runAll(t, l, p)
 	results, err := l.Runner.Load(p)
 	require.NoError(t, err)
-	p.Definition.Figures = []define.FigureSpec{{Name: "cdf", Kind: "cdf", Y: []define.Line{{Value: "wait"}}}}
-	for omitted, label := range []string{"Cumulative fraction", "Fraction of the events that came"} {
-		results.Trials[0][0].Omit("wait", omitted)
+	waits := []define.Line{{Value: "wait"}}
+	p.Definition.Figures = []define.FigureSpec{{Name: "cdf", Kind: "cdf", Y: waits}, {Name: "bins", Kind: "histogram", Y: waits}}
+	check := func(reach float64) {
 		o, err := OutcomeOf(results)
 		require.NoError(t, err)
-		assert.Equal(t, label, o.Figures[0].What.Y.Label)
-		assert.Equal(t, omitted > 0, strings.Contains(o.Figures[0].What.Caption, "shows only the events that came"))
+		cdf, bins := o.Figures[0].What, o.Figures[1].What
+		assert.InDelta(t, reach, slices.Max(cdf.Series[0].Y), 1e-9)
+		assert.InDelta(t, reach, portable.Sum(bins.Series[0].Y), 1e-9)
+		assert.Equal(t, reach < 1, strings.Contains(cdf.Caption, "ends with the slowest event that came"))
 	}
+	check(1)
+	for _, trials := range results.Trials {
+		for i := range trials {
+			trials[i].AddWaits("wait", trial.Waits{Missing: slices.Repeat([]float64{1e6}, len(trials[i].Samples["wait"]))})
+		}
+	}
+	check(0.5)
 }

@@ -19,10 +19,11 @@ import (
 var citationChecks = []func(documents.Citation, Value) string{checkRangeAsInterval, checkOmittedEvents}
 
 func checkOmittedEvents(c documents.Citation, v Value) string {
-	if v.omitted == "" || slices.Contains([]string{"unit", "published", "known", "statement", "location", "reason"}, c.Field) {
+	hasSign := strings.HasPrefix(v.Measured, "≥") || strings.HasPrefix(v.Measured, "≤")
+	if v.omitted == "" || hasSign || slices.Contains([]string{"unit", "published", "known", "statement", "location", "reason"}, c.Field) {
 		return ""
 	}
-	return fmt.Sprintf("%s doesn't cover every event. %s. Say so in the paper, or give those events more time.", v.ID, v.omitted)
+	return fmt.Sprintf("%s doesn't cover every event. %s. Say so in the paper.", v.ID, v.omitted)
 }
 
 func checkRangeAsInterval(c documents.Citation, v Value) string {

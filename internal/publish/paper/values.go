@@ -31,7 +31,7 @@ type Value struct {
 	Location   string `json:"location,omitempty"`
 	Reason     string `json:"reason,omitempty"`
 
-	outcome string // Verdict as LaTeX prints it, if that differs
+	outcome string // a hypothesis's Verdict, as documents print it
 	omitted string // see [judge.Caveats]; set only while citations are checked
 }
 
@@ -39,7 +39,7 @@ type Value struct {
 func valueOf(c judge.Claim) Value {
 	text := func(v any) string { return judge.ValueText(v, c.Spec.Digits) }
 	v := Value{
-		ID: c.ID, Measured: text(c.Measured), Low: text(c.Low), High: text(c.High), Bounds: c.Bounds, BoundsKind: c.BoundsKind,
+		ID: c.ID, Measured: c.Sign + text(c.Measured), Low: text(c.Low), High: text(c.High), Bounds: c.Bounds, BoundsKind: c.BoundsKind,
 		Interval: joinBounds(c), Published: text(c.Published),
 		Unit: c.Spec.Unit, Known: c.Source(), Verdict: string(c.Verdict),
 		Statement: c.Statement, Location: c.Location, Reason: c.Reason,
@@ -80,7 +80,7 @@ func (v Value) listLaTeXFields() []field {
 func (v Value) listTypstFields() []field {
 	return []field{
 		{"measured", v.Measured}, {"low", v.Low}, {"high", v.High}, {"bounds", v.Bounds}, {"least", v.Least}, {"most", v.Most},
-		{"published", v.Published}, {"unit", v.Unit}, {"known", v.Known}, {"verdict", v.Verdict},
+		{"published", v.Published}, {"unit", v.Unit}, {"known", v.Known}, {"verdict", cmp.Or(v.outcome, v.Verdict)},
 		{"statement", v.Statement}, {"location", v.Location}, {"reason", v.Reason}, {"interval", v.Interval},
 	}
 }

@@ -13,7 +13,7 @@ var anomaly = []Measure{
 		Traits: afterStalls, Wait: waitForNews(inSeconds, shareAnomalies, untilFirst),
 	},
 	{
-		Name: "anomaly_dissemination", Unit: "s", Needs: Lists, Requires: aSlowMember, Doc: "Like anomaly_detection, but until all the members that were healthy at the start have marked it dead. No value unless all do. A member that ceases to be healthy first is left out by the rule of join_missed, with healthy in place of running.",
+		Name: "anomaly_dissemination", Unit: "s", Needs: Lists, Requires: aSlowMember, Doc: "Like anomaly_detection, but until all the members that were healthy at the start have marked it dead. No value unless all do that have listed it since then. A member that ceases to be healthy first is left out by the rule of join_missed, with healthy in place of running.",
 		Traits: afterStalls, Wait: waitForNews(inSeconds, shareAnomalies, untilAll),
 	},
 	{

@@ -37,7 +37,7 @@ var churn = []Measure{
 			"A member departs when it crashes or is told to leave, whichever comes first, and remains while it's running and hasn't departed. " +
 			"A restart under the same name ends the measurement. No value if the member is still listed then or at the end, " +
 			"if no member remains just after the departure, or if the last one stops or departs while listing it.",
-		Traits: trial.Traits{MissingNote: "leave out %d of %d departures, whose member was still listed at the trial's end or its restart"},
+		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d departures, whose member was still listed at the trial's end or its restart"},
 		Wait:   waitForDepartures,
 	},
 }
@@ -87,13 +87,5 @@ func averageOverTime(choose func(*views) timeAverage) func(*Source) func() []flo
 func waitForDepartures(s *Source) func() Waiting {
 	departures := listCrashes(s, scenario.Of(scenario.Crashed, scenario.Leaving))
 	removals := trackRemovals(s, departures, func(h scenario.History) bool { return h.Running() && h.Leaving == scenario.Never })
-	return func() Waiting {
-		return departures.waitForEach(s, inSeconds, func(c *crash) (time.Duration, ending) {
-			last, end := removals.result(c)
-			if end == hasValue {
-				end = endingAt(last)
-			}
-			return last, end
-		})
-	}
+	return func() Waiting { return departures.waitForEach(s, inSeconds, removals.waitFor) }
 }

@@ -50,5 +50,5 @@ func TestADepartureIsTimedUntilItsLastRemoval(t *testing.T) {
 		assert.Equal(t, c.watched, seen.Waits["departure_removal_s"].Missing, name)
 	}
 	all := observeTrial(2, 2, events{leaves, schedule(10*s, scenario.Leaving, 1)}, "departure_removal_s")
-	assert.Equal(t, trial.Waits{Untimed: 2}, all.Waits["departure_removal_s"], "nobody remains")
+	assert.Equal(t, trial.Waits{Moot: 2}, all.Waits["departure_removal_s"], "nobody remains")
 }

@@ -57,8 +57,8 @@ func listCrashes(s *Source, kinds scenario.Kinds) *crashList {
 type removal struct {
 	listers countedSet
 	at      time.Duration // since when no observer has listed it; Never while one does
-	// unobserved is set if no observer was left before the removal was complete.
-	unobserved bool
+	// deserted is when no observer was left before the removal was complete, or Never.
+	deserted time.Duration
 }
 
 // removalTracker finds when the observers stopped listing each crashed member. The observers are the members that
@@ -101,7 +101,7 @@ func trackRemovals(s *Source, crashes *crashList, observes func(scenario.History
 		}
 		if isNew := c != nil && t.of[c] == nil; isNew {
 			listers := table.opinionsAbout(e.Subject).listing.intersection(t.observers.members)
-			t.of[c] = &removal{listers: newCountedSet(listers), at: scenario.Never}
+			t.of[c] = &removal{listers: newCountedSet(listers), at: scenario.Never, deserted: scenario.Never}
 			t.changed = append(t.changed, t.of[c])
 		}
 		if is := observes(s.Histories[e.Subject]); t.observers.update(e.Subject, is) && !is {
@@ -127,7 +127,7 @@ func (t *removalTracker) setListed(c *crash, observer uint32, listed bool) {
 func (t *removalTracker) settle() {
 	for _, r := range t.changed {
 		if t.observers.size == 0 {
-			r.unobserved = true
+			r.deserted = min(r.deserted, t.now)
 		} else if r.listers.size == 0 {
 			r.at = t.now
 		}
@@ -140,13 +140,21 @@ func (t *removalTracker) settle() {
 func (t *removalTracker) result(c *crash) (at time.Duration, end ending) {
 	t.settle()
 	switch r := t.of[c]; {
-	case r.unobserved:
-		return r.at, unwatched
+	case r.deserted != scenario.Never:
+		return r.deserted, unwatched
 	case c.hasReturned():
 		return r.at, endingAt(r.at)
 	default:
 		return r.at, hasValue
 	}
+}
+
+// waitFor is [removalTracker.result] for a waiting time, which has no value if the member is still listed.
+func (t *removalTracker) waitFor(c *crash) (at time.Duration, end ending) {
+	if at, end = t.result(c); end == hasValue {
+		end = endingAt(at)
+	}
+	return at, end
 }
 
 // listUnfinished has a 1 for each crashed member that an observer still lists, and a 0 for each other one.

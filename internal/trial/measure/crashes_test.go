@@ -36,8 +36,8 @@ func TestARestartEndsTheWatchOfACrash(t *testing.T) {
 	}
 	seen := observeTrial(4, 4, events, "first_detection", "verdict_s", "removal", "unremoved_anywhere", "undetected")
 	assert.Equal(t, map[string]trial.Waits{
-		"first_detection": {Missing: []float64{15}, Room: []int{3, 1}}, "verdict_s": {Missing: []float64{2, 30}, Room: []int{7}},
-		"removal": {Missing: []float64{1, 15}, Room: []int{3}},
+		"first_detection": {Missing: []float64{15}, Room: []int{3, 1}}, "verdict_s": {Missing: []float64{2, 30}, Closed: 1, Room: []int{7}},
+		"removal": {Missing: []float64{1, 15}, Closed: 1, Room: []int{3}},
 	}, seen.Waits)
 	assert.Equal(t, map[string]int{"first_detection": 1, "verdict_s": 1, "removal": 1}, seen.Omitted)
 	assert.Zero(t, observeTrial(4, 4, events[:5], "verdict_s").Waits["verdict_s"].CountMissing())

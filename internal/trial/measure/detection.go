@@ -11,14 +11,14 @@ import (
 // it (SWIM §3.1 and §5, Figure 3(a)).
 var detection = []Measure{
 	{
-		Name: "first_detection", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement.",
+		Name: "first_detection", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a probe of the crashed member first fails, which is normally at the end of the prober's protocol period. A restart under the same name ends the measurement. No value if every list drops the member without such a probe, as when it was already suspected.",
 		Traits: afterCrashes,
-		Wait:   waitAfterCrashes(inPeriods, watchCrashes, untilDetected),
+		Wait:   waitWhileListed(inPeriods, watchCrashes, untilDetected),
 	},
 	{
 		Name: "first_detection_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "The same as first_detection, in seconds.",
 		Traits: afterCrashes,
-		Wait:   waitAfterCrashes(func(_ *Source, d time.Duration) float64 { return float64(d) / 1e9 }, watchCrashes, untilDetected),
+		Wait:   waitWhileListed(func(_ *Source, d time.Duration) float64 { return float64(d) / 1e9 }, watchCrashes, untilDetected),
 	},
 	{
 		Name: "first_verdict_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until a member next marks the crashed member dead, or verdict_s if that is shorter. It can be zero or near zero if the member was already suspected or marked dead. A restart under the same name ends the measurement.",
@@ -31,15 +31,9 @@ var detection = []Measure{
 		Wait:   waitForVerdicts(func(v *verdict) time.Duration { return v.half }),
 	},
 	{
-		Name: "removal", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a running member lists the crashed member. A restart under the same name ends the measurement. No value if no probe has detected the crash by the end, if the member is still listed then, if no member is running just after the crash, or if the last running member stops while listing it.",
+		Name: "removal", Unit: "periods", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a running member lists the crashed member, or 0 if none does. A restart under the same name ends the measurement. No value if the member is still listed then or at the end, if no member is running just after the crash, or if the last running member stops while listing it.",
 		Traits: afterCrashes,
-		Wait: waitAfterCrashes(inPeriods, watchRunningRemovals, func(removals *runningRemovals, c *crash) (time.Duration, ending) {
-			last, end := removals.result(c)
-			if end == hasValue {
-				end = endingAt(max(last, c.detected))
-			}
-			return last, end
-		}),
+		Wait:   waitAfterCrashes(inPeriods, watchRunningRemovals, (*runningRemovals).waitFor),
 	},
 	{
 		Name: "healthy_removal_s", Unit: "s", Needs: Lists, Requires: aCrash, Doc: "Time from a crash until the last moment at which a healthy member lists the crashed member, which is the end of the trial if unremoved counts the crash. A restart under the same name ends the measurement. No value if the member is still listed when it restarts, if no member is healthy just after the crash, or if the last healthy member stops or is targeted while listing it.",
@@ -74,7 +68,7 @@ var detection = []Measure{
 		},
 	},
 	{
-		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection. No value if no member crashes.",
+		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection, even if the member was removed. For those that stay listed, see unremoved. No value if no member crashes.",
 		Traits: trial.Traits{CountsEvents: true},
 		Of: func(s *Source) func() []float64 {
 			crashes := share(s, watchCrashes)
@@ -94,16 +88,14 @@ var detection = []Measure{
 	},
 }
 
-var afterCrashes = trial.Traits{MissingNote: "leave out %d of %d crashes, which had no value by the trial's end or the member's restart"}
+var afterCrashes = trial.Traits{MissingNote: "have only a lower bound for %d of %d crashes, which had no value by the trial's end or the member's restart"}
 
 // withoutObservers is the note of a metric that needs members of some kind to remove the crashed one.
 func withoutObservers(kind string) string {
 	return "leave out %d of %d crashes, after which no " + kind + " member was left to remove the crashed one"
 }
 
-func untilDetected(_ *crashList, c *crash) (time.Duration, ending) {
-	return c.detected, endingAt(c.detected)
-}
+func untilDetected(_ *crashList, c *crash) time.Duration { return c.detected }
 
 // stopWhen calls stop once every crash of the schedule has happened and is detected, or
 // removed by all.

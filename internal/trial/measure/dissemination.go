@@ -15,7 +15,7 @@ import (
 var dissemination = []Measure{
 	{
 		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
-		Traits: trial.Traits{MissingNote: "leave out %d of %d pairs of an update and a member, in which the update never arrived"},
+		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d pairs of an update and a member, in which the update never arrived"},
 		Wait:   waitForNews(inPeriods, shareUpdates, untilEach),
 	},
 	{
@@ -25,7 +25,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_max", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
-		Traits: trial.Traits{MissingNote: "leave out %d of %d updates, which never reached every member"},
+		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d updates, which never reached every member"},
 		Wait:   waitForNews(inPeriods, shareUpdates, untilAll),
 	},
 	{
@@ -56,7 +56,7 @@ func waitForMedianInfection(s *Source) func() Waiting {
 					w.Missing, w.AreValues = append(w.Missing, w.Times[len(w.Times)-1]), true
 				}
 			} else if len(watched) > 0 {
-				w.Missing = append(w.Missing, inPeriods(s, watched[0]))
+				w.miss(p.measure(s, inPeriods).watched[0])
 			}
 		}
 		return w

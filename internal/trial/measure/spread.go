@@ -18,11 +18,13 @@ type spread struct {
 	subject      uint32 // the member that the news is about
 	began        time.Duration
 	ended        time.Duration // when its measurement did; Never while it goes on
+	fadesAt      time.Duration // when it ceased to be true, so that nobody is late for it any more; Never while it holds
 	isOver       bool          // Its cause has ended, as a short stall does, so it need not reach anyone.
 	waiting      countedSet
 	delays       []time.Duration          // of the members that were reached, since began
 	dropouts     map[uint32]time.Duration // when members left the audience unreached, since began
 	neverLeftOut map[uint32]bool          // members that count as missed however early they drop out
+	needless     map[uint32]bool          // members that don't count as missed, because they have nothing to learn
 }
 
 func (p *spread) reach(member uint32, at time.Duration) {
@@ -51,9 +53,15 @@ func (p *spread) result(s *Source) (delays, watched []time.Duration) {
 	if len(p.delays) > 0 {
 		deadline += p.delays[len(p.delays)-1]
 	}
-	watched = slices.Repeat([]time.Duration{p.age(s)}, p.waiting.size)
+	waiting := p.waiting.size
+	for member := range p.needless {
+		if p.waiting.members.has(member) {
+			waiting--
+		}
+	}
+	watched = slices.Repeat([]time.Duration{p.age(s)}, waiting)
 	for member, at := range p.dropouts {
-		if at > deadline || p.neverLeftOut[member] {
+		if (at > deadline || p.neverLeftOut[member]) && !p.needless[member] {
 			watched = append(watched, at)
 		}
 	}
@@ -92,7 +100,7 @@ func newSpreads(s *Source, stays func(scenario.History) bool) *spreads {
 func (l *spreads) begin(e *scenario.Event, audience bits) *spread {
 	audience.set(e.Subject, false)
 	p := &spread{
-		subject: e.Subject, began: e.At, ended: scenario.Never, waiting: newCountedSet(audience),
+		subject: e.Subject, began: e.At, ended: scenario.Never, fadesAt: scenario.Never, waiting: newCountedSet(audience),
 		dropouts: map[uint32]time.Duration{}, neverLeftOut: map[uint32]bool{},
 	}
 	l.open[e.Subject], l.all = p, append(l.all, p)

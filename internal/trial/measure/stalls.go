@@ -13,7 +13,7 @@ var stalls = []Measure{{
 	Doc: `Like anomaly_dissemination, but from when a member is first paused or blocked, until every healthy member has marked it "stalled" or dead.`,
 }}
 
-var afterStalls = trial.Traits{IsOptional: true, MissingNote: "leave out %d of %d stalls, which were still going on without a value when their measurement ended"}
+var afterStalls = trial.Traits{IsOptional: true, MissingNote: "have only a lower bound for %d of %d stalls, which were still going on without a value when their measurement ended"}
 
 func watchKnownStalls(s *Source) *spreads {
 	news := watchFirstStalls(s, scenario.Of(scenario.Paused, scenario.Blocked))
@@ -27,17 +27,26 @@ func watchKnownStalls(s *Source) *spreads {
 }
 
 // watchFirstStalls follows each member's first stall of the given kinds until the healthy members mark it dead.
-// It stops at the member's next fault, because later declarations aren't about the stall.
+// It stops at the member's next fault, because later declarations aren't about the stall. It doesn't wait for members that
+// never list the stalled one.
 func watchFirstStalls(s *Source, kinds scenario.Kinds) *spreads {
-	news := newSpreads(s, scenario.History.Healthy)
+	news, table := newSpreads(s, scenario.History.Healthy), share(s, watchOpinions)
 	stalled, recovered := make([]bool, len(s.Histories)), make([]bool, len(s.Histories))
 	ends := scenario.Of(scenario.Crashed, scenario.Leaving, scenario.Started)
-	s.listenOnly(kinds|ends|scenario.Of(scenario.Faulty, scenario.FaultBegan, scenario.FaultEnded), func(e *scenario.Event) {
+	s.listenOnly(kinds|ends|scenario.Of(scenario.Joined, scenario.Faulty, scenario.FaultBegan, scenario.FaultEnded), func(e *scenario.Event) {
 		switch id := e.Subject; {
 		case !stalled[id] && kinds.Has(e.Kind):
 			stalled[id] = true
-			news.begin(e, s.selectMembers(scenario.History.Healthy))
+			stall, listing := news.begin(e, s.selectMembers(scenario.History.Healthy)), table.opinionsAbout(id).listing
+			stall.needless = map[uint32]bool{}
+			for member := range uint32(len(stalled)) {
+				if !listing.has(member) {
+					stall.needless[member] = true
+				}
+			}
 		case !stalled[id]:
+		case e.Kind == scenario.Joined && news.open[id] != nil:
+			delete(news.open[id].needless, e.Observer)
 		case e.Kind == scenario.Faulty:
 			news.reach(id, e.Observer, e.At)
 		case e.Kind == scenario.FaultEnded:

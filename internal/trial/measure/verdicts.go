@@ -20,10 +20,9 @@ type verdict struct {
 
 // waitForVerdicts builds a metric of the seconds from each crash to the time that at selects.
 func waitForVerdicts(at func(*verdict) time.Duration) func(*Source) func() Waiting {
-	return waitAfterCrashes(inSeconds, watchVerdicts, func(v *verdicts, c *crash) (time.Duration, ending) {
+	return waitWhileListed(inSeconds, watchVerdicts, func(v *verdicts, c *crash) time.Duration {
 		v.settle()
-		declared := at(v.crashes[c.index])
-		return declared, endingAt(declared)
+		return at(v.crashes[c.index])
 	})
 }
 

@@ -1,7 +1,9 @@
 package measure_test
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -22,7 +24,7 @@ func TestEachWaitingTimeRecordsHowLongItWatched(t *testing.T) {
 	}{
 		{"first_detection", noticed, []float64{}, trial.Waits{Missing: []float64{25}}},
 		{"first_verdict_s", noticed, []float64{2}, trial.Waits{Room: []int{50}}},
-		{"verdict_s", []scenario.Event{crashed, schedule(17*s, scenario.Started, 0)}, []float64{}, trial.Waits{Missing: []float64{7}}},
+		{"verdict_s", []scenario.Event{crashed, schedule(17*s, scenario.Started, 0)}, []float64{}, trial.Waits{Missing: []float64{7}, Closed: 1}},
 		{"healthy_removal_s", noticed, []float64{50}, trial.Waits{Missing: []float64{50}, AreValues: true}},
 		{"agreement", noticed, []float64{}, trial.Waits{Missing: []float64{50}}},
 		{"infection_latency", noticed, []float64{}, trial.Waits{Missing: []float64{24, 24}}},
@@ -37,5 +39,62 @@ func TestEachWaitingTimeRecordsHowLongItWatched(t *testing.T) {
 		seen := observeTrial(4, 5, c.events, c.metric)
 		assert.Equal(t, c.values, seen.Samples[c.metric], c.metric)
 		assert.Equal(t, map[string]trial.Waits{c.metric: c.want}, seen.Waits, c.metric)
+	}
+}
+
+func TestAnEventThatCanNoLongerHappenIsNotLate(t *testing.T) {
+	byEach := func(at time.Duration, kind scenario.Kind, subject uint32, observers ...uint32) (events []scenario.Event) {
+		for _, observer := range observers {
+			events = append(events, event(at, observer, kind, subject))
+		}
+		return events
+	}
+	then := func(at time.Duration, kind scenario.Kind, members ...uint32) (events []scenario.Event) {
+		for _, member := range members {
+			events = append(events, schedule(at, kind, member))
+		}
+		return events
+	}
+	crashed, joined := then(10*s, scenario.Crashed, 0), append(then(30*s, scenario.Started, 4), event(31*s, 0, scenario.Joined, 4))
+	stalled := slices.Concat(then(20*s, scenario.FaultBegan, 0), then(20*s, scenario.Blocked, 0))
+	var (
+		suspected  = slices.Concat(crashed, byEach(14*s, scenario.Faulty, 0, 1, 2, 3))
+		dead       = slices.Concat(byEach(5*s, scenario.Faulty, 0, 1, 2, 3), crashed)
+		partlyDead = slices.Concat(byEach(5*s, scenario.Faulty, 0, 1, 2), crashed)
+		unheardOf  = slices.Concat(then(30*s, scenario.Started, 4), then(31*s, scenario.Crashed, 4))
+		blackout   = then(10*s, scenario.Crashed, 0, 1, 2, 3)
+		deserted   = slices.Concat(crashed, then(18*s, scenario.Crashed, 1, 2, 3))
+		none       = []float64{}
+		endedEarly = trial.Waits{Missing: []float64{9, 9, 9}, Closed: 3}
+	)
+	for name, c := range map[string]struct {
+		metric string
+		events []scenario.Event
+		values []float64
+		want   trial.Waits
+	}{
+		"removed without a probe":  {"removal", suspected, []float64{2}, trial.Waits{Room: []int{25}}},
+		"removed before the crash": {"removal", dead, []float64{0}, trial.Waits{Room: []int{25}}},
+		"still on one list":        {"removal", partlyDead, none, trial.Waits{Missing: []float64{25}}},
+		"nothing left to probe":    {"first_detection_s", suspected, none, trial.Waits{Moot: 1}},
+		"one member could probe":   {"first_detection_s", partlyDead, none, trial.Waits{Missing: []float64{50}}},
+		"nobody listed it":         {"verdict_s", unheardOf, none, trial.Waits{Moot: 1}},
+		"declared dead before":     {"verdict_s", dead, []float64{0}, trial.Waits{Room: []int{50}}},
+		"nobody left to declare":   {"first_verdict_s", blackout, none, trial.Waits{Moot: 4}},
+		"nobody left to remove":    {"departure_removal_s", blackout, none, trial.Waits{Moot: 4}},
+		"the others crash later":   {"verdict_s", deserted, none, trial.Waits{Missing: []float64{8}, Closed: 1, Moot: 3}},
+		"a joiner crashes":         {"join_latency", slices.Concat(joined, then(39*s, scenario.Crashed, 4)), []float64{1}, endedEarly},
+		"a joiner leaves":          {"join_latency", slices.Concat(joined, then(39*s, scenario.Leaving, 4)), []float64{1}, endedEarly},
+		"a stalled dead member":    {"anomaly_detection", slices.Concat(dead[:3], stalled), none, trial.Waits{Room: []int{40}}},
+		"the last list drops it": {
+			"anomaly_dissemination", slices.Concat(dead[:2], stalled, byEach(26*s, scenario.Faulty, 0, 3)), []float64{6}, trial.Waits{Room: []int{40}},
+		},
+		"listed again in its stall": {
+			"stall_known_s", slices.Concat(dead[:3], stalled, byEach(26*s, scenario.Joined, 0, 3)), none, trial.Waits{Missing: []float64{40}},
+		},
+	} {
+		seen := observeTrial(4, 5, c.events, c.metric)
+		assert.Equal(t, c.values, seen.Samples[c.metric], name)
+		assert.Equal(t, c.want, seen.Waits[c.metric], name)
 	}
 }
