@@ -9,9 +9,9 @@ func (t *trace) measureCrashes(out *results) {
 		m, down := crash.Member, t.untilRestart(crash)
 
 		detection := down.first(func(r *row) bool { return r.about("probe_fail", m) })
-		if detection == nil {
+		if _, listed, observed := t.removal(down, running); detection == nil && (listed || !observed) {
 			undetected++
-		} else {
+		} else if detection != nil {
 			out.add("first_detection", t.periods(detection.at-crash.at))
 			out.add("first_detection_s", (detection.at - crash.at).Seconds())
 		}

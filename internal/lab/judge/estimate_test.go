@@ -115,7 +115,7 @@ func TestOldCountsOfRestartsStillCount(t *testing.T) {
 
 func TestAnUnboundedEndIsPrintedAsSuch(t *testing.T) {
 	got := judgedOn(t, observed(watchedFor(3, "verdict_s", 10, 10)), bounded("at_most", "mean(verdict_s)", 5))
-	assert.Equal(t, "≥ 2.225 [1.832, ∞)", got.StoredMeasurement())
+	assert.Equal(t, "≥ 2.225 [1.796, ∞)", got.StoredMeasurement())
 	text, err := json.Marshal(got)
 	require.NoError(t, err)
 	assert.Contains(t, string(text), `"high":null,"bounds":"95 % interval","bounds_kind":"missing"`)

@@ -68,17 +68,17 @@ var detection = []Measure{
 		},
 	},
 	{
-		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection, even if the member was removed. For those that stay listed, see unremoved. No value if no member crashes.",
+		Name: "undetected", Unit: "1", Needs: Lists, Requires: aCrash, Doc: "Number of crashes that have no value of first_detection, apart from those of members that every list has dropped anyway. No value if no member crashes.",
 		Traits: trial.Traits{CountsEvents: true},
 		Of: func(s *Source) func() []float64 {
-			crashes := share(s, watchCrashes)
+			crashes, removals := share(s, watchCrashes), share(s, watchRunningRemovals)
 			return func() []float64 {
 				if len(crashes.all) == 0 {
 					return nil
 				}
 				missed := 0.0
 				for _, crash := range crashes.all {
-					if crash.detected == scenario.Never {
+					if _, end := removals.waitFor(crash); crash.detected == scenario.Never && end != hasValue {
 						missed++
 					}
 				}

@@ -78,6 +78,8 @@ func TestAnEventThatCanNoLongerHappenIsNotLate(t *testing.T) {
 		"still on one list":        {"removal", partlyDead, none, trial.Waits{Missing: []float64{25}}},
 		"nothing left to probe":    {"first_detection_s", suspected, none, trial.Waits{Moot: 1}},
 		"one member could probe":   {"first_detection_s", partlyDead, none, trial.Waits{Missing: []float64{50}}},
+		"removed, so not missed":   {"undetected", suspected, []float64{0}, trial.Waits{}},
+		"listed, so missed":        {"undetected", partlyDead, []float64{1}, trial.Waits{}},
 		"nobody listed it":         {"verdict_s", unheardOf, none, trial.Waits{Moot: 1}},
 		"declared dead before":     {"verdict_s", dead, []float64{0}, trial.Waits{Room: []int{50}}},
 		"nobody left to declare":   {"first_verdict_s", blackout, none, trial.Waits{Moot: 4}},
