@@ -91,6 +91,15 @@ func (g *gatherer) pairOf(e *ends, t *table, i int) (pair, bool) {
 	return pair{g.node(from), g.node(to)}, true
 }
 
+// findGap returns the name of the column that lacks a node in row i, which [gatherer.pairOf] has rejected.
+func (e *ends) findGap(t *table, i int) string {
+	columns := e.destination.columns
+	if e.source.columns != nil && e.between == "" && (e.byPlace != nil || e.destination.nameIn(t, i) != "") {
+		columns = e.source.columns
+	}
+	return strings.Join(e.names(columns), "+")
+}
+
 // chosen returns the columns that a value of --from or --to selects, such as "cloud+region". It returns nil for a host name or "".
 func (t *table) chosen(option string) (columns []int) {
 	if c, err := t.find("", option); err == nil && option != "" {

@@ -101,7 +101,8 @@ func (g *gatherer) takeRow(r *reading, e *ends, i, c int, unit time.Duration, fi
 		g.leave("without both nodes", r.line(i))
 		return nil
 	case !named:
-		return r.errorf(r.line(i), "the source or destination is missing; name both nodes in every row")
+		return r.errorf(r.line(i), "a node is missing in %q; name both nodes in every row, "+
+			"or use --from HOST --to COLUMN if that column doesn't contain nodes", e.findGap(r.table, i))
 	case g.findExcluded(p) != "":
 		if r.markCell(i, c, g.findExcluded(p)); first {
 			g.leave("that --not-node names", r.line(i))
