@@ -17,8 +17,9 @@ import (
 // blameRatio is how many times more false suspicions a candidate must have than the members it is compared with.
 const blameRatio = 4
 
-// confirmCandidates returns the candidates that the evidence supports, which may be none. It modifies the slice.
-func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *timeline) []suspect {
+// confirmCandidates returns the candidates that the evidence supports, which may be none. Those that may have been cut
+// off instead of slow are returned separately. It modifies the slice.
+func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *timeline) (slow []suspect, isolated []string) {
 	isCandidate := nameSet(candidates)
 	stats := collectSuspicionStats(all, isCandidate, t)
 	timers := t.timers[""]
@@ -31,8 +32,6 @@ func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *ti
 		switch {
 		case manyCandidates && c.wrong < 2*fewest:
 			return true // With cluster-wide packet loss, a few members stand out by chance.
-		case s.looksPartitioned(timers):
-			return true
 		case (logMissing || !g.allTell && !g.refutes[c.name]) && len(s.raised) == 0:
 			// One absence, or one short burst of suspicions against it, could be a restart.
 			return len(t.of[c.name]) == 1 || s.last.Sub(s.first) <= timers.together()
@@ -46,9 +45,16 @@ func (g *graph) confirmCandidates(candidates []suspect, all []*accusation, t *ti
 		}
 	})
 	if len(candidates) > 0 && !g.candidatesStandOut(candidates, stats, len(t.by) > 0) {
-		return nil
+		return nil, nil
 	}
-	return candidates
+	for _, c := range candidates {
+		if stats[c.name].looksPartitioned(timers, t.of[c.name]) {
+			isolated = append(isolated, c.name)
+		} else {
+			slow = append(slow, c)
+		}
+	}
+	return slow, isolated
 }
 
 // suspicionStats summarizes the false suspicions that involve one member.
@@ -107,7 +113,8 @@ func collectSuspicionStats(all []*accusation, isCandidate map[string]bool, t *ti
 
 // looksPartitioned reports whether the member suspected several peers in one unbroken run, and heard from nobody
 // until the run ended. That indicates a network partition, because a slow member still receives some messages.
-func (s *suspicionStats) looksPartitioned(t timers) bool {
+// absences are the periods in which others couldn't reach it.
+func (s *suspicionStats) looksPartitioned(t timers, absences []*episode) bool {
 	if len(s.raised) < 2 {
 		return false
 	}
@@ -121,6 +128,11 @@ func (s *suspicionStats) looksPartitioned(t timers) bool {
 			firstContact = s.refutedAt[0]
 		}
 	}
+	for _, ep := range absences { // A refutation of a suspicion that its source logged isn't in refutedAt.
+		if ep.end == Refuted && ep.until.Before(firstContact) && s.firstRaised.Sub(ep.until) <= maxGap {
+			firstContact = ep.until
+		}
+	}
 	for i := 1; i < len(s.raisedAt); i++ {
 		if s.raisedAt[i].Sub(s.raisedAt[i-1]) > maxGap {
 			return false
@@ -128,7 +140,8 @@ func (s *suspicionStats) looksPartitioned(t timers) bool {
 	}
 	// Allow one later suspicion, because a probe may have been in flight when the partition healed.
 	beforeContact, _ := slices.BinarySearchFunc(s.raisedAt, firstContact, time.Time.Compare)
-	return beforeContact >= max(2, len(s.raisedAt)-1)
+	// A paused member also fails probes just as it resumes, so two must have failed earlier than that.
+	return beforeContact >= max(2, len(s.raisedAt)-1) && firstContact.Sub(s.raisedAt[1]) > t.period
 }
 
 // needsMoreLogs reports whether the missing logs could clear a candidate whose own log we have.

@@ -31,6 +31,7 @@ var candidateCases = []candidateCase{
 	{"refutation before the last probe", "abcdefgh", "1s a>bcd a<b a>e", "a", ""},
 	{"refutation during the run", "abcdefgh", "1s a>bc a<b a>de", "a", "a"},
 	{"refutations long after the run", "abcdefgh", "1s a>bcde 1m a<bc", "a", "a"},
+	{"probes fail only as it resumes", "abcdefgh", "1s a>b 0s a>cd 1s a<b", "a", "a"},
 	{"peer answers during the run", "abcdefgh", "1s a+b a>cd a+e a<b", "a", "a"},
 	{"later suspect answers first", "abcdefgh", "1s a*b a+c a>de", "a", "a"},
 	{"peer restarts during the run", "abcdefgh", "1s a^b a>cde", "a", ""},
@@ -103,7 +104,8 @@ func TestConfirmCandidates(t *testing.T) {
 				candidates = append(candidates, suspect{name: name, wrong: len(own)})
 			}
 			got := ""
-			for _, confirmed := range g.confirmCandidates(candidates, all, timeline) {
+			slow, _ := g.confirmCandidates(candidates, all, timeline)
+			for _, confirmed := range slow {
 				got += confirmed.name
 			}
 			assert.Equal(t, c.want, got)

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/swimlab/swimlab/internal/text/number"
 )
@@ -31,13 +32,12 @@ type graph struct {
 }
 
 func graphOf(events []Event, all []*accusation) *graph {
-	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}, refutes: map[string]bool{}}
+	g := &graph{pairs: map[pair]*Row{}, members: map[string]bool{}, tells: map[string]bool{}, refutes: findRefuters(events)}
 	for _, e := range events {
 		g.members[e.Observer], g.tells[e.Observer] = true, true
 		if e.Kind != Claimed {
 			g.members[e.Subject] = true
 		}
-		g.refutes[e.Observer] = g.refutes[e.Observer] || e.refutesPeer()
 		g.allTell = g.allTell || e.Kind == Accused && e.Source != e.Observer
 	}
 	for _, a := range all {
@@ -60,6 +60,30 @@ func graphOf(events []Event, all []*accusation) *graph {
 		}
 	}
 	return g
+}
+
+// findRefuters returns the members whose own logs show that they ran while a peer suspected them. A refutation in a
+// push/pull follows a pause as well as a restart. It counts only if the logs show joins, and the member didn't start or add
+// a new peer at that time. An excerpt of its log may lack the start.
+func findRefuters(events []Event) map[string]bool {
+	refuters, lost, added := map[string]bool{}, map[pair]bool{}, map[string][]time.Time{}
+	for _, e := range events {
+		p := pair{e.Observer, e.Subject}
+		if e.Kind == Returned && !lost[p] || e.isOwnStart() {
+			added[e.Observer] = append(added[e.Observer], e.At)
+		}
+		lost[p] = lost[p] || e.Kind == Failed
+	}
+	showsJoins := slices.ContainsFunc(events, func(e Event) bool { return e.Kind == Returned })
+	for _, e := range events {
+		if e.Kind == Refuted || e.Kind == RefutedDeath {
+			times := added[e.Observer]
+			next, _ := slices.BinarySearchFunc(times, e.At.Add(-settling), time.Time.Compare)
+			isJoining := next < len(times) && times[next].Sub(e.At) <= settling
+			refuters[e.Observer] = refuters[e.Observer] || e.refutesPeer() || showsJoins && !isJoining
+		}
+	}
+	return refuters
 }
 
 // suspect is a member and how much speaks against it.

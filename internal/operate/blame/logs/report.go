@@ -46,7 +46,7 @@ func (r *Reader) Report(about string) (blame.Report, error) {
 		}
 	}
 	r.dropHeadings()
-	explainTimeouts(writers, names, n.events)
+	n.explainTimeouts(writers)
 	n.explainFailedPings(writers)
 	replacements, misdirected := n.findReplacements(r.all), r.misdirected(names)
 	for _, f := range replacements {
@@ -99,7 +99,7 @@ func checkJoins(writers []*writer) (err error) {
 			if e.kind == blame.Returned {
 				return nil
 			}
-			if e.kind != blame.Failed || e.line.own {
+			if e.kind != blame.Failed || e.line.own || e.line.again {
 				continue
 			}
 			who := member{e.pool(), e.name}

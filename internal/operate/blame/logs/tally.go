@@ -356,6 +356,9 @@ func (g *sign) faults(all []*tally, names *roster, seen trouble) []blame.Fault {
 		return [...]string{writers: t.writer.name, subjects: t.subject(names), everybody: ""}[g.of]
 	}) {
 		f := blame.Fault{Kind: g.fault, Evidence: s.sentence(g.says), Quote: s.chooseQuote()}
+		if g == otherDatacenter {
+			f.Evidence = strings.Replace(f.Evidence, "DATACENTERS", s.describeDatacenters(names), 1)
+		}
 		f.Symptom = g.fault == blame.Unreachable || g == joinClosed
 		members, unexplained := map[string]bool{}, 0
 		for _, t := range s.all {

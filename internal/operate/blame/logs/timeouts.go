@@ -7,20 +7,29 @@ import (
 	"github.com/swimlab/swimlab/internal/operate/blame"
 )
 
-// downtime is a period in which a member's process probably wasn't running.
+// downtime is a period in which a member's process probably wasn't running, or had only just restarted.
 type downtime struct{ from, until int64 }
 
 // findDowntimes returns the periods from each member's failure or leave until its restart, if any. They begin a minute
-// early, because detection takes time. A member that came back without a restart was never down.
-func findDowntimes(events []blame.Event) map[string][]downtime {
-	downtimes, goneSince := map[string][]downtime{}, map[string]int64{}
-	for _, e := range events {
+// early, because detection takes time, and end a minute late, because peers still use connections to the old process.
+// A restart counts even if it was too quick to be detected. A member that came back without a restart was never down.
+func (n *narrator) findDowntimes() map[string][]downtime {
+	downtimes, goneSince, lastRan := map[string][]downtime{}, map[string]int64{}, map[string]int64{}
+	for _, e := range n.events {
+		at := e.At.UnixMicro()
 		since, isGone := goneSince[e.Subject]
+		if e.Kind == blame.Stopped || e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath {
+			lastRan[e.Subject] = at
+		}
+		isFirstStart := !isGone && lastRan[e.Subject] == 0 && abs(n.firstListed[e.Subject]-at) <= startup
 		switch {
 		case !isGone && (e.Kind == blame.Failed || e.Kind == blame.Left):
-			goneSince[e.Subject] = e.At.UnixMicro() - minute
-		case isGone && e.Kind == blame.Started:
-			downtimes[e.Subject] = append(downtimes[e.Subject], downtime{since, e.At.UnixMicro() + startup})
+			goneSince[e.Subject] = at - minute
+		case e.Kind == blame.Started && !isFirstStart:
+			if !isGone {
+				since = max(at-minute, lastRan[e.Subject]-2*second) // Clocks differ.
+			}
+			downtimes[e.Subject] = append(downtimes[e.Subject], downtime{since, at + minute})
 			delete(goneSince, e.Subject)
 		case e.Kind == blame.Returned || e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath:
 			delete(goneSince, e.Subject)
@@ -34,14 +43,14 @@ func findDowntimes(events []blame.Event) map[string][]downtime {
 
 // explainTimeouts keeps requests to a member that was down from counting as overload. Only the first and last of an
 // agent's timeouts have a time, and both must fall in a downtime.
-func explainTimeouts(writers []*writer, names *roster, events []blame.Event) {
-	downtimes, wasRunning := findDowntimes(events), map[*tally]bool{}
+func (n *narrator) explainTimeouts(writers []*writer) {
+	downtimes, wasRunning := n.findDowntimes(), map[*tally]bool{}
 	for _, w := range writers {
 		for _, e := range w.entries {
 			if e.line.sign != requestTimedOut {
 				continue
 			}
-			if !slices.ContainsFunc(downtimes[e.tally.member(names)], func(d downtime) bool { return d.from <= e.at && e.at <= d.until }) {
+			if !slices.ContainsFunc(downtimes[e.tally.member(n.names)], func(d downtime) bool { return d.from <= e.at && e.at <= d.until }) {
 				wasRunning[e.tally] = true
 			}
 			e.tally.isExplained = !wasRunning[e.tally]
