@@ -42,9 +42,9 @@ func (f *fullReport) prepare() (dir string) {
 	var err error
 	switch {
 	case time.Now().Before(f.retryAt):
-	case incomplete && f.session.withheld == nil:
+	case incomplete:
 		err = f.draw(dir, pending)
-	case !hasIndex(dir), f.session.withheld != nil: // The report may show an experiment that is withheld.
+	case !hasIndex(dir):
 		if f.temporary == "" {
 			f.temporary, err = os.MkdirTemp("", "swimlab-report-")
 		}

@@ -52,7 +52,7 @@ func (s *session) open() (*lab.Project, error) {
 		Worlds: s.worlds(s.root, store), Datasets: store, Sources: s.code, RunInFreshProcess: s.runInFreshProcess,
 		Workers: s.workers, Limits: s.limits, Waits: s.announceWait,
 	}
-	options := lab.Options{Styles: figure.Keys(), OnRead: s.onRead}
+	options := lab.Options{Styles: figure.Keys(), OnRead: s.onRead, IsPrivate: s.isPrivate}
 	if s.workspace.Kind == workspace.Own {
 		c.Swimlab, options.Version = s.home, workspace.Version(release, s.home)
 	}

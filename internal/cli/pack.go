@@ -35,8 +35,8 @@ source code and Go modules, results, figures, tables, datasets, a guide that lis
 a script that builds and checks everything offline. It leaves out any dataset that has no stated
 license, which you can give with "repro datasets import --license".
 
-The archive has the files that Git tracks, whether committed or only staged. These need no
-"git add", unless they are ignored:
+The archive has the files that the workspace's Git repository or its submodules track, whether
+committed or only staged. These need no "git add", unless they are ignored:
   - experiment definitions and Go source
   - the files of "repro init", even if you have edited them
   - recordings, stored results, and the generated files in paper/
@@ -49,9 +49,13 @@ Any other file may be private, so pack names it and stops until you add or ignor
 if a reviewer's check needs an ignored file.
 
 The archive gets its own cache, report/, imported/ and vendor/. If one of your files has a reserved
-name, such as SHA256SUMS, it gets the suffix .own. A symbolic link is replaced by its target, which
-must be packed too if it is in the workspace. If paper/ is a link or a separate clone, it is packed
-even if Git ignores it, and the same rules apply to its contents.
+name, such as SHA256SUMS, it gets the suffix .own. A symbolic link to a file is replaced by its
+target, which must be packed too if it is in the workspace.
+
+From a separate clone, or a link to a directory that your repository doesn't track, pack takes only
+experiment definitions and the files that repro generated, and names the others. If paper/ is such
+a directory, its generated files are packed even if you ignore it. From a Go module that go.mod
+takes from another repository, pack takes only source code, embedded files and licenses.
 
 If you have modified swimlab, the guide lists the files, and swimlab.diff has your changes to the
 packed ones, provided that the originals are on this machine. The baseline is the copy that "repro
@@ -65,7 +69,7 @@ upstream as a Git remote so that repro can find that commit.`,
 			if !s.request().Publishes() {
 				return fmt.Errorf("pack requires the standard profile, but the profile is set to %s; check REPRO_PROFILE and repro.yaml", s.profile)
 			}
-			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot()); err != nil {
+			if err := cmp.Or(needsGo("pack"), archive.Replaceable(file), s.builtFromRoot(), s.findPrivateFiles(cmd.Context())); err != nil {
 				return err
 			}
 			j, err := s.loadAndPlan(cmd, s.request(), args, allVersions, everyCell)

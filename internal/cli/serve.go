@@ -37,7 +37,8 @@ animated replays of simulated trials, literature notes, and the report of your r
 
 The URL holds each page's state, so you can bookmark or share what you see.
 The server works offline, and accepts connections only from this machine.
-In a clone, it shows a new page or other file only after you "git add" it and restart the server.
+In a clone, it shows a new page only after you "git add" it and restart the server. New Go files and
+experiment definitions need only the restart.
 To host the site for other people, use "repro site". Press Ctrl-C to stop the server.`,
 		Example: `  repro serve
   repro serve --addr 127.0.0.1:0

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -9,7 +8,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -17,7 +15,6 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/toy"
 	"github.com/swimlab/swimlab/internal/publish/literature"
-	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/publish/serve"
 	"github.com/swimlab/swimlab/internal/trial"
 )
@@ -63,20 +60,4 @@ func TestServerShowsOnlyPublicFiles(t *testing.T) {
 	}
 	assert.Contains(t, get("/literature").Body.String(), "Committed")
 	assert.NotContains(t, get("/literature").Body.String(), "Private")
-}
-
-func TestSiteHasNoPageForAnIgnoredExperiment(t *testing.T) {
-	s := openRepository(t, `cd experiments/dice; sed s,dice/wait,dice/secret, wait.yaml > secret.yaml; echo secret.yaml > .gitignore`)
-	require.NoError(t, (&fullReport{session: s, notes: io.Discard}).draw(s.report, report.Pending{}))
-	require.FileExists(t, filepath.Join(s.report, "dice", "secret.html"))
-
-	cmd := &cobra.Command{}
-	cmd.SetContext(t.Context())
-	cmd.SetErr(io.Discard)
-	require.NoError(t, s.withholdIgnored(cmd))
-	full := &fullReport{session: s, notes: io.Discard}
-	defer full.removeTemporary()
-	dir := full.prepare()
-	assert.FileExists(t, filepath.Join(dir, "dice", "wait.html"))
-	assert.NoFileExists(t, filepath.Join(dir, "dice", "secret.html"))
 }

@@ -20,6 +20,8 @@ type Options struct {
 	// OnRead, unless it is nil, is told of each definition that is parsed, other than the bases that it extends.
 	// Several goroutines may call it at once.
 	OnRead func(file string)
+	// IsPrivate reports whether a file of the project must not be quoted. It is nil if the output stays on this machine.
+	IsPrivate func(file string) bool
 }
 
 // Project is a clone of swimlab, a user's workspace, or the files that the program carries. It reads each file when it

@@ -129,7 +129,7 @@ func siteWith(project *lab.Project, r run.Request, entries []entry, claims, asWr
 	}
 	for _, e := range entries {
 		d, p := e.definition, e.plan
-		page := report.Page{Paper: folderTitle(project.Runner.RootOf(d), folderOf(d)), Aside: e.aside, ListOnly: p == nil}
+		page := report.Page{Paper: FolderTitle(project, d), Aside: e.aside, ListOnly: p == nil}
 		page.ID, page.Title, page.Question = PageID(d), d.Title, provenance.OneLine(d.Question)
 		if p != nil && p.Overridden {
 			page.Changed = r.DescribeChanges()
@@ -223,8 +223,11 @@ func folderTitle(root, folder string) string {
 	return folder
 }
 
-// FolderTitle is the title of the directory that a definition is in.
+// FolderTitle is the title of the directory that a definition is in. It quotes no private README.
 func FolderTitle(project *lab.Project, d *define.Definition) string {
+	if project.IsPrivate != nil && project.IsPrivate("experiments/"+folderOf(d)+"/README.md") {
+		return folderOf(d)
+	}
 	return folderTitle(project.Runner.RootOf(d), folderOf(d))
 }
 

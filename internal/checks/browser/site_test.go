@@ -36,7 +36,8 @@ func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
 	}
 	b := newBrowser(t)
 	var said bytes.Buffer
-	require.Zero(t, cli.Execute(swimlab.Source, []string{"run", "swim2002/fig3a", "--profile", "smoke", "--root", root, "--report", b.report, "--results", t.TempDir()}, &said, &said), &said)
+	results := t.TempDir()
+	require.Zero(t, cli.Execute(swimlab.Source, []string{"run", "swim2002/fig3a", "--profile", "smoke", "--root", root, "--report", b.report, "--results", results}, &said, &said), &said)
 	tried := b.tries("members", "8,64")
 	assert.Contains(t, tried, "Your 3 trials with members = 8,64, not part of the results")
 	assert.Equal(t, 4, strings.Count(tried, "<img"))
@@ -47,7 +48,7 @@ func TestTheSiteRunsAGroupWithoutAServer(t *testing.T) {
 	outcomes := b.solveEssay()
 
 	dir := t.TempDir()
-	require.Zero(t, cli.Execute(swimlab.Source, []string{"site", dir, "--root", root, "--report", b.report}, &said, &said), &said)
+	require.Zero(t, cli.Execute(swimlab.Source, []string{"site", dir, "--profile", "smoke", "--root", root, "--results", results}, &said, &said), &said)
 	b.base = "file://" + dir
 	assert.Equal(t, tried, b.tries("members", "8,64"), "byte for byte")
 	b.open("/membership.html?members=24&slow=1&blocked=16s")

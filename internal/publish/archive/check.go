@@ -14,6 +14,7 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/documents"
 	"github.com/swimlab/swimlab/internal/lab/lockfile"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/paper"
@@ -46,11 +47,15 @@ func Check(ctx context.Context, project *lab.Project, definitions []*define.Defi
 		return err
 	}
 	toBuild, err := p.findPrivateSource(ctx)
-	if ignored := slices.Concat(toVerify, toBuild); err == nil && len(ignored) > 0 {
-		err = fmt.Errorf("reviewers couldn't verify the archive without these files, which Git ignores or doesn't track: %s; "+
-			"run `git add -f` on them or stop ignoring them, or else move them out of the workspace and run `repro all`", joinNames(ignored))
+	ignored := slices.Concat(toVerify, toBuild)
+	if err != nil || len(ignored) == 0 {
+		return err
 	}
-	return err
+	remedy := "run `git add -f` on them or stop ignoring them, or else move them out of the workspace and run `repro all`"
+	if slices.ContainsFunc(ignored, func(name string) bool { return c.files.Status(name) == public.Foreign }) {
+		remedy = foreignRemedy
+	}
+	return fmt.Errorf("reviewers couldn't verify the archive without these files, which Git ignores or doesn't track: %s; %s", joinNames(ignored), remedy)
 }
 
 // joinNames lists files on one line. It abbreviates what can only be a directory of dependencies or data.
@@ -92,6 +97,12 @@ func findIgnoredInputs(project *lab.Project, definitions []*define.Definition, p
 		if err != nil {
 			return nil, err
 		}
+		if !slices.ContainsFunc(documents.Find(project.Root), func(d documents.Document) bool { return files.Has(d.File) }) {
+			// In an archive without documents, the lockfile says which files they use.
+			omitted = slices.DeleteFunc(omitted, func(name string) bool {
+				return files.Status(name) == public.Foreign && !documents.IsInGeneratedDirectory(name)
+			})
+		}
 		if len(lock.Experiments) > 0 {
 			needed = append(append(needed, lockfile.Path), omitted...)
 		}
@@ -106,14 +117,14 @@ func findIgnoredInputs(project *lab.Project, definitions []*define.Definition, p
 	return slices.DeleteFunc(needed, func(name string) bool { return !files.Lacks(name) }), nil
 }
 
-// findPrivateSource returns the files that the program is built from, but that aren't public. It looks at the program's
-// own module, and at those that go.mod replaces with a directory.
-func (p Program) findPrivateSource(ctx context.Context) (private []string, err error) {
+// listSource returns the files that the program is built from, by their module's directory. It looks at the program's own
+// module, and at those that go.mod replaces with a directory.
+func (p Program) listSource(ctx context.Context) (map[string][]string, error) {
 	modules, err := p.listReplacements()
 	if err != nil {
 		return nil, err
 	}
-	needed := map[string][]string{p.Module: {"go.mod", "go.sum"}} // by the module's directory
+	needed := map[string][]string{p.Module: {"go.mod", "go.sum"}}
 	out, err := runGo(ctx, p.Module, "list", "-e", "-deps", "-json=ImportPath,Module,GoFiles,CgoFiles,SFiles,EmbedFiles", p.Package)
 	for packages := json.NewDecoder(strings.NewReader(out)); err == nil && packages.More(); {
 		var pkg struct {
@@ -133,10 +144,16 @@ func (p Program) findPrivateSource(ctx context.Context) (private []string, err e
 			needed[dir] = append(needed[dir], path.Join(".", strings.TrimPrefix(pkg.ImportPath, pkg.Module.Path), name))
 		}
 	}
+	delete(needed, "") // The other modules are published already.
+	return needed, err
+}
+
+// findPrivateSource returns those of [Program.listSource] that aren't public.
+func (p Program) findPrivateSource(ctx context.Context) (private []string, err error) {
+	needed, err := p.listSource(ctx)
 	if err != nil {
 		return nil, err
 	}
-	delete(needed, "") // The other modules are published already.
 	for dir, names := range needed {
 		files, err := public.List(ctx, dir)
 		if err != nil {

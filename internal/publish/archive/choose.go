@@ -17,10 +17,11 @@ import (
 
 // choice sorts the files of a directory that Git doesn't ignore.
 type choice struct {
-	files  *public.Files
-	taken  []string
-	left   map[string]string // why a file, or a directory with a final slash, is left out
-	strays []string          // only the author can tell whether they are private
+	files   *public.Files
+	taken   []string
+	left    map[string]string // why a file, or a directory with a final slash, is left out
+	strays  []string          // only the author can tell whether they are private
+	foreign []string          // see [public.Foreign]
 }
 
 // chooseFiles takes the public files of dir, except for output that the archive has no use for or gets anew. results is
@@ -45,6 +46,8 @@ func chooseFiles(ctx context.Context, dir, results string) (choice, error) {
 			c.left[output] = why
 		case files.Has(name), slices.Contains(pdfs, name) && files.ResolveLink(name) == "":
 			c.taken = append(c.taken, name)
+		case status == public.Foreign:
+			c.foreign = append(c.foreign, name)
 		case status == public.Hidden:
 			c.left[shortenHidden(name)] = "hidden or a backup, and not tracked by Git"
 		case isSource && strings.Contains(name, "/testdata/"): // swimlab's list of files omits its tests' data.

@@ -28,6 +28,9 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 	for _, file := range c.strays {
 		w.left[path.Join(name, file)] = notTracked
 	}
+	if c.foreign != nil {
+		w.left[joinNames(c.foreign)] = "not in the workspace's own repository; " + foreignRemedy
+	}
 	if name == "." && c.files.Lacks(lockfile.Path) {
 		w.left[lockfile.Path] = "ignored by Git, so reviewers can't compare their results with yours; to pack paper/, stop ignoring it"
 	}
@@ -40,7 +43,10 @@ func (w *Writer) AddFolder(ctx context.Context, name, dir string) error {
 	return nil
 }
 
-const notTracked = "not tracked by Git, and not written by repro"
+const (
+	notTracked    = "not tracked by Git, and not written by repro"
+	foreignRemedy = "to pack files from a linked directory or a separate clone, replace it with a submodule or a copy, and run `git add`"
+)
 
 // addEntry packs a file under a name, or records why it can't. A link is packed as a copy of its target, which a reviewer
 // wouldn't have.

@@ -80,22 +80,32 @@ func TestACheckoutGivesItsOwnFilesAndNewExperiments(t *testing.T) {
 	}
 }
 
-func TestAPaperThatIsACloneOrALinkIsPacked(t *testing.T) {
-	const paper = "add README.md paper/paper.tex paper/.env paper/reviews.txt; "
-	const clone = paper + "git -C paper init -q; git -C paper add paper.tex; "
-	const link = paper + "mv paper ../elsewhere; ln -s ../elsewhere paper; "
+func TestAPaperThatIsACloneOrALinkGivesOnlyGeneratedFiles(t *testing.T) {
+	const paper = "add README.md paper/paper.tex paper/repro.lock paper/reviews.txt; "
+	const clone = paper + "git -C paper init -q; git -C paper add .; "
+	const link = "mv paper ../elsewhere; ln -s ../elsewhere paper; "
+	const ignore = "git init -q; echo paper > .git/info/exclude"
 	for name, script := range map[string]string{
-		"a clone":                clone,
-		"a clone in a clone":     clone + "git init -q",
-		"an ignored clone":       clone + "git init -q; echo paper > .git/info/exclude",
-		"a submodule":            clone + "git -C paper -c user.name=a -c user.email=a@example.org commit -qm a; git init -q; git add .",
-		"a link":                 link,
-		"a link in a repository": link + "git init -q",
+		"a clone":                    clone,
+		"a clone in a clone":         clone + "git init -q",
+		"an ignored clone":           clone + ignore,
+		"a link":                     paper + link,
+		"a link in a repository":     paper + link + "git init -q",
+		"an ignored link to a clone": clone + link + ignore,
+		"a tracked link to a clone":  clone + link + "git init -q; git add .",
 	} {
-		files, strays, _ := folderAfter(t, script)
-		assert.Equal(t, []string{"README.md", "paper/paper.tex"}, files, name)
-		assert.Equal(t, []string{"paper/reviews.txt"}, strays, name)
+		files, strays, inventory := folderAfter(t, script)
+		assert.Equal(t, []string{"README.md", "paper/repro.lock"}, files, name)
+		assert.Empty(t, strays, name)
+		assert.Contains(t, inventory, "Left out:\n  paper/paper.tex, paper/reviews.txt: not in the workspace's own repository; ", name)
 	}
+}
+
+func TestAPaperThatIsASubmoduleIsPacked(t *testing.T) {
+	files, strays, _ := folderAfter(t, `add paper/refs.bib; git -C paper init -q; git -C paper add .
+		git -C paper -c user.name=a -c user.email=a@example.org commit -qm a; git init -q; git add .; add paper/paper.tex paper/reviews.txt`)
+	assert.Equal(t, []string{"paper/paper.tex", "paper/refs.bib"}, files)
+	assert.Equal(t, []string{"paper/reviews.txt"}, strays)
 }
 
 func TestIgnoredFilesInAnOrdinaryPaperDirectoryStayPrivate(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
@@ -46,6 +48,9 @@ func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, er
 	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.GoVersion}}")
 }
 
+// sourceOrLicense matches a module's legal notices, and the files that a build for any platform may compile.
+var sourceOrLicense = regexp.MustCompile(`\.(go|s|S|c|cc|cpp|h|hpp|m|syso)$|(^|/)(LICEN[CS]E|COPYING|COPYRIGHT|NOTICE|PATENTS)[^/]*$`)
+
 // addVendored packs the vendor directory in scratch. If swimlab was vendored from the workspace's own copy, the writer
 // leaves the same files out of that copy from now on, and reproduce.sh restores them.
 func (w *Writer) addVendored(ctx context.Context, p Program, scratch string) error {
@@ -57,15 +62,25 @@ func (w *Writer) addVendored(ctx context.Context, p Program, scratch string) err
 	if err != nil {
 		return err
 	}
-	local := map[string]*public.Files{}
+	needed, err := p.listSource(ctx)
+	if err != nil {
+		return err
+	}
+	local, isForeign := map[string]*public.Files{}, map[string]bool{}
 	for module, dir := range replacements {
-		if local["vendor/"+module+"/"], err = public.List(ctx, dir); err != nil {
+		if local[module], err = public.List(ctx, dir); err != nil {
 			return err
 		}
+		isForeign[module] = module != workspace.Module && public.IsInOtherRepository(ctx, p.Module, dir)
 	}
 	return w.addTree(p.Place, scratch, func(file string) bool {
-		for prefix, files := range local {
-			if name, isOfModule := strings.CutPrefix(file, prefix); isOfModule && files.Lacks(name) {
+		for module, files := range local {
+			switch name, isOfModule := strings.CutPrefix(file, "vendor/"+module+"/"); {
+			case !isOfModule:
+			case files.Lacks(name):
+				return false
+			case isForeign[module] && files.Has(name) && !sourceOrLicense.MatchString(name) && !slices.Contains(needed[replacements[module]], name):
+				w.left[path.Join(p.Place, file)] = "from another repository, and not needed to build the program"
 				return false
 			}
 		}

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -41,5 +42,24 @@ func TestWorkspaceCopyOfSwimlabIsPackedOnceAndRestored(t *testing.T) {
 	}
 	for _, restored := range []string{"go.mod", "internal/NOTES.md", "source.go", "internal/data.txt"} {
 		assert.FileExists(t, filepath.Join(into, "swimlab", restored))
+	}
+}
+
+func TestAModuleFromAnotherRepositoryGivesOnlyWhatABuildNeeds(t *testing.T) {
+	const modules = `add lib/data.txt lib/LICENSE lib/notes.txt; printf 'module example.org/lib\ngo 1.21\n' > lib/go.mod
+		printf 'package lib\nimport _ "embed"\n//go:embed data.txt\nvar Data string\n' > lib/lib.go; echo 'package lib' > lib/lib_plan9.go
+		printf 'module mine\ngo 1.21\nrequire example.org/lib v0.0.0\nreplace example.org/lib => ./lib\n' > go.mod
+		printf 'package main\nimport "example.org/lib"\nfunc main() { print(lib.Data) }\n' > main.go; git init -q; `
+	for script, isOwn := range map[string]bool{"git add .": true, "echo /lib/ > .gitignore; cd lib; git init -q; git add .": false} {
+		w := New(io.Discard, "mine")
+		_, err := w.AddProgram(t.Context(), Program{Module: folderMadeBy(t, modules+script), Place: ".", Package: "."})
+		require.NoError(t, err)
+		const vendored = "vendor/example.org/lib/"
+		for _, name := range []string{"LICENSE", "data.txt", "lib.go", "lib_plan9.go"} {
+			assert.Contains(t, w.had, vendored+name, script)
+		}
+		_, isPacked := w.had[vendored+"notes.txt"]
+		assert.Equal(t, isOwn, isPacked, script)
+		assert.Equal(t, isOwn, w.left[vendored+"notes.txt"] == "", script)
 	}
 }

@@ -308,6 +308,13 @@ func usedFiles(project *lab.Project, files fs.FS, definitions []*define.Definiti
 	}
 	used := map[string]bool{}
 	markPlotsUsed(used, project, lock, definitions)
+	if documents.IsUnpackedArchive(files, ".") && documents.Find(project.Root) == nil { // The authors kept their documents private.
+		for _, file := range slices.AppendSeq(slices.Collect(maps.Keys(lock.Files)), maps.Keys(checksums(lock))) {
+			if _, err := fs.Stat(files, file); err == nil {
+				used[file] = true
+			}
+		}
+	}
 	return used, documents.AddUsed(used, files, definitions, waived)
 }
 

@@ -14,7 +14,7 @@ import (
 // repository is a single entry.
 func listEntries(ctx context.Context, dir string, useGit bool) (map[string]bool, error) {
 	var tracked, others []string
-	isManaged := useGit && isInRepository(dir)
+	isManaged := useGit && findRepository(dir) != ""
 	if isManaged {
 		var err error
 		if tracked, err = ListByGit(ctx, dir, "--cached"); err == nil {
@@ -40,15 +40,26 @@ func listEntries(ctx context.Context, dir string, useGit bool) (map[string]bool,
 	return entries, nil
 }
 
-// isInRepository looks for .git in dir and its parents. It doesn't run Git, which may be missing or may reject the
-// repository.
-func isInRepository(dir string) bool {
-	for at := resolve(dir); !exists(at, ".git"); at = filepath.Dir(at) {
+// findRepository returns the nearest directory at or above dir that has a .git, or "". It doesn't run Git, which may be
+// missing or may reject the repository.
+func findRepository(dir string) string {
+	at := resolve(dir)
+	for ; !exists(at, ".git"); at = filepath.Dir(at) {
 		if filepath.Dir(at) == at {
-			return false
+			return ""
 		}
 	}
-	return true
+	return at
+}
+
+// IsInOtherRepository reports whether dir is in a repository that is neither root's nor one of its submodules.
+func IsInOtherRepository(ctx context.Context, root, dir string) bool {
+	top := findRepository(dir)
+	if top == "" || top == findRepository(root) {
+		return false
+	}
+	outer, _ := RunGit(ctx, top, "rev-parse", "--show-superproject-working-tree") // After an error, it is no submodule.
+	return len(outer) == 0 || IsInOtherRepository(ctx, root, strings.TrimSuffix(string(outer), "\n"))
 }
 
 // ListByGit returns the paths that `git ls-files` prints in dir with the given flags.

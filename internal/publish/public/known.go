@@ -27,8 +27,12 @@ var (
 	}
 )
 
-// newRecognizer returns a function that gives the status of a file in dir that Git neither tracks nor ignores.
-func newRecognizer(dir string) func(name string) Status {
+// recognizer gives the status of a file that the workspace's repository doesn't track. isForeign says that it couldn't,
+// because the file is behind a link or in a separate clone.
+type recognizer func(name string, isForeign bool) Status
+
+// newRecognizer returns the recognizer for the files in dir.
+func newRecognizer(dir string) recognizer {
 	ofSwimlab := workspace.ReadFileList(os.DirFS(dir))
 	delivered := readChecksummed(dir, workspace.OriginalSums)
 	if documents.IsUnpackedArchive(os.DirFS(dir), ".") {
@@ -39,22 +43,26 @@ func newRecognizer(dir string) func(name string) Status {
 		ofInit = slices.Concat(workspace.ListInitFiles(), course.ListFilesIn(dir))
 	}
 	generated := sync.OnceValue(func() []string { return paper.ListGenerated(dir) })
-	inCopy := sync.OnceValue(func() func(string) Status { return newRecognizer(filepath.Join(dir, workspace.SourceFolder)) })
+	inCopy := sync.OnceValue(func() recognizer { return newRecognizer(filepath.Join(dir, workspace.SourceFolder)) })
 	hasCopy := exists(dir, path.Join(workspace.SourceFolder, "go.mod"))
-	return func(name string) Status {
+	return func(name string, isForeign bool) Status {
 		within, isOfCopy := strings.CutPrefix(name, workspace.SourceFolder+"/")
 		switch {
 		case delivered[name], ofSwimlab[name]:
 			return Tracked
 		case isOfCopy && hasCopy:
-			return inCopy()(within)
-		case slices.Contains(ofInit, name):
+			return inCopy()(within, isForeign)
+		case slices.Contains(ofInit, name) && !isForeign:
 			return Known
 		case IsHidden(name):
 			return Hidden
 		case ofSwimlab.Has(name):
 			return Tracked
-		case matchesAny(goSource, path.Base(name)), matchesAny(ofExperiments, name), topOf(name) == "paper" && slices.Contains(generated(), name):
+		case matchesAny(ofExperiments, name), topOf(name) == "paper" && slices.Contains(generated(), name):
+			return Known
+		case isForeign:
+			return Foreign
+		case matchesAny(goSource, path.Base(name)):
 			return Known
 		}
 		return Stray

@@ -1,7 +1,8 @@
 // Package public decides which files of a directory may leave the machine, in an archive or on a web page.
 //
-// A file is public if Git tracks it. An untracked file is public only if it isn't ignored, and if repro wrote it or
-// knows what it is, such as an experiment definition or Go source. Any other file may be private.
+// A file is public if the directory's own repository or one of its submodules tracks it. An untracked file is public only
+// if it isn't ignored, and if repro wrote it or knows what it is, such as an experiment definition or Go source. Any other
+// file may be private. That another repository tracks it means nothing, because an online editor tracks every file.
 package public
 
 import (
@@ -25,6 +26,7 @@ type Status int
 const (
 	Ignored Status = iota // or it doesn't exist
 	Hidden                // an untracked hidden file or editor's backup
+	Foreign               // behind a link or in a separate clone, where `git add` can't reach it
 	Stray                 // only the user can tell whether it is private
 	Known                 // untracked, but repro wrote it or knows what it is
 	Tracked               // by Git, or by a list of files that came with the directory
@@ -54,7 +56,7 @@ func ListOrGuess(ctx context.Context, dir string) *Files {
 func list(ctx context.Context, dir string, useGit bool) (*Files, error) {
 	f := &Files{dir: dir, status: map[string]Status{}, directories: map[string]bool{".": true}}
 	w := walker{Files: f, useGit: useGit, recognize: newRecognizer(dir)}
-	if err := w.walk(ctx, "."); err != nil {
+	if err := w.walk(ctx, ".", false); err != nil {
 		return nil, err
 	}
 	// A workspace's patterns, such as *.csv, aren't meant for the files that repro init copied from swimlab.
@@ -66,6 +68,11 @@ func list(ctx context.Context, dir string, useGit bool) (*Files, error) {
 	for _, name := range w.links {
 		if target := f.ResolveLink(name); target != "" && f.Has(name) && !f.Has(target) {
 			f.status[name] = Stray
+		}
+	}
+	for _, name := range w.linkedExperiments {
+		if target := relate(resolve(dir), resolve(f.locate(name))); target != "" && f.status[target] == Ignored {
+			delete(f.status, name)
 		}
 	}
 	for name := range f.status {
@@ -80,14 +87,16 @@ func list(ctx context.Context, dir string, useGit bool) (*Files, error) {
 type walker struct {
 	*Files
 	useGit    bool
-	recognize func(name string) Status
+	recognize recognizer
 	links     []string // those that lead to a file
 	entered   []string // the directories that are being walked, with links resolved
+
+	linkedExperiments []string // files in experiments/ that may be ignored under another name
 }
 
 // walk adds the files in a directory. It enters links and nested repositories only if they are tracked, or are part of
 // paper/ or experiments/, which authors often keep elsewhere.
-func (w *walker) walk(ctx context.Context, folder string) error {
+func (w *walker) walk(ctx context.Context, folder string, isForeign bool) error {
 	dir := w.locate(folder)
 	w.entered = append(w.entered, resolve(dir))
 	defer func() { w.entered = w.entered[:len(w.entered)-1] }()
@@ -95,7 +104,9 @@ func (w *walker) walk(ctx context.Context, folder string) error {
 	if err != nil {
 		return err
 	}
-	if folder == "." && (isLink(w.locate("paper")) || exists(dir, "paper/.git")) { // Its own rules decide, even if it is ignored here.
+	if folder != "." && !isForeign {
+		isForeign = !slices.Contains(slices.Collect(maps.Values(entries)), true) || IsInOtherRepository(ctx, w.dir, dir)
+	} else if folder == "." && (isLink(w.locate("paper")) || exists(dir, "paper/.git")) { // Its generated files count, even if it is ignored here.
 		if !slices.ContainsFunc(slices.Collect(maps.Keys(entries)), func(name string) bool { return topOf(name) == "paper" }) {
 			entries["paper"] = false
 		}
@@ -103,20 +114,23 @@ func (w *walker) walk(ctx context.Context, folder string) error {
 	for entry, isTracked := range entries {
 		name := path.Join(folder, entry)
 		file, status := w.locate(name), Tracked
-		if !isTracked {
-			status = w.recognize(name)
+		if !isTracked || isForeign {
+			status = w.recognize(name, isForeign)
+		}
+		if isForeign && topOf(name) == "experiments" {
+			w.linkedExperiments = append(w.linkedExperiments, name)
 		}
 		info, err := os.Stat(file)
-		mayEnter := status == Tracked || status == Stray && slices.Contains([]string{"paper", "experiments"}, topOf(name))
+		mayEnter := status == Tracked || status >= Foreign && slices.Contains([]string{"paper", "experiments"}, topOf(name))
 		switch {
 		case err == nil && info.IsDir() && mayEnter && !w.leadsBack(file):
-			if err := w.walk(ctx, name); err != nil {
+			if err := w.walk(ctx, name, isForeign); err != nil {
 				return err
 			}
 		case isLink(file):
 			w.status[name], w.links = status, append(w.links, name)
 		case !os.IsNotExist(err): // Git still tracks a deleted file until that is committed.
-			w.status[name] = status
+			w.status[name] = max(w.status[name], status)
 		}
 	}
 	return nil

@@ -100,6 +100,36 @@ func TestSubmoduleIsPublicButAnUntrackedCloneIsNot(t *testing.T) {
 	assert.Equal(t, []string{"lib/b.txt", "notes"}, strays)
 }
 
+func TestOnlyTheOwnRepositoryAndItsSubmodulesMakeALinkedFilePublic(t *testing.T) {
+	const files = `fill() { add $1/a.txt $1/a.go; }; clone() { fill $1; (cd $1; git init -q; commit); }; `
+	for script, isPublic := range map[string]bool{
+		"clone ../other; ln -s ../other data; git init -q":                                  false,
+		"fill ../other/sub; clone ../other; ln -s ../other/sub data; git init -q":           false,
+		"fill ../plain; ln -s ../plain data; git init -q":                                   false,
+		"clone other; ln -s other data; echo other > .gitignore; git init -q":               false,
+		"fill private; ln -s private data; echo private > .gitignore; git init -q":          false,
+		"fill private; ln -s private data; echo 'private/*' > .gitignore; git init -q":      false,
+		"clone ../other/sub; clone ../other; ln -s ../other/sub data; git init -q":          false,
+		"fill shared; ln -s shared data; git init -q":                                       true,
+		"fill ../shared; ln -s ../shared data; git init -q ..; git add ../shared":           true,
+		"clone lib; ln -s lib data; git init -q":                                            true,
+		"clone lib/inner; (cd lib; git init -q; commit); ln -s lib/inner data; git init -q": true,
+	} {
+		found, err := List(t.Context(), makeDirectory(t, files+script+"; git add ."))
+		require.NoError(t, err)
+		want := map[bool]Status{false: Foreign, true: Tracked}[isPublic]
+		assert.Equal(t, []Status{want, want}, []Status{found.Status("data/a.txt"), found.Status("data/a.go")}, script)
+	}
+}
+
+func TestLinkedExperimentsArePublicUnlessTheWorkspaceIgnoresThem(t *testing.T) {
+	public, strays := sortFiles(t, makeDirectory(t, `add ../other/a.yaml ../other/README.md scratch/a.yaml experiments/cloned/a.yaml experiments/cloned/notes.txt
+		for d in ../other experiments/cloned; do (cd $d; git init -q; commit); done
+		ln -s ../../other experiments/linked; ln -s ../scratch experiments/scratch; echo /scratch/ > .gitignore; git init -q`))
+	assert.Equal(t, []string{".gitignore", "experiments/cloned/a.yaml", "experiments/linked/a.yaml"}, public)
+	assert.Empty(t, strays)
+}
+
 func TestGitignoreHoldsWithoutGit(t *testing.T) {
 	const mine = `printf '# a.txt\n/paper/*.aux\r\n*.log\n!keep.log\nbuild/\n/mine\ndata/**/raw\n[!a].csv\n' > .gitignore
 		add a.txt a.csv b.csv mine x/mine x/build x/y/build/z paper/paper.tex paper/paper.aux paper/old/paper.aux paper/paper.log keep.log

@@ -10,7 +10,7 @@ import (
 // pendingFile exists while a report lacks some of its pages.
 const pendingFile = ".swimlab-pending"
 
-// Pending is what `repro serve` and `repro site` need to draw the pages that a run left out.
+// Pending is what `repro serve` needs to draw the pages that a run left out.
 type Pending struct {
 	// Results is the run's cache directory, if it wasn't the default one.
 	Results string `json:"results,omitempty"`
