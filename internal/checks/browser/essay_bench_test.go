@@ -25,7 +25,7 @@ const timeClick = `(element => new Promise(done => {
 func BenchmarkEssayClick(bench *testing.B) {
 	b, site := newBrowser(bench), bench.TempDir()
 	var said bytes.Buffer
-	require.Zero(b, cli.Execute(swimlab.Source, []string{"site", site, "--root", root, "--report", b.report}, &said, &said), &said)
+	require.Zero(b, cli.Execute(swimlab.Source, []string{"site", site, "--root", root}, &said, &said), &said)
 	await := func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }
 	for _, host := range [][2]string{{"serve", b.base}, {"site", "file://" + site}} {
 		b.base = host[1]

@@ -35,6 +35,11 @@ func findEdits(ctx context.Context, root, dir string) (Edits, error) {
 	edited, err := workspace.Workspace{Dir: root}.EditsOf(dir)
 	switch {
 	case err == nil:
+		files, err := public.List(ctx, dir)
+		if err != nil {
+			return Edits{}, err
+		}
+		edited = slices.DeleteFunc(edited, func(e workspace.Edit) bool { return e.IsNew && files.Lacks(e.Name) })
 		return describeEdits("`repro init` copied it", dir, edited), nil
 	case !errors.Is(err, fs.ErrNotExist):
 		return Edits{}, err

@@ -89,3 +89,12 @@ func TestEditsThatWerePushedToAForkAreNotPassedOver(t *testing.T) {
 	assert.Empty(t, edits.Unknown)
 	assert.Equal(t, []EditedFile{{"a.go", "changed", true}}, edits.Files)
 }
+
+func TestAnIgnoredFileInAWorkspacesCopyOfSwimlabIsNoEdit(t *testing.T) {
+	root := folderMadeBy(t, `add swimlab/swim/new.go swimlab/swim/private.go; : > swimlab/ORIGINAL.sha256
+		echo private.go > .gitignore; git init -q`)
+	edits, err := findEdits(t.Context(), root, filepath.Join(root, workspace.SourceFolder))
+	require.NoError(t, err)
+	assert.Equal(t, []EditedFile{{Name: "swim/new.go", How: "added", InDiff: true}}, edits.Files)
+	assert.NotContains(t, string(edits.Diff), "private")
+}

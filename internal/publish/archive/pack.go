@@ -21,6 +21,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/workspace"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/publish/figures"
+	"github.com/swimlab/swimlab/internal/publish/public"
 	"github.com/swimlab/swimlab/internal/publish/report"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/worlds/process"
@@ -59,7 +60,7 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 		return err
 	}
 	guide.OmitsCopy = w.vendoredCopy != ""
-	if guide.Papers, err = w.addPapers(c); err != nil {
+	if guide.Papers, err = w.addPapers(ctx, c); err != nil {
 		return err
 	}
 	if guide.Edits, err = w.addEdits(ctx, c); err != nil {
@@ -87,7 +88,7 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 
 // addPapers packs the PDFs of the packed documents that use the experiments or are named paper. Git usually ignores
 // them, but reviewers need them for comparison. It returns their paths.
-func (w *Writer) addPapers(c Contents) (papers []string, err error) {
+func (w *Writer) addPapers(ctx context.Context, c Contents) (papers []string, err error) {
 	var definitions []*define.Definition
 	for _, p := range c.Plans {
 		definitions = append(definitions, p.Definition)
@@ -115,7 +116,8 @@ func (w *Writer) addPapers(c Contents) (papers []string, err error) {
 	if papers == nil && pdfs != nil {
 		w.left[pdfs[len(pdfs)-1]] = "it doesn't exist; to give reviewers a PDF to compare with, build it and pack again"
 	}
-	if _, isPacked := w.had[usual]; !isPacked && exists(c.Project.Root, usual) {
+	isForeign := public.IsInOtherRepository(ctx, c.Project.Root, filepath.Join(c.Project.Root, "paper")) // `git add` wouldn't help.
+	if _, isPacked := w.had[usual]; !isPacked && !isForeign && exists(c.Project.Root, usual) {
 		w.left[usual] = "its source isn't packed; to give it to reviewers, run `git add -f " + usual + "`"
 	}
 	return papers, nil
