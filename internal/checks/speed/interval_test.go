@@ -30,6 +30,7 @@ func BenchmarkInterval(b *testing.B) {
 	ours, theirs := worlds.NewSimulation(nil), worlds.Memberlist2017.In(root)
 	cells := spreadOfInterval(b, root, ours)
 	require.NoError(b, theirs.Check(forMemberlist(cells[0], theirs))) // which builds its program
+	seed := 0 // Each run of -count takes new seeds.
 	b.Run("ten cells", func(b *testing.B) {
 		var asDefined, simulated, library time.Duration
 		events, number := uint64(0), 0
@@ -41,9 +42,9 @@ func BenchmarkInterval(b *testing.B) {
 			return seen.Events
 		}
 		for b.Loop() {
-			number++
+			number, seed = number+1, seed+1
 			for _, cell := range cells {
-				cell.Seed = run.Seed(number)
+				cell.Seed = run.Seed(seed)
 				events += timed(ours, cell, &asDefined)
 				timed(ours, forMemberlist(cell, ours), &simulated)
 				timed(theirs, forMemberlist(cell, theirs), &library)

@@ -5,9 +5,11 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"log"
+	"maps"
 	"math"
 	"os"
 	"os/exec"
@@ -40,14 +42,33 @@ type column struct {
 // results are the rows that a command has measured, each with its values by unit.
 type results struct {
 	names  []string
-	values map[string]map[string]float64
+	values map[string]map[string]runs
 }
 
+// runs are the values of one measurement, in ascending order.
+type runs []float64
+
+// format writes the median, and the range of several runs. Each is multiplied by a factor.
+func (r runs) format(factor float64) string {
+	text := formatValue(factor * (r[(len(r)-1)/2] + r[len(r)/2]) / 2)
+	if len(r) > 1 {
+		text += fmt.Sprintf(" (%s to %s)", formatValue(factor*r[0]), formatValue(factor*r[len(r)-1]))
+	}
+	return text
+}
+
+// add adds a row, or another run of one.
 func (r *results) add(name string, values map[string]float64) {
 	if r.values == nil {
-		r.values = map[string]map[string]float64{}
+		r.values = map[string]map[string]runs{}
 	}
-	r.names, r.values[name] = append(r.names, name), values
+	if r.values[name] == nil {
+		r.names, r.values[name] = append(r.names, name), map[string]runs{}
+	}
+	for unit, value := range values {
+		r.values[name][unit] = append(r.values[name][unit], value)
+		slices.Sort(r.values[name][unit])
+	}
 }
 
 const bench = "go test -vet=off -run ^$ -bench "
@@ -62,8 +83,9 @@ var sections = []section{
 	{
 		title: "Lifeguard's main experiment",
 		text: "This benchmark runs 128-member configurations that cover every parameter value of `lifeguard2018/interval`. " +
-			"For the last column, we take turns timing memberlist v0.1.0 and the simulator on the same trial. That trial doesn't model the CPU time per message or Consul's compression.",
-		command: bench + "Interval -benchtime 1x ./internal/checks/speed", read: readBenchmarks,
+			"For the last column, we take turns timing memberlist v0.1.0 and the simulator on the same trial. That trial doesn't model the CPU time per message or Consul's compression. " +
+			"Each number is the median of five runs with different seeds, followed by their range.",
+		command: bench + "Interval -benchtime 1x -count 5 ./internal/checks/speed", read: readBenchmarks,
 		columns: []column{{label: "Trials per minute", unit: "trials/min"}, {label: "Events per second", unit: "events/s"}, {label: "CPU time, memberlist ÷ swimlab", unit: "memberlist/ours"}},
 	},
 	{
@@ -144,7 +166,7 @@ func (s section) write(output []byte) (text string, measured results, err error)
 
 // writePage makes the page of the outputs of all sections' commands.
 func writePage(machine string, outputs [][]byte) (string, error) {
-	var all results
+	all := map[string]map[string]runs{}
 	var body strings.Builder
 	for i, s := range sections {
 		text, measured, err := s.write(outputs[i])
@@ -152,22 +174,20 @@ func writePage(machine string, outputs [][]byte) (string, error) {
 			return "", err
 		}
 		body.WriteString(text)
-		for _, name := range measured.names {
-			all.add(name, measured.values[name])
-		}
+		maps.Copy(all, measured.values)
 	}
-	ratio, bytesEach := all.values[lifeguardRow]["memberlist/ours"], all.values[millionRow]["B/member"]
-	if ratio == 0 || bytesEach == 0 {
+	ratio, bytesEach := all[lifeguardRow]["memberlist/ours"], all[millionRow]["B/member"]
+	if ratio == nil || bytesEach == nil {
 		return "", fmt.Errorf("the conclusion lacks a value; want the rows %q and %q", lifeguardRow, millionRow)
 	}
 	return fmt.Sprintf("# Performance\n\n"+
-		"On Lifeguard's main experiment, HashiCorp's memberlist library (v0.1.0) uses %s times as much CPU time as the simulator. "+
+		"On Lifeguard's main experiment, HashiCorp's memberlist library (v0.1.0) uses %s times as much CPU time as the simulator, as the median and range of %d runs. "+
 		"Both run in *virtual time*, on a simulated clock that jumps from one event to the next instead of waiting. "+
 		"Simulating an idle cluster of a million members takes %s bytes per member.\n\n"+
 		"For the time, memory, and disk space that the experiments need, see [Run experiments](run-experiments.md#time-memory-and-disk-space).\n\n"+
-		"`make speed` generates this page. Each table comes from a single run on this machine: %s.\n"+
+		"`make speed` generates this page. Its numbers come from this machine: %s.\n"+
 		"Rates in the first two tables are based on CPU time. A virtual machine's speed varies, so the ratios are more reliable than the absolute times.\n%s",
-		formatValue(ratio), formatValue(bytesEach), machine, &body), nil
+		ratio.format(1), len(ratio), bytesEach.format(1), machine, &body), nil
 }
 
 // readBenchmarks reads the output of go test -bench.
@@ -243,10 +263,7 @@ func tabulate(measured results, columns []column) (string, error) {
 			if !found {
 				return "", fmt.Errorf("%s reports no %s", name, c.unit)
 			}
-			if c.factor != 0 {
-				value *= c.factor
-			}
-			table += " " + formatValue(value) + " |"
+			table += " " + value.format(cmp.Or(c.factor, 1)) + " |"
 		}
 		table += "\n"
 	}

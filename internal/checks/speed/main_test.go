@@ -9,7 +9,9 @@ import (
 
 func sampleOutputs() [][]byte {
 	return [][]byte{
-		[]byte("BenchmarkInterval/ten_cells 1 1 ns/op 225.8 trials/min 782900 events/s 66.51 memberlist/ours\n"),
+		[]byte("BenchmarkInterval/ten_cells 1 1 ns/op 225.8 trials/min 782900 events/s 66.51 memberlist/ours\n" +
+			"BenchmarkInterval/ten_cells 1 1 ns/op 300 trials/min 900000 events/s 106 memberlist/ours\n" +
+			"BenchmarkInterval/ten_cells 1 1 ns/op 200 trials/min 700000 events/s 60 memberlist/ours\n"),
 		[]byte("BenchmarkQuietGroup/members=1000000/table=roster 1 1701000 events/s 425100 member-s/s 635.2 B/member\n"),
 		[]byte("+---+\n| MEMBERS |  | CPU MS/S | KB | BYTES/S | CRASH: FIRST S |\n+---+\n| 64 | memberlist | 1.517 | 133 | 97 | 8.7 |\n2 cores\n"),
 	}
@@ -18,9 +20,9 @@ func sampleOutputs() [][]byte {
 func TestThePageHasItsConclusionAndPlainNumbers(t *testing.T) {
 	page, err := writePage("a machine", sampleOutputs())
 	require.NoError(t, err)
-	assert.Regexp(t, `^# Performance\n\n.* 66\.5 times .* 635 bytes per member`, page)
+	assert.Regexp(t, `^# Performance\n\n.* 66\.5 \(60 to 106\) times .* of 3 runs.* 635 bytes per member`, page)
 	for _, row := range []string{
-		"| ten configurations | 226 | 783,000 | 66.5 |",
+		"| ten configurations | 226 (200 to 300) | 783,000 (700,000 to 900,000) | 66.5 (60 to 106) |",
 		"| memberlist v0.7.0 | 1520 | 133 | 97 | 8.7 |",
 	} {
 		assert.Contains(t, page, row)
