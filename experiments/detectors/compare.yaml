@@ -42,7 +42,7 @@ measure: [sent_mean, first_verdict_s, removal, false_positives, false_positives_
 tables:
   - name: compare
     title: Failure detectors in a cluster where some members crash
-    caption: The cluster has 32 members.
+    caption: The cluster has 32 members. Cite detectors/steady instead, in which the detectors have had time to settle.
     rows: [detector]
     columns:
       - {label: Sent, value: 'mean(where(sent_mean, {situation: crash}))', unit: a member and second, digits: 1, interval: true}
@@ -52,6 +52,7 @@ tables:
   - name: mistakes
     title: Healthy members declared dead
     caption: >-
+      Cite detectors/steady instead for false positives, because φ accrual is still learning here, and all stalls have one length.
       The cluster has 32 members. Each member that declares a healthy member dead counts as one false positive. The optimum is the
       fewest messages that any detector needs for the same speed and accuracy at 10% loss (Gupta, Chandra, and Goldszmidt, PODC
       2001). If no trial has a mistake, we assume one, which overstates the distance from the optimum. φ accrual has no ratio,

@@ -42,7 +42,7 @@ figures:
   - name: settling
     kind: curve
     title: Cluster size on a healthy member's list
-    caption: Bands are the range of the trials.
+    caption: Bands are the range of the trials. For Figures 9 and 10 of the Rapid paper, cite detectors/flip-flop and detectors/outgoing-loss instead.
     y: [group_size_first]
     series: [detector]
     facet: situation
@@ -52,7 +52,7 @@ figures:
 tables:
   - name: settling
     title: Some members hardly receive anything
-    caption: This affects ten of 1,000 members.
+    caption: This affects ten of 1,000 members. For Figures 9 and 10 of the Rapid paper, cite detectors/flip-flop and detectors/outgoing-loss instead.
     rows: [situation, detector]
     columns:
       - {label: Cluster size after 90 s, value: mean(group_size_first_end), unit: members, digits: 1}

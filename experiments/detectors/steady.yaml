@@ -47,7 +47,7 @@ tables:
     title: Load and detection time in a cluster that has settled
     caption: >-
       The cluster has 32 members. A crash is noticed when a probe fails or a heartbeat is overdue. The times for the rack are
-      means over members 12 to 18, a position that favors the tree.
+      means over members 12 to 18, a position that favors the tree, so cite detectors/rack-positions for those.
     rows: [detector]
     columns:
       - {label: Sent, value: 'mean(where(sent_mean, {situation: crash}))', unit: per member per second, digits: 1}
@@ -59,7 +59,8 @@ tables:
     title: False positives in a cluster that has settled
     caption: >-
       Each member that declares a healthy member dead counts as one false positive. A cluster that collapses stops counting, so
-      the last column gives the mean length of a membership list at the end.
+      the last column gives the mean length of a membership list at the end. For what Lifeguard itself changes, cite detectors/designs,
+      because these rows also differ in their timeouts and message sizes.
     rows: [detector]
     columns:
       - {label: 2 s stalls, value: 'mean(where(false_positives, {situation: stall2}))', unit: per trial, digits: 1, interval: true}

@@ -28,7 +28,7 @@ figures:
   - name: ten-crash
     kind: curve
     title: Cluster size on a healthy member's list while several members crash
-    caption: Ten of 1,000 members crash. Bands are the range of the trials.
+    caption: Ten of 1,000 members crash. Bands are the range of the trials. For the main finding of the Rapid paper's Figure 8, cite detectors/one-step.
     y: [group_size_first]
     series: [detector]
     band: [0, 1]

@@ -57,7 +57,7 @@ chen2000:
   idea: Rate a detector by detection time and by the frequency and length of its mistakes, and compute its timeout from such goals.
   known: others' notes
   cites: [chandra1996]
-  experiments: [detectors/chen, detectors/compare]
+  experiments: [detectors/chen, detectors/steady]
   rfcs: [9]
 
 corrosion2025:

@@ -33,14 +33,14 @@
     Nothing in a small cluster of fast machines. Their number grows with the square of the cluster's size, and an overloaded member
     misses them all at once. It then declares every other member dead.
   papers: [vanrenesse1998, chen2000, swim2002, lifeguard2018]
-  run: repro run detectors/compare --verbose
+  run: repro run detectors/steady --verbose
 - id: adaptive
   question: Can a timeout set itself?
   answer: >-
     Yes. Adaptive detectors learn from past heartbeats how long silence may last, and notice a crash sooner. They adjust to a
     slow network and not to a slow observer, and where delays are steady, one lost packet can mislead them.
   papers: [hayashibara2004, chen2000, bertier2002, cassandra2009, akka]
-  run: repro run detectors/compare --verbose
+  run: repro run detectors/steady --verbose
 - id: half-dead
   question: A node answers pings, and its users complain. Why is it not declared dead?
   answer: >-
