@@ -119,7 +119,7 @@ func checkUnits(p *run.Plan) error {
 			check(fmt.Sprintf("figures.%d.x", i), f.X, "", "")
 		}
 		for k, line := range f.Y {
-			// A period may last a second, so an axis with another unit only gets a warning, from package figures.
+			// A period may last a second, so package figures checks the axes' units.
 			check(fmt.Sprintf("figures.%d.y.%d.value", i, k), line.Value, "", "")
 		}
 	}

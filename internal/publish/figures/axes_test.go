@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/publish/draw/figure"
 )
 
@@ -81,12 +82,6 @@ func TestAxisWithAnotherUnitOfTimeGetsAWarning(t *testing.T) {
 	}
 }
 
-func TestFormulaOfPositionsGetsAWarning(t *testing.T) {
-	const spec = "x: latency, y: first_detection, reference: [{label: theory, y: '%s'}]"
-	assert.Contains(t, warnOfFigure(t, "network.latency: [1ms, 50ms]", fmt.Sprintf(spec, "2 * x")), "figures.0.reference.0.y: the values of latency are categories")
-	assert.Empty(t, warnOfFigure(t, "network.latency: [1ms, 50ms]", fmt.Sprintf(spec, "exp(1)")))
-}
-
 func TestPublishedFractionsOnAnAxisOfPercentagesGetAWarning(t *testing.T) {
 	const spec = "x: loss, y: first_detection, published: [{label: then, known: read, points: [[%s, 2]]}]"
 	assert.Contains(t, warnOfFigure(t, "network.loss: [0%, 30%]", fmt.Sprintf(spec, "0.3")), "figures.0.published.0.points: on an axis of percentages")
@@ -137,5 +132,7 @@ func TestBuiltInFiguresAndTablesHaveNoWarnings(t *testing.T) {
 			p.Units[m.Name] = m.Unit
 		}
 		assert.Empty(t, Warnings(p), d.Address())
+		r := &drawer{Evidence: judge.MakeUp(p, 1)}
+		assert.Empty(t, r.findMistakes(), d.Address())
 	}
 }

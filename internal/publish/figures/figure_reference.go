@@ -25,6 +25,10 @@ func (s *sketch) drawReferences() error {
 		return nil
 	}
 	for _, r := range s.spec.Reference {
+		if s.lacksX(r) {
+			s.addNote(fmt.Sprintf("The formula %q is left out, because the x axis has categories.", r.Label))
+			continue
+		}
 		if s.leavesSetupOf(s.Plan.Definition.AuthorOf("figures")) { // A figure travels without its caption.
 			r.Label += " (original setup)"
 		}
@@ -61,13 +65,15 @@ func (s *sketch) drawReferences() error {
 }
 
 // places returns where a closed form is drawn, and the value of x there. Those are the measured places for points, and
-// otherwise finely spaced. If percentages are evenly spaced categories, x has a value only at each of them.
+// otherwise finely spaced. On an axis of categories, x has a value only at each of them.
 func (s *sketch) places(r define.ReferenceSpec, low, high float64) (positions, xs []float64) {
-	if fractions := s.fractionsOfTicks(); fractions != nil && usesX(r) {
-		for i := range fractions {
-			positions = append(positions, float64(i))
+	if values := s.valuesOfTicks(); values != nil && usesX(r) {
+		for i, x := range values {
+			if !math.IsNaN(x) {
+				positions, xs = append(positions, float64(i)), append(xs, x)
+			}
 		}
-		return positions, fractions
+		return positions, xs
 	}
 	positions = s.choosePositions(r, low, high)
 	if s.scale == nil {
@@ -106,20 +112,28 @@ func tokensOf(source string) []string { return expressionToken.FindAllString(sou
 
 func usesX(r define.ReferenceSpec) bool { return slices.Contains(tokensOf(r.Y), "x") }
 
-// fractionsOfTicks returns the value of each category on an x axis of percentages, and nil for any other axis.
-func (s *sketch) fractionsOfTicks() (fractions []float64) {
+// lacksX reports whether a formula reads x on an axis of categories that have no numeric values.
+func (s *sketch) lacksX(r define.ReferenceSpec) bool {
+	return s.spec.Kind == "xy" && usesX(r) && s.ticks() != nil && s.valuesOfTicks() == nil
+}
+
+// valuesOfTicks returns the numeric value of each category on the x axis. It returns nil if the axis has no categories,
+// or shows one without such a value. One that the figure omits has NaN instead.
+func (s *sketch) valuesOfTicks() (values []float64) {
 	at, err := s.Plan.Axes.Find(s.spec.X)
-	if err != nil || s.spec.Kind != "xy" || s.ticks() == nil {
+	if err != nil || s.spec.Kind != "xy" {
 		return nil
 	}
-	for _, level := range s.Plan.Axes[at].Levels {
-		fraction, isQuantity := level.Quantity()
-		if !isQuantity {
+	for i, tick := range s.ticks() {
+		x, hasValue := s.Plan.Axes[at].Levels[i].Quantity()
+		if !hasValue && !tick.IsOmitted {
 			return nil
+		} else if !hasValue {
+			x = math.NaN()
 		}
-		fractions = append(fractions, fraction)
+		values = append(values, x)
 	}
-	return fractions
+	return values
 }
 
 func (s *sketch) reference(r define.ReferenceSpec, level define.Level, positions, xs []float64) (figure.Series, error) {

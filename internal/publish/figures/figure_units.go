@@ -17,7 +17,7 @@ import (
 )
 
 // The unit of an axis of metrics is only text, and converts nothing. A table rejects a wrong unit, but a figure may call periods seconds
-// if a period lasts one second. This file warns about all other mismatches between units of time.
+// if a period lasts one second. This file finds all other mismatches between units of time.
 
 // protocolPeriod stands for the length of a period, which depends on the configuration.
 const protocolPeriod time.Duration = -1
@@ -61,8 +61,12 @@ func listStatedUnits(a figure.Axis) []string {
 	return slices.DeleteFunc(units, func(unit string) bool { return lengthOf(unit) == 0 })
 }
 
-// warnOfUnits compares each axis, as it will be drawn, with the values on it.
-func (s *sketch) warnOfUnits() (x, y []string) {
+// unitCheck says what is wrong with an axis, given the expression that it shows and that expression's unit. mayConvert
+// is true if the figure accepts an expression there, which could convert the values.
+type unitCheck func(s *sketch, a figure.Axis, shown, unit string, mayConvert bool) []string
+
+// checkAxes compares each axis of metrics, as it will be drawn, with the values on it.
+func (s *sketch) checkAxes(check unitCheck) (x, y []string) {
 	if s.spec.Kind == "map" {
 		return nil, nil
 	}
@@ -72,36 +76,32 @@ func (s *sketch) warnOfUnits() (x, y []string) {
 		own.spec.Y = []define.Line{line}
 		switch {
 		case s.spec.IsTradeOff():
-			y = append(y, own.compareUnits(s.metricAxis(s.spec.YAxis, line), line.Value, unit, true)...)
+			y = append(y, check(&own, s.metricAxis(s.spec.YAxis, line), line.Value, unit, true)...)
 		case s.spec.Kind == "dots" && !s.spec.IsList():
 			panel := own.yAxis()
 			panel.Label = cmp.Or(s.spec.YAxis.Label, line.Label)
-			y = append(y, own.compareUnits(panel, line.Value, unit, true)...)
+			y = append(y, check(&own, panel, line.Value, unit, true)...)
 		case s.spec.Kind == "cdf" || s.spec.Kind == "histogram":
-			x = append(x, s.compareUnits(s.xAxis(), line.Value, unit, false)...)
+			x = append(x, check(s, s.xAxis(), line.Value, unit, false)...)
 		case s.spec.HasPanelPerLine(): // Each panel's axis has the unit of its own line.
-			y = append(y, own.compareUnits(own.yAxis(), line.Value, unit, s.spec.HasPoints())...)
+			y = append(y, check(&own, own.yAxis(), line.Value, unit, s.spec.HasPoints())...)
 		default:
-			y = append(y, s.compareUnits(s.yAxis(), line.Value, unit, s.spec.Kind != "curve")...)
+			y = append(y, check(s, s.yAxis(), line.Value, unit, s.spec.Kind != "curve")...)
 		}
 		if s.spec.Kind == "curve" {
 			if axes := own.timeAxes(); axes != nil {
-				x = append(x, own.compareUnits(s.xAxis(), "the time of "+line.Value, axes[0].Unit, false)...)
+				x = append(x, check(&own, s.xAxis(), "the time of "+line.Value, axes[0].Unit, false)...)
 			}
 		}
 	}
 	if s.spec.IsTradeOff() {
 		unit, _ := judge.UnitOf(s.spec.X, s.Plan.Units)
-		x = s.compareUnits(s.metricAxis(s.spec.XAxis, define.Line{Value: s.spec.X}), s.spec.X, unit, true)
-	}
-	if s.spec.Kind == "xy" {
-		x = s.warnOfScale()
+		x = check(s, s.metricAxis(s.spec.XAxis, define.Line{Value: s.spec.X}), s.spec.X, unit, true)
 	}
 	return x, y
 }
 
 // compareUnits returns a warning if an axis states a unit of time that differs in length from the unit of what it shows.
-// mayConvert is true if the figure accepts an expression there, which could convert the values.
 func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool) []string {
 	if label := s.spec.Y[0].Label; label != "" && strings.HasSuffix(a.Label, ": "+label) { // The metric's name before it states no unit.
 		a.Label = label
@@ -117,28 +117,37 @@ func (s *sketch) compareUnits(a figure.Axis, shown, unit string, mayConvert bool
 		if text := s.checkFactor(shown, stated); text != "" {
 			return []string{text}
 		}
-		if lengthOf(unit) == 0 || lengthOf(unit) == lengthOf(stated) {
-			continue
+		if text := s.explainMismatch(stated, shown, unit, mayConvert); text != "" {
+			return []string{text}
 		}
-		factors := s.listFactors(lengthOf(unit), lengthOf(stated))
-		if slices.Equal(factors, []float64{1}) {
-			continue
-		}
-		text := fmt.Sprintf("the axis states the unit %s, but %s is in %s, and nothing is converted; change the axis's unit to %[3]s", stated, shown, unit)
-		if other, otherUnit := s.findLineInOtherUnit(shown, unit); other != "" { // No unit would be true for both lines.
-			text = fmt.Sprintf("the lines have different units: %s is in %s, but %s is in %s; draw them in separate figures", other, otherUnit, shown, unit)
-		}
-		if len(factors) == 1 && mayConvert {
-			converted := "(" + shown + ")"
-			if define.IsName(shown) {
-				converted = s.spec.Expression(define.Line{Value: shown})
-			}
-			text += fmt.Sprintf(", or plot `%s * %s`", number.Rounded(factors[0], 6), converted)
-		}
-		return []string{text}
 	}
 	return nil
 }
+
+// explainMismatch returns "" unless a stated unit of time differs in length from the unit of what is shown.
+func (s *sketch) explainMismatch(stated, shown, unit string, mayConvert bool) string {
+	if lengthOf(unit) == 0 || lengthOf(unit) == lengthOf(stated) {
+		return ""
+	}
+	factors := s.listFactors(lengthOf(unit), lengthOf(stated))
+	if slices.Equal(factors, []float64{1}) {
+		return ""
+	}
+	text := fmt.Sprintf(wrongUnit, stated, shown, unit)
+	if other, otherUnit := s.findLineInOtherUnit(shown, unit); other != "" { // No unit would be true for both lines.
+		text = fmt.Sprintf("the lines have different units: %s is in %s, but %s is in %s; draw them in separate figures", other, otherUnit, shown, unit)
+	}
+	if len(factors) == 1 && mayConvert {
+		converted := "(" + shown + ")"
+		if define.IsName(shown) {
+			converted = s.spec.Expression(define.Line{Value: shown})
+		}
+		text += fmt.Sprintf(", or plot `%s * %s`", number.Rounded(factors[0], 6), converted)
+	}
+	return text
+}
+
+const wrongUnit = "the axis states the unit %s, but %s is in %s, and nothing is converted; change the axis's unit to %[3]s"
 
 // findLineInOtherUnit returns a line that shares its axis with the line shown, but has another unit of time.
 func (s *sketch) findLineInOtherUnit(shown, unit string) (value, otherUnit string) {

@@ -19,13 +19,15 @@ func Warnings(p *run.Plan) (warnings []string) {
 		}
 	}
 	for i, spec := range d.Figures {
-		where, err := p.Filter(spec.Where)
-		s := &sketch{drawer: r, spec: spec, fixed: map[string]define.Level{}, cells: p.Match(p.All(), where)}
-		if err != nil || len(s.cells) == 0 || s.chooseScale() != nil { // Drawing reports why there is no such figure.
+		s := r.outline(spec)
+		if s == nil {
 			continue
 		}
 		key := fmt.Sprintf("figures.%d", i)
-		x, y := s.warnOfUnits()
+		x, y := s.checkAxes((*sketch).compareUnits)
+		if spec.Kind == "xy" {
+			x = s.warnOfScale()
+		}
 		add(key+".x_axis", x...)
 		add(key+".y_axis", y...)
 		x, y = s.warnOfPercentOnOtherAxis()
@@ -37,9 +39,8 @@ func Warnings(p *run.Plan) (warnings []string) {
 				add(fmt.Sprintf("%s.reference.%d", key, k), "this line is left out, because the panels show different metrics "+
 					"and it could belong to any of them; draw it in a figure of only its metric")
 			}
-			if spec.Kind == "xy" && usesX(reference) && s.ticks() != nil && s.fractionsOfTicks() == nil {
-				add(fmt.Sprintf("%s.reference.%d.y", key, k), fmt.Sprintf("the values of %s are categories, so x is their position (0, 1, 2, and so on) "+
-					"and not their value; write the formula without x, or for durations, set `continuous: true` under x_axis", spec.X))
+			if s.lacksX(reference) {
+				add(fmt.Sprintf("%s.reference.%d.y", key, k), fmt.Sprintf("this formula is left out, because the values of %s are categories", spec.X))
 			}
 		}
 		for k, series := range spec.Published {
@@ -51,6 +52,17 @@ func Warnings(p *run.Plan) (warnings []string) {
 	}
 	r.warnOfPercentInNumbers(add)
 	return append(warnings, r.warnOfInherited()...)
+}
+
+// outline returns a sketch of all of a figure's configurations. It returns nil if there is no such figure, and drawing
+// then reports why.
+func (r *drawer) outline(spec define.FigureSpec) *sketch {
+	where, err := r.Plan.Filter(spec.Where)
+	s := &sketch{drawer: r, spec: spec, fixed: map[string]define.Level{}, cells: r.Plan.Match(r.Plan.All(), where)}
+	if err != nil || len(s.cells) == 0 || s.chooseScale() != nil {
+		return nil
+	}
+	return s
 }
 
 // warnOfShow names what a figure asks to show, but can't.
@@ -71,6 +83,6 @@ func (s *sketch) mistakesFractionsForPositions(points [][]float64) bool {
 		return false
 	}
 	return slices.ContainsFunc(points, func(point []float64) bool {
-		return point[0] > 0 && point[0] < 1 && slices.Contains(s.fractionsOfTicks(), point[0])
+		return point[0] > 0 && point[0] < 1 && slices.Contains(s.valuesOfTicks(), point[0])
 	})
 }
