@@ -40,6 +40,22 @@ func TestALineUnderAnotherIsWider(t *testing.T) {
 	assert.Greater(t, looks[0].width, looks[1].width+2, "under a solid line")
 }
 
+func TestLinesAreOnlyWidenedIfAllThatIsVisibleCoincides(t *testing.T) {
+	slow, fast := Series{Key: "swim"}, Series{Key: "lha-probe"}
+	for i := range 100 { // Both have reached 30 by x = 5.
+		x := float64(i)
+		slow.X, slow.Y = append(slow.X, x), append(slow.Y, min(6*x, 30))
+		fast.X, fast.Y = append(fast.X, x), append(fast.Y, min(15*x, 30))
+	}
+	isWidened := func(x Axis) bool {
+		looks := Figure{X: x, Series: []Series{slow, fast}}.drawable().looks()
+		return looks[0].width > looks[1].width+1
+	}
+	assert.False(t, isWidened(Axis{}))
+	assert.False(t, isWidened(Axis{Max: new(8.0)}))
+	assert.True(t, isWidened(Axis{Min: new(10.0)}), "only the plateau is visible")
+}
+
 func TestTheLevelsOfASweepHaveOneBlue(t *testing.T) {
 	x := []float64{1, 2, 3}
 	f := Figure{Series: []Series{{Key: "level-1", X: x, Y: x}, {Key: "level-2", X: x, Y: []float64{1, 1, 1}}}}.drawable()
