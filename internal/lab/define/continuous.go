@@ -24,6 +24,11 @@ func (f FigureSpec) IsContinuous() bool {
 	return f.Kind == "xy" && f.XAxis.Scale == "log"
 }
 
+// AsksForCategories reports whether an xy figure sets `continuous: false`, which makes even plain numbers categories.
+func (f FigureSpec) AsksForCategories() bool {
+	return f.Kind == "xy" && f.XAxis.Continuous != nil && !*f.XAxis.Continuous
+}
+
 // Magnitude returns a level's value as a number: a percentage as a fraction, and a duration in seconds.
 // isPlaced is false for a word or a variant, which has no place on a scale.
 func (l Level) Magnitude() (x float64, dimension Dimension, isPlaced bool) {
@@ -70,7 +75,11 @@ func (c *Checker) checkContinuous(f FigureSpec, at func(string) string) {
 		"not supported with `kind: %s`; remove the key, or use `kind: xy`", f.Kind)
 	c.Want(f.Kind != "xy" || f.XAxis.Scale != "log" || f.IsContinuous(), at("x_axis.continuous"),
 		"a log scale is always continuous; remove this key or `scale: log`")
+	c.Want(!f.AsksForCategories() || f.Quoted == nil, at("x_axis.continuous"), "a quoted result needs a true scale; remove this key or `quoted`")
 	place, err := c.Axes.Find(f.X)
+	if err == nil && f.AsksForCategories() && !slices.Contains(c.doc.inherited, "figures") {
+		c.checkPointsAtNumbers(f, c.EveryLevel(c.Axes[place]), at)
+	}
 	if err != nil || !f.IsContinuous() || slices.Contains(c.doc.inherited, "figures") { // An inherited figure is left out instead.
 		return
 	}
@@ -88,4 +97,22 @@ func (c *Checker) checkContinuous(f FigureSpec, at func(string) string) {
 	}
 	_, err = shown.Dimension()
 	c.Try(at(key), err)
+}
+
+// checkPointsAtNumbers blames a published point that has no place among categories that are plain numbers.
+func (c *Checker) checkPointsAtNumbers(f FigureSpec, axis Axis, at func(string) string) {
+	var values []float64
+	for _, level := range axis.Levels {
+		x, isNumber := level.Number()
+		if !isNumber {
+			return
+		}
+		values = append(values, x)
+	}
+	for k, p := range f.Published {
+		for _, point := range p.Points {
+			c.Want(len(point) == 0 || slices.Contains(values, point[0]), at(fmt.Sprintf("published.%d.points", k)),
+				"%s has no place among the categories; use an x from %v, or remove `continuous: false`", asYAML{point}, asYAML{values})
+		}
+	}
 }

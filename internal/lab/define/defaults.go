@@ -14,6 +14,9 @@ import (
 
 var figureKind = regexp.MustCompile(`^figures\.\d+\.kind$`)
 
+// meansBars matches what other tools call a plain or grouped bar chart.
+var meansBars = regexp.MustCompile(`(?i)^(grouped[-_ ]?)?(bar|column)s?([-_ ]?(chart|plot))?$`)
+
 // States reports whether a key is written in the definition or inherited, rather than left to its default.
 func (d *Definition) States(key string) bool {
 	_, found := d.doc.find(key)
@@ -69,6 +72,9 @@ func (d *Definition) explainDecodeError(err error) error {
 		if misplaced := ExplainMisplaced(first, "swim"); misplaced != nil {
 			return d.Wrap(misplaced)
 		}
+	}
+	if unknown, is := errors.AsType[*keys.Unknown](err); ok && is && figureKind.MatchString(first.Key) && meansBars.MatchString(unknown.Word) {
+		return d.Blame(first.Key, "unknown kind %s; for bars, use `kind: xy` with `continuous: false` under x_axis", unknown.Word)
 	}
 	if ok && figureKind.MatchString(first.Key) && errors.As(err, new(*keys.Unknown)) {
 		const otherKinds = " (to draw another kind, see docs/run-experiments.md#export-trial-data)"

@@ -108,7 +108,7 @@ func axis(spec define.AxisSpec, name, unit string) figure.Axis {
 // ticks name the levels of an x axis of categories.
 func (s *sketch) ticks() []figure.Tick {
 	at, _ := s.Plan.Axes.Find(s.spec.X)
-	if s.scale != nil || sweep.IsNumeric(s.Plan.Axes[at]) {
+	if s.scale != nil || s.isNumeric(s.Plan.Axes[at]) {
 		return nil
 	}
 	var ticks []figure.Tick
@@ -116,7 +116,12 @@ func (s *sketch) ticks() []figure.Tick {
 		ticks = append(ticks, figure.Tick{Value: float64(i), Label: s.levelText(s.spec.X, level), IsOmitted: true})
 	}
 	for _, shown := range s.Plan.Split(s.cells, at) {
-		ticks[int(shown.X)].IsOmitted = false
+		ticks[int(s.positionOf(shown))].IsOmitted = false
 	}
 	return ticks
+}
+
+// isNumeric reports whether the figure draws an axis's values as plain numbers, each at its value.
+func (s *sketch) isNumeric(axis define.Axis) bool {
+	return sweep.IsNumeric(axis) && !s.spec.AsksForCategories()
 }

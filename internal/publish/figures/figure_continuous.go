@@ -123,6 +123,10 @@ func (s *sketch) chooseTimeScale() *trueScale {
 
 // positionOf returns where one of the x axis's values is drawn.
 func (s *sketch) positionOf(of sweep.Part) float64 {
+	if s.spec.AsksForCategories() {
+		at, _ := s.Plan.Axes.Find(s.spec.X)
+		return float64(slices.IndexFunc(s.Plan.Axes[at].Levels, func(l define.Level) bool { return l.Name == of.Level.Name }))
+	}
 	if s.scale == nil {
 		return of.X
 	}

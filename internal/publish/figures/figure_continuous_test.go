@@ -73,6 +73,33 @@ func TestDurationsStayCategoriesWithoutTheKey(t *testing.T) {
 	}
 }
 
+func TestContinuousFalseMakesCategoriesThatKeepTheirValues(t *testing.T) {
+	const bars = ", x_axis: {continuous: false}, reference: [{label: tenfold, y: 10 * x}]"
+	const helpers, point = "ping_req_members: [0, 5, 3]", ", published: [{label: then, known: read, points: [[3, 7]]}]"
+	for _, c := range []struct {
+		sweep, spec, set            string
+		measured, formula, theirsAt []float64
+	}{
+		{helpers, "x: ping_req_members" + point, "", []float64{0, 1, 2}, []float64{0, 50, 30}, []float64{2}},
+		{helpers, "x: ping_req_members" + point, "ping_req_members=3,4", []float64{0, 1}, []float64{30, 40}, []float64{0}},
+		{helpers, "x: ping_req_members, where: {ping_req_members: [0, 3]}", "", []float64{0, 2}, []float64{0, 50, 30}, nil},
+		{"network.loss: [0.1, 0.25]", "x: loss", "", []float64{0, 1}, []float64{1, 2.5}, nil},
+		{"network.latency: [250ms, 0s]", "x: latency", "", []float64{0, 1}, []float64{2.5, 0}, nil},
+	} {
+		f := simulate(t, overAxis(c.sweep, c.spec+bars), strings.Fields(c.set)...).Figures[0].What
+		assert.Equal(t, figure.Bars, f.Series[0].Kind, c)
+		assert.Equal(t, c.measured, f.Series[0].X, c)
+		assert.Equal(t, c.formula, seriesWithRole(f, figure.Analytic)[0].Y, c)
+		if c.theirsAt != nil {
+			assert.Equal(t, c.theirsAt, seriesWithRole(f, figure.Published)[0].X, c)
+		}
+		_, err := f.SVG()
+		assert.NoError(t, err, c)
+	}
+	plain := simulate(t, overAxis(helpers, "x: ping_req_members")).Figures[0].What
+	assert.Equal(t, []float64{0, 3, 5}, plain.Series[0].X)
+}
+
 func TestFormulaReadsSecondsOrFractionsAndPublishedPointsKeepTheirPlace(t *testing.T) {
 	const more = ", reference: [{label: line, y: x}, {label: dots, y: x, draw: points}], published: [{label: then, known: read, points: [[30, 7]]}]"
 	for _, c := range []struct {
@@ -108,6 +135,9 @@ func TestValueWithoutAPlaceIsNamed(t *testing.T) {
 		{"a: [1s]", "x: a, x_axis: {scale: log, continuous: false}", "a log scale is always continuous"},
 		{"a: [1s]", "x: a, y_axis: {continuous: true}", "only x_axis has this key"},
 		{"a: [1s]", "kind: cdf, x_axis: {continuous: true}", "not supported with `kind: cdf`"},
+		{"a: [1]", "kind: bar", "use `kind: xy` with `continuous: false`"},
+		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, published: [{label: p, known: read, points: [[0, 5]]}]", "use an x from [1, 3]"},
+		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, quoted: [{label: q, claim: a/b.c}]", "a quoted result needs a true scale"},
 		{"a: [1s]", "kind: violin", "to draw another kind, see docs/run-experiments.md#export-trial-data"},
 	} {
 		_, err := define.Parse("question", []byte(overAxis(c.sweep, c.spec)))

@@ -125,7 +125,9 @@ func (s *sketch) valuesOfTicks() (values []float64) {
 		return nil
 	}
 	for i, tick := range s.ticks() {
-		x, hasValue := s.Plan.Axes[at].Levels[i].Quantity()
+		x, dimension, hasValue := s.Plan.Axes[at].Levels[i].Magnitude()
+		// Without the key, a formula over durations may have been written for their positions.
+		hasValue = hasValue && (dimension != define.Duration || s.spec.AsksForCategories())
 		if !hasValue && !tick.IsOmitted {
 			return nil
 		} else if !hasValue {

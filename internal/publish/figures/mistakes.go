@@ -55,7 +55,7 @@ func (r *drawer) findMistakes() map[string]string {
 		for k, reference := range spec.Reference {
 			if s.lacksX(reference) {
 				mistakes[fmt.Sprintf("figures.%d.reference.%d.y", i, k)] = fmt.Sprintf("the values of %s are categories, so x has no numeric value; "+
-					"write the formula without x, or for durations, set `continuous: true` under x_axis", spec.X)
+					"write the formula without x, or for durations, set `continuous` to true or false under x_axis to have x in seconds", spec.X)
 			}
 		}
 	}
