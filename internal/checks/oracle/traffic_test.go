@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/swimlab/swimlab/internal/worlds"
@@ -13,7 +14,8 @@ var (
 	distanceMetrics  = worlds.CrossCheckedCluster["distance"]
 	totalMetrics     = worlds.CrossCheckedCluster["total"]
 	overTimeMetrics  = worlds.CrossCheckedCluster["over time"]
-	trafficMetrics   = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics, overTimeMetrics)
+	byTypeMetrics    = worlds.CrossCheckedCluster["by type"]
+	trafficMetrics   = slices.Concat(perPeriodMetrics, perSecondMetrics, distanceMetrics, totalMetrics, overTimeMetrics, byTypeMetrics)
 )
 
 // measureMessages computes the metrics of a cluster that need its message rows.
@@ -30,6 +32,7 @@ func (t *trace) measureMessages(out *results) {
 		"bytes":    func(r *row) float64 { return r.Bytes },
 	} {
 		t.measureTotals(out, unit, size)
+		t.measureByType(out, unit, size)
 		t.measureTrafficOverTime(out, unit, size)
 		network.measureDistances(out, unit, size, filter(departures, func(d departure) bool { return d.left.at >= t.warmup }))
 	}
@@ -57,6 +60,18 @@ func (t *trace) measureTotals(out *results, unit string, size func(*row) float64
 	}
 	out.add(unit+"_sent", sum(bySender))
 	out.addRatio("busiest_"+unit, slices.Max(bySender), (t.end - t.warmup).Seconds())
+}
+
+func (t *trace) measureByType(out *results, unit string, size func(*row) float64) {
+	for _, metric := range byTypeMetrics {
+		if message, isInUnit := strings.CutPrefix(metric, unit+"_sent_"); isInUnit {
+			total := 0.0
+			for _, r := range t.events("message_send") {
+				total += size(r) * indicator(r.Message == message && r.at >= t.warmup)
+			}
+			out.add(metric, total)
+		}
+	}
 }
 
 func (t *trace) measureTrafficOverTime(out *results, unit string, size func(*row) float64) {

@@ -10,13 +10,7 @@ import (
 )
 
 // These names are permanent, so they don't depend on the String methods.
-var (
-	messageNames = map[swim.Kind]string{
-		swim.Ping: "ping", swim.PingReq: "ping_req", swim.Ack: "ack", swim.Nack: "nack", swim.Gossip: "gossip",
-		swim.Join: "join", swim.Welcome: "welcome", swim.PushPull: "push_pull", swim.PushPullReply: "push_pull_reply",
-	}
-	stateNames = map[swim.State]string{swim.Alive: "alive", swim.Suspect: "suspect", swim.Faulty: "dead", swim.Left: "left"}
-)
+var stateNames = map[swim.State]string{swim.Alive: "alive", swim.Suspect: "suspect", swim.Faulty: "dead", swim.Left: "left"}
 
 func (x *exporter) followMessages() {
 	size := x.session.Sizes()
@@ -60,10 +54,7 @@ func messageName(content any) string {
 	case nil, scenario.ProgramMessage:
 		return ""
 	case *swim.Message:
-		if m.Stream && (m.Kind == swim.Ping || m.Kind == swim.Ack) {
-			return "tcp_" + messageNames[m.Kind]
-		}
-		return messageNames[m.Kind]
+		return scenario.TypeOf(m)
 	}
 	t := reflect.TypeOf(content)
 	if t.Kind() == reflect.Pointer {

@@ -4,8 +4,8 @@
 //	world ──events, messages──▶ scenario.Log ──▶ measure ──▶ trial.Observations
 //
 // A new measure is an entry in one of the lists: accuracy.go, anomaly.go, churn.go, detection.go,
-// dissemination.go, distance.go, group.go, health.go, joining.go, load.go, operators.go, queue.go, removals.go,
-// rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
+// dissemination.go, distance.go, group.go, health.go, joining.go, load.go, load_by_type.go, operators.go, queue.go,
+// removals.go, rules.go, selection.go, stalls.go, traffic.go. A measure that no definition asks for costs nothing.
 // Measure a waiting time with [Measure.Wait]. If it's a count of events or a rate, say so in its [Measure.Traits].
 package measure
 
@@ -64,7 +64,8 @@ const (
 	Places                         // where members are, and every message when it is sent
 	Nodes                          // the state of SWIM's members
 	Timeouts                       // whether a member declared another dead because its own suspicion timed out
-	Everything = Lists | Reasons | Suspicions | Sending | Reading | Probing | Places | Nodes | Timeouts
+	Types                          // the content of every message, as a [swim.Message]
+	Everything = Lists | Reasons | Suspicions | Sending | Reading | Probing | Places | Nodes | Timeouts | Types
 )
 
 // Source is a trial as measures see it.
@@ -123,7 +124,7 @@ func share[T any](s *Source, begin func(*Source) *T) *T {
 func (s *Source) periods(ns float64) float64 { return ns / float64(s.Period) }
 
 // every is all measures, by name.
-var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, churn, detection, anomaly, dissemination, distance, group, health, joining, load, operators, queue, ruleChecks, selection, stalls, traffic, wrongRemovals)),
+var every = slices.SortedFunc(slices.Values(slices.Concat(accuracy, churn, detection, anomaly, dissemination, distance, group, health, joining, load, loadByType, operators, queue, ruleChecks, selection, stalls, traffic, wrongRemovals)),
 	func(a, b Measure) int { return strings.Compare(a.Name, b.Name) })
 
 // List describes the measures that a world with these abilities can make, and those that
