@@ -133,7 +133,7 @@ func checkUnits(p *run.Plan) error {
 		key := fmt.Sprintf("values.%d.", i)
 		check(key+"value", v.Value, key+"unit", v.Unit)
 		if isWhole := !p.Overridden && p.Profile != define.Smoke; v.Parameter != "" && isWhole {
-			_, err := judge.CiteParameter(p, v)
+			_, err := judge.CiteParameter(p, p.All(), v.Parameter)
 			c.Try(key+"parameter", err)
 		}
 	}

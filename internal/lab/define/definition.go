@@ -192,7 +192,7 @@ type PublishedSpec struct {
 	Panel  string         `key:"panel"` // the label of an entry of the figure's y
 }
 
-// TableSpec asks for one table: a row for each combination of the Rows axes.
+// TableSpec asks for one table: a row for each combination of the Rows axes, or else for each of its Parameters.
 type TableSpec struct {
 	Name    string         `key:"name"`
 	Title   string         `key:"title"`
@@ -200,9 +200,17 @@ type TableSpec struct {
 	Rows    []string       `key:"rows"`
 	Where   map[string]any `key:"where"`
 	Except  map[string]any `key:"except"` // drops the configurations that it matches
-	Columns []ColumnSpec   `key:"columns" need:"at least one"`
+	Columns []ColumnSpec   `key:"columns"`
 	Notes   []string       `key:"notes"`
 	Whole   bool           `key:"whole"` // a run prints all of it, even if it doesn't fit the screen
+
+	Parameters []ParameterSpec `key:"parameters"`
+}
+
+// ParameterSpec is one row of a table of parameters. A bare string is its Parameter.
+type ParameterSpec struct {
+	Label     string `key:"label"`
+	Parameter string `key:"parameter" need:"an axis, a path such as system.members, trials, or all"`
 }
 
 // ColumnSpec is one column: measured (Value) or from the literature (Published:
@@ -344,7 +352,7 @@ func (d *Definition) fillIn() {
 		}
 	}
 	for i := range d.Tables {
-		if t := &d.Tables[i]; t.Rows == nil {
+		if t := &d.Tables[i]; t.Rows == nil && t.Parameters == nil {
 			for _, axis := range d.Axes {
 				// Published and quoted entries list a value for each axis that their author had.
 				listsRows := slices.ContainsFunc(t.Columns, func(c ColumnSpec) bool { return c.Value == "" })
@@ -359,7 +367,7 @@ func (d *Definition) fillIn() {
 	}
 }
 
-// writeOut knows a definition's short forms: one item for a list of one, a bare string for a line or for panels,
+// writeOut knows a definition's short forms: one item for a list of one, a bare string for a line, a parameter or panels,
 // and a bare number where a name is wanted (figure: 2).
 func writeOut(to reflect.Type, value any) any {
 	switch from := reflect.ValueOf(value).Kind(); {
@@ -367,6 +375,8 @@ func writeOut(to reflect.Type, value any) any {
 		return []any{value}
 	case to == reflect.TypeFor[Line]() && from == reflect.String:
 		return map[string]any{"value": value}
+	case to == reflect.TypeFor[ParameterSpec]() && from == reflect.String:
+		return map[string]any{"parameter": value}
 	case (to == reflect.TypeFor[PanelsSpec]() || to == reflect.TypeFor[*PanelsSpec]()) && from == reflect.String:
 		return map[string]any{"by": value}
 	case to.Kind() == reflect.String && (from == reflect.Int || from == reflect.Float64):

@@ -117,6 +117,8 @@ func (c *Checker) tables() {
 	for i, t := range c.Tables {
 		at := func(key string) string { return fmt.Sprintf("tables.%d.%s", i, key) }
 		c.id(names, at("name"), t.Name)
+		c.Want(len(t.Columns)+len(t.Parameters) > 0, at("columns"), "missing; expected at least one, or `parameters: all` for a table of the setup")
+		c.Want(t.Parameters == nil || t.Columns == nil && t.Rows == nil, at("parameters"), "a table of parameters has its own rows and columns; remove `rows` and `columns`")
 		for _, name := range t.Rows {
 			c.axis(at("rows"), name)
 		}

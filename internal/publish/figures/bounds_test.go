@@ -49,8 +49,8 @@ measure: [verdict_s]
 tables: [{name: t, columns: [{label: Mean, value: mean(verdict_s)}, {label: Max, value: max(verdict_s)}]}]`)
 	text, err := o.Tables[0].What.Markdown()
 	require.NoError(t, err)
-	assert.Regexp(t, `17500ms[ |]+≥ [\d.]+[ |]+≥ `, string(text))
-	assert.Regexp(t, `60s[ |]+[\d.]+[ |]+[\d.]+ `, string(text))
+	assert.Regexp(t, `17500 ms[ |]+≥ [\d.]+[ |]+≥ `, string(text))
+	assert.Regexp(t, `60 s[ |]+[\d.]+[ |]+[\d.]+ `, string(text))
 }
 
 func TestAMeanWhoseIntervalStartsAtZeroKeepsItsSign(t *testing.T) {

@@ -46,7 +46,8 @@ func (r *drawer) means(filled []Drawing[table.Table]) (tables []Drawing[table.Ta
 	p := r.Plan
 	ran := slices.DeleteFunc(p.All(), func(i int) bool { return r.Absent[i] != "" })
 	var unshown []int
-	if len(filled) == 0 || slices.ContainsFunc(p.Axes, p.Chosen) {
+	hasResults := func(d Drawing[table.Table]) bool { return d.Cells != nil } // A table of parameters has none.
+	if !slices.ContainsFunc(filled, hasResults) || slices.ContainsFunc(p.Axes, p.Chosen) {
 		unshown = slices.DeleteFunc(slices.Clone(ran), func(i int) bool {
 			return slices.ContainsFunc(filled, func(d Drawing[table.Table]) bool { return slices.Contains(d.Cells, i) })
 		})
@@ -178,6 +179,9 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 	}
 	if cells, err = r.dropExcepted(spec, cells); err != nil || len(cells) == 0 {
 		return d, "", err
+	}
+	if spec.Parameters != nil {
+		return r.parameterTable(spec, cells)
 	}
 	spec, err = r.fillQuoted(spec)
 	if notRun, absent := errors.AsType[*run.NotRun](err); absent {
@@ -317,6 +321,8 @@ func (r *drawer) tableRow(spec define.TableSpec, expressions []*judge.Expression
 	for _, level := range row.levels {
 		if x, ok := level.Number(); ok {
 			line = append(line, table.Number(x))
+		} else if level.Value != nil {
+			line = append(line, table.Text(level.Label).ShownAs(define.Readable(level.Value)))
 		} else {
 			line = append(line, table.Text(level.Label))
 		}

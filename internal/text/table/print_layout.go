@@ -80,7 +80,7 @@ func (t Table) layOut(stacks bool, length int, wrapsCells bool) printLayout {
 		longest := length // A heading needn't be narrower than its cells.
 		for i, row := range t.Rows {
 			cell := printedCell{lines: []string{row[k].typeset()}}
-			if wrapsCells && !row[k].number && row[k].bounds == nil {
+			if (wrapsCells || column.Prose && length > 0) && !row[k].number && row[k].bounds == nil {
 				cell.lines = wrapLines(row[k].shown, length)
 			}
 			for _, line := range cell.lines {

@@ -73,7 +73,7 @@ type Column struct {
 	Align Align
 	// Interval says that the cells are of [Interval], about the column before.
 	Interval bool
-	// Prose marks the column of long texts, for which a terminal leaves out the frame.
+	// Prose marks the column of long texts, for which a terminal leaves out the frame. In print, it wraps first.
 	Prose bool
 	// Trailing moves the column to the end of a CSV, so that adding it shifts no other column.
 	Trailing bool
@@ -96,6 +96,7 @@ func (c Column) Title() string {
 // Cell is a text, a number, or nothing: the zero Cell is empty.
 type Cell struct {
 	shown  string
+	data   string // what a CSV has in place of a text, if it differs
 	value  float64
 	number bool
 	bounds []Cell // two, of an interval
@@ -112,6 +113,12 @@ func Interval(low, high Cell) Cell {
 // After shows a text such as "≥ " before a number. A CSV has the number alone.
 func (c Cell) After(sign string) Cell {
 	c.shown = sign + c.shown
+	return c
+}
+
+// ShownAs changes how people see a text. A CSV keeps the original.
+func (c Cell) ShownAs(text string) Cell {
+	c.data, c.shown = c.shown, text
 	return c
 }
 
@@ -133,7 +140,7 @@ func (c Cell) exact() string {
 	if c.number {
 		return number.Exact(c.value)
 	}
-	return c.shown
+	return cmp.Or(c.data, c.shown)
 }
 
 // typeset is the cell for print, with a true minus sign.
