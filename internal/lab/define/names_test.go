@@ -37,7 +37,7 @@ func TestAHypothesisCanBeRepeatedForEachValue(t *testing.T) {
 func TestMistakesInNamesSayWhatToDo(t *testing.T) {
 	const claim = "claims: [{id: c, statement: s, measured: mean(flaps) > 1, "
 	for text, want := range map[string]string{
-		`values: [{id: mean, value: 1}, {id: b, value: value("meen")}]`:    `names.yaml:6: value("meen"): no expression under this file's ` + "`values`" + ` has the id "meen" (did you mean mean?)`,
+		`values: [{id: mean, value: 1}, {id: b, value: value("meen")}]`:    `names.yaml:6: value("meen"): no entry under this file's ` + "`values`" + ` has the id "meen" (did you mean mean?)`,
 		`values: [{id: a, value: value("b")}, {id: b, value: value("a")}]`: "refers to itself (b → a → b)",
 		`values: [{id: a}]`: "set exactly one of `value`",
 		`values: [{id: a, parameter: members, unit: s}]`:   "printed with its own unit",

@@ -37,16 +37,22 @@ func (c *Checker) values() {
 // MaxExpression is the longest expression, in bytes. The parser's stack grows with it.
 const MaxExpression = 4 << 10
 
+// ParameterFunction is what value("id") becomes if that entry is a parameter.
+const ParameterFunction = "parameter"
+
 // valueCall matches value("id"). Its other alternatives skip filters and quoted texts.
 var valueCall = regexp.MustCompile(`\bvalue\(\s*["']?([^()"']*?)["']?\s*\)|\{[^{}]*\}|"[^"]*"|'[^']*'`)
 
 // expandValues replaces each value("id") in an expression with that value's expression, so that nothing else has to know
-// of it. It runs before inheritance, because an extension inherits the figures and tables, but not the values.
+// of it. For a parameter, that is a call such as parameter("system.members"). It runs before inheritance, because an
+// extension inherits the figures and tables, but not the values.
 func (d *document) expandValues() error {
 	sources := map[string]string{}
 	for _, entry := range itemsOf(valueAt(d.root, "values")) {
 		if id, value := valueAt(entry, "id"), valueAt(entry, "value"); id != nil && value != nil {
 			sources[id.Value] = strings.TrimSpace(value.Value)
+		} else if parameter := valueAt(entry, "parameter"); id != nil && parameter != nil {
+			sources[id.Value] = fmt.Sprintf("%s(%q)", ParameterFunction, parameter.Value)
 		}
 	}
 	for _, section := range []string{"values", "claims", "tables", "figures"} {
@@ -87,7 +93,7 @@ func expandValueCalls(source string, sources map[string]string, within []string)
 		}
 		switch id := valueCall.FindStringSubmatch(match)[1]; {
 		case sources[id] == "":
-			err = fmt.Errorf("%s: no expression under this file's `values` has the id %q%s; name an entry with a `value`, or write out the number or expression",
+			err = fmt.Errorf("%s: no entry under this file's `values` has the id %q%s; name an entry, or write out the number or expression",
 				match, id, DidYouMean(id, slices.Sorted(maps.Keys(sources))))
 		case slices.Contains(within, id):
 			err = fmt.Errorf("%s refers to itself (%s); write out one of these expressions", match, strings.Join(slices.Concat(within, []string{id}), " → "))

@@ -57,3 +57,37 @@ func TestRowsAreReadableButTheCSVKeepsTheirSpelling(t *testing.T) {
 	assert.Contains(t, o.Tables[0].What.Texts(), "250 ms")
 	assert.Equal(t, "250ms", readCSVs(t, o)["table question-load"][1][0])
 }
+
+const citing = setup + `values:
+  - {id: members, parameter: system.members}
+  - {id: duration, parameter: run.duration}
+  - {id: gossip, parameter: system.gossip_interval}
+  - {id: period, parameter: system.protocol_period}
+  - {id: loss, parameter: network.loss}
+  - {id: latency, parameter: network.latency}
+`
+
+func TestExpressionsReadParameters(t *testing.T) {
+	const text = citing + `  - {id: exposure, value: value("members") * value("duration") / value("gossip")}
+  - {id: periods, value: value("period")}
+  - {id: total, value: value("members") * mean(sent_mean)}
+  - {id: written, value: 4 * mean(sent_mean)}
+tables: [{name: t, columns: [{label: Both, value: 'value("period") + value("loss")'}]}]`
+	o := simulate(t, text)
+	numbers, err := o.Evidence().Numbers()
+	require.NoError(t, err)
+	assert.Equal(t, "0.2 to 0.8 ms", numbers[5].Measured)
+	assert.Equal(t, 200.0, numbers[6].Measured)
+	assert.Equal(t, []float64{0.25, 1}, numbers[7].Measured)
+	assert.Equal(t, []any{numbers[9].Measured, numbers[9].Low, numbers[9].High}, []any{numbers[8].Measured, numbers[8].Low, numbers[8].High})
+	assert.InDeltaSlice(t, []float64{0.25, 0.3, 1, 1.05}, o.Tables[0].What.Numbers(false), 1e-12)
+
+	numbers, err = simulate(t, text, "members=6").Evidence().Numbers()
+	require.NoError(t, err)
+	assert.Equal(t, 300.0, numbers[6].Measured)
+}
+
+func TestParameterThatIsNoNumberIsRejectedBeforeAnyTrial(t *testing.T) {
+	_, err := prepareOnly(t, citing+`  - {id: twice, value: 2 * value("latency")}`, "")
+	assert.ErrorContains(t, err, "values.6.value: the parameter network.latency is 0.2 to 0.8 ms")
+}
