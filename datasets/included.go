@@ -55,8 +55,8 @@ func (e *ChecksumError) Error() string {
 // WithoutFetching returns a store of the same sets that opens only what is on this machine.
 // [Store.Fetch] still fetches.
 func (s *Store) WithoutFetching() *Store {
-	local := NewStore(s.cache, s.dirs...)
-	local.neverFetches, local.bare = true, s.bare
+	local := s.WithSupplier(s.supplier)
+	local.neverFetches = true
 	return local
 }
 

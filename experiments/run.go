@@ -15,6 +15,7 @@ import (
 
 	"github.com/swimlab/swimlab"
 	"github.com/swimlab/swimlab/internal/lab"
+	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
@@ -66,11 +67,7 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 		return nil, err
 	}
 	defer release()
-	project, err := openHere()
-	if err != nil {
-		return nil, err
-	}
-	d, err := define.ParseQuestion([]byte(definition), project.Root, project.Swimlab)
+	project, d, err := openHere(definition)
 	if err != nil {
 		return nil, err
 	}
@@ -95,24 +92,29 @@ func Run(definition string, additions ...Addition) (*Results, error) {
 	return &Results{results, new(slices.Clone(additions))}, nil
 }
 
-// openHere opens a project for the current folder that has no results, and so writes none.
-func openHere() (*lab.Project, error) {
+// openHere parses a definition, and opens a project for the current folder that has no results, and so writes none.
+func openHere(definition string) (*lab.Project, *define.Definition, error) {
 	here, err := workspace.Find(".", false)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	c := run.Config{Root: here.Dir, Results: filepath.Join(here.Dir, ".repro", "none")}
+	if here.Kind != workspace.Checkout {
+		if c.Swimlab, err = here.Unpack(swimlab.Source); err != nil {
+			return nil, nil, err
+		}
+	}
+	d, err := define.ParseQuestion([]byte(definition), c.Root, c.Swimlab)
+	if err != nil {
+		return nil, nil, err
 	}
 	store, err := here.OpenDatasets()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	c := run.Config{
-		Root: here.Dir, Results: filepath.Join(here.Dir, ".repro", "none"), Datasets: store,
-		Worlds: worlds.All(here.Dir, func(name string) (trial.RTTs, error) { return store.Open(name) }),
-	}
-	if here.Kind != workspace.Checkout {
-		c.Swimlab, err = here.Unpack(swimlab.Source)
-	}
-	return lab.Open(c, lab.Options{Styles: figure.Keys()}), err
+	store = datafile.Attach(context.Background(), store, datafile.Config{Dir: c.Root, Swimlab: c.Swimlab, Others: []*define.Definition{d}})
+	c.Datasets, c.Worlds = store, worlds.All(here.Dir, func(name string) (trial.RTTs, error) { return store.Open(name) })
+	return lab.Open(c, lab.Options{Styles: figure.Keys()}), d, nil
 }
 
 // selectCells returns the configurations that match filters such as "members=16", and panics if one is invalid.

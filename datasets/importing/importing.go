@@ -23,6 +23,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 
 	"github.com/swimlab/swimlab/datasets"
@@ -55,6 +56,8 @@ type Options struct {
 	// Nodes are keys or columns that are nodes whatever their words mean, and NotNodes those that are none.
 	Nodes, NotNodes []string
 
+	// Dir, if set, is where the names for [ReadFiles] start. Unlike those names, it says nothing about the hosts.
+	Dir    string
 	Limits Limits
 	// Progress, if set, is told often what is being done.
 	Progress func(state string)
@@ -122,7 +125,19 @@ func ReadFiles(ctx context.Context, names []string, stdin io.Reader, o Options) 
 		return nil, err
 	}
 	source := input.Source{Limits: g.limits, Stdin: stdin, Progress: func(done, _ int64) { g.tell("read %s", input.Bytes(done)) }}
-	if err := source.Walk(ctx, names, g.addFile); err != nil {
+	var prefix string
+	if o.Dir != "" {
+		prefix = o.Dir + string(filepath.Separator)
+	}
+	paths := make([]string, len(names))
+	for i, name := range names {
+		paths[i] = prefix + name
+	}
+	err = source.Walk(ctx, paths, func(f input.File) error {
+		f.Name = strings.TrimPrefix(f.Name, prefix)
+		return g.addFile(f)
+	})
+	if err != nil {
 		return nil, err
 	}
 	return g.matrix()

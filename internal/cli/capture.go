@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/operate/visit"
 	"github.com/swimlab/swimlab/swim/live"
 )
@@ -74,6 +75,6 @@ the data so far. The command then prints a summary of which members suspected wh
 	j.flags(cmd)
 	cmd.Flags().DurationVar(&j.For, "for", 10*time.Minute, "how long to record before leaving the cluster")
 	cmd.Flags().StringVar(&out, "out", "", "directory to write the dataset to (required)")
-	addLicenseFlag(cmd.Flags(), &license, "not stated")
+	datafile.AddLicenseFlag(cmd.Flags(), &license, "not stated")
 	return cmd
 }

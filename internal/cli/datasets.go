@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/text/provenance"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
@@ -22,7 +23,8 @@ func newDatasetsCommand(s *session, open func() (*datasets.Store, error)) *cobra
 Public datasets are downloaded on first use, except for king1740, which you must import.
 
 repro looks for datasets in your user cache directory, where "fetch" and "import" save them,
-and in the directories listed in REPRO_DATASETS. See docs/use-datasets.md.`,
+and in the directories listed in REPRO_DATASETS. If a definition names a file of your workspace in
+datasets.NAME.from, repro reads only that file. See docs/use-datasets.md.`,
 		Example: `  repro datasets list
   repro datasets show planetlab490
   repro datasets import office latencies.json`,
@@ -221,7 +223,7 @@ between two nodes is their distance on the map plus each node's height (its acce
 				if len(args) > 0 && s.format == "text" {
 					d.describe(cmd.OutOrStdout())
 				}
-				if !d.Available && set.Kind == datasets.KindIncluded { // it would have been fetched
+				if !d.Available && (set.Kind == datasets.KindIncluded || datafile.Find(store, name) != nil) { // it would have been fetched or imported
 					return errors.New(d.Reason)
 				}
 				if len(args) == 1 && d.Available {

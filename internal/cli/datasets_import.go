@@ -1,38 +1,32 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/datasets/importing"
+	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/text/input"
 	"github.com/swimlab/swimlab/internal/text/number"
 	"github.com/swimlab/swimlab/internal/trial/quantile"
 )
 
 func newDatasetsImportCommand(open func() (*datasets.Store, error)) *cobra.Command {
-	var o importing.Options
-	var set datasets.Dataset
-	var replace bool
-	usual := importing.DefaultLimits()
-	limits := input.Limits{Size: input.Bytes(usual.Size), Unpacked: input.Bytes(usual.Unpacked), Nesting: usual.Nesting}
+	var flags *datafile.Flags
 	cmd := &cobra.Command{
 		Use:   "import NAME FILE...",
 		Short: "Import your own round-trip times as a dataset",
 		Long: `Import round-trip times and save them as the dataset NAME. To use the dataset, name it in an
-experiment definition or pass --set network.dataset=NAME to "repro run".
+experiment definition or pass --set network.dataset=NAME to "repro run". A file in your workspace
+needs no manual import if a definition names it in datasets.NAME.from.
 
 The format is detected automatically. The supported formats are:
   - matrices, lists of pairs and time series (CSV, TSV, text, Markdown, xlsx, npy)
@@ -92,32 +86,21 @@ values instead, select those fields with --from and --to. See docs/use-datasets.
 			if err != nil {
 				return err
 			}
-			set.Name = args[0]
-			if known, err := store.Dataset(set.Name); err == nil && known.Origin != (datasets.Origin{}) {
-				if o.Unit != "" && o.Unit != string(known.Unit) || o.Quantity != "" && o.Quantity != known.Quantity {
-					return fmt.Errorf("dataset %s has a fixed unit and quantity (%s, %s); remove --unit and --quantity", known.Name, known.Unit, known.Quantity)
-				}
-				o.Unit, o.Quantity, o.Missing = string(known.Unit), known.Quantity, known.Missing
+			o, err := flags.Options(store.WithSupplier(nil), args[0])
+			if err != nil {
+				return err
 			}
-			if limits.Nesting < 1 || o.Limits.Cells < 1 {
-				return errors.New("--max-nesting and --max-cells must be at least 1")
-			}
-			o.Limits.Size, o.Limits.Unpacked, o.Limits.Nesting = int64(limits.Size), int64(limits.Unpacked), limits.Nesting
 			read, err := readImport(cmd, args[1:], o)
 			if err != nil {
 				return err
 			}
-			set.Title = cmp.Or(set.Title, "Imported from "+importing.Name(args[1]))
-			if read.Estimated {
-				set.Measured = estimatedByCoordinates
-			}
-			set.Reading = recordReading(cmd, args[1:], read)
+			set := flags.Describe(args[0], args[1:], read)
 			var summary strings.Builder
 			describeImport(&summary, read)
 			if err := cmd.Context().Err(); err != nil {
 				return err
 			}
-			dir, err := store.Add(set, read.Matrix, replace)
+			dir, err := store.Add(set, read.Matrix, flags.Replace)
 			if exists, is := errors.AsType[*datasets.ExistsError](err); is {
 				return fmt.Errorf("%w, or --replace", exists)
 			}
@@ -132,39 +115,20 @@ values instead, select those fields with --from and --to. See docs/use-datasets.
 				fmt.Fprintln(out, "WARNING:", printable(warning))
 			}
 			fmt.Fprintf(out, "%s is in %s\n%snext: repro datasets show %s\n", set.Name, dir, &summary, set.Name)
+			if file := datafile.Find(store, set.Name); file != nil {
+				writeNotes(cmd.ErrOrStderr(), []string{fmt.Sprintf("warning: this workspace doesn't use the import, because %s reads %s from %s; "+
+					"put any flags in datasets.%[2]s.import.", file.Definitions[0].File(), set.Name, file.Path)})
+			}
 			return nil
 		},
 	}
-	flags := cmd.Flags()
-	flags.StringVar(&o.Unit, "unit", "", "unit for values that don't include one: ns, us, ms or s")
-	flags.StringVar((*string)(&o.Quantity), "quantity", "", "what the values measure: rtt (round-trip time) or one_way")
-	flags.StringVar(&o.From, "from", "", "column with the source node, or the name of the source host")
-	flags.StringVar(&o.To, "to", "", "column with the destination node, or the name of the destination host")
-	flags.StringVar(&o.Value, "value", "", "column with the latency, in a list of pairs")
-	flags.StringVar(&o.Repeated, "repeated", "", "how to combine repeated measurements of a pair: median, mean, min, max or p95")
-	flags.Float64SliceVar(&o.Missing, "missing", nil, `extra values that mean "not measured" (-1, nan and - are always recognized)`)
-	flags.StringVar(&o.Layout, "layout", "", "table layout: square (a matrix), named (a matrix with numeric node names), pairs or series")
-	flags.StringVar(&o.Decimal, "decimal", "", "decimal separator: comma or point")
-	flags.StringVar(&o.Loss, "loss", "", "unit of the packet loss column: percent, share (0 to 1), count, or none to ignore it")
-	flags.StringVar(&o.Table, "table", "", "title or number of the table to read, if the file contains several")
-	flags.StringArrayVar(&o.Where, "where", nil, "read only the rows that match COLUMN=VALUE")
-	flags.StringVar(&o.Path, "path", "", "path to the times in nested JSON, such as 'sites.{from}.peers.{to}.rtt'")
-	flags.StringSliceVar(&o.Nodes, "node", nil, "keys or columns to treat as nodes, even if their names look like statistics")
-	flags.StringSliceVar(&o.NotNodes, "not-node", nil, "keys or columns to skip because they aren't nodes")
-	limits.AddFlags(flags)
-	flags.IntVar(&o.Limits.Cells, "max-cells", usual.Cells, "maximum total number of table cells to read")
-	flags.StringVar(&set.Title, "title", "", "one-line description of the dataset")
-	addLicenseFlag(flags, &set.Licence, "")
-	flags.BoolVar(&replace, "replace", false, "overwrite an existing dataset with the same name")
+	flags = datafile.AddFlags(cmd.Flags())
 	return cmd
 }
 
-// estimatedByCoordinates is what an imported set says of itself if nobody measured it.
-const estimatedByCoordinates = "Estimated from network coordinates, not measured."
-
 // isEstimated recognises the sets that import and capture compute from coordinates.
 func isEstimated(set datasets.Dataset) bool {
-	return set.Measured == estimatedByCoordinates || set.Kind == datasets.KindRecording && strings.HasSuffix(set.Name, "-estimated")
+	return set.Measured == datafile.Estimated || set.Kind == datasets.KindRecording && strings.HasSuffix(set.Name, "-estimated")
 }
 
 // readImport shows progress, and returns at once on Ctrl-C, even from within a library's parser.
@@ -256,48 +220,6 @@ func describeImport(out io.Writer, read *importing.Import) {
 	}
 	fmt.Fprintln(out, "numbers:", read.Numbers)
 	if read.LeftOut != nil || read.Numbers.LeftOut == nil {
-		fmt.Fprintln(out, describeLinesLeftOut(read))
+		fmt.Fprintln(out, datafile.DescribeLinesLeftOut(read))
 	}
-}
-
-// recordReading is what is saved of how files were read. It omits their folders, since a set may be passed on.
-func recordReading(cmd *cobra.Command, files []string, read *importing.Import) *datasets.Reading {
-	r := &datasets.Reading{Notes: slices.Clone(read.Notes), Warnings: slices.Clone(read.Warnings), Numbers: read.Numbers}
-	if read.LeftOut != nil {
-		r.Notes = append(r.Notes, describeLinesLeftOut(read))
-	}
-	var shorter []string
-	for _, file := range files {
-		if filepath.IsAbs(file) {
-			shorter, file = append(shorter, filepath.Clean(file), filepath.Base(file)), filepath.Base(file)
-		}
-		r.Files = append(r.Files, printable(file))
-	}
-	shorten := strings.NewReplacer(shorter...)
-	for _, lines := range [][]string{r.Notes, r.Warnings} {
-		for i, line := range lines {
-			lines[i] = printable(shorten.Replace(line))
-		}
-	}
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if !f.Changed || slices.Contains([]string{"title", "license", "replace"}, f.Name) {
-			return
-		}
-		values := []string{f.Value.String()}
-		if list, is := f.Value.(pflag.SliceValue); is {
-			values = list.GetSlice()
-		}
-		for _, value := range values {
-			r.Flags = append(r.Flags, printable("--"+f.Name+" "+value))
-		}
-	})
-	return r
-}
-
-func describeLinesLeftOut(read *importing.Import) string {
-	lines, reasons := 0, make([]string, len(read.LeftOut))
-	for i, left := range read.LeftOut {
-		lines, reasons[i] = lines+left.Lines, fmt.Sprintf("%d %s (%s)", left.Lines, left.Reason, printable(left.First))
-	}
-	return strings.TrimSuffix(fmt.Sprintf("lines left out: %d; %s", lines, strings.Join(reasons, ", ")), "; ")
 }

@@ -117,17 +117,24 @@ func (c Catalog) ofFile(definitions []*define.Definition, name string, file os.F
 			return d, nil
 		}
 	}
+	c.noteRead(name)
+	d, err := ReadStandalone(name, c.Root, c.Swimlab)
+	if err != nil && d != nil {
+		err = c.mistakes(d, err)
+	}
+	return d, err
+}
+
+// ReadStandalone reads a file that a command line names. It looks for the definition's base below roots.
+func ReadStandalone(name string, roots ...string) (*define.Definition, error) {
 	root := "."
 	if filepath.IsAbs(name) {
 		root, name = filepath.Split(name)
 	}
-	c.noteRead(name)
-	d, err := define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), c.Root, c.Swimlab)
-	if err != nil && d == nil { // Its base may be in its own workspace, of which it is experiments/PAPER/NAME.yaml.
-		d, err = define.ReadLoose(root, filepath.ToSlash(filepath.Clean(name)), filepath.Join(root, name, "..", "..", ".."), c.Root, c.Swimlab)
-	}
-	if err != nil && d != nil {
-		err = c.mistakes(d, err)
+	file := filepath.ToSlash(filepath.Clean(name))
+	d, err := define.ReadLoose(root, file, roots...)
+	if d == nil { // Its base may be in its own workspace, of which it is experiments/PAPER/NAME.yaml.
+		return define.ReadLoose(root, file, append([]string{filepath.Join(root, name, "..", "..", "..")}, roots...)...)
 	}
 	return d, err
 }

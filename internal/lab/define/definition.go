@@ -101,9 +101,9 @@ type ProfileChange struct {
 	Set map[string]any `key:"set"`
 }
 
-// DatasetSource is where a reader gets a dataset that the experiment needs.
+// DatasetSource is the workspace's file with a dataset, or a note on where a reader gets it.
 type DatasetSource struct {
-	From   string `key:"from" need:"where the file is published"`
+	From   string `key:"from" need:"a file in the workspace, or where the dataset is published"`
 	Import string `key:"import"` // the flags of repro datasets import that it needs
 	SHA256 string `key:"sha256"` // as repro datasets show prints it
 }

@@ -45,22 +45,31 @@ func (f Folder) firstLine(stamp string, body []byte) []byte {
 
 // Peek returns a memo's value, if the same program wrote it with the same stamp and it is undamaged.
 func Peek[T any](f Folder, name, stamp string) (value T, found bool) {
+	body, found := PeekBytes(f, name, stamp)
+	found = found && json.Unmarshal(body, &value) == nil
+	return value, found
+}
+
+// PeekBytes is [Peek] for a value that the caller decodes.
+func PeekBytes(f Folder, name, stamp string) (body []byte, found bool) {
 	text, _ := os.ReadFile(filepath.Join(f.Dir, name)) // an unreadable file is a cache miss
-	_, body, _ := bytes.Cut(text, []byte("\n"))
-	if f.Program == "" || !bytes.HasPrefix(text, f.firstLine(stamp, body)) {
-		return value, false
-	}
-	err := json.Unmarshal(body, &value)
-	return value, err == nil
+	_, body, _ = bytes.Cut(text, []byte("\n"))
+	return body, f.Program != "" && bytes.HasPrefix(text, f.firstLine(stamp, body))
 }
 
 // Put writes a memo. It ignores errors, because the value can be computed again.
 func Put[T any](f Folder, name, stamp string, value T) {
+	if data, err := json.Marshal(value); err == nil {
+		PutBytes(f, name, stamp, data)
+	}
+}
+
+// PutBytes is [Put] for a value that the caller has encoded.
+func PutBytes(f Folder, name, stamp string, data []byte) {
 	if f.Program == "" || f.MayWrite != nil && !f.MayWrite() {
 		return
 	}
-	data, err := json.Marshal(value)
-	if file := filepath.Join(f.Dir, name); err == nil && os.MkdirAll(filepath.Dir(file), 0o777) == nil {
+	if file := filepath.Join(f.Dir, name); os.MkdirAll(filepath.Dir(file), 0o777) == nil {
 		_ = atomicfile.Write(file, append(f.firstLine(stamp, data), data...))
 	}
 }

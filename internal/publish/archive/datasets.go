@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/datasets"
+	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
@@ -19,8 +20,10 @@ import (
 // notStated is the prefix of a dataset's license text if the license is unknown.
 const notStated = "not stated"
 
-// AddDatasets packs the files of the plans' datasets, except for those without a stated license. It returns a description of
-// every dataset, packed or not, for ARTIFACT.md.
+const notInArchive = " It is not in this archive, so its trials are read from stored results, or skipped if they have none."
+
+// AddDatasets packs the files of the plans' datasets, except for those without a stated license, and those that are files of
+// the workspace, which must be packed first. It returns a description of every dataset, packed or not, for ARTIFACT.md.
 func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans []*run.Plan) ([]string, error) {
 	var used []string
 	for _, p := range plans {
@@ -35,10 +38,19 @@ func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans [
 			return nil, err
 		}
 		line := fmt.Sprintf("`%s`: %s. License: %s.", name, strings.TrimSuffix(set.Title, "."), strings.TrimSuffix(set.Licence, "."))
+		if file := datafile.Find(store, name); file != nil {
+			if w.datasets[name], err = w.whyFileLeftOut(name, file); err != nil {
+				return nil, err
+			} else if w.datasets[name] != "" {
+				line += notInArchive
+			}
+			lines = append(lines, line)
+			continue
+		}
 		dir, err := store.Folder(name)
 		if w.datasets[name] = whyLeftOut(set, err == nil && dir != ""); w.datasets[name] != "" {
 			w.left[path.Join(workspace.DatasetFolder, set.Name)+"/"] = "a dataset; see the warning"
-			line += " It is not in this archive, so its trials are read from stored results, or skipped if they have none."
+			line += notInArchive
 			if set.Kind == datasets.KindIncluded {
 				line += fmt.Sprintf(" To recompute them, first run `repro datasets fetch %s`.", set.Name)
 			}
@@ -87,6 +99,26 @@ func whyLeftOut(set datasets.Dataset, isHere bool) string {
 	return fmt.Sprintf("%s. To include it, run `repro datasets import %s FILE... --license LICENSE --replace`, and pack again.", reason, set.Name)
 }
 
+// whyFileLeftOut is [whyLeftOut] for a file of the workspace. It fails if the archive has only a part of a directory, which
+// reviewers would import as other data.
+func (w *Writer) whyFileLeftOut(name string, file *datafile.File) (string, error) {
+	isPacked := func(path string) bool {
+		_, had := w.had[path]
+		return had
+	}
+	lacking := slices.DeleteFunc(slices.Clone(file.Inputs), isPacked)
+	switch {
+	case len(lacking) == len(file.Inputs):
+		return fmt.Sprintf("%s is missing or isn't packed. To include it, run `git add -f %[1]s`, and pack again.", file.Path), nil
+	case len(lacking) > 0:
+		return "", fmt.Errorf("the archive would have only a part of the dataset %s, without %s; run `git add -f` on these files, or move them out of %s",
+			name, joinNames(lacking), file.Path)
+	case !slices.ContainsFunc(file.Definitions, func(d *define.Definition) bool { return isPacked(d.File()) }):
+		return fmt.Sprintf("Git ignores %s. To include the dataset, declare it in a packed definition.", file.Definitions[0].File()), nil
+	}
+	return "", nil
+}
+
 // listDatasets returns the datasets that a configuration needs, without the numbers of their slices.
 func listDatasets(c run.Cell) []string {
 	names := slices.AppendSeq(slices.Clone(c.Missing), maps.Keys(c.Spec.Datasets))
@@ -102,6 +134,10 @@ func (w *Writer) planEvaluation(guide *Guide, c Contents) error {
 	isAbsent := func(name string) bool {
 		if why, isUsed := w.datasets[name]; isUsed {
 			return why != ""
+		}
+		if file := datafile.Find(c.Datasets, name); file != nil {
+			why, err := w.whyFileLeftOut(name, file)
+			return why != "" || err != nil
 		}
 		set, err := c.Datasets.Dataset(name) // Only the smoke profile uses it, so it isn't packed.
 		return err != nil || set.Kind != datasets.KindSynthetic
