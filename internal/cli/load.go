@@ -2,18 +2,14 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/swimlab/swimlab/datasets"
 	"github.com/swimlab/swimlab/internal/lab"
-	"github.com/swimlab/swimlab/internal/lab/datafile"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/workspace"
@@ -43,27 +39,6 @@ const (
 	// onlyNamed leaves [job.definitions] empty, unless a name can only be resolved with all of them.
 	onlyNamed
 )
-
-// store has the datasets, including those that definitions read from the workspace's files.
-func (s *session) store() (*datasets.Store, error) {
-	store, err := s.workspace.OpenDatasets()
-	if err != nil {
-		return nil, err
-	}
-	if s.workspace.Kind == workspace.Own && s.home == "" {
-		_ = s.unpack() // Only a definition that extends a built-in one needs it, and says so.
-	}
-	c := datafile.Config{Dir: s.workspace.Dir, Swimlab: s.home, Code: s.carried}
-	for _, name := range s.args {
-		if ext := strings.ToLower(filepath.Ext(name)); ext != ".yaml" && ext != ".yml" {
-			continue
-		}
-		if d, _ := lab.ReadStandalone(name, s.root, s.home); d != nil { // The catalog reports its mistakes.
-			c.Others = append(c.Others, d)
-		}
-	}
-	return datafile.Attach(cmp.Or(s.ctx, context.Background()), store, c), nil
-}
 
 // open returns the project that the settings name. It downloads no dataset.
 func (s *session) open() (*lab.Project, error) {

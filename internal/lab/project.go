@@ -2,6 +2,7 @@ package lab
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"sync"
 
@@ -97,7 +98,11 @@ func (project *Project) checkAndPlan(d *define.Definition, r run.Request) (*run.
 
 // PlanAll is [Project.Plan] for several definitions. Its error covers all of them.
 func (project *Project) PlanAll(definitions []*define.Definition, r run.Request) ([]*run.Plan, error) {
-	return run.Each(definitions, func(d *define.Definition) (*run.Plan, error) { return project.Plan(d, r) })
+	plans, err := run.Each(definitions, func(d *define.Definition) (*run.Plan, error) { return project.Plan(d, r) })
+	if err != nil {
+		err = errors.Join(listDistinct(err, nil)...) // Definitions that share a dataset fail alike.
+	}
+	return plans, err
 }
 
 // LookUpAll is [run.Runner.Lookup] for several definitions. One that has an error gets a nil plan.

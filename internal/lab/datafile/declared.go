@@ -30,6 +30,8 @@ type Config struct {
 	Others []*define.Definition
 	// Code is swimlab's source, so that another importer doesn't reuse a memo. Without it there are no memos.
 	Code fs.FS
+	// IsPrivate, unless it is nil, says which files a report must not quote. Their datasets get no [datasets.Reading].
+	IsPrivate func(file string) bool
 }
 
 // Attach returns a store that also has the workspace's datasets. It reads each file once, when it's first needed.

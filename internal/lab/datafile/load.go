@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -34,8 +35,9 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 		return nil, fmt.Errorf("%s reads the dataset %s from %s, which is missing from the workspace; "+
 			"restore it, or set datasets.%[2]s.from to its path from the workspace's root, or to a URL", d.File(), name, file.Path)
 	}
+	isPrivate := s.IsPrivate != nil && slices.ContainsFunc(file.Inputs, s.IsPrivate)
 	stamp := func() string {
-		text := fmt.Sprintln(file.Path, d.Datasets[name].Import)
+		text := fmt.Sprintln(file.Path, d.Datasets[name].Import, isPrivate)
 		for _, input := range s.listInputs(file.Path) {
 			text += fmt.Sprintln(input, memo.FileSum(filepath.Join(s.Dir, input)))
 		}
@@ -48,8 +50,8 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 	if saved, found := memo.PeekBytes(memos, name, before); found && gob.NewDecoder(bytes.NewReader(saved)).Decode(&files) == nil {
 		return files, nil
 	}
-	if files, err = s.read(name, file.Path, flags); err != nil {
-		return nil, d.Blame("datasets."+name, "can't import %s with the flags under import: %w", file.Path, err)
+	if files, err = s.read(name, file.Path, flags, isPrivate); err != nil {
+		return nil, d.Blame("datasets."+name, "%w (put any flags in datasets.%s.import)", err, name)
 	}
 	var saved bytes.Buffer // JSON would take several times as long to read.
 	if gob.NewEncoder(&saved).Encode(files) == nil && stamp() == before {
@@ -59,7 +61,7 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 }
 
 // read does what `repro datasets import` would do in the workspace's root.
-func (s *supplier) read(name, file string, flags *Flags) (map[string][]byte, error) {
+func (s *supplier) read(name, file string, flags *Flags, isPrivate bool) (map[string][]byte, error) {
 	o, err := flags.Options(datasets.NewStore(""), name)
 	if err != nil {
 		return nil, err
@@ -69,7 +71,11 @@ func (s *supplier) read(name, file string, flags *Flags) (map[string][]byte, err
 	if err != nil {
 		return nil, err
 	}
-	return datasets.Encode(flags.Describe(name, []string{file}, read), read.Matrix)
+	set := flags.Describe(name, []string{file}, read)
+	if isPrivate {
+		set.Reading = nil
+	}
+	return datasets.Encode(set, read.Matrix)
 }
 
 // listInputs returns a file, or those in a directory that aren't hidden. It includes what can't be read, so that the import
