@@ -32,8 +32,8 @@ func newPackCommand(s *session) *cobra.Command {
 		Short: "Package experiments as an archive for artifact evaluation",
 		Long: `Run any missing trials, and then package the experiments for a reviewer. The archive contains the
 source code and Go modules, results, figures, tables, datasets, a guide that lists the claims, and
-a script that builds and checks everything offline. It leaves out any dataset that has no stated
-license, which you can give with "repro datasets import --license".
+a script that builds and checks everything offline. It leaves out a dataset that has no stated
+license (see "repro datasets import --license"), unless it is a workspace file that Git tracks.
 
 The archive has the files that the workspace's Git repository or its submodules track, whether
 committed or only staged. These need no "git add", unless they are ignored:
