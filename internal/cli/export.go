@@ -21,7 +21,7 @@ import (
 )
 
 func newExportCommand(s *session) *cobra.Command {
-	var format string
+	var format, dir string
 	cmd := &cobra.Command{
 		Use:   "export EXPERIMENT...|FILE...",
 		Short: "Export raw measurements for Python, R or a spreadsheet",
@@ -48,6 +48,9 @@ standard error counts those.
 If a curve keeps its last value, as a count of members does after "stop_when: removed", its rows
 continue as far as those of the configuration's longest trial, so you can average them by "at".
 
+With --dir, each experiment gets its own file, such as DIR/mypaper/accused.csv, unless some of its
+trials were skipped. If you then name no experiment, all are exported, and no dataset is downloaded.
+
 To print trials exactly as they were stored, give the path of a file of stored results
 (reference/NAME.jsonl.gz) or a recording (recorded/NAME.WORLD.jsonl). This runs nothing and needs no
 definition, so it also works if the file is stale. The column "configuration" then has the stored
@@ -57,7 +60,12 @@ label in place of the parameters, "results" has the file's path, and there is no
   repro export swim2002/... --profile smoke --format jsonl > trials.jsonl
   repro export experiments/mypaper/reference/accused.jsonl.gz > stored.csv
   python3 -c 'import pandas; print(pandas.read_csv("trials.csv").groupby(["measure", "config"]).value.describe())'`,
-		Args:              wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/..."),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if dir != "" {
+				return checkExportDirectory(dir)
+			}
+			return wants(1, -1, "one or more experiments, such as swim2002/fig3a or swim2002/...")(cmd, args)
+		},
 		ValidArgsFunction: s.experimentNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if format != "csv" && format != "jsonl" {
@@ -71,7 +79,11 @@ label in place of the parameters, "results" has the file's path, and there is no
 			r.KeepsRecordings = true // Only --world can select the recording of a world that isn't the first.
 			j, err := s.load(r, args, onlyNamed)
 			if err == nil {
-				j, err = s.plan(cmd, s.withProgram(cmd, j), run.Cell.Unavailable)
+				needsData := run.Cell.Unavailable
+				if len(args) == 0 {
+					needsData = nil
+				}
+				j, err = s.plan(cmd, s.withProgram(cmd, j), needsData)
 			}
 			if err != nil {
 				return err
@@ -101,6 +113,9 @@ label in place of the parameters, "results" has the file's path, and there is no
 					}
 				}
 			}
+			if dir != "" {
+				return exportToDirectory(cmd.ErrOrStderr(), dir, format, results)
+			}
 			out := bufio.NewWriter(cmd.OutOrStdout())
 			if err := errors.Join(export.Results(out, results, format == "jsonl"), out.Flush()); err != nil {
 				return failure{err}
@@ -109,13 +124,14 @@ label in place of the parameters, "results" has the file's path, and there is no
 		},
 	}
 	cmd.Flags().StringVar(&format, "format", "csv", "output format: csv or jsonl")
+	cmd.Flags().StringVar(&dir, "dir", "", "write a file for each experiment to this new or empty directory")
 	cmd.Flags().String(scenario.MemberProgram, "", "export the last run with this --member-program, instead of the program in repro.yaml")
 	return s.heeds(cmd, "profile workers set root results world no-reference")
 }
 
 // exportStored prints recordings and files of stored results.
 func exportStored(cmd *cobra.Command, paths []string, asJSON bool) (err error) {
-	for _, flag := range []string{"set", "world", "profile", "no-reference", scenario.MemberProgram} {
+	for _, flag := range []string{"dir", "set", "world", "profile", "no-reference", scenario.MemberProgram} {
 		if cmd.Flags().Changed(flag) {
 			return fmt.Errorf("--%s can't change the trials in a file; remove the flag, or name an experiment instead", flag)
 		}

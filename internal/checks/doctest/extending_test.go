@@ -16,8 +16,8 @@ import (
 )
 
 // TestTheTutorialWorks does what each tutorial says, in an empty folder. A block after a line that
-// ends with `path`: is a file. In a block of commands, the lines without $ are parts of what the
-// command before them prints, in this order.
+// ends with `path`: is a file, or the end of a LaTeX document that exists. In a block of commands, the
+// lines without $ are parts of what the command before them prints, in this order.
 func TestTheTutorialWorks(t *testing.T) {
 	w := newWalk(t)
 	w.installRepro()
@@ -29,6 +29,10 @@ func TestTheTutorialWorks(t *testing.T) {
 				continue
 			}
 			require.NotEmpty(t, b.path, "%s, line %d: a block of %s without a path; want one, or commands", tutorial, b.line, b.language)
+			if document, err := os.ReadFile(filepath.Join(w.dir, b.path)); err == nil && b.language == "latex" && !strings.HasPrefix(b.lines[0], `\documentclass`) {
+				body, _, _ := strings.Cut(string(document), `\end{document}`)
+				b.lines = slices.Concat([]string{body}, b.lines, []string{`\end{document}`})
+			}
 			w.writeFile(b.path, b)
 		}
 
@@ -214,9 +218,24 @@ func (w *walk) typeset(line int) {
 		}
 		within := *w
 		within.T = t
-		within.command("make", line)
+		if _, err := os.Stat(filepath.Join(w.dir, "analysis.py")); err == nil {
+			within.usePython("import matplotlib, pandas")
+		}
+		assert.NotRegexp(t, `Overfull|undefined`, within.command("make", line))
 		assert.FileExists(t, filepath.Join(w.dir, "paper", "paper.pdf"))
 	})
+}
+
+// usePython makes the shell's python3 one that can run the imports, or else skips the test. Debian's packages are only
+// for /usr/bin/python3, which another installation may hide.
+func (w *walk) usePython(imports string) {
+	for _, python := range []string{"python3", "/usr/bin/python3"} {
+		if path, err := exec.LookPath(python); err == nil && exec.CommandContext(w.Context(), path, "-c", imports).Run() == nil {
+			require.NoError(w, os.WriteFile(filepath.Join(w.bin, "python3"), fmt.Appendf(nil, "#!/bin/sh\nexec '%s' \"$@\"\n", path), 0o755))
+			return
+		}
+	}
+	w.Skipf("no python3 here can run %q, so the paper is not compiled", imports)
 }
 
 // command runs one command and returns what it printed, problems first.

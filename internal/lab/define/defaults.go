@@ -77,7 +77,7 @@ func (d *Definition) explainDecodeError(err error) error {
 		return d.Blame(first.Key, "unknown kind %s; for bars, use `kind: xy` with `continuous: false` under x_axis", unknown.Word)
 	}
 	if ok && figureKind.MatchString(first.Key) && errors.As(err, new(*keys.Unknown)) {
-		const otherKinds = " (to draw another kind, see docs/run-experiments.md#export-trial-data)"
+		const otherKinds = " (to draw another kind, see docs/write-a-paper.md#5-add-your-own-script)"
 		problem := strings.TrimPrefix(Explain(first, nil).Error(), first.Key+": ")
 		return d.Blame(first.Key, "%s", strings.Replace(problem, "; expected", otherKinds+"; expected", 1))
 	}

@@ -70,28 +70,40 @@ func Find(root string) (documents []Document) {
 // maxSourceDepth limits the search for documents, because a link may lead to a large tree.
 const maxSourceDepth = 8
 
-// readSources finds and reads the documents in and below a directory, and follows links. It skips hidden files,
-// unreadable directories, unpacked archives, and the files in which repro lists all results. above holds the enclosing
-// directories.
-func readSources(files fs.FS, folder string, above ...fs.FileInfo) (sources []*sourceFile) {
+// readSources reads the documents among those of [listFiles].
+func readSources(files fs.FS, folder string) (sources []*sourceFile) {
+	for _, file := range listFiles(files, folder) {
+		if slices.Contains(documentKinds, strings.ToLower(path.Ext(file))) {
+			data, err := fs.ReadFile(files, file)
+			sources = append(sources, &sourceFile{file: file, text: string(data), err: err})
+		}
+	}
+	return sources
+}
+
+// listFiles finds the files in and below a directory, and follows links. It skips hidden files, unreadable directories,
+// unpacked archives, and the files in which repro lists all results. above holds the enclosing directories.
+func listFiles(files fs.FS, folder string, above ...fs.FileInfo) (found []string) {
 	info, err := fs.Stat(files, folder)
+	if err == nil && !info.IsDir() {
+		return []string{folder}
+	}
 	isCycle := slices.ContainsFunc(above, func(other fs.FileInfo) bool { return os.SameFile(info, other) })
 	if err != nil || isCycle || len(above) == maxSourceDepth {
 		return nil
 	}
-	entries, _ := fs.ReadDir(files, folder) // This fails for anything but a directory.
+	entries, _ := fs.ReadDir(files, folder)
 	for _, entry := range entries {
 		switch file := path.Join(folder, entry.Name()); {
 		case entry.Name()[0] == '.', entry.Name() == "node_modules":
 		case file == "paper/claims.md", strings.HasPrefix(file, "paper/values."):
-		case slices.Contains(documentKinds, strings.ToLower(path.Ext(file))):
-			data, err := fs.ReadFile(files, file)
-			sources = append(sources, &sourceFile{file: file, text: string(data), err: err})
-		case !entry.Type().IsRegular() && !IsUnpackedArchive(files, file):
-			sources = append(sources, readSources(files, file, append(above, info)...)...)
+		case entry.Type().IsRegular(), slices.Contains(documentKinds, strings.ToLower(path.Ext(file))):
+			found = append(found, file)
+		case !IsUnpackedArchive(files, file):
+			found = append(found, listFiles(files, file, append(above, info)...)...)
 		}
 	}
-	return sources
+	return found
 }
 
 // names reports whether the text has a file's name. LaTeX may leave out the extension, and nothing else does.

@@ -125,17 +125,22 @@ func IsInGeneratedDirectory(file string) bool {
 // listIncluded returns the paths that a document's commands may include. A path can be relative to the document, or to
 // a directory above it in which the main document is typeset.
 func (s *sourceFile) listIncluded() map[string]bool {
-	included, comment := map[string]bool{}, texSkipped
-	if path.Ext(s.file) == ".typ" {
-		comment = typstComment
-	}
-	for _, match := range inclusion.FindAllStringSubmatch(comment.ReplaceAllString(s.text, "$1"), -1) {
+	included := map[string]bool{}
+	for _, match := range inclusion.FindAllStringSubmatch(s.stripComments(), -1) {
 		for below := s.file; below != "."; below = path.Dir(below) {
 			file := path.Join(path.Dir(below), strings.TrimSpace(path.Join(match[1:]...)))
 			included[file], included[file+".tex"] = true, true
 		}
 	}
 	return included
+}
+
+// stripComments returns the text without the parts that aren't typeset.
+func (s *sourceFile) stripComments() string {
+	if path.Ext(s.file) == ".typ" {
+		return typstComment.ReplaceAllString(s.text, "$1")
+	}
+	return texSkipped.ReplaceAllString(s.text, "$1")
 }
 
 // FindAbsentOptional returns those of [references.optional] that don't exist.

@@ -138,7 +138,7 @@ func TestValueWithoutAPlaceIsNamed(t *testing.T) {
 		{"a: [1]", "kind: bar", "use `kind: xy` with `continuous: false`"},
 		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, published: [{label: p, known: read, points: [[0, 5]]}]", "use an x from [1, 3]"},
 		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, quoted: [{label: q, claim: a/b.c}]", "a quoted result needs a true scale"},
-		{"a: [1s]", "kind: violin", "to draw another kind, see docs/run-experiments.md#export-trial-data"},
+		{"a: [1s]", "kind: violin", "to draw another kind, see docs/write-a-paper.md#5-add-your-own-script"},
 	} {
 		_, err := define.Parse("question", []byte(overAxis(c.sweep, c.spec)))
 		assert.ErrorContains(t, err, c.message)

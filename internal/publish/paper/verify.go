@@ -125,6 +125,7 @@ func Verify(project *lab.Project, definitions []*define.Definition, outcomes []*
 	for _, file := range p.obsolete {
 		v.differs(file, "is no longer generated")
 	}
+	v.skipOwnFiles(os.DirFS(project.Root), p)
 	v.Same = slices.DeleteFunc(v.Same, v.isDifferent) // Rounding may hide a changed number.
 	return v, v.checkUsed(project, definitions, p, redrawn)
 }
@@ -159,6 +160,21 @@ func (v *Verification) skipNotRun(o *figures.Outcome) {
 	}
 	if absent := o.Evidence().Need(o.Plan.All()); absent != nil && len(v.Skipped) == before {
 		v.Skipped = append(v.Skipped, FileProblem{o.Plan.Definition.ID, absent.Error()})
+	}
+}
+
+// skipOwnFiles lists the figures, tables and data that a document includes, but that the author or a script made.
+func (v *Verification) skipOwnFiles(files fs.FS, p publication) {
+	included, generated := documents.FindIncluded(files), checksums(p.after)
+	for file := range p.used {
+		if _, err := fs.Stat(files, file); err == nil && documents.IsInGeneratedDirectory(file) {
+			included = append(included, file)
+		}
+	}
+	for _, file := range slices.Compact(slices.Sorted(slices.Values(included))) {
+		if generated[file] == "" && p.after.Files[file] == "" && !v.isDifferent(file) {
+			v.Skipped = append(v.Skipped, FileProblem{file, "repro didn't generate it, so it may be out of date"})
+		}
 	}
 }
 
