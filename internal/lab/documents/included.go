@@ -16,11 +16,11 @@ var (
 	// argument captures anything that may be a path, in the braces of any command or macro, or in a Typst string.
 	argument = regexp.MustCompile(`[{"]\s*([^{}"#\\\n]+?)\s*[}"]`)
 	// notAPath matches the commands whose argument often has the same name as a file, without including it.
-	notAPath = regexp.MustCompile(`\\(?:begin|end|label|\w*ref|cite\w*|usepackage|documentclass|texttt|path|url)(?:\[[^\]]*\])?\{[^}]*\}|\bimport\s+"[^"]*"`)
-	// chapterMarkup tells a part of the text from an included table, plot or number.
-	chapterMarkup = regexp.MustCompile(`\\(?:chapter|(?:sub)*section|paragraph|result|cite\w*|\w*ref|input|includegraphics)\b|` +
-		`\\begin\{(?:abstract|document)\}|(?m:^\s*=+ |^#import\b)`)
-	imageKinds = []string{".pdf", ".png", ".jpg", ".jpeg", ".eps", ".svg"}
+	notAPath    = regexp.MustCompile(`\\(?:begin|end|label|\w*ref|cite\w*|usepackage|documentclass|texttt|path|url)(?:\[[^\]]*\])?\{[^}]*\}|\bimport\s+"[^"]*"`)
+	heading     = regexp.MustCompile(`\\(?:chapter|(?:sub)*section|paragraph)\b|\\begin\{(?:abstract|document)\}|(?m:^\s*=+ )`)
+	tableOrPlot = regexp.MustCompile(`\\begin\{(?:\w*tabular|longtable|\w*picture)`)
+	proseMarkup = regexp.MustCompile(`\\(?:result|cite\w*|\w*ref|input|includegraphics)\b|#import\b`)
+	imageKinds  = []string{".pdf", ".png", ".jpg", ".jpeg", ".eps", ".svg"}
 	// otherKinds are neither a figure nor a table. Those in documentKinds count only if a command includes them.
 	otherKinds = slices.Concat(documentKinds, []string{".bib", ".bbl", ".csl"})
 )
@@ -36,7 +36,7 @@ func FindIncluded(files fs.FS) []string {
 		for file := range s.listIncluded() {
 			text, err := fs.ReadFile(files, file)
 			isCode := strings.Contains(s.text, `import "`+strings.TrimPrefix(file, path.Dir(s.file)+"/"))
-			found[file] = found[file] || err == nil && !isCode && !chapterMarkup.Match(text)
+			found[file] = found[file] || err == nil && !isCode && !isChapter(text)
 		}
 		for _, match := range argument.FindAllStringSubmatch(notAPath.ReplaceAllString(s.stripComments(), " "), -1) {
 			for _, file := range s.resolve(files, inPaper, match[1]) {
@@ -46,6 +46,11 @@ func FindIncluded(files fs.FS) []string {
 	}
 	maps.DeleteFunc(found, func(_ string, isIncluded bool) bool { return !isIncluded })
 	return slices.Sorted(maps.Keys(found))
+}
+
+// isChapter tells a part of the text from an included table, plot or number.
+func isChapter(text []byte) bool {
+	return heading.Match(text) || proseMarkup.Match(text) && !tableOrPlot.Match(text)
 }
 
 // resolve returns the images and data files that a name may stand for. If none is relative to the document or to a

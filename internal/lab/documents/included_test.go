@@ -27,7 +27,7 @@ func TestFindIncluded(t *testing.T) {
 		"tables, numbers and data": {
 			files{
 				"paper/paper.tex": `\input{main-table} \input{numbers.tex} \addplot table {data/cdf.csv};`, "paper/data/cdf.csv": "",
-				"paper/main-table.tex": `\begin{tabular}{r} 1 \end{tabular}`, "paper/numbers.tex": `\newcommand{\fit}{0.98}`,
+				"paper/main-table.tex": `\begin{tabular}{r} \cite{a} 1 \end{tabular}`, "paper/numbers.tex": `\newcommand{\fit}{0.98}`,
 			},
 			[]string{"paper/data/cdf.csv", "paper/main-table.tex", "paper/numbers.tex"},
 		},
@@ -35,6 +35,7 @@ func TestFindIncluded(t *testing.T) {
 			files{"paper/paper.tex": `\include{a/b/one}`, "paper/a/b/one.tex": `\section{One} \includegraphics{plot}`, "paper/a/b/plot.pdf": ""},
 			[]string{"paper/a/b/plot.pdf"},
 		},
+		"prose without a heading": {files{"paper/paper.tex": `\input{intro}`, "paper/intro.tex": `It takes \result{a/b.c} s.`}, nil},
 		"comments, labels, styles and drafts": {
 			files{
 				"paper/paper.tex": "\\documentclass{acm} \\label{plot} \\bibliography{refs.bib} \\input{glyphtounicode}\n% \\includegraphics{plot}",
@@ -63,4 +64,11 @@ func TestFindIncluded(t *testing.T) {
 		}
 		assert.Equal(t, c.want, FindIncluded(tree), name)
 	}
+}
+
+func TestScriptOutputIsNeverTakenForAGeneratedFile(t *testing.T) {
+	tree := fstest.MapFS{"paper/paper.tex": {Data: []byte(`\input{script-output/tables/a} \includegraphics{script-output/figures/b} \input{tables/c}`)}}
+	used := map[string]bool{}
+	assert.NoError(t, AddUsed(used, tree, nil, nil))
+	assert.Equal(t, map[string]bool{ValuesTeX: true, "paper/tables/c.tex": true}, used)
 }

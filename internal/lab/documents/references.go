@@ -104,6 +104,9 @@ func (s *sourceFile) listGenerated(files fs.FS) (generated, shadowed []string) {
 // hasOwnFile reports whether a chapter refers to a file of the author's, such as chapters/results/figures/photo.png.
 // A name without a directory can be anywhere in paper/, because of a \graphicspath here or in the including document.
 func (s *sourceFile) hasOwnFile(files fs.FS, name string) bool {
+	if strings.HasPrefix(path.Join("paper", name), scriptOutput) { // It doesn't exist until the script has run.
+		return true
+	}
 	mayBeAnywhere := !strings.Contains(name, "/") && (path.Dir(s.file) != "paper" || strings.Contains(s.text, `\graphicspath`))
 	var dirs []string
 	for dir := path.Dir(s.file); dir != "."; dir = path.Dir(dir) {
