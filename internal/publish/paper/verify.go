@@ -172,7 +172,7 @@ func (v *Verification) skipOwnFiles(files fs.FS, p publication) {
 		}
 	}
 	for _, file := range slices.Compact(slices.Sorted(slices.Values(included))) {
-		if generated[file] == "" && p.after.Files[file] == "" && !v.isDifferent(file) {
+		if generated[file] == "" && p.after.Files[file] == "" && file != lockfile.Path && !v.isDifferent(file) {
 			v.Skipped = append(v.Skipped, FileProblem{file, "repro didn't generate it, so it may be out of date"})
 		}
 	}
