@@ -23,6 +23,14 @@ func (c Checkout) LivePages(store *datasets.Store) (serve.Config, error) {
 	return c.session().livePages(context.Background(), store)
 }
 
+// PrepareReport draws the report as `repro serve` does, in the program that carries these files, and returns its directory.
+// The caller must remove that directory if it isn't c.Report.
+func (c Checkout) PrepareReport(carried fs.FS, notes io.Writer) string {
+	s := c.session()
+	s.code, s.carried = sourcesIn(carried), carried
+	return (&fullReport{session: s, notes: notes}).prepare()
+}
+
 // Environment is what the live pages replay trials in.
 func (Checkout) Environment(store *datasets.Store, cells serve.Cells) serve.Environment {
 	return environment(store, cells)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"math"
 	"os"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/memo"
 	"github.com/swimlab/swimlab/internal/lab/notes"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/publish/figures"
@@ -79,7 +79,12 @@ func (s Site) whole(place int, evaluate func(*run.Plan) (*figures.Outcome, error
 	if err != nil {
 		return report.Page{}, err
 	}
+	preview := previewOf(s.project, o)
+	o = cmp.Or(preview, o)
 	page := fillPage(o, s.Pages[place], s.commit)
+	if preview != nil { // Only a run can tell how many trials were computed here, and how long they take.
+		page.Origin, page.Change = provenance.JoinSentences(describePreview(o.Plan), describeWorlds(o.Plan.Worlds())), nil
+	}
 	if d := o.Plan.Definition; page.Change != nil && !isServed(s.project, d) {
 		page.Change.Elsewhere = d.Argument()
 	}
@@ -154,7 +159,7 @@ func siteWith(project *lab.Project, r run.Request, entries []entry, claims, asWr
 			answers, _ := json.Marshal(page.Answers) // as `repro scorecard --format json` does
 			page.MadeOf = fmt.Sprintln(e.stamp, page.Paper, string(answers), OriginOfOtherParts(page.Answers), figures.StampQuotes(project, d, r.Profile))
 			for _, line := range page.Answers {
-				page.MadeOf += fmt.Sprint(line.Grids())
+				page.MadeOf += fmt.Sprint(line.Grids(), memo.ContentSum(page.Plots[line.Item].Committed))
 			}
 			for _, c := range page.Claims {
 				for _, control := range c.Controls {
@@ -245,9 +250,7 @@ func Titles(project *lab.Project, plans []*run.Plan) []string {
 func fillPage(o *figures.Outcome, page report.Page, commit string) report.Page {
 	d, p := o.Plan.Definition, o.Plan
 	page.Method, page.Warnings, page.Definition = paragraphs(d.Method), pageWarnings(o), d.Text()
-	for _, name := range slices.Sorted(maps.Keys(o.Missing)) {
-		page.Missing = append(page.Missing, name+": "+o.Missing[name])
-	}
+	page.Missing = listMissing(o)
 	page.Setup, page.Settings = Setup(p), p.SettingTables(p.ListSettings())
 	page.Values = TabulateValues(o)
 	page.Provenance = []provenance.Field{

@@ -61,6 +61,9 @@ func TestAReferenceIsRecomputedInPartAndDrawnFromWhole(t *testing.T) {
 		unchecked, err := l.Load(p)
 		require.NoError(t, err)
 		assert.ErrorContains(t, unchecked.Need([]int{0}), "have not been checked on this machine")
+		unconfirmed, err := l.LoadUnconfirmed(p)
+		require.NoError(t, err)
+		assert.Equal(t, all.Digest(p.All()), unconfirmed.Digest(p.All()), "the report can show them meanwhile")
 
 		assert.Equal(t, computed, runAll(t, l, p).Total, recompute)
 		assert.Equal(t, Origins{Recomputed: computed, Read: 240 - computed}, p.Origins(), recompute)
@@ -116,6 +119,9 @@ func TestAChangedProtocolMakesTheReferenceStale(t *testing.T) {
 	results, err := l.Load(p)
 	require.NoError(t, err)
 	assert.ErrorContains(t, results.Need([]int{0}), "is stale")
+	contradicted, err := l.LoadUnconfirmed(p)
+	require.NoError(t, err)
+	assert.Nil(t, contradicted, "not even the report shows stale results")
 
 	// A run stops at its first mismatch, so any of the other trials may be missing.
 	l, p = planOn(t, root, "wait.yaml", nil)

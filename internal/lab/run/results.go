@@ -2,6 +2,7 @@ package run
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -47,12 +48,26 @@ func (e *NotRun) Error() string { return e.Reason }
 // Load reads what the store holds of a plan, and its references if the trials that are
 // recomputed confirm them. It runs nothing.
 func (l *Runner) Load(p *Plan) (*Results, error) {
-	r := &Results{Plan: p, Trials: make([][]trial.Observations, len(p.Cells)), Absent: make([]string, len(p.Cells))}
-	r.MemberCommand = l.MemberCommand(p)
 	unchecked, err := l.whyUnchecked(p)
 	if err != nil {
 		return nil, err
 	}
+	return l.load(p, unchecked)
+}
+
+// LoadUnconfirmed is [Runner.Load] with the stored results that no run on this machine has confirmed yet. It returns nil if
+// there are none, or if a trial has contradicted them. They may be shown as such, but no claim may be evaluated on them.
+func (l *Runner) LoadUnconfirmed(p *Plan) (*Results, error) {
+	if _, isUnconfirmed := errors.AsType[*NotRun](l.checkReferences(p)); !isUnconfirmed {
+		return nil, nil
+	}
+	return l.load(p, "")
+}
+
+// load leaves out the stored results if unchecked gives a reason to.
+func (l *Runner) load(p *Plan, unchecked string) (*Results, error) {
+	r := &Results{Plan: p, Trials: make([][]trial.Observations, len(p.Cells)), Absent: make([]string, len(p.Cells))}
+	r.MemberCommand = l.MemberCommand(p)
 	for i, c := range p.Cells {
 		switch {
 		case c.Source == Unavailable:
@@ -169,6 +184,9 @@ func (p *Plan) asked() string {
 	}
 	return p.Definition.Argument() + " --profile " + string(p.Profile)
 }
+
+// Command is the command that runs the plan's trials, unless the user has changed the plan.
+func (p *Plan) Command() string { return "repro run " + p.asked() }
 
 // Lacks says that the plan has no cell that a filter wants, and why: the profile
 // leaves them out, or the user did for this call.

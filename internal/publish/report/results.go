@@ -119,6 +119,9 @@ type answer struct {
 	Figure *figureView // nil if the page has no plot of it
 	// Tables have our data for a published table.
 	Tables []table.Table
+	// Missing stands where its plot or tables would. CommittedPlot is the URL of the plot from paper/figures that is shown meanwhile.
+	Missing       []Missing
+	CommittedPlot string
 }
 
 // figureView is a figure with the path of its files, without an extension.
@@ -129,9 +132,8 @@ type figureView struct {
 
 // placeFigures puts each published result's plot and tables into its answer, and returns the figures that remain.
 func (p Page) placeFigures() (answers []answer, others []figureView) {
-	var names []string
+	names := p.figureNames()
 	for _, f := range p.Figures {
-		names = append(names, path.Base(f.ID))
 		others = append(others, figureView{f, path.Base(p.ID) + "/" + path.Base(f.ID)})
 	}
 	for _, line := range p.Answers {
@@ -145,9 +147,19 @@ func (p Page) placeFigures() (answers []answer, others []figureView) {
 	return answers, others
 }
 
-// findTables returns the page's tables that are named after a published table, such as table5 and table5-full for Table V.
+func (p Page) figureNames() (names []string) {
+	for _, f := range p.Figures {
+		names = append(names, path.Base(f.ID))
+	}
+	return names
+}
+
+// findTables returns the page's tables that have our data for a published table.
 func (p Page) findTables(line scorecard.Line) []table.Table {
-	return slices.DeleteFunc(slices.Clone(p.Tables), func(t table.Table) bool {
-		return !isTable(line) || !slices.Contains(strings.Split(path.Base(t.ID), "-"), define.ShortName(line.Item))
-	})
+	return slices.DeleteFunc(slices.Clone(p.Tables), func(t table.Table) bool { return !isTableOf(line, path.Base(t.ID)) })
+}
+
+// isTableOf reports whether a table is named after a published table, as table5 and table5-full are after Table V.
+func isTableOf(line scorecard.Line, name string) bool {
+	return isTable(line) && slices.Contains(strings.Split(name, "-"), define.ShortName(line.Item))
 }

@@ -92,8 +92,8 @@ type Page struct {
 	Claims []judge.Claim
 	// Warnings are shown before everything else.
 	Warnings []string
-	// Missing says of each figure and table that is absent or incomplete why it is.
-	Missing    []string
+	// Missing says of each figure and table that is absent or incomplete why it is. Each entry has one name.
+	Missing    []Missing
 	Provenance []provenance.Field
 	// Definition is the experiment's definition file, shown folded.
 	Definition string
@@ -248,6 +248,7 @@ type pageView struct {
 	Claims       []claimView
 	Results      []answer
 	OtherFigures []figureView
+	OtherMissing []Missing
 	Script       string
 	// Integrity is the checksum of a script from the network.
 	Integrity string
@@ -257,6 +258,7 @@ func (s Site) view(p Page, localScript bool) pageView {
 	root := strings.Repeat("../", strings.Count(p.ID, "/"))
 	v := pageView{Page: p, Site: s, Root: root, Folder: path.Base(p.ID) + "/", Script: ScriptURL, Integrity: scriptIntegrity}
 	v.Results, v.OtherFigures = p.placeFigures()
+	v.OtherMissing = p.placeMissing(v.Results)
 	if localScript {
 		v.Script, v.Integrity = root+"assets/"+ScriptName, ""
 	}

@@ -184,12 +184,12 @@ func TestRatioBeyondTheAxisIsNotAnOrdinaryDot(t *testing.T) {
 	assert.Contains(t, write(t, s)["index.html"], "▸")
 }
 
-func TestMissingFiguresShareOneNotice(t *testing.T) {
+func TestMissingFiguresShareOneNoticePerReason(t *testing.T) {
 	s := example()
-	s.Pages[1].Missing = []string{"a: its trials have not run", "b: nor have these"}
+	s.Pages[1].Missing = []Missing{{[]string{"a"}, "run `x`"}, {[]string{"b"}, "fetch the dataset"}, {[]string{"c"}, "run `x`"}}
 	page := write(t, s)["swim2002/fig4.html"]
-	assert.Equal(t, 1, strings.Count(page, `class="warning"`))
-	assert.Regexp(t, `(?s)Data is missing for 2 of.*nor have these`, page)
+	assert.Equal(t, 2, strings.Count(page, `class="missing"`))
+	assert.Regexp(t, `(?s)Data is missing for a, c: run <code>x</code>\..*for b: fetch the dataset\.`, page)
 }
 
 func TestBackticksBecomeCode(t *testing.T) {
