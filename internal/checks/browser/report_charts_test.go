@@ -32,7 +32,7 @@ sweep:
 trials: 3
 measure: [messages_sent]
 figures:
-  - {name: load, title: Load, x: members, y: mean(messages_sent), series: config}
+  - {name: load, title: Load, x: members, y: mean(messages_sent), series: config, y_axis: {label: Load, unit: messages}}
 `
 
 // openReport serves the report of a new workspace that has no ECharts. It also returns a function that runs repro there.
@@ -75,11 +75,31 @@ func TestEarlierReportShowsWholeTooltipsOnceEChartsIsInstalled(t *testing.T) {
 		chart := locate(`document.querySelector(".chart")`)
 		b.do(chromedp.MouseEvent(input.MouseMoved, (chart.Left+chart.Right)/2, (chart.Top+chart.Bottom)/2))
 		b.until(fmt.Sprintf(`%s?.style.opacity !== "0" && %[1]s?.getAnimations().length === 0`, tooltip))
-		assert.Regexp(t, `(?i)members.* 6.*slower: \d`, value[string](b, tooltip+".textContent"))
+		assert.Regexp(t, `(?i)members.* 6Load.*slower: [\d.]{1,4} messages( \[[\d.]{1,4}, [\d.]{1,4}\])?$`, value[string](b, tooltip+".textContent"))
 		tip := locate(tooltip)
 		isInside := chart.Left <= tip.Left && tip.Right <= chart.Right && chart.Top <= tip.Top && tip.Bottom <= chart.Bottom
 		assert.True(t, isInside, "at %v, the tooltip %v leaves the chart %v", screen, tip, chart)
 		assert.True(t, value[bool](b, `(e => e.scrollWidth <= e.clientWidth)(`+tooltip+`)`), "at %v, the text overflows", screen)
 	}
 	b.stayedHome()
+}
+
+func TestTooltipsHaveUnitsAndFewDigits(t *testing.T) {
+	script := os.Getenv("SWIMLAB_ECHARTS")
+	if script == "" {
+		t.Skip("SWIMLAB_ECHARTS does not name a copy of echarts.min.js")
+	}
+	b, repro := openReport(t)
+	repro("assets", script)
+	b.do(chromedp.Reload())
+	const tooltip = `(points => Object.assign(document.createElement("p"), { innerHTML: swimlab.tooltip("x", [], 0, "", false, "", %q)(points) }).textContent)`
+	for _, c := range []struct{ point, unit, want string }{
+		{`1.5838, 1.2293, 2.7834`, "% of SWIM", "1.58% of SWIM [1.23, 2.78]"},
+		{`123456.7, null, null`, " bytes", "123457 bytes"},
+		{`1.0012, 1.0004, 1.0021`, "", "1.001 [1, 1.002]"},
+		{`0.00012345, 0, "∞"`, " s", "0.000123 s [0, ∞)"},
+	} {
+		shown := value[string](b, fmt.Sprintf(tooltip+`({ seriesName: "y", color: "red", value: [0.0625, %s] })`, c.unit, c.point))
+		assert.Equal(t, "x 0.0625y: "+c.want, shown)
+	}
 }

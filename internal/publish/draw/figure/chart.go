@@ -90,8 +90,9 @@ func (f Figure) fillChart(base *charts.Line, looks []look) map[string]any {
 	base.SetGlobalOptions(
 		charts.WithGridOpts(opts.Grid{Left: "64", Right: "40", Top: "44", Bottom: "96"}),
 		charts.WithTooltipOpts(opts.Tooltip{
-			Trigger:   "axis",
-			Formatter: script("swimlab.tooltip(%s, %s, %s, %s, %s)", f.X.Title(), f.tickNames(), f.Y.zero.value, f.Y.zero.label, f.X.Ticks != nil),
+			Trigger: "axis",
+			Formatter: script("swimlab.tooltip(%s, %s, %s, %s, %s, %s, %s)",
+				f.X.Title(), f.tickNames(), f.Y.zero.value, f.Y.zero.label, f.X.Ticks != nil, f.Y.Label, f.Y.unitSuffix()),
 		}),
 		charts.WithDataZoomOpts(opts.DataZoom{Type: "slider", XAxisIndex: 0, FilterMode: "none"}),
 		charts.WithXAxisOpts(f.chartX(x)), charts.WithYAxisOpts(f.chartY(y)),

@@ -100,8 +100,19 @@ var swimlab = (function () {
 
   function html(s) { return echarts.format.encodeHTML(s); }
 
-  function text(value) {
-    return typeof value === "number" ? String(Number(value.toPrecision(5))) : "";
+  /** @type {(value: unknown, digits: number) => string} a number in significant digits, but with its whole integer part */
+  function round(value, digits) {
+    if (typeof value !== "number") return "";
+    return String(Math.abs(value) >= Math.pow(10, digits) ? Math.round(value) : Number(value.toPrecision(digits)));
+  }
+
+  function text(value) { return round(value, 5); }
+
+  /** @type {(low: unknown, high: unknown) => number} three digits, or up to five if the ends of an interval need them to differ */
+  function countDigits(low, high) {
+    var digits = 3;
+    while (digits < 5 && low < high && round(low, digits) === round(high, digits)) digits++;
+    return digits;
   }
 
   function nameOf(value, names) {
@@ -125,16 +136,17 @@ var swimlab = (function () {
     return function (value) { return value <= place * 1.0001 ? name : value < first ? "" : text(value); };
   }
 
-  // tooltip lists each series' value at one x, with its interval.
-  function tooltip(label, names, place, name, hasCategories) {
-    var show = place > 0 ? fromZero(place, name) : text;
+  // tooltip lists each series' value at one x, with its interval. unit follows each value, and quantity stands above them.
+  function tooltip(label, names, place, name, hasCategories, quantity, unit) {
     return function (points) {
       var lines = [];
       [].concat(points).forEach(function (p) {
         if (!Array.isArray(p.value) || p.value.length !== 4) return;
         if (lines.length === 0) lines.push("<b>" + html(label) + " " + html(nameOf(p.value[0], names) || (hasCategories ? "" : text(p.value[0]))) + "</b>");
-        var line = dot(p) + html(p.seriesName) + ": <b>" + show(p.value[1]) + "</b>";
+        if (lines.length === 1 && quantity) lines.push(html(quantity));
         var low = p.value[2], high = p.value[3]; // An unbounded end is a text.
+        function show(value) { return place > 0 && value <= place * 1.0001 ? name : round(value, countDigits(low, high)); }
+        var line = dot(p) + html(p.seriesName) + ": <b>" + show(p.value[1]) + "</b>" + html(unit);
         if (typeof low === "number" || low === "-∞") {
           line += (low === "-∞" ? " (-∞" : " [" + show(low)) + ", " + (high === "∞" ? "∞)" : show(high) + "]");
         }
@@ -184,7 +196,7 @@ var swimlab = (function () {
       if (!Array.isArray(p.value) || typeof p.value[3] !== "string") return "";
       var line = dot(p) + "<b>" + html(p.value[3]) + "</b>";
       if (p.seriesName) line += ", " + html(p.seriesName);
-      if (p.value[2] > 0) line += "<br>height " + text(p.value[2]) + " " + html(unit);
+      if (p.value[2] > 0) line += "<br>height " + round(p.value[2], 3) + " " + html(unit);
       return line;
     };
   }

@@ -199,7 +199,7 @@ func (d Dots) place(panel DotPanel) placedPanel {
 			if dot.beyond != 0 {
 				dot.value = tickText(number.Rounded(v, 2))
 			}
-			dot.text = d.Rows[int(s.X[k])] + ": " + number.Rounded(v, 4)
+			estimate := Estimate{Value: v}
 			if s.hasInterval() && s.Low[k] < s.High[k] {
 				dot.low, dot.high = placeOf(s.Low[k]), placeOf(s.High[k])
 				if s.Low[k] < r.min && dot.low == start && placed.gap == 0 { // An interval that is cut off runs on to the frame.
@@ -208,8 +208,9 @@ func (d Dots) place(panel DotPanel) placedPanel {
 				if s.High[k] > r.max {
 					dot.high = 1 + dotOverhang
 				}
-				dot.text += " " + number.Bracketed(number.Rounded(s.Low[k], 4), number.Rounded(s.High[k], 4))
+				estimate.Low, estimate.High = s.Low[k], s.High[k]
 			}
+			dot.text = d.Rows[int(s.X[k])] + ": " + estimate.tooltipText(panel.Axis.unitSuffix())
 			placed.dots[i] = append(placed.dots[i], dot)
 		}
 	}

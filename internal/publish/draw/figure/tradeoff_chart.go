@@ -6,8 +6,6 @@ import (
 	"github.com/go-echarts/go-echarts/v2/charts"
 	"github.com/go-echarts/go-echarts/v2/opts"
 	"github.com/go-echarts/go-echarts/v2/types"
-
-	"github.com/swimlab/swimlab/internal/text/number"
 )
 
 // fillTradeOffChart is fillChart for a trade-off plot. Both axes run from 0 to 1, so that the chart
@@ -83,10 +81,4 @@ func (r ruler) chartAxis(titleGap int) map[string]any {
 }
 
 // describe returns a line of a tooltip, such as "Time (s): 9.5 [9.1, 9.9]".
-func (e Estimate) describe(a Axis) string {
-	text := a.Title() + ": " + number.Measured(e.Value, nil)
-	if e.hasInterval() {
-		text += " " + number.Bracketed(number.Measured(e.Low, nil), number.Measured(e.High, nil))
-	}
-	return text
-}
+func (e Estimate) describe(a Axis) string { return a.Title() + ": " + e.tooltipText("") }
