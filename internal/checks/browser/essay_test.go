@@ -252,3 +252,12 @@ func TestHintsAndCaptionsFollowTheTask(t *testing.T) {
 	assert.Empty(t, f.read(".hint"))
 	assert.Regexp(t, `passes [BE]’s ack on to [BE]`, f.read(".caption"))
 }
+
+// At this instant, member I hears that both D and E are dead.
+func TestCaptionNamesTheEventThatSolvesTheTask(t *testing.T) {
+	b := newBrowser(t)
+	b.openEssay("?gossip=3.134:stall:4&gossip.t=29.174#gossip")
+	f := b.scrollToFigure("gossip")
+	assert.Contains(t, f.read(".task + .task output"), "Member E is running")
+	assert.Equal(t, "I hears “E dead”.", f.read(".caption"))
+}

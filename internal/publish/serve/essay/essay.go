@@ -48,12 +48,14 @@ type Task struct {
 	SolvedAt float64 `json:"solvedAt,omitempty"` // 0 if the run does not solve it
 	Outcome  string  `json:"outcome,omitempty"`  // tells the reader what happened
 	Example  string  `json:"example"`            // actions that solve it
+	// Event is the one that solves it, if a single event does. Others may happen at the same instant.
+	Event event `json:"event,omitzero"`
 }
 
 // task is a challenge shown under a figure, such as getting a healthy member declared dead. R is the type of the figure's
 // run.
 type task[R any] struct {
-	judge   func(R) (solvedAt float64, outcome string)
+	judge   func(R) (solving event, outcome string)
 	example string
 }
 
@@ -61,8 +63,12 @@ type task[R any] struct {
 // reader has solved in run, and when.
 func judgeTasks[R any](tasks []task[R], run R) (judged []Task) {
 	for _, t := range tasks {
-		at, outcome := t.judge(run)
-		judged = append(judged, Task{at, outcome, t.example})
+		solving, outcome := t.judge(run)
+		result := Task{SolvedAt: solving.At, Outcome: outcome, Example: t.example}
+		if solving.Kind != "" {
+			result.Event = solving
+		}
+		judged = append(judged, result)
 	}
 	return judged
 }

@@ -139,7 +139,7 @@ func TestLifeguardMakesTheDifferenceWheneverTheReaderClicks(t *testing.T) {
 			run := runGroup(t, figure, fmt.Sprintf("%d:overload:2", second))
 			accused, _ := findSlowAccuser(run)
 			spared, _ := findHarmlessOverload(run)
-			assert.Equal(t, []bool{accuses, !accuses}, []bool{accused > 0, spared > 0}, "%s at %d s", figure, second)
+			assert.Equal(t, []bool{accuses, !accuses}, []bool{accused.At > 0, spared.At > 0}, "%s at %d s", figure, second)
 		}
 	}
 }

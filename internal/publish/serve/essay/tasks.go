@@ -7,7 +7,8 @@ import (
 	"github.com/swimlab/swimlab/internal/text/number"
 )
 
-// Each find function judges one task. It returns when the run solved it and what happened, or 0.
+// Each find function judges one task. It returns when the run solved it, or 0, and what happened. The time comes as the event
+// that solved the task, or as an event without a kind if no single one did.
 
 // slowMember is the member that the tasks ask the reader to overload.
 const slowMember = 2
@@ -50,7 +51,7 @@ func (r *GroupRun) hasDone(id int, kind string, from, to float64) bool {
 // findCrashKnownToAll returns the time at which every running member listed a
 // crashed member as dead, and a message for the reader. It returns 0 if that
 // never happened.
-func findCrashKnownToAll(r *GroupRun) (float64, string) {
+func findCrashKnownToAll(r *GroupRun) (event, string) {
 	for _, crash := range r.eventsOf(crashed, 0, r.End) {
 		told := 0
 		for _, e := range r.eventsOf(dead, crash.At, r.End) {
@@ -65,76 +66,76 @@ func findCrashKnownToAll(r *GroupRun) (float64, string) {
 				if told > 0 {
 					how = number.Counted(told, "member") + " learned it from gossip."
 				}
-				return e.At, fmt.Sprintf("Everybody knew %.0f seconds after member %c crashed. %s", e.At-crash.At, letter(e.About), how)
+				return e, fmt.Sprintf("Everybody knew %.0f seconds after member %c crashed. %s", e.At-crash.At, letter(e.About), how)
 			}
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findFatalDrop looks for a message that the reader dropped, after which the
 // prober declared its healthy target dead. It returns the time of that false
 // positive and a message for the reader, or 0.
-func findFatalDrop(r *GroupRun) (float64, string) {
+func findFatalDrop(r *GroupRun) (event, string) {
 	for _, m := range r.Messages {
 		if m.Lost != "dropped" {
 			continue
 		}
 		for _, e := range r.eventsOf(dead, m.Ended, m.Ended+r.Period) {
 			if e.By == int(m.probe.Prober) && e.About == int(m.Target) && r.conditionAt(e.About, e.At) == healthy {
-				return e.At, fmt.Sprintf("One lost %s was enough: member %c declared healthy member %c dead.",
+				return e, fmt.Sprintf("One lost %s was enough: member %c declared healthy member %c dead.",
 					m.Kind, letter(e.By), letter(e.About))
 			}
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findRescuedProbe returns the time at which an indirect prober got an ack
 // back to the original prober, and a message for the reader. It returns 0 if
 // that never happened.
-func findRescuedProbe(r *GroupRun) (float64, string) {
+func findRescuedProbe(r *GroupRun) (event, string) {
 	for _, m := range r.Messages {
 		if m.Kind == "ack" && m.Helped && m.To == int(m.probe.Prober) && m.Lost == "" && m.Ended <= r.End {
-			return m.Ended, fmt.Sprintf("Member %c got no ack from %c, but %c did, and passed it on at %.0f s.",
+			return event{At: m.Ended}, fmt.Sprintf("Member %c got no ack from %c, but %c did, and passed it on at %.0f s.",
 				letter(m.To), letter(int(m.Target)), letter(m.From), m.Sent)
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findExpulsion returns the first time at which all other running members
 // listed a healthy member as dead, and a message for the reader. It returns 0
 // if that never happened.
-func findExpulsion(r *GroupRun) (float64, string) {
+func findExpulsion(r *GroupRun) (event, string) {
 	for _, e := range r.Events {
 		if r.conditionAt(e.About, e.At) == healthy && (e.Kind == dead || e.Kind == healthy) && r.isUnanimous(e.About, dead, e.At) {
-			return e.At, fmt.Sprintf("Member %c is running, yet everybody lists it as dead. It has no way to correct them.", letter(e.About))
+			return e, fmt.Sprintf("Member %c is running, yet everybody lists it as dead. It has no way to correct them.", letter(e.About))
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findRefutation returns the time at which a suspect's refutation had made
 // every running member list it as alive again, and a message for the reader.
 // It returns 0 if that never happened.
-func findRefutation(r *GroupRun) (float64, string) {
+func findRefutation(r *GroupRun) (event, string) {
 	for _, e := range r.eventsOf(alive, 0, r.End) {
 		entry := r.Lists[e.By][e.About]
 		before := entry.valueAt(e.At - justBefore)
 		// A restart ends a suspicion too, but refutes nothing.
 		if before.State == suspect && r.hasDone(e.About, "refute", 0, e.At) && r.isUnanimous(e.About, alive, e.At) {
-			return e.At, fmt.Sprintf("Member %[1]c raised its incarnation, and “%[1]c alive #%[2]d” overrode “%[1]c suspect #%[3]d”.",
+			return e, fmt.Sprintf("Member %[1]c raised its incarnation, and “%[1]c alive #%[2]d” overrode “%[1]c suspect #%[3]d”.",
 				letter(e.About), entry.valueAt(e.At).Incarnation, before.Incarnation)
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findSlowAccuser returns the time at which slowMember, which the reader is
 // asked to overload, itself declared a healthy member dead, and a message for
 // the reader. It returns 0 if that never happened.
-func findSlowAccuser(r *GroupRun) (float64, string) {
+func findSlowAccuser(r *GroupRun) (event, string) {
 	for _, e := range r.eventsOf(dead, 0, r.End) {
 		if e.By != slowMember || e.Hearsay || r.conditionAt(e.About, e.At) != healthy {
 			continue
@@ -144,12 +145,12 @@ func findSlowAccuser(r *GroupRun) (float64, string) {
 		refutes := func(u update) bool { return u.Member == e.About && u.State == alive && u.Incarnation > accused }
 		for _, m := range r.Messages {
 			if arrived := m.Sent + r.Latency; m.To == e.By && arrived < e.At && e.At < m.Ended && slices.ContainsFunc(m.Updates, refutes) {
-				return e.At, fmt.Sprintf("%s The refutation had been lying in its inbox for %.0f seconds.", outcome, e.At-arrived)
+				return e, fmt.Sprintf("%s The refutation had been lying in its inbox for %.0f seconds.", outcome, e.At-arrived)
 			}
 		}
-		return e.At, outcome
+		return e, outcome
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findRecovery returns the first time after from at which all running members list each other as alive, or 0.
@@ -166,24 +167,24 @@ func (r *GroupRun) findRecovery(from float64) float64 {
 // findRecoveryFromSqueeze checks whether the reader dragged two members'
 // coordinates too close together. It returns when Vivaldi had brought the
 // error back below 5% and a message for the reader, or 0.
-func findRecoveryFromSqueeze(r *SpringRun) (float64, string) {
+func findRecoveryFromSqueeze(r *SpringRun) (event, string) {
 	squeezed, samples := false, 0
 	for _, f := range r.Frames {
 		rtt, distance := r.RTTs[f.Network][0][1], f.Places[0].distanceTo(f.Places[1])
 		if f.Verb != measure {
 			squeezed, samples = f.Verb == "move" && distance < 0.9*rtt, 0
 		} else if samples++; squeezed && f.Error < 0.05 {
-			return f.At, fmt.Sprintf("The spring pushed them apart. After %s, their distance is within 5%% of the round-trip time.",
+			return event{At: f.At}, fmt.Sprintf("The spring pushed them apart. After %s, their distance is within 5%% of the round-trip time.",
 				number.Counted(samples, "measurement"))
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findImpossibleTriangle checks whether the reader lengthened a link enough
 // to violate the triangle inequality. It returns a time a few seconds later
 // and a message for the reader, or 0.
-func findImpossibleTriangle(r *SpringRun) (float64, string) {
+func findImpossibleTriangle(r *SpringRun) (event, string) {
 	const struggle = 8 // seconds for which the reader watches the springs try
 	var lengthenings []frame
 	for _, f := range r.Frames {
@@ -195,11 +196,11 @@ func findImpossibleTriangle(r *SpringRun) (float64, string) {
 				break
 			}
 			if outcome := describeDetour(r.RTTs[f.Network], lengthened.By, lengthened.Peer); outcome != "" {
-				return f.At, outcome
+				return event{At: f.At}, outcome
 			}
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // describeDetour describes a violation of the triangle inequality: the fastest path from a to b through a third member. It

@@ -22,18 +22,18 @@ func (r *GroupRun) isSplit(t float64) (split bool) {
 
 // findSplitCluster returns the first time at which each side of a partition listed the other as dead, and a message for the
 // reader. It returns 0 if that never happened.
-func findSplitCluster(r *GroupRun) (float64, string) {
+func findSplitCluster(r *GroupRun) (event, string) {
 	for _, e := range r.eventsOf(dead, 0, r.End) {
 		if r.isSplit(e.At) {
-			return e.At, "Each side has declared the other dead, and no longer pings it. There are now two clusters."
+			return e, "Each side has declared the other dead, and no longer pings it. There are now two clusters."
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }
 
 // findHealedCluster returns the time at which a push/pull had reunited a split cluster, and a message for the reader. It
 // returns 0 if that never happened.
-func findHealedCluster(r *GroupRun) (float64, string) {
+func findHealedCluster(r *GroupRun) (event, string) {
 	for _, m := range r.Messages {
 		if m.Kind != "push/pull" || m.Lost != "" || !crossesPartition(m.From, m.To, len(r.Members)) {
 			continue
@@ -42,9 +42,9 @@ func findHealedCluster(r *GroupRun) (float64, string) {
 			continue
 		}
 		if healed := r.findRecovery(m.Ended); healed > 0 {
-			return healed, fmt.Sprintf("Member %c tried a push/pull with “dead” %c, and it got through. "+
+			return event{At: healed}, fmt.Sprintf("Member %c tried a push/pull with “dead” %c, and it got through. "+
 				"%.0f seconds later, everybody listed everybody as alive.", letter(m.From), letter(m.To), healed-m.Sent)
 		}
 	}
-	return 0, ""
+	return event{}, ""
 }

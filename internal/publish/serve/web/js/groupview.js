@@ -45,7 +45,8 @@ export class GroupView {
     const events = run.events.filter((e) => !(isLater && isRoutineGossip(run, e)) && !(this.chart === "scores" && e.kind === "confirm"));
     this.run = { ...run, events };
     this.periodsShown = run.verbs.includes("split") ? 5 : isLater ? 7 : run.verbs.includes("stall") ? 4 : 3;
-    this.solutions = run.tasks.flatMap(({ solvedAt: at }) => at ? [{ at, text: describeInstant(run, at) }] : []);
+    this.solutions = run.tasks.flatMap(({ solvedAt: at, event }) =>
+      at ? [{ at, text: event ? describeEvent(run, event) : describeInstant(run, at) }] : []);
     this.circle = new Circle(run);
     this.stops = [...run.messages.map((m) => m.sent + stepShare * run.latency), ...events.map((e) => e.at)];
     this.suspicions = this.chart === "timers" ? listSuspicions(run) : [];

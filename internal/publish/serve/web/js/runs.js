@@ -6,7 +6,7 @@
  */
 
 /**
- * @typedef {{solvedAt?: number, outcome?: string, example: string}} Task
+ * @typedef {{solvedAt?: number, outcome?: string, example: string, event?: GroupEvent}} Task
  * @typedef {{end: number, verbs: string[], tasks: Task[]}} Outline
  * @typedef {{condition: string, nextPeriod: number, awaitsAck: boolean, incarnation: number, healthScore: number}} Status
  * @typedef {{state: string, incarnation: number, began: number, deadline: number, confirmations: number}} Belief
