@@ -24,12 +24,18 @@ func TestLifeguardBoxShowsWhetherLifeguardRuns(t *testing.T) {
 	type lifeguard struct{ Ticked, Disabled, Runs bool }
 	b.open("/membership?members=8&preset=recommended")
 	assert.Equal(t, lifeguard{}, value[lifeguard](b, state))
+	for _, wanted := range []bool{false, true} {
+		if wanted {
+			b.do(chromedp.Evaluate(`document.querySelector("[name=lifeguard]").click()`, nil))
+		}
+		b.submit("[name=preset]", "patient")
+		assert.Equal(t, lifeguard{true, true, true}, value[lifeguard](b, state))
+		b.submit("[name=preset]", "deployed")
+		assert.Equal(t, lifeguard{wanted, false, wanted}, value[lifeguard](b, state), "the reader's own choice returns")
+	}
 	b.submit("[name=preset]", "patient")
-	assert.Equal(t, lifeguard{true, true, true}, value[lifeguard](b, state))
 	b.reload()
 	assert.Equal(t, lifeguard{true, true, true}, value[lifeguard](b, state))
-	b.submit("[name=preset]", "deployed")
-	assert.Equal(t, lifeguard{true, false, true}, value[lifeguard](b, state))
 
 	const patience = "members=24&slow=1&blocked=30s&duration=90s&lifeguard=true&preset=patient"
 	b.submit("#story", patience)

@@ -88,6 +88,22 @@ func TestAnOperatorFollowsTheNotesOfAQuestionInABrowser(t *testing.T) {
 	assert.Equal(t, "I run Consul or Serf. What explains what I see?", b.text(".questions [aria-current=true]"))
 }
 
+func TestLiteratureSaysThatALinkNamesNothing(t *testing.T) {
+	b := newBrowser(t)
+	for fragment, name := range map[string]string{"nonesuch": "nonesuch", "%E0": "%E0", "%E0:x": "%E0", "operators/nonesuch": "nonesuch"} {
+		b.do(chromedp.Navigate("about:blank"))
+		b.open("/literature.html#" + fragment)
+		assert.Contains(t, b.text(".unknown"), "No question or paper is named “"+name+"”")
+	}
+	b.do(chromedp.Click(`.questions a[href="#operators"]`, chromedp.ByQuery))
+	b.until(`document.querySelector(".unknown").hidden`)
+	for _, fragment := range []string{"", "#swim2002", "#operators/serf", "#vivaldi2004:what-we-found", "#swim%32002"} {
+		b.do(chromedp.Navigate("about:blank"))
+		b.open("/literature.html" + fragment)
+		assert.True(t, value[bool](b, `document.querySelector(".unknown").hidden`), fragment)
+	}
+}
+
 func TestLinkToASectionOfANoteOpensThatSection(t *testing.T) {
 	b := newBrowser(t)
 	b.do(chromedp.EmulateViewport(390, 720), chromedp.Navigate(b.base+"/source/vivaldi/README.md"))

@@ -37,10 +37,16 @@ export class ErrorChart {
     this.bottom = 10 ** (Math.floor(Math.log10(Math.max(bottom, 1e-3)) * 2) / 2);
   }
 
+  /** @returns {ReturnType<typeof paper>} the blank sheet */
+  clear() {
+    const sheet = paper(this.canvas);
+    sheet.g.fillStyle = ink("panel");
+    sheet.g.fillRect(0, 0, sheet.w, sheet.h);
+    return sheet;
+  }
+
   draw(at) {
-    const { g, w, h } = paper(this.canvas), f = this.replay;
-    g.fillStyle = ink("panel");
-    g.fillRect(0, 0, w, h);
+    const { g, w, h } = this.clear(), f = this.replay;
     this.left = 46; this.width = w - 46 - 50;
     const upper = 8, lower = h - 34;
     const X = (k) => this.left + k / (f.frames - 1) * this.width;
@@ -77,7 +83,10 @@ export class ErrorChart {
       g.globalAlpha = 0.4; g.fillRect(x - 0.5, upper - 1, 1, lower - upper + 1); g.globalAlpha = 1;
     }
     const now = Math.min(Math.round(at), f.frames - 1);
-    for (const [name, label] of [["p90", "p90"], ["median", "median"]]) {
+    // Each label stands at the end of its line, unless the ends are less than a line of text apart.
+    const high = Y(f.p90[f.frames - 1]), low = Y(f.median[f.frames - 1]), lineHeight = 13;
+    const medianAt = Math.max(low, upper + lineHeight), p90At = Math.min(high, medianAt - lineHeight);
+    for (const [name, labelAt] of [["p90", p90At], ["median", medianAt]]) {
       const values = f[name];
       const line = (to, alpha, width) => {
         g.globalAlpha = alpha; g.lineWidth = width; g.strokeStyle = ink(name);
@@ -91,7 +100,7 @@ export class ErrorChart {
       g.fillStyle = ink(name);
       g.beginPath(); g.arc(X(now), Y(values[now]), 3.2, 0, 7); g.fill();
       g.textAlign = "left";
-      g.fillText(label, this.left + this.width + 5, Y(values[f.frames - 1]));
+      g.fillText(name, this.left + this.width + 5, labelAt);
     }
     g.strokeStyle = ink("ink");
     g.lineWidth = 1;

@@ -116,8 +116,11 @@ function run(first) {
     mark("ready");
     if (!first) keep();
   }, () => {
-    replay = null;
+    replay = chart.replay = null;
     scene.clear();
+    chart.clear();
+    player.load(0, 0);
+    $("judged").textContent = "all pairs";
     for (const id of ["headline", "title", "subline", "event", "note"]) $(id).textContent = "";
     for (const id of ["legend", "events", "node", "names"]) $(id).replaceChildren();
     $("happens").hidden = true;
@@ -188,6 +191,7 @@ async function begin() {
   address = new Address(form, view);
   trial.fields();
   steps();
+  showStory();
   player.onpause = keep;
   await run(true);
 }
@@ -221,10 +225,10 @@ form.addEventListener("change", (e) => {
     if (!e.target.value) return;
     tell(new URLSearchParams(e.target.value));
   } else {
-    $("story").value = "";
     if (name === "experiment") trial.choose(e.target.value); else trial.cell();
   }
   steps();
+  showStory();
   form.requestSubmit();
 });
 $("speed").addEventListener("change", keep);
@@ -232,7 +236,19 @@ $("speed").addEventListener("change", keep);
 // tell sets the controls to what a story is of.
 function tell(story) {
   trial.choose(story.get("experiment") ?? "", story.get("cell") ?? "");
-  for (const [name, value] of story) if (!["experiment", "cell"].includes(name)) form.elements[name].value = value;
+  for (const el of listOwnSettings()) el.value = story.get(el.name) ?? el.defaultValue ?? el.value;
+}
+
+/** @type {() => (HTMLInputElement | HTMLSelectElement)[]} the settings that apply unless an experiment is chosen */
+const listOwnSettings = () => trial.chosen ? [] : [...$("own").querySelectorAll("[name]")];
+
+/** Selects the scenario that the settings amount to, if there is one. */
+function showStory() {
+  $("story").value = [...$("story").options].find(({ value }) => {
+    const story = new URLSearchParams(value);
+    return value && trial.isChosen(story.get("experiment") ?? "", story.get("cell") ?? "") &&
+      listOwnSettings().every((el) => el.disabled || el.value === (story.get(el.name) ?? el.defaultValue));
+  })?.value ?? "";
 }
 
 addEventListener("keydown", (e) => {
@@ -267,6 +283,8 @@ $("find").addEventListener("change", () => {
   if (replay.radius) Object.assign(camera, facing([i]));
   choose(i);
 });
+
+new ResizeObserver(() => player.redraw()).observe(stage); // The texts above and below it may need another line.
 
 // For measurements from outside: how long frames took, and the drawing of the last.
 globalThis.live = { player, scene, camera, get moment() { return moment; } };

@@ -4,7 +4,7 @@ const entries = [...document.querySelectorAll(".answers article")];
 const maps = [...document.querySelectorAll(".map svg")], choice = document.querySelector(".map select");
 let papers = [...maps[0].querySelectorAll(".paper")];
 const links = [...document.querySelectorAll(".questions a")];
-const trail = document.querySelector(".trail");
+const trail = document.querySelector(".trail"), unknown = document.querySelector(".unknown");
 
 // The papers of each question and path, in their order. Links to them keep the way back: #operators/serf.
 const steps = new Map();
@@ -24,13 +24,25 @@ function showTrail(way, paper) {
   trail.replaceChildren(link(way, document.getElementById(way).querySelector("h2").textContent), ` · ${at + 1} of ${all.length}`, ...step(all[at - 1], "Back", "prev"), ...step(all[at + 1], "Next", "next"));
 }
 
+/** @returns {string} the URL's fragment, which stays encoded if its encoding is invalid */
+function readFragment() {
+  const fragment = (location.hash || links[0].hash).slice(1);
+  try {
+    return decodeURIComponent(fragment);
+  } catch {
+    return fragment;
+  }
+}
+
 function show() {
   const map = maps.find((m) => m.dataset.map === new URLSearchParams(location.search).get("map")) ?? maps[0];
   for (const m of maps) m.toggleAttribute("hidden", m !== map);
   choice.value = map.dataset.map;
   papers = [...map.querySelectorAll(".paper")];
-  const [way, id = way] = decodeURIComponent((location.hash || links[0].hash).slice(1)).split(":")[0].split("/"); // A colon precedes a card's section.
+  const [way, id = way] = readFragment().split(":")[0].split("/"); // A colon precedes a card's section.
   const shown = entries.find((e) => e.id === id) ?? entries[0];
+  unknown.hidden = shown.id === id;
+  unknown.textContent = unknown.hidden ? "" : `No question or paper is named “${id}”, so this is the first question. Choose another from the list or the map.`;
   for (const e of entries) e.hidden = e !== shown;
   for (const a of links) a.ariaCurrent = a.hash.slice(1) === way ? "true" : null;
   showTrail(way, id);
@@ -56,7 +68,7 @@ function show() {
 function go() {
   show();
   if (!trail.hidden) trail.lastElementChild.focus({ preventScroll: true }); // the link that led here is gone
-  const section = location.hash.includes(":") && document.getElementById(decodeURIComponent(location.hash.slice(1)));
+  const section = location.hash.includes(":") && document.getElementById(readFragment());
   if (location.hash) requestAnimationFrame(() => (section || document.querySelector(".answers")).scrollIntoView());
 }
 

@@ -39,8 +39,8 @@ export function placeNames(scene, ends) {
 }
 
 /** @type {(scene: Scene, names: Name[]) => void} */
-export function drawNames({ canvas, replay, sx = [], sy = [] }, names) {
-  const { g } = paper(canvas);
+export function drawNames(scene, names) {
+  const { canvas, replay, sx = [], sy = [] } = scene, { g } = paper(canvas);
   Object.assign(g, { font: font(size), textAlign: "center", textBaseline: "middle", fillStyle: ink("ink"), lineJoin: "round" });
   for (const { host, dx, dy, half } of names) {
     const x = sx[host] + dx, y = sy[host] + dy, { city } = replay.places[host];
@@ -49,5 +49,6 @@ export function drawNames({ canvas, replay, sx = [], sy = [] }, names) {
     Object.assign(g, { strokeStyle: ink("halo"), lineWidth: 3.5 });
     g.strokeText(city, x, y);
     g.fillText(city, x, y);
+    scene.addName(host, x, y, half);
   }
 }

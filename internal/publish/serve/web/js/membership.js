@@ -17,6 +17,7 @@ const $ = (id) => document.getElementById(id);
 const form = $("controls"), stage = $("stage");
 const view = ["t", "speed", "observer", "case", "messages"];
 let replay, group, address, trial, told = -1, toldAt = -1, refreshed = 0;
+let wantsLifeguard = false; // what the reader or a scenario chose, although the protocol may include Lifeguard anyway
 
 const player = new Player({ rate: 1, step: 1, draw, clock: (at) => replay ? `${at.toFixed(2)} s of ${replay.end.toFixed(0)} s` : "" });
 const ring = new Ring(stage);
@@ -222,6 +223,7 @@ function run(first) {
 function clearTrial() {
   replay = timeline.replay = null;
   for (const id of ["headline", "subline", "blame", "accusers", "cases", "member", "counts", "clock"]) $(id).replaceChildren();
+  $("caveat").hidden = true;
   timeline.clear();
 }
 
@@ -232,6 +234,7 @@ function show(got, first) {
   told = toldAt = ring.chosen = ring.hovered = ring.observer = -1;
   ring.load(replay, group);
   $("ticker").hidden = Boolean(ring.tiers); // there is no corner for it
+  $("caveat").hidden = replay.options.slow < 2;
   timeline.load(replay, group);
   player.step = replay.period;
   $("account").replaceChildren();
@@ -271,6 +274,7 @@ async function begin() {
   address = new Address(form, view);
   if (!["experiment", ...Object.keys(usual)].some((name) => address.get(name))) choose($("story").value); // the first
   trial.fields();
+  wantsLifeguard = form.elements.lifeguard.checked;
   lockLifeguard();
   story();
   player.onpause = keep;
@@ -284,7 +288,7 @@ const usual = Object.fromEntries([...$("own").querySelectorAll("[name]")].map((e
 // lockLifeguard ticks and disables Lifeguard's box while the chosen protocol includes Lifeguard.
 function lockLifeguard() {
   const { lifeguard, preset } = form.elements, isIncluded = preset.value === "patient";
-  lifeguard.checked ||= isIncluded;
+  lifeguard.checked = wantsLifeguard || isIncluded;
   lifeguard.disabled = preset.disabled || isIncluded;
 }
 
@@ -301,6 +305,7 @@ function choose(story) {
     const el = form.elements[name], value = wants.get(name) ?? otherwise;
     if (el.type === "checkbox") el.checked = value === "true"; else el.value = value;
   }
+  wantsLifeguard = form.elements.lifeguard.checked;
 }
 
 form.addEventListener("submit", (e) => { e.preventDefault(); for (const k of view) address.set(k, null); address.write(); run(false); });
@@ -311,6 +316,7 @@ form.addEventListener("change", (e) => {
     choose(e.target.value);
     lockLifeguard();
   } else {
+    if (e.target.name === "lifeguard") wantsLifeguard = e.target.checked;
     if (e.target.name === "experiment") trial.choose(e.target.value); else trial.cell();
     lockLifeguard();
     story();

@@ -17,6 +17,8 @@ export class Scene {
     this.camera = camera;
     this.chosen = this.hovered = -1;
     this.springs = "some";
+    /** @type {{node: number, x: number, y: number, half: number}[]} the names in the picture; see addName */
+    this.written = [];
   }
 
   load(replay, moment) {
@@ -41,6 +43,7 @@ export class Scene {
     this.pairs = this.choosePairs();
     this.median = medianOf(replay.rtt);
     this.labels = null;
+    this.written = [];
     this.chosen = this.hovered = -1;
   }
 
@@ -167,8 +170,7 @@ export class Scene {
     g.lineWidth = 1.5;
     g.beginPath(); g.moveTo(x, y - 4); g.lineTo(x, y); g.lineTo(x + px, y); g.lineTo(x + px, y - 4); g.stroke();
     g.font = font(12); g.textAlign = "right"; g.textBaseline = "bottom";
-    const onGlobe = w < 600 ? "ms in the middle" : "ms RTT, in the middle of the disc"; // a narrow page has a note at its left
-    g.fillText(`${+step.toPrecision(2)} ${this.globe ? onGlobe : "ms RTT"}`, x + px, y - 5);
+    g.fillText(`${+step.toPrecision(2)} ${this.globe ? "ms RTT, in the middle of the disc" : "ms RTT"}`, x + px, y - 5);
   }
 
   // sortSprings puts the springs to draw into bins by their tension.
@@ -321,7 +323,8 @@ export class Scene {
     this.labels ||= this.chooseLabels(w, h);
     g.textBaseline = "middle"; g.textAlign = "left";
     g.lineJoin = "round";
-    const taken = [[0, 0, 400, 64]]; // the page writes its headline there
+    this.written = [];
+    const taken = [];
     const write = (i, strong) => {
       if (!strong && !this.on(i, true) || !this.moment.there(i)) return;
       g.font = font(strong ? 13.5 : 12, strong ? "600" : "");
@@ -334,6 +337,8 @@ export class Scene {
       g.strokeText(name, x, y);
       g.fillStyle = ink(strong ? "ink" : "soft");
       g.fillText(name, x, y);
+      // A name that only appears under the pointer must not keep the pointer from the nodes beneath it.
+      if (i === this.chosen || this.labels.includes(i)) this.addName(i, x + width / 2, y, width / 2);
     };
     if (this.chosen >= 0) write(this.chosen, true);
     if (this.hovered >= 0 && this.hovered !== this.chosen) write(this.hovered, true);
@@ -342,9 +347,23 @@ export class Scene {
     g.globalAlpha = 1;
   }
 
-  // hit is the node nearest to a point on the screen, -1 if none is near. Of two,
-  // the one on the near side of the globe counts.
+  /**
+   * Makes a name clickable until the scene is drawn again, given its center and half its width.
+   * @type {(node: number, x: number, y: number, half: number) => void}
+   */
+  addName(node, x, y, half) { this.written.push({ node, x, y, half }); }
+
+  /**
+   * Returns the node whose name is at a point on the screen, or -1.
+   * @type {(x: number, y: number) => number}
+   */
+  findNameAt(x, y) { return this.written.findLast((name) => Math.abs(x - name.x) <= name.half + 2 && Math.abs(y - name.y) <= 8)?.node ?? -1; }
+
+  // hit is the node whose name is at a point on the screen, or else the nearest, or -1 if none
+  // is near. Of two, the one on the near side of the globe counts.
   hit(x, y) {
+    const named = this.findNameAt(x, y);
+    if (named >= 0) return named;
     let best = -1, least = 14 * 14;
     for (let i = 0; i < this.n; i++) {
       if (!this.moment.there(i)) continue;

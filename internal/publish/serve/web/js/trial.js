@@ -3,6 +3,17 @@
 // own settings hold, which are hidden otherwise.
 const $ = (id) => document.getElementById(id);
 
+/** @type {(cell: string) => Map<string, string>} the levels in a cell's name, by axis */
+const parseCell = (cell) => new Map(cell.split(" ").map((pair) => { const k = pair.indexOf("="); return [pair.slice(0, k), pair.slice(k + 1)]; }));
+
+/**
+ * Returns the level that a cell's name gives an axis, or else the first one that can be replayed.
+ * @type {(axis: {name: string, levels: string[], cannot?: Record<string, string>}, cell: string) => string}
+ */
+function findLevel({ name, levels, cannot }, cell) {
+  return levels.find((level) => level === parseCell(cell).get(name)) ?? levels.find((level) => !cannot?.[level]) ?? levels[0];
+}
+
 export class TrialChoice {
   constructor(form, experiments) {
     this.form = form;
@@ -23,13 +34,21 @@ export class TrialChoice {
     this.fields();
   }
 
+  /**
+   * Says whether choose would leave the choice as it is.
+   * @type {(id: string, cell: string) => boolean}
+   */
+  isChosen(id, cell) {
+    const { experiment, cell: now } = this.form.elements;
+    return experiment.value === id && (this.chosen?.axes ?? []).every((axis) => findLevel(axis, now.value) === findLevel(axis, cell));
+  }
+
   // fields shows the axes of the chosen definition, or the reader's own settings.
   fields() {
     const own = $("own"), cell = this.form.elements.cell, given = Boolean(this.form.elements.experiment.value);
     own.hidden = given;
     for (const el of own.querySelectorAll("input, select")) el.disabled = given;
     cell.disabled = !given;
-    const now = new Map((cell.value || "").split(" ").map((pair) => { const k = pair.indexOf("="); return [pair.slice(0, k), pair.slice(k + 1)]; }));
     $("axes").replaceChildren(...(this.chosen?.axes ?? []).map((axis) => {
       const label = document.createElement("label"), select = document.createElement("select");
       select.dataset.axis = axis.name;
@@ -38,8 +57,7 @@ export class TrialChoice {
         if (why) { o.disabled = true; o.text = `${level} (no replay)`; o.value = level; o.title = why; }
         select.add(o);
       }
-      select.value = axis.levels.find((level) => !axis.cannot?.[level]) ?? axis.levels[0];
-      if (axis.levels.includes(now.get(axis.name))) select.value = now.get(axis.name);
+      select.value = findLevel(axis, cell.value);
       label.append(`${axis.name} `, select);
       return label;
     }));

@@ -40,7 +40,7 @@ export class WorldMap {
       if (!this.isPlaying) this.keepChoice();
     };
     element.onchange = () => this.keepChoice();
-    this.canvas.onclick = (event) => this.chooseNearest(event.offsetX, event.offsetY);
+    this.canvas.onclick = (event) => this.chooseCity(event.offsetX, event.offsetY);
     onTheme(() => this.seek(this.frame));
     addEventListener("resize", () => this.seek(this.frame));
   }
@@ -73,12 +73,17 @@ export class WorldMap {
     element.ariaBusy = "false";
   }
 
-  /** @type {(x: number, y: number) => void} */
-  chooseNearest(x, y) {
+  /**
+   * Ends the route at the city whose name is at a point, or else at the nearest one.
+   * @type {(x: number, y: number) => void}
+   */
+  chooseCity(x, y) {
     if (!this.view) return;
-    const { sx = [], sy = [] } = this.view.scene, [from, to] = this.ends;
+    const { scene } = this.view, { sx = [], sy = [] } = scene, [from, to] = this.ends;
+    const named = [...from.options].find((o) => o.text === scene.replay.places[scene.findNameAt(x, y)]?.city)?.value;
+    if (named === from.value) return;
     const away = (/** @type {string} */ host) => Math.hypot(sx[Number(host)] - x, sy[Number(host)] - y);
-    to.value = [...from.options].map((o) => o.value).filter((host) => host !== from.value).sort((a, b) => away(a) - away(b))[0];
+    to.value = named ?? [...from.options].map((o) => o.value).filter((host) => host !== from.value).sort((a, b) => away(a) - away(b))[0];
     this.keepChoice();
   }
 
@@ -158,8 +163,8 @@ function drawKey(key, colouring) {
  * Draws the path whose length is the prediction: down one height, across the plane, and up the other.
  * @type {(scene: Scene, from: number, to: number) => void}
  */
-function drawRoute({ canvas, sx = [], sy = [], gx = [], gy = [], replay }, from, to) {
-  const { g, w } = paper(canvas);
+function drawRoute(scene, from, to) {
+  const { canvas, sx = [], sy = [], gx = [], gy = [], replay } = scene, { g, w } = paper(canvas);
   g.lineJoin = "round";
   for (const [color, width] of Object.entries({ halo: 6, ink: 2.5 })) {
     Object.assign(g, { strokeStyle: ink(color), fillStyle: ink(color), lineWidth: width });
@@ -176,6 +181,7 @@ function drawRoute({ canvas, sx = [], sy = [], gx = [], gy = [], replay }, from,
     const x = clamp(sx[host], half, w - half), y = Math.max(sy[host] - 8, 16);
     g.strokeText(city, x, y);
     g.fillText(city, x, y);
+    scene.addName(host, x, y - 7, half);
   }
 }
 
