@@ -19,9 +19,9 @@ func (b *browser) edge(selector, side string) float64 {
 func TestNothingIsDrawnOverTheTextsOfCoordinates(t *testing.T) {
 	b := newBrowser(t)
 	b.spyOnText()
-	b.open("/coordinates?" + newcomers + "&t=end")
 	for _, screen := range [][2]int64{{1280, 800}, {390, 720}} {
 		b.do(chromedp.EmulateViewport(screen[0], screen[1]))
+		b.open("/coordinates?" + newcomers + "&t=end")
 		b.awaitFrame()
 		assert.LessOrEqual(t, b.edge(".big", "bottom"), b.edge("#stage", "top")+0.5, screen)
 		assert.LessOrEqual(t, b.edge("#stage", "bottom"), b.edge("#note", "top")+0.5, screen)

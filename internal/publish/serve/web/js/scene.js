@@ -17,6 +17,7 @@ export class Scene {
     this.camera = camera;
     this.chosen = this.hovered = -1;
     this.springs = "some";
+    this.spare = 0; // pixels of height to leave free for a page that writes over the picture
     /** @type {{node: number, x: number, y: number, half: number}[]} the names in the picture; see addName */
     this.written = [];
   }
@@ -91,7 +92,7 @@ export class Scene {
 
   project(w, h) {
     const { moment: m, camera: c, n } = this, d = m.d, p = m.points;
-    c.aim(w, h, Math.min(w * 0.88 / this.box.wide, (h - 90) * 0.94 / this.box.high), this.box.across, this.box.up);
+    c.aim(w, h, Math.min(w * 0.88 / this.box.wide, (h - this.spare) * 0.94 / this.box.high), this.box.across, this.box.up);
     const lift = this.replay.has_height && this.flat;
     for (let i = 0; i < n; i++) {
       if (this.globe) { this.projectOnGlobe(i, p[i * 3], p[i * 3 + 1], p[i * 3 + 2]); continue; }

@@ -54,7 +54,7 @@ export class WorldMap {
       camera.home = { yaw: 0, tilt: 0.95 };
       camera.reset();
       scene.load(replay, moment);
-      Object.assign(scene, { springs: "none", labels: [], box: measureMap(moment, camera.home.tilt) });
+      Object.assign(scene, { springs: "none", labels: [], spare: 90, box: measureMap(moment, camera.home.tilt) });
       this.view = { scene, moment };
       /** @type {string[]} */
       const cities = replay.places.map((/** @type {{city: string}} */ place) => place.city);
