@@ -186,7 +186,9 @@ func TestRatioBeyondTheAxisIsNotAnOrdinaryDot(t *testing.T) {
 
 func TestMissingFiguresShareOneNoticePerReason(t *testing.T) {
 	s := example()
-	s.Pages[1].Missing = []Missing{{[]string{"a"}, "run `x`"}, {[]string{"b"}, "fetch the dataset"}, {[]string{"c"}, "run `x`"}}
+	s.Pages[1].Missing = []report.Missing{
+		{Names: []string{"a"}, Reason: "run `x`"}, {Names: []string{"b"}, Reason: "fetch the dataset"}, {Names: []string{"c"}, Reason: "run `x`"},
+	}
 	page := write(t, s)["swim2002/fig4.html"]
 	assert.Equal(t, 2, strings.Count(page, `class="missing"`))
 	assert.Regexp(t, `(?s)Data is missing for a, c: run <code>x</code>\..*for b: fetch the dataset\.`, page)
