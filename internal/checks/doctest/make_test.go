@@ -36,6 +36,16 @@ run: {duration: 30s}
 trials: 4
 measure: [first_detection_s]
 `},
+	{file: "data/office.csv", from: "c,d,30", to: "c,d,300", text: "source,destination,rtt\na,b,10\na,c,20\na,d,25\nb,c,12\nb,d,21\nc,d,30\n"},
+	{file: "experiments/study/measured.yaml", from: "--unit ms", to: "--unit us", text: `title: On the author's dataset
+datasets: {office: {from: data/office.csv, import: --unit ms}}
+system: {protocol: vivaldi, pattern: random}
+network: {dataset: office}
+run: {samples: 50}
+trials: 4
+measure: [rms_error_ms]
+values: [{id: error, value: mean(rms_error_ms), digits: 3}]
+`},
 	{file: "analysis.py", from: ":.3f", to: ":.1f", text: `import csv
 from pathlib import Path
 
@@ -49,6 +59,7 @@ Path("paper/script-output/total.tex").write_text(f"{total * float(Path('factor.t
 \input{values}
 \begin{document}
 Detection takes \result{study/cited.mean} s, and \input{script-output/total} s in all~\cite{swim}.
+The error is \result{study/measured.error} ms.
 \bibliographystyle{plain}\bibliography{refs}
 \end{document}
 `},
