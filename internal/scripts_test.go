@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -43,6 +44,20 @@ func TestMakeLoopbackBuildsAnExeForWindows(t *testing.T) {
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOOS=windows", "GOARCH=amd64", "GOFLAGS=-n", "GOWORK=off", "MAKEFLAGS=")
 	out, _ := cmd.CombinedOutput()
 	assert.Regexp(t, `(?m)^(mv|cp) .* \.repro/loopback/repro\.exe$`, string(out[max(len(out)-2000, 0):]))
+}
+
+func TestBareMakeListsEachTargetOnceWithTheUsersFirst(t *testing.T) {
+	requireProgram(t, "make")
+	makefile, err := os.ReadFile("../Makefile")
+	require.NoError(t, err)
+	cmd := exec.CommandContext(t.Context(), "make", "GO=false")
+	cmd.Dir, cmd.Env = "..", append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, string(out))
+	assert.Regexp(t, `\A.*\n  figures .*\n  test `, string(out))
+	for _, target := range regexp.MustCompile(`(?m)^([a-z0-9-]+):.*## `).FindAllStringSubmatch(string(makefile), -1) {
+		assert.Equal(t, 1, strings.Count(string(out), "\n  "+target[1]+" "), target[1])
+	}
 }
 
 // slurmStandIns replace the programs that slurm-here.sh calls. munged runs while the file running exists.

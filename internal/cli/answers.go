@@ -67,7 +67,7 @@ func (s *session) printScored(w io.Writer, plans []*run.Plan, e ending) error {
 		s.printOverview(w, main)
 		return nil
 	}
-	if s.isVerbose() || !s.isBrief() && e.asked == nil {
+	if !s.isBrief() && e.asked == nil {
 		if err := s.printEvidence(w, e.evaluate, plans, card); err != nil {
 			return err
 		}
@@ -83,6 +83,9 @@ func (s *session) printScored(w io.Writer, plans []*run.Plan, e ending) error {
 			if err := s.printPublished(w, line); err != nil {
 				return err
 			}
+		}
+		if s.isVerbose() {
+			return s.printEvidence(w, e.evaluate, plans, card)
 		}
 		return nil
 	}

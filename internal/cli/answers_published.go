@@ -12,6 +12,7 @@ import (
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/publish"
 	"github.com/swimlab/swimlab/internal/text/number"
+	"github.com/swimlab/swimlab/internal/text/provenance"
 )
 
 // findAsked returns the published results that a run's arguments name. It returns nil unless every argument names one.
@@ -29,29 +30,27 @@ func findAsked(names []string, plans []*run.Plan) (asked []define.PublishedResul
 	return asked
 }
 
-// printPublished prints one published result: the paper's values next to ours, and then the outcome.
+// printPublished prints one published result: the outcome with its largest miss and caveats, and then the paper's values next to ours.
 func (s *session) printPublished(w io.Writer, line scorecard.Line) error {
 	fmt.Fprintln(w)
-	s.printBlock(w, line.Heading())
-	if err := s.printGrids(w, line); err != nil {
-		return err
-	}
-	remarks := line.ExplainBelowGrids()
+	s.printParagraph(w, line.Heading())
+	remarks := line.ExplainBesideGrids()
 	s.printParagraph(w, line.BothAnswers()+" "+remarks[0])
-	for _, remark := range remarks[1:] {
+	for _, remark := range slices.Concat(remarks[1:], line.QualifyValues()) {
 		s.printItem(w, remark)
 	}
 	fmt.Fprintln(w)
-	caveats := line.Caveats()
-	if line.Calibrated() {
-		caveats = strings.TrimSpace(scorecard.CalibratedLegend + " " + caveats)
+	if err := s.printGrids(w, line, line.UnsettledLegend()); err != nil {
+		return err
 	}
-	s.printBlock(w, caveats)
+	if !s.isBrief() {
+		s.printBlock(w, line.DescribeMethods())
+	}
 	return nil
 }
 
-// printGrids prints a result's values in the paper's layout, with their legends.
-func (s *session) printGrids(w io.Writer, line scorecard.Line) error {
+// printGrids prints a result's values in the paper's layout, with their legend, which ends with the text about the library's values.
+func (s *session) printGrids(w io.Writer, line scorecard.Line, ofLibrary string) error {
 	for _, grid := range line.Grids() {
 		if s.format == "text" {
 			fmt.Fprintln(w, grid.Text(columns(w)))
@@ -59,8 +58,7 @@ func (s *session) printGrids(w io.Writer, line scorecard.Line) error {
 			return err
 		}
 	}
-	s.printBlock(w, strings.TrimSpace(scorecard.Card{line}.MissLegend()+" "+line.GridLegend()))
-	s.printBlock(w, line.DescribeLibrary())
+	s.printBlock(w, provenance.JoinSentences(scorecard.Card{line}.MissLegend(), line.GridLegend(), ofLibrary))
 	return nil
 }
 
@@ -69,6 +67,9 @@ func (s *session) printSources(w io.Writer, asked []define.PublishedResult, name
 	fmt.Fprintln(w, describeOrigins(run.OriginsOf(run.Experiments(plans)), names))
 	if slices.ContainsFunc(plans, func(p *run.Plan) bool { return p.Definition.Control() != nil }) {
 		fmt.Fprintln(w, "These counts leave out the controls, which are extra trials that test whether a check can fail.")
+	}
+	if s.isBrief() {
+		fmt.Fprintln(w, "For the methods, every check, and any possible causes of a miss, add --verbose.")
 	}
 	var pages []string
 	for _, result := range asked {

@@ -64,6 +64,15 @@ func TestSummaryCountsOnlyKnownAccusers(t *testing.T) {
 	assert.NotContains(t, out, "│ 24 members")
 }
 
+func TestSummaryGivesTheComparisonThenTheIncidentThenTheTable(t *testing.T) {
+	args := []string{"trace", "currey2019/attack", "--summary"}
+	assert.Regexp(t, `(?s)The whole trial has \d+ false positives\. With all of Lifeguard on, it has \d+\.\n\n1\. A probe.*more incidents.*likely culprits.*│ accuser`,
+		callOnBuiltIns(t, t.TempDir(), exitOK, args...))
+	withLifeguard := callOnBuiltIns(t, t.TempDir(), exitOK, append(args, "--set", "lifeguard=all")...)
+	assert.Regexp(t, `(?ms)^1\. .*│ accuser`, withLifeguard)
+	assert.NotContains(t, withLifeguard, "With all of Lifeguard on")
+}
+
 func TestSummaryTellsTheFalsePositiveThatSpreadFurthest(t *testing.T) {
 	assert.Regexp(t, `\b100 members`, callOnBuiltIns(t, t.TempDir(), exitOK, "trace", "lifeguard2018/bursts", "--summary"))
 }

@@ -11,6 +11,8 @@ import (
 
 	"github.com/swimlab/swimlab/internal/lab"
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/documents"
+	"github.com/swimlab/swimlab/internal/lab/judge"
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/scorecard"
 	"github.com/swimlab/swimlab/internal/lab/why"
@@ -114,19 +116,42 @@ func namesDocument(j job, names []string) bool {
 	})
 }
 
-// describeUpdatedDocuments says where a run wrote the files that the named documents read. It returns "" if it wrote none.
-func describeUpdatedDocuments(j job, names []string) string {
-	if j.project.Borrowed || !j.request.Publishes() {
-		return ""
-	}
-	var places []string
+// findOwnDocuments returns the named documents whose generated files are in the project's paper/.
+func findOwnDocuments(j job, names []string) (found []*documents.Document) {
 	for _, name := range names {
 		document, _ := j.catalog().FindDocument(j.definitions, name) // Planning has reported any error.
-		if document != nil && document.IsIn(j.project.Root) {
-			places = append(append(places, document.ListDirectories()...), "paper/values.*")
+		if document != nil && document.IsIn(j.project.Root) && !j.project.Borrowed {
+			found = append(found, document)
 		}
 	}
-	if places == nil {
+	return found
+}
+
+// describePaperChanges names the files that a run changed. The run of a document also says if there are none. It can't say
+// that paper/ equals the committed files, because an earlier run may have changed it.
+func describePaperChanges(e ending) []string {
+	if changes := e.updated.Changed.Describe(); changes != nil || findOwnDocuments(e.job, e.names) == nil {
+		return changes
+	}
+	const unchanged = "This run changed none of the figures and values in paper/"
+	switch {
+	case e.updated.Regressed != nil:
+		return []string{unchanged + ", because a claim that held before has failed."}
+	case !e.request.Publishes():
+		return []string{unchanged + ". Only the standard profile updates them, and not with --set, --world, or --no-reference."}
+	case !e.updated.Compared || e.updated.Outside != nil:
+		return []string{unchanged + "."}
+	}
+	return []string{unchanged + ", because they already match its results."}
+}
+
+// describeUpdatedDocuments says where a run wrote the files that the named documents read. It returns "" if it wrote none.
+func describeUpdatedDocuments(j job, names []string) string {
+	var places []string
+	for _, document := range findOwnDocuments(j, names) {
+		places = append(append(places, document.ListDirectories()...), "paper/values.*")
+	}
+	if places == nil || !j.request.Publishes() {
 		return ""
 	}
 	slices.Sort(places)
@@ -154,10 +179,45 @@ func (s *session) printDocumentSummary(w io.Writer, e ending) error {
 		s.printParagraph(w, "Ran "+number.Counted(len(plans), "experiment")+". To see their results and claims, add --verbose.")
 		return nil
 	}
-	main, _ := paper.ScorecardOf(e.project, e.request.Profile, run.DefinitionsOf(plans), e.claims).Split()
+	main := scoreDocument(e)
 	if !e.printedRows {
 		s.printRows(w, main, false)
 	}
-	s.printParagraph(w, main.Lead()+" For the misses, run `repro scorecard`.")
+	var counted, uncounted []string
+	for _, p := range main.Papers() {
+		if len(p.Lines.Counted()) > 0 {
+			counted = append(counted, p.Title)
+		}
+		if findings := p.UncountedWithoutTallies(); findings != "" {
+			uncounted = append(uncounted, findings)
+		}
+	}
+	tally := main.Lead() + " For the misses, run `repro scorecard`."
+	if counted != nil && len(counted) < len(main.Papers()) {
+		tally = strings.Join(counted, " and ") + ": " + tally
+	}
+	for _, paragraph := range append([]string{tally}, uncounted...) {
+		s.printParagraph(w, paragraph)
+	}
 	return nil
+}
+
+// scoreDocument returns the results that [session.printDocumentSummary] counts.
+func scoreDocument(e ending) scorecard.Card {
+	main, _ := paper.ScorecardOf(e.project, e.request.Profile, run.DefinitionsOf(run.Experiments(e.plans)), e.claims).Split()
+	return main
+}
+
+// dropSummarizedClaims returns a run's claims without those that need no note about their controls, because
+// [session.printDocumentSummary] already counts their findings as not holding.
+func (s *session) dropSummarizedClaims(e ending) []judge.Claim {
+	if !e.longDocument || !s.isBrief() || !coversScorecard(e.definitions, run.Experiments(e.plans)) {
+		return e.claims
+	}
+	lines := scoreDocument(e).Where(func(l scorecard.Line) bool { return l.Effect == scorecard.NoEvidence })
+	return slices.DeleteFunc(slices.Clone(e.claims), func(c judge.Claim) bool {
+		return slices.ContainsFunc(lines, func(l scorecard.Line) bool {
+			return slices.ContainsFunc(l.Checks, func(check scorecard.Check) bool { return check.Claim == c.ID })
+		})
+	})
 }

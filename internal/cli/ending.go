@@ -91,11 +91,17 @@ func (s *session) chooseNotes(e ending, answer string) []string {
 			return strings.Contains(answer, n.String()) || s.isBrief() && !n.AffectsAnswer(p)
 		})
 	}
-	chosen := notes.Summarize(e.project.Runner, e.plans, e.claims, own)
+	chosen := notes.Summarize(e.project.Runner, e.plans, s.dropSummarizedClaims(e), own)
 	if (e.papersFirst || e.longDocument) && !s.isVerbose() {
 		chosen = notes.Condense(chosen)
 	}
-	return append(notes.Texts(chosen), notes.OfStoredResults(e.project.Runner, e.plans)...)
+	texts := notes.Texts(chosen)
+	for _, p := range run.Experiments(e.plans) {
+		if notice := figures.WarnOfInherited(p); notice != "" && !strings.Contains(answer, notice) && !slices.Contains(texts, notice) {
+			texts = append(texts, notice)
+		}
+	}
+	return append(texts, notes.OfStoredResults(e.project.Runner, e.plans)...)
 }
 
 // printEnding prints the notes on a run, then its answer, and last the one path to open.
@@ -127,6 +133,7 @@ func (s *session) printEnding(cmd *cobra.Command, e ending) error {
 	if !e.request.Profile.Binding() && !isSpotCheck {
 		writeNotes(cmd.ErrOrStderr(), []string{fmt.Sprintf("The %s profile runs too few trials for reliable outcomes. For those, use the standard profile.", e.request.Profile)})
 	}
+	writeNotes(cmd.ErrOrStderr(), describePaperChanges(e))
 	if err := printAnswer(cmd.OutOrStdout()); err != nil {
 		return err
 	}
@@ -161,7 +168,6 @@ func (s *session) describeWork(e ending) []string {
 	case e.ran == 0 && origins.Computed+origins.Recomputed > 0:
 		lines[0] += " (the results were cached)"
 	}
-	lines = append(lines, e.updated.Changed.Describe()...)
 	for _, line := range e.leftOut {
 		lines = append(lines, "not in the report: "+line)
 	}

@@ -8,8 +8,7 @@ import (
 )
 
 const rootUsage = `Usage:
-  repro COMMAND [flags]
-  repro COMMAND --help
+  repro COMMAND [flags]           # to list a command's flags, add --help
 
 Examples:
 %s

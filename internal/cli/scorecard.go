@@ -183,7 +183,7 @@ func (s *session) printDetails(w io.Writer, card scorecard.Card) error {
 		if s.printSummaries(w, card[i:i+1]); l.Command == "" {
 			continue
 		}
-		if err := s.printGrids(w, l); err != nil {
+		if err := s.printGrids(w, l, l.DescribeLibrary()); err != nil {
 			return err
 		}
 		s.printChecks(w, l)

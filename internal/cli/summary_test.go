@@ -35,9 +35,10 @@ scorecard:
 		outputs[name] = html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(files[name], " "))
 	}
 	tables := map[string]string{
-		"README.md": files["README.md"], "report/index.html": outputs["report/index.html"],
+		"paper/claims.md": files["paper/claims.md"], "report/index.html": outputs["report/index.html"],
 		"scorecard": h.execute(h.dir, []string{"scorecard"}), "markdown": h.execute(h.dir, []string{"scorecard", "--format", "markdown"}),
 	}
+	assert.Contains(t, files["README.md"], "the numbers match for 1 of them and don't match for 1")
 	var paper map[string]struct { // The paper's table prints these fields.
 		Lines []struct {
 			Item, Shows string

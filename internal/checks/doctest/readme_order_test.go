@@ -110,7 +110,7 @@ func copyClone(t *testing.T) string {
 
 // TestReadmeWorksInOrder runs the README's commands in one shell, starting at the root of a clone, and then
 // those that open the course's page. A command must succeed, unless its comment says that it "fails", and must
-// print the lines that are quoted below it.
+// print the lines that are quoted below it. The command beside the headline must print the headline's numbers.
 func TestReadmeWorksInOrder(t *testing.T) {
 	w := newWalk(t)
 	if _, err := exec.LookPath("python3"); err != nil {
@@ -141,6 +141,14 @@ func TestReadmeWorksInOrder(t *testing.T) {
 			assert.Empty(t, findMissingLine(printed, step.quoted), "README.md:%d: %s printed:\n%s", step.line, step.command, printed)
 			assert.Empty(t, findHiddenWarning(printed, step.quoted), "README.md:%d: %s\n%s", step.line, step.command, hiddenWarningAdvice)
 		}
+	}
+
+	headline := slices.IndexFunc(steps, func(step readmeStep) bool { return step.command == "repro run lifeguard2018/processes" })
+	require.GreaterOrEqual(t, headline, 0, "the README must give the command that prints its headline")
+	paragraph := strings.Split(read(t, "README.md"), "\n")[steps[headline].line-1]
+	for _, prevented := range []string{"97.8", "97.1"} {
+		assert.Contains(t, paragraph, prevented+"%")
+		assert.Contains(t, read(t, filepath.Join(logs, strconv.Itoa(headline))), " "+prevented+" ")
 	}
 }
 

@@ -59,10 +59,10 @@ func describeRecordings(plans []*run.Plan) (notes []Note) {
 		}
 	}
 	for _, world := range slices.Sorted(maps.Keys(drawn)) {
-		fact := fmt.Sprintf("drawn from recordings of world %s, not run: %s", world, number.InShort(drawn[world]))
+		fact := fmt.Sprintf("%s: The trials in world %s were read from a recording instead of being run.", number.InShort(drawn[world]), world)
 		if len(drawn[world]) == 1 {
 			arguments := slices.Concat(drawn[world], plans[0].Request.SetFlags(), []string{sweep.SpotCheckFlags(world)})
-			fact += fmt.Sprintf(". To measure a sample again, run `repro run %s`.", strings.Join(arguments, " "))
+			fact += fmt.Sprintf(" To measure a sample again, run `repro run %s`.", strings.Join(arguments, " "))
 		}
 		notes = append(notes, Note{Fact: fact})
 	}

@@ -137,15 +137,24 @@ func (c Card) LibraryLegend() string {
 
 // DescribeLibrary says how the line's library values were measured, and how precise the headline value is.
 func (l Line) DescribeLibrary() string {
-	precision := ""
-	if q, _ := l.headline(); q.libraryInterval != "" {
-		precision = TightenPercent(fmt.Sprintf("Its %s is %s (%s).", q.role(), q.LibraryText(), q.libraryInterval))
+	return joined(Card{l}.LibraryLegend(), l.Library.Note, l.describeLibraryPrecision("Its"), l.UnsettledLegend())
+}
+
+// describeLibraryPrecision gives the confidence interval of the library's headline value, in a sentence that starts with whose.
+func (l Line) describeLibraryPrecision(whose string) string {
+	q, _ := l.headline()
+	if q.libraryInterval == "" {
+		return ""
 	}
-	unsettled := ""
-	if slices.ContainsFunc(l.cells, func(c cell) bool { return strings.HasSuffix(c.Library, markUnsettled) }) {
-		unsettled = "A value marked " + markUnsettled + " is inconclusive, because its confidence interval spans more than a factor of ten."
+	return TightenPercent(fmt.Sprintf("%s %s is %s (%s).", whose, q.role(), q.LibraryText(), q.libraryInterval))
+}
+
+// UnsettledLegend explains the mark on a library's value in the grids. It is empty if no value has it.
+func (l Line) UnsettledLegend() string {
+	if !slices.ContainsFunc(l.cells, func(c cell) bool { return strings.HasSuffix(c.Library, markUnsettled) }) {
+		return ""
 	}
-	return joined(Card{l}.LibraryLegend(), l.Library.Note, precision, unsettled)
+	return "A value marked " + markUnsettled + " is inconclusive, because its confidence interval spans more than a factor of ten."
 }
 
 // explainLibraryGap says why the library has no headline value. It is empty if it has one, or if the line has no library.

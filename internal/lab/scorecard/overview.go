@@ -10,7 +10,7 @@ import (
 // The marks that stand for an outcome's tags in a table.
 var tagMarks = map[string]string{tagCalibrated: "†", tagUnchecked: "‡"}
 
-// The overview is the table that the terminal, the README, the report and the paper open with. It has a row for each
+// The overview is the table that the terminal, paper/claims.md, the report and the paper open with. It has a row for each
 // figure or table that counts in the total.
 
 // Overview returns the overview's rows by paper, with the main results first.
@@ -110,7 +110,7 @@ func (p Paper) BriefUncounted() string {
 	return joined(p.countFindings()+".", checked.countFailuresElsewhere(), p.CompareLaterPapers())
 }
 
-// UncountedWithoutTallies is [Paper.BriefUncounted] for the README, which leaves the further tests and the later papers
+// UncountedWithoutTallies is [Paper.BriefUncounted] for a summary, which leaves the further tests and the later papers
 // to the full scorecard.
 func (p Paper) UncountedWithoutTallies() string {
 	switch {

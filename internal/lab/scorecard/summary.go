@@ -94,7 +94,7 @@ func (l Line) ClosingNote() string {
 	return l.Note
 }
 
-// explainInParts returns the remarks that [Line.Explain] and [Line.ExplainBelowGrids] share. The first gives the reason for the outcome.
+// explainInParts returns the remarks that [Line.Explain] and [Line.ExplainBesideGrids] share. The first gives the reason for the outcome.
 func (l Line) explainInParts() []string {
 	_, finding := l.decideOutcome()
 	if l.Reproduced != "" {
@@ -114,10 +114,11 @@ func (l Line) explainInParts() []string {
 	return slices.DeleteFunc(append(sentences, l.cause, l.explainLibraryGap()), func(text string) bool { return text == "" })
 }
 
-// ExplainBelowGrids returns the reason for the outcome, the headline value, and the other remarks of [Line.Explain].
+// ExplainBesideGrids returns the reason for the outcome, the headline value, and the other remarks of [Line.Explain] except the cause.
 // Of the scored values that [Line.Grids] shows, it repeats only the marked headline and the largest miss. It adds the checks
 // of the finding that don't pass, or all of them if they alone decide the outcome.
-func (l Line) ExplainBelowGrids() []string {
+func (l Line) ExplainBesideGrids() []string {
+	l.cause = ""
 	remarks := l.explainInParts()
 	var evidence []string
 	for _, q := range l.SupportingQuantities() {
@@ -342,6 +343,32 @@ func (l Line) HeadlineText() string {
 
 // Caveats is [Line.DescribeBasis] followed by the definition's note.
 func (l Line) Caveats() string { return joined(l.DescribeBasis(), l.Note) }
+
+// QualifyValues returns the remarks that a reader needs before relying on the line's values.
+func (l Line) QualifyValues() []string {
+	var calibrated, note string
+	if l.Calibrated() {
+		calibrated = CalibratedLegend
+	}
+	if !l.notesOnlyMethods() {
+		note = l.ClosingNote()
+	}
+	caveats := []string{calibrated, joined(Card{l}.LibraryLegend(), l.Library.Note), joined(l.DescribeBasis(), note)}
+	return slices.DeleteFunc(caveats, func(text string) bool { return text == "" })
+}
+
+// DescribeMethods returns what [Line.ExplainBesideGrids] and [Line.QualifyValues] leave out, including the possible cause of a miss.
+func (l Line) DescribeMethods() string {
+	note := ""
+	if l.notesOnlyMethods() {
+		note = l.Note
+	}
+	return joined(l.cause, note, l.describeLibraryPrecision(l.Library.Name+"'s"))
+}
+
+// notesOnlyMethods reports whether the line's note can wait for a reader who wants details. That is so for the rows of our own
+// overview, whose misses are all scored. Any other note may be the only mention of a miss, or say that a match means little.
+func (l Line) notesOnlyMethods() bool { return l.Reproduced != "" && IsMain(l.Paper) }
 
 // DescribeBasis says how the experiment differs from the paper's, and how we know what the paper reports.
 func (l Line) DescribeBasis() string {

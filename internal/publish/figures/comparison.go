@@ -55,9 +55,11 @@ func (c comparison) newTable(name, title string, heads []string) table.Table {
 }
 
 func (c comparison) wrapTable(t table.Table) Drawing[table.Table] {
-	t.Title, t.Caption = c.describeChanges(c.tableHeading(define.TableSpec{Name: define.SummaryName, Title: t.Title, Caption: t.Caption}))
-	c.addInheritedNote(&t, "comparison")
-	return Drawing[table.Table]{Name: t.ID, What: t, Cells: c.Plan.All()}
+	h := c.tableHeading(define.TableSpec{Name: define.SummaryName, Title: t.Title, Caption: t.Caption})
+	t.Title, t.Caption = c.describeChanges(h)
+	d := Drawing[table.Table]{Name: t.ID, What: t, Cells: c.Plan.All(), adapted: adaptation{written: h}}
+	c.addInheritedNote(&d, "comparison")
+	return d
 }
 
 // newIdeaSeries returns an empty series with the label and style of the candidate c.Ideas[place].

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/lab/judge"
+	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/lab/sweep"
 	"github.com/swimlab/swimlab/internal/text/table"
 )
@@ -48,15 +50,15 @@ func (r *drawer) noteInherited(what, section string) string {
 }
 
 // addInheritedNote gives a table its notice. It's a note rather than a caveat, so that it stays out of an author's paper.
-func (r *drawer) addInheritedNote(t *table.Table, section string) {
-	if note := r.noteInherited("table", section); note != "" {
-		t.Notes = append([]string{note}, t.Notes...)
+func (r *drawer) addInheritedNote(d *Drawing[table.Table], section string) {
+	if d.adapted.inherited = r.noteInherited("table", section); d.adapted.inherited != "" {
+		d.What.Notes = append([]string{d.adapted.inherited}, d.What.Notes...)
 	}
 }
 
-// warnOfInherited returns one sentence if anything that the plan shows was written for another setup.
-func (r *drawer) warnOfInherited() []string {
-	d := r.Plan.Definition
+// WarnOfInherited returns one sentence if anything that a plan shows was written for another setup, and otherwise "".
+func WarnOfInherited(p *run.Plan) string {
+	r, d := &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: p}}}, p.Definition
 	var authors []*define.Definition
 	for _, section := range []string{"figures", "tables", "comparison", "claims", "values"} {
 		if d.States(section) && (section != "comparison" || d.Comparison.Scores()) {
@@ -68,10 +70,10 @@ func (r *drawer) warnOfInherited() []string {
 	}
 	at := slices.IndexFunc(authors, r.leavesSetupOf)
 	if at < 0 {
-		return nil
+		return ""
 	}
-	return []string{"This run changes the original setup of " + authors[at].Address() +
-		", so inherited labels, formulas, and claims may no longer apply."}
+	return "This run changes the original setup of " + authors[at].Address() +
+		", so inherited labels, captions, formulas, and claims may no longer apply."
 }
 
 func joinSentences(sentences ...string) string {

@@ -116,7 +116,7 @@ func TestSetAddsANoteToATableAndWarnsOnce(t *testing.T) {
 	assert.Contains(t, changed.Notes[0], "written for the original setup")
 	assert.Empty(t, changed.Caveat, "a caveat would be printed in an author's paper")
 	assert.Contains(t, changed.Caption, "faults.0.slow.members = 10 instead of 3")
-	assert.Equal(t, 1, strings.Count(warnings, "inherited labels, formulas, and claims may no longer apply"))
+	assert.Equal(t, 1, strings.Count(warnings, "inherited labels, captions, formulas, and claims may no longer apply"))
 	assert.Equal(t, original.Columns, changed.Columns, "the CSV file keeps its columns")
 }
 

@@ -23,7 +23,7 @@ func Prepare(project *lab.Project, plans []*run.Plan) ([]string, error) {
 	warnings, err := run.Each(run.Experiments(plans), func(p *run.Plan) ([]string, error) {
 		if d := p.Definition; project.Swimlab == "" && !d.Loose() && !p.Overridden { // To save time, skip cached built-in experiments.
 			if size, err := project.Size(d, p.Request); err != nil || size.Pending == 0 {
-				return Warnings(p), err
+				return warnOfKeys(p), err
 			}
 		}
 		found, err := rehearse(project, p)
@@ -67,7 +67,7 @@ func rehearse(project *lab.Project, p *run.Plan) (notes []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	notes = Warnings(p)
+	notes = warnOfKeys(p)
 	isChanged := p.Overridden || p.Definition.Base() != nil
 	if p.Profile.Binding() || isChanged && !p.Request.MeasuresAgain() { // A plain smoke run and a spot check are expected to leave things out.
 		for _, name := range slices.Sorted(maps.Keys(o.Missing)) {

@@ -191,7 +191,7 @@ func (r *drawer) table(spec define.TableSpec) (d Drawing[table.Table], why strin
 		return d, "", err
 	}
 	d, why, err = r.tableOf(spec, cells)
-	r.addInheritedNote(&d.What, r.tableHeading(spec).section)
+	r.addInheritedNote(&d, r.tableHeading(spec).section)
 	return d, why, err
 }
 
@@ -208,9 +208,11 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 		}
 	}
 	rows := r.rows(spec, cells)
-	if spec, err = r.comparable(spec, rows); err != nil {
+	adapted := adaptation{written: h}
+	if spec, adapted.leftOut, err = r.comparable(spec, rows); err != nil {
 		return d, "", err
 	}
+	adapted.hasPublished = spec.HasPublished()
 	columns, expressions, err := r.columns(spec, rows)
 	if err != nil {
 		return d, "", err
@@ -225,6 +227,9 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 	t.Title, t.Caption = r.describeChanges(r.tableHeading(spec))
 	for _, note := range spec.Notes {
 		t.Notes = append(t.Notes, provenance.OneLine(note))
+	}
+	if adapted.leftOut != "" {
+		t.Notes = append(t.Notes, adapted.leftOut)
 	}
 	var places []*judge.Evaluation
 	for _, row := range r.keepLargest(spec, expressions, rows, written-1) {
@@ -245,7 +250,7 @@ func (r *drawer) tableOf(spec define.TableSpec, cells []int, points ...curvePoin
 	if why != "" {
 		t.Notes = append(t.Notes, "Rows are missing: "+why)
 	}
-	return Drawing[table.Table]{Name: name, What: t, Cells: cells, Partial: why != ""}, why, t.Validate()
+	return Drawing[table.Table]{Name: name, What: t, Cells: cells, Partial: why != "", adapted: adapted}, why, t.Validate()
 }
 
 // columns are the row axes and then the columns asked for, each with another

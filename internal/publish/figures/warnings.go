@@ -11,7 +11,16 @@ import (
 )
 
 // Warnings says where a plan's figures, tables and values may mislead their reader. It needs no results.
-func Warnings(p *run.Plan) (warnings []string) {
+func Warnings(p *run.Plan) []string {
+	warnings := warnOfKeys(p)
+	if notice := WarnOfInherited(p); notice != "" {
+		warnings = append(warnings, notice)
+	}
+	return warnings
+}
+
+// warnOfKeys returns the warnings that the definition's author can fix before a run.
+func warnOfKeys(p *run.Plan) (warnings []string) {
 	r, d := &drawer{Evidence: &judge.Evidence{Results: &run.Results{Plan: p}}}, p.Definition
 	add := func(key string, texts ...string) {
 		for _, text := range texts {
@@ -51,7 +60,7 @@ func Warnings(p *run.Plan) (warnings []string) {
 		}
 	}
 	r.warnOfPercentInNumbers(add)
-	return append(warnings, r.warnOfInherited()...)
+	return warnings
 }
 
 // outline returns a sketch of all of a figure's configurations. It returns nil if there is no such figure, and drawing

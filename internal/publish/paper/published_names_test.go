@@ -101,13 +101,42 @@ func TestScoredResultsAreKnownBeforeTheyRun(t *testing.T) {
 	assert.Equal(t, append(names(card.Counted()), needsDataset), names(scorecard.Of(definitions, nil).Where(scorecard.Line.IsScored)))
 }
 
-func TestRemarksBelowGridsRepeatOnlyTheHeadlineAndTheLargestMiss(t *testing.T) {
+func TestRemarksBesideGridsRepeatOnlyTheHeadlineAndTheLargestMiss(t *testing.T) {
 	_, _, card := committedScorecard(t)
 	remarks := map[string]string{}
 	for _, line := range card.Counted() {
-		remarks[line.RunName()] = strings.Join(line.ExplainBelowGrids()[1:], "\n")
+		remarks[line.RunName()] = strings.Join(line.ExplainBesideGrids()[1:], "\n")
 		assert.Contains(t, remarks[line.RunName()], line.LargestMiss())
 	}
-	assert.Regexp(t, `^Headline value: Mean time.*\nLargest miss.*\nPossible cause.*$`, remarks["swim2002/fig3a"])
+	assert.Regexp(t, `^Headline value: Mean time.*\nLargest miss.*$`, remarks["swim2002/fig3a"])
 	assert.Regexp(t, `^Headline value: False positives relative to SWIM`, remarks["lifeguard2018/fig2"], "no grid has this headline")
+}
+
+func TestOnlyMethodsAndCausesWaitForVerboseOutput(t *testing.T) {
+	_, _, card := committedScorecard(t)
+	caveats, methods := map[string]string{}, map[string]string{}
+	for _, line := range card {
+		name := line.RunName()
+		caveats[name], methods[name] = strings.Join(line.QualifyValues(), "\n"), line.DescribeMethods()
+		assert.Equal(t, line.Calibrated(), strings.Contains(caveats[name], scorecard.CalibratedLegend), name)
+		if line.Note != "" {
+			everything := strings.Join(line.ExplainBesideGrids(), " ") + caveats[name] + methods[name]
+			assert.Equal(t, 1, strings.Count(everything, line.Note), name)
+		}
+	}
+	assert.Contains(t, caveats["lifeguard2018/table4"], "partly luck")
+	assert.Regexp(t, `^Possible cause: rare bursts.* We use the paper's design.* memberlist's headline value is .*95% interval`, methods["lifeguard2018/table4"])
+	assert.NotContains(t, caveats["swim2002/fig4"], "memberlist")
+	assert.Contains(t, caveats["zhu2017/fig9"], "weak evidence")
+	assert.Contains(t, caveats["swim2002/fig3c"], "only shows that we implemented the same formula")
+}
+
+func TestReadmeHasTheTallyAndTheFullScorecardOpensWithItsRows(t *testing.T) {
+	_, _, card := committedScorecard(t)
+	main, _ := card.Split()
+	assert.NotContains(t, summary(card), "\n")
+	assert.Contains(t, summary(card), main.Disclosure())
+	top, _, _ := strings.Cut(scorecardMarkdown(card), "\n## ")
+	assert.Contains(t, top, OverviewTable(main))
+	assert.Contains(t, top, "We lack the Vivaldi paper's dataset")
 }

@@ -9,18 +9,29 @@ import (
 	"github.com/swimlab/swimlab/internal/text/table"
 )
 
-// summary renders the scorecard of the main papers for the README, in Markdown.
+// summary renders the tally of the main papers for the README, in Markdown. If no result counts in the tally, it lists them all.
 func summary(card scorecard.Card) string {
 	const rest = "The [full scorecard](paper/claims.md) has the largest misses."
 	main, _ := card.Split()
-	text := provenance.JoinSentences("**"+table.EscapeMarkdown(main.CountAnswers())+"**", main.Disclosure()) + "\n\n"
+	tally := provenance.JoinSentences("**"+table.EscapeMarkdown(main.CountAnswers())+"**", main.Disclosure())
 	if len(main.Counted()) == 0 {
-		return text + SummaryTable(main) + provenance.JoinSentences(table.EscapeMarkdown(main.Legend()), rest)
+		return tally + "\n\n" + SummaryTable(main) + provenance.JoinSentences(table.EscapeMarkdown(main.Legend()), rest)
 	}
-	text += OverviewTable(main) + provenance.JoinSentences(scorecard.MatchRule, table.EscapeMarkdown(main.FootnoteLegend()), rest)
-	for _, p := range main.Papers() {
+	return provenance.JoinSentences(tally, rest)
+}
+
+// overviewMarkdown renders the table at the top of paper/claims.md, with its legend and the findings that it has no row for.
+// It is empty if no result counts in the tally.
+func overviewMarkdown(card scorecard.Card) string {
+	if len(card.Counted()) == 0 {
+		return ""
+	}
+	const key = "A finding holds if our runs show the same effect, even if weaker or stronger. " +
+		"Each row shows one headline value, and the last column adds a value that we miss."
+	text := OverviewTable(card) + provenance.JoinSentences(key, scorecard.MatchRule, table.EscapeMarkdown(card.FootnoteLegend())) + "\n\n"
+	for _, p := range card.Papers() {
 		if findings := p.UncountedWithoutTallies(); findings != "" {
-			text += "\n\n" + table.EscapeMarkdown(findings)
+			text += table.EscapeMarkdown(findings) + "\n\n"
 		}
 	}
 	return text

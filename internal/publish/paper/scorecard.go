@@ -126,8 +126,8 @@ func backgroundValues(card scorecard.Card, lock *lockfile.Lock, claims []judge.C
 
 const detailsHeading = "## How close the values are\n\n"
 
-// scorecardMarkdown renders the scorecard for paper/claims.md: each paper's summaries, and then how many of its values match
-// at each threshold.
+// scorecardMarkdown renders the scorecard for paper/claims.md: the overview, each paper's summaries, and then how many of its
+// values match at each threshold.
 func scorecardMarkdown(card scorecard.Card) string {
 	var b strings.Builder
 	main, others := card.Split()
@@ -135,7 +135,9 @@ func scorecardMarkdown(card scorecard.Card) string {
 	if len(others) > 0 {
 		scope = "These counts leave out the [other papers and talks](#other-papers-and-talks)."
 	}
-	b.WriteString(provenance.JoinSentences(table.EscapeMarkdown(main.Lead()), scope, scorecard.MatchRule, table.EscapeMarkdown(card.Legend())) + "\n\n")
+	b.WriteString(provenance.JoinSentences(table.EscapeMarkdown(main.Lead()), scope) + "\n\n")
+	b.WriteString(cmp.Or(overviewMarkdown(main), scorecard.MatchRule+"\n\n"))
+	b.WriteString(provenance.JoinSentences("The following tables explain each result.", table.EscapeMarkdown(card.Legend())) + "\n\n")
 	for _, p := range main.MainFirst().Papers() {
 		fmt.Fprintf(&b, "## %s\n\n%s", table.EscapeMarkdown(p.Title), SummaryTable(p.Lines))
 	}

@@ -38,6 +38,7 @@ type Run struct {
 type Updated struct {
 	Regressed []string // claims that kept paper/ from being written; see [Regressed]
 	Since     []string // see [Since]
+	Compared  bool     // the run got as far as comparing its files with those in paper/, and wrote any that differed
 	Changed   Changes
 	Notes     []string // about numbers in paper/ that a new version of swimlab changed, stale files, new versions of bases, and citations
 	Outside   []string // experiments with claims or values that paper/ does not have
@@ -144,7 +145,7 @@ func Update(ctx context.Context, r Run) (done Updated, err error) {
 	if done.Changed, done.Notes, err = Write(project, lab.Current(r.Definitions), published, r.Evaluate); err != nil {
 		return done, err
 	}
-	r.Project = project.Reopen()
+	r.Project, done.Compared = project.Reopen(), true
 	miscited, err := r.warnOfCitations(published)
 	if err != nil {
 		return done, err
