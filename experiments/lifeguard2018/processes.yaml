@@ -78,6 +78,22 @@ figures:
       - {label: "Lifeguard, published", known: digitised, source: figure 2, style: lifeguard,
          points: [[1, 0.0375], [4, 0.292], [8, 0.231], [12, 0.473], [16, 1.2], [20, 1.58], [24, 1.78], [28, 2.8], [32, 2.51]]}
 tables:
+  - name: prevented
+    title: False positives per trial on 128 real processes, and the percentage that Lifeguard prevents
+    caption: >-
+      Of the 128 members, 4 or 16 are slow. We read the paper's values off a plot ("digitised"), and measured the others on the
+      authors' library. The interval allows for bursts of false positives that our trials may have missed.
+    rows: [members]
+    columns:
+      - {label: "SWIM, paper", known: digitised, digits: 1, published: [[4, 12.3], [16, 71.7]]}
+      - {label: SWIM, value: 'mean(where(false_positives, {config: swim}))', digits: 1}
+      - {label: "Lifeguard, paper", known: digitised, digits: 2, published: [[4, 0.292], [16, 1.2]]}
+      - {label: Lifeguard, value: 'mean(where(false_positives, {config: lifeguard}))', digits: 2}
+      - {label: "Prevented, paper", known: digitised, digits: 1, published: [[4, 97.6], [16, 98.3]]}
+      - label: Prevented
+        value: '100 - 100 * mean(where(false_positives, {config: lifeguard})) / mean(where(false_positives, {config: swim}))'
+        digits: 1
+        interval: true
   - name: points
     title: False positives per trial, in the paper and on real processes
     caption: >-

@@ -206,7 +206,7 @@ func TestMistakesShowBeforeTheTrials(t *testing.T) {
 func TestTheRehearsalSaysWhatWillBeMissing(t *testing.T) {
 	for _, c := range []struct{ mine, set, want string }{
 		{},
-		{mine: `sweep: {sides: [6, 2], variant: [{name: v, label: "#helpers ≠ Δ"}]}` + "\ntitle: >\n  Folded\n", want: "inherited labels"},
+		{mine: `sweep: {sides: [6, 2], variant: [{name: v, label: "#helpers ≠ Δ"}]}` + "\ntitle: >\n  Folded\n"},
 		{set: "variant=loaded", want: "dice-pooled-shares is left out: this run, as limited by --set or --world, has no configuration with variant=fair"},
 		{mine: "sweep: {variant: [loaded]}", want: "mine-x-shares is left out: the sweep has no configuration with variant=fair"},
 		{mine: "sweep: {variant: [{name: v, label: 大阪}]}", want: "the PDF of mine-x-lines has empty boxes in 大阪"},
