@@ -66,10 +66,10 @@ func TestSummaryCountsOnlyKnownAccusers(t *testing.T) {
 
 func TestSummaryGivesTheComparisonThenTheIncidentThenTheTable(t *testing.T) {
 	args := []string{"trace", "currey2019/attack", "--summary"}
-	assert.Regexp(t, `(?s)The whole trial has \d+ false positives\. With all of Lifeguard on, it has \d+\.\n\n1\. A probe.*more incidents.*likely culprits.*│ accuser`,
+	assert.Regexp(t, `seed 1\. [^.]* The whole trial has \d+ false positives\. With all of Lifeguard on, it has \d+\. 1\. A probe.*more incidents.*likely culprits.*│ accuser`,
 		callOnBuiltIns(t, t.TempDir(), exitOK, args...))
 	withLifeguard := callOnBuiltIns(t, t.TempDir(), exitOK, append(args, "--set", "lifeguard=all")...)
-	assert.Regexp(t, `(?ms)^1\. .*│ accuser`, withLifeguard)
+	assert.Regexp(t, `seed 1 1\. A probe.*│ accuser`, withLifeguard)
 	assert.NotContains(t, withLifeguard, "With all of Lifeguard on")
 }
 
