@@ -162,9 +162,9 @@ func (c *crossing) findWaits(r *Evidence, metric string, curve curves.Curve) tri
 // describeMissing is the [trial.Traits.MissingNote] of a crossing.
 func (c *crossing) describeMissing() string {
 	if c.isReturn {
-		return "have only a lower bound for %d of %d trials, whose curve never came back, or ended during the fault"
+		return "lack the times of %d of %d trials, whose curve never came back, or ended during the fault"
 	}
-	return "have only a lower bound for %d of %d trials, whose curve never reached that level"
+	return "lack the times of %d of %d trials, whose curve never reached that level"
 }
 
 // startsBeyond reports whether a curve that never crosses is already past the level at its first point. The function

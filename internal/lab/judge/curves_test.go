@@ -61,7 +61,7 @@ func TestCrossingAfterAFaultIsTheReturn(t *testing.T) {
 
 func TestACurveThatNeverReturnsIsMissing(t *testing.T) {
 	r := walked([]float64{1, 1, 8, 2}, []float64{1, 1, 8, 8})
-	assert.Equal(t, "Statistics of crossing(walk, 5, 25) have only a lower bound for 1 of 2 trials, whose curve never came back, or ended during the fault.", reviewed(t, r, "mean(crossing(walk, 5, 25))"))
+	assert.Equal(t, "Statistics of crossing(walk, 5, 25) lack the times of 1 of 2 trials, whose curve never came back, or ended during the fault.", reviewed(t, r, "mean(crossing(walk, 5, 25))"))
 	assert.Empty(t, reviewed(t, r, "count(crossing(walk, 5, 25))"))
 }
 
@@ -83,9 +83,9 @@ func TestNoCurveIsSaidToRecoverAfterTheTrialsEnd(t *testing.T) {
 func TestACurveThatStartsBeyondTheLevelIsNotMissing(t *testing.T) {
 	falls, tooSlow, flat, early, noisy := []float64{9, 1}, []float64{9, 6}, []float64{9, 9}, []float64{3, 1}, []float64{3, 4}
 	const source = "max(crossing(walk, 5))"
-	assert.Contains(t, reviewed(t, walked(falls, tooSlow, flat, early, noisy), source), "have only a lower bound for 2 of 3 trials")
+	assert.Contains(t, reviewed(t, walked(falls, tooSlow, flat, early, noisy), source), "lack the times of 2 of 3 trials")
 	assert.Empty(t, reviewed(t, walked(falls, early, noisy), source))
-	assert.Contains(t, reviewed(t, walked(tooSlow, flat), source), "have only a lower bound for 2 of 2 trials")
+	assert.Contains(t, reviewed(t, walked(tooSlow, flat), source), "lack the times of 2 of 2 trials")
 	assert.Empty(t, reviewed(t, walked(early), source))
 }
 

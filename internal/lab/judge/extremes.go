@@ -49,7 +49,7 @@ func (e *Evaluation) explainUnknown() string {
 	offer("change churn.for or churn.down", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("churn") }))
 	offer("restart later (its at, or restart.down)", slices.ContainsFunc(lacking, func(cell int) bool { return r.Plan.Cells[cell].Setup().HasFault("restart") }))
 	offer("claim a median", !isFraction && !slices.ContainsFunc(readings, func(r reading) bool { return r.statistic.name == "median" }))
-	offer("claim a fraction by a deadline", !isFraction)
+	offer("claim a fraction by a deadline that the trials reach", !isFraction)
 	offer("keep the members running for longer", len(remedies) == 0)
 	return "the outcome depends on events that never came, so " + strings.Join(remedies, ", or ")
 }

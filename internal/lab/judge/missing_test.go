@@ -111,7 +111,7 @@ func TestAPooledConfigurationThatNeverConvergesIsCounted(t *testing.T) {
 	r := observed(waited("agreement", 30, 0), watchedFor(0, "agreement", 0, 30))
 	got := judgedOn(t, r, bounded("at_most", "max(agreement)", 30))
 	assert.Equal(t, Undecided, got.Verdict)
-	assert.Contains(t, got.Reason, "agreement have only a lower bound for 30 of 60 runs")
+	assert.Contains(t, got.Reason, "agreement lack the times of 30 of 60 runs")
 	assert.Contains(t, got.Reason, "at worst 30 of 30")
 
 	got = judgedOn(t, r, bounded("at_most", "max(where(agreement, {n: 10}))", 30))
@@ -154,13 +154,13 @@ func TestOldTrialsCountTheirMissingEventsInASecondMetric(t *testing.T) {
 		note              string
 	}{
 		{"healthy_removal_s", "unremoved", []float64{2, 4}, []float64{0, 1}, "are too low, because 20 of 40 crashes"},
-		{"join_latency", "join_missed", []float64{1, 2, 3}, []float64{2}, "have only a lower bound for 40 of 100 pairs"},
-		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "have only a lower bound for 40 of 100 pairs"},
-		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "have only a lower bound for 20 of 40 joins"},
-		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "have only a lower bound for 20 of 40 updates"},
-		{"join_complete", "join_missed", []float64{1}, []float64{0, 1}, "have only a lower bound for 20 of 40 joins"}, // The news misses exactly one member.
-		{"infection_max", "infection_missed", []float64{1}, []float64{0, 1}, "have only a lower bound for 20 of 40 updates"},
-		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{1}, "have only a lower bound for 20 of 80 pairs"},
+		{"join_latency", "join_missed", []float64{1, 2, 3}, []float64{2}, "lack the times of 40 of 100 pairs"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{0, 2}, "lack the times of 40 of 100 pairs"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 5}, "lack the times of 20 of 40 joins"},
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 5}, "lack the times of 20 of 40 updates"},
+		{"join_complete", "join_missed", []float64{1}, []float64{0, 1}, "lack the times of 20 of 40 joins"}, // The news misses exactly one member.
+		{"infection_max", "infection_missed", []float64{1}, []float64{0, 1}, "lack the times of 20 of 40 updates"},
+		{"infection_latency", "infection_missed", []float64{1, 2, 3}, []float64{1}, "lack the times of 20 of 80 pairs"},
 	} {
 		spec := bounded("at_most", "max("+c.metric+")", 5)
 		got := judgedOn(t, observed(repeated(20, metrics{c.metric: c.values, c.companion: c.counts})), spec)
@@ -207,5 +207,5 @@ func TestAValueCountsItsLateEvents(t *testing.T) {
 	r.Plan.Definition.Values = []define.ValueSpec{{ID: "v", Value: "max(verdict_s)"}}
 	values, err := r.Numbers()
 	require.NoError(t, err)
-	assert.Equal(t, "Statistics of verdict_s have only a lower bound for 20 of 40 crashes, which had no value by the trial's end or the member's restart", values[0].Reason)
+	assert.Equal(t, "Statistics of verdict_s lack the times of 20 of 40 crashes, which had no value by the trial's end or the member's restart", values[0].Reason)
 }

@@ -41,7 +41,7 @@ func (s *sample) describeGaps(cells []int, w wording) (sentences []string) {
 			sentences = append(sentences, text+".")
 		}
 	}
-	words := cmp.Or(s.traits().MissingNote, "have only a lower bound for %d of %d events, which hadn't come by the trial's end")
+	words := cmp.Or(s.traits().MissingNote, "lack the times of %d of %d events, which hadn't come by the trial's end")
 	if c := s.crossing(); c != nil {
 		words = c.describeMissing()
 	}

@@ -118,12 +118,12 @@ func TestRemediesFitTheExperiment(t *testing.T) {
 	const start = "the outcome depends on events that never came, so lengthen the trial (run.duration) if they may still come, or "
 	doubt := func(r *Evidence, source string) string { return judgedOn(t, r, bounded("at_most", source, 5)).Doubt }
 	short := func() *Evidence { return observed(watchedFor(3, "verdict_s", 10, 10)) }
-	assert.Equal(t, start+"claim a median, or claim a fraction by a deadline", doubt(short(), "mean(verdict_s)"))
-	assert.Equal(t, start+"claim a fraction by a deadline", doubt(short(), "median(verdict_s)"))
+	assert.Equal(t, start+"claim a median, or claim a fraction by a deadline that the trials reach", doubt(short(), "mean(verdict_s)"))
+	assert.Equal(t, start+"claim a fraction by a deadline that the trials reach", doubt(short(), "median(verdict_s)"))
 	assert.Contains(t, doubt(withRestarts(short()), "mean(verdict_s)"), "restart later")
 	ended := waited("verdict_s", 20, 0)
 	ended[0].AddWaits("verdict_s", trial.Waits{Untimed: 1, Closed: 1})
-	assert.Equal(t, "the outcome depends on events that never came, so claim a median, or claim a fraction by a deadline", doubt(observed(ended), "mean(verdict_s)"))
+	assert.Equal(t, "the outcome depends on events that never came, so claim a median, or claim a fraction by a deadline that the trials reach", doubt(observed(ended), "mean(verdict_s)"))
 	old := waited("verdict_s", 20, 0)
 	old[0].AddWaits("verdict_s", trial.Waits{Untimed: 1})
 	assert.Contains(t, doubt(observed(old), "mean(verdict_s)"), "repro reference")

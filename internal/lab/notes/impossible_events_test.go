@@ -19,7 +19,7 @@ measure: [removal, first_detection_s]`,
 		sentence{"measured: max(removal), published: 30, kind: at_most", holds, ""},
 		sentence{"measured: mean(removal), published: 10, kind: at_most", holds, ""},
 		sentence{"measured: max(first_detection_s), published: 30, kind: at_most", holds, "2 of 40 events, which could no longer happen"})
-	assert.NotContains(t, notes, "lower bound")
+	assert.NotContains(t, notes, "lack the times")
 }
 
 func TestAMemberThatStaysListedIsStillLate(t *testing.T) {
@@ -34,7 +34,7 @@ faults: [{at: 10s, churn: {lifetime: {exponential: 120s}, down: 5s, for: 120s}}]
 run: {duration: 240s}
 trials: 10
 measure: [join_latency, join_complete]`,
-		sentence{"measured: mean(join_latency), published: 1, kind: at_most", holds, "a lower bound for 1 of"},
+		sentence{"measured: mean(join_latency), published: 1, kind: at_most", holds, "lack the times of 1 of"},
 		sentence{"measured: mean(join_complete), published: 5, kind: at_most", holds, ""})
 }
 

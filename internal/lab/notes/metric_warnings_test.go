@@ -45,7 +45,7 @@ func TestEmptyMetricNamesOnlyThePrerequisitesThatAreMissing(t *testing.T) {
 func TestAJoinThatTheEndCutsShortIsCountedAsMissing(t *testing.T) {
 	l := labWith(t, "system: {protocol: swim, preset: lan, members: 4}\nnetwork: {latency: 5ms}\nrun: {duration: 2s}\n"+
 		"faults: [{at: 1999ms, join: {members: 1}}]\nmeasure: [join_complete]")
-	assert.Contains(t, noteAbout(t, l, "join_complete"), "have only a lower bound for 5 of 5 joins, which never reached every member")
+	assert.Contains(t, noteAbout(t, l, "join_complete"), "lack the times of 5 of 5 joins, which never reached every member")
 }
 
 func TestLateJoinsAreWarnedAbout(t *testing.T) {

@@ -96,7 +96,7 @@ func TestTheTrialsThatAReasonNamesAreTheFewestThatDecide(t *testing.T) {
 // In longer trials, the slowest of 7,555 crashes took 17 s.
 func TestCrashesThatTheEndCutsShortLeaveAWideBoundDecided(t *testing.T) {
 	const bound = "measured: max(verdict_s), published: 30, kind: at_most"
-	for keys, s := range map[string]sentence{"": {bound, holds, "have only a lower bound for 8 of 90 crashes"}, ", for: 40s": {bound, holds, ""}} {
+	for keys, s := range map[string]sentence{"": {bound, holds, "lack the times of 8 of 90 crashes"}, ", for: 40s": {bound, holds, ""}} {
 		checkSentences(t, eightMembers("memberlist", 10, "faults: [{at: 5s, churn: {rate: 0.1, down: 2s"+keys+"}}]\nrun: {duration: 80s}\nmeasure: [verdict_s]"), s)
 	}
 }
@@ -111,7 +111,7 @@ func TestARollingRestartHidesNoSlowCrash(t *testing.T) {
 	_, notes := checkSentences(t, restarts("down: 7s, same_name: true", ""),
 		sentence{within + "7", fails, "18 of 80 crashes"}, sentence{within + "3", fails, ""},
 		sentence{within + "7, required: true", fails, "18 of 80"}, sentence{within + "10", isOpen, "restart.down"})
-	assert.Equal(t, 1, strings.Count(notes, "have only a lower bound for 18 of 80 crashes"), notes)
+	assert.Equal(t, 1, strings.Count(notes, "lack the times of 18 of 80 crashes"), notes)
 
 	_, notes = checkSentences(t, restarts("down: 100ms, same_name: true", ""), sentence{within + "7", isOpen, "restart.down"})
 	assert.Contains(t, notes, "80 of 80 crashes")

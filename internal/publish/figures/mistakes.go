@@ -71,7 +71,8 @@ func (s *sketch) checkWrittenUnit(a figure.Axis, shown, unit string, mayConvert 
 		return s.warnOfPercentInValues(a.Unit, "", shown)
 	}
 	isSize := strings.HasPrefix(unit, "bytes")
-	if isSize && (otherSizes.MatchString(a.Unit) || lengthOf(a.Unit) != 0) || a.Unit == "bytes" && lengthOf(unit) != 0 {
+	isAmount := isSize || unit == "events" || unit == "members"
+	if isSize && otherSizes.MatchString(a.Unit) || isAmount && lengthOf(a.Unit) != 0 || a.Unit == "bytes" && lengthOf(unit) != 0 {
 		return []string{fmt.Sprintf(wrongUnit, a.Unit, shown, unit)}
 	}
 	for _, stated := range listStatedUnits(figure.Axis{Unit: a.Unit}) {

@@ -36,7 +36,7 @@ system: {protocol: swim, members: 4, wire: {codec: memberlist, count_only: true}
 faults: [{at: 4s, crash: {members: 1}}]
 run: {duration: 20s}
 trials: 2
-measure: [first_detection, verdict_s, group_size, false_detections, sent_bytes_mean]
+measure: [first_detection, verdict_s, group_size, false_detections, false_positives, sent_bytes_mean]
 sweep: {` + sweep + "}\nfigures: [{name: f, " + spec + "}]"
 }
 
@@ -54,6 +54,8 @@ func TestWrongUnitIsRejectedBeforeAnyTrial(t *testing.T) {
 		{"lan", "kind: dots, x: preset, y: verdict_s, y_axis: {unit: ms}", "", "figures.0.y_axis.unit", ""},
 		{"lan", "kind: tradeoff, x: verdict_s, y: sent_bytes_mean, x_axis: {unit: ms}", "", "figures.0.x_axis.unit", ""},
 		{"lan", "x: preset, y: false_detections, y_axis: {unit: '%'}", "", "write `100 * mean(false_detections)`", ""},
+		{"lan", "x: preset, y: false_positives, y_axis: {unit: s}", "", "false_positives is in events", ""},
+		{"lan", "x: preset, y: false_positives, y_axis: {unit: per trial}", "", "", ""},
 		{"lan", "x: preset, y: sent_bytes_mean, y_axis: {unit: kB/s}", "", "sent_bytes_mean is in bytes/s", ""},
 		{"lan", "x: preset, y: sent_bytes_mean, y_axis: {unit: B/s}", "", "", ""},
 		{"lan", "x: preset, y: mean(sent_bytes_mean) / 1000, y_axis: {unit: kB/s}", "", "", ""},

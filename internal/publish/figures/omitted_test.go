@@ -34,7 +34,7 @@ func TestAStatisticOverSomeCrashesSaysSo(t *testing.T) {
 			texts = append(texts, text)
 		}
 		for _, text := range texts {
-			assert.Equal(t, omitted > 0, strings.Contains(text, "Statistics of wait have only a lower bound"), text)
+			assert.Equal(t, omitted > 0, strings.Contains(text, "Statistics of wait lack the times"), text)
 		}
 	}
 }

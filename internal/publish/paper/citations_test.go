@@ -100,7 +100,7 @@ func TestRangeOfRunsKeepsItsOldFields(t *testing.T) {
 }
 
 func TestCitingAValueThatLeavesOutEventsGetsAWarning(t *testing.T) {
-	const omitted = "Statistics of verdict_s have only a lower bound for 9 of 30 crashes"
+	const omitted = "Statistics of verdict_s lack the times of 9 of 30 crashes"
 	partial := Value{ID: "a/b.c", omitted: omitted}
 	assert.Contains(t, checkOmittedEvents(documents.Citation{Field: "measured"}, partial), "a/b.c doesn't cover every event. "+omitted+". ")
 	assert.Empty(t, checkOmittedEvents(documents.Citation{Field: "unit"}, partial))

@@ -37,7 +37,7 @@ var churn = []Measure{
 			"A member departs when it crashes or is told to leave, whichever comes first, and remains while it's running and hasn't departed. " +
 			"A restart under the same name ends the measurement. No value if the member is still listed then or at the end, " +
 			"if no member remains just after the departure, or if the last one stops or departs while listing it.",
-		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d departures, whose member was still listed at the trial's end or its restart"},
+		Traits: trial.Traits{MissingNote: "lack the times of %d of %d departures, whose member was still listed at the trial's end or its restart"},
 		Wait:   waitForDepartures,
 	},
 }

@@ -88,7 +88,7 @@ var detection = []Measure{
 	},
 }
 
-var afterCrashes = trial.Traits{MissingNote: "have only a lower bound for %d of %d crashes, which had no value by the trial's end or the member's restart"}
+var afterCrashes = trial.Traits{MissingNote: "lack the times of %d of %d crashes, which had no value by the trial's end or the member's restart"}
 
 // withoutObservers is the note of a metric that needs members of some kind to remove the crashed one.
 func withoutObservers(kind string) string {

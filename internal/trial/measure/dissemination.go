@@ -14,8 +14,8 @@ import (
 // themselves.
 var dissemination = []Measure{
 	{
-		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. A restart under the same name ends the measurement.",
-		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d pairs of an update and a member, in which the update never arrived"},
+		Name: "infection_latency", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Time from the start of an update until it reaches a member. A leave starts when the member is first told to leave, and reaches those that mark it as having left. A crash of a member that isn't leaving starts when a member first suspects or removes it, and reaches the others when they do. One value per update and process reached, among those that list the member at the start. If a leaving member crashes, the others count as late only until then. A restart under the same name ends the measurement.",
+		Traits: trial.Traits{MissingNote: "lack the times of %d of %d pairs of an update and a member, in which the update never arrived"},
 		Wait:   waitForNews(inPeriods, shareUpdates, untilEach),
 	},
 	{
@@ -25,7 +25,7 @@ var dissemination = []Measure{
 	},
 	{
 		Name: "infection_max", Unit: "periods", Needs: Lists, Requires: anUpdate, Doc: "Maximum of infection_latency across members. One value per update whose infection_missed is 0.",
-		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d updates, which never reached every member"},
+		Traits: trial.Traits{MissingNote: "lack the times of %d of %d updates, which never reached every member"},
 		Wait:   waitForNews(inPeriods, shareUpdates, untilAll),
 	},
 	{
@@ -81,12 +81,16 @@ func watchUpdates(s *Source) *updates {
 	begin := func(e *scenario.Event) *spread {
 		return u.begin(e, table.opinionsAbout(e.Subject).listing.intersection(s.selectMembers(scenario.History.Running)))
 	}
-	s.listenOnly(scenario.Of(scenario.Started, scenario.Leaving, scenario.Suspected, scenario.Faulty, scenario.Left), func(e *scenario.Event) {
+	s.listenOnly(scenario.Of(scenario.Started, scenario.Leaving, scenario.Crashed, scenario.Suspected, scenario.Faulty, scenario.Left), func(e *scenario.Event) {
 		update, subject := u.open[e.Subject], s.Histories[e.Subject]
 		leaves := subject.Leaving != scenario.Never
 		switch {
 		case e.Kind == scenario.Started:
 			u.end(e)
+		case e.Kind == scenario.Crashed:
+			if update != nil && leaves { // It may not have told anyone.
+				update.fadesAt = min(update.fadesAt, e.At)
+			}
 		case update == nil && e.Kind == scenario.Leaving:
 			begin(e)
 		case update == nil && e.At >= subject.Crashed:

@@ -14,13 +14,13 @@ import (
 // A restarted process is a joining member, too, unless it keeps its name.
 var joining = []Measure{
 	{
-		Name: "join_latency", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join. Once the new member crashes or leaves, nobody is late to list it.",
-		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d pairs of members, in which the existing member never listed the new one"},
+		Name: "join_latency", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Time from when a new member starts until an existing member first lists it. The existing members are the processes that are running at that start. One value per pair. A restart under the same name isn't a join, and ends the measurement of that member's join. A member that never lists it counts as late only until the new member crashes or leaves.",
+		Traits: trial.Traits{MissingNote: "lack the times of %d of %d pairs of members, in which the existing member never listed the new one"},
 		Wait:   waitForNews(inSeconds, shareArrivals, untilEach),
 	},
 	{
 		Name: "join_complete", Unit: "s", Needs: Lists, Requires: aJoin, Doc: "Largest join_latency of a new member. No value unless its join_missed is 0.",
-		Traits: trial.Traits{MissingNote: "have only a lower bound for %d of %d joins, which never reached every member"},
+		Traits: trial.Traits{MissingNote: "lack the times of %d of %d joins, which never reached every member"},
 		Wait:   waitForNews(inSeconds, shareArrivals, untilAll),
 	},
 	{

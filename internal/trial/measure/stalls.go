@@ -13,7 +13,7 @@ var stalls = []Measure{{
 	Doc: `Like anomaly_dissemination, but from when a member is first paused or blocked, until every healthy member has marked it "stalled" or dead.`,
 }}
 
-var afterStalls = trial.Traits{IsOptional: true, MissingNote: "have only a lower bound for %d of %d stalls, which were still going on without a value when their measurement ended"}
+var afterStalls = trial.Traits{IsOptional: true, MissingNote: "lack the times of %d of %d stalls, which were still going on without a value when their measurement ended"}
 
 func watchKnownStalls(s *Source) *spreads {
 	news := watchFirstStalls(s, scenario.Of(scenario.Paused, scenario.Blocked))

@@ -87,7 +87,13 @@ func TestAnEventThatCanNoLongerHappenIsNotLate(t *testing.T) {
 		"the others crash later":   {"verdict_s", deserted, none, trial.Waits{Missing: []float64{8}, Closed: 1, Moot: 3}},
 		"a joiner crashes":         {"join_latency", slices.Concat(joined, then(39*s, scenario.Crashed, 4)), []float64{1}, endedEarly},
 		"a joiner leaves":          {"join_latency", slices.Concat(joined, then(39*s, scenario.Leaving, 4)), []float64{1}, endedEarly},
-		"a stalled dead member":    {"anomaly_detection", slices.Concat(dead[:3], stalled), none, trial.Waits{Room: []int{40}}},
+		"a leaver crashes": {
+			"infection_latency", slices.Concat(then(8*s, scenario.Leaving, 0), suspected), none, trial.Waits{Missing: []float64{1, 1, 1}, Closed: 3},
+		},
+		"gossip misses a leave": {
+			"infection_max", slices.Concat(then(8*s, scenario.Leaving, 0), then(9*s, scenario.Stopped, 0), suspected[1:]), none, trial.Waits{Missing: []float64{26}},
+		},
+		"a stalled dead member": {"anomaly_detection", slices.Concat(dead[:3], stalled), none, trial.Waits{Room: []int{40}}},
 		"the last list drops it": {
 			"anomaly_dissemination", slices.Concat(dead[:2], stalled, byEach(26*s, scenario.Faulty, 0, 3)), []float64{6}, trial.Waits{Room: []int{40}},
 		},

@@ -72,6 +72,18 @@ func TestOnlyARestartExcusesRequestsThatTimeOut(t *testing.T) {
 	}
 }
 
+func TestARestartDoesNotExcuseAStallThatTheNewProcessRefutes(t *testing.T) {
+	const restart = 600
+	leader := joinAt(0, "srv-1") + joinAt(1, "srv-2") +
+		logAt(restart+21, `error getting server health from server: server=srv-2 error="context deadline exceeded"`)
+	server := joinAt(0, "srv-2") + joinAt(1, "srv-1") + joinAt(restart, "srv-2") + joinAt(restart+1, "srv-1")
+	for refutation, isSlow := range map[int]bool{restart + 1: false, restart + 24: true} {
+		refutes := logAt(refutation, "memberlist: Refuting a suspect message (from: srv-1)")
+		r := read(t, map[string]string{"srv-1.log": leader, "srv-2.log": server + refutes}, "")
+		assert.Equal(t, isSlow, strings.Contains(r.Verdict, "srv-2 did not answer"), r.Verdict)
+	}
+}
+
 func TestMemberThatMayHaveBeenCutOffIsNamedBesideASlowOne(t *testing.T) {
 	files := map[string]string{}
 	suspect := func(at int, by, of string) {

@@ -14,7 +14,8 @@ type downtime struct{ from, until int64 }
 // early, because detection takes time, and end a minute late, because peers still use connections to the old process.
 // A restart counts even if it was too quick to be detected. A member that came back without a restart was never down.
 func (n *narrator) findDowntimes() map[string][]downtime {
-	downtimes, goneSince, lastRan := map[string][]downtime{}, map[string]int64{}, map[string]int64{}
+	downtimes := map[string][]downtime{}
+	goneSince, lastRan, startedAt := map[string]int64{}, map[string]int64{}, map[string]int64{}
 	for _, e := range n.events {
 		at := e.At.UnixMicro()
 		since, isGone := goneSince[e.Subject]
@@ -30,8 +31,14 @@ func (n *narrator) findDowntimes() map[string][]downtime {
 				since = max(at-minute, lastRan[e.Subject]-2*second) // Clocks differ.
 			}
 			downtimes[e.Subject] = append(downtimes[e.Subject], downtime{since, at + minute})
+			startedAt[e.Subject] = at
 			delete(goneSince, e.Subject)
-		case e.Kind == blame.Returned || e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath:
+		case e.Kind == blame.Returned:
+			delete(goneSince, e.Subject)
+		case e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath:
+			if all := downtimes[e.Subject]; len(all) > 0 && at > startedAt[e.Subject]+startup && at < all[len(all)-1].until {
+				all[len(all)-1].until = startedAt[e.Subject] + startup // The new process was suspected, so it may really be slow.
+			}
 			delete(goneSince, e.Subject)
 		}
 	}
