@@ -20,19 +20,10 @@ import (
 // Each trial gets a deep copy of the settings, which its members share. Layers are the exception: each member's
 // layer gets its own copy.
 //
-// # Unexported fields
+// The copy includes unexported maps and slices, but a pointer in a field that YAML can't set is an error, so keep
+// large tables and anything that you compare by address in package variables.
 //
-// If the settings have an unexported map, slice, or pointer, repro analyzes the source that you pass to [Main].
-// Data that your code only reads isn't copied, so a large table exists once and a pointer keeps its identity.
-// One-time setup in main, init, or Check, such as filling a lookup table, doesn't cause a copy per member.
-// The analysis can miss writes made through reflection, which leaves members and trials sharing the data that
-// they change.
-//
-// You get a warning if each member's copy is 1 MB or more. To avoid the copies, move read-only tables to package
-// variables. You also get one if you compare a pointer to copied data, or pass it to code that repro can't analyze,
-// because it no longer equals the original pointer. Compare names or numbers instead.
-//
-// These are never copied: functions, channels, the unexported fields of other packages' types, and a struct that
+// These are shared instead: functions, channels, the unexported fields of other packages' types, and a struct that
 // contains a lock and is reached through an unexported pointer.
 type Addition struct{ added added.Addition }
 

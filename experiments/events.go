@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 
 	"github.com/swimlab/swimlab/internal/lab/run"
 	"github.com/swimlab/swimlab/internal/trial/events"
@@ -68,7 +67,7 @@ func (t TrialResult) replay(messages bool) ([]Event, error) {
 	if !ok {
 		return nil, fmt.Errorf("world %s has no events; run the trial in the simulator", t.cell.World.Name())
 	}
-	release, err := useAdditions(t.additions, io.Discard) // Run has printed the warnings
+	release, err := useAdditions(t.additions)
 	if err != nil {
 		return nil, err
 	}

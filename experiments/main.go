@@ -63,9 +63,6 @@ func install(source fs.FS, additions []Addition) (*workspace.Program, error) {
 	if err == nil {
 		_, err = register(additions, program.Fingerprint)
 	}
-	if err == nil {
-		added.UseSource(source, true, os.Stderr)
-	}
 	return program, err
 }
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"html"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -24,7 +23,6 @@ import (
 	"github.com/swimlab/swimlab/internal/publish/figures"
 	"github.com/swimlab/swimlab/internal/text/table"
 	"github.com/swimlab/swimlab/internal/trial"
-	"github.com/swimlab/swimlab/internal/trial/added"
 	"github.com/swimlab/swimlab/internal/worlds"
 	"github.com/swimlab/swimlab/notebooks/nb"
 )
@@ -39,16 +37,14 @@ type Results struct {
 var running sync.Mutex
 
 // useAdditions registers extensions until release is called. The registry is global, so other callers wait.
-func useAdditions(additions []Addition, warnings io.Writer) (release func(), err error) {
+func useAdditions(additions []Addition) (release func(), err error) {
 	running.Lock()
 	remove, err := register(additions, "")
 	if err != nil {
 		running.Unlock()
 		return nil, err
 	}
-	forgetSource := added.UseSource(os.DirFS("."), false, warnings) // `go test` runs in the package's directory
 	return func() {
-		forgetSource()
 		remove()
 		running.Unlock()
 	}, nil
@@ -62,7 +58,7 @@ func useAdditions(additions []Addition, warnings io.Writer) (release func(), err
 // It prints warnings, such as about a value that a variant overrides, to standard error.
 // Concurrent calls run one at a time.
 func Run(definition string, additions ...Addition) (*Results, error) {
-	release, err := useAdditions(additions, os.Stderr)
+	release, err := useAdditions(additions)
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +156,7 @@ const notebookWidth = 120
 // Show displays the definition's figures and their captions in the current notebook cell, and prints its tables
 // to standard output. It explains any that it has to skip. If there are none to show, it prints each metric's mean.
 func (r *Results) Show() error {
-	release, err := useAdditions(*r.additions, io.Discard) // A custom metric's entry says how to read it.
+	release, err := useAdditions(*r.additions) // A custom metric's entry says how to read it.
 	if err != nil {
 		return err
 	}
@@ -197,7 +193,7 @@ func (r *Results) Show() error {
 // experiment that it extends gains a figure. If a figure is drawn for each value of an axis, append that value as in
 // its file name: "error-planetlab490".
 func (r *Results) ShowFigures(names ...string) error {
-	release, err := useAdditions(*r.additions, io.Discard)
+	release, err := useAdditions(*r.additions)
 	if err != nil {
 		return err
 	}

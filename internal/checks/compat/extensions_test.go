@@ -9,31 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/swimlab/swimlab/internal/checks/compat/testdata/pacedlayer"
 	"github.com/swimlab/swimlab/internal/trial/added"
-	"github.com/swimlab/swimlab/internal/trial/scenario"
 	"github.com/swimlab/swimlab/internal/worlds"
-	"github.com/swimlab/swimlab/swim"
 )
-
-// Release 2e2ed7c4 shared what a layer's unexported fields refer to, and release 1f8bb447 copied it.
-func TestLayerSettingsOfBothReleasesKeepWorking(t *testing.T) {
-	remove, err := worlds.Add([]added.Addition{added.Layer("paced", pacedlayer.Defaults(), pacedlayer.New)}, "")
-	require.NoError(t, err)
-	defer remove()
-	var warnings strings.Builder
-	defer added.UseSource(os.DirFS("testdata/pacedlayer"), true, &warnings)()
-
-	for range 2 { // trials
-		newLayer, err := added.NewLayer(scenario.Layer{Name: "paced"})
-		require.NoError(t, err)
-		for range 2 { // members
-			_, err := newLayer(&swim.Env{})
-			assert.NoError(t, err)
-		}
-	}
-	assert.Empty(t, warnings.String())
-}
 
 // Release 2e2ed7c4 cached the trials of any command, and release 1f8bb447 noticed edits of the files that it names.
 func TestExternalWorldKeepsItsCacheUntilItsProgramChanges(t *testing.T) {

@@ -16,8 +16,8 @@ type coordinateLayerEntry func(place string, section any) (vivaldi.NewLayer, err
 // CoordinateLayer is a layer of Vivaldi. It shares its names, and the lists of definitions, with SWIM's layers.
 func CoordinateLayer[K any](name string, defaults K, newLayer func(*K, *vivaldi.Env) (vivaldi.Layer, error)) Addition {
 	return addition(ALayer, name, defaults, newLayer, coordinateLayerEntry(func(place string, section any) (vivaldi.NewLayer, error) {
-		keys, err := Keys(place, section, defaults)
-		return func(env *vivaldi.Env) (vivaldi.Layer, error) { return newLayer(freshForMember(*keys), env) }, err
+		keys, err := layerKeys(place, section, defaults)
+		return func(env *vivaldi.Env) (vivaldi.Layer, error) { return newLayer(fresh(*keys), env) }, err
 	}))
 }
 

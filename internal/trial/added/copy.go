@@ -1,52 +1,39 @@
 package added
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
 	"unsafe"
 )
 
 // fresh returns a deep copy of keys, unexported fields included. Functions and channels stay shared,
 // and so does what other packages hide in their types, such as an open file, and a struct with a lock behind a pointer.
-// Data that the program only reads is shared too; see sharing.go.
+// The keys must have passed [checkCopyable].
 func fresh[K any](keys K) *K {
-	detachSettings(reflect.ValueOf(&keys).Elem(), false)
+	settings := reflect.ValueOf(&keys).Elem()
+	(&copier{home: settings.Type().PkgPath()}).detach(settings, true)
 	return &keys
 }
 
-// freshForMember is [fresh] for one member's copy of keys that have been decoded and checked.
-func freshForMember[K any](keys K) *K {
-	detachSettings(reflect.ValueOf(&keys).Elem(), true)
-	return &keys
-}
-
-func detachSettings(settings reflect.Value, forMember bool) {
-	var aliased []string
-	for {
-		c := copier{home: settings.Type().PkgPath(), forMember: forMember, aliased: aliased}
-		own := reflect.New(settings.Type()).Elem()
-		own.Set(settings)
-		c.detach(own, true)
-		name := c.findAliased()
-		if name == "" {
-			c.redirectMapKeys()
-			settings.Set(own)
-			return
-		}
-		aliased = append(aliased, name)
+// checkCopyable rejects a pointer that no definition can set. A copy wouldn't equal the original, and sharing it would
+// leak state between trials, so either could change a program's results unnoticed.
+func checkCopyable(keys any) error {
+	c := copier{home: reflect.TypeOf(keys).PkgPath()}
+	if c.copyValue(reflect.ValueOf(keys), true); c.rejected != "" {
+		return fmt.Errorf("the settings field %s holds a pointer, which can't be copied for each trial; "+
+			"move read-only data to a package variable, and create state in the extension's function", c.rejected)
 	}
+	return nil
 }
 
 // copier makes one deep copy.
 type copier struct {
 	home   string                     // the package that declares the keys
 	copies map[original]reflect.Value // by which cycles end, and two references to one value stay so
-	maps   []reflect.Value            // the copied maps whose keys may contain pointers
-	done   bool                       // nothing more is copied, and references are only redirected to existing copies
 
-	forMember       bool
-	shared          []privateField // left as they are, because the program only reads them
-	aliased         []string       // names of fields that are copied even so; see [copier.findAliased]
-	bytes, pointers int            // copied so far
+	private  string // the field that is being copied, if no definition can set it
+	rejected string // the first such field that holds a pointer
 }
 
 // original identifies a pointer, a slice or a map.
@@ -63,21 +50,18 @@ func (c *copier) detach(v reflect.Value, isKey bool) {
 		for field, value := range v.Fields() {
 			if field.IsExported() || v.Type().Name() == "" || field.PkgPath == c.home {
 				writable := reflect.NewAt(field.Type, value.Addr().UnsafePointer()).Elem()
-				if !field.IsExported() || field.Tag.Get("key") == "-" && (field.Type.Kind() == reflect.Interface || field.Type.Kind() == reflect.Map) {
-					c.detachPrivate(v.Type(), field, writable)
-				} else {
-					c.detach(writable, isKey)
-				}
+				c.detachField(field, writable, isKey)
 			}
 		}
 	case reflect.Array:
 		c.detachItems(v, isKey)
 	case reflect.Interface:
 		if !v.IsNil() {
-			v.Set(c.copyValue(v.Elem()))
+			v.Set(c.copyValue(v.Elem(), false))
 		}
 	case reflect.Pointer:
 		if !v.IsNil() && (isKey || !c.staysShared(v.Type().Elem())) {
+			c.rejected = cmp.Or(c.rejected, c.private)
 			c.detachReference(v, 0, isKey)
 		}
 	case reflect.Slice, reflect.Map:
@@ -87,17 +71,21 @@ func (c *copier) detach(v reflect.Value, isKey bool) {
 	}
 }
 
+// detachField is detach for a struct's field. The exported fields of an embedded struct are keys like any other.
+func (c *copier) detachField(field reflect.StructField, value reflect.Value, isKey bool) {
+	isEmbedded := field.Anonymous && field.Type.Kind() == reflect.Struct
+	if c.private == "" && (!field.IsExported() && !isEmbedded || field.Tag.Get("key") == "-") {
+		c.private, isKey = field.Name, false
+		defer func() { c.private = "" }()
+	}
+	c.detach(value, isKey)
+}
+
 // detachReference is detach for a pointer, a slice or a map.
 func (c *copier) detachReference(v reflect.Value, length int, isKey bool) {
 	id := original{v.Type(), v.UnsafePointer(), length}
-	if v.Kind() == reflect.Pointer {
-		c.pointers++
-	}
 	if own, known := c.copies[id]; known {
 		v.Set(own)
-		return
-	}
-	if c.done {
 		return
 	}
 	if c.copies == nil {
@@ -114,28 +102,12 @@ func (c *copier) detachReference(v reflect.Value, length int, isKey bool) {
 	case reflect.Map:
 		c.copies[id] = reflect.MakeMapWithSize(v.Type(), length)
 		for key, value := range v.Seq2() {
-			c.copies[id].SetMapIndex(key, c.copyValue(value))
-		}
-		if !isScalar(v.Type().Key()) {
-			c.maps = append(c.maps, c.copies[id])
+			c.copies[id].SetMapIndex(c.copyValue(key, false), c.copyValue(value, false))
 		}
 	}
-	c.bytes += max(length, 1) * int(v.Type().Elem().Size())
 	v.Set(c.copies[id])
 	if isKey { // two keys with the same default are set independently
 		delete(c.copies, id)
-	}
-}
-
-// redirectMapKeys lets the copy of a pointer find the entry that the original has in a map.
-func (c *copier) redirectMapKeys() {
-	c.done = true
-	for _, m := range c.maps {
-		for _, key := range m.MapKeys() {
-			value := m.MapIndex(key)
-			m.SetMapIndex(key, reflect.Value{})
-			m.SetMapIndex(c.copyValue(key), value)
-		}
 	}
 }
 
@@ -153,10 +125,10 @@ func (c *copier) detachItems(list reflect.Value, isKey bool) {
 	}
 }
 
-func (c *copier) copyValue(v reflect.Value) reflect.Value {
+func (c *copier) copyValue(v reflect.Value, isKey bool) reflect.Value {
 	own := reflect.New(v.Type()).Elem()
 	own.Set(v)
-	c.detach(own, false)
+	c.detach(own, isKey)
 	return own
 }
 

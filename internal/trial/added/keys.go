@@ -46,6 +46,17 @@ func Keys[K any](place string, section any, defaults K) (*K, error) {
 	return filled, check(place, filled)
 }
 
+// layerKeys is [Keys] for a layer, whose keys are copied again for each member, after Check may have added a pointer.
+func layerKeys[K any](place string, section any, defaults K) (*K, error) {
+	filled, err := Keys(place, section, defaults)
+	if err == nil {
+		if err = checkCopyable(*filled); err != nil {
+			return nil, &trial.KeyError{Key: place, Err: err}
+		}
+	}
+	return filled, err
+}
+
 // check calls the keys' method Check, if they have one.
 func check(place string, filled any) (err error) {
 	checker, has := filled.(interface{ Check() error })

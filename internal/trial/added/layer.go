@@ -26,8 +26,8 @@ type layerEntry func(place string, section any) (swim.NewLayer, error)
 // Layer is a layer of SWIM's members. Each member gets a copy of the keys, as a process of its own would.
 func Layer[K any](name string, defaults K, newLayer func(*K, *swim.Env) (swim.Layer, error)) Addition {
 	return addition(ALayer, name, defaults, newLayer, layerEntry(func(place string, section any) (swim.NewLayer, error) {
-		keys, err := Keys(place, section, defaults)
-		return func(env *swim.Env) (swim.Layer, error) { return newLayer(freshForMember(*keys), env) }, err
+		keys, err := layerKeys(place, section, defaults)
+		return func(env *swim.Env) (swim.Layer, error) { return newLayer(fresh(*keys), env) }, err
 	}))
 }
 
