@@ -21,6 +21,11 @@ func (s *session) store() (*datasets.Store, error) {
 		_ = s.unpack() // Only a definition that extends a built-in one needs it, and says so.
 	}
 	c := datafile.Config{Dir: s.workspace.Dir, Swimlab: s.home, Code: s.carried}
+	c.IsExpected = func(file string) bool {
+		// Without a repository, Git prints nothing. For a file that no rule matches, it prints an empty rule.
+		rules, _ := public.RunGit(s.cmd.Context(), c.Dir, "check-ignore", "--verbose", "--non-matching", "--", file, file+"/")
+		return strings.Count(string(rules), "::\t") == 2
+	}
 	for _, name := range s.cmd.Flags().Args() {
 		if ext := strings.ToLower(filepath.Ext(name)); ext != ".yaml" && ext != ".yml" {
 			continue

@@ -30,7 +30,7 @@ func BenchmarkInterval(b *testing.B) {
 	ours, theirs := worlds.NewSimulation(nil), worlds.Memberlist2017.In(root)
 	cells := spreadOfInterval(b, root, ours)
 	require.NoError(b, theirs.Check(forMemberlist(cells[0], theirs))) // which builds its program
-	seed := 0 // Each run of -count takes new seeds.
+	seed := 0                                                         // Each run of -count takes new seeds.
 	b.Run("ten cells", func(b *testing.B) {
 		var asDefined, simulated, library time.Duration
 		events, number := uint64(0), 0

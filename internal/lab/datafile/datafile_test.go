@@ -3,6 +3,7 @@ package datafile
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -53,6 +54,7 @@ func TestNotesKeepTheManualImport(t *testing.T) {
 	for _, from := range []string{
 		"https://example.org/a.csv", "example.org/a.csv", "zenodo.org", "doi:10.5281/zenodo.1", "10.5281/zenodo.1", "me@example.org",
 		"the authors", "Zenodo", "paper", "ask Bob for a.csv", "data/a.csv (see the README)", "../a.csv", "/srv/a.csv", "~/a.csv",
+		"AWS/GCP", "n/a", "mda590/cloudping.co", "data/*.csv", "downloaded.csv",
 	} {
 		dir := write(t, t.TempDir(), map[string]string{
 			"experiments/w/a.yaml": declaring(`{from: "` + from + `", import: any text}`), "experiments/w/b.yaml": declaring("{from: elsewhere}"),
@@ -63,11 +65,20 @@ func TestNotesKeepTheManualImport(t *testing.T) {
 }
 
 func TestMissingFileHasNoFallback(t *testing.T) {
-	for _, from := range []string{"data/a.csv", "./a.csv", "a.CSV", "a.json.gz", "data/pings", "pings/", "old data.csv", "empty"} {
+	for _, from := range []string{"empty/a.csv", "./empty/pings", "old data.csv", "empty"} {
 		dir := write(t, t.TempDir(), map[string]string{"experiments/w/a.yaml": declaring("{from: " + from + "}"), "empty/.gitkeep": ""})
 		isHere, why := open(t, Config{Dir: dir}).Available("office")
 		assert.False(t, isHere, from)
 		assert.Contains(t, why, "is missing from the workspace", from)
+	}
+}
+
+func TestMissingFileIsAnErrorUnlessItMayBePrivate(t *testing.T) {
+	dir := write(t, t.TempDir(), map[string]string{"experiments/w/a.yaml": declaring("{from: data/a.csv}"), "data/renamed.csv": pairs})
+	for _, isExpected := range []bool{false, true} {
+		_, err := open(t, Config{Dir: dir, IsExpected: func(string) bool { return isExpected }}).Open("office")
+		require.Error(t, err)
+		assert.Equal(t, isExpected, strings.Contains(err.Error(), "a.yaml:5: datasets.office.from: data/a.csv is missing"), err)
 	}
 }
 

@@ -32,6 +32,8 @@ type Config struct {
 	Code fs.FS
 	// IsPrivate, unless it is nil, says which files a report must not quote. Their datasets get no [datasets.Reading].
 	IsPrivate func(file string) bool
+	// IsExpected, unless it is nil, says which missing files can't be private, so that their absence is a mistake.
+	IsExpected func(file string) bool
 }
 
 // Attach returns a store that also has the workspace's datasets. It reads each file once, when it's first needed.
@@ -138,14 +140,15 @@ func (s *supplier) find(name string) *File {
 }
 
 var (
-	// elsewhere matches a URL, a DOI, an email address, or a path that starts with a host's name or the home directory.
-	elsewhere = regexp.MustCompile(`[:@]|^[~$]|^[^/]+\.[^/]*/`)
+	// elsewhere matches a phrase, a pattern, a URL, a DOI, an email address, or a path that starts with a host's name or the
+	// home directory.
+	elsewhere = regexp.MustCompile(`[ *:@]|^[~$]|^[^/]+\.[^/]*/`)
 	// dataExtension matches the usual extensions of the files that the importer reads.
 	dataExtension = regexp.MustCompile(`(?i)\.([ct]sv|txt|md|dat|log|prom|jsonl?|xlsx|npy|gml|graphml|zip|tar|t?gz|bz2|xz|zst)$`)
 )
 
-// locate returns the path in the workspace that a definition's `from` names, or "" if that is a note. A path stays one while
-// its file is missing, so that no older copy takes its place.
+// locate returns the path in the workspace that a definition's `from` names, or "" if that is a note. The name of a missing file
+// stays a path if its directory exists, or if the user's copy is of that file, so that no older copy takes its place.
 func (s *supplier) locate(name string, d *define.Definition) string {
 	from := strings.TrimSpace(d.Datasets[name].From)
 	if within, err := filepath.Rel(s.Dir, from); err == nil {
@@ -157,15 +160,17 @@ func (s *supplier) locate(name string, d *define.Definition) string {
 		return ""
 	}
 	_, missing := os.Lstat(filepath.Join(s.Dir, file))
-	looksLikePath := (strings.Contains(from, "/") || dataExtension.MatchString(file)) && !strings.Contains(file, " ") && !elsewhere.MatchString(file)
-	if missing == nil || looksLikePath || s.wasImportedFrom(name, file) {
+	set, notImported := s.own.Dataset(name)
+	wasImported := set.Reading != nil && slices.ContainsFunc(set.Reading.Files, func(given string) bool { return path.Clean(given) == file })
+	looksLikePath := !elsewhere.MatchString(file) && (s.hasDirectoryOf(file) || notImported != nil && dataExtension.MatchString(file))
+	if missing == nil || wasImported || looksLikePath {
 		return file
 	}
 	return ""
 }
 
-// wasImportedFrom reports whether the user has imported a dataset by hand from this path.
-func (s *supplier) wasImportedFrom(name, file string) bool {
-	set, _ := s.own.Dataset(name) // Without a copy there is nothing to fall back to.
-	return set.Reading != nil && slices.ContainsFunc(set.Reading.Files, func(given string) bool { return path.Clean(given) == file })
+// hasDirectoryOf reports whether a file would be in one of the workspace's subdirectories.
+func (c Config) hasDirectoryOf(file string) bool {
+	info, err := os.Stat(filepath.Join(c.Dir, path.Dir(file)))
+	return path.Dir(file) != "." && err == nil && info.IsDir()
 }

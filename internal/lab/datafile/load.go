@@ -23,8 +23,8 @@ import (
 	"github.com/swimlab/swimlab/internal/text/leftover"
 )
 
-// load imports a dataset, unless a memo has the import of the same content with the same flags. A missing file only makes the
-// dataset unavailable, because it may be private. Any other error is a [define.FileError].
+// load imports a dataset, unless a memo has the import of the same content with the same flags. A missing file that may be
+// private only makes the dataset unavailable. Any other error is a [define.FileError].
 func (s *supplier) load(name string, file *File) (files map[string][]byte, err error) {
 	d := file.Definitions[0]
 	flags, err := parseFlags(d.Datasets[name].Import)
@@ -32,8 +32,12 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 		return nil, d.Blame("datasets."+name+".import", "%v; see `repro datasets import --help`", err)
 	}
 	if len(file.Inputs) == 0 {
-		return nil, fmt.Errorf("%s reads the dataset %s from %s, which is missing from the workspace; "+
+		err := fmt.Errorf("%s reads the dataset %s from %s, which is missing from the workspace; "+
 			"restore it, or set datasets.%[2]s.from to its path from the workspace's root, or to a URL", d.File(), name, file.Path)
+		if s.IsExpected != nil && s.hasDirectoryOf(file.Path) && s.IsExpected(file.Path) {
+			err = d.Blame("datasets."+name+".from", "%s is missing; restore it or correct the path, or if it is private, list it in .gitignore", file.Path)
+		}
+		return nil, err
 	}
 	isPrivate := s.IsPrivate != nil && slices.ContainsFunc(file.Inputs, s.IsPrivate)
 	stamp := func() string {

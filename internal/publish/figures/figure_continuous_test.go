@@ -135,6 +135,7 @@ func TestValueWithoutAPlaceIsNamed(t *testing.T) {
 		{"a: [1s]", "x: a, x_axis: {scale: log, continuous: false}", "a log scale is always continuous"},
 		{"a: [1s]", "x: a, y_axis: {continuous: true}", "only x_axis has this key"},
 		{"a: [1s]", "kind: cdf, x_axis: {continuous: true}", "not supported with `kind: cdf`"},
+		{"a: [4, 8, 16]", "x: a, x_axis: {continuous: false, min: 4, max: 16}", "at the positions 0 to 2"},
 		{"a: [1]", "kind: bar", "use `kind: xy` with `continuous: false`"},
 		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, published: [{label: p, known: read, points: [[0, 5]]}]", "use an x from [1, 3]"},
 		{"a: [1, 3]", "x: a, x_axis: {continuous: false}, quoted: [{label: q, claim: a/b.c}]", "a quoted result needs a true scale"},

@@ -46,6 +46,9 @@ func valueOf(c judge.Claim) Value {
 	}
 	if c.Spec.IsHypothesis() {
 		v.outcome = c.OutcomeWords()
+		if _, isCondition := c.Measured.(bool); isCondition && c.Verdict == judge.Undecided { // "holds" would be only of the estimates.
+			v.Measured = v.outcome
+		}
 	}
 	if v.hasRangeOfRuns() {
 		v.Least, v.Most = v.Low, v.High
