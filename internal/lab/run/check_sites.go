@@ -11,10 +11,11 @@ import (
 )
 
 // checkSiteNames rejects a site whose name is a slip of a node's. A name like no other asks for random nodes.
+// A run with --set publishes nothing, and may pair a built-in definition with any dataset, so it only gets a warning.
 func (l *Runner) checkSiteNames(p *Plan, c *Cell) error {
 	setup := c.Setup()
 	store, opens := l.Datasets.(*datasets.Store)
-	if !opens || c.Spec.Datasets[setup.Dataset] == "" || !setup.Sets("network.sites") {
+	if !opens || p.Overridden || c.Spec.Datasets[setup.Dataset] == "" || !setup.Sets("network.sites") {
 		return nil
 	}
 	rtts, err := store.Open(setup.Dataset)
@@ -26,7 +27,9 @@ func (l *Runner) checkSiteNames(p *Plan, c *Cell) error {
 		nodes[i] = strings.ToLower(rtts.Name(i))
 	}
 	for _, site := range setup.Scenario().Network.UnplacedSites(rtts) {
-		if near := define.Nearest(strings.ToLower(site), nodes); near != "" {
+		name := strings.ToLower(site)
+		isOtherWord := func(node string) bool { return len(name) <= 4 && !strings.HasPrefix(node, name[:1]) } // as home and Rome are
+		if near := define.Nearest(name, slices.DeleteFunc(slices.Clone(nodes), isOtherWord)); near != "" {
 			return p.Blame(c.Configuration, &trial.KeyError{Key: "network.sites", Err: fmt.Errorf(
 				"%s has no node called %q (did you mean %s?); correct the name, or for random nodes, choose one that resembles none",
 				setup.Dataset, site, rtts.Name(slices.Index(nodes, near)))})

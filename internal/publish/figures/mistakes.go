@@ -67,7 +67,7 @@ var otherSizes = regexp.MustCompile(`(?i)^([kmg]i?B|[kmg]?(bits?|bps)|(kilo|mega
 
 // checkWrittenUnit is the part of [sketch.compareUnits] that leaves no doubt. It ignores labels and factors.
 func (s *sketch) checkWrittenUnit(a figure.Axis, shown, unit string, mayConvert bool) []string {
-	if unit == "1" {
+	if unit == "1" || strings.Contains(shown, "fraction(") {
 		return s.warnOfPercentInValues(a.Unit, "", shown)
 	}
 	isSize := strings.HasPrefix(unit, "bytes")
@@ -77,7 +77,9 @@ func (s *sketch) checkWrittenUnit(a figure.Axis, shown, unit string, mayConvert 
 	}
 	for _, stated := range listStatedUnits(figure.Axis{Unit: a.Unit}) {
 		text := s.explainMismatch(stated, shown, unit, mayConvert)
-		if text != "" && s.listFactors(lengthOf(unit), lengthOf(stated)) != nil { // A period of unknown length may last a second.
+		factors := s.listFactors(lengthOf(unit), lengthOf(stated))
+		mayBeRight := factors == nil || slices.Contains(factors, 1) && strings.Contains(shown, "where(") // A period may last a second.
+		if text != "" && !mayBeRight {
 			return []string{text}
 		}
 	}

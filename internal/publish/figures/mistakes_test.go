@@ -56,6 +56,8 @@ func TestWrongUnitIsRejectedBeforeAnyTrial(t *testing.T) {
 		{"lan", "x: preset, y: false_detections, y_axis: {unit: '%'}", "", "write `100 * mean(false_detections)`", ""},
 		{"lan", "x: preset, y: false_positives, y_axis: {unit: s}", "", "false_positives is in events", ""},
 		{"lan", "x: preset, y: false_positives, y_axis: {unit: per trial}", "", "", ""},
+		{"lan", "x: preset, y: fraction(verdict_s < 5), y_axis: {unit: '%'}", "", "is a plain fraction", ""},
+		{"lan, paper", "kind: cdf, y: 'where(first_detection, {preset: lan})', series: [], x_axis: {unit: s}", "", "", "the axis states the unit s"},
 		{"lan", "x: preset, y: sent_bytes_mean, y_axis: {unit: kB/s}", "", "sent_bytes_mean is in bytes/s", ""},
 		{"lan", "x: preset, y: sent_bytes_mean, y_axis: {unit: B/s}", "", "", ""},
 		{"lan", "x: preset, y: mean(sent_bytes_mean) / 1000, y_axis: {unit: kB/s}", "", "", ""},

@@ -39,8 +39,10 @@ func (r *drawer) parameterTable(spec define.TableSpec, cells []int) (d Drawing[t
 			return d, "", err
 		}
 	}
-	lacksResults := r.Need(cells) != nil // paper/ then keeps the old results, which new parameters wouldn't describe.
-	return Drawing[table.Table]{Name: t.ID, What: t, Partial: why != "" || lacksResults}, why, t.Validate()
+	if !slices.ContainsFunc(cells, func(cell int) bool { return r.Absent[cell] == "" }) {
+		why = r.Absent[cells[0]] // paper/ then keeps the old results, which new parameters wouldn't describe.
+	}
+	return Drawing[table.Table]{Name: t.ID, What: t, Partial: why != ""}, why, t.Validate()
 }
 
 // expandAll replaces the entry "all" with the rest of the setup: what all of the cells set, the axes, and the trials.

@@ -105,7 +105,7 @@ func texNumber(text string) string {
 	escaped := table.EscapeLaTeX(text)
 	switch {
 	case notASCII.MatchString(text):
-		if strings.Contains(text, number.Infinity) {
+		if strings.ContainsAny(text, number.Infinity+"≥≤") {
 			escaped = table.EscapeLaTeX(strings.ReplaceAll(text, "-", "−"))
 		}
 		return `\resultorplain{\mbox{` + escaped + `}}{` + ascii.ReplaceAllStringFunc(text, table.EscapeLaTeX) + `}`

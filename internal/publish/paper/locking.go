@@ -41,6 +41,9 @@ func update(l *lockfile.Lock, o *figures.Outcome, artifacts []lockfile.Artifact)
 	}
 	entry.Artifacts = keepMissing(old.Artifacts, artifacts, o.Missing)
 	entry.Claims, entry.Values = outcomes(o.Claims, old.Claims, lockfile.MeaningsOf(d)), outcomes(o.Numbers, old.Values, nil)
+	if !slices.Contains(o.Evidence().Absent, "") {
+		keepParameters(entry.Values, old.Values, d)
+	}
 	l.Experiments = slices.DeleteFunc(l.Experiments, func(e lockfile.Experiment) bool { return e.ID == d.ID })
 	l.Experiments = append(l.Experiments, entry)
 	slices.SortFunc(l.Experiments, func(a, b lockfile.Experiment) int { return strings.Compare(a.ID, b.ID) })
@@ -69,6 +72,16 @@ func outcomes(fresh []judge.Claim, old []lockfile.Outcome, meanings lockfile.Mea
 		}
 	}
 	return all
+}
+
+// keepParameters restores the cited parameters of an experiment that keeps all its results, because they describe those.
+func keepParameters(values, old []lockfile.Outcome, d *define.Definition) {
+	for i, v := range values {
+		isParameter := slices.ContainsFunc(d.Values, func(spec define.ValueSpec) bool { return spec.ID == v.ID && spec.Parameter != "" })
+		if at := slices.IndexFunc(old, func(k lockfile.Outcome) bool { return k.ID == v.ID }); isParameter && at >= 0 {
+			values[i] = old[at]
+		}
+	}
 }
 
 // addDatasets records datasets' checksums; those already there stay.

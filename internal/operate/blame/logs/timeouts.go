@@ -8,14 +8,16 @@ import (
 )
 
 // downtime is a period in which a member's process probably wasn't running, or had only just restarted.
-type downtime struct{ from, until int64 }
+type downtime struct {
+	from, until int64
+	started     int64 // when the new process had started up
+}
 
 // findDowntimes returns the periods from each member's failure or leave until its restart, if any. They begin a minute
 // early, because detection takes time, and end a minute late, because peers still use connections to the old process.
 // A restart counts even if it was too quick to be detected. A member that came back without a restart was never down.
 func (n *narrator) findDowntimes() map[string][]downtime {
-	downtimes := map[string][]downtime{}
-	goneSince, lastRan, startedAt := map[string]int64{}, map[string]int64{}, map[string]int64{}
+	downtimes, goneSince, lastRan := map[string][]downtime{}, map[string]int64{}, map[string]int64{}
 	for _, e := range n.events {
 		at := e.At.UnixMicro()
 		since, isGone := goneSince[e.Subject]
@@ -30,34 +32,39 @@ func (n *narrator) findDowntimes() map[string][]downtime {
 			if !isGone {
 				since = max(at-minute, lastRan[e.Subject]-2*second) // Clocks differ.
 			}
-			downtimes[e.Subject] = append(downtimes[e.Subject], downtime{since, at + minute})
-			startedAt[e.Subject] = at
+			downtimes[e.Subject] = append(downtimes[e.Subject], downtime{since, at + minute, at + startup})
 			delete(goneSince, e.Subject)
 		case e.Kind == blame.Returned:
 			delete(goneSince, e.Subject)
 		case e.Kind == blame.Refuted || e.Kind == blame.RefutedDeath:
-			if all := downtimes[e.Subject]; len(all) > 0 && at > startedAt[e.Subject]+startup && at < all[len(all)-1].until {
-				all[len(all)-1].until = startedAt[e.Subject] + startup // The new process was suspected, so it may really be slow.
+			if all := downtimes[e.Subject]; len(all) > 0 && at > all[len(all)-1].started && at < all[len(all)-1].until {
+				all[len(all)-1].until = all[len(all)-1].started // The new process was suspected, so it may really be slow.
 			}
 			delete(goneSince, e.Subject)
 		}
 	}
 	for name, since := range goneSince {
-		downtimes[name] = append(downtimes[name], downtime{since, math.MaxInt64})
+		downtimes[name] = append(downtimes[name], downtime{since, math.MaxInt64, math.MaxInt64})
 	}
 	return downtimes
 }
 
 // explainTimeouts keeps requests to a member that was down from counting as overload. Only the first and last of an
-// agent's timeouts have a time, and both must fall in a downtime.
+// agent's timeouts have a time, and both must fall in a downtime. An old connection explains only one after the restart.
 func (n *narrator) explainTimeouts(writers []*writer) {
 	downtimes, wasRunning := n.findDowntimes(), map[*tally]bool{}
+	first := map[*tally]int64{}
 	for _, w := range writers {
 		for _, e := range w.entries {
 			if e.line.sign != requestTimedOut {
 				continue
 			}
-			if !slices.ContainsFunc(downtimes[e.tally.member(n.names)], func(d downtime) bool { return d.from <= e.at && e.at <= d.until }) {
+			earlier, isSecond := first[e.tally]
+			first[e.tally] = e.at
+			explains := func(d downtime) bool {
+				return d.from <= e.at && e.at <= d.until && !(isSecond && d.started < earlier && earlier < e.at)
+			}
+			if !slices.ContainsFunc(downtimes[e.tally.member(n.names)], explains) {
 				wasRunning[e.tally] = true
 			}
 			e.tally.isExplained = !wasRunning[e.tally]
