@@ -12,7 +12,8 @@ fi
 # A Go package is listed as its folder, so that a new Go file changes nothing.
 printf '%s\n' "$tracked" | sed -e 's,^[^/]*\.go$,./,' -e 's,[^/]*\.go$,,' | sort -u >internal/carried/files.txt
 
-# No pattern names tests, other modules, hidden files or typeset papers. Go cannot embed links and some names.
+# No pattern names other modules, hidden files or typeset papers. Tests add no pattern, but the pattern for
+# a package's Go files embeds its tests too. Go cannot embed links and some names.
 patterns=$(
 	printf '%s\n' "$tracked" |
 		grep -Ev '_test\.go$|^(examples|internal/peer|internal/checks/lint)/|(^|/)\.|^paper/[^/]*\.pdf$' |
