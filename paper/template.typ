@@ -142,17 +142,6 @@
   compared(id).ratio
 }
 
-#let outcomes = (reproduced: "reproduced", not_reproduced: "not reproduced", undecided: "inconclusive", not_run: "not run")
-
-// verdict ends a sentence about a number ("is beyond sampling error") or about a check ("is reproduced").
-#let verdict(id) = {
-  let words = outcomes + if compared(id) != none { (reproduced: "within sampling error", not_reproduced: "beyond sampling error") }
-  "is " + words.at(field(id, "verdict"))
-}
-
-// counted is how many claims whose ids begin so have one of the verdicts; without any, all of them.
-#let counted(prefix, ..verdicts) = claims(prefix).filter(((id, e)) => verdicts.pos() == () or e.verdict in verdicts.pos()).len()
-
 // The lockfile says which experiment generates each file, and where the experiment's trials come from.
 #let locked = yaml("repro.lock").experiments
 #let locked-entry(experiment) = {
@@ -237,62 +226,22 @@
 // matching counts the papers' figures and tables whose numbers match ("Yes"), partly match ("Partly") or don't ("No").
 #let matching(answer, papers) = papers.map(p => card.at(p).lines.filter(l => "row" in l and l.row.match == answer).len()).sum()
 
-// scorecard has a row for each figure or table with published values, across both columns. Each row says whether the
-// finding holds, and whether the numbers match. A further column has the values of the authors' library, if there are any.
+// scorecard has a row for each figure or table with published values, across both columns. Each row gives the headline
+// value, counts the values that are within 25% of the published ones, and says whether the numbers match.
 #let scorecard(caption: none, ..papers) = {
   let lines = papers.pos().map(p => card.at(p).lines.filter(l => "row" in l).map(l => l + (title: card.at(p).title))).flatten().sorted(key: l => l.row.place)
-  let libraries = lines.filter(l => "library" in l.summary).map(l => l.library.name).dedup()
-  let if-library(cell) = if libraries == () { () } else { (cell,) }
   let row(l) = (
     table.hline(stroke: 0.2pt + luma(190)),
-    [#strong(l.row.finding) \ #text(fill: luma(70))[#emph[#l.title #l.item.] #l.summary.metric]],
-    strong(l.row.holds), l.summary.published, l.summary.ours, if-library(l.row.library),
-    [#strong(l.row.match)#l.row.footnotes #if l.row.miss != "" { linebreak() + text(fill: luma(70), l.row.miss) }],
+    [#l.title #l.item], [#strong(l.row.finding) \ #l.summary.metric], l.summary.published, l.summary.ours,
+    l.summary.explanation.match(regex("match (\\d+ of \\d+) values")).captures.first(),
+    [#strong(l.row.match)#l.row.footnotes],
   )
-  small(caption: [#caption #from-scorecard], scope: "parent", text(size: 7.5pt, ruled(
-    ([finding and headline value], [holds?], [paper], [ours], ..if-library(libraries.join(", ")), [numbers match?]),
+  small(caption: [#caption #from-scorecard], scope: "parent", ruled(
+    ([source], [finding and headline value], [published], [ours], [values \ within 25%], [numbers \ match?]),
     lines.map(row),
-    columns: (1.25fr, auto, auto, auto, ..if-library(auto), 1fr),
+    columns: (auto, 1fr, auto, auto, auto, auto),
     inset: (x: 4pt, y: 2.7pt),
-    align: (left, left, right, right, ..if-library(right), left),
-  )))
-}
-
-// side-by-side has a row for each (label, level), and for each (head, claim, decimals) the published
-// value and ours with its interval. The claim of a cell is named claim-level. library adds rows for the authors' own code:
-// it is a heading followed by (label, claims), with a claim or none for each group.
-#let side-by-side(rows, groups, caption: none, placement: auto, library: ()) = {
-  let cells(id, decimals) = if id not in values { (none, none, none) } else {
-    let number(name) = fixed(field(id, name), decimals)
-    (number("published"), number("measured"), if entry(id).low != "" { interval(number("low"), number("high")) })
-  }
-  let library-rows = if library == () { () } else {
-    (
-      table.hline(stroke: 0.2pt),
-      table.cell(colspan: 1 + 4 * groups.len(), emph(library.first())),
-      library.slice(1).map(((label, ids)) => (label, ids.zip(groups).map(((id, (.., decimals))) => (none, cells(if id == none { "" } else { id }, decimals))))),
-    )
-  }
-  let ids = groups.map(((_, claim, _)) => claim) + library.slice(calc.min(1, library.len())).map(array.last).flatten()
-  let experiments = ids.filter(id => id != none).map(id => id.split(".").first())
-  small(caption: with-source(caption, ..experiments), placement: placement, scope: "parent", ruled(
-    (none, groups.map(((head, ..)) => (none, table.cell(colspan: 3, align: center + bottom, stroke: (bottom: 0.3pt), head))), none, groups.map(_ => (none, [paper], [ours], [95% CI]))).flatten(),
-    rows.map(((label, level)) => (label, groups.map(((_, claim, decimals)) => (none, cells(claim + "-" + level, decimals))))) + library-rows,
-    columns: (auto,) + (1fr, auto, auto, auto) * groups.len(),
-    align: (left,) + (left, right, right, left) * groups.len(),
-    inset: (x, y) => (x: (2.5pt, 0pt, 2pt, 4pt).at(calc.rem(x, 4)), y: 2.2pt),
-  ))
-}
-
-// comparisons counts the verdicts in each experiment of a folder.
-#let comparisons(folder, caption: none) = {
-  let experiments = claims(folder + "/").map(((id, e)) => id.split(".").first()).dedup()
-  let counts(prefix) = (counted(prefix, "reproduced"), counted(prefix, "not_reproduced"), counted(prefix, "undecided", "not_run")).map(str)
-  small(caption: caption, ruled(
-    ([experiment], [pass], [fail], [inconclusive]),
-    (experiments.map(name => (raw(name.slice(folder.len() + 1)), counts(name + "."))), table.hline(stroke: 0.4pt), [all], counts(folder + "/")),
-    columns: (1fr, auto, auto, auto),
-    align: (left + bottom, right, right, right),
+    align: (left, left, right, right, right, left),
   ))
 }
 

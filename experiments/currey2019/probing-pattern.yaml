@@ -14,7 +14,7 @@ method: |
   taken over all pairs, most of which a ring or a tree never probes.
 
   The talk expects random probes to converge much faster than a ring or a tree, and gives no numbers. The other patterns are our
-  addition.
+  addition. We chose to report the errors after 600 samples after seeing results.
 worlds: [simulation]
 system: {protocol: vivaldi, preset: paper}
 network: {dataset: synthetic-internet}

@@ -7,6 +7,7 @@ method: |
   Seven adjacent members of 32 crash together, in each of the 26 positions that such a rack can have. Each position has its own
   seeds. The detectors and their settings are those of detectors/steady, which also counts their false positives. In the ring
   and the tree, other members take over from monitors that have crashed. Nobody takes over from the three random monitors.
+  We added that takeover after seeing that the ring and the tree missed crashes without it.
 
   We chose this design and its claims after seeing that the tree is unusually fast in the one position of detectors/steady.
 worlds: [simulation]

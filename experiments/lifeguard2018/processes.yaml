@@ -26,8 +26,16 @@ method: |
   We chose the claims, their tolerances, and the reconnects after a pilot, but before any recorded trial, and discard no trial for its
   result. The paper's Consul agents reconnect too, and we knew that this helps Lifeguard: with 16 slow members, D = 16,384 ms, and
   I = 64 ms, three unrecorded trials on one core had 16 to 29 false positives each without reconnects, and three had 7 to 12 with them.
-  The trials come from two machines with the same processor model and kernel. The appendix of our paper describes the pilot, an
-  earlier complete recording, and the other trials that aren't included.
+  In the pilot, which had seven harsh combinations and no reconnects, Lifeguard prevented 97% with 4 slow members and 89% with 16.
+
+  This recording replaces a complete one (commit dfde41ae), in which a bug in our harness stretched or skipped the gaps of 1 and 4 ms.
+  There, Lifeguard prevented 95.4% with 4 slow members and 96.6% with 16, and SWIM had a burst in 1 and 9 of 48 trials. We committed
+  to the replacement in advance, and don't pool the two. Each recording's percentages lie within the other's confidence intervals.
+  We also lost 15 trials of a first attempt before examining them, and ran at least 37 unsaved trials again after the machine was
+  replaced, so the trials come from two machines with the same processor model and kernel.
+
+  Unrecorded trials with the earlier harness suggest that scheduling causes some of Lifeguard's false positives. The slow members
+  resume together and share the cores, so each reads only part of its backlog in a gap, and can miss a refutation.
 
   The control, which shows that the claim `prevents` can fail, switches Lifeguard off, so it reuses SWIM's trials. Measuring again with
   `--rerecord --workers 1` takes about seven hours on an idle machine.

@@ -16,6 +16,16 @@ method: |
   The claims, their tolerances, and the control are those of lifeguard2018/authors. We committed them and the cost before these
   trials, and tried no other cost afterward. A count "without bursts" includes only the false positives that come from a healthy
   member's own timeout.
+
+  Two thirds of SWIM's rise come from gaps of 64 and 256 ms, which are long enough to read the whole backlog. The cause appears to be
+  a race when a member resumes. A probe whose deadline passed during the stall raises its suspicion once its TCP connection opens, which
+  takes one round trip of the latency that we chose. With instant reads, the backlog is gone by then. At 80 µs per packet, it isn't,
+  so the replies to the backlog carry the suspicion to other slow members. In single trials, making the connection wait for the
+  backlog removed this part of the rise.
+
+  The default spot check uses long gaps. To check the effect of processing time, add `--set faults.0.slow.members=4
+  --set faults.0.slow.blocked=2048ms --set faults.0.slow.normal=1ms`. In that configuration, lifeguard2018/authors has no false
+  positives, and this experiment has many.
 system: {peer: {read_time: 80us}}
 sweep: {config: [swim, lifeguard]} # Both inherited variants, whose labels still apply
 figures:
