@@ -16,7 +16,7 @@ sweep:
     - {name: for600, label: 600 s, set: {faults.0.rule.for: 600s, run.duration: 770s}}
   setting: [defaults, retransmit, indirect]
   $rate: [10%, 30%]
-trials: {smoke: 1, standard: 4, full: 50}
+trials: {smoke: 1, standard: 50, full: 50}
 profiles: null
 tables:
   - name: any
@@ -26,3 +26,13 @@ tables:
       - {label: Defaults, value: '100 * fraction(where(false_positives, {setting: defaults}) > 0)', unit: "%", digits: 0}
       - {label: Retransmit 6, value: '100 * fraction(where(false_positives, {setting: retransmit}) > 0)', unit: "%", digits: 0}
       - {label: Indirect 8, value: '100 * fraction(where(false_positives, {setting: indirect}) > 0)', unit: "%", digits: 0}
+  - name: spread
+    title: Trials in which a healthy member marks another healthy member dead
+    rows: [down, rate, length]
+    columns:
+      - {label: Defaults, value: '100 * fraction(where(false_positives_at_healthy, {setting: defaults}) > 0)', unit: "%", digits: 0}
+      - {label: Retransmit 6, value: '100 * fraction(where(false_positives_at_healthy, {setting: retransmit}) > 0)', unit: "%", digits: 0}
+      - {label: Indirect 8, value: '100 * fraction(where(false_positives_at_healthy, {setting: indirect}) > 0)', unit: "%", digits: 0}
+values: # lists in the order of the settings, with all members running
+  - {id: light, value: '100 * fraction(by(where(false_positives, {down: none, rate: 10%, length: for600}), "setting") > 0)', unit: "% of trials", digits: 0}
+  - {id: heavy, value: '100 * fraction(by(where(false_positives, {down: none, rate: 30%, length: for600}), "setting") > 0)', unit: "% of trials", digits: 0}

@@ -10,6 +10,8 @@ method: |
   is clearly worse if, in any one case, either percentage is at least 25 points above that of the defaults in the full profile,
   and the 95% confidence interval of that difference lies above 10 points on fresh seeds. The standard profile is only a sample.
   Slower detection of a crash, and faster removal of the affected member, are known costs that the rule leaves out.
+
+  incidents/settings-harm has the fresh seeds. We chose the numbers of trials in the standard profiles after seeing results.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: memberlist, reconnect_interval: 30s}
 network: {latency: {uniform: [100us, 500us]}}
@@ -38,7 +40,7 @@ sweep:
     - {name: beta, label: SuspicionMaxTimeoutMult 30, set: {system.lifeguard.beta: 30}}
     - {name: half, label: ProbeInterval 500 ms, set: {system.protocol_period: 500ms, system.ping_timeout: 250ms}}
     - {name: tombstones, label: GossipToTheDeadTime 10 minutes, set: {system.gossip_to_the_dead: 600s, system.reclaim_after: 30s}}
-trials: {smoke: 1, standard: 4, full: 30}
+trials: {smoke: 1, standard: 10, full: 30}
 profiles:
   smoke: {sweep: {members: [6], length: [for3]}}
   standard: {sweep: {members: [6]}}

@@ -27,7 +27,7 @@ sweep:
     - {name: defaults, label: Defaults}
     - {name: leave, label: leaves first, set: {faults.0.restart.leave: true}}
     - {name: tombstones, label: GossipToTheDeadTime 10 minutes, set: {system.gossip_to_the_dead: 600s, system.reclaim_after: 30s}}
-trials: {smoke: 1, standard: 4, full: 30}
+trials: {smoke: 1, standard: 30, full: 30}
 measure: [agreement]
 tables:
   - name: late
