@@ -27,7 +27,6 @@ sweep:
       label: 16 members, one down, 130 s
       set: {system.members: 16, faults.0.partition.for: 130s, run.duration: 300s, faults.1: {at: 1s, crash: {members: 1}}}
 trials: {smoke: 1, standard: 100, full: 400}
-profiles: null
 tables:
   - name: settings-harm
     title: Trials in which a healthy member marks another healthy member dead

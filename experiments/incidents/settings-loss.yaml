@@ -19,20 +19,12 @@ sweep:
 trials: {smoke: 1, standard: 50, full: 50}
 profiles: null
 tables:
-  - name: any
-    title: Trials in which any member marks a healthy member dead
-    rows: [down, rate, length]
+  - name: false-positives
+    title: Trials in which a healthy member is marked dead
+    rows: [down, rate, length, setting]
     columns:
-      - {label: Defaults, value: '100 * fraction(where(false_positives, {setting: defaults}) > 0)', unit: "%", digits: 0}
-      - {label: Retransmit 6, value: '100 * fraction(where(false_positives, {setting: retransmit}) > 0)', unit: "%", digits: 0}
-      - {label: Indirect 8, value: '100 * fraction(where(false_positives, {setting: indirect}) > 0)', unit: "%", digits: 0}
-  - name: spread
-    title: Trials in which a healthy member marks another healthy member dead
-    rows: [down, rate, length]
-    columns:
-      - {label: Defaults, value: '100 * fraction(where(false_positives_at_healthy, {setting: defaults}) > 0)', unit: "%", digits: 0}
-      - {label: Retransmit 6, value: '100 * fraction(where(false_positives_at_healthy, {setting: retransmit}) > 0)', unit: "%", digits: 0}
-      - {label: Indirect 8, value: '100 * fraction(where(false_positives_at_healthy, {setting: indirect}) > 0)', unit: "%", digits: 0}
+      - {label: By a healthy member, value: 100 * fraction(false_positives_at_healthy > 0), unit: "%", digits: 0, interval: true}
+      - {label: By any member, value: 100 * fraction(false_positives > 0), unit: "%", digits: 0, interval: true}
 values: # lists in the order of the settings, with all members running
   - {id: light, value: '100 * fraction(by(where(false_positives, {down: none, rate: 10%, length: for600}), "setting") > 0)', unit: "% of trials", digits: 0}
   - {id: heavy, value: '100 * fraction(by(where(false_positives, {down: none, rate: 30%, length: for600}), "setting") > 0)', unit: "% of trials", digits: 0}

@@ -19,25 +19,9 @@ sweep:
     - {name: for130, label: 130 s, set: {faults.0.slow.blocked: 130s, faults.0.slow.for: 260s, run.duration: 430s}}
     - {name: for400, label: 400 s, set: {faults.0.slow.blocked: 400s, faults.0.slow.for: 800s, run.duration: 970s}}
 tables:
-  - name: spread
-    title: Trials in which a healthy member marks another healthy member dead
-    rows: [members, down, length]
+  - name: false-positives
+    title: Trials in which a healthy member is marked dead
+    rows: [members, down, length, setting]
     columns:
-      - {label: Defaults, value: '100 * fraction(where(false_positives_at_healthy, {setting: defaults}) > 0)', unit: "%", digits: 0}
-      - {label: Retransmit 6, value: '100 * fraction(where(false_positives_at_healthy, {setting: retransmit}) > 0)', unit: "%", digits: 0}
-      - {label: Indirect 8, value: '100 * fraction(where(false_positives_at_healthy, {setting: indirect}) > 0)', unit: "%", digits: 0}
-      - {label: Suspicion 6, value: '100 * fraction(where(false_positives_at_healthy, {setting: suspicion}) > 0)', unit: "%", digits: 0}
-      - {label: Maximum 30, value: '100 * fraction(where(false_positives_at_healthy, {setting: beta}) > 0)', unit: "%", digits: 0}
-      - {label: 500 ms, value: '100 * fraction(where(false_positives_at_healthy, {setting: half}) > 0)', unit: "%", digits: 0}
-      - {label: Tombstones, value: '100 * fraction(where(false_positives_at_healthy, {setting: tombstones}) > 0)', unit: "%", digits: 0}
-  - name: any
-    title: Trials in which any member marks a healthy member dead
-    rows: [members, down, length]
-    columns:
-      - {label: Defaults, value: '100 * fraction(where(false_positives, {setting: defaults}) > 0)', unit: "%", digits: 0}
-      - {label: Retransmit 6, value: '100 * fraction(where(false_positives, {setting: retransmit}) > 0)', unit: "%", digits: 0}
-      - {label: Indirect 8, value: '100 * fraction(where(false_positives, {setting: indirect}) > 0)', unit: "%", digits: 0}
-      - {label: Suspicion 6, value: '100 * fraction(where(false_positives, {setting: suspicion}) > 0)', unit: "%", digits: 0}
-      - {label: Maximum 30, value: '100 * fraction(where(false_positives, {setting: beta}) > 0)', unit: "%", digits: 0}
-      - {label: 500 ms, value: '100 * fraction(where(false_positives, {setting: half}) > 0)', unit: "%", digits: 0}
-      - {label: Tombstones, value: '100 * fraction(where(false_positives, {setting: tombstones}) > 0)', unit: "%", digits: 0}
+      - {label: By a healthy member, value: 100 * fraction(false_positives_at_healthy > 0), unit: "%", digits: 0, interval: true}
+      - {label: By any member, value: 100 * fraction(false_positives > 0), unit: "%", digits: 0, interval: true}
