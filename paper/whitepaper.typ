@@ -14,7 +14,7 @@ how to configure it, and how it behaves under overload. `paper.pdf` describes ou
 = Recommendations
 
 - *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, its LAN defaults declare a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
-- *Start with the default settings,* which include Lifeguard to limit the damage that a slow machine can do. Change them for five to nine members on a LAN, three to five on a WAN, or heavy packet loss (@sec:configure).
+- *Start with the default settings,* which include Lifeguard to limit the damage that a slow machine can do. We recommend only one change, for five to nine members on a LAN or for heavy packet loss (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this. We haven't tested how much a reservation helps.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
 
@@ -30,26 +30,23 @@ A failure detector trades traffic and speed against _false positives_, in which 
     typeset(fixed(value, if 0 < value and value < 10 { 1 } else { 0 }))
   }
   (label, timeout, fixed(compared("sent", at), 1), fixed(compared("first-verdict", at), 1))
-  (none, ..("healthy-2", "healthy-5", "healthy-8", "lossy").map(count))
-  (none, ..("stalling-2", "stalling-5", "stalling-8").map(count))
+  ("healthy-8", "stalling-8", "lossy").map(count)
 }
-#let compared-group(name) = table.cell(colspan: 13, align: left, emph(name))
+#let compared-group(name) = table.cell(colspan: 7, align: left, emph(name))
 #figure(kind: table, caption: with-source(
-  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 2, 5, or 8 s at a time during one minute, or 10% of packets are lost for 100 s.
-    Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, although the first row does so #nth("detectors/designs.evictions-8", 1, digits: 2) times per trial with 8 s stalls.
+  [*Simulated* means of #v("detectors/designs.trials") trials with a period of 1 s. Three members keep stalling for 8 s at a time during one minute, or 10% of packets are lost for 100 s.
+    Each member that marks a healthy member dead counts as one false positive. Removing a stalling member doesn't count, although the first row does so #nth("detectors/designs.evictions-8", 1, digits: 2) times per trial.
     "Modern SWIM" has memberlist's LAN settings without its bugs.],
   "detectors/designs",
 ), {
   set text(size: 0.85em, hyphenate: false)
   set par(justify: false, first-line-indent: 0pt)
   let tall(body) = table.cell(rowspan: 2, body)
-  let wide(columns, body) = table.cell(colspan: columns, align: center + bottom, stroke: (bottom: 0.3pt), body)
-  let stalls = (2, 5, 8).map(seconds => [#seconds s \ stall])
   ruled(
     (
-      tall[Detector], tall[Timeout], tall[Messages \ per member \ per second], tall[Seconds \ to declare \ a crash], tall[],
-      wide(4)[False positives in healthy members' lists], tall[], wide(3)[In stalling members' lists],
-      ..stalls, [10% \ loss], ..stalls,
+      tall[Detector], tall[Timeout], tall[Messages \ per member \ per second], tall[Seconds \ to declare \ a crash],
+      table.cell(colspan: 3, align: center + bottom, stroke: (bottom: 0.3pt))[False positives],
+      [Stalls, in \ healthy \ members' lists], [Stalls, in \ stalling \ members' lists], [10% \ loss],
     ),
     (
       compared-group[32 members],
@@ -65,14 +62,14 @@ A failure detector trades traffic and speed against _false positives_, in which 
       compared-row([Modern SWIM with Lifeguard], [4 to 24 s], 8),
       compared-row([The same without Lifeguard], [4 s], 9),
     ),
-    columns: (1fr, auto, auto, auto, 4pt) + (2.5em,) * 3 + (3.1em, 6pt) + (2.3em,) * 3,
-    align: (left + bottom,) + (right + bottom,) * 12,
-    inset: (x: 2.5pt, y: 2.5pt),
+    columns: (1fr,) + (auto,) * 6,
+    align: (left + bottom,) + (right + bottom,) * 6,
+    inset: (x: 3.5pt, y: 2.5pt),
   )
 }) <tab:compare>
 
 - *SWIM* @swim *with Lifeguard* @lifeguard suits most clusters. Each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
-  The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for frequent short stalls or loss, and never readmits a member. With 24 updates, it has no false positives here.
+  The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for this much loss, and never readmits a member.
 - *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
 - *All-to-all heartbeats* are the easiest to write, and are enough for a few machines.
@@ -126,14 +123,18 @@ With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 
 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
-In a smaller experiment, we measured #v("agreement/loopback-slow-members.lifeguard-helps", digits: 2)% (95% confidence interval, or CI: #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "low", digits: 1)% to #nth("agreement/loopback-slow-members.lifeguard-helps", 1, of: "high", digits: 2)%)
-on 32 real processes of our own implementation, 8 of them slow. @fig:attack shows the effect on one machine's list.
+@fig:attack shows the effect on one machine's list.
+
+We repeated that experiment on the authors' unmodified 2017 library, whose settings differ from today's. #headline
+The authors' average is #published-prevented%. On real processes, our 95% confidence intervals (CIs) reach down to #lowest-bound%.
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
 
-Lifeguard has limits. In simulation, it helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
+Lifeguard has limits. In simulation, it helps less in small clusters, and hardly at all with three members. It also helps little if back-to-back stalls each outlast its longest timeout (24 s with ten members). With 32 of 100 machines overloaded, its authors still saw more than a third of SWIM's false positives. Overloaded machines can confirm each other's suspicions.
 A machine with almost no CPU still marks others dead, although mostly in its own list. In Consul, that matters if the machine is the leader, which writes the catalog.
-A network outage can do more harm: on a simulated clock, cutting one of 100 members off for 3 s made most briefly drop a healthy member in #nth("incidents/short-outage.bursts-100", 1)% of our #v("incidents/short-outage.trials") trials.
+
+A short network outage can do more harm, because one false positive can spread to most of the cluster. We cut one of 100 memberlist members off for 3 s, on a simulated clock.
+In #nth("incidents/short-outage.bursts-100", 1)% of #v("incidents/short-outage.trials") trials, most of the others then briefly marked a healthy member dead. Without Lifeguard, that happened in #nth("incidents/short-outage.bursts-100", 3)% of our simulator's trials.
 
 == Find the overloaded machine
 
@@ -172,35 +173,26 @@ Don't rely on any single estimate. The chosen server often isn't the nearest, an
 
 = Configuration <sec:configure>
 
-Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members, and make one of these changes at a time:
+Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members.
 
+*Raise the retransmit multiplier from 4 to 6* if you have five to nine members on a LAN, lose 10% of your packets or more, or find new members missing from some lists.
+Each update is then sent more often, so fewer members miss it. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
+In simulated LAN clusters of 5 to 16 members, this change was never clearly worse than the default. We tested stalls and outages of 1 to 400 s and up to ten minutes of loss, with and without one member already down.
+
+*The other changes that we tested can backfire.* Each helps in some incidents, but gets healthy members declared dead more often when one machine loses its network:
+
+#let harm(case, setting) = (1, setting).map(at => [#nth("incidents/settings-harm." + case, at)%])
 #advice(
-  ([Problem], [Consul], [memberlist], [Default], [Try]),
+  ([Change], [Helps with], [Does harm with an outage of], [Defaults], [Changed]),
   columns: (1fr, auto, auto, auto, auto),
-  ([Five to nine members, packet loss of 10% or more, or new members missing from lists], raw("retransmit_mult"), raw("RetransmitMult"), [4], [6]),
-  ([Slow machines that you can't fix, in a cluster of at least six], raw("suspicion_mult"), raw("SuspicionMult"), [4], [6]),
-  ([Slow detection, if no machine stalls], raw("probe_interval"), raw("ProbeInterval"), [1 s], [500 ms]),
+  ([Suspicion multiplier of 6], [Slow machines], [6 s, with one of 6 members down], ..harm("short", 4)),
+  ([Probe interval of 500 ms], [Detection time], [12 s, with 6 members], ..harm("medium", 6)),
+  ([Eight indirect probes], [Packet loss], [130 s, with 16 members], ..harm("long", 3)),
+  ([Timers for a small WAN pool], [Slow machines], [180 s, with 3 to 5 members], ..("defaults", "slower").map(id => [#nth("incidents/wan-outage." + id, 5)%])),
 )
 
-If you halve the probe interval, also halve `probe_timeout`. Round-trip times must then stay below 125 ms. In Consul, these LAN values go under `gossip_lan`. Serf only lets you choose a `profile`: `lan`, `wan`, or `local`.
-
-*A shorter probe interval gets members declared dead after shorter pauses.* We ran memberlist v0.7.0 on a simulated clock, with 4 of 32 members repeatedly pausing for 5 s. The default interval almost never removed them, but a 500 ms interval routinely did (`witness/half-interval`).
-
-*With five to nine members on a LAN, one short pause can get a member declared dead,* because a peer can miss its refutation. With nine, a 3 s pause did so in #nth("incidents/short-pause.default", 5, digits: 1)% of the library's trials, and in #nth("incidents/short-pause.raised", 5, digits: 1)% with a retransmit multiplier of 6.
-
-#for (claim, result) in claims("incidents/packet-loss.retransmit") {
-  assert(float(result.high) < 100, message: "the text says that the multiplier helps in " + claim)
-}
-*Against heavy loss, raise the retransmit multiplier.* With 7 to 32 members and a minute of 20% loss, the library removed a healthy member in #nth("incidents/packet-loss.any-defaults", 2)% of trials. A multiplier of 6 lowered that to #nth("incidents/packet-loss.any-retransmit", 2)%, for #nth("incidents/packet-loss.extra-traffic", 2)% more traffic. It helps less at higher rates. At 10%, only larger clusters need it.
-
-*Don't set the suspicion multiplier to 2.* memberlist expects two fewer confirmations than the multiplier, so a value of 2 turns off the adaptive timeout.
-With 12 of 48 memberlist members repeatedly stalled, lowering the multiplier from 4 to 2 raised false positives by a factor of #v("witness/multiplier.twice") (95% CI: #ci("witness/multiplier.twice", digits: 2)).
-Raising it to 6 lowered them from #nth("witness/multiplier.fp", 2) to #nth("witness/multiplier.fp", 3) per trial.
-The median detection time was #nth("witness/multiplier.verdict", 1) s with a multiplier of 2, #nth("witness/multiplier.verdict", 2) s with 4, and #nth("witness/multiplier.verdict", 3) s with 6.
-
-*A suspicion multiplier above the number of members also turns off the adaptive timeout.* It's therefore off by default with three members on a LAN, and with up to five on a WAN.
-
-*On a WAN with three to five members, set the multiplier to that number, and divide 30 s by it to get the probe interval.* With five simulated members, one stalling host then caused #nth("incidents/small-wan.stalls", 9) false positives per trial instead of #nth("incidents/small-wan.stalls", 7). The cost is slower removal, above all if two members crash: #nth("incidents/small-wan.removal-two", 9) s instead of #nth("incidents/small-wan.removal-two", 7) s, and #nth("incidents/small-wan.removal-two", 3) s with three members. Return to the defaults at six members.
+#par(first-line-indent: 0pt)[The last two columns give the percentage of simulated trials in which a healthy member marks another healthy member dead. We chose these outages to show the harm, and the defaults do worse in some others.
+The tuning guide, `docs/tune-a-cluster.md`, has the measurements for each setting.]
 
 = Before you go live
 
@@ -212,22 +204,24 @@ The median detection time was #nth("witness/multiplier.verdict", 1) s with a mul
 
 = Strength of the evidence <sec:limits>
 
-#block(sticky: true)[We implemented all three protocols and compared our results with the original work.]
+`paper.pdf` compares our results with the published ones for SWIM, Lifeguard, and Vivaldi, and says which we miss and what we chose after seeing results.
+Most numbers in this guide come from simulation, and against real overloaded processes, our simulator's counts of false positives ranged #worst-errors().
+The choice of products and settings is our judgment, so test any change on your own network.
 
-- *SWIM.* Each member sends #v("swim2002/fig2.mean") messages per period, as published. The first suspicion takes #v("swim2002/fig3a.sample-mean") periods, compared with #pub("swim2002/fig3a.sample-mean") for the paper's 29 crashes.
-  We didn't reproduce its dissemination times or its packet loss experiment, in which we keep #v("swim2002/fig4.suspicion", digits: 2) of 17 members and the paper keeps #pub("swim2002/fig4.suspicion").
-- *Lifeguard.* #headline Its authors' average is #published-prevented%.
-  We ran their main experiment on unmodified 2017 memberlist (v0.1.0) with a suspicion multiplier (α) of 5, whereas we recommend today's library with its default of 4. We chose some details after seeing results. Allowing for rare bursts, the confidence intervals reach down to #lowest-bound%. We didn't reproduce their counts under CPU starvation.
-- *Bursts.* One false positive can spread to most of a cluster. Lifeguard had no such burst on the 128 processes. Among 32 members of v0.7.0 with faster timers, it had one in #nth("agreement/loopback-slow-members.bursts-in-memberlist", 2) of 30 trials, probably through memberlist's bugs.
-- *Vivaldi.* We couldn't test the paper's median error of #published-share("vivaldi2004/king.headline"), because we don't have its dataset. On latencies between PlanetLab hosts, we match the errors that Zhu et al. @zhu published, such as a median of #share("zhu2017/planetlab.median30-3d") in three dimensions.
-  On noisy snapshots of latencies between personal devices, the median error is #share("zhu2017/seattle.median30-3d"), which is worse than guessing one constant. `paper.pdf` also has the published values that we miss.
+= Further results
 
-Most advice on LAN settings rests on runs of real code, but reserving CPU is untested. Most other numbers come from simulation.
-*Against real overloaded processes, our simulator's counts of their false positives ranged #worst-errors(),* partly because real counts depend on how fast a machine processes its backlog.
-On a real network stack with ten members on one machine, the simulator predicted memberlist's detection time and traffic well.
-The choice of products and settings is our judgment, not the result of a product comparison, so test any change on your own network.
+For step-by-step help, see `docs/troubleshoot-a-cluster.md`. To see an experiment's full results, pass its name to `repro run`, with `--verbose`:
 
-To vary @tab:compare, run `repro run detectors/designs --verbose` with a setting such as #box[`--set max_updates=24`].
-To watch an overloaded member cause false positives, run `repro serve`. For step-by-step help, see `docs/troubleshoot-a-cluster.md` and `docs/tune-a-cluster.md`.
+#advice(
+  ([Topic], [Experiments]),
+  columns: (auto, 1fr),
+  ([Shorter stalls for @tab:compare], [`detectors/designs`]),
+  ([Retransmit multiplier], [`incidents/short-pause`, `incidents/packet-loss`, `incidents/settings-loss`]),
+  ([Other settings], [`incidents/settings-harm`, `witness/multiplier`, `witness/half-interval`]),
+  ([Small WAN pools], [`incidents/small-wan`, `incidents/wan-outage`]),
+  ([Lifeguard on 32 processes], [`agreement/loopback-slow-members`]),
+  ([SWIM's published results], [`swim2002/fig2`, `swim2002/fig3a`, `swim2002/fig4`]),
+  ([Vivaldi's accuracy], [`vivaldi2004/king`, `zhu2017/planetlab`, `zhu2017/seattle`]),
+)
 
 #bibliography("refs.bib")

@@ -11,7 +11,9 @@ method: |
   and the 95% confidence interval of that difference lies above 10 points on fresh seeds. The standard profile is only a sample.
   Slower detection of a crash, and faster removal of the affected member, are known costs that the rule leaves out.
 
-  incidents/settings-harm has the fresh seeds. We chose the numbers of trials in the standard profiles after seeing results.
+  incidents/settings-harm has the fresh seeds. After seeing results, we chose the numbers of trials in the standard profiles,
+  and added the runs with --set members=5,9 for the retransmit multiplier, and with --set preset=lan,witness,patient for our
+  extensions. Neither run has a case that is clearly worse.
 worlds: [simulation, memberlist]
 system: {protocol: swim, preset: memberlist, reconnect_interval: 30s}
 network: {latency: {uniform: [100us, 500us]}}

@@ -1,7 +1,7 @@
 version: 1
 title: A WAN pool of three to five members
 source: {paper: hashicorp-memberlist, section: "config.go, DefaultWANConfig"}
-question: What should a WAN pool set if it has fewer members than its default suspicion multiplier of 6?
+question: What does a WAN pool of three to five members gain and lose by turning on the adaptive timeout?
 method: |
   The pool has memberlist's WAN defaults, with which the adaptive timeout is off below six members. We lower the suspicion
   multiplier to the number of members, which turns it on. That also shortens the confirmed timeout, so a third setting lengthens
@@ -54,7 +54,9 @@ measure: [false_positives, wrong_verdicts, evictions, healthy_removal_s]
 tables:
   - name: mistakes
     title: Running members that are declared dead
-    caption: Evictions also count the member that pauses, stalls, or is cut off.
+    caption: >-
+      Evictions also count the member that pauses, stalls, or is cut off. We don't recommend the changed settings, because they
+      do more harm than the defaults after an outage of 180 s (incidents/wan-outage).
     rows: [situation, pool]
     where: {situation: [pause, cut, stall22, stall33, stall60]}
     columns:
@@ -74,7 +76,9 @@ values: # lists in the order of the pools
   - {id: removal-two, value: 'mean(by(where(healthy_removal_s, {situation: crashes}), "pool"))', unit: s, digits: 0}
 claims:
   - id: remedy
-    statement: Over all three sizes, the lower multiplier and longer interval leave at most 10% of a stalling member's false positives
+    statement: >-
+      The lower multiplier and longer interval, which do more harm than the defaults after an outage of 180 s
+      (incidents/wan-outage), leave at most 10% of a stalling member's false positives over all three sizes
     location: our question
     known: expected
     published: 10
