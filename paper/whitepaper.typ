@@ -123,9 +123,9 @@ With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 
 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
 In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
-@fig:attack shows the effect on one machine's list.
+@fig:attack shows a simulated example.
 
-We repeated that experiment on the authors' unmodified 2017 library, whose settings differ from today's. #headline
+We repeated the authors' main experiment on their unmodified 2017 library, whose settings differ from today's. #headline
 The authors' average is #published-prevented%. On real processes, our 95% confidence intervals (CIs) reach down to #lowest-bound%.
 
 #plot("currey2019-attack-list-swim-lifeguard", width: 60%, placement: top, [How many of 24 running machines an overloaded load balancer considers alive while a simulated attack starves it of CPU. Bands are 95% CIs.]) <fig:attack>
@@ -176,23 +176,12 @@ Don't rely on any single estimate. The chosen server often isn't the nearest, an
 Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members.
 
 *Raise the retransmit multiplier from 4 to 6* if you have five to nine members on a LAN, lose 10% of your packets or more, or find new members missing from some lists.
-Each update is then sent more often, so fewer members miss it. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
-In simulated LAN clusters of 5 to 16 members, this change was never clearly worse than the default. We tested stalls and outages of 1 to 400 s and up to ten minutes of loss, with and without one member already down.
+Each update is then sent more often, so fewer members miss it, at the cost of more traffic. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
+In simulated LAN clusters of 5 to 16 members, this change never caused clearly more false positives than the default. We tested stalls and outages of 1 to 400 s and up to ten minutes of loss, with and without one member already down.
 
-*The other changes that we tested can backfire.* Each helps in some incidents, but gets healthy members declared dead more often when one machine loses its network:
-
-#let harm(case, setting) = (1, setting).map(at => [#nth("incidents/settings-harm." + case, at)%])
-#advice(
-  ([Change], [Helps with], [Does harm with an outage of], [Defaults], [Changed]),
-  columns: (1fr, auto, auto, auto, auto),
-  ([Suspicion multiplier of 6], [Slow machines], [6 s, with one of 6 members down], ..harm("short", 4)),
-  ([Probe interval of 500 ms], [Detection time], [12 s, with 6 members], ..harm("medium", 6)),
-  ([Eight indirect probes], [Packet loss], [130 s, with 16 members], ..harm("long", 3)),
-  ([Timers for a small WAN pool], [Slow machines], [180 s, with 3 to 5 members], ..("defaults", "slower").map(id => [#nth("incidents/wan-outage." + id, 5)%])),
-)
-
-#par(first-line-indent: 0pt)[The last two columns give the percentage of simulated trials in which a healthy member marks another healthy member dead. We chose these outages to show the harm, and the defaults do worse in some others.
-The tuning guide, `docs/tune-a-cluster.md`, has the measurements for each setting.]
+*The other changes that we tested can backfire.* Longer timeouts help with slow machines, and a shorter probe interval detects crashes sooner.
+But for some lengths of network outage, each gets healthy members declared dead far more often than the defaults do.
+The tuning guide, `docs/tune-a-cluster.md`, has the measurements, including those for small WAN pools.
 
 = Before you go live
 
@@ -215,8 +204,8 @@ For step-by-step help, see `docs/troubleshoot-a-cluster.md`. To see an experimen
 #advice(
   ([Topic], [Experiments]),
   columns: (auto, 1fr),
-  ([Shorter stalls for @tab:compare], [`detectors/designs`]),
-  ([Retransmit multiplier], [`incidents/short-pause`, `incidents/packet-loss`, `incidents/settings-loss`]),
+  ([@tab:compare with shorter stalls], [`detectors/designs` (for larger messages, add `--set max_updates=24`)]),
+  ([Retransmit multiplier], [`incidents/short-pause`, `incidents/packet-loss`, #box[`incidents/settings-loss`]]),
   ([Other settings], [`incidents/settings-harm`, `witness/multiplier`, `witness/half-interval`]),
   ([Small WAN pools], [`incidents/small-wan`, `incidents/wan-outage`]),
   ([Lifeguard on 32 processes], [`agreement/loopback-slow-members`]),
