@@ -26,5 +26,5 @@
   "swim/live, 60% loss", "–", "", "29.2", "37.0", "42.5", "79.1", "0.33", "0.33", [],
   "Combined, 40% loss, and a crash", "6.9", "8.6", "4.0", "1.3", "1.0", "0.0", "0.95", "1.00", [],
   table.hline(),
-  table.cell(colspan: 10, align: left, "Statistics of agreement leave out 172 of 840 runs, in which the lists still differed at the end (at worst 60 of 60, for 90 s partition)."),
+  table.cell(colspan: 10, align: left, "Statistics of agreement lack the times of 172 of 840 runs, in which the lists still differed at the end (at worst 60 of 60, for 90 s partition)."),
 )
