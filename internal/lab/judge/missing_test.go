@@ -202,6 +202,13 @@ func TestAnEstimateAgreesWithItsLateEvents(t *testing.T) {
 	}
 }
 
+func TestATimeThatEndsWithTheTrialKeepsItsEstimate(t *testing.T) {
+	trials := waited("healthy_removal_s", 1, 0)
+	trials[0].Samples["healthy_removal_s"] = []float64{1, 30}
+	trials[0].AddWaits("healthy_removal_s", trial.Waits{Missing: []float64{30}, AreValues: true})
+	assert.Equal(t, 15.5, judgedOn(t, observed(trials), bounded("at_most", "mean(healthy_removal_s)", 5)).Measured)
+}
+
 func TestAValueCountsItsLateEvents(t *testing.T) {
 	r := observed(waited("verdict_s", 20, 20))
 	r.Plan.Definition.Values = []define.ValueSpec{{ID: "v", Value: "max(verdict_s)"}}
