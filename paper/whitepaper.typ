@@ -14,7 +14,7 @@ how to configure it, and how it behaves under overload. `paper.pdf` describes ou
 = Recommendations
 
 - *Build on memberlist,* directly or through Serf or Consul, unless @sec:choose gives you a reason not to. By its formulas, its LAN defaults declare a single crashed member dead in under 20 seconds on average, even with 10,000 members. If most members crash at once, it can take minutes (@sec:cost).
-- *Start with the default settings,* which include Lifeguard to limit the damage that a slow machine can do. We recommend only one change, for five to nine members on a LAN or for heavy packet loss (@sec:configure).
+- *Start with the default settings,* which include Lifeguard to limit the damage that a slow machine can do. We recommend only one change, mainly for five to nine members on a LAN and for heavy packet loss (@sec:configure).
 - *Reserve CPU for it.* One overloaded machine can get healthy machines declared dead, and no setting fully prevents this. We haven't tested how much a reservation helps.
 - *Don't use it for consensus.* Members learn of changes at different times, so use a consensus service for leader election and locks.
 
@@ -70,7 +70,7 @@ A failure detector trades traffic and speed against _false positives_, in which 
 
 - *SWIM* @swim *with Lifeguard* @lifeguard suits most clusters. Each member checks one other member per probe interval (or _period_), and passes on what it learns by gossip, so its load doesn't grow with the cluster. Both sides of a network partition keep working.
   The SWIM of 2002 has a timeout that outlasts these stalls, but fits only six updates in a message, too few for this much loss, and never readmits a member.
-- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls.
+- *Rapid* @rapid removes a member only when many observers agree, and gives all members the same list. Choose it if each change of membership is expensive, for example because it moves data. Only a majority can change the list. Our model, which lacks rejoining, removed the stalling members even with 2 s stalls, and with stalls of 2 or 5 s, some healthy members too.
 - *Gossiped heartbeats* @vanrenesse are simple, and accurate if you can afford a timeout that outlasts the stalls. Each message carries a counter for every member, so the messages grow with the cluster.
 - *All-to-all heartbeats* are the easiest to write, and are enough for a few machines.
 - *φ accrual* @phi adapts the timeout to the heartbeats that it has seen. Consider it if you need speed and can calibrate it on your own network, which we didn't try. We used the paper's formula, which mistakes one lost heartbeat on a steady network for a crash, until it has adapted to the loss. Cassandra and Akka use less sensitive formulas.
@@ -177,7 +177,7 @@ Start from the LAN defaults within a site, and the WAN defaults between distant 
 
 *Raise the retransmit multiplier from 4 to 6* if you have five to nine members on a LAN, lose 10% of your packets or more, or find new members missing from some lists.
 Each update is then sent more often, so fewer members miss it, at the cost of more traffic. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
-In simulated LAN clusters of 5 to 16 members, this change never caused clearly more false positives than the default. We tested stalls and outages of 1 to 400 s and up to ten minutes of loss, with and without one member already down.
+In simulated LAN clusters of 5 to 16 members, this change never gave clearly more trials with a false positive than the default. We tested stalls and outages of 1 to 400 s, with and without one member already down, and with nine members, up to ten minutes of loss.
 
 *The other changes that we tested can backfire.* Longer timeouts help with slow machines, and a shorter probe interval detects crashes sooner.
 But for some lengths of network outage, each gets healthy members declared dead far more often than the defaults do.
@@ -194,7 +194,7 @@ The tuning guide, `docs/tune-a-cluster.md`, has the measurements, including thos
 = Strength of the evidence <sec:limits>
 
 `paper.pdf` compares our results with the published ones for SWIM, Lifeguard, and Vivaldi, and says which we miss and what we chose after seeing results.
-Most numbers in this guide come from simulation, and against real overloaded processes, our simulator's counts of false positives ranged #worst-errors().
+Most numbers in this guide come from simulation, and against real overloaded processes, our simulator's counts of slow members' false positives ranged #worst-errors().
 The choice of products and settings is our judgment, so test any change on your own network.
 
 = Further results
@@ -210,7 +210,7 @@ For step-by-step help, see `docs/troubleshoot-a-cluster.md`. To see an experimen
   ([Small WAN pools], [`incidents/small-wan`, `incidents/wan-outage`]),
   ([Lifeguard on 32 processes], [`agreement/loopback-slow-members`]),
   ([SWIM's published results], [`swim2002/fig2`, `swim2002/fig3a`, `swim2002/fig4`]),
-  ([Vivaldi's accuracy], [`vivaldi2004/king`, `zhu2017/planetlab`, `zhu2017/seattle`]),
+  ([Vivaldi's accuracy], [`zhu2017/planetlab`, `zhu2017/seattle`]),
 )
 
 #bibliography("refs.bib")
