@@ -133,13 +133,16 @@ func describePaperChanges(e ending) []string {
 	if changes := e.updated.Changed.Describe(); changes != nil || findOwnDocuments(e.job, e.names) == nil {
 		return changes
 	}
+	lacksDataset := func(p *run.Plan) bool {
+		return e.project.Swimlab != "" && slices.ContainsFunc(p.Cells, run.Cell.Unavailable)
+	}
 	const unchanged = "This run changed none of the figures and values in paper/"
 	switch {
 	case e.updated.Regressed != nil:
 		return []string{unchanged + ", because a claim that held before has failed."}
 	case !e.request.Publishes():
 		return []string{unchanged + ". Only the standard profile updates them, and not with --set, --world, or --no-reference."}
-	case !e.updated.Compared || e.updated.Outside != nil:
+	case !e.updated.Compared || e.updated.Outside != nil || slices.ContainsFunc(run.Experiments(e.plans), lacksDataset):
 		return []string{unchanged + "."}
 	}
 	return []string{unchanged + ", because they already match its results."}

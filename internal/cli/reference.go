@@ -39,6 +39,7 @@ experiment stored it, provided that both have a "recompute" key. These rules als
     there is no stored result either, the experiment's files in paper/ stay unchanged.
   - If swimlab's code has changed since the last full check, the sample has at least one trial
     for each value of each swept parameter or, if the experiment sweeps scenarios, each scenario.
+    In a workspace, it also has the trials that waited longest for an event that never came.
 
 If you give no arguments, or only directories, the command selects every experiment that has a
 "recompute" key and incomplete stored results. If it is interrupted, run it again to resume.

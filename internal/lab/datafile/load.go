@@ -35,7 +35,7 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 		err := fmt.Errorf("%s reads the dataset %s from %s, which is missing from the workspace; "+
 			"restore it, or set datasets.%[2]s.from to its path from the workspace's root, or to a URL", d.File(), name, file.Path)
 		if s.IsExpected != nil && s.hasDirectoryOf(file.Path) && s.IsExpected(file.Path) {
-			err = d.Blame("datasets."+name+".from", "%s is missing; restore it or correct the path, or if it is private, list it in .gitignore", file.Path)
+			err = d.Blame("datasets."+name+".from", "%s is missing; restore it, correct the path, list it in .gitignore if it is private, or write a note as a sentence", file.Path)
 		}
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (s *supplier) load(name string, file *File) (files map[string][]byte, err e
 		return files, nil
 	}
 	if files, err = s.read(name, file.Path, flags, isPrivate); err != nil {
-		return nil, d.Blame("datasets."+name, "%w (put any flags in datasets.%s.import)", err, name)
+		return nil, d.Blame("datasets."+name, "%w (put any flags in datasets.%s.import, or if from is only a note, write it as a sentence)", err, name)
 	}
 	var saved bytes.Buffer // JSON would take several times as long to read.
 	if gob.NewEncoder(&saved).Encode(files) == nil && stamp() == before {

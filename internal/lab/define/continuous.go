@@ -78,9 +78,11 @@ func (c *Checker) checkContinuous(f FigureSpec, at func(string) string) {
 	c.Want(!f.AsksForCategories() || f.Quoted == nil, at("x_axis.continuous"), "a quoted result needs a true scale; remove this key or `quoted`")
 	place, err := c.Axes.Find(f.X)
 	if err == nil && f.AsksForCategories() && !slices.Contains(c.doc.inherited, "figures") {
-		places := float64(len(c.EveryLevel(c.Axes[place]).Levels))
-		c.Want(f.XAxis.Min == nil || *f.XAxis.Min < places, at("x_axis.min"), limitOfCategories, places-1)
-		c.Want(f.XAxis.Max == nil || *f.XAxis.Max <= places, at("x_axis.max"), limitOfCategories, places-1)
+		if levels := c.EveryLevel(c.Axes[place]).Levels; !slices.ContainsFunc(levels, isNoNumber) { // Their limits could be meant as values.
+			places := float64(len(levels))
+			c.Want(f.XAxis.Min == nil || *f.XAxis.Min < places, at("x_axis.min"), limitOfCategories, places-1)
+			c.Want(f.XAxis.Max == nil || *f.XAxis.Max <= places, at("x_axis.max"), limitOfCategories, places-1)
+		}
 		c.checkPointsAtNumbers(f, c.EveryLevel(c.Axes[place]), at)
 	}
 	if err != nil || !f.IsContinuous() || slices.Contains(c.doc.inherited, "figures") { // An inherited figure is left out instead.
@@ -118,6 +120,11 @@ func (c *Checker) checkPointsAtNumbers(f FigureSpec, axis Axis, at func(string) 
 				"%s has no place among the categories; use an x from %v, or remove `continuous: false`", asYAML{point}, asYAML{values})
 		}
 	}
+}
+
+func isNoNumber(l Level) bool {
+	_, isNumber := l.Number()
+	return !isNumber
 }
 
 const limitOfCategories = "with `continuous: false`, the values are at the positions 0 to %v; remove this limit, and select values with `where`"

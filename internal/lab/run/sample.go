@@ -1,12 +1,15 @@
 package run
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/json"
 	"hash/crc32"
 	"slices"
 	"strconv"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 // storedTrial is a candidate for the sample of stored trials to rerun.
@@ -117,10 +120,44 @@ func (p *Plan) spreadSample(unchecked []*Cell) {
 	for gain := len(axes); gain > 0; gain-- { // Trials that cover several values at once keep the sample small.
 		for _, t := range candidates {
 			if len(uncovered(t.cell)) == gain {
-				t.cell.reference.again[t.number], t.cell.reference.extra = true, true
+				t.cell.reference.addExtra(t.number)
 				cover(t.cell)
 			}
 		}
+	}
+}
+
+// sampleLateEvents adds, for each metric of a workspace's own unchecked configurations, the trial that waited longest for an
+// event that never came. One such trial can move an estimate far, and other code may find that its event wasn't late.
+func sampleLateEvents(unchecked []*Cell) {
+	for _, c := range unchecked {
+		if c.reference.file.Foreign || len(c.Missing) > 0 {
+			continue
+		}
+		lines, _ := c.reference.file.Lines(c.reference.id) // Loading the results reports any error.
+		longest, numbers := map[string]float64{}, map[string]int{}
+		for i, line := range lines[:min(len(lines), c.reference.trials)] {
+			var stored struct{ Waits map[string]trial.Waits }
+			if !bytes.Contains(line, []byte(`"missing"`)) || json.Unmarshal(line, &stored) != nil {
+				continue
+			}
+			for metric, waits := range stored.Waits {
+				if len(waits.Missing) > 0 && slices.Max(waits.Missing) > longest[metric] {
+					longest[metric], numbers[metric] = slices.Max(waits.Missing), i+1
+				}
+			}
+		}
+		for _, number := range numbers {
+			c.reference.addExtra(number)
+		}
+	}
+}
+
+// addExtra adds a trial to the sample, beyond those that the definition asks for.
+func (r *referenced) addExtra(number int) {
+	if !r.again[number] {
+		r.again[number] = true
+		r.extra++
 	}
 }
 
@@ -145,8 +182,8 @@ func (p *Plan) scenarioAxes() (axes []int) {
 func (p *Plan) DeclaredOrigins() Origins {
 	o := p.Origins()
 	for _, c := range p.Cells {
-		if c.reference != nil && c.reference.extra {
-			o.Recomputed, o.Read = o.Recomputed-1, o.Read+1
+		if c.reference != nil {
+			o.Recomputed, o.Read = o.Recomputed-c.reference.extra, o.Read+c.reference.extra
 		}
 	}
 	return o

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"errors"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -74,6 +76,32 @@ func TestWatchesChangeNoDigestAndOutdateOnlyAFileThatLacksAMissingEvent(t *testi
 	require.NoError(t, err)
 	_, regenerated := load(missing, false)
 	assert.Equal(t, missing, regenerated.Trials[0][0].Waits["wait"])
+}
+
+func TestOtherCodeRerunsTheStoredTrialThatWaitedLongest(t *testing.T) {
+	calls := 0
+	var mu sync.Mutex
+	lateOnce := changedWorld{change: func(seen *trial.Observations) {
+		mu.Lock()
+		defer mu.Unlock()
+		if calls++; calls == 7 {
+			seen.AddWaits("wait", trial.Waits{Missing: []float64{50}})
+		} else {
+			seen.AddWaits("wait", trial.Waits{})
+		}
+	}}
+	root, _ := withReference(t, "1 trial")
+	l, p := planOn(t, root, "wait.yaml", func(c *options) { c.Worlds, c.NoReference = []trial.World{lateOnce}, true })
+	runAll(t, l, p)
+	_, err := l.WriteReference("4567abcd", p)
+	require.NoError(t, err)
+
+	l, p = planOn(t, root, "wait.yaml", func(c *options) {
+		c.Worlds, c.Swimlab, c.Sources.Versions["example.org/die"] = []trial.World{lateOnce}, t.TempDir(), "v2"
+	})
+	assert.Equal(t, 1, p.DeclaredOrigins().Recomputed)
+	_, isStale := errors.AsType[*StaleError](l.Run(t.Context(), []*Plan{p}, &toy.Progress{}))
+	assert.True(t, isStale)
 }
 
 func TestOnlyACleanTreeCallsAFileLongAndAFullCheckUndoesIt(t *testing.T) {

@@ -81,6 +81,16 @@ func TestAPointerThatNoDefinitionCanSetIsRejected(t *testing.T) {
 	}
 }
 
+func TestAPointerThatIsAddedAfterRegistrationIsRejected(t *testing.T) {
+	type keys struct{ byName map[string]*int }
+	defaults := keys{map[string]*int{}}
+	_, err := Keys("here", true, defaults)
+	require.NoError(t, err)
+	defaults.byName["eu"] = new(1)
+	_, err = Keys("here", true, defaults)
+	assert.ErrorContains(t, err, "the settings field byName holds a pointer")
+}
+
 // prepared fills its fields in Check.
 type prepared struct {
 	Points bool `key:"points"`

@@ -30,6 +30,9 @@ func checkTags(t reflect.Type) error {
 // Keys returns the defaults with a section of a definition over them, checked. place is the
 // section's key. true stands for a section without keys.
 func Keys[K any](place string, section any, defaults K) (*K, error) {
+	if err := checkCopyable(defaults); err != nil { // The program may have filled a map since it registered them.
+		return nil, &trial.KeyError{Key: place, Err: err}
+	}
 	filled := fresh(defaults)
 	if section == true {
 		section = nil

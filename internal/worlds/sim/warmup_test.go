@@ -29,6 +29,7 @@ faults:
   - {at: 2s, rule: {lose: 70%, for: 20s}}
   - {at: 25s, rule: {delay: 3s, for: 10s}}
   - {at: 30s, crash: {members: 1, overlap: true}}
+  - {at: 50s, join: {members: 1}}
 run: {duration: 260s}`
 	metrics := measure.List(measure.Everything)
 	all := "measure: [" + strings.Join(measure.Names(metrics), ", ") + "]"

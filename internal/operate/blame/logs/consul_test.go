@@ -57,6 +57,8 @@ func TestOnlyARestartExcusesRequestsThatTimeOut(t *testing.T) {
 		{"while it is down after a kill", "", []int{restart - 4}, false},
 		{"over an old connection", stop, []int{restart + 32}, false},
 		{"repeatedly after the restart", stop, []int{restart + 49, restart + 53, restart + 57}, true},
+		{"while it is down, and over an old connection", stop, []int{restart - 2, restart - 1, restart + 32}, false},
+		{"while it is down, and repeatedly afterward", stop, []int{restart - 1, restart + 30, restart + 35}, true},
 		{"long after the restart", stop, []int{restart + 5, restart + 120}, true},
 		{"before it is stopped", stop, []int{restart - 30, restart - 20}, true},
 		{"before it refutes", logAt(restart-10, "memberlist: Refuting a suspect message (from: srv-1)"), []int{restart - 20}, true},

@@ -57,6 +57,7 @@ type tally struct {
 	tallyKey
 	times       int
 	first, last entry
+	lastGap     int64 // between the last two
 	quote       string
 	writer      *writer
 	over        bool // it counts failed attempts to join, and a later one has succeeded
@@ -152,6 +153,9 @@ func (r *Reader) count(e entry, m Match, text string) {
 			t.quote = fmt.Sprintf("%.120q", text[m.At:])
 		}
 		r.byKey[key], r.all = t, append(r.all, t)
+	}
+	if t.times > 0 {
+		t.lastGap = e.at - t.last.at
 	}
 	t.times, t.last = t.times+1, e
 }

@@ -50,19 +50,19 @@ func (n *narrator) findDowntimes() map[string][]downtime {
 }
 
 // explainTimeouts keeps requests to a member that was down from counting as overload. Only the first and last of an
-// agent's timeouts have a time, and both must fall in a downtime. An old connection explains only one after the restart.
+// agent's timeouts have a time, and both must fall in a downtime. The connection to the old process fails only once, so
+// the last two can't both follow a restart.
 func (n *narrator) explainTimeouts(writers []*writer) {
-	downtimes, wasRunning := n.findDowntimes(), map[*tally]bool{}
-	first := map[*tally]int64{}
+	downtimes, wasRunning, isSeen := n.findDowntimes(), map[*tally]bool{}, map[*tally]bool{}
 	for _, w := range writers {
 		for _, e := range w.entries {
 			if e.line.sign != requestTimedOut {
 				continue
 			}
-			earlier, isSecond := first[e.tally]
-			first[e.tally] = e.at
+			isLast := isSeen[e.tally]
+			isSeen[e.tally] = true
 			explains := func(d downtime) bool {
-				return d.from <= e.at && e.at <= d.until && !(isSecond && d.started < earlier && earlier < e.at)
+				return d.from <= e.at && e.at <= d.until && !(isLast && e.at-e.tally.lastGap > d.started)
 			}
 			if !slices.ContainsFunc(downtimes[e.tally.member(n.names)], explains) {
 				wasRunning[e.tally] = true
