@@ -18,7 +18,7 @@ var (
 	// notAPath matches the commands whose argument often has the same name as a file, without including it.
 	notAPath    = regexp.MustCompile(`\\(?:begin|end|label|\w*ref|cite\w*|usepackage|documentclass|texttt|path|url)(?:\[[^\]]*\])?\{[^}]*\}|\bimport\s+"[^"]*"`)
 	heading     = regexp.MustCompile(`\\(?:chapter|(?:sub)*section|paragraph)\b|\\begin\{(?:abstract|document)\}|(?m:^\s*=+ )`)
-	tableOrPlot = regexp.MustCompile(`\\begin\{(?:\w*tabular|longtable|\w*picture)`)
+	tableOrPlot = regexp.MustCompile(`\\begin\{(?:\w*tabular|longtable|\w*picture)|[^\\]&.*\\\\`)
 	proseMarkup = regexp.MustCompile(`\\(?:result|cite\w*|\w*ref|input|includegraphics)\b|#import\b`)
 	imageKinds  = []string{".pdf", ".png", ".jpg", ".jpeg", ".eps", ".svg"}
 	// otherKinds are neither a figure nor a table. Those in documentKinds count only if a command includes them.

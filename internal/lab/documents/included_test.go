@@ -35,6 +35,7 @@ func TestFindIncluded(t *testing.T) {
 			files{"paper/paper.tex": `\include{a/b/one}`, "paper/a/b/one.tex": `\section{One} \includegraphics{plot}`, "paper/a/b/plot.pdf": ""},
 			[]string{"paper/a/b/plot.pdf"},
 		},
+		"rows that cite":          {files{"paper/paper.tex": `\input{rows}`, "paper/rows.tex": `SWIM \cite{a} & 1.9 \\`}, []string{"paper/rows.tex"}},
 		"prose without a heading": {files{"paper/paper.tex": `\input{intro}`, "paper/intro.tex": `It takes \result{a/b.c} s.`}, nil},
 		"comments, labels, styles and drafts": {
 			files{
