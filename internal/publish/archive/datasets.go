@@ -24,7 +24,7 @@ const notInArchive = " It is not in this archive, so its trials are read from st
 
 // AddDatasets packs the files of the plans' datasets, except for those without a stated license, and those that are files of
 // the workspace, which must be packed first. It returns a description of every dataset, packed or not, for ARTIFACT.md.
-func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans []*run.Plan) ([]string, error) {
+func (w *Writer) AddDatasets(ctx context.Context, root string, store *datasets.Store, plans []*run.Plan) ([]string, error) {
 	var used []string
 	for _, p := range plans {
 		for _, c := range p.Cells {
@@ -55,7 +55,7 @@ func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans [
 				line += fmt.Sprintf(" To recompute them, first run `repro datasets fetch %s`.", set.Name)
 			}
 		} else if dir != "" {
-			if err := w.addDataset(ctx, path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
+			if err := w.addDataset(ctx, root, path.Join(workspace.DatasetFolder, set.Name), dir); err != nil {
 				return nil, err
 			}
 		}
@@ -68,15 +68,19 @@ func (w *Writer) AddDatasets(ctx context.Context, store *datasets.Store, plans [
 var datasetFiles = strings.Fields(`dataset.yaml nodes.csv loss rtts.gz SHA256SUMS
 	RECORDING.md members.json rtts.jsonl coordinates.jsonl events.jsonl`)
 
-// addDataset packs the dataset in dir under the path name. It takes a file that the user added only if Git tracks it.
-func (w *Writer) addDataset(ctx context.Context, name, dir string) error {
-	files := public.ListOrGuess(ctx, dir)
+// addDataset packs the dataset in dir under the path name. It takes a file that the user added only if Git tracks it,
+// and from a repository other than root's, only a legal notice.
+func (w *Writer) addDataset(ctx context.Context, root, name, dir string) error {
+	files, isForeign := public.ListOrGuess(ctx, dir), public.IsInOtherRepository(ctx, root, dir)
 	return w.addTree(name, dir, func(file string) bool {
 		isData := slices.Contains(datasetFiles, file) || path.Dir(file) == "raw" && !public.IsHidden(file)
-		if isData || files.Status(file) == public.Tracked {
+		isTracked, why := files.Status(file) == public.Tracked, notTracked
+		if isData || isTracked && (!isForeign || legalNotice.MatchString(file)) {
 			return true
+		} else if isTracked {
+			why = "from another repository, and not part of the dataset"
 		}
-		w.left[name+"/"+shortenHidden(file)] = notTracked
+		w.left[name+"/"+shortenHidden(file)] = why
 		return false
 	})
 }

@@ -140,9 +140,22 @@ func TestDatasetsInTheWorkspaceAreNotPackedAsOrdinaryFiles(t *testing.T) {
 func TestADatasetIsPackedWithoutTheUsersUntrackedFiles(t *testing.T) {
 	w := New(io.Discard, "a")
 	dir := folderMadeBy(t, "add dataset.yaml raw/matrix raw/matrix~ events.jsonl LICENSE hosts.csv; git init -q; git add LICENSE")
-	require.NoError(t, w.addDataset(t.Context(), "d", dir))
+	require.NoError(t, w.addDataset(t.Context(), dir, "d", dir))
 	assert.Equal(t, []string{"d/LICENSE", "d/dataset.yaml", "d/events.jsonl", "d/raw/matrix"}, slices.Sorted(maps.Keys(w.had)))
 	assert.Equal(t, notTracked, w.left["d/hosts.csv"])
+}
+
+func TestADatasetInAnotherRepositoryGivesOnlyItsDataAndLicense(t *testing.T) {
+	dir := folderMadeBy(t, "add dataset.yaml LICENSE notes.txt; git init -q; git add .")
+	for root, want := range map[string][]string{
+		dir:         {"d/LICENSE", "d/dataset.yaml", "d/notes.txt"},
+		t.TempDir(): {"d/LICENSE", "d/dataset.yaml"},
+	} {
+		w := New(io.Discard, "a")
+		require.NoError(t, w.addDataset(t.Context(), root, "d", dir))
+		assert.Equal(t, want, slices.Sorted(maps.Keys(w.had)))
+		assert.Equal(t, root != dir, w.left["d/notes.txt"] != "")
+	}
 }
 
 func TestTrackedLinksAreReplacedByTheirFilesOrNamed(t *testing.T) {

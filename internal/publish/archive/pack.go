@@ -66,7 +66,7 @@ func (w *Writer) Pack(ctx context.Context, c Contents) error {
 	if guide.Edits, err = w.addEdits(ctx, c); err != nil {
 		return err
 	}
-	if guide.Datasets, err = w.AddDatasets(ctx, c.Datasets, c.Plans); err != nil {
+	if guide.Datasets, err = w.AddDatasets(ctx, c.Project.Root, c.Datasets, c.Plans); err != nil {
 		return err
 	}
 	if err := w.planEvaluation(&guide, c); err != nil {
