@@ -88,6 +88,14 @@ const far = 1e9
 type unknown struct {
 	id string
 	span
+	isQuantile bool
+}
+
+// isUnbounded reports whether one of the unknowns can move a number toward a side without limit. The number is highest in c.
+func (c corner) isUnbounded(unknowns []unknown, side int) bool {
+	return slices.ContainsFunc(unknowns, func(u unknown) bool {
+		return u.most == far && c[u.id] == side || u.least == -far && c[u.id] == -side
+	})
 }
 
 // listUnknowns returns the statistics of evaluate that depend on missing events. Their ranges are finite.
@@ -101,7 +109,7 @@ func (e *Evaluation) listUnknowns(evaluate func() ([]float64, error)) (all []unk
 		}
 		least, err := r.value()
 		if most, _ := r.toward(1).value(); err == nil {
-			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}})
+			all = append(all, unknown{r.id(), span{max(min(least, most), -far), min(max(least, most), far)}, r.statistic.isQuantile})
 		}
 	}
 	return all
@@ -209,11 +217,6 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 	unknowns := e.listUnknowns(evaluate)
 	corners := e.findCorners(evaluate, unknowns, n)
 	merged, places := mergeCorners(corners)
-	moves := func(i, side int) bool {
-		return slices.ContainsFunc(unknowns, func(u unknown) bool {
-			return u.most == far && corners[i][u.id] == side || u.least == -far && corners[i][u.id] == -side
-		})
-	}
 	var estimated []extremes
 	for _, highest := range merged {
 		lowest := corner{}
@@ -229,7 +232,8 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 	}
 	for i, between := range e.findBetween(evaluate, turning, n) {
 		if at := places[i]; at >= 0 {
-			found[i] = &extremes{estimated[at].least, estimated[at].most, between, moves(i, 1), moves(i, -1)}
+			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)
+			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises, falls}
 		}
 	}
 	return found
