@@ -245,6 +245,10 @@ func TestOnlyTheExperimentNeedsAWorldToRecord(t *testing.T) {
 		"a control in the repeatable world": {definition: toy.SideBySide, sweep: "sweep: {world: [toy]},", measured: 6 * 40},
 		"a control in the recorded world":   {definition: toy.SideBySide, sweep: "sweep: {world: [table]},", measured: 6*40 + 6*3},
 		"no recorded world at all":          {definition: toy.Definition, problem: "dice/wait: nothing to record"},
+		"a recorded world that isn't first": {
+			definition: strings.Replace(toy.Definition, "worlds: [toy]", "worlds: [toy, table]", 1),
+			problem:    "or add --world with another of its worlds (toy, table)",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			root, w := toy.Repository(t, map[string]string{"dice/wait.yaml": c.definition + fmt.Sprintf(control, c.sweep)}), toy.NewTaped()
