@@ -381,7 +381,7 @@ scorecard:
         - {name: Buddy System, claim: by-members-buddy, digits: 1}
         - {name: Lifeguard, claim: by-members-lifeguard, digits: 3}
     quantities:
-      - {name: "False positives relative to SWIM, where Lifeguard helps least", claim: every-c, unit: "%", digits: 1, headline: true}
+      - {name: "Remaining false positives, as a percentage of SWIM's, where Lifeguard helps least", claim: every-c, unit: "%", digits: 1, headline: true}
       - {name: "SWIM's false positives per trial, with 32 slow members", claim: by-members-swim, number: 9, unit: "1"}
       - {name: "Lifeguard's false positives with 4 slow members", claim: by-members-lifeguard, number: 2, unit: "1", digits: 2}
     library:
@@ -422,7 +422,7 @@ scorecard:
         - {name: "FP as % of SWIM", claim: fp, digits: 2}
         - {name: "FP− as % of SWIM", claim: fpm, digits: 2}
     quantities:
-      - {name: "False positives relative to SWIM", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
+      - {name: "Remaining false positives, as a percentage of SWIM's", claim: fp-lifeguard, unit: "%", digits: 2, headline: true}
       - {name: "SWIM's false positives per trial reported by healthy members", claim: fpm-count-swim, unit: "1", digits: 2,
          cause: "rare bursts, in which many healthy members accept one slow member's mistake", tested_by: lifeguard2018/bursts}
     library:

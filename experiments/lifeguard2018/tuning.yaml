@@ -124,7 +124,7 @@ scorecard:
         - {name: False positives (FP), claim: fp, digits: 2}
         - {name: FP reported by healthy members, claim: fpm, digits: 2}
     quantities:
-      - {name: "False positives reported by healthy members, relative to SWIM, with the shortest timeouts", claim: fpm-l2b2, unit: "%", digits: 2, headline: true,
+      - {name: "Healthy members' remaining false positives with the shortest timeouts, as a percentage of SWIM's", claim: fpm-l2b2, unit: "%", digits: 2, headline: true,
          cause: "rare bursts, in which many healthy members accept one slow member's mistake", tested_by: lifeguard2018/bursts}
     library:
       name: memberlist

@@ -109,7 +109,7 @@ func TestRemarksBesideGridsRepeatOnlyTheHeadlineAndTheLargestMiss(t *testing.T) 
 		assert.Contains(t, remarks[line.RunName()], line.LargestMiss())
 	}
 	assert.Regexp(t, `^Headline value: Mean time.*\nLargest miss.*$`, remarks["swim2002/fig3a"])
-	assert.Regexp(t, `^Headline value: False positives relative to SWIM`, remarks["lifeguard2018/fig2"], "no grid has this headline")
+	assert.Regexp(t, `^Headline value: Remaining false positives`, remarks["lifeguard2018/fig2"], "no grid has this headline")
 }
 
 func TestOnlyMethodsAndCausesWaitForVerboseOutput(t *testing.T) {
