@@ -8,8 +8,11 @@ import "slices"
 const errUndetermined = NoValue("it compares two quantiles that both lie among the events that never came, so lengthen the " +
 	"trial (run.duration), or use a lower quantile")
 
-// checkDetermined returns a [NoValue] if one of an expression's numbers rises with one such quantile, and falls with another.
-// Call it after the expression was evaluated.
+// Undetermined says why a number that the evaluation estimated had no value, if that was the reason. Otherwise it's empty.
+func (e *Evaluation) Undetermined() string { return e.undetermined }
+
+// checkDetermined returns a [NoValue] if an expression rises with one such quantile, and falls with another. A list can't
+// have gaps, so it fails only if all its numbers do. Call it after the expression was evaluated.
 func (e *Evaluation) checkDetermined(x *Expression) error {
 	if !e.LeavesOutEvents() {
 		return nil
@@ -22,12 +25,13 @@ func (e *Evaluation) checkDetermined(x *Expression) error {
 	if len(bounds) < 2 {
 		return nil
 	}
-	for _, highest := range e.findCorners(evaluate, bounds, len(e.evaluateWith(evaluate, reading.value))) {
-		if highest.isUnbounded(bounds, 1) && highest.isUnbounded(bounds, -1) {
-			return errUndetermined
-		}
+	corners := e.findCorners(evaluate, bounds, len(e.evaluateWith(evaluate, reading.value)))
+	isLimited := func(highest corner) bool { return !highest.isUnbounded(bounds, 1) || !highest.isUnbounded(bounds, -1) }
+	if len(corners) == 0 || slices.ContainsFunc(corners, isLimited) {
+		return nil
 	}
-	return nil
+	e.undetermined = errUndetermined.Error()
+	return errUndetermined
 }
 
 // estimateDetermined is [Evaluation.estimates] for numbers that are only printed, and decide no claim.
@@ -42,10 +46,11 @@ func (e *Evaluation) estimateDetermined(x *Expression) ([]Estimate, error) {
 	return estimates, nil
 }
 
-// hideUndetermined takes the values from a claim that fails [Evaluation.checkDetermined]. Its interval has decided its outcome.
+// hideUndetermined takes the values from an inconclusive claim that fails [Evaluation.checkDetermined].
 func (c *draft) hideUndetermined(e *Evaluation) {
 	measured, _ := Compile(c.Spec.Measured, e.results.Plan.Definition.Names()) // It has just been evaluated.
-	if e.checkDetermined(measured) != nil {
+	if err := e.checkDetermined(measured); err != nil {
 		c.hideValues()
+		c.Reason = "the claim can't be decided, because " + err.Error()
 	}
 }

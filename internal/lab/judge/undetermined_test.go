@@ -42,6 +42,7 @@ func TestTwoQuantilesAmongTheLateEventsHaveNoDifference(t *testing.T) {
 			assert.Contains(t, values[0].Reason, "run.duration", source)
 			assert.Equal(t, Undecided, claim.Verdict, source)
 			assert.Nil(t, claim.Measured, source)
+			assert.Contains(t, claim.Reason, "two quantiles", source)
 		} else {
 			assert.InDelta(t, want, values[0].Measured, 1e-6, source)
 			assert.InDelta(t, want, claim.Measured, 1e-6, source)
@@ -55,4 +56,18 @@ func TestTwoQuantilesAmongTheLateEventsHaveNoDifference(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAListKeepsItsNumbersUnlessAllAreUndetermined(t *testing.T) {
+	evidence := observed(waited("verdict_s", 15, 15), waited("verdict_s", 10, 20), waited("verdict_s", 30, 0))
+	const spread = `max(by(where(verdict_s, {n: LEVELS}), "n")) - quantile(by(where(verdict_s, {n: LEVELS}), "n"), 0.9)`
+	evidence.Plan.Definition.Values = []define.ValueSpec{
+		{ID: "some", Value: strings.ReplaceAll(spread, "LEVELS", "[10, 30]")},
+		{ID: "all", Value: strings.ReplaceAll(spread, "LEVELS", "[10, 20]")},
+	}
+	values, err := evidence.Numbers()
+	require.NoError(t, err)
+	require.Len(t, values[0].Measured, 2)
+	assert.InDelta(t, 2.9/30, values[0].Measured.([]float64)[1], 1e-6)
+	assert.Equal(t, NotRunVerdict, values[1].Verdict)
 }

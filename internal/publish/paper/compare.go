@@ -88,7 +88,7 @@ func compareOutcomes(experiment string, before, after []lockfile.Outcome) (chang
 // describeChange says how a value, its interval or its outcome has changed, or returns "" if none has.
 func describeChange(old, now lockfile.Outcome) string {
 	rounded := func(o lockfile.Outcome) string {
-		return o.Sign + Side{Measured: o.Measured, Low: o.Low, High: o.High}.Text()
+		return cmp.Or(o.Sign+Side{Measured: o.Measured, Low: o.Low, High: o.High}.Text(), "without a value")
 	}
 	exact := func(o lockfile.Outcome) string {
 		if o.Low == nil {

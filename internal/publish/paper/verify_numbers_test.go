@@ -184,6 +184,7 @@ func TestTableThatAnOldReleasePooledFails(t *testing.T) {
 
 func TestChangeThatRoundingHidesIsShownInFull(t *testing.T) {
 	assert.Equal(t, "was 2, and is now ≥ 3", describeChange(lockfile.Outcome{Measured: 2.0}, lockfile.Outcome{Measured: 3.0, Sign: "≥ "}))
+	assert.Equal(t, "was 2, and is now without a value", describeChange(lockfile.Outcome{Measured: 2.0}, lockfile.Outcome{}))
 	assert.Equal(t, "was 1.0000001, and is now 1.0000002", describeChange(lockfile.Outcome{Measured: 1.0000001}, lockfile.Outcome{Measured: 1.0000002}))
 	assert.Equal(t, "was 3, and is now 3.5 (first difference: value 3 of 5)",
 		describeChange(lockfile.Outcome{Measured: []float64{1, 2, 3, 4, 5}}, lockfile.Outcome{Measured: []float64{1, 2, 3.5, 4, 5}}))
