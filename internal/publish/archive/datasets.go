@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -68,6 +69,9 @@ func (w *Writer) AddDatasets(ctx context.Context, root string, store *datasets.S
 var datasetFiles = strings.Fields(`dataset.yaml nodes.csv loss rtts.gz SHA256SUMS
 	RECORDING.md members.json rtts.jsonl coordinates.jsonl events.jsonl`)
 
+// legalNotice matches the terms of a dataset, at the top of its directory.
+var legalNotice = regexp.MustCompile(`(?i)^((licen[cs]e|copying|copyright)[^/]*|notice(\.\w+)?)$`)
+
 // addDataset packs the dataset in dir under the path name. It takes a file that the user added only if Git tracks it,
 // and from a repository other than root's, only a legal notice.
 func (w *Writer) addDataset(ctx context.Context, root, name, dir string) error {
@@ -113,7 +117,8 @@ func (w *Writer) whyFileLeftOut(name string, file *datafile.File) (string, error
 	lacking := slices.DeleteFunc(slices.Clone(file.Inputs), isPacked)
 	switch {
 	case len(lacking) == len(file.Inputs):
-		return fmt.Sprintf("%s is missing or isn't packed. To include it, run `git add -f %[1]s`, and pack again.", file.Path), nil
+		return fmt.Sprintf("%s is missing or isn't packed. To include it, run `git add -f %[1]s`, and pack again. "+
+			"If it's in another repository, make that a submodule, or copy it into yours.", file.Path), nil
 	case len(lacking) > 0:
 		return "", fmt.Errorf("the archive would have only a part of the dataset %s, without %s; run `git add -f` on these files, or move them out of %s",
 			name, joinNames(lacking), file.Path)

@@ -146,10 +146,10 @@ func TestADatasetIsPackedWithoutTheUsersUntrackedFiles(t *testing.T) {
 }
 
 func TestADatasetInAnotherRepositoryGivesOnlyItsDataAndLicense(t *testing.T) {
-	dir := folderMadeBy(t, "add dataset.yaml LICENSE notes.txt; git init -q; git add .")
+	dir := folderMadeBy(t, "add dataset.yaml LICENSE license.txt notes.txt office/NOTICE-to-staff.txt; git init -q; git add .")
 	for root, want := range map[string][]string{
-		dir:         {"d/LICENSE", "d/dataset.yaml", "d/notes.txt"},
-		t.TempDir(): {"d/LICENSE", "d/dataset.yaml"},
+		dir:         {"d/LICENSE", "d/dataset.yaml", "d/license.txt", "d/notes.txt", "d/office/NOTICE-to-staff.txt"},
+		t.TempDir(): {"d/LICENSE", "d/dataset.yaml", "d/license.txt"},
 	} {
 		w := New(io.Discard, "a")
 		require.NoError(t, w.addDataset(t.Context(), root, "d", dir))

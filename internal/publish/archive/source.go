@@ -48,11 +48,8 @@ func (w *Writer) AddProgram(ctx context.Context, p Program) (oldestGo string, er
 	return runGo(ctx, p.Module, "list", "-m", "-f", "{{.GoVersion}}")
 }
 
-var (
-	legalNotice = regexp.MustCompile(`(^|/)(LICEN[CS]E|COPYING|COPYRIGHT|NOTICE|PATENTS)[^/]*$`)
-	// sourceOrLicense also matches the files that a build for any platform may compile.
-	sourceOrLicense = regexp.MustCompile(`\.(go|s|S|c|cc|cpp|h|hpp|m|syso)$|` + legalNotice.String())
-)
+// sourceOrLicense matches a module's legal notices, and the files that a build for any platform may compile.
+var sourceOrLicense = regexp.MustCompile(`\.(go|s|S|c|cc|cpp|h|hpp|m|syso)$|(^|/)(LICEN[CS]E|COPYING|COPYRIGHT|NOTICE|PATENTS)[^/]*$`)
 
 // addVendored packs the vendor directory in scratch. If swimlab was vendored from the workspace's own copy, the writer
 // leaves the same files out of that copy from now on, and reproduce.sh restores them.
