@@ -105,7 +105,7 @@
 
 // worst-errors is the range of the simulator's false positive counts, relative to those of real processes. The largest
 // underestimate has no number, because its confidence interval includes 0.
-#let worst-errors() = [from #v("agreement/overdue-probe.most-too-high") times too high to several times too low]
+#let worst-errors() = [from #v("agreement/overdue-probe.most-too-high") times too high to #v("agreement/overdue-probe.most-too-low") times too low]
 
 // The scorecard, by paper. Its sentences are computed, so they are true whatever the results are.
 #let card = json("scorecard.json")

@@ -173,11 +173,11 @@ Don't rely on any single estimate. The chosen server often isn't the nearest, an
 
 = Configuration <sec:configure>
 
-Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so the LAN defaults need round-trip times below 250 ms. Use the same values on all members.
+Start from the LAN defaults within a site, and the WAN defaults between distant sites. The probe interval must exceed the probe timeout plus two round trips, so with the LAN defaults, indirect probes need round-trip times below 250 ms. Use the same values on all members.
 
 *Raise the retransmit multiplier from 4 to 6* if you have five to nine members on a LAN, lose 10% of your packets or more, or find new members missing from some lists.
 Each update is then sent more often, so fewer members miss it, at the cost of more traffic. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
-In simulated LAN clusters of 5 to 16 members, this change never gave clearly more trials with a false positive than the default. We tested stalls and outages of 1 to 400 s, with and without one member already down, and with nine members, up to ten minutes of loss.
+It has a small cost too: in simulation, certain outages of a minute or two caused a false positive in up to 8 more trials out of 100. We tested LAN clusters of 5 to 16 members with stalls and outages of 1 to 400 s, with and without one member already down, and with nine members, up to ten minutes of loss.
 
 *The other changes that we tested can backfire.* Longer timeouts help with slow machines, and a shorter probe interval detects crashes sooner.
 But for some lengths of network outage, each gets healthy members declared dead far more often than the defaults do.
@@ -194,7 +194,7 @@ The tuning guide, `docs/tune-a-cluster.md`, has the measurements, including thos
 = Strength of the evidence <sec:limits>
 
 `paper.pdf` compares our results with the published ones for SWIM, Lifeguard, and Vivaldi, and says which we miss and what we chose after seeing results.
-Most numbers in this guide come from simulation, and against real overloaded processes, our simulator's counts of slow members' false positives ranged #worst-errors().
+Most numbers in this guide come from simulation, and against real overloaded processes, our uncalibrated simulator's counts of slow members' false positives ranged #worst-errors().
 The choice of products and settings is our judgment, so test any change on your own network.
 
 = Further results

@@ -62,6 +62,11 @@ values:
       (mean(where(false_positives, {code: preset-today, cell: d8_i16})) - mean(where(false_positives_at_healthy, {code: preset-today, cell: d8_i16})))
       / (mean(where(false_positives, {code: after, cell: d8_i16})) - mean(where(false_positives_at_healthy, {code: after, cell: d8_i16})))
     digits: 1
+  - id: most-too-low # its largest underestimate, picked likewise
+    value: >-
+      (mean(where(false_positives, {code: after, cell: d8_i256})) - mean(where(false_positives_at_healthy, {code: after, cell: d8_i256})))
+      / (mean(where(false_positives, {code: preset-today, cell: d8_i256})) - mean(where(false_positives_at_healthy, {code: preset-today, cell: d8_i256})))
+    digits: 1
 claims:
   - id: change
     each: cell
