@@ -70,7 +70,7 @@ var datasetFiles = strings.Fields(`dataset.yaml nodes.csv loss rtts.gz SHA256SUM
 	RECORDING.md members.json rtts.jsonl coordinates.jsonl events.jsonl`)
 
 // legalNotice matches the terms of a dataset, at the top of its directory.
-var legalNotice = regexp.MustCompile(`(?i)^((licen[cs]e|copying|copyright)[^/]*|notice(\.\w+)?)$`)
+var legalNotice = regexp.MustCompile(`^(LICENSES/[^/]+|[A-Z_-]*(LICEN[CS]E|COPYING|COPYRIGHT|NOTICE|PATENTS)[^/]*|(?i:licen[cs]e(\.\w+)?))$`)
 
 // addDataset packs the dataset in dir under the path name. It takes a file that the user added only if Git tracks it,
 // and from a repository other than root's, only a legal notice.

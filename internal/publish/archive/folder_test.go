@@ -146,14 +146,15 @@ func TestADatasetIsPackedWithoutTheUsersUntrackedFiles(t *testing.T) {
 }
 
 func TestADatasetInAnotherRepositoryGivesOnlyItsDataAndLicense(t *testing.T) {
-	dir := folderMadeBy(t, "add dataset.yaml LICENSE license.txt notes.txt office/NOTICE-to-staff.txt; git init -q; git add .")
+	dir := folderMadeBy(t, "add dataset.yaml LICENSE LICENSES/MIT.txt MIT-LICENSE license.txt licensees.csv notes.txt office/NOTICE-to-staff.txt; git init -q; git add .")
+	needed := []string{"d/LICENSE", "d/LICENSES/MIT.txt", "d/MIT-LICENSE", "d/dataset.yaml", "d/license.txt"}
 	for root, want := range map[string][]string{
-		dir:         {"d/LICENSE", "d/dataset.yaml", "d/license.txt", "d/notes.txt", "d/office/NOTICE-to-staff.txt"},
-		t.TempDir(): {"d/LICENSE", "d/dataset.yaml", "d/license.txt"},
+		dir:         append([]string{"d/licensees.csv", "d/notes.txt", "d/office/NOTICE-to-staff.txt"}, needed...),
+		t.TempDir(): needed,
 	} {
 		w := New(io.Discard, "a")
 		require.NoError(t, w.addDataset(t.Context(), root, "d", dir))
-		assert.Equal(t, want, slices.Sorted(maps.Keys(w.had)))
+		assert.ElementsMatch(t, want, slices.Collect(maps.Keys(w.had)))
 		assert.Equal(t, root != dir, w.left["d/notes.txt"] != "")
 	}
 }
