@@ -168,9 +168,10 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 	return all
 }
 
-// findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown.
-func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) []corner {
-	corners := make([]corner, n)
+// findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown. A number
+// reverses if the way in which one unknown moves it depends on the others, as with the largest minus the smallest.
+func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) (corners []corner, reverses []bool) {
+	corners, reverses = make([]corner, n), make([]bool, n)
 	ends := func(s span) []float64 { // A median may be the same at both ends, and still differ in the resamples.
 		return []float64{s.least, max(s.most, s.least+float64(0.001*(1+math.Abs(s.least))))}
 	}
@@ -181,10 +182,12 @@ func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []
 					corners[i] = corner{}
 				}
 				corners[i][id] = side
+			} else if side == -corners[i][id] && side != 0 && !isSame(series[1][i], series[0][i]) {
+				reverses[i] = true
 			}
 		}
 	})
-	return corners
+	return corners, reverses
 }
 
 // mergeCorners lets the numbers whose corners don't conflict share one, so that a list needs only two more bootstraps.
@@ -215,7 +218,7 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		return found
 	}
 	unknowns := e.listUnknowns(evaluate)
-	corners := e.findCorners(evaluate, unknowns, n)
+	corners, reverses := e.findCorners(evaluate, unknowns, n)
 	merged, places := mergeCorners(corners)
 	var estimated []extremes
 	for _, highest := range merged {
@@ -227,13 +230,13 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
 	}
 	var turning []unknown
-	if e.turns {
+	if e.turns || slices.Contains(reverses, true) {
 		turning = unknowns
 	}
 	for i, between := range e.findBetween(evaluate, turning, n) {
 		if at := places[i]; at >= 0 {
 			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)
-			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises, falls}
+			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises || reverses[i], falls || reverses[i]}
 		}
 	}
 	return found

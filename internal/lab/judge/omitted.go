@@ -89,7 +89,11 @@ func (r *Evidence) describeOmitted(evaluations []*Evaluation, w wording) string 
 	for _, e := range evaluations {
 		samples = append(samples, e.listCovered()...)
 	}
-	return strings.Join(r.describeSamples(samples, w), " ")
+	sentences := r.describeSamples(samples, w)
+	if slices.ContainsFunc(evaluations, func(e *Evaluation) bool { return e.undetermined != "" }) {
+		sentences = append(sentences, "Values that compare two quantiles among those missing times are left out.")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // describeSamples counts each event once, even if several samples cover it.

@@ -21,13 +21,16 @@ func (e *Evaluation) checkDetermined(x *Expression) error {
 		l, err := e.numbers(x)
 		return l.values, err
 	}
-	bounds := slices.DeleteFunc(e.listUnknowns(evaluate), func(u unknown) bool { return !u.isQuantile })
+	bounds := slices.DeleteFunc(e.listUnknowns(evaluate), func(u unknown) bool { return !u.isQuantile || u.least > -far && u.most < far })
 	if len(bounds) < 2 {
 		return nil
 	}
-	corners := e.findCorners(evaluate, bounds, len(e.evaluateWith(evaluate, reading.value)))
-	isLimited := func(highest corner) bool { return !highest.isUnbounded(bounds, 1) || !highest.isUnbounded(bounds, -1) }
-	if len(corners) == 0 || slices.ContainsFunc(corners, isLimited) {
+	corners, reverses := e.findCorners(evaluate, bounds, len(e.evaluateWith(evaluate, reading.value)))
+	isLimited := len(corners) == 0
+	for i, highest := range corners {
+		isLimited = isLimited || !reverses[i] && (!highest.isUnbounded(bounds, 1) || !highest.isUnbounded(bounds, -1))
+	}
+	if isLimited {
 		return nil
 	}
 	e.undetermined = errUndetermined.Error()

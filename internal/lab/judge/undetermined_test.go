@@ -15,12 +15,16 @@ func TestTwoQuantilesAmongTheLateEventsHaveNoDifference(t *testing.T) {
 	names := strings.NewReplacer("A", "where(verdict_s, {n: 10})", "B", "where(verdict_s, {n: 20})", "C", "where(verdict_s, {n: 30})")
 	const none = -1000
 	for source, want := range map[string]float64{
-		"quantile(A, 0.9) - quantile(B, 0.9)": none,
-		"max(A) / max(B)":                     none,
-		"max(A) - quantile(A, 0.9)":           none,
-		"min(-A) + max(B)":                    none,
+		"quantile(A, 0.9) - quantile(B, 0.9)":       none,
+		"max(A) / max(B)":                           none,
+		"max(A) - quantile(A, 0.9)":                 none,
+		"abs(max(A) - max(B))":                      none,
+		"max(max(A), max(B)) - min(max(A), max(B))": none,
+		"min(-A) + max(B)":                          none,
 		// Each of these has at most one bound, or two that pull the same way.
-		"max(A)":                       30,
+		"max(A)": 30,
+		"max(max(A), max(B)) - min(max(A), max(B), min(C))": 29,
+		"max(min(A), min(B)) - min(min(A), min(B))":         0,
 		"max(A) + max(B)":              60,
 		"max(A) - min(-B)":             60,
 		"max(A) - max(A)":              0,
@@ -70,4 +74,17 @@ func TestAListKeepsItsNumbersUnlessAllAreUndetermined(t *testing.T) {
 	require.Len(t, values[0].Measured, 2)
 	assert.InDelta(t, 2.9/30, values[0].Measured.([]float64)[1], 1e-6)
 	assert.Equal(t, NotRunVerdict, values[1].Verdict)
+}
+
+func TestASpreadOfTwoUnboundedMeansIsNoLowerBound(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 15, 15), waited("verdict_s", 30, 0))
+	const spread = `max(mean(by(where(verdict_s, {n: LEVELS}), "n"))) - min(mean(by(where(verdict_s, {n: LEVELS}), "n")))`
+	both := judgedOn(t, evidence, bounded("at_least", strings.ReplaceAll(spread, "LEVELS", "[10, 20]"), 1))
+	assert.Empty(t, both.Sign)
+	assert.Equal(t, Undecided, both.Verdict)
+	assert.Less(t, both.Low, 1.0)
+
+	one := judgedOn(t, evidence, bounded("at_least", strings.ReplaceAll(spread, "LEVELS", "[10, 20, 30]"), 1))
+	assert.Equal(t, "≥ ", one.Sign)
+	assert.Equal(t, Reproduced, one.Verdict)
 }

@@ -85,7 +85,7 @@ func (s *sketch) drawPanels(where map[string][]string) (whole figure.Figure, err
 		title, values := panel.namePanel(axes, byMetric)
 		drawn, err := panel.draw(narrowed(where, panel.fixed))
 		if _, isEmpty := errors.AsType[*run.NotRun](err); isEmpty {
-			whyEmpty = err
+			whyEmpty, s.evaluations = err, append(s.evaluations, panel.evaluations...)
 			notes.add(title, "There is nothing to draw.")
 			continue
 		} else if err != nil {
