@@ -122,7 +122,7 @@ An overloaded machine reads the replies to its probes too late, and suspects mac
 With plain SWIM, Lifeguard's authors @lifeguard found that overloading 4 of 100 machines caused hundreds of false positives in five minutes.
 
 With Lifeguard, a member whose probes keep failing slows down its probing. The suspicion timeout also becomes _adaptive_: it starts long, and shrinks only as other members confirm the suspicion.
-In the authors' experiments, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's without changing the median detection time.
+In the authors' main experiment, this reduced false positives to #pub("lifeguard2018/interval.fp-lifeguard")% of SWIM's, and in another, it didn't change the median detection time.
 @fig:attack shows a simulated example.
 
 We repeated the authors' main experiment on their unmodified 2017 library, whose settings differ from today's, both as real processes and in _virtual time_, with a simulated clock and network. #headline
@@ -177,7 +177,7 @@ Start from the LAN defaults within a site, and the WAN defaults between distant 
 
 *Raise the retransmit multiplier from 4 to 6* if you have five to nine members on a LAN, lose 10% of your packets or more, or find new members missing from some lists.
 Each update is then sent more often, so fewer members miss it, at the cost of more traffic. The setting is `RetransmitMult` in memberlist, and `retransmit_mult` under `gossip_lan` in Consul. Serf doesn't have it.
-It has a small cost too: in simulation, certain outages of a minute or two put a false positive in a healthy member's list in up to 8 more trials out of 100. We tested LAN clusters of 5 to 16 members with stalls and outages of 1 to 400 s, with and without one member already down, and with nine members, up to ten minutes of loss.
+It has a small cost too: in simulation, one outage of two minutes put a false positive in a healthy member's list in 8 more trials out of 100. We tested LAN clusters of 5 to 16 members with stalls and outages of 1 to 400 s, with and without one member already down, and with nine members, up to ten minutes of loss.
 
 *The other changes that we tested can backfire.* Longer timeouts help with slow machines, and a shorter probe interval detects crashes sooner.
 But for some lengths of network outage, each gets healthy members declared dead far more often than the defaults do.
