@@ -153,10 +153,11 @@ func (s span) listProbes() []float64 {
 	return append(probes, s.most)
 }
 
-// findBetween returns the range of each of n numbers while each unknown goes through its range. It is empty without unknowns.
+// findBetween returns the range of each of n numbers on the way between its extremes. It is empty for an expression that
+// doesn't turn.
 func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []unknown, n int) []span {
 	all := slices.Repeat([]span{{math.Inf(1), math.Inf(-1)}}, n)
-	e.probe(evaluate, unknowns, span.listProbes, func(_ string, series [][]float64) {
+	include := func(_ string, series [][]float64) {
 		for _, values := range series {
 			for i, v := range values[:min(len(values), n)] {
 				if !math.IsNaN(v) {
@@ -164,8 +165,38 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 				}
 			}
 		}
-	})
+	}
+	if e.turns {
+		e.probe(evaluate, unknowns, span.listProbes, include)
+	}
+	if e.turns || e.selected {
+		include("", e.probeMeetings(evaluate, unknowns))
+	}
 	return all
+}
+
+// probeMeetings evaluates the numbers with all unknowns as near as they can be to each statistic in turn. A distance or a
+// spread is smallest where its statistics meet.
+func (e *Evaluation) probeMeetings(evaluate func() ([]float64, error), unknowns []unknown) (series [][]float64) {
+	defer func(before corner) { e.corner = before }(e.corner)
+	e.corner = corner{}
+	spans := map[string]span{}
+	for _, u := range unknowns {
+		spans[u.id] = u.span
+	}
+	for _, met := range e.listReadings(evaluate) {
+		target, err := met.value()
+		if err != nil {
+			continue
+		}
+		series = append(series, e.evaluateWith(evaluate, func(r reading) (float64, error) {
+			if possible, isUnknown := spans[r.id()]; isUnknown {
+				return min(max(target, possible.least), possible.most), nil
+			}
+			return r.value()
+		}))
+	}
+	return series
 }
 
 // findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown. A number
@@ -229,11 +260,7 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		}
 		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
 	}
-	var turning []unknown
-	if e.turns || slices.Contains(reverses, true) {
-		turning = unknowns
-	}
-	for i, between := range e.findBetween(evaluate, turning, n) {
+	for i, between := range e.findBetween(evaluate, unknowns, n) {
 		if at := places[i]; at >= 0 {
 			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)
 			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises || reverses[i], falls || reverses[i]}
@@ -278,8 +305,8 @@ func (q question) weighBetween(ends *extremes) statement {
 			own.s.value = q.last.values[q.at] + q.offset
 			s = own.weighValue()
 		})
-		all.least, all.most = Estimate{Value: s.value, Interval: s.sure}.Ends()
-		return s, all, after
+		low, high := Estimate{Value: s.value, Interval: s.sure}.Ends()
+		return s, span{min(low, s.value), max(high, s.value)}, after // A range of runs may exclude its number.
 	}
 	least, below, afterLeast := weigh(ends.least)
 	most, above, afterMost := weigh(ends.most)

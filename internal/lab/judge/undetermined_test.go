@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -8,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/swimlab/swimlab/internal/lab/define"
+	"github.com/swimlab/swimlab/internal/trial"
 )
 
 func TestTwoQuantilesAmongTheLateEventsHaveNoDifference(t *testing.T) {
@@ -87,4 +89,28 @@ func TestASpreadOfTwoUnboundedMeansIsNoLowerBound(t *testing.T) {
 	one := judgedOn(t, evidence, bounded("at_least", strings.ReplaceAll(spread, "LEVELS", "[10, 20, 30]"), 1))
 	assert.Equal(t, "≥ ", one.Sign)
 	assert.Equal(t, Reproduced, one.Verdict)
+}
+
+func TestAnUnboundedMeanMayYetMeetACompleteOne(t *testing.T) {
+	slow := slices.Repeat([]trial.Observations{{Samples: metrics{"verdict_s": {20}}}, {Samples: metrics{"verdict_s": {20.1}}}}, 15)
+	evidence := observed(waited("verdict_s", 20, 10), slow) // The first mean is at least 11.
+	for _, source := range []string{
+		`max(mean(by(verdict_s, "n"))) - min(mean(by(verdict_s, "n")))`,
+		`abs(mean(where(verdict_s, {n: 10})) - mean(where(verdict_s, {n: 20})))`,
+	} {
+		c := judgedOn(t, evidence, bounded("at_least", source, 1))
+		assert.Empty(t, c.Sign, source)
+		assert.Equal(t, Undecided, c.Verdict, source)
+		assert.InDelta(t, 0, c.Low, 1e-9, source)
+	}
+	largest := judgedOn(t, evidence, bounded("at_least", `max(mean(by(verdict_s, "n")))`, 15))
+	assert.Equal(t, "≥ ", largest.Sign)
+	assert.Equal(t, Reproduced, largest.Verdict)
+}
+
+func TestTheRunsWithoutALateEventDoNotDecideForTheOthers(t *testing.T) {
+	complete := trial.Observations{Samples: metrics{"verdict_s": {29, 29.5}}}
+	evidence := observed(append(waited("verdict_s", 0, 10), complete, trial.Observations{Samples: metrics{"verdict_s": {29, 29.8}}}))
+	c := judgedOn(t, evidence, bounded("at_most", "(max(verdict_s) - mean(verdict_s)) / max(verdict_s)", 0.1))
+	assert.Equal(t, Undecided, c.Verdict, c.Reason)
 }
