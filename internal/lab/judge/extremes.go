@@ -142,63 +142,6 @@ func (e *Evaluation) probe(evaluate func() ([]float64, error), unknowns []unknow
 	}
 }
 
-// listProbes returns values from one end of a range to the other. They are densest near the start, which is the time that
-// was watched.
-func (s span) listProbes() []float64 {
-	const growth, steps = 1.1, 120
-	probes := []float64{s.least}
-	for step := 0.01 * max(math.Abs(s.least), 0.01); len(probes) < steps && s.least+step < s.most; step *= growth {
-		probes = append(probes, s.least+step)
-	}
-	return append(probes, s.most)
-}
-
-// findBetween returns the range of each of n numbers on the way between its extremes. It is empty for an expression that
-// doesn't turn.
-func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []unknown, n int) []span {
-	all := slices.Repeat([]span{{math.Inf(1), math.Inf(-1)}}, n)
-	include := func(_ string, series [][]float64) {
-		for _, values := range series {
-			for i, v := range values[:min(len(values), n)] {
-				if !math.IsNaN(v) {
-					all[i] = all[i].joined(span{v, v})
-				}
-			}
-		}
-	}
-	if e.turns {
-		e.probe(evaluate, unknowns, span.listProbes, include)
-	}
-	if e.turns || e.selected {
-		include("", e.probeMeetings(evaluate, unknowns))
-	}
-	return all
-}
-
-// probeMeetings evaluates the numbers with all unknowns as near as they can be to each statistic in turn. A distance or a
-// spread is smallest where its statistics meet.
-func (e *Evaluation) probeMeetings(evaluate func() ([]float64, error), unknowns []unknown) (series [][]float64) {
-	defer func(before corner) { e.corner = before }(e.corner)
-	e.corner = corner{}
-	spans := map[string]span{}
-	for _, u := range unknowns {
-		spans[u.id] = u.span
-	}
-	for _, met := range e.listReadings(evaluate) {
-		target, err := met.value()
-		if err != nil {
-			continue
-		}
-		series = append(series, e.evaluateWith(evaluate, func(r reading) (float64, error) {
-			if possible, isUnknown := spans[r.id()]; isUnknown {
-				return min(max(target, possible.least), possible.most), nil
-			}
-			return r.value()
-		}))
-	}
-	return series
-}
-
 // findCorners returns the corner in which each of n numbers is highest, or nil if it depends on no unknown. A number
 // reverses if the way in which one unknown moves it depends on the others, as with the largest minus the smallest.
 func (e *Evaluation) findCorners(evaluate func() ([]float64, error), unknowns []unknown, n int) (corners []corner, reverses []bool) {
@@ -260,7 +203,7 @@ func (e *Evaluation) findExtremes(x *Expression, evaluate func() ([]float64, err
 		}
 		estimated = append(estimated, extremes{least: e.estimateIn(lowest, -1, x, evaluate), most: e.estimateIn(highest, 1, x, evaluate)})
 	}
-	for i, between := range e.findBetween(evaluate, unknowns, n) {
+	for i, between := range e.findTurns(evaluate, unknowns, n) {
 		if at := places[i]; at >= 0 {
 			rises, falls := corners[i].isUnbounded(unknowns, 1), corners[i].isUnbounded(unknowns, -1)
 			found[i] = &extremes{estimated[at].least, estimated[at].most, between, rises || reverses[i], falls || reverses[i]}
@@ -306,12 +249,14 @@ func (q question) weighBetween(ends *extremes) statement {
 			s = own.weighValue()
 		})
 		low, high := Estimate{Value: s.value, Interval: s.sure}.Ends()
+		possible := extreme.last.possible // ∞/∞ stands at infinity, even if the number is a fraction.
+		s.value = min(max(s.value, possible.least+q.offset), possible.most+q.offset)
 		return s, span{min(low, s.value), max(high, s.value)}, after // A range of runs may exclude its number.
 	}
 	least, below, afterLeast := weigh(ends.least)
 	most, above, afterMost := weigh(ends.most)
 	s := q.s
-	s.value = min(max(s.value, least.value), most.value)
+	s.value = min(max(s.value, min(least.value, ends.between.least+q.offset)), max(most.value, ends.between.most+q.offset))
 	s.sure = &Interval{Low: min(below.least, ends.between.least+q.offset, s.value), High: max(above.most, ends.between.most+q.offset, s.value)}
 	decisive, after := most, afterMost
 	if s.sure.Low > s.high || s.sure.High >= s.low && !math.IsInf(s.low, -1) && (least.doubt != "" || math.IsInf(s.high, 1)) {

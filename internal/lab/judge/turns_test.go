@@ -1,0 +1,67 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/swimlab/swimlab/internal/trial"
+)
+
+func TestASpreadOfTwoUnboundedMeansIsNoLowerBound(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 15, 15), waited("verdict_s", 30, 0))
+	const spread = `max(mean(by(where(verdict_s, {n: LEVELS}), "n"))) - min(mean(by(where(verdict_s, {n: LEVELS}), "n")))`
+	both := judgedOn(t, evidence, bounded("at_least", strings.ReplaceAll(spread, "LEVELS", "[10, 20]"), 1))
+	assert.Empty(t, both.Sign)
+	assert.Equal(t, Undecided, both.Verdict)
+	assert.Less(t, both.Low, 1.0)
+
+	one := judgedOn(t, evidence, bounded("at_least", strings.ReplaceAll(spread, "LEVELS", "[10, 20, 30]"), 1))
+	assert.Equal(t, "≥ ", one.Sign)
+	assert.Equal(t, Reproduced, one.Verdict)
+}
+
+func TestAnUnboundedMeanMayYetMeetACompleteOne(t *testing.T) {
+	slow := slices.Repeat([]trial.Observations{{Samples: metrics{"verdict_s": {20}}}, {Samples: metrics{"verdict_s": {20.1}}}}, 15)
+	evidence := observed(waited("verdict_s", 20, 10), slow) // The first mean is at least 11.
+	for _, source := range []string{
+		`max(mean(by(verdict_s, "n"))) - min(mean(by(verdict_s, "n")))`,
+		`abs(mean(where(verdict_s, {n: 10})) - mean(where(verdict_s, {n: 20})))`,
+	} {
+		c := judgedOn(t, evidence, bounded("at_least", source, 1))
+		assert.Empty(t, c.Sign, source)
+		assert.Equal(t, Undecided, c.Verdict, source)
+		assert.InDelta(t, 0, c.Low, 1e-9, source)
+	}
+	largest := judgedOn(t, evidence, bounded("at_least", `max(mean(by(verdict_s, "n")))`, 15))
+	assert.Equal(t, "≥ ", largest.Sign)
+	assert.Equal(t, Reproduced, largest.Verdict)
+}
+
+func TestTheRunsWithoutALateEventDoNotDecideForTheOthers(t *testing.T) {
+	complete := trial.Observations{Samples: metrics{"verdict_s": {29, 29.5}}}
+	evidence := observed(append(waited("verdict_s", 0, 10), complete, trial.Observations{Samples: metrics{"verdict_s": {29, 29.8}}}))
+	c := judgedOn(t, evidence, bounded("at_most", "(max(verdict_s) - mean(verdict_s)) / max(verdict_s)", 0.1))
+	assert.Equal(t, Undecided, c.Verdict, c.Reason)
+}
+
+func TestAFractionOfAnUnboundedMeanEndsAtOne(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 30, 0))
+	const saved = "(mean(where(verdict_s, {n: 10})) - mean(where(verdict_s, {n: 20}))) / mean(where(verdict_s, {n: 10}))"
+	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", saved, 1)).Verdict)
+	assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", saved, 0.99)).Verdict)
+}
+
+func TestTwoCrossingsInOneGapMayDiffer(t *testing.T) {
+	crossed := func(last float64) []trial.Observations {
+		curve := trial.Series{X: []float64{0, 1, 2}, Y: []float64{1, 1, last}}
+		return slices.Repeat([]trial.Observations{{Samples: metrics{"infected": nil}, Series: map[string]trial.Series{"infected": curve}}}, 10)
+	}
+	evidence := observed(crossed(6), crossed(60))
+	evidence.Plan.Curves = map[string]bool{"infected": true}
+	const spread = `max(mean(crossing(by(infected, "n"), 5))) - min(mean(crossing(by(infected, "n"), 5)))`
+	assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", spread, 0.1)).Verdict)
+	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", spread, 1.5)).Verdict)
+}
