@@ -47,6 +47,15 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 func (e *Evaluation) findTurns(evaluate func() ([]float64, error), unknowns []unknown, n int) ranges {
 	const fewUnknowns = 8
 	all := newRanges(n)
+	unknowns = slices.Clone(unknowns)
+	for i, u := range unknowns { // These results become ends of intervals, where [far] would be printed.
+		if u.least == -far {
+			unknowns[i].least = math.Inf(-1)
+		}
+		if u.most == far {
+			unknowns[i].most = math.Inf(1)
+		}
+	}
 	switch {
 	case !e.turns && !e.selected:
 		return all

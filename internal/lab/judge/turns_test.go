@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -64,4 +65,12 @@ func TestTwoCrossingsInOneGapMayDiffer(t *testing.T) {
 	const spread = `max(mean(crossing(by(infected, "n"), 5))) - min(mean(crossing(by(infected, "n"), 5)))`
 	assert.Equal(t, Undecided, judgedOn(t, evidence, bounded("at_most", spread, 0.1)).Verdict)
 	assert.Equal(t, Reproduced, judgedOn(t, evidence, bounded("at_most", spread, 1.5)).Verdict)
+}
+
+func TestAnEndThatOnlyAProbeFindsIsInfinite(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 15, 15), waited("verdict_s", 10, 20))
+	const means = `(mean(by(verdict_s, "n")))`
+	assert.Equal(t, math.Inf(1), intervalOf(t, evidence, "median"+means+" - min"+means).High)
+	assert.Equal(t, math.Inf(-1), intervalOf(t, evidence, "min"+means+" - median"+means).Low)
+	assert.Zero(t, intervalOf(t, evidence, "min"+means+" / median"+means).Low)
 }
