@@ -22,7 +22,7 @@ func (e *Evaluation) checkDetermined(x *Expression) error {
 		return l.values, err
 	}
 	bounds := slices.DeleteFunc(e.listUnknowns(evaluate), func(u unknown) bool { return !u.isQuantile || u.least > -far && u.most < far })
-	if len(bounds) < 2 {
+	if len(bounds) < 2 || 2*len(bounds) < len(e.listReadings(evaluate)) { // An average of mostly known statistics still says something.
 		return nil
 	}
 	corners, reverses := e.findCorners(evaluate, bounds, len(e.evaluateWith(evaluate, reading.value)))

@@ -20,11 +20,13 @@ func TestTwoQuantilesAmongTheLateEventsHaveNoDifference(t *testing.T) {
 		"max(A) - quantile(A, 0.9)":                 none,
 		"abs(max(A) - max(B))":                      none,
 		"max(max(A), max(B)) - min(max(A), max(B))": none,
+		"(max(A) - max(B)) / mean(C)":               none,
 		"min(-A) + max(B)":                          none,
-		// Each of these has at most one bound, or two that pull the same way.
+		// Each of these has at most one bound, two that pull the same way, or mostly known statistics.
 		"max(A)": 30,
 		"max(max(A), max(B)) - min(max(A), max(B), min(C))": 29,
 		"max(min(A), min(B)) - min(min(A), min(B))":         0,
+		"max(A) - max(B) + min(A) + min(B) + min(C)":        3,
 		"max(A) + max(B)":              60,
 		"max(A) - min(-B)":             60,
 		"max(A) - max(A)":              0,
