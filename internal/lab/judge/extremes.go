@@ -91,6 +91,8 @@ type unknown struct {
 	isQuantile bool
 }
 
+func (u unknown) isEndless() bool { return u.least == -far || u.most == far }
+
 // isUnbounded reports whether one of the unknowns can move a number toward a side without limit. The number is highest in c.
 func (c corner) isUnbounded(unknowns []unknown, side int) bool {
 	return slices.ContainsFunc(unknowns, func(u unknown) bool {

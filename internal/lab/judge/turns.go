@@ -8,15 +8,20 @@ import (
 // An expression that turns, as a distance or a spread does, can be lowest or highest between its extremes. This file finds
 // those values by probing.
 
-// listProbes returns values from one end of a range to the other. They are densest near the start, which is the time that
-// was watched.
+// listProbes returns values from one end of a range to the other. They are densest near the time that was watched, which is
+// the start unless the range has none.
 func (s span) listProbes() []float64 {
 	const growth, steps = 1.1, 120
-	probes := []float64{s.least}
-	for step := 0.01 * max(math.Abs(s.least), 0.01); len(probes) < steps && s.least+step < s.most; step *= growth {
-		probes = append(probes, s.least+step)
+	center, scale := s.least, max(math.Abs(s.least), 0.01)
+	if s.least == -far {
+		center = min(s.most, 0)
+		scale = max(math.Abs(center), 1)
 	}
-	return append(probes, s.most)
+	probes := []float64{s.least, center, s.most}
+	for i, step := 1, 0.01*scale; i < steps; i, step = i+1, step*growth {
+		probes = append(probes, center-step, center+step)
+	}
+	return slices.DeleteFunc(probes, func(p float64) bool { return p < s.least || p > s.most })
 }
 
 // ranges has the range of each of several numbers. Each is empty at first.
@@ -47,15 +52,6 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 func (e *Evaluation) findTurns(evaluate func() ([]float64, error), unknowns []unknown, n int) ranges {
 	const fewUnknowns = 8
 	all := newRanges(n)
-	unknowns = slices.Clone(unknowns)
-	for i, u := range unknowns { // These results become ends of intervals, where [far] would be printed.
-		if u.least == -far {
-			unknowns[i].least = math.Inf(-1)
-		}
-		if u.most == far {
-			unknowns[i].most = math.Inf(1)
-		}
-	}
 	switch {
 	case !e.turns && !e.selected:
 		return all
@@ -65,7 +61,25 @@ func (e *Evaluation) findTurns(evaluate func() ([]float64, error), unknowns []un
 		e.probe(evaluate, unknowns, func(s span) []float64 { return []float64{s.least, s.most} }, all.include)
 	}
 	all.include("", e.probeMeetings(evaluate, unknowns))
+	if slices.ContainsFunc(unknowns, unknown.isEndless) {
+		for i, s := range all {
+			all[i] = span{0 - widenPastFar(-s.least), widenPastFar(s.most)}
+		}
+	}
 	return all
+}
+
+// widenPastFar raises the upper end of a range to its limit, if it's about as large as [far] or as small as its inverse.
+// Probing with infinity itself would lose the results that are ∞ − ∞.
+func widenPastFar(most float64) float64 {
+	const nearlyFar = far / 1000
+	switch {
+	case most > nearlyFar:
+		return math.Inf(1)
+	case most < 0 && most > -1/nearlyFar:
+		return 0
+	}
+	return most
 }
 
 // probeMeetings evaluates the numbers with all unknowns as near as they can be to each statistic in turn. A distance or a

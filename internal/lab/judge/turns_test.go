@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/swimlab/swimlab/internal/lab/define"
 	"github.com/swimlab/swimlab/internal/trial"
 )
 
@@ -73,4 +74,18 @@ func TestAnEndThatOnlyAProbeFindsIsInfinite(t *testing.T) {
 	assert.Equal(t, math.Inf(1), intervalOf(t, evidence, "median"+means+" - min"+means).High)
 	assert.Equal(t, math.Inf(-1), intervalOf(t, evidence, "min"+means+" - median"+means).Low)
 	assert.Zero(t, intervalOf(t, evidence, "min"+means+" / median"+means).Low)
+}
+
+func TestADistanceTurnsWhicheverWayItsStatisticIsUnbounded(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 15, 15))
+	names := strings.NewReplacer("A", "mean(-where(verdict_s, {n: 10}))", "B", "mean(-where(verdict_s, {n: 20}))")
+	for _, spec := range []define.ClaimSpec{
+		bounded("at_least", names.Replace("abs(A + 20)"), 2),
+		bounded("at_least", `abs(slope(verdict_s, "n") - 3)`, 1),
+		bounded("at_most", names.Replace("abs(A - B) / max(abs(A), abs(B))"), 0.9),
+	} {
+		c := judgedOn(t, evidence, spec)
+		assert.Equal(t, Undecided, c.Verdict, c.Reason)
+		assert.Empty(t, c.Sign, spec.Measured)
+	}
 }

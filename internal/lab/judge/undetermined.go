@@ -21,7 +21,7 @@ func (e *Evaluation) checkDetermined(x *Expression) error {
 		l, err := e.numbers(x)
 		return l.values, err
 	}
-	bounds := slices.DeleteFunc(e.listUnknowns(evaluate), func(u unknown) bool { return !u.isQuantile || u.least > -far && u.most < far })
+	bounds := slices.DeleteFunc(e.listUnknowns(evaluate), func(u unknown) bool { return !u.isQuantile || !u.isEndless() })
 	if len(bounds) < 2 || 2*len(bounds) < len(e.listReadings(evaluate)) { // An average of mostly known statistics still says something.
 		return nil
 	}
