@@ -9,16 +9,17 @@ import (
 // those values by probing.
 
 // listProbes returns values from one end of a range to the other. They are densest near the time that was watched, which is
-// the start unless the range has none.
+// the range's finite end.
 func (s span) listProbes() []float64 {
-	const growth, steps = 1.1, 120
-	center, scale := s.least, max(math.Abs(s.least), 0.01)
-	if s.least == -far {
-		center = min(s.most, 0)
-		scale = max(math.Abs(center), 1)
+	const growth = 1.1
+	center, steps := s.least, 120
+	if s.least == -far && s.most == far {
+		center, steps = 0, 240
+	} else if s.least == -far {
+		center = s.most
 	}
 	probes := []float64{s.least, center, s.most}
-	for i, step := 1, 0.01*scale; i < steps; i, step = i+1, step*growth {
+	for i, step := 1, 0.01*max(math.Abs(center), 0.01); i < steps; i, step = i+1, step*growth {
 		probes = append(probes, center-step, center+step)
 	}
 	return slices.DeleteFunc(probes, func(p float64) bool { return p < s.least || p > s.most })
@@ -51,35 +52,51 @@ func (e *Evaluation) findBetween(evaluate func() ([]float64, error), unknowns []
 // largest of many statistics would need too many probes, so it gets only those at which a spread is largest or smallest.
 func (e *Evaluation) findTurns(evaluate func() ([]float64, error), unknowns []unknown, n int) ranges {
 	const fewUnknowns = 8
-	all := newRanges(n)
-	switch {
-	case !e.turns && !e.selected:
-		return all
-	case e.turns || len(unknowns) <= fewUnknowns:
+	if !e.turns && !e.selected {
+		return newRanges(n)
+	}
+	all, ends := newRanges(n), e.probeEnds(evaluate, unknowns, n, 1)
+	if e.turns || len(unknowns) <= fewUnknowns {
 		all = e.findBetween(evaluate, unknowns, n)
-	default:
-		e.probe(evaluate, unknowns, func(s span) []float64 { return []float64{s.least, s.most} }, all.include)
 	}
 	all.include("", e.probeMeetings(evaluate, unknowns))
+	farther := ends
 	if slices.ContainsFunc(unknowns, unknown.isEndless) {
-		for i, s := range all {
-			all[i] = span{0 - widenPastFar(-s.least), widenPastFar(s.most)}
-		}
+		farther = e.probeEnds(evaluate, unknowns, n, 1000)
+	}
+	for i, near := range ends {
+		all[i] = all[i].joined(span{0 - findLimit(-near.least, -farther[i].least), findLimit(near.most, farther[i].most)})
 	}
 	return all
 }
 
-// widenPastFar raises the upper end of a range to its limit, if it's about as large as [far] or as small as its inverse.
-// Probing with infinity itself would lose the results that are ∞ − ∞.
-func widenPastFar(most float64) float64 {
-	const nearlyFar = far / 1000
+// probeEnds returns the range of each of n numbers while each unknown is at either of its ends. A missing end stands at
+// so many times [far], because infinity itself would lose the results that are ∞ − ∞.
+func (e *Evaluation) probeEnds(evaluate func() ([]float64, error), unknowns []unknown, n int, times float64) ranges {
+	unknowns = slices.Clone(unknowns)
+	for i, u := range unknowns {
+		if u.least == -far {
+			unknowns[i].least *= times
+		}
+		if u.most == far {
+			unknowns[i].most *= times
+		}
+	}
+	all := newRanges(n)
+	e.probe(evaluate, unknowns, func(s span) []float64 { return []float64{s.least, s.most} }, all.include)
+	return all
+}
+
+// findLimit returns where the upper end of a range is heading, given its values with [far] and with a larger stand-in.
+func findLimit(near, farther float64) float64 {
+	const rounding = 1e-3
 	switch {
-	case most > nearlyFar:
-		return math.Inf(1)
-	case most < 0 && most > -1/nearlyFar:
+	case farther-near <= rounding*math.Abs(near) || math.IsInf(near, 0):
+		return near
+	case near < 0 && farther < 0:
 		return 0
 	}
-	return most
+	return math.Inf(1)
 }
 
 // probeMeetings evaluates the numbers with all unknowns as near as they can be to each statistic in turn. A distance or a

@@ -89,3 +89,15 @@ func TestADistanceTurnsWhicheverWayItsStatisticIsUnbounded(t *testing.T) {
 		assert.Empty(t, c.Sign, spec.Measured)
 	}
 }
+
+func TestAnEndDoesNotDependOnTheUnit(t *testing.T) {
+	evidence := observed(waited("verdict_s", 20, 10), waited("verdict_s", 15, 15), waited("verdict_s", 10, 20), waited("verdict_s", 30, 0))
+	for _, factor := range []string{"1", "1000", "1000000"} {
+		means := func(levels string) string {
+			return `(mean(by(` + factor + ` * where(verdict_s, {n: ` + levels + `}), "n")))`
+		}
+		assert.Less(t, intervalOf(t, evidence, "min"+means("[10, 20, 40]")+" / "+factor).High, 2.0, factor)
+		assert.Less(t, intervalOf(t, evidence, "min"+means("[10, 20, 40]")).High, math.Inf(1), factor)
+		assert.Equal(t, math.Inf(1), intervalOf(t, evidence, "median"+means("[10, 20, 30]")+" / min"+means("[10, 20, 30]")).High, factor)
+	}
+}
